@@ -20,7 +20,7 @@ import {
   OpStatus,
 } from "../executor/mod.ts";
 import { Element, parseXml } from "../xml/mod.ts";
-import type { LocalOrder } from "./messages.ts";
+import type { LocalOrder } from "./group/messages.ts";
 
 /** What is to be done after one of the calls below. */
 export interface LocalOutcome {

@@ -1,7 +1,7 @@
 import { CRM_FEATURE_SET } from "../base/mod.ts";
 import type { ClusterNode } from "../controller/mod.ts";
 import type { RingQuorum } from "../ports/mod.ts";
-import type { LostMember } from "./group.ts";
+import type { LostMember } from "./group/group.ts";
 import { joinChanges, recordedWithoutQuorum } from "./join.ts";
 import type { Parts } from "./parts.ts";
 

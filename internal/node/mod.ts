@@ -1,6 +1,6 @@
-export type { Ground } from "./ground.ts";
-export * from "./local.ts";
+export type { Ground } from "./group/ground.ts";
 export { Node } from "./node.ts";
-export { Remoted, type RemotedEffect, type RemotedEvent } from "./remoted.ts";
+export { Remoted, type RemotedEffect, type RemotedEvent } from "./remote/remoted.ts";
 export { Timers } from "./timers.ts";
+export * from "./tools/local.ts";
 export type { NodeEffect, NodeEvent, NodeOptions, Peer } from "./types.ts";

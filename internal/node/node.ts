@@ -1,23 +1,23 @@
 import type { RingEvent } from "../ports/mod.ts";
-import { Changes } from "./changes.ts";
-import { cibRules } from "./cib-rules.ts";
 import { Effects } from "./effects.ts";
-import { Group } from "./group.ts";
-import { Inbox } from "./inbox.ts";
-import { clusterInfo } from "./info.ts";
+import { Changes } from "./group/changes.ts";
+import { cibRules } from "./group/cib-rules.ts";
+import { Group } from "./group/group.ts";
+import { Inbox } from "./group/inbox.ts";
+import type { GroupMessage, Offer } from "./group/messages.ts";
+import type { Applied } from "./group/replica.ts";
 import { Leadership } from "./leadership.ts";
 import { Leaving } from "./leaving.ts";
-import type { WatchCall } from "./local.ts";
 import { Membership } from "./membership.ts";
-import type { GroupMessage, Offer } from "./messages.ts";
 import { NodeNames } from "./names.ts";
 import type { Parts } from "./parts.ts";
-import type { Applied } from "./replica.ts";
-import { Requests } from "./requests.ts";
-import { Rooms } from "./rooms.ts";
+import { Rooms } from "./rooms/rooms.ts";
+import { clusterInfo } from "./tools/info.ts";
+import type { WatchCall } from "./tools/local.ts";
+import { Requests } from "./tools/requests.ts";
+import { Watchers } from "./tools/watchers.ts";
 import type { NodeEffect, NodeEvent, NodeOptions } from "./types.ts";
 import { Watchdog } from "./watchdog.ts";
-import { Watchers } from "./watchers.ts";
 
 /** How long changes wait for the members to agree before their clients are told. */
 const HELD_CHANGES_MS = 60_000;

@@ -1,16 +1,16 @@
-import type { Changes } from "./changes.ts";
 import type { Effects } from "./effects.ts";
-import type { Group } from "./group.ts";
+import type { Changes } from "./group/changes.ts";
+import type { Group } from "./group/group.ts";
 import type { Leadership } from "./leadership.ts";
 import type { Leaving } from "./leaving.ts";
-import type { ClusterInfo } from "./local.ts";
 import type { Membership } from "./membership.ts";
 import type { NodeNames } from "./names.ts";
-import type { Requests } from "./requests.ts";
-import type { Rooms } from "./rooms.ts";
+import type { Rooms } from "./rooms/rooms.ts";
+import type { ClusterInfo } from "./tools/local.ts";
+import type { Requests } from "./tools/requests.ts";
+import type { Watchers } from "./tools/watchers.ts";
 import type { NodeOptions } from "./types.ts";
 import type { Watchdog } from "./watchdog.ts";
-import type { Watchers } from "./watchers.ts";
 
 /** What a node is put together from: its parts find each other here. */
 export interface Parts {

@@ -2,8 +2,8 @@ import type { AgentId, RunOutcome } from "../executor/mod.ts";
 import type { FenceAgentInfo } from "../fencer/mod.ts";
 import type { LogLevel, RingEvent } from "../ports/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import type { Ground } from "./ground.ts";
-import type { LocalAnswer, LocalCommand, WatchCall, WatchLine } from "./local.ts";
+import type { Ground } from "./group/ground.ts";
+import type { LocalAnswer, LocalCommand, WatchCall, WatchLine } from "./tools/local.ts";
 import type { WatchdogOptions } from "./watchdog.ts";
 
 /** Who is on the other end of a local connection. */

@@ -98,7 +98,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "side-without-quorum-wins",
-    file: "node/replica.ts",
+    file: "node/group/replica.ts",
     // Two things stand against it: what is live with quorum goes first, and then the ground decides.
     from:
       "    if (quorate && !offer.quorate) continue;\n" +
@@ -108,20 +108,20 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "oldest-cib-wins",
-    file: "node/replica.ts",
+    file: "node/group/replica.ts",
     from: "  if (order !== 0) return order > 0;",
     to: "  if (order !== 0) return order < 0;",
   },
   {
     name: "held-changes-forgotten",
-    file: "node/outbox.ts",
+    file: "node/group/outbox.ts",
     from: "if (OUTLASTS.has(sent.message.reason)) this.#held.push(sent);",
     to: "if (OUTLASTS.has(sent.message.reason)) return;",
     kinds: ["engine-stands-still", "engine-dies", "resource-dies", ...CHANGES],
   },
   {
     name: "changes-applied-before-agreement",
-    file: "node/group.ts",
+    file: "node/group/group.ts",
     from: "    if (!this.synced) {\n      if (own)",
     to: "    if (!this.synced && own) {\n      if (own)",
     kinds: ["partition", "engine-dies", "engine-stands-still", ...CHANGES],

@@ -4,7 +4,7 @@ import { Executor, type ExecutorEvent, type RunOutcome } from "../../../internal
 import type { LocalOutcome } from "../../../internal/node/local-resources.ts";
 import type { LocalAnswer, NodeEffect } from "../../../internal/node/mod.ts";
 import { Remoted } from "../../../internal/node/mod.ts";
-import { RemoteLinks } from "../../../internal/node/remote-links.ts";
+import { RemoteLinks } from "../../../internal/node/remote/links.ts";
 import { parseXml, printXml } from "../../../internal/xml/mod.ts";
 
 const OPTIONS = {

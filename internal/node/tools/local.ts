@@ -8,7 +8,7 @@
  *
  * Who is asking is taken from the socket's peer credentials, never from the request.
  */
-import type { CibOperation } from "../cib/mod.ts";
+import type { CibOperation } from "../../cib/mod.ts";
 
 /** Every command with its request and its answer's value. */
 export interface LocalCalls {

@@ -3,7 +3,7 @@ import {
   nodeStatePath,
   nodeStateUpdate,
   transientAttributesPath,
-} from "../controller/mod.ts";
+} from "../../controller/mod.ts";
 
 function stateChange(name: string, up: boolean, origin: string): CibChange {
   const node = { uuid: name, name, remote: true };

@@ -1,5 +1,5 @@
-import { Attributes, type AttributesEffect, type AttributesEvent } from "../attributes/mod.ts";
-import { ExitCode } from "../base/mod.ts";
+import { Attributes, type AttributesEffect, type AttributesEvent } from "../../attributes/mod.ts";
+import { ExitCode } from "../../base/mod.ts";
 import {
   type ChangeReason,
   type CibChange,
@@ -10,30 +10,30 @@ import {
   findNodeState,
   type HistoryResult,
   parseTransitionKey,
-} from "../controller/mod.ts";
+} from "../../controller/mod.ts";
 import {
   Executor,
   type ExecutorEffect,
   type ExecutorEvent,
   type OperationResult,
   OpStatus,
-} from "../executor/mod.ts";
+} from "../../executor/mod.ts";
 import {
   type FenceRecord,
   type FenceResult,
   Fencer,
   type FencerEffect,
   type FencerEvent,
-} from "../fencer/mod.ts";
-import type { LogLevel } from "../ports/mod.ts";
-import { type Element, parseXml, printXml } from "../xml/mod.ts";
-import { Alerts } from "./alerts.ts";
-import { type LocalOutcome, LocalResources } from "./local-resources.ts";
-import type { GroupMessage, LocalOrder } from "./messages.ts";
-import type { NodeNames } from "./names.ts";
-import { RemoteLinks, type RemoteLinksOptions } from "./remote-links.ts";
-import type { ChangeDone } from "./requests.ts";
-import type { NodeEffect, NodeOptions } from "./types.ts";
+} from "../../fencer/mod.ts";
+import type { LogLevel } from "../../ports/mod.ts";
+import { type Element, parseXml, printXml } from "../../xml/mod.ts";
+import { Alerts } from "../alerts.ts";
+import type { GroupMessage, LocalOrder } from "../group/messages.ts";
+import { type LocalOutcome, LocalResources } from "../local-resources.ts";
+import type { NodeNames } from "../names.ts";
+import { RemoteLinks, type RemoteLinksOptions } from "../remote/links.ts";
+import type { ChangeDone } from "../tools/requests.ts";
+import type { NodeEffect, NodeOptions } from "../types.ts";
 
 /** What the rooms need of the node around them. */
 export interface RoomsLink {

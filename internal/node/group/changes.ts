@@ -1,11 +1,11 @@
-import { type CibStamp, formatLastWritten } from "../cib/mod.ts";
-import type { ChangeReason, CibChange, HistoryResult } from "../controller/mod.ts";
+import { type CibStamp, formatLastWritten } from "../../cib/mod.ts";
+import type { ChangeReason, CibChange, HistoryResult } from "../../controller/mod.ts";
+import type { Parts } from "../parts.ts";
+import type { ChangeDone } from "../tools/requests.ts";
+import type { Peer } from "../types.ts";
 import type { Ground } from "./ground.ts";
 import { changeRequests, type WireRequest } from "./messages.ts";
-import type { Parts } from "./parts.ts";
 import { withoutStatus } from "./replica.ts";
-import type { ChangeDone } from "./requests.ts";
-import type { Peer } from "./types.ts";
 
 const PERSIST_RETRY_MS = 1_000;
 

@@ -1,8 +1,8 @@
-import type { AttributeMessage } from "../attributes/mod.ts";
-import type { CibRequest, CibStamp } from "../cib/mod.ts";
-import type { ChangeReason, CibChange, HistoryResult } from "../controller/mod.ts";
-import type { FenceMessage } from "../fencer/mod.ts";
-import { parseXml, printXml } from "../xml/mod.ts";
+import type { AttributeMessage } from "../../attributes/mod.ts";
+import type { CibRequest, CibStamp } from "../../cib/mod.ts";
+import type { ChangeReason, CibChange, HistoryResult } from "../../controller/mod.ts";
+import type { FenceMessage } from "../../fencer/mod.ts";
+import { parseXml, printXml } from "../../xml/mod.ts";
 import type { Ground } from "./ground.ts";
 
 /** What a member tells of itself and its CIB when the group changed. */

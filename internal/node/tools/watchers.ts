@@ -1,5 +1,5 @@
-import { diffCib } from "../cib/mod.ts";
-import { type Element, printXml } from "../xml/mod.ts";
+import { diffCib } from "../../cib/mod.ts";
+import { type Element, printXml } from "../../xml/mod.ts";
 import type { ClusterInfo, FenceHistoryEntry, WatchCall, WatchLine } from "./local.ts";
 
 /** Connections that follow the cluster's state. */

@@ -1,6 +1,6 @@
-import type { RunOutcome } from "../executor/mod.ts";
-import { connectionLost, type LinkRun, type RemoteLink, succeeded } from "./remote-link.ts";
-import type { RemoteOutput } from "./remote-output.ts";
+import type { RunOutcome } from "../../executor/mod.ts";
+import { connectionLost, type LinkRun, type RemoteLink, succeeded } from "./link.ts";
+import type { RemoteOutput } from "./output.ts";
 
 const RETRY_MS = 1_000;
 /** Pings while a connection is up, and the silence after which it counts as lost. */

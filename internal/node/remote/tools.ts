@@ -1,7 +1,7 @@
-import type { LocalAnswer, LocalCommand, WatchCall, WatchLine } from "./local.ts";
-import type { RemoteLink } from "./remote-link.ts";
-import type { FromRemote, ToRemote } from "./remote-messages.ts";
-import type { Peer } from "./types.ts";
+import type { LocalAnswer, LocalCommand, WatchCall, WatchLine } from "../tools/local.ts";
+import type { Peer } from "../types.ts";
+import type { RemoteLink } from "./link.ts";
+import type { FromRemote, ToRemote } from "./messages.ts";
 
 /** Ids of what remote tools ask, apart from those of this node's own. */
 const FIRST_ID = 2 ** 40;

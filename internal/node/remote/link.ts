@@ -1,5 +1,5 @@
-import type { RunOutcome } from "../executor/mod.ts";
-import { LocalResources } from "./local-resources.ts";
+import type { RunOutcome } from "../../executor/mod.ts";
+import { LocalResources } from "../local-resources.ts";
 
 /** Where the connection to a remote node is. */
 export interface RemoteAddress {

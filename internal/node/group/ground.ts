@@ -1,5 +1,5 @@
-import { type CibVersion, cibVersion } from "../cib/mod.ts";
-import type { Element } from "../xml/mod.ts";
+import { type CibVersion, cibVersion } from "../../cib/mod.ts";
+import type { Element } from "../../xml/mod.ts";
 import type { Offer } from "./messages.ts";
 
 /**

@@ -1,5 +1,5 @@
-import type { ExecutorEvent, OperationResult } from "../executor/mod.ts";
-import type { LocalAnswer, LocalCommand, WatchCall, WatchLine } from "./local.ts";
+import type { ExecutorEvent, OperationResult } from "../../executor/mod.ts";
+import type { LocalAnswer, LocalCommand, WatchCall, WatchLine } from "../tools/local.ts";
 
 /** From the cluster node that drives a remote node. JSON in the frames of the connection. */
 export type ToRemote =

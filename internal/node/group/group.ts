@@ -1,13 +1,13 @@
-import type { ApplyOptions } from "../cib/mod.ts";
-import type { RingEvent, RingMember } from "../ports/mod.ts";
-import type { Element } from "../xml/mod.ts";
+import type { ApplyOptions } from "../../cib/mod.ts";
+import type { RingEvent, RingMember } from "../../ports/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+import type { ChangeDone } from "../tools/requests.ts";
+import type { NodeEffect } from "../types.ts";
 import { Reassembler, splitPayload } from "./chunks.ts";
 import type { Ground } from "./ground.ts";
 import { decodeMessage, encodeMessage, type GroupMessage, type Offer } from "./messages.ts";
 import { Outbox } from "./outbox.ts";
 import { type Applied, type MemberKey, memberKey, Replica } from "./replica.ts";
-import type { ChangeDone } from "./requests.ts";
-import type { NodeEffect } from "./types.ts";
 
 type ChangeMessage = Extract<GroupMessage, { kind: "change" }>;
 /** Messages that this layer deals with itself. */

@@ -1,6 +1,6 @@
-import { findNodeState } from "../controller/mod.ts";
-import { isConnection } from "../executor/mod.ts";
-import type { Element } from "../xml/mod.ts";
+import { findNodeState } from "../../controller/mod.ts";
+import { isConnection } from "../../executor/mod.ts";
+import type { Element } from "../../xml/mod.ts";
 
 /**
  * Connections that an engine of this node (`uuid`) held, as the CIB has it: their entries in its

@@ -1,9 +1,9 @@
-import { ExitCode } from "../base/mod.ts";
-import type { CibFailure } from "../cib/mod.ts";
-import type { ChangeReason } from "../controller/mod.ts";
+import { ExitCode } from "../../base/mod.ts";
+import type { CibFailure } from "../../cib/mod.ts";
+import type { ChangeReason } from "../../controller/mod.ts";
+import type { ChangeDone } from "../tools/requests.ts";
 import type { GroupMessage } from "./messages.ts";
 import type { Applied } from "./replica.ts";
-import type { ChangeDone } from "./requests.ts";
 
 type ChangeMessage = Extract<GroupMessage, { kind: "change" }>;
 

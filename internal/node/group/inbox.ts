@@ -1,8 +1,8 @@
-import type { AttributeMessage, AttributeRequest } from "../attributes/mod.ts";
-import { ExitCode } from "../base/mod.ts";
+import type { AttributeMessage, AttributeRequest } from "../../attributes/mod.ts";
+import { ExitCode } from "../../base/mod.ts";
+import type { Parts } from "../parts.ts";
 import type { OuterMessage } from "./group.ts";
 import type { LocalOrder } from "./messages.ts";
-import type { Parts } from "./parts.ts";
 
 /** What members say to each other beside changes of the CIB, and who of this node hears it. */
 export class Inbox {

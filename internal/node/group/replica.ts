@@ -1,4 +1,4 @@
-import { CRM_FEATURE_SET, ExitCode } from "../base/mod.ts";
+import { CRM_FEATURE_SET, ExitCode } from "../../base/mod.ts";
 import {
   type ApplyOptions,
   applyCibRequest,
@@ -8,9 +8,9 @@ import {
   cibVersion,
   compareVersions,
   diskDigest,
-} from "../cib/mod.ts";
-import type { RingMember } from "../ports/mod.ts";
-import { Element, parseXml, printXml } from "../xml/mod.ts";
+} from "../../cib/mod.ts";
+import type { RingMember } from "../../ports/mod.ts";
+import { Element, parseXml, printXml } from "../../xml/mod.ts";
 import { compareGrounds, type Ground, offeredVersion, ownGround } from "./ground.ts";
 import { fromWire, type Offer, type WireRequest } from "./messages.ts";
 

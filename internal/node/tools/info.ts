@@ -1,9 +1,9 @@
-import { cibVersion, formatVersion } from "../cib/mod.ts";
-import { clusterProperty } from "../controller/mod.ts";
-import type { RingQuorum } from "../ports/mod.ts";
-import type { Element } from "../xml/mod.ts";
+import { cibVersion, formatVersion } from "../../cib/mod.ts";
+import { clusterProperty } from "../../controller/mod.ts";
+import type { RingQuorum } from "../../ports/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+import type { NodeNames } from "../names.ts";
 import type { ClusterInfo } from "./local.ts";
-import type { NodeNames } from "./names.ts";
 
 interface Facts {
   self: { nodeId: number; name: string; uuid: string };

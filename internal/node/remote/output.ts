@@ -1,7 +1,7 @@
-import type { LogLevel } from "../ports/mod.ts";
-import type { RemoteLink } from "./remote-link.ts";
-import type { ToRemote } from "./remote-messages.ts";
-import type { NodeEffect } from "./types.ts";
+import type { LogLevel } from "../../ports/mod.ts";
+import type { NodeEffect } from "../types.ts";
+import type { RemoteLink } from "./link.ts";
+import type { ToRemote } from "./messages.ts";
 
 /** What the connections to remote nodes have the host do. */
 export class RemoteOutput {

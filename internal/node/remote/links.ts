@@ -1,30 +1,23 @@
-import { type CibChange, findNodeState } from "../controller/mod.ts";
+import { type CibChange, findNodeState } from "../../controller/mod.ts";
 import {
   type ExecutorEffect,
   type ExecutorEvent,
   type OperationResult,
   OpStatus,
   type RunOutcome,
-} from "../executor/mod.ts";
-import type { Element } from "../xml/mod.ts";
-import type { LocalAnswer, WatchLine } from "./local.ts";
-import type { LocalOutcome } from "./local-resources.ts";
-import type { LocalOrder } from "./messages.ts";
-import { RemoteLifecycle } from "./remote-lifecycle.ts";
-import {
-  connectionLost,
-  ended,
-  linkAddress,
-  newLink,
-  type RemoteLink,
-  succeeded,
-} from "./remote-link.ts";
-import { type FromRemote, readRemoteMessage } from "./remote-messages.ts";
-import { RemoteOutput } from "./remote-output.ts";
-import { downChanges, upChanges } from "./remote-state.ts";
-import { configuredParameters, heldConnections } from "./remote-takeover.ts";
-import { RemoteTools, type RemoteToolsOptions } from "./remote-tools.ts";
-import type { NodeEffect, NodeEvent } from "./types.ts";
+} from "../../executor/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+import type { LocalOrder } from "../group/messages.ts";
+import type { LocalOutcome } from "../local-resources.ts";
+import type { LocalAnswer, WatchLine } from "../tools/local.ts";
+import type { NodeEffect, NodeEvent } from "../types.ts";
+import { RemoteLifecycle } from "./lifecycle.ts";
+import { connectionLost, ended, linkAddress, newLink, type RemoteLink, succeeded } from "./link.ts";
+import { type FromRemote, readRemoteMessage } from "./messages.ts";
+import { RemoteOutput } from "./output.ts";
+import { downChanges, upChanges } from "./state.ts";
+import { configuredParameters, heldConnections } from "./takeover.ts";
+import { RemoteTools, type RemoteToolsOptions } from "./tools.ts";
 
 const NOT_RUNNING = 7;
 

@@ -1,4 +1,4 @@
-import { ExitCode } from "../base/mod.ts";
+import { ExitCode } from "../../base/mod.ts";
 import {
   Executor,
   type ExecutorEffect,
@@ -6,11 +6,11 @@ import {
   type ExecutorOptions,
   type OperationResult,
   type RunOutcome,
-} from "../executor/mod.ts";
-import type { LogLevel } from "../ports/mod.ts";
-import type { LocalAnswer, LocalCommand, WatchCall } from "./local.ts";
-import { type FromRemote, readRemoteMessage, type ToRemote } from "./remote-messages.ts";
-import type { NodeEffect, Peer } from "./types.ts";
+} from "../../executor/mod.ts";
+import type { LogLevel } from "../../ports/mod.ts";
+import type { LocalAnswer, LocalCommand, WatchCall } from "../tools/local.ts";
+import type { NodeEffect, Peer } from "../types.ts";
+import { type FromRemote, readRemoteMessage, type ToRemote } from "./messages.ts";
 
 /** Results kept while no cluster node is connected. */
 const MOST_RESULTS = 1_000;

@@ -1,4 +1,4 @@
-import { assert } from "../base/mod.ts";
+import { assert } from "../../base/mod.ts";
 
 /** The ring takes 1 MiB; the header and some room for the ring's own framing go off. */
 const LARGEST_CHUNK_BYTES = 1_000_000;

@@ -1,10 +1,13 @@
-import type { AttributeRequest, Attributes } from "../attributes/mod.ts";
-import { ExitCode } from "../base/mod.ts";
-import { CibFailures, formatVersion, upgradeCib } from "../cib/mod.ts";
-import { propertyChange } from "../controller/mod.ts";
-import type { FenceResult, Fencer, FencerEffect, FencerEvent } from "../fencer/mod.ts";
-import type { Element } from "../xml/mod.ts";
-import { parseXml, printXml } from "../xml/mod.ts";
+import type { AttributeRequest, Attributes } from "../../attributes/mod.ts";
+import { ExitCode } from "../../base/mod.ts";
+import { CibFailures, formatVersion, upgradeCib } from "../../cib/mod.ts";
+import { propertyChange } from "../../controller/mod.ts";
+import type { FenceResult, Fencer, FencerEffect, FencerEvent } from "../../fencer/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+import { parseXml, printXml } from "../../xml/mod.ts";
+import type { GroupMessage, LocalOrder, WireRequest } from "../group/messages.ts";
+import type { Replica } from "../group/replica.ts";
+import type { NodeEffect, Peer } from "../types.ts";
 import type {
   AttributeUpdateCall,
   CibCall,
@@ -16,9 +19,6 @@ import type {
   LocalReply,
   LocalRequest,
 } from "./local.ts";
-import type { GroupMessage, LocalOrder, WireRequest } from "./messages.ts";
-import type { Replica } from "./replica.ts";
-import type { NodeEffect, Peer } from "./types.ts";
 
 const NOT_CONNECTED: LocalFailure = {
   code: ExitCode.DISCONNECT,

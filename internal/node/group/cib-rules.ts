@@ -5,7 +5,7 @@ import {
   readableCib,
   upgradeCib,
   validateShared,
-} from "../cib/mod.ts";
+} from "../../cib/mod.ts";
 
 /** What the cluster's CIB must satisfy: its schema, and the rights of whoever changes it. */
 export const cibRules: ApplyOptions = {
