@@ -44,6 +44,12 @@ export function must(node: string, line: string): string {
   return ran.out;
 }
 
+/** Writes an executable file, an agent for example, on each of the nodes. */
+export function install(nodes: readonly string[], path: string, text: string): void {
+  writeFileSync(join(state, "fence/handed"), text);
+  for (const node of nodes) must(node, `install -D -m 755 /lab/handed ${path}`);
+}
+
 /** Until it is so; seconds that it took. */
 export async function until(what: string, test: () => boolean, limitS: number): Promise<number> {
   const begun = performance.now();

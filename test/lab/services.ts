@@ -50,8 +50,8 @@ chmod 755 /etc/init.d/labd /usr/lib/ocf/resource.d/lab/moody
 systemctl daemon-reload
 `;
 
-/** Starts machines and makes a cluster of them; two links each. */
-export async function makeCluster(stack: string, count: number): Promise<string[]> {
+/** Starts machines whose pcsd know each other. */
+export async function makeMachines(stack: string, count: number): Promise<string[]> {
   lab("down");
   const up = lab("up", stack, String(count));
   if (!up.ok) throw new Error(up.out);
@@ -68,6 +68,12 @@ export async function makeCluster(stack: string, count: number): Promise<string[
     () => on("node1", `pcs host auth ${nodes.join(" ")} -u hacluster -p lab`).ok,
     60,
   );
+  return nodes;
+}
+
+/** Starts machines and makes a cluster of them; two links each. */
+export async function makeCluster(stack: string, count: number): Promise<string[]> {
+  const nodes = await makeMachines(stack, count);
   const members = nodes.map((n) => `${n} addr=${n} addr=${n}-link1`).join(" ");
   must("node1", `pcs cluster setup test ${members}`);
   must("node1", "pcs cluster start --all --wait=90");
