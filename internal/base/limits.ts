@@ -8,6 +8,14 @@ export const Limits = {
   xmlDepth: 512,
   /** Largest number of attributes on one element. */
   xmlAttributes: 4096,
+  /** Length of an XPath expression: what one word of a command line can hold. */
+  xpathCharacters: 128 * 1024,
+  /** Operators in an XPath expression; a chain of them is evaluated by recursion. */
+  xpathOperators: 4_000,
+  /** Steps of one XPath evaluation, about a tenth of a second… */
+  xpathSteps: 3_000_000,
+  /** …and this many more for each element of the document. */
+  xpathStepsPerElement: 100,
   /** Instances of one clone, replicas of one bundle: more are refused by name. */
   instances: 10_000,
   /** Steps of a compiled pattern (rsc-pattern, target-pattern, `--pattern`): longer ones are refused. */

@@ -12,6 +12,7 @@ export const CibFailures = {
   perm: fail(ExitCode.NOPERM, "Operation not permitted", -1),
   noEntry: fail(ExitCode.NOSUCH, "No such file or directory", -2),
   noObject: fail(ExitCode.NOSUCH, "No such device or address", -6),
+  tooCostly: fail(ExitCode.INVALID_PARAM, "Argument list too long", -7),
   accessDenied: fail(ExitCode.INSUFFICIENT_PRIV, "Permission denied", -13),
   exists: fail(ExitCode.EXISTS, "File exists", -17),
   invalid: fail(ExitCode.SOFTWARE, "Invalid argument", -22),

@@ -1,5 +1,5 @@
 import { CRM_FEATURE_SET, err, ok, type Result } from "../base/mod.ts";
-import { Element, findXPath } from "../xml/mod.ts";
+import { Element, findXPath, XPathLimitError } from "../xml/mod.ts";
 import { sameElement } from "./compare.ts";
 import { Editor } from "./editor.ts";
 import { type CibFailure, CibFailures } from "./failure.ts";
@@ -31,6 +31,8 @@ interface Step {
   around?: Element;
 }
 
+type Applied = Result<CibOutcome, CibFailure & { output: Element | null }>;
+
 const DONE: Step = { failure: null };
 
 /**
@@ -44,7 +46,16 @@ export function applyCibRequest(
   cib: Element,
   request: CibRequest,
   options: ApplyOptions = {},
-): Result<CibOutcome, CibFailure & { output: Element | null }> {
+): Applied {
+  try {
+    return carryOut(cib, request, options);
+  } catch (error) {
+    if (!(error instanceof XPathLimitError)) throw error;
+    return err({ ...CibFailures.tooCostly, message: error.message, output: null });
+  }
+}
+
+function carryOut(cib: Element, request: CibRequest, options: ApplyOptions): Applied {
   const refuse = (failure: CibFailure, output: Element | null = null) =>
     err({ ...failure, output });
   const user = restrictedUser(request.user);

@@ -1,5 +1,5 @@
 import { Element } from "../tree.ts";
-import { compare, toBoolean, toNumber, toText } from "./convert.ts";
+import { compare, toBoolean, toNumber, toScalar, toText } from "./convert.ts";
 import { callFunction } from "./functions.ts";
 import { Attribute, type Document, select, type XNode } from "./nodes.ts";
 import type { Expr, Step } from "./parser.ts";
@@ -17,12 +17,16 @@ export interface Context {
 }
 
 export function evaluate(expr: Expr, context: Context): XValue {
+  const { budget } = context.document;
+  budget.spend(1);
   switch (expr.kind) {
     case "literal":
+      budget.spendOnText(expr.value);
+      return expr.value;
     case "number":
       return expr.value;
     case "negate":
-      return -toNumber(evaluate(expr.operand, context));
+      return -toNumber(toScalar(evaluate(expr.operand, context), budget));
     case "call":
       return callFunction(expr.name, expr.args, context, evaluate);
     case "binary":
@@ -32,6 +36,7 @@ export function evaluate(expr: Expr, context: Context): XValue {
       return applyPredicates(inDocumentOrder(nodes, context.document), expr.predicates, context);
     }
     case "path":
+      if (expr.start === "root") return absolutePath(expr, context);
       return path(expr.start, expr.steps, context);
   }
 }
@@ -44,21 +49,23 @@ function binary(operator: string, left: Expr, right: Expr, context: Context): XV
   }
   const a = evaluate(left, context);
   const b = evaluate(right, context);
+  const { budget } = context.document;
+  const number = (value: XValue): number => toNumber(toScalar(value, budget));
   switch (operator) {
     case "|":
       return inDocumentOrder([...new Set([...nodeSet(a), ...nodeSet(b)])], context.document);
     case "+":
-      return toNumber(a) + toNumber(b);
+      return number(a) + number(b);
     case "-":
-      return toNumber(a) - toNumber(b);
+      return number(a) - number(b);
     case "*":
-      return toNumber(a) * toNumber(b);
+      return number(a) * number(b);
     case "div":
-      return toNumber(a) / toNumber(b);
+      return number(a) / number(b);
     case "mod":
-      return toNumber(a) % toNumber(b);
+      return number(a) % number(b);
     default:
-      return compare(operator, a, b);
+      return compare(operator, a, b, budget);
   }
 }
 
@@ -72,6 +79,15 @@ function nodeSet(value: XValue): XNode[] {
   return value;
 }
 
+/** Walked once however often a predicate asks; each gets a copy, as node-sets are sorted in place. */
+function absolutePath(expr: Expr & { kind: "path" }, context: Context): XNode[] {
+  const { selected, budget } = context.document;
+  const nodes = selected.get(expr) ?? path("root", expr.steps, context);
+  selected.set(expr, nodes);
+  budget.spend(nodes.length);
+  return nodes.slice();
+}
+
 function path(start: Expr | "root" | "context", steps: Step[], context: Context): XNode[] {
   let nodes: XNode[];
   if (start === "root") nodes = [context.document];
@@ -81,12 +97,22 @@ function path(start: Expr | "root" | "context", steps: Step[], context: Context)
   return nodes;
 }
 
+const joined = new WeakMap<Step[], Step[]>();
+
 /** `//x` as one step below instead of all nodes and then their children, where that is the same. */
 function joinDescendants(steps: Step[]): Step[] {
+  if (steps.length < 2) return steps;
+  const known = joined.get(steps);
+  if (known !== undefined) return known;
   const out: Step[] = [];
+  joined.set(steps, out);
   for (const step of steps) {
     const before = out.at(-1);
-    const shorthand = before?.axis === "descendant-or-self" && before.predicates.length === 0;
+    const shorthand =
+      before?.axis === "descendant-or-self" &&
+      before.predicates.length === 0 &&
+      before.test.kind === "type" &&
+      before.test.type === "node";
     if (shorthand && step.axis === "child" && !step.predicates.some(positional)) {
       out[out.length - 1] = { ...step, axis: "descendant" };
     } else out.push(step);
@@ -135,6 +161,7 @@ function callsPosition(expr: Expr): boolean {
 const REVERSE = new Set(["ancestor", "ancestor-or-self", "preceding", "preceding-sibling"]);
 
 function walkStep(nodes: XNode[], step: Step, context: Context): XNode[] {
+  context.document.budget.spend(1 + nodes.length);
   if (nodes.length === 1) {
     const found = selectAll(nodes[0]!, step, context);
     return REVERSE.has(step.axis) ? found.reverse() : found;
@@ -154,6 +181,7 @@ function applyPredicates(nodes: XNode[], predicates: Expr[], context: Context): 
   let left = nodes;
   for (const predicate of predicates) {
     const size = left.length;
+    if (size === 0) break;
     left = left.filter((node, index) => {
       const inner = { document: context.document, node, position: index + 1, size };
       const value = evaluate(predicate, inner);
@@ -163,8 +191,22 @@ function applyPredicates(nodes: XNode[], predicates: Expr[], context: Context): 
   return left;
 }
 
+/** Sorting a node into its place takes about this many steps. */
+const SORT_STEPS = 8;
+
 function inDocumentOrder(nodes: XNode[], document: Document): XNode[] {
   if (nodes.length < 2) return nodes;
+  document.budget.spend(nodes.length * SORT_STEPS);
+  document.order ??= numbered(document);
+  const { order } = document;
+  const rank = (node: XNode): number => {
+    if (!(node instanceof Attribute)) return order.get(node) ?? 0;
+    return (order.get(node.parent) ?? 0) + 1 + node.parent.attributes.indexOf(node.name) / 2;
+  };
+  return nodes.sort((a, b) => rank(a) - rank(b));
+}
+
+function numbered(document: Document): Map<XNode, number> {
   const order = new Map<XNode, number>();
   let next = 0;
   const number = (element: Element): void => {
@@ -178,9 +220,5 @@ function inDocumentOrder(nodes: XNode[], document: Document): XNode[] {
   };
   order.set(document, next++);
   number(document.root);
-  const rank = (node: XNode): number => {
-    if (!(node instanceof Attribute)) return order.get(node) ?? 0;
-    return (order.get(node.parent) ?? 0) + 1 + node.parent.attributes.indexOf(node.name) / 2;
-  };
-  return nodes.sort((a, b) => rank(a) - rank(b));
+  return order;
 }

@@ -7,7 +7,8 @@ import { parseXPath } from "./parser.ts";
 /**
  * Elements that an XPath 1.0 expression selects in the document of `root`, in document order; an
  * attribute stands for its element. Null when the expression cannot be read or selects no nodes
- * by its nature (a number, a string, a truth value).
+ * by its nature (a number, a string, a truth value). Throws `XPathLimitError` when it is too much work:
+ * that must never pass for "no match", or a denying ACL would deny nothing.
  */
 export function findXPath(root: Element, expression: string): Element[] | null {
   const value = evaluateXPath(root, expression);

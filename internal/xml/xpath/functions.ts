@@ -1,5 +1,5 @@
 import { Element } from "../tree.ts";
-import { toBoolean, toNumber, toText } from "./convert.ts";
+import { toBoolean, toNumber, toScalar, toText } from "./convert.ts";
 import type { Context, XValue } from "./evaluate.ts";
 import { XPathSyntaxError } from "./lexer.ts";
 import { nodeName, type XNode } from "./nodes.ts";
@@ -17,33 +17,26 @@ const FUNCTIONS: Record<string, [number, number, Implementation]> = {
   name: [0, 1, ([a], c) => nameOf(a, c)],
   "local-name": [0, 1, ([a], c) => nameOf(a, c).replace(/^.*:/, "")],
   "namespace-uri": [0, 1, () => ""],
-  string: [0, 1, ([a], c) => toText(a ?? [c.node])],
-  concat: [2, Number.POSITIVE_INFINITY, (args) => args.map(toText).join("")],
-  "starts-with": [2, 2, ([a, b]) => toText(a!).startsWith(toText(b!))],
-  contains: [2, 2, ([a, b]) => toText(a!).includes(toText(b!))],
-  "substring-before": [2, 2, ([a, b]) => before(toText(a!), toText(b!))],
-  "substring-after": [2, 2, ([a, b]) => after(toText(a!), toText(b!))],
-  substring: [2, 3, (args) => substring(args)],
-  "string-length": [0, 1, ([a], c) => [...toText(a ?? [c.node])].length],
-  "normalize-space": [
-    0,
-    1,
-    ([a], c) =>
-      toText(a ?? [c.node])
-        .trim()
-        .replace(/\s+/g, " "),
-  ],
-  translate: [3, 3, ([a, b, c]) => translate(toText(a!), toText(b!), toText(c!))],
+  string: [0, 1, ([a], c) => textOf(a, c)],
+  concat: [2, Number.POSITIVE_INFINITY, (args, c) => args.map((a) => textOf(a, c)).join("")],
+  "starts-with": [2, 2, ([a, b], c) => textOf(a, c).startsWith(textOf(b, c))],
+  contains: [2, 2, ([a, b], c) => textOf(a, c).includes(textOf(b, c))],
+  "substring-before": [2, 2, ([a, b], c) => before(textOf(a, c), textOf(b, c))],
+  "substring-after": [2, 2, ([a, b], c) => after(textOf(a, c), textOf(b, c))],
+  substring: [2, 3, substring],
+  "string-length": [0, 1, ([a], c) => [...textOf(a, c)].length],
+  "normalize-space": [0, 1, ([a], c) => textOf(a, c).trim().replace(/\s+/g, " ")],
+  translate: [3, 3, ([a, from, to], c) => translate(textOf(a, c), textOf(from, c), textOf(to, c))],
   boolean: [1, 1, ([a]) => toBoolean(a!)],
   not: [1, 1, ([a]) => !toBoolean(a!)],
   true: [0, 0, () => true],
   false: [0, 0, () => false],
   lang: [1, 1, () => false],
-  number: [0, 1, ([a], c) => toNumber(a ?? [c.node])],
-  sum: [1, 1, ([a]) => nodes(a).reduce((sum, node) => sum + toNumber([node]), 0)],
-  floor: [1, 1, ([a]) => Math.floor(toNumber(a!))],
-  ceiling: [1, 1, ([a]) => Math.ceil(toNumber(a!))],
-  round: [1, 1, ([a]) => Math.round(toNumber(a!))],
+  number: [0, 1, ([a], c) => numberOf(a, c)],
+  sum: [1, 1, ([a], c) => nodes(a).reduce((sum, node) => sum + numberOf([node], c), 0)],
+  floor: [1, 1, ([a], c) => Math.floor(numberOf(a, c))],
+  ceiling: [1, 1, ([a], c) => Math.ceil(numberOf(a, c))],
+  round: [1, 1, ([a], c) => Math.round(numberOf(a, c))],
 };
 
 /** Calls one of the functions of XPath 1.0 (section 4). */
@@ -62,6 +55,17 @@ export function callFunction(
   return implementation(values, context);
 }
 
+/** An argument as a text; without one, the context node's. */
+function textOf(value: XValue | undefined, { node, document }: Context): string {
+  const text = toText(toScalar(value ?? [node], document.budget));
+  document.budget.spendOnText(text);
+  return text;
+}
+
+function numberOf(value: XValue | undefined, { node, document }: Context): number {
+  return toNumber(toScalar(value ?? [node], document.budget));
+}
+
 function nodes(value: XValue | undefined): XNode[] {
   if (!Array.isArray(value)) throw new XPathSyntaxError("a node-set is needed");
   return value;
@@ -74,10 +78,13 @@ function nameOf(value: XValue | undefined, context: Context): string {
 
 /** Elements whose `id` is one of the words. */
 function byIds(value: XValue, context: Context): XNode[] {
-  const texts = Array.isArray(value) ? value.map((node) => toText([node])) : [toText(value)];
+  const texts = Array.isArray(value)
+    ? value.map((node) => textOf([node], context))
+    : [toText(value)];
   const wanted = new Set(texts.flatMap((text) => text.split(/\s+/)));
   const found: Element[] = [];
   for (const element of context.document.root.walk()) {
+    context.document.budget.spend(4);
     if (wanted.has(element.get("id") ?? "")) found.push(element);
   }
   return found.filter((element) => element instanceof Element && element.id !== "");
@@ -94,19 +101,16 @@ function after(text: string, mark: string): string {
 }
 
 /** Characters are counted from 1, and the bounds are rounded numbers that may lie outside. */
-function substring([text, start, length]: Args): string {
-  const from = Math.round(toNumber(start!));
-  const to = length === undefined ? Number.POSITIVE_INFINITY : from + Math.round(toNumber(length));
-  return [...toText(text!)].filter((_, i) => i + 1 >= from && i + 1 < to).join("");
+function substring([text, start, length]: Args, context: Context): string {
+  const from = Math.round(numberOf(start, context));
+  const to =
+    length === undefined ? Number.POSITIVE_INFINITY : from + Math.round(numberOf(length, context));
+  return [...textOf(text, context)].filter((_, i) => i + 1 >= from && i + 1 < to).join("");
 }
 
 function translate(text: string, from: string, to: string): string {
-  const source = [...from];
   const target = [...to];
-  return [...text]
-    .map((character) => {
-      const at = source.indexOf(character);
-      return at < 0 ? character : (target[at] ?? "");
-    })
-    .join("");
+  // Reversed, because the first mention of a character counts.
+  const table = new Map([...from].map((each, at) => [each, target[at] ?? ""] as const).reverse());
+  return [...text].map((character) => table.get(character) ?? character).join("");
 }

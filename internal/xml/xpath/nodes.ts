@@ -1,5 +1,6 @@
 import { Comment, Element, type Node, Text } from "../tree.ts";
-import type { Axis, NodeTest } from "./parser.ts";
+import { Budget } from "./budget.ts";
+import type { Axis, Expr, NodeTest } from "./parser.ts";
 
 /** An attribute seen as a node: XPath selects those too. */
 export class Attribute {
@@ -13,11 +14,17 @@ export class Attribute {
   }
 }
 
-/** The node above the root element. */
+/** The node above the root element; it also holds what lasts for one evaluation. */
 export class Document {
   readonly root: Element;
+  readonly budget: Budget;
+  /** What absolute paths select, which is the same wherever they stand. */
+  readonly selected = new Map<Expr, XNode[]>();
+  /** Places in document order, once they are needed. */
+  order: Map<XNode, number> | null = null;
   constructor(root: Element) {
     this.root = root;
+    this.budget = new Budget(root);
   }
 }
 
@@ -33,9 +40,12 @@ function childrenOf(node: XNode): readonly Node[] {
   return node instanceof Element ? node.children : [];
 }
 
-export function stringValue(node: XNode): string {
-  if (node instanceof Attribute) return node.value;
-  return node instanceof Document ? node.root.text : node.text;
+export function stringValue(node: XNode, budget: Budget): string {
+  below(node, () => budget.spend(1));
+  const holder = node instanceof Document ? node.root : node;
+  const text = holder instanceof Attribute ? holder.value : holder.text;
+  budget.spendOnText(text);
+  return text;
 }
 
 export function nodeName(node: XNode): string {
@@ -46,6 +56,7 @@ export function nodeName(node: XNode): string {
 export function select(axis: Axis, test: NodeTest, from: XNode, document: Document): XNode[] {
   const out: XNode[] = [];
   const keep = (node: XNode): void => {
+    document.budget.spend(1);
     if (passes(test, node, axis)) out.push(node);
   };
   switch (axis) {
@@ -61,9 +72,7 @@ export function select(axis: Axis, test: NodeTest, from: XNode, document: Docume
       break;
     }
     case "attribute":
-      if (from instanceof Element) {
-        for (const [name, value] of from.entries()) keep(new Attribute(from, name, value));
-      }
+      if (from instanceof Element) attributesOf(from, test, keep);
       break;
     case "descendant-or-self":
       keep(from);
@@ -111,6 +120,15 @@ function passes(test: NodeTest, node: XNode, axis: Axis): boolean {
   }
 }
 
+function attributesOf(element: Element, test: NodeTest, keep: (node: XNode) => void): void {
+  if (test.kind === "name") {
+    const value = element.get(test.name);
+    if (value !== null) keep(new Attribute(element, test.name, value));
+    return;
+  }
+  for (const [name, value] of element.entries()) keep(new Attribute(element, name, value));
+}
+
 function below(node: XNode, keep: (node: XNode) => void): void {
   for (const child of childrenOf(node)) {
     keep(child);
@@ -127,6 +145,7 @@ function siblings(node: XNode, document: Document, direction: 1 | -1): XNode[] {
   if (parent === null || node instanceof Attribute) return [];
   const all = childrenOf(parent);
   const at = all.indexOf(node as Node);
+  document.budget.spend(1 + (at >> 4));
   return direction === 1 ? all.slice(at + 1) : all.slice(0, at).reverse();
 }
 

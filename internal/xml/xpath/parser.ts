@@ -1,3 +1,5 @@
+import { Limits } from "../../base/mod.ts";
+import { XPathLimitError } from "./budget.ts";
 import { type Token, tokenize, XPathSyntaxError } from "./lexer.ts";
 
 export const AXES = [
@@ -52,9 +54,20 @@ const PRECEDENCE = [
   ["*", "div", "mod"],
 ];
 
-/** Parses an XPath 1.0 expression; throws {@link XPathSyntaxError}. */
+/** Parses an XPath 1.0 expression; throws {@link XPathSyntaxError} or {@link XPathLimitError}. */
 export function parseXPath(source: string): Expr {
-  const parser = new Parser(tokenize(source));
+  if (source.length > Limits.xpathCharacters) {
+    throw new XPathLimitError(
+      `XPath expression is longer than ${Limits.xpathCharacters} characters: split it`,
+    );
+  }
+  const tokens = tokenize(source);
+  if (tokens.filter(({ kind }) => kind === "operator").length > Limits.xpathOperators) {
+    throw new XPathLimitError(
+      `XPath expression has more than ${Limits.xpathOperators} operators: split it`,
+    );
+  }
+  const parser = new Parser(tokens);
   const expr = parser.expression();
   parser.end();
   return expr;
