@@ -1,24 +1,74 @@
+import type { AttributesEffect, AttributesEvent } from "../attributes/mod.ts";
+import type { DcEffect, DcEvent } from "../controller/mod.ts";
+import type { ExecutorEffect, ExecutorEvent } from "../executor/mod.ts";
+import type { FencerEffect, FencerEvent } from "../fencer/mod.ts";
 import type { LogLevel } from "../ports/mod.ts";
+import type { ChangeMessage, GroupMessage } from "./group/messages.ts";
+import type { ChangeDone } from "./group/outbox.ts";
 import type { NodeEffect } from "./types.ts";
 
-/** What one step of a node has to be done, in order. */
+/** What the node carries out itself. */
+type InnerEffect =
+  | { type: "to-controller"; event: DcEvent }
+  | { type: "to-executor"; event: ExecutorEvent }
+  | { type: "to-fencer"; event: FencerEvent }
+  | { type: "to-attributes"; event: AttributesEvent }
+  | { type: "from-controller"; effect: DcEffect }
+  | { type: "from-executor"; effect: ExecutorEffect }
+  | { type: "from-fencer"; effect: FencerEffect }
+  | { type: "from-attributes"; effect: AttributesEffect }
+  | { type: "send"; message: GroupMessage }
+  | { type: "change"; message: Omit<ChangeMessage, "serial">; done: ChangeDone | null }
+  | { type: "resume"; resume: () => void };
+
+export type Effect = NodeEffect | InnerEffect;
+
+/** What every room asks for in the same words. */
+type CommonEffect = Extract<NodeEffect, { type: "set-timer" | "clear-timer" | "log" }>;
+
+/**
+ * The one queue of a node, which `Node.step` empties. Nothing is done when it is emitted, so no
+ * room is entered while another is at work. What follows from an effect comes before the next one.
+ */
 export class Effects {
-  #out: NodeEffect[] = [];
-  readonly #taken: (effect: NodeEffect) => boolean;
+  /** Emitted since one was last taken, in order. */
+  readonly #fresh: Effect[] = [];
+  /** The next one is at the end. */
+  readonly #waiting: Effect[] = [];
 
-  /** `taken`: an effect that somebody inside carries out himself. */
-  constructor(taken: (effect: NodeEffect) => boolean) {
-    this.#taken = taken;
+  emit(effect: Effect): void {
+    this.#fresh.push(effect);
   }
 
-  /** Starts the list of a step. */
-  begin(): NodeEffect[] {
-    this.#out = [];
-    return this.#out;
+  take(): Effect | undefined {
+    while (this.#fresh.length > 0) this.#waiting.push(this.#fresh.pop()!);
+    return this.#waiting.pop();
   }
 
-  emit(effect: NodeEffect): void {
-    if (!this.#taken(effect)) this.#out.push(effect);
+  /** For code that reads or changes state on which the effects emitted before it have a bearing. */
+  afterwards(resume: () => void): void {
+    this.emit({ type: "resume", resume });
+  }
+
+  toController(event: DcEvent): void {
+    this.emit({ type: "to-controller", event });
+  }
+
+  toExecutor(event: ExecutorEvent): void {
+    this.emit({ type: "to-executor", event });
+  }
+
+  toFencer(event: FencerEvent): void {
+    this.emit({ type: "to-fencer", event });
+  }
+
+  toAttributes(event: AttributesEvent): void {
+    this.emit({ type: "to-attributes", event });
+  }
+
+  /** To all members of the group, this one too. */
+  send(message: GroupMessage): void {
+    this.emit({ type: "send", message });
   }
 
   log(level: LogLevel, message: string): void {
@@ -31,5 +81,10 @@ export class Effects {
 
   clearTimer(id: string): void {
     this.emit({ type: "clear-timer", id });
+  }
+
+  /** A room's line of the log, or its timer, which finds the way back by `prefix`. */
+  common(prefix: string, effect: CommonEffect): void {
+    this.emit(effect.type === "log" ? effect : { ...effect, id: `${prefix}:${effect.id}` });
   }
 }

@@ -28,8 +28,8 @@ export class Leadership {
 
   /** The controller's state as the original names it. */
   get state(): string {
-    const { group, rooms } = this.#parts;
-    if (this.isDc) return rooms.dc.state;
+    const { controller, group } = this.#parts;
+    if (this.isDc) return controller.state;
     return group.synced ? "S_NOT_DC" : "S_PENDING";
   }
 
@@ -48,31 +48,31 @@ export class Leadership {
   }
 
   #set(name: string | null, agreement: Agreement | null): void {
-    const { effects, leaving, requests, rooms, watchers } = this.#parts;
+    const { effects, leaving, requests, watchers } = this.#parts;
     const self = this.#parts.options.nodeName;
     const was = this.#dcName;
     this.#dcName = name;
     if (name !== was) effects.log("notice", `Designated Controller is ${name ?? "nobody"}`);
     if (name !== self) {
-      if (was === self) rooms.controller({ type: "deposed" });
+      if (was === self) effects.toController({ type: "deposed" });
     } else if (agreement !== null) this.#start(was === self, agreement);
-    rooms.attribute({ type: "writer", name });
+    effects.toAttributes({ type: "writer", name });
     if (name !== null) {
       requests.askIdleAgain();
       leaving.askProbed();
     }
-    watchers.cluster(this.#parts.info());
+    watchers.cluster();
   }
 
   #start(sitting: boolean, agreement: Agreement): void {
-    const { membership, options, rooms } = this.#parts;
+    const { effects, fencer, membership, options } = this.#parts;
     const members = membership.nodes();
-    if (sitting) rooms.controller({ type: "integrating", members });
+    if (sitting) effects.toController({ type: "integrating", members });
     else {
       const ring = membership.quorum?.members ?? members.map((node) => node.nodeId);
       const { startedAtMs } = options;
-      rooms.controller({ type: "elected", members, ring, startedAtMs, ...agreement });
+      effects.toController({ type: "elected", members, ring, startedAtMs, ...agreement });
     }
-    rooms.recordFencing();
+    fencer.recordFencing();
   }
 }

@@ -41,16 +41,16 @@ export class Leaving {
 
   /** The scheduler sees the attribute, empties the node and then lets it go. */
   requestShutdown(): void {
-    const { effects, rooms, nowMs } = this.#parts;
+    const { attributes, effects, nowMs } = this.#parts;
     effects.clearTimer("node:stop-alone");
     // Of what nobody knows to run here nothing would be stopped: first the probes, for a while.
     if (!this.#probed) effects.setTimer("node:unprobed", STOP_UNPROBED_MS);
-    else rooms.setAttribute("shutdown", String(Math.floor(nowMs() / 1000)));
+    else attributes.set("shutdown", String(Math.floor(nowMs / 1000)));
   }
 
   /** Asks to be told when the DC has nothing left to do after we joined. */
   askProbed(): void {
-    if (!this.#probed) this.#parts.group.send({ kind: "wait-idle", token: this.#probedToken() });
+    if (!this.#probed) this.#parts.effects.send({ kind: "wait-idle", token: this.#probedToken() });
   }
 
   /** The DC has nothing left to do for those that asked with these tokens. */
@@ -73,7 +73,7 @@ export class Leaving {
   /** The cluster lets this node go. */
   leave(): void {
     if (!this.#stopping) this.#parts.effects.log("notice", "The cluster asks this node to stop");
-    this.#parts.rooms.execute({ type: "cancel-all" });
+    this.#parts.effects.toExecutor({ type: "cancel-all" });
     this.exit(ExitCode.OK, true);
   }
 

@@ -1,6 +1,6 @@
 import { CRM_FEATURE_SET } from "../base/mod.ts";
 import type { ClusterNode } from "../controller/mod.ts";
-import type { RingQuorum } from "../ports/mod.ts";
+import type { RingEvent, RingQuorum } from "../ports/mod.ts";
 import type { LostMember } from "./group/group.ts";
 import { joinChanges, recordedWithoutQuorum } from "./join.ts";
 import type { Parts } from "./parts.ts";
@@ -11,6 +11,7 @@ const QUORUM_SEEN_MS = 1_000;
 /** Who is in the ring and in the group, and what the rest of the node has to know of it. */
 export class Membership {
   readonly #parts: Parts;
+  #connected = false;
   #quorum: RingQuorum | null = null;
   /** Since this engine was started its partition had quorum. */
   #quorumSeen = false;
@@ -23,6 +24,11 @@ export class Membership {
 
   constructor(parts: Parts) {
     this.#parts = parts;
+  }
+
+  /** To the ring's daemon. */
+  get connected(): boolean {
+    return this.#connected;
   }
 
   /** Null without a ring. */
@@ -38,8 +44,16 @@ export class Membership {
 
   // --- The ring -------------------------------------------------------------------------------
 
+  /** Said again when corosync.conf was read anew: nodes may have come or gone. */
+  ringFound(hello: Extract<RingEvent, { type: "hello" }>): void {
+    const { effects, names } = this.#parts;
+    names.configure(hello.nodes);
+    if (!this.#connected) effects.log("info", `Connected to the ring as node ${hello.nodeId}`);
+    this.#connected = true;
+  }
+
   ringChanged(quorum: RingQuorum): void {
-    const { effects, names, rooms, watchdog, watchers } = this.#parts;
+    const { effects, names, watchdog, watchers } = this.#parts;
     const before = this.#quorum;
     this.#quorum = quorum;
     watchdog?.quorum(quorum);
@@ -49,24 +63,31 @@ export class Membership {
       const members = quorum.members.length;
       effects.log("notice", `Quorum ${quorum.quorate ? "acquired" : "lost"} (${members} members)`);
     }
-    rooms.controller({ type: "quorum", quorate: quorum.quorate, ring: quorum.members });
+    effects.toController({ type: "quorum", quorate: quorum.quorate, ring: quorum.members });
     if (quorum.quorate && !this.#quorumSeen) {
       this.#quorumSeen = true;
       // Mostly quorum comes with new members, and all join anew with them.
       effects.setTimer("node:quorum-seen", QUORUM_SEEN_MS);
     }
-    watchers.cluster(this.#parts.info());
+    watchers.cluster();
   }
 
-  ringLost(): void {
+  ringLost(reason: string): void {
+    const { effects, group, leadership, requests, watchdog, watchers } = this.#parts;
+    if (this.#connected) effects.log("error", `Lost the connection to the ring: ${reason}`);
+    this.#connected = false;
     this.#quorum = null;
-    this.#parts.watchdog?.quorum(null);
+    watchdog?.quorum(null);
+    group.disconnected();
+    requests.disconnected();
+    leadership.lost();
+    watchers.cluster();
   }
 
   #tellRing(before: number[], now: number[]): void {
-    const { names, rooms } = this.#parts;
+    const { alerts, effects, names } = this.#parts;
     const tell = (nodeId: number, state: "member" | "lost"): void => {
-      rooms.alerts.node(names.byId(nodeId), state);
+      alerts.node(names.byId(nodeId), state);
     };
     for (const nodeId of now) if (!before.includes(nodeId)) tell(nodeId, "member");
     for (const nodeId of before) {
@@ -74,20 +95,21 @@ export class Membership {
       tell(nodeId, "lost");
       const { name } = names.byId(nodeId);
       this.#crashed.delete(name);
-      rooms.attribute({ type: "gone", name });
+      effects.toAttributes({ type: "gone", name });
     }
   }
 
   /** What was recorded of this node before there was quorum is said again, unless all joined since. */
   quorumSeen(): void {
-    const { group, info } = this.#parts;
-    if (group.synced && recordedWithoutQuorum(group.replica.cib, info().uuid)) this.#join(false);
+    const { group, options } = this.#parts;
+    const uuid = String(options.nodeId);
+    if (group.synced && recordedWithoutQuorum(group.replica.cib, uuid)) this.#join(false);
   }
 
   // --- The group ------------------------------------------------------------------------------
 
   lost(members: LostMember[]): void {
-    const { effects, group, leadership, names, requests, rooms } = this.#parts;
+    const { effects, group, leadership, names, requests } = this.#parts;
     for (const { nodeId, nodeDown, crashed } of members) {
       const node = names.byId(nodeId);
       if (crashed) this.#crashed.add(node.name);
@@ -96,34 +118,37 @@ export class Membership {
       const how = nodeDown ? "node is gone" : "engine is gone";
       effects.log("warning", `Lost ${node.name}: ${how}`);
       requests.lost(node.name);
-      rooms.controller({ type: "left", node, nodeDown, members: this.nodes() });
+      effects.toController({ type: "left", node, nodeDown, members: this.nodes() });
     }
     if (!group.synced) return;
     this.#tellRooms();
     const dcLeft = !this.nodes().some((node) => node.name === leadership.dcName);
     if (!dcLeft) return;
-    leadership.elect({ fresh: false, joining: false });
+    effects.afterwards(() => leadership.elect({ fresh: false, joining: false }));
     // Nobody came, so nobody agrees anew: the members join the next DC by themselves.
-    this.#join(false);
+    effects.afterwards(() => this.#join(false));
   }
 
   agreed(fresh: boolean, replaced: boolean): void {
-    const { effects, group, leadership, leaving, names, rooms, watchers } = this.#parts;
+    const { attributes, effects, fencer, group, inbox, leadership, leaving, names, watchers } =
+      this.#parts;
     effects.clearTimer("node:held");
     for (const [nodeId, offer] of group.offers()) {
       names.learn(nodeId, offer.name);
       names.engineChanged(nodeId, this.#nowS());
-      rooms.returned(offer.name);
+      fencer.returned(offer.name);
     }
     const first = this.#joinedAt === 0;
     if (first) this.#joinedAt = this.#nowS();
-    if (replaced) watchers.replaced(group.replica.cib);
-    rooms.configurationChanged();
+    if (replaced) watchers.replaced();
+    inbox.configurationChanged();
     this.#tellRooms();
-    leadership.elect({ fresh, joining: true });
-    this.#join(first);
-    if (replaced && leadership.isDc) rooms.rewriteAttributes();
-    if (leaving.stopping) leaving.requestShutdown();
+    effects.afterwards(() => leadership.elect({ fresh, joining: true }));
+    effects.afterwards(() => {
+      this.#join(first);
+      if (replaced && leadership.isDc) attributes.request({ task: "refresh" });
+      if (leaving.stopping) leaving.requestShutdown();
+    });
   }
 
   /** Attribute manager and fencer know their peers by name. */
@@ -139,32 +164,29 @@ export class Membership {
   }
 
   #tellMembers(members: ClusterNode[]): void {
-    const { rooms } = this.#parts;
-    rooms.attribute({
+    const { effects } = this.#parts;
+    effects.toAttributes({
       type: "members",
       members: members.map(({ name, uuid }) => ({ name, id: uuid })),
       crashed: [...this.#crashed],
     });
-    rooms.fence({ type: "members", names: members.map((node) => node.name) });
+    effects.toFencer({ type: "members", names: members.map((node) => node.name) });
   }
 
   /** Writes this node's state and history into the CIB that was agreed on. */
   #join(first: boolean): void {
-    const { group, leaving, names, options, rooms } = this.#parts;
+    const { attributes, executor, group, leaving, names, options, remotes } = this.#parts;
     const { cib } = group.replica;
     const self = names.byId(options.nodeId);
-    if (first) {
-      const { local, remotes } = rooms;
-      remotes.takeOver(cib, self.uuid, (resource) => local.adopt(resource));
-    }
-    const history = rooms.local.history();
+    if (first) remotes.takeOver(cib, self.uuid, (resource) => executor.local.adopt(resource));
+    const history = executor.local.history();
     const changes = joinChanges(cib, self, this.#joinedAt, history, first, this.#quorumSeen);
     this.#parts.changes.own("join", changes, null, null);
-    rooms.setAttribute("#feature-set", CRM_FEATURE_SET);
-    if (!leaving.stopping) rooms.setAttribute("shutdown", null);
+    attributes.set("#feature-set", CRM_FEATURE_SET);
+    if (!leaving.stopping) attributes.set("shutdown", null);
   }
 
   #nowS(): number {
-    return Math.floor(this.#parts.nowMs() / 1000);
+    return Math.floor(this.#parts.nowMs / 1000);
   }
 }

@@ -1,363 +1,191 @@
+import type { RunOutcome } from "../executor/mod.ts";
 import type { RingEvent } from "../ports/mod.ts";
-import { Effects } from "./effects.ts";
-import { Changes } from "./group/changes.ts";
-import { cibRules } from "./group/cib-rules.ts";
-import { Group } from "./group/group.ts";
-import { Inbox } from "./group/inbox.ts";
-import type { GroupMessage, Offer } from "./group/messages.ts";
-import type { Applied } from "./group/replica.ts";
-import { Leadership } from "./leadership.ts";
-import { Leaving } from "./leaving.ts";
-import { Membership } from "./membership.ts";
-import { NodeNames } from "./names.ts";
-import type { Parts } from "./parts.ts";
-import { Rooms } from "./rooms/rooms.ts";
-import { clusterInfo } from "./tools/info.ts";
-import type { WatchCall } from "./tools/local.ts";
-import { Requests } from "./tools/requests.ts";
-import { Watchers } from "./tools/watchers.ts";
+import type { Element } from "../xml/mod.ts";
+import type { Effect } from "./effects.ts";
+import { Parts } from "./parts.ts";
 import type { NodeEffect, NodeEvent, NodeOptions } from "./types.ts";
-import { Watchdog } from "./watchdog.ts";
-
-/** How long changes wait for the members to agree before their clients are told. */
-const HELD_CHANGES_MS = 60_000;
-
-type ChangeMessage = Extract<GroupMessage, { kind: "change" }>;
 
 /**
  * One cluster node: the pure rooms put together. Events in, effects out; no clock, socket, file or
  * process of its own, so that the simulator runs the same code as the engine.
  */
 export class Node {
-  readonly #options: NodeOptions;
-  readonly #names: NodeNames;
-  readonly #group: Group;
-  readonly #rooms: Rooms;
-  readonly #requests: Requests;
-  readonly #watchers: Watchers;
-  readonly #watchdog: Watchdog | null;
-  readonly #membership: Membership;
-  readonly #leadership: Leadership;
-  readonly #leaving: Leaving;
-  readonly #inbox: Inbox;
-  readonly #changes: Changes;
-  /** Tools of remote nodes are answered by way of their connection. */
-  readonly #effects = new Effects(
-    (effect) =>
-      (effect.type === "answer" && this.#rooms.remotes.answer(effect.id, effect.answer)) ||
-      (effect.type === "watch-line" && this.#rooms.remotes.line(effect.id, effect.line)),
-  );
-  #nowMs: number;
-  #connected = false;
+  readonly #parts: Parts;
 
   constructor(options: NodeOptions) {
-    this.#options = options;
-    this.#nowMs = options.startedAtMs;
-    this.#names = new NodeNames(options.nodes);
-    this.#group = this.#newGroup();
-    this.#rooms = this.#newRooms();
-    const effects = this.#effects;
-    this.#watchdog =
-      options.watchdog === null
-        ? null
-        : new Watchdog(options.watchdog, options.leftovers, {
-            emit: (effect) => effects.emit(effect),
-            setTimer: (delayMs) => effects.setTimer("node:watchdog", delayMs),
-          });
-    this.#rooms.alerts.configure(options.cib);
-    this.#watchers = new Watchers((id, line) => effects.emit({ type: "watch-line", id, line }));
-    this.#requests = this.#newRequests();
-    const parts = this.#parts();
-    this.#membership = new Membership(parts);
-    this.#leadership = new Leadership(parts);
-    this.#leaving = new Leaving(parts);
-    this.#inbox = new Inbox(parts);
-    this.#changes = new Changes(parts);
-  }
-
-  #parts(): Parts {
-    const changes = () => this.#changes;
-    const leadership = () => this.#leadership;
-    const leaving = () => this.#leaving;
-    const membership = () => this.#membership;
-    return {
-      options: this.#options,
-      names: this.#names,
-      group: this.#group,
-      rooms: this.#rooms,
-      requests: this.#requests,
-      watchers: this.#watchers,
-      watchdog: this.#watchdog,
-      effects: this.#effects,
-      get changes() {
-        return changes();
-      },
-      get leadership() {
-        return leadership();
-      },
-      get leaving() {
-        return leaving();
-      },
-      get membership() {
-        return membership();
-      },
-      nowMs: () => this.#nowMs,
-      info: () => this.#info(),
-    };
-  }
-
-  #newGroup(): Group {
-    const { nodeId, pid } = this.#options;
-    return new Group({ nodeId, pid }, this.#options, cibRules, {
-      emit: (effect) => this.#effects.emit(effect),
-      self: () => this.#describe(),
-      quorate: () => this.#membership.quorum?.quorate ?? false,
-      lost: (members) => this.#membership.lost(members),
-      agreed: (fresh, replaced) => this.#membership.agreed(fresh, replaced),
-      changed: (from, message, applied) => this.#onChanged(from, message, applied),
-      message: (from, message) => this.#inbox.message(from, message),
-    });
-  }
-
-  #newRooms(): Rooms {
-    return new Rooms(this.#options, this.#names, {
-      cib: () => this.cib,
-      nowMs: () => this.#nowMs,
-      isDc: () => this.#leadership.isDc,
-      emit: (effect) => this.#effects.emit(effect),
-      send: (message) => this.#group.send(message),
-      change: (reason, changes, result, done) => this.#changes.own(reason, changes, result, done),
-      fenceReply: (result) => this.#requests.fenceReply(result),
-      deviceDone: (effect) => this.#requests.deviceDone(effect),
-      listDone: (effect) => this.#requests.listDone(effect),
-      fencingChanged: () => this.#watchers.fencing(this.#requests.history()),
-      exit: (code) => this.#leaving.exit(code),
-      starveWatchdog: () => this.#watchdog?.fenced(),
-      remoteTools: {
-        request: (id, command, body, peer) => this.#requests.handle(id, command, body, peer),
-        requestGone: (id) => this.#requests.gone(id),
-        watch: (id, what) => this.#watch(id, what),
-        watchGone: (id) => this.#watchers.remove(id),
-      },
-    });
+    this.#parts = new Parts(options);
   }
 
   /** The CIB held; read only. */
-  get cib() {
-    return this.#group.replica.cib;
+  get cib(): Element {
+    return this.#parts.cib;
   }
 
   get dcState(): string {
-    return this.#leadership.state;
+    return this.#parts.leadership.state;
   }
 
   /** This member and its peers hold the same CIB. */
   get synced(): boolean {
-    return this.#group.synced;
+    return this.#parts.group.synced;
   }
 
   /** Changes of this node that are ordered, held back or written, and not answered. */
   get waitingChanges(): number {
-    return this.#group.outbox.waiting;
+    return this.#parts.group.outbox.waiting;
   }
 
   get dcName(): string | null {
-    return this.#leadership.dcName;
+    return this.#parts.leadership.dcName;
   }
 
   /** Takes one event; gives what is to be done, in order. `nowMs` is the wall clock. */
   step(event: NodeEvent, nowMs: number): NodeEffect[] {
-    const todo = this.#effects.begin();
-    this.#nowMs = nowMs;
-    if (!this.#leaving.exited) {
-      this.#take(event);
-      this.#changes.persist();
+    const { changes, effects, leaving } = this.#parts;
+    const todo: NodeEffect[] = [];
+    if (leaving.exited) return todo;
+    this.#parts.nowMs = nowMs;
+    this.#take(event);
+    effects.afterwards(() => changes.persist());
+    for (let effect = effects.take(); effect !== undefined; effect = effects.take()) {
+      this.#carryOut(effect, todo);
     }
     return todo;
   }
 
+  /** What is for the world goes to `todo`. */
+  #carryOut(effect: Effect, todo: NodeEffect[]): void {
+    const { attributes, controller, executor, fencer, group, remotes } = this.#parts;
+    switch (effect.type) {
+      case "to-controller":
+        return controller.step(effect.event);
+      case "to-executor":
+        return executor.step(effect.event);
+      case "to-fencer":
+        return fencer.step(effect.event);
+      case "to-attributes":
+        return attributes.step(effect.event);
+      case "from-controller":
+        return controller.translate(effect.effect);
+      case "from-executor":
+        return executor.translate(effect.effect);
+      case "from-fencer":
+        return fencer.translate(effect.effect);
+      case "from-attributes":
+        return attributes.translate(effect.effect);
+      case "send":
+        return group.send(effect.message);
+      case "change":
+        return group.change(effect.message, effect.done);
+      case "resume":
+        return effect.resume();
+      // Tools of remote nodes are answered by way of their connection.
+      case "answer":
+        if (!remotes.answer(effect.id, effect.answer)) todo.push(effect);
+        return;
+      case "watch-line":
+        if (!remotes.line(effect.id, effect.line)) todo.push(effect);
+        return;
+      default:
+        todo.push(effect);
+    }
+  }
+
   #take(event: NodeEvent): void {
+    const { changes, effects, leaving, remotes, requests, watchdog, watchers } = this.#parts;
     switch (event.type) {
       case "start":
-        this.#watchdog?.start();
-        return;
+        return watchdog?.start();
       case "ring":
-        this.#onRing(event.event);
-        return;
+        return this.#onRing(event.event);
       case "request":
-        this.#requests.handle(event.id, event.command, event.body, event.peer);
-        return;
+        return requests.handle(event.id, event.command, event.body, event.peer);
       case "request-gone":
-        this.#requests.gone(event.id);
-        return;
+        return requests.gone(event.id);
       case "watch":
-        this.#watch(event.id, event.what);
-        return;
+        return watchers.add(event.id, event.what);
       case "watch-gone":
-        this.#watchers.remove(event.id);
-        return;
+        return watchers.remove(event.id);
       case "timer":
-        this.#onTimer(event.id);
-        return;
+        return this.#onTimer(event.id);
       case "scheduled":
-        this.#rooms.controller(event);
-        return;
+        return effects.toController(event);
       case "persisted":
-        this.#changes.persisted(event.sequence, event.error);
-        return;
+        return changes.persisted(event.sequence, event.error);
       case "run-done":
-        this.#rooms.runDone(event.run, event.outcome);
-        return;
+        return this.#onRunDone(event.run, event.outcome);
       case "unit-changed":
-        this.#rooms.execute(event);
-        return;
+        return effects.toExecutor(event);
       case "remote":
-        this.#rooms.remotes.event(event.link, event.event);
-        return;
+        return remotes.event(event.link, event.event);
       case "stop":
-        this.#leaving.stop();
-        return;
+        return leaving.stop();
     }
   }
-
-  #watch(id: number, what: WatchCall): void {
-    const state = { cib: this.cib, info: this.#info(), fencing: this.#requests.history() };
-    this.#watchers.add(id, what, state);
-  }
-
-  // --- The ring and the group -----------------------------------------------------------------
 
   #onRing(event: RingEvent): void {
+    const { group, membership } = this.#parts;
     switch (event.type) {
       case "hello":
-        // Said again when corosync.conf was read anew: nodes may have come or gone.
-        this.#names.configure(event.nodes);
-        if (this.#connected) return;
-        this.#connected = true;
-        this.#effects.log("info", `Connected to the ring as node ${event.nodeId}`);
-        return;
+        return membership.ringFound(event);
       case "membership":
-        this.#group.membership(event);
-        if (!this.#group.synced) this.#effects.setTimer("node:held", HELD_CHANGES_MS);
-        this.#watchers.cluster(this.#info());
-        return;
+        return group.membership(event);
       case "message":
-        this.#group.payload(event.from, event.payload);
-        return;
+        return group.payload(event.from, event.payload);
       case "quorum":
-        this.#membership.ringChanged(event.quorum);
-        return;
+        return membership.ringChanged(event.quorum);
       case "closed":
-        this.#onClosed(event.reason);
-        return;
+        return membership.ringLost(event.reason);
     }
   }
 
-  #onClosed(reason: string): void {
-    if (this.#connected) this.#effects.log("error", `Lost the connection to the ring: ${reason}`);
-    this.#connected = false;
-    this.#membership.ringLost();
-    this.#group.disconnected();
-    this.#requests.disconnected();
-    this.#effects.setTimer("node:held", HELD_CHANGES_MS);
-    this.#leadership.lost();
-    this.#watchers.cluster(this.#info());
+  /** A run's id begins with whose it is. */
+  #onRunDone(run: string, outcome: RunOutcome): void {
+    const { alerts, effects } = this.#parts;
+    const event = { type: "run-done" as const, run: run.slice(2), outcome };
+    if (run.startsWith("al/")) alerts.done(run, outcome);
+    else if (run.startsWith("x/")) effects.toExecutor(event);
+    else effects.toFencer(event);
   }
 
-  #describe(): Pick<Offer, "name" | "isDc" | "stopping" | "ageS"> {
-    const ageS = Math.floor((this.#nowMs - this.#options.startedAtMs) / 1000);
-    const { nodeName } = this.#options;
-    const { isDc } = this.#leadership;
-    return { name: nodeName, isDc, stopping: this.#leaving.stopping, ageS };
-  }
-
-  #onChanged(from: number, message: ChangeMessage, applied: Applied): void {
-    const by = this.#names.byId(from).name;
-    if (applied.changed) this.#watchers.changed(applied.before, applied.after);
-    if (applied.configChanged) this.#rooms.configurationChanged();
-    if (message.result !== undefined)
-      this.#rooms.controller({ type: "result", result: message.result });
-    else if (message.reason === "join") this.#rooms.controller({ type: "joined", node: by });
-    else if (applied.changed)
-      this.#rooms.controller({ type: "cib-changed", reason: message.reason, by });
-    if (applied.failure !== null && message.reason !== "client") {
-      this.#effects.log(
-        "error",
-        `A ${message.reason} change of ${by} failed: ${applied.failure.message}`,
-      );
-    }
-  }
-
-  // --- What the tools see -----------------------------------------------------------------------
-
-  #newRequests(): Requests {
-    return new Requests({
-      replica: this.#group.replica,
-      attributes: this.#rooms.attributes,
-      fencer: this.#rooms.fencer,
-      nodeName: this.#options.nodeName,
-      nowMs: () => this.#nowMs,
-      info: () => this.#info(),
-      emit: (effect) => this.#effects.emit(effect),
-      send: (message) => this.#group.send(message),
-      change: (requests, peer, done) => this.#changes.ofClient(requests, peer, done),
-      attributeRequest: (request) => this.#rooms.attribute({ type: "request", request }),
-      fencerEvent: (event) => this.#rooms.fence(event),
-      setTimer: (id, delayMs) => this.#effects.setTimer(id, delayMs),
-      clearTimer: (id) => this.#effects.clearTimer(id),
-      stop: () => this.#leaving.stop(),
-    });
-  }
-
-  #info() {
-    const { nodeId, nodeName, clusterName, pid, startedAtMs } = this.#options;
-    return clusterInfo({
-      self: { nodeId, name: nodeName, uuid: String(nodeId) },
-      clusterName,
-      pid,
-      startedAt: Math.floor(startedAtMs / 1000),
-      dc: this.#leadership.dcName,
-      quorum: this.#membership.quorum,
-      state: this.#stateName(),
-      engines: this.#group.members.map((member) => member.nodeId),
-      names: this.#names,
-      cib: this.cib,
-    });
-  }
-
-  #stateName() {
-    if (!this.#connected) return "disconnected" as const;
-    if (this.#leaving.stopping) return "stopping" as const;
-    return this.#group.synced ? ("running" as const) : ("starting" as const);
-  }
-
-  // --- Timers ----------------------------------------------------------------------------------
-
+  /** A timer's id begins with whose it is. */
   #onTimer(id: string): void {
-    if (this.#rooms.timer(id)) return;
-    if (id.startsWith("wait:")) this.#requests.timedOut(id);
-    else this.#onOwnTimer(id.slice("node:".length));
+    const { effects, remotes, requests } = this.#parts;
+    const colon = id.indexOf(":");
+    const event = { type: "timer" as const, id: id.slice(colon + 1) };
+    switch (id.slice(0, colon)) {
+      case "dc":
+        return effects.toController(event);
+      case "x":
+        return effects.toExecutor(event);
+      case "f":
+        return effects.toFencer(event);
+      case "a":
+        return effects.toAttributes(event);
+      case "r":
+        return remotes.timer(event.id);
+      case "wait":
+        return requests.timedOut(id);
+      case "node":
+        return this.#onOwnTimer(event.id);
+    }
   }
 
   #onOwnTimer(id: string): void {
+    const { group, leaving, membership, watchdog } = this.#parts;
     switch (id) {
       case "persist":
-        this.#group.outbox.retry();
-        return;
+        return group.outbox.retry();
       case "watchdog":
-        this.#watchdog?.due();
-        return;
+        return watchdog?.due();
       case "quorum-seen":
-        this.#membership.quorumSeen();
-        return;
+        return membership.quorumSeen();
       case "held":
-        this.#group.outbox.refuseHeld();
-        return;
+        return group.outbox.refuseHeld();
       case "stop-alone":
       case "unprobed":
       case "escalate":
-        this.#leaving.timer(id);
-        return;
+        return leaving.timer(id);
     }
   }
 }

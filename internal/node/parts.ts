@@ -1,32 +1,73 @@
-import type { Effects } from "./effects.ts";
-import type { Changes } from "./group/changes.ts";
-import type { Group } from "./group/group.ts";
-import type { Leadership } from "./leadership.ts";
-import type { Leaving } from "./leaving.ts";
-import type { Membership } from "./membership.ts";
-import type { NodeNames } from "./names.ts";
-import type { Rooms } from "./rooms/rooms.ts";
-import type { ClusterInfo } from "./tools/local.ts";
-import type { Requests } from "./tools/requests.ts";
-import type { Watchers } from "./tools/watchers.ts";
-import type { NodeOptions } from "./types.ts";
-import type { Watchdog } from "./watchdog.ts";
+import type { Element } from "../xml/mod.ts";
+import { Alerts } from "./alerts.ts";
+import { Effects } from "./effects.ts";
+import { Changes } from "./group/changes.ts";
+import { Group } from "./group/group.ts";
+import { Inbox } from "./group/inbox.ts";
+import { Leadership } from "./leadership.ts";
+import { Leaving } from "./leaving.ts";
+import { Membership } from "./membership.ts";
+import { NodeNames } from "./names.ts";
+import type { RemoteLinks } from "./remote/links.ts";
+import { AttributesRoom } from "./rooms/attributes.ts";
+import { ControllerRoom } from "./rooms/controller.ts";
+import { ExecutorRoom } from "./rooms/executor.ts";
+import { FencerRoom } from "./rooms/fencer.ts";
+import { remoteLinks } from "./rooms/remotes.ts";
+import { Requests } from "./tools/requests.ts";
+import { Watchers } from "./tools/watchers.ts";
+import type { NodeEffect, NodeOptions } from "./types.ts";
+import { Watchdog } from "./watchdog.ts";
 
-/** What a node is put together from: its parts find each other here. */
-export interface Parts {
+/** What a node is put together from: its parts find each other, and the queue of effects, here. */
+export class Parts {
   readonly options: NodeOptions;
-  readonly names: NodeNames;
-  readonly group: Group;
-  readonly rooms: Rooms;
-  readonly requests: Requests;
-  readonly watchers: Watchers;
-  readonly watchdog: Watchdog | null;
-  readonly effects: Effects;
-  readonly membership: Membership;
-  readonly leadership: Leadership;
-  readonly leaving: Leaving;
-  readonly changes: Changes;
   /** The wall clock at this step. */
-  nowMs(): number;
-  info(): ClusterInfo;
+  nowMs: number;
+  readonly effects = new Effects();
+  readonly names: NodeNames;
+
+  readonly group: Group;
+  readonly changes: Changes;
+  readonly inbox = new Inbox(this);
+
+  readonly membership = new Membership(this);
+  readonly leadership = new Leadership(this);
+  readonly leaving: Leaving;
+
+  readonly controller: ControllerRoom;
+  readonly executor: ExecutorRoom;
+  readonly fencer: FencerRoom;
+  readonly attributes: AttributesRoom;
+  readonly remotes: RemoteLinks;
+  readonly alerts: Alerts;
+  readonly watchdog: Watchdog | null;
+
+  readonly requests = new Requests(this);
+  readonly watchers = new Watchers(this);
+
+  constructor(options: NodeOptions) {
+    this.options = options;
+    this.nowMs = options.startedAtMs;
+    this.names = new NodeNames(options.nodes);
+    this.group = new Group(this);
+    this.changes = new Changes(this);
+    this.leaving = new Leaving(this);
+    this.controller = new ControllerRoom(this);
+    this.executor = new ExecutorRoom(this);
+    this.fencer = new FencerRoom(this);
+    this.attributes = new AttributesRoom(this);
+    this.remotes = remoteLinks(this);
+    const emit = (effect: NodeEffect): void => this.effects.emit(effect);
+    const { utcOffsetMinutes, watchdog, leftovers } = options;
+    this.alerts = new Alerts({ utcOffsetMinutes, emit, nowMs: () => this.nowMs });
+    this.alerts.configure(options.cib);
+    const setTimer = (delayMs: number): void => this.effects.setTimer("node:watchdog", delayMs);
+    this.watchdog = watchdog && new Watchdog(watchdog, leftovers, { emit, setTimer });
+  }
+
+  /** The CIB held; read only. */
+  get cib(): Element {
+    return this.group.replica.cib;
+  }
 }

@@ -1,10 +1,10 @@
 import { type CibStamp, formatLastWritten } from "../../cib/mod.ts";
 import type { ChangeReason, CibChange, HistoryResult } from "../../controller/mod.ts";
 import type { Parts } from "../parts.ts";
-import type { ChangeDone } from "../tools/requests.ts";
 import type { Peer } from "../types.ts";
 import type { Ground } from "./ground.ts";
 import { changeRequests, type WireRequest } from "./messages.ts";
+import type { ChangeDone } from "./outbox.ts";
 import { withoutStatus } from "./replica.ts";
 
 const PERSIST_RETRY_MS = 1_000;
@@ -28,19 +28,20 @@ export class Changes {
     done: ChangeDone | null,
   ): void {
     const requests = changeRequests(changes, this.#stamp("hacluster", "hacluster"));
-    const message = { kind: "change" as const, reason, requests };
-    this.#parts.group.change(result === null ? message : { ...message, result }, done);
+    const message = { kind: "change" as const, reason, requests, ...(result && { result }) };
+    this.#parts.effects.emit({ type: "change", message, done });
   }
 
   ofClient(requests: WireRequest[], peer: Peer, done: ChangeDone): void {
     const stamp = this.#stamp(peer.user, peer.user);
     const stamped = requests.map((request) => ({ ...request, stamp }));
-    this.#parts.group.change({ kind: "change", reason: "client", requests: stamped }, done);
+    const message = { kind: "change", reason: "client", requests: stamped } as const;
+    this.#parts.effects.emit({ type: "change", message, done });
   }
 
   #stamp(client: string, user: string): CibStamp {
     const { nowMs, options } = this.#parts;
-    const lastWritten = formatLastWritten(nowMs(), options.utcOffsetMinutes);
+    const lastWritten = formatLastWritten(nowMs, options.utcOffsetMinutes);
     return { origin: options.nodeName, client, user, lastWritten };
   }
 

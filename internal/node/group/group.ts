@@ -1,15 +1,20 @@
-import type { ApplyOptions } from "../../cib/mod.ts";
 import type { RingEvent, RingMember } from "../../ports/mod.ts";
-import type { Element } from "../../xml/mod.ts";
-import type { ChangeDone } from "../tools/requests.ts";
-import type { NodeEffect } from "../types.ts";
+import type { Parts } from "../parts.ts";
 import { Reassembler, splitPayload } from "./chunks.ts";
-import type { Ground } from "./ground.ts";
-import { decodeMessage, encodeMessage, type GroupMessage, type Offer } from "./messages.ts";
-import { Outbox } from "./outbox.ts";
-import { type Applied, type MemberKey, memberKey, Replica } from "./replica.ts";
+import { cibRules } from "./cib-rules.ts";
+import {
+  type ChangeMessage,
+  decodeMessage,
+  encodeMessage,
+  type GroupMessage,
+  type Offer,
+} from "./messages.ts";
+import { type ChangeDone, Outbox } from "./outbox.ts";
+import { type MemberKey, memberKey, Replica } from "./replica.ts";
 
-type ChangeMessage = Extract<GroupMessage, { kind: "change" }>;
+/** How long changes wait for the members to agree before their clients are told. */
+const HELD_CHANGES_MS = 60_000;
+
 /** Messages that this layer deals with itself. */
 type InnerMessage = Extract<GroupMessage, { kind: "offer" | "image" | "change" }>;
 export type OuterMessage = Exclude<GroupMessage, InnerMessage>;
@@ -22,22 +27,6 @@ export interface LostMember {
   crashed: boolean;
 }
 
-export interface GroupHandler {
-  emit(effect: NodeEffect): void;
-  /** What only this node knows of itself, for its offer. */
-  self(): Pick<Offer, "name" | "isDc" | "stopping" | "ageS">;
-  /** Whether the ring has quorum now. */
-  quorate(): boolean;
-  /** Engines went away. Those that are left may still have to agree. */
-  lost(members: LostMember[]): void;
-  /** All members hold the same CIB. `fresh`: none of them was running before. */
-  agreed(fresh: boolean, replaced: boolean): void;
-  /** A change was applied, at the same point of the order on all members. */
-  changed(from: number, message: ChangeMessage, applied: Applied): void;
-  /** Any other message, from ourselves too; also while the members are not agreed. */
-  message(from: number, message: OuterMessage): void;
-}
-
 /**
  * The engines of the cluster as one group: an ordered stream of messages with the CIB replicated
  * under it. Whoever is above it sees agreed members and applied changes.
@@ -45,7 +34,7 @@ export interface GroupHandler {
 export class Group {
   readonly replica: Replica;
   readonly outbox = new Outbox();
-  #handler: GroupHandler;
+  readonly #parts: Parts;
   /** Our key in the group, once the ring has told it. */
   #self: MemberKey;
   readonly #nodeId: number;
@@ -56,18 +45,14 @@ export class Group {
   #quorate: boolean;
   #number = 0;
 
-  constructor(
-    self: RingMember,
-    held: { cib: Element; ground: Ground | null },
-    options: ApplyOptions,
-    handler: GroupHandler,
-  ) {
-    this.#self = memberKey(self);
-    this.#nodeId = self.nodeId;
-    this.#handler = handler;
-    this.replica = new Replica(held.cib, held.ground, options);
+  constructor(parts: Parts) {
+    const { nodeId, pid, cib, ground } = parts.options;
+    this.#parts = parts;
+    this.#self = memberKey({ nodeId, pid });
+    this.#nodeId = nodeId;
+    this.replica = new Replica(cib, ground, cibRules);
     // A node that was fenced while it was cut off finds on its disk what it changed there.
-    this.#quorate = held.ground === null && held.cib.get("have-quorum") !== "0";
+    this.#quorate = ground === null && cib.get("have-quorum") !== "0";
   }
 
   get members(): readonly RingMember[] {
@@ -88,7 +73,7 @@ export class Group {
   send(message: GroupMessage): void {
     this.#number += 1;
     for (const payload of splitPayload(encodeMessage(message), this.#number)) {
-      this.#handler.emit({ type: "multicast", payload });
+      this.#parts.effects.emit({ type: "multicast", payload });
     }
   }
 
@@ -98,6 +83,7 @@ export class Group {
   }
 
   membership(event: Extract<RingEvent, { type: "membership" }>): void {
+    const { effects, membership, watchers } = this.#parts;
     this.#members = event.members;
     for (const member of event.left) this.#reassembler.drop(memberKey(member));
     const wasSynced = this.synced;
@@ -114,10 +100,14 @@ export class Group {
         nodeDown: reason === "nodedown" && !nodes.has(nodeId),
         crashed: reason === "procdown",
       }));
-      this.#handler.lost(lost);
+      membership.lost(lost);
     }
-    if (offering) this.#offer();
-    else if (!wasSynced) this.#agree();
+    if (offering) effects.afterwards(() => this.#offer());
+    else if (!wasSynced) effects.afterwards(() => this.#agree());
+    effects.afterwards(() => {
+      if (!this.synced) effects.setTimer("node:held", HELD_CHANGES_MS);
+      watchers.cluster();
+    });
   }
 
   disconnected(): void {
@@ -125,6 +115,7 @@ export class Group {
     this.#reassembler.clear();
     this.replica.disconnected();
     this.outbox.disconnected();
+    this.#parts.effects.setTimer("node:held", HELD_CHANGES_MS);
   }
 
   payload(from: RingMember, payload: Uint8Array): void {
@@ -143,15 +134,18 @@ export class Group {
         this.#change(from, message);
         break;
       default:
-        this.#handler.message(from.nodeId, message);
+        this.#parts.inbox.message(from.nodeId, message);
     }
   }
 
   #offer(): void {
-    const described = this.replica.describe();
+    const { leadership, leaving, nowMs, options } = this.#parts;
     const offer = {
-      ...described,
-      ...this.#handler.self(),
+      ...this.replica.describe(),
+      name: options.nodeName,
+      isDc: leadership.isDc,
+      stopping: leaving.stopping,
+      ageS: Math.floor((nowMs - options.startedAtMs) / 1000),
       live: this.#live,
       quorate: this.#quorate,
     };
@@ -168,11 +162,11 @@ export class Group {
   #agreed(replaced: boolean): void {
     const fresh = [...this.replica.offers.values()].every((offer) => !offer.live);
     this.#live = true;
-    this.#quorate = this.#handler.quorate();
+    this.#quorate = this.#parts.membership.quorum?.quorate ?? false;
     if (this.#quorate) this.replica.confirmed();
     if (replaced) this.outbox.replaced();
-    this.#handler.agreed(fresh, replaced);
-    for (const message of this.outbox.release()) this.send(message);
+    this.#parts.membership.agreed(fresh, replaced);
+    for (const message of this.outbox.release()) this.#parts.effects.send(message);
   }
 
   #change(from: RingMember, message: ChangeMessage): void {
@@ -181,10 +175,10 @@ export class Group {
       if (own) this.outbox.dropped(message.serial);
       return;
     }
-    const quorate = this.#handler.quorate();
+    const quorate = this.#parts.membership.quorum?.quorate ?? false;
     const applied = this.replica.apply(message.requests, quorate);
     if (applied.changed && !quorate) this.#quorate = false;
     this.outbox.applied(own ? message.serial : null, applied);
-    this.#handler.changed(from.nodeId, message, applied);
+    this.#parts.inbox.changed(from.nodeId, message, applied);
   }
 }

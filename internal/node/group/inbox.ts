@@ -2,9 +2,10 @@ import type { AttributeMessage, AttributeRequest } from "../../attributes/mod.ts
 import { ExitCode } from "../../base/mod.ts";
 import type { Parts } from "../parts.ts";
 import type { OuterMessage } from "./group.ts";
-import type { LocalOrder } from "./messages.ts";
+import type { ChangeMessage, LocalOrder } from "./messages.ts";
+import type { Applied } from "./replica.ts";
 
-/** What members say to each other beside changes of the CIB, and who of this node hears it. */
+/** What members say to each other, and who of this node hears it. */
 export class Inbox {
   readonly #parts: Parts;
 
@@ -12,29 +13,51 @@ export class Inbox {
     this.#parts = parts;
   }
 
+  /** A change was applied, at the same point of the order on all members. */
+  changed(from: number, { reason, result }: ChangeMessage, applied: Applied): void {
+    const { effects, names, watchers } = this.#parts;
+    const by = names.byId(from).name;
+    if (applied.changed) watchers.changed(applied.before, applied.after);
+    if (applied.configChanged) this.configurationChanged();
+    if (result !== undefined) effects.toController({ type: "result", result });
+    else if (reason === "join") effects.toController({ type: "joined", node: by });
+    else if (applied.changed) effects.toController({ type: "cib-changed", reason, by });
+    if (applied.failure !== null && reason !== "client") {
+      effects.log("error", `A ${reason} change of ${by} failed: ${applied.failure.message}`);
+    }
+  }
+
+  configurationChanged(): void {
+    const { alerts, cib, effects, executor } = this.#parts;
+    alerts.configure(cib);
+    effects.toFencer({ type: "cib", cib });
+    executor.configure();
+  }
+
+  /** Any other message, from ourselves too; also while the members are not agreed. */
   message(from: number, message: OuterMessage): void {
-    const { leaving, names, options, requests, rooms } = this.#parts;
+    const { effects, executor, leaving, names, options, requests } = this.#parts;
     const sender = names.byId(from).name;
     if ("to" in message && message.to !== null && message.to !== options.nodeName) return;
     switch (message.kind) {
       case "attributes":
-        rooms.attribute({ type: "message", from: sender, message: message.message });
+        effects.toAttributes({ type: "message", from: sender, message: message.message });
         this.#confirmAttribute(sender, message.message);
         return;
       case "fencer":
-        rooms.fence({ type: "message", from: sender, message: message.message });
+        effects.toFencer({ type: "message", from: sender, message: message.message });
         return;
       case "execute":
-        rooms.executeAction(message.action, message.transitionKey);
+        executor.executeAction(message.action, message.transitionKey);
         return;
       case "acknowledge":
-        rooms.controller({ ...message, type: "acknowledged", node: sender });
+        effects.toController({ ...message, type: "acknowledged", node: sender });
         return;
       case "shutdown":
         leaving.leave();
         return;
       case "wait-idle":
-        rooms.controller({ type: "wait-idle", token: message.token });
+        effects.toController({ type: "wait-idle", token: message.token });
         return;
       case "idle":
         leaving.idle(message.tokens);
@@ -55,33 +78,33 @@ export class Inbox {
         this.#done(sender, message.token, message.error);
         return;
       case "fence-cleanup":
-        rooms.fence({ type: "history-cleanup", target: message.node });
+        effects.toFencer({ type: "history-cleanup", target: message.node });
         return;
     }
   }
 
   #tellStatus(to: string | null, token: string): void {
-    const { group, leadership, options } = this.#parts;
+    const { effects, leadership, options } = this.#parts;
     const { isDc, state } = leadership;
     if (to === null && !isDc) return;
-    group.send({ kind: "status", token, node: options.nodeName, state, isDc });
+    effects.send({ kind: "status", token, node: options.nodeName, state, isDc });
   }
 
   #order(order: LocalOrder, token: string | null): void {
-    const { group, rooms } = this.#parts;
-    rooms.order(order, (error) => {
-      if (token !== null) group.send({ kind: "done", token, error });
+    const { effects, executor } = this.#parts;
+    executor.order(order, (error) => {
+      if (token !== null) effects.send({ kind: "done", token, error });
     });
   }
 
   /** A change of an attribute has taken effect here, for which a tool waits. */
   #confirmAttribute(sender: string, message: AttributeMessage): void {
-    const { group, options } = this.#parts;
+    const { effects, options } = this.#parts;
     const request = message["request"] as AttributeRequest | undefined;
     const wait = request?.wait;
     if (wait === undefined) return;
     if (wait.for === "local" && sender !== options.nodeName) return;
-    group.send({ kind: "done", token: wait.token, error: null });
+    effects.send({ kind: "done", token: wait.token, error: null });
   }
 
   #done(sender: string, token: string, error: string | null): void {

@@ -57,6 +57,8 @@ export type GroupMessage =
   | { kind: "done"; token: string; error: string | null }
   | { kind: "fence-cleanup"; node: string | null };
 
+export type ChangeMessage = Extract<GroupMessage, { kind: "change" }>;
+
 /** What a tool on one node asks of the executor of another. */
 export type LocalOrder =
   | { order: "history-delete"; resource: string; node?: string }

@@ -1,11 +1,14 @@
 import { ExitCode } from "../../base/mod.ts";
 import type { CibFailure } from "../../cib/mod.ts";
 import type { ChangeReason } from "../../controller/mod.ts";
-import type { ChangeDone } from "../tools/requests.ts";
-import type { GroupMessage } from "./messages.ts";
+import type { Element } from "../../xml/mod.ts";
+import type { ChangeMessage } from "./messages.ts";
 import type { Applied } from "./replica.ts";
 
-type ChangeMessage = Extract<GroupMessage, { kind: "change" }>;
+/** Called when a change was applied, and is durable if need be, or when it failed. */
+export type ChangeDone = (
+  result: { output: Element | null; changed: boolean } | { failure: CibFailure },
+) => void;
 
 interface Sent {
   message: ChangeMessage;

@@ -1,13 +1,14 @@
-import type { AttributeRequest, Attributes } from "../../attributes/mod.ts";
+import type { AttributeRequest } from "../../attributes/mod.ts";
 import { ExitCode } from "../../base/mod.ts";
 import { CibFailures, formatVersion, upgradeCib } from "../../cib/mod.ts";
 import { propertyChange } from "../../controller/mod.ts";
-import type { FenceResult, Fencer, FencerEffect, FencerEvent } from "../../fencer/mod.ts";
+import type { FenceResult, FencerEffect } from "../../fencer/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { parseXml, printXml } from "../../xml/mod.ts";
-import type { GroupMessage, LocalOrder, WireRequest } from "../group/messages.ts";
-import type { Replica } from "../group/replica.ts";
-import type { NodeEffect, Peer } from "../types.ts";
+import type { LocalOrder, WireRequest } from "../group/messages.ts";
+import type { Parts } from "../parts.ts";
+import type { Peer } from "../types.ts";
+import { clusterInfo } from "./info.ts";
 import type {
   AttributeUpdateCall,
   CibCall,
@@ -34,30 +35,6 @@ const TIMED_OUT: LocalFailure = {
 const PEER_TIMEOUT_MS = 30_000;
 const STONITH_TIMEOUT_MS = 120_000;
 
-/** What the tools' requests need of the node that they came to. */
-export interface RequestContext {
-  replica: Replica;
-  attributes: Attributes;
-  fencer: Fencer;
-  nodeName: string;
-  /** The wall clock. */
-  nowMs(): number;
-  info(): ClusterInfo;
-  emit(effect: NodeEffect): void;
-  send(message: GroupMessage): void;
-  /** Multicasts requests; `done` is called when they were applied, and are durable if need be. */
-  change(requests: WireRequest[], client: Peer, done: ChangeDone): void;
-  attributeRequest(request: AttributeRequest): void;
-  fencerEvent(event: FencerEvent): void;
-  setTimer(id: string, delayMs: number): void;
-  clearTimer(id: string): void;
-  stop(): void;
-}
-
-export type ChangeDone = (
-  result: { output: Element | null; changed: boolean } | { failure: LocalFailure },
-) => void;
-
 type Finish<K extends LocalCommand> = (answer: LocalAnswer<K>) => void;
 
 interface Waiting {
@@ -71,21 +48,21 @@ interface Waiting {
 
 /** Answers the tools. What cannot be answered at once waits under a token for an event. */
 export class Requests {
-  #context: RequestContext;
+  #parts: Parts;
   /** Requests that were not answered yet. */
   #open = new Set<number>();
   /** What waits for other nodes, by token; also the id of its timer. */
   #waiting = new Map<string, Waiting>();
   #counter = 0;
 
-  constructor(context: RequestContext) {
-    this.#context = context;
+  constructor(parts: Parts) {
+    this.#parts = parts;
   }
 
   handle(id: number, command: LocalCommand, body: unknown, peer: Peer): void {
     this.#open.add(id);
     const finish: Finish<LocalCommand> = (answer) => {
-      if (this.#open.delete(id)) this.#context.emit({ type: "answer", id, answer });
+      if (this.#open.delete(id)) this.#parts.effects.emit({ type: "answer", id, answer });
     };
     const request = typeof body === "object" && body !== null ? body : {};
     try {
@@ -113,7 +90,7 @@ export class Requests {
       attributeUpdate: (call) => this.#attributeUpdate(call, peer, finish),
       attributeQuery: (call) => finish(this.#attributeQuery(call, peer)),
       attributeClearFailures: (call) => {
-        this.#context.attributeRequest(clearRequest(call, peer));
+        this.#parts.attributes.request(clearRequest(call, peer));
         done();
       },
       historyDelete: (call) => {
@@ -137,18 +114,18 @@ export class Requests {
         const token = this.#wait(finish, PEER_TIMEOUT_MS);
         const client = `stonith_admin.${peer.pid}`;
         const target = text(call.node);
-        this.#context.fencerEvent({ type: "confirm", requestId: token, target, client });
+        this.#parts.effects.toFencer({ type: "confirm", requestId: token, target, client });
       },
       fenceHistory: (call) => finish({ ok: true, value: { entries: this.history(call.node) } }),
       fenceHistoryCleanup: (call) => {
-        this.#context.send({ kind: "fence-cleanup", node: call.node ?? null });
+        this.#parts.effects.send({ kind: "fence-cleanup", node: call.node ?? null });
         done();
       },
       fenceDevices: (call) => finish(this.#fenceDevices(call.target)),
       fenceDeviceAction: (call) => this.#deviceAction(call, finish),
       shutdown: () => {
         if (peer.remote !== undefined) throw new BadRequest("not possible from a remote node");
-        this.#context.stop();
+        this.#parts.leaving.stop();
         done();
       },
     };
@@ -175,7 +152,7 @@ export class Requests {
       user: peer.user,
       ...(input === undefined ? {} : { input }),
     };
-    const { replica } = this.#context;
+    const { replica } = this.#parts.group;
     if (call.operation === "query") {
       const result = replica.query(wire);
       if (!result.ok) {
@@ -190,14 +167,14 @@ export class Requests {
       finish(failed(CibFailures.schemaUnchanged));
       return;
     }
-    this.#context.change([wire], peer, (result) => {
+    this.#parts.changes.ofClient([wire], peer, (result) => {
       if ("failure" in result) return finish(failed(result.failure));
       finish({ ok: true, value: this.#cibReply(result.output, result.changed) });
     });
   }
 
   #cibReply(output: Element | null, changed: boolean): LocalReply<"cib"> {
-    const version = formatVersion(this.#context.replica.version);
+    const version = formatVersion(this.#parts.group.replica.version);
     return {
       output: output === null ? null : printXml(output, { pretty: true }),
       changed,
@@ -207,23 +184,23 @@ export class Requests {
 
   /** A history was deleted by hand: as with the original, a property says when that was last done. */
   #noteRefresh(peer: Peer): void {
-    const seconds = String(Math.floor(this.#context.nowMs() / 1000));
-    const change = propertyChange(this.#context.replica.cib, { "last-lrm-refresh": seconds });
+    const seconds = String(Math.floor(this.#parts.nowMs / 1000));
+    const change = propertyChange(this.#parts.group.replica.cib, { "last-lrm-refresh": seconds });
     if (change === null) return;
     const { input, ...rest } = change;
-    this.#context.change([{ ...rest, input: printXml(input) }], peer, () => {});
+    this.#parts.changes.ofClient([{ ...rest, input: printXml(input) }], peer, () => {});
   }
 
   #removeNode(call: LocalRequest<"removeNode">, peer: Peer, finish: Finish<"removeNode">): void {
     const name = text(call.node);
-    const { peers } = this.#context.info();
+    const { peers } = clusterInfo(this.#parts);
     const known = peers.find((entry) => entry.name === name);
     if (known?.engine === true) {
       const message = `Node ${name} is a member of the cluster`;
       finish(failed({ code: ExitCode.UNSAFE, message, legacy: -1 }));
       return;
     }
-    this.#context.attributeRequest({
+    this.#parts.attributes.request({
       ...attributeRequest({ name: "", value: null, kind: "update" }, peer),
       task: "peer-remove",
       nodes: [name],
@@ -233,7 +210,7 @@ export class Requests {
       { operation: "delete", xpath: `/cib/configuration/nodes/node[@uname=${quoted}]` },
       { operation: "delete", xpath: `/cib/status/node_state[@uname=${quoted}]` },
     ];
-    this.#context.change(requests, peer, (result) => {
+    this.#parts.changes.ofClient(requests, peer, (result) => {
       finish("failure" in result ? failed(result.failure) : { ok: true, value: {} });
     });
   }
@@ -243,21 +220,21 @@ export class Requests {
   #attributeUpdate(call: AttributeUpdateCall, peer: Peer, finish: Finish<"attributeUpdate">): void {
     const request = this.#forRemote(attributeRequest(call, peer), peer);
     if (call.wait !== "local" && call.wait !== "cluster") {
-      this.#context.attributeRequest(request);
+      this.#parts.attributes.request(request);
       finish({ ok: true, value: {} });
       return;
     }
-    const engines = this.#context.info().peers.filter((each) => each.engine);
+    const engines = clusterInfo(this.#parts).peers.filter((each) => each.engine);
     const members = engines.map((each) => each.name);
-    const from = call.wait === "local" ? [this.#context.nodeName] : members;
+    const from = call.wait === "local" ? [this.#parts.options.nodeName] : members;
     const token = this.#wait(finish, PEER_TIMEOUT_MS, from.length);
     this.#waiting.get(token)!.from = new Set(from);
-    this.#context.attributeRequest({ ...request, wait: { token, for: call.wait } });
+    this.#parts.attributes.request({ ...request, wait: { token, for: call.wait } });
   }
 
   /** The cluster as a tool sees it; on a remote node that is the node where the tool is. */
   #infoFor(peer: Peer): ClusterInfo {
-    const info = this.#context.info();
+    const info = clusterInfo(this.#parts);
     if (peer.remote === undefined) return info;
     return { ...info, nodeName: peer.remote, uuid: peer.remote, nodeId: 0 };
   }
@@ -266,7 +243,7 @@ export class Requests {
   #forRemote(request: AttributeRequest, peer: Peer): AttributeRequest {
     const here = peer.remote === undefined ? [] : [peer.remote];
     const nodes = request.nodes.length > 0 ? request.nodes : here;
-    const { remotes } = this.#context.info();
+    const { remotes } = clusterInfo(this.#parts);
     const isRemote = (node: string): boolean =>
       node === peer.remote || remotes.some((remote) => remote.name === node);
     return { ...request, nodes, remote: request.remote || nodes.some(isRemote) };
@@ -274,9 +251,9 @@ export class Requests {
 
   #attributeQuery(call: LocalRequest<"attributeQuery">, peer: Peer): LocalAnswer<"attributeQuery"> {
     const name = text(call.name);
-    const here = peer.remote ?? this.#context.nodeName;
+    const here = peer.remote ?? this.#parts.options.nodeName;
     const node = call.allNodes === true ? null : (call.node ?? here);
-    const found = this.#context.attributes.query({ name, node });
+    const found = this.#parts.attributes.query({ name, node });
     const values = found.map(({ node, value }) => ({ node, value }));
     if (values.length === 0) return failed(CibFailures.noObject);
     return { ok: true, value: { name, values } };
@@ -285,7 +262,7 @@ export class Requests {
   // --- Other nodes ----------------------------------------------------------------------------
 
   #order(to: string | null, order: LocalOrder, finish: Finish<"reprobe">): void {
-    const { peers } = this.#context.info();
+    const { peers } = clusterInfo(this.#parts);
     const running = peers.filter((peer) => peer.engine).map((peer) => peer.name);
     if (to !== null && !running.includes(to)) {
       const message = `Node ${to} is not a member of the cluster`;
@@ -293,28 +270,28 @@ export class Requests {
       return;
     }
     const token = this.#wait(finish, PEER_TIMEOUT_MS, to === null ? running.length : 1);
-    this.#context.send({ kind: "local", to, token, order });
+    this.#parts.effects.send({ kind: "local", to, token, order });
   }
 
   #waitIdle(timeoutMs: number, finish: Finish<"waitIdle">): void {
     const token = this.#wait(finish, Number(timeoutMs) || PEER_TIMEOUT_MS, 1, true);
-    this.#context.send({ kind: "wait-idle", token });
+    this.#parts.effects.send({ kind: "wait-idle", token });
   }
 
   /** The DC changed: it does not know who waits. */
   askIdleAgain(): void {
     for (const [token, { idle }] of this.#waiting) {
-      if (idle) this.#context.send({ kind: "wait-idle", token });
+      if (idle) this.#parts.effects.send({ kind: "wait-idle", token });
     }
   }
 
   #controllerStatus(node: string | null, finish: Finish<"controllerStatus">): void {
-    if (node === this.#context.nodeName && this.#context.info().state === "starting") {
+    if (node === this.#parts.options.nodeName && clusterInfo(this.#parts).state === "starting") {
       finish({ ok: true, value: { node, state: "S_PENDING", isDc: false } });
       return;
     }
     const token = this.#wait(finish as Finish<LocalCommand>, PEER_TIMEOUT_MS);
-    this.#context.send({ kind: "ask-status", to: node, token });
+    this.#parts.effects.send({ kind: "ask-status", to: node, token });
   }
 
   /** Something that was waited for happened. */
@@ -325,7 +302,7 @@ export class Requests {
     entry.left = entry.from === null ? entry.left - 1 : entry.from.size;
     if (entry.left > 0 && answer.ok) return;
     this.#waiting.delete(token);
-    this.#context.clearTimer(token);
+    this.#parts.effects.clearTimer(token);
     entry.finish(answer);
   }
 
@@ -346,7 +323,7 @@ export class Requests {
   /** The ring is gone: nothing that was asked of others will be answered. */
   disconnected(): void {
     for (const [token, { finish }] of this.#waiting) {
-      this.#context.clearTimer(token);
+      this.#parts.effects.clearTimer(token);
       finish(failed(NOT_CONNECTED));
     }
     this.#waiting.clear();
@@ -354,14 +331,14 @@ export class Requests {
 
   #wait(finish: Finish<never>, timeoutMs: number, answers = 1, idle = false): string {
     this.#counter += 1;
-    const token = `wait:${this.#context.nodeName}:${this.#counter}`;
+    const token = `wait:${this.#parts.options.nodeName}:${this.#counter}`;
     this.#waiting.set(token, {
       finish: finish as Finish<LocalCommand>,
       left: answers,
       idle,
       from: null,
     });
-    this.#context.setTimer(token, timeoutMs);
+    this.#parts.effects.setTimer(token, timeoutMs);
     return token;
   }
 
@@ -371,7 +348,7 @@ export class Requests {
     const timeoutMs = call.timeoutS === undefined ? STONITH_TIMEOUT_MS : call.timeoutS * 1000;
     const token = this.#wait(finish as Finish<LocalCommand>, timeoutMs + PEER_TIMEOUT_MS);
     const delay = call.delayS ?? 0;
-    this.#context.fencerEvent({
+    this.#parts.effects.toFencer({
       type: "fence",
       request: {
         requestId: token,
@@ -414,7 +391,7 @@ export class Requests {
 
   /** Fencing history, newest first. */
   history(node?: string): FenceHistoryEntry[] {
-    const records = this.#context.fencer.history(node ?? null);
+    const records = this.#parts.fencer.history(node ?? null);
     return records.map((record) => ({
       id: record.id,
       target: record.target,
@@ -429,7 +406,7 @@ export class Requests {
   }
 
   #fenceDevices(target: string | undefined): LocalAnswer<"fenceDevices"> {
-    const devices = this.#context.fencer.devices(target ?? null);
+    const devices = this.#parts.fencer.devices(target ?? null);
     return { ok: true, value: { devices } };
   }
 
@@ -437,10 +414,10 @@ export class Requests {
     const timeoutMs = (call.timeoutS ?? 60) * 1000;
     const run = this.#wait(finish as never, timeoutMs + PEER_TIMEOUT_MS);
     if (call.action === "list") {
-      this.#context.fencerEvent({ type: "list", requestId: run, device: text(call.device) });
+      this.#parts.effects.toFencer({ type: "list", requestId: run, device: text(call.device) });
       return;
     }
-    this.#context.fencerEvent({
+    this.#parts.effects.toFencer({
       type: "device",
       run,
       device: text(call.device),

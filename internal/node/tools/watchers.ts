@@ -1,25 +1,28 @@
 import { diffCib } from "../../cib/mod.ts";
 import { type Element, printXml } from "../../xml/mod.ts";
-import type { ClusterInfo, FenceHistoryEntry, WatchCall, WatchLine } from "./local.ts";
+import type { Parts } from "../parts.ts";
+import { clusterInfo } from "./info.ts";
+import type { WatchCall, WatchLine } from "./local.ts";
 
 /** Connections that follow the cluster's state. */
 export class Watchers {
   #watching = new Map<number, WatchCall>();
-  #send: (id: number, line: WatchLine) => void;
+  readonly #parts: Parts;
 
-  constructor(send: (id: number, line: WatchLine) => void) {
-    this.#send = send;
+  constructor(parts: Parts) {
+    this.#parts = parts;
   }
 
-  add(
-    id: number,
-    what: WatchCall,
-    state: { cib: Element; info: ClusterInfo; fencing: FenceHistoryEntry[] },
-  ): void {
+  #send(id: number, line: WatchLine): void {
+    this.#parts.effects.emit({ type: "watch-line", id, line });
+  }
+
+  add(id: number, what: WatchCall): void {
     this.#watching.set(id, what);
-    if (what.cluster === true) this.#send(id, { type: "cluster", info: state.info });
-    if (what.fencing === true) this.#send(id, { type: "fencing", entries: state.fencing });
-    if (what.cib === true) this.#send(id, { type: "cib", xml: printXml(state.cib) });
+    if (what.cluster === true) this.#send(id, { type: "cluster", info: clusterInfo(this.#parts) });
+    if (what.fencing === true)
+      this.#send(id, { type: "fencing", entries: this.#parts.requests.history() });
+    if (what.cib === true) this.#send(id, { type: "cib", xml: printXml(this.#parts.cib) });
   }
 
   remove(id: number): void {
@@ -32,16 +35,16 @@ export class Watchers {
     if (patch !== null) this.#all("cib", { type: "patch", xml: printXml(patch) });
   }
 
-  replaced(cib: Element): void {
-    if (this.#any("cib")) this.#all("cib", { type: "cib", xml: printXml(cib) });
+  replaced(): void {
+    if (this.#any("cib")) this.#all("cib", { type: "cib", xml: printXml(this.#parts.cib) });
   }
 
-  cluster(info: ClusterInfo): void {
-    this.#all("cluster", { type: "cluster", info });
+  cluster(): void {
+    this.#all("cluster", { type: "cluster", info: clusterInfo(this.#parts) });
   }
 
-  fencing(entries: FenceHistoryEntry[]): void {
-    this.#all("fencing", { type: "fencing", entries });
+  fencing(): void {
+    this.#all("fencing", { type: "fencing", entries: this.#parts.requests.history() });
   }
 
   #any(kind: keyof WatchCall): boolean {

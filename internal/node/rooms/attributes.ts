@@ -1,0 +1,99 @@
+import {
+  type AttributeRequest,
+  Attributes,
+  type AttributesEffect,
+  type AttributesEvent,
+  type AttributeValue,
+} from "../../attributes/mod.ts";
+import { type CibChange, findNodeState } from "../../controller/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+import type { Parts } from "../parts.ts";
+
+const PLAIN_UPDATE: AttributeRequest = {
+  task: "update",
+  name: "",
+  pattern: false,
+  value: null,
+  nodes: [],
+  dampenMs: null,
+  private: false,
+  set: null,
+  setType: "instance_attributes",
+  user: "hacluster",
+  remote: false,
+};
+
+/** The attribute manager within a node: its messages go to the group, its writes to the CIB. */
+export class AttributesRoom {
+  readonly #parts: Parts;
+  readonly #attributes: Attributes;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+    this.#attributes = new Attributes({ nodeName: parts.options.nodeName });
+  }
+
+  /** Values held; null means any name or all nodes. */
+  query(by: { name: string | null; node: string | null }): AttributeValue[] {
+    return this.#attributes.query(by);
+  }
+
+  /** What is left out is as in an update of this node by the cluster itself. */
+  request(request: Partial<AttributeRequest>): void {
+    this.#parts.effects.toAttributes({ type: "request", request: { ...PLAIN_UPDATE, ...request } });
+  }
+
+  /** Sets (or, with null, deletes) a transient attribute of this node. */
+  set(name: string, value: string | null): void {
+    this.request({ name, value });
+  }
+
+  step(event: AttributesEvent): void {
+    const { effects, nowMs } = this.#parts;
+    for (const effect of this.#attributes.step(event, nowMs)) {
+      effects.emit({ type: "from-attributes", effect });
+    }
+  }
+
+  translate(effect: AttributesEffect): void {
+    const { effects } = this.#parts;
+    switch (effect.type) {
+      case "send":
+        return effects.send({ kind: "attributes", to: effect.to, message: effect.message });
+      case "write":
+        return this.#write(effect);
+      default:
+        return effects.common("a", effect);
+    }
+  }
+
+  #write(effect: Extract<AttributesEffect, { type: "write" }>): void {
+    const { alerts, cib, effects } = this.#parts;
+    const changes: CibChange[] = effect.remove.map((xpath) => ({
+      operation: "delete",
+      scope: "status",
+      xpath,
+    }));
+    const { modify: input, write } = effect;
+    for (const { node, nodeId, name, value } of effect.values) {
+      if (recordedAttribute(cib, nodeId, name) === value) continue;
+      alerts.attribute({ name: node, uuid: nodeId }, name, value);
+    }
+    if (input !== null) {
+      changes.push({ operation: "modify", scope: "status", input, allowCreate: true });
+    }
+    this.#parts.changes.own("attributes", changes, null, (result) => {
+      effects.toAttributes({ type: "written", write, ok: !("failure" in result) });
+    });
+  }
+}
+
+/** A node's transient attribute as the CIB has it. */
+function recordedAttribute(cib: Element, nodeId: string, name: string): string | null {
+  const transient = findNodeState(cib, nodeId)?.first("transient_attributes");
+  for (const set of transient?.elements() ?? []) {
+    const pair = set.elements("nvpair").find((each) => each.get("name") === name);
+    if (pair !== undefined) return pair.get("value");
+  }
+  return null;
+}

@@ -1,0 +1,82 @@
+import { type DcEffect, type DcEvent, DesignatedController } from "../../controller/mod.ts";
+import { printXml } from "../../xml/mod.ts";
+import type { Parts } from "../parts.ts";
+
+/** The controller within a node: what it asks for, put into the node's effects. */
+export class ControllerRoom {
+  readonly #parts: Parts;
+  readonly #dc: DesignatedController;
+
+  constructor(parts: Parts) {
+    const { names, options } = parts;
+    this.#parts = parts;
+    this.#dc = new DesignatedController({
+      nodeName: options.nodeName,
+      uuid: options.uuid(),
+      clusterName: options.clusterName,
+      configured: names.configured,
+      dcVersion: options.dcVersion,
+      haveWatchdog: options.watchdog !== null,
+    });
+  }
+
+  get state(): string {
+    return this.#dc.state;
+  }
+
+  step(event: DcEvent): void {
+    const { cib, effects, nowMs } = this.#parts;
+    for (const effect of this.#dc.step(event, { cib, nowMs })) {
+      effects.emit({ type: "from-controller", effect });
+    }
+  }
+
+  translate(effect: DcEffect): void {
+    const { attributes, changes, cib, effects } = this.#parts;
+    switch (effect.type) {
+      case "change":
+        return changes.own(effect.reason, effect.changes, null, null);
+      case "schedule":
+        return effects.emit({ type: "schedule", run: effect.run, cib });
+      case "execute": {
+        const { node: to, transitionKey } = effect;
+        const action = printXml(effect.action.element);
+        return effects.send({ kind: "execute", to, action, transitionKey });
+      }
+      case "fence":
+        return this.#fence(effect);
+      case "shutdown":
+        return effects.send({ kind: "shutdown", to: effect.node });
+      case "set-attribute": {
+        const { name, value, node, remote } = effect;
+        return attributes.request({ name, value, nodes: [node], remote });
+      }
+      case "clear-failures":
+        return this.#clearFailures(effect);
+      case "idle":
+        return effects.send({ kind: "idle", tokens: effect.tokens });
+      default:
+        return effects.common("dc", effect);
+    }
+  }
+
+  #fence(effect: Extract<DcEffect, { type: "fence" }>): void {
+    const { effects, options } = this.#parts;
+    const { requestId, target, timeoutMs, delayMs } = effect;
+    const action = effect.action === "off" || effect.action === "on" ? effect.action : "reboot";
+    const client = `pacemaker-controld.${options.pid}`;
+    effects.toFencer({
+      type: "fence",
+      request: { requestId, target, action, timeoutMs, delayMs, toleranceMs: 0, client },
+    });
+  }
+
+  #clearFailures(effect: Extract<DcEffect, { type: "clear-failures" }>): void {
+    const { attributes, effects } = this.#parts;
+    const { node, resource, operation, intervalMs, router, remote } = effect;
+    const which = { resource, operation, intervalMs };
+    const order = { order: "failure-clear", node, ...which } as const;
+    effects.send({ kind: "local", to: router ?? node, token: null, order });
+    attributes.request({ task: "clear-failure", nodes: [node], remote, ...which });
+  }
+}

@@ -1,0 +1,112 @@
+import { type ChangeReason, clusterProperty, parseTransitionKey } from "../../controller/mod.ts";
+import {
+  Executor,
+  type ExecutorEffect,
+  type ExecutorEvent,
+  type OperationResult,
+  OpStatus,
+} from "../../executor/mod.ts";
+import { parseXml } from "../../xml/mod.ts";
+import type { LocalOrder } from "../group/messages.ts";
+import { type LocalOutcome, LocalResources } from "../local-resources.ts";
+import type { Parts } from "../parts.ts";
+
+type OrderDone = (error: string | null) => void;
+
+/** The executor within a node: actions go in, and results come out as history. */
+export class ExecutorRoom {
+  readonly local: LocalResources;
+  readonly #parts: Parts;
+  readonly #executor: Executor;
+
+  constructor(parts: Parts) {
+    const { nodeId, nodeName, ocfRoot, runFolder, operationLimit, agentEnv: env } = parts.options;
+    this.#parts = parts;
+    this.#executor = new Executor({ nodeName, ocfRoot, runFolder, operationLimit, env });
+    this.local = new LocalResources({ uuid: String(nodeId), name: nodeName });
+  }
+
+  step(event: ExecutorEvent): void {
+    const { effects, nowMs } = this.#parts;
+    for (const effect of this.#executor.step(event, nowMs)) {
+      effects.emit({ type: "from-executor", effect });
+    }
+  }
+
+  translate(effect: ExecutorEffect): void {
+    const { effects, remotes } = this.#parts;
+    switch (effect.type) {
+      case "run":
+      case "kill":
+        return effects.emit({ ...effect, run: `x/${effect.run}` });
+      case "unit":
+        return effects.emit({ ...effect, type: "run-unit", run: `x/${effect.run}` });
+      case "device":
+        return effects.toFencer(effect);
+      case "remote":
+        return remotes.operate(effect);
+      case "result":
+        return this.#result(effect.result);
+      default:
+        return effects.common("x", effect);
+    }
+  }
+
+  #result(result: OperationResult): void {
+    this.apply(this.local.result(result));
+    if (result.status !== OpStatus.CANCELLED) this.alert(this.#parts.options.nodeName, result);
+  }
+
+  alert(node: string, result: OperationResult): void {
+    const targetRc = parseTransitionKey(result.request.userData)?.targetRc ?? 0;
+    this.#parts.alerts.resource(node, result, targetRc);
+  }
+
+  /** The configuration is another one. */
+  configure(): void {
+    const { cib, effects } = this.#parts;
+    const limit = clusterProperty(cib, "node-action-limit");
+    effects.toExecutor({ type: "limit", operations: Number(limit ?? 0) || 0 });
+  }
+
+  /** Carries out an action of the DC, here or on a remote node that this node is connected to. */
+  executeAction(xml: string, transitionKey: string): void {
+    const { effects, nowMs, options, remotes } = this.#parts;
+    const parsed = parseXml(xml);
+    const target = parsed.ok ? parsed.value.get("on_node") : null;
+    if (target === null || target === options.nodeName) {
+      this.apply(this.local.execute(xml, transitionKey, nowMs));
+    } else if (!remotes.execute(target, xml, transitionKey)) {
+      effects.log("warning", `${target} is not connected to here`);
+      effects.send({ kind: "acknowledge", transitionKey, ok: false });
+    }
+  }
+
+  /** Does what a tool asks of this node or of a remote node connected to here. */
+  order(order: LocalOrder, done: OrderDone): void {
+    const { nowMs, options, remotes } = this.#parts;
+    const node = "node" in order ? order.node : undefined;
+    if (node === undefined || node === options.nodeName) {
+      // What the DC orders is part of its own transition.
+      const reason = order.order === "failure-clear" ? "state" : "client";
+      this.apply(this.local.order(order, nowMs), reason, done);
+    } else if (!remotes.order(node, order, done)) done(`${node} is not connected to here`);
+  }
+
+  /** What came of an action or a result here: history first, then the executor. */
+  apply(
+    outcome: LocalOutcome,
+    reason: ChangeReason = "state",
+    done: OrderDone | null = null,
+  ): void {
+    const { changes, effects } = this.#parts;
+    const { acknowledge, result } = outcome;
+    if (outcome.changes.length > 0) {
+      changes.own(result === null ? reason : "history", outcome.changes, result, (applied) => {
+        done?.("failure" in applied ? applied.failure.message : null);
+      });
+    } else done?.(null);
+    for (const event of outcome.executor) effects.toExecutor(event);
+    if (acknowledge !== null) effects.send({ kind: "acknowledge", ...acknowledge });
+  }
+}

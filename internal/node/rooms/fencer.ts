@@ -1,0 +1,107 @@
+import { ExitCode } from "../../base/mod.ts";
+import {
+  type FenceRecord,
+  type FenceResult,
+  Fencer,
+  type FencerEffect,
+  type FencerEvent,
+} from "../../fencer/mod.ts";
+import type { Parts } from "../parts.ts";
+
+/** The fencer within a node: what it asks for, and who has to hear that a node was fenced. */
+export class FencerRoom {
+  readonly #parts: Parts;
+  readonly #fencer: Fencer;
+  /** Successful fencing that no DC may have recorded yet: target and action. */
+  readonly #unrecorded = new Map<string, string>();
+
+  constructor(parts: Parts) {
+    const { options } = parts;
+    this.#parts = parts;
+    this.#fencer = new Fencer({
+      nodeName: options.nodeName,
+      random: options.random,
+      uuid: options.uuid,
+      agentInfo: options.fenceAgentInfo,
+      watchdogTimeoutMs: options.watchdog?.timeoutMs ?? null,
+    });
+  }
+
+  history(target: string | null): FenceRecord[] {
+    return this.#fencer.history(target);
+  }
+
+  devices(target: string | null): string[] {
+    return this.#fencer.devices(target);
+  }
+
+  step(event: FencerEvent): void {
+    const { effects, nowMs } = this.#parts;
+    for (const effect of this.#fencer.step(event, nowMs)) {
+      effects.emit({ type: "from-fencer", effect });
+    }
+  }
+
+  translate(effect: FencerEffect): void {
+    const { effects, leaving, requests, watchdog } = this.#parts;
+    switch (effect.type) {
+      case "run":
+        return effects.emit({ ...effect, type: "run-fence", run: `f/${effect.run}` });
+      case "kill":
+        return effects.emit({ type: "kill", run: `f/${effect.run}` });
+      case "send":
+        return effects.send({ kind: "fencer", to: effect.to, message: effect.message });
+      case "reply":
+        return this.#reply(effect.result);
+      case "notify":
+        return this.#fenced(effect.record);
+      case "self-fence":
+        return watchdog?.fenced();
+      case "unfit":
+        effects.log("error", effect.reason);
+        return leaving.exit(ExitCode.FATAL);
+      case "device-done":
+        if (effect.run.startsWith("wait:")) return requests.deviceDone(effect);
+        return effects.toExecutor({ type: "run-done", run: effect.run, outcome: effect.outcome });
+      case "list-done":
+        return requests.listDone(effect);
+      default:
+        return effects.common("f", effect);
+    }
+  }
+
+  #reply(result: FenceResult): void {
+    const { effects, requests } = this.#parts;
+    const { requestId, exitStatus, reason } = result;
+    if (!requestId.startsWith("controller:")) requests.fenceReply(result);
+    else effects.toController({ type: "fence-reply", requestId, ok: exitStatus === 0, reason });
+  }
+
+  #fenced(record: FenceRecord): void {
+    const { alerts, effects, leadership, leaving, options, remotes, watchdog } = this.#parts;
+    const { target, action } = record;
+    this.#parts.watchers.fencing();
+    alerts.fencing(record);
+    if (record.state === "done" && action !== "on") remotes.fenced(target);
+    if (record.state !== "done" || record.exitStatus !== 0) return;
+    if (target === options.nodeName && action !== "on") {
+      effects.log("error", `We were allegedly just fenced by ${record.delegate ?? record.origin}`);
+      watchdog?.fenced();
+      leaving.exit(ExitCode.FATAL);
+    } else if (leadership.isDc) effects.toController({ type: "fenced", target, action });
+    else this.#unrecorded.set(target, action);
+  }
+
+  /** A node is back: what was done to it before is history. */
+  returned(node: string): void {
+    this.#unrecorded.delete(node);
+  }
+
+  /** This node became DC: fencing that the one before could not record any more. */
+  recordFencing(): void {
+    for (const [target, action] of this.#unrecorded) {
+      this.#parts.effects.toController({ type: "fenced", target, action });
+    }
+    this.#unrecorded.clear();
+  }
+}

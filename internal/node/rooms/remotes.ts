@@ -1,0 +1,23 @@
+import type { Parts } from "../parts.ts";
+import { RemoteLinks } from "../remote/links.ts";
+
+/** The connections to remote nodes within a node: what they ask for, put into the node's effects. */
+export function remoteLinks(parts: Parts): RemoteLinks {
+  const { attributes, changes, effects, executor, requests, watchers } = parts;
+  const of = (node: string) => ({ nodes: [node], remote: true });
+  return new RemoteLinks({
+    nodeName: parts.options.nodeName,
+    nowMs: () => parts.nowMs,
+    emit: (effect) => effects.emit(effect),
+    execute: (event) => effects.toExecutor(event),
+    record: (outcome, done) => executor.apply(outcome, "client", done),
+    result: (node, result) => executor.alert(node, result),
+    change: (wanted) => changes.own("membership", wanted, null, null),
+    forgetAttributes: (node) => attributes.request({ task: "peer-remove", ...of(node) }),
+    setAttribute: (node, name, value) => attributes.request({ name, value, ...of(node) }),
+    request: (id, command, body, peer) => requests.handle(id, command, body, peer),
+    requestGone: (id) => requests.gone(id),
+    watch: (id, what) => watchers.add(id, what),
+    watchGone: (id) => watchers.remove(id),
+  });
+}
