@@ -10,4 +10,5 @@ export * from "./md5.ts";
 export { PosixPattern } from "./pattern/pattern.ts";
 export * from "./result.ts";
 export * from "./score.ts";
+export * from "./time.ts";
 export * from "./version.ts";

@@ -1,3 +1,4 @@
+import { type Instant } from "../base/mod.ts";
 import type { Cancel, Clock } from "../ports/mod.ts";
 
 /** The longest delay a timer of the runtime takes; longer ones are set in steps. */
@@ -19,4 +20,8 @@ function timer(delayMs: number, callback: () => void): Cancel {
   };
   arm();
   return () => clearTimeout(handle);
+}
+
+export function now(): Instant {
+  return { monotonicMs: clock.monotonicMs(), wallMs: clock.wallMs() };
 }

@@ -1,20 +1,27 @@
+import { localZone } from "./libc-zone.ts";
+import { type LocalTime } from "../base/mod.ts";
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 
-const ZONES = "/usr/share/zoneinfo";
+const ZONES = process.env["TZDIR"] || "/usr/share/zoneinfo";
 
 let zone: { named: string | undefined; bytes: Buffer | null } | null = null;
 
 /**
  * Seconds east of UTC of local time at a point in time (seconds since 1970), as TZ and the system
- * say. From the system's own file of the zone: the runtime's first answer takes a quarter of the time
- * that a tool runs. It is asked where the file does not know.
+ * say. From the system's own file of the zone: that is quicker than the first call into the C library,
+ * which is asked where the file does not know. The file is read once: daemons use {@link localZone}.
  */
 export function localOffset(epochSeconds: number): number {
   const named = process.env["TZ"];
   if (zone === null || zone.named !== named) zone = { named, bytes: readZone(named) };
   const offset = zone.bytes === null ? null : offsetIn(zone.bytes, epochSeconds);
-  return offset ?? -new Date(epochSeconds * 1000).getTimezoneOffset() * 60;
+  return offset ?? (Number.isFinite(epochSeconds) ? localZone(epochSeconds).offset : 0);
+}
+
+/** The time that a tool's rules go by. */
+export function localNow(nowMs: number = Date.now()): LocalTime {
+  return { nowMs, localOffset: localOffset(Math.floor(nowMs / 1000)) };
 }
 
 /** The file of the zone that TZ names, of the machine's zone without; null when there is none. */
