@@ -4,10 +4,12 @@ import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { PACEMAKER_VERSION } from "../../internal/base/mod.ts";
 import { CibStorage } from "../../internal/host/cib-storage.ts";
+import { now } from "../../internal/host/clock.ts";
 import { readDefaults } from "../../internal/host/defaults-file.ts";
 import { disk } from "../../internal/host/disk.ts";
 import { EngineHost } from "../../internal/host/engine-host.ts";
 import { fenceAgentInfo } from "../../internal/host/fence-info.ts";
+import { localZone } from "../../internal/host/libc-zone.ts";
 import { openLog } from "../../internal/host/log.ts";
 import { notifySupervisor } from "../../internal/host/notify.ts";
 import { Paths, underRoot } from "../../internal/host/paths.ts";
@@ -78,14 +80,14 @@ async function runEngine(): Promise<number> {
       pid: process.pid,
       cib,
       ground,
-      startedAtMs: Date.now(),
+      startedAt: now(),
       leftovers,
       dcVersion: `${PACEMAKER_VERSION}-muster`,
       ocfRoot: underRoot(Paths.ocfRoot),
       runFolder: underRoot("/run"),
       operationLimit: 2 * availableParallelism(),
       agentEnv: agentVariables(defaults),
-      utcOffsetMinutes: -new Date().getTimezoneOffset(),
+      timeZone: localZone,
       random: () => random.uint32(),
       uuid: randomUUID,
       fenceAgentInfo: fenceAgentInfo(agents),

@@ -40,10 +40,10 @@ export function schedulerThread(options: ThreadOptions, done: Done): SchedulerPo
     return made;
   };
   return {
-    run(run, cib, nowMs) {
+    run(run, cib, time) {
       worker ??= start();
       running = run;
-      const job: ScheduleJob = { run, cib: printXml(cib), nowMs, folder: options.folder };
+      const job: ScheduleJob = { run, cib: printXml(cib), time, folder: options.folder };
       worker.postMessage(job);
     },
   };

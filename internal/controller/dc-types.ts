@@ -52,7 +52,8 @@ export type DcEvent =
       members: ClusterNode[];
       ring: number[];
       fresh: boolean;
-      startedAtMs: number;
+      /** How long this engine has run. */
+      uptimeMs: number;
     }
   /** This node is no longer the DC. */
   | { type: "deposed" }
@@ -123,5 +124,6 @@ export interface DcOptions {
 /** What the DC reads with each step. */
 export interface DcView {
   cib: Element;
+  /** The wall clock: for dates, never for durations. */
   nowMs: number;
 }

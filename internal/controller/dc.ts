@@ -161,7 +161,7 @@ export class DesignatedController {
     this.#transition = null;
     this.#runPending = false;
     this.#holds.clear();
-    if (event.fresh) this.#holdForStartUp(event.startedAtMs, view);
+    if (event.fresh) this.#holdForStartUp(event.uptimeMs, view);
     this.#integrate(view);
     if (event.joining) return;
     for (const { uuid, name } of this.#members) {
@@ -184,10 +184,10 @@ export class DesignatedController {
   }
 
   /** Nodes that may only be late to start are not yet missing: nobody is fenced for being second. */
-  #holdForStartUp(startedAtMs: number, view: DcView): void {
+  #holdForStartUp(uptimeMs: number, view: DcView): void {
     const text = clusterProperty(view.cib, "dc-deadtime");
     const deadTime = (text === null ? null : parseDurationMs(text)) ?? DEFAULT_DC_DEADTIME_MS;
-    const left = startedAtMs + deadTime - view.nowMs;
+    const left = deadTime - uptimeMs;
     if (left > 0) this.#hold("start-up", left);
     this.#releaseStartUpWhenComplete();
   }

@@ -1,3 +1,4 @@
+import type { Instant } from "../base/mod.ts";
 import { agentName } from "./environment.ts";
 import {
   changesState,
@@ -46,7 +47,7 @@ export class Executor {
   #limit: number;
   #counter = 0;
   /** Of the current step. */
-  #nowMs = 0;
+  #now: Instant = { monotonicMs: 0, wallMs: 0 };
   #effects: ExecutorEffect[] = [];
 
   constructor(options: ExecutorOptions) {
@@ -55,10 +56,10 @@ export class Executor {
     this.#metadata = new MetadataStore(options);
   }
 
-  /** Takes one event; gives what is to be done, in order. `nowMs` is the wall clock. */
-  step(event: ExecutorEvent, nowMs: number): ExecutorEffect[] {
+  /** Takes one event; gives what is to be done, in order. */
+  step(event: ExecutorEvent, now: Instant): ExecutorEffect[] {
     this.#effects = [];
-    this.#nowMs = nowMs;
+    this.#now = now;
     this.#take(event);
     this.#startReady();
     return this.#effects;
@@ -137,7 +138,7 @@ export class Executor {
       }
     }
     this.#counter += 1;
-    const job = newJob(this.#counter, request, this.#nowMs);
+    const job = newJob(this.#counter, request, this.#now);
     if (request.intervalMs > 0) queue.recurring.set(jobKey(request), job);
     if (request.startDelayMs > 0) this.#delay(queue, job);
     else this.#enqueue(queue, job);
@@ -165,7 +166,7 @@ export class Executor {
 
   #enqueue(queue: ResourceQueue, job: Job): void {
     job.state = "queued";
-    job.queuedMs = this.#nowMs;
+    job.queued = this.#now;
     queue.waiting.push(job);
     this.#promote(queue);
   }
@@ -194,7 +195,7 @@ export class Executor {
     this.#counter += 1;
     job.run = `x${this.#counter}`;
     job.state = "running";
-    job.startedMs = this.#nowMs;
+    job.started = this.#now;
     this.#running.set(job.run, job);
     this.#active[poolOf(job)] += 1;
     const what = `${request.action} of ${request.resource} (${agentName(request.agent)})`;
@@ -243,7 +244,7 @@ export class Executor {
     const { request, last } = job;
     const agent = job.asUnit ? { ...request.agent, class: "systemd" } : request.agent;
     const verdict = judge({ ...request, agent }, outcome);
-    if (last?.rc !== verdict.rc) job.lastRcChangeMs = job.startedMs;
+    if (last?.rc !== verdict.rc) job.lastRcChangeMs = job.started.wallMs;
     if (last?.rc !== verdict.rc || last.status !== verdict.status) {
       job.last = verdict;
       this.#report(job, verdict, outcome);
@@ -271,9 +272,9 @@ export class Executor {
       request,
       ...verdict,
       output: outcome.stdout,
-      queueTimeMs: Math.max(0, job.startedMs - job.queuedMs),
+      queueTimeMs: Math.round(job.started.monotonicMs - job.queued.monotonicMs),
       execTimeMs: outcome.runMs,
-      lastRunMs: job.startedMs,
+      lastRunMs: job.started.wallMs,
       lastRcChangeMs: job.lastRcChangeMs,
     };
     if (!needsMetadata(request.agent.class, request.action)) {
@@ -295,7 +296,7 @@ export class Executor {
       output: "",
       queueTimeMs: 0,
       execTimeMs: 0,
-      lastRunMs: job.startedMs,
+      lastRunMs: job.started.wallMs,
       lastRcChangeMs: job.lastRcChangeMs,
       metadata: null,
     };

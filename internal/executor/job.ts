@@ -1,3 +1,4 @@
+import type { Instant } from "../base/mod.ts";
 import { agentEnvironment, nativeAction } from "./environment.ts";
 import type { Verdict } from "./outcome.ts";
 import type { AgentId, ExecutorEffect, ExecutorOptions, OperationRequest } from "./types.ts";
@@ -9,9 +10,9 @@ export interface Job {
   request: OperationRequest;
   /** delayed: before the first run. idle: recurring, between two runs. */
   state: "delayed" | "queued" | "running" | "idle";
-  /** Wall clock when it was queued, and when the current or last run began. */
-  queuedMs: number;
-  startedMs: number;
+  /** When it was queued, and when the current or last run began. */
+  queued: Instant;
+  started: Instant;
   /** Id of the current run; empty when there is none. */
   run: string;
   /** told: a result CANCELLED is due when the run ends. silent: nobody wants to know. */
@@ -38,19 +39,19 @@ export interface ResourceQueue {
 
 export type Pool = "once" | "recurring";
 
-export function newJob(serial: number, request: OperationRequest, nowMs: number): Job {
+export function newJob(serial: number, request: OperationRequest, now: Instant): Job {
   return {
     serial,
     request,
     state: "queued",
-    queuedMs: nowMs,
-    startedMs: nowMs,
+    queued: now,
+    started: now,
     run: "",
     cancelled: "no",
     again: false,
     asUnit: false,
     last: null,
-    lastRcChangeMs: nowMs,
+    lastRcChangeMs: now.wallMs,
   };
 }
 

@@ -2,7 +2,7 @@
  * What an operation means: queues, timers, environments and exit codes for every class of agent.
  *
  *   const executor = new Executor(options);
- *   const effects = executor.step(event, nowMs);
+ *   const effects = executor.step(event, now);
  */
 export { agentEnvironment, agentName, exitReasonOf, nativeAction } from "./environment.ts";
 export { Executor } from "./executor.ts";

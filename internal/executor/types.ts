@@ -1,5 +1,5 @@
 /**
- * What goes into and comes out of the executor. `nowMs` is the wall clock everywhere; durations are
+ * What goes into and comes out of the executor. Points in time are the wall clock's; durations are
  * never taken from it but from timers and from the run time that the host measured.
  */
 import type { SpawnResult } from "../ports/mod.ts";

@@ -42,6 +42,7 @@ const DONE = 0;
 const TIMEOUT = 2;
 const ERROR = 4;
 const NOT_INSTALLED = 7;
+const NO_SECRETS = 11;
 
 /** Runs fence agents: so many at once per device, again when they fail, fencing before the rest. */
 export class Bench {
@@ -132,7 +133,14 @@ export class Bench {
       const info = this.#context.options.agentInfo(task.device.agent);
       const stdin = agentInput(task.device, task.action, task.target, info);
       const { run, timeoutMs } = task;
-      this.#context.emit({ type: "run", run, agent: task.device.agent, stdin, timeoutMs });
+      this.#context.emit({
+        type: "run",
+        run,
+        device: device.id,
+        agent: task.device.agent,
+        stdin,
+        timeoutMs,
+      });
     }
   }
 }
@@ -159,6 +167,7 @@ function judge(task: Task, outcome: SpawnResult): Work {
     case "failed": {
       const missing = outcome.errno === "ENOENT";
       const reason = outcome.error ?? "Fence agent could not be started";
+      if (outcome.errno === "ENOSECRETS") return failed(NO_SECRETS, reason);
       return failed(missing ? NOT_INSTALLED : ERROR, reason);
     }
   }

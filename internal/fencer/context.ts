@@ -1,10 +1,11 @@
+import type { Instant } from "../base/mod.ts";
 import type { FencerEffect, FencerOptions } from "./types.ts";
 
 /** What the parts of the fencer share: options, the effects of this step, timers, the time. */
 export class Context {
   readonly options: FencerOptions;
-  /** Wall clock of the current step. */
-  nowMs = 0;
+  /** Of the current step. */
+  now: Instant = { monotonicMs: 0, wallMs: 0 };
   #effects: FencerEffect[] = [];
   readonly #timers = new Map<string, () => void>();
   #counter = 0;
@@ -46,8 +47,8 @@ export class Context {
     due?.();
   }
 
-  begin(nowMs: number): void {
-    this.nowMs = nowMs;
+  begin(now: Instant): void {
+    this.now = now;
     this.#effects = [];
   }
 

@@ -162,7 +162,7 @@ export class Devices {
     if (check === "static-list") return inStaticList(device, target);
     if (check === "status") return null;
     const listed = this.#lists.get(device.id);
-    if (listed === undefined || this.#context.nowMs - listed.atMs > LIST_MS) return null;
+    if (listed === undefined || this.#context.now.monotonicMs - listed.atMs > LIST_MS) return null;
     return hasHost(listed.ports, portOf(device, target));
   }
 
@@ -188,9 +188,9 @@ export class Devices {
   }
 
   #listed(device: FenceDevice, work: Work): void {
-    const { nowMs } = this.#context;
+    const { monotonicMs } = this.#context.now;
     if (work.ok) {
-      this.#lists.set(device.id, { ports: parseHostList(work.output), atMs: nowMs });
+      this.#lists.set(device.id, { ports: parseHostList(work.output), atMs: monotonicMs });
       return;
     }
     const before = this.#lists.get(device.id);

@@ -1,4 +1,5 @@
-import { fromEpoch } from "../cib/mod.ts";
+import { type Instant, localTime } from "../base/mod.ts";
+import { localDate } from "../cib/mod.ts";
 import { Bench, type Work } from "./bench.ts";
 import { levelsFor, readConfiguration } from "./configuration.ts";
 import { Context } from "./context.ts";
@@ -49,8 +50,8 @@ export class Fencer {
     this.#devices = new Devices(this.#context, this.#bench);
   }
 
-  step(event: FencerEvent, nowMs: number): FencerEffect[] {
-    this.#context.begin(nowMs);
+  step(event: FencerEvent, now: Instant): FencerEffect[] {
+    this.#context.begin(now);
     this.#take(event);
     return this.#context.end();
   }
@@ -72,8 +73,8 @@ export class Fencer {
   #take(event: FencerEvent): void {
     switch (event.type) {
       case "cib": {
-        const now = fromEpoch(Math.floor(this.#context.nowMs / 1000));
-        const { watchdogTimeoutMs } = this.#context.options;
+        const { timeZone, watchdogTimeoutMs } = this.#context.options;
+        const now = localDate(localTime(this.#context.now.wallMs, timeZone));
         const { self } = this.#context;
         const configuration = readConfiguration(event.cib, self, now, watchdogTimeoutMs);
         this.#devices.configure(configuration);
@@ -120,7 +121,7 @@ export class Fencer {
   #fence(request: FenceRequest): void {
     const { target, action, toleranceMs } = request;
     if (toleranceMs > 0) {
-      const since = this.#context.nowMs - toleranceMs;
+      const since = this.#context.now.monotonicMs - toleranceMs;
       const recent = this.#history.recentSuccess(target, action, since);
       if (recent !== undefined) {
         this.#reply(request, recent);
@@ -182,7 +183,7 @@ export class Fencer {
     const ended: FenceRecord = {
       ...record,
       state: ok ? "done" : "failed",
-      completedMs: this.#context.nowMs,
+      completedMs: this.#context.now.wallMs,
       exitStatus,
       status,
       reason,
@@ -354,9 +355,11 @@ export class Fencer {
     return order.delayMs + baseMs + extra;
   }
 
-  /** An operation ended: every node hears it at the same place of the order. */
-  #ended(record: FenceRecord): void {
-    this.#history.put(record);
+  /** An operation ended: every node hears it at the same place of the order, and dates it itself. */
+  #ended(told: FenceRecord): void {
+    const { monotonicMs, wallMs } = this.#context.now;
+    const record = { ...told, completedMs: wallMs };
+    this.#history.witness(record, monotonicMs);
     const byUs = record.origin === this.#context.self;
     this.#context.emit({ type: "notify", record, byUs });
     const { action, target, delegate, client } = record;
@@ -379,8 +382,7 @@ export class Fencer {
       if (!left.includes(record.origin)) continue;
       // Nobody leads it any more. Whoever needs it asks again.
       const reason = `${record.origin}, which led the operation, left`;
-      const completedMs = this.#context.nowMs;
-      const failure = { state: "failed", exitStatus: 1, status: 4, reason, completedMs } as const;
+      const failure = { state: "failed", exitStatus: 1, status: 4, reason } as const;
       this.#ended({ ...record, ...failure });
     }
     for (const operation of this.#operations.values()) {

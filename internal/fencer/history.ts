@@ -4,6 +4,8 @@ import type { FenceAction, FenceRecord } from "./types.ts";
 /** Fencing operations past and present, by id, oldest first. The same on all nodes. */
 export class History {
   #records = new Map<string, FenceRecord>();
+  /** When this node saw an operation end, on its monotonic clock. */
+  readonly #witnessed = new WeakMap<FenceRecord, number>();
 
   get(id: string): FenceRecord | undefined {
     return this.#records.get(id);
@@ -17,6 +19,11 @@ export class History {
       this.#records.delete(id);
       break;
     }
+  }
+
+  witness(ended: FenceRecord, monotonicMs: number): void {
+    this.#witnessed.set(ended, monotonicMs);
+    this.put(ended);
   }
 
   /** What a peer knows and we do not, or know only as pending. */
@@ -41,14 +48,17 @@ export class History {
     return [...this.#records.values()].filter(isPending);
   }
 
-  /** A success for the same target and action that ended no earlier than `sinceMs`. */
+  /**
+   * A success for the same target and action that this node saw no earlier than `sinceMs`, on its
+   * monotonic clock. What it only knows from a peer bears the peer's date, and may be of any age.
+   */
   recentSuccess(target: string, action: FenceAction, sinceMs: number): FenceRecord | undefined {
     return [...this.#records.values()].findLast(
       (record) =>
         record.target === target &&
         record.action === action &&
         record.state === "done" &&
-        record.completedMs >= sinceMs,
+        (this.#witnessed.get(record) ?? -Infinity) >= sinceMs,
     );
   }
 

@@ -2,7 +2,7 @@
  * Fencing: devices, topology, requests between nodes, delays and history.
  *
  *   const fencer = new Fencer(options);
- *   const effects = fencer.step(event, nowMs);
+ *   const effects = fencer.step(event, now);
  */
 export { levelsFor, readConfiguration } from "./configuration.ts";
 export { Fencer } from "./fencer.ts";

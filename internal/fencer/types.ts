@@ -1,4 +1,5 @@
-/** What goes into and comes out of the fencer. `nowMs` is the wall clock; deadlines are timers. */
+/** What goes into and comes out of the fencer. Deadlines are timers. */
+import type { TimeZone } from "../base/mod.ts";
 import type { SpawnResult } from "../ports/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
@@ -108,7 +109,7 @@ export type FencerEvent =
 
 export type FencerEffect =
   /** Run a fence agent with its options on standard input (`host/agent-runner`). */
-  | { type: "run"; run: string; agent: string; stdin: string; timeoutMs: number }
+  | { type: "run"; run: string; device: string; agent: string; stdin: string; timeoutMs: number }
   | { type: "kill"; run: string }
   /** To one node's fencer, or to all (self included) when `to` is null. */
   | { type: "send"; to: string | null; message: FenceMessage }
@@ -130,6 +131,7 @@ export type FencerEffect =
   | { type: "log"; level: "error" | "warning" | "notice" | "info" | "debug"; message: string };
 
 export interface FencerOptions {
+  timeZone: TimeZone;
   nodeName: string;
   /** Unsigned 32 bits, for pcmk_delay_max. */
   random: () => number;

@@ -1,4 +1,4 @@
-import { type Instant } from "../base/mod.ts";
+import type { Instant } from "../base/mod.ts";
 import type { Cancel, Clock } from "../ports/mod.ts";
 
 /** The longest delay a timer of the runtime takes; longer ones are set in steps. */

@@ -1,4 +1,4 @@
-import { ExitCode } from "../base/mod.ts";
+import { ExitCode, type LocalTime, localTime } from "../base/mod.ts";
 import {
   type Ground,
   Node,
@@ -10,7 +10,8 @@ import { DiskError, type Log, type RingEvent, type RingPort } from "../ports/mod
 import type { Element } from "../xml/mod.ts";
 import type { AgentHost } from "./agent-host.ts";
 import type { CibStorage } from "./cib-storage.ts";
-import { clock } from "./clock.ts";
+import { clock, now } from "./clock.ts";
+import { watchLocalTime } from "./clock-watch.ts";
 import { LocalEffects } from "./local-effects.ts";
 import { listenLocal } from "./local-server.ts";
 import type { RemoteConnections } from "./remote-connections.ts";
@@ -32,7 +33,7 @@ export interface RunMarker {
 
 export interface SchedulerPort {
   /** `cib` may be read only until this returns. */
-  run(run: number, cib: Element, nowMs: number): void;
+  run(run: number, cib: Element, time: LocalTime): void;
 }
 
 export interface EngineOptions {
@@ -80,6 +81,7 @@ export class EngineHost {
     this.#scheduler = options.scheduler((run, graph, error) =>
       this.#step({ type: "scheduled", run, graph, error }),
     );
+    watchLocalTime(clock, options.node.timeZone, () => this.#step({ type: "clock-stepped" }));
     this.#connect();
   }
 
@@ -142,7 +144,7 @@ export class EngineHost {
     if (this.#node === null || this.#ended) return;
     let effects: NodeEffect[];
     try {
-      effects = this.#node.step(event, clock.wallMs());
+      effects = this.#node.step(event, now());
     } catch (error) {
       // A defect of ours: the state may be half changed. Whoever supervises us starts us again.
       const why = error instanceof Error ? (error.stack ?? error.message) : String(error);
@@ -163,7 +165,11 @@ export class EngineHost {
         this.#persist(effect.sequence, effect.cib, effect.ground);
         return;
       case "schedule":
-        this.#scheduler.run(effect.run, effect.cib, clock.wallMs());
+        this.#scheduler.run(
+          effect.run,
+          effect.cib,
+          localTime(clock.wallMs(), this.#options.node.timeZone),
+        );
         return;
       case "remote-connect": {
         const { link, host, port } = effect;

@@ -2,7 +2,7 @@ import type { ExecutorOptions } from "../executor/mod.ts";
 import { Remoted, type RemotedEffect, type RemotedEvent } from "../node/mod.ts";
 import type { Log } from "../ports/mod.ts";
 import type { AgentHost } from "./agent-host.ts";
-import { clock } from "./clock.ts";
+import { clock, now } from "./clock.ts";
 import { LocalEffects } from "./local-effects.ts";
 import { listenLocal } from "./local-server.ts";
 import { readAuthkey } from "./remote-connections.ts";
@@ -86,7 +86,7 @@ export class RemotedHost {
 
   #step(event: RemotedEvent): void {
     if (this.#ended) return;
-    for (const effect of this.#remoted.step(event, clock.wallMs())) this.#do(effect);
+    for (const effect of this.#remoted.step(event, now())) this.#do(effect);
   }
 
   #do(effect: RemotedEffect): void {

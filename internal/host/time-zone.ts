@@ -1,7 +1,7 @@
-import { localZone } from "./libc-zone.ts";
-import { type LocalTime } from "../base/mod.ts";
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
+import type { LocalTime } from "../base/mod.ts";
+import { localZone } from "./libc-zone.ts";
 
 const ZONES = process.env["TZDIR"] || "/usr/share/zoneinfo";
 

@@ -1,5 +1,5 @@
 import { parseBoolean, parseDurationMs } from "../base/mod.ts";
-import { fromEpoch, unpackNvpairs } from "../cib/mod.ts";
+import { type DateTime, unpackNvpairs } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 export type AlertKind = "node" | "fencing" | "resource" | "attribute";
@@ -29,8 +29,8 @@ const SELECTIONS: Record<string, AlertKind> = {
   select_attributes: "attribute",
 };
 
-/** The alerts of a CIB whose rules hold at `nowMs`; a recipient's own settings go before its alert's. */
-export function readAlerts(cib: Element, nowMs: number): AlertCall[] {
+/** The alerts of a CIB whose rules hold now; a recipient's own settings go before its alert's. */
+export function readAlerts(cib: Element, now: DateTime): AlertCall[] {
   const calls: AlertCall[] = [];
   const alerts = cib.first("configuration")?.first("alerts")?.elements("alert") ?? [];
   for (const alert of alerts) {
@@ -43,13 +43,13 @@ export function readAlerts(cib: Element, nowMs: number): AlertCall[] {
       environment: {},
       ...selection(alert),
     };
-    const common = withSettings(base, alert, nowMs);
+    const common = withSettings(base, alert, now);
     if (common === null || common.path === "") continue;
     const recipients = alert.elements("recipient");
     if (recipients.length === 0) calls.push(common);
     for (const recipient of recipients) {
       const own = { ...common, id: recipient.id, recipient: recipient.get("value") ?? "" };
-      const call = withSettings(own, recipient, nowMs);
+      const call = withSettings(own, recipient, now);
       if (call !== null) calls.push(call);
     }
   }
@@ -70,8 +70,8 @@ function selection(alert: Element): Pick<AlertCall, "kinds" | "attributes"> {
 }
 
 /** Null when it is disabled. */
-function withSettings(call: AlertCall, element: Element, nowMs: number): AlertCall | null {
-  const input = { now: fromEpoch(Math.floor(nowMs / 1000)) };
+function withSettings(call: AlertCall, element: Element, now: DateTime): AlertCall | null {
+  const input = { now };
   const meta = unpackNvpairs(element, "meta_attributes", input);
   if (parseBoolean(meta.get("enabled") ?? "true") === false) return null;
   const timeout = meta.get("timeout");

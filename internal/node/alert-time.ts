@@ -19,11 +19,17 @@ const DAY_MS = 86_400_000;
  * Formats local time as strftime(3) does in the C locale, with `%N` for the fraction of a second:
  * `%06N` six digits, `%3N` three. `offsetMinutes` is local time's distance from UTC.
  */
-export function formatTime(format: string, nowMs: number, offsetMinutes: number): string {
+export function formatTime(
+  format: string,
+  nowMs: number,
+  offsetMinutes: number,
+  zoneName = "",
+): string {
   const ms = Math.floor(nowMs);
   const local = new Date(ms + offsetMinutes * 60_000);
   return format.replace(/%(?:0?(\d?)N|[EO_0^#-]*([A-Za-z%+]))/g, (all, digits, letter) => {
     if (letter === undefined) return fraction(nowMs, digits === "" ? 6 : Number(digits ?? 6));
+    if (letter === "Z") return zoneName;
     return piece(letter as string, local, ms, offsetMinutes) ?? all;
   });
 }

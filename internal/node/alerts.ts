@@ -1,4 +1,12 @@
-import { ExitCode, execStatusText, exitText, PACEMAKER_VERSION } from "../base/mod.ts";
+import {
+  ExitCode,
+  execStatusText,
+  exitText,
+  localTime,
+  PACEMAKER_VERSION,
+  type TimeZone,
+} from "../base/mod.ts";
+import { type DateTime, localDate } from "../cib/mod.ts";
 import { type OperationResult, OpStatus } from "../executor/mod.ts";
 import type { FenceRecord } from "../fencer/mod.ts";
 import type { Element } from "../xml/mod.ts";
@@ -14,7 +22,7 @@ const MOST_WAITING = 1_000;
 type RunAlert = Extract<NodeEffect, { type: "run-alert" }>;
 
 export interface AlertsOptions {
-  utcOffsetMinutes: number;
+  timeZone: TimeZone;
   emit(effect: NodeEffect): void;
   nowMs(): number;
 }
@@ -41,7 +49,7 @@ export class Alerts {
 
   configure(cib: Element): void {
     this.#cib = cib;
-    this.#calls = readAlerts(cib, this.#options.nowMs());
+    this.#calls = readAlerts(cib, this.#now());
   }
 
   node(node: { name: string; uuid: string }, state: "member" | "lost"): void {
@@ -112,7 +120,7 @@ export class Alerts {
   #event(kind: AlertKind, attribute: string | null, values: Record<string, string>): void {
     if (this.#calls.length === 0) return;
     // Rules go by time, too.
-    this.#calls = readAlerts(this.#cib!, this.#options.nowMs());
+    this.#calls = readAlerts(this.#cib!, this.#now());
     this.#sequence += 1;
     for (const call of this.#calls) {
       if (!call.kinds.has(kind)) continue;
@@ -123,9 +131,9 @@ export class Alerts {
 
   #call(call: AlertCall, values: Record<string, string>): void {
     const { environment: configured, path, timeoutMs, timestampFormat: format } = call;
-    const { utcOffsetMinutes } = this.#options;
     const nowMs = this.#options.nowMs();
     const seconds = Math.floor(nowMs / 1000);
+    const zone = this.#options.timeZone(seconds);
     const all: Record<string, string> = {
       ...values,
       version: PACEMAKER_VERSION,
@@ -134,7 +142,7 @@ export class Alerts {
       timestamp_usec: String(Math.floor((nowMs - seconds * 1000) * 1000)).padStart(6, "0"),
     };
     if (call.recipient !== null) all["recipient"] = call.recipient;
-    if (format !== "") all["timestamp"] = formatTime(format, nowMs, utcOffsetMinutes);
+    if (format !== "") all["timestamp"] = formatTime(format, nowMs, zone.offset / 60, zone.name);
     const env = { ...configured };
     for (const [name, value] of Object.entries(all)) env[`CRM_alert_${name}`] = value;
     this.#runs += 1;
@@ -148,6 +156,10 @@ export class Alerts {
   #start(effect: RunAlert): void {
     this.#running.set(effect.run, `${effect.run.split("/")[1]} (${effect.path})`);
     this.#options.emit(effect);
+  }
+
+  #now(): DateTime {
+    return localDate(localTime(this.#options.nowMs(), this.#options.timeZone));
   }
 
   #log(message: string): void {

@@ -65,13 +65,13 @@ export class Leadership {
   }
 
   #start(sitting: boolean, agreement: Agreement): void {
-    const { effects, fencer, membership, options } = this.#parts;
+    const { effects, fencer, membership } = this.#parts;
     const members = membership.nodes();
     if (sitting) effects.toController({ type: "integrating", members });
     else {
       const ring = membership.quorum?.members ?? members.map((node) => node.nodeId);
-      const { startedAtMs } = options;
-      effects.toController({ type: "elected", members, ring, startedAtMs, ...agreement });
+      const { uptimeMs } = this.#parts;
+      effects.toController({ type: "elected", members, ring, uptimeMs, ...agreement });
     }
     fencer.recordFencing();
   }

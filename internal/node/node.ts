@@ -1,3 +1,4 @@
+import type { Instant } from "../base/mod.ts";
 import type { RunOutcome } from "../executor/mod.ts";
 import type { RingEvent } from "../ports/mod.ts";
 import type { Element } from "../xml/mod.ts";
@@ -39,12 +40,12 @@ export class Node {
     return this.#parts.leadership.dcName;
   }
 
-  /** Takes one event; gives what is to be done, in order. `nowMs` is the wall clock. */
-  step(event: NodeEvent, nowMs: number): NodeEffect[] {
+  /** Takes one event; gives what is to be done, in order. */
+  step(event: NodeEvent, now: Instant): NodeEffect[] {
     const { changes, effects, leaving } = this.#parts;
     const todo: NodeEffect[] = [];
     if (leaving.exited) return todo;
-    this.#parts.nowMs = nowMs;
+    this.#parts.now = now;
     this.#take(event);
     effects.afterwards(() => changes.persist());
     for (let effect = effects.take(); effect !== undefined; effect = effects.take()) {
@@ -118,9 +119,18 @@ export class Node {
         return effects.toExecutor(event);
       case "remote":
         return remotes.event(event.link, event.event);
+      case "clock-stepped":
+        return this.#onClockStepped();
       case "stop":
         return leaving.stop();
     }
+  }
+
+  #onClockStepped(): void {
+    const { cib, effects, group } = this.#parts;
+    effects.log("notice", "Local time has stepped: rules are read again");
+    effects.toController({ type: "timer", id: "recheck" });
+    if (group.synced) effects.toFencer({ type: "cib", cib });
   }
 
   #onRing(event: RingEvent): void {

@@ -1,3 +1,4 @@
+import type { Instant } from "../base/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { Alerts } from "./alerts.ts";
 import { Effects } from "./effects.ts";
@@ -22,8 +23,8 @@ import { Watchdog } from "./watchdog.ts";
 /** What a node is put together from: its parts find each other, and the queue of effects, here. */
 export class Parts {
   readonly options: NodeOptions;
-  /** The wall clock at this step. */
-  nowMs: number;
+  /** Of this step. */
+  now: Instant;
   readonly effects = new Effects();
   readonly names: NodeNames;
 
@@ -48,7 +49,7 @@ export class Parts {
 
   constructor(options: NodeOptions) {
     this.options = options;
-    this.nowMs = options.startedAtMs;
+    this.now = options.startedAt;
     this.names = new NodeNames(options.nodes);
     this.group = new Group(this);
     this.changes = new Changes(this);
@@ -59,11 +60,20 @@ export class Parts {
     this.attributes = new AttributesRoom(this);
     this.remotes = remoteLinks(this);
     const emit = (effect: NodeEffect): void => this.effects.emit(effect);
-    const { utcOffsetMinutes, watchdog, leftovers } = options;
-    this.alerts = new Alerts({ utcOffsetMinutes, emit, nowMs: () => this.nowMs });
+    const { timeZone, watchdog, leftovers } = options;
+    this.alerts = new Alerts({ timeZone, emit, nowMs: () => this.nowMs });
     this.alerts.configure(options.cib);
     const setTimer = (delayMs: number): void => this.effects.setTimer("node:watchdog", delayMs);
     this.watchdog = watchdog && new Watchdog(watchdog, leftovers, { emit, setTimer });
+  }
+
+  /** The wall clock: for dates, never for durations. */
+  get nowMs(): number {
+    return this.now.wallMs;
+  }
+
+  get uptimeMs(): number {
+    return this.now.monotonicMs - this.options.startedAt.monotonicMs;
   }
 
   /** The CIB held; read only. */

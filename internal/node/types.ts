@@ -1,3 +1,4 @@
+import type { Instant, TimeZone } from "../base/mod.ts";
 import type { AgentId, RunOutcome } from "../executor/mod.ts";
 import type { FenceAgentInfo } from "../fencer/mod.ts";
 import type { LogLevel, RingEvent } from "../ports/mod.ts";
@@ -38,6 +39,8 @@ export type NodeEvent =
         | { type: "message"; payload: string }
         | { type: "closed"; reason: string };
     }
+  /** The wall clock was set, or local time has another distance from UTC. */
+  | { type: "clock-stepped" }
   /** Stop in an orderly way (SIGTERM). */
   | { type: "stop" };
 
@@ -58,7 +61,14 @@ export type NodeEffect =
       env: Record<string, string>;
       timeoutMs: number;
     }
-  | { type: "run-fence"; run: string; agent: string; stdin: string; timeoutMs: number }
+  | {
+      type: "run-fence";
+      run: string;
+      device: string;
+      agent: string;
+      stdin: string;
+      timeoutMs: number;
+    }
   | {
       type: "run-unit";
       run: string;
@@ -93,7 +103,7 @@ export interface NodeOptions {
   cib: Element;
   /** As it was kept with the CIB; null when there is none. */
   ground: Ground | null;
-  startedAtMs: number;
+  startedAt: Instant;
   /** An engine before this one ended without having stopped everything. */
   leftovers: boolean;
   dcVersion: string;
@@ -103,8 +113,7 @@ export interface NodeOptions {
   runFolder: string;
   operationLimit: number;
   agentEnv: Record<string, string>;
-  /** For cib-last-written: local time's offset from UTC. */
-  utcOffsetMinutes: number;
+  timeZone: TimeZone;
   random: () => number;
   uuid: () => string;
   fenceAgentInfo: (agent: string) => FenceAgentInfo | null;

@@ -90,7 +90,7 @@ function startDelay(ws: WorkingSet, meta: Map<string, string>, intervalMs: numbe
   }
   const origin = meta.get("interval-origin");
   if (origin === undefined || intervalMs <= 0) return;
-  const start = parseDate(origin, { now: ws.nowSeconds, localOffset: 0 });
+  const start = parseDate(origin, { now: ws.nowSeconds, localOffset: ws.now.offset });
   if (start === null) {
     ws.problem("error", `Ignoring 'interval-origin' because '${origin}' is not valid`);
     return;

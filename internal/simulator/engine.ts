@@ -1,3 +1,4 @@
+import { UTC } from "../base/mod.ts";
 import { upgradeCib } from "../cib/mod.ts";
 import {
   type LocalAnswer,
@@ -53,7 +54,7 @@ export class Engine {
       clusterName: "simulated",
       nodes,
       ...held,
-      startedAtMs: machine.clockMs,
+      startedAt: machine.now,
       leftovers,
       dcVersion: "3.0.0-muster",
       watchdog: context.watchdogMs === null ? null : { timeoutMs: context.watchdogMs },
@@ -61,7 +62,7 @@ export class Engine {
       runFolder: "/run",
       operationLimit: 4,
       agentEnv: {},
-      utcOffsetMinutes: 0,
+      timeZone: UTC,
       random: () => random.uint32(),
       uuid: () => random.uuid(),
       fenceAgentInfo: () => null,
@@ -125,7 +126,7 @@ export class Engine {
   /** A defect ends the process, which is a finding and no end of the simulation. */
   #effects(event: NodeEvent): NodeEffect[] {
     try {
-      return this.node.step(event, this.#machine.clockMs);
+      return this.node.step(event, this.#machine.now);
     } catch (error) {
       this.#context.defect(this.#machine, error);
       this.#machine.killEngine();

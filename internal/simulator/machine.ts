@@ -1,4 +1,4 @@
-import { ExitCode } from "../base/mod.ts";
+import { ExitCode, type Instant } from "../base/mod.ts";
 import type { LocalAnswer, LocalCommand, Node } from "../node/mod.ts";
 import { type Element, parseXml } from "../xml/mod.ts";
 import { SimulatedDisk } from "./disk.ts";
@@ -94,6 +94,10 @@ export class Machine {
   /** What its wall clock shows. */
   get clockMs(): number {
     return Math.round(this.#context.queue.nowMs + this.clockOffsetMs);
+  }
+
+  get now(): Instant {
+    return { monotonicMs: Math.round(this.#context.queue.nowMs), wallMs: this.clockMs };
   }
 
   powerOn(): void {

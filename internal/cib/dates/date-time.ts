@@ -1,3 +1,4 @@
+import type { LocalTime } from "../../base/mod.ts";
 import {
   daysInMonth,
   daysInYear,
@@ -117,4 +118,9 @@ export function isoWeek(date: DateTime): { year: number; week: number; weekday: 
     week: Math.floor((date.day + (7 - weekday) + (jan1 - 1)) / 7) + start,
     weekday,
   };
+}
+
+/** The "now" of rules. */
+export function localDate({ nowMs, localOffset }: LocalTime): DateTime {
+  return fromEpoch(Math.floor(nowMs / 1000), localOffset);
 }

@@ -1,3 +1,4 @@
+import { localTime } from "../../base/mod.ts";
 import { type CibStamp, formatLastWritten } from "../../cib/mod.ts";
 import type { ChangeReason, CibChange, HistoryResult } from "../../controller/mod.ts";
 import type { Parts } from "../parts.ts";
@@ -41,7 +42,10 @@ export class Changes {
 
   #stamp(client: string, user: string): CibStamp {
     const { nowMs, options } = this.#parts;
-    const lastWritten = formatLastWritten(nowMs, options.utcOffsetMinutes);
+    const lastWritten = formatLastWritten(
+      nowMs,
+      localTime(nowMs, options.timeZone).localOffset / 60,
+    );
     return { origin: options.nodeName, client, user, lastWritten };
   }
 

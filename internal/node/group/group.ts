@@ -139,13 +139,13 @@ export class Group {
   }
 
   #offer(): void {
-    const { leadership, leaving, nowMs, options } = this.#parts;
+    const { leadership, leaving, options, uptimeMs } = this.#parts;
     const offer = {
       ...this.replica.describe(),
       name: options.nodeName,
       isDc: leadership.isDc,
       stopping: leaving.stopping,
-      ageS: Math.floor((nowMs - options.startedAtMs) / 1000),
+      ageS: Math.floor(uptimeMs / 1000),
       live: this.#live,
       quorate: this.#quorate,
     };

@@ -11,7 +11,7 @@ const TAKE_OVER_MS = 15_000;
 
 export interface LifecycleOptions {
   nodeName: string;
-  nowMs(): number;
+  monotonicMs(): number;
   /** A connection is up; `fresh`: the cluster knows nothing of what runs there. */
   up(link: RemoteLink, fresh: boolean): void;
   /** Nothing comes over this connection any more: forget what waits for it. */
@@ -57,7 +57,7 @@ export class RemoteLifecycle {
   welcome(link: RemoteLink): void {
     if (link.phase !== "connecting") return;
     link.phase = "up";
-    link.heardMs = this.#options.nowMs();
+    link.heardMs = this.#options.monotonicMs();
     this.#output.clearTimer(`takeover:${link.name}`);
     this.#output.log("notice", `Connected to remote node ${link.name}`);
     this.#options.up(link, link.fresh);
@@ -79,7 +79,7 @@ export class RemoteLifecycle {
 
   /** Something came over the connection. */
   heard(link: RemoteLink): void {
-    link.heardMs = this.#options.nowMs();
+    link.heardMs = this.#options.monotonicMs();
   }
 
   closed(link: RemoteLink, reason: string): void {
@@ -150,7 +150,7 @@ export class RemoteLifecycle {
         this.connect(link);
         return;
       case "ping": {
-        const silentMs = this.#options.nowMs() - link.heardMs;
+        const silentMs = this.#options.monotonicMs() - link.heardMs;
         if (silentMs < SILENCE_MS) this.ping(link);
         else this.lost(link, `it kept silent for ${Math.round(silentMs / 1000)} s`);
         return;

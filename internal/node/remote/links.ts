@@ -1,3 +1,4 @@
+import type { Instant } from "../../base/mod.ts";
 import { type CibChange, findNodeState } from "../../controller/mod.ts";
 import {
   type ExecutorEffect,
@@ -26,7 +27,7 @@ type RemoteEvent = Extract<NodeEvent, { type: "remote" }>["event"];
 
 export interface RemoteLinksOptions extends RemoteToolsOptions {
   nodeName: string;
-  nowMs(): number;
+  now(): Instant;
   emit(effect: NodeEffect): void;
   execute(event: ExecutorEvent): void;
   /** Records an outcome; orders to the executor inside it were taken out before. */
@@ -55,7 +56,7 @@ export class RemoteLinks {
     this.#tools = new RemoteTools(options, (link, message) => this.#output.tell(link, message));
     const lifecycle = {
       nodeName: options.nodeName,
-      nowMs: () => options.nowMs(),
+      monotonicMs: () => options.now().monotonicMs,
       up: (link: RemoteLink, fresh: boolean) => {
         if (fresh) this.#appeared(link.name);
       },
@@ -220,7 +221,7 @@ export class RemoteLinks {
   execute(node: string, xml: string, transitionKey: string): boolean {
     const link = this.#links.get(node);
     if (link?.phase !== "up") return false;
-    const outcome = link.resources.execute(xml, transitionKey, this.#options.nowMs());
+    const outcome = link.resources.execute(xml, transitionKey, this.#options.now().wallMs);
     for (const event of outcome.executor) {
       if (event.type === "execute") link.pending.set(event.request.callId, transitionKey);
     }
@@ -232,7 +233,7 @@ export class RemoteLinks {
   order(node: string, order: LocalOrder, done: (error: string | null) => void): boolean {
     const link = this.#links.get(node);
     if (link === undefined) return false;
-    this.#carryOut(link, link.resources.order(order, this.#options.nowMs()), done);
+    this.#carryOut(link, link.resources.order(order, this.#options.now().wallMs), done);
     return true;
   }
 
@@ -260,7 +261,7 @@ export class RemoteLinks {
         return;
       case "stopping": {
         this.#output.log("notice", `Remote node ${link.name} asks to be shut down`);
-        const now = String(Math.floor(this.#options.nowMs() / 1000));
+        const now = String(Math.floor(this.#options.now().wallMs / 1000));
         this.#options.setAttribute(link.name, "shutdown", now);
         return;
       }

@@ -1,4 +1,4 @@
-import { ExitCode } from "../../base/mod.ts";
+import { ExitCode, type Instant } from "../../base/mod.ts";
 import {
   Executor,
   type ExecutorEffect,
@@ -72,15 +72,15 @@ export class Remoted {
   readonly #watches = new Set<number>();
   #stopping = false;
   #out: RemotedEffect[] = [];
-  #nowMs = 0;
+  #now: Instant = { monotonicMs: 0, wallMs: 0 };
 
   constructor(options: ExecutorOptions) {
     this.#executor = new Executor(options);
   }
 
-  step(event: RemotedEvent, nowMs: number): RemotedEffect[] {
+  step(event: RemotedEvent, now: Instant): RemotedEffect[] {
     this.#out = [];
-    this.#nowMs = nowMs;
+    this.#now = now;
     this.#take(event);
     return this.#out;
   }
@@ -206,7 +206,7 @@ export class Remoted {
   }
 
   #execute(event: ExecutorEvent): void {
-    for (const effect of this.#executor.step(event, this.#nowMs)) this.#onEffect(effect);
+    for (const effect of this.#executor.step(event, this.#now)) this.#onEffect(effect);
   }
 
   #onEffect(effect: ExecutorEffect): void {

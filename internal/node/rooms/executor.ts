@@ -27,8 +27,8 @@ export class ExecutorRoom {
   }
 
   step(event: ExecutorEvent): void {
-    const { effects, nowMs } = this.#parts;
-    for (const effect of this.#executor.step(event, nowMs)) {
+    const { effects, now } = this.#parts;
+    for (const effect of this.#executor.step(event, now)) {
       effects.emit({ type: "from-executor", effect });
     }
   }

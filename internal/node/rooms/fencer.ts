@@ -22,6 +22,7 @@ export class FencerRoom {
       nodeName: options.nodeName,
       random: options.random,
       uuid: options.uuid,
+      timeZone: options.timeZone,
       agentInfo: options.fenceAgentInfo,
       watchdogTimeoutMs: options.watchdog?.timeoutMs ?? null,
     });
@@ -36,8 +37,8 @@ export class FencerRoom {
   }
 
   step(event: FencerEvent): void {
-    const { effects, nowMs } = this.#parts;
-    for (const effect of this.#fencer.step(event, nowMs)) {
+    const { effects, now } = this.#parts;
+    for (const effect of this.#fencer.step(event, now)) {
       effects.emit({ type: "from-fencer", effect });
     }
   }

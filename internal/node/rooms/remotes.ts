@@ -7,7 +7,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
   const of = (node: string) => ({ nodes: [node], remote: true });
   return new RemoteLinks({
     nodeName: parts.options.nodeName,
-    nowMs: () => parts.nowMs,
+    now: () => parts.now,
     emit: (effect) => effects.emit(effect),
     execute: (event) => effects.toExecutor(event),
     record: (outcome, done) => executor.apply(outcome, "client", done),

@@ -31,7 +31,7 @@ export function clusterInfo(parts: Parts): ClusterInfo {
       state: state.get("in_ccm") === "true" ? "member" : "lost",
     })),
     cibVersion: formatVersion(cibVersion(cib)),
-    startedAt: Math.floor(options.startedAtMs / 1000),
+    startedAt: Math.floor(options.startedAt.wallMs / 1000),
   };
 }
 

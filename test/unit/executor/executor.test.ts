@@ -61,7 +61,7 @@ class Bench {
   }
 
   send(event: Parameters<Executor["step"]>[0]): void {
-    for (const effect of this.executor.step(event, this.now)) {
+    for (const effect of this.executor.step(event, { monotonicMs: this.now, wallMs: this.now })) {
       if (effect.type === "run" && effect.action === "meta-data") {
         const outcome = { ...exit(0), stdout: METADATA };
         this.send({ type: "run-done", run: effect.run, outcome });

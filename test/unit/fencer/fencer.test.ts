@@ -54,6 +54,9 @@ class Cluster {
   notices: { node: string; record: FenceRecord; byUs: boolean }[] = [];
   done: Extract<FencerEffect, { type: "device-done" | "list-done" }>[] = [];
   now = 1_000_000;
+  /** Of each node's wall clock. */
+  aheadMs: Record<string, number> = {};
+  offset = 0;
   #uuid = 0;
   info: FenceAgentInfo | null = INFO;
   /** Nodes that said they do not feed their watchdog any more, or must not run. */
@@ -74,7 +77,8 @@ class Cluster {
     const uuid = () => `op-${++this.#uuid}`;
     const agentInfo = () => this.info;
     const common = { random: () => 2500, uuid, agentInfo, watchdogTimeoutMs: this.watchdogMs };
-    this.fencers.set(name, new Fencer({ nodeName: name, ...common }));
+    const timeZone = () => ({ offset: this.offset, name: "" });
+    this.fencers.set(name, new Fencer({ nodeName: name, timeZone, ...common }));
     this.send(name, { type: "cib", cib: document });
   }
 
@@ -85,7 +89,8 @@ class Cluster {
   }
 
   send(node: string, event: FencerEvent): void {
-    for (const effect of this.fencers.get(node)!.step(event, this.now)) {
+    const now = { monotonicMs: this.now, wallMs: this.now + (this.aheadMs[node] ?? 0) };
+    for (const effect of this.fencers.get(node)!.step(event, now)) {
       if (effect.type === "send") this.queue.push({ from: node, ...effect });
       else if (effect.type === "run") this.runs.push({ ...effect, node });
       else if (effect.type === "set-timer")
@@ -509,6 +514,51 @@ describe("requests together", () => {
     cluster.fence("n2", { toleranceMs: 5000, requestId: "t" });
     expect(cluster.replies.at(-1)).toMatchObject({ requestId: "t", exitStatus: 0 });
     expect(cluster.runs).toEqual([]);
+  });
+});
+
+describe("clocks", () => {
+  test.each([
+    ["the first node's clock is ahead", { n1: 3_600_000 }, {}],
+    ["the first node's clock is behind", { n1: -600_000 }, {}],
+    ["the own clock is set back", {}, { n2: -600_000 }],
+    ["the own clock is set forward", {}, { n2: 600_000 }],
+  ])("the tolerance is a duration when %s", (_, before, after) => {
+    const cluster = new Cluster(cib(device("ipmi", HOSTS)));
+    cluster.aheadMs = before;
+    cluster.fence("n1");
+    cluster.answer(ok);
+    cluster.aheadMs = after;
+    for (const runs of [0, 1]) {
+      cluster.now += 4000;
+      cluster.fence("n2", { toleranceMs: 5000 });
+      expect(cluster.runs).toHaveLength(runs);
+    }
+  });
+
+  test("a newcomer takes no fencing for recent by another node's date", () => {
+    const document = cib(device("ipmi", HOSTS));
+    const cluster = new Cluster(document, ["n1"]);
+    cluster.aheadMs = { n1: 3_600_000 };
+    cluster.fence("n1");
+    cluster.answer(ok);
+    cluster.now += 60_000;
+    cluster.add("n2", document);
+    cluster.membership(["n1", "n2"]);
+    cluster.fence("n2", { toleranceMs: 5000 });
+    expect(cluster.runs).toHaveLength(1);
+  });
+
+  test("a device's rules go by local time", () => {
+    const rule =
+      '<rule id="r"><date_expression id="e" operation="date_spec">' +
+      '<date_spec id="s" hours="8"/></date_expression></rule>';
+    const document = cib(device("ipmi", HOSTS).replace("<nvpair", `${rule}<nvpair`));
+    const cluster = new Cluster(document, ["n1"]);
+    expect(cluster.fencers.get("n1")!.devices("n3")).toEqual([]);
+    cluster.offset = 8 * 3600;
+    cluster.send("n1", { type: "cib", cib: document });
+    expect(cluster.fencers.get("n1")!.devices("n3")).toEqual(["ipmi"]);
   });
 });
 

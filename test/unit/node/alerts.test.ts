@@ -14,7 +14,7 @@ function withAlerts(xml: string) {
   if (!parsed.ok) throw new Error(parsed.error.message);
   const effects: NodeEffect[] = [];
   const alerts = new Alerts({
-    utcOffsetMinutes: 60,
+    timeZone: () => ({ offset: 3600, name: "CET" }),
     emit: (effect) => effects.push(effect),
     nowMs: () => NOW_MS,
   });

@@ -37,6 +37,8 @@ class Wire {
   connected: string | null = null;
   reachable = true;
   nowMs = 1_000_000;
+  /** By how much the wall clock was set. */
+  steppedMs = 0;
   readonly #executor = new Executor(OPTIONS);
   readonly links: RemoteLinks;
   remoted = new Remoted(OPTIONS);
@@ -45,7 +47,7 @@ class Wire {
   constructor() {
     this.links = new RemoteLinks({
       nodeName: "node1",
-      nowMs: () => this.nowMs,
+      now: () => this.now,
       emit: (effect) => this.#emit(effect),
       execute: (event) => this.execute(event),
       record: (outcome, told) => {
@@ -61,6 +63,10 @@ class Wire {
       watch: () => {},
       watchGone: () => {},
     });
+  }
+
+  get now() {
+    return { monotonicMs: this.nowMs, wallMs: this.nowMs + this.steppedMs };
   }
 
   /** An operation on the connection, ordered by the cluster. */
@@ -81,7 +87,7 @@ class Wire {
   }
 
   execute(event: ExecutorEvent): void {
-    for (const effect of this.#executor.step(event, this.nowMs)) {
+    for (const effect of this.#executor.step(event, this.now)) {
       if (effect.type === "remote") this.links.operate(effect);
       // Meta-data of the connection's agent.
       if (effect.type === "run") {
@@ -115,7 +121,7 @@ class Wire {
   }
 
   toRemote(event: Parameters<Remoted["step"]>[0]): void {
-    for (const effect of this.remoted.step(event, this.nowMs)) {
+    for (const effect of this.remoted.step(event, this.now)) {
       if (effect.type === "send" && this.reachable) {
         const { payload } = effect;
         const link = this.connected!;
@@ -201,6 +207,20 @@ describe("remote nodes", () => {
       wire.nowMs += 2_000;
       wire.links.timer("ping:r1");
     }
+    expect(wire.told.at(-1)).toBe("monitor 60000: 1/0");
+  });
+
+  test.each([10_000, -600_000])("silence is not the wall clock's step of %d ms", async (step) => {
+    const wire = new Wire();
+    await wire.start();
+    wire.operate("monitor", 60_000);
+    await wire.settle();
+    wire.reachable = false;
+    wire.steppedMs = step;
+    wire.links.timer("ping:r1");
+    expect(wire.told.at(-1)).toBe("monitor 60000: 0/0");
+    wire.nowMs += 14_000;
+    wire.links.timer("ping:r1");
     expect(wire.told.at(-1)).toBe("monitor 60000: 1/0");
   });
 

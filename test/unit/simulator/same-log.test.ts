@@ -5,7 +5,7 @@ import { hashOfLog } from "../../sim/hash.ts";
 const ROOT = resolve(import.meta.dir, "../../..");
 const SEED = 7;
 /** What every machine must get. A change of behaviour changes it: `bun test/sim/hash.ts` prints the new one. */
-const HASH = "2eede68f72f8688d31104b92d679cb58ffeb4941c37d4c15e0d53a4b08092ce9";
+const HASH = "4aedf3f8603f6991df02304810ad434e3239a7632ce5c2414bcb46a78d304276";
 
 test("the same seed gives the same log to the byte, here as everywhere", () => {
   expect(hashOfLog(SEED)).toBe(HASH);
