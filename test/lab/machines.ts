@@ -6,7 +6,9 @@ const shared = process.env["MUSTER_SHARED"] ?? "";
 const program = join(shared, "lab/lab");
 process.env["LAB_ID"] ??= "mustertest";
 process.env["LAB_QUIET"] = "1";
-const state = join(process.env["LAB_DIR"] ?? "/var/tmp/ha-lab", "run", process.env["LAB_ID"]);
+/** The lab's cached roots, its running labs and our kept results. */
+export const LAB_DIR = process.env["LAB_DIR"] ?? "/var/tmp/ha-lab";
+const state = join(LAB_DIR, "run", process.env["LAB_ID"]);
 
 /** Why no machine can be had here; null when it can. */
 export function unusable(): string | null {
@@ -48,6 +50,35 @@ export function must(node: string, line: string): string {
 export function install(nodes: readonly string[], path: string, text: string): void {
   writeFileSync(join(state, "fence/handed"), text);
   for (const node of nodes) must(node, `install -D -m 755 /lab/handed ${path}`);
+}
+
+/**
+ * A file below /proc/PID of a node's first process (`root/run/x`, `net/fib_trie`); null when it is
+ * missing or the node is off. Starts no process, so it can be asked many times a second.
+ */
+export function peek(node: string, path: string): string | null {
+  try {
+    const pid = readFileSync(join(state, node, "leader"), "utf8").trim();
+    return readFileSync(`/proc/${Number(pid)}/${path}`, "utf8");
+  } catch {
+    return null;
+  }
+}
+
+/** The switch drops all that these nodes send. The kernel ends it: exact on a busy machine too. */
+export async function pauseNetwork(nodes: readonly string[], seconds: number): Promise<void> {
+  const ports = nodes.flatMap((node) => [0, 1].map((link) => `n${node.slice(4)}e${link}`));
+  const nft = (rules: string): void => {
+    const ran = lab("net", "chroot", join(LAB_DIR, "rootfs/base"), "nft", rules);
+    if (!ran.ok) throw new Error(ran.out);
+  };
+  nft(`table netdev pause {
+    set mute { type ifname; timeout ${Math.round(seconds * 1000)}ms; }
+    chain in { type filter hook ingress devices = { ${ports} } priority -5; iifname @mute drop; }
+  }`);
+  nft(`add element netdev pause mute { ${ports} }`);
+  await Bun.sleep(seconds * 1000);
+  nft("delete table netdev pause");
 }
 
 /** Until it is so; seconds that it took. */

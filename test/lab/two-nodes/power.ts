@@ -1,0 +1,112 @@
+/** Machines lose their power and come back. */
+import { ensure } from "../checks.ts";
+import { lab, must, on } from "../machines.ts";
+import { inSeconds, joined, type Situation, serves, sleep } from "./pair.ts";
+import { holders, PAIR } from "./witness.ts";
+
+function powerCut(): void {
+  for (const node of PAIR) lab("kill", node);
+}
+
+/** For longer than dc-deadtime, after which a node decides by itself. */
+export async function waitsAlone(node: string): Promise<void> {
+  lab("boot", node);
+  await sleep(30);
+  ensure(holders().length === 0, `${node} does not wait for the other`);
+}
+
+export async function node1Alone(): Promise<void> {
+  powerCut();
+  await waitsAlone("node1");
+}
+
+/** Seconds from the power-on. */
+async function bootAndServe(...nodes: string[]): Promise<string> {
+  const begun = performance.now();
+  for (const node of nodes) lab("boot", node);
+  await serves();
+  return `runs ${inSeconds((performance.now() - begun) / 1000)} after the boot`;
+}
+
+export const POWER: Situation[] = [
+  {
+    name: "boots-alone",
+    title: "both lose power, node1 boots alone",
+    fencings: 0,
+    run: async () => {
+      await node1Alone();
+      const { out } = on("node1", "corosync-quorumtool -s");
+      ensure(out.includes("Activity blocked"), 'waits, but does not say "Activity blocked"');
+      return "waits";
+    },
+  },
+  {
+    name: "unblock",
+    title: "… then `pcs quorum unblock`",
+    fencings: 0,
+    run: async () => {
+      await node1Alone();
+      ensure(!on("node1", "pcs quorum unblock").ok, "does not ask for --yes");
+      must("node1", "pcs quorum unblock --yes");
+      return `asks for --yes, runs ${inSeconds(await serves(60))} later`;
+    },
+  },
+  {
+    name: "other-boots",
+    title: "… or the other boots 30 s later",
+    fencings: 0,
+    run: async () => {
+      await node1Alone();
+      return bootAndServe("node2");
+    },
+  },
+  {
+    name: "only-corosync",
+    title: "… or the other has started only corosync",
+    fencings: 0,
+    run: async () => {
+      must("node2", "systemctl disable pacemaker");
+      await node1Alone();
+      lab("boot", "node2");
+      await sleep(20);
+      ensure(must("node1", "crm_mon -1").includes("node2: pending"), "node2 is not pending");
+      const meanwhile = holders().length === 0 ? "nothing runs" : "the group runs";
+      must("node2", "systemctl enable --now pacemaker");
+      await joined();
+      return `"pending", ${meanwhile}; joins with its engine`;
+    },
+  },
+  {
+    name: "ignore-quorum",
+    title: "… with `no-quorum-policy=ignore`",
+    properties: { "no-quorum-policy": "ignore" },
+    fencings: 1,
+    run: () => {
+      powerCut();
+      return bootAndServe("node1");
+    },
+  },
+  {
+    name: "both-boot",
+    title: "both boot at once",
+    fencings: 0,
+    run: () => {
+      powerCut();
+      return bootAndServe(...PAIR);
+    },
+  },
+  {
+    name: "off-devices-broken",
+    title: "the group's node loses power, fence devices broken for 62 s",
+    fencings: 1,
+    spoils: true,
+    run: async () => {
+      lab("fencing", "broken");
+      lab("kill", "node1");
+      await sleep(62);
+      ensure(holders().length === 0, "moved without fencing");
+      lab("fencing", "ok");
+      return `back ${inSeconds(await serves(45))} after the repair`;
+    },
+  },
+];
