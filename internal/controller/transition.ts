@@ -1,4 +1,7 @@
+import { INFINITY_SCORE } from "../base/mod.ts";
 import type { Graph, GraphAction, Synapse } from "./graph.ts";
+import { lastProbes } from "./last-probes.ts";
+import { type JobLimit, ReadyQueue } from "./ready-queue.ts";
 
 /** An action that was started and has not ended. */
 interface Pending {
@@ -7,8 +10,8 @@ interface Pending {
 }
 
 /**
- * Walks one transition graph. It is told what ended and says what may start next; it knows no time
- * and no node. A walk ends (`over`) when nothing is in flight and nothing more may start.
+ * Walks one transition graph. It is told what ended and says what may start next; it knows no
+ * time. A walk ends (`over`) when nothing is in flight and nothing more may start.
  */
 export class Transition {
   readonly id: number;
@@ -25,23 +28,26 @@ export class Transition {
   #missing = new Map<Synapse, number>();
   /** Synapses that wait for a synapse. */
   #dependents = new Map<Synapse, Synapse[]>();
-  /** Synapses whose inputs are done and that were not started, in the graph's order. */
-  #ready: Synapse[] = [];
-  #order = new Map<Synapse, number>();
+  /** Synapses that follow from a failed operation, directly or not. */
+  #behindFailure = new Set<Synapse>();
+  #ready: ReadyQueue;
 
-  constructor(id: number, graph: Graph) {
+  constructor(id: number, graph: Graph, jobLimit: JobLimit = () => Number.POSITIVE_INFINITY) {
     this.id = id;
     this.graph = graph;
+    this.#ready = new ReadyQueue(jobLimit, graph.migrationLimit);
     const synapseOf = new Map<number, Synapse>();
-    for (const [index, synapse] of graph.synapses.entries()) {
-      this.#order.set(synapse, index);
+    for (const synapse of graph.synapses) {
       for (const action of synapse.actions) synapseOf.set(action.id, synapse);
     }
-    for (const synapse of graph.synapses) {
+    const probesBefore = lastProbes(graph);
+    // From the end: the queue takes an earlier synapse without a search.
+    for (const synapse of graph.synapses.toReversed()) {
       // An input is done when its whole synapse is: actions of one synapse belong together.
       const inputs = new Set(synapse.inputs.map((input) => synapseOf.get(input) ?? null));
+      for (const probe of probesBefore(synapse)) inputs.add(probe);
       this.#missing.set(synapse, inputs.size);
-      if (inputs.size === 0) this.#ready.push(synapse);
+      if (inputs.size === 0) this.#ready.add(synapse);
       // One that is not in the graph is never done.
       for (const input of inputs) if (input !== null) this.#dependOn(synapse, input);
     }
@@ -67,7 +73,7 @@ export class Transition {
   }
 
   get over(): boolean {
-    return this.#pending.size === 0 && this.#nextSynapse() === null;
+    return this.#pending.size === 0 && this.#ready.empty;
   }
 
   get pending(): GraphAction[] {
@@ -88,14 +94,14 @@ export class Transition {
     if (this.#abortPriority === null || priority > this.#abortPriority) {
       this.#abortPriority = priority;
       this.#abortReason = reason;
+      this.#ready.retain((synapse) => this.#mayStart(synapse));
     }
   }
 
   /** The actions to start now, within the limits; they count as in flight from here on. */
   next(): GraphAction[] {
     const start: GraphAction[] = [];
-    for (let synapse = this.#nextSynapse(); synapse !== null; synapse = this.#nextSynapse()) {
-      this.#ready.splice(this.#ready.indexOf(synapse), 1);
+    for (let synapse = this.#take(); synapse !== null; synapse = this.#take()) {
       this.#open.set(synapse, synapse.actions.length);
       for (const action of synapse.actions) {
         this.#pending.set(action.id, { action, synapse });
@@ -113,11 +119,12 @@ export class Transition {
     return this.graph.actions.get(actionId) ?? null;
   }
 
-  /** An action ended. What depends on a failed one never starts. */
+  /** An action ended. Behind a failed one nothing starts but the notifications of it. */
   end(actionId: number, ok: boolean): void {
     const entry = this.#pending.get(actionId);
     if (entry === undefined) return;
     this.#pending.delete(actionId);
+    this.#ready.release(entry.action);
     (ok ? this.#done : this.#failed).add(actionId);
     const open = this.#open.get(entry.synapse)! - 1;
     this.#open.set(entry.synapse, open);
@@ -125,25 +132,21 @@ export class Transition {
   }
 
   #synapseEnded(synapse: Synapse): void {
-    if (synapse.actions.some((action) => !this.#done.has(action.id))) return;
+    const failed = synapse.actions.filter((action) => this.#failed.has(action.id));
+    // Nobody is told that instances have stopped on a node that could not be fenced.
+    if (failed.some((action) => action.kind !== "rsc_op")) return;
+    const behindFailure = failed.length > 0 || this.#behindFailure.has(synapse);
     for (const dependent of this.#dependents.get(synapse) ?? []) {
+      if (behindFailure) this.#behindFailure.add(dependent);
       const missing = this.#missing.get(dependent)! - 1;
       this.#missing.set(dependent, missing);
-      if (missing === 0) this.#insertReady(dependent);
+      if (missing === 0 && this.#mayStart(dependent)) this.#ready.add(dependent);
     }
   }
 
-  #insertReady(synapse: Synapse): void {
-    const order = this.#order.get(synapse)!;
-    const after = this.#ready.findIndex((other) => this.#order.get(other)! > order);
-    this.#ready.splice(after < 0 ? this.#ready.length : after, 0, synapse);
-  }
-
-  /** The first synapse that may start, or null. */
-  #nextSynapse(): Synapse | null {
+  #take(): Synapse | null {
     const limit = this.graph.batchLimit;
-    if (limit > 0 && this.#inFlight() >= limit) return null;
-    return this.#ready.find((synapse) => this.#mayStart(synapse)) ?? null;
+    return limit > 0 && this.#inFlight() >= limit ? null : this.#ready.take();
   }
 
   #inFlight(): number {
@@ -153,25 +156,21 @@ export class Transition {
   }
 
   #mayStart(synapse: Synapse): boolean {
-    if (this.#abortPriority !== null && synapse.priority < this.#abortPriority) return false;
-    return this.#withinMigrationLimit(synapse);
-  }
-
-  #withinMigrationLimit(synapse: Synapse): boolean {
-    const limit = this.graph.migrationLimit;
-    if (limit < 0) return true;
-    for (const action of synapse.actions) {
-      if (!isMigration(action)) continue;
-      let busy = 0;
-      for (const entry of this.#pending.values()) {
-        if (isMigration(entry.action) && entry.action.node === action.node) busy += 1;
-      }
-      if (busy >= limit) return false;
-    }
-    return true;
+    const { priority, actions } = synapse;
+    // A resource may have this priority too: its start must never pass a failed stop.
+    if (priority >= INFINITY_SCORE && actions.every(onlyTells)) return true;
+    if (this.#behindFailure.has(synapse)) return false;
+    // They lead on to the notifications of what was done before the abort.
+    if (actions.every(isMilestone)) return true;
+    return this.#abortPriority === null || priority >= this.#abortPriority;
   }
 }
 
-function isMigration(action: GraphAction): boolean {
-  return action.operation === "migrate_to" || action.operation === "migrate_from";
+/** Marks a point of the transition and does nothing; the fencing of a guest is recorded. */
+function isMilestone(action: GraphAction): boolean {
+  return action.kind === "pseudo_event" && action.operation !== "stonith";
+}
+
+function onlyTells(action: GraphAction): boolean {
+  return isMilestone(action) || action.operation === "notify";
 }

@@ -54,6 +54,7 @@ class Simulation {
   readonly #writer: StatusWriter;
   readonly #working: WorkingSet;
   readonly #failures: string[];
+  readonly #failed = new Set<GraphAction>();
   #abortPriority = 0;
   report: (event: SimulatedEvent) => void = () => {};
 
@@ -89,7 +90,7 @@ class Simulation {
         fired += 1;
         for (const action of synapse.actions) {
           this.#carryOut(action);
-          for (const dependent of dependents.get(action.id) ?? []) {
+          for (const dependent of this.#released(action, dependents, synapses)) {
             waiting[dependent]! -= 1;
             if (waiting[dependent] === 0) (dependent > at ? pass : next).push(dependent);
           }
@@ -98,6 +99,13 @@ class Simulation {
       pass = next;
     }
     return fired === synapses.length || this.#abortPriority > 0;
+  }
+
+  /** Those for which an action counts as done: of a failed one, only those of priority INFINITY. */
+  #released(action: GraphAction, dependents: Map<number, number[]>, synapses: Synapse[]): number[] {
+    const all = dependents.get(action.id) ?? [];
+    if (!this.#failed.has(action)) return all;
+    return all.filter((at) => synapses[at]!.priority === INFINITY_SCORE);
   }
 
   #carryOut(action: GraphAction): void {
@@ -162,6 +170,7 @@ class Simulation {
       const rc = Number.parseInt(spec.slice(spec.indexOf("=") + 1), 10);
       if (name === undefined || Number.isNaN(rc)) continue;
       this.#abortPriority = INFINITY_SCORE;
+      this.#failed.add(action);
       this.report({ kind: "pretend", action: action.id, rc });
       const { startFailureFatal } = this.#working.config;
       this.#writer.countFailure(state, { resource: name, task, intervalMs }, rc, startFailureFatal);
@@ -171,7 +180,7 @@ class Simulation {
   }
 }
 
-/** Such steps are not held back by a failure. */
+/** Such steps are not held back by a failure elsewhere. */
 function happensNowhere(synapse: Synapse): boolean {
   return synapse.actions.every((action) => action.kind === "pseudo_event");
 }

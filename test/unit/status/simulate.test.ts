@@ -67,21 +67,22 @@ describe("simulated transition", () => {
     expect(text(cib, ["failures"])).toContain("web start on node2 returned 'Error occurred'");
   });
 
-  test("after a failure, what happens nowhere still happens", () => {
+  test("after a failure, what happens nowhere still happens; behind it, only at INFINITY", () => {
     const cib = fresh();
     const pseudo = (id: number) =>
       `<pseudo_event id="${id}" operation="start" operation_key="p${id}_start_0"/>`;
     const graph = element(
       `<transition_graph>${synapse(0, action(1, "stop", 1))}${synapse(1, pseudo(2), 1)}` +
-        `${synapse(2, pseudo(3))}${synapse(3, action(4, "start", 2))}</transition_graph>`,
+        `${synapse(2, pseudo(3))}${synapse(3, action(4, "start", 2))}` +
+        `${synapse(4, pseudo(5), 1).replace(">", ' priority="1000000">')}</transition_graph>`,
     );
     const failures = ["web_stop_0@node1=1"];
     const { events } = simulateTransition(cib, graph, read(cib), { nowSeconds, failures });
     const done = events.map(eventText).filter((text) => text.includes(" action: "));
     expect(done).toEqual([
       "Resource action: web             stop on node1",
-      "Pseudo action:   p2_start_0",
       "Pseudo action:   p3_start_0",
+      "Pseudo action:   p5_start_0",
     ]);
   });
 

@@ -1,0 +1,91 @@
+import type { GraphAction, Synapse } from "./graph.ts";
+
+/** How many operations a cluster node may be given at a time. */
+export type JobLimit = (node: string) => number;
+
+/** Synapses that need the same of the same nodes: when the first has to wait, all have. */
+interface Lane {
+  nodes: string[];
+  migrates: boolean;
+  /** The one that is first in the graph is at the end. */
+  synapses: Synapse[];
+}
+
+/** Synapses whose inputs are done, given out in the graph's order as their nodes have room. */
+export class ReadyQueue {
+  readonly #jobLimit: JobLimit;
+  readonly #migrationLimit: number;
+  readonly #lanes = new Map<string, Lane>();
+  /** In flight, by node. */
+  readonly #jobs = new Map<string, number>();
+  readonly #migrations = new Map<string, number>();
+
+  constructor(jobLimit: JobLimit, migrationLimit: number) {
+    this.#jobLimit = jobLimit;
+    this.#migrationLimit = migrationLimit > 0 ? migrationLimit : Number.POSITIVE_INFINITY;
+  }
+
+  get empty(): boolean {
+    return [...this.#lanes.values()].every((lane) => lane.synapses.length === 0);
+  }
+
+  add(synapse: Synapse): void {
+    const nodes = synapse.actions.flatMap(occupiedNodes);
+    const migrates = synapse.actions.some(isMigration);
+    const key = `${migrates} ${nodes.join(" ")}`;
+    const lane = this.#lanes.get(key) ?? { nodes, migrates, synapses: [] };
+    this.#lanes.set(key, lane);
+    const later = lane.synapses.findLastIndex((other) => other.id > synapse.id);
+    lane.synapses.splice(later + 1, 0, synapse);
+  }
+
+  retain(wanted: (synapse: Synapse) => boolean): void {
+    for (const lane of this.#lanes.values()) lane.synapses = lane.synapses.filter(wanted);
+  }
+
+  /** The first that has room. Its actions hold their places until they are released. */
+  take(): Synapse | null {
+    let first: Lane | null = null;
+    for (const lane of this.#lanes.values()) {
+      const head = lane.synapses.at(-1);
+      if (head === undefined || !this.#hasRoom(lane)) continue;
+      if (first === null || head.id < first.synapses.at(-1)!.id) first = lane;
+    }
+    const synapse = first?.synapses.pop() ?? null;
+    for (const action of synapse?.actions ?? []) this.#count(action, 1);
+    return synapse;
+  }
+
+  release(action: GraphAction): void {
+    this.#count(action, -1);
+  }
+
+  #hasRoom({ nodes, migrates }: Lane): boolean {
+    return nodes.every(
+      (node) =>
+        (this.#jobs.get(node) ?? 0) < Math.max(1, this.#jobLimit(node)) &&
+        (!migrates || (this.#migrations.get(node) ?? 0) < this.#migrationLimit),
+    );
+  }
+
+  #count(action: GraphAction, by: number): void {
+    for (const node of occupiedNodes(action)) {
+      this.#jobs.set(node, (this.#jobs.get(node) ?? 0) + by);
+      if (isMigration(action)) this.#migrations.set(node, (this.#migrations.get(node) ?? 0) + by);
+    }
+  }
+}
+
+/** A migration is work for both of its ends; a remote node's work counts for who drives it. */
+function occupiedNodes(action: GraphAction): string[] {
+  const { kind, node, router, parameters } = action;
+  if (kind !== "rsc_op" || node === null) return [];
+  if (!isMigration(action)) return [router ?? node];
+  const { CRM_meta_migrate_source: source = node, CRM_meta_migrate_target: target = node } =
+    parameters;
+  return [...new Set([router ?? node, source, target])];
+}
+
+function isMigration(action: GraphAction): boolean {
+  return action.operation === "migrate_to" || action.operation === "migrate_from";
+}
