@@ -15,6 +15,10 @@ export class Leaving {
   #exited = false;
   /** The cluster has looked at what runs here (probes), or nothing can. */
   #probed: boolean;
+  /** It was let go while operations were under way. */
+  #detained = false;
+  /** The value of the attribute `shutdown`. */
+  #askedAt = 0;
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -43,9 +47,11 @@ export class Leaving {
   requestShutdown(): void {
     const { attributes, effects, nowMs } = this.#parts;
     effects.clearTimer("node:stop-alone");
+    // Only another value has the DC decide again.
+    this.#askedAt = Math.max(this.#askedAt + 1, Math.floor(nowMs / 1000));
     // Of what nobody knows to run here nothing would be stopped: first the probes, for a while.
     if (!this.#probed) effects.setTimer("node:unprobed", STOP_UNPROBED_MS);
-    else attributes.set("shutdown", String(Math.floor(nowMs / 1000)));
+    else attributes.set("shutdown", String(this.#askedAt));
   }
 
   /** Asks to be told when the DC has nothing left to do after we joined. */
@@ -70,8 +76,22 @@ export class Leaving {
     if (this.#stopping) this.requestShutdown();
   }
 
+  /** What the last operation found or did, the DC has to see before it lets this node go again. */
+  operationEnded(): void {
+    if (!this.#detained || this.#parts.executor.local.busy) return;
+    this.#detained = false;
+    if (this.#stopping) this.requestShutdown();
+    else this.stop();
+  }
+
   /** The cluster lets this node go. */
   leave(): void {
+    // A DC does not know what the one before it asked for.
+    this.#detained = this.#parts.executor.local.busy;
+    if (this.#detained) {
+      this.#parts.effects.log("notice", "Waiting for operations to end before leaving");
+      return;
+    }
     if (!this.#stopping) this.#parts.effects.log("notice", "The cluster asks this node to stop");
     this.#parts.effects.toExecutor({ type: "cancel-all" });
     this.exit(ExitCode.OK, true);

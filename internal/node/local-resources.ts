@@ -7,6 +7,7 @@ import {
   lrmResource,
   type NodeName,
   nodeStatePath,
+  nodeStateUpdate,
   type OperationRecord,
   operationKey,
   parseTransitionKey,
@@ -20,6 +21,7 @@ import {
   OpStatus,
 } from "../executor/mod.ts";
 import { Element, parseXml } from "../xml/mod.ts";
+import { Awaited } from "./awaited.ts";
 import type { LocalOrder } from "./group/messages.ts";
 
 /** What is to be done after one of the calls below. */
@@ -56,9 +58,28 @@ export class LocalResources {
   #node: NodeName;
   #callId = 0;
   #known = new Map<string, KnownResource>();
+  readonly #awaited = new Awaited();
+  /** Resources whose history goes as soon as what is under way has ended. */
+  readonly #toForget = new Set<string>();
+  /** Resources whose history went, and of which nothing was recorded since. */
+  readonly #forgotten = new Set<string>();
 
   constructor(node: NodeName) {
     this.#node = node;
+  }
+
+  /** An operation is under way that may change, or find out, what runs here. */
+  get busy(): boolean {
+    return this.#awaited.all.some((request) => request.intervalMs === 0);
+  }
+
+  /** The executor is out of reach: what was asked of it has failed. */
+  abandon(): LocalOutcome[] {
+    this.#toForget.clear();
+    return this.#awaited.all.map((request) => {
+      this.#awaited.end(request);
+      return acknowledged(request.userData, false);
+    });
   }
 
   /** Takes over an entry of the CIB's history: the resource is known to be started here. */
@@ -102,10 +123,10 @@ export class LocalResources {
   /** Carries out an action that the DC sent. */
   execute(xml: string, transitionKey: string, nowMs: number): LocalOutcome {
     const parsed = parseXml(xml);
-    if (!parsed.ok) return { ...nothing(), acknowledge: { transitionKey, ok: false } };
+    if (!parsed.ok) return acknowledged(transitionKey, false);
     const action = readAction(parsed.value);
     const { resource } = action;
-    if (resource === null) return { ...nothing(), acknowledge: { transitionKey, ok: false } };
+    if (resource === null) return acknowledged(transitionKey, false);
     switch (action.operation) {
       case "cancel":
         return this.#cancel(action, resource.id, transitionKey);
@@ -121,6 +142,9 @@ export class LocalResources {
 
   #operate(action: GraphAction, transitionKey: string, nowMs: number): LocalOutcome {
     const { id, class: agentClass, provider, type } = action.resource!;
+    // Sent before the DC heard of the refresh: as the only history it would stand in for the probe.
+    if (action.intervalMs > 0 && this.#forgotten.delete(id))
+      return acknowledged(transitionKey, true);
     const agent = { class: agentClass, provider, type };
     this.#callId += 1;
     const request: OperationRequest = {
@@ -134,6 +158,7 @@ export class LocalResources {
       parameters: action.parameters,
       userData: transitionKey,
     };
+    this.#awaited.add(request);
     const executor: ExecutorEvent[] = [{ type: "execute", request }];
     if (action.operation === "notify" || action.parameters["CRM_meta_record_pending"] === "false") {
       return { ...nothing(), executor };
@@ -157,9 +182,17 @@ export class LocalResources {
     };
   }
 
-  /** Drops a resource's history and its recurring operations: it will be probed again. */
+  /**
+   * Drops a resource's history and its recurring operations: it will be probed again. What is under
+   * way ends first, by itself.
+   */
   forget(resource: string): LocalOutcome {
-    this.#known.delete(resource);
+    if (this.#awaited.on(resource)) {
+      this.#toForget.add(resource);
+      return nothing();
+    }
+    this.#toForget.delete(resource);
+    if (this.#known.delete(resource)) this.#forgotten.add(resource);
     const xpath = `${nodeStatePath(this.#node)}//lrm_resource[@id='${resource}']`;
     return {
       ...nothing(),
@@ -177,18 +210,20 @@ export class LocalResources {
         return this.#fail(order, nowMs);
       case "failure-clear":
         return this.#clearFailure(order);
-      case "reprobe": {
-        const resources = [...this.#known.keys()];
-        this.#known.clear();
-        return {
-          ...nothing(),
-          executor: resources.map((resource) => ({ type: "forget", resource })),
-          changes: [
-            { operation: "delete", scope: "status", xpath: `${nodeStatePath(this.#node)}/lrm` },
-          ],
-        };
-      }
+      case "reprobe":
+        return this.#forgetAll();
     }
+  }
+
+  #forgetAll(): LocalOutcome {
+    const executor = [...this.#known.keys()].flatMap((resource) => this.forget(resource).executor);
+    const xpath = `${nodeStatePath(this.#node)}/lrm`;
+    const changes: CibChange[] = [{ operation: "delete", scope: "status", xpath }];
+    if (this.#known.size > 0) {
+      const input = nodeStateUpdate(this.#node, {}, ORIGIN, [this.history()]);
+      changes.push({ operation: "modify", scope: "status", input, allowCreate: true });
+    }
+    return { ...nothing(), executor, changes };
   }
 
   #clearFailure(order: Extract<LocalOrder, { order: "failure-clear" }>): LocalOutcome {
@@ -231,14 +266,28 @@ export class LocalResources {
     });
   }
 
-  /** An operation ended. Cancelled ones leave no trace, and notifications none in the history. */
+  /** An operation ended; a refresh that waited for it is done now. */
   result(result: OperationResult): LocalOutcome {
-    if (result.status === OpStatus.CANCELLED) return nothing();
+    const { resource, action, userData } = result.request;
+    const awaited = this.#awaited.end(result.request);
+    // Only the record of migrate_to tells that the resource is on its target: it stays until the stop.
+    const due =
+      this.#toForget.has(resource) && !this.#awaited.on(resource) && action !== "migrate_to";
+    if (!due) return this.#ended(result, awaited);
+    const { executor, changes } = this.forget(resource);
+    // A failure is newer than the wish to forget: the new history begins with it.
+    const rest = wentAsHoped(result) ? acknowledged(userData, true) : this.#ended(result, awaited);
+    return { ...rest, executor, changes: [...changes, ...rest.changes] };
+  }
+
+  /** Cancelled operations and notifications leave no history. */
+  #ended(result: OperationResult, awaited: boolean): LocalOutcome {
     const { request } = result;
-    if (request.action === "notify") {
-      // They cannot fail: their result decides nothing.
-      return { ...nothing(), acknowledge: { transitionKey: request.userData, ok: true } };
+    if (result.status === OpStatus.CANCELLED) {
+      return awaited ? acknowledged(request.userData, false) : nothing();
     }
+    // They cannot fail: their result decides nothing.
+    if (request.action === "notify") return acknowledged(request.userData, true);
     return this.#record({
       resource: request.resource,
       agent: request.agent,
@@ -261,6 +310,7 @@ export class LocalResources {
   }
 
   #record(told: OperationRecord): LocalOutcome {
+    this.#forgotten.delete(told.resource);
     let known = this.#known.get(told.resource);
     if (known === undefined) {
       const { class: agentClass, provider, type } = told.agent;
@@ -328,6 +378,14 @@ function pendingRecord(request: OperationRequest, nowMs: number): OperationRecor
 
 function isPending(entry: Element): boolean {
   return entry.get("op-status") === String(OpStatus.PENDING);
+}
+
+function wentAsHoped({ request, status, rc }: OperationResult): boolean {
+  return status === OpStatus.DONE && rc === (parseTransitionKey(request.userData)?.targetRc ?? 0);
+}
+
+function acknowledged(transitionKey: string, ok: boolean): LocalOutcome {
+  return { ...nothing(), acknowledge: { transitionKey, ok } };
 }
 
 function nothing(): LocalOutcome {

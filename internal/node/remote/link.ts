@@ -28,8 +28,6 @@ export interface RemoteLink {
   /** Another node takes the connection over. */
   handedOver: boolean;
   resources: LocalResources;
-  /** Transition keys of operations sent there, by call id. */
-  pending: Map<number, string>;
   /** Last pings sent and answered. */
   asked: number;
   heardMs: number;
@@ -47,7 +45,6 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     runs: new Map(),
     handedOver: false,
     resources: new LocalResources({ uuid: name, name, remote: true }),
-    pending: new Map(),
     asked: 0,
     heardMs: 0,
   };

@@ -156,13 +156,7 @@ export class RemoteLinks {
   #dropped(link: RemoteLink): void {
     this.#tools.gone(link);
     this.#lifecycle.failWaiting(link);
-    for (const transitionKey of link.pending.values()) {
-      this.#options.record(
-        { executor: [], changes: [], result: null, acknowledge: { transitionKey, ok: false } },
-        null,
-      );
-    }
-    link.pending.clear();
+    for (const outcome of link.resources.abandon()) this.#options.record(outcome, null);
   }
 
   // --- What the host, the clock and the cluster tell ------------------------------------------
@@ -222,9 +216,6 @@ export class RemoteLinks {
     const link = this.#links.get(node);
     if (link?.phase !== "up") return false;
     const outcome = link.resources.execute(xml, transitionKey, this.#options.now().wallMs);
-    for (const event of outcome.executor) {
-      if (event.type === "execute") link.pending.set(event.request.callId, transitionKey);
-    }
     this.#carryOut(link, outcome, null);
     return true;
   }
@@ -275,10 +266,8 @@ export class RemoteLinks {
   }
 
   #result(link: RemoteLink, result: OperationResult): void {
-    link.pending.delete(result.request.callId);
-    if (result.status === OpStatus.CANCELLED) return;
-    this.#options.record(link.resources.result(result), null);
-    this.#options.result(link.name, result);
+    this.#carryOut(link, link.resources.result(result), null);
+    if (result.status !== OpStatus.CANCELLED) this.#options.result(link.name, result);
   }
 
   /** True when it was a remote tool that had asked. */

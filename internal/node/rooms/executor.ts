@@ -53,7 +53,9 @@ export class ExecutorRoom {
   }
 
   #result(result: OperationResult): void {
-    this.apply(this.local.result(result));
+    // A change without a result is a refresh that had to wait.
+    this.apply(this.local.result(result), "client");
+    this.#parts.leaving.operationEnded();
     if (result.status !== OpStatus.CANCELLED) this.alert(this.#parts.options.nodeName, result);
   }
 
