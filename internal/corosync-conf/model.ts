@@ -123,7 +123,8 @@ export interface CorosyncConfig {
   quorum: QuorumSettings;
   logging: LoggingSettings;
   schedRr: boolean;
-  /** `totem.muster_quick_detection`, ours: yes by default. */
+  moveToRootCgroup: "yes" | "no" | "auto";
+  /** `totem.muster_quick_detection`, ours: off unless asked for. */
   quickDetection: boolean;
   stateDir: string;
   /** Things that Corosync warns of and goes on. */

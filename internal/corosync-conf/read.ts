@@ -56,6 +56,7 @@ export function readConf(root: ConfSection): Result<CorosyncConfig, ConfMeaningE
   if (!links.ok) return refuse(`parse error in config: ${links.error}`);
   const quorum = readQuorum(root, nodes.value);
   if (!quorum.ok) return refuse(quorum.error);
+  const move = lastValue(root, "system", "move_to_root_cgroup");
   return ok({
     clusterName: totem("cluster_name") ?? "",
     clusterUuid: totem("cluster_uuid"),
@@ -76,7 +77,8 @@ export function readConf(root: ConfSection): Result<CorosyncConfig, ConfMeaningE
     quorum: quorum.value.settings,
     logging: readLogging(root),
     schedRr: lastValue(root, "system", "sched_rr") !== "no",
-    quickDetection: totem("muster_quick_detection") !== "no",
+    moveToRootCgroup: move === "yes" || move === "no" ? move : "auto",
+    quickDetection: ["yes", "on", "1"].includes(totem("muster_quick_detection") ?? "no"),
     stateDir: lastValue(root, "system", "state_dir") ?? "/var/lib/corosync",
     warnings: quorum.value.warnings,
   });

@@ -1,10 +1,10 @@
 /**
  * Quicker detection among our own kind. Where every member of the ring announced itself as muster,
  * members send each other a sign of life (a merge detect of their own ring: everybody else, stock
- * Corosync too, ignores it). Who is silent for a share of the token timeout is failed at once,
- * instead of after token timeout and consensus timeout. The share follows what was measured: a
- * machine that is often late is given more. Totem is safe under any suspicion, so a wrong one
- * costs a change of membership, nothing else.
+ * Corosync too, ignores it). With `quickDetection`, who is silent for a share of the token timeout is
+ * failed at once, instead of after token timeout and consensus timeout. A pause of the network then
+ * gets a healthy node fenced, so it is off unless asked for. The signs are sent all the same: another
+ * member may have it on, as the first release has by default.
  */
 import { encodeMergeDetect } from "../wire/mod.ts";
 import type { Context } from "./context.ts";
@@ -32,9 +32,9 @@ export function silenceLimit(c: Context): number {
   return Math.min(token * LONGEST_SHARE, Math.max(token * SHORTEST_SHARE, measured));
 }
 
-/** All of these are our kind; an empty set turns quick detection off. */
+/** All of these are our kind; with an empty set no signs are sent or expected. */
 export function setKin(c: Context, kin: NodeSet): void {
-  c.kin = c.settings.quickDetection ? kin : [];
+  c.kin = kin;
   c.heard.clear();
   for (const node of c.kin) c.heard.set(node, c.now);
   c.timers.sign = c.kin.length > 1 ? c.now + signInterval(c) : Infinity;
@@ -63,6 +63,7 @@ export function signTimeout(c: Context): void {
     for (const node of c.heard.keys()) c.heard.set(node, c.now);
     return;
   }
+  if (!c.settings.quickDetection) return;
   const limit = silenceLimit(c);
   const silent = [...c.heard.keys()].filter((node) => isSilent(c, node, limit));
   if (silent.length === 0) return;

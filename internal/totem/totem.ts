@@ -93,7 +93,8 @@ export class Totem {
 
   /** Silence after which a member is taken for dead; null while only the token tells. */
   get silenceLimitMs(): number | null {
-    return this.#c.kin.length > 1 ? silenceLimit(this.#c) : null;
+    const c = this.#c;
+    return c.settings.quickDetection && c.kin.length > 1 ? silenceLimit(c) : null;
   }
 
   /** New timers take effect the next time each is armed. */
