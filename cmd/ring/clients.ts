@@ -17,6 +17,8 @@ import { putU32 } from "../../internal/wire/mod.ts";
 
 /** A client that lets more than this pile up is cut off: it must not fill the ring's memory. */
 const SLOW_CLIENT_BYTES = 64 * 1024 * 1024;
+/** What an event on a socket costs before it gets here. */
+const WAKE_UP_MS = 0.1;
 const CLIENTS_MAX = 256;
 /** Node id and pid in front of a message's payload. */
 const MESSAGE_SOURCE = 8;
@@ -53,6 +55,8 @@ export class ClientServer {
   readonly #clients = new Set<Client>();
   readonly #dirty = new Set<Client>();
   #listener: UnixSocketListener<Client> | null = null;
+  /** Time spent on what clients asked for. */
+  busyMs = 0;
 
   constructor(events: ClientEvents) {
     this.#events = events;
@@ -65,8 +69,8 @@ export class ClientServer {
       unix: path,
       socket: {
         binaryType: "uint8array",
-        open: (socket) => this.#opened(socket),
-        data: (socket, chunk) => this.#received(socket.data, chunk),
+        open: (socket) => this.#timed(() => this.#opened(socket)),
+        data: (socket, chunk) => this.#timed(() => this.#received(socket.data, chunk)),
         drain: (socket) => socket.data.queue.flush(socket),
         close: (socket) => this.#closed(socket),
         error: () => {},
@@ -86,6 +90,12 @@ export class ClientServer {
 
   get all(): ReadonlySet<Client> {
     return this.#clients;
+  }
+
+  #timed(handle: () => void): void {
+    const begun = performance.now();
+    handle();
+    this.busyMs += performance.now() - begun + WAKE_UP_MS;
   }
 
   #opened(socket: Socket<Client>): void {

@@ -14,7 +14,9 @@ import {
 import { type Client, ClientServer, membershipFrame, messageHead } from "./clients.ts";
 import { loadConfig, type RingConfig } from "./config.ts";
 import { answer } from "./control.ts";
+import type { Work } from "./cpu-use.ts";
 import { CutList } from "./cut.ts";
+import { RingExit } from "./exit-codes.ts";
 import { Lateness } from "./lateness.ts";
 import type { RingLog, Subsystem } from "./log.ts";
 import { openTransport } from "./open-transport.ts";
@@ -164,6 +166,12 @@ export class RingDaemon {
     if (!settings.quorum.enabled) this.#lastQuorum = this.#alwaysQuorate();
     notifySupervisor("READY=1");
     return finished;
+  }
+
+  get work(): Work {
+    const { mcastSent, mcastReceived } = this.stack.totem.stats;
+    const datagrams = this.transport?.counters()["arrived"] ?? 0;
+    return { frames: mcastSent + mcastReceived, datagrams, clientMs: this.clients.busyMs };
   }
 
   #say(subsystem: Subsystem, text: string): void {
@@ -440,7 +448,7 @@ export class RingDaemon {
 
   #killed(reason: string): void {
     this.log.write("error", "CFG", `Killed by node: ${reason}`);
-    this.#end(1);
+    this.#end(RingExit.killed);
   }
 
   /** Orderly exit: says good-bye on every layer, then stops listening, then leaves. */

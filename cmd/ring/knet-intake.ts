@@ -38,6 +38,7 @@ export class KnetIntake {
 
   /** One datagram. */
   received(link: number, data: Uint8Array, from: string): void {
+    this.#state.count("arrived");
     let at = 0;
     while (isBulk(data, at)) {
       const piece = decodeBulk(data, at);
@@ -45,6 +46,7 @@ export class KnetIntake {
         this.#state.count("dropped.bulk");
         return;
       }
+      if (at > 0) this.#state.count("arrived");
       at += BULK_HEADER + piece.payload.length;
       const host = this.#state.hosts.get(piece.node);
       const path = pathOf(host, link);

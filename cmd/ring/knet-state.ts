@@ -55,6 +55,7 @@ export class KnetState {
   /** Number of the packet that was sent last. */
   seq = Math.floor(Math.random() * 65536);
   readonly counts: Record<string, number> = {
+    arrived: 0,
     received: 0,
     sent: 0,
     "dropped.signature": 0,

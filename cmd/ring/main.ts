@@ -1,14 +1,11 @@
 import { COROSYNC_VERSION } from "../../internal/base/mod.ts";
 import { Paths, underRoot } from "../../internal/host/paths.ts";
-import { becomeRealTime } from "../../internal/host/realtime.ts";
 import { errOut, out } from "../io.ts";
 import { loadConfig } from "./config.ts";
 import { RingDaemon } from "./daemon.ts";
+import { RingExit } from "./exit-codes.ts";
 import { RingLog } from "./log.ts";
-
-/** Corosync's exit codes that scripts know. */
-const EXIT_SERVICES = 20;
-const EXIT_SOCKET = 15;
+import { PriorityGuard } from "./priority.ts";
 
 const USAGE = `usage:
         -c     : Corosync config file path.
@@ -90,12 +87,13 @@ async function run(options: Options): Promise<number> {
   const { provider } = settings.quorum;
   if (provider !== null && provider !== "" && !settings.quorum.enabled) {
     log.write("error", "QUORUM", "Invalid quorum provider");
-    return EXIT_SERVICES;
+    return RingExit.services;
   }
-  const realTime = becomeRealTime({ roundRobin: settings.schedRr });
-  for (const refusal of realTime.refused) log.write("warning", "MAIN", refusal);
-
+  // The runtime's own exit code would be that of a node that is to stay out.
+  process.on("uncaughtException", (error) => crash(log, error));
+  process.on("unhandledRejection", (error) => crash(log, error));
   const daemon = new RingDaemon(loaded.value, log);
+  new PriorityGuard(settings, log).start(() => daemon.work);
   process.on("SIGTERM", () => daemon.stop());
   process.on("SIGINT", () => daemon.stop());
   process.on("SIGHUP", () => daemon.lookAgain());
@@ -103,6 +101,11 @@ async function run(options: Options): Promise<number> {
     return await daemon.start();
   } catch (error) {
     log.write("error", "TOTEM", `Unable to create sockets, exiting: ${(error as Error).message}`);
-    return EXIT_SOCKET;
+    return RingExit.socket;
   }
+}
+
+function crash(log: RingLog, error: unknown): never {
+  log.write("error", "MAIN", `Internal error: ${(error as Error).stack ?? String(error)}`);
+  process.exit(RingExit.defect);
 }

@@ -22,6 +22,7 @@ export class UdpPeers {
   #byAddress = new Map<string, number>();
   #blockUnlisted = true;
   readonly counts: Record<string, number> = {
+    arrived: 0,
     received: 0,
     sent: 0,
     "dropped.unlisted": 0,
@@ -55,6 +56,7 @@ export class UdpPeers {
   }
 
   #received(data: Uint8Array, address: string): void {
+    this.counts["arrived"]! += 1;
     const node = this.#byAddress.get(canonical(address));
     // The kernel brings our own multicasts back.
     if (node === this.me.nodeId) return;

@@ -1,5 +1,5 @@
 /** Real ring processes on loopback addresses, for tests and benchmarks. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import type { Subprocess } from "bun";
@@ -64,15 +64,42 @@ export class Rings {
     );
   }
 
-  start(node: number): void {
+  start(node: number, env: Record<string, string> = {}): void {
     const own = process.env["MUSTER_BIN"];
     const command = own === undefined ? [process.execPath, join(source, "cmd/main.ts")] : [own];
     const child = Bun.spawn([...command, "ring"], {
-      env: { ...process.env, MUSTER_ROOT: this.root(node) },
+      env: { ...process.env, ...env, MUSTER_ROOT: this.root(node) },
       stdout: "ignore",
       stderr: "inherit",
     });
     this.processes.set(node, child);
+  }
+
+  /** Changes corosync.conf on every node. */
+  edit(change: (text: string) => string): void {
+    for (let node = 1; node <= this.#options.count; node += 1) {
+      const path = join(this.root(node), "etc/corosync/corosync.conf");
+      writeFileSync(path, change(readFileSync(path, "utf8")));
+    }
+  }
+
+  log(node: number): string {
+    return readFileSync(join(this.root(node), "var/log/ring.log"), "utf8");
+  }
+
+  socket(node: number): string {
+    return join(this.root(node), "run/muster/ring.sock");
+  }
+
+  /** Starts all nodes; a client on each, once all of them are in one group. */
+  async form(): Promise<RecordingClient[]> {
+    this.startAll();
+    const nodes = [...this.processes.keys()];
+    const clients = await Promise.all(nodes.map((node) => this.connect(node, "g")));
+    for (const client of clients) {
+      await client.until(() => client.members === nodes.join(" "), START_LIMIT_MS);
+    }
+    return clients;
   }
 
   startAll(): void {
@@ -112,7 +139,7 @@ export class Rings {
   }
 
   client(node: number, group: string): RecordingClient {
-    return new RecordingClient(join(this.root(node), "run/muster/ring.sock"), group);
+    return new RecordingClient(this.socket(node), group);
   }
 
   /** Connects when the socket is there. */

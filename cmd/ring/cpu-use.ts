@@ -1,0 +1,58 @@
+/** Tells a ring that is busy from one that spins, by what it has to show for its CPU time. */
+
+/** Totals since the start. */
+export interface Work {
+  /** Frames that the ring has ordered. */
+  frames: number;
+  /** Datagrams that arrived, good or bad. */
+  datagrams: number;
+  /** Time spent on local clients. */
+  clientMs: number;
+}
+
+export interface CpuSample extends Work {
+  nowMs: number;
+  cpuMs: number;
+}
+
+/** `flooded`: input explains the time, but nothing comes of it. `runaway`: nothing explains it. */
+export type CpuVerdict = "calm" | "undecided" | "flooded" | "runaway";
+
+/** Several times what the largest frame or datagram costs. */
+const ALLOWANCE_MS = 1;
+/** The collector and the kernel work for a client outside its handler, too. */
+const CLIENT_FACTOR = 3;
+/** Shares of one core. Several rings that spin on one machine get only a part each. */
+const HOT_SHARE = 0.25;
+const CALM_SHARE = 0.05;
+const HOT_SAMPLES = 3;
+const CALM_SAMPLES = 30;
+
+export class CpuUse {
+  #last: CpuSample;
+  #unexplained = 0;
+  #fruitless = 0;
+  #calm = 0;
+  /** Of one core, between the last two samples. */
+  share = 0;
+
+  constructor(first: CpuSample) {
+    this.#last = first;
+  }
+
+  judge(sample: CpuSample): CpuVerdict {
+    const last = this.#last;
+    this.#last = sample;
+    const rate = (key: keyof CpuSample): number =>
+      (sample[key] - last[key]) / (sample.nowMs - last.nowMs);
+    this.share = rate("cpuMs");
+    const fruitless = this.share - rate("frames") * ALLOWANCE_MS;
+    const input = rate("datagrams") * ALLOWANCE_MS + rate("clientMs") * CLIENT_FACTOR;
+    this.#unexplained = fruitless - input > HOT_SHARE ? this.#unexplained + 1 : 0;
+    this.#fruitless = fruitless > HOT_SHARE ? this.#fruitless + 1 : 0;
+    this.#calm = fruitless < CALM_SHARE ? this.#calm + 1 : 0;
+    if (this.#unexplained >= HOT_SAMPLES) return "runaway";
+    if (this.#fruitless > HOT_SAMPLES) return "flooded";
+    return this.#calm >= CALM_SAMPLES ? "calm" : "undecided";
+  }
+}
