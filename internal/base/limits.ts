@@ -16,6 +16,34 @@ export const Limits = {
   xpathSteps: 3_000_000,
   /** …and this many more for each element of the document. */
   xpathStepsPerElement: 100,
+  /** Connections to pcsd; one more closes an idle one of the client that holds the most. */
+  pcsdConnections: 512,
+  /** Request line and headers of a request to pcsd. */
+  pcsdHeadBytes: 64 * 1024,
+  /** Time for a client of pcsd to send the head, TLS included; the same for the body and the answer… */
+  pcsdClientMs: 10_000,
+  /** …and a second more for each so many bytes of them. */
+  pcsdSlowestBytesPerSecond: 32 * 1024,
+  /** Body of a log-in. */
+  pcsdLoginBytes: 16 * 1024,
+  /** Body of a request by a user without the permission "full". */
+  pcsdMemberBytes: 256 * 1024,
+  /** Body of a request by a user with it, who sends files. */
+  pcsdBodyBytes: 16 * 1024 * 1024,
+  /** Answer of another node's pcsd, and output of a program that pcsd starts. */
+  pcsdAnswerBytes: 256 * 1024 * 1024,
+  /** A user's name; longer ones never reach PAM. */
+  pcsdNameBytes: 256,
+  /** Password checks that run at a time, and that wait. */
+  pcsdLogins: { running: 8, waiting: 56 },
+  /** The part of them that one address may take. */
+  pcsdLoginsOfAddress: { running: 3, waiting: 9 },
+  /** Programs that pcsd runs at a time for one user, and that wait. */
+  pcsdProgramsOfUser: { running: 4, waiting: 124 },
+  /** Tokens that pcsd keeps; one more ends the oldest of the user who has the most. */
+  pcsdTokens: 10_000,
+  /** Tasks of API v2 kept for one user; one more forgets the oldest. */
+  pcsdTasksOfUser: 1_000,
   /** Instances of one clone, replicas of one bundle: more are refused by name. */
   instances: 10_000,
   /** Steps of a compiled pattern (rsc-pattern, target-pattern, `--pattern`): longer ones are refused. */
