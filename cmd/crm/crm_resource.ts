@@ -6,7 +6,13 @@ import {
   OUTPUT_OPTIONS,
   type ParsedOptions,
 } from "./options.ts";
-import { failure, openResourceCall, resourceId } from "./resource-context.ts";
+import {
+  failure,
+  openResourceCall,
+  refuseInstance,
+  resourceId,
+  timeoutMs,
+} from "./resource-context.ts";
 import { runTool, ToolError, type ToolRun } from "./tool.ts";
 
 const option = (group: string, long: string, short: string, help: string): OptionSpec => ({
@@ -112,6 +118,7 @@ export function main(argv: string[]): Promise<number> {
 }
 
 const KNOWN_COMMANDS = new Set(COMMAND_OPTIONS.map((each) => each.long));
+const WHOLE_CLONES = new Set(["ban", "clear", "delete", "move", "restart"]);
 const NEED_RESOURCE = new Set([
   ...["query-xml", "query-xml-raw", "get-parameter", "locate", "constraints", "stack", "delete"],
   "explain",
@@ -132,6 +139,8 @@ async function run(tool: ToolRun): Promise<number> {
   if (command === "digests" && !isGiven(options, "node")) {
     throw failure(ExitCode.USAGE, "Must supply a node name with -N");
   }
+  // Refused before anything is changed.
+  timeoutMs(tool);
   const outside = await withoutCib(tool, command, given?.value ?? null);
   return outside ?? withCib(tool, command, given?.value ?? "", options);
 }
@@ -186,6 +195,7 @@ async function withCib(
   const relations = command === "constraints" || command === "stack";
   const explained = command === "explain";
   const call = await openResourceCall(tool, relations || explained, explained);
+  if (WHOLE_CLONES.has(command)) refuseInstance(call);
   if (relations) {
     const { constraints } = await import("./resource-relations.ts");
     const recursive = command === "stack" || isGiven(options, "recursive");
@@ -244,7 +254,7 @@ async function change(
       return forget(call, command === "cleanup");
     }
     case "restart":
-      return live.restart(call);
+      return (await import("./resource-restart.ts")).restart(call);
     case "digests":
       return live.digests(call);
     default:

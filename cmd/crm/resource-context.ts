@@ -1,5 +1,5 @@
 import { ExitCode } from "../../internal/base/mod.ts";
-import { upgradeCib } from "../../internal/cib/mod.ts";
+import { parseIntervalMs, upgradeCib } from "../../internal/cib/mod.ts";
 import type { Node, Resource, WorkingSet } from "../../internal/scheduler/mod.ts";
 import { findResource } from "../../internal/status/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
@@ -95,4 +95,21 @@ export function isForced({ options }: ToolRun): boolean {
 
 export function isQuiet({ options }: ToolRun): boolean {
   return isGiven(options, "quiet");
+}
+
+/** The time named by `--timeout`; null for none, or zero. */
+export function timeoutMs({ options }: ToolRun): number | null {
+  const given = lastValue(options, "timeout");
+  if (typeof given !== "string") return null;
+  const ms = parseIntervalMs(given);
+  if (ms === null)
+    throw failure(ExitCode.USAGE, `Invalid --timeout '${given}': use a time such as 30s`);
+  return ms > 0 ? ms : null;
+}
+
+/** For commands that can only act on all instances of a clone, where -r names one. */
+export function refuseInstance(call: ResourceCall): void {
+  const id = lastValue(call.tool.options, "resource") ?? "";
+  if (!id.includes(":") || !requireResource(call).top().isClone) return;
+  throw failure(ExitCode.INVALID_PARAM, `Cannot operate on clone resource instance '${id}'`);
 }

@@ -1,8 +1,6 @@
 import { ExitCode, md5 } from "../../internal/base/mod.ts";
-import { parseIntervalMs } from "../../internal/cib/mod.ts";
 import { callEngine } from "../../internal/host/local-client.ts";
-import type { Resource } from "../../internal/scheduler/mod.ts";
-import { nodesOf } from "../../internal/status/mod.ts";
+import type { LocalAnswer } from "../../internal/node/mod.ts";
 import { Element, escapeAttribute } from "../../internal/xml/mod.ts";
 import { lastValue } from "./options.ts";
 import { notConnected, reportReplies } from "./resource-answers.ts";
@@ -14,9 +12,12 @@ import {
   type ResourceCall,
   requireResource,
   resourceId,
+  timeoutMs,
 } from "./resource-context.ts";
-import { deletePair, parametersOf, setPair } from "./resource-edit.ts";
+import { parametersOf } from "./resource-edit.ts";
 import type { ToolRun } from "./tool.ts";
+
+const LONGEST_WAIT_MS = 3_600_000;
 
 /** `--fail`: has the cluster believe that the resource failed on a node. */
 export async function fail(tool: ToolRun): Promise<number> {
@@ -41,9 +42,10 @@ export async function fail(tool: ToolRun): Promise<number> {
   return ExitCode.OK;
 }
 
-function timeoutMs({ options }: ToolRun): number {
-  const given = lastValue(options, "timeout");
-  return typeof given === "string" ? (parseIntervalMs(given) ?? 0) : 3_600_000;
+/** Waits, for `--timeout` at most, until the cluster has nothing left to do. */
+export function settle(tool: ToolRun): Promise<LocalAnswer<"waitIdle">> {
+  const limit = timeoutMs(tool) ?? LONGEST_WAIT_MS;
+  return callEngine("waitIdle", { timeoutMs: limit }, { timeoutMs: limit + 5000 });
 }
 
 /** `--wait`: until the cluster has nothing left to do. */
@@ -51,8 +53,7 @@ export async function waitIdle(tool: ToolRun): Promise<number> {
   const { cibPath } = await import("./cib-source.ts");
   // A file does not change by waiting.
   if (cibPath() !== null) return ExitCode.OK;
-  const limit = timeoutMs(tool);
-  const answer = await callEngine("waitIdle", { timeoutMs: limit }, { timeoutMs: limit + 5000 });
+  const answer = await settle(tool);
   if (answer.ok) return ExitCode.OK;
   if (answer.error.code === ExitCode.DISCONNECT) {
     throw failure(
@@ -60,55 +61,20 @@ export async function waitIdle(tool: ToolRun): Promise<number> {
       "Could not connect to the CIB: Transport endpoint is not connected",
     );
   }
+  if (answer.error.code === ExitCode.TIMEOUT) await tellPending(tool);
   throw plainFailure(answer.error.code);
 }
 
-/** `--restart`: stops the resource, waits, and lets it start again. */
-export async function restart(call: ResourceCall): Promise<number> {
-  const { output } = call.tool;
-  const named = requireResource(call);
-  const resource = named.bundle() ?? (named.isPrimitive ? (clonedBy(named) ?? named) : named);
-  if (nodesOf(resource).length === 0) {
-    const message = `${resource.id} is not running anywhere and so cannot be restarted`;
-    throw failure(ExitCode.NOSUCH, message);
+/** What a wait that ran out was waiting for. */
+async function tellPending(tool: ToolRun): Promise<void> {
+  const { A } = await import("../../internal/scheduler/mod.ts");
+  const { working } = await openResourceCall(tool, true);
+  tool.output.info("Pending actions:");
+  for (const { id, key, node, flags, task } of working.actions.toReversed()) {
+    if ((flags & (A.optional | A.pseudo | A.runnable)) !== A.runnable || task === "notify")
+      continue;
+    tool.output.info(`\tAction ${id}: ${key}${node === null ? "" : `\ton ${node.name}`}`);
   }
-  const owner = resource.isPrimitive ? resource.xml.id : resource.id;
-  const old = resource.xml
-    .elements("meta_attributes")
-    .flatMap((set) => set.elements("nvpair"))
-    .find((pair) => pair.get("name") === "target-role");
-  const tag = "meta_attributes";
-  await setPair(call, owner, resource.xml.name, tag, "target-role", "stopped");
-  output.info(`Waiting for 1 resources to stop:\n * ${resource.id}`);
-  const stopped = await settled(call);
-  const again = await openResourceCall(call.tool);
-  if (!stopped) {
-    output.err(`Could not complete shutdown of ${resource.id}, 1 resources remaining`);
-    output.info(` * ${resource.id}`);
-  }
-  const pair = again.cib
-    .byId(owner)
-    ?.elements(tag)
-    .flatMap((set) => set.elements("nvpair"))
-    .find((each) => each.get("name") === "target-role");
-  if (old !== undefined && old !== null) {
-    await setPair(again, owner, resource.xml.name, tag, "target-role", old.get("value") ?? "");
-  } else if (pair !== undefined) await deletePair(again, owner, pair);
-  if (!stopped) throw plainFailure(ExitCode.TIMEOUT);
-  output.info(`Waiting for 1 resources to start again:\n * ${resource.id}`);
-  if (await settled(call)) return ExitCode.OK;
-  throw plainFailure(ExitCode.TIMEOUT);
-}
-
-function clonedBy(resource: Resource): Resource | null {
-  return resource.parent?.isClone === true ? resource.parent : null;
-}
-
-async function settled(call: ResourceCall): Promise<boolean> {
-  if (call.source.kind === "file") return false;
-  const limit = timeoutMs(call.tool);
-  const answer = await callEngine("waitIdle", { timeoutMs: limit }, { timeoutMs: limit + 5000 });
-  return answer.ok;
 }
 
 /** `--digests`: what the cluster compares to see that a resource's parameters changed. */

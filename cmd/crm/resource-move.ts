@@ -37,7 +37,8 @@ export async function move(call: ResourceCall): Promise<number> {
     throw failure(ExitCode.INVALID_PARAM, `${placing.id} is not a promotable resource`);
   }
   if (now.length === 1 && now[0] === node && !forced) throw plainFailure(ExitCode.EXISTS);
-  await clearConstraints(call, placing.id, null, false);
+  // Bans from other nodes stay.
+  await removeLocation(call, `cli-prefer-${placing.id}`);
   await clearConstraints(call, placing.id, node, false);
   await prefer(call, placing, node);
   const elsewhere = now.length === 1 && now[0] !== node ? now[0]! : null;
@@ -72,11 +73,14 @@ function removing(id: string): string {
   return `Removing constraint: ${id}`;
 }
 
+export function onlyPromoted({ tool }: ResourceCall): boolean {
+  return isGiven(tool.options, "promoted") || isGiven(tool.options, "master");
+}
+
 function placingOf(call: ResourceCall): Placing {
   const { options } = call.tool;
   const lifetime = lastValue(options, "lifetime");
-  const promoted = isGiven(options, "promoted") || isGiven(options, "master");
-  return { id: resourceId(call.tool), promoted, lifetime: lifetime ?? null };
+  return { id: resourceId(call.tool), promoted: onlyPromoted(call), lifetime: lifetime ?? null };
 }
 
 function endOf(call: ResourceCall, lifetime: string | null): string | null {
@@ -153,12 +157,34 @@ async function ban(call: ResourceCall, placing: Placing, node: Node): Promise<vo
         "node in the cluster",
     );
   }
-  const ids = {
+  await constrain(call, { ...placing, until }, node, "-INFINITY", constraint, banIds(constraint));
+}
+
+function banIds(constraint: string): { rule: string; expression: string; end: string } {
+  return {
     rule: `${constraint}-rule`,
     expression: `${constraint}-expr`,
     end: `${constraint}-lifetime`,
   };
-  await constrain(call, { ...placing, until }, node, "-INFINITY", constraint, ids);
+}
+
+/** Bans a resource from a node, beside any ban that is there; the function returned lifts it. */
+export async function banForNow(
+  call: ResourceCall,
+  id: string,
+  node: Node,
+): Promise<() => Promise<void>> {
+  const usual = `cli-ban-${id}-on-${node.name}`;
+  const constraint = call.cib.byId(usual) === null ? usual : `${usual}-restart`;
+  const placing = { ...placingOf(call), id };
+  const until = endOf(call, placing.lifetime);
+  await constrain(call, { ...placing, until }, node, "-INFINITY", constraint, banIds(constraint));
+  return () => removeLocation(call, constraint);
+}
+
+function removeLocation(call: ResourceCall, id: string): Promise<void> {
+  const input = new Element("rsc_location", { id });
+  return change(call, { operation: "delete", scope: "constraints", input });
 }
 
 async function constrain(
@@ -198,8 +224,7 @@ async function clearConstraints(
   for (const each of answer.value.output.elements("rsc_location")) {
     if (!isOurs(each, id, node)) continue;
     if (onlyExpired && !isExpired(each)) continue;
-    const input = new Element("rsc_location", { id: each.id });
-    await change(call, { operation: "delete", scope: "constraints", input });
+    await removeLocation(call, each.id);
     removed.push(each.id);
   }
   return removed;

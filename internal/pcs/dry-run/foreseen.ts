@@ -8,7 +8,7 @@ export type Foreseen =
   | { kind: "fencing" | "confirmed"; node: string }
   /** Failures are forgotten, of all resources or on all nodes where none is named. */
   | { kind: "forget"; resource: string | null; node: string | null }
-  | { kind: "restart"; resource: string };
+  | { kind: "restart"; resource: string; node: string | null };
 
 /** Puts into a CIB what the cluster would find there; `here` is this machine's node. */
 export function foresee(cib: Element, what: Foreseen, here: string | null): void {
@@ -26,7 +26,8 @@ export function foresee(cib: Element, what: Foreseen, here: string | null): void
       for (const state of statesOf(cib, what.node ?? "")) forget(state, what.resource);
       return;
     case "restart":
-      stopResource(cib, what.resource);
+      if (what.node === null) stopResource(cib, what.resource);
+      else ban(cib, what.resource, what.node);
   }
 }
 
@@ -73,6 +74,16 @@ function forget(state: Element, resource: string | null): void {
 
 function quoted(text: string): string {
   return text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
+}
+
+function ban(cib: Element, rsc: string, node: string): void {
+  const location = new Element("rsc_location", {
+    id: "dry-run-ban",
+    rsc,
+    node,
+    score: "-INFINITY",
+  });
+  cib.first("configuration")?.first("constraints")?.append(location);
 }
 
 function stopResource(cib: Element, id: string): void {

@@ -73,7 +73,10 @@ function resourceCall(words: readonly string[]): ToolCall {
     return { way: "tell", foreseen: { kind: "forget", resource, node } };
   }
   if (words.includes("--restart") && resource !== null) {
-    return { way: "tell", foreseen: { kind: "restart", resource } };
+    return {
+      way: "tell",
+      foreseen: { kind: "restart", resource, node: optionValue(words, "--node") },
+    };
   }
   return TELL;
 }

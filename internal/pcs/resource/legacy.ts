@@ -72,11 +72,13 @@ export async function finishWait(
 
 async function whereItRuns(context: PcsContext, id: string): Promise<string> {
   const { runningState } = await import("./state.ts");
-  const roles = (await runningState(context)).nodesByRole(id);
+  const state = await runningState(context);
+  const roles = state.nodesByRole(id).set("Failed", state.failedOn(id));
   const parts = [
     ["Started", "running"],
     ["Promoted", "promoted"],
     ["Unpromoted", "unpromoted"],
+    ["Failed", "failed and not stopped"],
   ].flatMap(([role, label]) => {
     const nodes = roles.get(role!) ?? [];
     if (nodes.length === 0) return [];

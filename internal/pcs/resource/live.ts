@@ -1,3 +1,4 @@
+import type { Element } from "../../xml/mod.ts";
 import { findElement, RESOURCE_TAGS } from "../cib/find.ts";
 import { resourcesOf } from "../cib/sections.ts";
 import { KeyValues } from "../frame/arguments.ts";
@@ -115,16 +116,37 @@ export async function restartVerb(
       ),
     );
   }
+  const target = found.element === null ? id : restartTarget(context, found.element, node);
   context.report.all(reports);
   context.report.stopOnErrors();
-  const command = ["crm_resource", "--restart", "--resource", id];
+  const command = ["crm_resource", "--restart", "--resource", target];
   if (node !== null) command.push("--node", node);
   if (timeout !== null) command.push("--timeout", timeout);
   const run = await context.env.tool(command);
   if (run.code !== 0) {
-    throw new LibraryError(error(`Unable to restart resource '${id}':\n${say(run)}`));
+    throw new LibraryError(error(`Unable to restart resource '${target}':\n${say(run)}`));
   }
-  context.writeError(`${id} successfully restarted\n`);
+  if (!context.dryRun) context.writeError(`${id} successfully restarted\n`);
+}
+
+/** Only a clone or a bundle can be restarted on one node; what is inside one stands for it. */
+function restartTarget(context: PcsContext, resource: Element, node: string | null): string {
+  const kinds = ["clone", "master", "bundle"];
+  const outer = kinds.map((kind) => resource.ancestor(kind)).find((each) => each !== null);
+  if (outer !== undefined && (outer === resource.parent || node !== null)) {
+    context.report.warning(
+      `Restarting '${outer.id}' instead...\n(If a resource is a clone or bundle, you must use ` +
+        "the clone or bundle instead)",
+    );
+    return outer.id;
+  }
+  if (node !== null && !kinds.includes(resource.name)) {
+    const kind = resource.name === "group" ? "group" : "resource";
+    context.report.error(
+      `Can only restart on a specific node for a clone or bundle, '${resource.id}' is a ${kind}`,
+    );
+  }
+  return resource.id;
 }
 
 /** `resource debug-ACTION ID [--full]`: the agent runs here, outside of the cluster's care. */

@@ -225,7 +225,7 @@ export function wasMoved(
   before: RunningState,
   after: RunningState,
 ): boolean {
-  if (before.nodesByRole(id).size === 0) return true;
+  if (before.nodesByRole(id).size === 0 && after.failedOn(id).length === 0) return true;
   const nodes = runningNodes(after, id);
   if (nodes.length === 0) return false;
   if (node !== null && node !== "" && !nodes.includes(node)) return false;
@@ -238,10 +238,12 @@ function stillThere(
   before: RunningState,
   after: RunningState,
 ): boolean {
-  const banned = node === null || node === "" ? runningNodes(before, id) : [node];
+  const banned =
+    node === null || node === "" ? [...runningNodes(before, id), ...before.failedOn(id)] : [node];
   const now = runningNodes(after, id);
   const ran = before.nodesByRole(id).size > 0;
-  return banned.some((name) => now.includes(name)) || (ran && now.length === 0);
+  const occupied = [...now, ...after.failedOn(id)];
+  return banned.some((name) => occupied.includes(name)) || (ran && now.length === 0);
 }
 
 /** `resource clear ID [NODE] [--expired]`. */

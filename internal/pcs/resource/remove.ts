@@ -116,7 +116,8 @@ function checkRemoval(cib: Element, removal: Removal): Report[] {
   return reports;
 }
 
-async function stopFirst(
+/** Stops resources that are about to be deleted, or ends the verb; the CIB afterwards. */
+export async function stopFirst(
   context: PcsContext,
   cib: Element,
   resources: Element[],
@@ -143,7 +144,14 @@ async function stopFirst(
   await context.pushCib();
   await context.waitForIdle(0);
   const after = await runningState(context);
-  const running = ids.filter((id) => after.nodesByRole(id, false).size > 0);
+  const running = ids.filter((id) => !after.isStopped(id));
+  for (const { id, name } of resources) {
+    if (name !== "primitive" || after.failedOn(id).length === 0) continue;
+    report.warning(
+      `${after.describe(id, false)}: repair it and run 'pcs resource cleanup ${id}'; deleting ` +
+        "it by force can get the node fenced",
+    );
+  }
   if (running.length > 0) {
     report.error(
       `Cannot stop ${plural(running, "resource")} ${formatList(running)} before deleting`,

@@ -5,6 +5,7 @@ import type { PcsContext } from "../frame/context.ts";
 import { error, LibraryError, type Report } from "../frame/report.ts";
 import { byCodePoint, formatList, plural } from "../frame/text.ts";
 
+const KINDS = ["resource", "group", "clone", "bundle"];
 const RUNNING = ["Started", "Promoted", "Unpromoted", "Master", "Slave"];
 
 /** Where resources run, as crm_mon tells it. */
@@ -15,7 +16,7 @@ export class RunningState {
     this.document = document;
   }
 
-  /** Nodes by role of a resource's running instances. Of a group, its last (or first) member counts. */
+  /** Nodes by role of a resource's running instances. Of a group, its last (or any) member counts. */
   nodesByRole(id: string, expectRunning = true): Map<string, string[]> {
     const roles = new Map<string, Set<string>>();
     for (const primitive of instancesOf(this.document, id, expectRunning)) {
@@ -28,20 +29,36 @@ export class RunningState {
     return new Map([...roles].map(([role, nodes]) => [role, [...nodes].sort(byCodePoint)]));
   }
 
+  /** Whether nothing of a resource is active. What has failed, or is on its way, may still run. */
+  isStopped(id: string): boolean {
+    return activeParts(this.document, id).length === 0;
+  }
+
+  /** Nodes where a part of a resource has failed and is not stopped. */
+  failedOn(id: string): string[] {
+    return nodeNames(activeParts(this.document, id).filter((part) => isTrue(part.get("failed"))));
+  }
+
   /** One line: `resource 'r' is running on node 'a'`. */
   describe(id: string, expectRunning = true): string {
     const roles = this.nodesByRole(id, expectRunning);
-    if (roles.size === 0) return `resource '${id}' is not running on any node`;
     const parts = [...roles].map(([role, nodes]) => {
       const label = role === "Started" ? "running" : role.toLowerCase();
       return `${label} on ${plural(nodes, "node")} ${formatList(nodes)}`;
     });
+    const failed = this.failedOn(id);
+    if (failed.length > 0)
+      parts.push(`failed and not stopped on ${plural(failed, "node")} ${formatList(failed)}`);
+    if (parts.length === 0) {
+      const stopped = expectRunning || this.isStopped(id);
+      parts.push(stopped ? "not running on any node" : "not stopped yet");
+    }
     return `resource '${id}' is ${parts.sort(byCodePoint).join("; ")}`;
   }
 
   /** The same, an error when the resource should run and does not, or the other way round. */
   expect(id: string, running: boolean): Report {
-    const runs = this.nodesByRole(id, running).size > 0;
+    const runs = running ? this.nodesByRole(id).size > 0 : !this.isStopped(id);
     return { severity: runs === running ? "info" : "error", text: this.describe(id, running) };
   }
 
@@ -76,11 +93,23 @@ function matchesId(element: Element, id: string): boolean {
   return own === id || own.startsWith(`${id}:`);
 }
 
+/** The primitives of a resource that are on some node, in whatever state. */
+function activeParts(document: Element, id: string): Element[] {
+  return [...document.walk()]
+    .filter((element) => KINDS.includes(element.name) && matchesId(element, id))
+    .flatMap((element) => [...element.walk()])
+    .filter((element) => element.name === "resource" && element.first("node") !== null);
+}
+
+function nodeNames(primitives: readonly Element[]): string[] {
+  const nodes = primitives.flatMap((primitive) => primitive.elements("node"));
+  return [...new Set(nodes.map((node) => node.get("name") ?? ""))];
+}
+
 function instancesOf(document: Element, id: string, expectRunning: boolean): Element[] {
   const ofGroup = (group: Element): Element[] => {
     const members = group.elements("resource");
-    const chosen = expectRunning ? members.at(-1) : members[0];
-    return chosen === undefined ? [] : [chosen];
+    return expectRunning ? members.slice(-1) : members;
   };
   const found = new Set<Element>();
   for (const element of document.walk()) {

@@ -1,0 +1,80 @@
+/** Commands that stop services: only what was named stops, and what failed to stop has not stopped. */
+import { expect, test } from "bun:test";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Cluster, Outcome } from "../harness/cluster.ts";
+import { withCluster } from "../harness/sandbox-fixture.ts";
+import { switchableAgent } from "../harness/switchable-agent.ts";
+
+class Administrator {
+  readonly #cluster: Cluster;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+    for (const node of ["node1", "node2"]) {
+      const folder = join(cluster.root(node), "usr/lib/ocf/resource.d/test");
+      mkdirSync(folder, { recursive: true });
+      writeFileSync(join(folder, "svc"), switchableAgent(cluster.dir), { mode: 0o755 });
+    }
+  }
+
+  /** Types a line; `actions` are the starts and stops that ran meanwhile. */
+  type(line: string): Outcome & { actions: string } {
+    this.touch("actions");
+    const outcome = this.#cluster.exec("node1", "sh", "-ec", line);
+    return { ...outcome, actions: readFileSync(join(this.#cluster.dir, "actions"), "utf8") };
+  }
+
+  prepare(lines: string): void {
+    expect(this.type(`${lines}; crm_resource --wait`)).toMatchObject({ code: 0 });
+  }
+
+  touch(name: string): void {
+    writeFileSync(join(this.#cluster.dir, name), "");
+  }
+}
+
+const refused = (words: string): object => ({ code: 1, output: expect.stringContaining(words) });
+
+function restartsOneInstance(admin: Administrator): void {
+  admin.prepare("pcs resource create web ocf:test:svc clone");
+  const actions = "stop web node2\nstart web node2\n";
+  for (const line of [
+    "pcs resource restart web-clone node2",
+    "crm_resource --restart -r web -N node2",
+  ]) {
+    expect(admin.type(line)).toMatchObject({ code: 0, actions });
+  }
+  expect(admin.type("pcs resource restart web node2 --dry-run").output).not.toContain("node1");
+  expect(admin.type("crm_resource --restart -r web:1")).toMatchObject({ code: 2, actions: "" });
+  expect(admin.type("pcs resource restart web node9")).toMatchObject({ code: 1, actions: "" });
+  admin.prepare("pcs resource unmanage web");
+  expect(admin.type("pcs resource restart web")).toMatchObject(refused("Unmanaged"));
+}
+
+function tellsOfFailedRestart(admin: Administrator): void {
+  admin.prepare("pcs resource create db ocf:test:svc");
+  expect(admin.type("pcs resource restart db node2")).toMatchObject(refused("clone or bundle"));
+  admin.touch("fail-start-db");
+  expect(admin.type("pcs resource restart db")).toMatchObject(refused("complete restart of db"));
+}
+
+function keepsWhatCannotStop(admin: Administrator): void {
+  admin.prepare("pcs resource create app ocf:test:svc op stop on-fail=block --group g");
+  admin.touch("fail-stop-app");
+  expect(admin.type("pcs resource restart app")).toMatchObject(refused("complete shutdown of app"));
+  for (const verb of ["delete app", "delete g", "disable g --wait", "ban g --wait"]) {
+    expect(admin.type(`pcs resource ${verb}`)).toMatchObject(refused("failed and not stopped"));
+  }
+  expect(admin.type("crm_mon -1").output).toMatch(/app.*FAILED.*blocked/);
+}
+
+test("restart, delete, disable and ban", async () => {
+  await withCluster({ nodes: 2, net: 118 }, async (cluster) => {
+    const admin = new Administrator(cluster);
+    admin.prepare("pcs property set stonith-enabled=false");
+    restartsOneInstance(admin);
+    tellsOfFailedRestart(admin);
+    keepsWhatCannotStop(admin);
+  });
+}, 600_000);
