@@ -25,6 +25,7 @@ import { fileErrorText } from "./file-errors.ts";
 import { liveCib } from "./live-cib.ts";
 import { nodeAccess } from "./nodes.ts";
 import { serviceControl } from "./services.ts";
+import { ask, atTerminal } from "./terminal.ts";
 import { runTool, runToolOnCopy, simulateCib } from "./tools.ts";
 
 /** What the verbs may know and touch, on this machine. */
@@ -38,7 +39,12 @@ export function makeEnvironment(invocation: Invocation): PcsEnvironment {
         : textFile(corosyncConf, false),
     agents: lazyAgents(),
     nowMs: Date.now(),
-    user: { isRoot: process.getuid?.() === 0 },
+    user: {
+      isRoot: process.getuid?.() === 0,
+      get atTerminal(): boolean {
+        return atTerminal();
+      },
+    },
     columns: null,
     variable: (name) => process.env[name] ?? null,
     readFile: async (path) => readText(path),
@@ -60,7 +66,7 @@ export function makeEnvironment(invocation: Invocation): PcsEnvironment {
       unpack: async (path) => (await import("./archive.ts")).archive.unpack(path),
     },
     edit: editText,
-    ask: () => null,
+    ask,
     tool: (argv, stdin = "") => runTool(argv, stdin, cibFile),
     toolOnCopy: runToolOnCopy,
     simulate: simulateCib,

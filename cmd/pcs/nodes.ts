@@ -54,6 +54,7 @@ export function nodeAccess(timeoutMs: number): NodeAccess {
       given.remove(tokens.length === 0 ? "all" : [...tokens]);
       return unknown;
     },
+    elapsedMs: () => performance.now(),
     sleep: (ms) => Bun.sleep(ms),
   };
 }

@@ -179,6 +179,12 @@ const FILES: Record<string, string> = {
 const LOOKS =
   /^(crm_mon|crm_simulate|crm_verify|crm_diff|crm_rule|crm_node (-n|--name|-l)|crm_attribute --list-options\S*|corosync-quorumtool( -[psl])*$|corosync-cmapctl -[bg]|corosync-cfgtool -s|sbd query-watchdog)/;
 
+/** What corosync-quorumtool says of a partition of these nodes. */
+export function votesText(quorate: boolean, needed: number, ...ids: number[]): string {
+  const rows = ids.map((id) => `         ${id}          1         NR node${id}\n`).join("");
+  return `Quorate: ${quorate ? "Yes" : "No"}\nTotal votes: ${ids.length}\nQuorum: ${needed}\n${rows}`;
+}
+
 export interface WorldRun {
   code: number;
   stdout: string;
@@ -187,8 +193,12 @@ export interface WorldRun {
   changes: string[];
 }
 
-/** Runs a command line of pcs in the world; `file`: on a CIB file. */
-export async function pcsInWorld(line: string, file = false): Promise<WorldRun> {
+/** Runs a command line of pcs in the world; `file`: on a CIB file; `adapt` makes the world another. */
+export async function pcsInWorld(
+  line: string,
+  file = false,
+  adapt = (env: PcsEnvironment): PcsEnvironment => env,
+): Promise<WorldRun> {
   const changes: string[] = [];
   let [stdout, stderr] = ["", ""];
   const output = {
@@ -206,7 +216,7 @@ export async function pcsInWorld(line: string, file = false): Promise<WorldRun> 
     file,
     /quorum device (heuristics|delete|remove|update)/.test(line),
   );
-  const code = await runPcs(invocation, env, output);
+  const code = await runPcs(invocation, adapt(env), output);
   return { code, stdout, stderr, changes };
 }
 
@@ -215,6 +225,7 @@ function environment(changes: string[], file: boolean, withDevice: boolean): Pcs
     changes.push(what);
     return value;
   };
+  let elapsedMs = 0;
   const done = { code: 0, stdout: "", stderr: "" };
   const current = () => {
     const cib = parseXml(CIB);
@@ -251,7 +262,7 @@ function environment(changes: string[], file: boolean, withDevice: boolean): Pcs
       validate: async () => ({ code: 0, output: "" }),
     },
     nowMs: NOW_MS,
-    user: { isRoot: true },
+    user: { isRoot: true, atTerminal: false },
     columns: null,
     variable: (name) => (name === "EDITOR" ? "editor" : null),
     readFile: text,
@@ -287,9 +298,16 @@ function environment(changes: string[], file: boolean, withDevice: boolean): Pcs
       revoke: () => changed("tokens", []),
       randomKey: (length) => new Uint8Array(length),
       isPair: async () => true,
-      sleep: async () => {},
+      elapsedMs: () => elapsedMs,
+      sleep: async (ms) => {
+        elapsedMs += ms;
+      },
       call: async (_host, path) => {
-        if (!/check_auth|check_host|get_corosync_conf|pacemaker_node_status/.test(path)) {
+        if (
+          !/check_auth|check_host|get_corosync_conf|get_quorum_info|pacemaker_node_status/.test(
+            path,
+          )
+        ) {
           changes.push(`request ${path}`);
         }
         const services = { services: { corosync: { running: false } } };
@@ -303,7 +321,10 @@ function environment(changes: string[], file: boolean, withDevice: boolean): Pcs
       if (!LOOKS.test(words)) changes.push(words);
       if (words.startsWith("crm_node")) return { ...done, stdout: "node1\n" };
       if (words.includes("wait_for_all")) return { ...done, stdout: "x (u8) = 1\n" };
-      return words.startsWith("corosync-") ? done : fromSource(argv, stdin ?? "", CIB);
+      if (words === "corosync-quorumtool -p -s") return { ...done, stdout: votesText(false, 2, 1) };
+      return /^(corosync-|stonith_admin -C)/.test(words)
+        ? done
+        : fromSource(argv, stdin ?? "", CIB);
     },
     toolOnCopy: (cib, argv, stdin) => fromSource(argv, stdin ?? "", cib),
     simulate: async (cib) => {

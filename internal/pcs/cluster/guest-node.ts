@@ -19,7 +19,7 @@ import { nodesInCib } from "../resource/remote-nodes.ts";
 import { knownAddress, readKnownHosts } from "./known-hosts.ts";
 import {
   addedNode,
-  removedNodes,
+  removeNodes,
   requireFile,
   SPREADING,
   sayCorosyncSkipped,
@@ -119,6 +119,5 @@ export async function nodeRemoveGuest(
       }
     }
   }
-  await context.pushCib(wait);
-  await removedNodes(context, names, options);
+  await removeNodes(context, names, options, () => context.pushCib(wait));
 }

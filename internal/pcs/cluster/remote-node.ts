@@ -10,10 +10,11 @@ import { type PrimitiveArguments, parsePrimitive } from "../resource/create-argu
 import { dropReferences } from "../resource/group.ts";
 import { createPrimitive, currentAttributes } from "../resource/primitive.ts";
 import { isRemoteConnection, nodesInCib, REMOTE_AGENT } from "../resource/remote-nodes.ts";
+import { stopFirst } from "../resource/remove.ts";
 import { knownAddress, readKnownHosts } from "./known-hosts.ts";
 import {
   addedNode,
-  removedNodes,
+  removeNodes,
   requireFile,
   SPREADING,
   sayCorosyncSkipped,
@@ -109,11 +110,13 @@ export async function nodeRemoveRemote(
     );
     context.report.stopOnErrors();
   }
-  for (const remote of remotes) {
-    context.report.info(`Removing resource: '${remote.id}'`);
-    dropReferences(context, cib, remote.id, false);
-    remote.remove();
-  }
-  await context.pushCib();
-  await removedNodes(context, ids, options);
+  await removeNodes(context, ids, options, async () => {
+    const stopped = await stopFirst(context, cib, remotes, options.force);
+    for (const id of ids) {
+      context.report.info(`Removing resource: '${id}'`);
+      dropReferences(context, stopped, id, false);
+      resourcesOf(stopped).byId(id, "primitive")?.remove();
+    }
+    await context.pushCib();
+  });
 }

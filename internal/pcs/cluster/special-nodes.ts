@@ -1,6 +1,6 @@
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
-import { prepareRemote, releaseRemotes } from "../nodes/remote-service.ts";
+import { prepareRemote, reachableRemotes, releaseRemotes } from "../nodes/remote-service.ts";
 
 /** Options of the verbs that add and remove remote and guest nodes. */
 export const SPREADING = [
@@ -45,17 +45,25 @@ export async function addedNode(
   sayActions(context, node, ["enable", "start"]);
 }
 
-/** Ends the daemons of nodes that were removed; on a file, says what is left to the user to do. */
-export async function removedNodes(
+/**
+ * Has `unconfigure` take nodes out of the CIB, once they are known to answer, and ends their daemons;
+ * on a file, says what is left to the user to do.
+ */
+export async function removeNodes(
   context: PcsContext,
   nodes: readonly string[],
   options: Options,
+  unconfigure: () => Promise<void>,
 ): Promise<void> {
   if (context.env.cib.live) {
-    await releaseRemotes(context, nodes, options);
+    const skipOffline = options.has("--skip-offline");
+    const online = await reachableRemotes(context, nodes, skipOffline);
+    await unconfigure();
+    await releaseRemotes(context, online, skipOffline);
     for (const node of nodes) await context.env.tool(["crm_node", "--force", "--remove", node]);
     return;
   }
+  await unconfigure();
   for (const node of nodes) sayActions(context, node, ["disable", "stop"]);
   const list = nodes.map((node) => `'${node}'`).join(", ");
   context.report.info(

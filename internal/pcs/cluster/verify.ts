@@ -1,6 +1,7 @@
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, LibraryError } from "../frame/report.ts";
+import { fencingDelayWarnings } from "../stonith/delay-warning.ts";
 
 /** Lines in which crm_verify asks for more `-V`. */
 const MORE_VERBOSE = /.*-V( -V)* .*more detail.*/;
@@ -28,5 +29,6 @@ export async function clusterVerify(
   }
   const cib = await context.env.cib.read();
   if (!cib.ok) throw new LibraryError();
+  for (const text of await fencingDelayWarnings(context, cib.value)) context.report.warning(text);
   context.report.stopOnErrors();
 }

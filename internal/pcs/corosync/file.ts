@@ -7,7 +7,6 @@ import {
 import type { PcsContext } from "../frame/context.ts";
 import { error, LibraryError, type Report } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
-import { nodesOf } from "./model.ts";
 
 const PARSE_ERRORS: Partial<Record<ConfSyntaxErrorKind, string>> = {
   "missing-closing-brace": "missing closing brace",
@@ -50,8 +49,7 @@ export async function writeCorosyncConf(
   const store = context.env.corosyncConf;
   if (store.live) {
     const { distributeConf } = await import("../nodes/distribute.ts");
-    const names = nodesOf(conf).flatMap((node) => (node.name === null ? [] : [node.name]));
-    await distributeConf(context, names, printConf(conf), skipOffline);
+    await distributeConf(context, conf, skipOffline);
     return;
   }
   const written = await store.write(printConf(conf));

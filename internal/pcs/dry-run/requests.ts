@@ -5,6 +5,7 @@ const READING = new Set([
   "remote/check_auth",
   "remote/check_host",
   "remote/get_corosync_conf",
+  "remote/get_quorum_info",
   "remote/pacemaker_node_status",
 ]);
 

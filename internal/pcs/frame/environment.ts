@@ -79,7 +79,7 @@ export interface PcsEnvironment {
   readonly agents: AgentCatalog;
   /** Milliseconds since the epoch. */
   readonly nowMs: number;
-  readonly user: { isRoot: boolean };
+  readonly user: { isRoot: boolean; atTerminal: boolean };
   /** Columns of the terminal that standard output is; null when it is none. */
   readonly columns: number | null;
   /** Environment variables. */

@@ -39,6 +39,8 @@ export interface NodeAccess {
   isPair(certificate: string, key: string): Promise<boolean>;
   /** Takes back tokens that this machine's pcsd gave out, all when none is named; the unknown ones. */
   revoke(tokens: readonly string[]): Promise<string[]>;
+  /** Milliseconds on a clock that is never set. */
+  elapsedMs(): number;
   /** Pauses. */
   sleep(ms: number): Promise<void>;
 }

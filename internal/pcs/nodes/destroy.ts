@@ -1,20 +1,31 @@
+import { confirmed } from "../frame/confirm.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
+import { nodesInCib } from "../resource/remote-nodes.ts";
 import { explainFailure } from "./access.ts";
 import { askAll, type Target, targets } from "./everywhere.ts";
 import { memberNames } from "./members.ts";
+import { reachableRemotes, releaseRemotes } from "./remote-service.ts";
+import { stopComponent } from "./stop.ts";
 
-/** Folders and files that make a machine a member; removed with everything in them. */
-const STATE = [
+/** Files that make a machine a member. */
+const FILES = [
   "/etc/corosync/corosync.conf",
   "/etc/corosync/authkey",
   "/etc/pacemaker/authkey",
-  "/var/lib/pacemaker/cib",
-  "/var/lib/pacemaker/pengine",
-  "/var/lib/corosync",
   "/var/lib/pcsd/disaster-recovery",
 ];
+
+/** What the daemons stored. The folders stay, with their owners and what people keep in them. */
+const STORED: readonly [folder: string, names: RegExp][] = [
+  ["/var/lib/pacemaker/cib", /^\.?cib[-.]/],
+  ["/var/lib/pacemaker/pengine", /^pe-/],
+  ["/var/lib/corosync", /^ringid_/],
+];
+
+const DANGER =
+  "This would kill all cluster processes and then PERMANENTLY remove cluster state and configuration";
 
 /** `cluster destroy [--all]`. */
 export async function clusterDestroy(
@@ -24,11 +35,20 @@ export async function clusterDestroy(
 ): Promise<void> {
   options.allowOnly(["--all", "--force", "--request-timeout", "--yes"]);
   if (argv.length > 0) throw new CommandLineError();
-  if (!options.has("--all")) {
-    await destroyHere(context);
-    return;
-  }
-  await destroyClusters(context, await targets(context, await memberNames(context)));
+  // Scripts and pcsd are not asked, as with the original.
+  if (context.env.user.atTerminal && !confirmed(context, DANGER, options)) return;
+  await (options.has("--all") ? destroyEverywhere(context) : destroyHere(context));
+}
+
+async function destroyEverywhere(context: PcsContext): Promise<void> {
+  const names = await memberNames(context);
+  const nodes = await targets(context, names);
+  const cib = await context.env.cib.read();
+  // All services stop while there is still a quorum, and before any node has lost its ring.
+  await stopComponent(context, names, "pacemaker");
+  const remotes = cib.ok ? nodesInCib(cib.value).names : [];
+  await releaseRemotes(context, await reachableRemotes(context, remotes, true), true);
+  await destroyClusters(context, nodes);
 }
 
 /** Ends whatever cluster the hosts were in. */
@@ -63,7 +83,13 @@ async function destroyHere(context: PcsContext): Promise<void> {
   for (const service of ["corosync", "pacemaker"]) {
     await context.env.serviceControl("disable", service);
   }
-  for (const path of STATE) await context.env.removeAll(path);
+  for (const path of FILES) await context.env.removeAll(path);
+  for (const [folder, names] of STORED) {
+    const listed = await context.env.systemFolder(folder);
+    for (const { name } of listed.ok ? listed.value : []) {
+      if (names.test(name)) await context.env.removeAll(`${folder}/${name}`);
+    }
+  }
 }
 
 /** `cluster kill`: ends the daemons of this machine at once. */

@@ -1,10 +1,11 @@
+import { type ConfSection, printConf } from "../../corosync-conf/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
 import { explainFailure } from "./access.ts";
-import { askAll, onAll, type Target, targets } from "./everywhere.ts";
+import { askAll, onAll, reachable, reportOffline, type Target } from "./everywhere.ts";
 import { parse } from "./files.ts";
-import { memberNames } from "./members.ts";
+import { memberNames, namesIn } from "./members.ts";
 
 /**
  * Sends a changed corosync.conf to nodes of the cluster and has one of them reload it, which
@@ -12,13 +13,12 @@ import { memberNames } from "./members.ts";
  */
 export async function distributeConf(
   context: PcsContext,
-  names: readonly string[],
-  text: string,
+  conf: ConfSection,
   skipOffline = false,
 ): Promise<void> {
-  const nodes = await targets(context, names);
+  const nodes = await reachable(context, namesIn(context, conf), skipOffline);
   context.report.info("Sending updated corosync.conf to nodes...");
-  const form = { corosync_conf: text };
+  const form = { corosync_conf: printConf(conf) };
   const reached: Target[] = [];
   await askAll(
     context,
@@ -31,12 +31,8 @@ export async function distributeConf(
         context.report.info(`${target.name}: Succeeded`);
         return;
       }
-      const why = explainFailure(target.name, answer);
-      if (skipOffline) context.report.warning(why);
-      else context.report.error(why, "--skip-offline");
-      const what = `${target.name}: Unable to set corosync config`;
-      if (skipOffline) context.report.warning(what);
-      else context.report.error(what, "--skip-offline");
+      reportOffline(context, explainFailure(target.name, answer), skipOffline);
+      reportOffline(context, `${target.name}: Unable to set corosync config`, skipOffline);
     },
   );
   context.report.stopOnErrors();
@@ -46,6 +42,7 @@ export async function distributeConf(
 
 /** A reload on any member reloads all of them. Members that are not running are passed over. */
 export async function reloadOnOne(context: PcsContext, nodes: readonly Target[]): Promise<void> {
+  let failed = nodes.length === 0;
   for (const node of nodes) {
     const answer = await context.env.nodes.call(node.host, "remote/reload_corosync_conf");
     const reply = answer.ok ? parse<{ code?: string; message?: string }>(answer.body) : null;
@@ -57,11 +54,12 @@ export async function reloadOnOne(context: PcsContext, nodes: readonly Target[])
       context.report.info(`${node.name}: Corosync is not running on the node`);
       continue;
     }
+    failed = true;
     context.report.warning(
       `${node.name}: Unable to reload corosync configuration: ${reply?.message ?? "no answer"}`,
     );
   }
-  if (nodes.length === 0) context.die("Unable to perform operation on any available node/host");
+  if (failed) context.die("Unable to perform operation on any available node/host");
 }
 
 /** `cluster sync [corosync]`: this machine's corosync.conf to all members. */
@@ -72,7 +70,7 @@ export async function clusterSync(
 ): Promise<void> {
   options.allowOnly(["--request-timeout"]);
   if (argv.length > 0) throw new CommandLineError();
-  const nodes = await targets(context, await memberNames(context));
+  const nodes = await memberNames(context);
   const text = await context.env.corosyncConf.read();
   if (!text.ok) context.die(`Unable to read corosync.conf: ${text.error}`);
   await onAll(

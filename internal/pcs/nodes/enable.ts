@@ -2,7 +2,7 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
 import type { Verb } from "../frame/route.ts";
-import { onAll, targets } from "./everywhere.ts";
+import { onAll } from "./everywhere.ts";
 import { memberNames } from "./members.ts";
 
 /** `cluster enable` and `cluster disable`: whether the cluster starts with the machine. */
@@ -22,7 +22,7 @@ function onBoot(verb: "enable" | "disable", done: string): Verb {
     }
     await onAll(
       context,
-      await targets(context, all ? await memberNames(context) : argv),
+      all ? await memberNames(context) : argv,
       `remote/cluster_${verb}`,
       {},
       (name) => `${name}: ${done}`,

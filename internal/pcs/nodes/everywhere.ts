@@ -59,30 +59,85 @@ export async function askAll(
 }
 
 /**
- * The same request to all nodes, as the older verbs do it: a line for each node as it answers, and
- * an error that repeats what went wrong.
+ * The nodes that answer now. A change that must reach all of them or none asks this first: with one
+ * missing the verb ends before anything is changed, unless the user said to leave such nodes out.
  */
+export async function reachable(
+  context: PcsContext,
+  names: readonly string[],
+  skipOffline: boolean,
+): Promise<Target[]> {
+  const known = await context.env.nodes.known();
+  const unknown = skipOffline ? names.filter((name) => !known.has(name)) : [];
+  if (unknown.length > 0) context.report.warning(unknownHosts(unknown));
+  const all = await targets(
+    context,
+    names.filter((name) => !unknown.includes(name)),
+  );
+  const answers = await askAll(
+    context,
+    all,
+    "remote/check_auth",
+    () => ({}),
+    ({ name }, answer) => {
+      if (!answer.ok) reportOffline(context, explainFailure(name, answer), skipOffline);
+    },
+  );
+  context.report.stopOnErrors();
+  return all.filter((_, at) => answers[at]!.ok);
+}
+
+/** An error that `--skip-offline` turns into a warning. */
+export function reportOffline(context: PcsContext, text: string, skipOffline: boolean): void {
+  if (skipOffline) context.report.warning(text);
+  else context.report.error(text, "--skip-offline");
+}
+
+/**
+ * The same request to all nodes, with a line for each as it answers. One that fails, or is not known
+ * to pcs, holds up no other. What went wrong, by node.
+ */
+export async function tryAll(
+  context: PcsContext,
+  names: readonly string[],
+  path: string,
+  form: Record<string, string>,
+  done: (name: string) => string,
+  patience = 0,
+): Promise<Map<string, string>> {
+  const failures = new Map<string, string>();
+  const fail = (name: string, line: string): void => {
+    failures.set(name, line);
+    context.writeError(`${line}\n`);
+  };
+  const known = await context.env.nodes.known();
+  for (const name of names) if (!known.has(name)) fail(name, unknownHosts([name]));
+  await askAll(
+    context,
+    await targets(
+      context,
+      names.filter((name) => known.has(name)),
+    ),
+    path,
+    () => form,
+    ({ name }, answer) => {
+      if (answer.ok) context.writeError(`${done(name)}\n`);
+      else fail(name, explainFailure(name, answer));
+    },
+    patience,
+  );
+  return failures;
+}
+
+/** As {@link tryAll}, and ends the verb with an error that repeats what went wrong. */
 export async function onAll(
   context: PcsContext,
-  all: readonly Target[],
+  names: readonly string[],
   path: string,
   form: Record<string, string>,
   done: (name: string) => string,
   failed: string,
-  options: { patience?: number } = {},
 ): Promise<void> {
-  const wrong: string[] = [];
-  await askAll(
-    context,
-    all,
-    path,
-    () => form,
-    (target, answer) => {
-      const line = answer.ok ? done(target.name) : explainFailure(target.name, answer);
-      context.writeError(`${line}\n`);
-      if (!answer.ok) wrong.push(line);
-    },
-    options.patience,
-  );
-  if (wrong.length > 0) context.die(`${failed}\n${wrong.join("\n")}`);
+  const failures = await tryAll(context, names, path, form, done);
+  if (failures.size > 0) context.die([failed, ...failures.values()].join("\n"));
 }

@@ -3,7 +3,7 @@ import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
 import { explainFailure } from "./access.ts";
 import { reloadOnOne } from "./distribute.ts";
-import { askAll, targets } from "./everywhere.ts";
+import { askAll, reachable, targets } from "./everywhere.ts";
 import { sendFiles } from "./files.ts";
 import { authenticate, credentials } from "./host.ts";
 import { memberNames } from "./members.ts";
@@ -33,7 +33,7 @@ export async function authkeyCorosync(
     }
     content = given;
   }
-  const nodes = await targets(context, await memberNames(context));
+  const nodes = await reachable(context, await memberNames(context), options.has("--skip-offline"));
   const id = "corosync authkey";
   await sendFiles(context, nodes, [{ id, type: "corosync_authkey", content }]);
   await reloadOnOne(context, nodes);

@@ -1,12 +1,25 @@
+import type { ConfSection } from "../../corosync-conf/mod.ts";
 import { readCorosyncConf } from "../corosync/file.ts";
 import { nodesOf } from "../corosync/model.ts";
 import type { PcsContext } from "../frame/context.ts";
 
 /** Names of the nodes of this machine's cluster, in the order of its corosync.conf. */
 export async function memberNames(context: PcsContext): Promise<string[]> {
-  return nodesOf(await readCorosyncConf(context)).flatMap((node) =>
-    node.name === null ? [] : [node.name],
-  );
+  return namesIn(context, await readCorosyncConf(context));
+}
+
+/** pcs reaches nodes by name alone: it says so when it leaves one out, and ends when none is left. */
+export function namesIn(context: PcsContext, conf: ConfSection): string[] {
+  const nodes = nodesOf(conf);
+  const names = nodes.flatMap((node) => (node.name === null ? [] : [node.name]));
+  if (names.length < nodes.length) {
+    context.report.warning(
+      "Some nodes are missing names in corosync.conf, those nodes were omitted. Edit " +
+        "corosync.conf and make sure all nodes have their name set.",
+    );
+  }
+  if (names.length === 0) context.die("No nodes found in corosync.conf");
+  return names;
 }
 
 /** Ends the verb unless this machine has a corosync.conf. */

@@ -7,10 +7,11 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
 import { formatList, plural } from "../frame/text.ts";
-import { explainFailure } from "./access.ts";
+import { takeQuorumAlong } from "../quorum/votes.ts";
 import { destroyClusters } from "./destroy.ts";
-import { askAll, onAll, type Target, targets } from "./everywhere.ts";
+import { askAll, onAll, reachable, type Target, targets } from "./everywhere.ts";
 import { type NodeFile, sendFiles } from "./files.ts";
+import { namesIn } from "./members.ts";
 import { checkHosts, shareKnownHosts } from "./setup.ts";
 import { waitForStart } from "./wait-start.ts";
 
@@ -40,6 +41,7 @@ export async function nodeAdd(
   if (name === undefined) throw new CommandLineError();
   const wait = options.waitSeconds();
   const given = new KeyValues(words, ["addr", "device"]);
+  given.allowOnly(["addr", "device", "watchdog"]);
   const conf = await readCorosyncConf(context);
   const members = nodesOf(conf);
   const known = await context.env.nodes.known();
@@ -68,12 +70,11 @@ export async function nodeAdd(
   context.report.stopOnErrors();
 
   const node = await targets(context, [name]);
-  const others = await targets(
-    context,
-    members.flatMap((member) => (member.name === null ? [] : [member.name])),
-  );
-  await checkHosts(context, node, false);
-  await shareKnownHosts(context, [...others, ...node]);
+  const names = namesIn(context, conf);
+  const others = await reachable(context, names, options.has("--skip-offline"));
+  await checkHosts(context, node, options.force);
+  const everyone = await targets(context, [...names.filter((each) => known.has(each)), name]);
+  await shareKnownHosts(context, everyone, [...others, ...node]);
   context.report.info("Disabling sbd...");
   await askAll(
     context,
@@ -138,12 +139,12 @@ async function afterwards(
   if (options.has("--enable")) {
     context.report.info(`Enabling cluster on hosts: ${list}...`);
     const done = (name: string) => `${name}: Cluster enabled`;
-    await onAll(context, node, "remote/cluster_enable", {}, done, "unable to enable all nodes");
+    await onAll(context, names, "remote/cluster_enable", {}, done, "unable to enable all nodes");
   }
   if (!options.has("--start")) return;
   context.report.info(`Starting cluster on hosts: ${list}...`);
   const started = (name: string) => `${name}: Starting Cluster...`;
-  await onAll(context, node, "remote/cluster_start", {}, started, "unable to start all nodes");
+  await onAll(context, names, "remote/cluster_start", {}, started, "unable to start all nodes");
   if (wait >= 0) await waitForStart(context, names, wait);
 }
 
@@ -169,10 +170,10 @@ export async function nodeRemove(
   }
   context.report.stopOnErrors();
   const skip = options.has("--skip-offline");
-  const leaving = await targets(context, argv);
+  const online = await reachable(context, members, skip);
   const staying = members.filter((name) => !argv.includes(name));
-  await refuseQuorumLoss(context, members, argv, options.force);
-  await destroyLeaving(context, leaving, skip);
+  await refuseQuorumLoss(context, argv, options.force);
+  await destroyLeaving(context, argv, online);
   removeNodes(conf, argv);
   await writeCorosyncConf(context, conf, skip);
   await forget(context, argv, staying);
@@ -181,26 +182,12 @@ export async function nodeRemove(
 /** Services of a node that goes are moved away first: its pcsd stops the cluster in order. */
 async function destroyLeaving(
   context: PcsContext,
-  leaving: readonly Target[],
-  skip: boolean,
+  leaving: readonly string[],
+  online: readonly Target[],
 ): Promise<void> {
-  if (!skip) {
-    await destroyClusters(context, leaving);
-    return;
-  }
-  const up: Target[] = [];
-  await askAll(
-    context,
-    leaving,
-    "remote/check_auth",
-    () => ({}),
-    (target, answer) => {
-      if (answer.ok) up.push(target);
-      else context.report.warning(explainFailure(target.name, answer));
-    },
-  );
+  const up = online.filter(({ name }) => leaving.includes(name));
   if (up.length > 0) await destroyClusters(context, up);
-  const down = leaving.filter((target) => !up.includes(target)).map((target) => target.name);
+  const down = leaving.filter((name) => !up.some((target) => target.name === name));
   if (down.length === 0) return;
   context.report.warning(
     `Removed ${plural(down, "node")} ${formatList(down)} could not be reached and ` +
@@ -211,18 +198,10 @@ async function destroyLeaving(
 
 async function refuseQuorumLoss(
   context: PcsContext,
-  members: readonly string[],
   leaving: readonly string[],
   forced: boolean,
 ): Promise<void> {
-  const quorum = await context.env.tool(["corosync-quorumtool", "-s"]);
-  const needed = Number(/^Quorum:\s*(\d+)/m.exec(quorum.stdout)?.[1]);
-  const total = Number(/^Total votes:\s*(\d+)/m.exec(quorum.stdout)?.[1]);
-  if (!/^Quorate:\s+Yes/m.test(quorum.stdout) || Number.isNaN(needed + total)) return;
-  // A node that is down has no vote to take along.
-  const present = new Set(quorum.stdout.split(/\s+/));
-  const gone = leaving.filter((name) => members.includes(name) && present.has(name)).length;
-  if (total - gone >= needed) return;
+  if (!(await takeQuorumAlong(context, leaving))) return;
   const text = "This action will cause a loss of the quorum";
   if (forced) context.report.warning(text);
   else context.report.error(text, "--force");

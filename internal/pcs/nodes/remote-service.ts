@@ -1,7 +1,7 @@
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { explainFailure } from "./access.ts";
-import { askAll, type Target, targets } from "./everywhere.ts";
+import { askAll, reachable, reportOffline, type Target } from "./everywhere.ts";
 import { parse, removeFile, sendFiles } from "./files.ts";
 import { memberNames } from "./members.ts";
 import { checkHosts } from "./setup.ts";
@@ -22,35 +22,52 @@ export async function prepareRemote(
   options: Options,
 ): Promise<void> {
   const skipOffline = options.has("--skip-offline");
-  const nodes = await targets(context, [name]);
+  const nodes = await reachable(context, [name], skipOffline);
+  if (nodes.length === 0) {
+    context.report.warning(
+      `${name}: copy ${AUTHKEY} there, then enable and start pacemaker_remote`,
+    );
+    return;
+  }
   await checkHosts(context, nodes, options.force);
-  const known = await context.env.fileBytes(AUTHKEY);
+  const known = await context.env.systemBytes(AUTHKEY);
   // A cluster that has no key yet gets one, on all members.
   const holders =
-    known === null ? [...(await targets(context, await memberNames(context))), ...nodes] : nodes;
+    known === null
+      ? [...(await reachable(context, await memberNames(context), skipOffline)), ...nodes]
+      : nodes;
   const content = known ?? context.env.nodes.randomKey(KEY_BYTES);
   await sendFiles(context, holders, [{ id: KEY_ID, type: KEY_TYPE, content }]);
   await manage(context, nodes, ["enable", "start"], skipOffline);
 }
 
+/** Those of some remote or guest nodes that can be released; one that pcs never knew is passed over. */
+export async function reachableRemotes(
+  context: PcsContext,
+  names: readonly string[],
+  skipOffline: boolean,
+): Promise<Target[]> {
+  const known = await context.env.nodes.known();
+  for (const name of names) {
+    if (!known.has(name)) context.report.warning(`${name}: the host is not known to pcs`);
+  }
+  return reachable(
+    context,
+    names.filter((name) => known.has(name)),
+    skipOffline,
+  );
+}
+
 /** Stops the daemons of nodes that are no remote or guest nodes any more, and takes the key away. */
 export async function releaseRemotes(
   context: PcsContext,
-  names: readonly string[],
-  options: Options,
+  nodes: readonly Target[],
+  skipOffline: boolean,
 ): Promise<void> {
-  const skipOffline = options.has("--skip-offline");
-  const known = await context.env.nodes.known();
-  // The cluster is rid of them; that one cannot be reached must not look as if it were not.
-  const nodes = names.flatMap((name) => {
-    const host = known.get(name);
-    if (host === undefined) context.report.warning(`${name}: the host is not known to pcs`);
-    return host === undefined ? [] : [{ name, host }];
-  });
   if (nodes.length === 0) return;
   await manage(context, nodes, ["disable", "stop"], skipOffline);
   await removeFile(context, nodes, { id: KEY_ID, type: KEY_TYPE }, (reason) =>
-    complain(context, reason, skipOffline),
+    reportOffline(context, reason, skipOffline),
   );
 }
 
@@ -76,7 +93,7 @@ async function manage(
     () => form,
     (target, answer) => {
       if (!answer.ok) {
-        complain(context, explainFailure(target.name, answer), skipOffline);
+        reportOffline(context, explainFailure(target.name, answer), skipOffline);
         return;
       }
       const outcomes = parse<ActionAnswer>(answer.body)?.actions ?? {};
@@ -88,14 +105,9 @@ async function manage(
         }
         const why = outcome?.message ?? "the node's answer is not understood";
         const text = `${target.name}: service command failed: ${id}: Operation failed: ${why}`;
-        complain(context, text, skipOffline);
+        reportOffline(context, text, skipOffline);
       }
     },
   );
   context.report.stopOnErrors();
-}
-
-function complain(context: PcsContext, text: string, skipOffline: boolean): void {
-  if (skipOffline) context.report.warning(text);
-  else context.report.error(text, "--skip-offline");
 }

@@ -99,6 +99,7 @@ export async function checkHosts(
 export async function shareKnownHosts(
   context: PcsContext,
   nodes: readonly Target[],
+  recipients: readonly Target[] = nodes,
 ): Promise<void> {
   const add = Object.fromEntries(
     nodes.map(({ name, host }) => [name, { dest_list: host.destinations, token: host.token }]),
@@ -107,7 +108,7 @@ export async function shareKnownHosts(
   const form = { data_json: JSON.stringify(change) };
   await askAll(
     context,
-    nodes,
+    recipients,
     "remote/known_hosts_change",
     () => form,
     (target, answer) => {
@@ -128,7 +129,7 @@ async function afterwards(
     );
     await onAll(
       context,
-      nodes,
+      nodes.map(({ name }) => name),
       "remote/cluster_enable",
       {},
       (name) => `${name}: Cluster enabled`,
@@ -141,7 +142,7 @@ async function afterwards(
   );
   await onAll(
     context,
-    nodes,
+    nodes.map(({ name }) => name),
     "remote/cluster_start",
     {},
     (name) => `${name}: Starting Cluster...`,

@@ -194,7 +194,7 @@ export const cluster: Noun = {
       ],
     },
     stop: {
-      run: async () => (await import("../nodes/start.ts")).clusterStop,
+      run: async () => (await import("../nodes/stop.ts")).clusterStop,
       usage: [
         {
           synopsis: "stop [--all | <node>...]",

@@ -75,7 +75,7 @@ export const quorum: Noun = {
       ],
     },
     unblock: {
-      run: async () => (await import("../quorum/live.ts")).quorumUnblock,
+      run: async () => (await import("../quorum/unblock.ts")).quorumUnblock,
       usage: [
         {
           synopsis: "unblock [--yes]",

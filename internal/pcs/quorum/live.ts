@@ -39,29 +39,6 @@ export async function expectedVotes(
   }
 }
 
-/** `quorum unblock`: stop waiting for the nodes that have not been seen yet. */
-export async function quorumUnblock(
-  context: PcsContext,
-  argv: string[],
-  options: Options,
-): Promise<void> {
-  options.allowOnly(["--force", "--yes"]);
-  if (argv.length > 0) throw new CommandLineError();
-  const status = await context.env.tool([
-    "corosync-cmapctl",
-    "-g",
-    "runtime.votequorum.wait_for_all_status",
-  ]);
-  if (status.code !== 0) context.die("unable to check quorum status");
-  if (status.stdout.split("=").at(-1)?.trim() !== "1") {
-    context.die("cluster is not waiting for nodes to establish quorum");
-  }
-  const set = (value: string) =>
-    context.env.tool(["corosync-cmapctl", "-s", "quorum.cancel_wait_for_all", "u8", value]);
-  if ((await set("1")).code !== 0) context.die("unable to cancel waiting for nodes");
-  context.writeError("Quorum unblocked\n");
-}
-
 /** `quorum device status [--full]`. */
 export async function deviceStatus(
   context: PcsContext,

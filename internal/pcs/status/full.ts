@@ -9,6 +9,7 @@ import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, LibraryError } from "../frame/report.ts";
 import { formatList, indent } from "../frame/text.ts";
 import { ruleStatusAt } from "../rule/data.ts";
+import { fencingDelayWarnings } from "../stonith/delay-warning.ts";
 import { pcsdLines } from "./cluster.ts";
 
 /** `status [--full] [--hide-inactive]`: everything, for reading. */
@@ -33,7 +34,11 @@ export async function fullStatus(
   const store = context.env.corosyncConf;
   const conf = live && !(await store.read()).ok ? null : await readCorosyncConf(context);
   const cib = await asked.cib;
-  warnings.push(...stonithWarnings(cib), ...moveWarnings(cib, context.env.nowMs));
+  warnings.push(
+    ...stonithWarnings(cib),
+    ...(await fencingDelayWarnings(context, cib)),
+    ...moveWarnings(cib, context.env.nowMs),
+  );
   const name =
     conf === null
       ? (nvsetValue(crmConfigOf(cib), "cluster_property_set", "cluster-name") ?? "")

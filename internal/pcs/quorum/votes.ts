@@ -1,0 +1,53 @@
+import type { PcsContext } from "../frame/context.ts";
+
+/** The votes of a partition, as corosync-quorumtool tells them. */
+export interface Votes {
+  quorate: boolean;
+  total: number;
+  needed: number;
+  members: { id: string; name: string; votes: number; local: boolean }[];
+}
+
+/** Reads the output of `corosync-quorumtool -p`; null when it shows no running ring. */
+export function parseVotes(text: string): Votes | null {
+  const number = (label: string) => Number(new RegExp(`^${label}:\\s*(\\d+)`, "m").exec(text)?.[1]);
+  const [total, needed] = [number("Total votes"), number("Quorum")];
+  const rows = text.matchAll(/^ *([1-9]\d*) +(\d+) +\S+ (\S*)( \(local\))?$/gm);
+  const members = [...rows].map(([, id = "", votes, name = "", local]) => ({
+    id,
+    name,
+    votes: Number(votes),
+    local: local !== undefined,
+  }));
+  if (Number.isNaN(total + needed) || members.length === 0) return null;
+  return { quorate: /^Quorate:\s+Yes/m.test(text), total, needed, members };
+}
+
+/** The votes of this machine's partition. */
+export async function localVotes(context: PcsContext): Promise<Votes | null> {
+  return parseVotes((await context.env.tool(["corosync-quorumtool", "-p", "-s"])).stdout);
+}
+
+/** Whether the quorum goes when these nodes do. One that is down has no vote to take along. */
+export async function takeQuorumAlong(
+  context: PcsContext,
+  leaving: readonly string[],
+): Promise<boolean> {
+  const votes = await quorateVotes(context, leaving);
+  if (votes === null) return false;
+  const gone = votes.members.filter(({ name }) => leaving.includes(name));
+  return gone.reduce((left, member) => left - member.votes, votes.total) < votes.needed;
+}
+
+/** This machine may be stopped or cut off; then the nodes themselves know better. */
+async function quorateVotes(context: PcsContext, names: readonly string[]): Promise<Votes | null> {
+  const here = await localVotes(context);
+  if (here?.quorate === true) return here;
+  for (const [name, host] of await context.env.nodes.known()) {
+    if (!names.includes(name)) continue;
+    const answer = await context.env.nodes.call(host, "remote/get_quorum_info");
+    const votes = answer.ok ? parseVotes(answer.body) : null;
+    if (votes?.quorate === true) return votes;
+  }
+  return null;
+}

@@ -1,0 +1,143 @@
+/** Verbs that go to several nodes, when one of them is off. */
+import { describe, expect, test } from "bun:test";
+import { ok } from "../../../internal/base/mod.ts";
+import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
+import { COROSYNC, pcsInWorld, votesText, type WorldRun } from "../../harness/pcs-world.ts";
+
+/** Runs a line with node2 off; `asked` is what node1 was asked to change. */
+async function withNodeOff(
+  line: string,
+  votes = votesText(false, 2, 1),
+): Promise<WorldRun & { asked: string[] }> {
+  const asked: string[] = [];
+  const readings: Record<string, string> = {
+    "remote/check_auth": "",
+    "remote/get_quorum_info": votes,
+    "remote/pacemaker_node_status": '{"status":"success","data":{"online":true}}',
+  };
+  const call: PcsEnvironment["nodes"]["call"] = async (host, path, form) => {
+    if (host.destinations[0]?.addr === "192.0.2.2")
+      return { ok: false, layer: "tcp", message: "off" };
+    if (!(path in readings)) asked.push(form?.["component"] ?? path);
+    const done = '{"code":"reloaded","files":{"corosync authkey":{"code":"written"}}}';
+    return { ok: true, body: readings[path] ?? done };
+  };
+  const run = await pcsInWorld(line, false, (env) => ({ ...env, nodes: { ...env.nodes, call } }));
+  return { ...run, asked };
+}
+
+const withConf =
+  (text: string) =>
+  (env: PcsEnvironment): PcsEnvironment => ({
+    ...env,
+    corosyncConf: { ...env.corosyncConf, read: async () => ok(text) },
+  });
+
+describe("with a node off", () => {
+  test("stop --all names it, and the others stop whole", async () => {
+    const run = await withNodeOff("cluster stop --all");
+    expect(run).toMatchObject({ code: 1, asked: ["pacemaker", "corosync"] });
+    expect(run.stderr).toContain("node2: Not stopping cluster - node is unreachable");
+  });
+
+  test("destroy --all stops the services first", async () => {
+    const asked = ["pacemaker", "remote/cluster_destroy"];
+    expect(await withNodeOff("cluster destroy --all")).toMatchObject({ code: 1, asked });
+  });
+
+  test.each([
+    "cluster config update totem token=5000",
+    "cluster authkey corosync",
+    "cluster node remove node1 --force",
+    "cluster node add node3 addr=192.0.2.3 addr=198.51.100.3",
+  ])("%s changes no node", async (line) => {
+    const run = await withNodeOff(line);
+    expect(run).toMatchObject({ code: 1, asked: [] });
+    expect(run.stderr).toContain("node2");
+  });
+
+  test("--skip-offline goes on with the others", async () => {
+    const run = await withNodeOff("cluster authkey corosync --skip-offline");
+    expect(run).toMatchObject({
+      code: 0,
+      asked: ["remote/put_file", "remote/reload_corosync_conf"],
+    });
+  });
+
+  test("start --wait gives a node without quorum the time to find it", async () => {
+    expect((await withNodeOff("cluster start node1 --wait=15")).stderr).toContain(
+      "Waiting timeout",
+    );
+    expect((await withNodeOff("cluster start node1 --wait=15", votesText(true, 1, 1))).code).toBe(
+      0,
+    );
+    const patient = await withNodeOff("cluster start node1 --wait=60");
+    expect(patient).toMatchObject({ code: 0, stderr: expect.stringContaining("no quorum") });
+  });
+});
+
+test("a machine outside the quorum asks the node that is to stop whether it can be spared", async () => {
+  const run = await withNodeOff("cluster stop node1", votesText(true, 2, 1, 2));
+  expect(run).toMatchObject({ code: 1, asked: [] });
+});
+
+test("a known host of another cluster is not stopped", async () => {
+  expect(await pcsInWorld("cluster stop node3")).toMatchObject({ code: 1, changes: [] });
+});
+
+test("nodes without names are not passed over in silence", async () => {
+  const nameless = withConf(COROSYNC.replace(/ name: node\d/g, ""));
+  const run = await pcsInWorld("cluster destroy --all", false, nameless);
+  expect(run).toMatchObject({ code: 1, stderr: expect.stringContaining("missing names") });
+});
+
+test("destroy asks who is at a terminal", async () => {
+  const user = { isRoot: true, atTerminal: true };
+  const run = await pcsInWorld("cluster destroy", false, (env) => ({
+    ...env,
+    user,
+    ask: () => "no",
+  }));
+  expect(run.changes).toEqual([]);
+});
+
+describe("quorum unblock", () => {
+  test("names the nodes that must be off, and wants --yes", async () => {
+    const stderr = expect.stringMatching(/'node2' are not powered off.*use --yes/);
+    expect(await pcsInWorld("quorum unblock")).toMatchObject({ code: 1, changes: [], stderr });
+  });
+
+  test("confirms them before the quorum comes, and fails where the ring waits on", async () => {
+    const changes = [
+      "stonith_admin -C node2",
+      "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1",
+    ];
+    expect(await pcsInWorld("quorum unblock --yes")).toMatchObject({ code: 1, changes });
+  });
+});
+
+test.each(["status", "cluster verify"])(
+  "%s names a missing fencing delay of two nodes",
+  async (line) => {
+    const warns = async (conf: string, delay: string): Promise<boolean> => {
+      const run = await pcsInWorld(line, false, (env) => ({
+        ...withConf(conf)(env),
+        tool: async () => ({ code: 0, stdout: "", stderr: "" }),
+        cib: {
+          ...env.cib,
+          read: async () => {
+            const cib = await env.cib.read();
+            if (cib.ok) cib.value.byId("f-i-l")?.set("name", "pcmk_delay_base").set("value", delay);
+            return cib;
+          },
+        },
+      }));
+      expect(run.code).toBe(0);
+      return (run.stdout + run.stderr).includes("No fencing delay");
+    };
+    const two = COROSYNC.replace("quorum {", "quorum {\ntwo_node: 1");
+    expect(await warns(two, "0s")).toBe(true);
+    expect(await warns(two, "5s")).toBe(false);
+    expect(await warns(COROSYNC, "0s")).toBe(false);
+  },
+);
