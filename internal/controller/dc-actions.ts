@@ -119,11 +119,21 @@ export class ActionRunner {
   }
 
   onAcknowledged(transitionKey: string, ok: boolean, transition: Transition | null): void {
+    const action = this.#awaited(transitionKey, transition);
+    if (action === null || transition === null) return;
+    this.#emit({ type: "clear-timer", id: timerId(transition.id, action.id) });
+    transition.end(action.id, ok);
+  }
+
+  onQueued(transitionKey: string, transition: Transition | null): void {
+    const action = this.#awaited(transitionKey, transition);
+    if (action !== null && transition !== null) this.#setDeadline(action, transition, 0);
+  }
+
+  #awaited(transitionKey: string, transition: Transition | null): GraphAction | null {
     const key = parseTransitionKey(transitionKey);
-    if (key === null || transition === null) return;
-    if (key.uuid !== this.#options.uuid || key.transition !== transition.id) return;
-    this.#emit({ type: "clear-timer", id: timerId(transition.id, key.action) });
-    transition.end(key.action, ok);
+    if (key?.uuid !== this.#options.uuid || key.transition !== transition?.id) return null;
+    return transition.isPending(key.action) ? transition.action(key.action) : null;
   }
 
   /** Nothing that was asked of this node will be answered. */
@@ -215,6 +225,14 @@ export class ActionRunner {
     this.#fencing.set(requestId, { action, transition: transition.id, target });
     const delay = action.parameters["CRM_meta_priority_fencing_delay"];
     const operation = action.parameters["CRM_meta_stonith_action"] ?? "reboot";
+    const reason = action.element.get("reason");
+    if (reason !== null && operation !== "on") {
+      const remote = findNodeState(view.cib, target)?.get("remote_node") === "true";
+      this.#log(
+        "warning",
+        `${remote ? "Remote" : "Cluster"} node ${target} will be fenced: ${reason}`,
+      );
+    }
     this.#log("notice", `Requesting fencing (${operation}) of node ${target}`);
     const text = clusterProperty(view.cib, "stonith-timeout");
     this.#emit({
@@ -280,7 +298,11 @@ export class ActionRunner {
       transition.end(action.id, true);
       return;
     }
-    const delayMs = action.timeoutMs + transition.graph.clusterDelayMs;
+    this.#setDeadline(action, transition, Number(action.parameters["CRM_meta_start_delay"]) || 0);
+  }
+
+  #setDeadline(action: GraphAction, transition: Transition, beginsInMs: number): void {
+    const delayMs = beginsInMs + action.timeoutMs + transition.graph.clusterDelayMs;
     this.#emit({ type: "set-timer", id: timerId(transition.id, action.id), delayMs });
   }
 

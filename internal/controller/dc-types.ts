@@ -1,6 +1,7 @@
 import type { Element } from "../xml/mod.ts";
 import type { GraphAction } from "./graph.ts";
 import type { NodeName } from "./node-state.ts";
+import type { JobLimit } from "./ready-queue.ts";
 
 /** A change of the CIB as the controller asks for it; several are applied as one. */
 export interface CibChange {
@@ -70,6 +71,10 @@ export type DcEvent =
   | { type: "result"; result: HistoryResult }
   /** A node did (or could not do) something that leaves no history: cancel, delete. */
   | { type: "acknowledged"; node: string; transitionKey: string; ok: boolean }
+  /** These operations still wait for their turn on their node: their time has not begun. */
+  | { type: "queued"; transitionKeys: string[] }
+  /** A tool took away what the CIB knew of these members; they and this node will join again. */
+  | { type: "overwritten"; nodes: string[] }
   /** Our fencing request ended. */
   | { type: "fence-reply"; requestId: string; ok: boolean; reason: string }
   /** Somebody fenced a node, us or others. */
@@ -119,6 +124,9 @@ export interface DcOptions {
   configured: ClusterNode[];
   dcVersion: string;
   haveWatchdog: boolean;
+  /** An engine before this one ended without having stopped everything. */
+  leftovers: boolean;
+  jobLimit: JobLimit;
 }
 
 /** What the DC reads with each step. */

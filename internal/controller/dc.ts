@@ -3,7 +3,6 @@ import { bootstrapChanges, clusterProperty, quorumChange } from "./bootstrap.ts"
 import { ActionRunner } from "./dc-actions.ts";
 import type {
   ChangeReason,
-  CibChange,
   ClusterNode,
   DcEffect,
   DcEvent,
@@ -12,8 +11,8 @@ import type {
   HistoryResult,
 } from "./dc-types.ts";
 import { readGraph } from "./graph.ts";
-import { leftRunning } from "./left-running.ts";
-import { findNodeState, nodeStateUpdate, transientAttributesPath } from "./node-state.ts";
+import { findNodeState } from "./node-state.ts";
+import { arrivedChange, isZero, lostChanges, neverJoined, unseenChange } from "./presence.ts";
 import { Transition } from "./transition.ts";
 
 /** How long a node whose engine died may take to start it again before it counts as failed. */
@@ -136,6 +135,12 @@ export class DesignatedController {
         this.#actions.onAcknowledged(event.transitionKey, event.ok, this.#transition);
         this.#pump(view);
         return;
+      case "queued":
+        for (const key of event.transitionKeys) this.#actions.onQueued(key, this.#transition);
+        return;
+      case "overwritten":
+        this.#onOverwritten(event.nodes, view);
+        return;
       case "fence-reply":
         this.#onFenceReply(event, view);
         return;
@@ -185,9 +190,7 @@ export class DesignatedController {
 
   /** Nodes that may only be late to start are not yet missing: nobody is fenced for being second. */
   #holdForStartUp(uptimeMs: number, view: DcView): void {
-    const text = clusterProperty(view.cib, "dc-deadtime");
-    const deadTime = (text === null ? null : parseDurationMs(text)) ?? DEFAULT_DC_DEADTIME_MS;
-    const left = deadTime - uptimeMs;
+    const left = deadTimeMs(view) - uptimeMs;
     if (left > 0) this.#hold("start-up", left);
     this.#releaseStartUpWhenComplete();
   }
@@ -202,9 +205,9 @@ export class DesignatedController {
   /** All members join (again): their state and history go into the CIB that was agreed on. */
   #integrate(view: DcView): void {
     this.#state = "S_INTEGRATION";
-    const self = this.#members.find((node) => node.name === this.#options.nodeName);
-    const changes = bootstrapChanges(view.cib, this.#options, self?.uuid ?? "", this.#quorate);
-    if (changes.length > 0) this.#change("bootstrap", changes);
+    // After a crash here, a ring without an engine is no machine that boots: services may run there.
+    if (!this.#options.leftovers) this.#markPending(this.#withoutEngine(), view);
+    this.#bootstrap(view);
     this.#markAbsent(view);
     this.#joined.clear();
     this.#transition?.abort(INFINITY_SCORE, "node join");
@@ -213,6 +216,44 @@ export class DesignatedController {
     for (const member of this.#members) this.#release(`respawn:${member.name}`);
     this.#releaseStartUpWhenComplete();
     this.#hold("integration", INTEGRATION_MS);
+  }
+
+  #bootstrap(view: DcView): void {
+    const self = this.#members.find((node) => node.name === this.#options.nodeName);
+    const changes = bootstrapChanges(view.cib, this.#options, self?.uuid ?? "", this.#quorate);
+    if (changes.length > 0) this.#change("bootstrap", changes);
+  }
+
+  #onOverwritten(nodes: string[], view: DcView): void {
+    this.#log("notice", `The records of ${nodes.join(", ")} were overwritten: joining again`);
+    this.#state = "S_INTEGRATION";
+    this.#bootstrap(view);
+    for (const node of [...nodes, this.#options.nodeName]) this.#joined.delete(node);
+    this.#hold("integration", INTEGRATION_MS);
+  }
+
+  #withoutEngine(): ClusterNode[] {
+    const engines = new Set(this.#members.map((node) => node.nodeId));
+    return this.#options.configured.filter(
+      ({ nodeId }) => this.#ring.has(nodeId) && !engines.has(nodeId),
+    );
+  }
+
+  /** Without a state the scheduler would fence a ring member as never seen. */
+  #markPending(nodes: ClusterNode[], view: DcView): void {
+    for (const node of nodes) {
+      if (findNodeState(view.cib, node.uuid)?.has("in_ccm") === true) continue;
+      this.#log("notice", `Node ${node.name} is pending: waiting for pacemaker to start there`);
+      this.#change("membership", [arrivedChange(node, view.nowMs)]);
+    }
+  }
+
+  /** Lost nodes have brought quorum back: it is not used to fence them while their engines start. */
+  #awaitReturn(nodes: ClusterNode[], view: DcView): void {
+    for (const { uuid, name } of nodes) {
+      const lost = findNodeState(view.cib, uuid)?.get("expected") === "member";
+      if (lost) this.#hold(`respawn:${name}`, deadTimeMs(view));
+    }
   }
 
   #onJoined(node: string, view: DcView): void {
@@ -275,21 +316,7 @@ export class DesignatedController {
     if (nodeDown) this.#lost.add(node.name);
     this.#log("notice", `Node ${node.name} state is now lost`);
     const orderly = state?.get("expected") === "down";
-    // Whoever left services running is not to be taken for one that may come back any moment: while
-    // it is in the ring the scheduler would promote another beside the instance that runs there.
-    const left = orderly && leftRunning(state);
-    const lost = {
-      ...(nodeDown || left ? { inCcm: 0 } : {}),
-      crmd: 0,
-      join: "down" as const,
-      ...(orderly ? { expected: "down" as const } : {}),
-    };
-    const input = nodeStateUpdate(node, lost, "peer_update_callback");
-    const changes: CibChange[] = [
-      { operation: "modify", scope: "status", input, allowCreate: true },
-      // They last as long as the node does; `shutdown` would otherwise send it away when it returns.
-      { operation: "delete", scope: "status", xpath: transientAttributesPath(node) },
-    ];
+    const changes = lostChanges(node, state, nodeDown);
     // A loss that the transition under way brings about does not end it.
     const planned = orderly || this.#actions.isFencing(node.name);
     if (!planned) this.#abort(`${node.name} is lost`);
@@ -304,6 +331,9 @@ export class DesignatedController {
     this.#quorate = quorate;
     this.#ring = new Set(ring);
     if (this.#state === "S_NOT_DC") return;
+    const arrived = this.#withoutEngine().filter(({ nodeId }) => !before.has(nodeId));
+    this.#markPending(arrived, view);
+    if (quorate && !had) this.#awaitReturn(this.#withoutEngine(), view);
     const change = quorumChange(view.cib, quorate);
     if (change !== null) this.#change("membership", [change]);
     for (const nodeId of before) if (!this.#ring.has(nodeId)) this.#onRingLoss(nodeId, view);
@@ -317,9 +347,11 @@ export class DesignatedController {
     const node = this.#options.configured.find((entry) => entry.nodeId === nodeId);
     if (node === undefined || this.#members.some((member) => member.nodeId === nodeId)) return;
     const state = findNodeState(view.cib, node.uuid);
-    if (state === null || isZero(state.get("in_ccm")) || this.#lost.has(node.name)) return;
+    const awaited = this.#holds.has(`respawn:${node.name}`);
     this.#release(`respawn:${node.name}`);
-    this.#markLost(node, true, view);
+    const recorded = isZero(state?.get("in_ccm") ?? null) || this.#lost.has(node.name);
+    if (awaited || !recorded) this.#markLost(node, true, view);
+    else if (neverJoined(state)) this.#change("membership", [unseenChange(node)]);
   }
 
   // --- Scheduling and walking -----------------------------------------------------------------
@@ -376,7 +408,7 @@ export class DesignatedController {
       this.#startRun();
       return;
     }
-    this.#transition = new Transition(event.run, readGraph(event.graph));
+    this.#transition = new Transition(event.run, readGraph(event.graph), this.#options.jobLimit);
     this.#recheckBy = this.#transition.graph.recheckBy;
     this.#state = "S_TRANSITION_ENGINE";
     this.#pump(view);
@@ -519,6 +551,7 @@ export class DesignatedController {
   }
 }
 
-function isZero(value: string | null): boolean {
-  return value === null || value === "0" || value === "false" || value === "offline";
+function deadTimeMs(view: DcView): number {
+  const text = clusterProperty(view.cib, "dc-deadtime");
+  return (text === null ? null : parseDurationMs(text)) ?? DEFAULT_DC_DEADTIME_MS;
 }

@@ -18,5 +18,7 @@ export {
   nodeStateUpdate,
   transientAttributesPath,
 } from "./node-state.ts";
+export { overwrittenMembers, restoredStates } from "./overwritten.ts";
+export { throttledLimit } from "./throttle.ts";
 export { Transition } from "./transition.ts";
 export { parseTransitionKey } from "./transition-key.ts";

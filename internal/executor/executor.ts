@@ -26,6 +26,9 @@ import {
 
 /** No exit code: the operation never gave one. */
 const NO_RC = 193;
+/** How often it is told which operations have not begun. */
+const QUEUED_MS = 1_000;
+const QUEUED_TIMER = "queued";
 
 /**
  * Runs operations on this node's resources: one at a time per resource, a bounded number at a time
@@ -44,6 +47,8 @@ export class Executor {
   /** Jobs that only wait for the node's limit, oldest first. */
   readonly #ready: { once: Job[]; recurring: Job[] } = { once: [], recurring: [] };
   readonly #active = { once: 0, recurring: 0 };
+  /** Jobs whose result somebody waits for, and that wait for their turn. */
+  readonly #unbegun = new Set<Job>();
   #limit: number;
   #counter = 0;
   /** Of the current step. */
@@ -62,6 +67,7 @@ export class Executor {
     this.#now = now;
     this.#take(event);
     this.#startReady();
+    this.#watchUnbegun();
     return this.#effects;
   }
 
@@ -157,6 +163,7 @@ export class Executor {
   #renew(queue: ResourceQueue, job: Job, request: OperationRequest): void {
     job.request = request;
     job.last = null;
+    if (job.state !== "delayed") this.#unbegun.add(job);
     if (job.state === "running") job.again = true;
     else if (job.state === "idle") {
       this.#clearTimer(job);
@@ -168,6 +175,7 @@ export class Executor {
     job.state = "queued";
     job.queued = this.#now;
     queue.waiting.push(job);
+    if (job.last === null) this.#unbegun.add(job);
     this.#promote(queue);
   }
 
@@ -179,7 +187,33 @@ export class Executor {
     const [job] = queue.waiting.splice(Math.max(0, at), 1);
     if (job === undefined) return;
     queue.running = job;
-    this.#ready[poolOf(job)].push(job);
+    // So does a monitor's first run, for which a transition waits.
+    const ready = this.#ready[poolOf(job)];
+    const routine = job.last === null ? ready.findIndex((other) => other.last !== null) : -1;
+    ready.splice(routine < 0 ? ready.length : routine, 0, job);
+  }
+
+  #watchUnbegun(): void {
+    const id = QUEUED_TIMER;
+    if (this.#unbegun.size === 0) {
+      if (this.#timers.delete(id)) this.#effects.push({ type: "clear-timer", id });
+    } else if (!this.#timers.has(id)) {
+      this.#timers.set(id, () => this.#tellUnbegun());
+      this.#effects.push({ type: "set-timer", id, delayMs: QUEUED_MS });
+    }
+  }
+
+  /** Behind a process that cannot even be killed a job would wait for ever: that is no excuse. */
+  #tellUnbegun(): void {
+    const inTime = (job: Job): boolean =>
+      this.#now.monotonicMs - job.started.monotonicMs <= job.request.timeoutMs;
+    const moving = new Set([...this.#running.values()].filter(inTime).map(poolOf));
+    const excused = [...this.#unbegun].filter((job) => {
+      const ahead = this.#resources.get(job.request.resource)?.running ?? job;
+      return ahead.state === "running" ? inTime(ahead) : moving.has(poolOf(ahead));
+    });
+    const transitionKeys = excused.map((job) => job.request.userData);
+    if (transitionKeys.length > 0) this.#effects.push({ type: "queued", transitionKeys });
   }
 
   #startReady(): void {
@@ -197,6 +231,7 @@ export class Executor {
     job.state = "running";
     job.started = this.#now;
     this.#running.set(job.run, job);
+    this.#unbegun.delete(job);
     this.#active[poolOf(job)] += 1;
     const what = `${request.action} of ${request.resource} (${agentName(request.agent)})`;
     this.#log("debug", `executing ${what}, call ${request.callId}`);
@@ -315,6 +350,7 @@ export class Executor {
     const key = jobKey(job.request);
     if (queue.recurring.get(key) === job) queue.recurring.delete(key);
     job.cancelled = how;
+    this.#unbegun.delete(job);
     if (job.state === "running") {
       // What it would say is of no interest; what waits behind it is.
       this.#effects.push({ type: "kill", run: job.run });
@@ -340,8 +376,8 @@ export class Executor {
     if (queue === undefined) return;
     const { running, recurring, waiting, delayed } = queue;
     const jobs = new Set([...recurring.values(), ...waiting, ...delayed]);
-    // A one-shot operation under way ends by itself unless the resource is to be forgotten.
-    if (running !== null && how === "silent") jobs.add(running);
+    // A one-shot operation under way ends by itself, and is reported.
+    if (running?.state === "queued" && how === "silent") jobs.add(running);
     for (const job of jobs) this.#cancelJob(queue, job, how);
     if (isEmpty(queue)) this.#resources.delete(resource);
   }

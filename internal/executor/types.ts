@@ -142,6 +142,8 @@ export type ExecutorEffect =
   /** Ask for event `timer` with the same id; setting it again replaces it. */
   | { type: "set-timer"; id: string; delayMs: number }
   | { type: "clear-timer"; id: string }
+  /** Said every second of operations that wait for their turn: their time has not begun. */
+  | { type: "queued"; transitionKeys: string[] }
   | { type: "result"; result: OperationResult }
   | { type: "log"; level: "error" | "warning" | "notice" | "info" | "debug"; message: string };
 

@@ -1,6 +1,7 @@
 import { CRM_FEATURE_SET } from "../base/mod.ts";
-import type { ClusterNode } from "../controller/mod.ts";
+import { type ClusterNode, overwrittenMembers, restoredStates } from "../controller/mod.ts";
 import type { RingEvent, RingQuorum } from "../ports/mod.ts";
+import type { Element } from "../xml/mod.ts";
 import type { LostMember } from "./group/group.ts";
 import { joinChanges, recordedWithoutQuorum } from "./join.ts";
 import type { Parts } from "./parts.ts";
@@ -141,6 +142,7 @@ export class Membership {
     const first = this.#joinedAt === 0;
     if (first) this.#joinedAt = this.#nowS();
     if (replaced) watchers.replaced();
+    this.#parts.jobLimits.membersJoined();
     inbox.configurationChanged();
     this.#tellRooms();
     effects.afterwards(() => leadership.elect({ fresh, joining: true }));
@@ -149,6 +151,25 @@ export class Membership {
       if (replaced && leadership.isDc) attributes.request({ task: "refresh" });
       if (leaving.stopping) leaving.requestShutdown();
     });
+  }
+
+  /**
+   * Members whose records a tool took away join again. `whole`: it erased or replaced, so that a
+   * status which differs is an old one, not an edit.
+   */
+  changedByTool(before: Element, whole: boolean): void {
+    const { attributes, changes, cib, effects, leadership, options } = this.#parts;
+    const nodes = overwrittenMembers(before, cib, this.nodes(), whole);
+    if (nodes.length === 0) return;
+    if (leadership.isDc) {
+      const restored = restoredStates(before, cib, this.nodes());
+      if (restored.length > 0) changes.own("state", restored, null, null);
+      effects.toController({ type: "overwritten", nodes });
+      attributes.request({ task: "refresh" });
+    }
+    // The DC's own join comes behind what it writes: nothing is decided before that is there.
+    if (leadership.isDc || nodes.includes(options.nodeName))
+      effects.afterwards(() => this.#join(false));
   }
 
   /** Attribute manager and fencer know their peers by name. */

@@ -190,6 +190,8 @@ export class Node {
         return watchdog?.due();
       case "quorum-seen":
         return membership.quorumSeen();
+      case "load":
+        return this.#parts.jobLimits.measure();
       case "held":
         return group.outbox.refuseHeld();
       case "stop-alone":

@@ -5,6 +5,7 @@ import { Effects } from "./effects.ts";
 import { Changes } from "./group/changes.ts";
 import { Group } from "./group/group.ts";
 import { Inbox } from "./group/inbox.ts";
+import { JobLimits } from "./job-limits.ts";
 import { Leadership } from "./leadership.ts";
 import { Leaving } from "./leaving.ts";
 import { Membership } from "./membership.ts";
@@ -35,6 +36,7 @@ export class Parts {
   readonly membership = new Membership(this);
   readonly leadership = new Leadership(this);
   readonly leaving: Leaving;
+  readonly jobLimits: JobLimits;
 
   readonly controller: ControllerRoom;
   readonly executor: ExecutorRoom;
@@ -54,6 +56,7 @@ export class Parts {
     this.group = new Group(this);
     this.changes = new Changes(this);
     this.leaving = new Leaving(this);
+    this.jobLimits = new JobLimits(this);
     this.controller = new ControllerRoom(this);
     this.executor = new ExecutorRoom(this);
     this.fencer = new FencerRoom(this);

@@ -112,6 +112,8 @@ export interface NodeOptions {
   ocfRoot: string;
   runFolder: string;
   operationLimit: number;
+  /** The machine's load average of the last minute, divided by its cores; absent: not known. */
+  loadPerCore?: () => number;
   agentEnv: Record<string, string>;
   timeZone: TimeZone;
   random: () => number;

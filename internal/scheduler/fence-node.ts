@@ -128,3 +128,13 @@ function delayFor(ws: WorkingSet, node: Node): number {
   if (lowest === top || node.priority < top) return 0;
   return ws.config.priorityFencingDelayMs;
 }
+
+/** Whether priority-fencing-delay gives one side of a split a head start, ours or the other. */
+export function prioritySettlesSplit(ws: WorkingSet, fence: Action): boolean {
+  if (!fence.meta.has("priority-fencing-delay")) return false;
+  const top = (online: boolean): number => {
+    const side = ws.nodes.filter((node) => !node.isRemote && node.online === online);
+    return Math.max(...side.map((node) => node.priority));
+  };
+  return top(true) !== top(false);
+}

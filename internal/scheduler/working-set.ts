@@ -18,6 +18,8 @@ export interface ScheduleOptions {
   showScores?: boolean;
   /** Collect the utilization lines of `crm_simulate -U`. */
   showUtilization?: boolean;
+  /** Fencing actions of the graph say more than the original's do: what a live DC needs. */
+  forController?: boolean;
   /** Record the reason of every score. */
   explain?: boolean;
   /** Input is a file, possibly stripped of private parameters (all but `-L`). */

@@ -202,7 +202,7 @@ export class Engine {
     try {
       const upgraded = upgradeCib(cib);
       if (!upgraded.ok) throw new Error(upgraded.error.message);
-      return schedule(upgraded.value, { nowMs: this.#machine.clockMs }).graph;
+      return schedule(upgraded.value, { nowMs: this.#machine.clockMs, forController: true }).graph;
     } catch (error) {
       this.#context.defect(this.#machine, error);
       return null;

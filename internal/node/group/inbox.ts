@@ -14,11 +14,17 @@ export class Inbox {
   }
 
   /** A change was applied, at the same point of the order on all members. */
-  changed(from: number, { reason, result }: ChangeMessage, applied: Applied): void {
+  changed(from: number, { reason, requests, result }: ChangeMessage, applied: Applied): void {
     const { effects, names, watchers } = this.#parts;
     const by = names.byId(from).name;
     if (applied.changed) watchers.changed(applied.before, applied.after);
     if (applied.configChanged) this.configurationChanged();
+    if (applied.changed && reason === "client") {
+      const whole = requests.some(
+        ({ operation }) => operation === "erase" || operation === "replace",
+      );
+      this.#parts.membership.changedByTool(applied.before, whole);
+    }
     if (result !== undefined) effects.toController({ type: "result", result });
     else if (reason === "join") effects.toController({ type: "joined", node: by });
     else if (applied.changed) effects.toController({ type: "cib-changed", reason, by });
@@ -28,10 +34,10 @@ export class Inbox {
   }
 
   configurationChanged(): void {
-    const { alerts, cib, effects, executor } = this.#parts;
+    const { alerts, cib, effects, jobLimits } = this.#parts;
     alerts.configure(cib);
     effects.toFencer({ type: "cib", cib });
-    executor.configure();
+    jobLimits.configure();
   }
 
   /** Any other message, from ourselves too; also while the members are not agreed. */
@@ -52,6 +58,12 @@ export class Inbox {
         return;
       case "acknowledge":
         effects.toController({ ...message, type: "acknowledged", node: sender });
+        return;
+      case "queued":
+        effects.toController({ type: "queued", transitionKeys: message.transitionKeys });
+        return;
+      case "job-limit":
+        this.#parts.jobLimits.heard(sender, message.jobs);
         return;
       case "shutdown":
         leaving.leave();

@@ -46,6 +46,10 @@ export type GroupMessage =
   | { kind: "execute"; to: string; action: string; transitionKey: string }
   /** To the DC: an action that leaves no history was done. */
   | { kind: "acknowledge"; transitionKey: string; ok: boolean }
+  /** To the DC: these operations still wait for their turn. */
+  | { kind: "queued"; transitionKeys: string[] }
+  /** How many operations the sender takes at a time. */
+  | { kind: "job-limit"; jobs: number }
   /** From the DC: everything on the node is stopped, it may go. */
   | { kind: "shutdown"; to: string }
   | { kind: "wait-idle"; token: string }

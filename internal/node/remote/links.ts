@@ -33,6 +33,8 @@ export interface RemoteLinksOptions extends RemoteToolsOptions {
   /** Records an outcome; orders to the executor inside it were taken out before. */
   record(outcome: LocalOutcome, done: ((error: string | null) => void) | null): void;
   result(node: string, result: OperationResult): void;
+  /** These operations wait for their turn on a remote node. */
+  queued(transitionKeys: string[]): void;
   change(changes: CibChange[]): void;
   /** Forgets the node's transient attributes everywhere. */
   forgetAttributes(node: string): void;
@@ -249,6 +251,9 @@ export class RemoteLinks {
         return;
       case "result":
         this.#result(link, message.result);
+        return;
+      case "queued":
+        this.#options.queued(message.transitionKeys);
         return;
       case "stopping": {
         this.#output.log("notice", `Remote node ${link.name} asks to be shut down`);

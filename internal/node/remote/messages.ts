@@ -17,6 +17,8 @@ export type ToRemote =
 export type FromRemote =
   | { kind: "welcome" }
   | { kind: "result"; result: OperationResult }
+  /** These operations still wait for their turn. */
+  | { kind: "queued"; transitionKeys: string[] }
   | { kind: "pong"; number: number }
   /** A tool of the remote node asks; to be answered as if it stood on the cluster node. */
   | { kind: "request"; id: number; command: LocalCommand; body: unknown; user: string; pid: number }

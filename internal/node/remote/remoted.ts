@@ -218,6 +218,9 @@ export class Remoted {
         if (this.#provider !== null) this.#tell({ kind: "result", result: effect.result });
         else if (this.#results.length < MOST_RESULTS) this.#results.push(effect.result);
         return;
+      case "queued":
+        this.#tell({ kind: "queued", transitionKeys: effect.transitionKeys });
+        return;
       case "device":
       case "remote": {
         // Fence devices and connections belong to cluster nodes.

@@ -17,6 +17,8 @@ export class ControllerRoom {
       configured: names.configured,
       dcVersion: options.dcVersion,
       haveWatchdog: options.watchdog !== null,
+      leftovers: options.leftovers,
+      jobLimit: (node) => parts.jobLimits.of(node),
     });
   }
 

@@ -1,4 +1,4 @@
-import { type ChangeReason, clusterProperty, parseTransitionKey } from "../../controller/mod.ts";
+import { type ChangeReason, parseTransitionKey } from "../../controller/mod.ts";
 import {
   Executor,
   type ExecutorEffect,
@@ -45,6 +45,8 @@ export class ExecutorRoom {
         return effects.toFencer(effect);
       case "remote":
         return remotes.operate(effect);
+      case "queued":
+        return effects.send({ kind: "queued", transitionKeys: effect.transitionKeys });
       case "result":
         return this.#result(effect.result);
       default:
@@ -62,13 +64,6 @@ export class ExecutorRoom {
   alert(node: string, result: OperationResult): void {
     const targetRc = parseTransitionKey(result.request.userData)?.targetRc ?? 0;
     this.#parts.alerts.resource(node, result, targetRc);
-  }
-
-  /** The configuration is another one. */
-  configure(): void {
-    const { cib, effects } = this.#parts;
-    const limit = clusterProperty(cib, "node-action-limit");
-    effects.toExecutor({ type: "limit", operations: Number(limit ?? 0) || 0 });
   }
 
   /** Carries out an action of the DC, here or on a remote node that this node is connected to. */

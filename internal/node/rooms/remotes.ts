@@ -12,6 +12,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     execute: (event) => effects.toExecutor(event),
     record: (outcome, done) => executor.apply(outcome, "client", done),
     result: (node, result) => executor.alert(node, result),
+    queued: (transitionKeys) => effects.send({ kind: "queued", transitionKeys }),
     change: (wanted) => changes.own("membership", wanted, null, null),
     forgetAttributes: (node) => attributes.request({ task: "peer-remove", ...of(node) }),
     setAttribute: (node, name, value) => attributes.request({ name, value, ...of(node) }),

@@ -1,5 +1,7 @@
 import type { Action } from "../action.ts";
+import { reasonText } from "../action-reason.ts";
 import { opKey } from "../actions.ts";
+import { prioritySettlesSplit } from "../fence-node.ts";
 import type { Node } from "../node.ts";
 import { notifyKey } from "../notify/pseudo-actions.ts";
 import type { Resource } from "../resource.ts";
@@ -28,6 +30,8 @@ export function writeAction(
     if (router !== null) writer.set("router_node", router.name);
   }
   if (maintenance !== null) {
+    if (action.task === "stonith" && ws.options.forController)
+      writeFencingNotes(ws, writer, action);
     if (resource !== null && !action.pseudo) {
       if (locks(action, resource)) writer.set("shutdown-lock", String(resource.lockTime));
       writePrimitive(writer, resource);
@@ -37,6 +41,11 @@ export function writeAction(
     if (maintenance.length > 0) writeMaintenance(writer, maintenance);
   }
   writer.close();
+}
+
+function writeFencingNotes(ws: WorkingSet, writer: GraphWriter, action: Action): void {
+  if (action.reason !== null) writer.set("reason", reasonText(action.reason));
+  if (prioritySettlesSplit(ws, action)) writer.set("by-priority", "true");
 }
 
 /** Happens on a node, where it has one. */

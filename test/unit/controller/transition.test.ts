@@ -70,6 +70,47 @@ describe("walking a transition", () => {
     expect(next(walk)).toEqual([3]);
   });
 
+  function limited(actions: string[], jobs: number, attributes = ""): Transition {
+    const synapses = actions.map(
+      (rest, id) =>
+        `<synapse id="${id}"><action_set><rsc_op id="${id}" ${rest}</rsc_op></action_set></synapse>`,
+    );
+    const parsed = parseXml(
+      `<transition_graph ${attributes}>${synapses.join("")}</transition_graph>`,
+    );
+    if (!parsed.ok) throw new Error(parsed.error.message);
+    return new Transition(1, readGraph(parsed.value), () => jobs);
+  }
+
+  test("a full node holds up no other; a remote node's work counts for its router", () => {
+    const walk = limited(['on_node="a">', 'on_node="far" router_node="a">', 'on_node="b">'], 1);
+    expect(next(walk)).toEqual([0, 2]);
+    walk.end(0, true);
+    expect(next(walk)).toEqual([1]);
+  });
+
+  test("migration-limit counts at both ends", () => {
+    const move = (from: string, to: string): string =>
+      `operation="migrate_to" on_node="${from}">` +
+      `<attributes CRM_meta_migrate_source="${from}" CRM_meta_migrate_target="${to}"/>`;
+    const walk = limited(
+      [move("a", "c"), move("b", "c"), 'on_node="c">'],
+      9,
+      'migration-limit="1"',
+    );
+    expect(next(walk)).toEqual([0, 2]);
+    walk.end(0, true);
+    expect(next(walk)).toEqual([1]);
+  });
+
+  test("the connection to a remote node outlasts the probes there", () => {
+    const stop = 'operation="stop" on_node="a"><primitive id="far" type="remote"/>';
+    const walk = limited([stop, 'operation="monitor" on_node="far" router_node="a">'], 9);
+    expect(next(walk)).toEqual([1]);
+    walk.end(1, true);
+    expect(next(walk)).toEqual([0]);
+  });
+
   test("an empty graph is over at once", () => {
     const parsed = parseXml("<transition_graph/>");
     expect(parsed.ok && new Transition(1, readGraph(parsed.value)).over).toBe(true);

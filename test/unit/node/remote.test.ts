@@ -55,6 +55,7 @@ class Wire {
         told?.(null);
       },
       result: () => {},
+      queued: () => {},
       change: (changes) => this.changes.push(...changes),
       forgetAttributes: (node) => this.attributes.push(["forget", node]),
       setAttribute: (...words) => this.attributes.push(["set", ...words]),

@@ -1,0 +1,42 @@
+/** What is to be mended after a tool erased or replaced the cluster's own records of its nodes. */
+import { sameElement } from "../cib/mod.ts";
+import { Element } from "../xml/mod.ts";
+import type { CibChange, ClusterNode } from "./dc-types.ts";
+import { findNodeState } from "./node-state.ts";
+
+/** Names of members that lost their entry or state; with `anyDifference`, whose state is another. */
+export function overwrittenMembers(
+  before: Element,
+  after: Element,
+  members: ClusterNode[],
+  anyDifference: boolean,
+): string[] {
+  const overwritten = ({ uuid }: ClusterNode): boolean => {
+    if (isListed(before, uuid) && !isListed(after, uuid)) return true;
+    const [was, is] = [findNodeState(before, uuid), findNodeState(after, uuid)];
+    if (was === null || was === is) return false;
+    return is === null || (anyDifference && !sameElement(was, is));
+  };
+  return members.filter(overwritten).map(({ name }) => name);
+}
+
+function isListed(cib: Element, uuid: string): boolean {
+  return cib.first("configuration")?.first("nodes")?.child("node", uuid) != null;
+}
+
+/** Puts back the states of those that cannot join and say them: remote nodes, and who is down. */
+export function restoredStates(
+  before: Element,
+  after: Element,
+  members: ClusterNode[],
+): CibChange[] {
+  const states = before.first("status")?.elements("node_state") ?? [];
+  return states.flatMap((state): CibChange[] => {
+    if (members.some(({ uuid }) => uuid === state.id)) return [];
+    const now = findNodeState(after, state.id);
+    if (now !== null && sameElement(state, now)) return [];
+    if (now !== null) return [{ operation: "replace", scope: "status", input: state.clone() }];
+    const input = new Element("status", {}, [state.clone()]);
+    return [{ operation: "modify", scope: "status", input, allowCreate: true }];
+  });
+}

@@ -1,0 +1,51 @@
+/** What the DC records of nodes that come into the ring, or are lost. */
+import type { Element } from "../xml/mod.ts";
+import type { CibChange, ClusterNode } from "./dc-types.ts";
+import { leftRunning } from "./left-running.ts";
+import { nodeStatePath, nodeStateUpdate, transientAttributesPath } from "./node-state.ts";
+
+/** In the ring, and so pending. Nothing else is said: its own join may overtake this. */
+export function arrivedChange(node: ClusterNode, nowMs: number): CibChange {
+  const input = nodeStateUpdate(node, { inCcm: Math.floor(nowMs / 1000) }, "post_cache_update");
+  return { operation: "modify", scope: "status", input, allowCreate: true };
+}
+
+/** Nobody has ever told what runs there, or made sure that nothing does. */
+export function neverJoined(state: Element | null): boolean {
+  return state?.has("expected") !== true;
+}
+
+/** One that never joined is gone: it is unseen again, and not cleanly down. */
+export function unseenChange(node: ClusterNode): CibChange {
+  return { operation: "delete", scope: "status", xpath: `${nodeStatePath(node)}[not(@expected)]` };
+}
+
+/** Its engine is gone; with `nodeDown` its ring too. */
+export function lostChanges(
+  node: ClusterNode,
+  state: Element | null,
+  nodeDown: boolean,
+): CibChange[] {
+  const orderly = state?.get("expected") === "down";
+  // Whoever left services running is not to be taken for one that may come back any moment: while
+  // it is in the ring the scheduler would promote another beside the instance that runs there.
+  const left = orderly && leftRunning(state);
+  const lost = {
+    ...(nodeDown || left ? { inCcm: 0 } : {}),
+    crmd: 0,
+    join: "down" as const,
+    ...(orderly ? { expected: "down" as const } : {}),
+  };
+  const input = nodeStateUpdate(node, lost, "peer_update_callback");
+  return [
+    { operation: "modify", scope: "status", input, allowCreate: true },
+    // They last as long as the node does; `shutdown` would otherwise send it away when it returns.
+    { operation: "delete", scope: "status", xpath: transientAttributesPath(node) },
+    ...(neverJoined(state) ? [unseenChange(node)] : []),
+  ];
+}
+
+/** Of `in_ccm` and `crmd`: not there. */
+export function isZero(value: string | null): boolean {
+  return value === null || value === "0" || value === "false" || value === "offline";
+}

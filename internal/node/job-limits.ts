@@ -1,0 +1,70 @@
+import { clusterProperty, throttledLimit } from "../controller/mod.ts";
+import type { Parts } from "./parts.ts";
+
+/** How often the machine's load is looked at. */
+const LOAD_MS = 30_000;
+
+/** How many operations each node takes at a time. All members keep it: any may be the next DC. */
+export class JobLimits {
+  readonly #parts: Parts;
+  readonly #heard = new Map<string, number>();
+  #most: number;
+  #told = 0;
+  #loadPerCore = 0;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+    this.#most = parts.options.operationLimit;
+  }
+
+  /** A node that has not said (an older version never does) is taken to be like this one. */
+  of(node: string): number {
+    return this.#heard.get(node) ?? this.#most;
+  }
+
+  heard(node: string, jobs: number): void {
+    this.#heard.set(node, jobs);
+  }
+
+  /** Members are new: they are told when the configuration is read. */
+  membersJoined(): void {
+    this.#told = 0;
+    this.#measureLater();
+  }
+
+  configure(): void {
+    const { cib, effects, options } = this.#parts;
+    const wish =
+      options.agentEnv["PCMK_node_action_limit"] || clusterProperty(cib, "node-action-limit");
+    const wanted = Number.parseInt(wish ?? "", 10);
+    this.#most = wanted > 0 ? Math.min(wanted, Number.MAX_SAFE_INTEGER) : options.operationLimit;
+    effects.toExecutor({ type: "limit", operations: this.#most });
+    this.#tell();
+  }
+
+  measure(): void {
+    this.#loadPerCore = this.#parts.options.loadPerCore?.() ?? 0;
+    if (this.#parts.group.synced) this.#tell();
+    this.#measureLater();
+  }
+
+  #measureLater(): void {
+    const { effects, options } = this.#parts;
+    if (options.loadPerCore !== undefined) effects.setTimer("node:load", LOAD_MS);
+  }
+
+  #tell(): void {
+    const { cib, effects } = this.#parts;
+    const jobs = throttledLimit(
+      this.#most,
+      this.#loadPerCore,
+      clusterProperty(cib, "load-threshold"),
+    );
+    if (jobs === this.#told) return;
+    this.#told = jobs;
+    effects.send({ kind: "job-limit", jobs });
+    if (jobs === this.#most) return;
+    const load = `Load of ${this.#loadPerCore.toFixed(2)} a core is above load-threshold`;
+    effects.log("notice", `${load}: taking ${jobs} of ${this.#most} operations at a time`);
+  }
+}

@@ -1,0 +1,126 @@
+import { describe, expect, test } from "bun:test";
+import type { SimulatedCluster } from "../../../internal/simulator/mod.ts";
+import {
+  expectUnharmed,
+  fenced,
+  machines,
+  running,
+  service,
+  settle,
+  standby,
+  status,
+} from "./stage.ts";
+
+const resources = service("s");
+
+/** The machine boots, and its ring alone is started. */
+function bootRing(cluster: SimulatedCluster, nodeId: number): void {
+  cluster.machine(`node${nodeId}`).powered = true;
+  cluster.ring.powerOn(nodeId);
+}
+
+describe("a ring member whose engine is not there yet", () => {
+  function waiting(properties = {}): SimulatedCluster {
+    const cluster = machines({ resources, nodes: 2, properties });
+    cluster.machine("node1").powerOn();
+    cluster.run(40_000);
+    bootRing(cluster, 2);
+    cluster.run(120_000);
+    return cluster;
+  }
+
+  test("brings quorum, is pending, and joins", () => {
+    const cluster = waiting();
+    expect([fenced(cluster), cluster.world.where("s")]).toEqual([[], []]);
+    cluster.machine("node2").startEngine();
+    settle(cluster);
+    expect(cluster.world.where("s")).toEqual(["node2"]);
+    expectUnharmed(cluster);
+  });
+
+  test("is fenced after node-pending-timeout, and the log says why", () => {
+    const cluster = waiting({ "node-pending-timeout": "60s" });
+    expect(fenced(cluster)).toEqual(["node2"]);
+    expect(cluster.log.join("\n")).toContain(
+      "Cluster node node2 will be fenced: peer pending timed out",
+    );
+  });
+
+  test("is not taken for clean when it goes without ever having joined", () => {
+    const cluster = machines({ resources });
+    bootRing(cluster, 3);
+    cluster.powerOn();
+    cluster.run(60_000);
+    expect(fenced(cluster)).toEqual([]);
+    cluster.ring.partition([[1, 2], [3]]);
+    cluster.run(20_000);
+    expect([fenced(cluster), cluster.world.where("s")]).toEqual([["node3"], ["node2"]]);
+  });
+
+  test("gets time too when it was lost before and brings quorum back", () => {
+    const cluster = running({ resources, nodes: 2 });
+    cluster.machine("node2").powerOff();
+    cluster.run(40_000);
+    bootRing(cluster, 2);
+    cluster.run(10_000);
+    cluster.machine("node2").startEngine();
+    settle(cluster);
+    expectUnharmed(cluster);
+  });
+});
+
+describe("a tool takes away what the cluster knows of its members", () => {
+  test("after an erase the nodes are back, new resources run, and a stop ends", () => {
+    const cluster = running({ resources });
+    cluster.cib("node2", { operation: "erase" });
+    settle(cluster, 2_000);
+    expect(cluster.world.where("s")).toEqual([]);
+    const input = `<configuration><crm_config><cluster_property_set id="o"><nvpair id="f"
+      name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+      <resources>${service("fresh")}</resources></configuration>`;
+    cluster.cib("node2", { operation: "modify", input });
+    settle(cluster, 2_000);
+    expect(cluster.world.where("fresh")).toEqual(["node1"]);
+    cluster.machine("node1").shutDown();
+    cluster.run(2_000);
+    expect(cluster.machine("node1").engine).toBeNull();
+  });
+
+  test("an erase in the middle of a node's stop", () => {
+    const cluster = running({ resources });
+    cluster.world.script("*/s/stop", { takesMs: 5_000 });
+    cluster.machine("node2").shutDown();
+    cluster.run(1_000);
+    cluster.cib("node1", { operation: "erase" });
+    cluster.run(15_000);
+    expect([cluster.machine("node2").engine, cluster.world.where("s")]).toEqual([null, []]);
+  });
+
+  test.each([
+    { operation: "replace", scope: "status", input: "<status/>" },
+    { operation: "replace", scope: "nodes", input: "<nodes/>" },
+    { operation: "delete", xpath: "//node_state[@uname='node2']" },
+    { operation: "delete", xpath: "//nodes/node[@uname='node2']" },
+  ] as const)("%j moves nothing and fences nobody, not one that is down either", (call) => {
+    const cluster = running({ resources });
+    cluster.machine("node3").shutDown();
+    settle(cluster);
+    cluster.machine("node3").powerOff();
+    cluster.run(10_000);
+    cluster.cib("node1", call);
+    settle(cluster, 2_000);
+    expect(cluster.world.where("s")).toEqual(["node2"]);
+    expectUnharmed(cluster);
+  });
+
+  test("an old status that is pushed does not count", () => {
+    const cluster = running({ resources });
+    const input = status(cluster);
+    standby(cluster, 2);
+    settle(cluster);
+    const done = cluster.world.trace.length;
+    cluster.cib("node1", { operation: "replace", scope: "status", input });
+    settle(cluster);
+    expect(cluster.world.trace.slice(done)).toEqual([]);
+  });
+});
