@@ -1,17 +1,18 @@
 import { type Context, Hono } from "hono";
-import { bodyLimit } from "hono/body-limit";
-import { HTTPException } from "hono/http-exception";
-import { capabilities } from "./capabilities.ts";
-import { type Identity, identify } from "./identity.ts";
-import { authenticate } from "./remote/auth.ts";
-import { remoteCommands } from "./remote/table.ts";
-import { RemoteError } from "./remote/types.ts";
-import { runPcs } from "./run-pcs.ts";
-import { apiV1 } from "./v1.ts";
-import { Tasks } from "./v2.ts";
+import { Limits, printable } from "../base/mod.ts";
+import { callerWorlds } from "./callers.ts";
+import { identify, NOBODY } from "./identity.ts";
+import { form } from "./remote/form.ts";
+import { type CallerWorld, type Dialect, Refusal, type Route } from "./route.ts";
+import { pcsdRoutes } from "./routes.ts";
+import { unknownCommand, v1 } from "./v1.ts";
+import { v2, v2Failure } from "./v2.ts";
 import type { PcsdWorld } from "./world.ts";
 
-const BODY_BYTES_MAX = 16 * 1024 * 1024;
+/** What the server knows of a request's connection. */
+type Env = { Bindings: { address?: string } };
+
+const LONGEST_LOGGED_PATH = 100;
 
 const HEADERS: Record<string, string> = {
   "Strict-Transport-Security": "max-age=63072000",
@@ -28,87 +29,77 @@ const HEADERS: Record<string, string> = {
  * The whole HTTP face of pcsd. `local` says that requests come over the Unix socket, where peer
  * credentials stand in for a token.
  */
-export function pcsdApp(world: PcsdWorld, local: boolean): Hono {
-  const app = new Hono();
-  const tasks = new Tasks(world);
+export function pcsdApp(world: PcsdWorld, local: boolean): Hono<Env> {
+  const app = new Hono<Env>();
+  const worldOf = callerWorlds(world);
   app.use("*", async (context, next) => {
     await next();
     for (const [name, value] of Object.entries(HEADERS)) context.header(name, value);
   });
-  app.use("*", bodyLimit({ maxSize: BODY_BYTES_MAX }));
   app.onError((error, context) => {
-    if (error instanceof HTTPException) return error.getResponse();
-    world.log.write("error", `${context.req.method} ${context.req.path}: ${error.message}`);
+    if (error instanceof Refusal) return context.text(error.message, error.status);
+    world.log.write("error", `${context.req.method} ${pathOf(context)}: ${error.message}`);
     return context.text("Internal error", 500);
   });
-
-  const guarded =
-    (refusal: string, handle: (context: Context, who: Identity) => Promise<Response>) =>
-    async (context: Context): Promise<Response> => {
-      const who = await identify(context, world, local);
-      if (who === null) {
-        world.log.write("notice", `refused ${context.req.path}: not authenticated`);
-        return context.body(refusal, 401, { "content-type": "application/json" });
-      }
-      return handle(context, who);
-    };
-  const legacy = '{"notauthorized":"true"}';
-  const modern = '{"notauthorized": "true"}';
-
-  app.on(["GET", "POST"], "/remote/auth", async (context) =>
-    authenticate(context, world, await parameters(context)),
-  );
-  app.on(
-    ["GET", "POST"],
-    "/remote/:command",
-    guarded(legacy, (c, who) => remote(c, who, world)),
-  );
-  app.post(
-    "/run_pcs",
-    guarded(legacy, async (c, who) => runPcs(c, who, world, await parameters(c))),
-  );
-  app.get(
-    "/capabilities",
-    guarded(legacy, async (c) => c.json({ pcsd_capabilities: capabilities })),
-  );
-  app.post(
-    "/api/v1/:command/:version",
-    guarded(modern, (c, who) => apiV1(c, who, world)),
-  );
-  app.all("/api/v2/task/:verb", (context) =>
-    identify(context, world, local).then((who) => tasks.handle(context, who)),
-  );
-  app.notFound((context) => context.text("Unknown Request", 404));
+  const turnAway = (context: Context, dialect: Dialect): Response => {
+    world.log.write("notice", `refused ${pathOf(context)}: not authenticated`);
+    return dialect.unauthenticated();
+  };
+  for (const [path, route] of pcsdRoutes) {
+    app.on([...route.dialect.methods], path, async (context) => {
+      const who = route.right === "anybody" ? NOBODY : await identify(context, world, local);
+      if (who === null) return turnAway(context, route.dialect);
+      return serve(context, route, worldOf(who, context.env?.address ?? ""));
+    });
+  }
+  app.notFound(async (context) => {
+    const [dialect, answer] = unknown(context);
+    const stranger = dialect !== null && (await identify(context, world, local)) === null;
+    return stranger ? turnAway(context, dialect) : answer;
+  });
   return app;
 }
 
-async function remote(context: Context, who: Identity, world: PcsdWorld): Promise<Response> {
-  const name = context.req.param("command") ?? "";
-  const command = Object.hasOwn(remoteCommands, name) ? remoteCommands[name] : undefined;
-  if (command === undefined) return context.text("Unknown Request", 404);
-  if (!world.permissions.allows(who.user, who.groups, command.permission)) {
-    world.log.write(
-      "notice",
-      `refused ${name} to ${who.user}: ${command.permission} is not granted`,
-    );
-    return context.text("Permission denied", 403);
-  }
-  try {
-    const answer = await command.handle(world, await parameters(context), who);
-    if (typeof answer === "string") return context.text(answer);
-    return context.json(answer as object);
-  } catch (error) {
-    if (error instanceof RemoteError) return context.text(error.message, error.status);
-    throw error;
-  }
+function pathOf(context: Context): string {
+  return printable(context.req.path, LONGEST_LOGGED_PATH);
 }
 
-/** Query and form parameters as one map; the form wins. */
-async function parameters(context: Context): Promise<Record<string, string>> {
-  const all: Record<string, string> = { ...context.req.query() };
-  if (context.req.method === "POST") {
-    const form = new URLSearchParams(await context.req.text());
-    for (const [name, value] of form) all[name] = value;
+/** The answer to a path that is no route. Within a family, a stranger is not told which there are. */
+function unknown(context: Context): [Dialect | null, Response] {
+  const { path } = context.req;
+  if (path.startsWith("/api/v1/")) return [v1, unknownCommand(path.slice("/api/v1/".length))];
+  if (path.startsWith("/api/v2/task/")) return [v2, v2Failure(404, "Not Found", null)];
+  return [path.startsWith("/remote/") ? form : null, context.text("Unknown Request", 404)];
+}
+
+async function serve(context: Context, route: Route, world: CallerWorld): Promise<Response> {
+  const body = (): Promise<string> => readBody(context.req.raw, bodyLimit(world));
+  const answer = await route.serve(world, new URL(context.req.url), body);
+  if (answer instanceof Response) return answer;
+  return typeof answer === "string" ? context.text(answer) : context.json(answer);
+}
+
+function bodyLimit(world: CallerWorld): number {
+  if (world.who === NOBODY) return Limits.pcsdLoginBytes;
+  return world.may("full") ? Limits.pcsdBodyBytes : Limits.pcsdMemberBytes;
+}
+
+async function readBody(request: Request, limit: number): Promise<string> {
+  const check = (bytes: number): void => {
+    if (bytes > limit) throw new Refusal(`Payload Too Large: the limit is ${limit} bytes`, 413);
+  };
+  check(Number(request.headers.get("content-length")));
+  const chunks: Uint8Array[] = [];
+  let bytes = 0;
+  try {
+    for await (const chunk of request.body ?? []) {
+      bytes += chunk.length;
+      if (bytes > limit) break;
+      chunks.push(chunk);
+    }
+  } catch {
+    throw new Refusal("The request was not sent to its end");
   }
-  return all;
+  check(bytes);
+  return Buffer.concat(chunks).toString();
 }

@@ -1,19 +1,20 @@
 import type { Context } from "hono";
 import { getCookie } from "hono/cookie";
-import { SUPERUSER } from "./permissions.ts";
+import { Name } from "./input.ts";
+import { ADMIN_GROUP, SUPERUSER } from "./permissions.ts";
 import type { PcsdWorld } from "./world.ts";
 
-/** Who asks, and on whose behalf. */
+/** Whom a request is for: the owner of its token or socket, unless the superuser names another. */
 export interface Identity {
-  /** The user whose token or socket it is. */
-  login: string;
-  /** The user that the request is for: another one only when the superuser's node says so. */
   user: string;
   groups: string[];
 }
 
+/** The caller of a route that needs no log-in. */
+export const NOBODY: Identity = { user: "nobody", groups: [] };
+
 /**
- * Header set by our own socket front from the peer credentials, on the Unix socket alone. What a
+ * Header set by our own server from the peer credentials, on the Unix socket alone. What a
  * client sends under this name is removed there, and never believed on TCP.
  */
 export const PEER_HEADER = "x-muster-peer";
@@ -30,9 +31,12 @@ export async function identify(
   const onBehalf = getCookie(context, "CIB_user") ?? "";
   if (login === SUPERUSER && onBehalf !== "") {
     const groups = Buffer.from(getCookie(context, "CIB_user_groups") ?? "", "base64").toString();
-    return { login, user: onBehalf, groups: groups.split(" ").filter(Boolean) };
+    const who = { user: onBehalf, groups: groups.split(" ").filter(Boolean) };
+    return [who.user, ...who.groups].every((name) => Name.safeParse(name).success) ? who : null;
   }
-  return { login, user: login, groups: await world.groupsOf(login) };
+  // A token is worth nothing once its owner has left the group.
+  const groups = await world.groupsOf(login);
+  return login === SUPERUSER || groups.includes(ADMIN_GROUP) ? { user: login, groups } : null;
 }
 
 function peer(context: Context): string | null {

@@ -1,31 +1,26 @@
 import { z } from "zod";
-import type { Permission } from "./permissions.ts";
+import { Word } from "./input.ts";
+import type { Right } from "./permissions.ts";
 
-/** A command of the API: its JSON parameters become words of the pcs command line. */
+/** A command of the API: its schema turns JSON parameters into a pcs command line. */
 export interface LibraryCommand {
-  permission: Permission;
-  /** Null: the parameters do not fit. */
-  argv(input: unknown): string[] | null;
+  right: Right;
+  input: z.ZodType<string[]>;
 }
 
 function command<T>(
-  permission: Permission,
+  right: Right,
   schema: z.ZodType<T>,
   words: (input: T) => string[],
 ): LibraryCommand {
-  return {
-    permission,
-    argv(input) {
-      const checked = schema.safeParse(input);
-      return checked.success ? words(checked.data) : null;
-    },
-  };
+  // Behind `--` no name can pass for an option.
+  return { right, input: schema.transform((input) => ["pcs", "--", ...words(input)]) };
 }
 
-const Nodes = z.object({ node_names: z.array(z.string()) });
+const Nodes = z.object({ node_names: z.array(Word) });
 const Standby = Nodes.extend({ standby: z.boolean() });
 const Maintenance = Nodes.extend({ maintenance: z.boolean() });
-const Resources = z.object({ resource_or_tag_ids: z.array(z.string()).min(1) });
+const Resources = z.object({ resource_or_tag_ids: z.array(Word).min(1) });
 
 /** Commands of API v1 by NAME/VERSION; v2 names them with dots. */
 export const libraryCommands: Record<string, LibraryCommand> = {
@@ -60,7 +55,7 @@ export const libraryCommands: Record<string, LibraryCommand> = {
     ...input.resource_or_tag_ids,
   ]),
   "status-full-cluster-status-plaintext/v1": command("read", z.looseObject({}), () => ["status"]),
-  "cluster-generate-cluster-uuid/v1": command("full", z.looseObject({}), () => [
+  "cluster-generate-cluster-uuid/v1": command("superuser", z.looseObject({}), () => [
     "cluster",
     "config",
     "uuid",

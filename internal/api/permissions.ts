@@ -1,7 +1,11 @@
 import { z } from "zod";
 import type { Disk } from "../ports/mod.ts";
 
-export type Permission = "read" | "write" | "grant" | "full";
+/** What a route asks of its caller: nothing, a log-in, a permission of pcs_settings.conf, or to be hacluster. */
+export type Right = "anybody" | "member" | "read" | "write" | "grant" | "full" | "superuser";
+
+/** Group whose members may log in. */
+export const ADMIN_GROUP = "haclient";
 
 const Entry = z.object({
   type: z.enum(["user", "group"]),
@@ -14,7 +18,7 @@ const Settings = z.looseObject({
 
 /** Who may do what by default: what pcs_settings.conf says on a new node. */
 const DEFAULT: z.infer<typeof Entry>[] = [
-  { type: "group", name: "haclient", allow: ["read", "write", "grant"] },
+  { type: "group", name: ADMIN_GROUP, allow: ["read", "write", "grant"] },
 ];
 
 export const SUPERUSER = "hacluster";
@@ -29,8 +33,9 @@ export class PermissionStore {
     this.#file = file;
   }
 
-  allows(user: string, groups: string[], wanted: Permission): boolean {
-    if (user === SUPERUSER) return true;
+  allows(user: string, groups: string[], wanted: Right): boolean {
+    if (user === SUPERUSER || wanted === "anybody" || wanted === "member") return true;
+    if (wanted === "superuser") return false;
     const held = new Set(
       this.#entries()
         .filter((entry) =>

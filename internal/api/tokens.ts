@@ -1,11 +1,10 @@
 import { z } from "zod";
+import { Limits } from "../base/mod.ts";
 import type { Disk } from "../ports/mod.ts";
+import { json } from "./input.ts";
 
 const Entry = z.object({ creation_date: z.string(), token: z.string(), username: z.string() });
 type Entry = z.infer<typeof Entry>;
-
-/** Oldest tokens go first once there are this many. */
-const TOKENS_MAX = 10_000;
 
 /**
  * The tokens that this daemon has given out, in pcs_users.conf: a JSON list, indented by four, keys
@@ -14,6 +13,8 @@ const TOKENS_MAX = 10_000;
 export class TokenStore {
   #disk: Disk;
   #file: string;
+  /** Any stranger's request has the file read: it is parsed only when it has changed. */
+  #parsed: { bytes: Uint8Array; entries: Entry[] } | null = null;
 
   constructor(disk: Disk, file: string) {
     this.#disk = disk;
@@ -28,9 +29,14 @@ export class TokenStore {
 
   /** Stores a new token; throws DiskError when it cannot be kept. */
   add(username: string, token: string, nowMs: number): void {
-    const entries = this.#entries();
-    entries.push({ creation_date: rubyDate(nowMs), token, username });
-    this.#save(entries.slice(-TOKENS_MAX));
+    const entries = [...this.#entries(), { creation_date: rubyDate(nowMs), token, username }];
+    if (entries.length > Limits.pcsdTokens) {
+      // So that one user's log-ins do not end the tokens by which the nodes know each other.
+      const byUser = [...Map.groupBy(entries, (entry) => entry.username).values()];
+      const most = byUser.reduce((a, b) => (b.length > a.length ? b : a));
+      entries.splice(entries.indexOf(most[0]!), 1);
+    }
+    this.#save(entries);
   }
 
   /** Forgets some tokens, or all. */
@@ -42,11 +48,11 @@ export class TokenStore {
   #entries(): Entry[] {
     const bytes = this.#disk.read(this.#file);
     if (bytes === null) return [];
-    try {
-      return z.array(Entry).parse(JSON.parse(new TextDecoder().decode(bytes)));
-    } catch {
-      return [];
+    if (this.#parsed === null || Buffer.compare(bytes, this.#parsed.bytes) !== 0) {
+      const entries = json(z.array(Entry)).safeParse(new TextDecoder().decode(bytes)).data ?? [];
+      this.#parsed = { bytes, entries };
     }
+    return this.#parsed.entries;
   }
 
   #save(entries: Entry[]): void {

@@ -1,7 +1,6 @@
-import type { Context } from "hono";
-import type { Identity } from "./identity.ts";
-import { type LibraryCommand, libraryCommands } from "./library.ts";
-import type { PcsdWorld } from "./world.ts";
+import { parseJson } from "./input.ts";
+import { libraryCommands } from "./library.ts";
+import { type CallerWorld, type Dialect, jsonText, Route } from "./route.ts";
 
 interface Envelope {
   status: "success" | "input_error" | "unknown_cmd" | "error" | "exception" | "not_authorized";
@@ -18,30 +17,34 @@ function envelope(
   return { status, status_msg: message, report_list: [], data };
 }
 
-/** `POST /api/v1/COMMAND/VERSION`. */
-export async function apiV1(context: Context, who: Identity, world: PcsdWorld): Promise<Response> {
-  const name = `${context.req.param("command")}/${context.req.param("version")}`;
-  const command: LibraryCommand | undefined = Object.hasOwn(libraryCommands, name)
-    ? libraryCommands[name]
-    : undefined;
-  if (command === undefined) {
-    return context.json(envelope("unknown_cmd", `Unknown command '${name}'`));
-  }
-  let input: unknown;
-  try {
-    input = JSON.parse(await context.req.text());
-  } catch {
-    return context.json(envelope("input_error", "Input is not valid JSON object"));
-  }
-  if (!world.permissions.allows(who.user, who.groups, command.permission)) {
-    return context.json(envelope("not_authorized", null));
-  }
-  const argv = command.argv(input);
-  if (argv === null) return context.json(envelope("input_error", "Input does not fit the command"));
-  const done = await world.run(["pcs", ...argv]);
-  if (done.code === 0) return context.json(envelope("success", null, done.stdout));
-  return context.json({ ...envelope("error", null), report_list: reports(done.stderr) });
+export const v1: Dialect = {
+  methods: ["POST"],
+  read: (_query, body) => parseJson(body),
+  unauthenticated: () => jsonText('{"notauthorized": "true"}', 401),
+  denied: () => Response.json(envelope("not_authorized", null)),
+  invalid({ path }) {
+    const why = path.length === 0 ? "is not valid JSON object" : "does not fit the command";
+    return Response.json(envelope("input_error", `Input ${why}`));
+  },
+};
+
+export function unknownCommand(name: string): Response {
+  return Response.json(envelope("unknown_cmd", `Unknown command '${name}'`));
 }
+
+async function handle(world: CallerWorld, argv: string[]): Promise<Envelope> {
+  const done = await world.run(argv);
+  if (done.code === 0) return envelope("success", null, done.stdout);
+  return { ...envelope("error", null), report_list: reports(done.stderr) };
+}
+
+/** `POST /api/v1/COMMAND/VERSION`. */
+export const v1Routes: Record<string, Route> = Object.fromEntries(
+  Object.entries(libraryCommands).map(([name, command]) => [
+    name,
+    new Route(v1, { ...command, handle }),
+  ]),
+);
 
 /** Report items made of what the command printed, one a line. */
 export function reports(stderr: string): object[] {

@@ -24,8 +24,8 @@ export interface PcsdWorld {
   /** Asks PAM; null when the user or password is wrong, else the user's groups. */
   login(user: string, password: string): Promise<string[] | null>;
   groupsOf(user: string): Promise<string[]>;
-  /** Runs a program of this machine; argv[0] is looked up in PATH. */
-  run(argv: string[], stdin?: string): Promise<CommandResult>;
+  /** Runs a program of this machine; argv[0] is looked up in PATH. `environment` is added to ours. */
+  run(argv: string[], stdin: string, environment: Record<string, string>): Promise<CommandResult>;
   /** Gives a file to the user that owns the cluster's state. */
   giveToCluster(path: string): void;
   /** Reads certificate and key again. */

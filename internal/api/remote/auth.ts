@@ -1,32 +1,44 @@
-import type { Context } from "hono";
-import type { PcsdWorld } from "../world.ts";
+import { z } from "zod";
+import { printable } from "../../base/mod.ts";
+import { Name, Nothing } from "../input.ts";
+import { ADMIN_GROUP } from "../permissions.ts";
+import { Refusal, Route } from "../route.ts";
+import { form } from "./form.ts";
 
-/** Group whose members may log in. */
-const GROUP = "haclient";
+const LONGEST_LOGGED_NAME = 64;
 
 /**
- * `remote/auth`: a token as the bare body, an empty body when the user or password is wrong or the
- * user is not in the group. The password is never logged.
+ * A token as the bare body, an empty body when the user or password is wrong or the user is not in
+ * the group. The password is never logged.
  */
-export async function authenticate(
-  context: Context,
-  world: PcsdWorld,
-  parameters: Record<string, string>,
-): Promise<Response> {
-  const user = parameters["username"] ?? "";
-  const groups = await world.login(user, parameters["password"] ?? "");
-  if (groups === null || !groups.includes(GROUP)) {
-    const why = groups === null ? "wrong user name or password" : `not in group ${GROUP}`;
-    world.log.write("notice", `login of '${user}' refused: ${why}`);
-    return context.body("", 200);
-  }
-  const token = world.uuid();
-  try {
-    world.tokens.add(user, token, world.nowMs());
-  } catch (error) {
-    world.log.write("error", `the token could not be stored: ${(error as Error).message}`);
-    return context.text("Could not store the token", 400);
-  }
-  world.log.write("info", `login of '${user}' accepted`);
-  return context.text(token);
-}
+const auth = new Route(form, {
+  right: "anybody",
+  input: z.object({ username: z.string().default(""), password: z.string().default("") }),
+  async handle(world, { username, password }) {
+    const shown = printable(username, LONGEST_LOGGED_NAME).replaceAll("'", "\\x27");
+    const groups = Name.safeParse(username).success ? await world.login(username, password) : null;
+    if (groups === null || !groups.includes(ADMIN_GROUP)) {
+      const why = groups === null ? "wrong user name or password" : `not in group ${ADMIN_GROUP}`;
+      world.log.write("notice", `login of '${shown}' refused: ${why}`);
+      return "";
+    }
+    const token = world.uuid();
+    try {
+      world.tokens.add(username, token, world.nowMs());
+    } catch (error) {
+      world.log.write("error", `the token could not be stored: ${(error as Error).message}`);
+      throw new Refusal("Could not store the token");
+    }
+    world.log.write("info", `login of '${shown}' accepted`);
+    return token;
+  },
+});
+
+export const authCommands: Record<string, Route> = {
+  auth,
+  check_auth: new Route(form, {
+    right: "member",
+    input: Nothing,
+    handle: () => ({ success: true }),
+  }),
+};

@@ -1,7 +1,7 @@
 import { z } from "zod";
-import type { PcsdWorld } from "../world.ts";
-import { dataJson } from "./input.ts";
-import { type RemoteCommand, RemoteError } from "./types.ts";
+import { dataJson, Nothing } from "../input.ts";
+import { type CallerWorld, Refusal, Route } from "../route.ts";
+import { form } from "./form.ts";
 
 interface FileType {
   /** The name comes from a fixed table, never from the peer; booth files carry a checked one. */
@@ -39,27 +39,24 @@ const REMOVABLE: Record<string, string> = {
 
 const Files = z.record(
   z.string(),
-  z.object({
-    type: z.string(),
-    data: z.string(),
-    name: z.string().optional(),
-    rewrite_existing: z.boolean().optional(),
-  }),
+  z
+    .object({
+      type: z.enum(Object.keys(TYPES)),
+      data: z.string(),
+      name: z.string().optional(),
+      rewrite_existing: z.boolean().optional(),
+    })
+    .refine(
+      ({ type, name = "" }) => !type.startsWith("booth") || /^[\w.-]+\.(conf|key)$/.test(name),
+      { path: ["name"], error: "is not allowed" },
+    ),
 );
 
 type Outcome = { code: string; message: string };
 
-function putOne(world: PcsdWorld, file: z.infer<typeof Files>[string]): Outcome {
-  const type = TYPES[file.type];
-  if (type === undefined) {
-    const known = Object.keys(TYPES).sort().join(", ");
-    throw new RemoteError(`Invalid input data format: type '${file.type}' is not one of ${known}`);
-  }
-  const name = file.name ?? "";
-  if (file.type.startsWith("booth") && !/^[\w.-]+\.(conf|key)$/.test(name)) {
-    throw new RemoteError(`Invalid input data format: name '${name}' is not allowed`);
-  }
-  const path = world.path(type.path(name));
+function putOne(world: CallerWorld, file: z.infer<typeof Files>[string]): Outcome {
+  const type = TYPES[file.type]!;
+  const path = world.path(type.path(file.name ?? ""));
   const content = Buffer.from(file.data, type.binary ? "base64" : "utf8");
   try {
     const old = world.disk.read(path);
@@ -75,55 +72,56 @@ function putOne(world: PcsdWorld, file: z.infer<typeof Files>[string]): Outcome 
   }
 }
 
-const putFile: RemoteCommand = {
-  permission: "full",
-  handle(world, parameters) {
+const putFile = new Route(form, {
+  right: "full",
+  input: dataJson(Files),
+  handle(world, wanted) {
     const files: Record<string, Outcome> = {};
-    const wanted = dataJson(parameters, Files);
     for (const [id, file] of Object.entries(wanted)) files[id] = putOne(world, file);
     return { files };
   },
-};
+});
 
-const removeFile: RemoteCommand = {
-  permission: "full",
-  handle(world, parameters) {
+const removeFile = new Route(form, {
+  right: "full",
+  input: dataJson(z.record(z.string(), z.object({ type: z.enum(Object.keys(REMOVABLE)) }))),
+  handle(world, wanted) {
     const files: Record<string, Outcome> = {};
-    const wanted = dataJson(parameters, z.record(z.string(), z.object({ type: z.string() })));
     for (const [id, { type }] of Object.entries(wanted)) {
-      const path = REMOVABLE[type];
-      if (path === undefined) throw new RemoteError(`Invalid input data format: type '${type}'`);
+      const path = REMOVABLE[type]!;
       const there = world.disk.read(world.path(path)) !== null;
       if (there) world.disk.remove(world.path(path));
       files[id] = { code: there ? "deleted" : "not_found", message: "" };
     }
     return { files };
   },
-};
+});
 
 const COROSYNC_CONF = "/etc/corosync/corosync.conf";
 
-const getCorosyncConf: RemoteCommand = {
-  permission: "read",
+const getCorosyncConf = new Route(form, {
+  right: "read",
+  input: Nothing,
   handle(world) {
     const bytes = world.disk.read(world.path(COROSYNC_CONF));
-    if (bytes === null) throw new RemoteError(`Unable to read ${COROSYNC_CONF}: it does not exist`);
+    if (bytes === null) throw new Refusal(`Unable to read ${COROSYNC_CONF}: it does not exist`);
     return new TextDecoder().decode(bytes);
   },
-};
+});
 
-const setCorosyncConf: RemoteCommand = {
-  permission: "full",
-  handle(world, parameters) {
-    const text = parameters["corosync_conf"] ?? "";
-    if (text.trim() === "") throw new RemoteError("Invalid corosync.conf: it is empty");
+const setCorosyncConf = new Route(form, {
+  right: "full",
+  input: z.object({ corosync_conf: z.string().default("") }),
+  handle(world, { corosync_conf: text }) {
+    if (text.trim() === "") throw new Refusal("Invalid corosync.conf: it is empty");
     world.disk.writeAtomic(world.path(COROSYNC_CONF), text, 0o644);
     return "Succeeded";
   },
-};
+});
 
-const reloadCorosyncConf: RemoteCommand = {
-  permission: "write",
+const reloadCorosyncConf = new Route(form, {
+  right: "write",
+  input: Nothing,
   async handle(world) {
     const done = await world.run(["corosync-cfgtool", "-R"]);
     if (done.code === 0) return { code: "reloaded", message: "" };
@@ -131,9 +129,9 @@ const reloadCorosyncConf: RemoteCommand = {
     const down = /could not initialize|cannot connect|not running/i.test(message);
     return { code: down ? "not_running" : "failed", message };
   },
-};
+});
 
-export const fileCommands: Record<string, RemoteCommand> = {
+export const fileCommands: Record<string, Route> = {
   put_file: putFile,
   remove_file: removeFile,
   get_corosync_conf: getCorosyncConf,

@@ -1,18 +1,21 @@
 import { z } from "zod";
-import { type RemoteCommand, RemoteError } from "./types.ts";
+import { json, Nothing, Word } from "../input.ts";
+import { Refusal, Route } from "../route.ts";
+import { form } from "./form.ts";
 import { unitState } from "./unit-state.ts";
 
 const CONFIG = "/etc/default/sbd";
-const Devices = z.array(z.string());
+/** sbd takes three; pcs asks first and counts afterwards. */
+const Devices = z.array(Word).max(32);
 
 /** Whether sbd is on this machine; watchdog and devices of the request are looked at if named. */
-const checkSbd: RemoteCommand = {
-  permission: "read",
-  async handle(world, parameters) {
+const checkSbd = new Route(form, {
+  right: "read",
+  input: z.object({ watchdog: Word.default(""), device_list: json(Devices).default([]) }),
+  async handle(world, { watchdog, device_list }) {
     const is = (path: string, flag: string) =>
       world.run(["test", flag, path]).then(({ code }) => code === 0);
     const answer: Record<string, unknown> = { sbd: await unitState(world, "sbd") };
-    const watchdog = parameters["watchdog"] ?? "";
     if (watchdog !== "") {
       const device = await is(watchdog, "-c");
       answer["watchdog"] = {
@@ -21,50 +24,41 @@ const checkSbd: RemoteCommand = {
         is_supported: device,
       };
     }
-    const devices = deviceList(parameters["device_list"]).map(async (path) => ({
+    const devices = device_list.map(async (path) => ({
       path,
       exist: await is(path, "-e"),
       block_device: await is(path, "-b"),
     }));
     return { ...answer, device_list: await Promise.all(devices) };
   },
-};
-
-function deviceList(given: string | undefined): string[] {
-  if (given === undefined) return [];
-  try {
-    const parsed = Devices.safeParse(JSON.parse(given));
-    if (parsed.success) return parsed.data;
-  } catch {
-    // As below.
-  }
-  throw new RemoteError("Invalid input data format");
-}
+});
 
 /** The text of sbd's environment file. */
-const sbdConfig: RemoteCommand = {
-  permission: "read",
+const sbdConfig = new Route(form, {
+  right: "read",
+  input: Nothing,
   handle(world) {
     const content = world.disk.read(world.path(CONFIG));
-    if (content === null) throw new RemoteError(`Unable to get SBD configuration: no ${CONFIG}`);
+    if (content === null) throw new Refusal(`Unable to get SBD configuration: no ${CONFIG}`);
     return Buffer.from(content).toString();
   },
-};
+});
 
 /** Watchdog fencing off: nodes that join a cluster bring none of their own. */
-const sbdDisable: RemoteCommand = {
-  permission: "write",
+const sbdDisable = new Route(form, {
+  right: "write",
+  input: Nothing,
   async handle(world) {
     const { installed } = await unitState(world, "sbd");
     if (installed) {
       const done = await world.run(["systemctl", "disable", "sbd.service"]);
-      if (done.code !== 0) throw new RemoteError(done.stderr.trim());
+      if (done.code !== 0) throw new Refusal(done.stderr.trim());
     }
     return "SBD disabled";
   },
-};
+});
 
-export const sbdCommands: Record<string, RemoteCommand> = {
+export const sbdCommands: Record<string, Route> = {
   check_sbd: checkSbd,
   get_sbd_config: sbdConfig,
   sbd_disable: sbdDisable,

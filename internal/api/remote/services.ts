@@ -1,7 +1,8 @@
 import { z } from "zod";
-import type { PcsdWorld } from "../world.ts";
-import { dataJson } from "./input.ts";
-import { type RemoteCommand, RemoteError } from "./types.ts";
+import { dataJson, Nothing } from "../input.ts";
+import type { Right } from "../permissions.ts";
+import { type CallerWorld, Refusal, Route } from "../route.ts";
+import { form } from "./form.ts";
 import { unitState } from "./unit-state.ts";
 
 /** Names in `check_host`, and the units behind them. */
@@ -20,7 +21,7 @@ const VERSIONS: Record<string, string[]> = {
   corosync: ["corosync", "-v"],
 };
 
-async function version(world: PcsdWorld, name: string): Promise<string | null> {
+async function version(world: CallerWorld, name: string): Promise<string | null> {
   if (name === "pcsd") return world.version;
   const command = VERSIONS[name];
   if (command === undefined) return null;
@@ -28,8 +29,9 @@ async function version(world: PcsdWorld, name: string): Promise<string | null> {
   return code === 0 ? (/\d+(\.\d+)+/.exec(stdout)?.[0] ?? null) : null;
 }
 
-const checkHost: RemoteCommand = {
-  permission: "grant",
+const checkHost = new Route(form, {
+  right: "read",
+  input: Nothing,
   async handle(world) {
     const states = Object.entries(UNITS).map(async ([name, unit]) => {
       const state = await unitState(world, unit);
@@ -40,53 +42,61 @@ const checkHost: RemoteCommand = {
     const exists = files.some((file) => world.disk.read(world.path(file)) !== null);
     return { services, cluster_configuration_exists: exists };
   },
-};
-
-const Actions = z.record(
-  z.string(),
-  z.object({ type: z.literal("service_command"), service: z.string(), command: z.string() }),
-);
+});
 
 /** Which services a peer may command, and how. */
-const COMMANDABLE = new Set(["pacemaker_remote", "booth", "pacemaker", "corosync", "sbd"]);
-const VERBS = new Set(["start", "stop", "enable", "disable"]);
+const Actions = z.record(
+  z.string(),
+  z.object({
+    type: z.literal("service_command"),
+    service: z.enum(["pacemaker_remote", "booth", "pacemaker", "corosync", "sbd"]),
+    command: z.enum(["start", "stop", "enable", "disable"]),
+  }),
+);
 
-const manageServices: RemoteCommand = {
-  permission: "write",
-  async handle(world, parameters) {
+const manageServices = new Route(form, {
+  right: "write",
+  input: dataJson(Actions),
+  async handle(world, wanted) {
     const actions: Record<string, { code: string; message: string }> = {};
-    for (const [id, action] of Object.entries(dataJson(parameters, Actions))) {
-      if (!COMMANDABLE.has(action.service) || !VERBS.has(action.command)) {
-        throw new RemoteError(`Invalid input data format: ${action.service} ${action.command}`);
-      }
+    for (const [id, action] of Object.entries(wanted)) {
       const done = await world.run(["systemctl", action.command, `${action.service}.service`]);
       actions[id] = { code: done.code === 0 ? "success" : "fail", message: done.stderr.trim() };
     }
     return { actions };
   },
-};
+});
+
+const ClusterVerb = z.object({
+  component: z
+    .string()
+    .default("")
+    .transform((list) => list.toLowerCase().split(",").filter(Boolean))
+    .pipe(z.array(z.enum(["pacemaker", "corosync"]))),
+  force: z.string().optional(),
+});
 
 /** `cluster_start` and its kin are the pcs commands, run on this node. */
-function pcsCommand(words: string[]): RemoteCommand {
-  return {
-    permission: "write",
-    async handle(world, parameters) {
-      const components = (parameters["component"] ?? "").split(",").filter(Boolean);
-      const options = components.map((component) => `--${component}`);
-      if (parameters["force"] !== undefined) options.push("--force");
-      const done = await world.run(["pcs", ...words, ...options]);
-      if (done.code !== 0) throw new RemoteError(done.stdout + done.stderr);
+function clusterVerb(verb: string, right: Right): Route {
+  return new Route(form, {
+    right,
+    input: ClusterVerb,
+    async handle(world, { component, force }) {
+      const options = component.map((name) => `--${name}`);
+      if (force !== undefined) options.push("--force");
+      const done = await world.run(["pcs", "cluster", verb, ...options]);
+      if (done.code !== 0) throw new Refusal(done.stdout + done.stderr);
       return done.stdout + done.stderr;
     },
-  };
+  });
 }
 
-export const serviceCommands: Record<string, RemoteCommand> = {
+export const serviceCommands: Record<string, Route> = {
   check_host: checkHost,
   manage_services: manageServices,
-  cluster_start: pcsCommand(["cluster", "start"]),
-  cluster_stop: pcsCommand(["cluster", "stop"]),
-  cluster_enable: pcsCommand(["cluster", "enable"]),
-  cluster_disable: pcsCommand(["cluster", "disable"]),
-  cluster_destroy: { ...pcsCommand(["cluster", "destroy"]), permission: "full" },
+  cluster_start: clusterVerb("start", "write"),
+  cluster_stop: clusterVerb("stop", "write"),
+  cluster_enable: clusterVerb("enable", "write"),
+  cluster_disable: clusterVerb("disable", "write"),
+  cluster_destroy: clusterVerb("destroy", "full"),
 };

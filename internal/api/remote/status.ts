@@ -1,15 +1,17 @@
-import type { PcsdWorld } from "../world.ts";
-import { type RemoteCommand, RemoteError } from "./types.ts";
+import { Nothing } from "../input.ts";
+import { type CallerWorld, Refusal, Route } from "../route.ts";
+import { form } from "./form.ts";
 
 /** The output of a program, or its message as the refusal. */
-async function output(world: PcsdWorld, argv: string[]): Promise<string> {
+async function output(world: CallerWorld, argv: string[]): Promise<string> {
   const done = await world.run(argv);
-  if (done.code !== 0) throw new RemoteError((done.stderr || done.stdout).trim());
+  if (done.code !== 0) throw new Refusal((done.stderr || done.stdout).trim());
   return done.stdout;
 }
 
-const nodeStatus: RemoteCommand = {
-  permission: "read",
+const nodeStatus = new Route(form, {
+  right: "read",
+  input: Nothing,
   async handle(world) {
     const systemctl = async (verb: string, unit: string) =>
       (await world.run(["systemctl", verb, "--quiet", `${unit}.service`])).code === 0;
@@ -40,10 +42,11 @@ const nodeStatus: RemoteCommand = {
       pacemaker_offline: nodes.filter((match) => match[2] === "false").map((match) => match[1]),
     };
   },
-};
+});
 
-const pacemakerNodeStatus: RemoteCommand = {
-  permission: "read",
+const pacemakerNodeStatus = new Route(form, {
+  right: "read",
+  input: Nothing,
   async handle(world) {
     const mon = await world.run(["crm_mon", "-1", "--output-as=xml"]);
     const local = (await world.run(["crm_node", "-n"])).stdout.trim();
@@ -53,26 +56,42 @@ const pacemakerNodeStatus: RemoteCommand = {
     const flag = (name: string) => new RegExp(`\\b${name}="true"`).test(own);
     const flags = ["online", "standby", "pending", "unclean", "maintenance", "shutdown"];
     const data = Object.fromEntries(flags.map((name) => [name, flag(name)]));
-    return { status: "success", data: { name: local, ...data } };
+    // The original pcs reads the state at the top, muster's pcs under `data`.
+    return {
+      name: local,
+      offline: false,
+      ...data,
+      status: "success",
+      data: { name: local, ...data },
+    };
   },
-};
+});
 
 /** This node's part of an incident file, with secrets removed. */
-const incident: RemoteCommand = {
-  permission: "full",
+const incident = new Route(form, {
+  right: "full",
+  input: Nothing,
   handle: (world) => output(world, ["muster", "incident", "part"]),
-};
+});
 
-export const statusCommands: Record<string, RemoteCommand> = {
+/** The tool's exit code tells whether there is quorum; the peer reads that from the text. */
+const quorumInfo = new Route(form, {
+  right: "read",
+  input: Nothing,
+  async handle(world) {
+    const { stdout, stderr } = await world.run(["corosync-quorumtool", "-p", "-s"]);
+    return stderr || stdout;
+  },
+});
+
+export const statusCommands: Record<string, Route> = {
   incident,
   status: nodeStatus,
   pacemaker_node_status: pacemakerNodeStatus,
-  cluster_status_plaintext: {
-    permission: "read",
+  cluster_status_plaintext: new Route(form, {
+    right: "read",
+    input: Nothing,
     handle: (world) => output(world, ["pcs", "status"]),
-  },
-  get_quorum_info: {
-    permission: "read",
-    handle: (world) => output(world, ["corosync-quorumtool", "-p"]),
-  },
+  }),
+  get_quorum_info: quorumInfo,
 };

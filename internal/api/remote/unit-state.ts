@@ -1,7 +1,7 @@
-import type { PcsdWorld } from "../world.ts";
+import type { CallerWorld } from "../route.ts";
 
 /** What systemd says of a service of this machine. */
-export async function unitState(world: PcsdWorld, unit: string) {
+export async function unitState(world: CallerWorld, unit: string) {
   const shown = await world.run([
     "systemctl",
     "show",

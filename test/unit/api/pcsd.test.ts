@@ -1,61 +1,10 @@
 import { beforeEach, describe, expect, test } from "bun:test";
-import {
-  KnownHostsStore,
-  type PcsdWorld,
-  PEER_HEADER,
-  PermissionStore,
-  pcsdApp,
-  TokenStore,
-} from "../../../internal/api/mod.ts";
-import type { Disk } from "../../../internal/ports/mod.ts";
+import { PEER_HEADER, pcsdApp } from "../../../internal/api/mod.ts";
+import { madeUpMachine } from "../../harness/pcsd-world.ts";
 
-/** A disk in memory. */
-function memoryDisk(): Disk & { files: Map<string, Uint8Array> } {
-  const files = new Map<string, Uint8Array>();
-  return {
-    files,
-    read: (path) => files.get(path) ?? null,
-    writeAtomic: (path, content) => void files.set(path, Buffer.from(content)),
-    remove: (path) => void files.delete(path),
-    rename(from, to) {
-      files.set(to, files.get(from)!);
-      files.delete(from);
-    },
-    list: () => [...files.keys()],
-  };
-}
-
-let logged: string[] = [];
-let ran: string[][] = [];
-let disk = memoryDisk();
-let world: PcsdWorld;
-let counter = 0;
-
+let { world, disk, logged, ran } = madeUpMachine();
 beforeEach(() => {
-  logged = [];
-  ran = [];
-  disk = memoryDisk();
-  counter = 0;
-  const groups: Record<string, string[]> = { hacluster: ["haclient"], ann: ["haclient"], eve: [] };
-  world = {
-    disk,
-    log: { write: (_level, message) => void logged.push(message) },
-    tokens: new TokenStore(disk, "/users"),
-    knownHosts: new KnownHostsStore(disk, "/known-hosts"),
-    permissions: new PermissionStore(disk, "/settings"),
-    path: (path) => path,
-    nowMs: () => Date.parse("2026-11-23T02:28:02Z"),
-    uuid: () => `token-${++counter}`,
-    login: async (user, password) => (password === "right" ? (groups[user] ?? null) : null),
-    groupsOf: async (user) => groups[user] ?? [],
-    async run(argv) {
-      ran.push(argv);
-      return { code: 0, stdout: "out\n", stderr: "" };
-    },
-    giveToCluster() {},
-    reloadCertificate() {},
-    version: "0.12.0",
-  };
+  ({ world, disk, logged, ran } = madeUpMachine());
 });
 
 function post(path: string, form: Record<string, string>, headers: Record<string, string> = {}) {

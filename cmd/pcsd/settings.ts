@@ -1,0 +1,68 @@
+import { constants } from "node:crypto";
+import { createSecureContext, type SecureContextOptions } from "node:tls";
+
+export interface Settings {
+  port: number;
+  addresses: string[];
+  tls: SecureContextOptions;
+  warnings: string[];
+}
+
+/** Options of the original that our TLS library has no switch for, and needs none. */
+const WITHOUT_EFFECT = ["OP_ENABLE_MIDDLEBOX_COMPAT", "OP_IGNORE_UNEXPECTED_EOF", "OP_ENABLE_KTLS"];
+/** Words of a cipher list that refer to the policy of the system's OpenSSL. */
+const POLICY = /^(PROFILE|@SECLEVEL)=/;
+
+/** What the variables of /etc/default/pcsd mean. Throws, naming the variable, when one is wrong. */
+export function readSettings(variables: Record<string, string | undefined>): Settings {
+  const words = (variables["PCSD_SSL_CIPHERS"] ?? "").split(/[:, ]+|(?=@)/).filter(Boolean);
+  const addresses = list(variables["PCSD_BIND_ADDR"]).map((each) => each.replace(/^\[|\]$/g, ""));
+  return {
+    port: port(variables["PCSD_PORT"] ?? "2224"),
+    addresses: addresses.length === 0 ? ["::"] : [...new Set(addresses)],
+    tls: {
+      ...options(list(variables["PCSD_SSL_OPTIONS"])),
+      ...ciphers(words.filter((word) => !POLICY.test(word)).join(":")),
+    },
+    warnings: words
+      .filter((word) => POLICY.test(word))
+      .map((word) => `PCSD_SSL_CIPHERS: '${word}' has no effect, name the ciphers instead`),
+  };
+}
+
+function list(text = ""): string[] {
+  return text.split(/[,\s]+/).filter(Boolean);
+}
+
+function port(text: string): number {
+  if (/^\s*\d+\s*$/.test(text) && Number(text) >= 1 && Number(text) <= 65_535) return Number(text);
+  throw new Error(`PCSD_PORT: Invalid port number '${text}', use 1..65535`);
+}
+
+function options(names: string[]): SecureContextOptions {
+  const known = new Map<string, unknown>(Object.entries(constants));
+  let secureOptions = 0;
+  for (const name of names.filter((each) => !WITHOUT_EFFECT.includes(each))) {
+    const bits = known.get(`SSL_${name}`);
+    if (typeof bits !== "number") {
+      throw new Error(
+        `PCSD_SSL_OPTIONS: unknown SSL option '${name}', use names such as OP_NO_TLSv1_2`,
+      );
+    }
+    secureOptions |= bits;
+  }
+  const minVersion = names.includes("OP_NO_TLSv1_2") ? "TLSv1.3" : "TLSv1.2";
+  const maxVersion = names.includes("OP_NO_TLSv1_3") ? "TLSv1.2" : "TLSv1.3";
+  if (minVersion > maxVersion) throw new Error("PCSD_SSL_OPTIONS: allow TLS 1.2 or TLS 1.3");
+  return { secureOptions, minVersion, maxVersion, honorCipherOrder: true };
+}
+
+function ciphers(text: string): SecureContextOptions {
+  if (text === "") return {};
+  try {
+    createSecureContext({ ciphers: text });
+    return { ciphers: text };
+  } catch {
+    throw new Error(`PCSD_SSL_CIPHERS: Invalid ciphers: '${text}' selects none, try 'DEFAULT'`);
+  }
+}

@@ -1,0 +1,79 @@
+import {
+  type CommandResult,
+  KnownHostsStore,
+  type PcsdWorld,
+  PermissionStore,
+  TokenStore,
+} from "../../internal/api/mod.ts";
+import { Limits, PCS_VERSION, printable } from "../../internal/base/mod.ts";
+import { disk } from "../../internal/host/disk.ts";
+import { giveToCluster } from "../../internal/host/ownership.ts";
+import { underRoot } from "../../internal/host/paths.ts";
+import { groupNames } from "../../internal/host/peer.ts";
+import type { Log } from "../../internal/ports/mod.ts";
+import { errOut } from "../io.ts";
+
+export const FOLDER = "/var/lib/pcsd";
+const PAM_SERVICE = "pcsd";
+const PAM_TIMEOUT_MS = 60_000;
+const COMMAND_TIMEOUT_MS = 3_600_000;
+const LONGEST_MESSAGE = 1_000;
+
+const log: Log = {
+  write: (level, message) =>
+    errOut(`${new Date().toISOString()} ${level}: ${printable(message, LONGEST_MESSAGE)}\n`),
+};
+
+async function run(
+  argv: string[],
+  stdin: string,
+  environment: Record<string, string>,
+  timeout: number = COMMAND_TIMEOUT_MS,
+): Promise<CommandResult> {
+  try {
+    const child = Bun.spawn(argv, {
+      stdin: new Blob([stdin]),
+      stdout: "pipe",
+      stderr: "pipe",
+      env: { ...process.env, ...environment },
+      maxBuffer: Limits.pcsdAnswerBytes,
+      timeout,
+    });
+    const [stdout, stderr] = await Promise.all([child.stdout.text(), child.stderr.text()]);
+    return { code: await child.exited, stdout, stderr };
+  } catch (error) {
+    return { code: 127, stdout: "", stderr: (error as Error).message };
+  }
+}
+
+async function login(user: string, password: string): Promise<string[] | null> {
+  if (user === "" || password === "" || password.includes("\0")) return null;
+  const checked = await run(
+    [process.execPath, "pam-check", PAM_SERVICE, user],
+    password,
+    {},
+    PAM_TIMEOUT_MS,
+  );
+  return checked.code === 0 ? groupNames(user) : null;
+}
+
+/** This machine, as the routes use it. */
+export function makeWorld(reloadCertificate: () => void): PcsdWorld {
+  const path = (absolute: string) => underRoot(absolute);
+  return {
+    disk,
+    log,
+    path,
+    run,
+    login,
+    giveToCluster,
+    reloadCertificate,
+    tokens: new TokenStore(disk, path(`${FOLDER}/pcs_users.conf`)),
+    knownHosts: new KnownHostsStore(disk, path(`${FOLDER}/known-hosts`)),
+    permissions: new PermissionStore(disk, path(`${FOLDER}/pcs_settings.conf`)),
+    nowMs: () => Date.now(),
+    uuid: () => crypto.randomUUID(),
+    groupsOf: async (user) => groupNames(user),
+    version: PCS_VERSION,
+  };
+}

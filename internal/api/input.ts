@@ -1,0 +1,42 @@
+/** Parts that the schemas of routes share. */
+import { z } from "zod";
+import { Limits, printable } from "../base/mod.ts";
+
+/** Parameters that a route does not know are dropped: newer peers send more. */
+export const Nothing = z.object({});
+
+/** What a command line can hold. */
+export const Word = z.string().refine((text) => !text.includes("\0"), "must not hold a NUL");
+
+/** The name of a user or group. */
+export const Name = z
+  .string()
+  .min(1)
+  .refine((name) => Buffer.byteLength(name) <= Limits.pcsdNameBytes, "is too long")
+  .refine((name) => !name.startsWith("-") && printable(name) === name, "is not a name");
+
+/** Safe as a word of a command and within the quotes of an XPath. */
+export const NodeName = Name.regex(/^[^'"]+$/, "is not a node's name");
+
+/** Undefined when the text is not JSON. */
+export function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/** A parameter that holds JSON. */
+export function json<T>(schema: z.ZodType<T>): z.ZodType<T, string> {
+  return z
+    .string()
+    .transform(parseJson)
+    .refine((value): boolean => value !== undefined, "is not valid JSON")
+    .pipe(schema);
+}
+
+/** A form whose input is the JSON of its parameter `data_json`. */
+export function dataJson<T>(schema: z.ZodType<T>): z.ZodType<T> {
+  return z.object({ data_json: json(schema) }).transform((form) => form.data_json);
+}

@@ -1,0 +1,31 @@
+import { Limits } from "../base/mod.ts";
+
+/** A command of API v2, as its owner is shown it. */
+export interface Task {
+  task_ident: string;
+  command: { command_name: string; params: unknown };
+  reports: object[];
+  state: "EXECUTED" | "FINISHED";
+  task_finish_type: "UNFINISHED" | "FAIL" | "SUCCESS" | "KILL";
+  kill_reason: string | null;
+  result: unknown;
+}
+
+/** Tasks whose result was not yet fetched. Each user sees, and crowds out, only their own. */
+export class Tasks {
+  readonly #byUser = new Map<string, Map<string, Task>>();
+
+  add(user: string, task: Task): void {
+    const own = this.#byUser.get(user) ?? new Map<string, Task>();
+    this.#byUser.set(user, own.set(task.task_ident, task));
+    if (own.size > Limits.pcsdTasksOfUser) own.delete(own.keys().next().value!);
+  }
+
+  find(user: string, ident: string): Task | undefined {
+    return this.#byUser.get(user)?.get(ident);
+  }
+
+  forget(user: string, ident: string): void {
+    this.#byUser.get(user)?.delete(ident);
+  }
+}

@@ -1,0 +1,55 @@
+import {
+  KnownHostsStore,
+  type PcsdWorld,
+  PermissionStore,
+  TokenStore,
+} from "../../internal/api/mod.ts";
+import type { Disk } from "../../internal/ports/mod.ts";
+
+/** A disk in memory. */
+function memoryDisk(): Disk & { files: Map<string, Uint8Array> } {
+  const files = new Map<string, Uint8Array>();
+  return {
+    files,
+    read: (path) => files.get(path) ?? null,
+    writeAtomic: (path, content) => void files.set(path, Buffer.from(content)),
+    remove: (path) => void files.delete(path),
+    rename(from, to) {
+      files.set(to, files.get(from)!);
+      files.delete(from);
+    },
+    list: () => [...files.keys()],
+  };
+}
+
+/** A machine for pcsd that only records. Every password is "right"; eve is not in haclient. */
+export function madeUpMachine() {
+  const logged: string[] = [];
+  const ran: string[][] = [];
+  const environments: Record<string, string>[] = [];
+  const disk = memoryDisk();
+  let counter = 0;
+  const groups: Record<string, string[]> = { hacluster: ["haclient"], ann: ["haclient"], eve: [] };
+  const world: PcsdWorld = {
+    disk,
+    log: { write: (_level, message) => void logged.push(message) },
+    tokens: new TokenStore(disk, "/users"),
+    knownHosts: new KnownHostsStore(disk, "/known-hosts"),
+    permissions: new PermissionStore(disk, "/settings"),
+    path: (path) => path,
+    nowMs: () => Date.parse("2026-11-23T02:28:02Z"),
+    uuid: () => `token-${++counter}`,
+    login: async (user, password) =>
+      password === "right" && Object.hasOwn(groups, user) ? groups[user]! : null,
+    groupsOf: async (user) => groups[user] ?? [],
+    async run(argv, _stdin, environment) {
+      environments.push(environment);
+      ran.push(argv);
+      return { code: 0, stdout: "out\n", stderr: "" };
+    },
+    giveToCluster() {},
+    reloadCertificate() {},
+    version: "0.12.0",
+  };
+  return { world, disk, logged, ran, environments, groups };
+}

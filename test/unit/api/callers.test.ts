@@ -1,0 +1,247 @@
+import { beforeEach, describe, expect, test } from "bun:test";
+import { pcsdApp, pcsdRoutes } from "../../../internal/api/mod.ts";
+import { Limits } from "../../../internal/base/mod.ts";
+import { bodyOf } from "../../harness/pcsd-requests.ts";
+import { madeUpMachine } from "../../harness/pcsd-world.ts";
+
+let machine: ReturnType<typeof madeUpMachine>;
+let app: ReturnType<typeof pcsdApp>;
+beforeEach(() => {
+  machine = madeUpMachine();
+  app = pcsdApp(machine.world, false);
+  for (const user of ["ann", "hacluster"]) machine.world.tokens.add(user, user, 0);
+});
+
+async function ask(token: string, path: string, input?: object, address = "a"): Promise<Response> {
+  const headers = { cookie: `token=${token}` };
+  if (path.includes("/result")) return app.request(path, { headers });
+  return app.request(path, { method: "POST", headers, body: bodyOf(path, input) }, { address });
+}
+
+function grant(...allow: string[]): void {
+  const permissions = { local_cluster: [{ type: "user", name: "ann", allow }] };
+  machine.disk.writeAtomic("/settings", JSON.stringify({ permissions }), 0o644);
+}
+
+async function runPcs(command: string[], options: string[]): Promise<string> {
+  return ((await (await ask("ann", "/run_pcs", { command, options })).json()) as { status: string })
+    .status;
+}
+
+describe("rights", () => {
+  test("every route refuses strangers, and all but the holders of its right", async () => {
+    const opens = {
+      read: ["read"],
+      write: ["read", "write"],
+      grant: ["grant"],
+      full: ["read", "write", "grant", "full"],
+    };
+    for (const [path, { right }] of pcsdRoutes) {
+      if (path === "/remote/auth") continue;
+      expect([path, (await ask("none", path)).status]).toEqual([path, 401]);
+      for (const [held, rights] of Object.entries(opens)) {
+        grant(held);
+        const answer = await ask("ann", path);
+        const denied = answer.status === 403 || (await answer.text()).includes("not_authorized");
+        expect([path, held, denied]).toEqual([path, held, !["member", ...rights].includes(right)]);
+      }
+    }
+  });
+
+  test("a member cannot say where root's calls go", async () => {
+    expect((await ask("ann", "/remote/known_hosts_change")).status).toBe(403);
+    for (const line of [
+      "host auth node2 addr=127.0.0.1",
+      "host deauth",
+      "cluster auth",
+      "pcsd deauth",
+    ]) {
+      expect(await runPcs(line.split(" "), [])).toBe("permission_denied");
+    }
+  });
+
+  test("a token ends with its owner's membership", async () => {
+    machine.groups["ann"] = [];
+    expect((await ask("ann", "/remote/check_auth")).status).toBe(401);
+  });
+});
+
+describe("the caller goes with every program", () => {
+  test("on all routes", async () => {
+    grant("full");
+    for (const path of pcsdRoutes.keys()) await ask("ann", path);
+    expect(machine.environments.length).toBeGreaterThan(30);
+    for (const each of machine.environments)
+      expect(each).toEqual({ CIB_user: "ann", CIB_user_groups: "haclient" });
+  });
+
+  test("only the superuser names another", async () => {
+    const options = { effective_username: "bob", effective_groups: ["haclient", "ops"] };
+    const task = { command_name: "status.full_cluster_status_plaintext", params: {}, options };
+    const forAnn = `hacluster;CIB_user=ann;CIB_user_groups=${btoa("haclient")}`;
+    for (const token of ["hacluster", "ann", forAnn]) await ask(token, "/api/v2/task/run", task);
+    expect(machine.environments.map((each) => Object.values(each).join())).toEqual([
+      "bob,haclient ops",
+      "ann,haclient",
+      "ann,haclient",
+    ]);
+  });
+});
+
+describe("words and options stay apart", () => {
+  test.each([
+    "resource create x",
+    "--",
+    "-- resource",
+    "--full -",
+    "-p",
+    "--nonsense",
+    "-u  -p resource",
+    "-1",
+  ])("options '%s'", async (line) => {
+    expect(await runPcs(["status"], line.split(" "))).toBe("bad_command");
+    expect(machine.ran).toEqual([]);
+  });
+
+  test.each(["-f /x", "-hf/x", "--corosync_c=/x"])("a file for root to open: %s", async (line) => {
+    expect(await runPcs(["status"], line.split(" "))).toBe("permission_denied");
+  });
+
+  test("options pass, but for --debug", async () => {
+    await runPcs(["cluster", "start"], ["--all", "--deb", "--wait=5", "--request-t", "9"]);
+    expect(machine.ran[0]?.join(" ")).toBe(
+      "pcs --all --wait=5 --request-timeout=9 -- cluster start",
+    );
+  });
+
+  test("names and components do not become options", async () => {
+    await ask("ann", "/remote/cluster_stop", { component: "corosync_conf=/x" });
+    await ask("ann", "/remote/remove_nodes_from_cib", {
+      data_json: { node_list: ["a'] | //*['"] },
+    });
+    await ask("ann", "/api/v1/resource-enable/v1", { resource_or_tag_ids: ["-f/x"] });
+    expect(machine.ran).toEqual([["pcs", "--", "resource", "enable", "-f/x"]]);
+  });
+});
+
+describe("limits", () => {
+  const admitted = ({ running, waiting }: { running: number; waiting: number }): number =>
+    running + waiting;
+
+  test("a stranger's name is one short line in the log, and no matter for PAM", async () => {
+    const longest = "n".repeat(Limits.pcsdNameBytes);
+    const names = ["x\n<0>forged", "\x1b[2J", "n".repeat(10_000), longest];
+    for (const username of names) {
+      machine.groups[username] = ["haclient"];
+      const token = await (await ask("", "/remote/auth", { username, password: "right" })).text();
+      expect(token !== "").toBe(username === longest);
+    }
+    await ask("", "/remote/auth", { username: "root' accepted" });
+    await ask("", `/remote/a%0a${"b".repeat(5_000)}`);
+    for (const line of machine.logged) expect(line).toMatch(/^[ -~…]{1,150}$/);
+    expect(machine.logged.join()).not.toContain("'root' accepted");
+  });
+
+  test.each([
+    ["", "/remote/auth", Limits.pcsdLoginBytes],
+    ["ann", "/remote/check_auth", Limits.pcsdMemberBytes],
+    ["hacluster", "/remote/check_auth", Limits.pcsdBodyBytes],
+  ])("body of '%s' at %s", async (token, path, limit) => {
+    expect((await ask(token, path, { x: "x".repeat(limit - 2) })).status).toBe(200);
+    expect((await ask(token, path, { x: "x".repeat(limit * 2) })).status).toBe(413);
+  });
+
+  /** Sends 200 requests while the machine finishes nothing; how many began, and how many were served. */
+  async function rush(send: (i: number) => Promise<Response>): Promise<number[]> {
+    const held = Promise.withResolvers<null>();
+    let begun = 0;
+    const work = (): Promise<null> => {
+      begun += 1;
+      return held.promise;
+    };
+    machine.world.login = work;
+    machine.world.run = () => work().then(() => ({ code: 0, stdout: "", stderr: "" }));
+    const answers = Array.from({ length: 200 }, (_, i) => send(i));
+    expect((await answers[198])?.status).toBe(503);
+    await Bun.sleep(0);
+    const atOnce = begun;
+    held.resolve(null);
+    const served = (await Promise.all(answers)).filter(({ ok }) => ok).length;
+    expect((await send(0)).status).toBe(200);
+    return [atOnce, served];
+  }
+
+  test("log-ins: few at a time, a short queue, and room for another address", async () => {
+    const { pcsdLogins: all, pcsdLoginsOfAddress: one } = Limits;
+    const from = (address: string) => ask("", "/remote/auth", undefined, address);
+    expect(await rush((i) => from(i === 199 ? "b" : "a"))).toEqual([
+      one.running + 1,
+      admitted(one) + 1,
+    ]);
+    expect(await rush((i) => from(`a${i}`))).toEqual([all.running, admitted(all)]);
+  });
+
+  test("programs: one user's do not hold up another's", async () => {
+    const limit = Limits.pcsdProgramsOfUser;
+    const seen = await rush((i) => ask(i === 199 ? "hacluster" : "ann", "/remote/get_quorum_info"));
+    expect(seen).toEqual([limit.running + 1, admitted(limit) + 1]);
+  });
+
+  test("tokens: who has the most loses the oldest", () => {
+    const { tokens } = machine.world;
+    const entries = Array.from({ length: Limits.pcsdTokens - 1 }, (_, i) => ({
+      creation_date: "",
+      token: `t${i}`,
+      username: i === 0 ? "hacluster" : "ann",
+    }));
+    machine.disk.writeAtomic("/users", JSON.stringify(entries), 0o600);
+    tokens.add("ann", "last", 0);
+    expect(tokens.userOf("t1")).toBe("ann");
+    tokens.add("ann", "more", 0);
+    expect(["t0", "t1", "more"].map((token) => tokens.userOf(token))).toEqual([
+      "hacluster",
+      null,
+      "ann",
+    ]);
+  });
+
+  test("tasks: a user crowds out only their own", async () => {
+    await ask("hacluster", "/api/v2/task/create");
+    for (let i = 0; i <= Limits.pcsdTasksOfUser; i++) await ask("ann", "/api/v2/task/create");
+    const status = async (user: string, n: number) =>
+      (await ask(user, `/api/v2/task/result?task_ident=token-${n}`)).status;
+    expect([
+      await status("ann", 1),
+      await status("hacluster", 1),
+      await status("ann", 2),
+      await status("ann", 3),
+    ]).toEqual([404, 200, 404, 200]);
+  });
+});
+
+describe("what the original pcs expects", () => {
+  test("a node without quorum tells so with 200", async () => {
+    machine.world.run = async () => ({ code: 2, stdout: "Quorate: No\n", stderr: "" });
+    const answer = await ask("ann", "/remote/get_quorum_info");
+    expect([answer.status, await answer.text()]).toEqual([200, "Quorate: No\n"]);
+  });
+
+  test("a node's state stands at the top of the answer too", async () => {
+    machine.world.run = async ([tool]) => ({
+      code: 0,
+      stderr: "",
+      stdout: tool === "crm_node" ? "a" : '<node name="a" online="true">',
+    });
+    const state = { online: true, pending: false };
+    expect(await (await ask("ann", "/remote/pacemaker_node_status")).json()).toMatchObject({
+      ...state,
+      data: state,
+    });
+  });
+
+  test("nodes are removed from the file of a stopped cluster", async () => {
+    const answer = await ask("ann", "/remote/remove_nodes_from_cib");
+    expect(await answer.json()).toEqual({ code: "success", message: "" });
+    expect(machine.ran.at(-1)).toContain("--xpath=/cib/configuration/nodes/node[@uname='node3']");
+  });
+});
