@@ -54,13 +54,18 @@ export function readStdin(limitBytes: number): string | null {
 
 /** As {@link readStdin}, before it is taken for text. */
 export function readStdinBytes(limitBytes: number): Buffer | null {
+  return readToEnd(0, limitBytes);
+}
+
+/** All that comes from a file descriptor; null when it is more than `limitBytes`. */
+export function readToEnd(fd: number, limitBytes: number): Buffer | null {
   const chunks: Buffer[] = [];
   let total = 0;
   const buffer = Buffer.alloc(65536);
   for (;;) {
     let count = 0;
     try {
-      count = readSync(0, buffer, 0, buffer.length, null);
+      count = readSync(fd, buffer, 0, buffer.length, null);
     } catch (error) {
       const code = (error as NodeJS.ErrnoException).code;
       if (code === "EAGAIN") {

@@ -1,5 +1,7 @@
 import { readFileSync } from "node:fs";
+import { decodeSettings, type Result } from "../../internal/base/mod.ts";
 import { errOut, out } from "../io.ts";
+import { readUserFile } from "../user-file.ts";
 import { ask, type CmapEntry as Entry } from "./ask.ts";
 import { track } from "./cmapctl-track.ts";
 import { CMAPCTL_USAGE } from "./cmapctl-usage.ts";
@@ -181,15 +183,16 @@ async function remove(words: string[], entries: Entry[], prefix: boolean): Promi
 }
 
 async function load(file: string, entries: Entry[]): Promise<number> {
-  let text: string;
+  let text: Result<string>;
   try {
-    text = readFileSync(file, "utf8");
+    text = decodeSettings(readUserFile(file));
   } catch {
     errOut("Couldn't open file.: No such file or directory\n");
     return 0;
   }
+  if (!text.ok) return fail(`Can't read ${file}: ${text.error}`);
   let status = 0;
-  for (const raw of text.split("\n")) {
+  for (const raw of text.value.split("\n")) {
     const line = raw.trim();
     if (line === "" || line.startsWith("#")) continue;
     const [key = "", type, ...value] = line.split(/\s+/);

@@ -1,8 +1,9 @@
 import { randomBytes } from "node:crypto";
-import { chmodSync, closeSync, openSync, readSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, closeSync, openSync, readSync } from "node:fs";
 import { errnoOf, errnoText } from "../../internal/host/errno-text.ts";
 import { Paths, underRoot } from "../../internal/host/paths.ts";
 import { errOut, out } from "../io.ts";
+import { fileKind, writeUserFile } from "../user-file.ts";
 import { getopt } from "./getopt.ts";
 
 const SMALLEST = 128;
@@ -62,9 +63,9 @@ export function main(argv: string[], name: string): number {
     return 1;
   }
   try {
-    rmSync(file, { force: true });
-    writeFileSync(file, key, { mode: 0o400 });
-    chmodSync(file, 0o400);
+    // An earlier key is read-only even for its owner.
+    if (fileKind(file) === "regular") chmodSync(file, 0o600);
+    writeUserFile(file, key, 0o400);
   } catch (error) {
     errOut(`${name}: Could not create ${file}: ${wordsOf(error)}\n`);
     return EXIT_NOT_WRITTEN;

@@ -1,3 +1,5 @@
+import { typesetOption } from "../../internal/base/mod.ts";
+
 /** One option as getopt hands it out. */
 export interface Option {
   letter: string;
@@ -41,6 +43,8 @@ export function getopt(
       continue;
     }
     if (!word.startsWith("-") || word === "-") {
+      const complaint = typesetOption(word);
+      if (complaint !== null) return fail(complaint);
       rest.push(word);
       continue;
     }

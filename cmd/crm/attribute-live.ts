@@ -1,6 +1,6 @@
 import { ExitCode } from "../../internal/base/mod.ts";
-import { callEngine } from "../../internal/host/local-client.ts";
 import type { AttributeUpdateCall } from "../../internal/node/mod.ts";
+import { callEngine } from "./engine.ts";
 import { lastValue } from "./options.ts";
 import { ToolError, type ToolRun } from "./tool.ts";
 

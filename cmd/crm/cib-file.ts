@@ -1,18 +1,26 @@
 import {
-  chownSync,
+  accessSync,
   closeSync,
+  constants,
+  fchmodSync,
+  fchownSync,
   fsyncSync,
+  lstatSync,
   openSync,
   realpathSync,
   renameSync,
   rmSync,
+  type Stats,
   statSync,
   unlinkSync,
-  writeSync,
+  writeFileSync,
 } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { Limits } from "../../internal/base/mod.ts";
+import { errnoOf } from "../../internal/host/errno-text.ts";
 import { withFileLock } from "../../internal/host/file-lock.ts";
+import { fileKind, writeUserFile } from "../user-file.ts";
+import { compressedFor } from "./compression.ts";
 import { readXmlFile, textOrNull } from "./xml-input.ts";
 
 /** The file's text; null when there is no such file, empty when it cannot be read as one. */
@@ -20,23 +28,50 @@ export function readCibText(path: string): string | null {
   try {
     const info = statSync(path);
     if (info.isDirectory() || info.size > Limits.xmlBytes) return "";
-    return textOrNull(readXmlFile(path)) ?? "";
+    return textOrNull(readXmlFile(path), path) ?? "";
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === "ENOENT" ? null : "";
   }
 }
 
 /**
- * Replaces a file's text so that a reader, or a power cut, finds the old or the new text and
- * nothing between. `change` gets the text as it is at that moment, under a lock that every writer
- * here takes, and returns the new one, or null to leave the file alone.
+ * Changes a CIB file. `change` gets the text as it is at that moment, under a lock that every writer
+ * here takes, and returns the new one, or null to leave the file alone. A pipe or a device has no
+ * text that could be read again, and is not locked.
  */
-export function changeFile(path: string, change: (text: string | null) => string | null): void {
+export function changeFile(
+  path: string,
+  change: (text: string | null) => string | null,
+  newMode = 0o600,
+): void {
+  if (fileKind(path) === "other") {
+    const text = change(null);
+    if (text !== null) writeUserFile(path, text);
+    return;
+  }
   const target = resolveTarget(path);
   withFileLock(target, () => {
     const text = change(readCibText(target));
-    if (text !== null) replaceFile(target, text);
+    if (text !== null) store(target, compressedFor(target, text), newMode);
   });
+}
+
+/** Why a file that may be written cannot be replaced: its folder, its owner, or a mount on it. */
+const NOT_REPLACEABLE = ["EACCES", "EPERM", "EROFS", "EBUSY"];
+
+/** At once, so that a reader or a power cut finds the old or the new; else written through. */
+function store(path: string, bytes: Buffer, newMode: number): void {
+  const before = lstatSync(path, { throwIfNoEntry: false });
+  if (before?.isFile() === true) accessSync(path, constants.W_OK);
+  if (before === undefined || (before.isFile() && before.nlink === 1)) {
+    try {
+      replaceFile(path, bytes, before, newMode);
+      return;
+    } catch (error) {
+      if (!NOT_REPLACEABLE.includes(errnoOf(error))) throw error;
+    }
+  }
+  writeUserFile(path, bytes);
 }
 
 /** Where a symbolic link leads: the link itself stays. */
@@ -48,26 +83,28 @@ function resolveTarget(path: string): string {
   }
 }
 
-function replaceFile(path: string, text: string): void {
+function replaceFile(
+  path: string,
+  bytes: Buffer,
+  before: Stats | undefined,
+  newMode: number,
+): void {
   // One name for all writers, which take turns: what a killed one left is used up by the next.
   const aside = join(dirname(path), `.${basename(path)}.new`);
   rmSync(aside, { force: true });
-  const before = statSync(path, { throwIfNoEntry: false });
-  const fd = openSync(aside, "wx", before === undefined ? 0o600 : before.mode & 0o777);
+  const fd = openSync(aside, "wx", before === undefined ? newMode : 0o600);
   try {
-    try {
-      const bytes = Buffer.from(text, "utf8");
-      for (let at = 0; at < bytes.length; ) at += writeSync(fd, bytes, at);
-      fsyncSync(fd);
-    } finally {
-      closeSync(fd);
+    if (before !== undefined) {
+      fchownSync(fd, before.uid, before.gid);
+      fchmodSync(fd, before.mode & 0o777);
     }
-    if (before !== undefined && before.uid !== process.getuid?.()) {
-      chownSync(aside, before.uid, before.gid);
-    }
+    writeFileSync(fd, bytes);
+    fsyncSync(fd);
     renameSync(aside, path);
   } catch (error) {
     unlinkSync(aside);
     throw error;
+  } finally {
+    closeSync(fd);
   }
 }

@@ -1,4 +1,4 @@
-import { err, ok, type Result } from "../../internal/base/mod.ts";
+import { ExitCode, err, ok, type Result } from "../../internal/base/mod.ts";
 import {
   type ApplyOptions,
   applyCibRequest,
@@ -11,8 +11,11 @@ import {
   validateCib,
 } from "../../internal/cib/mod.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
+import { fileErrorText } from "../file-errors.ts";
 import { changeFile, readCibText } from "./cib-file.ts";
 import type { CibResult, CibSource, CibTextResult } from "./cib-source.ts";
+
+const EIO = 5;
 
 /** The CIB in a file, or why it is none. */
 export function openFile(path: string): Result<CibSource, CibFailure> {
@@ -61,7 +64,7 @@ class FileCib implements CibSource {
     let result = applyCibRequest(this.#cib, request, RULES);
     if (!result.ok || !result.value.changed) return result;
     const expected = printXml(this.#cib, { pretty: true });
-    changeFile(this.#path, (text) => {
+    const update = (text: string | null): string | null => {
       const now = text === null ? null : readCib(text);
       // Someone else wrote meanwhile: the request is carried out on what they left.
       if (now !== null && printXml(now, { pretty: true }) !== expected) {
@@ -70,7 +73,13 @@ class FileCib implements CibSource {
       if (!result.ok || !result.value.changed) return null;
       this.#cib = result.value.cib;
       return printXml(this.#cib, { pretty: true });
-    });
+    };
+    try {
+      changeFile(this.#path, update);
+    } catch (error) {
+      const message = `Could not write ${this.#path}: ${fileErrorText(error)}`;
+      return err({ code: ExitCode.CANTCREAT, message, legacy: -EIO, output: null });
+    }
     return result;
   }
 }

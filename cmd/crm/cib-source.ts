@@ -1,9 +1,9 @@
-import { homedir } from "node:os";
-import { join } from "node:path";
 import { ExitCode, err, ok, type Result } from "../../internal/base/mod.ts";
 import type { CibFailure, CibRequest } from "../../internal/cib/mod.ts";
 import type { CibCall, CibReply } from "../../internal/node/mod.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
+import { cibPath } from "./cib-choice.ts";
+import { callEngine, NOT_CONNECTED, refusesRemote } from "./engine.ts";
 
 /** Outcome of a request: the answer's XML, if it has any, and whether the CIB became another. */
 export interface CibAnswer {
@@ -25,12 +25,6 @@ export interface CibSource {
   requestText(request: CibRequest): Promise<CibTextResult>;
 }
 
-const NOT_CONNECTED: CibFailure = {
-  code: ExitCode.DISCONNECT,
-  message: "Transport endpoint is not connected",
-  legacy: -107,
-};
-
 /** Opens what CIB_file or CIB_shadow name, else the cluster's CIB; the failure is why it cannot be. */
 export async function openCib(): Promise<Result<CibSource, CibFailure>> {
   const path = cibPath();
@@ -40,30 +34,15 @@ export async function openCib(): Promise<Result<CibSource, CibFailure>> {
   return openFile(path);
 }
 
-/** The file to work on, from the environment; null for the running cluster. */
-export function cibPath(): string | null {
-  const file = process.env["CIB_file"];
-  if (file !== undefined && file !== "") return file;
-  const shadow = process.env["CIB_shadow"];
-  return shadow === undefined || shadow === "" ? null : shadowPath(shadow);
-}
-
-/** Where a shadow copy of that name is kept. */
-export function shadowPath(name: string): string {
-  const folder = process.env["CIB_shadow_dir"];
-  return join(folder ?? join(homedir(), ".cib"), `shadow.${name}`);
-}
-
 async function openLive(): Promise<Result<CibSource, CibFailure>> {
   const { existsSync } = await import("node:fs");
   const { Paths, underRoot } = await import("../../internal/host/paths.ts");
-  if (!existsSync(underRoot(Paths.engineSocket))) return err(NOT_CONNECTED);
+  if (refusesRemote() || !existsSync(underRoot(Paths.engineSocket))) return err(NOT_CONNECTED);
   return ok({ kind: "live", request: requestLive, requestText: requestLiveText });
 }
 
 /** What the engine answers, not parsed. */
 async function askLive(request: CibRequest): Promise<Result<CibReply, CibRefusal>> {
-  const { callEngine } = await import("../../internal/host/local-client.ts");
   const { input, user: _user, stamp: _stamp, nodePath: _nodePath, ...rest } = request;
   const call: CibCall = rest;
   if (input !== undefined) call.input = printXml(input);
@@ -88,7 +67,6 @@ async function requestLive(request: CibRequest): Promise<CibResult> {
   const element = parsed?.ok === true ? parsed.value : null;
   if (request.nodePath !== true || element === null) return ok({ output: element, changed });
   // Paths are worked out here: the answer holds the matches without what is around them.
-  const { callEngine } = await import("../../internal/host/local-client.ts");
   const whole = await callEngine("cib", { operation: "query" });
   const text = whole.ok ? whole.value.output : null;
   const cib = text === null ? null : parseXml(text);

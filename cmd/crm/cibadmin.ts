@@ -160,7 +160,7 @@ function readInput(options: ParsedOptions, command: string, byPath: boolean): El
 function inputText(source: string, value: string): [string | null, string] {
   if (source === "xml-text") return [value, "input string"];
   if (source === "xml-pipe") return [textOrNull(readXmlStdin()), "STDIN"];
-  return [textOrNull(readXmlFile(value)), value];
+  return [textOrNull(readXmlFile(value), value), value];
 }
 
 async function printDigest(command: string, input: Element | undefined): Promise<number> {

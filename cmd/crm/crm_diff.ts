@@ -78,7 +78,7 @@ function read(options: ParsedOptions, name: "original" | "new"): Element | null 
 function readText(path: string | null): Element | null {
   if (path === null) return null;
   if (path === "-") return readStandardInput();
-  return parse(textOrNull(readXmlFile(path)));
+  return parse(textOrNull(readXmlFile(path), path));
 }
 
 function parse(source: string | null): Element | null {

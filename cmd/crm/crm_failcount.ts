@@ -98,7 +98,7 @@ function read(parsed: ParsedOptions): Asked {
 }
 
 async function thisNode(): Promise<string> {
-  const { callEngine } = await import("../../internal/host/local-client.ts");
+  const { callEngine } = await import("./engine.ts");
   const info = await callEngine("info", {});
   return info.ok ? info.value.nodeName : "";
 }

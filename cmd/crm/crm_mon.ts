@@ -117,7 +117,7 @@ function withoutConsole(argv: string[]): string[] {
 async function run(tool: ToolRun, argv: string[]): Promise<number> {
   const { options, output } = tool;
   const file = lastValue(options, "xml-file");
-  if (typeof file === "string") process.env["CIB_file"] = file;
+  if (typeof file === "string") Object.assign(process.env, { CIB_file: file, CIB_shadow: "" });
   const legacy = isGiven(options, "as-xml");
   const format = legacy ? "xml" : output.format;
   let request: MonitorRequest;

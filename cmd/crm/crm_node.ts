@@ -1,7 +1,7 @@
 import { ExitCode } from "../../internal/base/mod.ts";
-import { callEngine } from "../../internal/host/local-client.ts";
 import type { ClusterInfo } from "../../internal/node/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
+import { callEngine } from "./engine.ts";
 import { isGiven, lastValue, type OptionSpec, OUTPUT_OPTIONS } from "./options.ts";
 import { runTool, ToolError, type ToolRun } from "./tool.ts";
 

@@ -2,13 +2,16 @@ import { mkdirSync, readFileSync, unlinkSync } from "node:fs";
 import { dirname } from "node:path";
 import { CRM_FEATURE_SET, ExitCode } from "../../internal/base/mod.ts";
 import { diffCib } from "../../internal/cib/mod.ts";
-import { Element, parseXml, printXml, Text } from "../../internal/xml/mod.ts";
+import { Element, parseXml, printXml } from "../../internal/xml/mod.ts";
+import { fileErrorText } from "../file-errors.ts";
+import { shadowPath } from "./cib-choice.ts";
 import { changeFile, readCibText } from "./cib-file.ts";
 import { readCib } from "./cib-on-file.ts";
-import { openCib, shadowPath } from "./cib-source.ts";
+import { openCib } from "./cib-source.ts";
 import { isGiven, lastValue, type OptionSpec, OUTPUT_OPTIONS } from "./options.ts";
 import { Verbatim } from "./output.ts";
 import { patchText } from "./patch-text.ts";
+import { enterShadow, tellHowToLeave } from "./shadow-shell.ts";
 import { runTool, ToolError, type ToolRun } from "./tool.ts";
 
 const QUERIES = ["which", "display", "diff", "file"];
@@ -99,7 +102,7 @@ async function run(tool: ToolRun): Promise<number> {
       return remove(tool, name);
     case "switch":
       existing(name);
-      return instruct(tool, name, "To switch to the named shadow instance");
+      return enterShadow(tool, name, "To switch to the named shadow instance");
     default:
       return edit(name);
   }
@@ -182,12 +185,19 @@ async function diff(tool: ToolRun, name: string): Promise<number> {
 
 function write(tool: ToolRun, name: string, cib: Element, replace: boolean): void {
   const path = shadowPath(name);
-  mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
   let taken = false;
-  changeFile(path, (before) => {
-    taken = before !== null && !replace && !isGiven(tool.options, "force");
-    return taken ? null : printXml(cib, { pretty: true });
-  });
+  try {
+    mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+    changeFile(path, (before) => {
+      taken = before !== null && !replace && !isGiven(tool.options, "force");
+      return taken ? null : printXml(cib, { pretty: true });
+    });
+  } catch (error) {
+    throw new ToolError(
+      ExitCode.CANTCREAT,
+      `Could not create the shadow instance '${name}': ${fileErrorText(error)}`,
+    );
+  }
   if (!taken) return;
   throw new ToolError(
     ExitCode.CANTCREAT,
@@ -199,7 +209,7 @@ async function copy(tool: ToolRun, name: string, replace: boolean): Promise<numb
   if (replace) existing(name);
   const cib = await realCib();
   write(tool, name, cib, replace);
-  return instruct(tool, name, "A new shadow instance was created. To begin using it");
+  return enterShadow(tool, name, "A new shadow instance was created. To begin using it");
 }
 
 function createEmpty(tool: ToolRun, name: string): number {
@@ -220,15 +230,7 @@ function createEmpty(tool: ToolRun, name: string): number {
   const cib = new Element("cib", attributes, [configuration, new Element("status")]);
   write(tool, name, cib, false);
   tool.output.info(`Created new ${schema} configuration`);
-  return instruct(tool, name, "A new shadow instance was created. To begin using it");
-}
-
-/** Says what to type; a tool cannot set a variable of the shell that called it. */
-function instruct(tool: ToolRun, name: string, lead: string): number {
-  const text = `${lead}, enter the following into your shell:\n\texport CIB_shadow=${name}`;
-  tool.output.info(text);
-  tool.output.add(new Element("instruction", {}, [new Text(text)]));
-  return ExitCode.OK;
+  return enterShadow(tool, name, "A new shadow instance was created. To begin using it");
 }
 
 async function commit(tool: ToolRun, name: string): Promise<number> {
@@ -263,12 +265,7 @@ function remove(tool: ToolRun, name: string): number {
       throw new ToolError(ExitCode.OSFILE, `Could not remove shadow instance '${name}'`);
     }
   }
-  if (process.env["CIB_shadow"] === name) {
-    const said = "Please remember to unset the CIB_shadow variable by entering the following into";
-    const text = `${said} your shell:\n\tunset CIB_shadow`;
-    tool.output.info(text);
-    tool.output.add(new Element("instruction", {}, [new Text(text)]));
-  }
+  tellHowToLeave(tool, name);
   return ExitCode.OK;
 }
 

@@ -100,7 +100,7 @@ function words(text: string): string[] {
 }
 
 async function thisNode(): Promise<string[]> {
-  const { callEngine } = await import("../../internal/host/local-client.ts");
+  const { callEngine } = await import("./engine.ts");
   const info = await callEngine("info", {});
   return info.ok ? [info.value.nodeName] : [];
 }

@@ -1,9 +1,9 @@
 import { ExitCode } from "../../internal/base/mod.ts";
 import { parseIntervalMs } from "../../internal/cib/mod.ts";
-import { callEngine } from "../../internal/host/local-client.ts";
 import type { LocalFailure } from "../../internal/node/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { openCib } from "./cib-source.ts";
+import { callEngine } from "./engine.ts";
 import { isGiven, lastValue, type OptionSpec, OUTPUT_OPTIONS } from "./options.ts";
 import { runTool, ToolError, type ToolRun } from "./tool.ts";
 

@@ -47,7 +47,7 @@ export async function localNodeName(source: CibSource): Promise<string> {
   const named = process.env["OCF_RESKEY_CRM_meta_on_node"];
   if (named !== undefined && named !== "") return named;
   if (source.kind === "live") {
-    const { callEngine } = await import("../../internal/host/local-client.ts");
+    const { callEngine } = await import("./engine.ts");
     const info = await callEngine("info", {});
     if (info.ok) return info.value.nodeName;
   }

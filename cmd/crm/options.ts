@@ -1,4 +1,4 @@
-import { ExitCode } from "../../internal/base/mod.ts";
+import { ExitCode, typesetOption } from "../../internal/base/mod.ts";
 
 /** One option of a tool, as GLib's parser understands it. */
 export interface OptionSpec {
@@ -134,7 +134,11 @@ export function parseOptions(argv: string[], specs: readonly OptionSpec[]): Pars
       const taken = takeShort(word, argv[i + 1], shorts, parsed);
       if (typeof taken === "string") return { ok: false, message: taken };
       i += taken;
-    } else parsed.rest.push(word);
+    } else {
+      const message = typesetOption(word);
+      if (message !== null) return { ok: false, message };
+      parsed.rest.push(word);
+    }
   }
   return { ok: true, value: parsed };
 }

@@ -1,6 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { EXIT_TEXTS, ExitCode, PACEMAKER_VERSION } from "../../internal/base/mod.ts";
 import { Element, escapeText, type Node, Text } from "../../internal/xml/mod.ts";
+import { fileErrorText } from "../file-errors.ts";
 import { errOut, out } from "../io.ts";
 
 export type OutputFormat = "text" | "xml" | "html" | "none" | "log";
@@ -90,15 +91,16 @@ export class ToolOutput {
   finish(code: number): number {
     if (this.format === "xml") {
       this.#root.append(statusElement(code, this.#errors));
-      this.#emit(printResult(this.#root));
-    } else if (this.#htmlWriter !== null) {
+      return this.#emit(printResult(this.#root), code);
+    }
+    if (this.#htmlWriter !== null) {
       if (this.#errors.length > 0) {
         const errors = this.#errors.map((line) => new Element("li", {}, [new Text(line)]));
         this.#body.append(new Element("ul", {}, errors));
       }
-      this.#emit(this.#htmlWriter(this.#body, this.#request));
-    } else if (this.#destination !== null) this.#emit(this.#text);
-    return code;
+      return this.#emit(this.#htmlWriter(this.#body, this.#request), code);
+    }
+    return this.#destination === null ? code : this.#emit(this.#text, code);
   }
 
   /** The answer to `--version`. */
@@ -122,9 +124,15 @@ export class ToolOutput {
     return this.finish(ExitCode.OK);
   }
 
-  #emit(text: string): void {
-    if (this.#destination === null) out(text);
-    else writeFileSync(this.#destination, text);
+  #emit(text: string, code: number): number {
+    try {
+      if (this.#destination === null) out(text);
+      else writeFileSync(this.#destination, text);
+      return code;
+    } catch (error) {
+      errOut(`Could not write ${this.#destination ?? "the output"}: ${fileErrorText(error)}\n`);
+      return code === ExitCode.OK ? ExitCode.CANTCREAT : code;
+    }
   }
 }
 

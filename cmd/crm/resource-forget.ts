@@ -1,6 +1,5 @@
 import { ExitCode } from "../../internal/base/mod.ts";
 import { parseIntervalMs } from "../../internal/cib/mod.ts";
-import { callEngine } from "../../internal/host/local-client.ts";
 import {
   type Node,
   nodesByHash,
@@ -8,6 +7,7 @@ import {
   type WorkingSet,
 } from "../../internal/scheduler/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
+import { callEngine } from "./engine.ts";
 import { lastValue } from "./options.ts";
 import { notConnected, reportReplies } from "./resource-answers.ts";
 import {

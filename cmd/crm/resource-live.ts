@@ -1,7 +1,8 @@
 import { ExitCode, md5 } from "../../internal/base/mod.ts";
-import { callEngine } from "../../internal/host/local-client.ts";
 import type { LocalAnswer } from "../../internal/node/mod.ts";
 import { Element, escapeAttribute } from "../../internal/xml/mod.ts";
+import { cibPath } from "./cib-choice.ts";
+import { callEngine, NOT_CONNECTED } from "./engine.ts";
 import { lastValue } from "./options.ts";
 import { notConnected, reportReplies } from "./resource-answers.ts";
 import {
@@ -30,6 +31,8 @@ export async function fail(tool: ToolRun): Promise<number> {
   if (!resource.isPrimitive) {
     throw failure(ExitCode.USAGE, `We can only process primitive resources, not ${resource.id}`);
   }
+  // Who works on a copy does not mean the running service.
+  if (call.source.kind === "file") throw notConnected(NOT_CONNECTED);
   const answer = await callEngine("resourceFail", {
     node: node.name,
     resource: resource.unique ? resource.id : resource.xml.id,
@@ -38,7 +41,7 @@ export async function fail(tool: ToolRun): Promise<number> {
     ...(resource.provider === null ? {} : { provider: resource.provider }),
   });
   if (!answer.ok) throw notConnected(answer.error);
-  reportReplies({ tool, source: { ...call.source, kind: "live" } }, 1);
+  reportReplies(call, 1);
   return ExitCode.OK;
 }
 
@@ -50,7 +53,6 @@ export function settle(tool: ToolRun): Promise<LocalAnswer<"waitIdle">> {
 
 /** `--wait`: until the cluster has nothing left to do. */
 export async function waitIdle(tool: ToolRun): Promise<number> {
-  const { cibPath } = await import("./cib-source.ts");
   // A file does not change by waiting.
   if (cibPath() !== null) return ExitCode.OK;
   const answer = await settle(tool);

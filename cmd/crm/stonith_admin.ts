@@ -1,9 +1,9 @@
 import { ExitCode } from "../../internal/base/mod.ts";
-import { callEngine } from "../../internal/host/local-client.ts";
 import { localOffset } from "../../internal/host/time-zone.ts";
 import type { FenceHistoryEntry, LocalFailure } from "../../internal/node/mod.ts";
 import { fenceEventText, fenceEventXml, htmlPage, timeTexts } from "../../internal/status/mod.ts";
 import { Element, Text } from "../../internal/xml/mod.ts";
+import { callEngine } from "./engine.ts";
 import { cgiHead, htmlOptions } from "./html-options.ts";
 import {
   HTML_OPTIONS,

@@ -1,7 +1,8 @@
-import { accessSync, constants } from "node:fs";
+import { accessSync, constants, statSync } from "node:fs";
 import { dirname } from "node:path";
 import { ExitCode } from "../../internal/base/mod.ts";
 import { useClusterUmask } from "../../internal/host/umask.ts";
+import { fileErrorText } from "../file-errors.ts";
 import { errOut, out } from "../io.ts";
 import {
   askedGroup,
@@ -100,13 +101,19 @@ function openOutput(
   const destination = lastValue(options, "output-to") ?? null;
   if (destination !== null && destination !== "-") {
     try {
-      accessSync(dirname(destination), constants.W_OK);
-    } catch {
+      checkWritable(destination);
+    } catch (error) {
       const shown = lastValue(options, "output-as") ?? "(null)";
-      return `Error creating output format ${shown}: No such file or directory`;
+      return `Error creating output format ${shown}: ${fileErrorText(error)}`;
     }
   }
   return new ToolOutput(format as OutputFormat, destination, requestText(name, argv), htmlWriter);
+}
+
+function checkWritable(path: string): void {
+  const there = statSync(path, { throwIfNoEntry: false });
+  if (there?.isDirectory() === true) throw new Error("Is a directory");
+  accessSync(there === undefined ? dirname(path) : path, constants.W_OK);
 }
 
 /** The command line as the XML result quotes it. */

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { err, Limits, ok, type Result } from "../../internal/base/mod.ts";
-import { disk } from "../../internal/host/disk.ts";
 import type { ArchiveEntry } from "../../internal/pcs/mod.ts";
-import { fileErrorText } from "./file-errors.ts";
+import { fileErrorText } from "../file-errors.ts";
+import { readUserFile, writeUserFile } from "../user-file.ts";
 
 /** Archives as pcs makes them: tar, compressed by bzip2, both run as programs. */
 export const archive = { pack, unpack };
@@ -22,7 +22,7 @@ async function pack(
     const packed = await tar(["-cj", "-C", folder, ...names], null);
     if (!packed.ok) return packed;
     try {
-      if (path !== null) disk.writeAtomic(path, packed.value, 0o600);
+      if (path !== null) writeUserFile(path, packed.value, 0o600);
       else await Bun.write(Bun.stdout, packed.value);
       return ok(null);
     } catch (error) {
@@ -34,11 +34,10 @@ async function pack(
 async function unpack(path: string | null): Promise<Result<ArchiveEntry[], string>> {
   let bytes: Uint8Array;
   try {
-    bytes = readFileSync(path ?? "/dev/stdin");
+    bytes = readUserFile(path ?? "/dev/stdin", Limits.archiveBytes);
   } catch (error) {
     return err(path === null ? fileErrorText(error) : `'${path}': ${fileErrorText(error)}`);
   }
-  if (bytes.length > Limits.archiveBytes) return err("the archive is too big");
   return inScratch(async (folder) => {
     // Nothing leads out of the folder: tar takes no absolute names and no '..' by itself.
     const done = await tar(

@@ -1,27 +1,17 @@
-import {
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
-import { err, Limits, ok, type Result } from "../../internal/base/mod.ts";
+import { join } from "node:path";
+import { decodeText, err, Limits, ok, type Result } from "../../internal/base/mod.ts";
 import { disk } from "../../internal/host/disk.ts";
 import { Paths, rootPrefix, underRoot } from "../../internal/host/paths.ts";
-import type {
-  AgentCatalog,
-  FolderEntry,
-  Invocation,
-  PcsEnvironment,
-  TextStore,
-} from "../../internal/pcs/mod.ts";
-import { readStdin } from "../io.ts";
+import type { AgentCatalog, CibStore, Invocation, PcsEnvironment } from "../../internal/pcs/mod.ts";
+import { cibPath } from "../crm/cib-choice.ts";
+import { xmlText } from "../crm/xml-input.ts";
+import { fileErrorText } from "../file-errors.ts";
+import { readStdinBytes } from "../io.ts";
+import { fileKind, writeUserFile } from "../user-file.ts";
 import { fileCib } from "./file-cib.ts";
-import { fileErrorText } from "./file-errors.ts";
+import { attempt, listFolder, readBytes, readText, textFile } from "./files.ts";
 import { liveCib } from "./live-cib.ts";
 import { nodeAccess } from "./nodes.ts";
 import { serviceControl } from "./services.ts";
@@ -32,7 +22,7 @@ import { runTool, runToolOnCopy, simulateCib } from "./tools.ts";
 export function makeEnvironment(invocation: Invocation): PcsEnvironment {
   const { cibFile, corosyncConf } = invocation;
   return {
-    cib: cibFile === null ? liveCib() : fileCib(cibFile),
+    cib: cibStore(cibFile),
     corosyncConf:
       corosyncConf === null
         ? textFile(underRoot(Paths.corosyncConf), true)
@@ -52,11 +42,15 @@ export function makeEnvironment(invocation: Invocation): PcsEnvironment {
     fileBytes: async (path) => readBytes(path),
     systemBytes: async (path) => readBytes(underRoot(path)),
     systemFolder: async (path) => listFolder(underRoot(path)),
-    writeFile: async (path, text) => writeText(path, text),
-    writeSystemFile: async (path, text) => writeText(underRoot(path), text, 0o600),
+    xmlFile: async (path) => readText(path, xmlText),
+    fileKind,
+    writeFile: async (path, content, secretMode) =>
+      attempt(() => writeUserFile(path, content, secretMode)),
+    writeSystemFile: async (path, content, mode) =>
+      attempt(() => disk.writeAtomic(underRoot(path), content, mode)),
     uuid: () => crypto.randomUUID(),
     resolves,
-    stdin: () => readStdin(Limits.xmlBytes) ?? "",
+    stdin: () => decodeText(readStdinBytes(Limits.xmlBytes) ?? Buffer.alloc(0)),
     service: serviceState,
     serviceControl,
     removeAll: async (path) => rmSync(underRoot(path), { recursive: true, force: true }),
@@ -71,6 +65,12 @@ export function makeEnvironment(invocation: Invocation): PcsEnvironment {
     toolOnCopy: runToolOnCopy,
     simulate: simulateCib,
   };
+}
+
+function cibStore(named: string | null): CibStore {
+  if (named !== null) return fileCib(named);
+  const standIn = cibPath();
+  return standIn === null ? liveCib() : fileCib(standIn, true);
 }
 
 async function resolves(host: string): Promise<boolean> {
@@ -97,14 +97,14 @@ async function serviceState(name: string): ReturnType<PcsEnvironment["service"]>
   return { running, enabled: false, known: false };
 }
 
-async function editText(editor: string, text: string): Promise<Result<string, string>> {
+async function editText(editor: string, text: string): Promise<Result<Uint8Array, string>> {
   const folder = mkdtempSync(join(tmpdir(), "pcs-edit-"));
   const path = join(folder, "cib.pcs");
   try {
     writeFileSync(path, text, { mode: 0o600 });
     const child = Bun.spawn([editor, path], { stdio: ["inherit", "inherit", "inherit"] });
     await child.exited;
-    return ok(readFileSync(path, "utf8"));
+    return ok(readFileSync(path));
   } catch (error) {
     return err(fileErrorText(error));
   } finally {
@@ -122,66 +122,4 @@ function lazyAgents(): AgentCatalog {
     types: async (place) => (await load()).types(place),
     validate: async (name, parameters) => (await load()).validate(name, parameters),
   };
-}
-
-/** A file that is replaced as a whole: not if it has become another since it was read. */
-function textFile(path: string, live: boolean): TextStore {
-  let before: Result<string, string> | null = null;
-  return {
-    live,
-    path,
-    read: async () => {
-      before = readText(path);
-      return before;
-    },
-    write: async (text) => {
-      const { withFileLock } = await import("../../internal/host/file-lock.ts");
-      const replace = (): Result<null, string> => {
-        const now = readText(path);
-        if (before?.ok === true && (!now.ok || now.value !== before.value)) {
-          return err("another program has changed the file meanwhile: run the command again");
-        }
-        return writeText(path, text);
-      };
-      try {
-        return existsSync(dirname(path)) ? withFileLock(path, replace) : writeText(path, text);
-      } catch (error) {
-        return err(fileErrorText(error));
-      }
-    },
-  };
-}
-
-function readText(path: string): Result<string, string> {
-  try {
-    return ok(readFileSync(path, "utf8"));
-  } catch (error) {
-    return err(fileErrorText(error));
-  }
-}
-
-function readBytes(path: string): Uint8Array | null {
-  try {
-    return readFileSync(path);
-  } catch {
-    return null;
-  }
-}
-
-function listFolder(path: string): Result<FolderEntry[], string> {
-  try {
-    const entries = readdirSync(path, { withFileTypes: true }).filter((entry) => entry.isFile());
-    return ok(entries.map(({ name }) => ({ name, changedMs: statSync(join(path, name)).mtimeMs })));
-  } catch (error) {
-    return err(fileErrorText(error));
-  }
-}
-
-function writeText(path: string, text: string | Uint8Array, mode = 0o644): Result<null, string> {
-  try {
-    disk.writeAtomic(path, text, mode);
-    return ok(null);
-  } catch (error) {
-    return err(fileErrorText(error));
-  }
 }

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { err, ok, type Result } from "../../internal/base/mod.ts";
 import {
   applyCibRequest,
@@ -7,12 +7,14 @@ import {
   upgradeCib,
   validateCib,
 } from "../../internal/cib/mod.ts";
-import { disk } from "../../internal/host/disk.ts";
-import { FileLockedError, withFileLock } from "../../internal/host/file-lock.ts";
+import { FileLockedError } from "../../internal/host/file-lock.ts";
 import type { CibStore } from "../../internal/pcs/mod.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
+import { changeFile } from "../crm/cib-file.ts";
+import { xmlText } from "../crm/xml-input.ts";
+import { numberedFileError } from "../file-errors.ts";
 import { errOut } from "../io.ts";
-import { numberedFileError } from "./file-errors.ts";
+import { fileKind, readUserFile } from "../user-file.ts";
 
 /** What a file named with `-f` holds when it was not there. */
 const EMPTY_CIB =
@@ -22,56 +24,74 @@ const EMPTY_CIB =
 
 /**
  * The CIB in a file; made when there is none. A change is applied to what the file holds by then, so
- * that another's change is not lost, and replaces the file at once.
+ * that another's change is not lost. One that the environment names `standsForCluster`: it must be
+ * there, and verbs treat it as they would the cluster's.
  */
-export function fileCib(path: string): CibStore {
+export function fileCib(path: string, standsForCluster = false): CibStore {
   // An upgrade reaches the file together with the change that asked for it.
   let upgraded = false;
+  // A pipe can be read only once.
+  let last: Result<string, string> | null = null;
+  const read = (): Result<Element, string> => {
+    if (last === null || fileKind(path) !== "other") last = readText(path);
+    return last.ok ? parseCib(last.value) : last;
+  };
   return {
-    live: false,
+    live: standsForCluster,
     read: async () => {
-      touch(path);
-      return readCib(path);
+      if (!standsForCluster) touch(path);
+      return read();
     },
     write: async (before, after) => {
       const patch = diffCib(before, after, { attributeOrder: true });
       if (patch === null) return ok(null);
       patch.first("version")?.remove();
-      return locked(path, () => update(path, patch, upgraded));
+      return update(path, patch, (text) => {
+        const current = text === null ? read() : parseCib(text);
+        return upgraded ? inNewestSchema(current) : current;
+      });
     },
     upgrade: async () => {
       upgraded = true;
-      return upgradedCib(path);
+      return inNewestSchema(read());
     },
   };
 }
 
-function locked(path: string, work: () => Result<null, string>): Result<null, string> {
+function update(
+  path: string,
+  patch: Element,
+  cibOf: (text: string | null) => Result<Element, string>,
+): Result<null, string> {
+  let refusal: string | null = null;
   try {
-    // All writers meet at the file itself, whatever link led them to it.
-    return withFileLock(realpathSync(path), work);
+    changeFile(path, (text) => {
+      const current = cibOf(text);
+      const next = current.ok ? patched(current.value, patch) : current;
+      if (!next.ok) refusal = next.error;
+      return next.ok ? next.value : null;
+    });
   } catch (error) {
     if (error instanceof FileLockedError) return err(error.message);
     return err(`Cannot write cib file '${path}': '${numberedFileError(error, path)}'`);
   }
+  return refusal === null ? ok(null) : err(refusal);
 }
 
-function update(path: string, patch: Element, upgraded: boolean): Result<null, string> {
-  const current = upgraded ? upgradedCib(path) : readCib(path);
-  if (!current.ok) return current;
-  const request = { operation: "apply_patch", input: patch } as const;
-  const applied = applyCibRequest(current.value, request, {
-    validate: (cib) => (validateCib(cib) === null ? null : CibFailures.schemaValidation),
-  });
-  if (!applied.ok) {
-    return err(`Call failed: ${applied.error.message}\n`);
-  }
-  return applied.value.changed ? save(path, applied.value.cib) : ok(null);
+/** The text of the CIB with the patch; null when that changes nothing. */
+function patched(current: Element, patch: Element): Result<string | null, string> {
+  const applied = applyCibRequest(
+    current,
+    { operation: "apply_patch", input: patch },
+    {
+      validate: (cib) => (validateCib(cib) === null ? null : CibFailures.schemaValidation),
+    },
+  );
+  if (!applied.ok) return err(`Call failed: ${applied.error.message}\n`);
+  return ok(applied.value.changed ? printXml(applied.value.cib, { pretty: true }) : null);
 }
 
-/** What the file holds, in the newest schema. */
-function upgradedCib(path: string): Result<Element, string> {
-  const current = readCib(path);
+function inNewestSchema(current: Result<Element, string>): Result<Element, string> {
   if (!current.ok) return current;
   const applied = applyCibRequest(current.value, { operation: "upgrade" }, { upgrade: upgradeCib });
   return applied.ok ? ok(applied.value.cib) : err(`Call failed: ${applied.error.message}`);
@@ -80,33 +100,25 @@ function upgradedCib(path: string): Result<Element, string> {
 function touch(path: string): void {
   if (existsSync(path)) return;
   try {
-    disk.writeAtomic(path, EMPTY_CIB, 0o644);
+    changeFile(path, (text) => (text === null ? EMPTY_CIB : null), 0o666);
   } catch (error) {
     errOut(`Error: Unable to write to file: '${path}': '${numberedFileError(error, path)}'\n`);
     process.exit(1);
   }
 }
 
-function readCib(path: string): Result<Element, string> {
-  let text: string;
+function readText(path: string): Result<string, string> {
   try {
-    text = readFileSync(path, "utf8");
+    const text = xmlText(readUserFile(path));
+    return text.ok ? text : err(`Cannot read cib file '${path}': ${text.error}`);
   } catch (error) {
     return err(`Cannot read cib file '${path}': '${numberedFileError(error, path)}'`);
   }
+}
+
+function parseCib(text: string): Result<Element, string> {
   const parsed = parseXml(text, { dropText: true });
   if (!parsed.ok || parsed.value.name !== "cib") return err("unable to get cib");
   if (validateCib(parsed.value) !== null) return err("unable to get cib");
   return ok(parsed.value);
-}
-
-function save(path: string, cib: Element): Result<null, string> {
-  try {
-    // A symbolic link stays one: what it points to is replaced.
-    const file = realpathSync(path);
-    disk.writeAtomic(file, printXml(cib, { pretty: true }), statSync(file).mode & 0o777);
-    return ok(null);
-  } catch (error) {
-    return err(`Cannot write cib file '${path}': '${numberedFileError(error, path)}'`);
-  }
 }

@@ -1,8 +1,8 @@
 import { err, ok, type Result } from "../../internal/base/mod.ts";
 import { diffCib } from "../../internal/cib/mod.ts";
-import { callEngine } from "../../internal/host/local-client.ts";
 import type { CibStore } from "../../internal/pcs/mod.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
+import { callEngine } from "../crm/engine.ts";
 
 /**
  * The running cluster's CIB, through the engine of this node. Changes go there as a patch without

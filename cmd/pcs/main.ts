@@ -1,4 +1,5 @@
 import { type Output, readCommandLine, runPcs } from "../../internal/pcs/mod.ts";
+import { remoteRefusal } from "../crm/cib-choice.ts";
 import { errOut, out } from "../io.ts";
 import { makeEnvironment } from "./environment.ts";
 
@@ -15,5 +16,12 @@ export async function main(argv: string[]): Promise<number> {
   const output: Output = { out, err: errOut };
   const invocation = await readCommandLine(argv, output);
   if (typeof invocation === "number") return invocation;
+  const { cibFile, corosyncConf, line } = invocation;
+  const onCluster = cibFile === null && corosyncConf === null && line.words[1] !== "help";
+  const refusal = onCluster ? remoteRefusal() : null;
+  if (refusal !== null) {
+    errOut(`Error: ${refusal}\n`);
+    return 1;
+  }
   return runPcs(invocation, makeEnvironment(invocation), output);
 }

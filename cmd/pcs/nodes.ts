@@ -2,6 +2,7 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { underRoot } from "../../internal/host/paths.ts";
 import type { KnownHost, NodeAccess } from "../../internal/pcs/mod.ts";
+import { errOut } from "../io.ts";
 
 /** root's hosts are the machine's; others have their own, as with pcs. */
 function knownHostsFile(): string {
@@ -17,9 +18,17 @@ async function store() {
 
 /** Other nodes through their pcsd; what it takes is imported when a verb asks. */
 export function nodeAccess(timeoutMs: number): NodeAccess {
+  let warned = false;
   return {
     async known() {
-      const hosts = (await store()).hosts();
+      const file = await store();
+      if (!warned && file.isDamaged()) {
+        warned = true;
+        errOut(
+          `Warning: Unable to parse the known-hosts file '${knownHostsFile()}', it must be JSON in UTF-8\n`,
+        );
+      }
+      const hosts = file.hosts();
       return new Map(
         Object.entries(hosts).map(([name, host]): [string, KnownHost] => [
           name,

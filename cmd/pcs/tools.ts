@@ -40,7 +40,7 @@ export async function runTool(
   const self = fromSource ? [process.execPath, script] : [process.execPath];
   // What another package brings (corosync-qdevice) is run as it is.
   const env: Record<string, string | undefined> = { ...process.env };
-  if (cibFile !== null) env["CIB_file"] = cibFile;
+  if (cibFile !== null) Object.assign(env, { CIB_file: cibFile, CIB_shadow: "" });
   const child = Bun.spawn([...(ours ? self : []), ...argv], {
     env,
     stdin: new Blob([stdin]),

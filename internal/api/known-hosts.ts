@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { decodeText } from "../base/mod.ts";
 import type { Disk } from "../ports/mod.ts";
 
 const Destination = z.object({ addr: z.string(), port: z.number().int() });
@@ -37,7 +38,13 @@ export class KnownHostsStore {
   /** The file as it stands, for synchronisation; null when there is none. */
   text(): string | null {
     const bytes = this.#disk.read(this.#file);
-    return bytes === null ? null : new TextDecoder().decode(bytes);
+    const text = bytes === null ? null : decodeText(bytes);
+    return text?.ok === true ? text.value : null;
+  }
+
+  /** Whether there is a file, and it cannot be understood: no host is known then. */
+  isDamaged(): boolean {
+    return this.#parsed() === null && (this.#disk.read(this.#file)?.length ?? 0) > 0;
   }
 
   /** Adds, overwrites and removes. Throws DiskError when it cannot be kept. */
@@ -68,16 +75,20 @@ export class KnownHostsStore {
   }
 
   #load(): z.infer<typeof File> {
-    const text = this.text();
-    if (text === null) return { format_version: 1, data_version: 0, known_hosts: {} };
+    return this.#parsed() ?? { format_version: 1, data_version: 0, known_hosts: {} };
+  }
+
+  #parsed(): z.infer<typeof File> | null {
     try {
-      return File.parse(JSON.parse(text));
+      return File.parse(JSON.parse(this.text() ?? ""));
     } catch {
-      return { format_version: 1, data_version: 0, known_hosts: {} };
+      return null;
     }
   }
 
   #save(file: z.infer<typeof File>): void {
+    // Its tokens can still be picked out by hand.
+    if (this.isDamaged()) this.#disk.rename(this.#file, `${this.#file}.damaged`);
     this.#disk.writeAtomic(this.#file, `${JSON.stringify(file, null, 2)}\n`, 0o600);
   }
 }

@@ -11,5 +11,7 @@ export { PosixPattern } from "./pattern/pattern.ts";
 export * from "./printable.ts";
 export * from "./result.ts";
 export * from "./score.ts";
+export * from "./text.ts";
 export * from "./time.ts";
+export * from "./typeset-option.ts";
 export * from "./version.ts";

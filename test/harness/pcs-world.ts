@@ -266,15 +266,18 @@ function environment(changes: string[], file: boolean, withDevice: boolean): Pcs
     columns: null,
     variable: (name) => (name === "EDITOR" ? "editor" : null),
     readFile: text,
+    xmlFile: text,
+    fileKind: (path) => (path in FILES ? "regular" : "none"),
     systemFile: text,
     fileBytes: bytes,
-    systemBytes: async (path) => (await bytes(path)) ?? new Uint8Array(256),
+    systemBytes: async (path) =>
+      (await bytes(path)) ?? (path.startsWith("/etc/booth/") ? null : new Uint8Array(256)),
     systemFolder: async () => ok([{ name: "pcs-uidgid-somebody", changedMs: NOW_MS }]),
     writeFile: (path) => changed(path, ok(null)),
     writeSystemFile: (path) => changed(path, ok(null)),
     uuid: () => "00000000-0000-0000-0000-000000000000",
     resolves: async () => true,
-    stdin: () => "",
+    stdin: () => ok(""),
     service: async () => ({ running: false, enabled: true, known: true }),
     serviceControl: (verb, name) => changed(`${verb} ${name}`, done),
     removeAll: (path) => changed(`removal of ${path}`, undefined),
@@ -314,7 +317,8 @@ function environment(changes: string[], file: boolean, withDevice: boolean): Pcs
         return { ok: true, body: path.endsWith("check_host") ? JSON.stringify(services) : "" };
       },
     },
-    edit: async (_editor, before) => ok(before.replace('value="stop"', 'value="freeze"')),
+    edit: async (_editor, before) =>
+      ok(Buffer.from(before.replace('value="stop"', 'value="freeze"'))),
     ask: () => null,
     tool: async (argv, stdin) => {
       const words = argv.join(" ");

@@ -5,7 +5,9 @@ import { callEngine } from "../../../internal/host/local-client.ts";
 import { Paths, underRoot } from "../../../internal/host/paths.ts";
 import type { FenceEvent } from "../../../internal/status/mod.ts";
 import { type Element, parseXml } from "../../../internal/xml/mod.ts";
-import { cibPath, openCib } from "../cib-source.ts";
+import { cibPath } from "../cib-choice.ts";
+import { openCib } from "../cib-source.ts";
+import { refusesRemote } from "../engine.ts";
 
 /** Everything that one report is made from. */
 export interface Snapshot {
@@ -23,7 +25,7 @@ export type SnapshotResult =
 /** The cluster as it is now, from a file or from the running engine. */
 export async function takeSnapshot(): Promise<SnapshotResult> {
   if (cibPath() !== null) return fromFile();
-  if (!existsSync(underRoot(Paths.engineSocket))) {
+  if (refusesRemote() || !existsSync(underRoot(Paths.engineSocket))) {
     const message = "Connection to cluster failed: Connection refused";
     return { ok: false, message, code: ExitCode.DISCONNECT };
   }

@@ -19,6 +19,8 @@ import {
   UnknownNode,
 } from "../../../internal/status/mod.ts";
 import { type Element, printXml } from "../../../internal/xml/mod.ts";
+import { writeUserFile } from "../../user-file.ts";
+import { compressedFor } from "../compression.ts";
 import { dateContext } from "../local-time.ts";
 import { ToolError } from "../tool.ts";
 import type { Report } from "./report.ts";
@@ -133,7 +135,7 @@ function savePieces(path: string, pieces: Iterable<Uint8Array>, code: number): v
 
 export function save(path: string, text: string, code: number = ExitCode.NOSUCH): void {
   try {
-    writeFileSync(path, text);
+    writeUserFile(path, compressedFor(path, text));
   } catch {
     throw new ToolError(code, "");
   }

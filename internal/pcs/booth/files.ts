@@ -34,7 +34,7 @@ export function boothFiles(context: PcsContext, options: Options): BoothFiles {
   return { name, live: true, config: `${FOLDER}/${name}.conf`, key: `${FOLDER}/${name}.key` };
 }
 
-export function readBoothFile(
+function readBoothFile(
   context: PcsContext,
   files: BoothFiles,
   path: string,
@@ -78,7 +78,7 @@ export async function writeBoothFile(
 ): Promise<void> {
   const written = await (files.live
     ? context.env.writeSystemFile(path, content)
-    : context.env.writeFile(path, content));
+    : context.env.writeFile(path, content, path === files.key ? 0o600 : undefined));
   if (written.ok) return;
   context.report.error(`Unable to write ${role} '${path}': ${written.error}`);
   throw new LibraryError();

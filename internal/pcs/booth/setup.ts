@@ -10,7 +10,6 @@ import {
   boothConfText,
   boothFiles,
   readBoothConf,
-  readBoothFile,
   writeBoothConf,
   writeBoothFile,
 } from "./files.ts";
@@ -44,7 +43,11 @@ export async function boothSetup(...[context, argv, options]: Arguments): Promis
     ["Booth configuration", files.config],
   ] as const;
   for (const [role, path] of roles) {
-    if (options.force || !(await readBoothFile(context, files, path)).ok) continue;
+    const { env } = context;
+    const exists = files.live
+      ? (await env.systemBytes(path)) !== null
+      : env.fileKind(path) !== "none";
+    if (options.force || !exists) continue;
     const shown = files.live ? path : "None";
     failOn(context, [forceable(false, `${role} file '${shown}' already exists`)]);
   }

@@ -1,4 +1,4 @@
-import { type Element, printXml } from "../../xml/mod.ts";
+import { declaringUtf8, decodeXml, type Element, printXml } from "../../xml/mod.ts";
 import { upgradeCib } from "../cib/upgrade.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
@@ -107,10 +107,18 @@ async function push(
   against: string | null,
 ): Promise<void> {
   const text = await readNewCib(context, file, scope);
+  // Reading makes the file of `-f` where there is none.
+  if (!context.env.cib.live) await context.env.cib.read();
   if (against !== null) await pushDifference(context, file, against);
   else await pushWhole(context, text, scope);
-  context.writeError("CIB updated\n");
+  if (!context.dryRun) context.writeError("CIB updated\n");
 }
+
+const ERRNO: Record<string, number> = {
+  "No such file or directory": 2,
+  "Permission denied": 13,
+  "Is a directory": 21,
+};
 
 /** Reads the file and refuses what is no XML, with the words of the parser that pcs uses. */
 async function readNewCib(
@@ -118,10 +126,11 @@ async function readNewCib(
   file: string,
   scope: string | null,
 ): Promise<string> {
-  const text = await context.env.readFile(file);
+  const text = await context.env.xmlFile(file);
   if (!text.ok) {
-    const number = text.error === "No such file or directory" ? 2 : 13;
-    context.die(`unable to parse new cib: [Errno ${number}] ${text.error}: '${file}'`);
+    const number = ERRNO[text.error];
+    const reason = number === undefined ? text.error : `[Errno ${number}] ${text.error}`;
+    context.die(`unable to parse new cib: ${reason}: '${file}'`);
   }
   const wrong = expatError(text.value);
   if (wrong !== null) context.die(`unable to parse new cib: ${wrong}`);
@@ -149,7 +158,7 @@ const TOO_OLD = 103;
 async function pushWhole(context: PcsContext, text: string, scope: string | null): Promise<void> {
   const argv = ["cibadmin", "--replace", "--xml-pipe"];
   if (scope !== null) argv.push(`--scope=${scope}`);
-  const replaced = await context.env.tool(argv, text);
+  const replaced = await context.env.tool(argv, declaringUtf8(text));
   if (replaced.code === 0) return;
   if (replaced.code === TOO_OLD) {
     context.die(
@@ -191,8 +200,10 @@ export async function clusterEdit(
     scope = knownScope(context, value);
   }
   const before = await cibText(context, scope);
-  const edited = await context.env.edit(editor, before);
-  if (!edited.ok) context.die(`unable to open file with $EDITOR: ${editor}`);
+  const saved = await context.env.edit(editor, before);
+  if (!saved.ok) context.die(`unable to open file with $EDITOR: ${editor}`);
+  const edited = decodeXml(saved.value);
+  if (!edited.ok) context.die(`unable to parse new cib: ${edited.error}`);
   if (edited.value === before) {
     context.writeError("CIB not updated, no changes detected\n");
     return;
@@ -200,6 +211,6 @@ export async function clusterEdit(
   const wrong = expatError(edited.value);
   if (wrong !== null) context.die(`unable to parse new cib: ${wrong}`);
   await pushWhole(context, edited.value, scope);
-  context.writeError("CIB updated\n");
+  if (!context.dryRun) context.writeError("CIB updated\n");
   await context.waitForIdle(options.waitSeconds());
 }

@@ -14,7 +14,7 @@ export async function clusterReport(
   const target = argv[0];
   if (target === undefined || argv.length > 1) throw new CommandLineError();
   const archive = `${target}.tar.bz2`;
-  if ((await context.env.readFile(archive)).ok) {
+  if (context.env.fileKind(archive) !== "none") {
     if (!options.has("--overwrite") && !options.force) {
       context.die(`${archive} already exists, use --overwrite to overwrite`);
     }

@@ -193,7 +193,7 @@ async function addressTypes(
 
 async function storeNew(context: PcsContext, options: Options, text: string): Promise<void> {
   const store = context.env.corosyncConf;
-  if (!options.has("--overwrite") && (await store.read()).ok) {
+  if (!options.has("--overwrite") && context.env.fileKind(store.path) !== "none") {
     context.die(
       `Corosync configuration file '${store.path}' already exists, use --overwrite to overwrite ` +
         "existing file(s)",

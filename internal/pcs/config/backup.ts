@@ -26,7 +26,7 @@ export async function configBackup(
   const [given] = argv;
   if (argv.length > 1) throw new CommandLineError();
   const path = given === undefined || given.endsWith(SUFFIX) ? given : `${given}${SUFFIX}`;
-  if (path !== undefined && !options.force && (await context.env.fileBytes(path)) !== null) {
+  if (path !== undefined && !options.force && context.env.fileKind(path) !== "none") {
     context.die(`'${path}' already exists, use --force to overwrite`);
   }
   const packed = await context.env.archive.pack(await collect(context), path ?? null);
@@ -96,18 +96,15 @@ function checkBackup(context: PcsContext, files: ReadonlyMap<string, Uint8Array>
 
 async function putBack(context: PcsContext, files: ReadonlyMap<string, Uint8Array>): Promise<void> {
   const { env } = context;
-  const put = async (path: string, content: Uint8Array) => {
-    const written = await env.writeSystemFile(path, content);
+  const put = async (path: string, content: Uint8Array, mode?: number) => {
+    const written = await env.writeSystemFile(path, content, mode);
     if (!written.ok) context.die(`unable to restore the cluster: ${path}: ${written.error}`);
   };
   for (const { name, path } of FILES) {
     const content = files.get(name);
     if (content === undefined) continue;
-    if (name === "corosync.conf") {
-      // Everybody may read this one.
-      const written = await env.writeFile(env.corosyncConf.path, content);
-      if (!written.ok) context.die(`unable to restore the cluster: ${path}: ${written.error}`);
-    } else await put(path, content);
+    // Everybody may read corosync.conf.
+    await put(path, content, name === "corosync.conf" ? 0o644 : 0o600);
   }
   // The digest of the CIB that was there does not fit the one that is there now.
   await env.removeAll("/var/lib/pacemaker/cib/cib.xml.sig");

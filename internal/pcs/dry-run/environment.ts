@@ -78,7 +78,9 @@ export function dryRunEnvironment(env: PcsEnvironment): DryRun {
       // What asks whether to go on would do nothing by going on.
       ask: () => "yes",
       corosyncConf: dryFile(env.corosyncConf, files),
-      writeFile: store(env.readFile),
+      writeFile: store(async (path) =>
+        env.fileKind(path) === "other" ? ok("") : env.readFile(path),
+      ),
       writeSystemFile: store(env.systemFile),
       serviceControl: async (verb, name) => {
         step(`${verb} ${name} on this machine`);

@@ -94,16 +94,28 @@ export interface PcsEnvironment {
   systemBytes(path: string): Promise<Uint8Array | null>;
   /** The files in a folder of the cluster software. */
   systemFolder(path: string): Promise<Result<FolderEntry[], string>>;
-  /** Replaces a file at once, or makes it. */
-  writeFile(path: string, content: string | Uint8Array): Promise<Result<null, string>>;
-  /** The same with a file of the cluster software, by its usual absolute path. */
-  writeSystemFile(path: string, content: string | Uint8Array): Promise<Result<null, string>>;
+  /** Text of an XML document named by the user, in the encoding that it declares. */
+  xmlFile(path: string): Promise<Result<string, string>>;
+  /** What a path named by the user leads to; `other` is a pipe, a device or a folder. */
+  fileKind(path: string): "none" | "regular" | "other";
+  /** Writes through to a file named by the user; one for secrets is given `secretMode`. */
+  writeFile(
+    path: string,
+    content: string | Uint8Array,
+    secretMode?: number,
+  ): Promise<Result<null, string>>;
+  /** Replaces a file of the cluster software at once, by its usual absolute path; private by default. */
+  writeSystemFile(
+    path: string,
+    content: string | Uint8Array,
+    mode?: number,
+  ): Promise<Result<null, string>>;
   /** A new random UUID. */
   uuid(): string;
   /** Whether a host name has an address. */
   resolves(host: string): Promise<boolean>;
   /** All of standard input. */
-  stdin(): string;
+  stdin(): Result<string, string>;
   /**
    * Whether a service of the cluster runs, and whether it starts with the machine; `known` is
    * false where nothing could be asked, as on a machine without systemd.
@@ -117,7 +129,7 @@ export interface PcsEnvironment {
   /** The other nodes. */
   readonly nodes: NodeAccess;
   /** Lets the user change a text in an editor; the error is that it could not be started. */
-  edit(editor: string, text: string): Promise<Result<string, string>>;
+  edit(editor: string, text: string): Promise<Result<Uint8Array, string>>;
   /** Asks the user for a line; null when nobody answers. */
   ask(prompt: string): string | null;
   /**

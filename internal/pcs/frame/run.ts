@@ -1,3 +1,4 @@
+import { typesetOption } from "../../base/mod.ts";
 import { nouns } from "../nouns/table.ts";
 import { PcsContext } from "./context.ts";
 import type { PcsEnvironment } from "./environment.ts";
@@ -36,6 +37,13 @@ export async function readCommandLine(
     if (!(failure instanceof GetoptError)) throw failure;
     const { mainUsage } = await import("../help/main.ts");
     output.err(`Error: ${failure.message}\n${mainUsage()}`);
+    return 1;
+  }
+  const literal = argv.includes("--") ? argv.slice(argv.indexOf("--")) : [];
+  for (const word of line.words) {
+    const complaint = literal.includes(word) ? null : typesetOption(word);
+    if (complaint === null) continue;
+    output.err(`Error: ${complaint}\n`);
     return 1;
   }
   if (line.bareNegatives.length > 0) {

@@ -50,7 +50,11 @@ export async function credentials(
   options: Options,
 ): Promise<{ username: string; password: string }> {
   // As a script gives them: lines on standard input.
-  const lines = () => context.env.stdin().split(/\r?\n/);
+  const lines = (): string[] => {
+    const text = context.env.stdin();
+    if (!text.ok) context.die(`Unable to read standard input: ${text.error}`);
+    return text.value.split(/\r?\n/);
+  };
   const [asked, known] = [options.value("-u"), options.value("-p")];
   const typed = asked !== null && known !== null ? [] : lines();
   if (asked === null) context.write("Username: ");

@@ -99,6 +99,7 @@ export async function pcsIn(world: World, ...argv: string[]): Promise<Outcome> {
         return ok(null);
       },
     },
+    fileKind: () => (corosyncConf === null ? "none" : "regular"),
     resolves: async () => true,
     systemFile: async () => err("No such file or directory"),
     nodes: {},

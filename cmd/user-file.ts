@@ -1,0 +1,76 @@
+/** Files that the user names. Each may be a link, a pipe or a device, and stays what it is. */
+import {
+  closeSync,
+  constants,
+  fchmodSync,
+  fstatSync,
+  fsyncSync,
+  ftruncateSync,
+  openSync,
+  readFileSync,
+  statSync,
+  writeFileSync,
+  writeSync,
+} from "node:fs";
+import { Limits } from "../internal/base/mod.ts";
+import { readToEnd } from "./io.ts";
+
+/** What a path leads to, found out without opening it: a pipe would wait for its other end. */
+export function fileKind(path: string): "none" | "regular" | "other" {
+  try {
+    return statSync(path).isFile() ? "regular" : "other";
+  } catch {
+    return "none";
+  }
+}
+
+/** All of a file. Throws as the system does, and for one that is too large or has no end. */
+export function readUserFile(path: string, limitBytes: number = Limits.xmlBytes): Buffer {
+  const fd = openSync(path, "r");
+  try {
+    const info = fstatSync(fd);
+    const bytes =
+      info.isFile() && info.size <= limitBytes ? readFileSync(fd) : readToEnd(fd, limitBytes);
+    if (bytes === null) throw new Error(`it is larger than ${limitBytes} bytes`);
+    return bytes;
+  } finally {
+    closeSync(fd);
+  }
+}
+
+/**
+ * Writes through to what the path leads to, as a shell's `>` does; makes no folder. A file that is
+ * to hold secrets is given `secretMode` first. Throws as the system does.
+ */
+export function writeUserFile(
+  path: string,
+  content: string | Uint8Array,
+  secretMode?: number,
+): void {
+  const fd = openSync(path, constants.O_WRONLY | constants.O_CREAT, secretMode ?? 0o666);
+  try {
+    const info = fstatSync(fd);
+    if (info.isFile()) {
+      if (secretMode !== undefined) fchmodSync(fd, secretMode);
+      overwrite(fd, Buffer.from(content), info.size);
+    } else writeFileSync(fd, content);
+  } finally {
+    closeSync(fd);
+  }
+}
+
+/** What the file grows by is written first, so that a full disk leaves the old content whole. */
+function overwrite(fd: number, bytes: Buffer, oldSize: number): void {
+  const put = (from: number, to: number): void => {
+    for (let at = from; at < to; ) at += writeSync(fd, bytes, at, to - at, at);
+  };
+  try {
+    put(oldSize, bytes.length);
+  } catch (error) {
+    ftruncateSync(fd, oldSize);
+    throw error;
+  }
+  put(0, Math.min(oldSize, bytes.length));
+  ftruncateSync(fd, bytes.length);
+  fsyncSync(fd);
+}

@@ -1,0 +1,33 @@
+/** The environment says which CIB is meant, and no other is touched. */
+import { expect, setDefaultTimeout, test } from "bun:test";
+import { toolShell } from "../harness/tool-shell.ts";
+
+setDefaultTimeout(300_000);
+
+test("in the shell of crm_shadow every tool works on the copy", () => {
+  const said = toolShell(`export SHELL=/bin/bash CIB_file=cib.xml; cp cib.xml before
+    echo 'pcs resource disable a; crm_shadow -p | grep -c Stopped; cibadmin --erase --force; exit 7' | crm_shadow --create test
+    echo $?; cmp cib.xml before; grep -c primitive .cib/shadow.test
+    echo 'echo shell' | crm_shadow --batch --switch test | tail -1`);
+  expect(said).toEndWith("crm_shadow shell\n1\n7\n0\n\texport CIB_shadow=test\n");
+});
+
+test("a file on the command line comes before the shadow copy", () => {
+  const said = toolShell(`crm_shadow -b -e test >log; export CIB_shadow=test
+    pcs -f cib.xml resource ban a node1 2>log; grep -c cli-ban cib.xml`);
+  expect(said).toBe("1\n");
+});
+
+test.each([
+  ["cibadmin --erase --force", 102],
+  ["crm_resource --wait", 102],
+  ["crm_mon -1", 102],
+  ["crm_node -f -R node2", 102],
+  ["attrd_updater -n a -U b", 102],
+  ["stonith_admin -C node2", 102],
+  ["pcs resource delete a", 1],
+])("%s refuses another machine's CIB", (line, code) => {
+  const said = toolShell(`CIB_server=127.0.0.1 CIB_port=9 ${line}; echo $?`);
+  expect(said).toContain("unset CIB_server and CIB_port");
+  expect(said).toEndWith(`\n${code}\n`);
+});
