@@ -243,6 +243,7 @@ export class ActionRunner {
       timeoutMs:
         (text === null ? null : parseDurationMs(text)) ?? transition.graph.stonithTimeoutMs,
       delayMs: delay === undefined ? 0 : (parseDurationMs(delay) ?? 0),
+      byPriority: action.element.has("by-priority"),
     });
   }
 

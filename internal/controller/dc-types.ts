@@ -96,6 +96,8 @@ export type DcEffect =
       action: string;
       timeoutMs: number;
       delayMs: number;
+      /** priority-fencing-delay has one side of a split wait, this or the other. */
+      byPriority: boolean;
     }
   /** The node may go now: everything on it is stopped. */
   | { type: "shutdown"; node: string }

@@ -19,6 +19,7 @@ export {
   transientAttributesPath,
 } from "./node-state.ts";
 export { overwrittenMembers, restoredStates } from "./overwritten.ts";
+export { goesFirst } from "./split.ts";
 export { throttledLimit } from "./throttle.ts";
 export { Transition } from "./transition.ts";
 export { parseTransitionKey } from "./transition-key.ts";

@@ -50,6 +50,8 @@ export class Bench {
   readonly #waiting = new Map<string, Task[]>();
   readonly #active = new Map<string, number>();
   readonly #running = new Map<string, Task>();
+  /** The longest that a device took for work that went well. */
+  slowestMs = 0;
 
   constructor(context: Context) {
     this.#context = context;
@@ -104,9 +106,11 @@ export class Bench {
     const { device } = task;
     this.#active.set(device.id, (this.#active.get(device.id) ?? 1) - 1);
     const work = judge(task, outcome);
+    const answered = work.ok || (task.action === "status" && saysOff(work));
+    if (answered) this.slowestMs = Math.max(this.slowestMs, work.runMs);
     const leftMs = task.timeoutMs - outcome.runMs;
     // One that used up most of its time will not do better in the rest.
-    const again = !work.ok && work.status === ERROR && leftMs > task.totalMs * 0.3;
+    const again = !answered && work.status === ERROR && leftMs > task.totalMs * 0.3;
     task.triesLeft -= 1;
     if (again && task.triesLeft > 0) {
       this.#context.log(
@@ -143,6 +147,11 @@ export class Bench {
       });
     }
   }
+}
+
+/** Of action `status`: the target has no power. */
+export function saysOff(work: Work): boolean {
+  return work.status === ERROR && work.code === 2;
 }
 
 function judge(task: Task, outcome: SpawnResult): Work {

@@ -7,6 +7,8 @@ import { readWatchdog, WATCHDOG_AGENT, type WatchdogFencing } from "./watchdog.t
 /** What the fencer takes from the CIB. */
 export interface FenceConfiguration {
   devices: FenceDevice[];
+  /** Also those that are banned from this node. */
+  clusterDevices: FenceDevice[];
   levels: FenceLevel[];
   /** Null when nodes do not fence themselves. */
   watchdog: WatchdogFencing | null;
@@ -29,7 +31,7 @@ export function readConfiguration(
       name === "#uname" ? nodeName : (nodeAttributes.get(nodeName)?.get(name) ?? null),
   };
   return {
-    devices: readDevices(configuration, nodeName, input),
+    ...readDevices(configuration, nodeName, input),
     levels: readLevels(configuration),
     watchdog: readWatchdog(configuration, input, watchdogTimeoutMs),
     nodeAttributes,
@@ -52,9 +54,9 @@ function readDevices(
   configuration: Element | null,
   nodeName: string,
   input: RuleInput,
-): FenceDevice[] {
+): Pick<FenceConfiguration, "devices" | "clusterDevices"> {
   const resources = configuration?.first("resources");
-  if (resources == null) return [];
+  if (resources == null) return { devices: [], clusterDevices: [] };
   const constraints = configuration?.first("constraints") ?? null;
   const properties = unpackNvpairs(
     configuration?.first("crm_config") ?? resources,
@@ -66,19 +68,21 @@ function readDevices(
     properties.get("symmetric-cluster")?.toLowerCase() ?? "",
   );
   const devices: FenceDevice[] = [];
+  const clusterDevices: FenceDevice[] = [];
   for (const primitive of resources.descendants("primitive")) {
     if (primitive.get("class") !== "stonith") continue;
     if (effective(primitive).get("type") === WATCHDOG_AGENT) continue;
     if (isDisabled(primitive, input)) continue;
     const score = locationScore(constraints, primitive, nodeName, input, optIn);
-    if (score < 0) continue;
     const parameters = Object.fromEntries(
       unpackNvpairs(effective(primitive), "instance_attributes", input),
     );
     const agent = effective(primitive).get("type") ?? "";
-    devices.push({ id: primitive.id, agent, parameters, source: "cib" });
+    const device: FenceDevice = { id: primitive.id, agent, parameters, source: "cib" };
+    clusterDevices.push(device);
+    if (score >= 0) devices.push(device);
   }
-  return devices;
+  return { devices, clusterDevices };
 }
 
 /** A primitive made from a template has its type and parameters from there unless it says so. */

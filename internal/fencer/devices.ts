@@ -1,4 +1,4 @@
-import type { Bench, Work } from "./bench.ts";
+import { type Bench, saysOff, type Work } from "./bench.ts";
 import type { FenceConfiguration } from "./configuration.ts";
 import type { Context } from "./context.ts";
 import {
@@ -33,6 +33,7 @@ export class Devices {
   readonly #bench: Bench;
   #configuration: FenceConfiguration = {
     devices: [],
+    clusterDevices: [],
     levels: [],
     watchdog: null,
     nodeAttributes: new Map(),
@@ -174,9 +175,9 @@ export class Devices {
     }
     const check = this.#check(device);
     if (check === "status") {
-      // 0 is on and 2 is off: either way the device knows the target.
+      // On or off, the device knows the target.
       this.#bench.perform(device, "status", target, ASK_MS, (work) =>
-        done(work.ok || (work.status === 4 && work.code === 2)),
+        done(work.ok || saysOff(work)),
       );
       return;
     }

@@ -5,6 +5,7 @@ import { levelsFor, readConfiguration } from "./configuration.ts";
 import { Context } from "./context.ts";
 import { actionTimeoutMs, delays, supports } from "./device-parameters.ts";
 import { Devices } from "./devices.ts";
+import { HeadStart } from "./head-start.ts";
 import { History } from "./history.ts";
 import { Operation, type Outcome } from "./operation.ts";
 import type { Offer } from "./plan.ts";
@@ -35,6 +36,7 @@ export class Fencer {
   readonly #context: Context;
   readonly #bench: Bench;
   readonly #devices: Devices;
+  readonly #headStart: HeadStart;
   readonly #history = new History();
   /** Operations that this node leads, by id. */
   readonly #operations = new Map<string, Operation>();
@@ -48,6 +50,9 @@ export class Fencer {
     this.#context = new Context(options);
     this.#bench = new Bench(this.#context);
     this.#devices = new Devices(this.#context, this.#bench);
+    this.#headStart = new HeadStart(this.#context, this.#bench, this.#devices, (request) =>
+      this.#fence(request),
+    );
   }
 
   step(event: FencerEvent, now: Instant): FencerEffect[] {
@@ -89,7 +94,8 @@ export class Fencer {
         this.#message(event.from, event.message);
         break;
       case "fence":
-        this.#fence(event.request);
+        if (event.targetFirst === true) this.#headStart.grant(event.request);
+        else this.#fence(event.request);
         break;
       case "confirm":
         this.#confirm(event.requestId, event.target, event.client);
@@ -192,7 +198,7 @@ export class Fencer {
     this.#send({ kind: "result", record: ended });
   }
 
-  #reply(request: FenceRequest, record: FenceRecord): void {
+  #reply(request: FenceRequest, record: Omit<Outcome, "ok">): void {
     const { requestId, target, action } = request;
     const { exitStatus, status, reason, delegate } = record;
     const result: FenceResult = {
@@ -369,6 +375,8 @@ export class Fencer {
     this.#context.log(level, `${action} of ${target}${who} for ${client} ${how}`);
     const waiting = this.#waiting.get(record.id) ?? [];
     this.#waiting.delete(record.id);
+    if (record.state === "done" && action !== "on")
+      waiting.push(...this.#headStart.callOff(target));
     for (const request of waiting) this.#reply(request, record);
   }
 
@@ -377,6 +385,11 @@ export class Fencer {
   #membersChanged(names: string[]): void {
     const before = this.#members;
     this.#members = names;
+    const come = names.filter((name) => !before.includes(name));
+    for (const request of come.flatMap((name) => this.#headStart.callOff(name))) {
+      const reason = `called off, since ${request.target} is back`;
+      this.#reply(request, { exitStatus: 1, status: 1, reason, delegate: null });
+    }
     const left = before.filter((name) => !names.includes(name));
     for (const record of this.#history.pending()) {
       if (!left.includes(record.origin)) continue;
@@ -389,7 +402,7 @@ export class Fencer {
       for (const name of left) operation.left(name);
     }
     const stayed = before.filter((name) => names.includes(name)).sort();
-    if (names.some((name) => !before.includes(name)) && stayed[0] === this.#context.self) {
+    if (come.length > 0 && stayed[0] === this.#context.self) {
       this.#send({ kind: "history", records: this.#history.list(null).reverse() });
     }
   }

@@ -117,7 +117,7 @@ export class Operation {
   #choose(): void {
     this.#context.clearTimer(this.#timer("query"));
     if (this.#over || this.#plans.length > 0) return;
-    const { action, target, timeoutMs } = this.request;
+    const { action, target, timeoutMs, delayMs } = this.request;
     const watchdog = this.#watchdogMs;
     const { self } = this.#context;
     this.#plans = makePlans(action, target, this.#levels, this.#offers, self, watchdog !== null);
@@ -127,7 +127,8 @@ export class Operation {
       this.#finish({ ok: false, ...failure, reason: "", delegate: null });
       return;
     }
-    const total = Math.max(timeoutMs, totalTimeoutMs(this.#plans, watchdog ?? 0)) * 1.2 + SLACK_MS;
+    const workMs = Math.max(timeoutMs, totalTimeoutMs(this.#plans, watchdog ?? 0));
+    const total = Math.max(0, delayMs) + workMs * 1.2 + SLACK_MS;
     this.#context.setTimer(this.#timer("total"), total, () =>
       this.#finish({
         ok: false,

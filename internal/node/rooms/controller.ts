@@ -1,4 +1,9 @@
-import { type DcEffect, type DcEvent, DesignatedController } from "../../controller/mod.ts";
+import {
+  type DcEffect,
+  type DcEvent,
+  DesignatedController,
+  goesFirst,
+} from "../../controller/mod.ts";
 import { printXml } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
 
@@ -63,12 +68,15 @@ export class ControllerRoom {
   }
 
   #fence(effect: Extract<DcEffect, { type: "fence" }>): void {
-    const { effects, options } = this.#parts;
+    const { cib, effects, membership, names, options } = this.#parts;
     const { requestId, target, timeoutMs, delayMs } = effect;
     const action = effect.action === "off" || effect.action === "on" ? effect.action : "reboot";
     const client = `pacemaker-controld.${options.pid}`;
+    const { quorum } = membership;
+    const undecided = action !== "on" && !effect.byPriority && quorum !== null;
     effects.toFencer({
       type: "fence",
+      targetFirst: undecided && goesFirst(target, quorum, names.configured, cib),
       request: { requestId, target, action, timeoutMs, delayMs, toleranceMs: 0, client },
     });
   }

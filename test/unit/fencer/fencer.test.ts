@@ -113,7 +113,7 @@ class Cluster {
     }
   }
 
-  fence(node: string, part: Partial<FenceRequest> = {}): void {
+  fence(node: string, part: Partial<FenceRequest> = {}, targetFirst = false): void {
     const request: FenceRequest = {
       requestId: `r${this.replies.length}`,
       target: "n3",
@@ -124,7 +124,7 @@ class Cluster {
       client: "test.1",
       ...part,
     };
-    this.send(node, { type: "fence", request });
+    this.send(node, { type: "fence", request, targetFirst });
     this.deliver();
   }
 
@@ -617,5 +617,53 @@ describe("devices as resources", () => {
     cluster.answer(ok);
     expect(cluster.answer(ok).stdin).toContain("action=reboot");
     expect(cluster.answer(ok).stdin).toContain("action=monitor");
+  });
+});
+
+describe("a head start for the other side of a split", () => {
+  const off = { ...ok, code: 2 };
+  const of = (id: string, more = {}): string => device(id, { pcmk_host_list: "n3", ...more });
+
+  function split(devices: string): Cluster {
+    const cluster = new Cluster(cib(devices), ["n1"]);
+    cluster.fence("n1", {}, true);
+    return cluster;
+  }
+
+  test("ends when all devices say that it has no power", () => {
+    const cluster = split(of("left") + of("right"));
+    cluster.answer(off);
+    cluster.answer(ok);
+    expect(cluster.runs).toEqual([]);
+    cluster.fire(/:ask/);
+    cluster.answer(off);
+    expect(cluster.answer(off).stdin).toContain("action=status");
+    expect(cluster.answer(ok).stdin).toContain("action=reboot");
+  });
+
+  test.each([
+    [{}, 0, 20_000],
+    [{}, 12_000, 41_000],
+    [{ pcmk_reboot_timeout: "40s" }, 0, 45_000],
+    [{ power_timeout: "900" }, 0, 120_000],
+  ])("with %j and a status of %d ms it lasts %d ms", (more, runMs, lastsMs) => {
+    const cluster = split(of("board", more));
+    const began = cluster.now;
+    cluster.answer({ ...ok, runMs });
+    while (cluster.runs.length === 0) cluster.fire(/head-start:\d+$/);
+    expect(cluster.now - began).toBe(lastsMs);
+  });
+
+  test("there is none where one device has a delay", () => {
+    const cluster = split(of("board") + device("own", { pcmk_host_list: "n1", delay: "5" }));
+    expect(cluster.answer(ok).stdin).toContain("action=reboot");
+  });
+
+  test("an administrator's word ends it", () => {
+    const cluster = split(of("board"));
+    cluster.send("n1", { type: "confirm", requestId: "word", target: "n3", client: "admin" });
+    cluster.deliver();
+    expect(cluster.replies.map(({ exitStatus }) => exitStatus)).toEqual([0, 0]);
+    expect(cluster.timers.size).toBe(0);
   });
 });

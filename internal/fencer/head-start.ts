@@ -1,0 +1,135 @@
+import { parseDurationMs } from "../base/mod.ts";
+import { type Bench, saysOff } from "./bench.ts";
+import type { Context } from "./context.ts";
+import { actionTimeoutMs, delays, supports } from "./device-parameters.ts";
+import type { Devices } from "./devices.ts";
+import type { FenceDevice, FenceRequest } from "./types.ts";
+
+/** What fence agents allow a change of power by default. */
+const SHORTEST_MS = 20_000;
+const LONGEST_MS = 120_000;
+/** The two sides do not notice a split at the same moment. */
+const SKEW_MS = 5_000;
+/** Fencing is several exchanges with a device, where a monitor is one. */
+const EXCHANGES = 3;
+const ASK_AGAIN_MS = 3_000;
+
+interface Wait {
+  id: string;
+  request: FenceRequest;
+  sinceMs: number;
+}
+
+/**
+ * Holds back the fencing of a node that may be fencing this one, for longer than a device takes, so
+ * that one of the two survives. A node that has no power fences nobody and is not waited for.
+ */
+export class HeadStart {
+  readonly #context: Context;
+  readonly #bench: Bench;
+  readonly #devices: Devices;
+  readonly #fence: (request: FenceRequest) => void;
+  readonly #waits = new Set<Wait>();
+
+  constructor(
+    context: Context,
+    bench: Bench,
+    devices: Devices,
+    fence: (request: FenceRequest) => void,
+  ) {
+    this.#context = context;
+    this.#bench = bench;
+    this.#devices = devices;
+    this.#fence = fence;
+  }
+
+  grant(request: FenceRequest): void {
+    const { target, action } = request;
+    const { clusterDevices } = this.#devices.configuration;
+    if (clusterDevices.length === 0 || delaysDiffer(clusterDevices, [this.#context.self, target])) {
+      this.#fence(request);
+      return;
+    }
+    const wait = {
+      id: this.#context.newId("f:head-start:"),
+      request,
+      sinceMs: this.#context.now.monotonicMs,
+    };
+    this.#waits.add(wait);
+    this.#context.log(
+      "notice",
+      `No fencing delay decides this split, so ${target} goes first: waiting ` +
+        `${Math.round(this.#lengthMs() / 1000)}s to ${action} it, unless it has no power`,
+    );
+    this.#waitOn(wait);
+    this.#devices.find(target, action, (devices) => {
+      const { agentInfo } = this.#context.options;
+      this.#askPower(
+        wait,
+        devices.filter((device) => supports(device, "status", agentInfo(device.agent))),
+      );
+    });
+  }
+
+  /** The requests that waited for this node; they are not carried out. */
+  callOff(target: string): FenceRequest[] {
+    const waits = [...this.#waits].filter(({ request }) => request.target === target);
+    for (const wait of waits) this.#end(wait);
+    return waits.map(({ request }) => request);
+  }
+
+  #lengthMs(): number {
+    const declared = this.#devices.configuration.clusterDevices.map(declaredMs);
+    const deviceMs = Math.max(EXCHANGES * this.#bench.slowestMs, ...declared);
+    return Math.min(LONGEST_MS, Math.max(SHORTEST_MS, deviceMs + SKEW_MS));
+  }
+
+  /** The length is taken anew at its end: the device may have shown itself slower meanwhile. */
+  #waitOn(wait: Wait): void {
+    const leftMs = Math.round(wait.sinceMs + this.#lengthMs() - this.#context.now.monotonicMs);
+    if (leftMs > 0) this.#context.setTimer(wait.id, leftMs, () => this.#waitOn(wait));
+    else if (this.#end(wait)) this.#fence(wait.request);
+  }
+
+  /** All devices must say "off": a node may have two power supplies. */
+  #askPower(wait: Wait, devices: FenceDevice[], at = 0): void {
+    const device = devices[at];
+    if (device === undefined || !this.#waits.has(wait)) return;
+    this.#bench.perform(device, "status", wait.request.target, SHORTEST_MS, (work) => {
+      if (!saysOff(work)) {
+        // A slow question would be in the way of the fencing.
+        if (work.runMs > ASK_AGAIN_MS || !this.#waits.has(wait)) return;
+        this.#context.setTimer(`${wait.id}:ask`, ASK_AGAIN_MS, () => this.#askPower(wait, devices));
+      } else if (at + 1 < devices.length) this.#askPower(wait, devices, at + 1);
+      else if (this.#end(wait)) this.#fence(wait.request);
+    });
+  }
+
+  #end(wait: Wait): boolean {
+    this.#context.clearTimer(wait.id);
+    this.#context.clearTimer(`${wait.id}:ask`);
+    return this.#waits.delete(wait);
+  }
+}
+
+/** The administrator has chosen who goes first, or left it to chance. */
+function delaysDiffer(devices: FenceDevice[], nodes: string[]): boolean {
+  const all = devices.flatMap((device) =>
+    nodes.flatMap((node) => {
+      const { baseMs, maxMs } = delays(device, node);
+      const agentMs = parameterMs(device, "delay");
+      return [baseMs + agentMs, maxMs + agentMs];
+    }),
+  );
+  return new Set(all).size > 1;
+}
+
+/** How long a device's configuration says that it may take; 0 when it does not say. */
+function declaredMs(device: FenceDevice): number {
+  const agentMs = parameterMs(device, "delay") + parameterMs(device, "power_timeout");
+  return Math.max(agentMs, actionTimeoutMs(device, "reboot", 0), actionTimeoutMs(device, "off", 0));
+}
+
+function parameterMs(device: FenceDevice, name: string): number {
+  return parseDurationMs(device.parameters[name] ?? "") ?? 0;
+}

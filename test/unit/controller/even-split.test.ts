@@ -1,0 +1,90 @@
+import { expect, test } from "bun:test";
+import type { SimulatedCluster } from "../../../internal/simulator/mod.ts";
+import { fenced, machines, pairs, running, type Setting, service, settle } from "./stage.ts";
+
+const TWO: Setting = { resources: service("s"), nodes: 2, twoNode: true };
+
+/** Those that gave a device an order: a real one carries it out even when its sender dies. */
+function shooters(cluster: SimulatedCluster): string[] {
+  const lines = cluster.log.filter((line) => line.includes("wants to reboot"));
+  return [...new Set(lines.map((line) => line.trim().split(/\s+/)[1]!))];
+}
+
+function cut(cluster: SimulatedCluster, forMs = 90_000): void {
+  cluster.ring.partition([[1], [2]]);
+  cluster.run(forMs);
+}
+
+test.each([
+  ["node1", 500],
+  ["node2", 500],
+  ["node1", 15_000],
+  ["node2", 15_000],
+])("DC %s, a device that takes %d ms: one side fences", (dc, takesMs) => {
+  const cluster = machines(TWO);
+  cluster.machine(dc).powerOn();
+  cluster.run(3_000);
+  cluster.powerOn();
+  settle(cluster);
+  expect(cluster.machine(dc).node?.dcName).toBe(dc);
+  cluster.fencingMs = takesMs;
+  cut(cluster);
+  expect([shooters(cluster), cluster.world.where("s")]).toEqual([["node1"], ["node1"]]);
+});
+
+test("two against two that ignore quorum and have never met", () => {
+  const cluster = machines({
+    resources: service("s"),
+    nodes: 4,
+    properties: { "no-quorum-policy": "ignore" },
+  });
+  cluster.ring.partition([
+    [1, 4],
+    [2, 3],
+  ]);
+  cluster.powerOn();
+  cluster.run(90_000);
+  expect([shooters(cluster), fenced(cluster).sort()]).toEqual([["node1"], ["node2", "node3"]]);
+});
+
+test.each<Partial<Setting>>([
+  { device: { pcmk_delay_base: "5s" } },
+  { properties: { "priority-fencing-delay": "5s" } },
+])("%j is the same for both, and decides nothing", (more) => {
+  const cluster = running({ ...TWO, ...more });
+  cut(cluster);
+  expect(shooters(cluster)).toEqual(["node1"]);
+});
+
+test.each<[string, Partial<Setting>]>([
+  ["pcmk_delay_base", { device: { pcmk_delay_base: "node2:5s" } }],
+  [
+    "priority-fencing-delay",
+    {
+      properties: { "priority-fencing-delay": "5s" },
+      resources: service("s", [], pairs("meta_attributes", "m", { priority: "1" })),
+    },
+  ],
+])("the survivor that %s chooses stays it", (_, more) => {
+  const cluster = running({ ...TWO, ...more });
+  cut(cluster);
+  expect(fenced(cluster)).toEqual(["node1"]);
+});
+
+test("a peer that hangs is fenced after its head start", () => {
+  const cluster = running(TWO);
+  cluster.machine("node1").pause();
+  cut(cluster, 30_000);
+  expect(fenced(cluster)).toEqual(["node1"]);
+});
+
+test("a peer that is back within its head start is not fenced", () => {
+  const cluster = running(TWO);
+  cluster.fencing = "fails";
+  cut(cluster, 8_000);
+  cluster.ring.heal();
+  cluster.run(5_000);
+  cluster.fencing = "works";
+  cluster.run(60_000);
+  expect([fenced(cluster), cluster.settled()]).toEqual([[], true]);
+});
