@@ -1,6 +1,7 @@
 /** Builds dist/muster, one executable, and dist/bin with a symlink for each face. Run with Bun. */
-import { mkdirSync, renameSync, rmSync, symlinkSync } from "node:fs";
+import { mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { hideRuntimeVariables } from "./build/entry.ts";
 import { faces } from "./faces.ts";
 
 const root = resolve(import.meta.dir, "..");
@@ -10,9 +11,8 @@ mkdirSync(dist, { recursive: true });
 // Built aside and renamed: a running cluster keeps the executable that it was started with.
 const target = join(dist, "muster");
 const aside = join(dist, `.muster.${process.pid}`);
-const entrypoints = [join(root, "cmd/main.ts")];
-const worker = join(root, "cmd/engine/scheduler-worker.ts");
-if (await Bun.file(worker).exists()) entrypoints.push(worker);
+const workers = new Bun.Glob("cmd/*/*-worker.ts").scanSync({ cwd: root, absolute: true });
+const entrypoints = [join(root, "cmd/main.ts"), ...[...workers].sort()];
 const built = Bun.spawnSync(
   [
     process.execPath,
@@ -24,6 +24,10 @@ const built = Bun.spawnSync(
     "--format=esm",
     // A piece for each face: what a hot tool does not use is not even looked at.
     "--splitting",
+    // The current folder may be anybody's, and we run as root.
+    ...["bunfig", "dotenv", "tsconfig", "package-json"].map(
+      (file) => `--no-compile-autoload-${file}`,
+    ),
     ...entrypoints,
     "--outfile",
     aside,
@@ -31,6 +35,9 @@ const built = Bun.spawnSync(
   { stdout: "inherit", stderr: "inherit", cwd: dist },
 );
 if (built.exitCode !== 0) process.exit(built.exitCode);
+const executable = readFileSync(aside);
+hideRuntimeVariables(executable);
+writeFileSync(aside, executable);
 renameSync(aside, target);
 
 const bin = join(dist, "bin");

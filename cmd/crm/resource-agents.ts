@@ -1,5 +1,5 @@
 import { builtinAgents } from "../../agents/mod.ts";
-import { CRM_FEATURE_SET, ExitCode } from "../../internal/base/mod.ts";
+import { CRM_FEATURE_SET, ExitCode, unhidden } from "../../internal/base/mod.ts";
 import { baseEnvironment } from "../../internal/host/agent-environment.ts";
 import {
   findAgent,
@@ -142,7 +142,7 @@ async function runAgent(
 
 function processEnvironment(): Record<string, string> {
   const env: Record<string, string> = {};
-  for (const [name, value] of Object.entries(process.env)) {
+  for (const [name, value] of Object.entries(unhidden(process.env))) {
     if (value !== undefined) env[name] = value;
   }
   return env;

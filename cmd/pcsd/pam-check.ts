@@ -11,5 +11,7 @@ export function main(argv: string[]): number {
   const [service, user] = argv;
   const password = readStdin(INPUT_BYTES_MAX);
   if (service === undefined || user === undefined || password === null) return 2;
+  // A library that the system lacks is looked for in the current folder by the runtime.
+  process.chdir("/");
   return checkPassword(service, user, password) ? 0 : 1;
 }

@@ -1,5 +1,6 @@
 import { resolve } from "node:path";
 import { type ArgsDef, type CommandDef, runCommand } from "citty";
+import { unhidden } from "../../internal/base/mod.ts";
 import { errOut, out } from "../io.ts";
 import { cut, cutAddresses, heal } from "./cut.ts";
 import {
@@ -198,7 +199,7 @@ async function exec(argv: string[]): Promise<number> {
   }
   const sandbox = requireSandbox(where);
   const node = requireNode(sandbox, name);
-  const env = { ...process.env, ...nodeEnvironment(sandbox, node) };
+  const env = { ...unhidden(process.env), ...nodeEnvironment(sandbox, node) };
   const found = Bun.which(words[0]!, { PATH: env["PATH"]! });
   if (found === null) {
     errOut(`muster sandbox: command '${words[0]}' is not found\n`);

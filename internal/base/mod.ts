@@ -10,6 +10,7 @@ export * from "./md5.ts";
 export { PosixPattern } from "./pattern/pattern.ts";
 export * from "./printable.ts";
 export * from "./result.ts";
+export * from "./runtime-variables.ts";
 export * from "./score.ts";
 export * from "./text.ts";
 export * from "./time.ts";

@@ -1,3 +1,4 @@
+import { unhidden } from "../base/mod.ts";
 import { ownCommand, toolsFolder } from "./agents.ts";
 import { rootPrefix, underRoot } from "./paths.ts";
 import { makeOpenFolder } from "./umask.ts";
@@ -19,7 +20,7 @@ export function makeAgentFolders(): void {
  */
 export function baseEnvironment(): Record<string, string> {
   const env: Record<string, string> = {};
-  for (const [name, value] of Object.entries(process.env)) {
+  for (const [name, value] of Object.entries(unhidden(process.env))) {
     if (value !== undefined) env[name] = value;
   }
   env["PATH"] ??= "/usr/sbin:/usr/bin:/sbin:/bin";

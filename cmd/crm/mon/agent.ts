@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { exitText } from "../../../internal/base/mod.ts";
+import { exitText, unhidden } from "../../../internal/base/mod.ts";
 import type { FenceEvent } from "../../../internal/status/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
 import type { Snapshot } from "./source.ts";
@@ -68,7 +68,10 @@ export class ExternalAgent {
       CRM_notify_status: notice.status,
     };
     if (this.#recipient !== null) env["CRM_notify_recipient"] = this.#recipient;
-    const child = spawn(this.#program, [], { env: { ...process.env, ...env }, stdio: "ignore" });
+    const child = spawn(this.#program, [], {
+      env: { ...unhidden(process.env), ...env },
+      stdio: "ignore",
+    });
     // A program that cannot be started must not end the watch.
     child.on("error", () => {});
   }

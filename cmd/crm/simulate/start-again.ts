@@ -1,4 +1,5 @@
 import { statSync } from "node:fs";
+import { type Tuning, tuned } from "../../../internal/base/mod.ts";
 
 /**
  * Settings of the engine under us for a run that reads much, decides once and ends. Half of the CPU
@@ -6,25 +7,22 @@ import { statSync } from "node:fs";
  * earn its making: the last of them is left out, the one before it waits for code that is used
  * twenty times as often. Daemons, which live long, keep the defaults.
  */
-const SHORT_LIFE: Record<string, string> = {
-  BUN_JSC_useFTLJIT: "0",
-  BUN_JSC_thresholdForOptimizeAfterWarmUp: "20000",
-};
+const SHORT_LIFE: Tuning[] = ["useFTLJIT=0", "thresholdForOptimizeAfterWarmUp=20000"];
 
 /**
  * When garbage is collected. A middling input is held to a small heap, since the program itself
  * takes half of the memory that there is to stay within; a large one has room to grow first, and
  * collecting beside it would only have its work done twice.
  */
-const SMALL_HEAP: Record<string, string> = {
-  BUN_JSC_largeHeapSize: "12000000",
-  BUN_JSC_largeHeapGrowthFactor: "1.1",
-  BUN_JSC_minEdenToOldGenerationRatio: "0.2",
-};
-const LARGE_HEAP: Record<string, string> = {
-  BUN_JSC_largeHeapSize: "128000000",
-  BUN_JSC_useConcurrentGC: "0",
-};
+const SMALL_HEAP: Tuning[] = [
+  "largeHeapSize=12000000",
+  "largeHeapGrowthFactor=1.1",
+  "minEdenToOldGenerationRatio=0.2",
+];
+const LARGE_HEAP: Tuning[] = ["largeHeapSize=128000000", "useConcurrentGC=0"];
+
+/** Set in the second start, so that there is no third. */
+const AGAIN = "MUSTER_STARTED_AGAIN";
 
 /** Inputs from this size on (in bytes) get the large heap. */
 const LARGE = 4 * 1024 * 1024;
@@ -39,14 +37,18 @@ const WORTH_IT = 64 * 1024;
  */
 export function startAgainForLargeInput(argv: readonly string[]): void {
   const isCompiled = import.meta.url.includes("$bunfs");
-  if (!isCompiled || process.env["BUN_JSC_useFTLJIT"] !== undefined) return;
+  if (!isCompiled || process.env[AGAIN] !== undefined) return;
   const path = inputPath(argv);
   const size = path === null ? 0 : (statSync(path, { throwIfNoEntry: false })?.size ?? 0);
   if (size < WORTH_IT) return;
   try {
     const words = [process.argv0, ...process.argv.slice(2)];
     const heap = size < LARGE ? SMALL_HEAP : LARGE_HEAP;
-    process.execve?.(process.execPath, words, { ...SHORT_LIFE, ...heap, ...process.env });
+    process.execve?.(process.execPath, words, {
+      ...process.env,
+      ...tuned([...SHORT_LIFE, ...heap]),
+      [AGAIN]: "1",
+    });
   } catch {
     // Slower, but as right.
   }

@@ -1,0 +1,52 @@
+/** The little that the build reads of a 64-bit little-endian ELF executable; see elf(5). */
+
+const E_MACHINE = 0x12;
+const E_ENTRY = 0x18;
+const E_SHOFF = 0x28;
+const E_SHNUM = 0x3c;
+const SECTION_BYTES = 64;
+const SYMBOL_BYTES = 24;
+const SHT_DYNSYM = 11;
+
+/** Bytes of the executable: where they are in memory, and where in the file. */
+export interface Span {
+  address: number;
+  offset: number;
+  size: number;
+}
+
+const u64 = (file: Buffer, at: number): number => Number(file.readBigUInt64LE(at));
+
+export const machineOf = (file: Buffer): number => file.readUInt16LE(E_MACHINE);
+export const entryOf = (file: Buffer): number => u64(file, E_ENTRY);
+
+export function setEntry(file: Buffer, address: number): void {
+  file.writeBigUInt64LE(BigInt(address), E_ENTRY);
+}
+
+function sectionsOf(file: Buffer): (Span & { type: number; link: number })[] {
+  return Array.from({ length: file.readUInt16LE(E_SHNUM) }, (_, index) => {
+    const at = u64(file, E_SHOFF) + index * SECTION_BYTES;
+    return {
+      type: file.readUInt32LE(at + 4),
+      address: u64(file, at + 16),
+      offset: u64(file, at + 24),
+      size: u64(file, at + 32),
+      link: file.readUInt32LE(at + 40),
+    };
+  });
+}
+
+export function exportedSymbol(file: Buffer, name: string): Span | null {
+  const sections = sectionsOf(file);
+  const symbols = sections.find((section) => section.type === SHT_DYNSYM);
+  if (symbols === undefined) return null;
+  for (let at = symbols.offset; at < symbols.offset + symbols.size; at += SYMBOL_BYTES) {
+    const nameAt = sections[symbols.link]!.offset + file.readUInt32LE(at);
+    if (file.toString("latin1", nameAt, file.indexOf(0, nameAt)) !== name) continue;
+    const home = sections[file.readUInt16LE(at + 6)]!;
+    const address = u64(file, at + 8);
+    return { address, offset: address - home.address + home.offset, size: u64(file, at + 16) };
+  }
+  return null;
+}

@@ -1,0 +1,65 @@
+/**
+ * The runtime under us obeys environment variables, some of which run foreign code. The executable
+ * hides them before the runtime starts (cmd/build/entry.ts) by overwriting their first letter.
+ */
+
+/** How the names begin that the runtime and its libraries read. */
+const PREFIXES = [
+  "BUN_",
+  "NODE_",
+  "UV_",
+  "JSC_",
+  "WTF_",
+  "JavaScriptCore",
+  "WebKit",
+  "GIGACAGE_",
+  "Malloc",
+  "MIMALLOC_",
+  "mimalloc_",
+  "DYLD_",
+  "SIMDUTF_",
+  "ICU_",
+  "HYPERFINE_",
+  "GOMAXPROCS=",
+  "SSLKEYLOGFILE=",
+];
+
+/** The only settings that reach the runtime, asked for by {@link tuned}. They change speed alone. */
+const TUNINGS = [
+  "useFTLJIT=0",
+  "thresholdForOptimizeAfterWarmUp=20000",
+  "largeHeapSize=12000000",
+  "largeHeapSize=128000000",
+  "largeHeapGrowthFactor=1.1",
+  "minEdenToOldGenerationRatio=0.2",
+  "useConcurrentGC=0",
+] as const;
+
+export type Tuning = (typeof TUNINGS)[number];
+
+const HIDDEN = "%";
+const ASKED = "+UN_JSC_";
+
+/** An entry of the environment that begins so gets this first letter. */
+export function entryRules(): { begins: string; letter: string }[] {
+  return [
+    ...PREFIXES.map((begins) => ({ begins, letter: HIDDEN })),
+    ...TUNINGS.map((tuning) => ({ begins: `${ASKED}${tuning}\0`, letter: "B" })),
+  ];
+}
+
+/** Variables with which a new process of ours starts with these settings. */
+export function tuned(tunings: readonly Tuning[]): Record<string, string> {
+  return Object.fromEntries(tunings.map((tuning) => `${ASKED}${tuning}`.split("=")));
+}
+
+/** Our environment as it was given, for other people's programs: a service may need its NODE_ENV. */
+export function unhidden<T>(environment: Record<string, T>): Record<string, T> {
+  const given = (name: string): string => {
+    const prefix = PREFIXES.find((one) => `${name}=`.startsWith(HIDDEN + one.slice(1)));
+    return prefix === undefined ? name : prefix[0] + name.slice(1);
+  };
+  return Object.fromEntries(
+    Object.entries(environment).map(([name, value]) => [given(name), value]),
+  );
+}
