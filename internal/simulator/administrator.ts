@@ -1,5 +1,7 @@
 import type { LocalCommand, LocalRequest } from "../node/mod.ts";
+import { printXml } from "../xml/mod.ts";
 import type { SimulatedCluster } from "./cluster.ts";
+import type { Machine } from "./machine.ts";
 import type { SeededRandom } from "./random.ts";
 
 const RETRY_MS = 2_000;
@@ -18,6 +20,8 @@ export class Administrator {
   readonly acknowledged: string[] = [];
   /** The file that {@link pushConfiguration} pushes. */
   resourcesXml: string | null = null;
+  /** The `<configuration>` from which what was destroyed is made again; null: as it is by then. */
+  backup: string | null = null;
 
   constructor(cluster: SimulatedCluster, random: SeededRandom) {
     this.#cluster = cluster;
@@ -36,7 +40,7 @@ export class Administrator {
     const body = { operation: "modify", scope: "crm_config", input, allowCreate: true } as const;
     this.#note(machine.name, `sets ${name}`);
     machine.request("cib", body, (answer) => {
-      const { quorate } = this.#cluster.ring.view(machine.nodeId);
+      const quorate = this.#binding(machine);
       const word = answer.ok ? "acknowledged" : `refused: ${answer.error.message}`;
       this.#note(machine.name, `${name} ${word}${quorate ? "" : ", no quorum"}`);
       // A side without quorum may have to give up what it was told, as with the originals.
@@ -60,14 +64,60 @@ export class Administrator {
     this.#insist("historyDelete", { resource, node }, `refresh ${resource} on ${node}`);
   }
 
+  /** Has everything probed again, as `pcs resource refresh` does. */
+  refresh(node: string): void {
+    this.#insist("reprobe", { node }, `refresh ${node}`);
+  }
+
+  /** Deletes a resource and its constraints without stopping it first; the result makes them again. */
+  remove(resource: string): () => void {
+    const names = ["rsc", "with-rsc", "first", "then"].map((name) => `@${name}="${resource}"`);
+    const xpath = `//constraints/*[${names.join(" or ")}] | //resources/*[@id="${resource}"]`;
+    return this.#destroy({ operation: "delete_all", xpath }, `remove ${resource}`);
+  }
+
+  /** `cibadmin --erase`; the result puts back what was there. */
+  erase(): () => void {
+    this.acknowledged.length = 0;
+    return this.#destroy({ operation: "erase" }, "erase");
+  }
+
+  #destroy(body: LocalRequest<"cib">, what: string): () => void {
+    const machine = this.#pick();
+    if (machine === null) return () => {};
+    this.backup ??= printXml(machine.node!.cib.first("configuration")!);
+    const input = this.backup;
+    const restore = (): void => this.modify("configuration", input, "restore");
+    let wanted = false;
+    machine.request("cib", body, (answer) => {
+      this.#note(
+        machine.name,
+        `${what}: ${answer.ok ? "done" : `refused: ${answer.error.message}`}`,
+      );
+      if (body.operation === "erase") this.acknowledged.length = 0;
+      // An engine that stood still may carry it out after it was regretted.
+      if (wanted) restore();
+    });
+    return () => {
+      wanted = true;
+      restore();
+    };
+  }
+
+  /** Whether the node's side has the last word. Of two nodes either may have quorum alone. */
+  #binding({ nodeId }: Machine): boolean {
+    const { quorate, members } = this.#cluster.ring.view(nodeId);
+    return quorate && (members > 1 || !this.#cluster.twoNode);
+  }
+
   /** `place`: the XPath of what is written, by which {@link delete} takes it back. */
   modify(scope: string, input: string, place = `modify ${scope}`): void {
     const body = { operation: "modify", scope, input, allowCreate: true } as const;
     this.#insist("cib", body, `modify ${scope}`, place);
   }
 
-  delete(xpath: string): void {
-    this.#insist("cib", { operation: "delete", xpath }, `delete ${xpath}`, xpath);
+  delete(xpath: string, operation: "delete" | "delete_all" = "delete"): void {
+    this.#insist("cib", { operation, xpath }, `delete ${xpath}`, xpath);
   }
 
   /** A meta attribute of a resource. */
@@ -142,8 +192,7 @@ export class Administrator {
       const word = answer.ok ? "done" : `refused: ${answer.error.message}`;
       this.#note(machine.name, `${what}: ${word}`);
       // What a side without quorum was told it may have to give up when it meets the others.
-      const { quorate } = this.#cluster.ring.view(machine.nodeId);
-      if (!answer.ok || !quorate) again();
+      if (!answer.ok || !this.#binding(machine)) again();
     });
   }
 }

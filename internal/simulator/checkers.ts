@@ -1,3 +1,4 @@
+import { localTime } from "../base/mod.ts";
 import { cibVersion } from "../cib/mod.ts";
 import { schedule } from "../scheduler/mod.ts";
 import type { Element } from "../xml/mod.ts";
@@ -5,13 +6,16 @@ import type { Administrator } from "./administrator.ts";
 import type { SimulatedCluster } from "./cluster.ts";
 import { SINGLE } from "./configuration.ts";
 import { FAIL_COUNT, FailCounts } from "./fail-counts.ts";
+import { FencingWatch } from "./fencing-watch.ts";
 import { HistoryTruth } from "./history-truth.ts";
 import { HistoryWatch } from "./history-watch.ts";
 import { Limits } from "./limits.ts";
 import type { Machine } from "./machine.ts";
+import { OperationWatch } from "./operation-watch.ts";
 import { QuorumWatch } from "./quorum-watch.ts";
 import { sameText } from "./same-text.ts";
 import { type Deed, TIMED_OUT } from "./world.ts";
+import { timeZone } from "./zones.ts";
 
 /** How long two partitions that meet may both have a DC: until the members agree. */
 const TWO_DCS_MS = 5_000;
@@ -32,7 +36,8 @@ interface Seen {
  * Watches a simulated cluster from outside, by what really happens on its machines, all the time:
  * no resource active or promoted twice; nothing started elsewhere before its last node was fenced or
  * heard from; starts only where quorum allows them; one DC per partition; members that agreed hold one
- * CIB; fail counts and history do not go backwards, and history tells the truth; queues stay bounded.
+ * CIB; fail counts and history do not go backwards, and history tells the truth; queues stay bounded;
+ * only who must be is fenced; operations end by themselves.
  */
 export class Checkers {
   readonly violations: string[] = [];
@@ -48,6 +53,8 @@ export class Checkers {
   readonly #truth: HistoryTruth;
   readonly #limits: Limits;
   readonly #quorum: QuorumWatch;
+  readonly #fencing: FencingWatch;
+  readonly #operations: OperationWatch;
 
   constructor(cluster: SimulatedCluster) {
     this.#cluster = cluster;
@@ -57,6 +64,8 @@ export class Checkers {
     this.#truth = new HistoryTruth(cluster, fail);
     this.#limits = new Limits(cluster, fail);
     this.#quorum = new QuorumWatch(cluster, fail);
+    this.#fencing = new FencingWatch(cluster, fail);
+    this.#operations = new OperationWatch(cluster, fail);
     cluster.onCleanup = (resource, node) => this.#failCounts.cleared(resource, node);
     cluster.world.listeners.push((deed) => this.#deed(deed));
     cluster.onLeft = (machine) => this.#left(machine);
@@ -66,6 +75,7 @@ export class Checkers {
     const before = cluster.queue.afterEach;
     cluster.queue.afterEach = () => {
       before?.();
+      this.#fencing.look();
       if (this.#twoDcsSinceMs.size > 0 || this.#somethingChanged()) this.#look();
     };
   }
@@ -84,6 +94,7 @@ export class Checkers {
   /** What is too dear for every event, the CIBs of members that are at the same point among it. */
   lookClosely(): void {
     this.#look();
+    this.#fencing.look();
     this.#limits.look();
     const first = new Map<string, { name: string; cib: Element }>();
     for (const { name, nodeId, node } of this.#cluster.machines) {
@@ -187,6 +198,7 @@ export class Checkers {
     const versions = new Map<number, { name: string; text: string }>();
     const pairs = new Set<string>();
     this.#quorum.look();
+    this.#operations.look();
     this.#failCounts.observe();
     for (const { name, nodeId, node } of this.#cluster.machines) {
       const { side, quorate } = this.#cluster.ring.view(nodeId);
@@ -279,12 +291,20 @@ export function atRest(cluster: SimulatedCluster, admin: Administrator): string[
     }
   }
   for (const machine of cluster.machines) {
+    const entry = first!
+      .first("configuration")
+      ?.first("nodes")
+      ?.child("node", String(machine.nodeId));
+    if (entry == null) bad.push(`at rest, but ${machine.name} is not among the nodes`);
     const waiting = machine.node!.waitingChanges;
     if (waiting > 0) bad.push(`at rest, but ${waiting} changes wait on ${machine.name}`);
     const { requests } = machine.engine!.open;
     if (requests > 0) bad.push(`at rest, but ${requests} requests wait on ${machine.name}`);
   }
-  const { graph } = schedule(first!, { nowMs: cluster.queue.nowMs });
+  const { graph } = schedule(
+    first!,
+    localTime(cluster.lastDecision.clockMs, timeZone(cluster.zone)),
+  );
   if (graph.children.length > 0) bad.push("at rest, but the scheduler wants more");
   return bad;
 }

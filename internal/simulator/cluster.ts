@@ -1,16 +1,14 @@
 import type { CibCall, LocalAnswer, LocalCommand, LocalReply, LocalRequest } from "../node/mod.ts";
+import { Devices } from "./devices.ts";
 import { EventQueue } from "./event-queue.ts";
-import { type FenceRun, Machine } from "./machine.ts";
+import { Machine, type MachineContext } from "./machine.ts";
 import { SeededRandom } from "./random.ts";
 import { type Ring, SimulatedRing } from "./ring.ts";
 import { TotemRing } from "./totem-ring.ts";
 import { World } from "./world.ts";
+import { ZONES, type Zone } from "./zones.ts";
 
-/** 2026-11-23 11:00 UTC; any moment would do, but always the same. */
-const START_MS = 1_795_431_600_000;
-const FENCE_MS = 500;
-/** Longer than any timeout. */
-const HANG_MS = 3_600_000;
+export const FENCE_MS = 500;
 
 /**
  * What fencing devices do: their work; nothing, and say so; nothing, and say that they did; their
@@ -30,12 +28,17 @@ export interface ClusterOptions {
   /** The ring as it ships, packet by packet, instead of a model of what its users see. */
   packets?: boolean;
   /** Timeout of each machine's watchdog device; absent: they have none. */
-  watchdogMs?: number;
+  watchdogMs?: number | null;
+  /** The time zone of all machines, a name of {@link ZONES}; absent: UTC. */
+  zone?: string;
 }
 
 /** A whole cluster in one thread, from one seed, in simulated time. */
 export class SimulatedCluster {
-  readonly queue = new EventQueue(START_MS);
+  readonly queue: EventQueue;
+  readonly zone: Zone;
+  readonly random: SeededRandom;
+  readonly devices = new Devices(this);
   readonly world = new World();
   readonly ring: Ring;
   readonly machines: Machine[];
@@ -43,6 +46,8 @@ export class SimulatedCluster {
   readonly fenced: { atMs: number; target: string; by: string; action: string }[] = [];
   /** How often any node's scheduler has run. */
   schedulerRuns = 0;
+  /** When one last did: in truth, and by the wall clock of its machine. */
+  lastDecision = { atMs: 0, clockMs: 0 };
   fencing: FencingMode = "works";
   /** How long a fencing device takes. */
   fencingMs = FENCE_MS;
@@ -50,6 +55,10 @@ export class SimulatedCluster {
   readonly onConfirmed: ((target: string, action: string) => void)[] = [];
   /** Told when a fencing device has done its work. */
   readonly onFenced: ((target: string, by: string, action: string) => void)[] = [];
+  /** Told before a watchdog resets its machine. */
+  readonly onReset: ((machine: Machine) => void)[] = [];
+  /** Told when an engine has ended for good, as one does that hears of its own fencing. */
+  readonly onGaveUp: ((machine: Machine) => void)[] = [];
   /** Told when an engine left in order: it says that all its services are stopped. */
   onLeft: ((machine: Machine) => void) | null = null;
   /** Told when somebody has the failures of a resource on a node forgotten. */
@@ -59,32 +68,46 @@ export class SimulatedCluster {
   constructor(options: ClusterOptions) {
     this.#options = options;
     const random = new SeededRandom(options.seed);
+    this.random = random;
+    this.zone = ZONES[options.zone ?? "UTC"]!;
+    this.queue = new EventQueue(this.zone.startMs);
     const nodes = Array.from({ length: options.nodes }, (_, index) => ({
       nodeId: index + 1,
       name: `node${index + 1}`,
     }));
-    const Kind = options.packets === true ? TotemRing : SimulatedRing;
-    this.ring = new Kind(this.queue, random, nodes, "simulated", options.twoNode ?? false);
-    const context = {
-      queue: this.queue,
-      random,
-      ring: this.ring,
-      world: this.world,
-      nodes,
-      watchdogMs: options.watchdogMs ?? null,
-      reset: (machine: Machine) => this.#reset(machine),
-      left: (machine: Machine) => this.onLeft?.(machine),
-      defect: (machine: Machine, error: unknown) => this.#defect(machine, error),
-      scheduled: () => {
-        this.schedulerRuns += 1;
-      },
-      log: (who: string, kind: string, text: string) => this.note(who, kind, text),
-      fence: (by: string, run: FenceRun, done: (code: number | null) => void) =>
-        this.#fence(by, run, done),
-    };
+    const broke = (nodeId: number, error: unknown): void =>
+      this.#defect(`ring of node${nodeId}`, error);
+    this.ring =
+      options.packets === true
+        ? new TotemRing(this.queue, random, nodes, "simulated", this.twoNode, broke)
+        : new SimulatedRing(this.queue, random, nodes, "simulated", this.twoNode);
+    const context = this.#context(nodes);
     this.machines = nodes.map(
       ({ nodeId, name }) => new Machine(nodeId, name, context, options.cib),
     );
+  }
+
+  #context(nodes: MachineContext["nodes"]): MachineContext {
+    const { queue, random, ring, world, zone, watchdogMs } = this;
+    return {
+      ...{ queue, random, ring, world, zone, watchdogMs, nodes },
+      reset: (machine) => this.#reset(machine),
+      left: (machine) => this.onLeft?.(machine),
+      gaveUp: (machine) => {
+        for (const tell of this.onGaveUp) tell(machine);
+      },
+      defect: (machine, error) => this.#defect(`engine of ${machine.name}`, error),
+      scheduled: ({ clockMs }) => {
+        this.schedulerRuns += 1;
+        this.lastDecision = { atMs: queue.nowMs, clockMs };
+      },
+      log: (who, kind, text) => this.note(who, kind, text),
+      fence: (by, run, done) => this.devices.run(by, run, done),
+    };
+  }
+
+  get watchdogMs(): number | null {
+    return this.#options.watchdogMs ?? null;
   }
 
   machine(name: string): Machine {
@@ -100,7 +123,7 @@ export class SimulatedCluster {
 
   /** Milliseconds since the simulation began. */
   get elapsedMs(): number {
-    return this.queue.nowMs - START_MS;
+    return this.queue.nowMs - this.zone.startMs;
   }
 
   /** One line of the log: simulated second, who, what kind, and the text. */
@@ -148,66 +171,28 @@ export class SimulatedCluster {
     return nodes.every((node) => node.dcName === dc) && nodes.some((n) => n.dcState === "S_IDLE");
   }
 
-  #fence(by: string, run: FenceRun, done: (code: number | null) => void): void {
-    const values = new Map(
-      run.stdin.split("\n").map((line): [string, string] => {
-        const at = line.indexOf("=");
-        return [line.slice(0, at), line.slice(at + 1)];
-      }),
-    );
-    const action = values.get("action") ?? "";
-    const target = values.get("port") ?? values.get("plug") ?? values.get("nodename") ?? "";
-    const machine = this.machine(by);
-    const life = machine.lives;
-    const takesMs = this.fencing === "hangs" && acts(action) ? HANG_MS : this.fencingMs;
-    this.queue.after(Math.min(takesMs, run.timeoutMs), () => {
-      // The agent is a process of its machine: it ends with its power, and waits with it.
-      machine.whenRunning(() => {
-        if (machine.lives !== life) return;
-        done(takesMs > run.timeoutMs ? null : this.#deviceActs(action, target, by));
-      });
-    });
+  #defect(where: string, error: unknown): void {
+    const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
+    this.wrong(`${where}: ${text}`);
   }
 
-  #defect(machine: Machine, error: unknown): void {
-    const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    this.world.violations.push(`${this.queue.nowMs}: engine of ${machine.name}: ${text}`);
-    this.note(machine.name, "WRONG", text);
+  /** Something happened that must not, seen by somebody else than the checkers. */
+  wrong(text: string): void {
+    this.world.violations.push(`${(this.elapsedMs / 1000).toFixed(3)} ${text}`);
+    this.note("-", "WRONG", text);
   }
 
   /** A machine's own watchdog resets it. */
   #reset(machine: Machine): void {
     this.note(machine.name, "watchdog", "was not fed: reset");
+    for (const tell of this.onReset) tell(machine);
     machine.powerOff();
+    this.bootLater(machine);
+  }
+
+  /** A machine that was fenced or reset comes back, if such do. */
+  bootLater(machine: Machine): void {
     const { rebootMs } = this.#options;
     if (rebootMs !== null) this.queue.after(rebootMs, () => machine.powerOn());
   }
-
-  /** What a device does now, and its agent's exit code. */
-  #deviceActs(action: string, target: string, by: string): number {
-    if (!acts(action)) return 0;
-    const named = this.machines.find((each) => each.name === target);
-    if (named === undefined || this.fencing === "fails") return 1;
-    const lies = this.fencing === "lies" || this.fencing === "wrong";
-    if (lies && named.powered && action !== "on") {
-      this.world.undead.add(target);
-      this.note(by, "device", `says that it fenced ${target} (${action}), and did not`);
-    }
-    for (const tell of this.onConfirmed) tell(target, action);
-    if (this.fencing === "lies") return 0;
-    const others = this.machines.filter((each) => each !== named && each.name !== by);
-    const hit = this.fencing === "wrong" ? (others[0] ?? named) : named;
-    this.fenced.push({ atMs: this.queue.nowMs, target: hit.name, by, action });
-    if (action !== "on") hit.powerOff();
-    for (const tell of this.onFenced) tell(hit.name, by, action);
-    const { rebootMs } = this.#options;
-    if (action === "on") hit.powerOn();
-    else if (rebootMs !== null) this.queue.after(rebootMs, () => hit.powerOn());
-    return 0;
-  }
-}
-
-/** Whether a fence agent's action does something to a node. */
-function acts(action: string): boolean {
-  return action === "on" || action === "off" || action === "reboot";
 }

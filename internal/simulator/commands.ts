@@ -1,47 +1,12 @@
-import type { Administrator } from "./administrator.ts";
-import type { FencingMode, SimulatedCluster } from "./cluster.ts";
+import { ADMINISTRATION } from "./administration.ts";
+import { FENCE_MS, type FencingMode } from "./cluster.ts";
 import type { Machine } from "./machine.ts";
-import type { AgentScript } from "./world.ts";
+import { malformedRequest } from "./malformed.ts";
+import { type Command, each, machines, nothing, type Stage, setting } from "./stage.ts";
+import type { AgentScript, Deed } from "./world.ts";
 
-const FENCE_MS = 500;
-
-export interface Stage {
-  cluster: SimulatedCluster;
-  admin: Administrator;
-}
-
-/** Does what its words say; what comes back undoes it. */
-type Command = (stage: Stage, words: readonly string[]) => () => void;
-
-const nothing = (): void => {};
-
-/** Machines by name, `all` of them, the `dc`, or `holder:RESOURCE`: whoever runs it. */
-function machines({ cluster }: Stage, names: readonly string[]): Machine[] {
-  return names.flatMap((name) => {
-    if (name === "all") return [...cluster.machines];
-    if (name === "dc") return cluster.machines.filter((each) => each.node?.dcName === each.name);
-    const resource = /^holder:(.+)$/.exec(name)?.[1];
-    if (resource === undefined) return [cluster.machine(name)];
-    return cluster.world.where(resource).map((holder) => cluster.machine(holder));
-  });
-}
-
-/** A command that does one thing to each machine named. */
-function each(act: (machine: Machine) => void, undo: (machine: Machine) => void = nothing) {
-  return (stage: Stage, names: readonly string[]) => {
-    const touched = machines(stage, names);
-    for (const machine of touched) act(machine);
-    return () => {
-      for (const machine of touched) undo(machine);
-    };
-  };
-}
-
-/** The value of `NAME=number` among the words. */
-function setting(words: readonly string[], name: string): number | null {
-  const found = words.find((word) => word.startsWith(`${name}=`));
-  return found === undefined ? null : Number(found.slice(name.length + 1));
-}
+/** Even the quickest agent is still at work so long after it began. */
+const MIDST_MS = 10;
 
 function sides(stage: Stage, words: readonly string[]): number[][] {
   return words
@@ -53,11 +18,14 @@ function sides(stage: Stage, words: readonly string[]): number[][] {
 function agent({ cluster }: Stage, [key = "", ...words]: readonly string[]) {
   const rc = setting(words, "rc");
   const takesMs = setting(words, "takes");
+  const errno = words.find((word) => /^E[A-Z0-9]+$/.test(word));
   const script: AgentScript = {
     ...(rc === null ? {} : { rc }),
     ...(takesMs === null ? {} : { takesMs }),
     ...(words.includes("lies") ? { lies: true } : {}),
     ...(words.includes("flaps") ? { flaps: true } : {}),
+    ...(words.includes("babbles") ? { babbles: true } : {}),
+    ...(errno === undefined ? {} : { errno }),
   };
   cluster.world.script(key, words.includes("honest") ? null : script);
   return () => cluster.world.script(key, null);
@@ -68,6 +36,7 @@ const FENCING: readonly FencingMode[] = ["works", "fails", "lies", "wrong", "han
 function fencing({ cluster }: Stage, words: readonly string[]) {
   cluster.fencing = FENCING.find((mode) => words.includes(mode)) ?? cluster.fencing;
   cluster.fencingMs = setting(words, "takes") ?? cluster.fencingMs;
+  cluster.devices.lagMs = setting(words, "lag") ?? cluster.devices.lagMs;
   return () => {
     cluster.fencing = "works";
     cluster.fencingMs = FENCE_MS;
@@ -79,6 +48,7 @@ function disk(stage: Stage, [name = "", state]: readonly string[]) {
     for (const { disk } of machines(stage, [name])) {
       disk.slow = to === "slow";
       disk.full = to === "full";
+      disk.stalled = to === "stalled";
       if (to === "lost") disk.lose();
     }
   };
@@ -89,34 +59,52 @@ function disk(stage: Stage, [name = "", state]: readonly string[]) {
 function clock(stage: Stage, [name = "", ...words]: readonly string[]) {
   const [machine] = machines(stage, [name]);
   if (machine === undefined) return nothing;
-  machine.clockOffsetMs += setting(words, "step") ?? 0;
+  const stepMs = setting(words, "step");
+  if (stepMs !== null) machine.stepClock(stepMs);
   machine.clockRate = setting(words, "rate") ?? machine.clockRate;
   return () => {
-    machine.clockOffsetMs = 0;
+    if (stepMs !== null) machine.stepClock(-stepMs);
     machine.clockRate = 1;
   };
 }
 
-function ban({ admin }: Stage, [resource = "", node = ""]: readonly string[]) {
-  const id = `ban-${resource}-${node}`;
-  const rule = `<rsc_location id="${id}" rsc="${resource}" node="${node}" score="-INFINITY"/>`;
-  const place = `//rsc_location[@id="${id}"]`;
-  admin.modify("constraints", `<constraints>${rule}</constraints>`, place);
-  return () => admin.delete(place);
+function garbling(on: boolean): (machine: Machine) => void {
+  return ({ engine }) => {
+    if (engine !== null) engine.garbles = on;
+  };
 }
 
-function metaAttribute(
-  { admin }: Stage,
-  [resource = "", name = "", value = ""]: readonly string[],
-) {
-  const set = (to: string): void => admin.setMeta(resource, name, to);
-  set(value);
-  return () => admin.delete(`//nvpair[@id="${resource}-meta-${name}"]`);
+function malformedRequests(stage: Stage, [name = "", count]: readonly string[]): () => void {
+  const { cluster } = stage;
+  for (const machine of machines(stage, [name])) {
+    for (let left = Number(count ?? 1); left > 0 && machine.engine !== null; left--) {
+      const [command, body] = malformedRequest(cluster.random);
+      machine.request(command, body, ({ ok }) => {
+        if (ok) cluster.wrong(`${machine.name} accepts ${command} ${JSON.stringify(body)}`);
+      });
+    }
+  }
+  return nothing;
 }
 
-function property({ admin }: Stage, [name = "", value = ""]: readonly string[]) {
-  admin.setOption(name, value);
-  return () => admin.delete(`//nvpair[@id="option-${name}"]`);
+/** Another command, in the midst of the next `RESOURCE/ACTION`; `there` is that operation's node. */
+function during(stage: Stage, [key, command = "", ...words]: readonly string[]): () => void {
+  const { cluster } = stage;
+  let waiting = true;
+  let undo = nothing;
+  cluster.world.listeners.push(({ node, resource, action, rc }: Deed) => {
+    if (!waiting || rc !== null || `${resource}/${action}` !== key) return;
+    waiting = false;
+    const here = words.map((word) => (word === "there" ? node : word));
+    undo = cluster.queue.after(MIDST_MS, () => {
+      cluster.note("-", "fault", [command, ...here].join(" "));
+      undo = COMMANDS[command]!(stage, here);
+    });
+  });
+  return () => {
+    waiting = false;
+    undo();
+  };
 }
 
 /** What a script can do, by its first word; the rest of the line are its arguments. */
@@ -177,36 +165,23 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     return nothing;
   },
   fencing,
-  standby: (stage, [name = "", value]) => {
-    const [machine] = machines(stage, [name]);
-    if (machine === undefined) return nothing;
-    const { nodeId } = machine;
-    stage.admin.standby(machine.name, nodeId, value !== "off");
-    return () => stage.admin.standby(machine.name, nodeId, false);
+  "hold-engine": each(
+    (machine) => {
+      machine.engineHeld = true;
+    },
+    (machine) => {
+      machine.engineHeld = false;
+      machine.startEngine();
+    },
+  ),
+  "malformed-packets": ({ cluster }, words) => {
+    cluster.ring.garble(setting(words, "share") ?? 100);
+    return () => cluster.ring.garble(0);
   },
-  cleanup: ({ admin }, [resource = "", node = ""]) => {
-    admin.cleanup(resource, node);
-    return nothing;
-  },
-  ban,
-  meta: metaAttribute,
-  option: property,
-  "set-property": ({ admin }) => {
-    admin.setProperty();
-    return nothing;
-  },
-  "push-configuration": ({ admin }) => {
-    admin.pushConfiguration();
-    return nothing;
-  },
-  modify: ({ admin }, [scope = "", ...xml]) => {
-    admin.modify(scope, xml.join(" "));
-    return nothing;
-  },
-  delete: ({ admin }, words) => {
-    admin.delete(words.join(" "));
-    return nothing;
-  },
+  "malformed-messages": each(garbling(true), garbling(false)),
+  "malformed-requests": malformedRequests,
+  during,
+  ...ADMINISTRATION,
 };
 
 export const COMMAND_NAMES: ReadonlySet<string> = new Set(Object.keys(COMMANDS));

@@ -1,4 +1,5 @@
 import type { SeededRandom } from "./random.ts";
+import { NIGHT } from "./zones.ts";
 
 const monitor = (id: string, interval = "5s", role = ""): string =>
   `<op id="${id}-mon${role}" name="monitor" interval="${interval}"` +
@@ -21,6 +22,30 @@ export const CLONES = ["c", "p"] as const;
 /** What takes part in faults and cleanups. */
 export const RESOURCES: readonly string[] = [...SINGLE, ...CLONES];
 
+/** Runs only in some hours of the night. */
+export const NIGHTLY = "nightly";
+/** When its stop fails it is blocked, and nobody is fenced. */
+export const BLOCKING = "b";
+
+/** Services `w1`, `w2` … that all want one node: what goes into `<configuration>`. */
+export function crowd(count: number, node: string): string {
+  const services = Array.from({ length: count }, (_, index) => primitive(`w${index + 1}`, ""));
+  const place = `<rsc_location id="w0" rsc-pattern="^w[0-9]" node="${node}" score="100"/>`;
+  return `<resources>${services.join("")}</resources><constraints>${place}</constraints>`;
+}
+
+const NIGHT_RULE =
+  `<rsc_location id="loc-night" rsc="${NIGHTLY}"><rule id="day" score="-INFINITY" boolean-op="or">` +
+  [`0-${NIGHT.from - 1}`, `${NIGHT.to + 1}-23`]
+    .map(
+      (hours) =>
+        `<date_expression id="day-${hours}" operation="date_spec">` +
+        `<date_spec id="hours-${hours}" hours="${hours}"/></date_expression>`,
+    )
+    .join("") +
+  "</rule></rsc_location>";
+const BLOCK = `<op id="${BLOCKING}-stop" name="stop" interval="0s" on-fail="block"/>`;
+
 export interface Configuration {
   resources: string;
   constraints: string;
@@ -34,11 +59,13 @@ export function randomConfiguration(random: SeededRandom, nodes: string[]): Conf
   const device =
     '<primitive id="fence" class="stonith" type="fence_sim"><instance_attributes id="fence-ia">' +
     `${nvpair("fence", "pcmk_host_list", nodes.join(" "))}</instance_attributes></primitive>`;
+  // Where the device is ready on both of two nodes, neither has a start in the race.
+  const devices = nodes.length === 2 ? `<clone id="fence-clone">${device}</clone>` : device;
   const patient: Record<string, string> = sometimes()
     ? { "migration-threshold": "2", "failure-timeout": "60s" }
     : {};
   const promotable =
-    `<clone id="p-clone">${meta("p-clone", { promotable: "true", notify: "false" })}` +
+    `<clone id="p-clone">${meta("p-clone", { promotable: "true", notify: String(sometimes()) })}` +
     primitive(
       "p",
       monitor("p", "7s", "Promoted") + monitor("p", "11s", "Unpromoted"),
@@ -47,6 +74,7 @@ export function randomConfiguration(random: SeededRandom, nodes: string[]): Conf
     ) +
     "</clone>";
   const rules = [
+    NIGHT_RULE,
     '<rsc_location id="loc-p" rsc="p-clone"><rule id="loc-p-rule" role="Promoted" score="100">' +
       '<expression id="loc-p-expr" attribute="#uname" operation="defined"/></rule></rsc_location>',
   ];
@@ -70,11 +98,11 @@ export function randomConfiguration(random: SeededRandom, nodes: string[]): Conf
   const stickiness: Record<string, string> = sometimes() ? { "resource-stickiness": "100" } : {};
   return {
     resources:
-      `<resources>${device}${primitive("d1", monitor("d1"), meta("d1", stickiness))}` +
+      `<resources>${devices}${primitive("d1", monitor("d1"), meta("d1", stickiness))}` +
       `${primitive("d2", monitor("d2", "13s"))}${primitive("d3", "", meta("d3", patient))}` +
       `<group id="g">${primitive("g1", monitor("g1"))}${primitive("g2", monitor("g2", "17s"))}` +
       `</group><clone id="c-clone">${primitive("c", monitor("c", "10s"))}</clone>${promotable}` +
-      "</resources>",
+      `${primitive(NIGHTLY, "")}${primitive(BLOCKING, BLOCK)}</resources>`,
     constraints: `<constraints>${rules.join("")}</constraints>`,
     options,
   };

@@ -29,6 +29,8 @@ export class SimulatedDisk {
   #underWay: Write[] = [];
   slow = false;
   full = false;
+  /** No write ends until it is over. */
+  stalled = false;
 
   constructor(queue: EventQueue, random: SeededRandom, held: Element, empty: Element) {
     this.#queue = queue;
@@ -52,11 +54,16 @@ export class SimulatedDisk {
     const { low, high } = this.slow ? SLOW_MS : QUICK_MS;
     const write: Write = { cib, ground, cancel: () => {} };
     this.#underWay.push(write);
-    write.cancel = this.#queue.after(this.#random.between(low, high), () => {
+    const land = (): void => {
+      if (this.stalled) {
+        write.cancel = this.#queue.after(SLOW_MS.low, land);
+        return;
+      }
       this.#underWay = this.#underWay.filter((other) => other !== write);
       if (!this.full) this.#held = { cib, ground };
       done(this.full ? "No space left on device" : null);
-    });
+    };
+    write.cancel = this.#queue.after(this.#random.between(low, high), land);
   }
 
   /** What was not on it is lost, or just made it. */

@@ -1,4 +1,4 @@
-import { UTC } from "../base/mod.ts";
+import { localTime } from "../base/mod.ts";
 import { upgradeCib } from "../cib/mod.ts";
 import {
   type LocalAnswer,
@@ -12,6 +12,8 @@ import { schedule } from "../scheduler/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { HeldCib } from "./disk.ts";
 import type { Machine, MachineContext } from "./machine.ts";
+import { malformedMessage } from "./malformed.ts";
+import { timeZone } from "./zones.ts";
 
 /** Time of a scheduler run. */
 const SCHEDULE_MS = 5;
@@ -30,7 +32,15 @@ export class Engine {
   #alive = true;
   /** Not scheduled by its machine: what reaches it meanwhile, in order. */
   #paused = false;
+  /** Since when. */
+  pausedMs = 0;
   stopping = false;
+  /** Its ring has told it of quorum at some time. */
+  hadQuorum = false;
+  /** A broken copy follows each message that it sends. */
+  garbles = false;
+  /** What kills each of its agents at work, by run. */
+  readonly #kills = new Map<string, () => void>();
   #waiting: NodeEvent[] = [];
 
   constructor(
@@ -62,7 +72,7 @@ export class Engine {
       runFolder: "/run",
       operationLimit: 4,
       agentEnv: {},
-      timeZone: UTC,
+      timeZone: timeZone(context.zone),
       random: () => random.uint32(),
       uuid: () => random.uuid(),
       fenceAgentInfo: () => null,
@@ -85,7 +95,10 @@ export class Engine {
   join(): void {
     this.step({ type: "start" });
     const { ring } = this.#context;
-    ring.join(this.#machine.nodeId, this.#pid, (event) => this.step({ type: "ring", event }));
+    ring.join(this.#machine.nodeId, this.#pid, (event) => {
+      if (event.type === "quorum" && event.quorum.quorate) this.hadQuorum = true;
+      this.step({ type: "ring", event });
+    });
   }
 
   stop(): void {
@@ -94,6 +107,7 @@ export class Engine {
   }
 
   pause(): void {
+    if (!this.#paused) this.pausedMs = this.#context.queue.nowMs;
     this.#paused = true;
   }
 
@@ -136,10 +150,9 @@ export class Engine {
   }
 
   #do(effect: NodeEffect): void {
-    const { ring } = this.#context;
     switch (effect.type) {
       case "multicast":
-        ring.multicast({ nodeId: this.#machine.nodeId, pid: this.#pid }, effect.payload);
+        this.#multicast(effect.payload);
         return;
       case "answer":
         this.#answers.get(effect.id)?.(effect.answer);
@@ -170,8 +183,10 @@ export class Engine {
       case "watchdog":
         this.#machine.watchdog(effect.order);
         return;
-      case "watch-line":
       case "kill":
+        this.#kills.get(effect.run)?.();
+        return;
+      case "watch-line":
       case "remote-connect":
       case "remote-send":
       case "remote-close":
@@ -179,6 +194,13 @@ export class Engine {
       case "run-alert":
         return;
     }
+  }
+
+  #multicast(payload: Uint8Array): void {
+    const { ring, random } = this.#context;
+    const from = { nodeId: this.#machine.nodeId, pid: this.#pid };
+    ring.multicast(from, payload);
+    if (this.garbles) ring.multicast(from, malformedMessage(payload, random));
   }
 
   #persist(sequence: number, { cib, ground }: HeldCib): void {
@@ -190,7 +212,7 @@ export class Engine {
 
   /** The scheduler is pure, so it may run at once; its result is there when its thread is done. */
   #schedule(run: number, cib: Element): void {
-    this.#context.scheduled();
+    this.#context.scheduled(this.#machine);
     const graph = this.#graphOf(cib);
     const error = graph === null ? "the scheduler failed" : null;
     this.#context.queue.after(SCHEDULE_MS, () =>
@@ -202,7 +224,8 @@ export class Engine {
     try {
       const upgraded = upgradeCib(cib);
       if (!upgraded.ok) throw new Error(upgraded.error.message);
-      return schedule(upgraded.value, { nowMs: this.#machine.clockMs, forController: true }).graph;
+      const now = localTime(this.#machine.clockMs, timeZone(this.#context.zone));
+      return schedule(upgraded.value, { ...now, forController: true }).graph;
     } catch (error) {
       this.#context.defect(this.#machine, error);
       return null;
@@ -213,9 +236,11 @@ export class Engine {
     const { queue, world } = this.#context;
     const { name } = this.#machine;
     if (effect.type === "run-fence") {
+      const begunMs = queue.nowMs;
       this.#context.fence(name, effect, (code) => {
+        const runMs = Math.round(queue.nowMs - begunMs);
         const outcome = code === null ? "timeout" : "exited";
-        const done = { outcome, code: code ?? 0, stdout: "", stderr: "", runMs: 10 } as const;
+        const done = { outcome, code: code ?? 0, stdout: "", stderr: "", runMs } as const;
         this.step({ type: "run-done", run: effect.run, outcome: done });
       });
       return;
@@ -224,6 +249,7 @@ export class Engine {
     const { agents } = this.#machine;
     const cancel = queue.after(takes, () => {
       agents.delete(cancel);
+      this.#kills.delete(effect.run);
       // The agent is a process of the machine: it ends its work although its engine died.
       this.#machine.whenRunning(() => {
         const outcome = world.finish(name, effect, queue.nowMs);
@@ -231,5 +257,12 @@ export class Engine {
       });
     });
     agents.add(cancel);
+    this.#kills.set(effect.run, () => {
+      cancel();
+      agents.delete(cancel);
+      this.#kills.delete(effect.run);
+      const outcome = world.interrupt(name, effect, queue.nowMs);
+      queue.after(1, () => this.step({ type: "run-done", run: effect.run, outcome }));
+    });
   }
 }

@@ -115,7 +115,9 @@ export class FailCounts {
   #mayClear(node: string, resource: string, cib: Element): boolean {
     const until = this.#cleared.get(`${node}/${resource}`) ?? 0;
     if (until >= this.#cluster.elapsedMs) return true;
-    const configured = cib.first("configuration")?.byId(resource)?.descendants("nvpair") ?? [];
+    const configured = cib.first("configuration")?.byId(resource)?.descendants("nvpair");
+    // The failures of a resource that was deleted go with it.
+    if (configured === undefined) return true;
     return configured.some((pair) => pair.get("name") === "failure-timeout");
   }
 

@@ -1,24 +1,16 @@
 import { RESOURCES } from "./configuration.ts";
 import type { SeededRandom } from "./random.ts";
 import type { Step } from "./script.ts";
+import { type Drawn, type Fault, TROUBLES } from "./troubles.ts";
 
-/** What a fault does and for how long, in the language of scripts. */
-type Drawn = [words: string, forMs: number | null];
-
-export interface Fault {
-  name: string;
+/** A fault of one step. */
+interface Simple extends Omit<Fault, "draw"> {
   draw(random: SeededRandom, nodes: string[]): Drawn;
-  /** Needs a ring whose packets are simulated. */
-  packets?: boolean;
-}
-
-function pick<T>(random: SeededRandom, list: readonly T[]): T {
-  return list[random.between(0, list.length - 1)]!;
 }
 
 /** Now and then not a node by name, but whichever is DC. */
 function anyone(random: SeededRandom, nodes: string[]): string {
-  return random.between(0, 4) === 0 ? "dc" : pick(random, nodes);
+  return random.between(0, 4) === 0 ? "dc" : random.pick(nodes);
 }
 
 function on(words: string, low: number, high: number) {
@@ -29,8 +21,8 @@ function on(words: string, low: number, high: number) {
 }
 
 function agent(random: SeededRandom, nodes: string[], actions: string[], how: string): Drawn {
-  const node = random.between(0, 1) === 0 ? "*" : pick(random, nodes);
-  const key = `${node}/${pick(random, RESOURCES)}/${pick(random, actions)}`;
+  const node = random.between(0, 1) === 0 ? "*" : random.pick(nodes);
+  const key = `${node}/${random.pick(RESOURCES)}/${random.pick(actions)}`;
   return [`agent ${key} ${how}`, random.between(1_000, 30_000)];
 }
 
@@ -44,8 +36,7 @@ function cut(random: SeededRandom, nodes: string[]): Drawn {
 
 const ALL = ["start", "stop", "monitor", "promote", "demote"];
 
-/** Every kind of fault; what one breaks is mended after a while. */
-export const FAULTS: readonly Fault[] = [
+const SIMPLE: readonly Simple[] = [
   { name: "engine-dies", draw: on("kill-engine", 50, 9_000) },
   { name: "power-loss", draw: on("power-off", 500, 15_000) },
   { name: "power-loss-of-all", draw: (r) => ["power-off all", r.between(500, 15_000)] },
@@ -56,18 +47,18 @@ export const FAULTS: readonly Fault[] = [
   {
     name: "clock-steps",
     draw: (r, nodes) => [
-      `clock ${pick(r, nodes)} step=${r.between(-120_000, 120_000)}`,
+      `clock ${r.pick(nodes)} step=${r.between(-120_000, 120_000)}`,
       r.between(5_000, 60_000),
     ],
   },
   {
     name: "clock-skew",
     draw: (r, nodes) => [
-      `clock ${pick(r, nodes)} rate=${(0.9 + r.between(0, 20) / 100).toFixed(2)}`,
+      `clock ${r.pick(nodes)} rate=${(0.9 + r.between(0, 20) / 100).toFixed(2)}`,
       r.between(5_000, 60_000),
     ],
   },
-  { name: "resource-dies", draw: (r) => [`kill-resource ${pick(r, RESOURCES)}`, null] },
+  { name: "resource-dies", draw: (r) => [`kill-resource ${r.pick(RESOURCES)}`, null] },
   { name: "slow-agent", draw: (r, n) => agent(r, n, ALL, `takes=${r.between(10, 15_000)}`) },
   { name: "failing-agent", draw: (r, n) => agent(r, n, ALL, "rc=1") },
   { name: "hanging-agent", draw: (r, n) => agent(r, n, ALL, "takes=3600000") },
@@ -86,21 +77,21 @@ export const FAULTS: readonly Fault[] = [
   { name: "standby", draw: on("standby", 1_000, 30_000) },
   {
     name: "cleanup",
-    draw: (r, nodes) => [`cleanup ${pick(r, RESOURCES)} ${pick(r, nodes)}`, null],
+    draw: (r, nodes) => [`cleanup ${r.pick(RESOURCES)} ${r.pick(nodes)}`, null],
   },
   { name: "configuration-change", draw: () => ["set-property", null] },
   { name: "configuration-push", draw: () => ["push-configuration", null] },
   {
     name: "ban",
     draw: (r, nodes) => [
-      `ban ${pick(r, RESOURCES.slice(0, 3))} ${pick(r, nodes)}`,
+      `ban ${r.pick(RESOURCES.slice(0, 3))} ${r.pick(nodes)}`,
       r.between(5_000, 30_000),
     ],
   },
   {
     name: "resource-disabled",
     draw: (r) => [
-      `meta ${pick(r, ["d1", "d2", "d3"])} target-role Stopped`,
+      `meta ${r.pick(["d1", "d2", "d3"])} target-role Stopped`,
       r.between(2_000, 30_000),
     ],
   },
@@ -108,11 +99,27 @@ export const FAULTS: readonly Fault[] = [
     name: "maintenance",
     draw: (r) => ["option maintenance-mode true", r.between(2_000, 20_000)],
   },
-  { name: "slow-disk", draw: (r, n) => [`disk ${pick(r, n)} slow`, r.between(1_000, 30_000)] },
-  { name: "full-disk", draw: (r, n) => [`disk ${pick(r, n)} full`, r.between(1_000, 30_000)] },
+  { name: "slow-disk", draw: (r, n) => [`disk ${r.pick(n)} slow`, r.between(1_000, 30_000)] },
+  { name: "full-disk", draw: (r, n) => [`disk ${r.pick(n)} full`, r.between(1_000, 30_000)] },
   {
     name: "dc-dies",
-    draw: (r) => [pick(r, ["power-off dc", "kill-engine dc"]), r.between(500, 15_000)],
+    draw: (r) => [r.pick(["power-off dc", "kill-engine dc"]), r.between(500, 15_000)],
+  },
+  {
+    name: "clock-leaps",
+    draw: (r, n) => [
+      `clock ${anyone(r, n)} step=${r.between(-30, 30) * 3_600_000}`,
+      r.between(5_000, 200_000),
+    ],
+  },
+  { name: "erase", draw: (r) => ["erase", r.between(1_000, 30_000)] },
+  { name: "stop-all", draw: (r) => ["stop-cluster all", r.between(3_000, 40_000)] },
+  { name: "living-node-confirmed", draw: on("confirm", 10_000, 40_000) },
+  { name: "malformed-requests", draw: (r, n) => [`malformed-requests ${anyone(r, n)} 20`, null] },
+  {
+    name: "malformed-packets",
+    packets: true,
+    draw: (r) => [`malformed-packets share=${r.between(1, 50)}`, r.between(1_000, 20_000)],
   },
   {
     name: "bad-network",
@@ -125,9 +132,30 @@ export const FAULTS: readonly Fault[] = [
   {
     name: "one-way-cut",
     packets: true,
-    draw: (r, nodes) => [`cut-one-way ${pick(r, nodes)} ${pick(r, nodes)}`, r.between(500, 20_000)],
+    draw: (r, nodes) => [`cut-one-way ${r.pick(nodes)} ${r.pick(nodes)}`, r.between(500, 20_000)],
   },
 ];
+
+/** Every kind of fault; what one breaks is mended after a while. */
+export const FAULTS: readonly Fault[] = [
+  ...SIMPLE.map((fault): Fault => ({ ...fault, draw: (r, nodes) => [fault.draw(r, nodes)] })),
+  ...TROUBLES,
+];
+
+/** Kinds that find faults which are known and not yet mended: they strike only when asked for by name. */
+const ON_REQUEST = new Set([
+  "long-queue",
+  "late-engine",
+  "unstartable-agent",
+  "babbling-agent",
+  "worst-moment",
+  "fenced-by-hand",
+  "malformed-messages",
+  "malformed-requests",
+  "malformed-packets",
+  "erase",
+  "living-node-confirmed",
+]);
 
 export interface Pace {
   low: number;
@@ -148,10 +176,7 @@ export const PACES: readonly Pace[] = [
 ];
 
 export function drawPace(random: SeededRandom): Pace {
-  return pick(
-    random,
-    PACES.flatMap((pace) => Array.from({ length: pace.share }, () => pace)),
-  );
+  return random.pick(PACES.flatMap((pace) => Array.from({ length: pace.share }, () => pace)));
 }
 
 /**
@@ -172,16 +197,19 @@ export function drawFaults(
   const { low, high } = options.pace;
   const { packets, only } = options;
   const kinds = FAULTS.filter(
-    (fault) => (packets || fault.packets !== true) && (only?.includes(fault.name) ?? true),
+    (fault) =>
+      (packets || fault.packets !== true) &&
+      (only?.includes(fault.name) ?? !ON_REQUEST.has(fault.name)),
   );
   if (kinds.length === 0) throw new Error(`no such kind of fault: ${only?.join(", ")}`);
   const steps: Step[] = [];
   let atMs = options.fromMs;
   for (let left = options.count; left > 0; left--) {
-    const [words, forMs] = pick(random, kinds).draw(random, nodes);
-    steps.push({ atMs, words: words.split(" "), forMs });
+    for (const [words, forMs, afterMs = 0] of random.pick(kinds).draw(random, nodes)) {
+      steps.push({ atMs: atMs + afterMs, words: words.split(" "), forMs });
+    }
     // Every fourth comes in the midst of what the one before has brought about.
     atMs += random.between(0, 3) === 0 ? random.between(1, 500) : random.between(low, high);
   }
-  return steps;
+  return steps.sort((a, b) => a.atMs - b.atMs);
 }

@@ -7,6 +7,7 @@ import type { EventQueue } from "./event-queue.ts";
 import type { SeededRandom } from "./random.ts";
 import type { Ring } from "./ring.ts";
 import type { World } from "./world.ts";
+import type { Zone } from "./zones.ts";
 
 const EMPTY_CIB =
   '<cib crm_feature_set="3.20.0" validate-with="pacemaker-4.0" epoch="0" num_updates="0" ' +
@@ -15,23 +16,27 @@ const EMPTY_CIB =
 
 /** How long a supervisor takes to start an engine that exited. */
 const RESPAWN_MS = 200;
+const NOTICE_MS = 2_000;
 
 export interface MachineContext {
   queue: EventQueue;
   random: SeededRandom;
   ring: Ring;
   world: World;
+  zone: Zone;
   nodes: { nodeId: number; name: string }[];
   /** Timeout of each machine's watchdog device; null when they have none. */
   watchdogMs: number | null;
   /** A machine's watchdog device was not fed in time and resets it. */
   reset(machine: Machine): void;
-  /** Some node's scheduler runs. */
-  scheduled(): void;
+  /** A machine's scheduler runs. */
+  scheduled(machine: Machine): void;
   /** Our code threw an error in a machine's engine. */
   defect(machine: Machine, error: unknown): void;
   /** A machine's engine left in order. */
   left(machine: Machine): void;
+  /** A machine's engine ended, and is not started again. */
+  gaveUp(machine: Machine): void;
   /** A line of the log: who says it, of what kind, and what. */
   log(who: string, kind: string, text: string): void;
   /** A fence agent runs on some node; calls back with its exit code, null when it was timed out. */
@@ -50,10 +55,18 @@ export class Machine {
   readonly disk: SimulatedDisk;
   #context: MachineContext;
   #pid = 1000;
+  #bootMs = 0;
   #engine: Engine | null = null;
   /** Agents at work: processes of the machine, which outlive the engine that started them. */
   readonly agents = new Set<() => void>();
   powered = false;
+  ringRuns = false;
+  /** Nobody starts its engine for now: after a boot it is in the ring without one. */
+  engineHeld = false;
+  /** When power was last lost. */
+  offMs = 0;
+  /** When its engine ended without having left in order; null when one runs, or none has since. */
+  diedMs: number | null = null;
   /** How often power was lost. */
   lives = 0;
   /** How often its engine ended by itself. */
@@ -77,6 +90,8 @@ export class Machine {
     this.nodeId = nodeId;
     this.name = name;
     this.#context = context;
+    const { queue, zone } = context;
+    if (zone.changeMs !== null) queue.after(zone.changeMs - queue.nowMs, () => this.stepClock(0));
   }
 
   get node(): Node | null {
@@ -97,14 +112,32 @@ export class Machine {
   }
 
   get now(): Instant {
-    return { monotonicMs: Math.round(this.#context.queue.nowMs), wallMs: this.clockMs };
+    return {
+      monotonicMs: Math.round(this.#context.queue.nowMs - this.#bootMs),
+      wallMs: this.clockMs,
+    };
+  }
+
+  /** Its local time jumps, which the engine's host notices a little later. */
+  stepClock(byMs: number): void {
+    this.clockOffsetMs += byMs;
+    const engine = this.#engine;
+    this.#context.queue.after(NOTICE_MS, () => engine?.step({ type: "clock-stepped" }));
   }
 
   powerOn(): void {
     if (this.powered) return;
     this.powered = true;
-    this.#context.ring.powerOn(this.nodeId);
+    this.#bootMs = this.#context.queue.nowMs;
     this.startEngine();
+  }
+
+  /** The ring's process ends, and the engine cannot go on without it. Services run on. */
+  stopRing(): void {
+    if (!this.ringRuns) return;
+    this.ringRuns = false;
+    this.#stopEngine();
+    this.#context.ring.powerOff(this.nodeId);
   }
 
   /** Power is lost: processes are gone, what was not on disk is lost. */
@@ -113,6 +146,8 @@ export class Machine {
     this.powered = false;
     this.#cancelWatchdog();
     this.lives += 1;
+    this.offMs = this.#context.queue.nowMs;
+    this.diedMs = null;
     this.#running = false;
     this.#paused = null;
     this.#stopEngine();
@@ -120,7 +155,7 @@ export class Machine {
     this.agents.clear();
     this.disk.powerOff();
     this.#context.world.powerOff(this.name);
-    this.#context.ring.powerOff(this.nodeId);
+    this.stopRing();
   }
 
   /** The device counts by itself, whether or not the machine runs. */
@@ -157,6 +192,11 @@ export class Machine {
 
   startEngine(): void {
     if (!this.powered || this.#engine !== null || this.paused) return;
+    // The engine's unit requires the ring's.
+    if (!this.ringRuns) this.#context.ring.powerOn(this.nodeId);
+    this.ringRuns = true;
+    if (this.engineHeld) return;
+    this.diedMs = null;
     // As the engine's host does: what the last engine left at work is ended before anything else.
     for (const cancel of this.agents) cancel();
     this.agents.clear();
@@ -210,6 +250,7 @@ export class Machine {
     this.#context.log(this.name, "exit", `engine exits with ${code}`);
     this.#stopEngine();
     this.#context.ring.leave(this.nodeId, "leave");
+    if (code === ExitCode.FATAL) this.#context.gaveUp(this);
     // As the packaged unit has it: started again after a failure, but not when it was fenced.
     const failed = code !== ExitCode.OK && code !== ExitCode.FATAL;
     if (failed || this.#again) this.respawn();
@@ -222,6 +263,7 @@ export class Machine {
   }
 
   #stopEngine(): void {
+    if (this.#running) this.diedMs ??= this.#context.queue.nowMs;
     this.#engine?.stop();
     this.#engine = null;
   }

@@ -1,5 +1,6 @@
-import { COMMANDS, type Stage } from "./commands.ts";
+import { COMMANDS } from "./commands.ts";
 import { printStep, type Step } from "./script.ts";
+import type { Stage } from "./stage.ts";
 
 interface Active {
   step: Step;

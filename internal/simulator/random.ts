@@ -24,6 +24,10 @@ export class SeededRandom {
     return low + (this.uint32() % (high - low + 1));
   }
 
+  pick<T>(list: readonly T[]): T {
+    return list[this.between(0, list.length - 1)]!;
+  }
+
   uuid(): string {
     const hex = Array.from({ length: 4 }, () => this.uint32().toString(16).padStart(8, "0"));
     const all = hex.join("");

@@ -24,6 +24,16 @@ export interface Ring {
   readonly atOnce: boolean;
   /** Messages that nobody has received yet. */
   readonly underWay: number;
+  /** For so long it bears a node's silence. */
+  readonly tokenMs: number;
+  /** The network loses packets or passes them one way only: any node may seem to be gone. */
+  readonly rough: boolean;
+  /** Some node's ring does not yet consist of those that it reaches. */
+  readonly forming: boolean;
+  /** Whether both rings run and the network between them is whole, whatever they believe. */
+  reaches(from: number, to: number): boolean;
+  /** So many of each hundred packets are followed by a malformed one. */
+  garble(percent: number): void;
   /** A node's ring starts; its engine may then join. */
   powerOn(nodeId: number): void;
   /** Ring and engine of a node end without a word. */
@@ -96,6 +106,13 @@ export class SimulatedRing implements Ring {
   changes = 0;
   /** A message reaches all members in the same instant. */
   readonly atOnce = true;
+  /** A cut of this model stands for one that has outlasted the token. */
+  readonly tokenMs = 0;
+  readonly rough = false;
+  readonly forming = false;
+  /** With two_node: those that have not seen the other since they started (wait_for_all). */
+  readonly #waiting = new Set<number>();
+  readonly #twoNode: boolean;
 
   constructor(
     queue: EventQueue,
@@ -105,6 +122,7 @@ export class SimulatedRing implements Ring {
     twoNode: boolean,
   ) {
     this.#neededVotes = twoNode ? 1 : Math.floor(nodes.length / 2) + 1;
+    this.#twoNode = twoNode;
     this.#queue = queue;
     this.#random = random;
     this.#names = nodes;
@@ -120,6 +138,7 @@ export class SimulatedRing implements Ring {
   /** A node's ring starts; its engine may then join. */
   powerOn(nodeId: number): void {
     this.#station(nodeId).up = true;
+    if (this.#twoNode) this.#waiting.add(nodeId);
     this.#reform();
   }
 
@@ -221,7 +240,12 @@ export class SimulatedRing implements Ring {
     for (const station of this.#stations.values()) {
       if (station.up && station.side === side) members += 1;
     }
-    return { side, members, quorate: members >= this.#neededVotes };
+    return { side, members, quorate: members >= this.#neededVotes && !this.#waiting.has(nodeId) };
+  }
+
+  reaches(from: number, to: number): boolean {
+    const [here, there] = [this.#station(from), this.#station(to)];
+    return here.up && there.up && here.side === there.side;
   }
 
   /** Changes whenever the engine of a node enters or leaves a group of peers. */
@@ -238,6 +262,8 @@ export class SimulatedRing implements Ring {
 
   /** How packets fare: this model has none (see {@link TotemRing}). */
   weather(_weather: Weather | null): void {}
+
+  garble(_percent: number): void {}
 
   multicast(from: RingMember, payload: Uint8Array): void {
     const { side } = this.#station(from.nodeId);
@@ -282,8 +308,15 @@ export class SimulatedRing implements Ring {
     return groups;
   }
 
-  #reform(): void {
+  #changed(): void {
     this.changes += 1;
+    for (const nodeId of this.#waiting) {
+      if (this.view(nodeId).members === this.#stations.size) this.#waiting.delete(nodeId);
+    }
+  }
+
+  #reform(): void {
+    this.#changed();
     for (const side of new Set([...this.#stations.values()].map((s) => s.side))) {
       this.#flush(side);
       for (const station of this.#engines(side)) station.engine?.onEvent(this.#quorum(side));
@@ -291,7 +324,7 @@ export class SimulatedRing implements Ring {
   }
 
   #afterCut(before: Map<number, number[]>): void {
-    this.changes += 1;
+    this.#changed();
     // What nobody has received yet is sent in the membership that its sender is in now.
     const undelivered = [...this.#inFlight.values()].flatMap((list) => list.splice(0));
     for (const station of this.#stations.values()) {
@@ -332,7 +365,7 @@ export class SimulatedRing implements Ring {
     const neededVotes = this.#neededVotes;
     this.#sequence += 1n;
     const quorum = {
-      quorate: members.length >= neededVotes,
+      quorate: members.length >= neededVotes && !members.some((id) => this.#waiting.has(id)),
       members,
       ringId: { rep: members[0] ?? 0, seq: this.#sequence },
       expectedVotes,

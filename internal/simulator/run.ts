@@ -1,12 +1,21 @@
 import { Administrator } from "./administrator.ts";
 import { atRest, Checkers, unnoticed, whole } from "./checkers.ts";
 import { SimulatedCluster } from "./cluster.ts";
-import { CLONES, type Configuration, RESOURCES, randomConfiguration } from "./configuration.ts";
+import {
+  BLOCKING,
+  CLONES,
+  type Configuration,
+  NIGHTLY,
+  RESOURCES,
+  randomConfiguration,
+} from "./configuration.ts";
 import { drawFaults, drawPace, PACES } from "./faults.ts";
+import { nightlyJob } from "./hour-rule.ts";
 import { Play } from "./play.ts";
 import { SeededRandom } from "./random.ts";
 import type { Script } from "./script.ts";
 import { SETTLE_LIMIT_MS, Unrest } from "./unrest.ts";
+import { ZONES } from "./zones.ts";
 
 /** At rest means: nothing to do for this long. */
 const REST_MS = 15_000;
@@ -15,12 +24,15 @@ const STEP_MS = 1_000;
 const LOOK_MS = 10_000;
 /** Time to start and to be configured, before the first fault. */
 const FIRST_FAULT_MS = 10_000;
+const DEVICE_LAG_MS = 400;
+const CLOCKS_APART_MS = 2_000;
+const WATCHDOG_MS = 15_000;
 
 export interface RunOptions {
   seed: number;
   /** How many faults; absent: 10 to 40, from the seed. */
   faults?: number;
-  /** How many nodes; absent: 3 to 9, from the seed. */
+  /** How many nodes; absent: 2 to 9, from the seed. */
   nodes?: number;
   /** Faults of these kinds only; absent: of every kind. */
   kinds?: readonly string[];
@@ -53,6 +65,16 @@ export function simulate(options: RunOptions): SimulationResult {
   return run.result(run.play());
 }
 
+/** What a cluster's machines are like. Two nodes have no watchdogs: a cut would reset both. */
+function drawSite(
+  random: SeededRandom,
+  nodes: number,
+): Pick<Script, "twoNode" | "watchdogMs" | "zone"> {
+  const watched = random.between(0, 3) === 0 && nodes > 2;
+  const zone = random.pick(Object.keys(ZONES));
+  return { twoNode: nodes === 2, watchdogMs: watched ? WATCHDOG_MS : null, zone };
+}
+
 class Run {
   readonly #options: RunOptions;
   readonly #cluster: SimulatedCluster;
@@ -76,13 +98,18 @@ class Run {
     const pace = storm === undefined ? drawn : PACES[0]!;
     const packets =
       options.script?.packets ?? (storm === undefined ? pace.packets : storm === "whole");
-    this.#cluster = new SimulatedCluster({ nodes, seed, rebootMs, packets });
+    const head = { seed, rebootMs, packets, ...drawSite(random, nodes) };
+    this.#cluster = new SimulatedCluster({ ...head, ...options.script, seed, nodes });
+    this.#cluster.devices.lagMs = DEVICE_LAG_MS;
+    for (const machine of this.#cluster.machines) {
+      machine.clockOffsetMs = random.between(-CLOCKS_APART_MS, CLOCKS_APART_MS);
+    }
     const names = this.#cluster.machines.map((machine) => machine.name);
     this.#configuration = randomConfiguration(random, names);
     this.#admin = new Administrator(this.#cluster, random);
     const faults = { count, fromMs: FIRST_FAULT_MS, packets, pace, only: options.kinds ?? null };
     const steps = drawFaults(random, names, faults);
-    const own = { seed, rebootMs, twoNode: false, packets, endMs: 0, steps };
+    const own = { ...head, endMs: 0, steps };
     this.#script = options.script ?? own;
     for (const clone of CLONES) this.#cluster.world.clones.add(clone);
     this.#tellDeeds();
@@ -114,9 +141,7 @@ class Run {
       play.strike(step);
       this.#checkers.lookClosely();
     }
-    // Straight from the midst of it: what would be mended later is mended now.
-    const last = this.#script.steps.at(-1);
-    if (last !== undefined) this.#until(last.atMs + Math.min(last.forMs ?? 0, STEP_MS), play);
+    this.#until(this.#calmAtMs(), play);
     cluster.note("-", "calm", "no more faults");
     play.mendAll();
     this.#calm();
@@ -124,8 +149,19 @@ class Run {
     if (this.#over()) return -1;
     if (settledMs < 0)
       this.#checkers.fail(`not at rest ${SETTLE_LIMIT_MS} ms after the last fault`);
-    else for (const bad of atRest(cluster, this.#admin)) this.#checkers.fail(bad);
+    else
+      for (const bad of [...atRest(cluster, this.#admin), ...nightlyJob(cluster)])
+        this.#checkers.fail(bad);
     return settledMs;
+  }
+
+  /** With odd seeds each fault takes its course; with even ones calm comes in the midst of the last. */
+  #calmAtMs(): number {
+    const longestMs = this.#options.seed % 2 === 0 ? STEP_MS : Number.POSITIVE_INFINITY;
+    const ends = this.#script.steps.map(
+      ({ atMs, forMs }) => atMs + Math.min(forMs ?? 0, longestMs),
+    );
+    return Math.max(0, ...ends);
   }
 
   result(settledMs: number): SimulationResult {
@@ -151,6 +187,7 @@ class Run {
     this.#cluster.powerOn();
     this.#cluster.run(2_000);
     this.#admin.resourcesXml = resources;
+    this.#admin.backup = `<configuration>${resources}${constraints}</configuration>`;
     this.#admin.modify("resources", resources);
     this.#admin.modify("constraints", constraints);
     for (const [name, value] of Object.entries(options)) this.#admin.setOption(name, value);
@@ -159,9 +196,12 @@ class Run {
   /** Runs to a moment; a long time without faults must be one of rest. */
   #until(atMs: number, play: Play): void {
     const cluster = this.#cluster;
-    while (cluster.elapsedMs < atMs) {
+    while (cluster.elapsedMs < atMs && !this.#over()) {
       cluster.run(Math.min(LOOK_MS, atMs - cluster.elapsedMs));
-      this.#unrest.look(play.unmended > 0 ? 0 : cluster.elapsedMs - play.lastMs);
+      const idleMs = play.unmended > 0 ? 0 : cluster.elapsedMs - play.lastMs;
+      this.#unrest.look(idleMs);
+      if (idleMs < SETTLE_LIMIT_MS || !whole(cluster)) continue;
+      for (const bad of nightlyJob(cluster)) this.#checkers.fail(bad);
     }
   }
 
@@ -194,7 +234,7 @@ class Run {
       this.#checkers.lookClosely();
       for (const bad of unnoticed(cluster)) this.#checkers.fail(bad);
       restedMs = 0;
-      for (const resource of [...RESOURCES, "fence"]) {
+      for (const resource of [...RESOURCES, BLOCKING, NIGHTLY, "fence"]) {
         for (const { name } of cluster.machines) this.#admin.cleanup(resource, name);
       }
     }

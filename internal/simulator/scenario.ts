@@ -5,7 +5,14 @@ import { SimulatedCluster } from "./cluster.ts";
 import { COMMAND_NAMES, COMMANDS } from "./commands.ts";
 import { SeededRandom } from "./random.ts";
 import { parseScript, printStep, type Script, ScriptError, type Step } from "./script.ts";
-import { type Deed, TIMED_OUT } from "./world.ts";
+import { type Deed, KILLED, NOT_STARTED, TIMED_OUT } from "./world.ts";
+
+const ENDINGS = new Map<number | null, string>([
+  [0, ""],
+  [TIMED_OUT, ": timed out"],
+  [KILLED, ": killed"],
+  [NOT_STARTED, ": could not be started"],
+]);
 
 /**
  * Plays one scenario. `cibXml` is what every node has on its disk; its nodes are the cluster.
@@ -29,6 +36,7 @@ export function runScenario(cibXml: string, scriptText: string): string[] {
     cluster.run(atMs - cluster.elapsedMs);
     tell(`# ${text}`);
     act(stage);
+    checkers.lookClosely();
   }
   cluster.run(script.endMs - cluster.elapsedMs);
   tell(`at rest: ${cluster.settled() ? "yes" : "no"}`);
@@ -44,9 +52,7 @@ function clusterOf(cib: Element, cibXml: string, script: Script): SimulatedClust
   for (const [index, name] of names.entries()) {
     if (name !== `node${index + 1}`) throw new ScriptError(`node ${index + 1} is called ${name}`);
   }
-  const { seed, rebootMs, twoNode, packets } = script;
-  const options = { nodes: names.length, seed, rebootMs, twoNode, packets, cib: cibXml };
-  const cluster = new SimulatedCluster(options);
+  const cluster = new SimulatedCluster({ ...script, nodes: names.length, cib: cibXml });
   for (const clone of cib.descendants("clone")) {
     for (const { id } of primitives(clone)) cluster.world.clones.add(id);
   }
@@ -87,14 +93,15 @@ function watch(cluster: SimulatedCluster, tell: (line: string) => void): void {
   const quiet = ({ action, rc }: Deed): boolean =>
     rc === null ||
     action === "meta-data" ||
-    // A probe that finds nothing, or a monitor that finds all well, is no news.
-    (action === "monitor" && (rc === 0 || rc === 7 || rc === 8));
+    // A probe that finds nothing, or a monitor that finds all well or is cancelled, is no news.
+    (action === "monitor" && (rc === 0 || rc === 7 || rc === 8 || rc === KILLED));
   cluster.world.listeners.push((deed) => {
     if (quiet(deed)) return;
-    const how = deed.rc === TIMED_OUT ? ": timed out" : deed.rc === 0 ? "" : `: rc ${deed.rc}`;
+    const how = ENDINGS.get(deed.rc) ?? `: rc ${deed.rc}`;
     tell(`${deed.action} ${deed.resource} on ${deed.node}${how}`);
   });
   cluster.onFenced.push((target, by, action) => tell(`fenced ${target} by ${by} (${action})`));
+  cluster.onReset.push(({ name }) => tell(`${name} is reset by its watchdog`));
   let before = "";
   cluster.queue.afterEach = () => {
     const dcs = cluster.machines.filter(({ name, node }) => node?.dcName === name);

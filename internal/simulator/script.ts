@@ -1,3 +1,5 @@
+import { ZONES } from "./zones.ts";
+
 /** A line of the script that is not understood, with its number. */
 export class ScriptError extends Error {}
 
@@ -16,14 +18,21 @@ export interface Script {
   twoNode: boolean;
   /** The ring as it ships, packet by packet. */
   packets: boolean;
+  /** Timeout of each machine's watchdog device; null: they have none. */
+  watchdogMs: number | null;
+  /** A name of {@link ZONES}. */
+  zone: string;
   endMs: number;
   steps: Step[];
 }
 
-/** `seed N`, `reboot MS`, `two-node`, `packets`, then `at MS: COMMAND [for MS]` in order, and `at MS: end`. */
+/**
+ * `seed N`, `reboot MS`, `two-node`, `packets`, `watchdog MS`, `zone NAME`, then
+ * `at MS: COMMAND [for MS]` in order, and `at MS: end`.
+ */
 export function parseScript(text: string, commands: ReadonlySet<string>): Script {
   const script: Script = {
-    ...{ seed: 1, rebootMs: null, twoNode: false },
+    ...{ seed: 1, rebootMs: null, twoNode: false, watchdogMs: null, zone: "UTC" },
     ...{ packets: false, endMs: 0, steps: [] },
   };
   for (const [index, raw] of text.split("\n").entries()) {
@@ -37,9 +46,14 @@ export function parseScript(text: string, commands: ReadonlySet<string>): Script
     else if (first === "reboot") script.rebootMs = Number(second);
     else if (first === "two-node") script.twoNode = true;
     else if (first === "packets") script.packets = true;
+    else if (first === "watchdog") script.watchdogMs = Number(second);
+    else if (first === "zone") script.zone = second ?? "";
     else parseStep(script, words, commands, index + 1);
   }
   if (script.endMs === 0) throw new ScriptError("no end");
+  if (!Object.hasOwn(ZONES, script.zone)) {
+    throw new ScriptError(`no zone ${script.zone}; there are ${Object.keys(ZONES).join(", ")}`);
+  }
   return script;
 }
 
@@ -73,5 +87,7 @@ export function printScript(script: Script): string {
   if (script.rebootMs !== null) head.push(`reboot ${script.rebootMs}`);
   if (script.twoNode) head.push("two-node");
   if (script.packets) head.push("packets");
+  if (script.watchdogMs !== null) head.push(`watchdog ${script.watchdogMs}`);
+  if (script.zone !== "UTC") head.push(`zone ${script.zone}`);
   return [...head, ...script.steps.map(printStep), `at ${script.endMs}: end`, ""].join("\n");
 }

@@ -1,7 +1,9 @@
+import { parseConf, readConf } from "../corosync-conf/mod.ts";
 import type { RingEvent, RingMember, RingQuorum } from "../ports/mod.ts";
 import { type QuorumStatus, VoteQuorum } from "../quorum/mod.ts";
 import { type GroupChange, Groups, RingStack, type TotemSettings } from "../totem/mod.ts";
 import type { EventQueue } from "./event-queue.ts";
+import { malformedPacket } from "./malformed.ts";
 import type { SeededRandom } from "./random.ts";
 import type { Ring, View, Weather } from "./ring.ts";
 
@@ -62,6 +64,9 @@ export class TotemRing implements Ring {
   readonly #settings: TotemSettings;
   #cuts = new Set<string>();
   #weather: Weather | null = null;
+  #garbledPercent = 0;
+  /** Told when our code throws an error in a ring. */
+  readonly #broke: (nodeId: number, error: unknown) => void;
 
   constructor(
     queue: EventQueue,
@@ -69,7 +74,9 @@ export class TotemRing implements Ring {
     nodes: { nodeId: number; name: string }[],
     clusterName: string,
     twoNode: boolean,
+    broke: (nodeId: number, error: unknown) => void,
   ) {
+    this.#broke = broke;
     this.#queue = queue;
     this.#random = random;
     this.#names = nodes;
@@ -89,6 +96,30 @@ export class TotemRing implements Ring {
     return (
       Math.max(...[...this.#stations.values()].map((s) => s.life?.stack.queuedBytes ?? 0)) >> 8
     );
+  }
+
+  get tokenMs(): number {
+    return this.#settings.token;
+  }
+
+  get rough(): boolean {
+    return this.#weather !== null || this.#cuts.size > 0;
+  }
+
+  get forming(): boolean {
+    const ids = [...this.#stations.keys()].filter((id) => this.#station(id).life !== null);
+    return ids.some(
+      (id) => this.view(id).members !== ids.filter((to) => this.reaches(id, to)).length,
+    );
+  }
+
+  reaches(from: number, to: number): boolean {
+    const [here, there] = [this.#station(from), this.#station(to)];
+    return runs(here) && runs(there) && here.side === there.side;
+  }
+
+  garble(percent: number): void {
+    this.#garbledPercent = percent;
   }
 
   powerOn(nodeId: number): void {
@@ -253,21 +284,29 @@ export class TotemRing implements Ring {
     const weather = this.#weather;
     const chance = (share: number): boolean => this.#random.between(0, 9_999) < share * 10_000;
     if (weather !== null && chance(weather.loss)) return;
-    const copies = weather !== null && chance(weather.duplicates) ? 2 : 1;
-    for (let copy = 0; copy < copies; copy++) {
+    const copies = weather !== null && chance(weather.duplicates) ? [packet, packet] : [packet];
+    if (this.#garbledPercent > 0 && chance(this.#garbledPercent / 100)) {
+      copies.push(malformedPacket(packet, from, this.#random));
+    }
+    for (const copy of copies) {
       let delayMs = WIRE_MS.least + (WIRE_MS.spread * this.#random.between(0, 100)) / 100;
       if (weather !== null && chance(0.1)) delayMs += this.#random.between(0, weather.lateMs);
       this.#queue.after(delayMs, () => {
         // A packet that is under way arrives at whoever lives there by then.
-        if (there.life !== null) this.#receive(there, there.life, packet.slice());
+        if (there.life !== null) this.#receive(there, there.life, copy.slice());
       });
     }
   }
 
   #receive(station: Station, life: Life, packet: Uint8Array): void {
-    this.#whenRunning(station, () =>
-      this.#step(life, () => life.stack.totem.packet(packet, this.#now)),
-    );
+    this.#whenRunning(station, () => {
+      try {
+        this.#step(life, () => life.stack.totem.packet(packet, this.#now));
+      } catch (error) {
+        life.alive = false;
+        this.#broke(station.nodeId, error);
+      }
+    });
   }
 
   #whenRunning(station: Station, run: () => void): void {
@@ -313,18 +352,36 @@ export class TotemRing implements Ring {
   }
 }
 
+function runs(station: Station): boolean {
+  return station.life !== null && station.paused === null;
+}
+
 /** Sums of binary fractions miss a due moment by less than this. */
 const TIMER_ROUNDING_MS = 0.001;
 
+/** The token timeout of so many nodes. */
+export function tokenMs(nodes: number): number {
+  return 1_000 + Math.max(0, nodes - 2) * 650;
+}
+
+/** What a cluster gets whose corosync.conf says nothing of it. */
+function quickByDefault(): boolean {
+  const text = "nodelist {\nnode {\nring0_addr: 192.0.2.1\nnodeid: 1\n}\n}\n";
+  const tree = parseConf(text);
+  const config = tree.ok ? readConf(tree.value) : null;
+  if (!config?.ok) throw new Error("the simulator's corosync.conf is refused");
+  return config.value.quickDetection;
+}
+
 /** As corosync.conf with a token of one second has it. */
 function settings(nodes: number): TotemSettings {
-  const token = 1_000 + Math.max(0, nodes - 2) * 650;
+  const token = tokenMs(nodes);
   const tokenRetransmit = Math.trunc(token / 4.2);
   return {
     ...{ token, tokenRetransmit, hold: Math.trunc(tokenRetransmit * 0.8 - 10) },
     ...{ consensus: token * 1.2, join: 50, merge: 200, failRecv: 2_500, seqnoUnchanged: 30 },
     ...{ windowSize: 50, maxMessages: 17, missCount: 5, tokenWarning: 0 },
-    ...{ quickDetection: true, payloadLimit: 1_200, payloadLeast: 1_200 },
+    ...{ quickDetection: quickByDefault(), payloadLimit: 1_200, payloadLeast: 1_200 },
   };
 }
 

@@ -11,6 +11,10 @@ export interface AgentScript {
   lies?: boolean;
   /** Every second time it fails. */
   flaps?: boolean;
+  /** Its process cannot be made, with this errno. */
+  errno?: string;
+  /** It prints colours, control characters and a megabyte. */
+  babbles?: boolean;
 }
 
 export interface Trace {
@@ -24,6 +28,8 @@ export interface Trace {
 /** An operation begins (`rc` null) or ends, as it really happens on a machine. */
 export interface Deed extends Omit<Trace, "rc"> {
   rc: number | null;
+  /** What the agent is told as `CRM_meta_NAME`. */
+  meta(name: string): string | undefined;
 }
 
 /** How long an agent takes that nothing ails. */
@@ -36,6 +42,15 @@ const NOT_RUNNING = 7;
 const PROMOTED = 8;
 /** Reported to listeners for an operation that outlived its timeout; no agent's exit code. */
 export const TIMED_OUT = -1;
+/** The same for one that its engine killed, and for one whose process could not be made. */
+export const KILLED = -2;
+export const NOT_STARTED = -3;
+const SIGKILL = 9;
+const SILENT = { stdout: "", stderr: "" };
+const BABBLE = {
+  stdout: "<&\u0001".repeat(350_000),
+  stderr: "ocf-exit-reason:\u001b[31m<failed> &\u0000\uffff\ud800\u001b[0m\n",
+};
 
 /** What really runs on the simulated machines, whatever the cluster thinks of it. */
 export class World {
@@ -47,6 +62,8 @@ export class World {
   readonly deceived = new Set<string>();
   /** Nodes that a device said it had switched off, and had not. */
   readonly undead = new Set<string>();
+  /** Nodes that an administrator has asked to be fenced, until they next lose power. */
+  readonly condemned = new Set<string>();
   /** Every operation that changed something, and every failure. */
   readonly trace: Trace[] = [];
   /** Times at which a resource was active on two nodes. */
@@ -56,7 +73,7 @@ export class World {
   /** Told of every operation. */
   readonly listeners: ((deed: Deed) => void)[] = [];
 
-  /** `key`: `NODE/RESOURCE/ACTION`; `*` for any node. Null makes it honest again. */
+  /** `key`: `NODE/RESOURCE/ACTION`; `*` for any node, `w*` for `w1`, `w2` and so on. Null makes it honest again. */
   script(key: string, script: AgentScript | null): void {
     if (script === null) this.#scripts.delete(key);
     else this.#scripts.set(key, script);
@@ -84,6 +101,7 @@ export class World {
   /** Everything on a machine is gone. */
   powerOff(node: string): void {
     this.undead.delete(node);
+    this.condemned.delete(node);
     for (const key of [...this.#active.keys()]) {
       if (key.startsWith(`${node}/`)) this.#active.delete(key);
     }
@@ -104,7 +122,11 @@ export class World {
   finish(node: string, run: AgentRun, nowMs: number): RunOutcome {
     const script = this.#scriptOf(node, run);
     const takes = script.takesMs ?? AGENT_MS;
-    const text = { stdout: "", stderr: "", runMs: Math.min(takes, run.timeoutMs) };
+    const text = { ...(script.babbles ? BABBLE : SILENT), runMs: Math.min(takes, run.timeoutMs) };
+    if (script.errno !== undefined) {
+      this.#tell(node, run, nowMs, NOT_STARTED);
+      return { outcome: "failed", code: 0, ...text, errno: script.errno, error: script.errno };
+    }
     if (takes > run.timeoutMs) {
       this.#tell(node, run, nowMs, TIMED_OUT);
       return { outcome: "timeout", code: 0, ...text };
@@ -119,6 +141,12 @@ export class World {
     }
     this.#tell(node, run, nowMs, code);
     return { outcome: "exited", code, ...text };
+  }
+
+  /** The agent is killed before it has done anything. */
+  interrupt(node: string, run: AgentRun, nowMs: number): RunOutcome {
+    this.#tell(node, run, nowMs, KILLED);
+    return { outcome: "signalled", code: SIGKILL, ...SILENT, runMs: 0 };
   }
 
   #outcome(
@@ -140,14 +168,17 @@ export class World {
 
   #tell(node: string, run: AgentRun, atMs: number, rc: number | null): void {
     const resource = run.env["OCF_RESOURCE_INSTANCE"] ?? "";
+    const meta: Deed["meta"] = (name) => run.env[`OCF_RESKEY_CRM_meta_${name}`];
     for (const listener of this.listeners) {
-      listener({ atMs, node, resource, action: run.action, rc });
+      listener({ atMs, node, resource, action: run.action, rc, meta });
     }
   }
 
   #scriptOf(node: string, run: AgentRun): AgentScript {
     const name = `${run.env["OCF_RESOURCE_INSTANCE"] ?? ""}/${run.action}`;
-    return this.#scripts.get(`${node}/${name}`) ?? this.#scripts.get(`*/${name}`) ?? {};
+    const of = (key: string): AgentScript | undefined =>
+      this.#scripts.get(`${node}/${key}`) ?? this.#scripts.get(`*/${key}`);
+    return of(name) ?? of(name.replace(/\d+\//, "*/")) ?? {};
   }
 
   #effect(node: string, resource: string, action: string, nowMs: number): number {

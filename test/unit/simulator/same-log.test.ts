@@ -5,7 +5,7 @@ import { hashOfLog } from "../../sim/hash.ts";
 const ROOT = resolve(import.meta.dir, "../../..");
 const SEED = 7;
 /** What every machine must get. A change of behaviour changes it: `bun test/sim/hash.ts` prints the new one. */
-const HASH = "16acf2366fabf6246c0d9783119b49f9911a8579474ef6396690e2c227398d76";
+const HASH = "a26fa92497e5acb4f1397af1dc7f43d86e8f8ce8f82f6c9f38403d6ea8f74866";
 
 test("the same seed gives the same log to the byte, here as everywhere", () => {
   expect(hashOfLog(SEED)).toBe(HASH);
