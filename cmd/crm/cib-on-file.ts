@@ -10,6 +10,7 @@ import {
   upgradeCib,
   validateCib,
 } from "../../internal/cib/mod.ts";
+import { namedCaller } from "../../internal/host/caller.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { fileErrorText } from "../file-errors.ts";
 import { changeFile, readCibText } from "./cib-file.ts";
@@ -58,8 +59,7 @@ class FileCib implements CibSource {
   }
 
   async request(asked: CibRequest): Promise<CibResult> {
-    const user = asked.user ?? process.env["CIB_user"];
-    const request = user === undefined ? asked : { ...asked, user };
+    const request = { ...asked, ...namedCaller(asked.user) };
     if (request.operation === "query") return applyCibRequest(this.#cib, request, RULES);
     let result = applyCibRequest(this.#cib, request, RULES);
     if (!result.ok || !result.value.changed) return result;

@@ -43,10 +43,10 @@ async function openLive(): Promise<Result<CibSource, CibFailure>> {
 
 /** What the engine answers, not parsed. */
 async function askLive(request: CibRequest): Promise<Result<CibReply, CibRefusal>> {
-  const { input, user: _user, stamp: _stamp, nodePath: _nodePath, ...rest } = request;
+  const { input, user, stamp: _stamp, nodePath: _nodePath, ...rest } = request;
   const call: CibCall = rest;
   if (input !== undefined) call.input = printXml(input);
-  const answer = await callEngine("cib", call);
+  const answer = await callEngine("cib", call, { user });
   if (answer.ok) return ok(answer.value);
   const { code, message, legacy } = answer.error;
   const failure = code === ExitCode.DISCONNECT ? NOT_CONNECTED : { code, message, legacy };
@@ -67,10 +67,11 @@ async function requestLive(request: CibRequest): Promise<CibResult> {
   const element = parsed?.ok === true ? parsed.value : null;
   if (request.nodePath !== true || element === null) return ok({ output: element, changed });
   // Paths are worked out here: the answer holds the matches without what is around them.
-  const whole = await callEngine("cib", { operation: "query" });
+  const { user, ...query } = request;
+  const whole = await callEngine("cib", { operation: "query" }, { user });
   const text = whole.ok ? whole.value.output : null;
   const cib = text === null ? null : parseXml(text);
   if (cib?.ok !== true) return err({ ...NOT_CONNECTED, output: null });
   const { applyCibRequest } = await import("../../internal/cib/mod.ts");
-  return applyCibRequest(cib.value, request);
+  return applyCibRequest(cib.value, query);
 }

@@ -2,11 +2,14 @@ import { existsSync } from "node:fs";
 import { err, ok, type Result } from "../../internal/base/mod.ts";
 import {
   applyCibRequest,
+  authorizeChange,
   CibFailures,
   diffCib,
+  readableCib,
   upgradeCib,
   validateCib,
 } from "../../internal/cib/mod.ts";
+import { namedCaller } from "../../internal/host/caller.ts";
 import { FileLockedError } from "../../internal/host/file-lock.ts";
 import type { CibStore } from "../../internal/pcs/mod.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
@@ -40,7 +43,7 @@ export function fileCib(path: string, standsForCluster = false): CibStore {
     live: standsForCluster,
     read: async () => {
       if (!standsForCluster) touch(path);
-      return read();
+      return seenByCaller(read());
     },
     write: async (before, after) => {
       const patch = diffCib(before, after, { attributeOrder: true });
@@ -53,9 +56,16 @@ export function fileCib(path: string, standsForCluster = false): CibStore {
     },
     upgrade: async () => {
       upgraded = true;
-      return inNewestSchema(read());
+      return seenByCaller(inNewestSchema(read()));
     },
   };
+}
+
+function seenByCaller(cib: Result<Element, string>): Result<Element, string> {
+  if (!cib.ok) return cib;
+  const query = { operation: "query", ...namedCaller() } as const;
+  const seen = applyCibRequest(cib.value, query, { readable: readableCib });
+  return seen.ok ? ok(seen.value.output!) : err("unable to get cib");
 }
 
 function update(
@@ -82,8 +92,9 @@ function update(
 function patched(current: Element, patch: Element): Result<string | null, string> {
   const applied = applyCibRequest(
     current,
-    { operation: "apply_patch", input: patch },
+    { operation: "apply_patch", input: patch, ...namedCaller() },
     {
+      authorize: authorizeChange,
       validate: (cib) => (validateCib(cib) === null ? null : CibFailures.schemaValidation),
     },
   );

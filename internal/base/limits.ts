@@ -50,6 +50,41 @@ export const Limits = {
   patternSteps: 20_000,
   /** Largest request on the local socket. */
   localRequestBytes: 64 * 1024 * 1024,
+  /** Bytes of a local request's JSON that are outside strings; this bounds its depth and width. */
+  localStructureBytes: 64 * 1024,
+  /** Time to finish a request on the local socket that was begun. */
+  localRequestMs: 30_000,
+  /** Connections to the local socket; one more closes one of the client that holds most. */
+  localConnections: 512,
+  /** What the local socket holds for one user, of requests and of answers that are not read. */
+  localHeldBytes: 256 * 1024 * 1024,
+  /** Time for which local requests are served before the ring, timers and agents have their turn. */
+  localTurnMs: 5,
+  /** A node's messages on their way round the ring from which local requests that add one wait. */
+  pacedBacklog: 4,
+  /** The same, from which they are refused; also clients' changes that wait for an agreement. */
+  backlog: 4096,
+  /** Requests that wait for other nodes or for fencing. */
+  waitingRequests: 1024,
+  /** Open requests and watches of the tools of one remote node. */
+  remoteRequests: 512,
+  /** Name of a node, resource, attribute, user or group in a request. */
+  nameCharacters: 1024,
+  /** Groups of a caller. */
+  callerGroups: 8192,
+  /** Value of one node attribute. */
+  attributeValueCharacters: 1024 * 1024,
+  /** Names and values of all transient node attributes together. */
+  attributeTableCharacters: 16 * 1024 * 1024,
+  /** XML in a change by a user whom ACLs restrict. */
+  restrictedInputCharacters: 4 * 1024 * 1024,
+  /** Costly XPath searches of one process that wait for the engine's second thread. */
+  waitingSearches: 64,
+  /** Lines a minute that the engine logs of refused requests, and as many of dropped messages. */
+  complaintsPerMinute: 30,
+  /** Time that the name service has for a user's groups, and for which the engine keeps them. */
+  nameServiceMs: 5_000,
+  accountKeptMs: 250,
   /** Standard output or error kept of one agent operation; the rest is read and dropped. */
   agentOutputBytes: 256 * 1024,
   /** Numbered CIB backups kept on disk. */

@@ -1,7 +1,5 @@
 import { isTrue } from "../base/mod.ts";
-import { Comment, Element, findXPath } from "../xml/mod.ts";
-import { sameAttributes } from "./compare.ts";
-import { type CibFailure, CibFailures } from "./failure.ts";
+import { type Element, findXPath } from "../xml/mod.ts";
 
 export type Access = "write" | "read" | "deny";
 
@@ -10,6 +8,11 @@ export interface AccessMap {
   elements: Map<Element, Access>;
   /** By element and attribute name, where a permission names an attribute. */
   attributes: Map<Element, Map<string, Access>>;
+}
+
+/** These may do everything, and may act in the name of others. */
+export function isPrivileged(user: string): boolean {
+  return user === "root" || user === "hacluster";
 }
 
 /** Whether access rules are switched on in the CIB. */
@@ -21,14 +24,14 @@ export function aclEnabled(cib: Element): boolean {
 /**
  * Access of a user (and the groups they are in) by the CIB's `<acls>`. Null when the rules do not
  * concern the user: they are switched off (and not asked for `always`), or it is one who may do
- * everything.
+ * everything. `within`: another document to which the permissions are applied.
  */
 export function accessOf(
   cib: Element,
   user: string,
-  options: { groups?: readonly string[]; always?: boolean } = {},
+  options: { groups?: readonly string[]; always?: boolean; within?: Element } = {},
 ): AccessMap | null {
-  if (user === "root" || user === "hacluster") return null;
+  if (isPrivileged(user)) return null;
   if (options.always !== true && !aclEnabled(cib)) return null;
   const groups = options.groups ?? [];
   const map: AccessMap = { elements: new Map(), attributes: new Map() };
@@ -40,7 +43,8 @@ export function accessOf(
     if (!(isUser && name === user) && !isGroup) continue;
     for (const reference of entry.elements()) {
       const role = acls!.elements("acl_role").find((each) => each.id === reference.id);
-      for (const permission of role?.elements() ?? []) apply(cib, permission, map);
+      for (const permission of role?.elements() ?? [])
+        apply(options.within ?? cib, permission, map);
     }
   }
   return map;
@@ -82,70 +86,4 @@ export function accessTo(map: AccessMap, element: Element): Access {
     if (access !== undefined) return access;
   }
   return "deny";
-}
-
-/**
- * The part of the CIB that the user may read; null when that is nothing at all. Elements around
- * readable ones are kept with their id alone.
- */
-export function readableCib(cib: Element, user: string): Element | null {
-  const map = accessOf(cib, user);
-  return map === null ? cib : filter(cib, map, "deny");
-}
-
-function filter(element: Element, map: AccessMap, inherited: Access): Element | null {
-  const access = map.elements.get(element) ?? inherited;
-  const readable = access !== "deny";
-  const copy = new Element(element.name);
-  let any = readable;
-  for (const [name, value] of element.entries()) {
-    const own = map.attributes.get(element)?.get(name) ?? access;
-    if (own !== "deny" || name === "id") copy.set(name, value);
-    if (own !== "deny") any = true;
-  }
-  for (const child of element.children) {
-    if (child instanceof Element) {
-      const kept = filter(child, map, access);
-      if (kept === null) continue;
-      any = true;
-      copy.append(kept);
-    } else if (child instanceof Comment && readable) copy.append(new Comment(child.text));
-  }
-  return any ? copy : null;
-}
-
-/**
- * Whether the user may make this change; null, or the refusal. Versions count as any attribute: the
- * counting comes after this.
- */
-export function authorizeChange(before: Element, after: Element, user: string): CibFailure | null {
-  const map = accessOf(before, user);
-  if (map === null) return null;
-  return allowed(before, after, map, "deny") ? null : CibFailures.accessDenied;
-}
-
-function allowed(a: Element, b: Element, map: AccessMap, inherited: Access): boolean {
-  if (a === b) return true;
-  const access = map.elements.get(a) ?? inherited;
-  if (!sameAttributes(a, b) && !attributesAllowed(a, b, map, access)) return false;
-  const left = new Map(a.elements().map((child) => [`${child.name} ${child.id}`, child]));
-  for (const child of b.elements()) {
-    const key = `${child.name} ${child.id}`;
-    const old = left.get(key);
-    left.delete(key);
-    if (old === undefined ? access !== "write" : !allowed(old, child, map, access)) return false;
-  }
-  for (const gone of left.values()) {
-    if ((map.elements.get(gone) ?? access) !== "write") return false;
-  }
-  return true;
-}
-
-function attributesAllowed(a: Element, b: Element, map: AccessMap, access: Access): boolean {
-  const names = new Set([...a.attributeNames(), ...b.attributeNames()]);
-  for (const name of names) {
-    if (a.get(name) === b.get(name)) continue;
-    if ((map.attributes.get(a)?.get(name) ?? access) !== "write") return false;
-  }
-  return true;
 }

@@ -41,10 +41,14 @@ export function findReplaceable(root: Element, wanted: Element): Element | null 
 }
 
 /** First element of the name that has every attribute of `wanted` with the same value. */
-export function findDeletable(root: Element, wanted: Element): Element | null {
+export function findDeletable(
+  root: Element,
+  wanted: Element,
+  hidden: (element: Element) => boolean,
+): Element | null {
   const attributes = [...wanted.entries()];
   const same = (element: Element): boolean =>
-    attributes.every(([name, value]) => element.get(name) === value);
+    attributes.every(([name, value]) => element.get(name) === value) && !hidden(element);
   return search(root, wanted.name, same);
 }
 

@@ -4,9 +4,10 @@ export {
   accessOf,
   accessTo,
   aclEnabled,
-  authorizeChange,
-  readableCib,
+  isPrivileged,
 } from "./acl.ts";
+export { attributesAllowed, authorizeChange } from "./acl-change.ts";
+export { readableCib, type View, viewOf } from "./acl-view.ts";
 export { sameElement } from "./compare.ts";
 export * from "./dates/mod.ts";
 export { type DiffOptions, diffCib } from "./diff.ts";
@@ -17,6 +18,7 @@ export { freeId, idIndex, sanitizeId } from "./ids.ts";
 export { parseIntervalMs, parseTimeMs } from "./interval.ts";
 export { type ApplyOptions, applyCibRequest, type CibCheck } from "./operation.ts";
 export { patchCib } from "./patch.ts";
+export { type Place, placesOf } from "./places.ts";
 export { elementPath } from "./query.ts";
 export {
   type CibOperation,

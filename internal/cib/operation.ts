@@ -1,10 +1,13 @@
 import { CRM_FEATURE_SET, err, ok, type Result } from "../base/mod.ts";
 import { Element, findXPath, XPathLimitError } from "../xml/mod.ts";
+import { isPrivileged } from "./acl.ts";
+import { type View, viewOf } from "./acl-view.ts";
 import { sameElement } from "./compare.ts";
 import { Editor } from "./editor.ts";
 import { type CibFailure, CibFailures } from "./failure.ts";
 import { findDeletable, findReplaceable, updateMatch } from "./merge.ts";
 import { applyPatch } from "./patch.ts";
+import { elementsAtPlaces } from "./places.ts";
 import { queryCib } from "./query.ts";
 import type { CibOutcome, CibRequest } from "./request.ts";
 import { findSection, sectionPath } from "./sections.ts";
@@ -19,9 +22,23 @@ export interface ApplyOptions {
   /** Turns a CIB into one of the newest schema; without it `upgrade` is refused. */
   upgrade?: (cib: Element) => Result<Element, unknown>;
   /** Whether a change is within the rights of the request's user; only asked when one is named. */
-  authorize?: (before: Element, after: Element, user: string) => CibFailure | null;
+  authorize?: (
+    before: Element,
+    after: Element,
+    user: string,
+    groups?: string[],
+  ) => CibFailure | null;
   /** Hides what the user may not read. */
-  readable?: (cib: Element, user: string) => Element | null;
+  readable?: (cib: Element, user: string, groups?: string[]) => Element | null;
+  /** Finds what a change's XPath means, for one who does not want it held to the user's view. */
+  select?: (cib: Element, xpath: string) => Element[];
+}
+
+/** How a change finds its objects. */
+interface Sight {
+  /** Null: everything is seen. */
+  view: View | null;
+  select(xpath: string): Element[];
 }
 
 interface Step {
@@ -60,19 +77,22 @@ function carryOut(cib: Element, request: CibRequest, options: ApplyOptions): App
     err({ ...failure, output });
   const user = restrictedUser(request.user);
   if (request.operation === "query") {
-    const visible = user === null ? cib : (options.readable?.(cib, user) ?? null);
+    const visible = user === null ? cib : (options.readable?.(cib, user, request.groups) ?? null);
     if (visible === null) return refuse(CibFailures.accessDenied);
     const found = queryCib(visible, request);
     if (found === null) return refuse(CibFailures.noObject);
     return ok({ cib, changed: false, configChanged: false, output: found });
   }
+  const sight = sightOf(cib, request, options);
+  if (isBlind(sight, request)) return refuse(CibFailures.accessDenied);
   const editor = new Editor(cib);
-  const step = change(editor, request, options);
+  const step = change(editor, request, options, sight);
   if (step.failure !== null) return refuse(step.failure, step.output ?? null);
   const output = step.output ?? null;
   const around = step.around ?? null;
   const unchanged = !editor.changed || (wholesale(request) && sameElement(cib, editor.root));
-  if (unchanged && around === null) {
+  // One who may only read must not count the epoch up by putting back what is there.
+  if (unchanged && (around === null || sight.view !== null)) {
     return ok({ cib, changed: false, configChanged: false, output });
   }
   const configChanged =
@@ -83,7 +103,20 @@ function carryOut(cib: Element, request: CibRequest, options: ApplyOptions): App
 }
 
 function restrictedUser(user: string | undefined): string | null {
-  return user === undefined || user === "root" || user === "hacluster" ? null : user;
+  return user === undefined || isPrivileged(user) ? null : user;
+}
+
+function sightOf(cib: Element, request: CibRequest, { select }: ApplyOptions): Sight {
+  if (select !== undefined) return { view: null, select: (xpath) => select(cib, xpath) };
+  const { user, groups, matches } = request;
+  const view = user === undefined ? null : viewOf(cib, user, groups);
+  if (matches !== undefined) return { view, select: () => elementsAtPlaces(cib, matches) };
+  return { view, select: (xpath) => view?.select(xpath) ?? findXPath(cib, xpath) ?? [] };
+}
+
+/** The request is about what its user cannot see. */
+function isBlind({ view }: Sight, { input }: CibRequest): boolean {
+  return view !== null && (view.root === null || (input !== undefined && view.guessedAt(input)));
 }
 
 /** Operations that put in something new whether or not it differs. */
@@ -114,7 +147,7 @@ function finish(
   if (backwards) return CibFailures.oldData;
   const root = editor.editable(editor.root);
   if (user !== null) {
-    const denied = options.authorize?.(before, root, user) ?? null;
+    const denied = options.authorize?.(before, root, user, request.groups) ?? null;
     if (options.authorize === undefined) return CibFailures.accessDenied;
     if (denied !== null) return denied;
   }
@@ -133,18 +166,18 @@ function finish(
   return options.validate?.(root, before) ?? null;
 }
 
-function change(editor: Editor, asked: CibRequest, options: ApplyOptions): Step {
+function change(editor: Editor, asked: CibRequest, options: ApplyOptions, sight: Sight): Step {
   const request = narrowed(asked);
   switch (request.operation) {
     case "create":
-      return create(editor, request);
+      return create(editor, request, sight);
     case "modify":
-      return modify(editor, request);
+      return modify(editor, request, sight);
     case "delete":
     case "delete_all":
-      return remove(editor, request);
+      return remove(editor, request, sight);
     case "replace":
-      return replace(editor, request);
+      return replace(editor, request, sight);
     case "erase":
       return erase(editor);
     case "bump":
@@ -175,14 +208,14 @@ function scopeOf(request: CibRequest): string | undefined {
   return request.scope === "all" ? undefined : request.scope;
 }
 
-function create(editor: Editor, request: CibRequest): Step {
+function create(editor: Editor, request: CibRequest, sight: Sight): Step {
   const { input } = request;
   if (input === undefined) return { failure: CibFailures.invalid };
   const scope = scopeOf(request);
   const whole = scope === undefined || scope === "cib" || input.name === "cib";
   if (whole && request.xpath === undefined) {
     const { scope: _, ...rest } = request;
-    return modify(editor, rest);
+    return modify(editor, rest, sight);
   }
   // As the original: creating does not look at an XPath, it then adds to the root.
   const section = findSection(editor.root, scope);
@@ -212,12 +245,12 @@ function failedUpdate(object: Element, failure: CibFailure): Element {
   return new Element("failed", {}, [update]);
 }
 
-function modify(editor: Editor, request: CibRequest): Step {
+function modify(editor: Editor, request: CibRequest, sight: Sight): Step {
   const { input } = request;
   if (input === undefined) return { failure: CibFailures.invalid };
   const scores = request.scoreUpdate === true;
   if (request.xpath !== undefined) {
-    const matches = elementsAt(editor.root, request.xpath);
+    const matches = sight.select(request.xpath);
     if (matches.length === 0) return { failure: CibFailures.noObject };
     const found = updateMatch(editor, matches[0]!, input, scores);
     return found ? DONE : { failure: CibFailures.noObject };
@@ -238,10 +271,10 @@ function modify(editor: Editor, request: CibRequest): Step {
   return DONE;
 }
 
-function remove(editor: Editor, request: CibRequest): Step {
+function remove(editor: Editor, request: CibRequest, sight: Sight): Step {
   const { input } = request;
   if (request.xpath !== undefined) {
-    const matches = elementsAt(editor.root, request.xpath);
+    const matches = sight.select(request.xpath);
     const victims = request.operation === "delete_all" ? outermost(matches) : matches.slice(0, 1);
     for (const victim of victims) {
       if (victim.parent === null) return { failure: CibFailures.invalid };
@@ -254,7 +287,8 @@ function remove(editor: Editor, request: CibRequest): Step {
   if (section === null) return DONE;
   const wanted = input.name === section.name ? input.elements() : [input];
   for (const each of wanted) {
-    const victim = findDeletable(editor.current(section), each);
+    const hidden = (element: Element): boolean => sight.view?.hides(element, each) === true;
+    const victim = findDeletable(editor.current(section), each, hidden);
     if (victim !== null && victim !== editor.root) editor.remove(victim);
   }
   return DONE;
@@ -269,11 +303,11 @@ function outermost(matches: Element[]): Element[] {
   });
 }
 
-function replace(editor: Editor, request: CibRequest): Step {
+function replace(editor: Editor, request: CibRequest, sight: Sight): Step {
   const { input } = request;
   if (input === undefined) return { failure: CibFailures.invalid };
   if (request.xpath !== undefined) {
-    const match = elementsAt(editor.root, request.xpath)[0];
+    const match = sight.select(request.xpath)[0];
     if (match === undefined) return { failure: CibFailures.noObject };
     if (match.parent === null) return { failure: CibFailures.invalid };
     const { parent } = match;
@@ -331,8 +365,4 @@ function upgrade(editor: Editor, options: ApplyOptions): Step {
   root.set("epoch", "1").set("num_updates", "1");
   editor.setRoot(root);
   return DONE;
-}
-
-function elementsAt(root: Element, xpath: string): Element[] {
-  return findXPath(root, xpath) ?? [];
 }

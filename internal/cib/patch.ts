@@ -120,7 +120,7 @@ interface Step {
 
 const STEP = /\/([^/[]+)(?:\[@id=(?:'([^']*)'|"([^"]*)")\])?/y;
 
-function splitPath(path: string): Step[] {
+export function splitPath(path: string): Step[] {
   const steps: Step[] = [];
   STEP.lastIndex = 0;
   for (let match = STEP.exec(path); match !== null; match = STEP.exec(path)) {

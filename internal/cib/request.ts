@@ -1,4 +1,5 @@
 import type { Element } from "../xml/mod.ts";
+import type { Place } from "./places.ts";
 
 export type CibOperation =
   | "query"
@@ -18,6 +19,8 @@ export interface CibRequest {
   /** Section name; absent or `all`: the whole CIB. */
   scope?: string;
   xpath?: string;
+  /** Of a change: what `xpath` selects, where that was worked out beforehand. */
+  matches?: Place[];
   input?: Element;
   /** modify: create what is not there. */
   allowCreate?: boolean;
@@ -29,6 +32,8 @@ export interface CibRequest {
   nodePath?: boolean;
   /** Whose access rules apply; absent, `root` and `hacluster` may do everything. */
   user?: string;
+  /** The groups that the user is in. */
+  groups?: string[];
   /** Written into the root when the configuration changed; absent: those attributes stay. */
   stamp?: CibStamp;
 }

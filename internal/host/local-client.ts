@@ -1,5 +1,6 @@
 import { ExitCode } from "../base/mod.ts";
 import type { LocalAnswer, LocalCommand, LocalRequest, WatchCall, WatchLine } from "../node/mod.ts";
+import { namedCaller } from "./caller.ts";
 import { Paths, underRoot } from "./paths.ts";
 
 const ENOTCONN = -107;
@@ -12,13 +13,13 @@ const ETIME = -62;
 export async function callEngine<K extends LocalCommand>(
   command: K,
   request: LocalRequest<K>,
-  options: { timeoutMs?: number; socketPath?: string } = {},
+  options: { timeoutMs?: number; user?: string | undefined; socketPath?: string } = {},
 ): Promise<LocalAnswer<K>> {
   try {
     const response = await fetch(`http://engine/v1/${command}`, {
       unix: options.socketPath ?? underRoot(Paths.engineSocket),
       method: "POST",
-      body: JSON.stringify(request),
+      body: signed(request, options.user),
       headers: { "content-type": "application/json" },
       signal: AbortSignal.timeout(options.timeoutMs ?? 120_000),
     });
@@ -26,6 +27,12 @@ export async function callEngine<K extends LocalCommand>(
   } catch (error) {
     return refused<K>(error as Error);
   }
+}
+
+/** The body, with the caller if the tool acts in another's name. */
+function signed(request: object, user?: string): string {
+  const caller = namedCaller(user);
+  return JSON.stringify(caller === null ? request : { ...request, caller });
 }
 
 function refused<K extends LocalCommand>(error: Error): LocalAnswer<K> {
@@ -50,7 +57,7 @@ export async function watchEngine(
     response = await fetch("http://engine/v1/watch", {
       unix: options.socketPath ?? underRoot(Paths.engineSocket),
       method: "POST",
-      body: JSON.stringify(what),
+      body: signed(what),
       ...(options.signal === undefined ? {} : { signal: options.signal }),
     });
   } catch {

@@ -1,5 +1,5 @@
 import { dlopen, FFIType, ptr } from "bun:ffi";
-import { readFileSync } from "node:fs";
+import { accountOf } from "./accounts.ts";
 
 /** Who is at the other end of a Unix socket, as the kernel says. */
 export interface Peer {
@@ -24,32 +24,19 @@ function openLibc() {
 /** Credentials of a connected Unix socket's peer, or null when the kernel does not tell. */
 export function peerOf(fd: number): Peer | null {
   libc ??= openLibc();
-  const credentials = new Int32Array(3);
+  const credentials = new Uint32Array(3);
   const length = new Uint32Array([UCRED_BYTES]);
   const code = libc.symbols.getsockopt(fd, SOL_SOCKET, SO_PEERCRED, ptr(credentials), ptr(length));
   if (code !== 0 || length[0] !== UCRED_BYTES) return null;
   return { pid: credentials[0]!, uid: credentials[1]!, gid: credentials[2]! };
 }
 
-/** Name of a user by number, from /etc/passwd; null when it has none. */
+/** Name of a user by number; null when it has none. May wait for the name service. */
 export function userName(uid: number): string | null {
-  for (const fields of table("/etc/passwd")) if (Number(fields[2]) === uid) return fields[0]!;
-  return null;
+  return uid === 0 ? "root" : (accountOf(uid)?.user ?? null);
 }
 
-/** Names of the groups that a user belongs to, from /etc/passwd and /etc/group. */
+/** Names of the groups that a user belongs to. May wait for the name service. */
 export function groupNames(user: string): string[] {
-  const primary = table("/etc/passwd").find((fields) => fields[0] === user)?.[3];
-  return table("/etc/group")
-    .filter((fields) => fields[2] === primary || (fields[3] ?? "").split(",").includes(user))
-    .map((fields) => fields[0]!);
-}
-
-function table(file: string): string[][] {
-  try {
-    const lines = readFileSync(file, "utf8").split("\n");
-    return lines.filter((line) => line.includes(":")).map((line) => line.split(":"));
-  } catch {
-    return [];
-  }
+  return accountOf(user)?.groups ?? [];
 }

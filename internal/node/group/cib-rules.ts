@@ -1,11 +1,22 @@
 import {
+  type Access,
+  type AccessMap,
   type ApplyOptions,
+  accessOf,
+  attributesAllowed,
   authorizeChange,
   CibFailures,
   readableCib,
   upgradeCib,
   validateShared,
 } from "../../cib/mod.ts";
+import { type Element, findXPath } from "../../xml/mod.ts";
+
+/**
+ * Counts the editions of the rules by which a change is judged. All members must judge alike, or
+ * their copies part: they go by the oldest edition among them. An offer without one has the first.
+ */
+export const RULES_EDITION = 2;
 
 /** What the cluster's CIB must satisfy: its schema, and the rights of whoever changes it. */
 export const cibRules: ApplyOptions = {
@@ -14,3 +25,30 @@ export const cibRules: ApplyOptions = {
   readable: readableCib,
   upgrade: (cib) => upgradeCib(cib),
 };
+
+/** As version 0.1.0 judges: without groups, and with an XPath that sees everything at any cost. */
+export const firstEdition: ApplyOptions = {
+  ...cibRules,
+  select: (cib, xpath) => findXPath(cib, xpath, { unbounded: true }) ?? [],
+  authorize(before, after, user) {
+    const map = accessOf(before, user);
+    return map === null || allowed(before, after, map, "deny") ? null : CibFailures.accessDenied;
+  },
+};
+
+function allowed(a: Element, b: Element, map: AccessMap, inherited: Access): boolean {
+  if (a === b) return true;
+  const access = map.elements.get(a) ?? inherited;
+  if (!attributesAllowed(a, b, map, access)) return false;
+  const left = new Map(a.elements().map((child) => [`${child.name} ${child.id}`, child]));
+  for (const child of b.elements()) {
+    const key = `${child.name} ${child.id}`;
+    const old = left.get(key);
+    left.delete(key);
+    if (old === undefined ? access !== "write" : !allowed(old, child, map, access)) return false;
+  }
+  for (const gone of left.values()) {
+    if ((map.elements.get(gone) ?? access) !== "write") return false;
+  }
+  return true;
+}

@@ -1,7 +1,6 @@
 import type { RingEvent, RingMember } from "../../ports/mod.ts";
 import type { Parts } from "../parts.ts";
 import { Reassembler, splitPayload } from "./chunks.ts";
-import { cibRules } from "./cib-rules.ts";
 import {
   type ChangeMessage,
   decodeMessage,
@@ -50,7 +49,7 @@ export class Group {
     this.#parts = parts;
     this.#self = memberKey({ nodeId, pid });
     this.#nodeId = nodeId;
-    this.replica = new Replica(cib, ground, cibRules);
+    this.replica = new Replica(cib, ground);
     // A node that was fenced while it was cut off finds on its disk what it changed there.
     this.#quorate = ground === null && cib.get("have-quorum") !== "0";
   }

@@ -20,6 +20,7 @@ export interface Offer {
   isDc: boolean;
   stopping: boolean;
   featureSet: string;
+  rules?: number;
   /** Seconds that its engine has been up. */
   ageS: number;
 }

@@ -11,6 +11,7 @@ import {
 } from "../../cib/mod.ts";
 import type { RingMember } from "../../ports/mod.ts";
 import { Element, parseXml, printXml } from "../../xml/mod.ts";
+import { cibRules, firstEdition, RULES_EDITION } from "./cib-rules.ts";
 import { compareGrounds, type Ground, offeredVersion, ownGround } from "./ground.ts";
 import { fromWire, type Offer, type WireRequest } from "./messages.ts";
 
@@ -48,7 +49,6 @@ export type Agreement =
  */
 export class Replica {
   #cib: Element;
-  #options: ApplyOptions;
   #members: MemberKey[] = [];
   /** Offers of the current exchange; null when the members are agreed (or there are none). */
   #offers: Map<MemberKey, Offer> | null = null;
@@ -59,10 +59,9 @@ export class Replica {
   /** Null: the copy is its own ground. */
   #ground: Ground | null;
 
-  constructor(cib: Element, ground: Ground | null, options: ApplyOptions) {
+  constructor(cib: Element, ground: Ground | null) {
     this.#cib = cib;
     this.#ground = ground;
-    this.#options = options;
   }
 
   get cib(): Element {
@@ -93,12 +92,13 @@ export class Replica {
   }
 
   /** What this member's offer says of its copy. */
-  describe(): Pick<Offer, "version" | "digest" | "featureSet" | "ground"> {
+  describe(): Pick<Offer, "version" | "digest" | "featureSet" | "rules" | "ground"> {
     const { adminEpoch, epoch, numUpdates } = this.version;
     return {
       version: [adminEpoch, epoch, numUpdates],
       digest: diskDigest(this.#cib),
       featureSet: CRM_FEATURE_SET,
+      rules: RULES_EDITION,
       ground: this.#ground ?? ownGround(this.#cib),
     };
   }
@@ -207,10 +207,15 @@ export class Replica {
     return this.#applyOne(fromWire(request)!);
   }
 
+  #rules(): ApplyOptions {
+    for (const { rules } of this.#agreed.values()) if (rules === undefined) return firstEdition;
+    return cibRules;
+  }
+
   /** A request that trips over a defect of ours fails on every member alike, and stops none. */
   #applyOne(request: CibRequest): ReturnType<typeof applyCibRequest> {
     try {
-      return applyCibRequest(this.#cib, request, this.#options);
+      return applyCibRequest(this.#cib, request, this.#rules());
     } catch (error) {
       const message = `Internal error: ${error instanceof Error ? error.message : String(error)}`;
       return { ok: false, error: { code: ExitCode.SOFTWARE, message, legacy: -1, output: null } };

@@ -23,6 +23,10 @@ export class Budget {
     this.#root = root;
   }
 
+  lift(): void {
+    this.#allowed = Number.POSITIVE_INFINITY;
+  }
+
   spend(steps: number): void {
     this.#spent += steps;
     if (this.#spent > this.#allowed) this.#extend();

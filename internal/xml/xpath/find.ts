@@ -4,14 +4,23 @@ import { XPathSyntaxError } from "./lexer.ts";
 import { Attribute, Document } from "./nodes.ts";
 import { parseXPath } from "./parser.ts";
 
+interface XPathOptions {
+  /** Without the budget of steps: only to come to the same end as a node that has none. */
+  unbounded?: boolean;
+}
+
 /**
  * Elements that an XPath 1.0 expression selects in the document of `root`, in document order; an
  * attribute stands for its element. Null when the expression cannot be read or selects no nodes
  * by its nature (a number, a string, a truth value). Throws `XPathLimitError` when it is too much work:
  * that must never pass for "no match", or a denying ACL would deny nothing.
  */
-export function findXPath(root: Element, expression: string): Element[] | null {
-  const value = evaluateXPath(root, expression);
+export function findXPath(
+  root: Element,
+  expression: string,
+  options: XPathOptions = {},
+): Element[] | null {
+  const value = evaluateXPath(root, expression, options);
   if (!Array.isArray(value)) return null;
   const found = new Set<Element>();
   for (const node of value) {
@@ -23,9 +32,14 @@ export function findXPath(root: Element, expression: string): Element[] | null {
 }
 
 /** Value of an XPath 1.0 expression with the document as its context; null when it cannot be read. */
-export function evaluateXPath(root: Element, expression: string): XValue | null {
+export function evaluateXPath(
+  root: Element,
+  expression: string,
+  options: XPathOptions = {},
+): XValue | null {
   try {
     const document = new Document(root);
+    if (options.unbounded === true) document.budget.lift();
     const context: Context = { document, node: document, position: 1, size: 1 };
     return evaluate(parseXPath(expression), context);
   } catch (error) {
