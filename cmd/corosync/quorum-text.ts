@@ -20,7 +20,7 @@ export function statusText(
   const table = tableText(q, show, machine);
   if (what === "list") return table;
   const id = show.hex ? `0x${q.nodeId.toString(16).padStart(8, "0")}` : String(q.nodeId);
-  const blocked = q.totalVotes < q.neededVotes && !q.quorate ? "Activity blocked" : " ";
+  const blocked = q.quorate ? " " : "Activity blocked";
   const voting =
     q.provider === null
       ? ""

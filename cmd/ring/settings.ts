@@ -36,6 +36,7 @@ export function quorumOptions(config: RingConfig): QuorumOptions {
     enabled: q.enabled,
     votes: nodes.length > 0 ? config.me.votes : q.votes,
     expectedVotes: q.expectedVotes ?? sum + (q.device?.votes ?? 0),
+    ...(q.expectedVotes === null ? { listed: nodes.map((node) => node.nodeId) } : {}),
     twoNode: q.twoNode,
     waitForAll: q.waitForAll,
     lastManStanding: q.lastManStanding,

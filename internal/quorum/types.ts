@@ -4,6 +4,8 @@ export interface QuorumOptions {
   enabled: boolean;
   votes: number;
   expectedVotes: number;
+  /** The nodes whose votes add up to `expectedVotes`; absent where that was given as a number. */
+  listed?: readonly number[];
   twoNode: boolean;
   waitForAll: boolean;
   lastManStanding: boolean;

@@ -31,6 +31,10 @@ export class VoteQuorum implements SyncService {
   #lowest: number;
   #highest: number;
   #syncing = false;
+  /** With allow_downscale, nodes that leave never lower the expected votes below this. */
+  #barrier: number;
+  /** A node that was taken off the list is still a member: its vote counts until it is gone. */
+  #removing = false;
   #device: { name: string; alive: boolean; casts: boolean } | null = null;
   /** When {@link tick} is due for the last-man-standing window; Infinity when it does not run. */
   nextTick = Infinity;
@@ -42,6 +46,7 @@ export class VoteQuorum implements SyncService {
     this.#options = options;
     this.#out = out;
     this.#waitForAll = options.waitForAll;
+    this.#barrier = options.expectedVotes;
     this.#lowest = me;
     this.#highest = me;
     this.#nodes.set(me, this.#ownNode());
@@ -59,12 +64,23 @@ export class VoteQuorum implements SyncService {
 
   /** Takes changed options of a reloaded file; the running votes follow on all nodes. */
   reconfigure(options: QuorumOptions): void {
-    const grew = options.expectedVotes !== this.#options.expectedVotes;
+    const before = this.#options;
     this.#options = options;
+    this.#waitForAll &&= options.waitForAll;
     this.#us.votes = options.votes;
-    if (grew) this.#us.expectedVotes = options.expectedVotes;
-    this.#recalculate(true, false);
+    if (options.expectedVotes !== before.expectedVotes) {
+      this.#us.expectedVotes = options.expectedVotes;
+      this.#removing = this.#hasUnlistedMember();
+    }
     this.#sendInfo();
+    // A node's own word never lowers the votes that others need; these messages do.
+    if (options.expectedVotes !== before.expectedVotes)
+      this.setExpectedVotes(options.expectedVotes);
+    if (JSON.stringify(options) !== JSON.stringify(before)) this.setVotes(this.#me, options.votes);
+  }
+
+  #hasUnlistedMember(): boolean {
+    return this.#members.some((id) => this.#options.listed?.includes(id) === false);
   }
 
   syncInit(change: { ring: RingId; members: number[]; transitional: number[] }): void {
@@ -107,6 +123,9 @@ export class VoteQuorum implements SyncService {
     this.#first = false;
     this.#recalculate(false, false);
     this.#report();
+    if (!this.#removing || this.#hasUnlistedMember()) return;
+    this.#removing = false;
+    this.setExpectedVotes(this.#options.expectedVotes);
   }
 
   syncAbort(): void {}
@@ -196,7 +215,7 @@ export class VoteQuorum implements SyncService {
 
   #takeReconfigure(change: { nodeId: number; value: number; param: number }): void {
     if (change.param === ReconfigureParam.expectedVotes) {
-      this.#us.expectedVotes = change.value;
+      this.#barrier = change.value;
       for (const node of this.#nodes.values()) node.expectedVotes = change.value;
       this.#recalculate(true, false);
     } else if (change.param === ReconfigureParam.nodeVotes) {
@@ -273,10 +292,7 @@ export class VoteQuorum implements SyncService {
     const members = this.#memberNodes();
     const total = members.reduce((sum, node) => sum + node.votes, 0) + this.#deviceVotes();
     if (toCurrent) {
-      const barrier = this.#options.allowDownscale ? this.#options.expectedVotes : 0;
-      const votes = this.#options.lastManStanding
-        ? total
-        : Math.max(total, Math.min(barrier, total));
+      const votes = Math.max(total, this.#options.allowDownscale ? this.#barrier : 0);
       us.expectedVotes = votes;
       for (const node of members) node.expectedVotes = votes;
     }
@@ -298,6 +314,8 @@ export class VoteQuorum implements SyncService {
   #decide(total: number): void {
     const was = this.#quorate;
     this.#quorate = this.#mayAct(total);
+    // Who has lost quorum waits for all again. During a synchronization not all votes are in yet.
+    if (!this.#quorate && !this.#syncing) this.#waitForAll = this.#options.waitForAll;
     if (this.#quorate) {
       const ids = this.#memberNodes().map((node) => node.nodeId);
       this.#lowest = Math.min(...ids);

@@ -184,3 +184,44 @@ describe("what a user may ask for", () => {
     expect(one.mayVote(3, 9)).toBe(true);
   });
 });
+
+describe("a cluster that changes", () => {
+  const reload = (cluster: Cluster, options: Partial<QuorumOptions>, ...ids: number[]): void => {
+    for (const id of ids) cluster.nodes.get(id)!.reconfigure({ ...BASE, ...options });
+  };
+
+  test.each(["stopped", "still running"])("four less a node that is %s need two votes", (how) => {
+    const cluster = started({}, 1, 2, 3, 4);
+    if (how === "stopped") cluster.ring([1, 2, 3]);
+    reload(cluster, { expectedVotes: 3, listed: [1, 2, 3] }, 1, 2, 3);
+    if (how !== "stopped") cluster.ring([1, 2, 3], [4]);
+    cluster.ring([1, 2], [3]);
+    expect(cluster.quorate(1, 2, 3)).toEqual([true, true, false]);
+  });
+
+  test("a node that is added counts before it runs", () => {
+    const cluster = started({}, 1, 2, 3);
+    reload(cluster, { expectedVotes: 4 }, 1, 2, 3);
+    cluster.ring([1, 2]);
+    expect(cluster.quorate(1, 2)).toEqual([false, false]);
+  });
+
+  test("wait_for_all holds again after quorum was lost, until it is cancelled", () => {
+    const cluster = started({ waitForAll: true }, 1, 2, 3);
+    cluster.ring([1], [2], [3]);
+    cluster.ring([1, 2], [3]);
+    expect(cluster.quorate(1, 2)).toEqual([false, false]);
+    cluster.nodes.get(1)!.cancelWaitForAll();
+    expect(cluster.quorate(1, 2)).toEqual([true, true]);
+  });
+
+  test("allow_downscale shrinks a cluster to the configured votes and no further", () => {
+    const cluster = started({ allowDownscale: true, expectedVotes: 3 }, 1, 2, 3, 4, 5);
+    const quorate = [5, 4, 3, 2].map((id) => {
+      cluster.nodes.get(id)!.announceLeaving();
+      cluster.ring([1, 2, 3, 4].slice(0, id - 1));
+      return cluster.quorate(1)[0];
+    });
+    expect(quorate).toEqual([true, true, true, false]);
+  });
+});
