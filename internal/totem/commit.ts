@@ -83,7 +83,7 @@ export function handleCommitToken(c: Context, token: CommitToken): void {
     }
     case "commit":
       if (!sameRing(token.ring, c.ring) || token.index !== token.nodeIds.length) return;
-      enterRecovery(c, token);
+      if (sameSet(token.nodeIds, c.newMembers)) enterRecovery(c, token);
       return;
     case "recovery":
       if (c.ring.rep !== c.me || c.originatedToken || !sameRing(token.ring, c.ring)) return;

@@ -64,6 +64,10 @@ export class Context {
   oldRing: RingId;
   /** Highest ring sequence number ever seen. */
   ringSeqSeen: number;
+  /** One far beyond it that is not believed yet (see plausible.ts). */
+  farRingSeq: { seq: number; since: number } | null = null;
+  /** Since when the token has come without progress (see stall.ts). */
+  readonly stall = { ring: null as RingId | null, aru: 0, since: 0, visits: 0 };
 
   procs: NodeSet = [];
   failed: NodeSet = [];

@@ -106,7 +106,8 @@ function processJoin(c: Context, join: Join): boolean {
     return tryCommit(c);
   }
   if (isSubset(join.procs, c.procs) && isSubset(join.failed, c.failed)) return false;
-  if (c.failed.includes(join.from)) return false;
+  // In our own name it is old or forged; believed, it could make us call ourselves failed for good.
+  if (join.from === c.me || c.failed.includes(join.from)) return false;
   if (isOldLeave(c, join)) {
     c.drop("join-stale");
     return false;

@@ -2,6 +2,7 @@
 export { Assembler } from "./assembler.ts";
 export * from "./groups.ts";
 export { MESSAGE_MAX, Packer } from "./packer.ts";
+export { STORED_RING_SEQ_MAX } from "./plausible.ts";
 export * from "./sets.ts";
 export * from "./stack.ts";
 export { MUSTER_SERVICE } from "./sync.ts";

@@ -5,7 +5,7 @@ import { armRetransmit, armToken, type Context } from "./context.ts";
 import { deliverUpTo } from "./delivery.ts";
 import { seqAdd, seqBefore, seqDistance } from "./seq.ts";
 import { minus } from "./sets.ts";
-import { SortQueue } from "./sort-queue.ts";
+import { SORT_QUEUE_ENTRIES, SortQueue } from "./sort-queue.ts";
 
 export function enterRecovery(c: Context, token: CommitToken): void {
   c.stats.recoveryEntered += 1;
@@ -44,7 +44,8 @@ function collectForReorigination(c: Context, token: CommitToken): void {
   let low = c.oldSaved!.highReceived;
   for (const mate of mates) if (seqBefore(mate.aru, low)) low = mate.aru;
   if (c.broken("recover-own-aru")) low = c.oldSaved!.aru;
-  const range = seqDistance(low, c.oldSaved!.highReceived);
+  // Whatever the token says, we hold no more than one queue.
+  const range = Math.min(seqDistance(low, c.oldSaved!.highReceived), 2 * SORT_QUEUE_ENTRIES);
   for (let i = 1; i <= range; i += 1) {
     const held = c.regular.get(seqAdd(low, i));
     if (held === null) continue;

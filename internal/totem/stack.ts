@@ -85,7 +85,11 @@ export class RingStack {
 
   #source(): TotemSource {
     const packer = () => this.#packer();
+    const sync = this.#sync;
     return {
+      get synchronizing() {
+        return !sync.complete;
+      },
       nextPacket: (limit) => packer().nextPacket(limit),
       backlog: (limit) => packer().packets(limit),
       get lastIsSafe() {

@@ -23,10 +23,12 @@ import { noteLosses, payloadLimit } from "./frame-size.ts";
 import { enterGather } from "./gather.ts";
 import { wakeToken } from "./hold.ts";
 import { noteRotation } from "./pace.ts";
+import { knownSender, plausibleToken } from "./plausible.ts";
 import { enterOperational } from "./recovery.ts";
 import { seqAdd, seqAtMost, seqBefore, seqDistance, seqMin } from "./seq.ts";
 import { union } from "./sets.ts";
 import { SORT_QUEUE_ENTRIES, type SortQueue } from "./sort-queue.ts";
+import { gatherIfStalled } from "./stall.ts";
 
 /** A frame that was asked for again goes out so many times over: of many pieces one is always lost. */
 const RESENT_COPIES_MAX = 3;
@@ -60,6 +62,12 @@ export function handleToken(c: Context, token: Token): void {
     c.drop("token-repeated");
     return;
   }
+  if (!plausibleToken(c, token) && !c.broken("accept-old-token")) {
+    c.drop("implausible");
+    return;
+  }
+  const backlog = backlogNow(c);
+  if (gatherIfStalled(c, token, backlog)) return;
   c.stats.tokensReceived += 1;
   noteRotation(c);
   noteLosses(c, token);
@@ -70,7 +78,6 @@ export function handleToken(c: Context, token: Token): void {
   c.lastTokenAru = token.aru;
 
   let allowed = flowControl(c, token);
-  const backlog = backlogNow(c);
   let resent = serveRequests(c, token, allowed);
   if (token.aru === lastAru) resent += helpWhoIsBehind(c, token, allowed - resent);
   allowed -= resent;
@@ -346,7 +353,7 @@ function storeOld(c: Context, packet: Uint8Array): void {
 
 /** Somebody of another ring is near. */
 export function handleForeign(c: Context, from: number): void {
-  if (from === c.me || from === 0) return;
+  if (from === c.me || !knownSender(c, from)) return;
   if (c.state === "operational") {
     c.procs = union(c.procs, [from]);
     enterGather(c, `a foreign message from node ${from}`);

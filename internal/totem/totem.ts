@@ -6,6 +6,7 @@ import {
   decodeToken,
   getU32,
   MCAST_HEADER_SIZE,
+  Mcast,
   PacketType,
   packetType,
   sameRing,
@@ -22,6 +23,7 @@ import {
 } from "./gather.ts";
 import { cancelHold, handleHoldCancel, holdTimeout } from "./hold.ts";
 import { hear, setKin, signTimeout, silenceLimit } from "./kin.ts";
+import { plausibleCommitToken, plausibleJoin } from "./plausible.ts";
 import { restoreOldRing } from "./recovery.ts";
 import { handleForeign, handleMcast, handleToken, mergeTimeout } from "./token.ts";
 import type { TotemSettings, TotemState, TotemStats } from "./types.ts";
@@ -158,7 +160,8 @@ export class Totem {
           c.drop("length");
           return;
         }
-        handleMcast(c, packet);
+        if (Mcast.nodeId(packet) === Mcast.from(packet)) handleMcast(c, packet);
+        else c.drop("implausible");
         return;
       case PacketType.token: {
         const token = decodeToken(packet);
@@ -176,18 +179,20 @@ export class Totem {
           c.drop("join-after-pause");
           return;
         }
-        handleJoin(c, join);
+        if (plausibleJoin(c, join)) handleJoin(c, join);
+        else c.drop("implausible");
         return;
       }
       case PacketType.commitToken: {
         const token = decodeCommitToken(packet);
         if (token === null) c.drop("length");
-        else handleCommitToken(c, token);
+        else if (plausibleCommitToken(c, token)) handleCommitToken(c, token);
+        else c.drop("implausible");
         return;
       }
       case PacketType.mergeDetect: {
         const merge = decodeMergeDetect(packet);
-        if (merge === null) {
+        if (merge === null || merge.from !== getU32(packet, 5)) {
           c.drop("length");
           return;
         }

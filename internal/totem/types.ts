@@ -15,6 +15,8 @@ export interface TotemSettings {
   maxMessages: number;
   missCount: number;
   tokenWarning: number;
+  /** The configured nodes; nobody else is listened to. Absent: everybody is. */
+  listed?: NodeSet;
   /** Among members of our own kind, notice a dead one early (see kin.ts). */
   quickDetection: boolean;
   /** Payload bytes of one packet: the network's frame less two multicast headers. */
@@ -49,7 +51,7 @@ export interface TotemEffects {
   loopback(packet: Uint8Array): void;
   deliver(from: number, payload: Uint8Array): void;
   configure(change: Configuration): void;
-  /** Must be on disk before the ring that bears it sends anything. */
+  /** For the next start, whose rings must not repeat the numbers of this one's. */
   storeRingSeq(seq: number): void;
   log(level: "error" | "warning" | "notice" | "info" | "debug", text: string): void;
 }
@@ -60,6 +62,8 @@ export interface TotemSource {
   nextPacket(limit: number): Uint8Array | null;
   /** The packet that {@link nextPacket} returned last may be delivered only where all hold it. */
   readonly lastIsSafe: boolean;
+  /** The services wait for each other's messages. */
+  readonly synchronizing?: boolean;
   /** Packets that wait. */
   backlog(limit: number): number;
 }

@@ -1,4 +1,5 @@
 import { checkAll, type Violation } from "./checker.ts";
+import type { SimNode } from "./node.ts";
 import { SIM_SETTINGS, World } from "./world.ts";
 
 export interface RunResult {
@@ -50,6 +51,37 @@ export function runRing(seed: number, faults: ReadonlySet<string> | null = null)
       0,
     ),
   };
+}
+
+/**
+ * The same with malformed packets among the faults. Without a key nothing can be promised about what
+ * is delivered meanwhile; afterwards the ring must be whole, deliver, and come to rest.
+ */
+export function runMalformed(seed: number): Violation[] {
+  const world = new World({ seed, nodes: 2 + (seed % 4) });
+  const { agenda } = world;
+  world.malformedShare = world.random.pick([0.002, 0.02, 0.2]);
+  planLoad(world, TROUBLE_MS);
+  planFaults(world);
+  agenda.runUntil(TROUBLE_MS);
+  world.calm();
+  const nodes = [...world.up.values()];
+  // Some damage shows only when there is something to send.
+  for (let round = 0; round < 3; round += 1) {
+    for (const node of nodes) node.sendLoad(50);
+    agenda.runUntil(agenda.now + SETTLE_MS);
+  }
+  const split = whole(world);
+  if (split !== null) return [{ rule: "stabilisation", text: split }];
+  const heard = (node: SimNode, sender: SimNode): boolean =>
+    node.seen.some(
+      (o) => o.type === "message" && o.id.node === sender.id && o.id.count === sender.sent,
+    );
+  return nodes.flatMap((node) => {
+    const text = `node ${node.id}`;
+    if (!nodes.every((sender) => heard(node, sender))) return [{ rule: "lost", text }];
+    return node.stack.totem.flowing ? [{ rule: "endless", text }] : [];
+  });
 }
 
 function planLoad(world: World, until: number): void {

@@ -1,5 +1,6 @@
 import type { TotemSettings } from "../../totem/mod.ts";
 import { Agenda } from "./agenda.ts";
+import { malformed } from "./malformed.ts";
 import { SimNode } from "./node.ts";
 import { SeededRandom } from "./random.ts";
 
@@ -47,11 +48,14 @@ export class World {
   readonly up = new Map<number, SimNode>();
   /** All lives, for the checker. */
   readonly lives: SimNode[] = [];
-  readonly #ringSeqs = new Map<number, number>();
+  /** What each node has on its disk. */
+  readonly ringSeqs = new Map<number, number>();
   readonly #cuts = new Set<string>();
   readonly #faults: ReadonlySet<string> | null;
   #weather: Weather;
   readonly #quick: boolean;
+  /** Share of the packets before which a malformed one arrives. */
+  malformedShare = 0;
   /** One line per thing that was done to the ring. */
   readonly story: string[] = [];
 
@@ -82,11 +86,11 @@ export class World {
       id,
       life,
       ids: this.ids,
-      ringSeq: (this.#ringSeqs.get(id) ?? 0) + 1,
-      settings: { ...SIM_SETTINGS, quickDetection: this.#quick },
+      ringSeq: (this.ringSeqs.get(id) ?? 0) + 1,
+      settings: { ...SIM_SETTINGS, listed: this.ids, quickDetection: this.#quick },
       agenda: this.agenda,
       net: { send: (from, to, packet) => this.#send(from, to, packet) },
-      storeRingSeq: (seq) => this.#ringSeqs.set(id, seq),
+      storeRingSeq: (seq) => this.ringSeqs.set(id, seq),
       faults: this.#faults,
     });
     this.up.set(id, node);
@@ -106,6 +110,11 @@ export class World {
     const w = this.#weather;
     const r = this.random;
     if (this.#cuts.has(`${from}>${to}`) || r.chance(w.loss)) return;
+    if (this.malformedShare > 0 && r.chance(this.malformedShare)) {
+      const bad = malformed(packet, r);
+      const victim = r.chance(0.8) ? to : r.pick(this.ids);
+      this.agenda.after(0, () => this.up.get(victim)?.receive(bad));
+    }
     const copies = r.chance(w.duplicates) ? 2 : 1;
     for (let i = 0; i < copies; i += 1) {
       let delay = w.delayMs * (0.5 + r.fraction());
@@ -147,6 +156,7 @@ export class World {
   /** The network behaves from now on, and everybody is up. */
   calm(): void {
     this.#weather = { loss: 0, duplicates: 0, stragglers: 0, delayMs: this.#weather.delayMs };
+    this.malformedShare = 0;
     this.heal();
     for (const id of this.ids) this.boot(id);
     this.#tell("calm");

@@ -1,6 +1,6 @@
 /** Rings under faults, in simulated time. `bun test/sim/totem.ts FIRST COUNT` runs many more. */
 import { describe, expect, test } from "bun:test";
-import { runRing } from "../../../internal/simulator/ring/scenario.ts";
+import { runMalformed, runRing } from "../../../internal/simulator/ring/scenario.ts";
 
 const CLEAN_SEEDS = 30;
 const SEEDS_PER_DEFECT = 40;
@@ -34,6 +34,12 @@ describe("simulated rings", () => {
     // Five nodes that had fallen apart, all in step; see isOvertaken in gather.ts.
     expect(runRing(464).violations).toEqual([]);
   }, 120_000);
+
+  test("after malformed packets the ring is whole again, delivers and rests", () => {
+    for (let seed = 1; seed <= CLEAN_SEEDS; seed += 1) {
+      expect({ seed, violations: runMalformed(seed) }).toEqual({ seed, violations: [] });
+    }
+  }, 300_000);
 
   test("the same seed gives the same run", () => {
     expect(runRing(7)).toEqual(runRing(7));
