@@ -1,5 +1,6 @@
 import { closeSync, existsSync, openSync } from "node:fs";
 import { join } from "node:path";
+import { RingExit } from "../ring/exit-codes.ts";
 import { nodeRoot, type Sandbox, type SandboxNode } from "./layout.ts";
 import { executable, type ProcessName, pidFile } from "./node-control.ts";
 import { removePidFile, writePidFile } from "./process-table.ts";
@@ -90,6 +91,7 @@ class Daemon {
     const how = signal === null ? `exit code ${code}` : `signal ${signal}`;
     console.log(`${new Date().toISOString()} ${this.#name} (pid ${pid}) ended: ${how}`);
     if (this.#stopping) return;
+    if (this.#name === "ring" && code === RingExit.killed) return;
     const quiet = performance.now() - startedAt > RESTART_DELAY_MS.quietAfter;
     this.#delayMs = quiet
       ? RESTART_DELAY_MS.first
