@@ -108,8 +108,9 @@ async function kill(nodeId: number): Promise<number> {
 
 async function reload(): Promise<number> {
   out("Reloading corosync.conf...\n");
-  const answer = await ask<null>("reload");
+  const answer = await ask<string[] | null>("reload");
   if (answer.ok) {
+    for (const notice of answer.value ?? []) errOut(`${notice}\n`);
     out("Done\n");
     return 0;
   }

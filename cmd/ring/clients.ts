@@ -1,7 +1,7 @@
 import { chmodSync, chownSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Socket, UnixSocketListener } from "bun";
-import { groupNames, peerOf, userName } from "../../internal/host/peer.ts";
+import { peerOf } from "../../internal/host/peer.ts";
 import { RING_MESSAGE_MAX } from "../../internal/host/ring-client.ts";
 import {
   FRAME_HEADER,
@@ -14,19 +14,20 @@ import {
 import { SocketQueue } from "../../internal/host/socket-queue.ts";
 import type { GroupChange, GroupMember } from "../../internal/totem/mod.ts";
 import { putU32 } from "../../internal/wire/mod.ts";
+import { Limits } from "./limits.ts";
+import { JOIN_REQUEST } from "./requests.ts";
+import { ADMIN_GROUP, covers, type RingRight, rightOf, rightToJoin } from "./rights.ts";
 
-/** A client that lets more than this pile up is cut off: it must not fill the ring's memory. */
-const SLOW_CLIENT_BYTES = 64 * 1024 * 1024;
 /** What an event on a socket costs before it gets here. */
 const WAKE_UP_MS = 0.1;
-const CLIENTS_MAX = 256;
+/** The readers' share of time is counted, and one refusal is logged, in each such period. */
+const PERIOD_MS = 1000;
 /** Node id and pid in front of a message's payload. */
 const MESSAGE_SOURCE = 8;
-const ADMIN_GROUP = "haclient";
 
 export interface Client {
   readonly pid: number;
-  readonly uid: number;
+  readonly right: RingRight;
   group: string | null;
   readonly queue: SocketQueue;
   readonly reader: FrameReader;
@@ -41,7 +42,7 @@ export interface ClientEvents {
   join(client: Client): boolean;
   multicast(client: Client, payload: Uint8Array, safe: boolean): void;
   left(client: Client, died: boolean): void;
-  request(client: Client, request: Record<string, unknown>): void;
+  request(client: Client, request: unknown): void;
   /** False while the ring has enough to send: clients are not read then. */
   mayRead(): boolean;
   /** All frames of one read were taken. */
@@ -57,6 +58,7 @@ export class ClientServer {
   #listener: UnixSocketListener<Client> | null = null;
   /** Time spent on what clients asked for. */
   busyMs = 0;
+  #period = { endsAt: 0, readerMs: 0, logged: false };
 
   constructor(events: ClientEvents) {
     this.#events = events;
@@ -94,6 +96,9 @@ export class ClientServer {
 
   #timed(handle: () => void): void {
     const begun = performance.now();
+    if (begun >= this.#period.endsAt) {
+      this.#period = { endsAt: begun + PERIOD_MS, readerMs: 0, logged: false };
+    }
     handle();
     this.busyMs += performance.now() - begun + WAKE_UP_MS;
   }
@@ -101,9 +106,10 @@ export class ClientServer {
   #opened(socket: Socket<Client>): void {
     const fd = (socket as unknown as { fd: number }).fd;
     const peer = peerOf(fd);
+    const right = peer === null ? null : rightOf(peer);
     socket.data = {
       pid: peer?.pid ?? 0,
-      uid: peer?.uid ?? -1,
+      right: right ?? "read",
       group: null,
       queue: new SocketQueue(),
       reader: new FrameReader(),
@@ -112,29 +118,38 @@ export class ClientServer {
       dirty: false,
       onEnd: [],
     };
-    if (peer === null || !allowed(peer.uid) || this.#clients.size >= CLIENTS_MAX) {
-      this.#refuse(socket.data, peer === null ? "unknown peer" : "not permitted");
-      return;
-    }
-    this.#clients.add(socket.data);
+    const places = right === "manage" ? Limits.ringClients : Limits.ringClients / 2;
+    if (right === null) this.#refuse(socket.data, "not permitted");
+    else if (this.#clients.size >= places) this.#refuse(socket.data, "too many connections");
+    else this.#clients.add(socket.data);
   }
 
   #refuse(client: Client, reason: string): void {
-    this.#events.log(`refused a local client (pid ${client.pid}): ${reason}`);
+    if (!this.#period.logged)
+      this.#events.log(`refused a local client (pid ${client.pid}): ${reason}`);
+    this.#period.logged = true;
     client.queue.push(jsonFrame(FrameKind.refused, { reason }));
     client.queue.flush(client.socket);
-    client.socket.end();
+    this.#closed(client.socket);
+    client.socket.close();
   }
 
   #received(client: Client, chunk: Uint8Array): void {
     if (!this.#clients.has(client)) return;
+    let requests = 0;
+    let refusal = null as string | null;
     const sane = client.reader.feed(chunk, (kind, body) => {
-      this.#frame(client, kind, body);
-      return this.#events.mayRead();
+      if (kind === FrameKind.multicast || kind === FrameKind.multicastSafe) {
+        refusal = this.#multicast(client, kind, body);
+      } else {
+        requests += 1;
+        refusal = this.#beyondLimits(client, requests, body) ?? this.#control(client, kind, body);
+      }
+      return refusal === null && this.#clients.has(client) && this.#events.mayRead();
     });
     this.#events.batchDone();
-    if (!sane) {
-      this.#refuse(client, "sent what is no frame");
+    if (!sane || refusal !== null) {
+      this.#refuse(client, refusal ?? "sent what is no frame");
       return;
     }
     if (!this.#events.mayRead() && !client.paused) {
@@ -143,36 +158,50 @@ export class ClientServer {
     }
   }
 
-  #frame(client: Client, kind: number, body: Uint8Array): void {
+  /** Here and below: why the client is refused, or null. */
+  #multicast(client: Client, kind: number, body: Uint8Array): string | null {
+    if (client.group === null) return "sent a message before it joined a group";
+    if (body.length > RING_MESSAGE_MAX) return `a message of more than ${RING_MESSAGE_MAX} bytes`;
+    this.#events.multicast(client, body, kind === FrameKind.multicastSafe);
+    return null;
+  }
+
+  #beyondLimits(client: Client, requests: number, body: Uint8Array): string | null {
+    if (body.length > Limits.ringRequestBytes)
+      return `a request of more than ${Limits.ringRequestBytes} bytes`;
+    if (requests > Limits.ringRequestsAtOnce) return "too many requests at once";
+    const spent = client.right === "read" && this.#period.readerMs > Limits.ringReaderMs;
+    return spent ? "too many requests, try again" : null;
+  }
+
+  #control(client: Client, kind: number, body: Uint8Array): string | null {
+    const begun = performance.now();
     try {
-      switch (kind) {
-        case FrameKind.multicast:
-        case FrameKind.multicastSafe:
-          if (client.group === null || body.length > RING_MESSAGE_MAX) break;
-          this.#events.multicast(client, body, kind === FrameKind.multicastSafe);
-          return;
-        case FrameKind.join: {
-          const { group } = jsonBody(body) as { group: string };
-          if (client.group !== null || !/^.{1,127}$/.test(group)) break;
-          client.group = group;
-          if (this.#events.join(client)) return;
-          client.group = null;
-          break;
-        }
-        case FrameKind.leave:
-          if (client.group === null) return;
-          this.#events.left(client, false);
-          client.group = null;
-          return;
-        case FrameKind.request:
-          this.#events.request(client, jsonBody(body) as Record<string, unknown>);
-          return;
+      if (kind === FrameKind.join) return this.#join(client, jsonBody(body));
+      if (kind === FrameKind.request) this.#events.request(client, jsonBody(body));
+      else if (kind !== FrameKind.leave) return `a frame of unknown kind ${kind}`;
+      else if (client.group !== null) {
+        this.#events.left(client, false);
+        client.group = null;
       }
+      return null;
     } catch (error) {
-      this.#refuse(client, `bad request: ${String(error)}`);
-      return;
+      return `bad request: ${(error as Error).name}`;
+    } finally {
+      if (client.right === "read") this.#period.readerMs += performance.now() - begun;
     }
-    this.#refuse(client, "a request that does not fit");
+  }
+
+  #join(client: Client, request: unknown): string | null {
+    const group = JOIN_REQUEST.safeParse(request).data?.group;
+    if (group === undefined) return "a group's name is 1 to 127 bytes of printable text";
+    if (!covers(client.right, rightToJoin(group)))
+      return `only root and hacluster may join group ${group}`;
+    if (client.group !== null) return "one connection joins one group";
+    client.group = group;
+    if (this.#events.join(client)) return null;
+    client.group = null;
+    return "this process is in that group already";
   }
 
   /** The ring has room again. */
@@ -204,7 +233,7 @@ export class ClientServer {
     for (const client of this.#dirty) {
       client.dirty = false;
       client.queue.flush(client.socket);
-      if (client.queue.waiting > SLOW_CLIENT_BYTES) {
+      if (client.queue.waiting > Limits.ringUnreadBytes[client.right]) {
         this.#events.log(`local client pid ${client.pid} does not keep up, closing it`);
         client.socket.terminate();
       }
@@ -248,12 +277,6 @@ export function membershipFrame(change: GroupChange): Uint8Array {
     joined: change.joined.map(plain),
     left: change.left.map((m) => ({ ...plain(m), reason: LEFT_REASONS[m.reason] ?? "leave" })),
   });
-}
-
-function allowed(uid: number): boolean {
-  if (uid === 0 || uid === process.getuid?.()) return true;
-  const user = userName(uid);
-  return user !== null && groupNames(user).includes(ADMIN_GROUP);
 }
 
 function adminGroupId(): number | null {

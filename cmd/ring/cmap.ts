@@ -9,7 +9,7 @@ const SERVICES = ["cmap", "cfg", "cpg", "quorum", "pload", "votequorum", "mon", 
 /** The keys of corosync-cmapctl's two maps, made when they are asked for. */
 export function icmap(daemon: RingDaemon): Map_ {
   const map = confToCmap(daemon.config.tree);
-  for (const [key, value] of daemon.cmapOverrides) map.set(key, value);
+  for (const [key, value] of daemon.userKeys) map.set(key, value);
   const { settings, me } = daemon.config;
   const u32 = (key: string, value: number) => map.set(key, { type: "u32", value });
   const str = (key: string, value: string) => map.set(key, { type: "str", value });
@@ -128,7 +128,7 @@ export function statsMap(daemon: RingDaemon): Map_ {
 
 function linkStats(daemon: RingDaemon, map: Map_): void {
   if (daemon.config.settings.transport !== "knet") return;
-  for (const link of daemon.transport?.status().links ?? []) {
+  for (const link of daemon.links) {
     for (const node of link.nodes) {
       const prefix = `stats.knet.node${node.nodeId}.link${link.link}`;
       map.set(`${prefix}.connected`, { type: "u8", value: node.connected ? 1 : 0 });

@@ -1,18 +1,22 @@
-import { lookup } from "node:dns/promises";
-import { readFileSync } from "node:fs";
-import { isIP } from "node:net";
-import { hostname, networkInterfaces } from "node:os";
+import { readFile } from "node:fs/promises";
+import { hostname } from "node:os";
 import { err, ok, type Result } from "../../internal/base/mod.ts";
 import {
+  addressNames,
   type ConfNode,
   type ConfSection,
   type CorosyncConfig,
   findLocalNode,
   parseConf,
+  type Resolved,
   readConf,
 } from "../../internal/corosync-conf/mod.ts";
 import { errnoOf, errnoText } from "../../internal/host/errno-text.ts";
-import { rootPrefix } from "../../internal/host/paths.ts";
+import { givenMachineName } from "../../internal/host/machine-name.ts";
+import { ownAddresses } from "../../internal/host/own-addresses.ts";
+import { canonical } from "./address.ts";
+import { RingExit } from "./exit-codes.ts";
+import { chooseAddress, resolveAll } from "./resolve.ts";
 
 /** A configuration that the ring can run on. */
 export interface RingConfig {
@@ -20,6 +24,7 @@ export interface RingConfig {
   tree: ConfSection;
   settings: CorosyncConfig;
   me: ConfNode;
+  resolved: Resolved;
   /** Literal address by node id and link. */
   addresses: Map<number, Map<number, string>>;
 }
@@ -31,88 +36,97 @@ export interface ConfigError {
   exitCode: number;
 }
 
-const EXIT_CONFIG = 8;
-const EXIT_LOGGING = 7;
-
 /** Reads, checks and resolves a corosync.conf. */
 export async function loadConfig(path: string): Promise<Result<RingConfig, ConfigError>> {
+  const tree = await readTree(path);
+  if (!tree.ok) return tree;
+  const read = interpret(path, tree.value, await resolveAll(addressNames(tree.value)));
+  if (!read.ok) return read;
+  const me = await localNode(read.value);
+  if (me === null) return logged("parse error in config: No valid name found for local host");
+  return ok({ ...read.value, me });
+}
+
+export async function readTree(path: string): Promise<Result<ConfSection, ConfigError>> {
   let text: string;
   try {
-    text = readFileSync(path, "utf8");
+    text = await readFile(path, "utf8");
   } catch (error) {
     const code = errnoOf(error);
     return plain(`Can't read file ${path}: ${errnoText(code) ?? code}`);
   }
   const tree = parseConf(text);
-  if (!tree.ok) return plain(`parser error: ${path}:${tree.error.line}: ${tree.error.message}`);
-  const settings = readConf(tree.value);
+  return tree.ok ? tree : plain(`parser error: ${path}:${tree.error.line}: ${tree.error.message}`);
+}
+
+/** What the file means on any node. */
+export function interpret(
+  path: string,
+  tree: ConfSection,
+  resolved: Resolved,
+): Result<Omit<RingConfig, "me">, ConfigError> {
+  const settings = readConf(tree, resolved);
   if (!settings.ok) {
     const { line, message, logging } = settings.error;
-    if (logging === true) return err({ message, logged: false, exitCode: EXIT_LOGGING });
+    if (logging === true) return err({ message, logged: false, exitCode: RingExit.logging });
     return line === null ? logged(message) : plain(`parser error: ${path}:${line}: ${message}`);
   }
-  const addresses = await resolveAll(settings.value);
+  const addresses = linkAddresses(settings.value, resolved);
   if (!addresses.ok) return logged(addresses.error);
-  const me = localNode(settings.value, addresses.value);
-  if (me === null) return logged("parse error in config: No valid name found for local host");
-  return ok({ path, tree: tree.value, settings: settings.value, me, addresses: addresses.value });
+  return ok({ path, tree, resolved, settings: settings.value, addresses: addresses.value });
 }
 
 function plain(message: string): { ok: false; error: ConfigError } {
-  return err({ message, logged: false, exitCode: EXIT_CONFIG });
+  return err({ message, logged: false, exitCode: RingExit.config });
 }
 
 function logged(message: string): { ok: false; error: ConfigError } {
-  return err({ message, logged: true, exitCode: EXIT_CONFIG });
+  return err({ message, logged: true, exitCode: RingExit.config });
 }
 
 /**
  * MUSTER_NODE or MUSTER_ROOT/etc/hostname name the node where several live on one machine; then
  * `bindnetaddr`, when it is exactly a node's address; then as Corosync does it.
  */
-function localNode(
-  settings: CorosyncConfig,
-  addresses: Map<number, Map<number, string>>,
-): ConfNode | null {
-  const given = process.env["MUSTER_NODE"] ?? rootHostname();
+async function localNode({
+  settings,
+  addresses,
+  resolved,
+}: Omit<RingConfig, "me">): Promise<ConfNode | null> {
+  const given = givenMachineName();
   if (given !== null) {
-    const named = findLocalNode(settings.nodes, given, []);
+    const named = findLocalNode(settings.nodes, given);
     if (named !== null) return named;
   }
   const bind = settings.links[0]?.bindAddress ?? null;
   const bound = settings.nodes.find((node) =>
-    bind !== null ? [...(addresses.get(node.nodeId)?.values() ?? [])].includes(bind) : false,
+    bind !== null
+      ? [...(addresses.get(node.nodeId)?.values() ?? [])].includes(canonical(bind))
+      : false,
   );
   if (bound !== undefined) return bound;
-  const own = Object.values(networkInterfaces()).flatMap(
-    (list) => list?.map((i) => i.address) ?? [],
-  );
-  const literal = settings.nodes.map((node) => ({
-    ...node,
-    addresses: new Map([...node.addresses, ...(addresses.get(node.nodeId) ?? [])]),
-  }));
-  const found = findLocalNode(literal, hostname(), own);
-  return settings.nodes.find((node) => node.nodeId === found?.nodeId) ?? null;
+  const { nodes } = settings;
+  const own = ownAddresses().map(canonical);
+  const isOwn = (all: string[] = []): boolean =>
+    all.some((one) => own.includes(one.split("%")[0]!));
+  const found =
+    findLocalNode(nodes, hostname()) ??
+    nodes.find((node) => [...node.addresses.values()].some((name) => isOwn(resolved.get(name))));
+  if (found !== undefined) return found;
+  const aliases = await resolveAll(nodes.flatMap((node) => node.name ?? []));
+  return nodes.find((node) => isOwn(aliases.get(node.name ?? ""))) ?? null;
 }
 
-function rootHostname(): string | null {
-  if (rootPrefix() === "") return null;
-  try {
-    return readFileSync(`${rootPrefix()}/etc/hostname`, "utf8").trim() || null;
-  } catch {
-    return null;
-  }
-}
-
-async function resolveAll(
+function linkAddresses(
   settings: CorosyncConfig,
-): Promise<Result<Map<number, Map<number, string>>>> {
+  resolved: Resolved,
+): Result<RingConfig["addresses"]> {
   const all = new Map<number, Map<number, string>>();
   for (const node of settings.nodes) {
     const links = new Map<number, string>();
     for (const [link, name] of node.addresses) {
-      const address = await resolve(name, settings.ipVersion);
-      if (address === null) {
+      const address = chooseAddress(name, resolved.get(name) ?? [], settings.ipVersion);
+      if (address === undefined) {
         return err(`failed to parse bindnet address '${name}'`);
       }
       links.set(link, address);
@@ -120,24 +134,4 @@ async function resolveAll(
     all.set(node.nodeId, links);
   }
   return ok(all);
-}
-
-async function resolve(name: string, version: CorosyncConfig["ipVersion"]): Promise<string | null> {
-  if (isIP(name.split("%")[0]!) !== 0) return name;
-  try {
-    const found = await lookup(name, { all: true });
-    const of = (family: number) => found.find((entry) => entry.family === family)?.address ?? null;
-    switch (version) {
-      case "ipv4":
-        return of(4);
-      case "ipv6":
-        return of(6);
-      case "ipv4-6":
-        return of(4) ?? of(6);
-      case "ipv6-4":
-        return of(6) ?? of(4);
-    }
-  } catch {
-    return null;
-  }
 }

@@ -1,29 +1,26 @@
-import type { CmapType } from "../../internal/corosync-conf/mod.ts";
 import { FrameKind, jsonFrame } from "../../internal/host/ring-frames.ts";
 import { encodeKillNode } from "../../internal/wire/mod.ts";
 import type { Client } from "./clients.ts";
 import { icmap, statsMap } from "./cmap.ts";
+import { writeKey } from "./cmap-write.ts";
 import type { RingDaemon } from "./daemon.ts";
+import { Refusal, RING_REQUESTS, type RingOp, type RingRequest } from "./requests.ts";
+import { covers } from "./rights.ts";
 
-type Request = Record<string, unknown>;
-type Handler = (daemon: RingDaemon, request: Request, client: Client) => unknown;
+type Handler<Op extends RingOp> = (
+  daemon: RingDaemon,
+  request: RingRequest<Op>,
+  client: Client,
+) => unknown;
 
-/** Keys that a user may add to the map. */
-const CMAP_KEYS_MAX = 10_000;
-
-/** A request that the ring turns down; the tool shows the message. */
-class Refusal extends Error {
-  override name = "Refusal";
-}
-
-/** What tools may ask of the ring process, by the request's `op`. Answers are JSON. */
-const HANDLERS: Record<string, Handler> = {
+/** What each request does. Answers are JSON. */
+const HANDLERS: { [Op in RingOp]: Handler<Op> } = {
   status: (daemon) => {
     const { settings, me } = daemon.config;
     return {
       nodeId: me.nodeId,
       transport: settings.transport,
-      links: daemon.transport?.status().links ?? [],
+      links: daemon.links,
       nodes: settings.nodes.map((node) => ({ nodeId: node.nodeId, name: node.name })),
     };
   },
@@ -38,19 +35,17 @@ const HANDLERS: Record<string, Handler> = {
       daemon.clients.send(client, reply({ ok: true, value: daemon.quorumStatus }));
       daemon.clients.flush();
     };
-    daemon.quorumWatchers.add(send);
-    client.onEnd.push(() => daemon.quorumWatchers.delete(send));
+    const watchers = daemon.quorumWatchers;
+    if (!watchers.has(client)) client.onEnd.push(() => watchers.delete(client));
+    watchers.set(client, send);
     return daemon.quorumStatus;
   },
-  "expected-votes": (daemon, request) => {
-    const votes = integer(request, "votes");
+  "expected-votes": (daemon, { votes }) => {
     if (!daemon.quorum.mayExpect(votes)) throw new Refusal("CS_ERR_INVALID_PARAM");
     daemon.run(() => daemon.quorum.setExpectedVotes(votes));
     return null;
   },
-  votes: (daemon, request) => {
-    const node = integer(request, "nodeId");
-    const votes = integer(request, "votes");
+  votes: (daemon, { nodeId: node, votes }) => {
     const may = daemon.quorum.mayVote(node, votes);
     if (may === "unknown") throw new Refusal("CS_ERR_NAME_NOT_FOUND");
     if (!may) throw new Refusal("CS_ERR_INVALID_PARAM");
@@ -66,8 +61,9 @@ const HANDLERS: Record<string, Handler> = {
     progress: daemon.stack.totem.progress,
     transport: daemon.transport?.counters() ?? {},
   }),
-  cmap: (daemon, request) => {
-    const map = request["map"] === "stats" ? statsMap(daemon) : icmap(daemon);
+  cmap: (daemon, request, client) => {
+    const map = request.map === "stats" ? statsMap(daemon) : icmap(daemon);
+    if (client.right === "read") map.delete("totem.key");
     return [...map]
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([key, { type, value }]) => ({
@@ -76,38 +72,25 @@ const HANDLERS: Record<string, Handler> = {
         value: typeof value === "bigint" ? String(value) : value,
       }));
   },
-  "cmap-set": (daemon, request) => {
-    const key = String(request["key"]);
-    if (!/^[a-zA-Z0-9._\-/:]{3,255}$/.test(key)) throw new Refusal("CS_ERR_INVALID_PARAM");
-    if (/^(runtime|stats)\./.test(key)) throw new Refusal("CS_ERR_ACCESS");
-    if (daemon.cmapOverrides.size >= CMAP_KEYS_MAX) throw new Refusal("CS_ERR_NO_MEMORY");
-    daemon.cmapOverrides.set(key, {
-      type: String(request["type"]) as CmapType,
-      value: typeof request["value"] === "number" ? request["value"] : String(request["value"]),
-    });
-    return null;
-  },
-  "cmap-delete": (daemon, request) => {
-    if (!daemon.cmapOverrides.delete(String(request["key"]))) throw new Refusal("CS_ERR_ACCESS");
-    return null;
-  },
+  "cmap-set": (daemon, { key, type, value }) => writeKey(daemon, key, { type, value }),
+  "cmap-delete": (daemon, { key }) => writeKey(daemon, key, null),
   "cmap-clear": (daemon) => {
     daemon.lateness.clear();
     return null;
   },
   groups: (daemon) => daemon.groups.all,
-  reload: (daemon) => {
-    daemon.reloadEverywhere();
-    return null;
+  reload: async (daemon) => {
+    const outcome = await daemon.reconfiguration.everywhere();
+    if (!outcome.ok) throw new Refusal(outcome.error);
+    return outcome.value;
   },
   "reopen-logs": (daemon) => {
     daemon.log.reopen();
     return null;
   },
-  kill: (daemon, request) => {
-    const node = integer(request, "nodeId");
+  kill: (daemon, { nodeId: node, reason = "" }) => {
     if (!daemon.stack.totem.members.includes(node)) throw new Refusal("CS_ERR_NOT_EXIST");
-    daemon.run(() => daemon.stack.send(encodeKillNode(node, String(request["reason"] ?? ""))));
+    daemon.run(() => daemon.stack.send(encodeKillNode(node, reason)));
     return null;
   },
   shutdown: (daemon) => {
@@ -116,28 +99,38 @@ const HANDLERS: Record<string, Handler> = {
   },
 };
 
-export function answer(daemon: RingDaemon, client: Client, request: Request): void {
-  const handler = HANDLERS[String(request["op"])];
-  let frame: Uint8Array;
+export function answer(daemon: RingDaemon, client: Client, request: unknown): void {
+  const send = (body: unknown): void => {
+    daemon.clients.send(client, reply(body));
+    daemon.clients.flush();
+  };
+  const done = (value: unknown): void => send({ ok: true, value: value ?? null });
+  const failed = (error: unknown): void => {
+    if (!(error instanceof Refusal)) daemon.log.write("error", "CFG", `A request failed: ${error}`);
+    send({ ok: false, reason: "refused", message: (error as Error).message });
+  };
   try {
-    if (handler === undefined) throw new Refusal(`unknown request ${String(request["op"])}`);
-    frame = reply({ ok: true, value: handler(daemon, request, client) });
+    const value = carryOut(daemon, client, request);
+    if (value instanceof Promise) value.then(done, failed);
+    else done(value);
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
-    frame = reply({ ok: false, reason: "refused", message: error.message });
+    failed(error);
   }
-  daemon.clients.send(client, frame);
-  daemon.clients.flush();
+}
+
+function carryOut(daemon: RingDaemon, client: Client, request: unknown): unknown {
+  const op = (request as { op?: unknown } | null)?.op;
+  if (typeof op !== "string") throw new Refusal("a request needs an op");
+  if (!Object.hasOwn(RING_REQUESTS, op)) throw new Refusal(`unknown request ${op}`);
+  const { right, schema } = RING_REQUESTS[op as RingOp];
+  if (!covers(client.right, right)) throw new Refusal("CS_ERR_ACCESS");
+  const checked = schema.safeParse(request);
+  if (!checked.success) throw new Refusal("CS_ERR_INVALID_PARAM");
+  return (HANDLERS[op as RingOp] as Handler<RingOp>)(daemon, checked.data, client);
 }
 
 function reply(value: unknown): Uint8Array {
   return jsonFrame(FrameKind.reply, value);
-}
-
-function integer(request: Request, name: string): number {
-  const value = request[name];
-  if (typeof value !== "number" || !Number.isInteger(value)) throw new Refusal(`no ${name}`);
-  return value;
 }
 
 function nodeNames(daemon: RingDaemon) {

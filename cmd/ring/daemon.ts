@@ -1,18 +1,13 @@
-import type { CmapValue } from "../../internal/corosync-conf/mod.ts";
+import { type CmapValue, isAddress } from "../../internal/corosync-conf/mod.ts";
 import { notifySupervisor } from "../../internal/host/notify.ts";
 import { Paths, underRoot } from "../../internal/host/paths.ts";
 import { FrameKind, jsonFrame } from "../../internal/host/ring-frames.ts";
+import type { ListedNode } from "../../internal/ports/mod.ts";
 import { type QuorumStatus, VoteQuorum } from "../../internal/quorum/mod.ts";
 import { Groups, RingStack } from "../../internal/totem/mod.ts";
-import {
-  encodeCryptoReconfig,
-  encodeReload,
-  encodeShutdown,
-  MCAST_HEADER_SIZE,
-  PacketType,
-} from "../../internal/wire/mod.ts";
+import { encodeShutdown, MCAST_HEADER_SIZE, PacketType } from "../../internal/wire/mod.ts";
 import { type Client, ClientServer, membershipFrame, messageHead } from "./clients.ts";
-import { loadConfig, type RingConfig } from "./config.ts";
+import type { RingConfig } from "./config.ts";
 import { answer } from "./control.ts";
 import type { Work } from "./cpu-use.ts";
 import { CutList } from "./cut.ts";
@@ -21,10 +16,11 @@ import { Lateness } from "./lateness.ts";
 import type { RingLog, Subsystem } from "./log.ts";
 import { openTransport } from "./open-transport.ts";
 import { quorumFrame, toWireQuorum } from "./quorum-frame.ts";
+import { Reconfiguration } from "./reconfiguration.ts";
 import { RingSeqFile } from "./ring-seq.ts";
 import { CfgService, ConfigVersions, QuorumPlace } from "./services.ts";
 import { quorumOptions, totemSettings } from "./settings.ts";
-import type { Transport } from "./transport.ts";
+import type { LinkStatus, Transport } from "./transport.ts";
 
 /** Clients are not read while more than this waits for the token. */
 const SEND_HIGH_BYTES = 2 * 1024 * 1024;
@@ -55,12 +51,13 @@ export class RingDaemon {
   readonly versions: ConfigVersions;
   readonly lateness = new Lateness();
   readonly clients: ClientServer;
+  readonly reconfiguration: Reconfiguration = new Reconfiguration(this);
   readonly startedAt = Date.now();
-  /** What corosync-cmapctl -s has set. */
-  readonly cmapOverrides = new Map<string, CmapValue>();
+  /** Keys of the map that mean nothing to the ring. */
+  readonly userKeys = new Map<string, CmapValue>();
   readonly joinCounts = new Map<number, number>();
   /** Watchers of quorum changes (corosync-quorumtool -m). */
-  readonly quorumWatchers = new Set<(status: QuorumStatus) => void>();
+  readonly quorumWatchers = new Map<Client, () => void>();
   transport: Transport | null = null;
   readonly #cut = new CutList();
   readonly #seqFile: RingSeqFile;
@@ -70,8 +67,6 @@ export class RingDaemon {
   #draining = false;
   #flushing = false;
   #stopping = false;
-  /** Reloads and key changes, one after the other in the order of their messages. */
-  #reloading: Promise<void> = Promise.resolve();
   #lastQuorum: QuorumStatus | null = null;
   /** Members that are known to be of our kind while the ring stands. */
   #kin: readonly number[] = [];
@@ -81,7 +76,9 @@ export class RingDaemon {
     this.config = config;
     this.log = log;
     const me = config.me.nodeId;
-    this.#seqFile = new RingSeqFile(underRoot(config.settings.stateDir), me);
+    this.#seqFile = new RingSeqFile(underRoot(config.settings.stateDir), me, (text) =>
+      log.write("error", "TOTEM", text),
+    );
     this.groups = new Groups(me, {
       send: (message, options) => this.stack.send(message, options),
       changed: (change) => this.#toGroup(change.group, membershipFrame(change)),
@@ -104,12 +101,8 @@ export class RingDaemon {
   #makeStack(me: number): RingStack {
     const cfg = new CfgService(me, {
       killed: (reason) => this.#killed(reason),
-      reload: (from) => {
-        this.#reloading = this.#reloading.then(() => this.reload(from));
-      },
-      cryptoPhase: (phase, from) => {
-        this.#reloading = this.#reloading.then(() => this.#keyPhase(phase, from));
-      },
+      reload: (from) => this.reconfiguration.reload(from),
+      cryptoPhase: (phase, from) => this.reconfiguration.keyPhase(phase, from),
       leaving: (from) => this.#say("CFG", `Node ${from} was shut down by sysadmin`),
     });
     const quorum = this.config.settings.quorum.enabled ? [this.quorum] : [];
@@ -124,7 +117,7 @@ export class RingDaemon {
         broadcast: (packet, scope, copies = 0) =>
           this.transport?.broadcast(packet, this.#targets(scope), copies),
         loopback: (packet) => this.#loopback(packet),
-        storeRingSeq: (seq) => this.#storeSeq(seq),
+        storeRingSeq: (seq) => this.#seqFile.store(seq),
         log: (level, text) => this.log.write(level, "TOTEM", text),
         ringChanged: (change) => this.#ringChanged(change),
         synchronized: (allMuster) => this.#synchronized(allMuster),
@@ -279,14 +272,6 @@ export class RingDaemon {
     });
   }
 
-  #storeSeq(seq: number): void {
-    try {
-      this.#seqFile.store(seq);
-    } catch (error) {
-      this.log.write("error", "TOTEM", `Couldn't store ring id to disk: ${String(error)}`);
-    }
-  }
-
   #ringChanged(change: {
     ring: { rep: number; seq: number };
     members: readonly number[];
@@ -338,7 +323,7 @@ export class RingDaemon {
     for (const client of this.clients.all) {
       if (client.group !== null) this.clients.send(client, quorumFrame(status));
     }
-    for (const watcher of this.quorumWatchers) watcher(status);
+    for (const watcher of this.quorumWatchers.values()) watcher();
   }
 
   /** What was last announced; before the first ring, a lone node without quorum. */
@@ -367,10 +352,11 @@ export class RingDaemon {
     return jsonFrame(FrameKind.hello, {
       nodeId: me.nodeId,
       clusterName: settings.clusterName,
-      nodes: settings.nodes.map((node) => ({
-        nodeId: node.nodeId,
-        name: node.name ?? node.addresses.get(0) ?? String(node.nodeId),
-      })),
+      nodes: settings.nodes.map((node): ListedNode => {
+        const name = node.name ?? node.addresses.get(0) ?? String(node.nodeId);
+        const nameless = node.name === null && isAddress(name);
+        return { nodeId: node.nodeId, name, ...(nameless ? { nameless } : {}) };
+      }),
     });
   }
 
@@ -380,44 +366,23 @@ export class RingDaemon {
     }
   }
 
-  /** Asks every node to read its file again; each then calls {@link reload}. */
-  reloadEverywhere(): void {
-    this.run(() => this.stack.send(encodeReload(this.config.me.nodeId)));
-  }
-
-  /** A new key in three steps: all can read it, all use it, all forget the old one. */
-  #keyPhase(phase: number, from: number): void {
-    this.transport?.keyPhase(phase);
-    this.#say("TOTEM", `Crypto reconfiguration phase ${phase}`);
-    if (phase === 1 && from === this.config.me.nodeId) {
-      this.run(() => this.stack.send(encodeCryptoReconfig(2)));
-    }
-  }
-
-  /** Reads corosync.conf again and applies what can change while running. */
-  async reload(from: number): Promise<void> {
-    const loaded = await loadConfig(this.config.path);
-    if (!loaded.ok) {
-      this.log.write("error", "CFG", `Unable to reload config file: ${loaded.error.message}`);
-      return;
-    }
-    this.config = loaded.value;
-    this.log.configure(loaded.value.settings.logging);
-    this.transport?.reconfigure(loaded.value);
+  /** Goes on with a configuration that was checked against the running one. */
+  apply(config: RingConfig): void {
+    if (this.#stopping) return;
+    this.config = config;
+    this.log.configure(config.settings.logging);
+    for (const warning of config.settings.warnings) this.log.write("warning", "CFG", warning);
+    this.transport?.reconfigure(config);
     this.#setKin(this.#kin);
     for (const client of this.clients.all) {
       if (client.group !== null) this.clients.send(client, this.#helloFrame());
     }
-    this.run(() => this.quorum.reconfigure(quorumOptions(loaded.value)));
-    this.#say("CFG", `Config reload requested by node ${from}`);
-    try {
-      const changed = this.transport?.prepareKey(loaded.value) === true;
-      if (changed && from === this.config.me.nodeId) {
-        this.run(() => this.stack.send(encodeCryptoReconfig(1)));
-      }
-    } catch (error) {
-      this.log.write("error", "CFG", `Unable to load the new key: ${(error as Error).message}`);
-    }
+    if (config.settings.quorum.enabled) this.quorum.reconfigure(quorumOptions(config));
+    this.run(() => {});
+  }
+
+  get links(): LinkStatus[] {
+    return this.transport?.status(this.stack.totem.members).links ?? [];
   }
 
   /**
@@ -448,7 +413,8 @@ export class RingDaemon {
 
   #killed(reason: string): void {
     this.log.write("error", "CFG", `Killed by node: ${reason}`);
-    this.#end(RingExit.killed);
+    // Not within the step that delivers it: the token and our clients' messages go out first.
+    setImmediate(() => this.#end(RingExit.killed));
   }
 
   /** Orderly exit: says good-bye on every layer, then stops listening, then leaves. */
@@ -479,9 +445,11 @@ export class RingDaemon {
   #end(code: number): void {
     this.#stopping = true;
     if (this.#timer !== null) clearTimeout(this.#timer);
+    this.clients.flush();
     this.clients.close();
     this.transport?.close();
     this.#cut.close();
-    this.#finished(code);
+    const stored = Promise.race([this.#seqFile.written, Bun.sleep(LEAVE_WAIT_MS)]);
+    void stored.then(() => this.#finished(code));
   }
 }

@@ -13,6 +13,7 @@ const UNPACKED_MAX = 128 * 1024;
  * every large packet would be lost here. We send uncompressed packets, which every node takes.
  */
 export function checkSupported(settings: CorosyncConfig): void {
+  if (settings.transport !== "knet") return;
   const model = settings.compressionModel;
   if (!(model in READABLE)) {
     throw new Error(`knet_compression_model ${model} is not supported; use none, zlib or zstd`);

@@ -20,10 +20,6 @@ export class KnetWatch {
     this.#state = state;
   }
 
-  get closed(): boolean {
-    return this.#closed;
-  }
-
   close(): void {
     this.#closed = true;
     if (this.#timer !== null) clearTimeout(this.#timer);

@@ -1,4 +1,5 @@
-import { openUdp } from "../../internal/host/udp.ts";
+import type { LinkSettings } from "../../internal/corosync-conf/mod.ts";
+import { LateUdpSocket } from "../../internal/host/udp-late.ts";
 import {
   Assemblies,
   BULK_HEADER,
@@ -48,19 +49,21 @@ export class KnetTransport implements Transport {
     checkSupported(config.settings);
     const state = new KnetState(config, new KnetKeys(crypto), cut, events);
     const transport = new KnetTransport(state);
-    for (const link of config.settings.links) await transport.#openLink(link.link);
+    for (const link of config.settings.links) {
+      const fault = await transport.#openLink(link)?.fault;
+      if (fault) throw fault;
+    }
     arrangeHosts(state, transport.#assemblies);
     transport.#watch.tick();
     return transport;
   }
 
-  async #openLink(link: number): Promise<void> {
-    const { settings, me, addresses } = this.#state.config;
+  #openLink({ link, port }: LinkSettings): LateUdpSocket | null {
+    const { me, addresses } = this.#state.config;
     const address = addresses.get(me.nodeId)?.get(link);
-    const entry = settings.links.find((candidate) => candidate.link === link);
-    if (address === undefined || entry === undefined) return;
-    const { port } = entry;
-    const socket = await openUdp({
+    if (address === undefined) return null;
+    const socket = new LateUdpSocket({
+      log: this.#state.events.log,
       address,
       port,
       bufferBytes: BUFFER_BYTES,
@@ -71,6 +74,7 @@ export class KnetTransport implements Transport {
     const out = new LinkOut(socket);
     this.#state.links.set(link, { link, address: canonical(address), port, socket, out });
     socket.joinRuns(this.#anyKin());
+    return socket;
   }
 
   #anyKin(): boolean {
@@ -101,19 +105,17 @@ export class KnetTransport implements Transport {
   }
 
   reconfigure(config: RingConfig): void {
-    const { links, events } = this.#state;
+    const { links } = this.#state;
+    this.flush();
     this.#state.config = config;
     for (const [number, own] of links) {
       if (config.settings.links.some((link) => link.link === number)) continue;
       own.socket.close();
       links.delete(number);
     }
-    const missing = config.settings.links.filter((link) => !links.has(link.link));
-    Promise.all(missing.map((link) => this.#openLink(link.link)))
-      .catch((error: Error) => events.log("error", `no new link: ${error.message}`))
-      .finally(() => {
-        if (!this.#watch.closed) arrangeHosts(this.#state, this.#assemblies);
-      });
+    for (const link of config.settings.links) if (!links.has(link.link)) this.#openLink(link);
+    // In the same step: no packet may choose a path whose link is gone.
+    arrangeHosts(this.#state, this.#assemblies);
   }
 
   prepareKey(config: RingConfig): boolean {
@@ -169,7 +171,8 @@ export class KnetTransport implements Transport {
 
   status(): TransportStatus {
     const { config, hosts } = this.#state;
-    const links: LinkStatus[] = [...this.#state.links.values()].map((own) => ({
+    const ascending = [...this.#state.links.values()].sort((a, b) => a.link - b.link);
+    const links: LinkStatus[] = ascending.map((own) => ({
       link: own.link,
       protocol: "udp",
       address: own.address,

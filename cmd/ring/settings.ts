@@ -22,6 +22,7 @@ export function totemSettings(config: CorosyncConfig): TotemSettings {
     maxMessages: t.maxMessages,
     missCount: t.missCount,
     tokenWarning: t.tokenWarning,
+    listed: config.nodes.map((node) => node.nodeId),
     quickDetection: config.quickDetection,
     payloadLimit: config.netMtu - HEADERS,
     payloadLeast: config.netMtu - HEADERS,

@@ -19,8 +19,8 @@ export interface Transport {
   /** 1: the prepared key seals; 2: the old one is forgotten. */
   keyPhase(phase: number): void;
   close(): void;
-  /** What corosync-cfgtool shows. */
-  status(): TransportStatus;
+  /** What corosync-cfgtool shows. `members` count as connected where links are not watched. */
+  status(members: readonly number[]): TransportStatus;
   counters(): Record<string, number>;
 }
 

@@ -1,5 +1,6 @@
 import { isIPv6 } from "node:net";
-import { openUdp, type UdpSocket } from "../../internal/host/udp.ts";
+import type { UdpSocket } from "../../internal/host/udp.ts";
+import { LateUdpSocket } from "../../internal/host/udp-late.ts";
 import type { RingConfig } from "./config.ts";
 import type { CutList } from "./cut.ts";
 import type { TransportEvents } from "./transport.ts";
@@ -40,10 +41,15 @@ export class UdpTransport extends UnsealedTransport {
   async #open(ttl: number): Promise<void> {
     const { address, port } = this.peers.me;
     const common = this.peers.socketOptions;
-    const own = await openUdp({ ...common, address, port });
-    const group = await openUdp({ ...common, address: this.#group, port, heardOn: address });
+    const own = await LateUdpSocket.open({ ...common, address, port });
+    const group = await LateUdpSocket.open({
+      ...common,
+      address: this.#group,
+      port,
+      heardOn: address,
+    });
     const multicast = { interface: address, ttl };
-    const sender = await openUdp({ ...common, address, port: port - 1, multicast });
+    const sender = await LateUdpSocket.open({ ...common, address, port: port - 1, multicast });
     this.#sockets = { own, group, sender };
   }
 

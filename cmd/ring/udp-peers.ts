@@ -12,7 +12,7 @@ export type Batch = (Uint8Array | number | string)[];
 
 /**
  * The other nodes as plain UDP knows them: by their address alone, on the first link. There is no
- * encryption, and nothing tells whether a peer is there: Corosync calls them all connected, too.
+ * encryption, and nothing tells whether a peer is there but the ring itself.
  */
 export class UdpPeers {
   readonly me: Peer;
@@ -48,6 +48,7 @@ export class UdpPeers {
   get socketOptions() {
     return {
       bufferBytes: UDP_BUFFER_BYTES,
+      log: this.#events.log,
       onData: (data: Uint8Array, _: number, address: string) => this.#received(data, address),
       onError: () => {
         this.counts["errors"]! += 1;
@@ -79,11 +80,11 @@ export class UdpPeers {
     batch.push(packet, peer.port, peer.address);
   }
 
-  status(): TransportStatus {
+  status(members: readonly number[]): TransportStatus {
     const nodes = [...this.#peers.values()]
       .sort((a, b) => a.nodeId - b.nodeId)
       .map(({ nodeId, address }) => ({
-        ...{ nodeId, address, enabled: true, connected: true },
+        ...{ nodeId, address, enabled: true, connected: members.includes(nodeId) },
         ...{ mtu: 0, latencyMs: null, downCount: 0 },
       }));
     return { links: [{ link: 0, protocol: "udp", address: this.me.address, nodes }] };

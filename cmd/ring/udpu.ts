@@ -1,4 +1,5 @@
-import { openUdp, type UdpSocket } from "../../internal/host/udp.ts";
+import type { UdpSocket } from "../../internal/host/udp.ts";
+import { LateUdpSocket } from "../../internal/host/udp-late.ts";
 import { UnsealedTransport } from "./unsealed.ts";
 
 /** Plain UDP to each member, from one socket. */
@@ -11,7 +12,11 @@ export class UdpuTransport extends UnsealedTransport {
   ): Promise<UdpuTransport> {
     const transport = new UdpuTransport(...given);
     const { address, port } = transport.peers.me;
-    transport.#socket = await openUdp({ ...transport.peers.socketOptions, address, port });
+    transport.#socket = await LateUdpSocket.open({
+      ...transport.peers.socketOptions,
+      address,
+      port,
+    });
     return transport;
   }
 

@@ -58,7 +58,7 @@ export abstract class UnsealedTransport implements Transport {
     return { ...this.peers.counts, receiveBuffer: this.receiveBuffer };
   }
 
-  status(): TransportStatus {
-    return this.peers.status();
+  status(members: readonly number[]): TransportStatus {
+    return this.peers.status(members);
   }
 }

@@ -1,19 +1,21 @@
 import type { ConfSection } from "./tree.ts";
 
-/** Type of a cmap value, as corosync-cmapctl names it. */
-export type CmapType =
-  | "i8"
-  | "u8"
-  | "i16"
-  | "u16"
-  | "i32"
-  | "u32"
-  | "i64"
-  | "u64"
-  | "flt"
-  | "dbl"
-  | "str"
-  | "bin";
+/** Types of cmap values, as corosync-cmapctl names them. */
+export const CMAP_TYPES = [
+  "i8",
+  "u8",
+  "i16",
+  "u16",
+  "i32",
+  "u32",
+  "i64",
+  "u64",
+  "flt",
+  "dbl",
+  "str",
+  "bin",
+] as const;
+export type CmapType = (typeof CMAP_TYPES)[number];
 
 export interface CmapValue {
   type: CmapType;

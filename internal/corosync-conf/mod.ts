@@ -1,8 +1,10 @@
 /** The corosync.conf language: section tree, parser, printer, and what the options mean. */
 export * from "./keys.ts";
+export * from "./live.ts";
 export * from "./local-node.ts";
 export * from "./model.ts";
 export * from "./parse.ts";
 export * from "./print.ts";
 export * from "./read.ts";
+export { addressNames, type Resolved } from "./read-nodes.ts";
 export * from "./tree.ts";

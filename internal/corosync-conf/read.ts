@@ -4,7 +4,7 @@ import { type ConfValueError, checkIntegers, linkNumberOf } from "./keys.ts";
 import type { CorosyncConfig, CryptoCipher, CryptoHash, IpVersion, Transport } from "./model.ts";
 import { readLinks } from "./read-links.ts";
 import { checkLogging, readLogging } from "./read-logging.ts";
-import { readNodes } from "./read-nodes.ts";
+import { type Resolved, readNodes } from "./read-nodes.ts";
 import { readQuorum } from "./read-quorum.ts";
 import { readTimers } from "./read-timers.ts";
 import { type ConfSection, lastValue, sectionsNamed } from "./tree.ts";
@@ -18,7 +18,10 @@ export interface ConfMeaningError {
 }
 
 /** The meaning of a parsed corosync.conf, or the first complaint in Corosync's words. */
-export function readConf(root: ConfSection): Result<CorosyncConfig, ConfMeaningError> {
+export function readConf(
+  root: ConfSection,
+  resolved: Resolved = new Map(),
+): Result<CorosyncConfig, ConfMeaningError> {
   const badInteger: ConfValueError | null = checkIntegers(root);
   if (badInteger !== null) return err(badInteger);
   const badWord = checkWords(root);
@@ -40,7 +43,7 @@ export function readConf(root: ConfSection): Result<CorosyncConfig, ConfMeaningE
         "It must be active, passive or rr.\n",
     );
   }
-  const nodes = readNodes(root, transport as Transport);
+  const nodes = readNodes(root, transport as Transport, resolved);
   if (!nodes.ok) return refuse(nodes.error);
   if (nodes.value.length === 0 && interfaces(root).length === 0) {
     return refuse("parse error in config: No interfaces defined");

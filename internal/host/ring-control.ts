@@ -5,7 +5,7 @@ export type RingAnswer<T> =
   | { ok: true; value: T }
   | { ok: false; reason: "not-running" | "refused" | "timeout"; message: string };
 
-/** One request to the local ring process (see cmd/ring/control.ts), for tools that run and end. */
+/** One request to the local ring process (see cmd/ring/requests.ts), for tools that run and end. */
 export function askRing<T>(
   socketPath: string,
   op: string,
@@ -40,6 +40,10 @@ export function askRing<T>(
         data: (_, chunk) => {
           reader.feed(chunk, (kind, body) => {
             if (kind === FrameKind.reply) settle(jsonBody(body) as RingAnswer<T>);
+            if (kind === FrameKind.refused) {
+              const { reason } = jsonBody(body) as { reason: string };
+              settle({ ok: false, reason: "refused", message: reason });
+            }
             return true;
           });
         },

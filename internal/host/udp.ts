@@ -98,10 +98,15 @@ export async function openUdp(options: {
       error: (_, error) => options.onError(error),
     },
   });
-  if (options.heardOn !== undefined) socket.addMembership(options.address, options.heardOn);
-  if (options.multicast !== undefined) {
-    socket.setMulticastInterface(options.multicast.interface);
-    socket.setMulticastTTL(options.multicast.ttl);
+  try {
+    if (options.heardOn !== undefined) socket.addMembership(options.address, options.heardOn);
+    if (options.multicast !== undefined) {
+      socket.setMulticastInterface(options.multicast.interface);
+      socket.setMulticastTTL(options.multicast.ttl);
+    }
+  } catch (error) {
+    socket.close();
+    throw error;
   }
   const fd = (socket as unknown as { fd?: number }).fd ?? -1;
   let receiveBuffer = 0;

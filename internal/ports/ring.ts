@@ -5,6 +5,14 @@ export interface RingMember {
   pid: number;
 }
 
+/** A node of corosync.conf. */
+export interface ListedNode {
+  nodeId: number;
+  name: string;
+  /** The file gives it no name: `name` is its address. */
+  nameless?: boolean;
+}
+
 export interface RingQuorum {
   quorate: boolean;
   /** Node ids of the current membership, ascending. */
@@ -24,7 +32,7 @@ export type RingEvent =
       type: "hello";
       nodeId: number;
       clusterName: string;
-      nodes: { nodeId: number; name: string }[];
+      nodes: ListedNode[];
     }
   /** The group changed; delivered at the same point of the message order on all members. */
   | {

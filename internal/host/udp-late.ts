@@ -1,0 +1,90 @@
+import { openUdp, type UdpSocket } from "./udp.ts";
+
+const RETRY_MS = 500;
+/** What a bind answers while the address, or the interface of a link-local one, is not there. */
+const NOT_YET: ReadonlySet<string> = new Set(["EADDRNOTAVAIL", "ENODEV", "ENOTFOUND"]);
+
+type Options = Parameters<typeof openUdp>[0] & {
+  log(level: "warning" | "notice", text: string): void;
+};
+
+/**
+ * A UDP socket for an address that may come later (DHCP, a bond). Until it is bound, what is sent is
+ * lost, as on a pulled cable. IP_FREEBIND is out of reach: the runtime binds before we get the socket.
+ */
+export class LateUdpSocket implements UdpSocket {
+  readonly #options: Options;
+  #socket: UdpSocket | null = null;
+  #joinRuns = false;
+  #closed = false;
+  #waited = false;
+  /** Of the first attempt: the error that waiting is unlikely to cure (a port in use), else null. */
+  readonly fault: Promise<Error | null>;
+
+  constructor(options: Options) {
+    this.#options = options;
+    this.fault = this.#bind();
+  }
+
+  /** Rejects with the {@link fault}. */
+  static async open(options: Options): Promise<LateUdpSocket> {
+    const socket = new LateUdpSocket(options);
+    const fault = await socket.fault;
+    if (fault === null) return socket;
+    socket.close();
+    throw fault;
+  }
+
+  async #bind(): Promise<Error | null> {
+    if (this.#closed) return null;
+    const { address, port, log } = this.#options;
+    try {
+      this.#socket = await openUdp(this.#options);
+    } catch (thrown) {
+      const error = thrown as NodeJS.ErrnoException;
+      if (!this.#waited) log("warning", `Waiting for ${address} port ${port}: ${error.message}`);
+      this.#waited = true;
+      setTimeout(() => this.#bind(), RETRY_MS);
+      return NOT_YET.has(error.code ?? "") ? null : error;
+    }
+    this.#socket.joinRuns(this.#joinRuns);
+    if (this.#closed) this.close();
+    else if (this.#waited) log("notice", `The network interface [${address}] is now up.`);
+    return null;
+  }
+
+  sendMany(packets: (Uint8Array | number | string)[]): void {
+    this.#socket?.sendMany(packets);
+  }
+
+  sendRuns(packets: (Uint8Array | number | string)[], segment: number): void {
+    this.#socket?.sendRuns(packets, segment);
+  }
+
+  trySend(packet: Uint8Array, port: number, address: string): boolean {
+    return this.#socket?.trySend(packet, port, address) ?? false;
+  }
+
+  joinRuns(on: boolean): void {
+    this.#joinRuns = on;
+    this.#socket?.joinRuns(on);
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#socket?.close();
+    this.#socket = null;
+  }
+
+  get cutsRuns(): boolean {
+    return this.#socket?.cutsRuns ?? false;
+  }
+
+  get receiveBuffer(): number {
+    return this.#socket?.receiveBuffer ?? 0;
+  }
+
+  get port(): number {
+    return this.#options.port;
+  }
+}

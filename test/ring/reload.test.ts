@@ -1,0 +1,119 @@
+/** Changes to a running ring: by a reload of corosync.conf, and by writes to the map. */
+import { afterAll, beforeAll, describe, expect, setDefaultTimeout, test } from "bun:test";
+import type { CmapEntry, StatusAnswer } from "../../cmd/corosync/ask.ts";
+import { askRing } from "../../internal/host/ring-control.ts";
+import { type RecordingClient, Rings } from "./rings.ts";
+
+const LIMIT_MS = 120_000;
+setDefaultTimeout(2 * LIMIT_MS);
+
+async function ask<T>(rings: Rings, op: string): Promise<T> {
+  const answer = await askRing<T>(rings.socket(1), op, {}, LIMIT_MS);
+  if (!answer.ok) throw new Error(answer.message);
+  return answer.value;
+}
+
+async function keyOf(rings: Rings, key: string): Promise<unknown> {
+  return (await ask<CmapEntry[]>(rings, "cmap")).find((entry) => entry.key === key)?.value;
+}
+
+describe("a reload", () => {
+  const rings = new Rings({ net: 62, count: 2, transport: "knet", links: 2, totem: "token: 5000" });
+  let clients: RecordingClient[];
+  let original: string | null = null;
+  beforeAll(async () => {
+    clients = await rings.form();
+  });
+  afterAll(() => rings.stopAll());
+
+  /** What the tool says to the first file with this change. Both nodes still hear each other. */
+  async function reload(from: string | RegExp, to: string): Promise<string> {
+    rings.edit((text) => {
+      original ??= text;
+      return original.replace(from, to);
+    });
+    const said = rings.tool(1, "corosync-cfgtool", "-R");
+    const word = `word ${clients[0]!.texts.length}`;
+    clients[1]!.send(word);
+    await clients[0]!.until(() => clients[0]!.lastText === word, LIMIT_MS / 4);
+    const left = clients[0]!.events.flatMap((e) => (e.type === "membership" ? e.left : []));
+    expect(left).toEqual([]);
+    return said;
+  }
+
+  test("removes the link in use, exchanges it for the other, and brings both back", async () => {
+    for (const [gone, links] of [
+      [0, [1]],
+      [1, [0]],
+      [2, [0, 1]],
+    ] as const) {
+      expect(await reload(new RegExp(`ring${gone}_addr.*`, "g"), "")).toContain("Done");
+      const status = await ask<StatusAnswer>(rings, "status");
+      expect(status.links.map((one) => one.link)).toEqual([...links]);
+    }
+  });
+
+  test.each([
+    ["127.62.0.12", "127.62.0.99", "addr changed from 127.62.0.12 to 127.62.0.99"],
+    ["token: 5000", "token: soon", '"totem.token" is expected to be integer'],
+    ["token: 5000", "crypto_hash: sha1\nkeyfile: /none", "Could not open /none"],
+    ["token: 5000", "knet_compression_model: lzma", "lzma is not supported"],
+    [/nodeid: /g, "nodeid: 1", "this node (1) is not in the new nodelist"],
+  ])("is refused whole: %p to %p", async (from, to, complaint) => {
+    const said = await reload(from, to);
+    expect(said).toContain(complaint);
+    expect(said).not.toContain("Done");
+    expect(await keyOf(rings, "runtime.config.totem.token")).toBe(5000);
+  });
+
+  test.each([
+    ["interface {\nmcastport: 6000\n}", "totem.interface.0.mcastport", 5405],
+    ["transport: udpu", "totem.transport", "knet"],
+    ["cluster_name: other", "totem.cluster_name", "test"],
+  ])("names and keeps what cannot change, and takes the rest: %p", async (line, key, value) => {
+    expect(await reload("token: 5000", `token: 6000\n${line}`)).toContain(
+      `Modified entry '${key}'`,
+    );
+    expect(await keyOf(rings, key)).toBe(value);
+    expect(await keyOf(rings, "runtime.config.totem.token")).toBe(6000);
+  });
+});
+
+describe("corosync-cmapctl -s on a node that waits for the other", () => {
+  const rings = new Rings({ net: 63, count: 2, quorum: "two_node: 1" });
+  const set = (...words: string[]): string => rings.tool(1, "corosync-cmapctl", "-s", ...words);
+  let client: RecordingClient;
+  beforeAll(async () => {
+    rings.start(1);
+    client = await rings.connect(1, "g");
+  });
+  afterAll(() => rings.stopAll());
+
+  test("the tools show it as blocked, and its udpu peer as disconnected", () => {
+    expect(rings.tool(1, "corosync-quorumtool", "-s")).toContain("Activity blocked");
+    expect(rings.tool(1, "corosync-cfgtool", "-s")).toContain("2:\tdisconnected");
+  });
+
+  test("cancels the wait, and changes the expected votes", async () => {
+    expect(set("quorum.cancel_wait_for_all", "u8", "1")).toBe("");
+    await client.until(() => client.quorum?.quorate === true, LIMIT_MS / 4);
+    expect(set("quorum.expected_votes", "u32", "5")).toBe("");
+    await client.until(() => client.quorum?.neededVotes === 3, LIMIT_MS / 4);
+  });
+
+  test("changes the token and what follows from it, but not to nonsense", async () => {
+    expect(set("totem.token", "u32", "10000")).toBe("");
+    expect(set("totem.token", "u32", "5")).toContain("may not be less than");
+    expect(await keyOf(rings, "runtime.config.totem.consensus")).toBe(12_000);
+    rings.tool(1, "corosync-cmapctl", "-d", "totem.token");
+    expect(await keyOf(rings, "runtime.config.totem.token")).toBe(3000);
+  });
+
+  test("refuses keys that could have no effect, and keeps a user's own", async () => {
+    for (const key of ["totem.cluster_name", "nodelist.node.0.name", "quorum.wait_for_all"]) {
+      expect(set(key, "str", "1")).toContain("CS_ERR_ACCESS");
+    }
+    expect(set("site.rack", "str", "7b")).toBe("");
+    expect(await keyOf(rings, "site.rack")).toBe("7b");
+  });
+});
