@@ -27,7 +27,9 @@ export function bootstrapChanges(
   if (properties !== null) changes.push(properties);
   const known = cib.first("configuration")?.first("nodes")?.elements("node") ?? [];
   const missing = options.configured.filter(
-    (node) => !known.some((entry) => entry.id === node.uuid && entry.get("uname") === node.name),
+    (node) =>
+      !node.nameless &&
+      !known.some((entry) => entry.id === node.uuid && entry.get("uname") === node.name),
   );
   if (missing.length > 0) {
     const nodes = missing.map((node) => new Element("node", { id: node.uuid, uname: node.name }));

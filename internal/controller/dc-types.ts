@@ -14,6 +14,8 @@ export interface CibChange {
 
 export interface ClusterNode extends NodeName {
   nodeId: number;
+  /** Nobody knows its name yet: `name` is its address, and not for the configuration. */
+  nameless?: boolean;
 }
 
 /** An operation's result as it went into the history, at the same point of the order everywhere. */

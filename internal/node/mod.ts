@@ -1,4 +1,5 @@
 export type { Ground } from "./group/ground.ts";
+export { ownName } from "./names.ts";
 export { Node } from "./node.ts";
 export { Remoted, type RemotedEffect, type RemotedEvent } from "./remote/remoted.ts";
 export { Timers } from "./timers.ts";

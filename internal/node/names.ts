@@ -1,4 +1,6 @@
 import type { ClusterNode } from "../controller/mod.ts";
+import type { ListedNode } from "../ports/mod.ts";
+import type { Element } from "../xml/mod.ts";
 
 interface Known extends ClusterNode {
   /** Seconds since 1970 when the ring or the engine there was last seen to come or go. */
@@ -6,27 +8,70 @@ interface Known extends ClusterNode {
   member: boolean;
 }
 
+/** The names in a CIB, by node id. */
+function recordedNames(cib: Element): Map<number, string | null> {
+  const nodes = cib.first("configuration")?.first("nodes")?.elements("node") ?? [];
+  return new Map(nodes.map((node) => [Number(node.id), node.get("uname")]));
+}
+
+/**
+ * What this node is called; `remark` says why, where corosync.conf does not. Release 0.1.0 called such
+ * a node by its address, and constraints and fence devices may name it so: then it keeps that name.
+ */
+export function ownName(
+  listed: ListedNode,
+  cib: Element,
+  machine: string,
+): { name: string; remark: string | null } {
+  if (listed.nameless !== true) return { name: listed.name, remark: null };
+  const kept = recordedNames(cib).get(listed.nodeId) === listed.name;
+  const [name, from] = kept ? [listed.name, "as in the CIB"] : [machine, "from uname -n"];
+  return {
+    name,
+    remark: `Node ${listed.nodeId} has no name in corosync.conf: using ${name}, ${from}`,
+  };
+}
+
 /** The cluster's nodes by number and name: those of corosync.conf, and those that were met. */
 export class NodeNames {
-  readonly configured: ClusterNode[];
-  #known = new Map<number, Known>();
+  /** The array stays the same one: others hold it. */
+  readonly configured: ClusterNode[] = [];
+  readonly #known = new Map<number, Known>();
+  #listed: readonly ListedNode[] = [];
+  /** What engines call themselves. An edit of corosync.conf does not rename one that runs. */
+  readonly #told = new Map<number, string>();
+  #recorded = new Map<number, string | null>();
 
-  constructor(nodes: { nodeId: number; name: string }[]) {
-    this.configured = [];
+  constructor(nodes: readonly ListedNode[]) {
     this.configure(nodes);
   }
 
-  /** The list of corosync.conf as it is now. The array stays the same one: others hold it. */
-  configure(nodes: { nodeId: number; name: string }[]): void {
-    const list = nodes.map((node) => ({ ...node, uuid: String(node.nodeId) }));
-    this.configured.splice(0, this.configured.length, ...list);
+  /** The list of corosync.conf as it is now. */
+  configure(nodes: readonly ListedNode[]): void {
+    this.#listed = nodes;
+    for (const node of this.#known.values()) if (!node.member) this.#told.delete(node.nodeId);
     const listed = new Set(nodes.map((node) => node.nodeId));
     for (const [nodeId, node] of this.#known) {
       if (!listed.has(nodeId) && !node.member) this.#known.delete(nodeId);
     }
-    for (const node of list) {
-      const known = this.#known.get(node.nodeId) ?? { ...node, since: 0, member: false };
-      this.#known.set(node.nodeId, { ...known, ...node });
+    this.#name();
+  }
+
+  /** Nodes without a name in corosync.conf that we have not met are called as the CIB calls them. */
+  recall(cib: Element): void {
+    if (!this.#listed.some((node) => node.nameless)) return;
+    this.#recorded = recordedNames(cib);
+    this.#name();
+  }
+
+  #name(): void {
+    this.configured.length = 0;
+    for (const listed of this.#listed) {
+      const { nodeId } = listed;
+      const name = this.#told.get(nodeId) ?? (listed.nameless ? this.#recorded.get(nodeId) : null);
+      const node = { ...(name ? { nodeId, name } : listed), uuid: String(nodeId) };
+      this.configured.push(node);
+      this.byId(nodeId).name = node.name;
     }
   }
 
@@ -42,6 +87,8 @@ export class NodeNames {
 
   learn(nodeId: number, name: string): void {
     this.byId(nodeId).name = name;
+    this.#told.set(nodeId, name);
+    this.#name();
   }
 
   ringChanged(members: number[], now: number): void {

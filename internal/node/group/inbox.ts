@@ -35,6 +35,7 @@ export class Inbox {
 
   configurationChanged(): void {
     const { alerts, cib, effects, jobLimits } = this.#parts;
+    this.#parts.names.recall(cib);
     alerts.configure(cib);
     effects.toFencer({ type: "cib", cib });
     jobLimits.configure();
