@@ -1,5 +1,5 @@
 import { type Context, Hono } from "hono";
-import { Limits, printable } from "../base/mod.ts";
+import { decodeText, Limits, printable } from "../base/mod.ts";
 import { callerWorlds } from "./callers.ts";
 import { identify, NOBODY } from "./identity.ts";
 import { form } from "./remote/form.ts";
@@ -101,5 +101,7 @@ async function readBody(request: Request, limit: number): Promise<string> {
     throw new Refusal("The request was not sent to its end");
   }
   check(bytes);
-  return Buffer.concat(chunks).toString();
+  const text = decodeText(Buffer.concat(chunks), "utf-8");
+  if (!text.ok) throw new Refusal(`The request cannot be read: ${text.error}`);
+  return text.value;
 }
