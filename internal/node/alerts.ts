@@ -11,15 +11,9 @@ import { type OperationResult, OpStatus } from "../executor/mod.ts";
 import type { FenceRecord } from "../fencer/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { type AlertCall, type AlertKind, readAlerts } from "./alert-config.ts";
+import { type AlertOutcome, AlertQueue } from "./alert-queue.ts";
 import { formatTime } from "./alert-time.ts";
 import type { NodeEffect } from "./types.ts";
-
-/** Alert agents at work at a time; further calls wait. */
-const MOST_RUNNING = 16;
-/** Calls that wait; beyond it the newest are dropped, and that is said. */
-const MOST_WAITING = 1_000;
-
-type RunAlert = Extract<NodeEffect, { type: "run-alert" }>;
 
 export interface AlertsOptions {
   timeZone: TimeZone;
@@ -29,27 +23,22 @@ export interface AlertsOptions {
 
 /**
  * Calls the configured alert agents for what happens in the cluster. An agent that hangs or fails
- * holds up nothing but other alerts.
+ * holds up nothing but its own later calls.
  */
 export class Alerts {
   readonly #options: AlertsOptions;
   #cib: Element | null = null;
-  #calls: AlertCall[] = [];
-  /** Counts events; agents order by it. */
+  /** Counts calls; agents order by it. */
   #sequence = 0;
-  #runs = 0;
-  readonly #waiting: RunAlert[] = [];
-  /** By run: whom to name when it fails. */
-  readonly #running = new Map<string, string>();
-  #dropped = 0;
+  /** By id of the alert or recipient, while it has calls under way. */
+  readonly #queues = new Map<string, AlertQueue>();
 
   constructor(options: AlertsOptions) {
     this.#options = options;
   }
 
   configure(cib: Element): void {
-    this.#cib = cib;
-    this.#calls = readAlerts(cib, this.#now());
+    this.#cib = cib.first("configuration")?.first("alerts") ? cib : null;
   }
 
   node(node: { name: string; uuid: string }, state: "member" | "lost"): void {
@@ -101,28 +90,17 @@ export class Alerts {
   }
 
   /** An agent's run ended. */
-  done(run: string, outcome: { outcome: string; code: number; error?: string }): void {
-    const id = this.#running.get(run);
-    this.#running.delete(run);
-    const failed = outcome.outcome !== "exited" || outcome.code !== 0;
-    if (failed && id !== undefined) {
-      const how = outcome.error ?? `${outcome.outcome} ${outcome.code}`;
-      this.#log(`Alert agent of ${id} failed: ${how}`);
-    }
-    const next = this.#waiting.shift();
-    if (next !== undefined) this.#start(next);
-    else if (this.#dropped > 0) {
-      this.#log(`${this.#dropped} alerts were dropped: too many were waiting`);
-      this.#dropped = 0;
-    }
+  done(run: string, outcome: AlertOutcome): void {
+    const id = run.slice("al/".length, run.lastIndexOf("/"));
+    const queue = this.#queues.get(id);
+    queue?.done(run, outcome);
+    if (queue?.idle === true) this.#queues.delete(id);
   }
 
   #event(kind: AlertKind, attribute: string | null, values: Record<string, string>): void {
-    if (this.#calls.length === 0) return;
+    if (this.#cib === null) return;
     // Rules go by time, too.
-    this.#calls = readAlerts(this.#cib!, this.#now());
-    this.#sequence += 1;
-    for (const call of this.#calls) {
+    for (const call of readAlerts(this.#cib, this.#now())) {
       if (!call.kinds.has(kind)) continue;
       if (attribute !== null && call.attributes?.has(attribute) === false) continue;
       this.#call(call, { kind, ...values });
@@ -137,33 +115,21 @@ export class Alerts {
     const all: Record<string, string> = {
       ...values,
       version: PACEMAKER_VERSION,
-      node_sequence: String(this.#sequence),
+      node_sequence: String(++this.#sequence),
+      recipient: call.recipient ?? "",
       timestamp_epoch: String(seconds),
       timestamp_usec: String(Math.floor((nowMs - seconds * 1000) * 1000)).padStart(6, "0"),
     };
-    if (call.recipient !== null) all["recipient"] = call.recipient;
     if (format !== "") all["timestamp"] = formatTime(format, nowMs, zone.offset / 60, zone.name);
     const env = { ...configured };
     for (const [name, value] of Object.entries(all)) env[`CRM_alert_${name}`] = value;
-    this.#runs += 1;
-    const run = `al/${call.id}/${this.#runs}`;
-    const effect: RunAlert = { type: "run-alert", run, path, env, timeoutMs };
-    if (this.#running.size < MOST_RUNNING) this.#start(effect);
-    else if (this.#waiting.length < MOST_WAITING) this.#waiting.push(effect);
-    else this.#dropped += 1;
-  }
-
-  #start(effect: RunAlert): void {
-    this.#running.set(effect.run, `${effect.run.split("/")[1]} (${effect.path})`);
-    this.#options.emit(effect);
+    const queue = this.#queues.get(call.id) ?? new AlertQueue(call.id, this.#options.emit);
+    this.#queues.set(call.id, queue);
+    queue.add({ type: "run-alert", run: `al/${call.id}/${this.#sequence}`, path, env, timeoutMs });
   }
 
   #now(): DateTime {
     return localDate(localTime(this.#options.nowMs(), this.#options.timeZone));
-  }
-
-  #log(message: string): void {
-    this.#options.emit({ type: "log", level: "warning", message });
   }
 }
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "bun:test";
+import type { TimeZone } from "../../../internal/base/mod.ts";
 import { OpStatus } from "../../../internal/executor/mod.ts";
 import { formatTime } from "../../../internal/node/alert-time.ts";
 import { Alerts } from "../../../internal/node/alerts.ts";
@@ -9,12 +10,12 @@ type RunAlert = Extract<NodeEffect, { type: "run-alert" }>;
 const NOW_MS = Date.UTC(2026, 0, 2, 3, 4, 5) + 678;
 const node = { name: "node2", uuid: "2" };
 
-function withAlerts(xml: string) {
+function withAlerts(xml: string, timeZone: TimeZone = () => ({ offset: 3600, name: "CET" })) {
   const parsed = parseXml(`<cib><configuration><alerts>${xml}</alerts></configuration></cib>`);
   if (!parsed.ok) throw new Error(parsed.error.message);
   const effects: NodeEffect[] = [];
   const alerts = new Alerts({
-    timeZone: () => ({ offset: 3600, name: "CET" }),
+    timeZone,
     emit: (effect) => effects.push(effect),
     nowMs: () => NOW_MS,
   });
@@ -56,11 +57,11 @@ describe("alerts", () => {
     expect(two!.env).toMatchObject({
       foo: "own",
       CRM_alert_recipient: "two",
-      CRM_alert_node_sequence: "1",
+      CRM_alert_node_sequence: "2",
       CRM_alert_timestamp: String(Math.floor(NOW_MS / 1000)),
     });
     expect(plain!.timeoutMs).toBe(30_000);
-    expect(Object.keys(plain!.env)).not.toContain("CRM_alert_recipient");
+    expect(plain!.env["CRM_alert_recipient"]).toBe("");
   });
 
   test("only what was selected; attributes only where asked for, and by name", () => {
@@ -118,6 +119,36 @@ describe("alerts", () => {
       CRM_alert_exec_time: "12",
       CRM_alert_desc: "Timed out",
     });
+  });
+
+  test.each([
+    '<alert id="hangs" path="/a"/><alert id="well" path="/b"/>',
+    '<alert id="a" path="/a"><recipient id="hangs" value="1"/><recipient id="well" value="2"/></alert>',
+  ])("one that hangs costs the other no event: %s", (xml) => {
+    const { alerts, effects } = withAlerts(xml);
+    let heard = 0;
+    for (let i = 0; i < 1_200; i++) {
+      alerts.node(node, "member");
+      for (const effect of effects.splice(0)) {
+        if (effect.type !== "run-alert" || !effect.run.includes("well")) continue;
+        heard += 1;
+        alerts.done(effect.run, { outcome: "exited", code: 0 });
+      }
+    }
+    expect(heard).toBe(1_200);
+  });
+
+  test("rules and timestamps follow local time when it changes", () => {
+    let zone = { offset: 3600, name: "CET" };
+    const atFour =
+      '<rule id="r"><date_expression id="e" operation="date_spec"><date_spec id="s" hours="4"/></date_expression></rule>';
+    const quiet = meta("enabled", "false").replace("<nvpair", `${atFour}<nvpair`);
+    const xml = `<alert id="a" path="/a">${quiet}${meta("timestamp-format", "%R %Z %z")}</alert>`;
+    const { alerts, calls } = withAlerts(xml, () => zone);
+    alerts.node(node, "lost");
+    zone = { offset: 7200, name: "CEST" };
+    alerts.node(node, "member");
+    expect(calls().map(({ env }) => env["CRM_alert_timestamp"])).toEqual(["05:04 CEST +0200"]);
   });
 
   test("agents that hang hold back others only, and what waits is bounded", () => {
