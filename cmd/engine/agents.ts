@@ -1,9 +1,44 @@
-import { builtinAgents } from "../../agents/mod.ts";
+import type { RunOutcome } from "../../internal/executor/mod.ts";
 import type { AgentHost } from "../../internal/host/agent-host.ts";
-import { createAgentHost } from "../../internal/host/agent-runner.ts";
-import { systemdUnits } from "../../internal/host/systemd.ts";
+import type { Log } from "../../internal/ports/mod.ts";
+import type { AgentNews, AgentOrder } from "./agent-worker.ts";
+import { openWorker } from "./workers.ts";
 
 /** The agents of this machine, with those of the executable where none is installed. */
-export function machineAgents(): AgentHost {
-  return createAgentHost(builtinAgents, systemdUnits());
+export function machineAgents(log: Log): AgentHost {
+  const worker = openWorker("agent");
+  const order = (message: AgentOrder): void => worker.postMessage(message);
+  const running = new Map<number, (outcome: RunOutcome) => void>();
+  const closed = Promise.withResolvers<void>();
+  let unitChanged: (unit: string) => void = () => undefined;
+  let counter = 0;
+  worker.onmessage = ({ data: news }: MessageEvent<AgentNews>) => {
+    if (news.type === "log") log.write(news.level, news.message);
+    else if (news.type === "unit-changed") unitChanged(news.unit);
+    else if (news.type === "closed") closed.resolve();
+    else {
+      running.get(news.id)?.(news.outcome);
+      running.delete(news.id);
+    }
+  };
+  // Nobody knows any more what runs: the next engine finds out, as after any crash.
+  worker.onerror = ({ message }) => {
+    throw new Error(`the agents' thread died: ${message}`);
+  };
+  order({ type: "open", argv: process.argv });
+  return {
+    start(run, done) {
+      const id = ++counter;
+      running.set(id, done);
+      order({ type: "start", id, run });
+      return () => order({ type: "cancel", id });
+    },
+    watchUnits(onChange) {
+      unitChanged = onChange;
+    },
+    close() {
+      order({ type: "close" });
+      return closed.promise;
+    },
+  };
 }

@@ -1,10 +1,13 @@
 import { join } from "node:path";
 import { Paths, underRoot } from "../../internal/host/paths.ts";
 
+/** The variables of the defaults file, and the environment's over them. */
+export type Settings = Record<string, string | undefined>;
+
 /** Given to every agent: what the defaults file sets for them, and where the cluster's files are. */
-export function agentVariables(defaults: Record<string, string>): Record<string, string> {
+export function agentVariables(settings: Settings): Record<string, string> {
   const environment: Record<string, string> = {};
-  for (const [name, value] of Object.entries({ ...defaults, ...process.env })) {
+  for (const [name, value] of Object.entries(settings)) {
     const wanted = /^(PCMK|HA|OCF|MUSTER)_/.test(name) || name === "LANG";
     if (wanted && value !== undefined) environment[name] = value;
   }
@@ -12,8 +15,8 @@ export function agentVariables(defaults: Record<string, string>): Record<string,
 }
 
 /** The daemon's log file; null for none. */
-export function logFile(defaults: Record<string, string>): string | null {
-  const configured = process.env["PCMK_logfile"] ?? defaults["PCMK_logfile"];
+export function logFile(settings: Settings): string | null {
+  const configured = settings["PCMK_logfile"];
   if (configured === "none" || configured === "/dev/null") return null;
   return underRoot(configured ?? join(Paths.logFolder, "pacemaker.log"));
 }

@@ -3,24 +3,22 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { PACEMAKER_VERSION } from "../../internal/base/mod.ts";
-import { CibStorage } from "../../internal/host/cib-storage.ts";
+import { CibStorage, cibText } from "../../internal/host/cib-storage.ts";
 import { now } from "../../internal/host/clock.ts";
-import { readDefaults } from "../../internal/host/defaults-file.ts";
 import { disk } from "../../internal/host/disk.ts";
 import { EngineHost } from "../../internal/host/engine-host.ts";
 import { fenceAgentInfo } from "../../internal/host/fence-info.ts";
 import { localZone } from "../../internal/host/libc-zone.ts";
-import { openLog } from "../../internal/host/log.ts";
 import { notifySupervisor } from "../../internal/host/notify.ts";
 import { Paths, underRoot } from "../../internal/host/paths.ts";
 import { random } from "../../internal/host/random.ts";
 import { RemoteConnections } from "../../internal/host/remote-connections.ts";
-import { useClusterUmask } from "../../internal/host/umask.ts";
-import { machineAgents } from "./agents.ts";
-import { agentVariables, logFile } from "./environment.ts";
+import { asDaemon, type Daemon, stopOnSignals } from "./daemon.ts";
+import { agentVariables } from "./environment.ts";
 import { daemonOptions } from "./options.ts";
 import { schedulerThread } from "./scheduler-thread.ts";
 import { openWatchdog } from "./watchdog.ts";
+import { diskThread } from "./workers.ts";
 
 const USAGE = `Usage: pacemakerd [options]
 
@@ -40,39 +38,31 @@ export async function main(argv: string[]): Promise<number> {
   const texts = { "-F": features, "--features": features };
   const code = daemonOptions("pacemakerd", argv, USAGE, ignored, texts);
   if (code !== null) return code;
-  return runEngine();
+  return asDaemon("muster-engine", runEngine);
 }
 
-async function runEngine(): Promise<number> {
-  useClusterUmask();
-  const defaults = readDefaults();
-  const debug = (process.env["PCMK_debug"] ?? defaults["PCMK_debug"] ?? "no") !== "no";
-  const log = openLog({
-    program: "muster-engine",
-    file: logFile(defaults),
-    fileLevel: debug ? "debug" : "info",
-    errorLevel: "warning",
-  });
-  const storage = new CibStorage(underRoot(Paths.cibFolder));
-  const { cib, ground, remarks } = storage.load();
+async function runEngine({ settings, log, agents }: Daemon): Promise<number> {
+  const folder = underRoot(Paths.cibFolder);
+  const { cib, ground, remarks } = new CibStorage(folder).load();
+  const cibDisk = diskThread();
   for (const { level, message } of remarks) log.write(level, message);
   // In /run, which is empty after a boot: whoever finds it follows an engine that did not leave.
   const marker = underRoot(join(Paths.runFolder, "engine.running"));
   const leftovers = existsSync(marker);
   mkdirSync(underRoot(Paths.runFolder), { recursive: true });
-  writeFileSync(marker, `${process.pid}\n`);
-  const agents = machineAgents();
+  // Empty, so that it needs no room.
+  writeFileSync(marker, "");
   const host = new EngineHost({
     ringSocket: underRoot(Paths.ringSocket),
     engineSocket: underRoot(Paths.engineSocket),
     group: "muster",
     log,
-    storage,
+    saveCib: (...what) => cibDisk.run({ type: "cib", folder, cib: cibText(...what) }),
     marker: { clear: () => disk.remove(marker) },
     ready: () => void notifySupervisor("READY=1"),
     agents,
     remotes: new RemoteConnections(
-      underRoot(process.env["PCMK_authkey_location"] ?? Paths.pacemakerAuthkey),
+      underRoot(settings["PCMK_authkey_location"] ?? Paths.pacemakerAuthkey),
     ),
     watchdog: () => openWatchdog(log),
     scheduler: (done) => schedulerThread({ folder: underRoot(Paths.schedulerInputs), log }, done),
@@ -86,16 +76,13 @@ async function runEngine(): Promise<number> {
       ocfRoot: underRoot(Paths.ocfRoot),
       runFolder: underRoot("/run"),
       operationLimit: 2 * availableParallelism(),
-      agentEnv: agentVariables(defaults),
+      agentEnv: agentVariables(settings),
       timeZone: localZone,
       random: () => random.uint32(),
       uuid: randomUUID,
       fenceAgentInfo: fenceAgentInfo(agents),
     },
   });
-  process.on("SIGTERM", () => host.stop());
-  process.on("SIGINT", () => host.stop());
-  // A terminal that goes away is no reason to stop a cluster node.
-  process.on("SIGHUP", () => undefined);
+  stopOnSignals(host);
   return host.exited;
 }

@@ -1,12 +1,10 @@
 import type { SchedulerPort } from "../../internal/host/engine-host.ts";
+import { SchedulerInputs } from "../../internal/host/scheduler-inputs.ts";
+import { Thread } from "../../internal/host/thread.ts";
 import type { Log } from "../../internal/ports/mod.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import type { ScheduleDone, ScheduleJob } from "./scheduler-worker.ts";
-
-/** Inside the executable, files keep their places below cmd/, and this module is at its root. */
-const WORKER = import.meta.url.includes("$bunfs")
-  ? "./engine/scheduler-worker.ts"
-  : "./scheduler-worker.ts";
+import { diskThread, openWorker } from "./workers.ts";
 
 type Done = (run: number, graph: Element | null, error: string | null) => void;
 
@@ -16,40 +14,30 @@ export interface ThreadOptions {
   log: Log;
 }
 
-/** The scheduler's thread, started again should it die. */
-export function schedulerThread(options: ThreadOptions, done: Done): SchedulerPort {
-  let worker: Worker | null = null;
-  let running: number | null = null;
-  const fail = (error: string): void => {
-    worker?.terminate();
-    worker = null;
-    const run = running;
-    running = null;
-    if (run !== null) done(run, null, error);
+/** The scheduler in its thread. A decision never waits for its input to be on disk. */
+export function schedulerThread({ folder, log }: ThreadOptions, done: Done): SchedulerPort {
+  const scheduler = new Thread<ScheduleJob, ScheduleDone>(() => openWorker("scheduler"));
+  const disk = diskThread();
+  const inputs = new SchedulerInputs(folder, (input) =>
+    disk.run({ type: "input", input }).catch(({ message }: Error) => {
+      log.write("warning", `Scheduler input ${input.number} could not be saved: ${message}`);
+    }),
+  );
+  const decide = async (run: number, job: ScheduleJob): Promise<void> => {
+    const decided = await scheduler.run(job).catch(died);
+    const path = inputs.save(decided.error === null ? "input" : "error", job.cib, job.time.nowMs);
+    const where = path === null ? "" : `, saving inputs in ${path}`;
+    log.write("notice", `Calculated transition ${run}${where}`);
+    deliver(run, decided, done);
   };
-  const start = (): Worker => {
-    const made = new Worker(new URL(WORKER, import.meta.url).href);
-    made.onmessage = (event: MessageEvent<ScheduleDone>) => {
-      running = null;
-      const { run, input } = event.data;
-      const where = input === null ? "" : `, saving inputs in ${input}`;
-      options.log.write("notice", `Calculated transition ${run}${where}`);
-      deliver(event.data, done);
-    };
-    made.onerror = (event) => fail(`the scheduler's thread died: ${event.message}`);
-    return made;
-  };
-  return {
-    run(run, cib, time) {
-      worker ??= start();
-      running = run;
-      const job: ScheduleJob = { run, cib: printXml(cib), time, folder: options.folder };
-      worker.postMessage(job);
-    },
-  };
+  return { run: (run, cib, time) => void decide(run, { cib: printXml(cib), time }) };
 }
 
-function deliver({ run, graph, error }: ScheduleDone, done: Done): void {
+function died({ message }: Error): ScheduleDone {
+  return { graph: null, error: `the scheduler's thread died: ${message}` };
+}
+
+function deliver(run: number, { graph, error }: ScheduleDone, done: Done): void {
   if (graph === null) {
     done(run, null, error);
     return;

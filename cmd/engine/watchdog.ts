@@ -1,6 +1,7 @@
 import { parseDurationMs } from "../../internal/base/mod.ts";
 import { readDefaults } from "../../internal/host/defaults-file.ts";
-import { Paths, underRoot } from "../../internal/host/paths.ts";
+import { Paths, rootPrefix, underRoot } from "../../internal/host/paths.ts";
+import { stayResident } from "../../internal/host/resident.ts";
 import { WatchdogDevice } from "../../internal/host/watchdog-device.ts";
 import type { Log } from "../../internal/ports/mod.ts";
 
@@ -22,8 +23,22 @@ export function openWatchdog(log: Log): WatchdogDevice | null {
     return null;
   }
   try {
+    // Sandboxes reset no machine, and need not take its memory.
+    if (rootPrefix() === "" && !stayResident()) {
+      log.write("warning", "The engine could not be locked in memory: a stalled disk may stop it");
+    }
     const device = WatchdogDevice.open(underRoot(path), timeoutMs);
-    log.write("notice", `Watchdog ${path} resets this machine within ${timeoutMs}ms if not fed`);
+    if (device.timeoutMs !== timeoutMs) {
+      const advice = "stonith-watchdog-timeout has to be longer than that";
+      log.write(
+        "warning",
+        `Watchdog ${path} takes ${device.timeoutMs}ms for the ${timeoutMs}ms asked for: ${advice}`,
+      );
+    }
+    log.write(
+      "notice",
+      `Watchdog ${path} resets this machine within ${device.timeoutMs}ms if not fed`,
+    );
     return device;
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);

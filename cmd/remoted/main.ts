@@ -1,14 +1,10 @@
 import { mkdirSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { join } from "node:path";
-import { readDefaults } from "../../internal/host/defaults-file.ts";
-import { openLog } from "../../internal/host/log.ts";
 import { notifySupervisor } from "../../internal/host/notify.ts";
 import { Paths, underRoot } from "../../internal/host/paths.ts";
 import { RemotedHost } from "../../internal/host/remoted-host.ts";
-import { useClusterUmask } from "../../internal/host/umask.ts";
-import { machineAgents } from "../engine/agents.ts";
-import { agentVariables, logFile } from "../engine/environment.ts";
+import { asDaemon, type Daemon, stopOnSignals } from "../engine/daemon.ts";
+import { agentVariables } from "../engine/environment.ts";
 import { daemonOptions } from "../engine/options.ts";
 import { errOut } from "../io.ts";
 
@@ -30,41 +26,32 @@ Options:
 export async function main(argv: string[]): Promise<number> {
   const code = daemonOptions("pacemaker-remoted", argv, USAGE, ["-V", "--verbose"]);
   if (code !== null) return code;
-  return runRemoted();
+  return asDaemon("muster-remoted", runRemoted);
 }
 
-async function runRemoted(): Promise<number> {
-  useClusterUmask();
-  const defaults = readDefaults();
-  const setting = (name: string): string | undefined => process.env[name] ?? defaults[name];
-  const log = openLog({
-    program: "muster-remoted",
-    file: logFile(defaults),
-    fileLevel: (setting("PCMK_debug") ?? "no") === "no" ? "info" : "debug",
-    errorLevel: "warning",
-  });
-  const port = Number(setting("PCMK_remote_port") ?? DEFAULT_PORT);
+async function runRemoted({ settings, log, agents }: Daemon): Promise<number> {
+  const port = Number(settings["PCMK_remote_port"] ?? DEFAULT_PORT);
   if (!Number.isInteger(port) || port < 1 || port > 65_535) {
     errOut(`pacemaker-remoted: PCMK_remote_port is no port number\n`);
     return 78;
   }
   mkdirSync(underRoot(Paths.runFolder), { recursive: true });
-  const address = setting("PCMK_remote_address") ?? "::";
+  const address = settings["PCMK_remote_address"] ?? "::";
   let host: RemotedHost;
   try {
     host = new RemotedHost({
       host: address,
       port,
-      authkey: underRoot(setting("PCMK_authkey_location") ?? "/etc/pacemaker/authkey"),
+      authkey: underRoot(settings["PCMK_authkey_location"] ?? "/etc/pacemaker/authkey"),
       engineSocket: underRoot(Paths.engineSocket),
       log,
-      agents: machineAgents(),
+      agents,
       executor: {
         nodeName: "",
         ocfRoot: underRoot(Paths.ocfRoot),
         runFolder: underRoot("/run"),
         operationLimit: 2 * availableParallelism(),
-        env: agentVariables(defaults),
+        env: agentVariables(settings),
       },
       ready: () => void notifySupervisor("READY=1"),
     });
@@ -74,9 +61,7 @@ async function runRemoted(): Promise<number> {
     );
     return 1;
   }
-  log.write("notice", `Remote node is ready on ${join(address)} port ${port}`);
-  process.on("SIGTERM", () => host.stop());
-  process.on("SIGINT", () => host.stop());
-  process.on("SIGHUP", () => undefined);
+  log.write("notice", `Remote node is ready on ${address} port ${port}`);
+  stopOnSignals(host);
   return host.exited;
 }

@@ -1,7 +1,18 @@
-import { closeSync, mkdirSync, openSync, writeSync } from "node:fs";
+import { writeSync } from "node:fs";
+import { mkdir, open } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { LoggingSettings } from "../../internal/corosync-conf/mod.ts";
+import { within } from "../../internal/host/clock.ts";
+import { descriptorSink, LineQueue } from "../../internal/host/line-queue.ts";
+import { logStamp } from "../../internal/host/log.ts";
+import { isDevice } from "../../internal/host/log-file.ts";
 import { underRoot } from "../../internal/host/paths.ts";
+import {
+  APPEND,
+  NotRegularError,
+  openToAppend,
+  withDescriptor,
+} from "../../internal/host/regular-file.ts";
 
 export type RingLogLevel = "error" | "warning" | "notice" | "info" | "debug";
 /** Corosync's subsystem names. */
@@ -17,20 +28,25 @@ export type Subsystem =
   | "SYNC";
 
 const RANK: RingLogLevel[] = ["error", "warning", "notice", "info", "debug"];
-const MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ");
+const FLUSH_MS = 2_000;
 
-/** Log lines in Corosync's form, to standard error and to the file that corosync.conf names. */
+/**
+ * Log lines in Corosync's form, to standard error and to the file that corosync.conf names. The token
+ * waits for neither.
+ */
 export class RingLog {
-  #fd: number | null = null;
+  readonly #toJournal = new LineQueue({ sink: descriptorSink(2), gap: (remark) => `${remark}\n` });
+  readonly #toFile = new LineQueue({
+    sink: async (bytes) => (this.#file === null ? bytes.length : append(this.#file, bytes)),
+    gap: (remark) => `${remark}\n`,
+    onFailure: ({ message }) =>
+      this.write("error", "MAIN", `Unable to open log file ${this.#file}: ${message}`),
+  });
   #file: string | null = null;
   #limit = 3;
   #stamp: LoggingSettings["timestamp"] = "hires";
   #toStderr = true;
-  readonly #nodeName: () => string;
-
-  constructor(nodeName: () => string) {
-    this.#nodeName = nodeName;
-  }
+  nodeName = "";
 
   configure(settings: LoggingSettings): void {
     this.#limit = settings.debug ? 4 : RANK.indexOf(levelOf(settings.logfilePriority));
@@ -41,35 +57,55 @@ export class RingLog {
     this.reopen();
   }
 
-  /** After log rotation. */
+  /** After log rotation. Each write opens the file anew: what waits for it is tried at once. */
   reopen(): void {
-    if (this.#fd !== null) closeSync(this.#fd);
-    this.#fd = null;
-    if (this.#file === null) return;
-    try {
-      mkdirSync(dirname(this.#file), { recursive: true });
-      this.#fd = openSync(this.#file, "a", 0o644);
-    } catch (error) {
-      this.write("error", "MAIN", `Unable to open log file ${this.#file}: ${String(error)}`);
-    }
+    void this.#toFile.flush();
+  }
+
+  /** For a process that is about to end. */
+  async flush(): Promise<void> {
+    await within(FLUSH_MS, Promise.all([this.#toFile.flush(), this.#toJournal.flush()]));
   }
 
   write(level: RingLogLevel, subsystem: Subsystem, text: string): void {
     if (RANK.indexOf(level) > this.#limit) return;
+    const { plain, full } = this.#lines(level, subsystem, text);
+    if (this.#toStderr) this.#toJournal.add(plain);
+    if (this.#file !== null) this.#toFile.add(full);
+  }
+
+  /** Writes an error at once, for a process that must not take another turn. */
+  fatal(text: string): void {
+    const { plain, full } = this.#lines("error", "MAIN", text);
+    try {
+      if (this.#toStderr) writeSync(2, plain);
+      if (this.#file !== null)
+        withDescriptor(openToAppend(this.#file, 0o644), (fd) => writeSync(fd, full));
+    } catch {
+      // It ends all the same.
+    }
+  }
+
+  #lines(level: RingLogLevel, subsystem: Subsystem, text: string): { plain: string; full: string } {
     const stamp = timestamp(this.#stamp);
     const body = `${level.padEnd(7)} [${subsystem.padEnd(6)}] ${text}\n`;
-    if (this.#toStderr) put(2, `${stamp}${body}`);
-    if (this.#fd !== null) {
-      put(this.#fd, `${stamp}[${process.pid}] ${this.#nodeName()} corosync ${body}`);
-    }
+    return {
+      plain: `${stamp}${body}`,
+      full: `${stamp}[${process.pid}] ${this.nodeName} corosync ${body}`,
+    };
   }
 }
 
-function put(fd: number, text: string): void {
+/** Follows no link: some distributions let the cluster's group write to the log's folder. */
+async function append(path: string, bytes: Uint8Array): Promise<number> {
+  await mkdir(dirname(path), { recursive: true });
+  const file = await open(path, isDevice(path) ? "a" : APPEND, 0o644);
   try {
-    writeSync(fd, text);
-  } catch {
-    // A full disk or a closed terminal must not stop the ring.
+    const kind = await file.stat();
+    if (!isDevice(path) && (!kind.isFile() || kind.nlink > 1)) throw new NotRegularError(path);
+    return (await file.write(bytes)).bytesWritten;
+  } finally {
+    await file.close();
   }
 }
 
@@ -87,10 +123,5 @@ function levelOf(priority: LoggingSettings["logfilePriority"]): RingLogLevel {
 
 function timestamp(kind: LoggingSettings["timestamp"]): string {
   if (kind === "off") return "";
-  const now = new Date();
-  const two = (value: number) => String(value).padStart(2, "0");
-  const day = `${MONTHS[now.getMonth()]} ${two(now.getDate())}`;
-  const time = `${two(now.getHours())}:${two(now.getMinutes())}:${two(now.getSeconds())}`;
-  const ms = kind === "hires" ? `.${String(now.getMilliseconds()).padStart(3, "0")}` : "";
-  return `${day} ${time}${ms} `;
+  return `${kind === "hires" ? logStamp() : logStamp().replace(/\.\d+$/, "")} `;
 }

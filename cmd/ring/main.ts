@@ -48,7 +48,8 @@ export async function main(argv: string[], name: string): Promise<number> {
         return 1;
     }
   }
-  return run(options);
+  const log = new RingLog();
+  return run(options, log).finally(() => log.flush());
 }
 
 function versionText(): string {
@@ -61,9 +62,7 @@ function versionText(): string {
   );
 }
 
-async function run(options: Options): Promise<number> {
-  let nodeName = "";
-  const log = new RingLog(() => nodeName);
+async function run(options: Options, log: RingLog): Promise<number> {
   const loaded = await loadConfig(options.config);
   if (!loaded.ok) {
     const { exitCode } = loaded.error;
@@ -80,7 +79,7 @@ async function run(options: Options): Promise<number> {
     return 0;
   }
   const { settings, me } = loaded.value;
-  nodeName = me.name ?? String(me.nodeId);
+  log.nodeName = me.name ?? String(me.nodeId);
   log.configure(settings.logging);
   log.write("notice", "MAIN", `Corosync Cluster Engine ${COROSYNC_VERSION} (muster) starting up`);
   for (const warning of settings.warnings) log.write("warning", "VOTEQ", warning);
@@ -106,6 +105,6 @@ async function run(options: Options): Promise<number> {
 }
 
 function crash(log: RingLog, error: unknown): never {
-  log.write("error", "MAIN", `Internal error: ${(error as Error).stack ?? String(error)}`);
+  log.fatal(`Internal error: ${(error as Error).stack ?? String(error)}`);
   process.exit(RingExit.defect);
 }

@@ -79,8 +79,8 @@ export class PriorityGuard {
     const again = existsSync(this.#marker);
     const next = again ? "A restart did not help; going on." : "Exiting, to be started again.";
     const text = `Runaway: ${uses} without work, and has given up real-time priority. ${next}`;
-    this.#log.write("error", "MAIN", text);
-    if (again) return;
+    if (again) return this.#log.write("error", "MAIN", text);
+    this.#log.fatal(text);
     try {
       writeFileSync(this.#marker, "", { flag: "wx" });
     } finally {

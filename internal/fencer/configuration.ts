@@ -2,7 +2,12 @@ import { addScores, INFINITY_SCORE, PosixPattern, parseScore } from "../base/mod
 import { evaluateRule, type RuleInput, unpackNvpairs } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { FenceDevice, FenceLevel } from "./types.ts";
-import { readWatchdog, WATCHDOG_AGENT, type WatchdogFencing } from "./watchdog.ts";
+import {
+  type OwnWatchdog,
+  readWatchdog,
+  WATCHDOG_AGENT,
+  type WatchdogFencing,
+} from "./watchdog.ts";
 
 /** What the fencer takes from the CIB. */
 export interface FenceConfiguration {
@@ -21,7 +26,7 @@ export function readConfiguration(
   cib: Element,
   nodeName: string,
   now: RuleInput["now"],
-  watchdogTimeoutMs: number | null,
+  ownWatchdog: OwnWatchdog,
 ): FenceConfiguration {
   const configuration = cib.first("configuration");
   const nodeAttributes = readNodeAttributes(configuration, now);
@@ -33,7 +38,7 @@ export function readConfiguration(
   return {
     ...readDevices(configuration, nodeName, input),
     levels: readLevels(configuration),
-    watchdog: readWatchdog(configuration, input, watchdogTimeoutMs),
+    watchdog: readWatchdog(configuration, input, ownWatchdog),
     nodeAttributes,
   };
 }

@@ -78,10 +78,10 @@ export class Fencer {
   #take(event: FencerEvent): void {
     switch (event.type) {
       case "cib": {
-        const { timeZone, watchdogTimeoutMs } = this.#context.options;
+        const { timeZone } = this.#context.options;
         const now = localDate(localTime(this.#context.now.wallMs, timeZone));
         const { self } = this.#context;
-        const configuration = readConfiguration(event.cib, self, now, watchdogTimeoutMs);
+        const configuration = readConfiguration(event.cib, self, now, this.#context.options);
         this.#devices.configure(configuration);
         const unfit = configuration.watchdog?.unfit ?? null;
         if (unfit !== null) this.#context.emit({ type: "unfit", reason: unfit });

@@ -142,6 +142,8 @@ export interface FencerOptions {
   agentInfo: (agent: string) => FenceAgentInfo | null;
   /** When this node's watchdog device resets it unless it is fed; null without one. */
   watchdogTimeoutMs: number | null;
+  /** The timeout that the device was asked for, where it may have taken another. */
+  watchdogAskedMs?: number | undefined;
 }
 
 export interface FenceAgentInfo {

@@ -2,11 +2,14 @@ import { parseDurationMs } from "../base/mod.ts";
 import { type RuleInput, unpackNvpairs } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { hasHost, parseHostList } from "./device-parameters.ts";
+import type { FencerOptions } from "./types.ts";
 
 /** The name that self-fencing has in the topology and for the tools. */
 export const WATCHDOG_DEVICE = "watchdog";
 /** Configured under that name it says which nodes fence themselves. */
 export const WATCHDOG_AGENT = "fence_watchdog";
+
+export type OwnWatchdog = Pick<FencerOptions, "watchdogTimeoutMs" | "watchdogAskedMs">;
 
 export interface WatchdogFencing {
   /** After this long without contact a node counts as fenced. */
@@ -19,12 +22,13 @@ export interface WatchdogFencing {
 
 /**
  * stonith-watchdog-timeout: 0 or nothing turns it off, a negative value stands for twice the
- * timeout of this node's own device (`ownMs`, null without one).
+ * timeout that was asked of this node's device. That is the same on all nodes, what the devices made
+ * of it is not.
  */
 export function readWatchdog(
   configuration: Element | null,
   input: RuleInput,
-  ownMs: number | null,
+  { watchdogTimeoutMs: ownMs, watchdogAskedMs }: OwnWatchdog,
 ): WatchdogFencing | null {
   const config = configuration?.first("crm_config");
   if (configuration == null || config == null) return null;
@@ -34,7 +38,7 @@ export function readWatchdog(
   );
   if (text === undefined) return null;
   const automatic = /^\s*-\s*\d/.test(text);
-  const waitMs = automatic ? 2 * (ownMs ?? 0) : (parseDurationMs(text) ?? 0);
+  const waitMs = automatic ? 2 * (watchdogAskedMs ?? ownMs ?? 0) : (parseDurationMs(text) ?? 0);
   if (waitMs === 0) return null;
   let unfit: string | null = null;
   if (ownMs === null) {

@@ -13,4 +13,6 @@ export interface AgentHost {
   start(run: AgentRun, done: (outcome: RunOutcome) => void): Cancel;
   /** Tells the name of each systemd unit whose state changes. */
   watchUnits?(onChange: (unit: string) => void): void;
+  /** The daemon ends. */
+  close(): Promise<void>;
 }

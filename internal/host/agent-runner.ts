@@ -1,8 +1,5 @@
-import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import type { AgentId, RunOutcome } from "../executor/mod.ts";
-import type { Cancel, SpawnResult } from "../ports/mod.ts";
+import type { Cancel, Log, SpawnResult } from "../ports/mod.ts";
 import { baseEnvironment, makeAgentFolders } from "./agent-environment.ts";
 import type { AgentHost, AgentRun } from "./agent-host.ts";
 import { AgentJournal } from "./agent-journal.ts";
@@ -10,28 +7,49 @@ import { type BuiltinAgents, findAgent } from "./agents.ts";
 import { errnoText } from "./errno-text.ts";
 import { clusterOwner } from "./ownership.ts";
 import { rootPrefix, underRoot } from "./paths.ts";
+import { environmentWithSecrets, inputWithSecrets } from "./secrets.ts";
 import { spawn } from "./spawn.ts";
 
 /** Does a unit's job; see systemd.ts. */
 export interface UnitHost {
   run(job: Extract<AgentRun, { type: "run-unit" }>, done: (outcome: RunOutcome) => void): Cancel;
   watch(onChange: (unit: string) => void): void;
+  close(): Promise<void>;
 }
 
+interface Runner {
+  builtins: BuiltinAgents;
+  environment: Record<string, string>;
+  journal: AgentJournal;
+  log: Log;
+}
+
+/** As the original's: OCF's "invalid parameter", which bans the resource from this node alone. */
+const NO_SECRETS: RunOutcome = {
+  outcome: "exited",
+  code: 2,
+  stdout: "",
+  stderr: "",
+  error: "Unable to load CIB secrets",
+  runMs: 0,
+};
+
 /** Runs agents as processes, and units by way of systemd. */
-export function createAgentHost(builtins: BuiltinAgents, units: UnitHost): AgentHost {
+export function createAgentHost(builtins: BuiltinAgents, units: UnitHost, log: Log): AgentHost {
   makeAgentFolders();
   const environment = baseEnvironment();
   const journal = new AgentJournal(underRoot("/run/muster/agents"));
   journal.killLeftovers();
+  const runner = { builtins, environment, journal, log };
   return {
+    close: () => units.close(),
     watchUnits: (onChange) => units.watch(onChange),
     start(run, done) {
       switch (run.type) {
         case "run":
-          return runAgent(run, builtins, environment, journal, done);
+          return runAgent(run, runner, done);
         case "run-fence":
-          return runFence(run, builtins, environment, done);
+          return runFence(run, runner, done);
         case "run-alert":
           return runAlert(run, environment, done);
         case "run-unit":
@@ -43,19 +61,16 @@ export function createAgentHost(builtins: BuiltinAgents, units: UnitHost): Agent
 
 function runAgent(
   run: Extract<AgentRun, { type: "run" }>,
-  builtins: BuiltinAgents,
-  environment: Record<string, string>,
-  journal: AgentJournal,
+  { builtins, environment, journal, log }: Runner,
   done: (outcome: RunOutcome) => void,
 ): Cancel {
   const found = findAgent(run.agent, builtins);
   if (found === null) return later(done, notThere());
-  const secrets = withSecrets(run.env);
-  if (secrets === null) {
-    const error = "Resource agent's secrets could not be read";
-    return later(done, { ...notThere(), errno: "ENOSECRETS", error });
-  }
-  const env = { ...environment, ...secrets };
+  const secrets = environmentWithSecrets(run.env);
+  for (const fault of secrets.faults) log.write("error", fault);
+  // A stop that is not even tried would get the node fenced.
+  if (secrets.faults.length > 0 && run.action !== "stop") return later(done, NO_SECRETS);
+  const env = { ...environment, ...secrets.value };
   // The installed tree and the built-in agents may be in different places.
   if (found.ocfRoot !== "") env["OCF_ROOT"] = found.ocfRoot;
   const argv = [...found.argv, ...agentWords(run.agent, run.action)];
@@ -77,14 +92,17 @@ function agentWords(agent: AgentId, action: string): string[] {
 
 function runFence(
   run: Extract<AgentRun, { type: "run-fence" }>,
-  builtins: BuiltinAgents,
-  environment: Record<string, string>,
+  { builtins, environment, log }: Runner,
   done: (outcome: RunOutcome) => void,
 ): Cancel {
   const found = findAgent({ class: "stonith", provider: null, type: run.agent }, builtins);
   if (found === null) return later(done, notThere());
-  const { stdin, timeoutMs } = run;
-  const request = { argv: found.argv, env: environment, stdin, timeoutMs };
+  const { value: stdin, faults } = inputWithSecrets(run.device, run.stdin);
+  for (const fault of faults) log.write("error", fault);
+  if (faults.length > 0) {
+    return later(done, { ...notThere(), errno: "ENOSECRETS", error: "Failed to get CIB secrets" });
+  }
+  const request = { argv: found.argv, env: environment, stdin, timeoutMs: run.timeoutMs };
   return spawn.run(request, (result) => done(outcomeOf(result)));
 }
 
@@ -120,32 +138,4 @@ function later(done: (outcome: RunOutcome) => void, outcome: RunOutcome): Cancel
 function outcomeOf(result: SpawnResult): RunOutcome {
   if (result.errno === undefined) return result;
   return { ...result, error: errnoText(result.errno) ?? result.error ?? result.errno };
-}
-
-/** Stands in the CIB for a value that only the nodes have. */
-const SECRET = "lrm://";
-
-/** Puts in what the CIB keeps out; null when a secret is missing or its sum is wrong. */
-function withSecrets(env: Record<string, string>): Record<string, string> | null {
-  const names = Object.keys(env).filter((name) => env[name] === SECRET);
-  if (names.length === 0) return env;
-  const complete = { ...env };
-  const resource = env["OCF_RESOURCE_INSTANCE"] ?? "";
-  for (const name of names) {
-    const value = readSecret(resource, name.replace(/^OCF_RESKEY_/, ""));
-    if (value === null) return null;
-    complete[name] = value;
-  }
-  return complete;
-}
-
-function readSecret(resource: string, name: string): string | null {
-  const path = join(underRoot("/var/lib/pacemaker/lrm/secrets"), resource, name);
-  try {
-    const value = readFileSync(path, "utf8").replace(/\n+$/, "");
-    const sum = readFileSync(`${path}.sign`, "utf8").trim();
-    return createHash("md5").update(value).digest("hex") === sum ? value : null;
-  } catch {
-    return null;
-  }
 }

@@ -1,23 +1,18 @@
-import {
-  closeSync,
-  existsSync,
-  fsyncSync,
-  linkSync,
-  mkdirSync,
-  openSync,
-  readFileSync,
-  renameSync,
-  unlinkSync,
-  writeFileSync,
-  writeSync,
-} from "node:fs";
+import { existsSync, fsyncSync, linkSync, lstatSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { Limits } from "../base/mod.ts";
 import { diskDigest } from "../cib/mod.ts";
 import type { Ground } from "../node/mod.ts";
 import { Element, parseXml, printXml } from "../xml/mod.ts";
 import { disk } from "./disk.ts";
-import { giveToCluster } from "./ownership.ts";
+import {
+  createClusterFile,
+  inClusterFolder,
+  NotRegularError,
+  type PathIn,
+  readCounter,
+  readRegular,
+} from "./regular-file.ts";
 
 const FILE = "cib.xml";
 const SIGNATURE = "cib.xml.sig";
@@ -39,11 +34,20 @@ export interface LoadedCib {
   remarks: { level: "error" | "warning" | "notice"; message: string }[];
 }
 
+/** A CIB as it goes to disk, and to the thread that puts it there. */
+export interface CibText {
+  text: string;
+  digest: string;
+  ground: Ground | null;
+}
+
+export function cibText(cib: Element, ground: Ground | null): CibText {
+  return { text: printXml(cib, { pretty: true }), digest: diskDigest(cib), ground };
+}
+
 /** The CIB's folder: cib.xml with its digest, and numbered backups of what was there before. */
 export class CibStorage {
   #folder: string;
-  /** The lines of cib.grounds, once they were read: nobody else writes them. */
-  #grounds: string[] | null = null;
 
   constructor(folder: string) {
     this.#folder = folder;
@@ -84,100 +88,38 @@ export class CibStorage {
 
   /** Puts a CIB in place; when this returns it survives loss of power. Throws when it does not. */
   save(cib: Element, ground: Ground | null): void {
-    if (!existsSync(this.#folder)) {
-      mkdirSync(this.#folder, { recursive: true, mode: 0o750 });
-      giveToCluster(this.#folder);
-    }
-    this.#backUp();
-    const text = `${printXml(cib, { pretty: true })}`;
-    const digest = diskDigest(cib);
-    const signature = this.#aside(SIGNATURE, digest);
-    const content = this.#aside(FILE, text);
-    this.#keepGround(digest, ground);
-    // At any moment one of the two signatures fits the file that is in place.
-    renameSync(signature, this.#path(NEXT_SIGNATURE));
-    renameSync(content, this.#path(FILE));
-    renameSync(this.#path(NEXT_SIGNATURE), this.#path(SIGNATURE));
-    syncFolder(this.#folder);
+    this.write(cibText(cib, ground));
   }
 
-  /** Before the copy is in place; what is said of those before it, backups among them, stays. */
-  #keepGround(digest: string, ground: Ground | null): void {
-    const before = this.#readGrounds();
-    const others = before.filter((line) => !line.startsWith(`${digest} `));
-    if (ground === null && others.length === before.length) return;
-    const added = ground === null ? [] : [`${digest} ${ground.join(" ")}`];
-    const lines = [...others, ...added].slice(-Limits.cibBackups);
-    const text = lines.map((line) => `${line}\n`).join("");
-    renameSync(this.#aside(GROUNDS, text), this.#path(GROUNDS));
-    this.#grounds = lines;
+  /** The part of {@link save} that waits for the disk. */
+  write({ text, digest, ground }: CibText): void {
+    inClusterFolder(this.#folder, (at, folder) => {
+      const signature = writeAside(at, SIGNATURE, digest);
+      const content = writeAside(at, FILE, text);
+      keepGround(at, digest, ground);
+      // Only now: attempts that fail must not use up the older configurations.
+      backUp(at);
+      // At any moment one of the two signatures fits the file that is in place.
+      renameSync(signature, at(NEXT_SIGNATURE));
+      renameSync(content, at(FILE));
+      renameSync(at(NEXT_SIGNATURE), at(SIGNATURE));
+      fsyncSync(folder);
+    });
   }
 
   #groundOf({ digest }: { digest: string }): Ground | null {
-    const line = this.#readGrounds().find((each) => each.startsWith(`${digest} `));
+    const line = readGrounds(this.#path(GROUNDS)).find((each) => each.startsWith(`${digest} `));
     const [adminEpoch, epoch] = line?.split(" ").slice(1).map(Number) ?? [];
     return adminEpoch === undefined || epoch === undefined ? null : [adminEpoch, epoch];
-  }
-
-  #readGrounds(): string[] {
-    if (this.#grounds === null) {
-      const bytes = disk.read(this.#path(GROUNDS));
-      const lines = bytes === null ? [] : new TextDecoder().decode(bytes).split("\n");
-      this.#grounds = lines.filter((line) => /^\w+ \d+ \d+$/.test(line));
-    }
-    return this.#grounds;
   }
 
   #path(name: string): string {
     return join(this.#folder, name);
   }
 
-  #aside(name: string, content: string): string {
-    const path = this.#path(`.${name}.${process.pid}`);
-    const fd = openSync(path, "w", 0o600);
-    try {
-      let bytes = Buffer.from(content);
-      while (bytes.length > 0) bytes = bytes.subarray(writeSync(fd, bytes));
-      fsyncSync(fd);
-    } finally {
-      closeSync(fd);
-    }
-    giveToCluster(path);
-    return path;
-  }
-
-  /** The file that is about to be replaced gets a second name, which costs no copy. */
-  #backUp(): void {
-    if (!existsSync(this.#path(FILE))) return;
-    const number = this.#nextNumber();
-    const name = `cib-${number}.raw`;
-    for (const [from, to] of [
-      [FILE, name],
-      [SIGNATURE, `${name}.sig`],
-    ] as const) {
-      try {
-        unlinkIfThere(this.#path(to));
-        linkSync(this.#path(from), this.#path(to));
-      } catch {
-        // A backup less must not keep the new configuration from being written.
-      }
-    }
-    writeFileSync(this.#path(LAST), String((number + 1) % Limits.cibBackups), { mode: 0o640 });
-    giveToCluster(this.#path(LAST));
-  }
-
-  #nextNumber(): number {
-    try {
-      const number = Number.parseInt(readFileSync(this.#path(LAST), "utf8"), 10);
-      return Number.isNaN(number) ? 0 : number % Limits.cibBackups;
-    } catch {
-      return 0;
-    }
-  }
-
   /** Names of the backups, newest first. */
   #backups(): string[] {
-    const next = this.#nextNumber();
+    const next = readCounter(this.#path(LAST)) % Limits.cibBackups;
     const age = (name: string): number => {
       const number = Number.parseInt(name.slice(4), 10);
       return (next - 1 - number + 2 * Limits.cibBackups) % Limits.cibBackups;
@@ -193,16 +135,16 @@ export class CibStorage {
     | { state: "good"; cib: Element; digest: string }
     | { state: "bad"; reason: string }
     | { state: "missing" } {
-    const bytes = disk.read(this.#path(name));
-    if (bytes === null) return { state: "missing" };
-    const parsed = parseXml(new TextDecoder().decode(bytes), { dropText: true });
+    const text = readText(this.#path(name));
+    if (text === null) return { state: "missing" };
+    const parsed = parseXml(text, { dropText: true });
     if (!parsed.ok) return { state: "bad", reason: parsed.error.message };
     const cib = parsed.value;
     if (cib.name !== "cib") return { state: "bad", reason: `<${cib.name}> is no CIB` };
     const expected = signatures
-      .map((signature) => disk.read(this.#path(signature)))
-      .filter((text) => text !== null)
-      .map((text) => new TextDecoder().decode(text).trim());
+      .map((signature) => readText(this.#path(signature)))
+      .filter((sum) => sum !== null)
+      .map((sum) => sum.trim());
     // As the original: a CIB without a digest beside it was put there by hand, and is taken.
     const digest = diskDigest(cib);
     if (expected.length > 0 && !expected.includes(digest)) {
@@ -217,26 +159,59 @@ export class CibStorage {
     while (existsSync(this.#path(`cib.auto.${number}`))) number += 1;
     const kept = this.#path(`cib.auto.${number}`);
     renameSync(this.#path(FILE), kept);
-    unlinkIfThere(this.#path(SIGNATURE));
-    unlinkIfThere(this.#path(NEXT_SIGNATURE));
+    rmSync(this.#path(SIGNATURE), { force: true });
+    rmSync(this.#path(NEXT_SIGNATURE), { force: true });
     return kept;
   }
 }
 
-function unlinkIfThere(path: string): void {
+/** Always under the same name, so that attempts that were cut short leave no more than one behind. */
+function writeAside(at: PathIn, name: string, content: string): string {
+  const path = at(`.${name}.new`);
+  createClusterFile(path, content, 0o600, fsyncSync);
+  return path;
+}
+
+/** Before the copy is in place; what is said of those before it, backups among them, stays. */
+function keepGround(at: PathIn, digest: string, ground: Ground | null): void {
+  const before = readGrounds(at(GROUNDS));
+  const others = before.filter((line) => !line.startsWith(`${digest} `));
+  if (ground === null && others.length === before.length) return;
+  const added = ground === null ? [] : [`${digest} ${ground.join(" ")}`];
+  const lines = [...others, ...added].slice(-Limits.cibBackups);
+  renameSync(writeAside(at, GROUNDS, lines.map((line) => `${line}\n`).join("")), at(GROUNDS));
+}
+
+function readGrounds(path: string): string[] {
+  return (readText(path) ?? "").split("\n").filter((line) => /^\w+ \d+ \d+$/.test(line));
+}
+
+/** The file that is about to be replaced gets a second name, which costs no copy. */
+function backUp(at: PathIn): void {
+  const number = readCounter(at(LAST)) % Limits.cibBackups;
+  const previous = (number + Limits.cibBackups - 1) % Limits.cibBackups;
+  const inode = (name: string) => lstatSync(at(name), { throwIfNoEntry: false })?.ino;
+  if (inode(FILE) === undefined || inode(FILE) === inode(`cib-${previous}.raw`)) return;
+  const name = `cib-${number}.raw`;
+  createClusterFile(at(`.${LAST}.new`), String((number + 1) % Limits.cibBackups), 0o640);
   try {
-    unlinkSync(path);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
+    for (const old of [name, `${name}.sig`]) rmSync(at(old), { force: true });
+    linkSync(at(FILE), at(name));
+    renameSync(at(`.${LAST}.new`), at(LAST));
+    linkSync(at(SIGNATURE), at(`${name}.sig`));
+  } catch {
+    // A backup less must not keep the new configuration from being written.
   }
 }
 
-function syncFolder(folder: string): void {
-  const fd = openSync(folder, "r");
+/** Null when nothing has that name; empty for what is no regular file. */
+function readText(path: string): string | null {
   try {
-    fsyncSync(fd);
-  } finally {
-    closeSync(fd);
+    return new TextDecoder().decode(readRegular(path));
+  } catch (error) {
+    if (error instanceof NotRegularError) return "";
+    if ((error as NodeJS.ErrnoException).code === "ENOENT") return null;
+    throw error;
   }
 }
 

@@ -25,3 +25,9 @@ function timer(delayMs: number, callback: () => void): Cancel {
 export function now(): Instant {
   return { monotonicMs: clock.monotonicMs(), wallMs: clock.wallMs() };
 }
+
+/** Waits for `work`, but no longer than this; null then, and the work goes on. */
+export function within<T>(limitMs: number, work: Promise<T>): Promise<T | null> {
+  const late = Promise.withResolvers<null>();
+  return Promise.race([work, late.promise]).finally(timer(limitMs, () => late.resolve(null)));
+}

@@ -5,9 +5,15 @@ import {
   decodeMessage,
   encodeCall,
   MessageType,
+  Reader,
 } from "./dbus-wire.ts";
 
-const SYSTEM_BUS = "/run/dbus/system_bus_socket";
+export const SYSTEM_BUS = "/run/dbus/system_bus_socket";
+/** A bus that is stopped may still have a socket that takes connections. */
+const GREETING_MS = 3_000;
+const REPLY_MS = 10_000;
+const BEGIN = "BEGIN\r\n";
+const LONGEST_GREETING = 1024;
 
 /** A refusal by the other side, or the loss of the bus. */
 export class DbusError extends Error {
@@ -33,7 +39,7 @@ export class DbusConnection {
   #serial = 0;
   #buffer: Buffer = Buffer.alloc(0);
   #outgoing: Buffer[] = [];
-  #greeting: (() => void) | null = null;
+  #greeting: PromiseWithResolvers<void> | null = null;
   readonly #waiting = new Map<number, Waiting>();
 
   private constructor(onSignal: (message: DbusMessage) => void, onClose: () => void) {
@@ -41,28 +47,25 @@ export class DbusConnection {
     this.#onClose = onClose;
   }
 
-  /** Connects and says hello. Throws {@link DbusError}. */
+  /** Connects to a bus, or directly to the one who answers. Throws {@link DbusError}. */
   static async open(
     onSignal: (message: DbusMessage) => void,
     onClose: () => void,
     path = SYSTEM_BUS,
+    way: "bus" | "direct" = "bus",
   ): Promise<DbusConnection> {
     const connection = new DbusConnection(onSignal, onClose);
-    await connection.#connect(path);
-    await connection.call({
-      destination: "org.freedesktop.DBus",
-      path: "/org/freedesktop/DBus",
-      interface: "org.freedesktop.DBus",
-      member: "Hello",
-      arguments: [],
-    });
+    await connection.#connect(path, way === "direct");
+    try {
+      if (way === "bus") await connection.callBus("Hello", []);
+    } catch (error) {
+      connection.close();
+      throw error;
+    }
     return connection;
   }
 
-  async #connect(path: string): Promise<void> {
-    const greeted = new Promise<void>((resolve) => {
-      this.#greeting = resolve;
-    });
+  async #connect(path: string, direct: boolean): Promise<void> {
     try {
       this.#socket = await Bun.connect({
         unix: path,
@@ -77,13 +80,15 @@ export class DbusConnection {
       throw new DbusError("disconnected", error instanceof Error ? error.message : String(error));
     }
     const uid = Buffer.from(String(process.getuid?.() ?? 0)).toString("hex");
-    this.#write(Buffer.from(`\0AUTH EXTERNAL ${uid}\r\n`, "latin1"));
-    await greeted;
-    this.#write(Buffer.from("BEGIN\r\n", "latin1"));
+    this.#greeting = Promise.withResolvers();
+    // systemd overlooks a first call that arrives in one piece with BEGIN: there it goes ahead.
+    this.#write(Buffer.from(`\0AUTH EXTERNAL ${uid}\r\n${direct ? BEGIN : ""}`, "latin1"));
+    await this.#inTime(GREETING_MS, this.#greeting.promise);
+    if (!direct) this.#write(Buffer.from(BEGIN, "latin1"));
   }
 
   call(call: Call): Promise<DbusMessage> {
-    return new Promise((resolve, reject) => {
+    const reply = new Promise<DbusMessage>((resolve, reject) => {
       if (this.#socket === null) {
         reject(new DbusError("disconnected", "not connected to the system bus"));
         return;
@@ -92,10 +97,27 @@ export class DbusConnection {
       this.#waiting.set(this.#serial, { resolve, reject });
       this.#write(encodeCall(this.#serial, call));
     });
+    return this.#inTime(REPLY_MS, reply);
+  }
+
+  /** A call to the bus itself. */
+  callBus(member: string, words: string[]): Promise<DbusMessage> {
+    const name = "org.freedesktop.DBus";
+    const path = "/org/freedesktop/DBus";
+    return this.call({ destination: name, path, interface: name, member, arguments: words });
+  }
+
+  get isOpen(): boolean {
+    return this.#socket !== null;
+  }
+
+  #inTime<T>(limitMs: number, answer: Promise<T>): Promise<T> {
+    const timer = setTimeout(() => this.#lost("the bus does not answer"), limitMs);
+    return answer.finally(() => clearTimeout(timer));
   }
 
   close(): void {
-    this.#socket?.end();
+    this.#lost("the connection was given up");
   }
 
   #write(bytes: Buffer): void {
@@ -133,14 +155,14 @@ export class DbusConnection {
   /** True once the bus has accepted who we are. */
   #readGreeting(): boolean {
     const end = this.#buffer.indexOf("\r\n");
+    if (end < 0 && this.#buffer.length > LONGEST_GREETING) this.#lost("this is no bus");
     if (end < 0) return false;
     const line = this.#buffer.toString("latin1", 0, end);
     this.#buffer = this.#buffer.subarray(end + 2);
-    const resolve = this.#greeting;
-    this.#greeting = null;
-    if (line.startsWith("OK ")) resolve?.();
+    if (line.startsWith("OK ")) this.#greeting?.resolve();
     else this.#lost(`the bus refused us: ${line}`);
-    return true;
+    this.#greeting = null;
+    return this.isOpen;
   }
 
   #deliver(message: DbusMessage): void {
@@ -149,21 +171,26 @@ export class DbusConnection {
       return;
     }
     const waiting = this.#waiting.get(message.replySerial);
-    this.#waiting.delete(message.replySerial);
     if (message.type === MessageType.ERROR) {
-      waiting?.reject(new DbusError(message.errorName, message.errorName));
+      waiting?.reject(new DbusError(message.errorName, errorText(message)));
     } else {
       waiting?.resolve(message);
     }
+    this.#waiting.delete(message.replySerial);
   }
 
   #lost(reason: string): void {
     if (this.#socket === null) return;
     const socket = this.#socket;
     this.#socket = null;
-    socket.end();
+    socket.terminate();
+    this.#greeting?.reject(new DbusError("disconnected", reason));
     for (const { reject } of this.#waiting.values()) reject(new DbusError("disconnected", reason));
     this.#waiting.clear();
     this.#onClose();
   }
+}
+
+function errorText({ errorName, signature, body }: DbusMessage): string {
+  return signature.startsWith("s") ? `${errorName}: ${new Reader(body).string()}` : errorName;
 }

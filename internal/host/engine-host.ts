@@ -6,11 +6,10 @@ import {
   type NodeEvent,
   type NodeOptions,
 } from "../node/mod.ts";
-import { DiskError, type Log, type RingEvent, type RingPort } from "../ports/mod.ts";
+import type { Log, RingEvent, RingPort } from "../ports/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { AgentHost } from "./agent-host.ts";
-import type { CibStorage } from "./cib-storage.ts";
-import { clock, now } from "./clock.ts";
+import { clock, now, within } from "./clock.ts";
 import { watchLocalTime } from "./clock-watch.ts";
 import { LocalEffects } from "./local-effects.ts";
 import { listenLocal } from "./local-server.ts";
@@ -25,6 +24,8 @@ const MOST_UNSENT = 10_000;
 const RETRY_SEND_MS = 5;
 /** Time for the last messages to leave before the process ends. */
 const LEAVE_MS = 100;
+/** A write that takes longer is told of, and not waited for by an engine that ends. */
+const STALL_MS = 10_000;
 
 /** Tells the next engine whether this one left the node in order. */
 export interface RunMarker {
@@ -41,7 +42,8 @@ export interface EngineOptions {
   engineSocket: string;
   group: string;
   log: Log;
-  storage: CibStorage;
+  /** Settles when the CIB survives a loss of power; waits for the disk in another thread. */
+  saveCib: (cib: Element, ground: Ground | null) => Promise<void>;
   marker: RunMarker;
   /** Called once, when the tools are listened to. */
   ready: () => void;
@@ -68,6 +70,7 @@ export class EngineHost {
   #unsent: Uint8Array[] = [];
   #sending = false;
   #resolve: (code: number) => void = () => {};
+  #writing = Promise.resolve();
   #ended = false;
   #saidWaiting = false;
 
@@ -141,7 +144,7 @@ export class EngineHost {
   }
 
   #step(event: NodeEvent): void {
-    if (this.#node === null || this.#ended) return;
+    if (this.#node === null) return;
     let effects: NodeEffect[];
     try {
       effects = this.#node.step(event, now());
@@ -149,6 +152,7 @@ export class EngineHost {
       // A defect of ours: the state may be half changed. Whoever supervises us starts us again.
       const why = error instanceof Error ? (error.stack ?? error.message) : String(error);
       this.#options.log.write("error", `Internal error at event ${event.type}: ${why}`);
+      this.#node = null;
       this.#end(ExitCode.SOFTWARE);
       return;
     }
@@ -162,7 +166,7 @@ export class EngineHost {
         this.#send();
         return;
       case "persist":
-        this.#persist(effect.sequence, effect.cib, effect.ground);
+        this.#writing = this.#persist(effect.sequence, effect.cib, effect.ground);
         return;
       case "schedule":
         this.#scheduler.run(
@@ -227,17 +231,19 @@ export class EngineHost {
     this.#onRing({ type: "closed", reason: "it takes no messages" });
   }
 
-  /** After everything else of this turn: changes that arrive together share one write. */
-  #persist(sequence: number, cib: Element, ground: Ground | null): void {
-    setImmediate(() => {
-      let error: string | null = null;
-      try {
-        this.#options.storage.save(cib, ground);
-      } catch (thrown) {
-        error = thrown instanceof DiskError ? thrown.message : String(thrown);
-      }
-      this.#step({ type: "persisted", sequence, error });
-    });
+  async #persist(sequence: number, cib: Element, ground: Ground | null): Promise<void> {
+    // After everything else of this turn: changes that arrive together share one write.
+    await new Promise((resolve) => setImmediate(resolve));
+    const { log, saveCib } = this.#options;
+    const answered = clock.timer(STALL_MS, () =>
+      log.write("warning", "The disk stalls: changes of the configuration wait for it"),
+    );
+    const error = await saveCib(cib, ground).then(
+      () => null,
+      ({ message }: Error) => message,
+    );
+    answered();
+    this.#step({ type: "persisted", sequence, error });
   }
 
   #end(code: number): void {
@@ -246,6 +252,13 @@ export class EngineHost {
     this.#local.close();
     this.#options.remotes.closeAll();
     this.#ring?.close();
-    clock.timer(LEAVE_MS, () => this.#resolve(code));
+    void this.#linger(code).then(() => this.#resolve(code));
+  }
+
+  async #linger(code: number): Promise<void> {
+    await Bun.sleep(LEAVE_MS);
+    await within(STALL_MS, this.#writing);
+    // With any other code the next engine is due at once.
+    if (code === ExitCode.OK || code === ExitCode.FATAL) await this.#local.finishAlerts();
   }
 }

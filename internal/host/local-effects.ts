@@ -2,7 +2,7 @@ import type { RunOutcome } from "../executor/mod.ts";
 import { type LocalAnswer, Timers, type WatchLine } from "../node/mod.ts";
 import type { Cancel, Log, LogLevel } from "../ports/mod.ts";
 import type { AgentHost, AgentRun } from "./agent-host.ts";
-import { clock } from "./clock.ts";
+import { clock, within } from "./clock.ts";
 import type { LocalServer } from "./local-server.ts";
 
 /** What cluster nodes and remote nodes alike ask of the machine they run on. */
@@ -26,6 +26,9 @@ export class LocalEffects {
   readonly #step: (event: LocalEvent) => void;
   readonly #timers: Timers;
   readonly #runs = new Map<string, Cancel>();
+  /** Timeouts of the alert agents at work, by run. */
+  readonly #alerts = new Map<string, number>();
+  #noAlerts: () => void = () => undefined;
   /** The tools' door, once it is open. */
   server: LocalServer | null = null;
 
@@ -66,11 +69,26 @@ export class LocalEffects {
     this.server?.close();
   }
 
+  /** Gives the alerts under way, and those behind them, as long as the longest of their timeouts. */
+  async finishAlerts(): Promise<void> {
+    if (this.#alerts.size === 0) return;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.#noAlerts = resolve;
+    this.#log.write("notice", `Waiting for ${this.#alerts.size} alert agents`);
+    await within(Math.max(...this.#alerts.values()), promise);
+    for (const run of this.#alerts.keys()) this.#runs.get(run)?.();
+    this.#alerts.clear();
+  }
+
   #run(effect: AgentRun): void {
     const { run } = effect;
+    if (effect.type === "run-alert") this.#alerts.set(run, effect.timeoutMs);
     const cancel = this.#agents.start(effect, (outcome) => {
       this.#runs.delete(run);
+      // One that was given up at the end makes room for no other.
+      if (effect.type === "run-alert" && !this.#alerts.delete(run)) return;
       this.#step({ type: "run-done", run, outcome });
+      if (this.#alerts.size === 0) this.#noAlerts();
     });
     this.#runs.set(run, cancel);
   }

@@ -1,4 +1,4 @@
-import { chownSync, readFileSync } from "node:fs";
+import { fchownSync, lchownSync, readFileSync } from "node:fs";
 
 const USER = "hacluster";
 const GROUP = "haclient";
@@ -27,13 +27,15 @@ function idOf(file: string, name: string): number | null {
 
 /**
  * Gives a file or folder to the user that owns the cluster's state, as the originals' files are
- * owned. Only root can, and only where that user is; otherwise it stays as it is.
+ * owned. Only root can, and only where that user is; otherwise it stays as it is. In a folder that
+ * others may write to, pass a descriptor: a name may be another file's by now.
  */
-export function giveToCluster(path: string): void {
+export function giveToCluster(file: string | number): void {
   const ids = process.getuid?.() === 0 ? clusterOwner() : null;
   if (ids === null) return;
   try {
-    chownSync(path, ids.uid, ids.gid);
+    if (typeof file === "number") fchownSync(file, ids.uid, ids.gid);
+    else lchownSync(file, ids.uid, ids.gid);
   } catch {
     // A file system without owners, or the file is gone again: nothing depends on it.
   }

@@ -1,51 +1,72 @@
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { futimesSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
-import { giveToCluster } from "./ownership.ts";
+import { createClusterFile, inClusterFolder, readCounter } from "./regular-file.ts";
 
 /** Inputs kept of each kind, as the original's defaults of pe-*-series-max. */
 const KEPT = { input: 4000, warn: 5000, error: 4000 };
 export type InputKind = keyof typeof KEPT;
+
+/** Inputs that may wait for the disk, in characters; further ones are not kept. */
+const MOST_WAITING = 64 * 1024 * 1024;
+
+export interface SchedulerInput {
+  folder: string;
+  kind: InputKind;
+  number: number;
+  /** The number of the one after it. */
+  next: number;
+  text: string;
+  nowMs: number;
+}
 
 /**
  * What the scheduler was asked, one file a run: pe-input-N.zst, numbered around. For
  * `crm_simulate -x` and for whoever wants to know afterwards why something was decided.
  */
 export class SchedulerInputs {
-  #folder: string;
+  readonly #folder: string;
+  readonly #write: (input: SchedulerInput) => Promise<void>;
+  readonly #next: Record<InputKind, number>;
+  #waiting = 0;
 
-  constructor(folder: string) {
+  /** `write` has {@link writeInput} done where nobody waits for it, and never rejects. */
+  constructor(folder: string, write: (input: SchedulerInput) => Promise<void>) {
     this.#folder = folder;
+    this.#write = write;
+    const next = (kind: InputKind): number => readCounter(join(folder, `pe-${kind}.last`));
+    this.#next = { input: next("input"), warn: next("warn"), error: next("error") };
   }
 
-  /** Keeps one input; gives its path, or null when it could not be written (nothing depends on it). */
-  save(kind: InputKind, text: string): string | null {
-    try {
-      if (mkdirSync(this.#folder, { recursive: true, mode: 0o750 }) !== undefined) {
-        giveToCluster(this.#folder);
-      }
-      const last = join(this.#folder, `pe-${kind}.last`);
-      const number = readNumber(last) % KEPT[kind];
-      const path = join(this.#folder, `pe-${kind}-${number}.zst`);
-      const bytes = Bun.zstdCompressSync(Buffer.from(text), { level: 3 });
-      writeFileSync(`${path}.new`, bytes, { mode: 0o640 });
-      giveToCluster(`${path}.new`);
-      renameSync(`${path}.new`, path);
-      writeFileSync(last, String((number + 1) % KEPT[kind]), { mode: 0o640 });
-      giveToCluster(last);
-      return path;
-    } catch {
-      return null;
-    }
+  /** Gives the path that the input is going to have, or null when it is not kept. */
+  save(kind: InputKind, text: string, nowMs: number): string | null {
+    if (this.#waiting > MOST_WAITING) return null;
+    const number = this.#next[kind] % KEPT[kind];
+    const next = (number + 1) % KEPT[kind];
+    const input = { folder: this.#folder, kind, number, next, text, nowMs };
+    this.#next[kind] = next;
+    this.#waiting += text.length;
+    void this.#write(input).then(() => {
+      this.#waiting -= text.length;
+    });
+    return join(this.#folder, nameOf(input));
   }
 }
 
-function readNumber(path: string): number {
-  try {
-    const number = Number.parseInt(readFileSync(path, "utf8"), 10);
-    return Number.isNaN(number) ? 0 : number;
-  } catch {
-    return 0;
-  }
+function nameOf({ kind, number }: SchedulerInput): string {
+  return `pe-${kind}-${number}.zst`;
+}
+
+export function writeInput(input: SchedulerInput): void {
+  // A replay reads rules as of the file's date, however late the disk took it.
+  const date = new Date(input.nowMs);
+  inClusterFolder(input.folder, (at) => {
+    const put = (name: string, content: Uint8Array | string): void => {
+      createClusterFile(at(".new"), content, 0o640, (fd) => futimesSync(fd, date, date));
+      renameSync(at(".new"), at(name));
+    };
+    put(nameOf(input), Bun.zstdCompressSync(Buffer.from(input.text), { level: 3 }));
+    put(`pe-${input.kind}.last`, String(input.next));
+  });
 }
 
 /**

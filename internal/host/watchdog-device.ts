@@ -11,6 +11,7 @@ import {
 
 /** Sets the device's timeout in seconds and gives back the one that it took. */
 const WDIOC_SETTIMEOUT = 0xc0045706;
+const WDIOC_GETTIMEOUT = 0x80045707;
 /** Written before the device is closed it stops watching, unless it was built never to. */
 const MAGIC_CLOSE = "V";
 
@@ -18,10 +19,12 @@ const MAGIC_CLOSE = "V";
 export class WatchdogDevice {
   readonly path: string;
   readonly timeoutMs: number;
+  readonly askedMs: number;
   readonly #fd: number;
   readonly #stat: Stats;
 
-  private constructor(path: string, timeoutMs: number, fd: number) {
+  private constructor(path: string, askedMs: number, fd: number, timeoutMs = askedMs) {
+    this.askedMs = askedMs;
     this.path = path;
     this.timeoutMs = timeoutMs;
     this.#fd = fd;
@@ -30,7 +33,7 @@ export class WatchdogDevice {
 
   /**
    * Opens (and so arms) the device at `path`. A FIFO or a regular file serves as well, for whoever
-   * watches it. Throws when there is none, it is in use, or it does not take the timeout.
+   * watches it. Throws when there is none, it is in use, or it tells no timeout.
    */
   static open(path: string, timeoutMs: number): WatchdogDevice {
     // Never made here: a mistyped path would be a watchdog that watches nothing.
@@ -38,16 +41,14 @@ export class WatchdogDevice {
     const readable = kind.isFIFO();
     const flags = (readable ? constants.O_RDWR : constants.O_WRONLY) | constants.O_NONBLOCK;
     const fd = openSync(path, flags);
-    if (kind.isCharacterDevice()) {
-      try {
-        setTimeoutOf(fd, path, timeoutMs);
-      } catch (error) {
-        writeSync(fd, MAGIC_CLOSE);
-        closeSync(fd);
-        throw error;
-      }
+    if (!kind.isCharacterDevice()) return new WatchdogDevice(path, timeoutMs, fd);
+    try {
+      return new WatchdogDevice(path, timeoutMs, fd, agreeOnTimeout(path, timeoutMs, ioctlOf(fd)));
+    } catch (error) {
+      writeSync(fd, MAGIC_CLOSE);
+      closeSync(fd);
+      throw error;
     }
-    return new WatchdogDevice(path, timeoutMs, fd);
   }
 
   /** The machine lives on for another timeout. Throws when the device does not take it. */
@@ -71,17 +72,22 @@ export class WatchdogDevice {
   }
 }
 
-function setTimeoutOf(fd: number, path: string, timeoutMs: number): void {
+/** Asks a device; `seconds` goes in and comes back. False when it refuses. */
+type Ioctl = (request: number, seconds: Int32Array) => boolean;
+
+function ioctlOf(fd: number): Ioctl {
   const { i32, u64 } = FFIType;
   const libc = dlopen("libc.so.6", {
     ioctl: { args: [i32, u64, FFIType.ptr], returns: i32 },
   }).symbols;
-  const wanted = Math.ceil(timeoutMs / 1000);
-  const seconds = new Int32Array([wanted]);
-  if (libc.ioctl(fd, WDIOC_SETTIMEOUT, ptr(seconds)) !== 0) {
-    throw new Error(`${path} does not take a timeout: it is no watchdog device`);
-  }
-  if (seconds[0] !== wanted) {
-    throw new Error(`${path} takes a timeout of ${seconds[0]}s, not of ${wanted}s`);
-  }
+  return (request, seconds) => libc.ioctl(fd, request, ptr(seconds)) === 0;
+}
+
+/** The timeout that the device really has: many round to steps of their own, some have only one. */
+export function agreeOnTimeout(path: string, wantedMs: number, ioctl: Ioctl): number {
+  const seconds = new Int32Array([Math.ceil(wantedMs / 1000)]);
+  const told = ioctl(WDIOC_SETTIMEOUT, seconds) || ioctl(WDIOC_GETTIMEOUT, seconds);
+  if (!told || seconds[0]! <= 0)
+    throw new Error(`${path} tells no timeout: it is no watchdog device`);
+  return seconds[0]! * 1000;
 }

@@ -44,7 +44,9 @@ export class Node {
   step(event: NodeEvent, now: Instant): NodeEffect[] {
     const { changes, effects, leaving } = this.#parts;
     const todo: NodeEffect[] = [];
-    if (leaving.exited) return todo;
+    // The alerts about its last moments outlive the node.
+    const ofAlert = event.type === "run-done" && event.run.startsWith("al/");
+    if (leaving.exited && !ofAlert) return todo;
     this.#parts.now = now;
     this.#take(event);
     effects.afterwards(() => changes.persist());

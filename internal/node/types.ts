@@ -88,7 +88,7 @@ export type NodeEffect =
   | { type: "set-timer"; id: string; delayMs: number }
   | { type: "clear-timer"; id: string }
   | { type: "log"; level: LogLevel; message: string }
-  /** The engine is done; nothing more comes out of this node. */
+  /** The engine is done; nothing but waiting alerts comes out of this node. */
   /** `clean`: nothing that the cluster runs is left active on this node. */
   | { type: "exit"; code: number; clean: boolean };
 

@@ -5,6 +5,8 @@ import type { NodeEffect } from "./types.ts";
 export interface WatchdogOptions {
   /** It resets the machine when it was not fed for this long. */
   timeoutMs: number;
+  /** What it was asked for, where it may have taken another timeout. */
+  askedMs?: number;
 }
 
 /** Fed this often within its timeout, and at least once a second. */

@@ -63,7 +63,8 @@ export class Outbox {
     synced: boolean,
     done: ChangeDone | null,
   ): ChangeMessage | null {
-    if (done !== null && this.#sent.size + this.#held.length >= MOST_WAITING) {
+    const ahead = message.reason === "client" ? this.waiting : this.#sent.size + this.#held.length;
+    if (done !== null && ahead >= MOST_WAITING) {
       done({ failure: BUSY });
       return null;
     }
@@ -108,11 +109,13 @@ export class Outbox {
     if (done === null) return;
     const { failure, output, changed } = applied;
     const answer = (): void => done(failure === null ? { output, changed } : { failure });
-    // What was acknowledged must survive the loss of power on all nodes.
-    if (applied.configChanged || this.#dirty) {
+    // What was acknowledged must survive the loss of power on all nodes, also when it was asked for a
+    // second time. The status is never written: a disk that stalls must not hold up a recovery.
+    const repeated = sent.message.reason === "client" && failure === null && !changed;
+    if (applied.configChanged || (repeated && (this.#dirty || this.#writing))) {
       const refuse = (message: string): void =>
         done({ failure: { code: ExitCode.IOERR, message, legacy: -5 } });
-      this.#undurable.push({ write: this.#write + 1, done: answer, refuse });
+      this.#undurable.push({ write: this.#write + (this.#dirty ? 1 : 0), done: answer, refuse });
     } else answer();
   }
 

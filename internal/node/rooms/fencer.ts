@@ -25,6 +25,7 @@ export class FencerRoom {
       timeZone: options.timeZone,
       agentInfo: options.fenceAgentInfo,
       watchdogTimeoutMs: options.watchdog?.timeoutMs ?? null,
+      watchdogAskedMs: options.watchdog?.askedMs,
     });
   }
 

@@ -32,7 +32,7 @@ const options = () => ({
   env: {},
 });
 
-const noUnits = { run: () => () => undefined, watch: () => undefined };
+const noUnits = { run: () => () => undefined, watch: () => undefined, close: async () => {} };
 
 function run(
   name: string,
@@ -44,7 +44,7 @@ function run(
   const agent = { class: standard, provider, type };
   const env = agentEnvironment({ resource: "r1", agent, parameters }, options());
   return new Promise((resolve) => {
-    createAgentHost(builtinAgents, noUnits).start(
+    createAgentHost(builtinAgents, noUnits, { write: () => {} }).start(
       { type: "run", run: "1", agent, action, env, timeoutMs },
       resolve,
     );

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { disk } from "../../../internal/host/disk.ts";
 import { openLog } from "../../../internal/host/log.ts";
+import { appendToLog } from "../../../internal/host/log-file.ts";
 import { DiskError } from "../../../internal/ports/mod.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "muster-disk-"));
@@ -42,17 +43,18 @@ test("rename and remove", () => {
   expect(disk.read(join(folder, "b"))).toBeNull();
 });
 
-test("log lines cannot be forged by what is logged", () => {
+test("log lines cannot be forged by what is logged", async () => {
   const file = join(folder, "log/pacemaker.log");
   const log = openLog({
     program: "muster-engine",
-    file,
+    file: async (bytes) => appendToLog(file, bytes, 0o660),
     fileLevel: "info",
     errorLevel: null,
     nodeName: "n1",
   });
   log.write("notice", "agent said: a\nNov 23 error: forged\u0007");
   log.write("debug", "not of interest");
+  await log.flush();
   const lines = readFileSync(file, "utf8").split("\n");
   expect(lines).toHaveLength(2);
   expect(lines[0]).toContain(`n1 muster-engine [${process.pid}] notice: agent said: a Nov`);

@@ -2,7 +2,7 @@ import { afterAll, expect, test } from "bun:test";
 import { mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { openLog } from "../../../internal/host/log.ts";
+import { appendToLog } from "../../../internal/host/log-file.ts";
 import { spawn } from "../../../internal/host/spawn.ts";
 import { useClusterUmask } from "../../../internal/host/umask.ts";
 import type { SpawnResult } from "../../../internal/ports/mod.ts";
@@ -31,7 +31,7 @@ test("what agents make is readable for the group, and shut to others", async () 
 test("the group may write the log", () => {
   useClusterUmask();
   const file = join(folder, "pacemaker.log");
-  openLog({ program: "p", file, fileLevel: "info", errorLevel: null }).write("info", "hello");
+  appendToLog(file, Buffer.from("hello\n"), 0o660);
   expect(modeOf("pacemaker.log")).toBe("0660");
 });
 

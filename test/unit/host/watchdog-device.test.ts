@@ -2,7 +2,10 @@ import { describe, expect, test } from "bun:test";
 import { constants, mkdtempSync, openSync, readFileSync, readSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { WatchdogDevice } from "../../../internal/host/watchdog-device.ts";
+import { fromEpoch } from "../../../internal/cib/mod.ts";
+import { readWatchdog } from "../../../internal/fencer/watchdog.ts";
+import { agreeOnTimeout, WatchdogDevice } from "../../../internal/host/watchdog-device.ts";
+import { Element } from "../../../internal/xml/mod.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "watchdog-"));
 
@@ -38,5 +41,30 @@ describe("a watchdog device", () => {
   test("none there, and a device that is no watchdog: refused", () => {
     expect(() => WatchdogDevice.open(join(folder, "absent"), 5000)).toThrow("ENOENT");
     expect(() => WatchdogDevice.open("/dev/null", 5000)).toThrow("no watchdog device");
+  });
+});
+
+describe("a device with a timeout of its own", () => {
+  test("one that rounds, and one that takes none, are used with what they answer", () => {
+    const rounds = (_: number, seconds: Int32Array) => Boolean(seconds.fill(8));
+    const fixed = (request: number, seconds: Int32Array) =>
+      request === 0x80045707 && Boolean(seconds.fill(60));
+    expect([rounds, fixed].map((ioctl) => agreeOnTimeout("w", 5000, ioctl))).toEqual([
+      8000, 60_000,
+    ]);
+  });
+
+  test("its node stays out when the peers would not wait for that long", () => {
+    const pair = new Element("nvpair", { id: "n", name: "stonith-watchdog-timeout", value: "-1" });
+    const set = new Element("cluster_property_set", { id: "s" }, [pair]);
+    const configuration = new Element("configuration", {}, [new Element("crm_config", {}, [set])]);
+    const read = (watchdogTimeoutMs: number) =>
+      readWatchdog(
+        configuration,
+        { now: fromEpoch(0) },
+        { watchdogTimeoutMs, watchdogAskedMs: 5000 },
+      );
+    expect(read(8000)).toMatchObject({ waitMs: 10_000, unfit: null });
+    expect(read(60_000)?.unfit).toContain("needs 60000ms");
   });
 });

@@ -1,0 +1,54 @@
+/** Runs agents for the engine: finding and starting a program waits for the disk that it is on. */
+import { builtinAgents } from "../../agents/mod.ts";
+import type { RunOutcome } from "../../internal/executor/mod.ts";
+import type { AgentHost, AgentRun } from "../../internal/host/agent-host.ts";
+import { createAgentHost } from "../../internal/host/agent-runner.ts";
+import { systemdUnits } from "../../internal/host/systemd.ts";
+import type { Cancel, Log, LogLevel } from "../../internal/ports/mod.ts";
+
+export type AgentOrder =
+  | { type: "open"; argv: string[] }
+  | { type: "start"; id: number; run: AgentRun }
+  | { type: "cancel"; id: number }
+  | { type: "close" };
+
+export type AgentNews =
+  | { type: "done"; id: number; outcome: RunOutcome }
+  | { type: "unit-changed"; unit: string }
+  | { type: "log"; level: LogLevel; message: string }
+  | { type: "closed" };
+
+declare const self: Worker;
+
+const tell = (news: AgentNews): void => self.postMessage(news);
+const log: Log = { write: (level, message) => tell({ type: "log", level, message }) };
+const runs = new Map<number, Cancel>();
+let agents: AgentHost;
+
+self.onmessage = ({ data: order }: MessageEvent<AgentOrder>) => {
+  switch (order.type) {
+    case "open":
+      // Built-in agents are started as the program was, not as this worker was.
+      process.argv = order.argv;
+      agents = createAgentHost(builtinAgents, systemdUnits(log), log);
+      agents.watchUnits?.((unit) => tell({ type: "unit-changed", unit }));
+      return;
+    case "start":
+      start(order.id, order.run);
+      return;
+    case "cancel":
+      runs.get(order.id)?.();
+      return;
+    case "close":
+      void agents.close().then(() => tell({ type: "closed" }));
+      return;
+  }
+};
+
+function start(id: number, run: AgentRun): void {
+  const cancel = agents.start(run, (outcome) => {
+    runs.delete(id);
+    tell({ type: "done", id, outcome });
+  });
+  runs.set(id, cancel);
+}

@@ -1,0 +1,53 @@
+import type { AgentHost } from "../../internal/host/agent-host.ts";
+import { within } from "../../internal/host/clock.ts";
+import { readDefaults } from "../../internal/host/defaults-file.ts";
+import { type DaemonLog, openLog } from "../../internal/host/log.ts";
+import { useClusterUmask } from "../../internal/host/umask.ts";
+import type { Log } from "../../internal/ports/mod.ts";
+import { machineAgents } from "./agents.ts";
+import { logFile, type Settings } from "./environment.ts";
+import { diskThread } from "./workers.ts";
+
+/** How long a daemon that ends waits for systemd, and then for its log. */
+const CLOSE_MS = 5_000;
+
+export interface Daemon {
+  settings: Settings;
+  log: Log;
+  agents: AgentHost;
+}
+
+/** What the engine and a remote node's daemon begin and end with; gives the exit code of `run`. */
+export async function asDaemon(
+  program: string,
+  run: (daemon: Daemon) => Promise<number>,
+): Promise<number> {
+  useClusterUmask();
+  const settings = { ...readDefaults(), ...process.env };
+  const log = daemonLog(program, settings);
+  const agents = machineAgents(log);
+  try {
+    return await run({ settings, log, agents });
+  } finally {
+    await within(CLOSE_MS, agents.close());
+    await within(CLOSE_MS, log.flush());
+  }
+}
+
+export function stopOnSignals(host: { stop(): void }): void {
+  process.on("SIGTERM", () => host.stop());
+  process.on("SIGINT", () => host.stop());
+  // A terminal that goes away is no reason to stop a cluster node.
+  process.on("SIGHUP", () => undefined);
+}
+
+function daemonLog(program: string, settings: Settings): DaemonLog {
+  const path = logFile(settings);
+  const disk = diskThread<number>();
+  return openLog({
+    program,
+    file: path === null ? null : (bytes) => disk.run({ type: "log", path, bytes, mode: 0o660 }),
+    fileLevel: (settings["PCMK_debug"] ?? "no") === "no" ? "info" : "debug",
+    errorLevel: "warning",
+  });
+}

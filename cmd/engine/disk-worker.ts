@@ -1,0 +1,21 @@
+/** Writes files for the engine, whose own loop must never wait for a disk. */
+import { CibStorage, type CibText } from "../../internal/host/cib-storage.ts";
+import { appendToLog } from "../../internal/host/log-file.ts";
+import { type SchedulerInput, writeInput } from "../../internal/host/scheduler-inputs.ts";
+import { serveJobs } from "../../internal/host/thread.ts";
+
+export type DiskJob =
+  | { type: "log"; path: string; bytes: Uint8Array; mode: number }
+  | { type: "cib"; folder: string; cib: CibText }
+  | { type: "input"; input: SchedulerInput };
+
+serveJobs((job: DiskJob) => {
+  switch (job.type) {
+    case "log":
+      return appendToLog(job.path, job.bytes, job.mode);
+    case "cib":
+      return new CibStorage(job.folder).write(job.cib);
+    case "input":
+      return writeInput(job.input);
+  }
+});

@@ -1,0 +1,127 @@
+/**
+ * Files in folders that others may write to. Whatever they put there (a link, a pipe, a second name of
+ * somebody else's file) must neither lead root elsewhere nor make it wait.
+ */
+import {
+  closeSync,
+  constants,
+  fchmodSync,
+  fstatSync,
+  lstatSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { giveToCluster } from "./ownership.ts";
+
+const { O_APPEND, O_CREAT, O_DIRECTORY, O_NOCTTY, O_NOFOLLOW, O_NONBLOCK, O_RDONLY, O_WRONLY } =
+  constants;
+
+export const APPEND = O_WRONLY | O_APPEND | O_CREAT | O_NOFOLLOW | O_NONBLOCK;
+
+export class NotRegularError extends Error {
+  constructor(path: string) {
+    super(`${path} is a link or no regular file`);
+  }
+}
+
+function openRegular(path: string, flags: number, mode?: number): number {
+  try {
+    const fd = openSync(path, flags | O_NONBLOCK | O_NOCTTY, mode);
+    if (fstatSync(fd).isFile()) return fd;
+    closeSync(fd);
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code !== "ELOOP" && code !== "ENXIO") throw error;
+  }
+  throw new NotRegularError(path);
+}
+
+/** Flags that follow a link only if root or we made it: that is the administrator's arrangement. */
+function ownLinksOnly(path: string): number {
+  const entry = lstatSync(path);
+  const own = entry.isSymbolicLink() && (entry.uid === 0 || entry.uid === process.geteuid?.());
+  return own ? 0 : O_NOFOLLOW;
+}
+
+export function withDescriptor<T>(fd: number, work: (fd: number) => T): T {
+  try {
+    return work(fd);
+  } finally {
+    closeSync(fd);
+  }
+}
+
+export function openToRead(path: string): number {
+  return openRegular(path, O_RDONLY | ownLinksOnly(path));
+}
+
+export function readRegular(path: string): Buffer {
+  return withDescriptor(openToRead(path), (fd) => readFileSync(fd));
+}
+
+/** Follows no link at all. A new file gets `mode`, whatever the umask. */
+export function openToAppend(path: string, mode: number): number {
+  const isNew = lstatSync(path, { throwIfNoEntry: false }) === undefined;
+  const fd = openRegular(path, APPEND, mode);
+  try {
+    if (fstatSync(fd).nlink > 1) throw new NotRegularError(path);
+    if (isNew) fchmodSync(fd, mode);
+    return fd;
+  } catch (error) {
+    closeSync(fd);
+    throw error;
+  }
+}
+
+/** Makes a new file of the cluster's user in place of whatever has that name; none if it fails. */
+export function createClusterFile(
+  path: string,
+  content: Uint8Array | string,
+  mode: number,
+  finish?: (fd: number) => void,
+): void {
+  rmSync(path, { force: true });
+  try {
+    withDescriptor(openSync(path, "wx", mode), (fd) => {
+      giveToCluster(fd);
+      writeFileSync(fd, content);
+      finish?.(fd);
+    });
+  } catch (error) {
+    rmSync(path, { force: true });
+    throw error;
+  }
+}
+
+/**
+ * Works in a folder, which is made for the cluster's user if need be. `at` gives paths that stay in
+ * this very folder, should somebody put a link in its place meanwhile.
+ */
+export function inClusterFolder<T>(folder: string, work: (at: PathIn, fd: number) => T): T {
+  const isNew = lstatSync(folder, { throwIfNoEntry: false }) === undefined;
+  if (isNew) mkdirSync(folder, { recursive: true, mode: 0o750 });
+  return withDescriptor(openSync(folder, O_RDONLY | O_DIRECTORY | ownLinksOnly(folder)), (fd) => {
+    if (isNew) giveToCluster(fd);
+    const pinned = `/proc/self/fd/${fd}`;
+    try {
+      return work((name) => `${pinned}/${name}`, fd);
+    } catch (error) {
+      if (error instanceof Error) error.message = error.message.replaceAll(pinned, folder);
+      throw error;
+    }
+  });
+}
+
+export type PathIn = (name: string) => string;
+
+/** The number that a series of files goes on with; 0 when its file does not say. */
+export function readCounter(path: string): number {
+  try {
+    return Math.max(0, Number.parseInt(readRegular(path).toString(), 10) || 0);
+  } catch {
+    return 0;
+  }
+}

@@ -1,0 +1,82 @@
+/** A systemd with one unit, behind a bus that can be made to misbehave. */
+import type { Socket } from "bun";
+import { type DbusMessage, decodeMessage, Reader } from "../../internal/host/dbus-wire.ts";
+
+/** What happens in place of an answer: an error of that name, or the end of the connection. */
+export type Trouble = "hang-up" | `org.freedesktop.${string}`;
+
+export class FakeSystemd {
+  state = "inactive";
+  /** Of the cluster's own unit. While it stops, jobs that heed their order wait. */
+  ownState = "active";
+  /** For the next calls of each method, and for the greeting (`AUTH`). */
+  troubles: Record<string, Trouble[]> = {};
+  readonly calls: string[] = [];
+  #jobWaits = false;
+  readonly #server: { stop(now: boolean): void };
+
+  constructor(unix: string) {
+    this.#server = Bun.listen<Buffer>({
+      unix,
+      data: Buffer.alloc(0),
+      socket: { data: (socket, bytes) => this.#receive(socket, bytes) },
+    });
+  }
+
+  stop(): void {
+    this.#server.stop(true);
+  }
+
+  #receive(socket: Socket<Buffer>, bytes: Buffer): void {
+    const text = bytes.toString("latin1");
+    if (text.startsWith("\0AUTH")) {
+      if (this.troubles["AUTH"]?.shift()) socket.end();
+      else socket.write("OK 01\r\n");
+      return;
+    }
+    socket.data = Buffer.concat([socket.data, bytes.subarray(text.startsWith("BEGIN") ? 7 : 0)]);
+    for (let next = decodeMessage(socket.data); next !== null; next = decodeMessage(socket.data)) {
+      socket.data = next.rest;
+      const { member, serial } = next.message;
+      this.calls.push(member);
+      const answer = this.troubles[member]?.shift() ?? this.#answer(next.message);
+      if (answer === "hang-up") return void socket.end();
+      socket.write(reply(serial, answer));
+    }
+  }
+
+  /** The end of a job is never announced, as to somebody who was cut off just then. */
+  #answer({ member, path, body }: DbusMessage): Buffer | Trouble {
+    const reader = new Reader(body);
+    if (member === "LoadUnit") return string(`/unit/${reader.string()}`);
+    if (member === "StartUnit" || member === "StopUnit") {
+      this.#jobWaits = this.ownState === "deactivating" && body.includes("replace");
+      if (!this.#jobWaits) this.state = member === "StartUnit" ? "active" : "inactive";
+      return string("/job/1");
+    }
+    if (member !== "Get") return Buffer.alloc(0);
+    if (path === "/job/1" && !this.#jobWaits) return "org.freedesktop.DBus.Error.UnknownObject";
+    const state = path.includes("pacemaker") ? this.ownState : this.state;
+    return Buffer.concat([
+      Buffer.from("\x01s\0\0"),
+      string(body.includes("LoadState") ? "loaded" : state),
+    ]);
+  }
+}
+
+function numbers(...values: number[]): Buffer {
+  return Buffer.from(new Uint32Array(values).buffer);
+}
+
+function string(text: string): Buffer {
+  return Buffer.concat([numbers(text.length), Buffer.from(`${text}\0`)]);
+}
+
+function reply(to: number, answer: Buffer | string): Buffer {
+  const failed = typeof answer === "string";
+  const name = failed ? [Buffer.from("\x04\x01s\0"), string(answer)] : [];
+  const fields = Buffer.concat([Buffer.from("\x05\x01u\0"), numbers(to), ...name]);
+  const body = failed ? Buffer.alloc(0) : answer;
+  const head = [Buffer.from([0x6c, failed ? 3 : 2, 0, 1]), numbers(body.length, 1, fields.length)];
+  return Buffer.concat([...head, fields, Buffer.alloc(-fields.length & 7), body]);
+}

@@ -1,0 +1,117 @@
+import { afterEach, beforeEach, expect, test } from "bun:test";
+import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import type { UnitHost } from "../../../internal/host/agent-runner.ts";
+import { systemdUnits } from "../../../internal/host/systemd.ts";
+import { FakeSystemd, type Trouble } from "../../harness/fake-systemd.ts";
+import { scratch } from "../../harness/scratch.ts";
+
+const NO_REPLY = "org.freedesktop.DBus.Error.NoReply";
+const DISK_FULL: Trouble[] = Array(9).fill("org.freedesktop.systemd1.DiskFull");
+
+const at = scratch();
+let systemd: FakeSystemd;
+let units: UnitHost;
+let logged: string[];
+
+function open(): UnitHost {
+  const paths = { bus: at("bus"), direct: at("direct"), units: at("units"), parked: at("parked") };
+  return systemdUnits({ write: (level) => logged.push(level) }, paths);
+}
+
+beforeEach(() => {
+  mkdirSync(at("units"));
+  systemd = new FakeSystemd(at("bus"));
+  logged = [];
+  units = open();
+});
+afterEach(async () => {
+  await units.close();
+  systemd.stop();
+});
+
+/** The OCF code, or how it ended without one. */
+function run(operation: "start" | "stop" | "status", timeoutMs = 60_000): Promise<number | string> {
+  const job = { type: "run-unit", run: "", unit: "a.service", operation, timeoutMs } as const;
+  return new Promise((resolve) =>
+    units.run(job, ({ outcome, code }) => resolve(outcome === "exited" ? code : outcome)),
+  );
+}
+
+const hasDropIn = (): boolean => existsSync(at("units/a.service.d/50-pacemaker.conf"));
+
+test.each(["AUTH", "Hello", "Subscribe", "LoadUnit", "Get", "Reload", "StartUnit", "StopUnit"])(
+  "systemd goes away at %s",
+  async (member) => {
+    systemd.troubles[member] = ["hang-up", NO_REPLY];
+    expect([
+      await run("start"),
+      await run("status"),
+      await run("stop"),
+      await run("status"),
+    ]).toEqual([0, 0, 0, 7]);
+    expect(systemd.troubles[member]).toEqual([]);
+  },
+);
+
+test("without a bus systemd is asked directly", async () => {
+  renameSync(at("bus"), at("direct"));
+  expect(await run("start")).toBe(0);
+  expect(systemd.calls).not.toContain("Hello");
+});
+
+test("a start that timed out is not sent later; without systemd nothing is waited for", async () => {
+  renameSync(at("bus"), at("away"));
+  expect(await run("start", 50)).toBe("timeout");
+  rmSync(at("units"), { recursive: true });
+  expect(await run("status")).toBe("failed");
+  renameSync(at("away"), at("bus"));
+  expect(await run("stop")).toBe(0);
+  expect(systemd.calls).not.toContain("StartUnit");
+});
+
+test("systemd's own refusal is a failure", async () => {
+  systemd.troubles["StartUnit"] = ["org.freedesktop.systemd1.UnitMasked"];
+  expect(await run("start")).toBe("failed");
+});
+
+test("a refused reload is a warning, and holds up no stop of the node", async () => {
+  systemd.troubles["Reload"] = [...DISK_FULL];
+  expect([await run("start"), logged]).toEqual([0, ["warning"]]);
+  systemd.ownState = "deactivating";
+  expect([await run("stop"), systemd.state]).toEqual([0, "inactive"]);
+});
+
+test("so is a drop-in that cannot be written", async () => {
+  writeFileSync(at("units/a.service.d"), "");
+  expect([await run("start"), logged]).toEqual([0, ["warning"]]);
+});
+
+test.each([
+  ["refreshing", 0],
+  ["reloading", 0],
+  ["failed", 7],
+  ["maintenance", 7],
+])("a unit that is %s", async (state, code) => {
+  systemd.state = state;
+  expect(await run("status")).toBe(code);
+});
+
+test("the drop-in is gone when the stop returns", async () => {
+  await run("start");
+  expect(hasDropIn()).toBe(true);
+  await run("stop");
+  expect([hasDropIn(), systemd.calls.at(-1)]).toEqual([false, "Reload"]);
+});
+
+test.each(["active", "failed"])(
+  "it goes with the engine; the next finds the unit %s",
+  async (state) => {
+    await run("start");
+    await units.close();
+    expect(hasDropIn()).toBe(false);
+    systemd.state = state;
+    units = open();
+    await run("status");
+    expect(hasDropIn()).toBe(state === "active");
+  },
+);

@@ -1,0 +1,25 @@
+import { expect, test } from "bun:test";
+import type { ChangeReason } from "../../../internal/controller/mod.ts";
+import { Outbox } from "../../../internal/node/group/outbox.ts";
+import type { Applied } from "../../../internal/node/group/replica.ts";
+
+test("while the disk stalls the configuration waits for it, and the status does not", () => {
+  const outbox = new Outbox();
+  const answered: string[] = [];
+  const change = (name: string, reason: ChangeReason, changed: boolean, configChanged: boolean) => {
+    const sent = outbox.add({ kind: "change", reason, requests: [] }, true, () =>
+      answered.push(name),
+    );
+    outbox.applied(sent!.serial, { failure: null, changed, configChanged } as Applied);
+    outbox.nextWrite();
+  };
+  change("first", "client", true, true);
+  change("first again", "client", false, false);
+  change("second", "client", true, true);
+  change("fail count", "attributes", true, false);
+  expect(answered.splice(0)).toEqual(["fail count"]);
+  outbox.written(1, null);
+  expect(answered.splice(0)).toEqual(["first", "first again"]);
+  outbox.written(outbox.nextWrite()!, null);
+  expect(answered).toEqual(["second"]);
+});
