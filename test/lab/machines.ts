@@ -52,14 +52,18 @@ export function install(nodes: readonly string[], path: string, text: string): v
   for (const node of nodes) must(node, `install -D -m 755 /lab/handed ${path}`);
 }
 
+/** The number of a node's first process. */
+export function leaderOf(node: string): string {
+  return String(Number(readFileSync(join(state, node, "leader"), "utf8")));
+}
+
 /**
  * A file below /proc/PID of a node's first process (`root/run/x`, `net/fib_trie`); null when it is
  * missing or the node is off. Starts no process, so it can be asked many times a second.
  */
 export function peek(node: string, path: string): string | null {
   try {
-    const pid = readFileSync(join(state, node, "leader"), "utf8").trim();
-    return readFileSync(`/proc/${Number(pid)}/${path}`, "utf8");
+    return readFileSync(`/proc/${leaderOf(node)}/${path}`, "utf8");
   } catch {
     return null;
   }

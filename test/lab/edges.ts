@@ -1,0 +1,14 @@
+/** Where a node meets its machine: disks, systemd, clocks, secrets, alerts. See checks.ts for its use. */
+import { runChecks } from "./checks.ts";
+import { agentChecks } from "./edges/agents.ts";
+import { clockChecks } from "./edges/clocks.ts";
+import { installAgents } from "./edges/common.ts";
+import { diskChecks } from "./edges/disk.ts";
+import { systemdChecks } from "./edges/systemd.ts";
+
+await runChecks({ nodes: 2, prepare: installAgents }, [
+  ...agentChecks,
+  ...systemdChecks,
+  ...diskChecks,
+  ...clockChecks,
+]);

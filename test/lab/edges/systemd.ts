@@ -1,0 +1,86 @@
+import { type Check, type Cluster, ensure } from "../checks.ts";
+import { install, must, on, until } from "../machines.ts";
+import { allOnline, rest } from "../services.ts";
+import { ensureUnharmed } from "./common.ts";
+
+const UNIT = `[Service]
+ExecStartPre=/bin/sleep 2
+ExecStart=/bin/sleep infinity
+ExecStop=/bin/sleep 2
+Restart=always
+`;
+const FILL_RUN = "fallocate -l $(($(df -k --output=avail /run | tail -1) - 4096))K /run/filler";
+const LITTLE_ROOM = `mount -o remount,size=$(($(df -k --output=used /run | tail -1) + 32768))k /run && ${FILL_RUN}`;
+
+const property = (unit: string, name: string): string =>
+  must("node2", `systemctl show -P ${name} app@${unit}`).trim();
+
+/** Two units on every node: one is only watched, the other stopped and started. */
+async function makeUnits({ nodes }: Cluster): Promise<void> {
+  if (on("node1", "crm_resource -r steady -q").ok) return;
+  install(nodes, "/etc/systemd/system/app@.service", UNIT);
+  for (const name of ["steady", "busy"]) {
+    const operations = "op monitor interval=1s timeout=30s start timeout=40s stop timeout=40s";
+    must("node1", `pcs resource create ${name} systemd:app@${name} ${operations} clone --force`);
+  }
+  await rest("node1");
+}
+
+/** `trouble` strikes node2 in the middle of a stop, and again of a start. */
+function bears(name: string, trouble: string, mend = "true"): Check {
+  const run = async (cluster: Cluster): Promise<void> => {
+    await makeUnits(cluster);
+    const pid = property("steady", "MainPID");
+    for (const [role, state, restart] of [
+      ["Stopped", "inactive", "always"],
+      ["Started", "active", "no"],
+    ]) {
+      must(
+        "node2",
+        `crm_resource -r busy-clone --meta -p target-role -v ${role}; sleep 1; ${trouble}`,
+      );
+      await rest("node1");
+      ensureUnharmed(cluster);
+      ensure(property("busy", "ActiveState") === state, `${role}, but not ${state}`);
+      ensure(property("busy", "Restart") === restart, `${role}, but Restart is not ${restart}`);
+    }
+    must("node2", mend);
+    ensure(property("steady", "MainPID") === pid, "a healthy service was restarted");
+  };
+  return { name, run };
+}
+
+async function startAgain(cluster: Cluster): Promise<void> {
+  must("node2", "systemctl start pacemaker");
+  await until("node2 is back", () => allOnline("node1", 2), 90);
+  await rest("node1");
+  ensureUnharmed(cluster);
+}
+
+async function stopWithoutReload(cluster: Cluster): Promise<void> {
+  await makeUnits(cluster);
+  must("node2", LITTLE_ROOM);
+  ensure(!on("node2", "systemctl daemon-reload").ok, "systemd still reloads");
+  ensure(on("node2", "timeout 35 systemctl stop pacemaker").ok, "the stop hangs");
+  await startAgain(cluster);
+  ensure(property("steady", "ActiveState") === "active", "not started again");
+  must("node2", "rm /run/filler");
+}
+
+async function leftRunning(cluster: Cluster): Promise<void> {
+  await makeUnits(cluster);
+  must("node1", "pcs property set maintenance-mode=true");
+  must("node2", "systemctl stop pacemaker");
+  ensure(property("steady", "Restart") === "always", "the drop-in outlasts the engine");
+  await startAgain(cluster);
+  must("node1", "pcs property set maintenance-mode=false");
+  await until("the drop-in is back", () => property("steady", "Restart") === "no", 30);
+}
+
+export const systemdChecks: Check[] = [
+  bears("dbus-restart", "systemctl restart dbus"),
+  bears("reexec", "for i in 1 2 3 4 5; do systemctl daemon-reexec; sleep 0.3; done"),
+  bears("dbus-away", "systemctl stop dbus.socket dbus", "systemctl start dbus"),
+  { name: "full-run", run: stopWithoutReload },
+  { name: "left-running", run: leftRunning, spoils: true },
+];
