@@ -1,5 +1,6 @@
 import { basename } from "node:path";
 import { VERSION } from "../internal/base/version.ts";
+import { undecodedArgument, usageCode } from "./arguments.ts";
 import { type Face, faces } from "./faces.ts";
 import { errOut, out } from "./io.ts";
 
@@ -31,6 +32,11 @@ function lookup(name: string): Face | undefined {
 }
 
 async function run(face: Face, argv: string[], name: string): Promise<number> {
+  const complaint = undecodedArgument(argv);
+  if (complaint !== null) {
+    errOut(`${name}: ${complaint}\n`);
+    return usageCode(name);
+  }
   const module = await face.load();
   try {
     return await module.main(argv, name);

@@ -11,6 +11,7 @@ import {
   type Resolved,
   readConf,
 } from "../../internal/corosync-conf/mod.ts";
+import { settingsText } from "../../internal/host/defaults-file.ts";
 import { errnoOf, errnoText } from "../../internal/host/errno-text.ts";
 import { givenMachineName } from "../../internal/host/machine-name.ts";
 import { ownAddresses } from "../../internal/host/own-addresses.ts";
@@ -50,7 +51,7 @@ export async function loadConfig(path: string): Promise<Result<RingConfig, Confi
 export async function readTree(path: string): Promise<Result<ConfSection, ConfigError>> {
   let text: string;
   try {
-    text = await readFile(path, "utf8");
+    text = settingsText(await readFile(path));
   } catch (error) {
     const code = errnoOf(error);
     return plain(`Can't read file ${path}: ${errnoText(code) ?? code}`);

@@ -30,11 +30,14 @@ export function parseDefaults(text: string): Record<string, string> {
 
 function readIfThere(path: string): string | null {
   try {
-    const bytes = readFileSync(path);
-    const text = decodeSettings(bytes);
-    // One odd character must not cost a daemon all its settings, the watchdog among them.
-    return text.ok ? text.value : bytes.toString("latin1");
+    return settingsText(readFileSync(path));
   } catch {
     return null;
   }
+}
+
+/** A daemon's file of settings. One odd character must not keep it from starting: that is Latin-1. */
+export function settingsText(bytes: Buffer): string {
+  const text = decodeSettings(bytes);
+  return text.ok ? text.value : bytes.toString("latin1");
 }

@@ -54,3 +54,10 @@ test.each([
 ])("%s names the dash", (line, wanted) => {
   expect(toolShell(line)).toContain(wanted);
 });
+
+test("an argument that is no UTF-8 is refused, a replacement character that was typed is not", () => {
+  const said = toolShell(`cp cib.xml before; export CIB_file=cib.xml
+    pcs resource meta a word=$'f\\xfcr'; echo $?; crm_attribute -n a -v $'\\xfc'; echo $?
+    cmp cib.xml before && crm_attribute -n a -v '\ufffd'; echo $?`);
+  expect(said).toMatch(/^pcs: argument 4 \(word=...\) is not proper UTF-8.*\n1\n.*\n64\n0\n$/);
+});

@@ -31,6 +31,15 @@ export function looseOptions(argv: readonly string[]): [string, string][] {
   });
 }
 
+/** The same with a warning: such a word is most often the rest of a value that lacks its quotes. */
+export function wantedOptions(context: PcsContext, argv: readonly string[]): [string, string][] {
+  for (const word of argv) {
+    if (!word.includes("="))
+      context.report.warning(`'${word}' is ignored, options are written name=value`);
+  }
+  return looseOptions(argv);
+}
+
 /** Checks `--wait` and says that it will go; seconds as {@link Options.waitSeconds}. */
 export function legacyWait(context: PcsContext, options: Options): number {
   if (!options.has("--wait")) return -1;

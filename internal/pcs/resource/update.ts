@@ -9,7 +9,14 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, LibraryError } from "../frame/report.ts";
 import { cloneOptionsOnChild, cloneResource } from "./clone.ts";
-import { anyResource, cibForOperations, finishWait, legacyWait, looseOptions } from "./legacy.ts";
+import {
+  anyResource,
+  cibForOperations,
+  finishWait,
+  legacyWait,
+  looseOptions,
+  wantedOptions,
+} from "./legacy.ts";
 import { putOperation } from "./op.ts";
 import { roleForCib } from "./operations.ts";
 import { checkChangedAttributes, knowsNewRoles } from "./primitive.ts";
@@ -72,7 +79,7 @@ export async function updateResource(
     await updateClone(context, cib, id, words, wait, options);
     return;
   }
-  const changes = looseOptions(words.attributes);
+  const changes = wantedOptions(context, words.attributes);
   await checkAttributes(context, primitive, changes, options);
   updateSetInOrder(primitive, "instance_attributes", changes);
   const oldName = remoteNodeName(primitive);
