@@ -17,6 +17,7 @@ import { asDaemon, type Daemon, stopOnSignals } from "./daemon.ts";
 import { agentVariables } from "./environment.ts";
 import { daemonOptions } from "./options.ts";
 import { schedulerThread } from "./scheduler-thread.ts";
+import { searchThread } from "./search-thread.ts";
 import { openWatchdog } from "./watchdog.ts";
 import { diskThread } from "./workers.ts";
 
@@ -66,6 +67,7 @@ async function runEngine({ settings, log, agents }: Daemon): Promise<number> {
     ),
     watchdog: () => openWatchdog(log),
     scheduler: (done) => schedulerThread({ folder: underRoot(Paths.schedulerInputs), log }, done),
+    search: searchThread(),
     node: {
       pid: process.pid,
       cib,

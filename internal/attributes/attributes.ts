@@ -1,9 +1,8 @@
 import type { Element } from "../xml/mod.ts";
 import { statusChange, transientPath, type Write } from "./document.ts";
-import { type Attribute, type Change, type Entry, Table } from "./table.ts";
+import type { AttributeMessage, AttributeRequest, Entry } from "./messages.ts";
+import { type Attribute, type Change, Table } from "./table.ts";
 import type {
-  AttributeMessage,
-  AttributeRequest,
   AttributesEffect,
   AttributesEvent,
   AttributesOptions,
@@ -70,6 +69,10 @@ export class Attributes {
     return this.#effects;
   }
 
+  get table(): Pick<Table, "attributes" | "meant" | "hasRoomFor"> {
+    return this.#table;
+  }
+
   /** Values held; null means any name or all nodes. */
   query(by: { name: string | null; node: string | null }): AttributeValue[] {
     return this.#table.query(by.name, by.node);
@@ -84,17 +87,17 @@ export class Attributes {
   #message(from: string, message: AttributeMessage): void {
     switch (message.kind) {
       case "change":
-        this.#change(message["request"] as AttributeRequest);
+        this.#change(message.request);
         break;
       case "own":
-        this.#own(from, message as unknown as Own);
+        this.#own(from, message);
         break;
       case "kept":
-        if (message["node"] === this.#self) this.#restore(message["entries"] as Entry[]);
+        if (message.node === this.#self) this.#restore(message.entries);
         break;
       case "remotes":
         // The sender's word counts for us only where we hold nothing: it may have come later.
-        this.#remotes(message["entries"] as Entry[]);
+        this.#remotes(message.entries);
         break;
     }
   }
@@ -108,7 +111,7 @@ export class Attributes {
       for (const node of request.nodes) this.#forget(node);
       return;
     }
-    this.#changed(this.#table.apply(request, request.nodes));
+    this.#changed(this.#table.apply(request));
   }
 
   /** What a node says of itself replaces what was held of it. */
@@ -151,9 +154,9 @@ export class Attributes {
 
   #sayOwn(rewrite = false): void {
     const entries = this.#table.entries({ node: this.#self });
-    const own: Own = { entries, fresh: !this.#said, rewrite };
+    const own: Own = { kind: "own", entries, fresh: !this.#said, rewrite };
     this.#said = true;
-    this.#send({ kind: "own", ...own });
+    this.#send(own);
   }
 
   #membersChanged(members: { name: string; id: string }[], crashed: string[]): void {
@@ -281,14 +284,7 @@ export class Attributes {
   }
 }
 
-/** What a node says of itself. */
-interface Own {
-  entries: Entry[];
-  /** For the first time since its engine was started. */
-  fresh: boolean;
-  /** The writer is to put all of it into the CIB. */
-  rewrite: boolean;
-}
+type Own = Extract<AttributeMessage, { kind: "own" }>;
 
 function sameEntries(a: Entry[], b: Entry[]): boolean {
   const key = (entry: Entry): string => `${entry.name}\n${entry.value}`;

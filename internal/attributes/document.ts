@@ -1,10 +1,12 @@
 import { sanitizeId } from "../cib/mod.ts";
-import { Element } from "../xml/mod.ts";
+import { Element, xmlSafe } from "../xml/mod.ts";
 import type { Attribute } from "./table.ts";
+
+export type AttributePlace = Pick<Attribute, "name" | "set" | "setType">;
 
 /** A value to be written to the CIB, or removed from it (null). */
 export interface Write {
-  attribute: Attribute;
+  attribute: AttributePlace;
   node: string;
   nodeId: string;
   remote: boolean;
@@ -16,8 +18,12 @@ export function statusChange(writes: Write[]): { remove: string[]; modify: Eleme
   const remove: string[] = [];
   const status = new Element("status");
   for (const write of writes) {
-    if (write.value === null) remove.push(valuePath(write));
+    if (write.value === null) remove.push(xmlSafe(valuePath(write)));
     else setOf(status, write).append(pairOf(write));
+  }
+  // A node of 0.1.0 lets in what XML cannot hold, and one such value would spoil the whole change.
+  for (const element of status.walk()) {
+    for (const [name, value] of element.entries()) element.set(name, xmlSafe(value));
   }
   return { remove, modify: status.children.length === 0 ? null : status };
 }
@@ -60,7 +66,8 @@ function pairOf(write: Write): Element {
   return new Element("nvpair", { id, name, value: write.value ?? "" });
 }
 
-/** XPath has no escapes within quotes; names that hold both kinds are not made by any tool. */
+/** XPath has no escapes within quotes. */
 function quote(text: string): string {
-  return text.includes("'") ? `"${text.replaceAll('"', "")}"` : `'${text}'`;
+  if (!text.includes("'")) return `'${text}'`;
+  return text.includes('"') ? `concat('${text.replaceAll("'", `',"'",'`)}')` : `"${text}"`;
 }

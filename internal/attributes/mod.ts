@@ -6,4 +6,6 @@
  *   const values = attributes.query({ name, node });
  */
 export { Attributes } from "./attributes.ts";
+export { type AttributePlace, statusChange } from "./document.ts";
+export { type AttributeMessage, type AttributeRequest, attributeMessage } from "./messages.ts";
 export * from "./types.ts";

@@ -1,5 +1,9 @@
-import { clampScore, PosixPattern, parseScore } from "../base/mod.ts";
-import type { AttributeRequest, AttributeValue } from "./types.ts";
+import { clampScore, Limits, PosixPattern, parseScore } from "../base/mod.ts";
+import type { AttributeRequest, Entry } from "./messages.ts";
+import type { AttributeValue } from "./types.ts";
+
+/** What a value takes in the CIB beside its name and itself; so their number is bounded, too. */
+const OVERHEAD_CHARACTERS = 128;
 
 /** One attribute with its values by node. */
 export interface Attribute {
@@ -14,18 +18,6 @@ export interface Attribute {
 export interface Held {
   value: string;
   remote: boolean;
-}
-
-/** A value as it travels, with what is needed to make its attribute anew. */
-export interface Entry {
-  name: string;
-  node: string;
-  value: string;
-  remote: boolean;
-  private: boolean;
-  set: string | null;
-  setType: "instance_attributes" | "utilization";
-  dampenMs: number;
 }
 
 /** A value that became another (or null: none). */
@@ -93,14 +85,39 @@ export class Table {
     return this.replace([], (holder) => holder === node);
   }
 
-  /** Applies a change; `nodes` are those it is meant for. */
-  apply(request: AttributeRequest, nodes: string[]): Change[] {
-    if (request.task === "clear-failure") return this.#clearFailures(request, nodes);
-    const changes: Change[] = [];
-    for (const name of this.#namesFor(request)) {
-      for (const node of nodes) changes.push(...this.#update(request, name, node));
+  apply(request: AttributeRequest): Change[] {
+    const change = request.task === "clear-failure" ? { ...request, value: null } : request;
+    return this.meant(request).flatMap(({ name, node }) => this.#update(change, name, node));
+  }
+
+  /** The values that a request would set or delete. */
+  meant(request: AttributeRequest): { name: string; node: string }[] {
+    const { nodes } = request;
+    if (request.task !== "clear-failure") {
+      return this.#namesFor(request).flatMap((name) => nodes.map((node) => ({ name, node })));
     }
-    return changes;
+    const pattern = failurePattern(request);
+    return this.query(null, null).filter(
+      ({ name, node }) => pattern.test(name) && (nodes.length === 0 || nodes.includes(node)),
+    );
+  }
+
+  /** Short values that are there can always be changed: a full table stops no promotion. */
+  hasRoomFor(request: AttributeRequest): boolean {
+    const { value } = request;
+    if (value === null) return true;
+    let size = 0;
+    for (const { name, node } of this.meant(request)) {
+      const held = this.attributes.get(name)?.values.get(node);
+      if (held === undefined) size += OVERHEAD_CHARACTERS + name.length + value.length;
+      else if (value.length > OVERHEAD_CHARACTERS) size += value.length - held.value.length;
+    }
+    if (size <= 0) return true;
+    for (const { name, values } of this.attributes.values()) {
+      for (const held of values.values())
+        size += OVERHEAD_CHARACTERS + name.length + held.value.length;
+    }
+    return size <= Limits.attributeTableCharacters;
   }
 
   #namesFor(request: AttributeRequest): string[] {
@@ -132,20 +149,6 @@ export class Table {
     if (value === null) attribute.values.delete(node);
     else attribute.values.set(node, { value, remote: remote || held?.remote === true });
     return [{ attribute, node, urgent }];
-  }
-
-  #clearFailures(request: AttributeRequest, nodes: string[]): Change[] {
-    const pattern = failurePattern(request);
-    const changes: Change[] = [];
-    for (const attribute of this.attributes.values()) {
-      if (!pattern.test(attribute.name)) continue;
-      for (const node of [...attribute.values.keys()]) {
-        if (nodes.length > 0 && !nodes.includes(node)) continue;
-        attribute.values.delete(node);
-        changes.push({ attribute, node, urgent: false });
-      }
-    }
-    return changes;
   }
 
   #ensure(from: Omit<Attribute, "values">): Attribute {

@@ -1,32 +1,7 @@
 /** What goes into and comes out of the attribute manager. `nowMs` is the wall clock. */
-import type { Element } from "../xml/mod.ts";
 
-/** A change asked for by a tool or by the controller on this node. */
-export interface AttributeRequest {
-  task: "update" | "update-both" | "update-delay" | "clear-failure" | "refresh" | "peer-remove";
-  /** Name, or with `pattern` a regular expression over known names. */
-  name: string;
-  pattern: boolean;
-  /** Null deletes. `value++`, `value--`, `value+=N`, `value-=N` are understood. */
-  value: string | null;
-  /** Node names; empty means this node. */
-  nodes: string[];
-  /** Milliseconds to wait for further changes; null leaves the attribute's own (new: 0). */
-  dampenMs: number | null;
-  private: boolean;
-  /** Id of the attribute set in the CIB, and its element (instance_attributes or utilization). */
-  set: string | null;
-  setType: "instance_attributes" | "utilization";
-  user: string;
-  /** The node is a remote or guest node. */
-  remote: boolean;
-  /** clear-failure: resource (empty: all), operation and interval, else null. */
-  resource?: string | null;
-  operation?: string | null;
-  intervalMs?: number | null;
-  /** Who waits until it has taken effect: on the node that asked, or on all. */
-  wait?: { token: string; for: "local" | "cluster" };
-}
+import type { Element } from "../xml/mod.ts";
+import type { AttributeMessage, AttributeRequest } from "./messages.ts";
 
 export interface AttributeValue {
   name: string;
@@ -35,9 +10,6 @@ export interface AttributeValue {
   private: boolean;
   set: string | null;
 }
-
-/** JSON between the managers of the nodes, sent in the ring's order. */
-export type AttributeMessage = { kind: string } & Record<string, unknown>;
 
 export type AttributesEvent =
   | { type: "request"; request: AttributeRequest }

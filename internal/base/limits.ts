@@ -64,7 +64,7 @@ export const Limits = {
   pacedBacklog: 4,
   /** The same, from which they are refused; also clients' changes that wait for an agreement. */
   backlog: 4096,
-  /** Requests that wait for other nodes or for fencing. */
+  /** Requests of one user that wait for other nodes or for fencing. */
   waitingRequests: 1024,
   /** Open requests and watches of the tools of one remote node. */
   remoteRequests: 512,

@@ -4,6 +4,7 @@ export * from "./duration.ts";
 export * from "./exec-status.ts";
 export * from "./exit-code.ts";
 export * from "./exit-text.ts";
+export * from "./fair-queue.ts";
 export * from "./hash-order.ts";
 export * from "./limits.ts";
 export * from "./md5.ts";

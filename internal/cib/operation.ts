@@ -28,6 +28,8 @@ export interface ApplyOptions {
     user: string,
     groups?: string[],
   ) => CibFailure | null;
+  /** Only tells what would come of it: the CIB stays as it is, parent links too. */
+  dryRun?: boolean;
   /** Hides what the user may not read. */
   readable?: (cib: Element, user: string, groups?: string[]) => Element | null;
   /** Finds what a change's XPath means, for one who does not want it held to the user's view. */
@@ -99,7 +101,12 @@ function carryOut(cib: Element, request: CibRequest, options: ApplyOptions): App
     (around !== null && isInConfiguration(around)) || configurationDiffers(cib, editor.root);
   const refused = finish(editor, cib, request, { ...options, configChanged }, user);
   if (refused !== null) return refuse(refused);
-  return ok({ cib: editor.commit(), changed: true, configChanged, output });
+  return ok({
+    cib: options.dryRun === true ? cib : editor.commit(),
+    changed: true,
+    configChanged,
+    output,
+  });
 }
 
 function restrictedUser(user: string | undefined): string | null {

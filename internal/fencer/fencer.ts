@@ -218,32 +218,31 @@ export class Fencer {
   #message(from: string, message: FenceMessage): void {
     switch (message.kind) {
       case "query":
-        this.#query(from, message as unknown as Query);
+        this.#query(from, message);
         break;
       case "offers": {
-        const { id, offers } = message as unknown as { id: string; offers: Offer[] };
+        const { id, offers } = message;
         this.#operations.get(id)?.offered(from, offers);
         break;
       }
       case "execute":
-        this.#execute(from, message as unknown as Execute);
+        this.#execute(from, message);
         break;
       case "executed": {
-        const reply = message as unknown as { operation: string; token: string; outcome: Outcome };
-        this.#operations.get(reply.operation)?.executed(reply.token, reply.outcome);
+        this.#operations.get(message.operation)?.executed(message.token, message.outcome);
         break;
       }
       case "self-fence":
-        if (message["target"] === this.#context.self) this.#context.emit({ type: "self-fence" });
+        if (message.target === this.#context.self) this.#context.emit({ type: "self-fence" });
         break;
       case "result":
-        this.#ended(message["record"] as FenceRecord);
+        this.#ended(message.record);
         break;
       case "history":
-        this.#history.merge(message["records"] as FenceRecord[]);
+        this.#history.merge(message.records);
         break;
       case "history-cleanup":
-        this.#history.clean((message["target"] as string | null) ?? null);
+        this.#history.clean(message.target);
         break;
     }
   }
@@ -474,16 +473,6 @@ export class Fencer {
   }
 }
 
-interface Query extends Fencing {
-  id: string;
-}
+type Query = Extract<FenceMessage, { kind: "query" }>;
 
-interface Execute {
-  operation: string;
-  token: string;
-  device: string;
-  action: FenceAction;
-  target: string;
-  timeoutMs: number;
-  delayMs: number;
-}
+type Execute = Extract<FenceMessage, { kind: "execute" }>;

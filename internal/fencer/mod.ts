@@ -6,4 +6,5 @@
  */
 export { levelsFor, readConfiguration } from "./configuration.ts";
 export { Fencer } from "./fencer.ts";
+export { fenceMessage } from "./messages.ts";
 export * from "./types.ts";

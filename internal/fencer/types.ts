@@ -1,7 +1,9 @@
 /** What goes into and comes out of the fencer. Deadlines are timers. */
+
 import type { TimeZone } from "../base/mod.ts";
 import type { SpawnResult } from "../ports/mod.ts";
 import type { Element } from "../xml/mod.ts";
+import type { FenceMessage } from "./messages.ts";
 
 export type FenceAction = "off" | "reboot" | "on";
 
@@ -78,8 +80,7 @@ export interface FenceRecord {
   reason: string;
 }
 
-/** JSON between the fencers of the nodes, sent in the ring's order. */
-export type FenceMessage = { kind: string } & Record<string, unknown>;
+export type { FenceMessage };
 
 export type FencerEvent =
   /** The CIB changed in resources, constraints, crm_config, fencing-topology or node attributes. */

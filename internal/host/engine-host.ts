@@ -1,10 +1,12 @@
 import { ExitCode, type LocalTime, localTime } from "../base/mod.ts";
 import {
+  type Found,
   type Ground,
   Node,
   type NodeEffect,
   type NodeEvent,
   type NodeOptions,
+  type Search,
 } from "../node/mod.ts";
 import type { Log, RingEvent, RingPort } from "../ports/mod.ts";
 import type { Element } from "../xml/mod.ts";
@@ -37,6 +39,9 @@ export interface SchedulerPort {
   run(run: number, cib: Element, time: LocalTime): void;
 }
 
+/** One search at a time; `cib` may be read only until this returns. */
+export type SearchPort = (cib: Element, search: Search, done: (found: Found) => void) => void;
+
 export interface EngineOptions {
   ringSocket: string;
   engineSocket: string;
@@ -54,6 +59,7 @@ export interface EngineOptions {
   scheduler: (
     done: (run: number, graph: Element | null, error: string | null) => void,
   ) => SchedulerPort;
+  search: SearchPort;
   /** Node options but for what the ring tells. */
   node: Omit<NodeOptions, "nodeId" | "nodeName" | "clusterName" | "nodes" | "watchdog">;
 }
@@ -167,6 +173,11 @@ export class EngineHost {
         return;
       case "persist":
         this.#writing = this.#persist(effect.sequence, effect.cib, effect.ground);
+        return;
+      case "search":
+        this.#options.search(effect.cib, effect.search, (found) =>
+          this.#step({ type: "found", found }),
+        );
         return;
       case "schedule":
         this.#scheduler.run(

@@ -48,7 +48,7 @@ export class Leadership {
   }
 
   #set(name: string | null, agreement: Agreement | null): void {
-    const { effects, leaving, requests, watchers } = this.#parts;
+    const { effects, leaving, waiting, watchers } = this.#parts;
     const self = this.#parts.options.nodeName;
     const was = this.#dcName;
     this.#dcName = name;
@@ -58,7 +58,7 @@ export class Leadership {
     } else if (agreement !== null) this.#start(was === self, agreement);
     effects.toAttributes({ type: "writer", name });
     if (name !== null) {
-      requests.askIdleAgain();
+      waiting.askIdleAgain();
       leaving.askProbed();
     }
     watchers.cluster();

@@ -15,7 +15,6 @@ import {
 } from "../controller/mod.ts";
 import {
   type AgentId,
-  type ExecutorEvent,
   type OperationRequest,
   type OperationResult,
   OpStatus,
@@ -23,10 +22,11 @@ import {
 import { Element, parseXml } from "../xml/mod.ts";
 import { Awaited } from "./awaited.ts";
 import type { LocalOrder } from "./group/messages.ts";
+import type { ExecutorOrder } from "./remote/messages.ts";
 
 /** What is to be done after one of the calls below. */
 export interface LocalOutcome {
-  executor: ExecutorEvent[];
+  executor: ExecutorOrder[];
   changes: CibChange[];
   /** With `changes`: the result that they record. */
   result: HistoryResult | null;
@@ -159,7 +159,7 @@ export class LocalResources {
       userData: transitionKey,
     };
     this.#awaited.add(request);
-    const executor: ExecutorEvent[] = [{ type: "execute", request }];
+    const executor: ExecutorOrder[] = [{ type: "execute", request }];
     if (action.operation === "notify" || action.parameters["CRM_meta_record_pending"] === "false") {
       return { ...nothing(), executor };
     }

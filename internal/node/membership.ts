@@ -74,13 +74,13 @@ export class Membership {
   }
 
   ringLost(reason: string): void {
-    const { effects, group, leadership, requests, watchdog, watchers } = this.#parts;
+    const { effects, group, leadership, waiting, watchdog, watchers } = this.#parts;
     if (this.#connected) effects.log("error", `Lost the connection to the ring: ${reason}`);
     this.#connected = false;
     this.#quorum = null;
     watchdog?.quorum(null);
     group.disconnected();
-    requests.disconnected();
+    waiting.disconnected();
     leadership.lost();
     watchers.cluster();
   }
@@ -110,7 +110,7 @@ export class Membership {
   // --- The group ------------------------------------------------------------------------------
 
   lost(members: LostMember[]): void {
-    const { effects, group, leadership, names, requests } = this.#parts;
+    const { effects, group, leadership, names, waiting } = this.#parts;
     for (const { nodeId, nodeDown, crashed } of members) {
       const node = names.byId(nodeId);
       if (crashed) this.#crashed.add(node.name);
@@ -118,7 +118,7 @@ export class Membership {
       names.engineChanged(nodeId, this.#nowS());
       const how = nodeDown ? "node is gone" : "engine is gone";
       effects.log("warning", `Lost ${node.name}: ${how}`);
-      requests.lost(node.name);
+      waiting.lost(node.name);
       effects.toController({ type: "left", node, nodeDown, members: this.nodes() });
     }
     if (!group.synced) return;

@@ -1,7 +1,11 @@
+export { nodeDoors } from "./doors.ts";
 export type { Ground } from "./group/ground.ts";
 export { ownName } from "./names.ts";
 export { Node } from "./node.ts";
 export { Remoted, type RemotedEffect, type RemotedEvent } from "./remote/remoted.ts";
 export { Timers } from "./timers.ts";
+export { admit } from "./tools/admit.ts";
+export { needsRing } from "./tools/calls.ts";
 export * from "./tools/local.ts";
+export { type Found, runSearch, type Search } from "./tools/search.ts";
 export type { NodeEffect, NodeEvent, NodeOptions, Peer } from "./types.ts";

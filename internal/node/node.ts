@@ -36,6 +36,11 @@ export class Node {
     return this.#parts.group.outbox.waiting;
   }
 
+  /** Messages of this node that are on their way round the ring. */
+  get backlog(): number {
+    return this.#parts.group.backlog;
+  }
+
   get dcName(): string | null {
     return this.#parts.leadership.dcName;
   }
@@ -48,10 +53,16 @@ export class Node {
     const ofAlert = event.type === "run-done" && event.run.startsWith("al/");
     if (leaving.exited && !ofAlert) return todo;
     this.#parts.now = now;
-    this.#take(event);
+    effects.afterwards(() => this.#take(event));
     effects.afterwards(() => changes.persist());
     for (let effect = effects.take(); effect !== undefined; effect = effects.take()) {
-      this.#carryOut(effect, todo);
+      try {
+        this.#carryOut(effect, todo);
+      } catch (error) {
+        // A message reaches all nodes, and can be sent again: to end here would stop the cluster.
+        if (!isMessage(event)) throw error;
+        this.#parts.tripped(error);
+      }
     }
     return todo;
   }
@@ -106,13 +117,15 @@ export class Node {
       case "request-gone":
         return requests.gone(event.id);
       case "watch":
-        return watchers.add(event.id, event.what);
+        return watchers.add(event.id, event.what, event.peer);
       case "watch-gone":
         return watchers.remove(event.id);
       case "timer":
         return this.#onTimer(event.id);
       case "scheduled":
         return effects.toController(event);
+      case "found":
+        return this.#parts.searches.found(event.found);
       case "persisted":
         return changes.persisted(event.sequence, event.error);
       case "run-done":
@@ -162,7 +175,7 @@ export class Node {
 
   /** A timer's id begins with whose it is. */
   #onTimer(id: string): void {
-    const { effects, remotes, requests } = this.#parts;
+    const { effects, remotes, waiting } = this.#parts;
     const colon = id.indexOf(":");
     const event = { type: "timer" as const, id: id.slice(colon + 1) };
     switch (id.slice(0, colon)) {
@@ -177,7 +190,7 @@ export class Node {
       case "r":
         return remotes.timer(event.id);
       case "wait":
-        return requests.timedOut(id);
+        return waiting.timedOut(id);
       case "node":
         return this.#onOwnTimer(event.id);
     }
@@ -194,6 +207,8 @@ export class Node {
         return membership.quorumSeen();
       case "load":
         return this.#parts.jobLimits.measure();
+      case "watchers":
+        return this.#parts.watchers.gathered();
       case "held":
         return group.outbox.refuseHeld();
       case "stop-alone":
@@ -202,4 +217,10 @@ export class Node {
         return leaving.timer(id);
     }
   }
+}
+
+/** Whether somebody outside has chosen what the event holds. */
+function isMessage(event: NodeEvent): boolean {
+  if (event.type === "ring" || event.type === "remote") return event.event.type === "message";
+  return event.type === "request" || event.type === "watch" || event.type === "found";
 }

@@ -1,6 +1,7 @@
 import type { Instant } from "../base/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { Alerts } from "./alerts.ts";
+import { Complaints } from "./complaints.ts";
 import { Effects } from "./effects.ts";
 import { Changes } from "./group/changes.ts";
 import { Group } from "./group/group.ts";
@@ -17,6 +18,8 @@ import { ExecutorRoom } from "./rooms/executor.ts";
 import { FencerRoom } from "./rooms/fencer.ts";
 import { remoteLinks } from "./rooms/remotes.ts";
 import { Requests } from "./tools/requests.ts";
+import { Searches } from "./tools/searches.ts";
+import { Waiting } from "./tools/waiting.ts";
 import { Watchers } from "./tools/watchers.ts";
 import type { NodeEffect, NodeOptions } from "./types.ts";
 import { Watchdog } from "./watchdog.ts";
@@ -48,6 +51,13 @@ export class Parts {
 
   readonly requests = new Requests(this);
   readonly watchers = new Watchers(this);
+  readonly waiting = new Waiting(this);
+  readonly searches = new Searches(this);
+
+  readonly #drops = new Complaints((message) => this.effects.log("warning", message));
+  readonly #defects = new Complaints((message) =>
+    this.effects.emit({ type: "log", level: "error", message, defect: true }),
+  );
 
   constructor(options: NodeOptions) {
     this.options = options;
@@ -77,6 +87,19 @@ export class Parts {
 
   get uptimeMs(): number {
     return this.now.monotonicMs - this.options.startedAt.monotonicMs;
+  }
+
+  dropped(what: string, why: string): void {
+    this.#drops.tell(`Dropped ${what}: ${why}`, this.now.monotonicMs);
+  }
+
+  /** A message passed its check and met a defect of ours. */
+  tripped(error: unknown): void {
+    const why = error instanceof Error ? (error.stack ?? error.message) : String(error);
+    this.#defects.tell(
+      `Internal error, a message was not carried out: ${why}`,
+      this.now.monotonicMs,
+    );
   }
 
   /** The CIB held; read only. */

@@ -4,12 +4,15 @@ import type { FenceAgentInfo } from "../fencer/mod.ts";
 import type { LogLevel, RingEvent } from "../ports/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Ground } from "./group/ground.ts";
-import type { LocalAnswer, LocalCommand, WatchCall, WatchLine } from "./tools/local.ts";
+import type { LocalAnswer, LocalCommand, WatchLine } from "./tools/local.ts";
+import type { Found, Search } from "./tools/search.ts";
 import type { WatchdogOptions } from "./watchdog.ts";
 
 /** Who is on the other end of a local connection. */
 export interface Peer {
   user: string;
+  /** The groups that the user is in; absent for root and hacluster. */
+  groups?: string[];
   pid: number;
   /** The remote node that it is on; absent: this node. */
   remote?: string;
@@ -22,10 +25,11 @@ export type NodeEvent =
   | { type: "request"; id: number; command: LocalCommand; body: unknown; peer: Peer }
   /** The tool went away; nobody waits for the answer. */
   | { type: "request-gone"; id: number }
-  | { type: "watch"; id: number; what: WatchCall; peer: Peer }
+  | { type: "watch"; id: number; what: unknown; peer: Peer }
   | { type: "watch-gone"; id: number }
   | { type: "timer"; id: string }
   | { type: "scheduled"; run: number; graph: Element | null; error: string | null }
+  | { type: "found"; found: Found }
   /** The CIB of effect `persist` is on disk, or could not be put there. */
   | { type: "persisted"; sequence: number; error: string | null }
   | { type: "run-done"; run: string; outcome: RunOutcome }
@@ -51,6 +55,8 @@ export type NodeEffect =
   | { type: "watch-line"; id: number; line: WatchLine }
   /** Put the configuration on disk durably, with the ground that it stands on, then say so. */
   | { type: "persist"; sequence: number; cib: Element; ground: Ground | null }
+  /** Call `runSearch` outside the loop; answer with `found`. The document is as for `schedule`. */
+  | { type: "search"; cib: Element; search: Search }
   /** Run the scheduler. The document may be read until the next step. */
   | { type: "schedule"; run: number; cib: Element }
   | {
@@ -87,7 +93,8 @@ export type NodeEffect =
   | { type: "watchdog"; order: "feed" | "disarm" }
   | { type: "set-timer"; id: string; delayMs: number }
   | { type: "clear-timer"; id: string }
-  | { type: "log"; level: LogLevel; message: string }
+  /** `defect`: an exception of ours that the node has outlived. */
+  | { type: "log"; level: LogLevel; message: string; defect?: true }
   /** The engine is done; nothing but waiting alerts comes out of this node. */
   /** `clean`: nothing that the cluster runs is left active on this node. */
   | { type: "exit"; code: number; clean: boolean };

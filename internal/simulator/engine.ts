@@ -6,6 +6,7 @@ import {
   Node,
   type NodeEffect,
   type NodeEvent,
+  runSearch,
   Timers,
 } from "../node/mod.ts";
 import { schedule } from "../scheduler/mod.ts";
@@ -161,6 +162,11 @@ export class Engine {
       case "persist":
         this.#persist(effect.sequence, effect);
         return;
+      case "search": {
+        const found = runSearch(effect.cib, effect.search);
+        this.#context.queue.after(SCHEDULE_MS, () => this.step({ type: "found", found }));
+        return;
+      }
       case "schedule":
         this.#schedule(effect.run, effect.cib);
         return;
@@ -173,6 +179,7 @@ export class Engine {
         this.#timers.do(effect);
         return;
       case "log":
+        if (effect.defect) this.#context.defect(this.#machine, effect.message);
         // Every monitor of every minute would be told.
         if (effect.level === "debug") return;
         this.#context.log(this.#machine.name, effect.level, effect.message);

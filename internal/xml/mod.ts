@@ -1,3 +1,4 @@
+export { xmlSafe } from "./characters.ts";
 export { declaringUtf8, decodeXml } from "./decode.ts";
 export { parseXml, type XmlError } from "./parse.ts";
 export { escapeAttribute, escapeText, type PrintOptions, printXml } from "./print.ts";

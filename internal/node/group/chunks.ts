@@ -28,6 +28,11 @@ export function splitPayload(message: Uint8Array, number: number): Uint8Array[] 
   });
 }
 
+/** The number of the message that a chunk belongs to. */
+export function messageNumber(payload: Uint8Array): number {
+  return new DataView(payload.buffer, payload.byteOffset).getUint32(1);
+}
+
 interface Partial {
   number: number;
   count: number;

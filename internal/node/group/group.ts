@@ -1,6 +1,6 @@
 import type { RingEvent, RingMember } from "../../ports/mod.ts";
 import type { Parts } from "../parts.ts";
-import { Reassembler, splitPayload } from "./chunks.ts";
+import { messageNumber, Reassembler, splitPayload } from "./chunks.ts";
 import {
   type ChangeMessage,
   decodeMessage,
@@ -42,7 +42,9 @@ export class Group {
   #live = false;
   /** The CIB was agreed on, and changed since, with quorum only. */
   #quorate: boolean;
+  /** Of our last message that was sent, and of the last that came back. */
   #number = 0;
+  #returned = 0;
 
   constructor(parts: Parts) {
     const { nodeId, pid, cib, ground } = parts.options;
@@ -60,6 +62,11 @@ export class Group {
 
   get synced(): boolean {
     return this.replica.synced;
+  }
+
+  /** Our messages that are on their way round the ring. */
+  get backlog(): number {
+    return this.#members.length === 0 ? 0 : Math.max(0, (this.#number - this.#returned) | 0);
   }
 
   /** Offers of the members, by node id. */
@@ -119,8 +126,14 @@ export class Group {
 
   payload(from: RingMember, payload: Uint8Array): void {
     const whole = this.#reassembler.add(memberKey(from), payload);
-    const message = whole === null ? null : decodeMessage(whole);
-    if (message === null) return;
+    if (whole === null) return;
+    if (memberKey(from) === this.#self) this.#returned = messageNumber(payload);
+    const read = decodeMessage(whole);
+    if (read.ok) this.#message(from, read.value);
+    else this.#parts.dropped(`a message of node ${from.nodeId}`, read.error);
+  }
+
+  #message(from: RingMember, message: GroupMessage): void {
     switch (message.kind) {
       case "offer":
         this.replica.offer(memberKey(from), message.offer);

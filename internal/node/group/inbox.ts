@@ -1,4 +1,4 @@
-import type { AttributeMessage, AttributeRequest } from "../../attributes/mod.ts";
+import type { AttributeMessage } from "../../attributes/mod.ts";
 import { ExitCode } from "../../base/mod.ts";
 import type { Parts } from "../parts.ts";
 import type { OuterMessage } from "./group.ts";
@@ -17,7 +17,7 @@ export class Inbox {
   changed(from: number, { reason, requests, result }: ChangeMessage, applied: Applied): void {
     const { effects, names, watchers } = this.#parts;
     const by = names.byId(from).name;
-    if (applied.changed) watchers.changed(applied.before, applied.after);
+    if (applied.changed) watchers.changed();
     if (applied.configChanged) this.configurationChanged();
     if (applied.changed && reason === "client") {
       const whole = requests.some(
@@ -43,7 +43,7 @@ export class Inbox {
 
   /** Any other message, from ourselves too; also while the members are not agreed. */
   message(from: number, message: OuterMessage): void {
-    const { effects, executor, leaving, names, options, requests } = this.#parts;
+    const { effects, executor, leaving, names, options, waiting } = this.#parts;
     const sender = names.byId(from).name;
     if ("to" in message && message.to !== null && message.to !== options.nodeName) return;
     switch (message.kind) {
@@ -74,14 +74,14 @@ export class Inbox {
         return;
       case "idle":
         leaving.idle(message.tokens);
-        for (const token of message.tokens) requests.arrived(token, { ok: true, value: {} });
+        for (const token of message.tokens) waiting.arrived(token, { ok: true, value: {} });
         return;
       case "ask-status":
         this.#tellStatus(message.to, message.token);
         return;
       case "status": {
         const { node, state, isDc, token } = message;
-        requests.arrived(token, { ok: true, value: { node, state, isDc } });
+        waiting.arrived(token, { ok: true, value: { node, state, isDc } });
         return;
       }
       case "local":
@@ -113,20 +113,19 @@ export class Inbox {
   /** A change of an attribute has taken effect here, for which a tool waits. */
   #confirmAttribute(sender: string, message: AttributeMessage): void {
     const { effects, options } = this.#parts;
-    const request = message["request"] as AttributeRequest | undefined;
-    const wait = request?.wait;
+    const wait = message.kind === "change" ? message.request.wait : undefined;
     if (wait === undefined) return;
     if (wait.for === "local" && sender !== options.nodeName) return;
     effects.send({ kind: "done", token: wait.token, error: null });
   }
 
   #done(sender: string, token: string, error: string | null): void {
-    const { requests } = this.#parts;
+    const { waiting } = this.#parts;
     if (error === null) {
-      requests.arrived(token, { ok: true, value: {} }, sender);
+      waiting.arrived(token, { ok: true, value: {} }, sender);
       return;
     }
     const failure = { code: ExitCode.ERROR, message: error, legacy: -1 };
-    requests.arrived(token, { ok: false, error: failure });
+    waiting.arrived(token, { ok: false, error: failure });
   }
 }

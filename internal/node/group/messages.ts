@@ -1,107 +1,170 @@
-import type { AttributeMessage } from "../../attributes/mod.ts";
+/** What the engines of a cluster say to each other, in the ring's order. JSON on the wire. */
+import { z } from "zod";
+import { attributeMessage } from "../../attributes/mod.ts";
+import type { Result } from "../../base/mod.ts";
 import type { CibRequest, CibStamp } from "../../cib/mod.ts";
-import type { ChangeReason, CibChange, HistoryResult } from "../../controller/mod.ts";
-import type { FenceMessage } from "../../fencer/mod.ts";
+import type { CibChange, HistoryResult } from "../../controller/mod.ts";
+import { fenceMessage } from "../../fencer/mod.ts";
 import { parseXml, printXml } from "../../xml/mod.ts";
-import type { Ground } from "./ground.ts";
+import { amount, type Fields, type MessageOf, message, reader } from "../door.ts";
+import { cibOperation } from "../tools/calls.ts";
 
-/** What a member tells of itself and its CIB when the group changed. */
-export interface Offer {
-  name: string;
+const text = z.string();
+const token = text;
+/** A node's name; null: all. */
+const to = text.nullable();
+
+const offer = z.object({
+  name: text,
   /** `[admin_epoch, epoch, num_updates]`. */
-  version: [number, number, number];
-  digest: string;
+  version: z.tuple([amount, amount, amount]),
+  digest: text,
   /** It agreed on a CIB before and has been running since. */
-  live: boolean;
+  live: z.boolean(),
   /** All that was changed since it last agreed was changed with quorum (or its disk says so). */
-  quorate: boolean;
+  quorate: z.boolean(),
   /** What the copy stands on; absent from a member of an older version. */
-  ground?: Ground;
-  isDc: boolean;
-  stopping: boolean;
-  featureSet: string;
-  rules?: number;
+  ground: z.tuple([amount, amount]).readonly().exactOptional(),
+  isDc: z.boolean(),
+  stopping: z.boolean(),
+  featureSet: text,
+  /** The edition of the rules that it judges changes by, see cib-rules.ts. */
+  rules: z.number().exactOptional(),
   /** Seconds that its engine has been up. */
-  ageS: number;
-}
+  ageS: z.number(),
+});
+export type Offer = z.output<typeof offer>;
 
 /** A CIB request as it travels: XML as text. */
 export type WireRequest = Omit<CibRequest, "input"> & { input?: string };
 
-/** What the engines of a cluster say to each other, in the ring's order. JSON on the wire. */
-export type GroupMessage =
-  | { kind: "offer"; offer: Offer }
-  /** The whole CIB, from the member that was found to have the newest. */
-  | { kind: "image"; xml: string }
-  /** Requests that all members apply at this point, one after the other. */
-  | {
-      kind: "change";
-      serial: number;
-      requests: WireRequest[];
-      reason: ChangeReason;
-      result?: HistoryResult;
-    }
-  | { kind: "attributes"; to: string | null; message: AttributeMessage }
-  | { kind: "fencer"; to: string | null; message: FenceMessage }
-  /** From the DC to a node's executor; `action` is the graph's element. */
-  | { kind: "execute"; to: string; action: string; transitionKey: string }
-  /** To the DC: an action that leaves no history was done. */
-  | { kind: "acknowledge"; transitionKey: string; ok: boolean }
-  /** To the DC: these operations still wait for their turn. */
-  | { kind: "queued"; transitionKeys: string[] }
-  /** How many operations the sender takes at a time. */
-  | { kind: "job-limit"; jobs: number }
-  /** From the DC: everything on the node is stopped, it may go. */
-  | { kind: "shutdown"; to: string }
-  | { kind: "wait-idle"; token: string }
-  | { kind: "idle"; tokens: string[] }
-  | { kind: "ask-status"; to: string | null; token: string }
-  | { kind: "status"; token: string; node: string; state: string; isDc: boolean }
-  /** Delete a resource's history on a node, fail it there, or probe anew. */
-  | { kind: "local"; to: string | null; token: string | null; order: LocalOrder }
-  | { kind: "done"; token: string; error: string | null }
-  | { kind: "fence-cleanup"; node: string | null };
+// A node of 0.1.0 passes on whatever its client put into the fields that have a `catch`, and applies
+// the change all the same. To drop it here would make the copies differ.
+const flag = z.boolean().catch(false).exactOptional();
+const wireRequest = z.object({
+  operation: cibOperation,
+  scope: text.exactOptional(),
+  xpath: text.exactOptional(),
+  matches: z
+    .array(z.array(z.tuple([text, text, z.number()])))
+    .catch([])
+    .exactOptional(),
+  input: text.exactOptional(),
+  allowCreate: flag,
+  scoreUpdate: flag,
+  noChildren: flag,
+  nodePath: flag,
+  user: text.exactOptional(),
+  groups: z.array(text).catch([]).exactOptional(),
+  stamp: z.object({ origin: text, client: text, user: text, lastWritten: text }).exactOptional(),
+} satisfies Fields<WireRequest>);
 
+const historyResult = z.object({
+  node: text,
+  resource: text,
+  task: text,
+  intervalMs: amount,
+  callId: amount,
+  status: z.number(),
+  rc: z.number(),
+  transitionKey: text,
+} satisfies Fields<HistoryResult>);
+
+/** `node`: the remote node concerned; absent: the node that gets the order. */
+const ofResource = { node: text.exactOptional(), resource: text };
+const localOrder = z.discriminatedUnion("order", [
+  z.object({ order: z.literal("history-delete"), ...ofResource }),
+  z.object({
+    order: z.literal("fail"),
+    ...ofResource,
+    class: text,
+    provider: text.nullable(),
+    type: text,
+  }),
+  // Drops the record of a resource's last failure, as far as it is of this operation.
+  z.object({
+    order: z.literal("failure-clear"),
+    ...ofResource,
+    operation: text.nullable(),
+    intervalMs: z.number().nullable(),
+  }),
+  z.object({ order: z.literal("reprobe") }),
+]);
+export type LocalOrder = z.output<typeof localOrder>;
+
+/**
+ * `engine`: a member of the group, into which the ring lets only root and hacluster. `source`: the
+ * member whose offer won. A field that is added must be optional: older members do not send it.
+ */
+export const GROUP_MESSAGES = [
+  message("offer", "engine", "A member and its CIB, when the group changed", { offer }),
+  message("image", "source", "The whole CIB", { xml: text }),
+  message("change", "engine", "CIB requests that all apply, each with its user's rights", {
+    serial: z.number(),
+    requests: z.array(wireRequest),
+    reason: z.enum([
+      "client",
+      "attributes",
+      "history",
+      "state",
+      "membership",
+      "fenced",
+      "join",
+      "bootstrap",
+      "image",
+    ]),
+    result: historyResult.exactOptional(),
+  }),
+  message("attributes", "engine", "Between attribute managers", { to, message: attributeMessage }),
+  message("fencer", "engine", "Between fencers", { to, message: fenceMessage }),
+  message("execute", "engine", "An action of the DC's graph for a node's executor", {
+    to: text,
+    action: text,
+    transitionKey: text,
+  }),
+  message("acknowledge", "engine", "An action that leaves no history was done", {
+    transitionKey: text,
+    ok: z.boolean(),
+  }),
+  message("queued", "engine", "Operations that still wait for their turn", {
+    transitionKeys: z.array(text),
+  }),
+  message("job-limit", "engine", "How many operations the sender takes at a time", {
+    jobs: z.number().positive(),
+  }),
+  message("shutdown", "engine", "Everything on a node is stopped; it may go", { to: text }),
+  message("wait-idle", "engine", "Asks the DC to say when it has nothing to do", { token }),
+  message("idle", "engine", "The DC has nothing to do", { tokens: z.array(token) }),
+  message("ask-status", "engine", "Asks for a controller's state", { to, token }),
+  message("status", "engine", "A controller's state", {
+    token,
+    node: text,
+    state: text,
+    isDc: z.boolean(),
+  }),
+  message("local", "engine", "Delete history on a node, fail a resource there, or probe anew", {
+    to,
+    token: token.nullable(),
+    order: localOrder,
+  }),
+  message("done", "engine", "What a tool waits for has ended", { token, error: text.nullable() }),
+  message("fence-cleanup", "engine", "Forget fencing history", { node: text.nullable() }),
+];
+
+export type GroupMessage = MessageOf<typeof GROUP_MESSAGES>;
 export type ChangeMessage = Extract<GroupMessage, { kind: "change" }>;
 
-/** What a tool on one node asks of the executor of another. */
-export type LocalOrder =
-  | { order: "history-delete"; resource: string; node?: string }
-  | {
-      order: "fail";
-      /** The remote node concerned; absent: the node that gets the order. */
-      node?: string;
-      resource: string;
-      class: string;
-      provider: string | null;
-      type: string;
-    }
-  | {
-      /** Drops the record of a resource's last failure, as far as it is of this operation. */
-      order: "failure-clear";
-      node?: string;
-      resource: string;
-      operation: string | null;
-      intervalMs: number | null;
-    }
-  | { order: "reprobe" };
-
+const read = reader(GROUP_MESSAGES);
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
-export function encodeMessage(message: GroupMessage): Uint8Array {
-  return encoder.encode(JSON.stringify(message));
+export function encodeMessage(said: GroupMessage): Uint8Array {
+  return encoder.encode(JSON.stringify(said));
 }
 
-/** Null when it is not ours: another version may send what we do not know. */
-export function decodeMessage(payload: Uint8Array): GroupMessage | null {
-  try {
-    const value: unknown = JSON.parse(decoder.decode(payload));
-    const known = typeof value === "object" && value !== null && "kind" in value;
-    return known ? (value as GroupMessage) : null;
-  } catch {
-    return null;
-  }
+/** Or why it is none; every member finds the same. */
+export function decodeMessage(payload: Uint8Array): Result<GroupMessage> {
+  return read(decoder.decode(payload));
 }
 
 export function toWire(request: CibRequest): WireRequest {

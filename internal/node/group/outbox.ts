@@ -1,4 +1,4 @@
-import { ExitCode } from "../../base/mod.ts";
+import { ExitCode, Limits } from "../../base/mod.ts";
 import type { CibFailure } from "../../cib/mod.ts";
 import type { ChangeReason } from "../../controller/mod.ts";
 import type { Element } from "../../xml/mod.ts";
@@ -14,9 +14,6 @@ interface Sent {
   message: ChangeMessage;
   done: ChangeDone | null;
 }
-
-/** Changes of this node that wait for more than this many others are refused. */
-const MOST_WAITING = 4096;
 
 const BUSY: CibFailure = {
   code: ExitCode.TEMPFAIL,
@@ -63,8 +60,10 @@ export class Outbox {
     synced: boolean,
     done: ChangeDone | null,
   ): ChangeMessage | null {
+    // The node keeps room of its own: a flood of clients must not cost it an operation's result.
+    const most = message.reason === "client" ? Limits.backlog : 2 * Limits.backlog;
     const ahead = message.reason === "client" ? this.waiting : this.#sent.size + this.#held.length;
-    if (done !== null && ahead >= MOST_WAITING) {
+    if (done !== null && ahead >= most) {
       done({ failure: BUSY });
       return null;
     }

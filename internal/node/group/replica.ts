@@ -202,11 +202,6 @@ export class Replica {
     return { before, after, changed: before !== after, configChanged, output, failure };
   }
 
-  /** A query, straight from memory. */
-  query(request: WireRequest): ReturnType<typeof applyCibRequest> {
-    return this.#applyOne(fromWire(request)!);
-  }
-
   #rules(): ApplyOptions {
     for (const { rules } of this.#agreed.values()) if (rules === undefined) return firstEdition;
     return cibRules;

@@ -8,13 +8,14 @@ import {
   type RunOutcome,
 } from "../../executor/mod.ts";
 import type { Element } from "../../xml/mod.ts";
+import { Complaints } from "../complaints.ts";
 import type { LocalOrder } from "../group/messages.ts";
 import type { LocalOutcome } from "../local-resources.ts";
 import type { LocalAnswer, WatchLine } from "../tools/local.ts";
 import type { NodeEffect, NodeEvent } from "../types.ts";
 import { RemoteLifecycle } from "./lifecycle.ts";
 import { connectionLost, ended, linkAddress, newLink, type RemoteLink, succeeded } from "./link.ts";
-import { type FromRemote, readRemoteMessage } from "./messages.ts";
+import { type FromRemote, readFromRemote } from "./messages.ts";
 import { RemoteOutput } from "./output.ts";
 import { downChanges, upChanges } from "./state.ts";
 import { configuredParameters, heldConnections } from "./takeover.ts";
@@ -50,6 +51,7 @@ export class RemoteLinks {
   readonly #output: RemoteOutput;
   readonly #lifecycle: RemoteLifecycle;
   readonly #tools: RemoteTools;
+  readonly #drops = new Complaints((line) => this.#output.log("warning", line));
   readonly #links = new Map<string, RemoteLink>();
 
   constructor(options: RemoteLinksOptions) {
@@ -172,8 +174,10 @@ export class RemoteLinks {
         this.#lifecycle.opened(link);
         return;
       case "message": {
-        const message = readRemoteMessage<FromRemote>(event.payload);
-        if (message !== null) this.#message(link, message);
+        const read = readFromRemote(event.payload);
+        if (read.ok) return this.#message(link, read.value);
+        const { monotonicMs } = this.#options.now();
+        this.#drops.tell(`Dropped a message of ${link.name}: ${read.error}`, monotonicMs);
         return;
       }
       case "closed":

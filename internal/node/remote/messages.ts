@@ -1,40 +1,123 @@
-import type { ExecutorEvent, OperationResult } from "../../executor/mod.ts";
-import type { LocalAnswer, LocalCommand, WatchCall, WatchLine } from "../tools/local.ts";
+/** What a cluster node and a remote node say to each other: JSON in the frames of their connection. */
+import { z } from "zod";
+import { Limits } from "../../base/mod.ts";
+import {
+  type AgentAction,
+  type AgentMetadata,
+  type AgentParameter,
+  type OperationRequest,
+  type OperationResult,
+  OpStatus,
+} from "../../executor/mod.ts";
+import { amount, type Fields, type MessageOf, message, reader } from "../door.ts";
+import { caller } from "../tools/calls.ts";
+import type { LocalAnswer, LocalCommand, WatchLine } from "../tools/local.ts";
 
-/** From the cluster node that drives a remote node. JSON in the frames of the connection. */
-export type ToRemote =
-  /** First. `fresh`: the cluster knows nothing of what runs there, so all operations end. */
-  | { kind: "hello"; remote: string; from: string; fresh: boolean }
-  /** For the remote node's executor. */
-  | { kind: "order"; events: ExecutorEvent[] }
-  | { kind: "ping"; number: number }
-  | { kind: "answer"; id: number; answer: LocalAnswer }
-  | { kind: "watch-line"; id: number; line: WatchLine }
-  /** The connection ends in order: nothing that the cluster runs is left there. */
-  | { kind: "bye" };
+const text = z.string();
+const id = z.number();
 
-/** From the remote node. */
-export type FromRemote =
-  | { kind: "welcome" }
-  | { kind: "result"; result: OperationResult }
-  /** These operations still wait for their turn. */
-  | { kind: "queued"; transitionKeys: string[] }
-  | { kind: "pong"; number: number }
-  /** A tool of the remote node asks; to be answered as if it stood on the cluster node. */
-  | { kind: "request"; id: number; command: LocalCommand; body: unknown; user: string; pid: number }
-  | { kind: "request-gone"; id: number }
-  | { kind: "watch"; id: number; what: WatchCall; user: string; pid: number }
-  | { kind: "watch-gone"; id: number }
-  /** It is to be shut down: the cluster should move its resources away. */
-  | { kind: "stopping" };
+const request = z.object({
+  callId: z.number(),
+  resource: text,
+  agent: z.object({ class: text, provider: text.nullable(), type: text }),
+  action: text,
+  intervalMs: amount,
+  timeoutMs: amount,
+  startDelayMs: amount,
+  parameters: z.record(text, text),
+  userData: text,
+} satisfies Fields<OperationRequest>);
 
-/** Null when it is nothing that we know. */
-export function readRemoteMessage<T extends ToRemote | FromRemote>(payload: string): T | null {
-  try {
-    const value: unknown = JSON.parse(payload);
-    const known = typeof value === "object" && value !== null && "kind" in value;
-    return known ? (value as T) : null;
-  } catch {
-    return null;
-  }
+const parameter = z.object({
+  name: text,
+  required: z.boolean(),
+  unique: z.boolean(),
+  reloadable: z.boolean(),
+  private: z.boolean(),
+  default: text.nullable(),
+} satisfies Fields<AgentParameter>);
+
+const action = z.object({
+  name: text,
+  timeoutMs: z.number().nullable(),
+  intervalMs: z.number().nullable(),
+  role: text.nullable(),
+  onTarget: z.boolean(),
+  automatic: z.boolean(),
+} satisfies Fields<AgentAction>);
+
+const metadata = z.object({
+  version: text,
+  parameters: z.array(parameter),
+  actions: z.array(action),
+  reloads: z.boolean(),
+} satisfies Fields<AgentMetadata>);
+
+const result = z.object({
+  request,
+  status: z.enum(OpStatus),
+  rc: z.number(),
+  exitReason: text,
+  output: text,
+  queueTimeMs: amount,
+  execTimeMs: amount,
+  lastRunMs: amount,
+  lastRcChangeMs: amount,
+  metadata: metadata.nullable(),
+} satisfies Fields<OperationResult>);
+
+/** Those events of an executor that the cluster orders. */
+const order = z.discriminatedUnion("type", [
+  z.object({ type: z.literal("execute"), request }),
+  z.object({ type: z.literal("cancel"), resource: text, action: text, intervalMs: amount }),
+  z.object({ type: z.literal("forget"), resource: text }),
+]);
+export type ExecutorOrder = z.output<typeof order>;
+
+/** Handed to a tool unread. */
+function forTool<T>() {
+  return z.looseObject({}).transform((value) => value as T);
 }
+
+/** `key`: whoever has the cluster's key. `driver`: of those, the one that said hello last. */
+export const TO_REMOTE = [
+  message("hello", "key", "A cluster node drives this node from now on", {
+    remote: text,
+    from: text,
+    /** The cluster knows nothing of what runs there, so all operations end. */
+    fresh: z.boolean(),
+  }),
+  message("order", "driver", "Operations for the executor", { events: z.array(order) }),
+  message("ping", "driver", "Asks for a sign of life", { number: z.number() }),
+  message("answer", "driver", "The answer to a tool", { id, answer: forTool<LocalAnswer>() }),
+  message("watch-line", "driver", "News for a watching tool", { id, line: forTool<WatchLine>() }),
+  message("bye", "driver", "The connection ends in order; nothing is left running", {}),
+];
+
+const tool = { id, ...caller.shape, pid: z.number() };
+/** Name and body pass the door of local requests next. */
+const command = text
+  .max(Limits.nameCharacters)
+  .refine((name): boolean => name !== "watch")
+  .transform((name) => name as LocalCommand);
+
+/** `key`: the daemon that this node connected to, with the key. `tool`: then as a local request. */
+export const FROM_REMOTE = [
+  message("welcome", "key", "The answer to hello", {}),
+  message("result", "key", "An operation on that node ended", { result }),
+  message("queued", "key", "Operations that still wait for their turn", {
+    transitionKeys: z.array(text),
+  }),
+  message("pong", "key", "A sign of life", { number: z.number() }),
+  message("request", "tool", "A tool there asks", { ...tool, command, body: z.unknown() }),
+  message("request-gone", "key", "The tool that asked went away", { id }),
+  message("watch", "tool", "A tool there watches", { ...tool, what: z.unknown() }),
+  message("watch-gone", "key", "The tool that watched went away", { id }),
+  message("stopping", "key", "That node is to be emptied and shut down", {}),
+];
+
+export type ToRemote = MessageOf<typeof TO_REMOTE>;
+export type FromRemote = MessageOf<typeof FROM_REMOTE>;
+
+export const readToRemote = reader(TO_REMOTE);
+export const readFromRemote = reader(FROM_REMOTE);

@@ -8,22 +8,16 @@ import {
   type RunOutcome,
 } from "../../executor/mod.ts";
 import type { LogLevel } from "../../ports/mod.ts";
-import type { LocalAnswer, LocalCommand, WatchCall } from "../tools/local.ts";
+import { Complaints } from "../complaints.ts";
+import { NOT_CONNECTED } from "../tools/asked.ts";
+import type { LocalCommand } from "../tools/local.ts";
 import type { NodeEffect, Peer } from "../types.ts";
-import { type FromRemote, readRemoteMessage, type ToRemote } from "./messages.ts";
+import { type FromRemote, readToRemote, type ToRemote } from "./messages.ts";
 
 /** Results kept while no cluster node is connected. */
 const MOST_RESULTS = 1_000;
 /** How long a stop waits for the cluster to move the resources away. */
 const STOP_MS = 20 * 60_000;
-const NOT_CONNECTED: LocalAnswer = {
-  ok: false,
-  error: {
-    code: ExitCode.DISCONNECT,
-    message: "Transport endpoint is not connected",
-    legacy: -107,
-  },
-};
 
 export type RemotedEvent =
   /** A cluster node greeted with the right key. */
@@ -35,7 +29,7 @@ export type RemotedEvent =
   | { type: "timer"; id: string }
   | { type: "request"; id: number; command: LocalCommand; body: unknown; peer: Peer }
   | { type: "request-gone"; id: number }
-  | { type: "watch"; id: number; what: WatchCall; peer: Peer }
+  | { type: "watch"; id: number; what: unknown; peer: Peer }
   | { type: "watch-gone"; id: number }
   | { type: "stop" };
 
@@ -70,6 +64,7 @@ export class Remoted {
   /** Tools that wait for an answer, and those that watch. */
   readonly #requests = new Set<number>();
   readonly #watches = new Set<number>();
+  readonly #drops = new Complaints((line) => this.#log("warning", line));
   #stopping = false;
   #out: RemotedEffect[] = [];
   #now: Instant = { monotonicMs: 0, wallMs: 0 };
@@ -130,8 +125,18 @@ export class Remoted {
   }
 
   #message(peer: number, payload: string): void {
-    const message = readRemoteMessage<ToRemote>(payload);
-    if (message === null) return;
+    const drop = (why: unknown): void =>
+      this.#drops.tell(`Dropped a message of the cluster: ${why}`, this.#now.monotonicMs);
+    const read = readToRemote(payload);
+    if (!read.ok) return drop(read.error);
+    try {
+      this.#obey(peer, read.value);
+    } catch (error) {
+      drop(error);
+    }
+  }
+
+  #obey(peer: number, message: ToRemote): void {
     if (message.kind === "hello") {
       this.#greet(peer, message);
       return;

@@ -1,4 +1,6 @@
-import type { LocalAnswer, LocalCommand, WatchCall, WatchLine } from "../tools/local.ts";
+import { Limits } from "../../base/mod.ts";
+import { tooMany } from "../tools/asked.ts";
+import type { LocalAnswer, LocalCommand, WatchLine } from "../tools/local.ts";
 import type { Peer } from "../types.ts";
 import type { RemoteLink } from "./link.ts";
 import type { FromRemote, ToRemote } from "./messages.ts";
@@ -9,7 +11,7 @@ const FIRST_ID = 2 ** 40;
 export interface RemoteToolsOptions {
   request(id: number, command: LocalCommand, body: unknown, peer: Peer): void;
   requestGone(id: number): void;
-  watch(id: number, what: WatchCall, peer: Peer): void;
+  watch(id: number, what: unknown, peer: Peer): void;
   watchGone(id: number): void;
 }
 
@@ -30,17 +32,10 @@ export class RemoteTools {
 
   message(link: RemoteLink, message: FromTool): void {
     switch (message.kind) {
-      case "request": {
-        const { command, body, user, pid } = message;
-        const id = this.#ask(link, message.id);
-        this.#options.request(id, command, body, { user, pid, remote: link.name });
+      case "request":
+      case "watch":
+        this.#ask(link, message);
         return;
-      }
-      case "watch": {
-        const { what, user, pid } = message;
-        this.#options.watch(this.#ask(link, message.id), what, { user, pid, remote: link.name });
-        return;
-      }
       case "request-gone":
         this.#options.requestGone(this.#forget(link, message.id));
         return;
@@ -50,11 +45,18 @@ export class RemoteTools {
     }
   }
 
-  #ask(link: RemoteLink, id: number): number {
+  #ask(link: RemoteLink, message: Extract<FromTool, { user: string }>): void {
+    const { id, user, groups, pid } = message;
+    const open = [...this.#asked.values()].filter((asked) => asked.link === link);
+    if (open.length >= Limits.remoteRequests) {
+      return this.#tell(link, { kind: "answer", id, answer: tooMany("requests") });
+    }
     this.#counter += 1;
     const ours = FIRST_ID + this.#counter;
     this.#asked.set(ours, { link, id });
-    return ours;
+    const peer = { user, ...(groups && { groups }), pid, remote: link.name };
+    if (message.kind === "watch") this.#options.watch(ours, message.what, peer);
+    else this.#options.request(ours, message.command, message.body, peer);
   }
 
   #forget(link: RemoteLink, id: number): number {

@@ -1,4 +1,5 @@
 import {
+  type AttributePlace,
   type AttributeRequest,
   Attributes,
   type AttributesEffect,
@@ -36,6 +37,19 @@ export class AttributesRoom {
   /** Values held; null means any name or all nodes. */
   query(by: { name: string | null; node: string | null }): AttributeValue[] {
     return this.#attributes.query(by);
+  }
+
+  meant(request: Partial<AttributeRequest>): { name: string; node: string }[] {
+    return this.#attributes.table.meant({ ...PLAIN_UPDATE, ...request });
+  }
+
+  hasRoomFor(request: AttributeRequest): boolean {
+    return this.#attributes.table.hasRoomFor(request);
+  }
+
+  /** An attribute keeps the set that it was made with. */
+  placeOf(name: string): AttributePlace | undefined {
+    return this.#attributes.table.attributes.get(name);
   }
 
   /** What is left out is as in an update of this node by the cluster itself. */

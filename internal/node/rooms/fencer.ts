@@ -7,6 +7,7 @@ import {
   type FencerEvent,
 } from "../../fencer/mod.ts";
 import type { Parts } from "../parts.ts";
+import { deviceAnswer, fenceAnswer } from "../tools/fencing.ts";
 
 /** The fencer within a node: what it asks for, and who has to hear that a node was fenced. */
 export class FencerRoom {
@@ -45,7 +46,7 @@ export class FencerRoom {
   }
 
   translate(effect: FencerEffect): void {
-    const { effects, leaving, requests, watchdog } = this.#parts;
+    const { effects, leaving, waiting, watchdog } = this.#parts;
     switch (effect.type) {
       case "run":
         return effects.emit({ ...effect, type: "run-fence", run: `f/${effect.run}` });
@@ -63,19 +64,20 @@ export class FencerRoom {
         effects.log("error", effect.reason);
         return leaving.exit(ExitCode.FATAL);
       case "device-done":
-        if (effect.run.startsWith("wait:")) return requests.deviceDone(effect);
+        if (effect.run.startsWith("wait:"))
+          return waiting.arrived(effect.run, deviceAnswer(effect));
         return effects.toExecutor({ type: "run-done", run: effect.run, outcome: effect.outcome });
       case "list-done":
-        return requests.listDone(effect);
+        return waiting.arrived(effect.requestId, deviceAnswer(effect));
       default:
         return effects.common("f", effect);
     }
   }
 
   #reply(result: FenceResult): void {
-    const { effects, requests } = this.#parts;
+    const { effects, waiting } = this.#parts;
     const { requestId, exitStatus, reason } = result;
-    if (!requestId.startsWith("controller:")) requests.fenceReply(result);
+    if (!requestId.startsWith("controller:")) waiting.arrived(requestId, fenceAnswer(result));
     else effects.toController({ type: "fence-reply", requestId, ok: exitStatus === 0, reason });
   }
 

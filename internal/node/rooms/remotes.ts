@@ -18,7 +18,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     setAttribute: (node, name, value) => attributes.request({ name, value, ...of(node) }),
     request: (id, command, body, peer) => requests.handle(id, command, body, peer),
     requestGone: (id) => requests.gone(id),
-    watch: (id, what) => watchers.add(id, what),
+    watch: (id, what, peer) => watchers.add(id, what, peer),
     watchGone: (id) => watchers.remove(id),
   });
 }

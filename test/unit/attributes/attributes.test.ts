@@ -1,5 +1,6 @@
 import { describe, expect, test } from "bun:test";
 import {
+  type AttributeMessage,
   type AttributeRequest,
   Attributes,
   type AttributesEffect,
@@ -13,7 +14,7 @@ const IDS: Record<string, string> = { n1: "1", n2: "2", n3: "3" };
 class Ring {
   managers = new Map<string, Attributes>();
   members: string[] = [];
-  queue: { from: string; message: { kind: string } }[] = [];
+  queue: { from: string; message: AttributeMessage }[] = [];
   writes: (Extract<AttributesEffect, { type: "write" }> & { by: string })[] = [];
   timers: { node: string; id: string; delayMs: number }[] = [];
 
@@ -228,7 +229,7 @@ describe("membership", () => {
     ring.members = ["n1", "n2", "n3"];
     const members = ring.members.map((name) => ({ name, id: IDS[name]! }));
     change.request = { ...base, name: "y", value: "2", nodes: ["n1"] };
-    ring.queue.push({ from: "n2", message: change });
+    ring.queue.push({ from: "n2", message: change as AttributeMessage });
     for (const name of ring.members) ring.send(name, { type: "members", members, crashed: [] });
     ring.deliver();
     for (const name of ring.members) expect(ring.values(name)).toEqual(["x@n1=1", "y@n1=2"]);

@@ -1,0 +1,22 @@
+/** Costly XPath in a thread of its own: monitors and the watchdog must not wait for a tool's query. */
+import { runSearch, type Search } from "../../internal/node/tools/search.ts";
+import { Element, parseXml } from "../../internal/xml/mod.ts";
+
+export interface SearchJob {
+  /** Null: that of the job before. */
+  cib: string | null;
+  search: Search;
+}
+
+declare const self: Worker;
+
+let held = new Element("cib");
+
+self.onmessage = ({ data: { cib, search } }: MessageEvent<SearchJob>) => {
+  if (cib !== null) {
+    const parsed = parseXml(cib);
+    if (!parsed.ok) throw new Error(parsed.error.message);
+    held = parsed.value;
+  }
+  postMessage(runSearch(held, search));
+};

@@ -1,0 +1,85 @@
+/** Requests about transient node attributes. */
+import type { AttributeRequest } from "../../attributes/mod.ts";
+import { ExitCode, Limits } from "../../base/mod.ts";
+import { CibFailures } from "../../cib/mod.ts";
+import type { Parts } from "../parts.ts";
+import type { Peer } from "../types.ts";
+import { DONE, failed, type Handler } from "./asked.ts";
+import { clusterInfo } from "./info.ts";
+import type { AttributeUpdateCall } from "./local.ts";
+import { attributeAccess } from "./rights.ts";
+import { viewFor } from "./views.ts";
+
+const TASKS = {
+  update: "update",
+  both: "update-both",
+  delay: "update-delay",
+  refresh: "refresh",
+} as const;
+
+const FULL = failed({
+  code: ExitCode.CANTCREAT,
+  message: `Node attributes would hold more than ${Limits.attributeTableCharacters} characters: delete some`,
+  legacy: -28,
+});
+
+export const attributeUpdate: Handler<"attributeUpdate"> = (parts, call, asked) => {
+  const { attributes, membership, options, waiting } = parts;
+  const request = attributeRequest(parts, call, asked.peer);
+  if (!attributes.hasRoomFor(request)) return asked.answer(FULL);
+  const { wait = "none" } = call;
+  if (wait === "none") {
+    attributes.request(request);
+    return asked.answer(DONE);
+  }
+  const from = wait === "local" ? [options.nodeName] : membership.nodes().map(({ name }) => name);
+  waiting.add(asked, { from }, (token) =>
+    attributes.request({ ...request, wait: { token, for: wait } }),
+  );
+};
+
+/** What names no node means the one where the tool is. */
+function attributeRequest(parts: Parts, call: AttributeUpdateCall, peer: Peer): AttributeRequest {
+  const node = call.node ?? peer.remote;
+  const remote =
+    node !== undefined &&
+    (node === peer.remote || clusterInfo(parts).remotes.some(({ name }) => name === node));
+  return {
+    task: TASKS[call.kind ?? "update"],
+    name: call.name,
+    pattern: call.regex === true,
+    value: call.value ?? null,
+    nodes: [node ?? parts.options.nodeName],
+    dampenMs: call.dampenMs ?? null,
+    private: call.private === true,
+    set: call.setId ?? null,
+    setType: call.setType === "utilization" ? "utilization" : "instance_attributes",
+    user: peer.user,
+    remote: remote || call.isRemote === true,
+  };
+}
+
+export const attributeQuery: Handler<"attributeQuery"> = (parts, call, { peer, answer }) => {
+  const { attributes, cib, options } = parts;
+  const { name } = call;
+  const view = viewFor(cib, peer);
+  const of = call.allNodes === true ? null : (call.node ?? peer.remote ?? options.nodeName);
+  const values = attributes
+    .query({ name, node: of })
+    .filter(({ node }) => view === null || attributeAccess(cib, view, node, name) !== "deny")
+    .map(({ node, value }) => ({ node, value }));
+  answer(
+    values.length === 0 ? failed(CibFailures.noObject) : { ok: true, value: { name, values } },
+  );
+};
+
+export const attributeClearFailures: Handler<"attributeClearFailures"> = (parts, call, asked) => {
+  const { node, resource = null, operation = null, intervalMs = null } = call;
+  const { user } = asked.peer;
+  const nodes = node === undefined ? [] : [node];
+  const request = { task: "clear-failure" as const, nodes, user, resource, operation, intervalMs };
+  // The right was judged by the failures that are there: none must not cover one that is on its way.
+  const restricted = viewFor(parts.cib, asked.peer) !== null;
+  if (!restricted || parts.attributes.meant(request).length > 0) parts.attributes.request(request);
+  asked.answer(DONE);
+};

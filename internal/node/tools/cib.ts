@@ -1,0 +1,102 @@
+/** Queries and changes of the CIB. */
+import { ExitCode, Limits } from "../../base/mod.ts";
+import { applyCibRequest, CibFailures, formatVersion, upgradeCib } from "../../cib/mod.ts";
+import { type Element, parseXml, printXml } from "../../xml/mod.ts";
+import { cibRules } from "../group/cib-rules.ts";
+import { fromWire, type WireRequest } from "../group/messages.ts";
+import type { Parts } from "../parts.ts";
+import { type Asked, failed, type Handler } from "./asked.ts";
+import type { CibCall, LocalAnswer, LocalFailure } from "./local.ts";
+import { isPlain, runSearch, type Search } from "./search.ts";
+import { seenBy, viewFor } from "./views.ts";
+
+export const cib: Handler<"cib"> = (parts, call, asked) => {
+  const { input, ...search } = call;
+  const restricted = viewFor(parts.cib, asked.peer) !== null;
+  const bad = input === undefined ? null : badInput(input, restricted);
+  if (bad !== null) return asked.answer(failed(bad));
+  if (call.operation === "query") return query(parts, search, asked);
+  if (call.operation === "upgrade" && isLatest(parts.cib)) {
+    return asked.answer(failed(CibFailures.schemaUnchanged));
+  }
+  if (restricted || isCostly(call)) prepare(parts, call, asked);
+  else change(parts, signed(call, asked), asked);
+};
+
+function isCostly({ xpath }: Search): boolean {
+  return xpath !== undefined && !isPlain(xpath);
+}
+
+function badInput(input: string, restricted: boolean): LocalFailure | null {
+  const refuse = (message: string) => ({ code: ExitCode.DATAERR, message, legacy: -22 });
+  const most = Limits.restrictedInputCharacters;
+  if (restricted && input.length > most) {
+    return refuse(`A change under ACLs may hold ${most} characters: send a section or a patch`);
+  }
+  const parsed = parseXml(input);
+  return parsed.ok ? null : refuse(`${parsed.error.message} (line ${parsed.error.line})`);
+}
+
+function query(parts: Parts, search: Search, asked: Asked<"cib">): void {
+  const done = (output: string | null): void => asked.answer(reply(parts, output, false));
+  if (isCostly(search)) return parts.searches.add({ asked, search, done });
+  const seen = seenBy(parts.cib, asked.peer);
+  if (seen === null) return asked.answer(failed(CibFailures.accessDenied));
+  const found = runSearch(seen, search);
+  if (found.ok) done(found.value.output);
+  else asked.answer(failed(found.error));
+}
+
+/**
+ * Keeps from the other nodes what they need not do: a costly XPath, and a change that is refused.
+ * An empty change goes first, so that this node has applied all that was ordered before.
+ */
+function prepare(parts: Parts, call: CibCall, asked: Asked<"cib">): void {
+  const { input: _, ...search } = call;
+  const request = signed(call, asked);
+  let gone = false;
+  asked.onGone = () => {
+    gone = true;
+  };
+  parts.changes.ofClient([], asked.peer, (result) => {
+    if ("failure" in result) return asked.answer(failed(result.failure));
+    if (gone) return;
+    if (!isCostly(call))
+      return parts.requests.guarded(asked, () => tryFirst(parts, request, asked));
+    parts.searches.add({
+      asked,
+      search,
+      done: (_output, matches) => tryFirst(parts, { ...request, matches }, asked),
+    });
+  });
+}
+
+function tryFirst(parts: Parts, request: WireRequest, asked: Asked<"cib">): void {
+  const { validate: _, ...rights } = cibRules;
+  const tried = applyCibRequest(parts.cib, fromWire(request)!, { ...rights, dryRun: true });
+  if (!tried.ok) asked.answer(failed(tried.error));
+  else if (tried.value.changed) change(parts, request, asked);
+  else asked.answer(reply(parts, null, false));
+}
+
+function signed(call: CibCall, { peer: { user, groups } }: Asked): WireRequest {
+  return { ...call, user, ...(groups && { groups }) };
+}
+
+function change(parts: Parts, request: WireRequest, { peer, answer }: Asked<"cib">): void {
+  parts.changes.ofClient([request], peer, (result) => {
+    if ("failure" in result) return answer(failed(result.failure));
+    const { output, changed } = result;
+    answer(reply(parts, output && printXml(output, { pretty: true }), changed));
+  });
+}
+
+function reply({ group }: Parts, output: string | null, changed: boolean): LocalAnswer<"cib"> {
+  return { ok: true, value: { output, changed, version: formatVersion(group.replica.version) } };
+}
+
+/** There is no newer schema for this CIB. */
+function isLatest(held: Element): boolean {
+  const upgraded = upgradeCib(held);
+  return upgraded.ok && upgraded.value.get("validate-with") === held.get("validate-with");
+}

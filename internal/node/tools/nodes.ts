@@ -1,0 +1,50 @@
+/** Requests about nodes and their controllers. */
+import { ExitCode } from "../../base/mod.ts";
+import type { WireRequest } from "../group/messages.ts";
+import { DONE, failed, type Handler } from "./asked.ts";
+import { clusterInfo } from "./info.ts";
+import { PEER_TIMEOUT_MS } from "./waiting.ts";
+
+/** For a tool on a remote node, "this node" is that one. */
+export const info: Handler<"info"> = (parts, _call, { peer: { remote }, answer }) => {
+  const there = remote === undefined ? {} : { nodeName: remote, uuid: remote, nodeId: 0 };
+  answer({ ok: true, value: { ...clusterInfo(parts), ...there } });
+};
+
+export const waitIdle: Handler<"waitIdle"> = ({ effects, waiting }, call, asked) => {
+  const wait = { timeoutMs: call.timeoutMs || PEER_TIMEOUT_MS, idle: true };
+  waiting.add(asked, wait, (token) => effects.send({ kind: "wait-idle", token }));
+};
+
+export const controllerStatus: Handler<"controllerStatus"> = (parts, { node }, asked) => {
+  const { effects, options, waiting } = parts;
+  if (node === options.nodeName && clusterInfo(parts).state === "starting") {
+    return asked.answer({ ok: true, value: { node, state: "S_PENDING", isDc: false } });
+  }
+  waiting.add(asked, {}, (token) => effects.send({ kind: "ask-status", to: node ?? null, token }));
+};
+
+export const removeNode: Handler<"removeNode"> = (parts, { node }, { peer, answer }) => {
+  const { attributes, changes, membership } = parts;
+  if (membership.nodes().some(({ name }) => name === node)) {
+    const message = `Node ${node} is a member of the cluster`;
+    return answer(failed({ code: ExitCode.UNSAFE, message, legacy: -1 }));
+  }
+  attributes.request({ task: "peer-remove", nodes: [node], user: peer.user });
+  const requests: WireRequest[] = [
+    { operation: "delete", xpath: `/cib/configuration/nodes/node[@uname='${node}']` },
+    { operation: "delete", xpath: `/cib/status/node_state[@uname='${node}']` },
+  ];
+  changes.ofClient(requests, peer, (result) =>
+    answer("failure" in result ? failed(result.failure) : DONE),
+  );
+};
+
+export const shutdown: Handler<"shutdown"> = ({ leaving }, _call, { peer, answer }) => {
+  if (peer.remote !== undefined) {
+    const message = "not possible from a remote node";
+    return answer(failed({ code: ExitCode.USAGE, message, legacy: -22 }));
+  }
+  leaving.stop();
+  answer(DONE);
+};

@@ -1,0 +1,44 @@
+/** Requests that the executor of some node carries out. */
+import { ExitCode } from "../../base/mod.ts";
+import { propertyChange } from "../../controller/mod.ts";
+import { type LocalOrder, toWire } from "../group/messages.ts";
+import type { Parts } from "../parts.ts";
+import type { Peer } from "../types.ts";
+import { type Asked, failed, type Handler } from "./asked.ts";
+
+export const historyDelete: Handler<"historyDelete"> = (parts, call, asked) => {
+  const { node, resource, router } = call;
+  const order = { order: "history-delete", resource, node } as const;
+  send(parts, asked, router ?? node, order, () => noteRefresh(parts, asked.peer));
+};
+
+export const resourceFail: Handler<"resourceFail"> = (parts, { router, ...call }, asked) => {
+  send(parts, asked, router ?? call.node, { order: "fail", provider: null, ...call });
+};
+
+export const reprobe: Handler<"reprobe"> = (parts, { node }, asked) => {
+  send(parts, asked, node ?? null, { order: "reprobe" });
+};
+
+/** To one node, or with null to all. */
+function send(
+  { effects, membership, waiting }: Parts,
+  asked: Asked,
+  to: string | null,
+  order: LocalOrder,
+  succeeded = (): void => {},
+): void {
+  const running = membership.nodes().map(({ name }) => name);
+  if (to !== null && !running.includes(to)) {
+    const message = `Node ${to} is not a member of the cluster`;
+    return asked.answer(failed({ code: ExitCode.NOHOST, message, legacy: -113 }));
+  }
+  const wait = to === null ? { succeeded, from: running } : { succeeded };
+  waiting.add(asked, wait, (token) => effects.send({ kind: "local", to, token, order }));
+}
+
+/** A history was deleted by hand: as with the original, a property says when that was last done. */
+function noteRefresh({ changes, cib, nowMs }: Parts, peer: Peer): void {
+  const change = propertyChange(cib, { "last-lrm-refresh": String(Math.floor(nowMs / 1000)) });
+  if (change !== null) changes.ofClient([toWire(change)], peer, () => {});
+}

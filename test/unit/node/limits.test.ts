@@ -1,0 +1,72 @@
+/** The limits of a node's doors: each is reached, and then passed by far. */
+import { expect, test } from "bun:test";
+import { Limits } from "../../../internal/base/mod.ts";
+import { newLink } from "../../../internal/node/remote/link.ts";
+import { RemoteTools } from "../../../internal/node/remote/tools.ts";
+import { GuardedCluster } from "../../harness/guarded-cluster.ts";
+
+const long = (length: number): string => "x".repeat(length);
+
+test.each<[keyof typeof Limits, string, string, (size: number) => object]>([
+  ["nameCharacters", "root", "attributeUpdate", (n) => ({ name: long(n), value: "1" })],
+  ["attributeValueCharacters", "root", "attributeUpdate", (n) => ({ name: "a", value: long(n) })],
+  ["callerGroups", "root", "info", (n) => ({ caller: { user: "u", groups: [...long(n)] } })],
+  [
+    "restrictedInputCharacters",
+    "reader",
+    "cib",
+    (n) => ({ operation: "modify", input: "<nodes/>".padEnd(n) }),
+  ],
+])("%s", (limit, user, command, body) => {
+  const cluster = new GuardedCluster();
+  const most = Number(Limits[limit]);
+  expect(cluster.ask(user, command, body(most))).toStartWith("0 ");
+  expect(cluster.ask(user, command, body(most * 8))).toMatch(new RegExp(`^6[45] .*${most}`));
+});
+
+test.each<[keyof typeof Limits, string, object]>([
+  ["waitingSearches", "cib", { operation: "query", xpath: "//node[1]" }],
+  ["waitingRequests", "controllerStatus", { node: "nowhere" }],
+  ["backlog", "attributeUpdate", { name: "a", value: null }],
+])("%s", (limit, command, body) => {
+  const cluster = new GuardedCluster();
+  const most = Number(Limits[limit]);
+  const ids = Array.from({ length: most * 3 }, () => cluster.send("root", command, body));
+  expect(cluster.answerTo(ids[most - 1]!)?.ok).not.toBe(false);
+  expect(JSON.stringify(cluster.answerTo(ids.at(-1)!))).toContain("Too many");
+  cluster.run(40_000);
+  expect(cluster.ask("root", command, body)).not.toContain("Too many");
+});
+
+test("attributeTableCharacters", () => {
+  const cluster = new GuardedCluster();
+  const set = (name: string, value: string | null) =>
+    cluster.ask("root", "attributeUpdate", { name, value, private: true });
+  const value = long(1_000_000);
+  const fit = Math.floor(Limits.attributeTableCharacters / value.length);
+  const answers = Array.from({ length: fit * 3 }, (_, index) => set(`a${index}`, value));
+  expect(answers.lastIndexOf("0 {}")).toBe(fit - 1);
+  expect(answers.at(-1)).toContain("delete some");
+  expect([set("a0", null), set("b", value)]).toEqual(["0 {}", "0 {}"]);
+});
+
+test("complaintsPerMinute", () => {
+  const cluster = new GuardedCluster();
+  const told = () => cluster.log.filter((line) => line.includes("Refused shutdown")).length;
+  for (let i = 0; i < 1000; i++) cluster.send("reader", "shutdown", {});
+  expect(told()).toBe(Limits.complaintsPerMinute);
+  cluster.run(61_000);
+  cluster.send("reader", "shutdown", {});
+  expect(told()).toBe(Limits.complaintsPerMinute + 1);
+});
+
+test("remoteRequests", () => {
+  let [passed, refused] = [0, 0];
+  const node = { request: () => passed++, requestGone() {}, watch() {}, watchGone() {} };
+  const tools = new RemoteTools(node, () => refused++);
+  const link = newLink("r1", { host: "r1", port: 3121 }, true);
+  for (let id = 0; id < Limits.remoteRequests * 4; id++) {
+    tools.message(link, { kind: "request", id, command: "info", body: {}, user: "root", pid: 1 });
+  }
+  expect([passed, refused]).toEqual([Limits.remoteRequests, Limits.remoteRequests * 3]);
+});

@@ -1,0 +1,113 @@
+import { describe, expect, test } from "bun:test";
+import { SECRET } from "../../harness/guarded-cib.ts";
+import { GuardedCluster } from "../../harness/guarded-cluster.ts";
+
+const DENIED = "4 Permission denied";
+const QUERY = { operation: "query" };
+const set = (name: string, more = {}) => ({ kind: "update", name, value: "1", ...more });
+const WEB = { node: "node1", resource: "web" };
+const FAIL = { ...WEB, class: "ocf", provider: "pacemaker", type: "Dummy" };
+const modify = (input: string) => ({ operation: "modify", input });
+const STOP = modify(
+  '<primitive id="web"><meta_attributes id="m"><nvpair id="role" name="target-role" value="Stopped"/></meta_attributes></primitive>',
+);
+const MEMBER = { user: "member", groups: ["ops"], pid: 1 };
+
+describe("one who may only read", () => {
+  test.each<[string, object]>([
+    ["shutdown", {}],
+    ["resourceFail", FAIL],
+    ["historyDelete", WEB],
+    ["reprobe", {}],
+    ["attributeUpdate", set("terminate")],
+    ["attributeUpdate", set("master-web", { private: true })],
+    ["attributeUpdate", set(".*", { regex: true })],
+    ["attributeUpdate", set("fail-count-web#monitor_1", { kind: "both", dampenMs: 1e9 })],
+    ["attributeClearFailures", {}],
+    ["removeNode", { node: "node9" }],
+    ["fence", { node: "node2", action: "off" }],
+    ["fenceConfirm", { node: "node2" }],
+    ["fenceHistoryCleanup", {}],
+  ])("is refused %s %j, also by way of root", (command, body) => {
+    const cluster = new GuardedCluster();
+    cluster.ask("root", "attributeUpdate", set("fail-count-web#monitor_1"));
+    const before = cluster.copies();
+    expect(cluster.ask("reader", command, body)).toBe(DENIED);
+    expect(cluster.ask("root", command, { ...body, caller: { user: "reader" } })).toBe(DENIED);
+    expect(cluster.copies()).toEqual(before);
+  });
+
+  test("cannot claim another's name or groups", () => {
+    const claims = { caller: { user: "root" }, user: "root", groups: ["ops"] };
+    expect(new GuardedCluster().ask("reader", "cib", { ...STOP, ...claims })).toBe(DENIED);
+  });
+
+  test("watches what a query would show", () => {
+    const cluster = new GuardedCluster();
+    const ids = ["reader", "stranger", "root"].map((user) =>
+      cluster.send(user, "watch", { cib: true }),
+    );
+    cluster.ask("root", "cib", modify(`<nvpair id="pw" value="${SECRET}2"/>`));
+    cluster.ask("root", "cib", STOP);
+    const [reader, stranger, root] = ids.map((id) =>
+      JSON.stringify(
+        cluster.effects.filter((each) => each.type === "watch-line" && each.id === id),
+      ),
+    );
+    expect(root).toContain(`${SECRET}2`);
+    expect(reader).toContain("Stopped");
+    expect(reader).not.toContain(SECRET);
+    expect(stranger).not.toContain("web");
+  });
+
+  test("finds no hidden value by XPath or among the attributes", () => {
+    const cluster = new GuardedCluster();
+    for (const operation of ["query", "delete"]) {
+      const guess = (text: string) =>
+        cluster.ask("reader", "cib", {
+          operation,
+          xpath: `//nvpair[starts-with(@value,'${text}')]`,
+        });
+      expect(guess("S3")).toBe(guess("S4"));
+    }
+    cluster.ask("root", "attributeUpdate", set("passwd"));
+    expect(cluster.ask("reader", "attributeQuery", { name: "passwd" })).toStartWith("105 ");
+    expect(cluster.ask("reader", "attributeQuery", { name: "#feature-set" })).toStartWith("0 ");
+  });
+});
+
+test("the rights of a group hold on all nodes", () => {
+  const cluster = new GuardedCluster();
+  expect(cluster.ask("member", "cib", QUERY)).toBe(DENIED);
+  expect(cluster.ask("root", "cib", { ...QUERY, caller: MEMBER })).toContain("shop");
+  expect(cluster.ask(MEMBER, "cib", STOP)).toStartWith("0 ");
+  expect(cluster.ask(MEMBER, "attributeUpdate", set("site"))).toBe("0 {}");
+  for (const copy of cluster.copies()) expect(copy).toMatch(/"Stopped".*name="site"/s);
+  cluster.ask(MEMBER, "cib", { operation: "delete", xpath: "(//resources//nvpair)[1]" });
+  for (const copy of cluster.copies())
+    expect([copy.includes(SECRET), copy.includes('id="role"')]).toEqual([true, false]);
+});
+
+test("without ACLs a member may do all but stop the node and fail resources", () => {
+  const cluster = new GuardedCluster();
+  cluster.ask("root", "cib", modify('<nvpair id="acl" value="false"/>'));
+  expect(cluster.ask("member", "historyDelete", WEB)).toBe("0 {}");
+  expect(cluster.ask("member", "attributeUpdate", set("any"))).toBe("0 {}");
+  expect(cluster.ask("member", "resourceFail", FAIL)).toBe(DENIED);
+  expect(cluster.ask("member", "shutdown", {})).toBe(DENIED);
+});
+
+test("costly XPath is left to the host, of a change too, and the engine answers meanwhile", () => {
+  const cluster = new GuardedCluster();
+  const searches = () => cluster.effects.filter(({ type }) => type === "search").length;
+  const slow = cluster.send("reader", "cib", { ...QUERY, xpath: "//*[//*[//*]]" });
+  const quick = cluster.send("root", "cib", { ...QUERY, xpath: "//primitive[@id='web']" });
+  expect([cluster.answerTo(slow), cluster.answerTo(quick)?.ok, searches()]).toEqual([
+    undefined,
+    true,
+    1,
+  ]);
+  cluster.ask("root", "cib", { operation: "delete_all", xpath: "//acl_target[count(role)>0]" });
+  expect([cluster.answerTo(slow)?.ok, searches()]).toEqual([true, 2]);
+  for (const copy of cluster.copies()) expect(copy).not.toContain("acl_target");
+});
