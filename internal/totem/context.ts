@@ -76,6 +76,9 @@ export class Context {
   newMembers: NodeSet = [];
   transitional: NodeSet = [];
   failedToReceive = false;
+  /** Who took part in this gather, and who is not merged with for now (see merge-pause.ts). */
+  readonly joinsHeard = new Set<number>();
+  readonly mergePauses = new Map<number, { until: number; joins: boolean }>();
 
   /** When the ring that stands, or stood last, was installed. */
   installedAt = -Infinity;

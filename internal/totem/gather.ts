@@ -2,6 +2,7 @@
 import { encodeJoin, type Join, LEAVE_NODE_ID } from "../wire/mod.ts";
 import { createCommitToken, enterCommit } from "./commit.ts";
 import { armToken, type Context } from "./context.ts";
+import { mergePaused } from "./merge-pause.ts";
 import { restoreOldRing } from "./recovery.ts";
 import { isSubset, minus, sameSet, union } from "./sets.ts";
 
@@ -75,7 +76,7 @@ export function handleJoin(c: Context, join: Join): void {
 }
 
 function ignoredWhenOperational(c: Context, join: Join): boolean {
-  if (join.from === c.me) return true;
+  if (join.from === c.me || mergePaused(c, join.from, "join")) return true;
   const leaves = join.nodeId === LEAVE_NODE_ID;
   if (leaves) return !c.members.includes(join.from) || isOldLeave(c, join);
   if (join.failed.includes(c.me)) return true;
@@ -101,6 +102,8 @@ function isOvertaken(c: Context, join: Join): boolean {
 /** True when gather was (re)entered or left for commit. */
 function processJoin(c: Context, join: Join): boolean {
   const leaves = join.nodeId === LEAVE_NODE_ID;
+  if (leaves) c.joinsHeard.delete(join.from);
+  else c.joinsHeard.add(join.from);
   if (sameSet(join.procs, c.procs) && sameSet(join.failed, c.failed)) {
     if (!leaves) c.consensus = union(c.consensus, [join.from]);
     return tryCommit(c);

@@ -3,6 +3,7 @@ import { type CommitToken, Encapsulated, MCAST_HEADER_SIZE, Mcast, sameRing } fr
 import { sendCommitToken } from "./commit.ts";
 import { armRetransmit, armToken, type Context } from "./context.ts";
 import { deliverUpTo } from "./delivery.ts";
+import { noteFailedMerges } from "./merge-pause.ts";
 import { seqAdd, seqBefore, seqDistance } from "./seq.ts";
 import { minus } from "./sets.ts";
 import { SORT_QUEUE_ENTRIES, SortQueue } from "./sort-queue.ts";
@@ -73,6 +74,7 @@ export function enterOperational(c: Context): void {
   deliverUpTo(c, oldHigh, "whole");
   const left = minus(c.members, c.transitional);
   const joined = minus(c.newMembers, c.transitional);
+  noteFailedMerges(c);
   c.members = c.newMembers;
   c.out.configure({
     kind: "transitional",

@@ -22,6 +22,7 @@ import { deliverUpTo, updateAru } from "./delivery.ts";
 import { noteLosses, payloadLimit } from "./frame-size.ts";
 import { enterGather } from "./gather.ts";
 import { wakeToken } from "./hold.ts";
+import { mergePaused } from "./merge-pause.ts";
 import { noteRotation } from "./pace.ts";
 import { knownSender, plausibleToken } from "./plausible.ts";
 import { enterOperational } from "./recovery.ts";
@@ -353,7 +354,7 @@ function storeOld(c: Context, packet: Uint8Array): void {
 
 /** Somebody of another ring is near. */
 export function handleForeign(c: Context, from: number): void {
-  if (from === c.me || !knownSender(c, from)) return;
+  if (from === c.me || !knownSender(c, from) || mergePaused(c, from, "other")) return;
   if (c.state === "operational") {
     c.procs = union(c.procs, [from]);
     enterGather(c, `a foreign message from node ${from}`);
