@@ -1,7 +1,8 @@
-import { chmodSync, chownSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+import { chmodSync, chownSync, mkdirSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Socket, UnixSocketListener } from "bun";
 import { peerOf } from "../../internal/host/peer.ts";
+import { peerGroups } from "../../internal/host/peer-groups.ts";
 import { RING_MESSAGE_MAX } from "../../internal/host/ring-client.ts";
 import {
   FRAME_HEADER,
@@ -14,9 +15,10 @@ import {
 import { SocketQueue } from "../../internal/host/socket-queue.ts";
 import type { GroupChange, GroupMember } from "../../internal/totem/mod.ts";
 import { putU32 } from "../../internal/wire/mod.ts";
+import type { Admitted } from "./admitted.ts";
 import { Limits } from "./limits.ts";
 import { JOIN_REQUEST } from "./requests.ts";
-import { ADMIN_GROUP, covers, type RingRight, rightOf, rightToJoin } from "./rights.ts";
+import { covers, type RingRight, rightOf, rightToJoin } from "./rights.ts";
 
 /** What an event on a socket costs before it gets here. */
 const WAKE_UP_MS = 0.1;
@@ -56,6 +58,7 @@ export class ClientServer {
   readonly #clients = new Set<Client>();
   readonly #dirty = new Set<Client>();
   #listener: UnixSocketListener<Client> | null = null;
+  admitted: Admitted = { clusterUid: null, clientGid: null, uid: [], gid: [] };
   /** Time spent on what clients asked for. */
   busyMs = 0;
   #period = { endsAt: 0, readerMs: 0, logged: false };
@@ -64,7 +67,7 @@ export class ClientServer {
     this.#events = events;
   }
 
-  listen(path: string): void {
+  listen(path: string, admitted: Admitted): void {
     mkdirSync(dirname(path), { recursive: true });
     rmSync(path, { force: true });
     this.#listener = Bun.listen<Client>({
@@ -78,9 +81,17 @@ export class ClientServer {
         error: () => {},
       },
     });
-    chmodSync(path, 0o660);
-    const gid = adminGroupId();
-    if (process.getuid?.() === 0 && gid !== null) chownSync(path, 0, gid);
+    this.admit(admitted);
+  }
+
+  /** For connections from now on. Where others than haclient are let in, the file's mode cannot decide. */
+  admit(admitted: Admitted): void {
+    this.admitted = admitted;
+    if (this.#listener === null) return;
+    const path = this.#listener.unix;
+    chmodSync(path, admitted.uid.length + admitted.gid.length > 0 ? 0o666 : 0o660);
+    if (process.getuid?.() === 0 && admitted.clientGid !== null)
+      chownSync(path, 0, admitted.clientGid);
   }
 
   /** Bytes that the slowest client has not taken yet. */
@@ -106,7 +117,8 @@ export class ClientServer {
   #opened(socket: Socket<Client>): void {
     const fd = (socket as unknown as { fd: number }).fd;
     const peer = peerOf(fd);
-    const right = peer === null ? null : rightOf(peer);
+    const right =
+      peer === null ? null : rightOf(peer.uid, [peer.gid, ...peerGroups(fd)], this.admitted);
     socket.data = {
       pid: peer?.pid ?? 0,
       right: right ?? "read",
@@ -277,14 +289,4 @@ export function membershipFrame(change: GroupChange): Uint8Array {
     joined: change.joined.map(plain),
     left: change.left.map((m) => ({ ...plain(m), reason: LEFT_REASONS[m.reason] ?? "leave" })),
   });
-}
-
-function adminGroupId(): number | null {
-  try {
-    const file = readFileSync("/etc/group", "utf8");
-    const line = file.split("\n").find((entry) => entry.startsWith(`${ADMIN_GROUP}:`));
-    return line === undefined ? null : Number(line.split(":")[2]);
-  } catch {
-    return null;
-  }
 }

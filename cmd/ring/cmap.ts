@@ -1,6 +1,7 @@
 import { type CmapValue, confToCmap } from "../../internal/corosync-conf/mod.ts";
 import type { RingDaemon } from "./daemon.ts";
 import type { Histogram } from "./lateness.ts";
+import { tokenAdviceMs } from "./token-advice.ts";
 
 type Map_ = Map<string, CmapValue>;
 
@@ -19,6 +20,10 @@ export function icmap(daemon: RingDaemon): Map_ {
     u32(`internal_configuration.service.${id}.ver`, 0);
   });
   u32("nodelist.local_node_pos", me.position);
+  for (const kind of ["uid", "gid"] as const) {
+    for (const id of daemon.clients.admitted[kind])
+      map.set(`uidgid.config.${kind}.${id}`, { type: "u8", value: 1 });
+  }
   runtimeConfig(daemon, u32, str);
   members(daemon, map);
   const quorum = daemon.quorumStatus;
@@ -122,7 +127,10 @@ export function statsMap(daemon: RingDaemon): Map_ {
   histogram(map, "stats.muster.lateness", daemon.lateness.timerLate);
   const limit = daemon.stack.totem.silenceLimitMs;
   if (limit !== null) map.set("stats.muster.silence_limit_ms", { type: "dbl", value: limit });
-  map.set("stats.muster.token_advice_ms", { type: "u32", value: daemon.tokenAdviceMs() });
+  map.set("stats.muster.token_advice_ms", {
+    type: "u32",
+    value: tokenAdviceMs(daemon.config, daemon.lateness),
+  });
   return map;
 }
 

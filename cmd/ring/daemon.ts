@@ -6,6 +6,7 @@ import type { ListedNode } from "../../internal/ports/mod.ts";
 import { type QuorumStatus, VoteQuorum } from "../../internal/quorum/mod.ts";
 import { Groups, RingStack } from "../../internal/totem/mod.ts";
 import { encodeShutdown, MCAST_HEADER_SIZE, PacketType } from "../../internal/wire/mod.ts";
+import { type Admitted, readAdmitted } from "./admitted.ts";
 import { type Client, ClientServer, membershipFrame, messageHead } from "./clients.ts";
 import type { RingConfig } from "./config.ts";
 import { answer } from "./control.ts";
@@ -144,13 +145,14 @@ export class RingDaemon {
   /** Resolves to the exit code when the ring has stopped. */
   async start(): Promise<number> {
     const { settings, me } = this.config;
+    const admitted = await this.readAdmitted();
     this.transport = await openTransport(this.config, this.#cut, {
       packet: (packet) => this.#received(packet),
       log: (level, text) => this.log.write(level, "KNET", text),
       reachable: () => {},
       sized: () => this.#setKin(this.#kin),
     });
-    this.clients.listen(underRoot(Paths.ringSocket));
+    this.clients.listen(underRoot(Paths.ringSocket), admitted);
     this.#say("TOTEM", `Initializing transport (${settings.transport}) as node ${me.nodeId}`);
     const finished = new Promise<number>((resolve) => {
       this.#finished = resolve;
@@ -159,6 +161,10 @@ export class RingDaemon {
     if (!settings.quorum.enabled) this.#lastQuorum = this.#alwaysQuorate();
     notifySupervisor("READY=1");
     return finished;
+  }
+
+  readAdmitted(): Promise<Admitted> {
+    return readAdmitted(this.config, (text) => this.log.write("warning", "CFG", text));
   }
 
   get work(): Work {
@@ -383,15 +389,6 @@ export class RingDaemon {
 
   get links(): LinkStatus[] {
     return this.transport?.status(this.stack.totem.members).links ?? [];
-  }
-
-  /**
-   * The smallest token timeout that this machine could bear, from what it measured: the worst
-   * rotation and the worst lateness, three times over; never below what Corosync accepts.
-   */
-  tokenAdviceMs(): number {
-    const worst = this.lateness.rotation.percentile(0.999) + this.lateness.timerLate.max;
-    return Math.max(100, Math.ceil((3 * worst) / 50) * 50);
   }
 
   /** SIGHUP of the sandbox: the list of cut peers, and log files. */

@@ -60,6 +60,7 @@ export class Reconfiguration {
     const newKey = daemon.transport?.prepareKey(config) === true;
     daemon.apply(config);
     if (newKey && this.#isMe(from)) this.#send(encodeCryptoReconfig(1));
+    daemon.clients.admit(await daemon.readAdmitted());
     return ok(notices);
   }
 

@@ -1,20 +1,17 @@
 /** Who may do what on the ring's socket. */
-import { groupNames, type Peer, userName } from "../../internal/host/peer.ts";
+import type { Admitted } from "./admitted.ts";
 
-/** `read`: members of haclient. `manage`: root, hacluster, and the user that the ring runs as. */
+/** `read`: haclient, and whom `uidgid` names. `manage`: root, hacluster, and the ring's own user. */
 export type RingRight = "read" | "manage";
 
-export const ADMIN_GROUP = "haclient";
-const CLUSTER_USER = "hacluster";
 /** Whoever is in this process group speaks in the node's name. */
 const ENGINE_GROUP = "muster";
 
 /** Null: none at all. */
-export function rightOf({ uid }: Peer): RingRight | null {
-  if (uid === 0 || uid === process.getuid?.()) return "manage";
-  const user = userName(uid);
-  if (user === CLUSTER_USER) return "manage";
-  return user !== null && groupNames(user).includes(ADMIN_GROUP) ? "read" : null;
+export function rightOf(uid: number, gids: number[], admitted: Admitted): RingRight | null {
+  if (uid === 0 || uid === process.getuid?.() || uid === admitted.clusterUid) return "manage";
+  const byGroup = gids.some((gid) => gid === admitted.clientGid || admitted.gid.includes(gid));
+  return byGroup || admitted.uid.includes(uid) ? "read" : null;
 }
 
 export function rightToJoin(group: string): RingRight {

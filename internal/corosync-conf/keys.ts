@@ -59,7 +59,6 @@ const INTEGERS: Record<string, IntegerRange> = {
   "totem.interface.ttl": U8,
   "totem.interface.knet_link_priority": U8,
   "totem.interface.linknumber": U8,
-  "totem.interface.ringnumber": U8,
   "nodelist.node.nodeid": U32,
   "nodelist.node.quorum_votes": U32,
 };
@@ -143,10 +142,9 @@ export function confToCmap(root: ConfSection): Map<string, CmapValue> {
   return cmap;
 }
 
+/** Corosync 3 does not read `ringnumber`, its older name. */
 export function linkNumberOf(section: ConfSection): number {
-  const text =
-    section.options.findLast((o) => o.name === "linknumber" || o.name === "ringnumber")?.value ??
-    "0";
+  const text = section.options.findLast((o) => o.name === "linknumber")?.value ?? "0";
   return Number(text);
 }
 

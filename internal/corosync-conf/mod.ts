@@ -3,6 +3,7 @@ export * from "./keys.ts";
 export * from "./live.ts";
 export * from "./local-node.ts";
 export * from "./model.ts";
+export * from "./not-in-effect.ts";
 export * from "./parse.ts";
 export * from "./print.ts";
 export * from "./read.ts";

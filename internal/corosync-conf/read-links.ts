@@ -17,7 +17,9 @@ export function readLinks(
   for (const totem of sectionsNamed(root, "totem")) {
     for (const section of sectionsNamed(totem, "interface")) {
       const link = linkNumberOf(section);
-      if (link < MOST_LINKS) sections.set(link, section);
+      // Several sections of one link add up; the later value wins.
+      const options = [...(sections.get(link)?.options ?? []), ...section.options];
+      if (link < MOST_LINKS) sections.set(link, { ...section, options });
     }
   }
   const numbers = new Set<number>(nodes.flatMap((node) => [...node.addresses.keys()]));

@@ -80,7 +80,7 @@ function resolve(s: QuorumSettings, nodes: ConfNode[], warnings: string[]): stri
     s.twoNode = false;
   }
   const odd = expected % 2 === 1;
-  if (s.autoTieBreaker && odd && s.lastManStanding) {
+  if (s.autoTieBreaker && odd && !s.waitForAll && s.lastManStanding) {
     return `${CONFLICT}auto_tie_breaker & last_man_standing not available in odd sized cluster`;
   }
   if (s.autoTieBreaker && odd && !s.waitForAll) {

@@ -4,6 +4,8 @@ import { type ConfSection, lastValue } from "./tree.ts";
 
 /** Corosync refuses most timers below this. */
 export const SMALLEST_TIMER_MS = 30;
+/** What follows from the smallest token_retransmit. */
+const SMALLEST_HOLD_MS = 14;
 
 /** The totem timers with their derivations; `nodes` is the length of the node list. */
 export function readTimers(root: ConfSection, nodes: number): Result<TotemTimers> {
@@ -45,8 +47,8 @@ export function readTimers(root: ConfSection, nodes: number): Result<TotemTimers
 /** `given`: token_retransmit stands in the file, it was not derived. */
 function check(t: TotemTimers, given: boolean): string | null {
   const least = SMALLEST_TIMER_MS;
-  const below = (name: string, value: number) =>
-    `The ${name} parameter (${value} ms) may not be less than (${least} ms).`;
+  const below = (name: string, value: number, bound = least) =>
+    `The ${name} parameter (${value} ms) may not be less than (${bound} ms).`;
   if (t.maxNetworkDelay < least) return below("max_network_delay", t.maxNetworkDelay);
   if (t.token < least) return below("token timeout", t.token);
   if (t.tokenWarning > 100) {
@@ -57,7 +59,7 @@ function check(t: TotemTimers, given: boolean): string | null {
       ? below("token retransmit timeout", t.tokenRetransmit)
       : "Not appropriate token or token_retransmits_before_loss_const value set";
   }
-  if (t.hold < least) return below("token hold timeout", t.hold);
+  if (t.hold < SMALLEST_HOLD_MS) return below("token hold timeout", t.hold, SMALLEST_HOLD_MS);
   if (t.join < least) return below("join timeout", t.join);
   if (t.consensus < least) return below("consensus timeout", t.consensus);
   if (t.consensus < t.join) {

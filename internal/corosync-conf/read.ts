@@ -2,6 +2,7 @@ import { err, ok, type Result } from "../base/mod.ts";
 import { checkWords } from "./check-words.ts";
 import { type ConfValueError, checkIntegers, linkNumberOf } from "./keys.ts";
 import type { CorosyncConfig, CryptoCipher, CryptoHash, IpVersion, Transport } from "./model.ts";
+import { notInEffect } from "./not-in-effect.ts";
 import { readLinks } from "./read-links.ts";
 import { checkLogging, readLogging } from "./read-logging.ts";
 import { type Resolved, readNodes } from "./read-nodes.ts";
@@ -70,7 +71,7 @@ export function readConf(
     linkMode: (links.value.length > 1 ? linkMode : "passive") as CorosyncConfig["linkMode"],
     crypto: { ...crypto.value, keyFile: totem("keyfile"), key: totem("key") },
     knetMtu: Number(totem("knet_mtu") ?? "0"),
-    knetPmtudIntervalS: Number(totem("knet_pmtud_interval") ?? "30"),
+    knetPmtudIntervalS: Number(totem("knet_pmtud_interval") ?? "0") || 30,
     compressionModel: totem("knet_compression_model") ?? "none",
     compressionThreshold: Number(totem("knet_compression_threshold") ?? "0"),
     blockUnlistedIps: totem("block_unlisted_ips") !== "no",
@@ -83,7 +84,7 @@ export function readConf(
     moveToRootCgroup: move === "yes" || move === "no" ? move : "auto",
     quickDetection: ["yes", "on", "1"].includes(totem("muster_quick_detection") ?? "no"),
     stateDir: lastValue(root, "system", "state_dir") ?? "/var/lib/corosync",
-    warnings: quorum.value.warnings,
+    warnings: [...quorum.value.warnings, ...notInEffect(root)],
   });
 }
 
@@ -97,7 +98,7 @@ function readCrypto(
   totem: (name: string) => string | null,
   transport: Transport,
 ): Result<{ cipher: CryptoCipher; hash: CryptoHash }, ConfMeaningError> {
-  const secure = totem("secauth") === "on" || totem("secauth") === "yes";
+  const secure = totem("secauth") === "on";
   const cipher = totem("crypto_cipher") ?? (secure ? "aes256" : "none");
   const hash = totem("crypto_hash") ?? (secure ? "sha256" : "none");
   if (cipher !== "none" && hash === "none") {

@@ -72,7 +72,7 @@ async function unnoticed(nodes: string[], change: () => Promise<string>): Promis
 
 async function links(cluster: Cluster): Promise<string> {
   const nodes = await start(configure(cluster, 3, twoLinks), "corosync");
-  const add = `add ${nodes.map((n) => `${n}=${addressOf(n)}`).join(" ")} options linknumber=0`;
+  const add = `add ${nodes.map((n) => `${n}=${addressOf(n)}`).join(" ")} options linknumber=0 --force`;
   const shown = (node: string): string => must(node, "corosync-cfgtool -s");
   return unnoticed(nodes, async () => {
     for (const change of ["remove 0", add, "remove 1"]) {

@@ -1,5 +1,5 @@
 import { parseBoolean } from "../../base/mod.ts";
-import { lastValue } from "../../corosync-conf/mod.ts";
+import { lastValue, notInEffect } from "../../corosync-conf/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { nvsetValue } from "../cib/nvset.ts";
 import { constraintsOf, crmConfigOf, resourcesOf } from "../cib/sections.ts";
@@ -36,6 +36,7 @@ export async function fullStatus(
   const cib = await asked.cib;
   warnings.push(
     ...stonithWarnings(cib),
+    ...(conf === null ? [] : notInEffect(conf)),
     ...(await fencingDelayWarnings(context, cib)),
     ...moveWarnings(cib, context.env.nowMs),
   );

@@ -1,0 +1,92 @@
+/** Files as older guides and vendors write them. */
+import { expect, test } from "bun:test";
+import { interpret, type RingConfig } from "../../../cmd/ring/config.ts";
+import { Lateness } from "../../../cmd/ring/lateness.ts";
+import { resolveAll } from "../../../cmd/ring/resolve.ts";
+import { tokenAdviceMs } from "../../../cmd/ring/token-advice.ts";
+import { addressNames, parseConf } from "../../../internal/corosync-conf/mod.ts";
+
+const node = (id: number): string =>
+  `nodeid: ${id}\nname: n${id}\nring0_addr: 10.0.0.${id}\nring1_addr: 10.0.1.${id}`;
+
+async function read(
+  totem: string,
+  rest = "",
+  nodes = [1, 2].map(node),
+): Promise<Omit<RingConfig, "me">> {
+  const list = nodes.map((text) => `node {\n${text}\n}\n`).join("");
+  const tree = parseConf(`totem {\nversion: 2\n${totem}\n}\nnodelist {\n${list}}\n${rest}`);
+  const config = tree.ok
+    ? interpret("file", tree.value, await resolveAll(addressNames(tree.value)))
+    : tree;
+  if (!config.ok) throw new Error(config.error.message);
+  return config.value;
+}
+
+test.each([
+  ["192.168.0.1", "no", 0xc0a80001],
+  ["192.168.0.1", "yes", 0x40a80001],
+  ["localhost", "no", 0x7f000001],
+])("the node id of %s with clear_node_high_bit: %s", async (address, clear, nodeId) => {
+  const config = await read(`transport: udpu\nclear_node_high_bit: ${clear}`, "", [
+    `ring0_addr: ${address}`,
+  ]);
+  expect(config.settings.nodes[0]!.nodeId).toBe(nodeId);
+});
+
+test("an IPv6 address may be written out", async () => {
+  const config = await read("", "", ["nodeid: 1\nring0_addr: FD00:0000:0:0:0:0:0:000A"]);
+  expect(config.addresses.get(1)!.get(0)).toBe("fd00::a");
+});
+
+test("three nodes may have auto_tie_breaker and last_man_standing if they wait for all", async () => {
+  const waiting = (on: number): ReturnType<typeof read> =>
+    read(
+      "",
+      `quorum {\nprovider: corosync_votequorum\nauto_tie_breaker: 1\nlast_man_standing: 1\nwait_for_all: ${on}\n}`,
+      [1, 2, 3].map(node),
+    );
+  expect((await waiting(1)).settings.quorum).toMatchObject({
+    autoTieBreaker: true,
+    lastManStanding: true,
+  });
+  await expect(waiting(0)).rejects.toThrow("not available in odd sized cluster");
+});
+
+test("sections with a ringnumber are all for link 0", async () => {
+  const config = await read(
+    "interface {\nringnumber: 0\nmcastport: 5405\n}\ninterface {\nringnumber: 1\nmcastport: 5407\n}",
+  );
+  expect(config.settings.links.map((link) => link.port)).toEqual([5407, 5406]);
+});
+
+test("secauth encrypts only when it is on", async () => {
+  expect((await read("secauth: on")).settings).toMatchObject({
+    crypto: { cipher: "aes256" },
+    warnings: [],
+  });
+  expect((await read("secauth: yes")).settings.crypto.cipher).toBe("none");
+});
+
+test("a hold of 14 ms is the least, and a knet_pmtud_interval of 0 is the default", async () => {
+  expect((await read("hold: 14\nknet_pmtud_interval: 0")).settings.knetPmtudIntervalS).toBe(30);
+  await expect(read("hold: 13")).rejects.toThrow("may not be less than (14 ms)");
+});
+
+test.each([
+  ["quorum {\ndevice {\nmodel: net\n}\n}", "quorum.device"],
+  ["resources {\nwatchdog_device: /dev/watchdog\n}", "resources.watchdog_device"],
+  ["nozzle {\nname: n0\n}", "nozzle"],
+  ["totem {\nsecauth: yes\n}", "totem.secauth"],
+])("what is not in effect is named: %p", async (text, key) => {
+  expect((await read("", text)).settings.warnings).toEqual([
+    expect.stringContaining(`${key} is not in effect`),
+  ]);
+});
+
+test.each([4, 10])("the advised token is accepted with %d retransmits", async (retransmits) => {
+  const totem = `token_retransmits_before_loss_const: ${retransmits}`;
+  const advice = tokenAdviceMs(await read(totem), new Lateness());
+  expect((await read(`${totem}\ntoken: ${advice}`)).settings.timers.token).toBe(advice);
+  await expect(read(`${totem}\ntoken: ${advice - 50}`)).rejects.toThrow("token");
+});
