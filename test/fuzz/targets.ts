@@ -1,0 +1,12 @@
+import { frameTargets } from "./frames.ts";
+import type { Target } from "./mutator.ts";
+import { packetTargets } from "./packets.ts";
+import { pcsd } from "./pcsd.ts";
+import { textTargets } from "./texts.ts";
+
+export const targets: Record<string, Target> = {
+  ...packetTargets,
+  ...frameTargets,
+  ...textTargets,
+  pcsd,
+};
