@@ -1,3 +1,4 @@
+import { printable } from "../../base/mod.ts";
 import { Element, escapeText, Text } from "../../xml/mod.ts";
 
 const STYLES = [
@@ -62,7 +63,7 @@ function htmlText(element: Element): string {
   let inner = "";
   children.forEach((child, i) => {
     if (child instanceof Text) {
-      inner += element.name === "style" ? child.text : escapeText(child.text);
+      inner += element.name === "style" ? child.text : escapeText(printable(child.text));
     } else if (child instanceof Element) {
       inner += htmlText(child);
       const next = children[i + 1];

@@ -1,6 +1,7 @@
+import { printable } from "../../base/mod.ts";
 import { plain, type Rich, type Sink } from "./sink.ts";
 
-/** Bulleted, indented plain text as Pacemaker's tools print it. */
+/** Bulleted, indented plain text as Pacemaker's tools print it. No value can begin a line of its own. */
 export class TextSink implements Sink {
   readonly #parts: string[] = [];
   #level = 0;
@@ -23,7 +24,7 @@ export class TextSink implements Sink {
   }
 
   line(text: string): void {
-    this.#parts.push(text, "\n");
+    this.#parts.push(printable(text), "\n");
   }
 
   /** What was written since the last call. */
@@ -33,6 +34,6 @@ export class TextSink implements Sink {
 
   #indented(text: string): void {
     const lead = this.#level === 0 ? "" : `${"  ".repeat(this.#level)}* `;
-    this.#parts.push(lead, text, "\n");
+    this.#parts.push(lead, printable(text), "\n");
   }
 }
