@@ -1,51 +1,46 @@
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { Paths } from "../../internal/host/paths.ts";
 import { readInput } from "../../internal/host/scheduler-inputs.ts";
-import type { Part } from "./file.ts";
-import { lineWithoutSecrets, withoutSecrets } from "./secrets.ts";
+import type { Part, Saved } from "./file.ts";
 
-/** Newest first this many of each; an incident is about the last hours. */
-const INPUTS = 200;
-const BACKUPS = 100;
 const LOG_BYTES = 4 * 1024 * 1024;
 
-/** What the node whose files lie under `root` (empty: this machine) knows. */
-export function collectPart(root: string, node: string): Part {
+/**
+ * What the node whose files lie under `root` (empty: this machine) knows, secrets included.
+ * A document is read when its text is asked for.
+ */
+export async function collectPart(root: string, node: string): Promise<Part> {
   const at = (path: string): string => join(root, path);
   return {
     node,
-    cib: clean(() => readFileSync(at(Paths.cibFile), "utf8"), Date.now()),
-    history: newest(at(Paths.cibFolder), /^cib-\d+\.raw$/, BACKUPS),
-    inputs: newest(at(Paths.schedulerInputs), /^pe-(input|warn|error)-\d+\.(zst|bz2)$/, INPUTS),
+    cib: await Bun.file(at(Paths.cibFile))
+      .text()
+      .catch(() => null),
+    history: documents(at(Paths.cibFolder), /^cib-\d+\.raw$/),
+    inputs: documents(at(Paths.schedulerInputs), /^pe-(input|warn|error)-\d+\.(zst|bz2)$/),
     log: [
-      ...logLines(at(join(Paths.logFolder, "pacemaker.log"))),
-      ...logLines(at(join(Paths.corosyncLogFolder, "corosync.log"))),
+      ...(await logLines(at(join(Paths.logFolder, "pacemaker.log")))),
+      ...(await logLines(at(join(Paths.corosyncLogFolder, "corosync.log")))),
     ],
   };
 }
 
-function clean(read: () => string, savedMs: number): string | null {
-  try {
-    return withoutSecrets(read(), savedMs);
-  } catch {
-    return null;
-  }
-}
-
-function newest(folder: string, name: RegExp, most: number): Part["inputs"] {
+function documents(folder: string, name: RegExp): Saved[] {
   let files: string[] = [];
   try {
     files = readdirSync(folder).filter((file) => name.test(file));
   } catch {
     return [];
   }
-  const dated = files.map((file) => ({ file, savedMs: statSync(join(folder, file)).mtimeMs }));
-  dated.sort((a, b) => a.savedMs - b.savedMs || numberOf(a.file) - numberOf(b.file));
-  return dated.slice(-most).flatMap(({ file, savedMs }) => {
-    const xml = clean(() => readInput(join(folder, file)), savedMs);
-    return xml === null ? [] : [{ file, savedMs, xml }];
-  });
+  const all = files.map((file) => ({
+    file,
+    savedMs: statSync(join(folder, file), { throwIfNoEntry: false })?.mtimeMs ?? 0,
+    get xml(): string {
+      return readInput(join(folder, file));
+    },
+  }));
+  return all.sort((a, b) => a.savedMs - b.savedMs || numberOf(a.file) - numberOf(b.file));
 }
 
 function numberOf(file: string): number {
@@ -53,14 +48,16 @@ function numberOf(file: string): number {
 }
 
 /** The last lines of a log. */
-function logLines(path: string): string[] {
-  try {
-    const text = readFileSync(path).subarray(-LOG_BYTES).toString();
-    return text
-      .split("\n")
-      .filter((line) => line !== "")
-      .map(lineWithoutSecrets);
-  } catch {
-    return [];
-  }
+async function logLines(path: string): Promise<string[]> {
+  const file = Bun.file(path);
+  const start = Math.max(0, file.size - LOG_BYTES);
+  const text = await file
+    .slice(start)
+    .text()
+    .catch(() => "");
+  // A line that lost its beginning may have lost the name that gives its secret away.
+  return text
+    .split("\n")
+    .slice(start > 0 ? 1 : 0)
+    .filter(Boolean);
 }

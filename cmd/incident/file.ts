@@ -1,15 +1,33 @@
-import { writeFile } from "node:fs/promises";
+import { createWriteStream } from "node:fs";
+import { pipeline } from "node:stream/promises";
+import { constants, createZstdCompress } from "node:zlib";
+
+/** A CIB of some time. */
+export interface Saved {
+  file: string;
+  savedMs: number;
+  readonly xml: string;
+}
+
+/** A node that did not answer. */
+export interface Missing {
+  node: string;
+  why: string;
+}
 
 /** What one node knows of an incident. */
 export interface Part {
   node: string;
   /** The configuration now, and the numbered backups, oldest first. XML. */
   cib: string | null;
-  history: { file: string; savedMs: number; xml: string }[];
+  history: Saved[];
   /** What the scheduler was asked, oldest first; only on nodes that were DC. */
-  inputs: { file: string; savedMs: number; xml: string }[];
+  inputs: Saved[];
   /** Lines of the engine's and the ring's log, oldest first. */
   log: string[];
+  /** Kinds of secrets that were removed, and what there was no room for. Not in older files. */
+  removed?: string[];
+  leftOut?: string[];
 }
 
 export interface Incident {
@@ -17,8 +35,7 @@ export interface Incident {
   version: string;
   savedMs: number;
   parts: Part[];
-  /** Nodes that did not answer, and why. */
-  missing: { node: string; why: string }[];
+  missing: Missing[];
 }
 
 /** A refusal that the user can act on. */
@@ -29,10 +46,28 @@ export class IncidentError extends Error {
 /** A file is JSON under zstd; larger ones than this are nobody's. */
 const LARGEST = 512 * 1024 * 1024;
 
-export async function writeIncident(path: string, incident: Incident): Promise<void> {
-  const bytes = Bun.zstdCompressSync(Buffer.from(JSON.stringify(incident)), { level: 9 });
-  // Bun.write gives the mode of others their part. A file that is there already keeps its own.
-  await writeFile(path, bytes, { mode: 0o600 });
+/** A part as JSON, one document at a time. */
+export function* partJson({ history, inputs, ...rest }: Part): Generator<string> {
+  yield JSON.stringify(rest).slice(0, -1);
+  for (const [name, documents] of Object.entries({ history, inputs })) {
+    yield `,"${name}":[`;
+    for (const [i, saved] of documents.entries()) yield (i > 0 ? "," : "") + JSON.stringify(saved);
+    yield "]";
+  }
+  yield "}";
+}
+
+/** A new file is the caller's alone; one that is there already keeps its mode. */
+export async function writeCompressed(path: string, json: AsyncIterable<string>): Promise<void> {
+  const zstd = createZstdCompress({ params: { [constants.ZSTD_c_compressionLevel]: 9 } });
+  try {
+    await pipeline(json, zstd, createWriteStream(path, { mode: 0o600 }));
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
+    throw new IncidentError(
+      `cannot write ${path} (${(error as Error).message}): name another file`,
+    );
+  }
 }
 
 export async function readIncident(path: string): Promise<Incident> {

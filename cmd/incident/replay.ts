@@ -43,6 +43,9 @@ export function replay(incident: Incident): { lines: string[]; same: boolean } {
   const saved = new Date(incident.savedMs).toISOString();
   const lines = [`Incident saved at ${saved} by muster ${incident.version}, from ${names}`];
   for (const { node, why } of incident.missing) lines.push(`Nothing from ${node}: ${why}`);
+  for (const { node, leftOut = [] } of incident.parts) {
+    for (const what of leftOut) lines.push(`Left out of ${node}: ${what}`);
+  }
   lines.push("", "Timeline");
   for (const { when, node, text } of timeline(incident)) {
     lines.push(`  ${when} ${node.padEnd(8)} ${text}`);

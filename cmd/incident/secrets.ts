@@ -1,49 +1,148 @@
+import { isTrue } from "../../internal/base/mod.ts";
 import { upgradeCib } from "../../internal/cib/mod.ts";
 import { carryDigests } from "../../internal/scheduler/mod.ts";
 import { Comment, type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
+import { HIDDEN, lineWithoutSecrets, PASSWORD_NAME } from "./secret-text.ts";
 
-/** Names of parameters whose values nobody else should see. */
-const SECRET =
-  /passw|passwd|secret|token|private|credential|^auth|_key$|^key$|community|login|^user/i;
-const HIDDEN = "**removed**";
+/** Not passwords, and still nobody else's business. */
+const PERSONAL_NAME = /private|^auth|auth$|key$|login|^user|cert|^(pin|pw)$|_kg$/i;
+/** Named after a resource, whatever that is called; a replay needs them. */
+const CLUSTER_ATTRIBUTE = /^(fail-count|last-failure|master)-/;
+const SECRET_DESCRIPTION = /pass(word|phrase)|secret|\b(api|access|auth\w*) (key|token)/i;
+const FREE_TEXT = ["value", "description", "exit-reason", "options", "run-command"];
+/** Shorter values are not looked for elsewhere: they would be found in ordinary words. */
+const SHORTEST_SOUGHT = 6;
 
-/**
- * A CIB without secrets: values of such parameters, and comments. Digests that
- * were made with a secret are made anew without it, so that a replay finds definitions unchanged
- * (and nobody can guess at the secret). `nowMs`: when it was saved, for rules that look at the time.
- */
-export function withoutSecrets(xml: string, nowMs: number): string {
-  const parsed = parseXml(xml);
-  // What cannot be read cannot be cleaned either.
-  if (!parsed.ok) return "";
-  const upgraded = upgradeCib(parsed.value);
-  const original = upgraded.ok ? upgraded.value : parsed.value;
-  const hidden = original.clone();
-  let count = 0;
-  for (const element of [...hidden.walk()]) count += clean(element);
-  if (upgraded.ok && count > 0) carryDigests(original, hidden, nowMs);
-  return printXml(hidden);
+/** The meta-data of `class:provider:type`; null when it cannot be had. */
+type Describe = (agent: string) => Promise<string | null>;
+
+/** Removes the secrets of one node's documents and logs, and learns from each for the next. */
+export class Secrets {
+  /** What was removed, in words for the user. */
+  readonly kinds = new Set<string>();
+  readonly #describe: Describe;
+  readonly #agents = new Set<string>();
+  readonly #privateNames = new Set<string>();
+  readonly #values = new Set<string>();
+  /** Of nodes and resources: they stay, even where somebody took one for a password. */
+  readonly #ids = new Set<string>();
+  #sought: RegExp | null = null;
+
+  constructor(describe: Describe) {
+    this.#describe = describe;
+  }
+
+  /**
+   * A CIB without secrets; null when it cannot be read, and so cannot be cleaned. Digests that were
+   * made with a secret are made anew without it, so that a replay finds definitions unchanged (and
+   * nobody can guess at the secret). `nowMs`: when it was saved, for rules that look at the time.
+   */
+  async cib(xml: string, nowMs: number): Promise<string | null> {
+    const parsed = parseXml(xml);
+    if (!parsed.ok) return null;
+    const upgraded = upgradeCib(parsed.value);
+    const original = upgraded.ok ? upgraded.value : parsed.value;
+    const hidden = original.clone();
+    const all = [...hidden.walk()];
+    await this.#learn(all);
+    const changed = all.filter((element) => this.#clean(element)).length;
+    const repeated = all.filter((element) =>
+      rewrite(element, (text) => this.#withoutKnown(text)),
+    ).length;
+    if (upgraded.ok && changed + repeated > 0) carryDigests(original, hidden, nowMs);
+    return printXml(hidden);
+  }
+
+  /** Best called after the documents: agents print their passwords in any form. */
+  line(line: string): string {
+    return lineWithoutSecrets(this.#withoutKnown(line), (kind) => this.kinds.add(kind));
+  }
+
+  async #learn(all: Element[]): Promise<void> {
+    for (const element of all) {
+      for (const name of element.get("op-secure-params")?.match(/\S+/g) ?? [])
+        this.#privateNames.add(name);
+      if (element.name === "node") this.#ids.add(element.get("uname") ?? "");
+      if (element.name !== "primitive" && element.name !== "template") continue;
+      this.#ids.add(element.id);
+      const agent = ["class", "provider", "type"]
+        .flatMap((name) => element.get(name) ?? [])
+        .join(":");
+      if (this.#agents.has(agent) || !/^(ocf|stonith)(:\w[\w.+-]*)+$/.test(agent)) continue;
+      this.#agents.add(agent);
+      for (const name of privateParameters(await this.#describe(agent)))
+        this.#privateNames.add(name);
+    }
+  }
+
+  /** True when a value was hidden. */
+  #clean(element: Element): boolean {
+    if (element.children.some((child) => child instanceof Comment)) {
+      element.children = element.children.filter((child) => !(child instanceof Comment));
+      this.kinds.add("comments");
+    }
+    // Parameters of an operation or an agent stand as attributes.
+    if (element.name === "attributes" || element.name === "parameters") {
+      return element.attributeNames().filter((name) => this.#hide(element, name, name)).length > 0;
+    }
+    if (element.name === "nvpair" && this.#hide(element, "value", element.get("name") ?? ""))
+      return true;
+    return rewrite(element, (text) =>
+      lineWithoutSecrets(text, (kind, value) => this.#found(kind, value)),
+    );
+  }
+
+  #hide(element: Element, attribute: string, name: string): boolean {
+    const value = element.get(attribute);
+    if (value === null || CLUSTER_ATTRIBUTE.test(name)) return false;
+    if (PASSWORD_NAME.test(name)) this.#found("passwords, keys and tokens", value);
+    else if (PERSONAL_NAME.test(name)) this.kinds.add("user names and other credentials");
+    else if (this.#privateNames.has(name))
+      this.#found("parameters that agents call private", value);
+    else return false;
+    element.set(attribute, HIDDEN);
+    return true;
+  }
+
+  #found(kind: string, value: string): void {
+    this.kinds.add(kind);
+    if (value.length < SHORTEST_SOUGHT || this.#ids.has(value) || this.#values.has(value)) return;
+    this.#values.add(value);
+    this.#sought = null;
+  }
+
+  #withoutKnown(text: string): string {
+    if (this.#values.size === 0) return text;
+    if (this.#sought === null) {
+      const longestFirst = [...this.#values].sort((a, b) => b.length - a.length);
+      this.#sought = new RegExp(
+        `(?<!\\w)(?:${longestFirst.map((value) => RegExp.escape(value)).join("|")})(?!\\w)`,
+        "g",
+      );
+    }
+    return text.replace(this.#sought, HIDDEN);
+  }
 }
 
-/** How many values were hidden. */
-function clean(element: Element): number {
-  element.children = element.children.filter((child) => !(child instanceof Comment));
-  const names: string[] = [];
-  if (element.name === "nvpair" && SECRET.test(element.get("name") ?? "")) {
-    if (element.has("value")) names.push("value");
+/** True when some free text of the element came out otherwise. */
+function rewrite(element: Element, change: (text: string) => string): boolean {
+  let changed = false;
+  for (const name of FREE_TEXT) {
+    const text = element.get(name);
+    if (text === null) continue;
+    element.set(name, change(text));
+    changed ||= element.get(name) !== text;
   }
-  // Parameters of an operation or an agent stand as attributes.
-  if (element.name === "attributes" || element.name === "parameters") {
-    names.push(...element.attributeNames().filter((name) => SECRET.test(name)));
-  }
-  for (const name of names) element.set(name, HIDDEN);
-  return names.length;
+  return changed;
 }
 
-/** A log line without values that are given as `name=value` or `name: value`. */
-export function lineWithoutSecrets(line: string): string {
-  return line.replace(
-    /\b(\w*(?:passw|passwd|secret|token|credential)\w*)(\s*[=:]\s*)("[^"]*"|'[^']*'|\S+)/gi,
-    `$1$2${HIDDEN}`,
-  );
+/** Those marked private, and texts whose description says what they are: few agents use the mark. */
+function privateParameters(metadata: string | null): string[] {
+  const parsed = parseXml(metadata ?? "");
+  const secret = (parameter: Element): boolean =>
+    isTrue(parameter.get("private")) ||
+    (parameter.first("content")?.get("type") === "string" &&
+      SECRET_DESCRIPTION.test(parameter.first("shortdesc")?.text ?? ""));
+  const parameters = parsed.ok ? parsed.value.descendants("parameter") : [];
+  return parameters.filter(secret).map((parameter) => parameter.get("name") ?? "");
 }

@@ -1,6 +1,7 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, statfsSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { distrust } from "./trust.ts";
 
 /**
  * Where a sandbox keeps its nodes.
@@ -36,28 +37,62 @@ export function defaultDir(): string {
   return resolve(own ?? join(tmpdir(), `muster-sandbox-${process.getuid?.() ?? 0}`));
 }
 
+export function nodeName(index: number): string {
+  return `node${index + 1}`;
+}
+
 /** `net` is the second number of the loopback addresses: two sandboxes need two. */
 export function planSandbox(dir: string, count: number, net: number, port: number): Sandbox {
   const nodes = Array.from({ length: count }, (_, i) => ({
-    name: `node${i + 1}`,
+    name: nodeName(i),
     nodeId: i + 1,
     address: `127.${net}.0.${11 + i}`,
   }));
   return { dir, clusterName: "sandbox", nodes, port };
 }
 
-export function loadSandbox(dir: string): Sandbox | null {
-  const file = join(dir, "sandbox.json");
-  if (!existsSync(file)) return null;
-  try {
-    return { ...(JSON.parse(readFileSync(file, "utf8")) as Sandbox), dir };
-  } catch {
-    throw new SandboxError(`${file} is damaged: 'muster sandbox down' removes this sandbox`);
-  }
+export function requireTrust(dir: string, depth: number): void {
+  const why = distrust(dir, depth);
+  if (why === null) return;
+  throw new SandboxError(`${why}: a sandbox must be yours alone; name another folder with --dir`);
 }
 
-export function requireSandbox(dir: string): Sandbox {
-  const sandbox = loadSandbox(dir);
+/** Less than nodes need for their configuration and their first lines of log. */
+const LEAST_FREE_BYTES = 256 * 1024;
+
+/** Daemons on a full disk could not even log why they fail. */
+export function requireRoom(dir: string): void {
+  const { blocks, bavail, bfree, bsize } = statfsSync(dir);
+  const free = process.getuid?.() === 0 ? bfree : bavail;
+  if (blocks === 0 || free * bsize >= LEAST_FREE_BYTES) return;
+  throw new SandboxError(
+    `the disk of ${dir} is full: make room, or name another folder with --dir`,
+  );
+}
+
+/** Fencing and booting look only as deep as the programs lie: a service's file must not fail them. */
+export const PROGRAMS_DEPTH = 2;
+
+export function loadSandbox(dir: string, depth: number = PROGRAMS_DEPTH): Sandbox | null {
+  const file = join(dir, "sandbox.json");
+  // In this order, so that a folder that appears between the two is not taken unseen.
+  const there = existsSync(file);
+  requireTrust(dir, there ? depth : 0);
+  if (!there) return null;
+  try {
+    const sandbox = { ...(JSON.parse(readFileSync(file, "utf8")) as Sandbox), dir };
+    const whole = sandbox.nodes.every(
+      (node, i) => node.name === nodeName(i) && node.address.length > 0,
+    );
+    if (whole && sandbox.nodes.length > 0) return sandbox;
+  } catch {
+    // As below.
+  }
+  throw new SandboxError(`${file} is damaged: 'muster sandbox down' removes this sandbox`);
+}
+
+export function requireSandbox(dir: string, depth: number = Number.POSITIVE_INFINITY): Sandbox {
+  const sandbox = loadSandbox(dir, depth);
   if (sandbox !== null) return sandbox;
   throw new SandboxError(`there is no sandbox in ${dir}: 'muster sandbox up' makes one`);
 }
@@ -75,7 +110,6 @@ export function nodeRoot(sandbox: Sandbox, node: SandboxNode): string {
 
 /** Writes the folders and the configuration that an administrator would have put on each machine. */
 export function writeSandbox(sandbox: Sandbox): void {
-  mkdirSync(sandbox.dir, { recursive: true, mode: 0o700 });
   for (const node of sandbox.nodes) {
     const root = nodeRoot(sandbox, node);
     for (const folder of FOLDERS) mkdirSync(join(root, folder), { recursive: true });

@@ -3,13 +3,14 @@ import { type ArgsDef, type CommandDef, runCommand } from "citty";
 import { unhidden } from "../../internal/base/mod.ts";
 import { errOut, out } from "../io.ts";
 import { cut, cutAddresses, heal } from "./cut.ts";
+import { down } from "./down.ts";
 import {
   defaultDir,
-  loadSandbox,
   MAX_NODES,
   nodeRoot,
-  planSandbox,
+  PROGRAMS_DEPTH,
   requireNode,
+  requireRoom,
   requireSandbox,
   type Sandbox,
   SandboxError,
@@ -26,13 +27,13 @@ import {
 } from "./node-control.ts";
 import { readPidFile } from "./process-table.ts";
 import { supervise } from "./supervise.ts";
-import { removeSandbox, up } from "./up.ts";
+import { up } from "./up.ts";
 
 const USAGE = `muster sandbox: a whole cluster on this machine, without root
 
 Usage: muster sandbox COMMAND
 
-  up [--nodes N] [--net NET] [--port PORT]   make a cluster of N nodes (3) and start it
+  up [--nodes N] [--net NET] [--port PORT]   make a cluster of N nodes (3) and start it, or start it again
   exec NODE -- COMMAND...                    run a command on a node: exec node1 -- pcs status
   status                                     the nodes, their processes and cuts
   kill NODE [ring|engine]                    power off without warning, or kill one process
@@ -52,7 +53,13 @@ function folder(args: { dir?: string | undefined }): string {
   return args.dir === undefined ? defaultDir() : resolve(args.dir);
 }
 
-function wholeNumber(text: string, name: string, least: number, most: number): number {
+function wholeNumber(
+  text: string | undefined,
+  name: string,
+  least: number,
+  most: number,
+): number | undefined {
+  if (text === undefined) return undefined;
   const value = Number(text);
   if (Number.isInteger(value) && value >= least && value <= most) return value;
   throw new SandboxError(`--${name} is a number from ${least} to ${most}, not '${text}'`);
@@ -82,15 +89,15 @@ const commands: Record<string, Command> = {
   up: command({
     args: {
       ...dir,
-      nodes: { type: "string", default: "3" },
-      net: { type: "string", default: "48" },
-      port: { type: "string", default: "5405" },
+      nodes: { type: "string" },
+      net: { type: "string" },
+      port: { type: "string" },
     },
     async run({ args }) {
-      const count = wholeNumber(args.nodes, "nodes", 1, MAX_NODES);
+      const nodes = wholeNumber(args.nodes, "nodes", 1, MAX_NODES);
       const net = wholeNumber(args.net, "net", 1, 254);
       const port = wholeNumber(args.port, "port", 1024, 65535);
-      await up(planSandbox(folder(args), count, net, port), say);
+      await up(folder(args), { nodes, net, port }, say);
     },
   }),
   status: command({
@@ -103,27 +110,26 @@ const commands: Record<string, Command> = {
   }),
   incident: command({
     args: { ...dir, file: { type: "positional", required: true } },
-    run: ({ args }) => saveIncident(requireSandbox(folder(args)), args.file),
+    run: ({ args }) => incident(requireSandbox(folder(args)), args.file),
   }),
   down: command({
     args: dir,
     run({ args }) {
-      const sandbox = loadSandbox(folder(args));
-      if (sandbox === null) return say(`no sandbox in ${folder(args)}: nothing to do`);
-      removeSandbox(sandbox);
-      say(`removed the sandbox in ${sandbox.dir}`);
+      const where = folder(args);
+      say(
+        down(where) ? `removed the sandbox in ${where}` : `no sandbox in ${where}: nothing to do`,
+      );
     },
   }),
   boot: onNode(async (sandbox, name) => {
     const node = requireNode(sandbox, name);
     if (isUp(sandbox, node)) throw new SandboxError(`${name} is running already`);
+    requireRoom(sandbox.dir);
     bootNode(sandbox, node);
     say(`${name} is powered on`);
   }),
   stop: onNode(async (sandbox, name) => {
-    if (!(await stopNode(sandbox, requireNode(sandbox, name), 90_000))) {
-      throw new SandboxError(`${name} is still stopping: 'muster sandbox status' shows what runs`);
-    }
+    await stopNode(sandbox, requireNode(sandbox, name));
     say(`${name} has shut down`);
   }),
   kill: onNode(async (sandbox, name, rest) => {
@@ -147,19 +153,10 @@ const commands: Record<string, Command> = {
   }),
 };
 
-/** Nodes without power answer nobody. */
-async function saveIncident(sandbox: Sandbox, path: string): Promise<void> {
-  const { collectPart } = await import("../incident/collect.ts");
-  const { incidentOf, savedLines } = await import("../incident/main.ts");
-  const { writeIncident } = await import("../incident/file.ts");
-  const up = sandbox.nodes.filter((node) => isUp(sandbox, node));
-  const off = sandbox.nodes.filter((node) => !up.includes(node));
-  const incident = incidentOf(
-    up.map((node) => collectPart(nodeRoot(sandbox, node), node.name)),
-    off.map((node) => ({ node: node.name, why: "it has no power" })),
-  );
-  await writeIncident(resolve(path), incident);
-  for (const line of savedLines(path, incident)) say(line);
+async function incident(sandbox: Sandbox, path: string): Promise<void> {
+  const { saveIncident } = await import("../incident/save.ts");
+  const { partsOf } = await import("./incident.ts");
+  for (const line of await saveIncident(path, partsOf(sandbox))) say(line);
 }
 
 /** A command whose first word names a node. */
@@ -192,6 +189,7 @@ async function exec(argv: string[]): Promise<number> {
   const words = argv.slice();
   let where = defaultDir();
   if (words[0] === "--dir") where = resolve(words.splice(0, 2)[1] ?? "");
+  else if (words[0]?.startsWith("--dir=")) where = resolve(words.shift()!.slice("--dir=".length));
   const name = words.shift();
   if (words[0] === "--") words.shift();
   if (name === undefined || words.length === 0) {
@@ -212,8 +210,8 @@ async function exec(argv: string[]): Promise<number> {
     stdout: "inherit",
     stderr: "inherit",
   });
-  await child.exited;
-  return child.exitCode ?? 128 + (child.signalCode === null ? 0 : 9);
+  // 128 and the number of a signal, as a shell has it.
+  return child.exited;
 }
 
 export async function main(argv: string[]): Promise<number> {
@@ -225,7 +223,7 @@ export async function main(argv: string[]): Promise<number> {
   try {
     if (verb === "exec") return await exec(rest);
     if (verb === "supervise") {
-      const sandbox = requireSandbox(defaultDir());
+      const sandbox = requireSandbox(defaultDir(), PROGRAMS_DEPTH);
       return await supervise(sandbox, requireNode(sandbox, rest[0] ?? ""));
     }
     const chosen = Object.hasOwn(commands, verb) ? commands[verb] : undefined;
@@ -233,9 +231,26 @@ export async function main(argv: string[]): Promise<number> {
     await chosen(rest);
     return 0;
   } catch (error) {
-    const known = error instanceof SandboxError || (error as Error).name === "CLIError";
-    if (!known) throw error;
-    errOut(`muster sandbox: ${(error as Error).message}\n`);
+    const message = refusal(error as NodeJS.ErrnoException);
+    if (message === null) throw error;
+    errOut(`muster sandbox: ${message}\n`);
     return 1;
   }
+}
+
+const DISK_FAULTS: Record<string, string> = {
+  EROFS: "the disk is read-only",
+  ENOSPC: "the disk is full",
+  EDQUOT: "your quota is used up",
+  EACCES: "permission is denied",
+  ENOTDIR: "a part of the path is no folder",
+  EEXIST: "something else is there",
+};
+
+/** What the user can act on; null for a fault of ours. */
+function refusal({ name, message, code = "", path }: NodeJS.ErrnoException): string | null {
+  if (["SandboxError", "IncidentError", "CLIError"].includes(name)) return message;
+  const fault = DISK_FAULTS[code];
+  if (fault === undefined) return null;
+  return `cannot write ${path ?? "the sandbox"}: ${fault}; name another folder with --dir`;
 }

@@ -1,10 +1,14 @@
-import { existsSync, mkdirSync, openSync, rmSync } from "node:fs";
-import { join } from "node:path";
-import { nodeRoot, type Sandbox, type SandboxNode } from "./layout.ts";
-import { killNode, NODE_VARIABLE, processesOfNode, readPidFile } from "./process-table.ts";
+import { closeSync, existsSync, fstatSync, mkdirSync, openSync, rmSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { nodeRoot, type Sandbox, SandboxError, type SandboxNode } from "./layout.ts";
+import { NODE_VARIABLE } from "./node-mark.ts";
+import { isAlive, killNodes, readPidFile } from "./process-table.ts";
 
 export const PROCESSES = ["supervisor", "ring", "engine"] as const;
 export type ProcessName = (typeof PROCESSES)[number];
+
+/** How long a daemon may take to stop in order before it is killed; as the units have it. */
+export const STOP_TIMEOUT_MS = { engine: 30 * 60_000, ring: 30_000 };
 
 export function pidFile(root: string, name: ProcessName): string {
   return join(root, "run/muster", `${name}.pid`);
@@ -29,7 +33,7 @@ export function isUp(sandbox: Sandbox, node: SandboxNode): boolean {
 /** Powers a node on: its supervisor starts the ring and the engine. Needs a node that is off. */
 export function bootNode(sandbox: Sandbox, node: SandboxNode): void {
   const root = nodeRoot(sandbox, node);
-  killNode(root); // leftovers of a supervisor that was killed alone
+  killNodes(root); // leftovers of a supervisor that was killed alone
   // As on a machine, /run is empty after a boot.
   rmSync(join(root, "run"), { recursive: true, force: true });
   mkdirSync(join(root, "run/muster"), { recursive: true });
@@ -47,23 +51,24 @@ export function bootNode(sandbox: Sandbox, node: SandboxNode): void {
 
 /** Powers a node off without warning. Its disk stays. Returns how many processes died. */
 export function cutPower(sandbox: Sandbox, node: SandboxNode): number {
-  return killNode(nodeRoot(sandbox, node));
+  return killNodes(nodeRoot(sandbox, node));
 }
 
-/** Asks a node to shut down in order; false when it is still running after `timeoutMs`. */
-export async function stopNode(
-  sandbox: Sandbox,
-  node: SandboxNode,
-  timeoutMs: number,
-): Promise<boolean> {
-  const root = nodeRoot(sandbox, node);
-  const supervisor = readPidFile(pidFile(root, "supervisor"));
-  if (supervisor !== null) process.kill(supervisor.pid, "SIGTERM");
-  for (let waited = 0; waited < timeoutMs; waited += 50) {
-    if (processesOfNode(root).length === 0) return true;
-    await Bun.sleep(50);
-  }
-  return false;
+/** Asks a node to shut down in order, and waits as long as its daemons may take. */
+export async function stopNode(sandbox: Sandbox, node: SandboxNode): Promise<void> {
+  const file = pidFile(nodeRoot(sandbox, node), "supervisor");
+  const supervisor = readPidFile(file);
+  if (supervisor === null) return void cutPower(sandbox, node);
+  // An orderly end removes the file, and leaves the folder; a boot makes a new one.
+  const run = openSync(dirname(file), "r");
+  process.kill(supervisor.pid, "SIGTERM");
+  const deadline = performance.now() + STOP_TIMEOUT_MS.engine + 2 * STOP_TIMEOUT_MS.ring;
+  while (isAlive(supervisor) && performance.now() < deadline) await Bun.sleep(50);
+  const inOrder = !existsSync(file) && fstatSync(run).nlink > 0;
+  closeSync(run);
+  if (inOrder) return;
+  const what = isAlive(supervisor) ? "is still stopping" : "lost its power before it had shut down";
+  throw new SandboxError(`${node.name} ${what}: 'muster sandbox status' shows what runs`);
 }
 
 /** The executable that the sandbox was made with. */

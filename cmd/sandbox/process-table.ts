@@ -1,5 +1,5 @@
-import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { markedAs } from "./node-mark.ts";
 
 /** A process named so that a reused pid is not mistaken for it. */
 export interface ProcessMark {
@@ -8,19 +8,22 @@ export interface ProcessMark {
   start: string;
 }
 
-/** Every process of a sandbox node carries this variable with the node's folder as its value. */
-export const NODE_VARIABLE = "MUSTER_SANDBOX_NODE";
-
-export function processMark(pid: number): ProcessMark | null {
+/** Null when the process has ended. */
+function statOf(pid: number): { parent: number; start: string } | null {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, "latin1");
     // The command name stands in brackets and may hold anything; fields are counted after it.
     const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
     if (fields[0] === "Z" || fields[0] === "X") return null;
-    return { pid, start: fields[19] ?? "" };
+    return { parent: Number(fields[1]), start: fields[19] ?? "" };
   } catch {
     return null;
   }
+}
+
+export function processMark(pid: number): ProcessMark | null {
+  const stat = statOf(pid);
+  return stat === null ? null : { pid, start: stat.start };
 }
 
 export function isAlive(mark: ProcessMark): boolean {
@@ -45,46 +48,44 @@ export function removePidFile(file: string): void {
   rmSync(file, { force: true });
 }
 
-/** Processes of ours whose environment says that they belong to the node in `root`. */
-export function processesOfNode(root: string): ProcessMark[] {
-  const uid = process.getuid?.() ?? 0;
-  const wanted = `${NODE_VARIABLE}=${root}`;
-  const found: ProcessMark[] = [];
-  for (const entry of readdirSync("/proc")) {
-    if (!/^\d+$/.test(entry) || Number(entry) === process.pid) continue;
-    try {
-      const folder = join("/proc", entry);
-      if (statSync(folder).uid !== uid) continue;
-      const environment = readFileSync(join(folder, "environ"), "latin1").split("\0");
-      if (!environment.includes(wanted)) continue;
-    } catch {
-      continue; // it has ended meanwhile, or is not ours to read
-    }
-    const mark = processMark(Number(entry));
-    if (mark !== null) found.push(mark);
+/** Those that carry the mark of one of these nodes, and their descendants that have lost it. */
+function processesOf(roots: string[]): ProcessMark[] {
+  const marked = markedAs(roots);
+  const known = new Map<number, boolean>();
+  const belongs = (pid: number): boolean => {
+    if (pid <= 1) return false;
+    if (!known.has(pid)) known.set(pid, marked(pid) ?? belongs(statOf(pid)?.parent ?? 0));
+    return known.get(pid) === true;
+  };
+  return readdirSync("/proc")
+    .map(Number)
+    .filter((pid) => pid > 1 && pid !== process.pid)
+    .flatMap((pid) => processMark(pid) ?? [])
+    .filter(({ pid }) => belongs(pid));
+}
+
+/** False when it had ended, or is not ours to kill. */
+function kill(mark: ProcessMark): boolean {
+  try {
+    return isAlive(mark) && process.kill(mark.pid, "SIGKILL");
+  } catch {
+    return false;
   }
-  return found;
 }
 
 /**
- * Cuts the power of a node: everything that belongs to it gets SIGKILL, again until nothing is
+ * Cuts the power of nodes: everything that belongs to them gets SIGKILL, again until nothing is
  * left, since a process may fork while we look. Returns the number of processes killed.
  */
-export function killNode(root: string): number {
-  let killed = 0;
-  for (let round = 0; round < 50; round++) {
-    const marks = processesOfNode(root);
-    if (marks.length === 0) return killed;
-    for (const mark of marks) {
-      if (!isAlive(mark)) continue;
-      try {
-        process.kill(mark.pid, "SIGKILL");
-        killed += 1;
-      } catch {
-        // ended between the look and the shot
-      }
-    }
-    Bun.sleepSync(10);
+export function killNodes(...roots: string[]): number {
+  const killed = new Set<number>();
+  for (let round = 0, quiet = 0; round < 500; round++) {
+    const hit = processesOf(roots).filter(kill);
+    // Twice: a daemon that forks and ends between the list and the look leaves a child unseen.
+    quiet = hit.length === 0 ? quiet + 1 : 0;
+    if (quiet === 2) return killed.size;
+    for (const { pid } of hit) killed.add(pid);
+    if (hit.length > 0) Bun.sleepSync(10);
   }
-  throw new Error(`processes of ${root} do not die`);
+  throw new Error(`processes of ${roots.join(", ")} do not die`);
 }

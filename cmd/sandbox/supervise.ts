@@ -2,11 +2,10 @@ import { closeSync, existsSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { RingExit } from "../ring/exit-codes.ts";
 import { nodeRoot, type Sandbox, type SandboxNode } from "./layout.ts";
-import { executable, type ProcessName, pidFile } from "./node-control.ts";
-import { removePidFile, writePidFile } from "./process-table.ts";
+import { executable, type ProcessName, pidFile, STOP_TIMEOUT_MS } from "./node-control.ts";
+import { markAsNode } from "./node-mark.ts";
+import { killNodes, removePidFile, writePidFile } from "./process-table.ts";
 
-/** How long a daemon may take to stop in order before it is killed; as the units have it. */
-const STOP_TIMEOUT_MS = { engine: 60_000, ring: 10_000 };
 /** A daemon that keeps dying is started again ever more slowly. */
 const RESTART_DELAY_MS = { first: 50, most: 5_000, quietAfter: 10_000 };
 
@@ -16,6 +15,7 @@ const RESTART_DELAY_MS = { first: 50, most: 5_000, quietAfter: 10_000 };
  */
 export async function supervise(sandbox: Sandbox, node: SandboxNode): Promise<number> {
   const root = nodeRoot(sandbox, node);
+  markAsNode(root);
   writePidFile(pidFile(root, "supervisor"), process.pid);
   const ring = new Daemon(executable(sandbox), "ring", root);
   const engine = new Daemon(executable(sandbox), "engine", root);
@@ -29,6 +29,7 @@ export async function supervise(sandbox: Sandbox, node: SandboxNode): Promise<nu
   await stopped;
   await engine.stop(STOP_TIMEOUT_MS.engine);
   await ring.stop(STOP_TIMEOUT_MS.ring);
+  killNodes(root); // as a machine that halts ends what the cluster did not manage
   removePidFile(pidFile(root, "supervisor"));
   return 0;
 }

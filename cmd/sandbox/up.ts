@@ -1,51 +1,82 @@
 import { existsSync, mkdirSync, rmSync, symlinkSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { faces } from "../faces.ts";
-import { loadSandbox, nodeRoot, type Sandbox, SandboxError, writeSandbox } from "./layout.ts";
-import { bootNode, isUp } from "./node-control.ts";
-import { killNode, processesOfNode } from "./process-table.ts";
+import { isSandbox } from "./down.ts";
+import {
+  loadSandbox,
+  planSandbox,
+  requireRoom,
+  requireTrust,
+  type Sandbox,
+  SandboxError,
+  writeSandbox,
+} from "./layout.ts";
+import { bootNode, cutPower, isUp } from "./node-control.ts";
 import { waitUntilFormed } from "./wait.ts";
 
-/** Makes the sandbox and starts every node. Returns when the cluster has formed. */
-export async function up(plan: Sandbox, say: (line: string) => void): Promise<void> {
-  refuseIfUp(plan, say);
+/** The options of `up`; undefined where none was given. */
+type Wishes = Record<"nodes" | "net" | "port", number | undefined>;
+
+/** Makes the sandbox, or takes the one that is there, and starts every node. Returns when the cluster has formed. */
+export async function up(dir: string, wishes: Wishes, say: (line: string) => void): Promise<void> {
+  const old = loadSandbox(dir, Number.POSITIVE_INFINITY);
+  const plan = old ?? planSandbox(dir, wishes.nodes ?? 3, wishes.net ?? 48, wishes.port ?? 5405);
+  if (old !== null) {
+    refuseIfUp(old);
+    refuseIfOther(old, wishes);
+    requireRoom(dir);
+    for (const node of old.nodes) cutPower(old, node);
+    say(`keeping the configuration in ${dir}; 'muster sandbox down' removes it`);
+  }
   await refuseIfPortsAreTaken(plan);
-  writeSandbox(plan);
-  linkFaces(plan);
+  if (old === null) make(plan);
+  else linkFaces(plan);
   for (const node of plan.nodes) bootNode(plan, node);
   say(`started ${plan.nodes.map((node) => node.name).join(", ")} in ${plan.dir}`);
   await waitUntilFormed(plan);
   say("the cluster has formed: all nodes are online");
 }
 
-function refuseIfUp(plan: Sandbox, say: (line: string) => void): void {
-  const old = loadOrNull(plan.dir, say);
-  if (old === null) {
-    if (existsSync(plan.dir) && !existsSync(join(plan.dir, "sandbox.json"))) {
-      throw new SandboxError(
-        `${plan.dir} exists and is no sandbox: name another folder with --dir, or remove it`,
-      );
-    }
-    return;
-  }
-  const running = old.nodes.filter((node) => isUp(old, node)).map((node) => node.name);
-  if (running.length > 0) {
+function make(plan: Sandbox): void {
+  const { dir } = plan;
+  if (isSandbox(dir))
+    throw new SandboxError(`${dir} is damaged: 'muster sandbox down' removes this sandbox`);
+  if (existsSync(dir)) {
     throw new SandboxError(
-      `a sandbox is up in ${plan.dir} (${running.join(", ")}): 'muster sandbox down' ends it, ` +
-        "--dir makes another beside it",
+      `${dir} exists and is no sandbox: name another folder with --dir, or remove it`,
     );
   }
-  say(`removing what a sandbox that is not running left in ${plan.dir}`);
-  removeSandbox(old);
+  mkdirSync(dirname(dir), { recursive: true, mode: 0o700 });
+  // Fails if somebody else was quicker.
+  mkdirSync(dir, { mode: 0o700 });
+  requireTrust(dir, 0);
+  try {
+    writeSandbox(plan);
+    linkFaces(plan);
+    requireRoom(dir);
+  } catch (error) {
+    rmSync(dir, { recursive: true, force: true });
+    throw error;
+  }
 }
 
-function loadOrNull(dir: string, say: (line: string) => void): Sandbox | null {
-  try {
-    return loadSandbox(dir);
-  } catch (error) {
-    say(`${(error as Error).message}; it is removed`);
-    rmSync(dir, { recursive: true, force: true });
-    return null;
+function refuseIfUp(old: Sandbox): void {
+  const running = old.nodes.filter((node) => isUp(old, node)).map((node) => node.name);
+  if (running.length === 0) return;
+  throw new SandboxError(
+    `a sandbox is up in ${old.dir} (${running.join(", ")}): 'muster sandbox down' ends it, ` +
+      "--dir makes another beside it",
+  );
+}
+
+function refuseIfOther({ dir, nodes, port }: Sandbox, wishes: Wishes): void {
+  const made: Wishes = { nodes: nodes.length, net: Number(nodes[0]?.address.split(".")[1]), port };
+  for (const name of ["nodes", "net", "port"] as const) {
+    if (wishes[name] === undefined || wishes[name] === made[name]) continue;
+    throw new SandboxError(
+      `the sandbox in ${dir} was made with --${name} ${made[name]}: leave the option out to start ` +
+        "it again, or remove it with 'muster sandbox down'",
+    );
   }
 }
 
@@ -67,19 +98,12 @@ async function refuseIfPortsAreTaken(plan: Sandbox): Promise<void> {
 
 function linkFaces(plan: Sandbox): void {
   const bin = join(plan.dir, "bin");
-  mkdirSync(bin);
-  symlinkSync(process.execPath, join(bin, "muster"));
-  for (const [name, face] of Object.entries(faces)) {
-    if (face.subcommand !== true) symlinkSync("muster", join(bin, name));
-  }
-}
-
-/** Ends every process of the sandbox and removes its files. */
-export function removeSandbox(sandbox: Sandbox): void {
-  // A node that dies may be booted again by a fence agent of another: until all are quiet.
-  for (let round = 0; round < 20; round++) {
-    for (const node of sandbox.nodes) killNode(nodeRoot(sandbox, node));
-    if (sandbox.nodes.every((node) => processesOfNode(nodeRoot(sandbox, node)).length === 0)) break;
-  }
-  rmSync(sandbox.dir, { recursive: true, force: true });
+  mkdirSync(bin, { recursive: true });
+  const link = (target: string, name: string): void => {
+    rmSync(join(bin, name), { force: true });
+    symlinkSync(target, join(bin, name));
+  };
+  if (process.execPath !== join(bin, "muster")) link(process.execPath, "muster");
+  for (const [name, face] of Object.entries(faces))
+    if (face.subcommand !== true) link("muster", name);
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "bun:test";
-import { lineWithoutSecrets, withoutSecrets } from "../../../cmd/incident/secrets.ts";
+import { lineWithoutSecrets } from "../../../cmd/incident/secret-text.ts";
+import { Secrets } from "../../../cmd/incident/secrets.ts";
 import { parametersDigest } from "../../../internal/controller/digest.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
@@ -41,6 +42,10 @@ function cib(given: Record<string, string>, configured = given): string {
   );
 }
 
+async function withoutSecrets(xml: string, nowMs: number): Promise<string> {
+  return (await new Secrets(async () => null).cib(xml, nowMs))!;
+}
+
 function actions(xml: string): string[] {
   const parsed = parseXml(xml);
   if (!parsed.ok) throw new Error(parsed.error.message);
@@ -49,27 +54,84 @@ function actions(xml: string): string[] {
 }
 
 describe("an incident file", () => {
-  test("has no secrets, and other values", () => {
+  test("has no secrets, and other values", async () => {
     const xml = cib({ passwd: SECRET, api_token: SECRET, server: "10.0.0.1" });
-    expect(withoutSecrets(`<cib><!-- ${SECRET} --></cib>`, NOW_MS)).not.toContain(SECRET);
-    expect(withoutSecrets(xml, NOW_MS)).not.toContain(SECRET);
-    expect(withoutSecrets(xml, NOW_MS)).toContain("10.0.0.1");
+    expect(await withoutSecrets(`<cib><!-- ${SECRET} --></cib>`, NOW_MS)).not.toContain(SECRET);
+    expect(await withoutSecrets(xml, NOW_MS)).not.toContain(SECRET);
+    expect(await withoutSecrets(xml, NOW_MS)).toContain("10.0.0.1");
     expect(lineWithoutSecrets(`login password=${SECRET} ok`)).not.toContain(SECRET);
   });
 
-  test("does not show a restart because values were hidden", () => {
+  test("does not show a restart because values were hidden", async () => {
     const xml = cib({ passwd: SECRET, api_token: SECRET, server: "10.0.0.1" });
     expect(actions(xml)).toEqual([]);
     expect(actions(xml.replaceAll(SECRET, "**removed**"))).not.toEqual([]);
-    expect(actions(withoutSecrets(xml, NOW_MS))).toEqual([]);
+    expect(actions(await withoutSecrets(xml, NOW_MS))).toEqual([]);
   });
 
-  test("still shows the restart of a definition that had changed", () => {
+  test("still shows the restart of a definition that had changed", async () => {
     const given = { passwd: SECRET, api_token: SECRET, server: "10.0.0.1" };
     for (const change of [{ server: "10.0.0.2" }, { api_token: "another" }]) {
       const xml = cib(given, { ...given, ...change });
       expect(actions(xml)).not.toEqual([]);
-      expect(actions(withoutSecrets(xml, NOW_MS))).toEqual(actions(xml));
+      expect(actions(await withoutSecrets(xml, NOW_MS))).toEqual(actions(xml));
     }
   });
+});
+
+describe("kinds of secrets", () => {
+  test.each([
+    "apikey",
+    "passphrase",
+    "db_pass",
+    "pwd",
+    "bindpw",
+    "accessKey",
+    "client_cert",
+    "psk",
+  ])("the parameter %s", async (name) => {
+    expect(await withoutSecrets(cib({ [name]: SECRET }), NOW_MS)).not.toContain(SECRET);
+  });
+
+  test.each([
+    "prog --password=@@",
+    "prog --api-key @@ -v",
+    "prog --passphrase 'a b @@'",
+    "PGPASSWORD=@@ psql",
+    "mysql -p@@",
+    "ipmitool -P @@",
+    "redis-cli -a @@",
+    "curl -u me:@@",
+    "postgres://me:@@@db/x",
+    "curl -H 'Authorization: Basic @@'",
+    "rw,username=a,pass=@@",
+    "{'apiKey': '@@'}",
+    "Setting apikey[node1]: (unset) -> @@",
+  ])("within a text: %s", async (form) => {
+    const command = form.replace("@@", SECRET);
+    const cleaned = await withoutSecrets(cib({ command, server: "a" }), NOW_MS);
+    expect(cleaned + lineWithoutSecrets(command)).not.toContain(SECRET);
+    expect(actions(cleaned)).toEqual([]);
+  });
+
+  test.each([
+    "sshd -p 22",
+    "mkdir -p /a",
+    "link_mode: passive",
+    "Initiating start operation passdb:0_start_0 on a",
+  ])("not: %s", (line) => {
+    expect(lineWithoutSecrets(line)).toBe(line);
+  });
+
+  test.each(['private="1">', '><shortdesc>The password</shortdesc><content type="string"/>'])(
+    "what the agent says, in logs too: %s",
+    async (says) => {
+      const secrets = new Secrets(
+        async () => `<resource-agent><parameter name="word" ${says}</parameter></resource-agent>`,
+      );
+      expect(await secrets.cib(cib({ word: SECRET }), NOW_MS)).not.toContain(SECRET);
+      expect(secrets.line(`cannot log in with '${SECRET}'`)).not.toContain(SECRET);
+      expect([...secrets.kinds]).toEqual(["parameters that agents call private"]);
+    },
+  );
 });

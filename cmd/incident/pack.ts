@@ -1,0 +1,80 @@
+import { agentCatalog } from "../pcs/agents.ts";
+import type { Part, Saved } from "./file.ts";
+import { Secrets } from "./secrets.ts";
+
+interface Room {
+  files: number;
+  bytes: number;
+}
+
+/** An incident is about the last hours, and is saved on a node that has other things to do. */
+const ROOM: Record<"inputs" | "history", Room> = {
+  inputs: { files: 200, bytes: 64 * 1024 * 1024 },
+  history: { files: 100, bytes: 16 * 1024 * 1024 },
+};
+/** The trees of a larger document are freed before the next is read. */
+const LARGE_BYTES = 1024 * 1024;
+
+async function describe(agent: string): Promise<string | null> {
+  const metadata = await agentCatalog.metadata(agent);
+  return metadata.ok ? metadata.value : null;
+}
+
+/** A part as it may be handed on: without secrets, and the newest documents that there is room for. */
+export async function packPart(raw: Part, room: typeof ROOM = ROOM): Promise<Part> {
+  const secrets = new Secrets(describe);
+  const cib = await clean(secrets, { xml: raw.cib ?? "", savedMs: Date.now() });
+  const inputs = await newest(secrets, raw.inputs, room.inputs, "scheduler inputs");
+  const history = await newest(secrets, raw.history, room.history, "configurations");
+  const log = raw.log.map((line) => secrets.line(line));
+  return {
+    node: raw.node,
+    cib,
+    history: history.kept,
+    inputs: inputs.kept,
+    log,
+    removed: [...secrets.kinds].sort(),
+    leftOut: [...inputs.leftOut, ...history.leftOut],
+  };
+}
+
+async function clean(secrets: Secrets, saved: Omit<Saved, "file">): Promise<string | null> {
+  try {
+    return await secrets.cib(saved.xml, saved.savedMs);
+  } catch {
+    return null;
+  }
+}
+
+async function newest(
+  secrets: Secrets,
+  all: Saved[],
+  room: Room,
+  what: string,
+): Promise<{ kept: Saved[]; leftOut: string[] }> {
+  const [older, kept, leftOut]: [Saved[], Saved[], string[]] = [[...all], [], []];
+  for (let bytes = 0; older.length > 0 && kept.length < room.files && bytes < room.bytes; ) {
+    const saved = older.pop()!;
+    const xml = await clean(secrets, saved);
+    if (xml === null) {
+      leftOut.push(`${saved.file}, which cannot be read`);
+      continue;
+    }
+    bytes += xml.length;
+    kept.unshift(compressed(saved, Bun.zstdCompressSync(xml, { level: 1 })));
+    if (xml.length > LARGE_BYTES) Bun.gc(true);
+  }
+  if (older.length > 0) leftOut.push(`${older.length} older ${what}, up to ${older.at(-1)!.file}`);
+  return { kept, leftOut };
+}
+
+/** Waits for its turn to be written at a small part of its size. */
+function compressed({ file, savedMs }: Saved, bytes: Uint8Array): Saved {
+  return {
+    file,
+    savedMs,
+    get xml(): string {
+      return Bun.zstdDecompressSync(bytes).toString();
+    },
+  };
+}

@@ -1,0 +1,17 @@
+import type { Missing, Part } from "../incident/file.ts";
+import { partFrom } from "../incident/save.ts";
+import type { Sandbox } from "./layout.ts";
+import { isUp, nodeEnvironment } from "./node-control.ts";
+
+/** Each part is packed on its node, where the agents are that say which parameters are secret. */
+export async function* partsOf(sandbox: Sandbox): AsyncGenerator<Part | Missing> {
+  for (const node of sandbox.nodes) {
+    if (!isUp(sandbox, node)) {
+      yield { node: node.name, why: "it has no power" };
+      continue;
+    }
+    const env = nodeEnvironment(sandbox, node);
+    const child = Bun.spawn([process.execPath, "incident", "part", node.name], { env });
+    yield partFrom(node.name, await child.stdout.text());
+  }
+}

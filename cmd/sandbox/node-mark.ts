@@ -1,0 +1,48 @@
+/**
+ * What tells the processes of a node from all others, without root. A variable is not enough:
+ * programs clear their environment or write their title over it. So they also inherit a number as
+ * their limit of file locks, which Linux keeps across fork, exec and setsid, and does not enforce.
+ */
+import { dlopen, FFIType } from "bun:ffi";
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+
+/** Holds the node's folder. */
+export const NODE_VARIABLE = "MUSTER_SANDBOX_NODE";
+const RLIMIT_LOCKS = 10;
+
+/** Far above any limit that somebody would set. */
+function numberOf(root: string): bigint {
+  return (createHash("sha256").update(root).digest().readBigUInt64BE() >> 3n) | (1n << 61n);
+}
+
+/** Marks this process and all that it starts. Under a hard limit only the variable is left. */
+export function markAsNode(root: string): void {
+  const call = { args: [FFIType.i32, FFIType.ptr], returns: FFIType.i32 } as const;
+  const { symbols } = dlopen("libc.so.6", { getrlimit: call, setrlimit: call });
+  const softAndHard = new BigUint64Array(2);
+  if (symbols.getrlimit(RLIMIT_LOCKS, softAndHard) !== 0) return;
+  softAndHard[0] = numberOf(root);
+  symbols.setrlimit(RLIMIT_LOCKS, softAndHard);
+}
+
+/** Whether a process is marked as of one of these nodes; null when it tells nothing. */
+export function markedAs(roots: string[]): (pid: number) => boolean | null {
+  const numbers = roots.map((root) => String(numberOf(root)));
+  return (pid) => {
+    // The variable first: a node that a fence agent boots begins with that agent's number.
+    const named = read(pid, "environ")
+      .split("\0")
+      .find((each) => each.startsWith(`${NODE_VARIABLE}=`));
+    if (named !== undefined) return roots.includes(named.slice(NODE_VARIABLE.length + 1));
+    return numbers.includes(/^Max file locks +(\d+)/m.exec(read(pid, "limits"))?.[1] ?? "") || null;
+  };
+}
+
+function read(pid: number, file: string): string {
+  try {
+    return readFileSync(`/proc/${pid}/${file}`, "utf8");
+  } catch {
+    return ""; // it has ended meanwhile, or is not ours to read
+  }
+}
