@@ -10,6 +10,12 @@ function knownHostsFile(): string {
   return join(homedir(), ".pcs", "known-hosts");
 }
 
+/** A pcs that pcsd started speaks to other nodes in its caller's name, not in root's. */
+function caller(): { caller?: { user: string; groups: string } } {
+  const { CIB_user: user = "", CIB_user_groups: groups = "" } = process.env;
+  return user === "" || user === "root" ? {} : { caller: { user, groups } };
+}
+
 async function store() {
   const { KnownHostsStore } = await import("../../internal/api/known-hosts.ts");
   const { disk } = await import("../../internal/host/disk.ts");
@@ -46,7 +52,7 @@ export function nodeAccess(timeoutMs: number): NodeAccess {
     async call(host, path, form = {}) {
       const { callPcsd } = await import("../../internal/host/pcsd-client.ts");
       const { destinations, token } = host;
-      const target = { destinations, ...(token === "" ? {} : { token }) };
+      const target = { destinations, ...(token === "" ? {} : { token }), ...caller() };
       const answer = await callPcsd(target, path, form, timeoutMs);
       return answer.ok ? answer : { ok: false, ...answer.failure };
     },
