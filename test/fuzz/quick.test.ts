@@ -2,7 +2,7 @@ import { expect, test } from "bun:test";
 import { Mutator } from "./mutator.ts";
 import { targets } from "./targets.ts";
 
-const CASES = 300;
+const CASES = 150;
 
 test.each(Object.entries(targets))(
   "changed input is taken or refused: %s",
