@@ -6,14 +6,16 @@ if ! getent passwd hacluster >/dev/null; then
     useradd --system --gid haclient --home-dir /var/lib/pacemaker --no-create-home \
         --shell /usr/sbin/nologin --comment "cluster user" hacluster
 fi
-for dir in /var/lib/pacemaker /var/lib/pacemaker/cib /var/lib/pacemaker/pengine \
-    /var/lib/pacemaker/cores /var/lib/pacemaker/blackbox /var/log/pacemaker; do
-    mkdir -p "$dir"
-    chown hacluster:haclient "$dir"
-    chmod 750 "$dir"
+mkdir -p /etc/corosync/uidgid.d /etc/pacemaker /var/lib/corosync /var/lib/pacemaker /var/lib/pcsd \
+    /var/log/cluster /var/log/corosync /var/log/pacemaker /var/log/pcsd
+chmod 700 /var/lib/pcsd
+# The parent is root's first, so that hacluster cannot put a link where root is about to chown.
+chown root:haclient /etc/pacemaker /var/lib/pacemaker
+chmod 750 /etc/pacemaker /var/lib/pacemaker
+for name in cib pengine cores blackbox; do
+    dir=/var/lib/pacemaker/$name
+    if [ ! -L "$dir" ]; then install -d -o hacluster -g haclient -m 750 "$dir"; fi
 done
-# Members of the group write logs of their own there.
-chmod 770 /var/log/pacemaker
-mkdir -p /var/lib/corosync /var/log/cluster /var/log/corosync /etc/corosync /etc/pacemaker
-chown root:haclient /etc/pacemaker
-chmod 750 /etc/pacemaker
+# Members of the group write logs of their own there, but cannot replace those of others.
+chown hacluster:haclient /var/log/pacemaker
+chmod 1770 /var/log/pacemaker

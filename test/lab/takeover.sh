@@ -33,7 +33,7 @@ for node in node1 node2; do
   on "$node" 'systemctl kill -s KILL pcsd-ruby.service pcsd.service' || true
   on "$node" 'DEBIAN_FRONTEND=noninteractive apt-get -qq -y install /root/muster.deb' >"$scratch" 2>&1 ||
     { tail -20 "$scratch"; fail "apt-get install on $node"; }
-  on "$node" 'systemctl restart pcsd; systemctl enable -q corosync pacemaker'
+  on "$node" "apt-get -qq -y purge '~c'" >"$scratch" 2>&1 || { tail -20 "$scratch"; fail "apt-get purge on $node"; }
 done
 on node1 'readlink -f "$(command -v crm_mon)"' | grep -q muster || fail "the original is still there"
 on node1 'pcs cluster start --all --wait=60'
@@ -53,4 +53,7 @@ on node1 'crm_mon -1' | grep -qE "FAILED|Stopped" && fail "something failed: $(o
 home=$(on node1 'crm_resource -r vip --locate' | grep -o 'node[12]' | tail -1)
 on node1 "pcs node standby $home"
 until_so "crm_resource -r vip --locate | grep -v $home | grep -q node"
+# And one that comes back by itself after a power cut.
+for step in kill boot; do for node in node1 node2; do "$lab" $step $node; done; done
+until_so "crm_resource -r vip --locate | grep -q node" 120
 echo "takeover.sh: passed"

@@ -1,0 +1,40 @@
+# dpkg remembers the packages that this one replaced. Purging them would delete the configuration,
+# keys and enabled units of the cluster that now runs on muster.
+
+is_known() {
+    case $(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null) in "" | not-installed) return 1 ;; esac
+}
+
+# keep_conffile PACKAGE FILE: a purge passes over a diverted file. It stays in its place.
+keep_conffile() {
+    if is_known "$1" && [ -z "$(dpkg-divert --listpackage "$2")" ]; then
+        dpkg-divert --quiet --package muster --no-rename --divert "$2.replaced" --add "$2"
+    fi
+}
+
+# guard_purge PACKAGE COMMANDS: while muster is there, the package's purge does no more than these.
+# dpkg has no way to call off another package's script, so it gets a line; a reinstallation drops it.
+guard_purge() {
+    script=$(dpkg-query --control-path "$1" postrm 2>/dev/null) || return 0
+    if [ -f "$script" ] && ! grep -q /usr/sbin/muster "$script"; then
+        sed -i "1a if [ \"\$1\" = purge ] && [ -e /usr/sbin/muster ]; then $2; exit 0; fi" "$script"
+    fi
+}
+
+take_over() {
+    keep_conffile corosync /etc/corosync/corosync.conf
+    keep_conffile sbd /etc/default/sbd
+    guard_purge corosync "update-rc.d corosync remove"
+    guard_purge pacemaker "update-rc.d pacemaker remove"
+    guard_purge pacemaker-remote "update-rc.d pacemaker_remote remove"
+    guard_purge pacemaker-common true
+    guard_purge pcs "update-rc.d pcsd remove; update-rc.d pcsd-ruby remove; deb-systemd-helper purge pcsd-ruby.service"
+}
+
+hand_back() {
+    for file in /etc/corosync/corosync.conf /etc/default/sbd; do
+        if [ "$(dpkg-divert --listpackage "$file")" = muster ]; then
+            dpkg-divert --quiet --package muster --no-rename --remove "$file"
+        fi
+    done
+}

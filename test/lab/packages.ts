@@ -1,0 +1,50 @@
+/**
+ * Orders of installing, upgrading and purging, each in a throw-away root: after every step the cluster
+ * has what it needs and dpkg still installs. Needs the lab's roots and the host's package mirror.
+ * Usage: [RELEASED=FOLDER] bun run test/lab/packages.ts FOLDER [ORDER …]
+ * The folders hold the .deb and the .rpm of this build and of the last release.
+ */
+import { copyFileSync } from "node:fs";
+import { join } from "node:path";
+import { choose } from "./checks.ts";
+import { unusable } from "./machines.ts";
+import { DEB_ORDERS } from "./packages/deb.ts";
+import { type Order, Root } from "./packages/root.ts";
+import { RPM_ORDERS } from "./packages/rpm.ts";
+
+const [built = "dist/packages", ...wanted] = process.argv.slice(2);
+const PROCESSOR = process.arch === "arm64" ? "{arm64,aarch64}" : "{amd64,x86_64}";
+
+/** The file behind `new.deb`, `old.rpm` and so on. */
+function find(need: string): string | undefined {
+  const [age, format] = need.split(".");
+  const cwd = age === "new" ? built : process.env["RELEASED"];
+  if (cwd === undefined) return undefined;
+  return [...new Bun.Glob(`muster*${PROCESSOR}.${format}`).scanSync({ cwd, absolute: true })].sort().at(-1);
+}
+
+function play(order: Order): string {
+  const missing = order.needs.find((need) => find(need) === undefined);
+  const why = unusable() ?? (missing === undefined ? null : `no ${missing} is given`);
+  if (why !== null) return `SKIPPED ${order.name}: ${why}`;
+  using root = new Root(order.base);
+  for (const need of order.needs) copyFileSync(find(need)!, join(root.path, "tmp", need));
+  const done: string[] = [];
+  try {
+    for (const [title, run] of order.steps) {
+      done.push(title);
+      run(root);
+    }
+    return `ok      ${order.name}: ${done.join(" → ")}`;
+  } catch (error) {
+    process.exitCode = 1;
+    return `FAILED  ${order.name}: ${done.join(" → ")}: ${(error as Error).message}`;
+  }
+}
+
+// Signals are heard between two orders, when no root is mounted.
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
+for (const order of choose([...DEB_ORDERS, ...RPM_ORDERS], wanted)) {
+  console.log(play(order));
+  await Bun.sleep(1);
+}

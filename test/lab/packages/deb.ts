@@ -1,0 +1,102 @@
+/** Orders of installing and purging on Debian, with Debian's own packages of the originals. */
+import { ensure } from "../checks.ts";
+import { CLUSTER_FILES, type Order, type Root, type Step } from "./root.ts";
+
+const ORIGINALS = "corosync pacemaker pacemaker-cli-utils pacemaker-common pacemaker-resource-agents pcs";
+const SETTINGS = ["/etc/default/corosync", "/etc/default/pacemaker", "/etc/default/pcsd"];
+
+function ensureDpkgInstalls(root: Root): void {
+  const control = "Package: probe\nVersion: 1\nArchitecture: all\nMaintainer: -\nDescription: -\n";
+  root.write("/tmp/probe/DEBIAN/control", control);
+  root.must('dpkg-deb -b /tmp/probe; dpkg -i /tmp/probe.deb; test -z "$(dpkg --audit)"');
+}
+
+function ensureGone(root: Root): void {
+  const left = [...CLUSTER_FILES, ...SETTINGS].filter((file) => root.has(file));
+  ensure(left.length === 0, `left: ${left.join(" ")}`);
+  const traces = root.run(`{ dpkg-divert --list; dpkg-statoverride --list; find /etc/systemd /etc/rc?.d -xtype l; } |
+    grep -E 'muster|pacemaker|corosync(.service)?$|pcsd'`);
+  ensure(!traces.ok, `left: ${traces.out}`);
+  root.ensureUser();
+}
+
+function step(title: string, line: string, look = (root: Root) => root.ensureCluster()): Step {
+  const run = (root: Root): void => {
+    root.must(line);
+    look(root);
+    ensureDpkgInstalls(root);
+  };
+  return [title, run];
+}
+
+const install = (file: string): string => `apt-get install --reinstall --allow-downgrades /tmp/${file}`;
+const filesStay = (root: Root): void => root.ensureFiles();
+
+const originals: Step = ["originals", (root) => root.configure(SETTINGS)];
+const ours = step("ours", install("new.deb"));
+const upgrade = step("upgrade", "dpkg -i --force-confold /tmp/new.deb");
+const tidy = step("purge of what was left", "apt-get purge '~c'; test -z \"$(dpkg -l | grep ^rc)\"");
+const back = step("originals", `apt-get install ${ORIGINALS}; test ! -e /usr/sbin/muster`);
+const purge = step("purge of ours", "apt-get purge muster");
+const lastPurge = step("purge of ours (all gone)", "apt-get purge muster", ensureGone);
+
+function order(name: string, base: string, ...steps: Step[]): Order {
+  return { name, base, needs: ["new.deb"], steps };
+}
+
+export const DEB_ORDERS: Order[] = [
+  order("there-and-back", "reference", originals, ours, tidy, upgrade, back, purge),
+  order("back-untidied", "reference", originals, ours, back, purge, ours, tidy, lastPurge),
+  order(
+    "purge-in-one-go",
+    "reference",
+    originals,
+    step("ours with --purge", `${install("new.deb")} --purge`),
+    step("originals with --purge", `apt-get install --purge ${ORIGINALS}`),
+  ),
+  order(
+    "purge-then-back",
+    "reference",
+    ["originals", (root) => root.configure()],
+    step("ours by dpkg", "dpkg -i --auto-deconfigure /tmp/new.deb"),
+    step("purge of ours", "apt-get purge muster", filesStay),
+    back,
+  ),
+  {
+    ...order("from-released", "reference", originals, step("released", install("old.deb")), upgrade, tidy),
+    needs: ["new.deb", "old.deb"],
+  },
+  order(
+    "qnetd",
+    "local",
+    step("ours and a qnetd", `${install("new.deb")} corosync-qnetd`, (root) => root.configure()),
+    step("removal", "apt-get remove muster", filesStay),
+    ours,
+    lastPurge,
+    ["the CA is there", (root) => root.must("test -s /etc/corosync/qnetd/nssdb/qnetd-cacert.crt")],
+  ),
+  order(
+    "remote-node",
+    "local",
+    step("pacemaker-remote", "apt-get install pacemaker-remote", (root) => root.configure([], ["pacemaker_remote"])),
+    ours,
+    tidy,
+  ),
+  order(
+    "sbd",
+    "reference",
+    step("originals with sbd", "apt-get install sbd; systemctl enable sbd", (root) => root.configure(["/etc/default/sbd"])),
+    ours,
+    ["not required", (root) => root.must("! ls /etc/systemd/system/{coro,pace}*.requires | grep sbd")],
+    tidy,
+    ["no sbd beside ours", (root) => root.must("apt-get install sbd muster 2>&1 | grep Conflicts")],
+  ),
+  order(
+    "planted-link",
+    "local",
+    step("ours", install("new.deb"), (root) => root.configure()),
+    ["a link for a folder", (root) => root.must("cd /var/lib/pacemaker; rmdir cores; ln -s /srv cores")],
+    upgrade,
+    ["its target is root's", (root) => root.must("test $(stat -c %U /srv) = root")],
+  ),
+];
