@@ -1,6 +1,10 @@
-/** Builds dist/muster, one executable, and dist/bin with a symlink for each face. Run with Bun. */
+/**
+ * Builds dist/muster, one executable, and dist/bin with a symlink for each face. Run with Bun.
+ * MUSTER_RUNTIME names another Bun to build on, MUSTER_PROCESSOR (x64, aarch64) what that one runs on.
+ */
 import { mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { rewordCrashTexts } from "./build/crash-text.ts";
 import { hideRuntimeVariables } from "./build/entry.ts";
 import { faces } from "./faces.ts";
 
@@ -13,6 +17,8 @@ const target = join(dist, "muster");
 const aside = join(dist, `.muster.${process.pid}`);
 const workers = new Bun.Glob("cmd/*/*-worker.ts").scanSync({ cwd: root, absolute: true });
 const entrypoints = [join(root, "cmd/main.ts"), ...[...workers].sort()];
+const runtime = process.env["MUSTER_RUNTIME"];
+const processor = process.env["MUSTER_PROCESSOR"] ?? process.arch;
 const built = Bun.spawnSync(
   [
     process.execPath,
@@ -28,6 +34,9 @@ const built = Bun.spawnSync(
     ...["bunfig", "dotenv", "tsconfig", "package-json"].map(
       (file) => `--no-compile-autoload-${file}`,
     ),
+    ...(runtime === undefined
+      ? []
+      : [`--compile-executable-path=${resolve(runtime)}`, `--target=bun-linux-${processor}`]),
     ...entrypoints,
     "--outfile",
     aside,
@@ -37,6 +46,7 @@ const built = Bun.spawnSync(
 if (built.exitCode !== 0) process.exit(built.exitCode);
 const executable = readFileSync(aside);
 hideRuntimeVariables(executable);
+rewordCrashTexts(executable);
 writeFileSync(aside, executable);
 renameSync(aside, target);
 

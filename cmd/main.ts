@@ -1,11 +1,9 @@
 import { basename } from "node:path";
 import { VERSION } from "../internal/base/version.ts";
 import { undecodedArgument, usageCode } from "./arguments.ts";
+import { reportDefect, reportUncaught } from "./crash.ts";
 import { type Face, faces } from "./faces.ts";
 import { errOut, out } from "./io.ts";
-
-/** Exit code of a defect of ours: crm_exit_t's SOFTWARE. */
-const INTERNAL_ERROR = 70;
 
 /** The multi-call door: the name we were called by, else the first word, picks the face. */
 async function door(argv0: string, words: string[]): Promise<number> {
@@ -37,15 +35,13 @@ async function run(face: Face, argv: string[], name: string): Promise<number> {
     errOut(`${name}: ${complaint}\n`);
     return usageCode(name);
   }
+  reportUncaught(name);
   const module = await face.load();
   try {
     return await module.main(argv, name);
   } catch (error) {
-    // A defect of ours. The user gets one line; who looks into it asks for the rest.
-    const { message, stack } = error as Error;
-    errOut(`${name}: internal error: ${message} (MUSTER_TRACE=1 shows where)\n`);
-    if (process.env["MUSTER_TRACE"] !== undefined) errOut(`${stack}\n`);
-    return INTERNAL_ERROR;
+    // A daemon under systemd is not run again by hand: its report goes into the journal.
+    return reportDefect(name, error, process.env["NOTIFY_SOCKET"] === undefined);
   }
 }
 

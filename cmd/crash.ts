@@ -1,0 +1,27 @@
+/** What is said of an exception that nobody caught: a defect of ours. */
+import { VERSION } from "../internal/base/version.ts";
+import { errOut } from "./io.ts";
+
+/** crm_exit_t's SOFTWARE. The units restart a daemon that ends with it. */
+const INTERNAL_ERROR = 70;
+
+/** One line for who can run the command again, else the whole report. Returns the exit code. */
+export function reportDefect(name: string, error: unknown, repeatable: boolean): number {
+  const { message, stack } = error instanceof Error ? error : new Error(String(error));
+  if (repeatable && process.env["MUSTER_TRACE"] === undefined) {
+    errOut(`${name}: internal error: ${message} (MUSTER_TRACE=1 shows where)\n`);
+  } else {
+    errOut(`${name}: internal error: ${message}\n`);
+    errOut(`This is a defect of muster ${VERSION}. The report for its maintainers:\n${stack}\n`);
+  }
+  return INTERNAL_ERROR;
+}
+
+/** For exceptions in timers and callbacks, unless the face listens for them itself. */
+export function reportUncaught(name: string): void {
+  for (const event of ["uncaughtException", "unhandledRejection"]) {
+    process.on(event, (error: unknown) => {
+      if (process.listenerCount(event) === 1) process.exit(reportDefect(name, error, false));
+    });
+  }
+}

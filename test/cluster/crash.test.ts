@@ -1,0 +1,40 @@
+/** Crashes are told in our own words. */
+import { expect, test } from "bun:test";
+import { readdirSync } from "node:fs";
+import { musterBinary, until } from "../harness/sandbox-fixture.ts";
+
+function daemonThat(code: string): { code: number; said: string } {
+  const script = `import { reportUncaught } from "${import.meta.dir}/../../cmd/crash.ts";
+    reportUncaught("pacemakerd"); setInterval(() => {}, 1000); ${code}`;
+  const done = Bun.spawnSync([process.execPath, "-e", script]);
+  return { code: done.exitCode, said: `${done.stderr}` };
+}
+
+test.each(['setTimeout(() => { throw new Error("lost"); })', 'Promise.reject("lost")'])(
+  "%s ends with a report",
+  (fault) => {
+    const { code, said } = daemonThat(fault);
+    expect(code).toBe(70);
+    expect(said).toStartWith("pacemakerd: internal error: lost\nThis is a defect of muster");
+    expect(said).not.toContain("Bun v");
+  },
+);
+
+test("a face with a listener of its own decides itself", () => {
+  const own = 'process.on("unhandledRejection", () => process.exit(5)); Promise.reject(1)';
+  expect(daemonThat(own)).toEqual({ code: 5, said: "" });
+});
+
+test("an abort does not send the reader to the runtime's makers", async () => {
+  const words = ["sh", "-c", 'ulimit -c 0; exec "$0" crm_verify --xml-pipe', musterBinary];
+  const child = Bun.spawn(words, { stdin: "pipe", stderr: "pipe" });
+  await until(
+    "the runtime has threads",
+    50_000,
+    () => readdirSync(`/proc/${child.pid}/task`).length > 1,
+  );
+  child.kill("SIGABRT");
+  const said = await child.stderr.text();
+  expect(said).toContain("muster has crashed");
+  expect(said).not.toMatch(/GitHub|bun\.report|Bun's team/);
+});
