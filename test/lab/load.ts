@@ -63,14 +63,22 @@ async function untilAllRun(cluster: Cluster, where: string[], count: number): Pr
 async function ensureSound(cluster: Cluster, count: number): Promise<void> {
   await rest("node1", LIMIT_S);
   const running = cluster.nodes.flatMap(runningOn);
-  ensure(running.length === count && new Set(running).size === count, `${running.length} run at rest`);
+  ensure(
+    running.length === count && new Set(running).size === count,
+    `${running.length} run at rest`,
+  );
   const failures = must("node1", "cibadmin -Q -o status").split('name="fail-count-').length - 1;
   ensure(failures === 0, `${failures} fail counts`);
   ensure(cluster.fenced().length === 0, `${cluster.fenced()}`);
 }
 
 /** The time from `act` until `count` resources run on the nodes `where`, on busy cores. */
-async function measure(cluster: Cluster, where: string[], count: number, act: () => unknown): Promise<string> {
+async function measure(
+  cluster: Cluster,
+  where: string[],
+  count: number,
+  act: () => unknown,
+): Promise<string> {
   const burn = ["sh", "-c", "while kill -0 $PPID 2>/dev/null; do :; done"];
   const burners = Array.from({ length: BUSY }, () => Bun.spawn(burn));
   try {
@@ -111,7 +119,10 @@ async function powerCut(cluster: Cluster): Promise<string> {
 const CHECKS: Check[] = [
   slowStops("standby", "pcs node standby node2"),
   slowStops("shutdown", "systemctl stop --no-block pacemaker"),
-  { name: "at-once", run: (cluster) => measure(cluster, cluster.nodes, MANY, () => create("many", MANY)) },
+  {
+    name: "at-once",
+    run: (cluster) => measure(cluster, cluster.nodes, MANY, () => create("many", MANY)),
+  },
   { name: "power-cut", run: powerCut },
 ];
 
@@ -128,5 +139,10 @@ function row({ name }: Check): string[] {
   return [name, theirs, ours, Number.isNaN(ratio) ? "" : ratio.toFixed(2)];
 }
 
-if (process.argv[2] === "--table") printTable(["load", "reference", "local", "ratio"], CHECKS.map(row));
-else await runChecks({ nodes: 3, prepare }, CHECKS.map((check) => kept(TOPIC, check)));
+if (process.argv[2] === "--table")
+  printTable(["load", "reference", "local", "ratio"], CHECKS.map(row));
+else
+  await runChecks(
+    { nodes: 3, prepare },
+    CHECKS.map((check) => kept(TOPIC, check)),
+  );

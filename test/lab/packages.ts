@@ -20,7 +20,9 @@ function find(need: string): string | undefined {
   const [age, format] = need.split(".");
   const cwd = age === "new" ? built : process.env["RELEASED"];
   if (cwd === undefined) return undefined;
-  return [...new Bun.Glob(`muster*${PROCESSOR}.${format}`).scanSync({ cwd, absolute: true })].sort().at(-1);
+  return [...new Bun.Glob(`muster*${PROCESSOR}.${format}`).scanSync({ cwd, absolute: true })]
+    .sort()
+    .at(-1);
 }
 
 function play(order: Order): string {

@@ -21,7 +21,8 @@ if (unusable() === null) {
   process.env["LAB_SETUP"] = setup;
 }
 
-const pids = (node: string, units: string): string => must(node, `systemctl show -p MainPID ${units}`);
+const pids = (node: string, units: string): string =>
+  must(node, `systemctl show -p MainPID ${units}`);
 
 function installOn(node: string): void {
   lab("put", node, deb!, "/root/muster.deb");
@@ -42,7 +43,8 @@ async function nodeByNode({ nodes, fenced }: Cluster): Promise<string> {
   must("node1", "pcs resource create web systemd:haproxy clone --wait=60");
   const resources = must("node1", "cibadmin -Q -o resources");
   for (const node of nodes) {
-    const elsewhere = (): string => nodes.map((one) => (one === node ? "" : pids(one, "haproxy"))).join();
+    const elsewhere = (): string =>
+      nodes.map((one) => (one === node ? "" : pids(one, "haproxy"))).join();
     const before = elsewhere();
     installOn(node);
     must(node, "pcs cluster stop && pcs cluster start --wait=90");

@@ -2,7 +2,8 @@
 import { ensure } from "../checks.ts";
 import { CLUSTER_FILES, type Order, type Root, type Step } from "./root.ts";
 
-const ORIGINALS = "corosync pacemaker pacemaker-cli-utils pacemaker-common pacemaker-resource-agents pcs";
+const ORIGINALS =
+  "corosync pacemaker pacemaker-cli-utils pacemaker-common pacemaker-resource-agents pcs";
 const SETTINGS = ["/etc/default/corosync", "/etc/default/pacemaker", "/etc/default/pcsd"];
 
 function ensureDpkgInstalls(root: Root): void {
@@ -14,7 +15,8 @@ function ensureDpkgInstalls(root: Root): void {
 function ensureGone(root: Root): void {
   const left = [...CLUSTER_FILES, ...SETTINGS].filter((file) => root.has(file));
   ensure(left.length === 0, `left: ${left.join(" ")}`);
-  const traces = root.run(`{ dpkg-divert --list; dpkg-statoverride --list; find /etc/systemd /etc/rc?.d -xtype l; } |
+  const traces =
+    root.run(`{ dpkg-divert --list; dpkg-statoverride --list; find /etc/systemd /etc/rc?.d -xtype l; } |
     grep -E 'muster|pacemaker|corosync(.service)?$|pcsd'`);
   ensure(!traces.ok, `left: ${traces.out}`);
   root.ensureUser();
@@ -29,13 +31,17 @@ function step(title: string, line: string, look = (root: Root) => root.ensureClu
   return [title, run];
 }
 
-const install = (file: string): string => `apt-get install --reinstall --allow-downgrades /tmp/${file}`;
+const install = (file: string): string =>
+  `apt-get install --reinstall --allow-downgrades /tmp/${file}`;
 const filesStay = (root: Root): void => root.ensureFiles();
 
 const originals: Step = ["originals", (root) => root.configure(SETTINGS)];
 const ours = step("ours", install("new.deb"));
 const upgrade = step("upgrade", "dpkg -i --force-confold /tmp/new.deb");
-const tidy = step("purge of what was left", "apt-get purge '~c'; test -z \"$(dpkg -l | grep ^rc)\"");
+const tidy = step(
+  "purge of what was left",
+  "apt-get purge '~c'; test -z \"$(dpkg -l | grep ^rc)\"",
+);
 const back = step("originals", `apt-get install ${ORIGINALS}; test ! -e /usr/sbin/muster`);
 const purge = step("purge of ours", "apt-get purge muster");
 const lastPurge = step("purge of ours (all gone)", "apt-get purge muster", ensureGone);
@@ -63,7 +69,14 @@ export const DEB_ORDERS: Order[] = [
     back,
   ),
   {
-    ...order("from-released", "reference", originals, step("released", install("old.deb")), upgrade, tidy),
+    ...order(
+      "from-released",
+      "reference",
+      originals,
+      step("released", install("old.deb")),
+      upgrade,
+      tidy,
+    ),
     needs: ["new.deb", "old.deb"],
   },
   order(
@@ -78,16 +91,23 @@ export const DEB_ORDERS: Order[] = [
   order(
     "remote-node",
     "local",
-    step("pacemaker-remote", "apt-get install pacemaker-remote", (root) => root.configure([], ["pacemaker_remote"])),
+    step("pacemaker-remote", "apt-get install pacemaker-remote", (root) =>
+      root.configure([], ["pacemaker_remote"]),
+    ),
     ours,
     tidy,
   ),
   order(
     "sbd",
     "reference",
-    step("originals with sbd", "apt-get install sbd; systemctl enable sbd", (root) => root.configure(["/etc/default/sbd"])),
+    step("originals with sbd", "apt-get install sbd; systemctl enable sbd", (root) =>
+      root.configure(["/etc/default/sbd"]),
+    ),
     ours,
-    ["not required", (root) => root.must("! ls /etc/systemd/system/{coro,pace}*.requires | grep sbd")],
+    [
+      "not required",
+      (root) => root.must("! ls /etc/systemd/system/{coro,pace}*.requires | grep sbd"),
+    ],
     tidy,
     ["no sbd beside ours", (root) => root.must("apt-get install sbd muster 2>&1 | grep Conflicts")],
   ),
@@ -95,7 +115,10 @@ export const DEB_ORDERS: Order[] = [
     "planted-link",
     "local",
     step("ours", install("new.deb"), (root) => root.configure()),
-    ["a link for a folder", (root) => root.must("cd /var/lib/pacemaker; rmdir cores; ln -s /srv cores")],
+    [
+      "a link for a folder",
+      (root) => root.must("cd /var/lib/pacemaker; rmdir cores; ln -s /srv cores"),
+    ],
     upgrade,
     ["its target is root's", (root) => root.must("test $(stat -c %U /srv) = root")],
   ),

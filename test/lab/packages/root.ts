@@ -1,5 +1,13 @@
 /** A throw-away root over one of the lab's, with the files of a cluster in it. Nothing is started. */
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { dirname, join } from "node:path";
 import { ensure } from "../checks.ts";
 import { lab, type Ran } from "../machines.ts";
@@ -32,7 +40,11 @@ export const CLUSTER_FILES = [
 ];
 
 const ENTER = `mount -t proc proc "$0/proc" && mount --rbind /dev "$0/dev" && exec chroot "$0" bash -ec "$1"`;
-const ENVIRONMENT = { PATH: "/usr/sbin:/usr/bin:/sbin:/bin", HOME: "/root", DEBIAN_FRONTEND: "noninteractive" };
+const ENVIRONMENT = {
+  PATH: "/usr/sbin:/usr/bin:/sbin:/bin",
+  HOME: "/root",
+  DEBIAN_FRONTEND: "noninteractive",
+};
 const APT = `APT::Get::Assume-Yes "true"; APT::Install-Recommends "false"; quiet "2";
 Dpkg::Options { "--force-confold"; "--force-unsafe-io"; };\n`;
 
@@ -102,7 +114,8 @@ export class Root {
   /** All that the node needs at its next boot is as it was configured. */
   ensureCluster(): void {
     this.ensureFiles();
-    for (const unit of this.#units) this.must(`test -e /etc/systemd/system/multi-user.target.wants/${unit}.service`);
+    for (const unit of this.#units)
+      this.must(`test -e /etc/systemd/system/multi-user.target.wants/${unit}.service`);
     this.must("ls -d /etc/pam.d/pcsd /var/lib/pacemaker/pengine /usr/sbin/pcs");
   }
 }

@@ -60,7 +60,8 @@ function first(title: string, file: string, prepare: string): Step {
 }
 
 /** Debian's files have SUSE's names already. */
-const RED_HAT = "cd /etc/pam.d; cat common-{auth,account} >system-auth; rm other common-{auth,account}";
+const RED_HAT =
+  "cd /etc/pam.d; cat common-{auth,account} >system-auth; rm other common-{auth,account}";
 
 const login: Step = [
   "pcsd's password check",

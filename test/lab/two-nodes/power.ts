@@ -47,8 +47,10 @@ export const POWER: Situation[] = [
     run: async () => {
       await node1Alone();
       ensure(!on("node1", "pcs quorum unblock").ok, "does not ask for --yes");
+      const begun = performance.now();
       must("node1", "pcs quorum unblock --yes");
-      return `asks for --yes, runs ${inSeconds(await serves(60))} later`;
+      await serves(60);
+      return `asks for --yes, done and running after ${inSeconds((performance.now() - begun) / 1000)}`;
     },
   },
   {
