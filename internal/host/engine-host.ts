@@ -1,3 +1,4 @@
+import { hostname } from "node:os";
 import { ExitCode, type LocalTime, localTime } from "../base/mod.ts";
 import {
   type Found,
@@ -6,6 +7,7 @@ import {
   type NodeEffect,
   type NodeEvent,
   type NodeOptions,
+  ownName,
   type Search,
 } from "../node/mod.ts";
 import type { Log, RingEvent, RingPort } from "../ports/mod.ts";
@@ -15,6 +17,7 @@ import { clock, now, within } from "./clock.ts";
 import { watchLocalTime } from "./clock-watch.ts";
 import { LocalEffects } from "./local-effects.ts";
 import { listenLocal } from "./local-server.ts";
+import { givenMachineName } from "./machine-name.ts";
 import type { RemoteConnections } from "./remote-connections.ts";
 import { connectRing } from "./ring-client.ts";
 import type { WatchdogDevice } from "./watchdog-device.ts";
@@ -131,7 +134,13 @@ export class EngineHost {
 
   #begin(hello: Extract<RingEvent, { type: "hello" }>): void {
     const { nodeId, clusterName, nodes } = hello;
-    const nodeName = nodes.find((node) => node.nodeId === nodeId)?.name ?? `node${nodeId}`;
+    const listed = nodes.find((node) => node.nodeId === nodeId) ?? {
+      nodeId,
+      name: `node${nodeId}`,
+    };
+    const machine = givenMachineName() ?? hostname();
+    const { name: nodeName, remark } = ownName(listed, this.#options.node.cib, machine);
+    if (remark !== null) this.#options.log.write("warning", remark);
     const identity = { nodeId, nodeName, clusterName, nodes };
     // Armed no sooner: before the ring is there nobody would feed it.
     this.#watchdog = this.#options.watchdog();
