@@ -1,6 +1,7 @@
 import { chmodSync, chownSync, mkdirSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Socket, UnixSocketListener } from "bun";
+import { Limits } from "../../internal/base/mod.ts";
 import { peerOf } from "../../internal/host/peer.ts";
 import { peerGroups } from "../../internal/host/peer-groups.ts";
 import { RING_MESSAGE_MAX } from "../../internal/host/ring-client.ts";
@@ -16,7 +17,6 @@ import { SocketQueue } from "../../internal/host/socket-queue.ts";
 import type { GroupChange, GroupMember } from "../../internal/totem/mod.ts";
 import { putU32 } from "../../internal/wire/mod.ts";
 import type { Admitted } from "./admitted.ts";
-import { Limits } from "./limits.ts";
 import { JOIN_REQUEST } from "./requests.ts";
 import { covers, type RingRight, rightOf, rightToJoin } from "./rights.ts";
 

@@ -1,5 +1,6 @@
 /** Writes to the map: a key of the ring's own takes effect or is refused, a user's key is kept. */
 
+import { Limits } from "../../internal/base/mod.ts";
 import {
   type CmapValue,
   copySection,
@@ -8,7 +9,6 @@ import {
   setKey,
 } from "../../internal/corosync-conf/mod.ts";
 import type { RingDaemon } from "./daemon.ts";
-import { Limits } from "./limits.ts";
 import { Refusal } from "./requests.ts";
 
 const RING_OWN =

@@ -1,8 +1,7 @@
-import { err, ok, type Result } from "../../internal/base/mod.ts";
+import { err, Limits, ok, type Result } from "../../internal/base/mod.ts";
 import { encodeCryptoReconfig, encodeReload } from "../../internal/wire/mod.ts";
 import type { RingDaemon } from "./daemon.ts";
 import { checkSupported } from "./knet-compression.ts";
-import { Limits } from "./limits.ts";
 import { rereadConfig } from "./reload.ts";
 
 /** Notices of what was left as it is, or why nothing was changed. */

@@ -1,7 +1,7 @@
 /** Every request of the ring's socket: who may send it, and what it must look like. */
 import * as z from "zod/mini";
+import { Limits } from "../../internal/base/mod.ts";
 import { CMAP_TYPES } from "../../internal/corosync-conf/mod.ts";
-import { Limits } from "./limits.ts";
 import type { RingRight } from "./rights.ts";
 
 function request<Shape extends z.core.$ZodShape>(

@@ -2,8 +2,8 @@
 import { afterAll, beforeAll, expect, setDefaultTimeout, test } from "bun:test";
 import { chmodSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { Limits } from "../../cmd/ring/limits.ts";
 import { RING_REQUESTS } from "../../cmd/ring/requests.ts";
+import { Limits } from "../../internal/base/mod.ts";
 import { askRing } from "../../internal/host/ring-control.ts";
 import { FrameKind, FrameReader, jsonFrame } from "../../internal/host/ring-frames.ts";
 import { Rings } from "./rings.ts";
