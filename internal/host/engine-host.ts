@@ -153,6 +153,7 @@ export class EngineHost {
       requestGone: (id) => this.#step({ type: "request-gone", id }),
       watch: (id, what, peer) => this.#step({ type: "watch", id, what, peer }),
       watchGone: (id) => this.#step({ type: "watch-gone", id }),
+      backlog: () => this.#node?.backlog ?? 0,
     });
     this.#options.log.write("notice", `Engine of node ${nodeName} (${nodeId}) started`);
     this.#options.ready();

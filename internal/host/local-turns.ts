@@ -1,0 +1,75 @@
+import { type Client, FairQueue, Limits } from "../base/mod.ts";
+
+/** While the ring stands still, as when it forms anew, a request gets through this often. */
+const TRICKLE_MS = 50;
+/** How often a congested ring is looked at. */
+const LOOK_MS = 1;
+
+type Job = () => void;
+
+/**
+ * Shares the engine's time among its clients, and between them and everything else. What goes round
+ * the ring costs its time when it comes back, in an order that nobody can change then: so it is let
+ * in only as fast as it comes back.
+ */
+export class Turns {
+  readonly #congested: () => boolean;
+  readonly #local = new FairQueue<Job>();
+  readonly #forRing = new FairQueue<Job>();
+  /** Null when the event loop has come round since work was last done. */
+  #endsMs: number | null = null;
+  #sentMs = 0;
+  #working = false;
+  #ringLast = false;
+  #look: ReturnType<typeof setTimeout> | null = null;
+
+  constructor(congested: () => boolean) {
+    this.#congested = congested;
+  }
+
+  /** Does the job at once if nothing else waits. */
+  add(client: Client, job: Job, needsRing: boolean): void {
+    (needsRing ? this.#forRing : this.#local).add(client, job);
+    if (!this.#working) this.#work();
+  }
+
+  remove(client: Client, job: Job): void {
+    for (const queue of [this.#local, this.#forRing]) queue.remove(client, (each) => each === job);
+  }
+
+  #work(): void {
+    this.#working = true;
+    try {
+      for (let job = this.#next(); job !== undefined; job = this.#next()) {
+        this.#endsMs ??= this.#beginTurn();
+        job();
+      }
+    } finally {
+      this.#working = false;
+    }
+    if (this.#forRing.empty) return;
+    this.#look ??= setTimeout(() => {
+      this.#look = null;
+      this.#work();
+    }, LOOK_MS);
+  }
+
+  #beginTurn(): number {
+    setImmediate(() => {
+      this.#endsMs = null;
+      this.#work();
+    });
+    return performance.now() + Limits.localTurnMs;
+  }
+
+  #next(): Job | undefined {
+    const nowMs = performance.now();
+    if (this.#endsMs !== null && nowMs >= this.#endsMs) return undefined;
+    const held = this.#forRing.empty || (this.#congested() && nowMs - this.#sentMs < TRICKLE_MS);
+    // The two queues alternate, so that neither starves the other.
+    this.#ringLast = !held && (this.#local.empty || !this.#ringLast);
+    if (!this.#ringLast) return this.#local.take();
+    this.#sentMs = nowMs;
+    return this.#forRing.take();
+  }
+}
