@@ -12,7 +12,7 @@ import type { WorkingSet } from "../working-set.ts";
 import { checkExpiry, restartDigestOfExpired } from "./expiry.ts";
 import { failedMigrateFrom, failedMigrateTo, migratedTo } from "./migration-history.ts";
 import { intervalOf } from "./op-interval.ts";
-import { banForFailure, isMaskedProbe, Rc, Status } from "./results.ts";
+import { banForFailure, isMaskedProbe, Rc, Status, wasUnstartable } from "./results.ts";
 
 /** What is carried from one operation of an entry to the next. */
 export interface HistoryState {
@@ -119,7 +119,21 @@ export function applyOperation(
   }
   if (op.status === Status.pending) return processPending(ws, op, state);
   if (op.status === Status.done) return updateState(ws, op, op.rc, state);
+  if (wasUnstartable(op)) return blockUnstartable(ws, op, top, state);
   processFailure(ws, op, top, state);
+}
+
+/** Nothing was done, so the resource is as it was; nothing more is tried until a cleanup. */
+function blockUnstartable(ws: WorkingSet, op: HistoryOp, top: Resource, state: HistoryState): void {
+  const { resource } = op;
+  state.lastFailure = op.xml;
+  if (state.onFail !== OnFail.fence) state.onFail = OnFail.block;
+  recordFailed(ws, op);
+  resourceLocation(ws, top, op.node, -INFINITY_SCORE, banForFailure(op, OnFail.block));
+  if (op.task === "demote") resource.currentRole = Role.promoted;
+  if (resource.currentRole > Role.stopped) return;
+  if (op.probe || op.task === "start") resource.currentRole = Role.stopped;
+  else setActive(resource);
 }
 
 function skipExpired(ws: WorkingSet, op: HistoryOp, masked: boolean): boolean {
