@@ -9,6 +9,7 @@ export * from "./hash-order.ts";
 export * from "./limits.ts";
 export * from "./md5.ts";
 export { PosixPattern } from "./pattern/pattern.ts";
+export * from "./plain-text.ts";
 export * from "./printable.ts";
 export * from "./result.ts";
 export * from "./runtime-variables.ts";

@@ -1,4 +1,4 @@
-import { CRM_FEATURE_SET } from "../base/mod.ts";
+import { CRM_FEATURE_SET, plainText } from "../base/mod.ts";
 import { Element } from "../xml/mod.ts";
 import { dropParameters, parametersDigest, pickParameters } from "./digest.ts";
 
@@ -104,7 +104,8 @@ function entry(
     crm_feature_set: CRM_FEATURE_SET,
     "transition-key": record.transitionKey,
     "transition-magic": `${record.status}:${record.rc};${record.transitionKey}`,
-    "exit-reason": record.exitReason,
+    // Whoever worded it: a result that is no XML would never be recorded.
+    "exit-reason": plainText(record.exitReason),
     on_node: nodeName,
     "call-id": String(record.callId),
     "rc-code": String(record.rc),

@@ -1,3 +1,4 @@
+import { plainText } from "../base/mod.ts";
 import type { AgentId, ExecutorOptions, OperationRequest } from "./types.ts";
 
 /** The version of the OCF standard that agents are told; pcs and agents look at it. */
@@ -14,8 +15,10 @@ export function agentEnvironment(
   const env: Record<string, string> = { ...options.env };
   if (request.agent.class !== "ocf") return env;
   for (const [name, value] of Object.entries(request.parameters)) {
-    if (name === "OCF_CHECK_LEVEL") env[name] = value;
-    else env[`OCF_RESKEY_${variableName(name)}`] = value;
+    env[name === "OCF_CHECK_LEVEL" ? name : `OCF_RESKEY_${name}`] = value;
+    // A shell cannot read a name with a hyphen. A secret is found only by its own name.
+    if (name.includes("-") && value !== "lrm://")
+      env[`OCF_RESKEY_${name.replaceAll("-", "_")}`] ??= value;
   }
   return {
     ...env,
@@ -38,12 +41,7 @@ export function exitReasonOf(stderr: string): string {
   const at = stderr.lastIndexOf(EXIT_REASON_PREFIX);
   if (at < 0) return "";
   const line = stderr.slice(at + EXIT_REASON_PREFIX.length).split("\n", 1)[0]!;
-  return line.slice(0, LONGEST_EXIT_REASON).trimEnd();
-}
-
-/** `CRM_meta_on-node` would be no variable of a shell. */
-function variableName(name: string): string {
-  return name.replaceAll("-", "_");
+  return plainText(line.slice(0, LONGEST_EXIT_REASON));
 }
 
 /** `ocf:heartbeat:IPaddr2`, `systemd:nginx`. */

@@ -131,7 +131,7 @@ export class Executor {
   #execute(request: OperationRequest): void {
     const queue = this.#queueOf(request.resource);
     if (needsMetadata(request.agent.class, request.action)) {
-      this.#effects.push(...this.#metadata.ask(request.agent));
+      this.#effects.push(...this.#metadata.ask(request));
     }
     if (changesState(request)) {
       for (const job of [...queue.recurring.values()]) this.#cancelJob(queue, job, "told");
@@ -316,7 +316,7 @@ export class Executor {
       this.#effects.push({ type: "result", result: { ...result, metadata: null } });
       return;
     }
-    this.#metadata.whenKnown(request.agent, (metadata) => {
+    this.#metadata.whenKnown(request, (metadata) => {
       this.#effects.push({ type: "result", result: { ...result, metadata } });
     });
   }

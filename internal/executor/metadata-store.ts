@@ -1,14 +1,16 @@
 import { agentEnvironment, agentName } from "./environment.ts";
 import { parseAgentMetadata } from "./metadata.ts";
 import type {
-  AgentId,
   AgentMetadata,
   ExecutorEffect,
   ExecutorOptions,
+  OperationRequest,
   RunOutcome,
 } from "./types.ts";
 
 const TIMEOUT_MS = 30_000;
+
+type Need = Pick<OperationRequest, "agent" | "action">;
 
 interface Slot {
   state: "asked" | "known";
@@ -16,7 +18,7 @@ interface Slot {
   waiting: ((metadata: AgentMetadata | null) => void)[];
 }
 
-/** Meta-data of the agents in use: asked for once, kept; asked for again if it could not be had. */
+/** Meta-data of the agents in use: kept until a start reads it anew, as the agent may be upgraded. */
 export class MetadataStore {
   readonly #options: ExecutorOptions;
   readonly #slots = new Map<string, Slot>();
@@ -28,12 +30,12 @@ export class MetadataStore {
     this.#options = options;
   }
 
-  /** Effects that fetch an agent's meta-data, unless it is known or under way. */
-  ask(agent: AgentId): ExecutorEffect[] {
+  /** Effects that fetch an agent's meta-data, unless it is under way or what is known will do. */
+  ask({ agent, action }: Need): ExecutorEffect[] {
     const name = agentName(agent);
     const slot = this.#slots.get(name);
-    if (slot !== undefined && (slot.state === "asked" || slot.value !== null)) return [];
-    this.#slots.set(name, { state: "asked", value: null, waiting: [] });
+    if (slot?.state === "asked" || willDo(slot, action)) return [];
+    this.#slots.set(name, { state: "asked", value: slot?.value ?? null, waiting: [] });
     this.#counter += 1;
     const run = `m${this.#counter}`;
     this.#runs.set(run, name);
@@ -52,16 +54,20 @@ export class MetadataStore {
     const slot = this.#slots.get(name)!;
     const worked = outcome.outcome === "exited" && outcome.code === 0;
     slot.state = "known";
-    slot.value = worked ? parseAgentMetadata(outcome.stdout) : null;
+    slot.value = (worked ? parseAgentMetadata(outcome.stdout) : null) ?? slot.value;
     const { waiting } = slot;
     slot.waiting = [];
     for (const tell of waiting) tell(slot.value);
   }
 
   /** Calls back now or when the meta-data is there; with null when the agent has none. */
-  whenKnown(agent: AgentId, tell: (metadata: AgentMetadata | null) => void): void {
+  whenKnown({ agent, action }: Need, tell: (metadata: AgentMetadata | null) => void): void {
     const slot = this.#slots.get(agentName(agent));
-    if (slot?.state === "asked") slot.waiting.push(tell);
+    if (slot?.state === "asked" && !willDo(slot, action)) slot.waiting.push(tell);
     else tell(slot?.value ?? null);
   }
+}
+
+function willDo(slot: Slot | undefined, action: string): boolean {
+  return slot?.value != null && action !== "start";
 }

@@ -76,6 +76,7 @@ function action(element: Element): AgentAction {
     intervalMs: parseDurationMs(element.get("interval") ?? ""),
     role: element.get("role"),
     onTarget: isTrue(element.get("on_target")),
-    automatic: isTrue(element.get("automatic")),
+    // Older fence agents say `required`.
+    automatic: isTrue(element.get("automatic")) || isTrue(element.get("required")),
   };
 }

@@ -13,8 +13,8 @@ const OCF_ERROR = 1;
 const OCF_INSUFFICIENT_PRIV = 4;
 const OCF_NOT_INSTALLED = 5;
 const OCF_NOT_RUNNING = 7;
-/** Beyond the highest code that the standard knows (191: promoted, but about to fail). */
-const OCF_LARGEST = 191;
+/** All that the standard knows; 190 and 191 say "running, but about to fail". */
+const OCF_CODES = new Set([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 190, 191]);
 
 /** Turns the end of a process, a unit's job or a device's work into status and OCF exit code. */
 export function judge(request: OperationRequest, outcome: RunOutcome): Verdict {
@@ -43,7 +43,7 @@ function judgeExit(request: OperationRequest, outcome: RunOutcome): Verdict {
   });
   switch (request.agent.class) {
     case "ocf":
-      return done(code < 0 || code > OCF_LARGEST ? OCF_ERROR : code);
+      return done(OCF_CODES.has(code) ? code : OCF_ERROR);
     case "lsb":
     case "service":
       return done(request.action === "monitor" ? lsbStatus(code) : lsbAction(code));

@@ -1,3 +1,4 @@
+import { plainText } from "../base/mod.ts";
 import type { SpawnResult } from "../ports/mod.ts";
 import type { Context } from "./context.ts";
 import {
@@ -37,6 +38,9 @@ interface Task {
   run: string;
   done: (work: Work) => void;
 }
+
+/** A management board that was busy is not free a moment later. */
+const RETRY_PAUSE_MS = 1_000;
 
 const DONE = 0;
 const TIMEOUT = 2;
@@ -91,6 +95,11 @@ export class Bench {
       run: "",
       done,
     };
+    this.#enqueue(task);
+  }
+
+  #enqueue(task: Task): void {
+    const { device, fencing } = task;
     const queue = this.#waiting.get(device.id) ?? [];
     this.#waiting.set(device.id, queue);
     if (fencing) queue.unshift(task);
@@ -108,7 +117,7 @@ export class Bench {
     const work = judge(task, outcome);
     const answered = work.ok || (task.action === "status" && saysOff(work));
     if (answered) this.slowestMs = Math.max(this.slowestMs, work.runMs);
-    const leftMs = task.timeoutMs - outcome.runMs;
+    const leftMs = task.timeoutMs - outcome.runMs - RETRY_PAUSE_MS;
     // One that used up most of its time will not do better in the rest.
     const again = !answered && work.status === ERROR && leftMs > task.totalMs * 0.3;
     task.triesLeft -= 1;
@@ -118,7 +127,7 @@ export class Bench {
         `${device.id} could not ${task.action} ${task.target ?? ""}${because(work.reason)}; trying again`,
       );
       task.timeoutMs = leftMs;
-      this.#waiting.get(device.id)!.unshift(task);
+      this.#context.setTimer(`f:retry:${run}`, RETRY_PAUSE_MS, () => this.#enqueue(task));
     } else {
       task.done(work);
     }
@@ -188,5 +197,5 @@ function seconds(ms: number): string {
 
 function lastLine(text: string): string {
   const lines = text.split("\n").filter((line) => line.trim() !== "");
-  return (lines.at(-1) ?? "").trim().slice(0, 256);
+  return plainText((lines.at(-1) ?? "").trim().slice(0, 256));
 }

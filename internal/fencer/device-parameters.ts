@@ -18,7 +18,7 @@ export function actionTimeoutMs(device: FenceDevice, action: string, fallbackMs:
 export function actionTries(device: FenceDevice, action: string): number {
   const text = device.parameters[`pcmk_${parameterWord(action)}_retries`];
   const count = Number.parseInt(text ?? "", 10);
-  return Number.isFinite(count) && count > 0 ? count : TRIES;
+  return Number.isFinite(count) ? Math.max(1, count) : TRIES;
 }
 
 /** How many actions may run on a device at once; Infinity for -1. */
@@ -68,12 +68,15 @@ function sameHost(a: string, b: string): boolean {
   return a.toLowerCase() === b.toLowerCase();
 }
 
-/** Pairs are parted by semicolons or white space, the key from its value by a colon. */
+/**
+ * Pairs are parted by semicolons or white space, the key from its value by a colon. In a value, a
+ * backslash makes the next character an ordinary one.
+ */
 export function parseHostMap(text: string): Map<string, string> {
   const map = new Map<string, string>();
-  for (const pair of text.split(/[;\s]+/)) {
+  for (const pair of text.match(/(?:\\.|[^;\s])+/g) ?? []) {
     const at = pair.search(/[:=]/);
-    if (at > 0) map.set(pair.slice(0, at), pair.slice(at + 1));
+    if (at > 0) map.set(pair.slice(0, at), pair.slice(at + 1).replace(/\\(.)/g, "$1"));
   }
   return map;
 }

@@ -68,6 +68,8 @@ export class Devices {
 
   register(device: FenceDevice): void {
     this.#registered.set(device.id, device);
+    // The agent may have been upgraded since the last start.
+    this.#context.options.agentInfo(device.agent, true);
   }
 
   remove(id: string): void {

@@ -139,8 +139,8 @@ export interface FencerOptions {
   random: () => number;
   /** A fresh operation id. */
   uuid: () => string;
-  /** Names of the agent's parameters and actions, from its meta-data; null while unknown. */
-  agentInfo: (agent: string) => FenceAgentInfo | null;
+  /** What the agent's meta-data says; null while unknown. `anew`: have it read again. */
+  agentInfo: (agent: string, anew?: boolean) => FenceAgentInfo | null;
   /** When this node's watchdog device resets it unless it is fed; null without one. */
   watchdogTimeoutMs: number | null;
   /** The timeout that the device was asked for, where it may have taken another. */

@@ -1,5 +1,5 @@
 import { parseAgentMetadata } from "../executor/mod.ts";
-import type { FenceAgentInfo } from "../fencer/mod.ts";
+import type { FenceAgentInfo, FencerOptions } from "../fencer/mod.ts";
 import type { AgentHost } from "./agent-host.ts";
 
 const TIMEOUT_MS = 30_000;
@@ -8,23 +8,23 @@ const TIMEOUT_MS = 30_000;
  * What fence agents' meta-data says, for the fencer, which cannot wait: null at first, while the
  * agent is being asked, and for agents that give none.
  */
-export function fenceAgentInfo(agents: AgentHost): (agent: string) => FenceAgentInfo | null {
+export function fenceAgentInfo(agents: AgentHost): FencerOptions["agentInfo"] {
   const known = new Map<string, FenceAgentInfo | null>();
-  return (type) => {
+  return (type, anew = false) => {
     const info = known.get(type);
-    if (info !== undefined) return info;
-    known.set(type, null);
+    if (info !== undefined && !anew) return info;
+    known.set(type, info ?? null);
     const agent = { class: "stonith", provider: null, type };
     agents.start(
       { type: "run", run: "", agent, action: "meta-data", env: {}, timeoutMs: TIMEOUT_MS },
       (outcome) => {
         const read = outcome.outcome === "exited" ? readInfo(outcome.stdout) : null;
         // An agent that failed is asked again when it is needed again.
-        if (read === null) known.delete(type);
-        else known.set(type, read);
+        if (read !== null) known.set(type, read);
+        else if (known.get(type) === null) known.delete(type);
       },
     );
-    return null;
+    return info ?? null;
   };
 }
 

@@ -92,8 +92,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "failed-stop-counts-as-success",
     file: "executor/outcome.ts",
-    from: "return done(code < 0 || code > OCF_LARGEST ? OCF_ERROR : code);",
-    to: 'return done(request.action === "stop" ? 0 : code > OCF_LARGEST ? OCF_ERROR : code);',
+    from: "return done(OCF_CODES.has(code) ? code : OCF_ERROR);",
+    to: 'return done(request.action === "stop" ? 0 : OCF_CODES.has(code) ? code : OCF_ERROR);',
     kinds: ["failing-agent", ...MOVES],
   },
   {

@@ -52,6 +52,7 @@ class Bench {
   executor: Executor;
   runs: Extract<ExecutorEffect, { type: "run" | "unit" | "device" }>[] = [];
   kills: string[] = [];
+  metadata = METADATA;
   timers = new Map<string, number>();
   results: OperationResult[] = [];
   now = 1_000_000;
@@ -63,7 +64,7 @@ class Bench {
   send(event: Parameters<Executor["step"]>[0]): void {
     for (const effect of this.executor.step(event, { monotonicMs: this.now, wallMs: this.now })) {
       if (effect.type === "run" && effect.action === "meta-data") {
-        const outcome = { ...exit(0), stdout: METADATA };
+        const outcome = { ...exit(0), stdout: this.metadata };
         this.send({ type: "run-done", run: effect.run, outcome });
       } else if (effect.type === "run" || effect.type === "unit" || effect.type === "device") {
         this.runs.push(effect);
@@ -287,6 +288,40 @@ test("what cannot run, is killed or times out is told as the original tells it",
     OpStatus.ERROR,
     "Resource agent interrupted by Killed signal",
   ]);
-  expect(verdict({ code: 137 })).toEqual([137, OpStatus.DONE, ""]);
+  const codes = [9, 10, 137, 189, 190, 191, 192];
+  expect(codes.map((code) => verdict({ code })[0])).toEqual([9, 1, 1, 1, 190, 191, 1]);
+  const reason = (text: string) => verdict(exit(1, `ocf-exit-reason:${text}\n`))[2];
+  expect(reason("\x1b[1;31mdisk\x1b[0m\0is\x07full\uffff")).toBe("disk is full");
+  expect(reason(`${"x".repeat(127)}😀`)).toBe("x".repeat(127));
   expect(verdict({ code: 255 })).toEqual([1, OpStatus.DONE, ""]);
+});
+
+test("meta-data is read again at each start; when that fails, the last counts", () => {
+  const bench = new Bench();
+  for (const metadata of [METADATA, METADATA.replace("reload-agent", "start"), "rubbish"]) {
+    bench.metadata = metadata;
+    bench.execute({});
+    bench.finish();
+  }
+  expect(bench.results.map(({ metadata }) => metadata?.reloads)).toEqual([true, false, false]);
+});
+
+test("a parameter with a hyphen has its own name, and one that a shell can read", () => {
+  const bench = new Bench();
+  bench.execute({ parameters: { "a-b": "1", c_d: "2", "c-d": "3" } });
+  const env = {
+    "OCF_RESKEY_a-b": "1",
+    OCF_RESKEY_a_b: "1",
+    OCF_RESKEY_c_d: "2",
+    "OCF_RESKEY_c-d": "3",
+  };
+  expect(bench.runs[0]).toMatchObject({ env });
+});
+
+test("a stop under way is not killed when its resource is forgotten", () => {
+  const bench = new Bench();
+  bench.execute({ action: "stop" });
+  bench.send({ type: "forget", resource: "r1" });
+  bench.finish();
+  expect([bench.kills, bench.results.length]).toEqual([[], 1]);
 });

@@ -38,3 +38,9 @@ test("what is no meta-data", () => {
   expect(needsMetadata("ocf", "stop")).toBe(false);
   expect(needsMetadata("stonith", "start")).toBe(true);
 });
+
+test("required on an action is the older word for automatic", () => {
+  const text =
+    '<resource-agent><actions><action name="on" required="1"/></actions></resource-agent>';
+  expect(parseAgentMetadata(text)?.actions[0]?.automatic).toBe(true);
+});

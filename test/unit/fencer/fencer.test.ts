@@ -128,11 +128,13 @@ class Cluster {
     this.deliver();
   }
 
-  answer(outcome: SpawnResult): Run {
+  /** `patient`: the pause before another try passes too. */
+  answer(outcome: SpawnResult, patient = true): Run {
     const run = this.runs.shift()!;
     this.now += outcome.runMs;
     this.send(run.node, { type: "run-done", run: run.run, outcome });
     this.deliver();
+    if (patient && [...this.timers.keys()].some((id) => id.includes("retry"))) this.fire(/retry/);
     return run;
   }
 
@@ -205,7 +207,7 @@ describe("one device", () => {
     for (let i = 0; i < 3; i++) {
       const run = cluster.answer(bad);
       expect(run.stdin).toBe("action=off\nnodename=n3\nport=19\n");
-      expect(run.timeoutMs).toBe(90_000 - 10 * i);
+      expect(run.timeoutMs).toBe(90_000 - 1_010 * i);
     }
     expect(cluster.runs).toEqual([]);
     expect(cluster.replies).toMatchObject([{ exitStatus: 1, reason: "Unable to connect" }]);
@@ -665,5 +667,36 @@ describe("a head start for the other side of a split", () => {
     cluster.deliver();
     expect(cluster.replies.map(({ exitStatus }) => exitStatus)).toEqual([0, 0]);
     expect(cluster.timers.size).toBe(0);
+  });
+});
+
+describe("a device's parameters", () => {
+  function fencing(parameters: Record<string, string>): Cluster {
+    const cluster = new Cluster(cib(device("board", { pcmk_host_list: "n3", ...parameters })));
+    cluster.fence("n1");
+    return cluster;
+  }
+
+  test.each([
+    ["n2:a;n3:Web\\ Server\\ 3 n1:b", "Web Server 3"],
+    ["n3=a\\;b\\:c", "a;b:c"],
+    ["n3:fe80::1", "fe80::1"],
+  ])("pcmk_host_map=%s", (pcmk_host_map, plug) => {
+    expect(fencing({ pcmk_host_map }).answer(ok).stdin).toContain(`plug=${plug}\n`);
+  });
+
+  test("a second passes before the next try", () => {
+    const cluster = fencing({});
+    cluster.answer(bad, false);
+    expect(cluster.runs).toEqual([]);
+    const failedAt = cluster.now;
+    cluster.fire(/retry/);
+    expect([cluster.now - failedAt, cluster.runs[0]?.node]).toEqual([1_000, "n1"]);
+  });
+
+  test("no retries is one try", () => {
+    const cluster = fencing({ pcmk_reboot_retries: "0" });
+    cluster.answer(bad);
+    expect(cluster.runs[0]?.node).toBe("n2");
   });
 });
