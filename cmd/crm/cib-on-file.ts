@@ -7,6 +7,7 @@ import {
   CibFailures,
   type CibRequest,
   readableCib,
+  refuseLongParameters,
   upgradeCib,
   validateCib,
 } from "../../internal/cib/mod.ts";
@@ -35,7 +36,8 @@ export function readCib(text: string): Element | null {
 
 /** What requests on a file must satisfy: the schema, and the access rules of a named user. */
 const RULES: ApplyOptions = {
-  validate: (cib) => (validateCib(cib) === null ? null : CibFailures.schemaValidation),
+  validate: (cib, before) =>
+    validateCib(cib) === null ? refuseLongParameters(cib, before) : CibFailures.schemaValidation,
   upgrade: upgradeCib,
   authorize: authorizeChange,
   readable: readableCib,

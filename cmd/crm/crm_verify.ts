@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { ExitCode } from "../../internal/base/mod.ts";
-import { schemaNumber, upgradeCib, validateCib } from "../../internal/cib/mod.ts";
+import { longParameters, schemaNumber, upgradeCib, validateCib } from "../../internal/cib/mod.ts";
 import { localOffset } from "../../internal/host/time-zone.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { errOut } from "../io.ts";
@@ -161,6 +161,7 @@ function checkSchema(cib: Element, findings: Findings): boolean {
 async function checkMeaning(cib: Element, findings: Findings): Promise<void> {
   const upgraded = upgradeCib(cib);
   if (!upgraded.ok) return findings.error(upgraded.error.message);
+  for (const text of longParameters(upgraded.value)) findings.warning(text);
   const { QuorumPolicy, schedule } = await import("../../internal/scheduler/mod.ts");
   const nowMs = Date.now();
   upgraded.value.ensure("status");

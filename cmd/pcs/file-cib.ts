@@ -6,6 +6,7 @@ import {
   CibFailures,
   diffCib,
   readableCib,
+  refuseLongParameters,
   upgradeCib,
   validateCib,
 } from "../../internal/cib/mod.ts";
@@ -95,7 +96,10 @@ function patched(current: Element, patch: Element): Result<string | null, string
     { operation: "apply_patch", input: patch, ...namedCaller() },
     {
       authorize: authorizeChange,
-      validate: (cib) => (validateCib(cib) === null ? null : CibFailures.schemaValidation),
+      validate: (cib, before) =>
+        validateCib(cib) === null
+          ? refuseLongParameters(cib, before)
+          : CibFailures.schemaValidation,
     },
   );
   if (!applied.ok) return err(`Call failed: ${applied.error.message}\n`);

@@ -16,6 +16,7 @@ export { Editor } from "./editor.ts";
 export { type CibFailure, CibFailures } from "./failure.ts";
 export { freeId, idIndex, sanitizeId } from "./ids.ts";
 export { parseIntervalMs, parseTimeMs } from "./interval.ts";
+export { longParameters, mayBeTooLong, refuseLongParameters } from "./long-parameters.ts";
 export { type ApplyOptions, applyCibRequest, type CibCheck } from "./operation.ts";
 export { patchCib } from "./patch.ts";
 export { type Place, placesOf } from "./places.ts";

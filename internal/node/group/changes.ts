@@ -3,6 +3,7 @@ import { type CibStamp, formatLastWritten } from "../../cib/mod.ts";
 import type { ChangeReason, CibChange, HistoryResult } from "../../controller/mod.ts";
 import type { Parts } from "../parts.ts";
 import type { Peer } from "../types.ts";
+import { refusalAtTheDoor } from "./admission.ts";
 import type { Ground } from "./ground.ts";
 import { changeRequests, type WireRequest } from "./messages.ts";
 import type { ChangeDone } from "./outbox.ts";
@@ -34,6 +35,10 @@ export class Changes {
   }
 
   ofClient(requests: WireRequest[], peer: Peer, done: ChangeDone): void {
+    for (const request of requests) {
+      const failure = refusalAtTheDoor(this.#parts.cib, request);
+      if (failure !== null) return done({ failure });
+    }
     const stamp = this.#stamp(peer.user, peer.user);
     const stamped = requests.map((request) => ({ ...request, stamp }));
     const message = { kind: "change", reason: "client", requests: stamped } as const;

@@ -1,0 +1,32 @@
+import {
+  applyCibRequest,
+  type CibFailure,
+  CibFailures,
+  mayBeTooLong,
+  refuseLongParameters,
+} from "../../cib/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+import { cibRules } from "./cib-rules.ts";
+import { fromWire, type WireRequest } from "./messages.ts";
+
+/**
+ * Why a tool's request is not even sent to the members; null when it is. Their own rules cannot say
+ * this: members of an older version would apply what the others refuse.
+ */
+export function refusalAtTheDoor(cib: Element, wire: WireRequest): CibFailure | null {
+  if (wire.scope === "status" || !mayBeTooLong(wire.input?.length ?? 0)) return null;
+  const request = fromWire(wire);
+  if (request === null) return null;
+  let refusal: CibFailure | null = null;
+  const validate = (after: Element): CibFailure => {
+    refusal = refuseLongParameters(after, cib);
+    // Only a request that fails leaves the CIB entirely alone.
+    return CibFailures.invalid;
+  };
+  try {
+    applyCibRequest(cib, request, { ...cibRules, validate });
+  } catch {
+    // The members trip over it alike, and say so.
+  }
+  return refusal;
+}
