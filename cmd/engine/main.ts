@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
-import { availableParallelism } from "node:os";
+import { availableParallelism, cpus, loadavg } from "node:os";
 import { join } from "node:path";
 import { PACEMAKER_VERSION } from "../../internal/base/mod.ts";
 import { CibStorage, cibText } from "../../internal/host/cib-storage.ts";
@@ -77,6 +77,8 @@ async function runEngine({ settings, log, agents }: Daemon): Promise<number> {
       dcVersion: `${PACEMAKER_VERSION}-muster`,
       ocfRoot: underRoot(Paths.ocfRoot),
       runFolder: underRoot("/run"),
+      // All cores: the load is the machine's, wherever this process is allowed to run.
+      loadPerCore: () => (loadavg()[0] ?? 0) / Math.max(1, cpus().length),
       operationLimit: 2 * availableParallelism(),
       agentEnv: agentVariables(settings),
       timeZone: localZone,

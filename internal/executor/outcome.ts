@@ -84,6 +84,9 @@ function judgeFailure(outcome: RunOutcome): Verdict {
         rc: OCF_INSUFFICIENT_PRIV,
         exitReason: outcome.error ?? "Permission denied",
       };
+    case "E2BIG":
+      // By these words the scheduler knows that nothing ran.
+      return { status: OpStatus.ERROR, rc: OCF_ERROR, exitReason: "Argument list too long" };
     case "ENOSECRETS":
       return { status: OpStatus.NO_SECRETS, rc: OCF_ERROR, exitReason: outcome.error ?? "" };
     case "ENODEVICE":
