@@ -54,6 +54,8 @@ export class Bench {
   readonly #waiting = new Map<string, Task[]>();
   readonly #active = new Map<string, number>();
   readonly #running = new Map<string, Task>();
+  /** Tasks between two tries, with how the last one ended. */
+  readonly #failed = new Map<Task, Work>();
   /** The longest that a device took for work that went well. */
   slowestMs = 0;
 
@@ -107,6 +109,14 @@ export class Bench {
     this.#startNext(device);
   }
 
+  /** A lost node is back: fencing of it that fails is not tried again. */
+  spare(target: string): void {
+    const waiting = [...this.#waiting.values()].flat();
+    for (const task of [...waiting, ...this.#running.values(), ...this.#failed.keys()]) {
+      if (task.target === target && task.fencing && task.action !== "on") task.triesLeft = 0;
+    }
+  }
+
   /** True when the run was one of ours. */
   runDone(run: string, outcome: SpawnResult): boolean {
     const task = this.#running.get(run);
@@ -127,6 +137,7 @@ export class Bench {
         `${device.id} could not ${task.action} ${task.target ?? ""}${because(work.reason)}; trying again`,
       );
       task.timeoutMs = leftMs;
+      this.#failed.set(task, work);
       this.#context.setTimer(`f:retry:${run}`, RETRY_PAUSE_MS, () => this.#enqueue(task));
     } else {
       task.done(work);
@@ -140,6 +151,12 @@ export class Bench {
     const limit = actionLimit(device);
     while (queue.length > 0 && (this.#active.get(device.id) ?? 0) < limit) {
       const task = queue.shift()!;
+      const failure = this.#failed.get(task);
+      this.#failed.delete(task);
+      if (failure !== undefined && task.triesLeft <= 0) {
+        task.done(failure);
+        continue;
+      }
       task.run = this.#context.newId("f");
       this.#running.set(task.run, task);
       this.#active.set(device.id, (this.#active.get(device.id) ?? 0) + 1);

@@ -385,6 +385,7 @@ export class Fencer {
     const before = this.#members;
     this.#members = names;
     const come = names.filter((name) => !before.includes(name));
+    for (const name of come) this.#bench.spare(name);
     for (const request of come.flatMap((name) => this.#headStart.callOff(name))) {
       const reason = `called off, since ${request.target} is back`;
       this.#reply(request, { exitStatus: 1, status: 1, reason, delegate: null });
@@ -398,6 +399,7 @@ export class Fencer {
       this.#ended({ ...record, ...failure });
     }
     for (const operation of this.#operations.values()) {
+      if (come.includes(operation.request.target)) operation.targetReturned = true;
       for (const name of left) operation.left(name);
     }
     const stayed = before.filter((name) => names.includes(name)).sort();

@@ -50,6 +50,8 @@ export class Operation {
   #delayed = false;
   #lastFailure: Outcome | null = null;
   #over = false;
+  /** The target has joined since this began: after a failure nothing more is tried. */
+  targetReturned = false;
 
   constructor(
     context: Context,
@@ -233,7 +235,8 @@ export class Operation {
     this.#lastFailure = outcome;
     const what = `${action} of ${this.request.target} with ${offer.device} on ${offer.node}`;
     this.#context.log("warning", `${what} failed${because(outcome.reason)}`);
-    this.#nextAttempt();
+    if (this.targetReturned && action !== "on") this.#finish(outcome);
+    else this.#nextAttempt();
   }
 
   #endAttempt(): void {

@@ -700,3 +700,13 @@ describe("a device's parameters", () => {
     expect(cluster.runs[0]?.node).toBe("n2");
   });
 });
+
+test("fencing that failed is not tried again on a node that has come back", () => {
+  const cluster = new Cluster(cib(device("board", { pcmk_host_list: "n3" })));
+  cluster.membership(["n1", "n2"]);
+  cluster.fence("n1");
+  cluster.answer(bad, false);
+  cluster.membership(["n1", "n2", "n3"]);
+  cluster.fire(/retry/);
+  expect([cluster.runs, cluster.replies[0]?.exitStatus]).toEqual([[], 1]);
+});

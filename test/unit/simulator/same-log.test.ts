@@ -5,7 +5,7 @@ import { hashOfLog } from "../../sim/hash.ts";
 const ROOT = resolve(import.meta.dir, "../../..");
 const SEED = 7;
 /** What every machine must get. A change of behaviour changes it: `bun test/sim/hash.ts` prints the new one. */
-const HASH = "a26fa92497e5acb4f1397af1dc7f43d86e8f8ce8f82f6c9f38403d6ea8f74866";
+const HASH = "8a3755f9f19d9a41f4a0fc1e51d67ae4025d0f6215948e8f804c0103a0023e51";
 
 test("the same seed gives the same log to the byte, here as everywhere", () => {
   expect(hashOfLog(SEED)).toBe(HASH);
