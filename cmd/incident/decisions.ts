@@ -68,7 +68,10 @@ function decide(part: Part, run: number, file: string): Decision | null {
   const parsed = parseXml(input.xml);
   const upgraded = parsed.ok ? upgradeCib(parsed.value) : parsed;
   if (!upgraded.ok) throw new IncidentError(`${file} of ${part.node}: ${upgraded.error.message}`);
-  const { graph, working } = schedule(upgraded.value, { nowMs: input.savedMs });
+  const { graph, working } = schedule(upgraded.value, {
+    nowMs: input.savedMs,
+    localOffset: input.localOffset ?? 0,
+  });
   return {
     ...{ node: part.node, run, file, savedMs: input.savedMs, outcome: null },
     ...{ started: [], decided: actionsOf(graph), summary: summaryOf(working) },

@@ -6,6 +6,8 @@ import { constants, createZstdCompress } from "node:zlib";
 export interface Saved {
   file: string;
   savedMs: number;
+  /** Seconds east of UTC on its node then, for rules. Absent in older files, whose rules went by UTC. */
+  localOffset?: number;
   readonly xml: string;
 }
 

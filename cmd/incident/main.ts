@@ -32,7 +32,7 @@ async function ownName(): Promise<string> {
 }
 
 async function ownPart(name: string): Promise<Part> {
-  return packPart(await collectPart(rootPrefix(), name));
+  return packPart(collectPart(rootPrefix(), name));
 }
 
 async function* allParts(): AsyncGenerator<Part | Missing> {

@@ -40,7 +40,7 @@ export async function packPart(raw: Part, room: typeof ROOM = ROOM): Promise<Par
 
 async function clean(secrets: Secrets, saved: Omit<Saved, "file">): Promise<string | null> {
   try {
-    return await secrets.cib(saved.xml, saved.savedMs);
+    return await secrets.cib(saved.xml, saved.savedMs, saved.localOffset);
   } catch {
     return null;
   }
@@ -69,10 +69,11 @@ async function newest(
 }
 
 /** Waits for its turn to be written at a small part of its size. */
-function compressed({ file, savedMs }: Saved, bytes: Uint8Array): Saved {
+function compressed({ file, savedMs, localOffset = 0 }: Saved, bytes: Uint8Array): Saved {
   return {
     file,
     savedMs,
+    localOffset,
     get xml(): string {
       return Bun.zstdDecompressSync(bytes).toString();
     },

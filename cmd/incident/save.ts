@@ -3,7 +3,14 @@ import { printable, VERSION } from "../../internal/base/mod.ts";
 import { type Missing, type Part, partJson, writeCompressed } from "./file.ts";
 import { packPart } from "./pack.ts";
 
-const Documents = z.array(z.object({ file: z.string(), savedMs: z.number(), xml: z.string() }));
+const Documents = z.array(
+  z.object({
+    file: z.string(),
+    savedMs: z.number(),
+    localOffset: z.number().exactOptional(),
+    xml: z.string(),
+  }),
+);
 const Lines = z.array(z.string());
 const Answer = z.object({
   node: z.string(),

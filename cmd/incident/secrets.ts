@@ -37,7 +37,7 @@ export class Secrets {
    * made with a secret are made anew without it, so that a replay finds definitions unchanged (and
    * nobody can guess at the secret). `nowMs`: when it was saved, for rules that look at the time.
    */
-  async cib(xml: string, nowMs: number): Promise<string | null> {
+  async cib(xml: string, nowMs: number, localOffset = 0): Promise<string | null> {
     const parsed = parseXml(xml);
     if (!parsed.ok) return null;
     const upgraded = upgradeCib(parsed.value);
@@ -49,7 +49,7 @@ export class Secrets {
     const repeated = all.filter((element) =>
       rewrite(element, (text) => this.#withoutKnown(text)),
     ).length;
-    if (upgraded.ok && changed + repeated > 0) carryDigests(original, hidden, nowMs);
+    if (upgraded.ok && changed + repeated > 0) carryDigests(original, hidden, nowMs, localOffset);
     return printXml(hidden);
   }
 

@@ -3,10 +3,11 @@ import { chmodSync, chownSync, mkdirSync, rmSync } from "node:fs";
 import { createServer, isIP, type ListenOptions, type Server, type Socket } from "node:net";
 import { dirname } from "node:path";
 import { type SecureContext, TLSSocket } from "node:tls";
-import { ADMIN_GROUP, type PcsdWorld, PEER_HEADER, pcsdApp } from "../../internal/api/mod.ts";
+import { type PcsdWorld, PEER_HEADER, pcsdApp } from "../../internal/api/mod.ts";
+import { lookUpAccount } from "../../internal/host/accounts.ts";
 import { anyAddress } from "../../internal/host/any-address.ts";
 import { clusterOwner } from "../../internal/host/ownership.ts";
-import { groupNames, peerOf, userName } from "../../internal/host/peer.ts";
+import { peerOf } from "../../internal/host/peer.ts";
 import { HttpServer } from "./http-server.ts";
 import type { Settings } from "./settings.ts";
 
@@ -45,33 +46,27 @@ function distinct(addresses: string[]): string[] {
   });
 }
 
-/** The Unix socket, where the kernel says who asks. Users outside the group are hung up on. */
+/** The Unix socket, where the kernel says who asks. */
 export async function listenLocally(world: PcsdWorld, opened: DisposableStack): Promise<void> {
   const path = world.path("/run/pcsd.socket");
   const app = pcsdApp(world, true);
-  const http = new HttpServer((request, user) => {
-    request.headers.set(PEER_HEADER, user);
-    return app.fetch(request, { address: user });
+  const http = new HttpServer(async (request, uid) => {
+    const account = await lookUpAccount(Number(uid));
+    request.headers.set(PEER_HEADER, account?.user ?? "");
+    return app.fetch(request, { address: uid });
   });
   opened.defer(() => http.close());
   mkdirSync(dirname(path), { recursive: true });
   rmSync(path, { force: true });
   const server = await listen(world, { path }, (socket) => {
-    const user = permitted(socket);
-    if (user === null) socket.destroy();
-    else http.accept(socket, user);
+    const peer = peerOf((socket as { _handle?: { fd: number } })._handle?.fd ?? -1);
+    if (peer === null) socket.destroy();
+    else http.accept(socket, String(peer.uid));
   });
   opened.defer(() => void server.close());
   const owner = clusterOwner();
   if (owner !== null && process.getuid?.() === 0) chownSync(path, 0, owner.gid);
   chmodSync(path, 0o660);
-}
-
-function permitted(socket: Socket): string | null {
-  const peer = peerOf((socket as { _handle?: { fd: number } })._handle?.fd ?? -1);
-  const name = peer === null ? null : userName(peer.uid);
-  if (name === null) return null;
-  return peer?.uid === 0 || groupNames(name).includes(ADMIN_GROUP) ? name : null;
 }
 
 async function listen(

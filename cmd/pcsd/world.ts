@@ -6,10 +6,10 @@ import {
   TokenStore,
 } from "../../internal/api/mod.ts";
 import { Limits, PCS_VERSION, printable } from "../../internal/base/mod.ts";
+import { lookUpAccount } from "../../internal/host/accounts.ts";
 import { disk } from "../../internal/host/disk.ts";
 import { giveToCluster } from "../../internal/host/ownership.ts";
 import { underRoot } from "../../internal/host/paths.ts";
-import { groupNames } from "../../internal/host/peer.ts";
 import type { Log } from "../../internal/ports/mod.ts";
 import { errOut } from "../io.ts";
 
@@ -46,6 +46,10 @@ async function run(
   }
 }
 
+async function groupsOf(user: string): Promise<string[]> {
+  return (await lookUpAccount(user))?.groups ?? [];
+}
+
 async function login(user: string, password: string): Promise<string[] | null> {
   if (user === "" || password === "" || password.includes("\0")) return null;
   const checked = await run(
@@ -54,7 +58,7 @@ async function login(user: string, password: string): Promise<string[] | null> {
     {},
     PAM_TIMEOUT_MS,
   );
-  return checked.code === 0 ? groupNames(user) : null;
+  return checked.code === 0 ? groupsOf(user) : null;
 }
 
 /** This machine, as the routes use it. */
@@ -73,7 +77,7 @@ export function makeWorld(reloadCertificate: () => void): PcsdWorld {
     permissions: new PermissionStore(disk, path(`${FOLDER}/pcs_settings.conf`)),
     nowMs: () => Date.now(),
     uuid: () => crypto.randomUUID(),
-    groupsOf: async (user) => groupNames(user),
+    groupsOf,
     version: PCS_VERSION,
   };
 }

@@ -1,5 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { availableParallelism } from "node:os";
+import { anyAddress } from "../../internal/host/any-address.ts";
 import { notifySupervisor } from "../../internal/host/notify.ts";
 import { Paths, underRoot } from "../../internal/host/paths.ts";
 import { RemotedHost } from "../../internal/host/remoted-host.ts";
@@ -36,7 +37,7 @@ async function runRemoted({ settings, log, agents }: Daemon): Promise<number> {
     return 78;
   }
   mkdirSync(underRoot(Paths.runFolder), { recursive: true });
-  const address = settings["PCMK_remote_address"] ?? "::";
+  const address = settings["PCMK_remote_address"] ?? anyAddress();
   let host: RemotedHost;
   try {
     host = new RemotedHost({

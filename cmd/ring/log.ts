@@ -1,6 +1,7 @@
 import { writeSync } from "node:fs";
 import { mkdir, open } from "node:fs/promises";
 import { dirname } from "node:path";
+import { printable } from "../../internal/base/printable.ts";
 import type { LoggingSettings } from "../../internal/corosync-conf/mod.ts";
 import { within } from "../../internal/host/clock.ts";
 import { descriptorSink, LineQueue } from "../../internal/host/line-queue.ts";
@@ -88,7 +89,7 @@ export class RingLog {
 
   #lines(level: RingLogLevel, subsystem: Subsystem, text: string): { plain: string; full: string } {
     const stamp = timestamp(this.#stamp);
-    const body = `${level.padEnd(7)} [${subsystem.padEnd(6)}] ${text}\n`;
+    const body = `${level.padEnd(7)} [${subsystem.padEnd(6)}] ${printable(text)}\n`;
     return {
       plain: `${stamp}${body}`,
       full: `${stamp}[${process.pid}] ${this.nodeName} corosync ${body}`,

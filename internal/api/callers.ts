@@ -21,7 +21,9 @@ export function callerWorlds(world: PcsdWorld): (who: Identity, address: string)
     tasks,
     may: (right) => world.permissions.allows(who.user, who.groups, right),
     run(argv, stdin = "") {
-      const caller = { CIB_user: who.user, CIB_user_groups: who.groups.join(" ") };
+      // Spaces separate the list: "domain admins" must not come out as "admins".
+      const groups = who.groups.filter((group) => !/\s/.test(group));
+      const caller = { CIB_user: who.user, CIB_user_groups: groups.join(" ") };
       return programs.take(who.user, () => world.run(argv, stdin, caller));
     },
     login: (user, password) =>

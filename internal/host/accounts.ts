@@ -32,27 +32,31 @@ export function readAccount(line: string): Account | null {
 /** By uid or by name; null when there is none, or no answer in time. */
 export function accountOf(who: string | number): Account | null {
   if (typeof who === "string" && who.includes("\0")) return null;
-  const account = readAccount(Bun.spawnSync(command(who), ASKING).stdout.toString());
+  return accountIn(who, Bun.spawnSync(command(who), ASKING).stdout.toString());
+}
+
+function accountIn(who: string | number, printed: string): Account | null {
+  const account = readAccount(printed);
   const takenForUid = typeof who === "string" && /^[\s+]*\d*$/.test(who) && account?.user !== who;
   return takenForUid ? null : account;
 }
 
-const asked = new Map<number, Promise<Account | null>>();
+const asked = new Map<string | number, Promise<Account | null>>();
 
 /** For a daemon that must not wait. A burst of connections shares one answer. */
-export function lookUpAccount(uid: number): Promise<Account | null> {
-  let account = asked.get(uid);
+export function lookUpAccount(who: string | number): Promise<Account | null> {
+  let account = asked.get(who);
   if (account === undefined) {
-    account = ask(uid);
-    asked.set(uid, account);
-    void account.then(() => setTimeout(() => asked.delete(uid), Limits.accountKeptMs).unref());
+    account = ask(who);
+    asked.set(who, account);
+    void account.then(() => setTimeout(() => asked.delete(who), Limits.accountKeptMs).unref());
   }
   return account;
 }
 
-async function ask(uid: number): Promise<Account | null> {
+async function ask(who: string | number): Promise<Account | null> {
   try {
-    return readAccount(await Bun.spawn(command(uid), ASKING).stdout.text());
+    return accountIn(who, await Bun.spawn(command(who), ASKING).stdout.text());
   } catch {
     // No process to be had: the user stays unknown, and has no rights.
     return null;

@@ -1,4 +1,5 @@
 import { hostname } from "node:os";
+import { printable } from "../base/mod.ts";
 import type { Log, LogLevel } from "../ports/mod.ts";
 import { localZone } from "./libc-zone.ts";
 import { descriptorSink, LineQueue, type Sink } from "./line-queue.ts";
@@ -64,8 +65,7 @@ function journalLine(level: LogLevel, text: string): string {
 
 /** Messages hold agents' output: line breaks and control characters must not forge log lines. */
 function oneLine(message: string): string {
-  const cut = message.length > LONGEST_MESSAGE ? `${message.slice(0, LONGEST_MESSAGE)}…` : message;
-  return cut.replace(/[\x00-\x1f\x7f]/g, " ");
+  return printable(message.trimEnd(), LONGEST_MESSAGE);
 }
 
 const MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ");

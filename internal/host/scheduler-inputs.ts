@@ -73,12 +73,12 @@ export function writeInput(input: SchedulerInput): void {
  * The text of an input file: plain, `.zst` as we write it, `.bz2` as the original does (needs the
  * bzip2 program). Throws when it cannot be read.
  */
-export function readInput(path: string): string {
+export function readInput(path: string, read: (path: string) => Buffer = readFileSync): string {
+  const bytes = read(path);
   if (path.endsWith(".bz2")) {
-    const run = Bun.spawnSync(["bzip2", "-dc", path], { stdout: "pipe", stderr: "pipe" });
+    const run = Bun.spawnSync(["bzip2", "-dc"], { stdin: bytes, stdout: "pipe", stderr: "pipe" });
     if (run.exitCode !== 0) throw new Error(run.stderr.toString().trim() || "bzip2 failed");
     return run.stdout.toString();
   }
-  const bytes = readFileSync(path);
   return (path.endsWith(".zst") ? Buffer.from(Bun.zstdDecompressSync(bytes)) : bytes).toString();
 }

@@ -13,8 +13,13 @@ import type { WorkingSet } from "./working-set.ts";
  * whatever did not still does not. Both are CIBs of the newest schema; `nowMs` is the moment that
  * rules in them are read for. Changes the history of `hidden` only.
  */
-export function carryDigests(original: Element, hidden: Element, nowMs: number): void {
-  const [before, after] = [original, hidden].map((cib) => new Known(cib, nowMs));
+export function carryDigests(
+  original: Element,
+  hidden: Element,
+  nowMs: number,
+  localOffset: number,
+): void {
+  const [before, after] = [original, hidden].map((cib) => new Known(cib, nowMs, localOffset));
   for (const state of hidden.first("status")?.elements("node_state") ?? []) {
     const nodes = [before!, after!].map((known) => known.node(state.get("uname")));
     if (nodes[0] === undefined || nodes[1] === undefined) continue;
@@ -56,8 +61,8 @@ class Known {
   readonly ws: WorkingSet;
   readonly resources: Map<string, Resource[]>;
 
-  constructor(cib: Element, nowMs: number) {
-    this.ws = unpackStatus(cib, { nowMs });
+  constructor(cib: Element, nowMs: number, localOffset: number) {
+    this.ws = unpackStatus(cib, { nowMs, localOffset });
     this.resources = primitivesById(this.ws.resources, new Map());
   }
 

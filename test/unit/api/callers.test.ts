@@ -69,6 +69,7 @@ describe("rights", () => {
 describe("the caller goes with every program", () => {
   test("on all routes", async () => {
     grant("full");
+    machine.groups["ann"] = ["haclient", "domain admins"];
     for (const path of pcsdRoutes.keys()) await ask("ann", path);
     expect(machine.environments.length).toBeGreaterThan(30);
     for (const each of machine.environments)
