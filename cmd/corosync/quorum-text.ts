@@ -1,3 +1,5 @@
+import { timeTexts } from "../../internal/status/times.ts";
+import { localOffset } from "../../internal/host/time-zone.ts";
 import type { QuorumAnswer } from "./ask.ts";
 
 export interface Show {
@@ -35,7 +37,7 @@ Flags:            ${q.flags.map((flag) => `${flag} `).join("")}
 `;
   return `Quorum information
 ------------------
-Date:             ${dateText(new Date())}
+Date:             ${timeTexts(localOffset).short(Math.floor(Date.now() / 1000))}
 Quorum provider:  ${q.provider ?? "Not configured"}
 Nodes:            ${q.members.length}
 Node ID:          ${id}
@@ -46,16 +48,6 @@ ${voting}${table}`;
 
 function ringText(q: QuorumAnswer): string {
   return `${q.ring.rep.toString(16)}.${q.ring.seq.toString(16)}`;
-}
-
-/** ctime(3) in the C locale. */
-function dateText(now: Date): string {
-  const days = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"];
-  const months = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ");
-  const two = (value: number) => String(value).padStart(2, "0");
-  const time = `${two(now.getHours())}:${two(now.getMinutes())}:${two(now.getSeconds())}`;
-  const day = String(now.getDate()).padStart(2, " ");
-  return `${days[now.getDay()]} ${months[now.getMonth()]} ${day} ${time} ${now.getFullYear()}`;
 }
 
 function shown(q: QuorumAnswer): Node[] {

@@ -1,3 +1,4 @@
+import { environmentWithSecrets, NO_SECRETS } from "../../internal/host/secrets.ts";
 import { builtinAgents } from "../../agents/mod.ts";
 import { CRM_FEATURE_SET, ExitCode, unhidden } from "../../internal/base/mod.ts";
 import { baseEnvironment } from "../../internal/host/agent-environment.ts";
@@ -135,7 +136,12 @@ async function runAgent(
   env["OCF_RA_VERSION_MINOR"] = "1";
   env["OCF_RESOURCE_TYPE"] = agent.type;
   if (agent.provider !== null) env["OCF_RESOURCE_PROVIDER"] = agent.provider;
-  Object.assign(env, variables);
+  const secrets = environmentWithSecrets(variables);
+  if (secrets.faults.length > 0 && words[0] !== "stop") {
+    const stderr = `${secrets.faults.join("\n")}\nocf-exit-reason:${NO_SECRETS.error}\n`;
+    return { ...NO_SECRETS, stderr };
+  }
+  Object.assign(env, secrets.value);
   const request = { argv: [...found.argv, ...words], env, timeoutMs: TIMEOUT_MS };
   return new Promise((resolve) => spawn.run(request, resolve));
 }

@@ -1,3 +1,4 @@
+import { localNow } from "../../internal/host/time-zone.ts";
 import { ExitCode } from "../../internal/base/mod.ts";
 import { parseIntervalMs, upgradeCib } from "../../internal/cib/mod.ts";
 import type { Node, Resource, WorkingSet } from "../../internal/scheduler/mod.ts";
@@ -42,7 +43,7 @@ async function workingSet(cib: Element, decide: boolean, explain: boolean): Prom
   const { schedule, unpackStatus } = await import("../../internal/scheduler/mod.ts");
   const upgraded = upgradeCib(cib);
   if (!upgraded.ok) throw failure(ExitCode.CONFIG, "Schema transform failed");
-  const options = { nowMs: Date.now(), sanitized: true, explain };
+  const options = { ...localNow(), sanitized: true, explain };
   return decide ? schedule(upgraded.value, options).working : unpackStatus(upgraded.value, options);
 }
 

@@ -1,5 +1,7 @@
+import { localNow } from "../../internal/host/time-zone.ts";
+import { dateContext } from "./local-time.ts";
 import { ExitCode } from "../../internal/base/mod.ts";
-import { addDuration, formatDate, fromEpoch, parseDuration } from "../../internal/cib/mod.ts";
+import { addDuration, formatDate, parseDuration, localDate, parseDate, toEpoch } from "../../internal/cib/mod.ts";
 import { type Node, type Resource, Role } from "../../internal/scheduler/mod.ts";
 import { nodesOf } from "../../internal/status/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
@@ -93,8 +95,7 @@ function endOf(call: ResourceCall, lifetime: string | null): string | null {
     );
     throw new ToolError(ExitCode.USAGE, "");
   }
-  const nowSeconds = Math.floor(Date.now() / 1000);
-  const end = formatDate(addDuration(fromEpoch(nowSeconds), duration));
+  const end = formatDate(addDuration(localDate(localNow()), duration), "calendar", true);
   call.tool.output.info(`Migration will take effect until: ${end}`);
   return end;
 }
@@ -246,6 +247,7 @@ function isOurs(location: Element, id: string | null, node: Node | null): boolea
 function isExpired(location: Element): boolean {
   const end = location.first("rule")?.first("date_expression")?.get("end");
   if (end === null || end === undefined) return false;
-  const ms = Date.parse(end.replace(" ", "T").replace(/ ([+-])/, "$1"));
-  return !Number.isNaN(ms) && ms < Date.now();
+  const context = dateContext();
+  const date = parseDate(end, context);
+  return date !== null && toEpoch(date) <= context.now;
 }

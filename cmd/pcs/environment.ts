@@ -1,3 +1,4 @@
+import { localOffset } from "../../internal/host/time-zone.ts";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -29,6 +30,7 @@ export function makeEnvironment(invocation: Invocation): PcsEnvironment {
         : textFile(corosyncConf, false),
     agents: lazyAgents(),
     nowMs: Date.now(),
+    offsetAt: localOffset,
     user: {
       isRoot: process.getuid?.() === 0,
       get atTerminal(): boolean {

@@ -7,7 +7,7 @@ import { type BuiltinAgents, findAgent } from "./agents.ts";
 import { errnoText } from "./errno-text.ts";
 import { clusterOwner } from "./ownership.ts";
 import { rootPrefix, underRoot } from "./paths.ts";
-import { environmentWithSecrets, inputWithSecrets } from "./secrets.ts";
+import { environmentWithSecrets, inputWithSecrets, NO_SECRETS } from "./secrets.ts";
 import { spawn } from "./spawn.ts";
 
 /** Does a unit's job; see systemd.ts. */
@@ -23,16 +23,6 @@ interface Runner {
   journal: AgentJournal;
   log: Log;
 }
-
-/** As the original's: OCF's "invalid parameter", which bans the resource from this node alone. */
-const NO_SECRETS: RunOutcome = {
-  outcome: "exited",
-  code: 2,
-  stdout: "",
-  stderr: "",
-  error: "Unable to load CIB secrets",
-  runMs: 0,
-};
 
 /** Runs agents as processes, and units by way of systemd. */
 export function createAgentHost(builtins: BuiltinAgents, units: UnitHost, log: Log): AgentHost {

@@ -1,3 +1,4 @@
+import { type SpawnResult } from "../ports/mod.ts";
 import { createHash } from "node:crypto";
 import { join } from "node:path";
 import { underRoot } from "./paths.ts";
@@ -6,6 +7,16 @@ import { readRegular } from "./regular-file.ts";
 /** Stands in the CIB for a value that only the nodes have (cibsecret). */
 const SECRET = "lrm://";
 const FOLDER = "/var/lib/pacemaker/lrm/secrets";
+
+/** As the original's: OCF's "invalid parameter", which bans the resource from this node alone. */
+export const NO_SECRETS: SpawnResult = {
+  outcome: "exited",
+  code: 2,
+  stdout: "",
+  stderr: "",
+  error: "Unable to load CIB secrets",
+  runMs: 0,
+};
 
 export interface WithSecrets<T> {
   /** With every secret that could be read. */

@@ -262,6 +262,7 @@ function environment(changes: string[], file: boolean, withDevice: boolean): Pcs
       validate: async () => ({ code: 0, output: "" }),
     },
     nowMs: NOW_MS,
+    offsetAt: () => 0,
     user: { isRoot: true, atTerminal: false },
     columns: null,
     variable: (name) => (name === "EDITOR" ? "editor" : null),

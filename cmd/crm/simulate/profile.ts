@@ -1,3 +1,4 @@
+import { localNow } from "../../../internal/host/time-zone.ts";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { schedule } from "../../../internal/scheduler/mod.ts";
@@ -23,7 +24,7 @@ export async function profile(folder: string, repeat: number, output: ToolOutput
     const saved = Number(cib.get("execution-date") ?? 0);
     const start = performance.now();
     for (let i = 0; i < repeat; i++) {
-      schedule(cib, { nowMs: saved > 0 ? saved * 1000 : Date.now() });
+      schedule(cib, localNow(saved > 0 ? saved * 1000 : Date.now()));
     }
     const seconds = ((performance.now() - start) / 1000).toFixed(2);
     output.info(`  * Testing ${path} ... ${seconds} secs`);

@@ -1,7 +1,7 @@
 import { closeSync, openSync, writeFileSync } from "node:fs";
-import { ExitCode } from "../../../internal/base/mod.ts";
+import { ExitCode, type LocalTime } from "../../../internal/base/mod.ts";
 import { formatDate, fromEpoch, parseDate, toEpoch } from "../../../internal/cib/mod.ts";
-import { localOffset } from "../../../internal/host/time-zone.ts";
+import { localNow } from "../../../internal/host/time-zone.ts";
 import {
   decide,
   type ScheduleOptions,
@@ -47,10 +47,8 @@ export interface SimulationRequest {
 
 /** Shows, changes, schedules and carries out; `cib` holds the outcome afterwards. */
 export function runSimulation(cib: Element, request: SimulationRequest, report: Report): number {
-  const nowMs = effectiveTime(cib, request.date, report);
   const options: ScheduleOptions = {
-    nowMs,
-    localOffset: localOffset(Math.floor(nowMs / 1000)),
+    ...effectiveTime(cib, request.date, report),
     showScores: request.scores,
     showUtilization: request.utilization,
     sanitized: !request.live,
@@ -106,17 +104,18 @@ export function runSimulation(cib: Element, request: SimulationRequest, report: 
   return outcome.complete ? ExitCode.OK : ExitCode.ERROR;
 }
 
-/** The time to assume, in ms: asked for, or noted in the CIB, or now. Says so unless it is now. */
-function effectiveTime(cib: Element, date: string | null, report: Report): number {
+/** The time to assume: asked for, or noted in the CIB, or now. Says so unless it is now. */
+function effectiveTime(cib: Element, date: string | null, report: Report): LocalTime {
   if (date !== null) {
     report.info(`Setting effective cluster time: ${date}`);
     const parsed = parseDate(date, dateContext());
-    return parsed === null ? Date.now() : toEpoch(parsed) * 1000;
+    // Its hours count as they were written, whatever the zone or the season.
+    return parsed === null ? localNow() : { nowMs: toEpoch(parsed) * 1000, localOffset: parsed.offset };
   }
   const saved = Number(cib.get("execution-date") ?? 0);
-  if (!(saved > 0)) return Date.now();
+  if (!(saved > 0)) return localNow();
   report.info(`Using the original execution date of: ${formatDate(fromEpoch(saved))}`);
-  return saved * 1000;
+  return localNow(saved * 1000);
 }
 
 /** As {@link save}, piece by piece: a graph may be larger than all that it was made from. */

@@ -1,3 +1,4 @@
+import { localText } from "../frame/local-time.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
@@ -27,10 +28,10 @@ export async function clusterReport(
   }
   const from = options.value("--from");
   const to = options.value("--to");
-  const yesterday = new Date(context.env.nowMs - DAY_MS).toISOString();
+  const yesterday = localText(context.env, context.env.nowMs - DAY_MS);
   const period =
     from === null
-      ? [yesterday.slice(0, 16).replace("T", " ")]
+      ? [yesterday.slice(0, 16)]
       : [from, ...(to === null ? [] : ["-t", to])];
   const result = await context.env.tool(["crm_report", "-f", ...period, target]);
   const output = result.stdout + result.stderr;

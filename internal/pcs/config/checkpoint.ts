@@ -1,3 +1,4 @@
+import { localText } from "../frame/local-time.ts";
 import { type Element, parseXml } from "../../xml/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
 import { lineEdits } from "../frame/line-edits.ts";
@@ -24,15 +25,8 @@ export async function checkpointList(...[context, argv, options]: Arguments): Pr
     .sort((a, b) => a.changedMs - b.changedMs);
   if (checkpoints.length === 0) context.writeError("No checkpoints available\n");
   for (const { number, changedMs } of checkpoints) {
-    context.print(`checkpoint ${number}: date ${localTime(changedMs)}`);
+    context.print(`checkpoint ${number}: date ${localText(context.env, changedMs)}`);
   }
-}
-
-function localTime(ms: number): string {
-  const time = new Date(Math.round(ms / 1000) * 1000);
-  const two = (n: number) => String(n).padStart(2, "0");
-  const date = [time.getFullYear(), two(time.getMonth() + 1), two(time.getDate())].join("-");
-  return `${date} ${[time.getHours(), time.getMinutes(), time.getSeconds()].map(two).join(":")}`;
 }
 
 /** `config checkpoint view N`. */

@@ -1,3 +1,4 @@
+import { localNow } from "../frame/local-time.ts";
 import { constraintsOf } from "../cib/sections.ts";
 import { typedArgument } from "../frame/arguments.ts";
 import type { PcsContext } from "../frame/context.ts";
@@ -23,7 +24,7 @@ export async function loadConstraints(
   statusOf: RuleStatusOf | null = null,
 ): Promise<ConstraintsData> {
   const cib = await context.cib();
-  return readConstraints(constraintsOf(cib), statusOf ?? ruleStatusAt(cib, context.env.nowMs));
+  return readConstraints(constraintsOf(cib), statusOf ?? ruleStatusAt(cib, localNow(context.env)));
 }
 
 /** `constraint [config]`. */

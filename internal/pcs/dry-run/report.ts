@@ -1,13 +1,14 @@
+import { type LocalTime } from "../../base/mod.ts";
 import { type Element, printXml } from "../../xml/mod.ts";
 import type { ChangedFile, DryRun } from "./environment.ts";
 import { lineDiff } from "./lines.ts";
 import { transitionLines } from "./transition.ts";
 
 /** Everything that a verb would have done, as text. */
-export async function dryRunReport(run: DryRun, nowMs: number): Promise<string[]> {
+export async function dryRunReport(run: DryRun, time: LocalTime): Promise<string[]> {
   const changes = await cibLines(run);
   const parts = [changes, ...run.files.map(fileLines), stepLines(run.steps)];
-  if (changes.length > 0 || run.foreseen.length > 0) parts.push(await outlookLines(run, nowMs));
+  if (changes.length > 0 || run.foreseen.length > 0) parts.push(await outlookLines(run, time));
   return joined(parts.filter((part) => part.length > 0));
 }
 
@@ -39,7 +40,7 @@ function stepLines(steps: readonly string[]): string[] {
 }
 
 /** What the cluster would do. */
-async function outlookLines(run: DryRun, nowMs: number): Promise<string[]> {
+async function outlookLines(run: DryRun, time: LocalTime): Promise<string[]> {
   const { foreseen } = run;
   // Where no cluster is there to be asked, none will do anything.
   if (run.cib() === null && !(await run.env.cib.read()).ok) return [];
@@ -49,7 +50,7 @@ async function outlookLines(run: DryRun, nowMs: number): Promise<string[]> {
     ? (await run.env.tool(["crm_node", "-n"])).stdout.trim()
     : null;
   const after = cib.after ?? cib.before;
-  return transitionLines({ before: cib.before, after, foreseen, here, nowMs });
+  return transitionLines({ before: cib.before, after, foreseen, here, time });
 }
 
 /** A path of the patchset without what all of them begin with. */

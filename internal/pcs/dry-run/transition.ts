@@ -1,3 +1,4 @@
+import { type LocalTime } from "../../base/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { byCodePoint } from "../frame/text.ts";
 import { type Foreseen, foresee } from "./foreseen.ts";
@@ -9,7 +10,7 @@ export interface Outlook {
   foreseen: readonly Foreseen[];
   /** This machine's node; null when nobody knows. */
   here: string | null;
-  nowMs: number;
+  time: LocalTime;
 }
 
 interface Step {
@@ -24,12 +25,12 @@ export async function transitionLines(outlook: Outlook): Promise<string[]> {
     import("../../cib/mod.ts"),
     import("../../scheduler/mod.ts"),
   ]);
-  const { before, after, foreseen, here, nowMs } = outlook;
+  const { before, after, foreseen, here, time } = outlook;
   const plan = (cib: Element, met: readonly Foreseen[]) => {
     const upgraded = upgradeCib(cib);
     const input = (upgraded.ok ? upgraded.value : cib).clone();
     for (const each of met) foresee(input, each, here);
-    return stepsOf(schedule(input, { nowMs }).graph);
+    return stepsOf(schedule(input, time).graph);
   };
   const key = (step: Step) => `${step.operation} ${step.resource} ${step.node}`;
   // What the cluster is about to do anyway is no consequence of the change.

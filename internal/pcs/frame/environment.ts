@@ -79,6 +79,8 @@ export interface PcsEnvironment {
   readonly agents: AgentCatalog;
   /** Milliseconds since the epoch. */
   readonly nowMs: number;
+  /** Seconds east of UTC of local time at a moment, given in seconds since the epoch. */
+  offsetAt(epochSeconds: number): number;
   readonly user: { isRoot: boolean; atTerminal: boolean };
   /** Columns of the terminal that standard output is; null when it is none. */
   readonly columns: number | null;

@@ -1,3 +1,4 @@
+import { localNow } from "./local-time.ts";
 import { typesetOption } from "../../base/mod.ts";
 import { nouns } from "../nouns/table.ts";
 import { PcsContext } from "./context.ts";
@@ -106,7 +107,7 @@ export async function runPcs(
   ]);
   const run = dryRunEnvironment(env);
   const code = await runVerb(invocation, run.env, output);
-  if (code === 0) output.out(`${(await dryRunReport(run, env.nowMs)).join("\n")}\n`);
+  if (code === 0) output.out(`${(await dryRunReport(run, localNow(env))).join("\n")}\n`);
   return code;
 }
 

@@ -1,3 +1,4 @@
+import { localNow } from "../frame/local-time.ts";
 import { Element } from "../../xml/mod.ts";
 import { checkNames, hardness } from "../checks/mod.ts";
 import { findElement } from "../cib/find.ts";
@@ -72,7 +73,7 @@ async function config(
   const cib = await context.cib();
   const statusOf = options.has("--no-expire-check")
     ? statusUnknown
-    : ruleStatusAt(cib, context.env.nowMs);
+    : ruleStatusAt(cib, localNow(context.env));
   const section = configuration(cib).first(kind.section) ?? new Element(kind.section);
   const all = options.has("--all");
   const read = (name: "instance_attributes" | "meta_attributes") =>

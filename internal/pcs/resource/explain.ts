@@ -1,3 +1,4 @@
+import { localNow } from "../frame/local-time.ts";
 import { upgradeCib } from "../../cib/mod.ts";
 import { schedule } from "../../scheduler/mod.ts";
 import { explainResource, explanationText } from "../../status/mod.ts";
@@ -28,7 +29,7 @@ export async function explainVerb(
   if (found.element === null) throw new LibraryError(found.reports);
   const upgraded = upgradeCib(cib);
   const { working } = schedule(upgraded.ok ? upgraded.value : cib, {
-    nowMs: context.env.nowMs,
+    ...localNow(context.env),
     explain: true,
   });
   if (node !== null && !working.nodesByName.has(node)) {

@@ -1,3 +1,4 @@
+import { localNow } from "../frame/local-time.ts";
 import { diffCib } from "../../cib/mod.ts";
 import { type Element, parseXml, printXml } from "../../xml/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
@@ -156,7 +157,7 @@ async function ensureStays(
   [moved, cleared]: [Element, Element],
   constraintIsThere: boolean,
 ): Promise<void> {
-  const state = await stateOf(cib, context.env.nowMs);
+  const state = await stateOf(cib, localNow(context.env));
   if (!wasMoved(move.id, move.node, move.before, state)) {
     throw new LibraryError(
       error(

@@ -1,4 +1,5 @@
-import { isTrue, parseBoolean } from "../../base/mod.ts";
+import { localNow } from "../frame/local-time.ts";
+import { isTrue, parseBoolean, type LocalTime } from "../../base/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { primaryRole } from "../cib/attributes.ts";
 import type { PcsContext } from "../frame/context.ts";
@@ -134,17 +135,17 @@ function instancesOf(document: Element, id: string, expectRunning: boolean): Ele
 export async function runningState(context: PcsContext): Promise<RunningState> {
   const read = await context.env.cib.read();
   if (!read.ok) throw new LibraryError(error(read.error));
-  return stateOf(read.value, context.env.nowMs);
+  return stateOf(read.value, localNow(context.env));
 }
 
 /** What a CIB's status section says of its resources. */
-export async function stateOf(cib: Element, nowMs: number): Promise<RunningState> {
+export async function stateOf(cib: Element, time: LocalTime): Promise<RunningState> {
   const [{ upgradeCib }, { unpackStatus }, { resourcesXml }] = await Promise.all([
     import("../../cib/mod.ts"),
     import("../../scheduler/mod.ts"),
     import("../../status/mod.ts"),
   ]);
   const upgraded = upgradeCib(cib);
-  const working = unpackStatus(upgraded.ok ? upgraded.value : cib, { nowMs });
+  const working = unpackStatus(upgraded.ok ? upgraded.value : cib, time);
   return new RunningState(resourcesXml(working, { inactive: true }) ?? new Element("resources"));
 }

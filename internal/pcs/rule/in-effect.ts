@@ -1,4 +1,5 @@
-import { evaluateDate, fromEpoch } from "../../cib/mod.ts";
+import { type LocalTime } from "../../base/mod.ts";
+import { evaluateDate, localDate } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 
 export type RuleStatus = "UNKNOWN" | "EXPIRED" | "IN_EFFECT" | "NOT_YET_IN_EFFECT";
@@ -13,8 +14,8 @@ export const statusUnknown: RuleStatusOf = () => "UNKNOWN";
  * Looks at each rule as `crm_rule --check` does: only a rule with exactly one date expression can
  * be judged, and a date specification only when it names years and no moon.
  */
-export function ruleStatusAt(cib: Element, nowMs: number): RuleStatusOf {
-  const now = fromEpoch(Math.floor(nowMs / 1000));
+export function ruleStatusAt(cib: Element, time: LocalTime): RuleStatusOf {
+  const now = localDate(time);
   return (ruleId) => {
     const rules = [...cib.walk()].filter((e) => e.name === "rule" && e.get("id") === ruleId);
     const rule = rules[0];

@@ -1,10 +1,11 @@
-import { parseBoolean } from "../../base/mod.ts";
+import { type LocalTime, parseBoolean } from "../../base/mod.ts";
 import { lastValue, notInEffect } from "../../corosync-conf/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { nvsetValue } from "../cib/nvset.ts";
 import { constraintsOf, crmConfigOf, resourcesOf } from "../cib/sections.ts";
 import { readCorosyncConf } from "../corosync/file.ts";
 import type { PcsContext } from "../frame/context.ts";
+import { localNow } from "../frame/local-time.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, LibraryError } from "../frame/report.ts";
 import { formatList, indent } from "../frame/text.ts";
@@ -38,7 +39,7 @@ export async function fullStatus(
     ...stonithWarnings(cib),
     ...(conf === null ? [] : notInEffect(conf)),
     ...(await fencingDelayWarnings(context, cib)),
-    ...moveWarnings(cib, context.env.nowMs),
+    ...moveWarnings(cib, localNow(context.env)),
   );
   const name =
     conf === null
@@ -125,8 +126,8 @@ function stonithWarnings(cib: Element): string[] {
 }
 
 /** Constraints left over from moving resources. */
-function moveWarnings(cib: Element, nowMs: number): string[] {
-  const statusOf = ruleStatusAt(cib, nowMs);
+function moveWarnings(cib: Element, time: LocalTime): string[] {
+  const statusOf = ruleStatusAt(cib, time);
   const moved = new Set<string>();
   for (const constraint of constraintsOf(cib).elements("rsc_location")) {
     const resource = constraint.get("rsc");

@@ -104,6 +104,7 @@ export async function pcsIn(world: World, ...argv: string[]): Promise<Outcome> {
     systemFile: async () => err("No such file or directory"),
     nodes: {},
     nowMs: 1_700_000_000_000,
+    offsetAt: () => 0,
     columns: null,
     tool: world.tool ?? nobody,
     ask: () => null,

@@ -65,7 +65,7 @@ describe("what time it is", () => {
       </rsc_location></constraints>`,
     ),
   );
-  const statusOf = cib.ok ? ruleStatusAt(cib.value, Date.parse("2023-11-14")) : () => "";
+  const statusOf = cib.ok ? ruleStatusAt(cib.value, { nowMs: Date.parse("2023-11-14"), localOffset: 0 }) : () => "";
 
   test.each([
     ["past", "EXPIRED"],
