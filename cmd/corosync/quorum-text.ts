@@ -1,5 +1,5 @@
-import { timeTexts } from "../../internal/status/times.ts";
 import { localOffset } from "../../internal/host/time-zone.ts";
+import { timeTexts } from "../../internal/status/times.ts";
 import type { QuorumAnswer } from "./ask.ts";
 
 export interface Show {

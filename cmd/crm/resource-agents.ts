@@ -1,4 +1,3 @@
-import { environmentWithSecrets, NO_SECRETS } from "../../internal/host/secrets.ts";
 import { builtinAgents } from "../../agents/mod.ts";
 import { CRM_FEATURE_SET, ExitCode, unhidden } from "../../internal/base/mod.ts";
 import { baseEnvironment } from "../../internal/host/agent-environment.ts";
@@ -9,6 +8,7 @@ import {
   listProviders,
 } from "../../internal/host/agents.ts";
 import { fenceMetadata } from "../../internal/host/fence-metadata.ts";
+import { environmentWithSecrets, NO_SECRETS } from "../../internal/host/secrets.ts";
 import { serviceMetadata } from "../../internal/host/service-metadata.ts";
 import { spawn } from "../../internal/host/spawn.ts";
 import type { SpawnResult } from "../../internal/ports/mod.ts";

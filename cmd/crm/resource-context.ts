@@ -1,6 +1,6 @@
-import { localNow } from "../../internal/host/time-zone.ts";
 import { ExitCode } from "../../internal/base/mod.ts";
 import { parseIntervalMs, upgradeCib } from "../../internal/cib/mod.ts";
+import { localNow } from "../../internal/host/time-zone.ts";
 import type { Node, Resource, WorkingSet } from "../../internal/scheduler/mod.ts";
 import { findResource } from "../../internal/status/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";

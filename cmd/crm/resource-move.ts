@@ -1,10 +1,17 @@
-import { localNow } from "../../internal/host/time-zone.ts";
-import { dateContext } from "./local-time.ts";
 import { ExitCode } from "../../internal/base/mod.ts";
-import { addDuration, formatDate, parseDuration, localDate, parseDate, toEpoch } from "../../internal/cib/mod.ts";
+import {
+  addDuration,
+  formatDate,
+  localDate,
+  parseDate,
+  parseDuration,
+  toEpoch,
+} from "../../internal/cib/mod.ts";
+import { localNow } from "../../internal/host/time-zone.ts";
 import { type Node, type Resource, Role } from "../../internal/scheduler/mod.ts";
 import { nodesOf } from "../../internal/status/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
+import { dateContext } from "./local-time.ts";
 import { isGiven, lastValue } from "./options.ts";
 import {
   failure,

@@ -1,10 +1,10 @@
-import { localOffset } from "../../internal/host/time-zone.ts";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { decodeText, err, Limits, ok, type Result } from "../../internal/base/mod.ts";
 import { disk } from "../../internal/host/disk.ts";
 import { Paths, rootPrefix, underRoot } from "../../internal/host/paths.ts";
+import { localOffset } from "../../internal/host/time-zone.ts";
 import type { AgentCatalog, CibStore, Invocation, PcsEnvironment } from "../../internal/pcs/mod.ts";
 import { cibPath } from "../crm/cib-choice.ts";
 import { xmlText } from "../crm/xml-input.ts";

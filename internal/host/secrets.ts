@@ -1,6 +1,6 @@
-import { type SpawnResult } from "../ports/mod.ts";
 import { createHash } from "node:crypto";
 import { join } from "node:path";
+import type { SpawnResult } from "../ports/mod.ts";
 import { underRoot } from "./paths.ts";
 import { readRegular } from "./regular-file.ts";
 

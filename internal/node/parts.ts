@@ -17,6 +17,7 @@ import { ControllerRoom } from "./rooms/controller.ts";
 import { ExecutorRoom } from "./rooms/executor.ts";
 import { FencerRoom } from "./rooms/fencer.ts";
 import { remoteLinks } from "./rooms/remotes.ts";
+import { StatusDates } from "./status-dates.ts";
 import { Requests } from "./tools/requests.ts";
 import { Searches } from "./tools/searches.ts";
 import { Waiting } from "./tools/waiting.ts";
@@ -34,6 +35,7 @@ export class Parts {
 
   readonly group: Group;
   readonly changes: Changes;
+  readonly statusDates = new StatusDates();
   readonly inbox = new Inbox(this);
 
   readonly membership = new Membership(this);

@@ -1,6 +1,6 @@
-import { localNow } from "../../../internal/host/time-zone.ts";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
+import { localNow } from "../../../internal/host/time-zone.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
 import { Element } from "../../../internal/xml/mod.ts";
 import type { ToolOutput } from "../output.ts";

@@ -110,7 +110,9 @@ function effectiveTime(cib: Element, date: string | null, report: Report): Local
     report.info(`Setting effective cluster time: ${date}`);
     const parsed = parseDate(date, dateContext());
     // Its hours count as they were written, whatever the zone or the season.
-    return parsed === null ? localNow() : { nowMs: toEpoch(parsed) * 1000, localOffset: parsed.offset };
+    return parsed === null
+      ? localNow()
+      : { nowMs: toEpoch(parsed) * 1000, localOffset: parsed.offset };
   }
   const saved = Number(cib.get("execution-date") ?? 0);
   if (!(saved > 0)) return localNow();

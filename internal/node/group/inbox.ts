@@ -1,9 +1,13 @@
 import type { AttributeMessage } from "../../attributes/mod.ts";
 import { ExitCode } from "../../base/mod.ts";
+import { parseXml } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
 import type { OuterMessage } from "./group.ts";
 import type { ChangeMessage, LocalOrder } from "./messages.ts";
 import type { Applied } from "./replica.ts";
+
+/** Changes that tell of what happens now; a join or a tool brings dates of any age. */
+const NEWS = new Set<ChangeMessage["reason"]>(["history", "state", "membership"]);
 
 /** What members say to each other, and who of this node hears it. */
 export class Inbox {
@@ -18,6 +22,7 @@ export class Inbox {
     const { effects, names, watchers } = this.#parts;
     const by = names.byId(from).name;
     if (applied.changed) watchers.changed();
+    if (applied.changed && NEWS.has(reason)) this.#noteDates(requests);
     if (applied.configChanged) this.configurationChanged();
     if (applied.changed && reason === "client") {
       const whole = requests.some(
@@ -30,6 +35,14 @@ export class Inbox {
     else if (applied.changed) effects.toController({ type: "cib-changed", reason, by });
     if (applied.failure !== null && reason !== "client") {
       effects.log("error", `A ${reason} change of ${by} failed: ${applied.failure.message}`);
+    }
+  }
+
+  #noteDates(requests: ChangeMessage["requests"]): void {
+    const { cib, now, statusDates } = this.#parts;
+    for (const { input } of requests) {
+      const parsed = input === undefined ? null : parseXml(input);
+      if (parsed?.ok) statusDates.note(parsed.value, cib, now.monotonicMs);
     }
   }
 

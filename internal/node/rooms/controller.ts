@@ -39,12 +39,16 @@ export class ControllerRoom {
   }
 
   translate(effect: DcEffect): void {
-    const { attributes, changes, cib, effects } = this.#parts;
+    const { attributes, changes, cib, effects, now, statusDates } = this.#parts;
     switch (effect.type) {
       case "change":
         return changes.own(effect.reason, effect.changes, null, null);
       case "schedule":
-        return effects.emit({ type: "schedule", run: effect.run, cib });
+        return effects.emit({
+          type: "schedule",
+          run: effect.run,
+          cib: statusDates.inOwnTime(cib, now),
+        });
       case "execute": {
         const { node: to, transitionKey } = effect;
         const action = printXml(effect.action.element);

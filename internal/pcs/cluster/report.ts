@@ -1,5 +1,5 @@
-import { localText } from "../frame/local-time.ts";
 import type { PcsContext } from "../frame/context.ts";
+import { localText } from "../frame/local-time.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
 
@@ -30,9 +30,7 @@ export async function clusterReport(
   const to = options.value("--to");
   const yesterday = localText(context.env, context.env.nowMs - DAY_MS);
   const period =
-    from === null
-      ? [yesterday.slice(0, 16)]
-      : [from, ...(to === null ? [] : ["-t", to])];
+    from === null ? [yesterday.slice(0, 16)] : [from, ...(to === null ? [] : ["-t", to])];
   const result = await context.env.tool(["crm_report", "-f", ...period, target]);
   const output = result.stdout + result.stderr;
   if (result.code !== 0) context.die(output.trimEnd());

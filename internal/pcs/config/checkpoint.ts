@@ -1,7 +1,7 @@
-import { localText } from "../frame/local-time.ts";
 import { type Element, parseXml } from "../../xml/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
 import { lineEdits } from "../frame/line-edits.ts";
+import { localText } from "../frame/local-time.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
 import { cibLines } from "./show.ts";

@@ -1,8 +1,8 @@
-import { localNow } from "../frame/local-time.ts";
 import { constraintsOf } from "../cib/sections.ts";
 import { typedArgument } from "../frame/arguments.ts";
 import type { PcsContext } from "../frame/context.ts";
 import { pythonJsonPretty } from "../frame/json.ts";
+import { localNow } from "../frame/local-time.ts";
 import type { Options } from "../frame/options.ts";
 import { commandList } from "../frame/output.ts";
 import { CommandLineError } from "../frame/report.ts";

@@ -1,4 +1,4 @@
-import { type LocalTime } from "../../base/mod.ts";
+import type { LocalTime } from "../../base/mod.ts";
 import { type Element, printXml } from "../../xml/mod.ts";
 import type { ChangedFile, DryRun } from "./environment.ts";
 import { lineDiff } from "./lines.ts";

@@ -1,4 +1,4 @@
-import { type LocalTime } from "../../base/mod.ts";
+import type { LocalTime } from "../../base/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { byCodePoint } from "../frame/text.ts";
 import { type Foreseen, foresee } from "./foreseen.ts";

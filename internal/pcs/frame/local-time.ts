@@ -9,5 +9,8 @@ export function localNow(env: PcsEnvironment): LocalTime {
 /** `2023-11-14 22:27:09`, in local time. */
 export function localText(env: PcsEnvironment, epochMs: number): string {
   const seconds = Math.round(epochMs / 1000);
-  return new Date((seconds + env.offsetAt(seconds)) * 1000).toISOString().slice(0, 19).replace("T", " ");
+  return new Date((seconds + env.offsetAt(seconds)) * 1000)
+    .toISOString()
+    .slice(0, 19)
+    .replace("T", " ");
 }

@@ -1,9 +1,9 @@
-import { localNow } from "./local-time.ts";
 import { typesetOption } from "../../base/mod.ts";
 import { nouns } from "../nouns/table.ts";
 import { PcsContext } from "./context.ts";
 import type { PcsEnvironment } from "./environment.ts";
 import { GetoptError, type ParsedLine, parseLine } from "./getopt.ts";
+import { localNow } from "./local-time.ts";
 import { Options } from "./options.ts";
 import { CommandLineError, Exit, LibraryError } from "./report.ts";
 import { route } from "./router.ts";

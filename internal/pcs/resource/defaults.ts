@@ -1,4 +1,3 @@
-import { localNow } from "../frame/local-time.ts";
 import { Element } from "../../xml/mod.ts";
 import { checkNames, hardness } from "../checks/mod.ts";
 import { findElement } from "../cib/find.ts";
@@ -9,6 +8,7 @@ import { configuration, ensureSection } from "../cib/sections.ts";
 import { groupByKeywords, keyValues } from "../frame/arguments.ts";
 import type { PcsContext } from "../frame/context.ts";
 import { pythonJson } from "../frame/json.ts";
+import { localNow } from "../frame/local-time.ts";
 import type { Options } from "../frame/options.ts";
 import { commandList, pairsToCommand } from "../frame/output.ts";
 import { CommandLineError, error, LibraryError, type Report } from "../frame/report.ts";

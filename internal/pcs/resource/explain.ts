@@ -1,4 +1,3 @@
-import { localNow } from "../frame/local-time.ts";
 import { upgradeCib } from "../../cib/mod.ts";
 import { schedule } from "../../scheduler/mod.ts";
 import { explainResource, explanationText } from "../../status/mod.ts";
@@ -6,6 +5,7 @@ import { findElement, RESOURCE_TAGS } from "../cib/find.ts";
 import { resourcesOf } from "../cib/sections.ts";
 import type { PcsContext } from "../frame/context.ts";
 import { pythonJson } from "../frame/json.ts";
+import { localNow } from "../frame/local-time.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, LibraryError } from "../frame/report.ts";
 

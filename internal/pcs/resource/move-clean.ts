@@ -1,7 +1,7 @@
-import { localNow } from "../frame/local-time.ts";
 import { diffCib } from "../../cib/mod.ts";
 import { type Element, parseXml, printXml } from "../../xml/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
+import { localNow } from "../frame/local-time.ts";
 import { type Options, timeoutSeconds } from "../frame/options.ts";
 import { CommandLineError, error, LibraryError } from "../frame/report.ts";
 import { formatList, formatOptional, plural } from "../frame/text.ts";

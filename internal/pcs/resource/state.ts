@@ -1,8 +1,8 @@
-import { localNow } from "../frame/local-time.ts";
-import { isTrue, parseBoolean, type LocalTime } from "../../base/mod.ts";
+import { isTrue, type LocalTime, parseBoolean } from "../../base/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { primaryRole } from "../cib/attributes.ts";
 import type { PcsContext } from "../frame/context.ts";
+import { localNow } from "../frame/local-time.ts";
 import { error, LibraryError, type Report } from "../frame/report.ts";
 import { byCodePoint, formatList, plural } from "../frame/text.ts";
 

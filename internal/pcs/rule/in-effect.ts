@@ -1,4 +1,4 @@
-import { type LocalTime } from "../../base/mod.ts";
+import type { LocalTime } from "../../base/mod.ts";
 import { evaluateDate, localDate } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 

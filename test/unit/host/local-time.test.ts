@@ -10,7 +10,10 @@ import { scratch } from "../../harness/scratch.ts";
 
 const BERLIN = "CET-1CEST,M3.5.0,M10.5.0/3";
 const SUMMER_FROM = Date.parse("2027-03-28T01:00Z");
-const berlin: TimeZone = (seconds) => ({ offset: seconds * 1000 < SUMMER_FROM ? 3600 : 7200, name: "" });
+const berlin: TimeZone = (seconds) => ({
+  offset: seconds * 1000 < SUMMER_FROM ? 3600 : 7200,
+  name: "",
+});
 const at = scratch();
 
 function bun(TZ: string, ...words: string[]): string {
@@ -55,7 +58,9 @@ test.each([
 
 test("a rule's hours are local before and after the clocks change", () => {
   const times = ["27T07:30", "27T08:30", "28T07:30", "28T08:30"];
-  const starts = times.map((time) => graphOf(AT_NINE, `2027-03-${time}Z`, berlin).includes("d_start_0"));
+  const starts = times.map((time) =>
+    graphOf(AT_NINE, `2027-03-${time}Z`, berlin).includes("d_start_0"),
+  );
   expect(starts).toEqual([true, false, false, true]);
 });
 
@@ -73,7 +78,11 @@ test("summer time and a clock that is set are noticed, time that passes is not",
     due = callback;
     return () => {};
   };
-  watchLocalTime({ monotonicMs: () => monotonicMs, wallMs: () => beganMs + monotonicMs, timer }, berlin, () => steps++);
+  watchLocalTime(
+    { monotonicMs: () => monotonicMs, wallMs: () => beganMs + monotonicMs, timer },
+    berlin,
+    () => steps++,
+  );
   const seen = [0, 0, 0, 10_000, 0, -5_000].map((setByMs) => {
     monotonicMs += 2_000;
     beganMs += setByMs;
@@ -83,14 +92,27 @@ test("summer time and a clock that is set are noticed, time that passes is not",
   expect(seen).toEqual([0, 1, 1, 2, 2, 3]);
 });
 
-test.each(["01", "07"])("crm_simulate takes the hour asked for as written, in month %s", (month) => {
-  writeFileSync(at("cib"), AT_NINE);
-  const said = bun(BERLIN, "cmd/main.ts", "crm_simulate", "-Rx", at("cib"), "-t", `2027-${month}-01 09:30:00`);
-  expect(said).toEndWith("Transition Summary:");
-});
+test.each(["01", "07"])(
+  "crm_simulate takes the hour asked for as written, in month %s",
+  (month) => {
+    writeFileSync(at("cib"), AT_NINE);
+    const said = bun(
+      BERLIN,
+      "cmd/main.ts",
+      "crm_simulate",
+      "-Rx",
+      at("cib"),
+      "-t",
+      `2027-${month}-01 09:30:00`,
+    );
+    expect(said).toEndWith("Transition Summary:");
+  },
+);
 
 test("pcs calls a rule expired by local time", () => {
   const end = new Date(Date.now() + 4 * 3_600_000).toISOString().slice(0, 19);
   writeFileSync(at("cib"), cib(`operation="lt" end="${end}">`));
-  expect(bun("CST-8", "cmd/main.ts", "pcs", "-f", at("cib"), "constraint", "--all")).toContain("(expired)");
+  expect(bun("CST-8", "cmd/main.ts", "pcs", "-f", at("cib"), "constraint", "--all")).toContain(
+    "(expired)",
+  );
 });

@@ -65,7 +65,9 @@ describe("what time it is", () => {
       </rsc_location></constraints>`,
     ),
   );
-  const statusOf = cib.ok ? ruleStatusAt(cib.value, { nowMs: Date.parse("2023-11-14"), localOffset: 0 }) : () => "";
+  const statusOf = cib.ok
+    ? ruleStatusAt(cib.value, { nowMs: Date.parse("2023-11-14"), localOffset: 0 })
+    : () => "";
 
   test.each([
     ["past", "EXPIRED"],
