@@ -25,7 +25,7 @@ import type {
 import { fencesItself, WATCHDOG_AGENT, WATCHDOG_DEVICE } from "./watchdog.ts";
 
 /** Who fenced, when an administrator gave their word. */
-const HUMAN = "a human";
+export const HUMAN = "a human";
 const NO_DEVICE = { exitStatus: 105, status: 10 };
 
 /**

@@ -5,6 +5,6 @@
  *   const effects = fencer.step(event, now);
  */
 export { levelsFor, readConfiguration } from "./configuration.ts";
-export { Fencer } from "./fencer.ts";
+export { Fencer, HUMAN } from "./fencer.ts";
 export { fenceMessage } from "./messages.ts";
 export * from "./types.ts";

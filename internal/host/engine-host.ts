@@ -20,6 +20,7 @@ import { listenLocal } from "./local-server.ts";
 import { givenMachineName } from "./machine-name.ts";
 import type { RemoteConnections } from "./remote-connections.ts";
 import { connectRing } from "./ring-client.ts";
+import { askRing } from "./ring-control.ts";
 import type { WatchdogDevice } from "./watchdog-device.ts";
 
 const RECONNECT_MS = 250;
@@ -81,6 +82,7 @@ export class EngineHost {
   #resolve: (code: number) => void = () => {};
   #writing = Promise.resolve();
   #ended = false;
+  #expelling = Promise.resolve();
   #saidWaiting = false;
 
   constructor(options: EngineOptions) {
@@ -210,6 +212,9 @@ export class EngineHost {
       case "remote-close":
         this.#options.remotes.close(effect.link);
         return;
+      case "expel":
+        this.#expelling = this.#expel(effect.nodeId, effect.reason);
+        return;
       case "watchdog":
         this.#feed(effect.order);
         return;
@@ -267,6 +272,14 @@ export class EngineHost {
     this.#step({ type: "persisted", sequence, error });
   }
 
+  async #expel(nodeId: number, reason: string): Promise<void> {
+    const { log, ringSocket } = this.#options;
+    const answer = await askRing(ringSocket, "kill", { nodeId, reason });
+    // Mostly another node was quicker.
+    if (!answer.ok)
+      log.write("info", `Node ${nodeId} was not put out from here: ${answer.message}`);
+  }
+
   #end(code: number): void {
     if (this.#ended) return;
     this.#ended = true;
@@ -278,6 +291,7 @@ export class EngineHost {
 
   async #linger(code: number): Promise<void> {
     await Bun.sleep(LEAVE_MS);
+    await this.#expelling;
     await within(STALL_MS, this.#writing);
     // With any other code the next engine is due at once.
     if (code === ExitCode.OK || code === ExitCode.FATAL) await this.#local.finishAlerts();

@@ -89,6 +89,8 @@ export type NodeEffect =
   | { type: "remote-send"; link: string; payload: string }
   | { type: "remote-close"; link: string }
   | { type: "kill"; run: string }
+  /** End the ring of that node, which may be this one; it stays down. */
+  | { type: "expel"; nodeId: number; reason: string }
   /** feed: the machine lives on for another timeout. disarm: the device stops watching. */
   | { type: "watchdog"; order: "feed" | "disarm" }
   | { type: "set-timer"; id: string; delayMs: number }

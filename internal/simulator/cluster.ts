@@ -16,6 +16,9 @@ export const FENCE_MS = 500;
  */
 export type FencingMode = "works" | "fails" | "lies" | "wrong" | "hangs";
 
+/** How long the order to end takes to reach a ring. */
+const EXPEL_MS = 10;
+
 export interface ClusterOptions {
   nodes: number;
   seed: number;
@@ -91,6 +94,7 @@ export class SimulatedCluster {
     const { queue, random, ring, world, zone, watchdogMs } = this;
     return {
       ...{ queue, random, ring, world, zone, watchdogMs, nodes },
+      expel: (nodeId) => this.queue.after(EXPEL_MS, () => this.machines[nodeId - 1]?.stopRing()),
       reset: (machine) => this.#reset(machine),
       left: (machine) => this.onLeft?.(machine),
       gaveUp: (machine) => {

@@ -184,6 +184,9 @@ export class Engine {
         if (effect.level === "debug") return;
         this.#context.log(this.#machine.name, effect.level, effect.message);
         return;
+      case "expel":
+        this.#context.expel(effect.nodeId);
+        return;
       case "exit":
         this.#machine.ended(effect.code, effect.clean);
         return;

@@ -29,6 +29,8 @@ export interface MachineContext {
   watchdogMs: number | null;
   /** A machine's watchdog device was not fed in time and resets it. */
   reset(machine: Machine): void;
+  /** That node's ring is told to end. */
+  expel(nodeId: number): void;
   /** A machine's scheduler runs. */
   scheduled(machine: Machine): void;
   /** Our code threw an error in a machine's engine. */

@@ -5,6 +5,7 @@ import {
   Fencer,
   type FencerEffect,
   type FencerEvent,
+  HUMAN,
 } from "../../fencer/mod.ts";
 import type { Parts } from "../parts.ts";
 import { deviceAnswer, fenceAnswer } from "../tools/fencing.ts";
@@ -88,12 +89,27 @@ export class FencerRoom {
     alerts.fencing(record);
     if (record.state === "done" && action !== "on") remotes.fenced(target);
     if (record.state !== "done" || record.exitStatus !== 0) return;
+    if (action !== "on") this.#expel(record);
     if (target === options.nodeName && action !== "on") {
       effects.log("error", `We were allegedly just fenced by ${record.delegate ?? record.origin}`);
       watchdog?.fenced();
       leaving.exit(ExitCode.FATAL);
     } else if (leadership.isDc) effects.toController({ type: "fenced", target, action });
     else this.#unrecorded.set(target, action);
+  }
+
+  /**
+   * What counts as off must not vote. Its own engine may be dead, so the node where it was confirmed
+   * sees to that too. Not so after a device: a ring that is there then may be that of the next boot.
+   */
+  #expel({ target, origin, delegate }: FenceRecord): void {
+    const { effects, membership, names, options } = this.#parts;
+    const confirmedHere = delegate === HUMAN && origin === options.nodeName;
+    if (target !== options.nodeName && !confirmedHere) return;
+    const nodeId = membership.quorum?.members.find((id) => names.byId(id).name === target);
+    if (nodeId === undefined) return;
+    effects.log("warning", `${target} counts as fenced but is still in the ring: putting it out`);
+    effects.emit({ type: "expel", nodeId, reason: `fenced by ${delegate ?? origin}` });
   }
 
   /** A node is back: what was done to it before is history. */

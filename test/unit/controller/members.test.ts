@@ -124,3 +124,17 @@ describe("a tool takes away what the cluster knows of its members", () => {
     expect(cluster.world.trace.slice(done)).toEqual([]);
   });
 });
+
+test.each(["runs", "is dead"])(
+  "a node that is confirmed while its engine %s loses its vote",
+  (how) => {
+    const cluster = running({ resources });
+    if (how === "is dead") cluster.machine("node3").killEngine();
+    cluster.call("node2", "fenceConfirm", { node: "node3" });
+    cluster.run(10_000);
+    expect(cluster.ring.view(1).quorate).toBe(true);
+    cluster.machine("node2").powerOff();
+    cluster.run(10_000);
+    expect(cluster.ring.view(1).quorate).toBe(false);
+  },
+);
