@@ -3,6 +3,7 @@ import { type IncomingMessage, request } from "node:http";
 import { isIP } from "node:net";
 import { connect, type TLSSocket } from "node:tls";
 import { Limits } from "../base/mod.ts";
+import { within } from "./clock.ts";
 
 interface Destination {
   addr: string;
@@ -28,7 +29,6 @@ export type PcsdAnswer = { ok: true; body: string } | { ok: false; failure: Pcsd
 const TIMEOUT_MS = 60_000;
 /** Time for an address to connect while there is another to try. */
 const CONNECT_MS = 5_000;
-const LONGEST_TIMER_MS = 2 ** 31 - 1;
 export const PCSD_PORT = 2224;
 
 /**
@@ -52,7 +52,7 @@ export async function callPcsd(
         left === 1 ? timeoutMs : Math.min(CONNECT_MS, timeoutMs / left),
       );
       const headers = { host: authority(destination), ...cookies(target) };
-      return await within(timeoutMs, socket, exchange(socket, path, headers, form));
+      return await inTime(timeoutMs, socket, exchange(socket, path, headers, form));
     } catch (error) {
       failure = classify(error as NodeJS.ErrnoException, destination);
       if (socket !== null) break;
@@ -74,18 +74,14 @@ function open({ addr, port }: Destination, timeoutMs: number): Promise<TLSSocket
   const connected = new Promise<TLSSocket>((resolve, reject) => {
     socket.on("secureConnect", () => resolve(socket)).on("error", reject);
   });
-  return within(timeoutMs, socket, connected);
+  return inTime(timeoutMs, socket, connected);
 }
 
-function within<T>(timeoutMs: number, socket: TLSSocket, work: Promise<T>): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const giveUp = (): void => {
-      reject(new DOMException("no answer", "TimeoutError"));
-      socket.destroy();
-    };
-    const timer = setTimeout(giveUp, Math.min(timeoutMs, LONGEST_TIMER_MS));
-    void work.then(resolve, reject).finally(() => clearTimeout(timer));
-  });
+async function inTime<T>(timeoutMs: number, socket: TLSSocket, work: Promise<T>): Promise<T> {
+  const done = await within(timeoutMs, work);
+  if (done !== null) return done;
+  socket.destroy();
+  throw new DOMException("no answer", "TimeoutError");
 }
 
 function cookies({ token, caller }: PcsdTarget): { cookie?: string } {

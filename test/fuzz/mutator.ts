@@ -82,7 +82,7 @@ export class Mutator extends SeededRandom {
       () => this.pick(tokens),
       () => this.pick(/^\d/.test(run) ? NUMBERS : WORDS),
       () => this.pick(this.pick([NUMBERS, WORDS])) + tokens[at],
-      () => run.repeat(this.chance(0.05) ? LONGEST_REPEAT / (run.length || 1) : 1) + tokens[at],
+      () => run.repeat(this.chance(0.1) ? LONGEST_REPEAT / (run.length || 1) : 1) + tokens[at],
     ];
     tokens[at] = this.pick(changes)();
     return tokens.join("");

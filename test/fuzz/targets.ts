@@ -1,3 +1,4 @@
+import { engineTargets } from "./engine.ts";
 import { frameTargets } from "./frames.ts";
 import type { Target } from "./mutator.ts";
 import { packetTargets } from "./packets.ts";
@@ -8,5 +9,6 @@ export const targets: Record<string, Target> = {
   ...packetTargets,
   ...frameTargets,
   ...textTargets,
+  ...engineTargets,
   pcsd,
 };
