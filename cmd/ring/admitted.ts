@@ -2,9 +2,8 @@
 import { readdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { sectionsNamed } from "../../internal/corosync-conf/mod.ts";
+import { lookUpId } from "../../internal/host/accounts.ts";
 import { type RingConfig, readTree } from "./config.ts";
-
-const NAME_SERVICE_MS = 5000;
 
 export interface Admitted {
   /** hacluster and haclient; null where the machine has none. */
@@ -41,9 +40,5 @@ export async function readAdmitted(
 }
 
 async function idOf(kind: "uid" | "gid", name: string): Promise<number | null> {
-  if (/^\d+$/.test(name)) return Number(name);
-  const argv = ["getent", "--", kind === "uid" ? "passwd" : "group", name];
-  const env = { PATH: "/usr/bin:/bin" };
-  const id = (await Bun.spawn(argv, { env, timeout: NAME_SERVICE_MS }).stdout.text()).split(":")[2];
-  return id === undefined ? null : Number(id);
+  return /^\d+$/.test(name) ? Number(name) : lookUpId(kind === "uid" ? "passwd" : "group", name);
 }

@@ -2,7 +2,7 @@ import { writeSync } from "node:fs";
 import { mkdir, open } from "node:fs/promises";
 import { dirname } from "node:path";
 import { printable } from "../../internal/base/printable.ts";
-import type { LoggingSettings } from "../../internal/corosync-conf/mod.ts";
+import type { LoggingSettings, LogTargets } from "../../internal/corosync-conf/mod.ts";
 import { within } from "../../internal/host/clock.ts";
 import { descriptorSink, LineQueue } from "../../internal/host/line-queue.ts";
 import { logStamp } from "../../internal/host/log.ts";
@@ -14,6 +14,7 @@ import {
   openToAppend,
   withDescriptor,
 } from "../../internal/host/regular-file.ts";
+import { stderrIsJournal, syslog } from "../../internal/host/syslog.ts";
 
 export type RingLogLevel = "error" | "warning" | "notice" | "info" | "debug";
 /** Corosync's subsystem names. */
@@ -28,67 +29,103 @@ export type Subsystem =
   | "KNET"
   | "SYNC";
 
-const RANK: RingLogLevel[] = ["error", "warning", "notice", "info", "debug"];
+const SEVERITY: Record<RingLogLevel, number> = {
+  error: 3,
+  warning: 4,
+  notice: 5,
+  info: 6,
+  debug: 7,
+};
+/** Until corosync.conf is read. */
+const AT_START: LoggingSettings = {
+  toStderr: true,
+  toSyslog: false,
+  logfile: null,
+  logfilePriority: SEVERITY.info,
+  syslogPriority: SEVERITY.info,
+  syslogFacility: 0,
+  timestamp: "hires",
+  subsystems: new Map(),
+};
 const FLUSH_MS = 2_000;
 
-/**
- * Log lines in Corosync's form, to standard error and to the file that corosync.conf names. The token
- * waits for neither.
- */
+/** Log lines in Corosync's form, to where corosync.conf sends them. The token waits for none. */
 export class RingLog {
   readonly #toJournal = new LineQueue({ sink: descriptorSink(2), gap: (remark) => `${remark}\n` });
-  readonly #toFile = new LineQueue({
-    sink: async (bytes) => (this.#file === null ? bytes.length : append(this.#file, bytes)),
-    gap: (remark) => `${remark}\n`,
-    onFailure: ({ message }) =>
-      this.write("error", "MAIN", `Unable to open log file ${this.#file}: ${message}`),
-  });
-  #file: string | null = null;
-  #limit = 3;
-  #stamp: LoggingSettings["timestamp"] = "hires";
-  #toStderr = true;
+  readonly #files = new Map<string, LineQueue>();
+  readonly #stderrIsJournal = stderrIsJournal();
+  #settings = AT_START;
   nodeName = "";
 
   configure(settings: LoggingSettings): void {
-    this.#limit = settings.debug ? 4 : RANK.indexOf(levelOf(settings.logfilePriority));
-    this.#stamp = settings.timestamp;
-    this.#toStderr = settings.toStderr;
-    this.#file =
-      settings.toLogfile && settings.logfile !== null ? underRoot(settings.logfile) : null;
+    this.#settings = settings;
     this.reopen();
   }
 
   /** After log rotation. Each write opens the file anew: what waits for it is tried at once. */
   reopen(): void {
-    void this.#toFile.flush();
+    for (const queue of this.#files.values()) void queue.flush();
   }
 
   /** For a process that is about to end. */
   async flush(): Promise<void> {
-    await within(FLUSH_MS, Promise.all([this.#toFile.flush(), this.#toJournal.flush()]));
+    const queues = [...this.#files.values(), this.#toJournal];
+    await within(FLUSH_MS, Promise.all(queues.map((queue) => queue.flush())));
   }
 
   write(level: RingLogLevel, subsystem: Subsystem, text: string): void {
-    if (RANK.indexOf(level) > this.#limit) return;
+    const to = this.#targets(subsystem);
+    const inJournal = this.#syslog(level, subsystem, text) && this.#stderrIsJournal;
+    if (SEVERITY[level] > Math.max(to.logfilePriority, SEVERITY.error)) return;
     const { plain, full } = this.#lines(level, subsystem, text);
-    if (this.#toStderr) this.#toJournal.add(plain);
-    if (this.#file !== null) this.#toFile.add(full);
+    if (to.toStderr && !inJournal) this.#toJournal.add(plain);
+    if (to.logfile !== null) this.#queueOf(underRoot(to.logfile)).add(full);
   }
 
   /** Writes an error at once, for a process that must not take another turn. */
   fatal(text: string): void {
+    const { toStderr, logfile } = this.#targets("MAIN");
+    const inJournal = this.#syslog("error", "MAIN", text) && this.#stderrIsJournal;
     const { plain, full } = this.#lines("error", "MAIN", text);
     try {
-      if (this.#toStderr) writeSync(2, plain);
-      if (this.#file !== null)
-        withDescriptor(openToAppend(this.#file, 0o644), (fd) => writeSync(fd, full));
+      if (toStderr && !inJournal) writeSync(2, plain);
+      if (logfile !== null)
+        withDescriptor(openToAppend(underRoot(logfile), 0o644), (fd) => writeSync(fd, full));
     } catch {
       // It ends all the same.
     }
   }
 
+  #targets(subsystem: Subsystem): LogTargets {
+    return this.#settings.subsystems.get(subsystem) ?? this.#settings;
+  }
+
+  #syslog(level: RingLogLevel, subsystem: Subsystem, text: string): boolean {
+    const to = this.#targets(subsystem);
+    if (!to.toSyslog || SEVERITY[level] > to.syslogPriority) return false;
+    return syslog(
+      "corosync",
+      this.#settings.syslogFacility,
+      SEVERITY[level],
+      `  [${subsystem.padEnd(6)}] ${printable(text)}`,
+    );
+  }
+
+  #queueOf(file: string): LineQueue {
+    const queue =
+      this.#files.get(file) ??
+      new LineQueue({
+        sink: (bytes) => append(file, bytes),
+        gap: (remark) => `${remark}\n`,
+        onFailure: ({ message }) =>
+          this.write("error", "MAIN", `Unable to open log file ${file}: ${message}`),
+      });
+    this.#files.set(file, queue);
+    return queue;
+  }
+
   #lines(level: RingLogLevel, subsystem: Subsystem, text: string): { plain: string; full: string } {
-    const stamp = timestamp(this.#stamp);
+    const stamp = timestamp(this.#settings.timestamp);
     const body = `${level.padEnd(7)} [${subsystem.padEnd(6)}] ${printable(text)}\n`;
     return {
       plain: `${stamp}${body}`,
@@ -107,18 +144,6 @@ async function append(path: string, bytes: Uint8Array): Promise<number> {
     return (await file.write(bytes)).bytesWritten;
   } finally {
     await file.close();
-  }
-}
-
-function levelOf(priority: LoggingSettings["logfilePriority"]): RingLogLevel {
-  switch (priority) {
-    case "emerg":
-    case "alert":
-    case "crit":
-    case "err":
-      return "error";
-    default:
-      return priority;
   }
 }
 

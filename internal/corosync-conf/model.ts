@@ -83,24 +83,21 @@ export interface QuorumDevice {
   masterWins: boolean;
 }
 
-export type LogPriority =
-  | "emerg"
-  | "alert"
-  | "crit"
-  | "err"
-  | "warning"
-  | "notice"
-  | "info"
-  | "debug";
-
-export interface LoggingSettings {
+/** Where lines go. Priorities are syslog's numbers: the highest that is still written. */
+export interface LogTargets {
   toStderr: boolean;
-  toLogfile: boolean;
   toSyslog: boolean;
+  /** Null without `to_logfile`. */
   logfile: string | null;
-  logfilePriority: LogPriority;
-  debug: boolean;
+  logfilePriority: number;
+  syslogPriority: number;
+}
+
+export interface LoggingSettings extends LogTargets {
+  syslogFacility: number;
   timestamp: "off" | "on" | "hires";
+  /** From `logger_subsys`, by name. */
+  subsystems: Map<string, LogTargets>;
 }
 
 export interface CorosyncConfig {

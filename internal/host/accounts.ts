@@ -68,3 +68,9 @@ export function idOf(database: "passwd" | "group", name: string): number | null 
   const id = Bun.spawnSync(["getent", database, name], ASKING).stdout.toString().split(":")[2];
   return id === undefined ? null : Number(id);
 }
+
+/** As {@link idOf}, for a daemon that must not wait. */
+export async function lookUpId(database: "passwd" | "group", name: string): Promise<number | null> {
+  const entry = await Bun.spawn(["getent", "--", database, name], ASKING).stdout.text();
+  return entry === "" ? null : Number(entry.split(":")[2]);
+}

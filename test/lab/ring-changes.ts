@@ -211,6 +211,16 @@ async function putOut(cluster: Cluster): Promise<void> {
   await ringOf(nodes.slice(0, 2));
 }
 
+async function syslog(cluster: Cluster): Promise<string> {
+  const nodes = configure(cluster, 1, named);
+  must("node1", `printf 'logging {\\nto_stderr: no\\nsyslog_facility: local4\\n}\\n' >>${CONF}`);
+  await start(nodes, "corosync");
+  const line = (): string =>
+    on("node1", "journalctl -o cat -t corosync --facility local4 | grep -m1 'new membership'").out;
+  await until("a line in the journal", () => line() !== "", 30);
+  return oneLine(line());
+}
+
 await runChecks({ nodes: 4, bare: true }, [
   { name: "links", run: links },
   { name: "address-edited", run: (c) => edited(c, "s/10.77.0.13/10.77.1.13/") },
@@ -226,5 +236,6 @@ await runChecks({ nodes: 4, bare: true }, [
   { name: "nameless", run: nameless },
   { name: "ring-number", run: (c) => forged(c, "number") },
   { name: "malformed", run: (c) => forged(c, "noise") },
+  { name: "syslog", run: syslog },
   { name: "put-out", run: putOut },
 ]);

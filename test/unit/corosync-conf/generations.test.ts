@@ -90,3 +90,11 @@ test.each([4, 10])("the advised token is accepted with %d retransmits", async (r
   expect((await read(`${totem}\ntoken: ${advice}`)).settings.timers.token).toBe(advice);
   await expect(read(`${totem}\ntoken: ${advice - 50}`)).rejects.toThrow("token");
 });
+
+test("a logger_subsys inherits what it does not set", async () => {
+  const text =
+    "logging {\nto_stderr: no\nsyslog_facility: local4\nsyslog_priority: warning\nlogger_subsys {\nsubsys: QUORUM\ndebug: on\n}\n}";
+  const { logging } = (await read("", text)).settings;
+  expect(logging).toMatchObject({ toSyslog: true, syslogFacility: 20, syslogPriority: 4 });
+  expect(logging.subsystems.get("QUORUM")).toMatchObject({ toStderr: false, syslogPriority: 7 });
+});
