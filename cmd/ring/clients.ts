@@ -76,7 +76,7 @@ export class ClientServer {
         binaryType: "uint8array",
         open: (socket) => this.#timed(() => this.#opened(socket)),
         data: (socket, chunk) => this.#timed(() => this.#received(socket.data, chunk)),
-        drain: (socket) => socket.data.queue.flush(socket),
+        drain: (socket) => this.#timed(() => socket.data.queue.flush(socket)),
         close: (socket) => this.#closed(socket),
         error: () => {},
       },
@@ -241,7 +241,10 @@ export class ClientServer {
 
   /** Writes what the last step produced. */
   flush(): void {
-    if (this.#dirty.size === 0) return;
+    if (this.#dirty.size > 0) this.#timed(() => this.#write());
+  }
+
+  #write(): void {
     for (const client of this.#dirty) {
       client.dirty = false;
       client.queue.flush(client.socket);

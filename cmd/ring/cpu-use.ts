@@ -4,6 +4,8 @@
 export interface Work {
   /** Frames that the ring has ordered. */
   frames: number;
+  /** Time of the steps that did so: one frame may hold a thousand messages. */
+  orderingMs: number;
   /** Datagrams that arrived, good or bad. */
   datagrams: number;
   /** Time spent on local clients. */
@@ -15,17 +17,19 @@ export interface CpuSample extends Work {
   cpuMs: number;
 }
 
-/** `flooded`: input explains the time, but nothing comes of it. `runaway`: nothing explains it. */
+/** `flooded`: much time is used and nothing comes of it. `runaway`: no input explains it either. */
 export type CpuVerdict = "calm" | "undecided" | "flooded" | "runaway";
 
-/** Several times what the largest frame or datagram costs. */
+/** Several times what it costs to receive and decrypt the largest frame or datagram. */
 const ALLOWANCE_MS = 1;
-/** The collector and the kernel work for a client outside its handler, too. */
-const CLIENT_FACTOR = 3;
+/** The collector and the kernel work outside the handlers that we time, too. */
+const HANDLER_FACTOR = 3;
 /** Shares of one core. Several rings that spin on one machine get only a part each. */
 const HOT_SHARE = 0.25;
 const CALM_SHARE = 0.05;
+/** To lower the priority is harmless; a restart can cost the node, so it takes more evidence. */
 const HOT_SAMPLES = 3;
+const RUNAWAY_SAMPLES = 6;
 const CALM_SAMPLES = 30;
 
 export class CpuUse {
@@ -46,13 +50,14 @@ export class CpuUse {
     const rate = (key: keyof CpuSample): number =>
       (sample[key] - last[key]) / (sample.nowMs - last.nowMs);
     this.share = rate("cpuMs");
-    const fruitless = this.share - rate("frames") * ALLOWANCE_MS;
-    const input = rate("datagrams") * ALLOWANCE_MS + rate("clientMs") * CLIENT_FACTOR;
+    const fruitless =
+      this.share - rate("frames") * ALLOWANCE_MS - rate("orderingMs") * HANDLER_FACTOR;
+    const input = rate("datagrams") * ALLOWANCE_MS + rate("clientMs") * HANDLER_FACTOR;
     this.#unexplained = fruitless - input > HOT_SHARE ? this.#unexplained + 1 : 0;
     this.#fruitless = fruitless > HOT_SHARE ? this.#fruitless + 1 : 0;
     this.#calm = fruitless < CALM_SHARE ? this.#calm + 1 : 0;
-    if (this.#unexplained >= HOT_SAMPLES) return "runaway";
-    if (this.#fruitless > HOT_SAMPLES) return "flooded";
+    if (this.#unexplained >= RUNAWAY_SAMPLES) return "runaway";
+    if (this.#fruitless >= HOT_SAMPLES) return "flooded";
     return this.#calm >= CALM_SAMPLES ? "calm" : "undecided";
   }
 }

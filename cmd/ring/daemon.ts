@@ -65,6 +65,7 @@ export class RingDaemon {
   #timer: ReturnType<typeof setTimeout> | null = null;
   #timerDue = Infinity;
   #loop: Uint8Array[] = [];
+  #orderingMs = 0;
   #draining = false;
   #flushing = false;
   #stopping = false;
@@ -168,9 +169,18 @@ export class RingDaemon {
   }
 
   get work(): Work {
-    const { mcastSent, mcastReceived } = this.stack.totem.stats;
     const datagrams = this.transport?.counters()["arrived"] ?? 0;
-    return { frames: mcastSent + mcastReceived, datagrams, clientMs: this.clients.busyMs };
+    return {
+      frames: this.#frames,
+      orderingMs: this.#orderingMs,
+      datagrams,
+      clientMs: this.clients.busyMs,
+    };
+  }
+
+  get #frames(): number {
+    const { mcastSent, mcastReceived, mcastRetransmitted } = this.stack.totem.stats;
+    return mcastSent + mcastReceived + mcastRetransmitted;
   }
 
   #say(subsystem: Subsystem, text: string): void {
@@ -187,12 +197,14 @@ export class RingDaemon {
   run(step: (nowMs: number) => void): void {
     const now = performance.now();
     this.quorum.now = now;
+    const frames = this.#frames;
     step(now);
     this.stack.flush(now);
     this.transport?.flush();
     this.#flushClients();
     if (this.stack.queuedBytes < SEND_LOW_BYTES) this.clients.resume();
     this.#arm(now);
+    if (this.#frames !== frames) this.#orderingMs += performance.now() - now;
   }
 
   /** After all packets that wait now: one write per client, not one per packet. */

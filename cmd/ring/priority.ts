@@ -64,7 +64,9 @@ export class PriorityGuard {
     else if (verdict === "flooded" && this.#state === "raised" && this.#settings.schedRr) {
       this.#state = "flooded";
       leaveRealTime(Nice.flooded);
-      this.#warn(`Flood: ${uses} on packets or requests. No real-time priority until it ends.`);
+      this.#warn(
+        `Overload: ${uses} without ordering messages. No real-time priority until that ends.`,
+      );
     } else if (verdict === "calm" && this.#state !== "raised") {
       this.#log.write("notice", "MAIN", "The ring is calm: back to the configured priority");
       rmSync(this.#marker, { force: true });

@@ -1,8 +1,8 @@
 import { openUdp, type UdpSocket } from "./udp.ts";
 
 const RETRY_MS = 500;
-/** What a bind answers while the address, or the interface of a link-local one, is not there. */
-const NOT_YET: ReadonlySet<string> = new Set(["EADDRNOTAVAIL", "ENODEV", "ENOTFOUND"]);
+/** A missing address or interface has many error codes; these are the ones that mean something else. */
+const LASTING: ReadonlySet<string> = new Set(["EADDRINUSE", "EACCES"]);
 
 type Options = Parameters<typeof openUdp>[0] & {
   log(level: "warning" | "notice", text: string): void;
@@ -45,7 +45,7 @@ export class LateUdpSocket implements UdpSocket {
       if (!this.#waited) log("warning", `Waiting for ${address} port ${port}: ${error.message}`);
       this.#waited = true;
       setTimeout(() => this.#bind(), RETRY_MS);
-      return NOT_YET.has(error.code ?? "") ? null : error;
+      return LASTING.has(error.code ?? "") ? error : null;
     }
     this.#socket.joinRuns(this.#joinRuns);
     if (this.#closed) this.close();

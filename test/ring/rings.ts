@@ -64,8 +64,7 @@ export class Rings {
     );
   }
 
-  start(node: number, env: Record<string, string> = {}): void {
-    const own = process.env["MUSTER_BIN"];
+  start(node: number, env: Record<string, string> = {}, own = process.env["MUSTER_BIN"]): void {
     const command = own === undefined ? [process.execPath, join(source, "cmd/main.ts")] : [own];
     const child = Bun.spawn([...command, "ring"], {
       env: { ...process.env, ...env, MUSTER_ROOT: this.root(node) },

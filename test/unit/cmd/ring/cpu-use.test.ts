@@ -3,7 +3,14 @@ import { type CpuSample, CpuUse, type CpuVerdict } from "../../../../cmd/ring/cp
 
 /** The verdict after these seconds. */
 function after(...seconds: Partial<CpuSample>[]): CpuVerdict {
-  const total: CpuSample = { nowMs: 0, cpuMs: 0, frames: 0, datagrams: 0, clientMs: 0 };
+  const total: CpuSample = {
+    nowMs: 0,
+    cpuMs: 0,
+    frames: 0,
+    orderingMs: 0,
+    datagrams: 0,
+    clientMs: 0,
+  };
   const use = new CpuUse({ ...total });
   const verdicts = seconds.map((second) => {
     for (const [key, value] of Object.entries({ nowMs: 1000, ...second })) {
@@ -17,9 +24,10 @@ function after(...seconds: Partial<CpuSample>[]): CpuVerdict {
 const times = (n: number, second: Partial<CpuSample>): Partial<CpuSample>[] =>
   Array(n).fill(second);
 
-test("three seconds of spinning are a runaway, also on a shared core", () => {
-  expect(after(...times(3, { cpuMs: 2000, datagrams: 30 }))).toBe("runaway");
-  expect(after(...times(3, { cpuMs: 400, datagrams: 30 }))).toBe("runaway");
+test("spinning first costs the priority, then a restart, also on a shared core", () => {
+  expect(after(...times(3, { cpuMs: 1000 }))).toBe("flooded");
+  expect(after(...times(6, { cpuMs: 2000, datagrams: 30 }))).toBe("runaway");
+  expect(after(...times(6, { cpuMs: 400, datagrams: 30 }))).toBe("runaway");
 });
 
 test("bursts are none", () => {
@@ -27,6 +35,7 @@ test("bursts are none", () => {
 });
 
 test("a ring at full work keeps its priority", () => {
+  expect(after(...times(60, { cpuMs: 1200, frames: 100, orderingMs: 600 }))).toBe("calm");
   expect(after(...times(60, { cpuMs: 1300, frames: 4000, datagrams: 9000 }))).toBe("calm");
 });
 
