@@ -1,4 +1,5 @@
 /** Costly XPath in a thread of its own: monitors and the watchdog must not wait for a tool's query. */
+import { serveJobs } from "../../internal/host/thread.ts";
 import { runSearch, type Search } from "../../internal/node/tools/search.ts";
 import { Element, parseXml } from "../../internal/xml/mod.ts";
 
@@ -8,15 +9,13 @@ export interface SearchJob {
   search: Search;
 }
 
-declare const self: Worker;
-
 let held = new Element("cib");
 
-self.onmessage = ({ data: { cib, search } }: MessageEvent<SearchJob>) => {
+serveJobs(({ cib, search }: SearchJob) => {
   if (cib !== null) {
     const parsed = parseXml(cib);
     if (!parsed.ok) throw new Error(parsed.error.message);
     held = parsed.value;
   }
-  postMessage(runSearch(held, search));
-};
+  return runSearch(held, search);
+});

@@ -4,7 +4,7 @@ import type { DiskJob } from "./disk-worker.ts";
 /** Inside the executable, files keep their places below cmd/, and this module is at its root. */
 const FOLDER = import.meta.url.includes("$bunfs") ? "./engine" : ".";
 
-export function openWorker(name: "agent" | "disk" | "scheduler"): Worker {
+export function openWorker(name: "agent" | "disk" | "scheduler" | "search"): Worker {
   return new Worker(new URL(`${FOLDER}/${name}-worker.ts`, import.meta.url).href);
 }
 

@@ -11,6 +11,8 @@ export interface LocalHandler {
   watchGone(id: number): void;
   /** The node's messages that are on their way round the ring. */
   backlog?(): number;
+  /** Another machine answers: queries wait for the backlog, too. */
+  forwards?: boolean;
 }
 
 /** What the connections of one socket share. */
@@ -100,10 +102,12 @@ export class Connection {
     }
     const body = readBody(bytes);
     if (!body.ok) return this.answer(refusal(body.error), 400);
-    if (command === "watch") return this.#watch(body.value);
+    const { handler } = this.#door;
     const ask = (): void =>
-      this.#door.handler.request(this.id, command as LocalCommand, body.value, this.peer);
-    if (needsRing(command, body.value)) this.#queue(ask, true);
+      command === "watch"
+        ? this.#watch(body.value)
+        : handler.request(this.id, command as LocalCommand, body.value, this.peer);
+    if (handler.forwards === true || needsRing(command, body.value)) this.#queue(ask, true);
     else ask();
   }
 

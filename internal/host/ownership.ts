@@ -1,4 +1,5 @@
-import { fchownSync, lchownSync, readFileSync } from "node:fs";
+import { fchownSync, lchownSync } from "node:fs";
+import { idOf } from "./accounts.ts";
 
 const USER = "hacluster";
 const GROUP = "haclient";
@@ -8,21 +9,10 @@ let owner: { uid: number; gid: number } | null | undefined;
 /** The cluster's user and group on this machine; null when they were never made. */
 export function clusterOwner(): { uid: number; gid: number } | null {
   if (owner !== undefined) return owner;
-  const uid = idOf("/etc/passwd", USER);
-  const gid = idOf("/etc/group", GROUP);
+  const uid = idOf("passwd", USER);
+  const gid = idOf("group", GROUP);
   owner = uid === null || gid === null ? null : { uid, gid };
   return owner;
-}
-
-function idOf(file: string, name: string): number | null {
-  try {
-    const line = readFileSync(file, "utf8")
-      .split("\n")
-      .find((entry) => entry.startsWith(`${name}:`));
-    return line === undefined ? null : Number(line.split(":")[2]);
-  } catch {
-    return null;
-  }
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { ExecutorOptions } from "../executor/mod.ts";
-import { Remoted, type RemotedEffect, type RemotedEvent } from "../node/mod.ts";
+import { Complaints, Remoted, type RemotedEffect, type RemotedEvent } from "../node/mod.ts";
 import type { Log } from "../ports/mod.ts";
 import type { AgentHost } from "./agent-host.ts";
 import { clock, now } from "./clock.ts";
@@ -33,6 +33,7 @@ export class RemotedHost {
   readonly #local: LocalEffects;
   readonly #listener: { stop(): void };
   #resolve: (code: number) => void = () => {};
+  readonly #endings = new Complaints((line) => this.#options.log.write("info", line));
   #counter = 0;
   #ended = false;
 
@@ -56,6 +57,8 @@ export class RemotedHost {
       requestGone: (id) => this.#step({ type: "request-gone", id }),
       watch: (id, what, peer) => this.#step({ type: "watch", id, what, peer }),
       watchGone: (id) => this.#step({ type: "watch-gone", id }),
+      backlog: () => this.#remoted.backlog(now()),
+      forwards: true,
     });
     options.ready();
   }
@@ -78,7 +81,7 @@ export class RemotedHost {
         this.#step({ type: "message", peer, payload: content.toString("utf8") }),
       closed: (reason: string) => {
         const known = this.#peers.delete(peer);
-        this.#options.log.write("info", `A connection ended: ${reason}`);
+        this.#endings.tell(`A connection ended: ${reason}`, clock.monotonicMs());
         if (known) this.#step({ type: "closed", peer });
       },
     };

@@ -1,3 +1,4 @@
+export { Complaints } from "./complaints.ts";
 export { nodeDoors } from "./doors.ts";
 export type { Ground } from "./group/ground.ts";
 export { ownName } from "./names.ts";

@@ -1,4 +1,5 @@
-import { ExitCode, type Instant } from "../../base/mod.ts";
+import { ExitCode, type Instant, Limits } from "../../base/mod.ts";
+import { isPrivileged } from "../../cib/mod.ts";
 import {
   Executor,
   type ExecutorEffect,
@@ -9,8 +10,9 @@ import {
 } from "../../executor/mod.ts";
 import type { LogLevel } from "../../ports/mod.ts";
 import { Complaints } from "../complaints.ts";
-import { NOT_CONNECTED } from "../tools/asked.ts";
-import type { LocalCommand } from "../tools/local.ts";
+import { admit } from "../tools/admit.ts";
+import { failed, NOT_CONNECTED } from "../tools/asked.ts";
+import type { LocalAnswer, LocalCommand } from "../tools/local.ts";
 import type { NodeEffect, Peer } from "../types.ts";
 import { type FromRemote, readToRemote, type ToRemote } from "./messages.ts";
 
@@ -18,6 +20,13 @@ import { type FromRemote, readToRemote, type ToRemote } from "./messages.ts";
 const MOST_RESULTS = 1_000;
 /** How long a stop waits for the cluster to move the resources away. */
 const STOP_MS = 20 * 60_000;
+/** What has had no answer for this long waits for something else than the connection. */
+const UNDER_WAY_MS = 1_000;
+const TOO_LARGE = failed({
+  code: ExitCode.DATAERR,
+  message: `From a remote node only root may send more than ${Limits.restrictedInputCharacters} characters: use a cluster node`,
+  legacy: -22,
+});
 
 export type RemotedEvent =
   /** A cluster node greeted with the right key. */
@@ -65,6 +74,8 @@ export class Remoted {
   readonly #requests = new Set<number>();
   readonly #watches = new Set<number>();
   readonly #drops = new Complaints((line) => this.#log("warning", line));
+  /** When each was sent of which nothing has come back, whether or not its tool still waits. */
+  readonly #underWay = new Map<number, number>();
   #stopping = false;
   #out: RemotedEffect[] = [];
   #now: Instant = { monotonicMs: 0, wallMs: 0 };
@@ -98,22 +109,12 @@ export class Remoted {
         if (event.id === "stop") this.#exit("the cluster did not answer");
         else this.#execute(event);
         return;
-      case "request": {
-        const { id, command, body, peer } = event;
-        if (this.#provider === null) {
-          this.#out.push({ type: "answer", id, answer: NOT_CONNECTED });
-          return;
-        }
-        this.#requests.add(id);
-        this.#tell({ kind: "request", id, command, body, ...peer });
+      case "request":
+      case "watch":
+        this.#forward(event);
         return;
-      }
       case "request-gone":
         if (this.#requests.delete(event.id)) this.#tell({ kind: "request-gone", id: event.id });
-        return;
-      case "watch":
-        this.#watches.add(event.id);
-        this.#tell({ kind: "watch", id: event.id, what: event.what, ...event.peer });
         return;
       case "watch-gone":
         if (this.#watches.delete(event.id)) this.#tell({ kind: "watch-gone", id: event.id });
@@ -122,6 +123,38 @@ export class Remoted {
         this.#stop();
         return;
     }
+  }
+
+  /** Requests and watches that are on their way to the cluster and back. */
+  backlog({ monotonicMs }: Instant): number {
+    for (const [id, sentMs] of this.#underWay) {
+      if (monotonicMs - sentMs >= UNDER_WAY_MS) this.#underWay.delete(id);
+    }
+    return this.#underWay.size;
+  }
+
+  /** Checked here already: a tool that breaks the connection would have this node fenced. */
+  #forward(event: Extract<RemotedEvent, { type: "request" | "watch" }>): void {
+    const { id } = event;
+    const refuse = (answer: LocalAnswer): void =>
+      void this.#out.push({ type: "answer", id, answer });
+    const admitted =
+      event.type === "watch"
+        ? admit("watch", event.what, event.peer)
+        : admit(event.command, event.body, event.peer);
+    if (!admitted.ok) return refuse(admitted);
+    const { call, peer } = admitted.value;
+    if (event.type === "watch") {
+      this.#watches.add(id);
+      this.#tell({ kind: "watch", id, what: call, ...peer });
+    } else {
+      if (this.#provider === null) return refuse(NOT_CONNECTED);
+      const most = Limits.restrictedInputCharacters;
+      if (!isPrivileged(peer.user) && JSON.stringify(call).length > most) return refuse(TOO_LARGE);
+      this.#requests.add(id);
+      this.#tell({ kind: "request", id, command: event.command, body: call, ...peer });
+    }
+    this.#underWay.set(id, this.#now.monotonicMs);
   }
 
   #message(peer: number, payload: string): void {
@@ -151,9 +184,11 @@ export class Remoted {
         this.#tell({ kind: "pong", number: message.number });
         return;
       case "answer":
+        this.#underWay.delete(message.id);
         if (this.#requests.delete(message.id)) this.#out.push({ ...message, type: "answer" });
         return;
       case "watch-line":
+        this.#underWay.delete(message.id);
         if (this.#watches.has(message.id)) this.#out.push({ ...message, type: "watch-line" });
         return;
       case "bye":

@@ -1,6 +1,8 @@
 /** The limits of a node's doors: each is reached, and then passed by far. */
+
 import { expect, test } from "bun:test";
 import { Limits } from "../../../internal/base/mod.ts";
+import { Remoted } from "../../../internal/node/mod.ts";
 import { newLink } from "../../../internal/node/remote/link.ts";
 import { RemoteTools } from "../../../internal/node/remote/tools.ts";
 import { GuardedCluster } from "../../harness/guarded-cluster.ts";
@@ -69,4 +71,35 @@ test("remoteRequests", () => {
     tools.message(link, { kind: "request", id, command: "info", body: {}, user: "root", pid: 1 });
   }
   expect([passed, refused]).toEqual([Limits.remoteRequests, Limits.remoteRequests * 3]);
+});
+
+test("a remote node forwards only what is checked and small, and counts what is under way", () => {
+  const remoted = new Remoted({
+    nodeName: "r1",
+    ocfRoot: "/",
+    runFolder: "/",
+    operationLimit: 1,
+    env: {},
+  });
+  const now = { monotonicMs: 0, wallMs: 0 };
+  const hear = (message: object) =>
+    remoted.step({ type: "message", peer: 1, payload: JSON.stringify(message) }, now);
+  const ask = (id: number, xpath: unknown) => {
+    const [body, peer] = [
+      { operation: "query", xpath },
+      { user: "reader", pid: 1 },
+    ];
+    return remoted.step({ type: "request", id, command: "cib", body, peer }, now)[0]?.type;
+  };
+  hear({ kind: "hello", remote: "r1", from: "node1", fresh: true });
+  expect(JSON.stringify(hear({ kind: "order", events: [null] }))).toContain("Dropped");
+  const most = Limits.restrictedInputCharacters;
+  expect([ask(1, long(most - 100)), ask(2, long(most * 8)), ask(3, [[]])]).toEqual([
+    "send",
+    "answer",
+    "answer",
+  ]);
+  expect(remoted.backlog(now)).toBe(1);
+  hear({ kind: "answer", id: 1, answer: { ok: true, value: {} } });
+  expect(remoted.backlog(now)).toBe(0);
 });
