@@ -2,6 +2,7 @@ import { writeFileSync } from "node:fs";
 import { ExitCode } from "../../internal/base/mod.ts";
 import { longParameters, schemaNumber, upgradeCib, validateCib } from "../../internal/cib/mod.ts";
 import { localOffset } from "../../internal/host/time-zone.ts";
+import { QuorumPolicy, type Resource, schedule } from "../../internal/scheduler/mod.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { errOut } from "../io.ts";
 import { readCibText } from "./cib-file.ts";
@@ -9,6 +10,8 @@ import { openCib } from "./cib-source.ts";
 import { isGiven, lastValue, OUTPUT_OPTIONS, type ToolInfo } from "./options.ts";
 import { runTool, ToolError, type ToolRun } from "./tool.ts";
 import { Unvalidated } from "./unvalidated.ts";
+import { deprecations } from "./verify/deprecations.ts";
+import { ignoredSettings } from "./verify/ignored.ts";
 import { readXmlStdin, textOrNull } from "./xml-input.ts";
 
 const TOOL: ToolInfo = {
@@ -159,10 +162,11 @@ function checkSchema(cib: Element, findings: Findings): boolean {
 }
 
 async function checkMeaning(cib: Element, findings: Findings): Promise<void> {
-  const upgraded = upgradeCib(cib);
+  const upgraded = upgradeCib(cib, ({ level, text }) =>
+    errOut(`${level.toUpperCase()}: ${text}\n`),
+  );
   if (!upgraded.ok) return findings.error(upgraded.error.message);
   for (const text of longParameters(upgraded.value)) findings.warning(text);
-  const { QuorumPolicy, schedule } = await import("../../internal/scheduler/mod.ts");
   const nowMs = Date.now();
   upgraded.value.ensure("status");
   const { working } = schedule(upgraded.value, {
@@ -181,7 +185,16 @@ async function checkMeaning(cib: Element, findings: Findings): Promise<void> {
     findings.error("Either configure some or disable STONITH with the stonith-enabled option");
     findings.error("NOTE: Clusters with shared data need STONITH to ensure data integrity");
   }
-  for (const { level, text, origin } of working.messages) {
+  const withMembers = (resource: Resource): Resource[] => [
+    resource,
+    ...resource.children.flatMap(withMembers),
+  ];
+  const resources = working.resources.flatMap(withMembers);
+  for (const text of deprecations(working, resources)) findings.warning(text);
+  for (const { level, text, origin } of [
+    ...ignoredSettings(working, resources),
+    ...working.messages,
+  ]) {
     if (level === "error") findings.error(text);
     else if (level === "warning") findings.warning(text);
     else findings.log(origin ?? "", text);

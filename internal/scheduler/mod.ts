@@ -1,15 +1,18 @@
 export { Action, type Link } from "./action.ts";
 export { type ActionReason, type FencingReason, reasonText } from "./action-reason.ts";
 export { carryDigests } from "./carry-digests.ts";
+export { configuredOp, configuredOps } from "./configured-ops.ts";
 export * from "./constants.ts";
 export type * from "./constraint.ts";
 export { unpackConstraints } from "./constraints/unpack.ts";
 export { compareNumeric } from "./natural-order.ts";
 export { Node } from "./node.ts";
 export { NodeSet, NodeTable, nodesByHash } from "./node-table.ts";
+export { actionMeta } from "./operation-meta.ts";
 export { withReadingMarks } from "./reading-marks.ts";
 export * from "./reason.ts";
 export { type BundleReplica, Resource } from "./resource.ts";
 export { decide, type ScheduleResult, schedule, unpackStatus } from "./schedule.ts";
+export { resourceParameters } from "./unpack/meta.ts";
 export { scoreOf } from "./unpack/options.ts";
 export { type ClusterOptions, type ScheduleOptions, WorkingSet } from "./working-set.ts";

@@ -42,7 +42,9 @@ export async function readInput(
     complain(notCib(cib));
     throw new ToolError(ExitCode.NOSUCH, "");
   }
-  const upgraded = upgradeCib(cib);
+  const upgraded = upgradeCib(cib, ({ level, text }) =>
+    complain(`${level.toUpperCase()}: ${text}`),
+  );
   if (!upgraded.ok) throw new ToolError(ExitCode.CONFIG, upgraded.error.message);
   upgraded.value.ensure("status");
   return upgraded.value;

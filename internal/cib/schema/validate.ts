@@ -242,11 +242,21 @@ function unexpected(element: Element): SchemaFault {
   return { message: `Did not expect element ${element.name} there`, element };
 }
 
+const REFERRING = ["rsc", "with-rsc", "first", "then", "template", "reference", "ref", "id-ref"];
+
+function referringAttribute(cib: Element, id: string): string {
+  for (const element of cib.first("configuration")?.walk() ?? []) {
+    const name = REFERRING.find((each) => element.get(each) === id);
+    if (name !== undefined) return name;
+  }
+  return "id";
+}
+
 function idFault(cib: Element, { kind, id }: IdFault): SchemaFault {
   const message =
     kind === "duplicate"
       ? `ID ${id} already defined`
-      : `IDREF attribute references an unknown ID "${id}"`;
+      : `IDREF attribute ${referringAttribute(cib, id)} references an unknown ID "${id}"`;
   return { message, element: cib.byId(id) ?? cib };
 }
 

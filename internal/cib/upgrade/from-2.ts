@@ -6,16 +6,20 @@ import {
   RESOURCE_META,
   replacementFor,
 } from "./legacy-names.ts";
+import type { UpgradeRemark } from "./upgrade.ts";
 
 const NEW_ID = "_2TO3_";
 
 /** Turns a 2.x CIB into a 3.0 one, in place: names that had been deprecated go away. */
-export function upgradeFrom2(cib: Element): void {
+export function upgradeFrom2(cib: Element, onRemark: (remark: UpgradeRemark) => void): void {
   const configuration = cib.first("configuration");
   if (configuration === null) return;
-  upgradeProperties(configuration);
+  upgradeProperties(configuration, onRemark);
   for (const node of configuration.first("nodes")?.elements("node") ?? []) {
-    if (node.get("type") === "normal") node.set("type", "member");
+    if (node.get("type") !== "normal") continue;
+    node.set("type", "member");
+    const text = `Cluster node: ${node.get("uname")} (id=${node.id}): keeping type as type, redefined as member, for matching normal`;
+    onRemark({ level: "debug", text });
   }
   const resources = configuration.first("resources");
   if (resources !== null) {
@@ -29,7 +33,10 @@ export function upgradeFrom2(cib: Element): void {
   }
 }
 
-function upgradeProperties(configuration: Element): void {
+function upgradeProperties(
+  configuration: Element,
+  onRemark: (remark: UpgradeRemark) => void,
+): void {
   const moved = { rsc_defaults: [] as Element[], op_defaults: [] as Element[] };
   for (const set of configuration.first("crm_config")?.elements("cluster_property_set") ?? []) {
     const ruled = set.first("rule") !== null;
@@ -37,7 +44,13 @@ function upgradeProperties(configuration: Element): void {
       const found = replacementFor(PROPERTIES, pair.get("name") ?? "", pair.get("value") ?? "");
       if (found === null) continue;
       if (found.to === null || found.where !== undefined) pair.remove();
-      if (found.to === null) continue;
+      if (found.to === null) {
+        onRemark({
+          level: "info",
+          text: `Cluster properties: ${pair.id}: dropping ${pair.get("name")}`,
+        });
+        continue;
+      }
       pair.set("name", found.to);
       if (found.as !== undefined) pair.set("value", found.as);
       // Sets with rules are evaluated elsewhere; what they said of defaults is lost.

@@ -5,10 +5,11 @@ import { upgradeFrom1 } from "./from-1.ts";
 import { upgradeFrom2 } from "./from-2.ts";
 import { upgradeFrom3 } from "./from-3.ts";
 import { compareSchemas, LATEST_SCHEMA, parseSchema } from "./schema-name.ts";
+import { withOwnSets } from "./shared-sets.ts";
 
 /** One remark about something that an upgrade could not keep as it was. */
 export interface UpgradeRemark {
-  level: "warning" | "info";
+  level: "warning" | "info" | "debug";
   text: string;
 }
 
@@ -21,11 +22,12 @@ export interface UpgradeFailure {
  * (references, duplicate names, lifetimes, several rules, what is no longer supported). The input
  * is not changed; a CIB that is already there, or has validate-with="none", is returned itself. A
  * step whose outcome would already be valid without it is skipped, as the original does.
- * Validation before and after is the caller's.
+ * Validation before and after is the caller's. `sharedSets` off upgrades as version 0.1.0 did.
  */
 export function upgradeCib(
   cib: Element,
   onRemark: (remark: UpgradeRemark) => void = () => {},
+  { sharedSets = true }: { sharedSets?: boolean } = {},
 ): Result<Element, UpgradeFailure> {
   const name = cib.get("validate-with");
   if (name === "none") return ok(cib);
@@ -34,7 +36,11 @@ export function upgradeCib(
   if (compareSchemas(version, LATEST_SCHEMA) >= 0) return ok(cib);
   const upgraded = cib.clone();
   if (version.major === 1 && !fits2(upgraded)) upgradeFrom1(upgraded);
-  if (version.major <= 2 && !fits3(upgraded)) upgradeFrom2(upgraded);
+  if (version.major <= 2 && !fits3(upgraded)) {
+    const step = (): void => upgradeFrom2(upgraded, onRemark);
+    if (sharedSets) withOwnSets(upgraded, step);
+    else step();
+  }
   if (!fits4(upgraded)) upgradeFrom3(upgraded, onRemark);
   upgraded.set("validate-with", "pacemaker-4.0");
   return ok(upgraded);

@@ -29,12 +29,22 @@ export const cibRules: ApplyOptions = {
 /** As version 0.1.0 judges: without groups, and with an XPath that sees everything at any cost. */
 export const firstEdition: ApplyOptions = {
   ...cibRules,
+  validate: (cib) =>
+    validateShared(cib) === null && !hasNormalNode(cib) ? null : CibFailures.schemaValidation,
+  upgrade: (cib) => upgradeCib(cib, undefined, { sharedSets: false }),
   select: (cib, xpath) => findXPath(cib, xpath, { unbounded: true }) ?? [],
   authorize(before, after, user) {
     const map = accessOf(before, user);
     return map === null || allowed(before, after, map, "deny") ? null : CibFailures.accessDenied;
   },
 };
+
+/** Version 0.1.0 knows that type of node in the oldest schema only. */
+function hasNormalNode(cib: Element): boolean {
+  if (["none", "pacemaker-1.0"].includes(cib.get("validate-with") ?? "")) return false;
+  const nodes = cib.first("configuration")?.first("nodes")?.elements("node") ?? [];
+  return nodes.some((node) => node.get("type")?.trim() === "normal");
+}
 
 function allowed(a: Element, b: Element, map: AccessMap, inherited: Access): boolean {
   if (a === b) return true;

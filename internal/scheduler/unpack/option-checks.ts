@@ -46,6 +46,20 @@ const CHECKS: Record<string, Check> = {
   "node-health-green": integer,
   "node-health-yellow": integer,
   "node-health-red": integer,
+  "dc-deadtime": interval,
+  "election-timeout": interval,
+  "shutdown-escalation": interval,
+  "join-integration-timeout": interval,
+  "join-finalization-timeout": interval,
+  "transition-delay": interval,
+  "enable-acl": boolean,
+  "stonith-max-attempts": integer,
+  "load-threshold": integer,
+  "node-action-limit": integer,
+  "cluster-ipc-limit": integer,
+  "pe-error-series-max": integer,
+  "pe-warn-series-max": integer,
+  "pe-input-series-max": integer,
 };
 
 /** Leaves out the cluster properties whose values are not of their kind, each with an error. */

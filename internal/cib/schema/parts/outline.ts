@@ -37,5 +37,6 @@ export function outline(version: SchemaNumber): SchemaSource {
 
 function nodeType(version: SchemaNumber): string {
   if (version >= 400) return "type=member|remote?";
-  return version >= 102 ? "type=member|ping|remote?" : "type=normal|member|ping";
+  if (version >= 300) return "type=member|ping|remote?";
+  return version >= 102 ? "type=normal|member|ping|remote?" : "type=normal|member|ping";
 }

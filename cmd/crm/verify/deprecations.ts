@@ -1,0 +1,78 @@
+import { parseBoolean } from "../../../internal/base/mod.ts";
+import type { Resource, WorkingSet } from "../../../internal/scheduler/mod.ts";
+import type { Element } from "../../../internal/xml/mod.ts";
+
+const ROLE_ATTRIBUTES = ["role", "rsc-role", "with-rsc-role"];
+const WITH_DEFAULT = ["is-managed", "resource-stickiness", "migration-threshold", "target-role"];
+
+/** What a configuration uses that still works but is on its way out; each with its first example. */
+export function deprecations(working: WorkingSet, resources: readonly Resource[]): string[] {
+  const elements = [...(working.cib.first("configuration")?.walk() ?? [])];
+  const all = [
+    ...resources.flatMap((resource) => [...ofResource(resource)]),
+    ...elements.flatMap((element) => [...ofElement(working, element)]),
+  ];
+  const byKind = Map.groupBy(all, (text) => text.replace(/\(such as .*?\)/, ""));
+  return [...byKind.values()].map((texts) => texts[0]!);
+}
+
+function deprecated(what: string, advice = ""): string {
+  return `Support for ${what} is deprecated and will be removed in a future release${advice}`;
+}
+
+function* ofRole(role: string | null | undefined): Generator<string> {
+  if (role?.toLowerCase() === "master")
+    yield deprecated("the Master role", ". Use Promoted instead.");
+  if (role?.toLowerCase() === "slave")
+    yield deprecated("the Slave role", ". Use Unpromoted instead.");
+}
+
+function* ofResource({ id, meta, group, clone, promotable }: Resource): Generator<string> {
+  for (const name of WITH_DEFAULT) {
+    if (meta.get(name)?.toLowerCase() !== "default") continue;
+    yield deprecated(`setting ${name} to the explicit value 'default'`, " (just leave it unset)");
+  }
+  yield* ofRole(meta.get("target-role"));
+  for (const name of group === null ? [] : ["ordered", "collocated"]) {
+    if (parseBoolean(meta.get(name)) !== false) continue;
+    yield deprecated(`the '${name}' group meta-attribute`, " (use a resource set instead)");
+  }
+  for (const limit of clone !== null && promotable ? ["max", "node-max"] : []) {
+    if (!meta.has(`master-${limit}`) || meta.has(`promoted-${limit}`)) continue;
+    yield deprecated(
+      `the master-${limit} meta-attribute (such as in ${id})`,
+      `. Use the promoted-${limit} meta-attribute instead.`,
+    );
+  }
+}
+
+function* ofElement(working: WorkingSet, element: Element): Generator<string> {
+  const { name, id } = element;
+  for (const attribute of ROLE_ATTRIBUTES) yield* ofRole(element.get(attribute));
+  if (name === "nvpair" && element.get("value")?.toLowerCase() === "#default") {
+    yield deprecated(
+      `setting meta-attributes (such as ${element.get("name")}) to the explicit value '#default'`,
+    );
+  }
+  if (name === "rsc_order" && element.has("score")) {
+    yield deprecated("'score' in rsc_order", " (use 'kind' instead)");
+  }
+  if (
+    element.has("require-all") &&
+    working.resourcesById.get(element.get("first") ?? "")?.isClone === true
+  ) {
+    yield deprecated(
+      "require-all in ordering constraints",
+      " (use clone-min clone meta-attribute instead)",
+    );
+  }
+  if (element.parent?.name === "rsc_colocation" && element.get("ordering") === "listed") {
+    yield deprecated(`'ordering' other than 'group' in resource_set (such as ${id})`);
+  }
+  if (
+    name === "expression" &&
+    (element.ancestor("op") ?? element.ancestor("op_defaults")) !== null
+  ) {
+    yield "Support for rules with node attribute expressions in op or op_defaults is deprecated and will be dropped in a future release";
+  }
+}
