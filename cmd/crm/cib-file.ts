@@ -17,8 +17,10 @@ import {
 } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { Limits } from "../../internal/base/mod.ts";
+import { diskDigest } from "../../internal/cib/mod.ts";
 import { errnoOf } from "../../internal/host/errno-text.ts";
 import { withFileLock } from "../../internal/host/file-lock.ts";
+import { parseXml } from "../../internal/xml/mod.ts";
 import { fileKind, writeUserFile } from "../user-file.ts";
 import { compressedFor } from "./compression.ts";
 import { readXmlFile, textOrNull } from "./xml-input.ts";
@@ -52,8 +54,30 @@ export function changeFile(
   const target = resolveTarget(path);
   withFileLock(target, () => {
     const text = change(readCibText(target));
-    if (text !== null) store(target, compressedFor(target, text), newMode);
+    if (text === null) return;
+    keepingSignature(target, text, () => store(target, compressedFor(target, text), newMode));
   });
+}
+
+/**
+ * The engine takes a stored CIB for damaged when the digest beside it does not fit, but accepts one
+ * without: so the digest stands aside until both are new.
+ */
+function keepingSignature(path: string, text: string, write: () => void): void {
+  const [signature, aside] = [`${path}.sig`, `${path}.sig.old`];
+  const cib =
+    basename(path) === "cib.xml" && fileKind(signature) === "regular" ? parseXml(text) : null;
+  if (cib?.ok !== true) {
+    write();
+    return;
+  }
+  renameSync(signature, aside);
+  try {
+    write();
+    writeUserFile(aside, diskDigest(cib.value));
+  } finally {
+    renameSync(aside, signature);
+  }
 }
 
 /** Why a file that may be written cannot be replaced: its folder, its owner, or a mount on it. */

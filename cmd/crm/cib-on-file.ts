@@ -43,6 +43,11 @@ const RULES: ApplyOptions = {
   readable: readableCib,
 };
 
+/** What would come of a request on a file that holds this CIB. */
+export function tryOn(cib: Element, request: CibRequest): CibResult {
+  return applyCibRequest(cib, request, RULES);
+}
+
 class FileCib implements CibSource {
   readonly kind = "file";
   readonly #path: string;

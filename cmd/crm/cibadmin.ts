@@ -4,7 +4,7 @@ import type { CibOperation, CibRequest } from "../../internal/cib/mod.ts";
 import { isSection } from "../../internal/cib/sections.ts";
 import { Element, escapeAttribute, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { errOut, out } from "../io.ts";
-import { type CibRefusal, openCib } from "./cib-source.ts";
+import { type CibRefusal, type CibSource, openCib } from "./cib-source.ts";
 import { isGiven, lastValue, type OptionSpec, type ParsedOptions } from "./options.ts";
 import { runTool, ToolError } from "./tool.ts";
 import { readXmlFile, readXmlStdin, textOrNull } from "./xml-input.ts";
@@ -211,12 +211,12 @@ async function perform(
   }
   if (access === null && request.nodePath !== true) {
     const result = await opened.value.requestText(request);
-    if (!result.ok) return refused(request, result.error);
+    if (!result.ok) return refused(opened.value, request, result.error);
     if (result.value !== null) out(result.value);
     return ExitCode.OK;
   }
   const result = await opened.value.request(request);
-  if (!result.ok) return refused(request, result.error);
+  if (!result.ok) return refused(opened.value, request, result.error);
   const { output } = result.value;
   if (output === null) return ExitCode.OK;
   if (access !== null) return printAccess(output, lastValue(options, "user")!, access);
@@ -224,15 +224,38 @@ async function perform(
   return ExitCode.OK;
 }
 
-function refused(request: CibRequest, { message, code, output }: CibRefusal): number {
+async function refused(
+  source: CibSource,
+  request: CibRequest,
+  refusal: CibRefusal,
+): Promise<number> {
+  const { message, code } = refusal;
   if (message === CibFailures.schemaUnchanged.message) {
     out(`Upgrade unnecessary: ${message}\n`);
     return ExitCode.OK;
   }
-  errOut(`Call failed: ${message}\n`);
+  const live = source.kind === "live";
+  const operation = CALL_NAMES[request.operation] ?? request.operation;
+  errOut(`Call ${live ? `cib_${operation} ` : ""}failed: ${message}\n`);
   if (code === ExitCode.CONFIG && request.operation === "upgrade") return code;
+  const output = live ? await refusedXml(source, request, code) : refusal.output;
   if (output !== null) out(printXml(output, { pretty: true }));
   return code;
+}
+
+const CALL_NAMES: Record<string, string> = { apply_patch: "apply_diff", delete_all: "delete" };
+
+/** The engine says only why not. What it refused is found again on as much as this user may read. */
+async function refusedXml(
+  source: CibSource,
+  request: CibRequest,
+  code: number,
+): Promise<Element | null> {
+  if (code !== ExitCode.EXISTS && code !== ExitCode.CONFIG) return null;
+  const whole = await source.request({ operation: "query" });
+  if (!whole.ok || whole.value.output === null) return null;
+  const again = (await import("./cib-on-file.ts")).tryOn(whole.value.output, request);
+  return !again.ok && again.error.code === code ? again.error.output : null;
 }
 
 function paths(output: Element): string {

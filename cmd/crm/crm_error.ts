@@ -1,4 +1,4 @@
-import { EXIT_TEXTS, ExitCode } from "../../internal/base/mod.ts";
+import { EXIT_TEXTS, ExitCode, exitText } from "../../internal/base/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import {
   type CodeRow,
@@ -79,7 +79,7 @@ const UNLISTED: Record<number, string> = {
 
 function describe(family: Family, code: number): CodeRow {
   const shown = Number.isNaN(code) ? -2_147_483_648 : code;
-  if (family === "exit") return [shown, `CRM_EX_${exitName(shown)}`, exitCodeText(shown)];
+  if (family === "exit") return [shown, `CRM_EX_${exitName(shown)}`, exitText(shown)];
   const rows = allRows(family);
   if (family === "library") {
     const row = rows.find(([known]) => known === shown);

@@ -127,7 +127,8 @@ const NEED_RESOURCE = new Set([
 
 async function run(tool: ToolRun): Promise<number> {
   const { options } = tool;
-  if (options.rest.length > 0) {
+  const runsAgent = options.given.some(({ name }) => /^(validate|force-)/.test(name));
+  if (options.rest.some((word) => !runsAgent || word.indexOf("=") < 1)) {
     const all = options.rest.length;
     const lines = options.rest.map((word, i) => `[${i + 1} of ${all}] ${word}`);
     throw new ToolError(ExitCode.USAGE, `non-option ARGV-elements:\n${lines.join("\n")}\n`);
@@ -176,7 +177,7 @@ async function withoutCib(
     case "show-metadata":
       return agents.showMetadata(tool, value!);
     default:
-      return agents.runAction(tool, command);
+      return (await import("./resource-action.ts")).runAction(tool, command);
   }
 }
 

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, unlinkSync } from "node:fs";
 import { dirname } from "node:path";
-import { CRM_FEATURE_SET, ExitCode } from "../../internal/base/mod.ts";
+import { CRM_FEATURE_SET, ExitCode, unhidden } from "../../internal/base/mod.ts";
 import { diffCib } from "../../internal/cib/mod.ts";
 import { Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { fileErrorText } from "../file-errors.ts";
@@ -274,7 +274,10 @@ function edit(name: string): number {
   existing(name);
   const editor = process.env["EDITOR"] ?? "";
   if (editor === "") throw new ToolError(ExitCode.NOT_CONFIGURED, "No value for EDITOR defined");
-  const child = Bun.spawnSync([editor, path], { stdio: ["inherit", "inherit", "inherit"] });
+  const child = Bun.spawnSync([editor, path], {
+    env: unhidden(process.env),
+    stdio: ["inherit", "inherit", "inherit"],
+  });
   if (child.exitCode === 0 && readFileSync(path, "utf8") !== "") return ExitCode.OK;
   throw new ToolError(ExitCode.OSERR, `Could not invoke EDITOR (${editor} ${path})`);
 }

@@ -135,8 +135,10 @@ function active(operations: Element[]): Element[] {
   let start = last("start", "migrate_from");
   if (start < 0) start = last("promote", "demote");
   if (start < 0) {
-    start = operations.findLastIndex(
-      (op) => op.get("operation") === "monitor" && /^[08]$/.test(op.get("rc-code") ?? ""),
+    // Found running: the probe that found it stands for the start.
+    start = operations.findIndex(
+      (op, at) =>
+        at > stop && op.get("operation") === "monitor" && /^[08]$/.test(op.get("rc-code") ?? ""),
     );
   }
   return start < stop ? [] : operations.slice(Math.max(0, start));

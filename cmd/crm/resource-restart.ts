@@ -12,7 +12,9 @@ import {
 import { deletePair, setPair } from "./resource-edit.ts";
 import { settle } from "./resource-live.ts";
 import { banForNow, onlyPromoted } from "./resource-move.ts";
+import { ToolError } from "./tool.ts";
 
+const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 const META = "meta_attributes";
 const TARGET_ROLE = "target-role";
 
@@ -28,15 +30,13 @@ export async function restart(call: ResourceCall): Promise<number> {
     activeParts(now, id, where).filter((part) => !demoteOnly || part.currentRole === Role.promoted);
   requireRestartable(call, active(call, node), node);
 
-  const release = await (bannedFrom === null
-    ? disableForNow(call, id)
-    : banForNow(call, id, bannedFrom));
-  try {
+  const hold = () =>
+    bannedFrom === null ? disableForNow(call, id) : banForNow(call, id, bannedFrom);
+  const stopped = await whileHeld(hold, () => {
     output.info(`Waiting for 1 resources to stop:\n * ${id}`);
-    requireNone(call, `shutdown of ${id}`, active(await settled(call), bannedFrom));
-  } finally {
-    await release();
-  }
+    return settled(call);
+  });
+  requireNone(call, `shutdown of ${id}`, active(stopped, bannedFrom));
   output.info(`Waiting for 1 resources to start again:\n * ${id}`);
   requireNone(
     call,
@@ -44,6 +44,26 @@ export async function restart(call: ResourceCall): Promise<number> {
     notBack(active(call, null), active(await settled(call), null)),
   );
   return ExitCode.OK;
+}
+
+/** What keeps the resource stopped is released in any case: Ctrl-C must not leave a service down. */
+async function whileHeld<T>(
+  hold: () => Promise<() => Promise<void>>,
+  work: () => Promise<T>,
+): Promise<T> {
+  const { promise: signalled, resolve } = Promise.withResolvers<string>();
+  const giveUp = (signal: string): never => {
+    throw new ToolError(ExitCode.ERROR, `Interrupted by ${signal}: the resource may run again`);
+  };
+  for (const signal of SIGNALS) process.once(signal, resolve);
+  let release: (() => Promise<void>) | null = null;
+  try {
+    release = await hold();
+    return await Promise.race([work(), signalled.then(giveUp)]);
+  } finally {
+    await release?.();
+    for (const signal of SIGNALS) process.off(signal, resolve);
+  }
 }
 
 /** A member of a cloned group can be stopped by itself on all nodes, but not on one. */

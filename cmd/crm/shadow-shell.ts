@@ -1,5 +1,5 @@
 import { basename } from "node:path";
-import { ExitCode } from "../../internal/base/mod.ts";
+import { ExitCode, unhidden } from "../../internal/base/mod.ts";
 import { Element, Text } from "../../internal/xml/mod.ts";
 import { isGiven } from "./options.ts";
 import { ToolError, type ToolRun } from "./tool.ts";
@@ -24,7 +24,7 @@ export function enterShadow(tool: ToolRun, name: string, lead: string): number {
     // Its start-up files would set another prompt.
     const words = basename(shell) === "bash" ? ["--norc", "--noprofile"] : [];
     process.execve?.(program, [shell, ...words], {
-      ...process.env,
+      ...unhidden(process.env),
       CIB_shadow: name,
       PS1: prompt(name),
     });

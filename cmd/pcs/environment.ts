@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { decodeText, err, Limits, ok, type Result } from "../../internal/base/mod.ts";
+import { decodeText, err, Limits, ok, type Result, unhidden } from "../../internal/base/mod.ts";
 import { disk } from "../../internal/host/disk.ts";
 import { Paths, rootPrefix, underRoot } from "../../internal/host/paths.ts";
 import { localOffset } from "../../internal/host/time-zone.ts";
@@ -104,7 +104,10 @@ async function editText(editor: string, text: string): Promise<Result<Uint8Array
   const path = join(folder, "cib.pcs");
   try {
     writeFileSync(path, text, { mode: 0o600 });
-    const child = Bun.spawn([editor, path], { stdio: ["inherit", "inherit", "inherit"] });
+    const child = Bun.spawn([editor, path], {
+      env: unhidden(process.env),
+      stdio: ["inherit", "inherit", "inherit"],
+    });
     await child.exited;
     return ok(readFileSync(path));
   } catch (error) {

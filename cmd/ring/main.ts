@@ -1,9 +1,11 @@
 import { COROSYNC_VERSION } from "../../internal/base/mod.ts";
+import type { CorosyncConfig } from "../../internal/corosync-conf/mod.ts";
 import { Paths, underRoot } from "../../internal/host/paths.ts";
 import { errOut, out } from "../io.ts";
 import { loadConfig } from "./config.ts";
 import { RingDaemon } from "./daemon.ts";
 import { RingExit } from "./exit-codes.ts";
+import { loadCrypto } from "./knet-config.ts";
 import { RingLog } from "./log.ts";
 import { PriorityGuard } from "./priority.ts";
 
@@ -74,10 +76,7 @@ async function run(options: Options, log: RingLog): Promise<number> {
     log.write("error", "MAIN", `Corosync Cluster Engine exiting with status ${exitCode}.`);
     return exitCode;
   }
-  if (options.test) {
-    log.write("notice", "MAIN", "Corosync Cluster Engine exiting normally");
-    return 0;
-  }
+  if (options.test) return testKey(loaded.value.settings, log);
   const { settings, me } = loaded.value;
   log.nodeName = me.name ?? String(me.nodeId);
   log.configure(settings.logging);
@@ -107,4 +106,17 @@ async function run(options: Options, log: RingLog): Promise<number> {
 function crash(log: RingLog, error: unknown): never {
   log.fatal(`Internal error: ${(error as Error).stack ?? String(error)}`);
   process.exit(RingExit.defect);
+}
+
+/** The rest of `-t`: a ring without its key would not start either. */
+function testKey(settings: CorosyncConfig, log: RingLog): number {
+  try {
+    if (settings.transport === "knet") loadCrypto(settings);
+  } catch (error) {
+    log.write("error", "MAIN", (error as Error).message);
+    log.write("error", "MAIN", `Corosync Cluster Engine exiting with status ${RingExit.config}.`);
+    return RingExit.config;
+  }
+  log.write("notice", "MAIN", "Corosync Cluster Engine exiting normally");
+  return 0;
 }

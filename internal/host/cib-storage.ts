@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { Limits } from "../base/mod.ts";
 import { diskDigest } from "../cib/mod.ts";
 import type { Ground } from "../node/mod.ts";
-import { Element, parseXml, printXml } from "../xml/mod.ts";
+import { decodeXml, Element, parseXml, printXml } from "../xml/mod.ts";
 import { disk } from "./disk.ts";
 import {
   createClusterFile,
@@ -135,9 +135,11 @@ export class CibStorage {
     | { state: "good"; cib: Element; digest: string }
     | { state: "bad"; reason: string }
     | { state: "missing" } {
-    const text = readText(this.#path(name));
-    if (text === null) return { state: "missing" };
-    const parsed = parseXml(text, { dropText: true });
+    const bytes = readBytes(this.#path(name));
+    if (bytes === null) return { state: "missing" };
+    const text = decodeXml(bytes);
+    if (!text.ok) return { state: "bad", reason: text.error };
+    const parsed = parseXml(text.value, { dropText: true });
     if (!parsed.ok) return { state: "bad", reason: parsed.error.message };
     const cib = parsed.value;
     if (cib.name !== "cib") return { state: "bad", reason: `<${cib.name}> is no CIB` };
@@ -204,12 +206,17 @@ function backUp(at: PathIn): void {
   }
 }
 
-/** Null when nothing has that name; empty for what is no regular file. */
 function readText(path: string): string | null {
+  const bytes = readBytes(path);
+  return bytes === null ? null : new TextDecoder().decode(bytes);
+}
+
+/** Null when nothing has that name; empty for what is no regular file. */
+function readBytes(path: string): Uint8Array | null {
   try {
-    return new TextDecoder().decode(readRegular(path));
+    return readRegular(path);
   } catch (error) {
-    if (error instanceof NotRegularError) return "";
+    if (error instanceof NotRegularError) return new Uint8Array();
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return null;
     throw error;
   }

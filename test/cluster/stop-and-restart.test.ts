@@ -55,6 +55,13 @@ function restartsOneInstance(admin: Administrator): void {
 function tellsOfFailedRestart(admin: Administrator): void {
   admin.prepare("pcs resource create db ocf:test:svc");
   expect(admin.type("pcs resource restart db node2")).toMatchObject(refused("clone or bundle"));
+  admin.touch("hold-stop-db");
+  admin.prepare(`pcs resource restart db & cd "$MUSTER_ROOT/.."
+    until grep -q stop actions; do sleep 0.1; done; kill $!; wait; rm hold-stop-db`);
+  expect(admin.type("crm_resource -W -r db").output).toContain("is running on");
+  expect(admin.type(`cibadmin -C -o resources -X '<primitive id="db"/>'`).output).toMatch(
+    /<failed_update id="db".*Call cib_create failed/s,
+  );
   admin.touch("fail-start-db");
   expect(admin.type("pcs resource restart db")).toMatchObject(refused("complete restart of db"));
 }

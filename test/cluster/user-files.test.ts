@@ -36,3 +36,9 @@ test("a move leaves bans from other nodes", () => {
     crm_resource -r a -M -N node2; grep -o 'cli-[a-z0-9-]*' cib.xml`);
   expect(said).toBe("cli-ban-a-on-node1\ncli-prefer-a\n");
 });
+
+test("the digest beside a stored CIB goes on fitting", () => {
+  const said = toolShell(`echo old >cib.xml.sig; CIB_file=cib.xml cibadmin -B
+    cibadmin -5 -x cib.xml; cat cib.xml.sig`);
+  expect(said).toMatch(/^Digest: (\w{32})\n\1$/);
+});

@@ -54,18 +54,24 @@ const onRunningCluster: Record<string, Check["run"]> = {
     says("mkfifo pipe; timeout 60 cat pipe & pcs cluster cib pipe; wait", /<\/cib>\nexit 0$/);
     says("pcs cluster cib /dev/stdout | tail -1", /^<\/cib>\nexit 0$/);
   },
-  "shadow-shell": () => {
-    const inside = "pcs property set batch-limit=7; crm_shadow -F; cibadmin --erase --force";
+  "shadow-shell": ({ stack }) => {
+    // The original pcs changes the live cluster from a shadow shell.
+    const change =
+      stack === "reference"
+        ? "crm_attribute -n batch-limit -v 7"
+        : "pcs property set batch-limit=7";
+    const inside = `${change}; crm_shadow -F; cibadmin --erase --force`;
     says(
       `echo '${inside}' | SHELL=/bin/bash crm_shadow --create test`,
       /pacemaker\/cib\/shadow.test.*exit 0$/s,
     );
     says("cibadmin -Q -o configuration | grep -Eo 'fence_lab|batch-limit'", /^fence_lab\nexit 0$/);
   },
-  "remote-cib": () => {
+  "remote-cib": ({ stack }) => {
     const remote = "CIB_server=node2 CIB_port=1234 CIB_user=hacluster CIB_passwd=lab";
     says(`${remote} cibadmin --erase --force`, /exit 102$/);
-    says(`${remote} pcs stonith disable fence`, /exit 1$/);
+    // The original pcs changes the local cluster here.
+    if (stack !== "reference") says(`${remote} pcs stonith disable fence`, /exit 1$/);
     says("pcs stonith status", /fence.*Started/);
   },
   "latin-1": async () => {

@@ -48,8 +48,8 @@ export async function boothSetup(...[context, argv, options]: Arguments): Promis
       ? (await env.systemBytes(path)) !== null
       : env.fileKind(path) !== "none";
     if (options.force || !exists) continue;
-    const shown = files.live ? path : "None";
-    failOn(context, [forceable(false, `${role} file '${shown}' already exists`)]);
+    // As the original: files that the user names are written over.
+    failOn(context, [forceable(!files.live, `${role} file '${path}' already exists`)]);
   }
   const key = context.env.nodes.randomKey(KEY_BYTES);
   await writeBoothFile(context, files, "Booth key", files.key, key);

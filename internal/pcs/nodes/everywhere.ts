@@ -9,6 +9,17 @@ export interface Target {
   host: KnownHost;
 }
 
+/** Why a node did not do what it was asked. */
+export interface NodeFailure {
+  line: string;
+  /** It took the request, and failed or is still at it. */
+  reached: boolean;
+}
+
+export function failureText(heading: string, failures: ReadonlyMap<string, NodeFailure>): string {
+  return [heading, ...[...failures.values()].map(({ line }) => line)].join("\n");
+}
+
 /** What pcs says of hosts that it was not authenticated to, with the command that helps. */
 export function unknownHosts(names: readonly string[]): string {
   const them = formatList(names);
@@ -104,10 +115,10 @@ export async function tryAll(
   form: Record<string, string>,
   done: (name: string) => string,
   patience = 0,
-): Promise<Map<string, string>> {
-  const failures = new Map<string, string>();
-  const fail = (name: string, line: string): void => {
-    failures.set(name, line);
+): Promise<Map<string, NodeFailure>> {
+  const failures = new Map<string, NodeFailure>();
+  const fail = (name: string, line: string, reached = false): void => {
+    failures.set(name, { line, reached });
     context.writeError(`${line}\n`);
   };
   const known = await context.env.nodes.known();
@@ -122,7 +133,7 @@ export async function tryAll(
     () => form,
     ({ name }, answer) => {
       if (answer.ok) context.writeError(`${done(name)}\n`);
-      else fail(name, explainFailure(name, answer));
+      else fail(name, explainFailure(name, answer), ["refused", "timeout"].includes(answer.layer));
     },
     patience,
   );
@@ -139,5 +150,5 @@ export async function onAll(
   failed: string,
 ): Promise<void> {
   const failures = await tryAll(context, names, path, form, done);
-  if (failures.size > 0) context.die([failed, ...failures.values()].join("\n"));
+  if (failures.size > 0) context.die(failureText(failed, failures));
 }

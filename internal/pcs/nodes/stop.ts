@@ -3,7 +3,7 @@ import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
 import { localVotes, takeQuorumAlong, type Votes } from "../quorum/votes.ts";
-import { tryAll } from "./everywhere.ts";
+import { failureText, type NodeFailure, tryAll } from "./everywhere.ts";
 import { memberNames } from "./members.ts";
 
 /**
@@ -57,16 +57,18 @@ async function stopNodes(context: PcsContext, names: readonly string[]): Promise
   const undrained = await stopComponent(context, names, "pacemaker");
   const drained = names.filter((name) => !undrained.has(name));
   if (undrained.size > 0) {
-    const text = [FAILED, ...undrained.values()].join("\n");
+    const text = failureText(FAILED, undrained);
     if (drained.length === 0) context.die(text);
     context.report.error(text);
   }
-  for (const name of undrained.keys()) {
-    context.writeError(`${name}: Not stopping cluster - node is unreachable\n`);
+  for (const [name, { reached }] of undrained) {
+    const why = reached
+      ? "its services are not known to have stopped, see 'pcs status' there"
+      : "node is unreachable";
+    context.writeError(`${name}: Not stopping cluster - ${why}\n`);
   }
   const stillInRing = await stopComponent(context, drained, "corosync");
-  if (undrained.size + stillInRing.size > 0)
-    context.die([FAILED, ...stillInRing.values()].join("\n"));
+  if (undrained.size + stillInRing.size > 0) context.die(failureText(FAILED, stillInRing));
 }
 
 /** Stops one daemon on all nodes at once; what went wrong, by node. */
@@ -74,7 +76,7 @@ export function stopComponent(
   context: PcsContext,
   names: readonly string[],
   component: "pacemaker" | "corosync",
-): Promise<Map<string, string>> {
+): Promise<Map<string, NodeFailure>> {
   const done = (name: string): string => `${name}: Stopping Cluster (${component})...`;
   const form = { component, force: "1" };
   return tryAll(context, names, "remote/cluster_stop", form, done, DRAIN_PATIENCE);

@@ -1,0 +1,206 @@
+import { builtinAgents } from "../../agents/mod.ts";
+import { CRM_FEATURE_SET, ExitCode } from "../../internal/base/mod.ts";
+import { findAgent } from "../../internal/host/agents.ts";
+import type { SpawnResult } from "../../internal/ports/mod.ts";
+import {
+  actionMeta,
+  configuredOp,
+  type Resource,
+  resourceParameters,
+} from "../../internal/scheduler/mod.ts";
+import { nodesOf } from "../../internal/status/mod.ts";
+import { Element, Text } from "../../internal/xml/mod.ts";
+import { isGiven, lastValue } from "./options.ts";
+import { exitCodeText } from "./output.ts";
+import { type Agent, runAgent } from "./resource-agents.ts";
+import {
+  failure,
+  isForced,
+  openResourceCall,
+  plainFailure,
+  requireResource,
+  resourceId,
+  timeoutMs,
+} from "./resource-context.ts";
+import type { ToolRun } from "./tool.ts";
+
+/** With `-V` an agent that is run by hand shows what it does, line by line. */
+function tracing({ options }: ToolRun): Record<string, string> {
+  if (!isGiven(options, "verbose")) return {};
+  return { OCF_TRACE_RA: "1", OCF_TRACE_FILE: "/dev/stderr" };
+}
+
+const DEFAULT_TIMEOUT_MS = 20_000;
+
+const AGENT_ACTIONS: Record<string, string> = {
+  validate: "validate-all",
+  "force-check": "monitor",
+  "force-start": "start",
+  "force-stop": "stop",
+  "force-promote": "promote",
+  "force-demote": "demote",
+};
+
+/** `--validate` and `--force-*`: runs an action of an agent here and now. */
+export async function runAction(tool: ToolRun, command: string): Promise<number> {
+  const { options } = tool;
+  const byAgent = typeof lastValue(options, "class") === "string";
+  const given = options.given.filter((option) => option.name === "option");
+  if (given.length > 0 && !byAgent) {
+    throw failure(ExitCode.USAGE, "--option must be used with --validate and without -r");
+  }
+  if (byAgent) return runOnAgent(tool, command);
+  return runOnResource(tool, command);
+}
+
+async function runOnAgent(tool: ToolRun, command: string): Promise<number> {
+  const { options } = tool;
+  const value = (name: string): string | null => lastValue(options, name) ?? null;
+  if (value("resource") !== null) {
+    throw failure(
+      ExitCode.USAGE,
+      "--resource cannot be used with --class, --agent, and --provider",
+    );
+  }
+  const agent = {
+    class: value("class") ?? "",
+    provider: value("provider"),
+    type: value("agent") ?? "",
+  };
+  if (findAgent(agent, builtinAgents) === null) {
+    const name =
+      agent.class === "stonith"
+        ? `${agent.type} is not a known stonith agent`
+        : `${agent.class}:${agent.provider ?? ""}:${agent.type} is not a known resource`;
+    throw failure(ExitCode.USAGE, name);
+  }
+  const parameters = new Map<string, string>();
+  for (const option of options.given) {
+    if (option.name !== "option") continue;
+    const at = option.value!.indexOf("=");
+    if (at < 0) throw failure(ExitCode.USAGE, `Invalid option '${option.value}'`);
+    parameters.set(option.value!.slice(0, at), option.value!.slice(at + 1));
+  }
+  return perform(tool, command, { agent, id: null, parameters, limitMs: DEFAULT_TIMEOUT_MS });
+}
+
+/** The primitive whose agent is to run: of a clone its first instance. */
+function primitiveOf(tool: ToolRun, command: string, named: Resource): Resource {
+  const resource = named.isClone ? named.children[0] : named;
+  if (resource?.isPrimitive !== true) {
+    throw failure(ExitCode.UNIMPLEMENT_FEATURE, `Cannot perform ${command} on this resource type`);
+  }
+  const activates = ["force-start", "force-promote", "force-demote"].includes(command);
+  if (named.isClone && activates && nodesOf(named).length > 0 && !isForced(tool)) {
+    throw failure(
+      ExitCode.UNSAFE,
+      `It is not safe to ${command} ${named.id} here: it is active. Disable it first, or use --force`,
+    );
+  }
+  return resource;
+}
+
+async function runOnResource(tool: ToolRun, command: string): Promise<number> {
+  resourceId(tool);
+  const call = await openResourceCall(tool);
+  const resource = primitiveOf(tool, command, requireResource(call));
+  // Agents name attributes after it; the cluster numbers only the instances of unique clones.
+  const id = resource.unique ? resource.id : resource.xml.id;
+  const agent = { class: resource.cls, provider: resource.provider, type: resource.type };
+  if (agent.class === "stonith") {
+    const reason = "Manual execution of the stonith standard is unsupported";
+    tool.output.info(
+      `Operation ${command} for ${id} (${nameOf(agent)}) could not be executed (Error: ${reason})`,
+    );
+    throw plainFailure(ExitCode.UNIMPLEMENT_FEATURE);
+  }
+  const parameters = new Map(resourceParameters(call.working, resource, null));
+  for (const [name, value] of resource.meta)
+    parameters.set(`CRM_meta_${name.replaceAll("-", "_")}`, value);
+  const task = AGENT_ACTIONS[command]!;
+  const meta = actionMeta(
+    call.working,
+    resource,
+    null,
+    task,
+    0,
+    configuredOp(resource, task, 0, true),
+  );
+  return perform(tool, command, { agent, id, parameters, limitMs: Number(meta.get("timeout")) });
+}
+
+interface Job {
+  agent: Agent;
+  /** Null for an agent without a resource. */
+  id: string | null;
+  parameters: Map<string, string>;
+  /** Unless `--timeout` says otherwise. */
+  limitMs: number;
+}
+
+async function perform(tool: ToolRun, command: string, job: Job): Promise<number> {
+  const { agent, id, parameters } = job;
+  for (const word of tool.options.rest) {
+    const at = word.indexOf("=");
+    const [name, value] = [word.slice(0, at), word.slice(at + 1)];
+    tool.output.info(
+      `Overriding the cluster configuration${id === null ? "" : ` for '${id}'`} with '${name}' = '${value}'`,
+    );
+    parameters.set(name, value);
+  }
+  const limitMs = timeoutMs(tool) ?? job.limitMs;
+  parameters.set("CRM_meta_timeout", String(limitMs)).set("crm_feature_set", CRM_FEATURE_SET);
+  const env: Record<string, string> = { OCF_RESOURCE_INSTANCE: id ?? "test", ...tracing(tool) };
+  for (const [name, value] of parameters) env[`OCF_RESKEY_${name}`] = value;
+  const run = await runAgent(agent, [AGENT_ACTIONS[command]!], env, limitMs);
+  if (run === null) throw plainFailure(ExitCode.NOT_INSTALLED);
+  return report(tool, command, agent, id, run);
+}
+
+function nameOf({ class: standard, provider, type }: Agent): string {
+  return provider === null ? `${standard}:${type}` : `${standard}:${provider}:${type}`;
+}
+
+function report(
+  tool: ToolRun,
+  command: string,
+  agent: Agent,
+  id: string | null,
+  run: SpawnResult,
+): number {
+  const { output } = tool;
+  const code = run.outcome === "exited" ? run.code : ExitCode.TIMEOUT;
+  const reason = /ocf-exit-reason:(.*)/.exec(run.stderr)?.[1] ?? null;
+  const meaning = exitCodeText(code) + (reason === null ? "" : `: ${reason}`);
+  const whose = id === null ? "" : ` for ${id}`;
+  output.info(`Operation ${command}${whose} (${nameOf(agent)}) returned ${code} (${meaning})`);
+  for (const text of [run.stdout, run.stderr])
+    if (text !== "") output.info(text.replace(/\n$/, ""));
+  const action = new Element("resource-agent-action", {
+    action: command,
+    class: agent.class,
+    type: agent.type,
+  });
+  if (id !== null) action.set("rsc", id);
+  if (agent.provider !== null) action.set("provider", agent.provider);
+  action.append(new Element("overrides"));
+  const status = new Element("agent-status", {
+    code: String(code),
+    message: exitCodeText(code),
+    execution_code: "0",
+    execution_message: "Done",
+  });
+  if (reason !== null) status.set("reason", reason);
+  action.append(status);
+  const outputs: [string, string][] = [
+    ["stdout", run.stdout],
+    ["stderr", run.stderr],
+  ];
+  const said = outputs
+    .filter(([, text]) => text !== "")
+    .map(([source, text]) => new Element("output", { source }, [new Text(text)]));
+  if (said.length > 0) action.append(new Element("command", { code: String(code) }, said));
+  output.add(action);
+  if (code !== 0) throw plainFailure(code);
+  return ExitCode.OK;
+}

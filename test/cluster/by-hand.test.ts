@@ -1,0 +1,56 @@
+/** What an administrator tries without a cluster. */
+import { expect, setDefaultTimeout, test } from "bun:test";
+import { SMALL_CIB, toolShell } from "../harness/tool-shell.ts";
+
+setDefaultTimeout(300_000);
+
+test("an agent run by hand gets a clone's plain name, its timeout and overrides", () => {
+  const clone = SMALL_CIB.replace(/<primitive.*<\/primitive>/s, '<clone id="c">$&</clone>').replace(
+    '"pacemaker"',
+    '"t"',
+  );
+  const agent =
+    "#!/bin/sh\necho $OCF_RESOURCE_INSTANCE $OCF_RESKEY_CRM_meta_timeout $OCF_RESKEY_fake\n";
+  const lines = `install -D agent usr/lib/ocf/resource.d/t/Dummy; export CIB_file=clone
+    pcs resource op add a start timeout=5min; pcs resource debug-start a
+    crm_resource -r c --force-check -T 70 fake=x`;
+  expect(toolShell(lines, { clone, agent })).toMatch(/\na 300000 Schlüssel\n.*\na 70000 x\n/s);
+});
+
+test("corosync -t misses the key", () => {
+  const conf = `totem {\nversion: 2\ncluster_name: c\ncrypto_cipher: aes256\ncrypto_hash: sha256\n}
+    nodelist {\nnode {\nname: n\nnodeid: 1\nring0_addr: 127.0.0.1\n}\n}\n`;
+  expect(toolShell("MUSTER_NODE=n corosync -t -c conf; echo $?", { conf })).toMatch(
+    /Could not open .*authkey.*\n8\n$/s,
+  );
+});
+
+const meta = (name: string, value: string): string =>
+  `<meta_attributes id="m"><nvpair id="m-1" name="${name}" value="${value}"/></meta_attributes>`;
+const monitor = (id: string, more: string, inner = ""): string =>
+  `<op id="op${id}" name="monitor" interval="${id}" ${more}>${inner}</op>`;
+const withInside = (xml: string): string => SMALL_CIB.replace("</primitive>", `${xml}$&`);
+
+test.each([
+  ["only makes sense for promotable clones", meta("target-role", "Promoted")],
+  ["explicit value '#default' is deprecated", meta("priority", "#default")],
+  ["Slave role is deprecated", `<operations>${monitor("5", 'role="Slave"')}</operations>`],
+  ["'demote' is not allowed", `<operations>${monitor("5", 'on-fail="demote"')}</operations>`],
+])("crm_verify says: %s", (words, xml) => {
+  const said = toolShell("crm_verify -V -x odd; echo $?", { odd: withInside(xml) });
+  expect(said).toContain(words);
+  expect(said).toEndWith("\n78\n");
+});
+
+test("an old CIB is upgraded, and operations keep the timeout that they shared", () => {
+  const shared = meta("timeout", "33").replaceAll("meta_", "instance_");
+  const users = ["6", "7"]
+    .map((id) => monitor(id, "", '<instance_attributes id-ref="m"/>'))
+    .join("");
+  const old = withInside(`<operations>${monitor("5", "", shared)}${users}</operations>`)
+    .replace("-4.0", "-1.2")
+    .replace("<node ", '<node type="normal" ');
+  const lines =
+    "CIB_file=old cibadmin --upgrade --force && crm_verify -x old && grep -c 'value=.33' old";
+  expect(toolShell(lines, { old })).toBe("3\n");
+});
