@@ -86,9 +86,10 @@ const NOTIFIED = ["promote", "demote"].map((action) =>
       admin(`crm_attribute -N node2 -l reboot -n master-app -v ${value}`);
     admin(`touch /lab/fail-node2-${action}`);
     score(10);
-    await until("a promotion", () => trace().includes("node2 promote end 0"), 60);
-    await rest("node1");
-    score(-1);
+    if (action === "demote") {
+      await until("a promotion", () => trace().includes("node2 promote end 0"), 60);
+      score(-1);
+    }
     await until("a failure", () => trace().includes(`node2 ${action} end 1`), 60);
     await rest("node1");
     const after = trace().slice(trace().indexOf(`node2 ${action} end 1`));
