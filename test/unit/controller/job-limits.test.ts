@@ -54,3 +54,17 @@ test("load above load-threshold lowers a node's limit, never below one", () => {
   expect(throttledLimit(16, 1.7, "200%")).toBe(16);
   expect(throttledLimit(16, 50, "0%")).toBe(16);
 });
+
+test("stops that take longer than 20 minutes in all end within shutdown-escalation", () => {
+  const resources = names(3).map((id) => service(id, ['name="stop" interval="0" timeout="10min"']));
+  const properties = { "node-action-limit": "1", "shutdown-escalation": "28min" };
+  const cluster = running({ resources: resources.join(""), properties });
+  for (const id of names(3)) cluster.world.script(`*/${id}/stop`, { takesMs: 500_000 });
+  cluster.machine("node2").shutDown();
+  cluster.run(1_510_000);
+  expect([cluster.machine("node2").engine === null, cluster.world.activeOn("node2")]).toEqual([
+    true,
+    [],
+  ]);
+  expectUnharmed(cluster);
+});
