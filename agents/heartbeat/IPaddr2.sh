@@ -165,24 +165,26 @@ run_ip() {
 }
 
 # Prints "INTERFACE ADDRESS/PREFIX FLAGS" of each interface that has the address.
+# ip compares the addresses, so that the spelling does not matter.
 holders() {
-    run_ip -o -f "$family" addr show ${OCF_RESKEY_nic:+dev "$OCF_RESKEY_nic"} 2>/dev/null |
-        awk -v want="$address" '{ split($4, a, "/"); if (tolower(a[1]) == want) print $2, $4, $0 }'
+    is_true "$OCF_RESKEY_lvs_support" && spared=lo || spared=
+    run_ip -o -f "$family" addr show to "$address/$whole" ${OCF_RESKEY_nic:+dev "$OCF_RESKEY_nic"} 2>/dev/null |
+        awk -v spared="$spared" '$2 != spared { print $2, $4, $0 }'
 }
 
 held() {
     found=$(holders)
-    [ -n "$found" ] || return 1
-    is_true "$OCF_RESKEY_lvs_support" && [ "${found%% *}" = lo ] && return 1
-    return 0
+    [ -n "$found" ]
 }
 
-# The kernel's way of writing an IPv6 address, so that it can be found again.
-canonical() {
-    case $family in
-        inet6) echo "$1" | tr '[:upper:]' '[:lower:]' ;;
-        *) echo "$1" ;;
-    esac
+# 255.255.255.0 is 24; anything else stays as it is.
+prefix_length() {
+    case $1 in *.*.*.*) ;; *) echo "$1" && return ;; esac
+    echo "$1" | awk -F. '{
+        hosts = 2 ^ 32 - ((($1 * 256 + $2) * 256 + $3) * 256 + $4)
+        for (bits = 1; bits <= 32; bits++) if (NF == 4 && 2 ^ (32 - bits) == hosts) $0 = bits
+        print
+    }'
 }
 
 # Sets nic and prefix from the parameters and the routing table.
@@ -195,6 +197,7 @@ find_interface() {
     [ "$family" = inet6 ] && [ -z "$route" ] &&
         route=$(run_ip -o -f inet6 route list match "$address" ${nic:+dev "$nic"} |
             grep -v '^default' | head -1)
+    case $address in 127.*) : "${route:=127.0.0.0/8 dev lo}" ;; esac
     [ -n "$nic" ] || nic=$(echo "$route" | sed -n 's/.* dev \([^ ]*\).*/\1/p')
     if [ -z "$prefix" ]; then
         prefix=$(echo "$route" | sed -n 's,^[^ ]*/\([0-9]*\) .*,\1,p')
@@ -220,7 +223,8 @@ collision() {
 
 ip_start() {
     held && return $OCF_SUCCESS
-    find_interface || fail $OCF_ERR_CONFIGURED "[findif] failed"
+    # The network may be missing on this node alone, or only for now.
+    find_interface || fail $OCF_ERR_GENERIC "[findif] failed"
     run_ip link show dev "$nic" >/dev/null 2>&1 ||
         fail $OCF_ERR_GENERIC "Unknown interface [$nic]"
     collision && fail $OCF_ERR_GENERIC "IPv4 address collision $address [DAD]"
@@ -260,7 +264,6 @@ wait_for_uniqueness() {
 
 ip_stop() {
     holders | while read -r nic pair _; do
-        is_true "$OCF_RESKEY_lvs_support" && [ "$nic" = lo ] && continue
         run_ip -f "$family" addr del "$pair" dev "$nic" ||
             fail $OCF_ERR_GENERIC "could not remove $pair from $nic"
     done || exit $OCF_ERR_GENERIC
@@ -283,6 +286,8 @@ ip_validate() {
     esac
     [ -z "$OCF_RESKEY_cidr_netmask" ] || is_number "$OCF_RESKEY_cidr_netmask" ||
         fail $OCF_ERR_CONFIGURED "cidr_netmask is no number: $OCF_RESKEY_cidr_netmask"
+    [ "${OCF_RESKEY_cidr_netmask:-0}" -le "$whole" ] ||
+        fail $OCF_ERR_CONFIGURED "cidr_netmask is more than $whole"
     is_true "$OCF_RESKEY_unique_clone_address" &&
         fail $OCF_ERR_CONFIGURED "the built-in agent has no unique_clone_address"
     return $OCF_SUCCESS
@@ -296,7 +301,15 @@ case $OCF_RESKEY_ip in
     *:*) family=inet6 whole=128 ;;
     *) family=inet whole=32 ;;
 esac
-address=$(canonical "$OCF_RESKEY_ip")
+address=$OCF_RESKEY_ip
+OCF_RESKEY_cidr_netmask=$(prefix_length "${OCF_RESKEY_cidr_netmask:-$OCF_RESKEY_netmask}")
+# eth0:3 is eth0 with a label.
+case $OCF_RESKEY_nic in
+    *:*)
+        : "${OCF_RESKEY_iflabel:=${OCF_RESKEY_nic#*:}}"
+        OCF_RESKEY_nic=${OCF_RESKEY_nic%%:*}
+        ;;
+esac
 
 case $ACTION in
     start) ip_validate && ip_start ;;

@@ -79,12 +79,13 @@ that answered, times a multiplier. Location rules can keep services where the at
 END
 }
 
-# All hosts at once: one that is silent does not hold up the others.
+# All hosts at once: one that is silent does not hold up the others. Attempts are a second apart, so
+# that a short silence does not swallow them all.
 count_answers() {
     pids=
     for host in $OCF_RESKEY_host_list; do
         # shellcheck disable=SC2086
-        ping -n -q -c "${OCF_RESKEY_attempts:-3}" -i 0.2 -W "$patience" $OCF_RESKEY_options \
+        ping -n -q -c "${OCF_RESKEY_attempts:-3}" -W "$patience" $OCF_RESKEY_options \
             "$host" </dev/null >/dev/null 2>&1 &
         pids="$pids $!"
     done
@@ -129,7 +130,14 @@ if [ "$ACTION" = meta-data ]; then
 fi
 state=${OCF_RESKEY_pidfile:-$HA_VARRUN/ping-$(instance)}
 patience=${OCF_RESKEY_timeout%%[!0-9]*}
+case $OCF_RESKEY_timeout in
+    [1-9]*ms | [1-9]*msec) patience=$(((patience + 999) / 1000)) ;;
+    [1-9]*m | [1-9]*min) patience=$((patience * 60)) ;;
+    [1-9]*h | [1-9]*hr) patience=$((patience * 3600)) ;;
+esac
 [ "${patience:-0}" -gt 0 ] || patience=2
+# The program refuses what is much longer.
+[ "$patience" -le 1000 ] || patience=1000
 
 case $ACTION in
     start) ping_validate && ping_start ;;

@@ -1,9 +1,18 @@
 /** `muster agent NAME ACTION`: runs a resource agent as the cluster would, parameters as words. */
+
 import { builtinAgents } from "../../agents/mod.ts";
+import { nativeAction } from "../../internal/executor/environment.ts";
+import type { AgentId } from "../../internal/executor/mod.ts";
 import { baseEnvironment, makeAgentFolders } from "../../internal/host/agent-environment.ts";
-import { findAgent, listAgents, listProviders } from "../../internal/host/agents.ts";
+import {
+  type FoundAgent,
+  findAgent,
+  listAgents,
+  listProviders,
+} from "../../internal/host/agents.ts";
 import { Paths, underRoot } from "../../internal/host/paths.ts";
 import { errOut, out } from "../io.ts";
+import { runUnit } from "./unit.ts";
 
 const USAGE = `Usage: muster agent STANDARD:[PROVIDER:]TYPE ACTION [PARAMETER=VALUE]...
        muster agent list [STANDARD[:PROVIDER]]
@@ -29,11 +38,24 @@ export async function main(argv: string[]): Promise<number> {
     errOut(USAGE);
     return 1;
   }
-  const found = findAgent(agent, builtinAgents);
-  if (found === null) {
-    errOut(`muster agent: there is no agent ${name}\n`);
-    return 5;
+  const odd = pairs.find((pair) => pair.indexOf("=") < 1);
+  if (odd !== undefined) {
+    errOut(`muster agent: '${odd}' is no parameter: write NAME=VALUE\n`);
+    return 2;
   }
+  const found = findAgent(agent, builtinAgents);
+  if (found !== null) return runProgram(agent, found, action, pairs);
+  if (agent.class === "systemd" || agent.class === "service") return runUnit(agent, action);
+  errOut(`muster agent: there is no agent ${name}\n`);
+  return 5;
+}
+
+function runProgram(
+  agent: AgentId,
+  found: FoundAgent,
+  action: string,
+  pairs: string[],
+): Promise<number> {
   makeAgentFolders();
   const env: Record<string, string> = {
     HA_RSCTMP: underRoot("/run/resource-agents"),
@@ -47,13 +69,16 @@ export async function main(argv: string[]): Promise<number> {
   };
   for (const pair of pairs) {
     const at = pair.indexOf("=");
-    if (at > 0) env[`OCF_RESKEY_${pair.slice(0, at)}`] = pair.slice(at + 1);
+    env[`OCF_RESKEY_${pair.slice(0, at)}`] = pair.slice(at + 1);
   }
   const isFence = agent.class === "stonith";
-  const words = isFence ? ["-o", action === "meta-data" ? "metadata" : action] : [action];
+  const word = isFence && action === "meta-data" ? "metadata" : nativeAction(agent, action);
+  // A fence agent reads its input only when it has no arguments.
+  const byInput = isFence && word !== "metadata";
+  const words = byInput ? [] : [...(isFence ? ["-o"] : []), word];
   const child = Bun.spawn([...found.argv, ...words], {
     env,
-    stdin: "inherit",
+    stdin: byInput ? new Blob([`${[`action=${word}`, ...pairs].join("\n")}\n`]) : "inherit",
     stdout: "inherit",
     stderr: "inherit",
   });

@@ -68,6 +68,23 @@ describe.if(possible)("IPaddr2", () => {
     expect(output).toContain("inet6 fd00:9::7/64");
   });
 
+  test.each([
+    ["OCF_RESKEY_ip=FD00:0009:0:0:0:0:0:9A OCF_RESKEY_nodad=true;", /fd00:9::9a\/64/g],
+    ["OCF_RESKEY_ip=10.9.0.7 OCF_RESKEY_cidr_netmask=255.255.255.128;", /10.9.0.7\/25/g],
+    ["OCF_RESKEY_ip=10.9.0.7 OCF_RESKEY_nic=d0:3;", /10.9.0.7\/24 .* d0:3/g],
+  ])("%s is added, found and removed", (parameters, shown) => {
+    const output = actions(NET, parameters, "start monitor show stop monitor show");
+    expect(output.match(/\w+=\d/g)).toEqual(["start=0", "monitor=0", "stop=0", "monitor=7"]);
+    expect(output.match(shown)).toHaveLength(1);
+  });
+
+  test.each(["", "10.9", "all", "default", "10.9.0.0/24"])(
+    "a stop of '%s' takes no other address",
+    (ip) => {
+      expect(actions(NET, `OCF_RESKEY_ip=${ip};`, "stop show")).toContain("10.9.0.1/24");
+    },
+  );
+
   test("interface and prefix as given; several addresses side by side", () => {
     const parameters = "OCF_RESKEY_ip=192.168.5.5; OCF_RESKEY_nic=d1; OCF_RESKEY_cidr_netmask=32;";
     const output = actions(NET, parameters, "start show monitor stop");
@@ -78,7 +95,7 @@ describe.if(possible)("IPaddr2", () => {
   test("no route, no interface, no address: refused with a reason", () => {
     const lost = actions(NET, "OCF_RESKEY_ip=172.31.0.1;", "start monitor stop");
     expect(lost).toContain("ocf-exit-reason:[findif] failed");
-    expect(lost.match(/\w+=\d/g)).toEqual(["start=6", "monitor=7", "stop=0"]);
+    expect(lost.match(/\w+=\d/g)).toEqual(["start=1", "monitor=7", "stop=0"]);
     const nic = "OCF_RESKEY_ip=172.31.0.1; OCF_RESKEY_nic=no9;";
     expect(actions(NET, nic, "start")).toContain("Unknown interface [no9]");
     expect(actions(NET, "OCF_RESKEY_ip='1.2.3.4;rm';", "validate-all")).toContain("validate-all=6");

@@ -1,0 +1,36 @@
+import { unitName } from "../../internal/executor/job.ts";
+import type { AgentId } from "../../internal/executor/mod.ts";
+import { serviceMetadata } from "../../internal/host/service-metadata.ts";
+import { errOut, out } from "../io.ts";
+
+const Ocf = { ok: 0, error: 1, unimplemented: 3, notInstalled: 5, notRunning: 7 };
+
+/** An action on a systemd unit, without the cluster's drop-in: no engine would take that away again. */
+export async function runUnit(agent: AgentId, action: string): Promise<number> {
+  const unit = unitName(agent.type);
+  const systemctl = (verb: string, stdout: "inherit" | "ignore" = "inherit"): boolean =>
+    Bun.spawnSync(["systemctl", verb, "--", unit], { stdout, stderr: stdout }).success;
+  if (Bun.which("systemctl") === null || !systemctl("cat", "ignore")) {
+    errOut(
+      `muster agent: there is no agent ${agent.class}:${agent.type}: systemd knows no ${unit}, or does not run\n`,
+    );
+    return Ocf.notInstalled;
+  }
+  switch (action) {
+    case "meta-data":
+      out((await serviceMetadata("systemd", agent.type)) ?? "");
+      return Ocf.ok;
+    case "monitor":
+    case "status":
+      return systemctl("is-active") ? Ocf.ok : Ocf.notRunning;
+    case "start":
+    case "stop":
+    case "reload":
+      return systemctl(action) ? Ocf.ok : Ocf.error;
+    default:
+      errOut(
+        `muster agent: units know start, stop, reload, monitor and meta-data, not '${action}'\n`,
+      );
+      return Ocf.unimplemented;
+  }
+}

@@ -1,0 +1,50 @@
+import { expect, test } from "bun:test";
+import { writeFileSync } from "node:fs";
+import { scratch } from "../../harness/scratch.ts";
+
+const at = scratch();
+
+/** `muster agent`, with these shell scripts in place of the machine's programs. */
+function agent(programs: Record<string, string>, words: string): [number, string] {
+  for (const [name, text] of Object.entries(programs))
+    writeFileSync(at(name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+  const main = `${import.meta.dir}/../../../cmd/main.ts`;
+  const env = { PATH: `${at()}:/usr/bin:/bin`, MUSTER_ROOT: at() };
+  const { exitCode, stdout, stderr } = Bun.spawnSync(
+    [process.execPath, main, "agent", ...words.split(" ")],
+    { env },
+  );
+  return [exitCode, `${stdout}${stderr}`];
+}
+
+test("a fence agent gets its parameters; a word that is none is refused", () => {
+  const programs = { fence_echo: "echo $#; cat" };
+  expect(agent(programs, "stonith:fence_echo status plug=n1")).toEqual([
+    0,
+    "0\naction=status\nplug=n1\n",
+  ]);
+  expect(agent(programs, "stonith:fence_echo off n1")).toEqual([
+    2,
+    expect.stringContaining("'n1'"),
+  ]);
+});
+
+test("a unit is asked, and answers in OCF's codes", () => {
+  expect(agent({ systemctl: 'echo "$@"; [ $1 = cat ]' }, "systemd:web monitor")).toEqual([
+    7,
+    "is-active -- web.service\n",
+  ]);
+});
+
+test.each([
+  ["500ms", 1],
+  ["2min", 120],
+])("ping asks at its usual pace, and waits %s", (timeout, seconds) => {
+  const programs = {
+    ping: `echo ping "$@" >${at("asked")}`,
+    attrd_updater: `cat ${at("asked")}`,
+    crm_attribute: "",
+  };
+  const said = agent(programs, `ocf:pacemaker:ping start host_list=127.0.0.1 timeout=${timeout}`);
+  expect(said).toEqual([0, `ping -n -q -c 3 -W ${seconds} 127.0.0.1\n`]);
+});
