@@ -40,12 +40,22 @@ function acquire(path: string): number {
   libc ??= openLibc();
   const deadline = performance.now() + WAIT_MS;
   while (performance.now() < deadline) {
-    const fd = openSync(isThere(path) ? path : dirname(path), "r");
+    const fd = openToLock(path);
     if (libc.symbols.flock(fd, LOCK_EX | LOCK_NB) === 0 && isStill(fd, path)) return fd;
     closeSync(fd);
     Bun.sleepSync(PAUSE_MS);
   }
   throw new FileLockedError(path);
+}
+
+/** NFS gives an exclusive lock only on a file that is open for writing. */
+function openToLock(path: string): number {
+  try {
+    if (statSync(path).isFile()) return openSync(path, "r+");
+  } catch {
+    // It is not there yet, or may be replaced but not written.
+  }
+  return openSync(isThere(path) ? path : dirname(path), "r");
 }
 
 function isThere(path: string): boolean {
