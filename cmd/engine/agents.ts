@@ -1,11 +1,11 @@
 import type { RunOutcome } from "../../internal/executor/mod.ts";
 import type { AgentHost } from "../../internal/host/agent-host.ts";
-import type { Log } from "../../internal/ports/mod.ts";
 import type { AgentNews, AgentOrder } from "./agent-worker.ts";
+import type { Logging } from "./logging.ts";
 import { openWorker } from "./workers.ts";
 
 /** The agents of this machine, with those of the executable where none is installed. */
-export function machineAgents(log: Log): AgentHost {
+export function machineAgents({ log, agentVariables }: Logging): AgentHost {
   const worker = openWorker("agent");
   const order = (message: AgentOrder): void => worker.postMessage(message);
   const running = new Map<number, (outcome: RunOutcome) => void>();
@@ -30,7 +30,8 @@ export function machineAgents(log: Log): AgentHost {
     start(run, done) {
       const id = ++counter;
       running.set(id, done);
-      order({ type: "start", id, run });
+      const logged = "env" in run ? { ...run, env: { ...agentVariables(), ...run.env } } : run;
+      order({ type: "start", id, run: logged });
       return () => order({ type: "cancel", id });
     },
     watchUnits(onChange) {

@@ -1,12 +1,13 @@
 import type { AgentHost } from "../../internal/host/agent-host.ts";
 import { within } from "../../internal/host/clock.ts";
 import { readDefaults } from "../../internal/host/defaults-file.ts";
-import { type DaemonLog, openLog } from "../../internal/host/log.ts";
+import { Paths } from "../../internal/host/paths.ts";
 import { useClusterUmask } from "../../internal/host/umask.ts";
+import { unheededVariables } from "../../internal/host/unheeded-variables.ts";
 import type { Log } from "../../internal/ports/mod.ts";
 import { machineAgents } from "./agents.ts";
-import { logFile, type Settings } from "./environment.ts";
-import { diskThread } from "./workers.ts";
+import type { Settings } from "./environment.ts";
+import { openLogging } from "./logging.ts";
 
 /** How long a daemon that ends waits for systemd, and then for its log. */
 const CLOSE_MS = 5_000;
@@ -24,8 +25,11 @@ export async function asDaemon(
 ): Promise<number> {
   useClusterUmask();
   const settings = { ...readDefaults(), ...process.env };
-  const log = daemonLog(program, settings);
-  const agents = machineAgents(log);
+  const logging = openLogging(program, settings);
+  const { log } = logging;
+  const all = { ...readDefaults(Paths.sbdDefaults), ...settings };
+  for (const line of unheededVariables(all)) log.write("warning", line);
+  const agents = machineAgents(logging);
   try {
     return await run({ settings, log, agents });
   } finally {
@@ -39,15 +43,4 @@ export function stopOnSignals(host: { stop(): void }): void {
   process.on("SIGINT", () => host.stop());
   // A terminal that goes away is no reason to stop a cluster node.
   process.on("SIGHUP", () => undefined);
-}
-
-function daemonLog(program: string, settings: Settings): DaemonLog {
-  const path = logFile(settings);
-  const disk = diskThread<number>();
-  return openLog({
-    program,
-    file: path === null ? null : (bytes) => disk.run({ type: "log", path, bytes, mode: 0o660 }),
-    fileLevel: (settings["PCMK_debug"] ?? "no") === "no" ? "info" : "debug",
-    errorLevel: "warning",
-  });
 }

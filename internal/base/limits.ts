@@ -86,7 +86,7 @@ export const Limits = {
   nameServiceMs: 5_000,
   accountKeptMs: 250,
   /** Standard output or error kept of one agent operation; the rest is read and dropped. */
-  agentOutputBytes: 256 * 1024,
+  agentOutputBytes: 10 * 1024 * 1024,
   /** Numbered CIB backups kept on disk. */
   cibBackups: 100,
   /** Fencing history entries kept in memory and shown. */

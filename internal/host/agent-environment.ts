@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { unhidden } from "../base/mod.ts";
 import { ownCommand, toolsFolder } from "./agents.ts";
 import { rootPrefix, underRoot } from "./paths.ts";
@@ -32,4 +33,10 @@ export function baseEnvironment(): Record<string, string> {
   }
   if (rootPrefix() !== "") env["HA_VARRUN"] = underRoot("/run");
   return env;
+}
+
+/** Where the original's agents run, and so where the core files of services land. */
+export function workingFolder(): string {
+  const cores = underRoot("/var/lib/pacemaker/cores");
+  return existsSync(`${cores}/.`) ? cores : "/";
 }

@@ -1,14 +1,17 @@
 import type { AgentId, RunOutcome } from "../executor/mod.ts";
 import type { Cancel, Log, SpawnResult } from "../ports/mod.ts";
-import { baseEnvironment, makeAgentFolders } from "./agent-environment.ts";
+import { baseEnvironment, makeAgentFolders, workingFolder } from "./agent-environment.ts";
 import type { AgentHost, AgentRun } from "./agent-host.ts";
 import { AgentJournal } from "./agent-journal.ts";
+import { logErrorOutput } from "./agent-log.ts";
 import { type BuiltinAgents, findAgent } from "./agents.ts";
 import { errnoText } from "./errno-text.ts";
 import { clusterOwner } from "./ownership.ts";
 import { rootPrefix, underRoot } from "./paths.ts";
 import { environmentWithSecrets, inputWithSecrets, NO_SECRETS } from "./secrets.ts";
 import { spawn } from "./spawn.ts";
+
+const LONGEST_OUTPUT = 256 * 1024;
 
 /** Does a unit's job; see systemd.ts. */
 export interface UnitHost {
@@ -34,7 +37,11 @@ export function createAgentHost(builtins: BuiltinAgents, units: UnitHost, log: L
   return {
     close: () => units.close(),
     watchUnits: (onChange) => units.watch(onChange),
-    start(run, done) {
+    start(run, tell) {
+      const done = (outcome: RunOutcome): void => {
+        logErrorOutput(log, run, outcome.stderr);
+        tell(outcome);
+      };
       switch (run.type) {
         case "run":
           return runAgent(run, runner, done);
@@ -69,10 +76,16 @@ function runAgent(
     started = pid;
     journal.begin(pid);
   };
-  return spawn.run({ argv, env, timeoutMs: run.timeoutMs, onStart }, (result) => {
-    journal.end(started);
-    done(outcomeOf(result));
-  });
+  return spawn.run(
+    { argv, env, cwd: workingFolder(), timeoutMs: run.timeoutMs, onStart },
+    (result) => {
+      journal.end(started);
+      // Nobody reads what other actions print, and results travel between nodes.
+      const stdout =
+        run.action === "meta-data" ? result.stdout : result.stdout.slice(0, LONGEST_OUTPUT);
+      done(outcomeOf({ ...result, stdout }));
+    },
+  );
 }
 
 /** Fence agents give their meta-data for an option, all others for an action. */
@@ -92,7 +105,13 @@ function runFence(
   if (faults.length > 0) {
     return later(done, { ...notThere(), errno: "ENOSECRETS", error: "Failed to get CIB secrets" });
   }
-  const request = { argv: found.argv, env: environment, stdin, timeoutMs: run.timeoutMs };
+  const request = {
+    argv: found.argv,
+    env: environment,
+    cwd: workingFolder(),
+    stdin,
+    timeoutMs: run.timeoutMs,
+  };
   return spawn.run(request, (result) => done(outcomeOf(result)));
 }
 

@@ -1,6 +1,9 @@
+import { fchownSync } from "node:fs";
 import { constants } from "node:os";
-import { Limits } from "../base/mod.ts";
 import type { Cancel, Spawn, SpawnRequest, SpawnResult } from "../ports/mod.ts";
+import { withAgentLimits } from "./child-limits.ts";
+import { within } from "./clock.ts";
+import { OutputPipe } from "./output-pipe.ts";
 
 /**
  * How long output is awaited after a process has ended: a grandchild that keeps the pipe (a daemon
@@ -11,15 +14,7 @@ const DRAIN_MS = 50;
 /** Starts processes in groups of their own. */
 export const spawn: Spawn = { run };
 
-interface Capture {
-  /** What was kept, at most Limits.agentOutputBytes. */
-  text(): string;
-  /** Settles at the end of the output, or when `stop` was called. */
-  finished: Promise<void>;
-  stop(): void;
-}
-
-type Child = Bun.Subprocess<"ignore" | Blob, "pipe", "pipe">;
+type Child = Bun.Subprocess;
 
 function run(request: SpawnRequest, done: (result: SpawnResult) => void): Cancel {
   const begun = performance.now();
@@ -29,10 +24,14 @@ function run(request: SpawnRequest, done: (result: SpawnResult) => void): Cancel
     const runMs = performance.now() - begun;
     done({ outcome: "failed", code: 0, stdout: "", stderr: "", error: message, errno, runMs });
   };
+  const pipes: OutputPipe[] = [];
   let child: Child;
   try {
-    child = start(request);
+    while (pipes.length < 2) pipes.push(new OutputPipe());
+    const [stdout, stderr] = [pipes[0]!.inlet, pipes[1]!.inlet];
+    child = withAgentLimits(stderr, () => start(request, stdout, stderr));
   } catch (error) {
+    for (const pipe of pipes) pipe.close();
     // The caller has its cancel function before it hears of the end, as with a real process.
     queueMicrotask(() => fail(error));
     return () => undefined;
@@ -43,7 +42,7 @@ function run(request: SpawnRequest, done: (result: SpawnResult) => void): Cancel
     timedOut = true;
     killGroup(child);
   }, request.timeoutMs);
-  settle(child, begun, () => timedOut)
+  settle(child, pipes, begun, () => timedOut)
     .then((result) => {
       clearTimeout(timer);
       done(result);
@@ -55,16 +54,19 @@ function run(request: SpawnRequest, done: (result: SpawnResult) => void): Cancel
   return () => killGroup(child);
 }
 
-function start(request: SpawnRequest): Child {
+function start(request: SpawnRequest, stdout: number, stderr: number): Child {
+  const { user } = request;
+  // Only its owner may open a pipe anew.
+  if (user !== undefined) for (const fd of [stdout, stderr]) fchownSync(fd, user.uid, user.gid);
   const open = (argv: string[]): Child =>
     Bun.spawn(argv, {
       env: request.env,
-      cwd: "/",
+      cwd: request.cwd ?? "/",
       stdin: request.stdin === undefined ? "ignore" : new Blob([request.stdin]),
-      stdout: "pipe",
-      stderr: "pipe",
+      stdout,
+      stderr,
       detached: true,
-      ...(request.user ?? {}),
+      ...user,
     });
   try {
     return open(request.argv);
@@ -75,49 +77,22 @@ function start(request: SpawnRequest): Child {
   }
 }
 
-async function settle(child: Child, begun: number, timedOut: () => boolean): Promise<SpawnResult> {
-  const stdout = capture(child.stdout);
-  const stderr = capture(child.stderr);
+async function settle(
+  child: Child,
+  pipes: OutputPipe[],
+  begun: number,
+  timedOut: () => boolean,
+): Promise<SpawnResult> {
+  const read = Promise.allSettled(pipes.map((pipe) => pipe.read()));
   await child.exited;
   const runMs = performance.now() - begun;
-  let drain: ReturnType<typeof setTimeout> | undefined;
-  const patience = new Promise<void>((resolve) => {
-    drain = setTimeout(resolve, DRAIN_MS);
-  });
-  await Promise.race([Promise.all([stdout.finished, stderr.finished]), patience]);
-  clearTimeout(drain);
-  stdout.stop();
-  stderr.stop();
-  const texts = { stdout: stdout.text(), stderr: stderr.text(), runMs };
+  await within(DRAIN_MS, read);
+  const [stdout = "", stderr = ""] = pipes.map((pipe) => pipe.close());
+  const texts = { stdout, stderr, runMs };
   if (timedOut()) return { outcome: "timeout", code: 0, ...texts };
   const signal = child.signalCode;
   if (signal !== null) return { outcome: "signalled", code: signalNumber(signal), ...texts };
   return { outcome: "exited", code: child.exitCode ?? 0, ...texts };
-}
-
-/** Reads a pipe to its end and keeps the beginning: a full pipe would block the process. */
-function capture(stream: ReadableStream<Uint8Array>): Capture {
-  const reader = stream.getReader();
-  const kept: Uint8Array[] = [];
-  let size = 0;
-  const pump = async (): Promise<void> => {
-    for (;;) {
-      const { done, value } = await reader.read();
-      if (done) return;
-      const room = Limits.agentOutputBytes - size;
-      if (room <= 0) continue;
-      const part = value.length > room ? value.subarray(0, room) : value;
-      kept.push(part);
-      size += part.length;
-    }
-  };
-  return {
-    text: () => Buffer.concat(kept).toString("utf8"),
-    finished: pump().catch(() => undefined),
-    stop: () => {
-      reader.cancel().catch(() => undefined);
-    },
-  };
 }
 
 function killGroup(child: Child): void {

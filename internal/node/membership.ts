@@ -5,6 +5,7 @@ import type { Element } from "../xml/mod.ts";
 import type { LostMember } from "./group/group.ts";
 import { joinChanges, recordedWithoutQuorum } from "./join.ts";
 import type { Parts } from "./parts.ts";
+import { START_STATE, startStateChanges } from "./start-state.ts";
 
 /** How long members that brought quorum may take to agree, by which all join anew. */
 const QUORUM_SEEN_MS = 1_000;
@@ -16,6 +17,7 @@ export class Membership {
   #quorum: RingQuorum | null = null;
   /** Since this engine was started its partition had quorum. */
   #quorumSeen = false;
+  #startStateDue = true;
   /** Nodes in the ring whose engines died and have not come back. */
   readonly #crashed = new Set<string>();
   /** Nodes that were lost since the rooms were last told of the members; some are back. */
@@ -202,9 +204,22 @@ export class Membership {
     if (first) remotes.takeOver(cib, self.uuid, (resource) => executor.local.adopt(resource));
     const history = executor.local.history();
     const changes = joinChanges(cib, self, this.#joinedAt, history, first, this.#quorumSeen);
+    this.#takeStartState(self);
     this.#parts.changes.own("join", changes, null, null);
     attributes.set("#feature-set", CRM_FEATURE_SET);
     if (!leaving.stopping) attributes.set("shutdown", null);
+  }
+
+  /** At each join until it was done with quorum: what is changed without may be given up. */
+  #takeStartState(self: ClusterNode): void {
+    if (!this.#startStateDue) return;
+    const { changes, cib, effects, options } = this.#parts;
+    const state = options.agentEnv[START_STATE];
+    const wanted = startStateChanges(cib, self, state);
+    this.#startStateDue = this.#quorum?.quorate !== true;
+    if (wanted.length === 0) return;
+    effects.log("notice", `Joining in state ${state}, as ${START_STATE} says`);
+    changes.own("client", wanted, null, null);
   }
 
   #nowS(): number {

@@ -51,10 +51,17 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
 }
 
 /** Address from the parameters of an ocf:pacemaker:remote resource; its name where there is none. */
-export function linkAddress(name: string, parameters: Record<string, string>): RemoteAddress {
+export function linkAddress(
+  name: string,
+  parameters: Record<string, string>,
+  usualPort?: string,
+): RemoteAddress {
   const host = parameters["server"] || parameters["addr"] || name;
-  const port = Number(parameters["port"] || REMOTE_PORT);
-  return { host, port: Number.isInteger(port) && port > 0 && port < 65_536 ? port : REMOTE_PORT };
+  const ports = [parameters["port"], usualPort].map(Number);
+  return {
+    host,
+    port: ports.find((port) => Number.isInteger(port) && port > 0 && port < 65_536) ?? REMOTE_PORT,
+  };
 }
 
 export const succeeded: RunOutcome = {

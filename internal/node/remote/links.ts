@@ -28,6 +28,10 @@ type RemoteEvent = Extract<NodeEvent, { type: "remote" }>["event"];
 
 export interface RemoteLinksOptions extends RemoteToolsOptions {
   nodeName: string;
+  /** PCMK_remote_port: for connections that name none. */
+  port?: string | undefined;
+  /** A remote node that joins wants to be in standby, or online. */
+  startState?(node: string, state: string | undefined): void;
   now(): Instant;
   emit(effect: NodeEffect): void;
   execute(event: ExecutorEvent): void;
@@ -100,7 +104,8 @@ export class RemoteLinks {
         this.#finish(run, succeeded);
         return;
       case "reload":
-        if (link !== undefined) link.address = linkAddress(resource, parameters);
+        if (link !== undefined)
+          link.address = linkAddress(resource, parameters, this.#options.port);
         this.#finish(run, succeeded);
         return;
     }
@@ -116,7 +121,11 @@ export class RemoteLinks {
       this.#finish(run, succeeded);
       return;
     }
-    const link = newLink(resource, linkAddress(resource, parameters), operation === "start");
+    const link = newLink(
+      resource,
+      linkAddress(resource, parameters, this.#options.port),
+      operation === "start",
+    );
     this.#links.set(resource, link);
     this.#wait(link, run, operation === "start" ? "start" : "migrate_from", timeoutMs);
     this.#lifecycle.connect(link);
@@ -208,7 +217,11 @@ export class RemoteLinks {
       if (this.#links.has(id)) continue;
       adopt(resource);
       this.#output.log("notice", `Taking over the connection to remote node ${id}`);
-      const link = newLink(id, linkAddress(id, configuredParameters(cib, id)), false);
+      const link = newLink(
+        id,
+        linkAddress(id, configuredParameters(cib, id), this.#options.port),
+        false,
+      );
       link.resources.continueAfter(findNodeState(cib, id));
       this.#links.set(id, link);
       this.#lifecycle.takeOver(link);
@@ -248,6 +261,7 @@ export class RemoteLinks {
     this.#lifecycle.heard(link);
     switch (message.kind) {
       case "welcome":
+        if (link.fresh) this.#options.startState?.(link.name, message.startState);
         this.#lifecycle.welcome(link);
         return;
       case "pong":

@@ -103,7 +103,7 @@ const command = text
 
 /** `key`: the daemon that this node connected to, with the key. `tool`: then as a local request. */
 export const FROM_REMOTE = [
-  message("welcome", "key", "The answer to hello", {}),
+  message("welcome", "key", "The answer to hello", { startState: text.optional() }),
   message("result", "key", "An operation on that node ended", { result }),
   message("queued", "key", "Operations that still wait for their turn", {
     transitionKeys: z.array(text),

@@ -10,6 +10,7 @@ import {
 } from "../../executor/mod.ts";
 import type { LogLevel } from "../../ports/mod.ts";
 import { Complaints } from "../complaints.ts";
+import { START_STATE } from "../start-state.ts";
 import { admit } from "../tools/admit.ts";
 import { failed, NOT_CONNECTED } from "../tools/asked.ts";
 import type { LocalAnswer, LocalCommand } from "../tools/local.ts";
@@ -80,7 +81,10 @@ export class Remoted {
   #out: RemotedEffect[] = [];
   #now: Instant = { monotonicMs: 0, wallMs: 0 };
 
+  readonly #startState: string | undefined;
+
   constructor(options: ExecutorOptions) {
+    this.#startState = options.env[START_STATE];
     this.#executor = new Executor(options);
   }
 
@@ -210,7 +214,7 @@ export class Remoted {
       this.#results = [];
       this.#execute({ type: "forget-all" });
     }
-    this.#tell({ kind: "welcome" });
+    this.#tell({ kind: "welcome", startState: this.#startState });
     for (const result of this.#results) this.#tell({ kind: "result", result });
     this.#results = [];
     if (this.#stopping) this.#tell({ kind: "stopping" });

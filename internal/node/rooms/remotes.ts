@@ -1,5 +1,6 @@
 import type { Parts } from "../parts.ts";
 import { RemoteLinks } from "../remote/links.ts";
+import { startStateChanges } from "../start-state.ts";
 
 /** The connections to remote nodes within a node: what they ask for, put into the node's effects. */
 export function remoteLinks(parts: Parts): RemoteLinks {
@@ -7,6 +8,11 @@ export function remoteLinks(parts: Parts): RemoteLinks {
   const of = (node: string) => ({ nodes: [node], remote: true });
   return new RemoteLinks({
     nodeName: parts.options.nodeName,
+    port: parts.options.agentEnv["PCMK_remote_port"],
+    startState(name, state) {
+      const wanted = startStateChanges(parts.cib, { uuid: name, name, remote: true }, state);
+      if (wanted.length > 0) changes.own("client", wanted, null, null);
+    },
     now: () => parts.now,
     emit: (effect) => effects.emit(effect),
     execute: (event) => effects.toExecutor(event),

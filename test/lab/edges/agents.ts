@@ -75,9 +75,51 @@ async function lastAlert(cluster: Cluster): Promise<void> {
   await until("node2 is back", () => allOnline("node1", 2), 90);
 }
 
+const CURIOUS = `#!/bin/sh
+if [ $1 = start ]; then
+  echo "says why" >/dev/stderr || exit 1
+  echo $(ulimit -Sn) $PWD $HA_LOGFACILITY $HA_LOGFILE >/run/surroundings
+fi
+exec /usr/lib/ocf/resource.d/lab/plain $1
+`;
+
+async function surroundings({ nodes }: Cluster): Promise<void> {
+  const log = "/var/log/pacemaker/pacemaker.log";
+  install(nodes, "/usr/lib/ocf/resource.d/lab/curious", CURIOUS);
+  must(
+    "node2",
+    "d=/etc/systemd/system/pacemaker.service.d; mkdir -p $d; printf '[Service]\\nLimitNOFILE=2000:4000\\n' >$d/files.conf",
+  );
+  must("node2", "systemctl daemon-reload; systemctl restart pacemaker");
+  must("node1", "pcs resource create curious ocf:lab:curious clone");
+  await until("it runs", () => runsOn("node2", "curious"), 90);
+  const seen = linesOf("node2", "/run/surroundings").join();
+  ensure(seen === `2000 /var/lib/pacemaker/cores daemon ${log}`, seen);
+  await until(
+    "its words are logged",
+    () => on("node2", `grep -q 'curious_start_0.*says why' ${log}`).ok,
+    10,
+  );
+}
+
+async function startState(): Promise<void> {
+  must("node1", "pcs resource create everywhere ocf:lab:plain clone --wait");
+  for (const state of ["standby", "online"]) {
+    must(
+      "node2",
+      `echo PCMK_node_start_state=${state} >>/etc/default/pacemaker; systemctl restart corosync pacemaker`,
+    );
+    await until("node2 is back", () => allOnline("node1", 2), 90);
+    await rest("node1");
+    ensure(runsOn("node2", "everywhere") === (state === "online"), `it did not join as ${state}`);
+  }
+}
+
 export const agentChecks: Check[] = [
   { name: "fence-secret", run: fenceSecret },
   { name: "lost-secret", run: lostSecret },
   { name: "hanging-alert", run: hangingAlert },
   { name: "last-alert", run: lastAlert },
+  { name: "surroundings", run: surroundings },
+  { name: "start-state", run: startState },
 ];

@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, test } from "bun:test";
-import { chmodSync, existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Limits } from "../../../internal/base/mod.ts";
@@ -50,10 +50,33 @@ describe("processes", () => {
     expect(deaf).toMatchObject({ outcome: "exited", code: 0 });
   });
 
-  test("a megabyte of output neither blocks nor is kept whole", async () => {
-    const result = await sh("head -c 3000000 /dev/zero | tr '\\0' x; echo end >&2; exit 3");
+  test("endless output neither blocks nor is kept whole", async () => {
+    const result = await sh("head -c 12000000 /dev/zero | tr '\\0' x; echo end >&2; exit 3");
     expect(result).toMatchObject({ outcome: "exited", code: 3, stderr: "end\n" });
     expect(result.stdout.length).toBe(Limits.agentOutputBytes);
+  });
+
+  test("the streams can be opened by name, and leave no descriptor behind", async () => {
+    const open = (): number => readdirSync("/proc/self/fd").length;
+    const before = open();
+    for (let i = 0; i < 20; i++) {
+      const daemon = i % 2 === 0 ? "sleep 2 &" : "";
+      const result = await sh(`echo one >/dev/stdout; echo two >/dev/stderr; ${daemon}`);
+      expect(result).toMatchObject({ code: 0, stdout: "one\n", stderr: "two\n" });
+      await run([join(folder, "absent")]);
+    }
+    expect(open() - before).toBeLessThan(10);
+  });
+
+  test("the limit of open files is the one that this program was given", async () => {
+    const program = `import { spawn } from "${import.meta.dir}/../../../internal/host/spawn.ts";
+      const argv = ["/bin/sh", "-c", "ulimit -Sn"];
+      spawn.run({ argv, env: {}, timeoutMs: 50000 }, ({ stdout }) => console.log(stdout.trim()))`;
+    const { stdout } = await sh(
+      `ulimit -Sn 900; ${process.execPath} -e '${program}'; true`,
+      50_000,
+    );
+    expect(stdout).toBe("900\n");
   });
 
   test("a timeout kills the whole group", async () => {

@@ -4,7 +4,7 @@ import { Executor, type ExecutorEvent, type RunOutcome } from "../../../internal
 import type { LocalOutcome } from "../../../internal/node/local-resources.ts";
 import type { LocalAnswer, NodeEffect } from "../../../internal/node/mod.ts";
 import { Remoted } from "../../../internal/node/mod.ts";
-import { RemoteLinks } from "../../../internal/node/remote/links.ts";
+import { RemoteLinks, type RemoteLinksOptions } from "../../../internal/node/remote/links.ts";
 import { parseXml, printXml } from "../../../internal/xml/mod.ts";
 
 const OPTIONS = {
@@ -44,8 +44,9 @@ class Wire {
   remoted = new Remoted(OPTIONS);
   #callId = 0;
 
-  constructor() {
+  constructor(options: Partial<RemoteLinksOptions> = {}) {
     this.links = new RemoteLinks({
+      ...options,
       nodeName: "node1",
       now: () => this.now,
       emit: (effect) => this.#emit(effect),
@@ -223,6 +224,17 @@ describe("remote nodes", () => {
     wire.nowMs += 14_000;
     wire.links.timer("ping:r1");
     expect(wire.told.at(-1)).toBe("monitor 60000: 1/0");
+  });
+
+  test("the defaults files of both sides count: the port here, the start state there", async () => {
+    const states: unknown[] = [];
+    const wire = new Wire({ port: "4000", startState: (...words) => states.push(words) });
+    wire.remoted = new Remoted({ ...OPTIONS, env: { PCMK_node_start_state: "standby" } });
+    await wire.start();
+    expect(wire.effects.find(({ type }) => type === "remote-connect")).toMatchObject({
+      port: 4000,
+    });
+    expect(states).toEqual([["r1", "standby"]]);
   });
 
   test("connecting is tried again until the start's time is over", async () => {

@@ -1,0 +1,39 @@
+import type { CibChange } from "../controller/mod.ts";
+import { Element } from "../xml/mod.ts";
+
+export const START_STATE = "PCMK_node_start_state";
+
+/** What puts a node that joins into standby, or out of it, as its PCMK_node_start_state says. */
+export function startStateChanges(
+  cib: Element,
+  node: { uuid: string; name: string; remote?: boolean },
+  state: string | undefined,
+): CibChange[] {
+  const wanted = state?.toLowerCase();
+  if (wanted !== "standby" && wanted !== "online") return [];
+  const value = String(wanted === "standby");
+  const entry = cib.first("configuration")?.first("nodes")?.byId(node.uuid, "node");
+  const sets = entry?.elements("instance_attributes") ?? [];
+  const before = sets
+    .flatMap((set) => set.elements("nvpair"))
+    .find((pair) => pair.get("name") === "standby");
+  if (before?.get("value") === value) return [];
+  const setId = before?.parent?.id ?? `nodes-${node.uuid}`;
+  const pair = new Element("nvpair", {
+    id: before?.id ?? `${setId}-standby`,
+    name: "standby",
+    value,
+  });
+  const changed = new Element("node", { id: node.uuid, uname: node.name }, [
+    new Element("instance_attributes", { id: setId }, [pair]),
+  ]);
+  if (node.remote === true) changed.set("type", "remote");
+  return [
+    {
+      operation: "modify",
+      scope: "nodes",
+      input: new Element("nodes", {}, [changed]),
+      allowCreate: true,
+    },
+  ];
+}
