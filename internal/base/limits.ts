@@ -68,6 +68,13 @@ export const Limits = {
   waitingRequests: 1024,
   /** Open requests and watches of the tools of one remote node. */
   remoteRequests: 512,
+  /** Connections to a remote node that have not shown the key; one more closes the oldest. */
+  remoteStrangers: 128,
+  remoteGreetingMs: 5_000,
+  /** Connections to a remote node that have shown it. */
+  remotePeers: 32,
+  /** The other end of a remote node's connection is cut off when this much waits for it. */
+  remoteUnreadBytes: 128 * 1024 * 1024,
   /** Name of a node, resource, attribute, user or group in a request. */
   nameCharacters: 1024,
   /** Groups of a caller. */

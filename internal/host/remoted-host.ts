@@ -1,3 +1,4 @@
+import { Limits } from "../base/mod.ts";
 import type { ExecutorOptions } from "../executor/mod.ts";
 import { Complaints, Remoted, type RemotedEffect, type RemotedEvent } from "../node/mod.ts";
 import type { Log } from "../ports/mod.ts";
@@ -8,8 +9,6 @@ import { listenLocal } from "./local-server.ts";
 import { readAuthkey } from "./remote-connections.ts";
 import { SealedSocket } from "./sealed-socket.ts";
 
-/** Connections that have not said hello, or were replaced, are few. */
-const MOST_PEERS = 32;
 /** Time for the last frames to leave before the process ends. */
 const LEAVE_MS = 100;
 
@@ -69,7 +68,7 @@ export class RemotedHost {
   }
 
   #connected(socket: () => SealedSocket) {
-    if (this.#peers.size >= MOST_PEERS) throw new Error("too many connections");
+    if (this.#peers.size >= Limits.remotePeers) throw new Error("too many connections");
     this.#counter += 1;
     const peer = this.#counter;
     return {

@@ -1,11 +1,7 @@
 import type { Socket } from "bun";
+import { Limits } from "../base/mod.ts";
 import { SealError, SealedStream } from "./sealed-stream.ts";
 import { SocketQueue } from "./socket-queue.ts";
-
-/** A peer that does not read is cut off when this much waits for it. */
-const MOST_UNREAD_BYTES = 128 * 1024 * 1024;
-/** How long the greeting may take. */
-const GREETING_MS = 5_000;
 
 export interface SealedHandler {
   /** The greeting is done: the peer has the cluster's key. */
@@ -27,7 +23,10 @@ export class SealedSocket {
   private constructor(side: "client" | "server", secret: Uint8Array, handler: SealedHandler) {
     this.#stream = new SealedStream(side, secret);
     this.#handler = handler;
-    this.#greeting = setTimeout(() => this.#end("the greeting took too long"), GREETING_MS);
+    this.#greeting = setTimeout(
+      () => this.#end("the greeting took too long"),
+      Limits.remoteGreetingMs,
+    );
   }
 
   static connect(
@@ -57,7 +56,13 @@ export class SealedSocket {
     at: { host: string; port: number },
     secret: () => Uint8Array,
     connected: (socket: () => SealedSocket) => SealedHandler,
-  ): { stop(): void } {
+  ): { stop(): void; port: number } {
+    let strangers: SealedSocket[] = [];
+    const admit = (made: SealedSocket): void => {
+      strangers = [...strangers.filter((each) => !each.#over && !each.open), made];
+      if (strangers.length > Limits.remoteStrangers)
+        strangers[0]!.#end("too many have not greeted");
+    };
     return Bun.listen<SealedSocket | null>({
       hostname: at.host,
       port: at.port,
@@ -69,6 +74,7 @@ export class SealedSocket {
             const made = new SealedSocket("server", secret(), handler);
             socket.data = made;
             made.#began(socket, null);
+            admit(made);
           } catch {
             socket.data = null;
             socket.terminate();
@@ -97,7 +103,7 @@ export class SealedSocket {
   send(content: Uint8Array): void {
     if (!this.open) return;
     this.#queue.push(this.#stream.seal(content));
-    if (this.#queue.waiting > MOST_UNREAD_BYTES) this.#end("the peer does not read");
+    if (this.#queue.waiting > Limits.remoteUnreadBytes) this.#end("the peer does not read");
     else this.#queue.flush(this.#socket!);
   }
 
