@@ -48,6 +48,9 @@ interface Match<T> {
   end: number;
 }
 
+/** Of brackets, and of changes between `and` and `or`: rules are read and stored by recursion. */
+const DEEPEST = 400;
+
 const WORD = /[^\s()]+/y;
 const PART_NAME = /[^=\s()]+/y;
 const AGENT = /([^\s:()]+)?:([^\s:()]+)?:([^\s:()]+)?/y;
@@ -73,34 +76,37 @@ class Scanner {
   }
 
   /** operand ((and|or) operand)*: a new level of the tree each time the operator changes. */
-  expression(at: number): Match<RuleExpression> | null {
-    const first = this.#operand(at);
+  expression(at: number, depth = 0): Match<RuleExpression> | null {
+    const first = this.#operand(at, depth);
     if (first === null) return null;
     let left = first.value;
     let end = first.end;
+    let levels = 0;
     let open: BoolExpression | null = null;
     for (;;) {
       // What follows a complete operand is optional, so its failures are not the rule's failures.
       const mark = this.furthest;
       const word = this.#keyword(end, ["and", "or"]);
-      const right = word === null ? null : this.#operand(word.end);
+      const right = word === null ? null : this.#operand(word.end, depth + levels);
       this.furthest = right === null ? mark : this.furthest;
       if (word === null || right === null) return { value: left, end };
       if (open === null || open.operator !== word.value) {
         open = { kind: "bool", operator: word.value === "and" ? "and" : "or", children: [left] };
         left = open;
+        levels += 1;
       }
       open.children.push(right.value);
       end = right.end;
     }
   }
 
-  #operand(at: number): Match<RuleExpression> | null {
+  #operand(at: number, depth: number): Match<RuleExpression> | null {
+    if (depth > DEEPEST) return this.#fail(at);
     const simple = this.#simple(at);
     if (simple !== null) return simple;
     const open = this.skipSpace(at);
     if (this.#text[open] !== "(") return this.#fail(open);
-    const inner = this.expression(open + 1);
+    const inner = this.expression(open + 1, depth + 1);
     if (inner === null) return null;
     const close = this.skipSpace(inner.end);
     if (this.#text[close] !== ")") return this.#fail(close);

@@ -33,6 +33,14 @@ describe("rule language", () => {
     expect(ruleToText(stored(ruleToText(rule)))).toBe(text);
   });
 
+  test.each([
+    [150, true],
+    [20_000, false],
+  ])("nested %d times: %p", (count, taken) => {
+    expect(parseRule(`${"(".repeat(count)}defined a${")".repeat(count)}`).ok).toBe(taken);
+    expect(parseRule(`defined a${" and defined b or defined c".repeat(count)}`).ok).toBe(taken);
+  });
+
   test("and binds no stronger than or: mixing them needs parentheses", () => {
     const mixed = stored("defined a and defined b or defined c");
     const grouped = stored("(defined a and defined b) or defined c");
