@@ -93,7 +93,7 @@ await runChecks({ nodes: 2, prepare: ({ nodes }) => makeReader(nodes) }, [
   {
     name: "without-quorum",
     spoils: true,
-    run() {
+    async run() {
       must("node1", "pcs cluster stop --all && systemctl start corosync");
       const token = logIn("hacluster");
       answers(askPcsd(token, "remote/get_quorum_info"), /Quorate: +No.* 200$/s);
@@ -103,6 +103,12 @@ await runChecks({ nodes: 2, prepare: ({ nodes }) => makeReader(nodes) }, [
       );
       const nodes = must("node1", "CIB_file=/var/lib/pacemaker/cib/cib.xml cibadmin -Q -o nodes");
       ensure(nodes.includes("node1") && !nodes.includes("node2"), nodes);
+      must("node1", "systemctl start pacemaker");
+      await until("the CIB is read", () => on("node1", "cibadmin -Q").ok, 60);
+      ensure(
+        !on("node1", "ls /var/lib/pacemaker/cib/cib.auto.*").ok,
+        "the changed file was taken for damaged",
+      );
     },
   },
 ]);
