@@ -113,7 +113,7 @@ export class HeadStart {
 }
 
 /** The administrator has chosen who goes first, or left it to chance. */
-function delaysDiffer(devices: FenceDevice[], nodes: string[]): boolean {
+export function delaysDiffer(devices: FenceDevice[], nodes: string[]): boolean {
   const all = devices.flatMap((device) =>
     nodes.flatMap((node) => {
       const { baseMs, maxMs } = delays(device, node);

@@ -6,5 +6,6 @@
  */
 export { levelsFor, readConfiguration } from "./configuration.ts";
 export { Fencer, HUMAN } from "./fencer.ts";
+export { delaysDiffer } from "./head-start.ts";
 export { fenceMessage } from "./messages.ts";
 export * from "./types.ts";

@@ -51,7 +51,8 @@ test("Latin-1 in corosync.conf matters only outside of comments", () => {
 test.each([
   ["pcs -f cib.xml resource meta a –wait=5", "–wait=5: did you mean --wait=5?"],
   ["CIB_file=cib.xml crm_attribute -n a -v b –N node1", "–N: did you mean -N?"],
-])("%s names the dash", (line, wanted) => {
+  ["pcs -f cib.xml resource meta a word=x$'\\r'", "carriage return"],
+])("%s names the odd character", (line, wanted) => {
   expect(toolShell(line)).toContain(wanted);
 });
 

@@ -137,7 +137,7 @@ test.each(["status", "cluster verify"])(
     };
     const two = COROSYNC.replace("quorum {", "quorum {\ntwo_node: 1");
     expect(await warns(two, "0s")).toBe(true);
-    expect(await warns(two, "5s")).toBe(false);
+    expect(await warns(two, "node1:5s")).toBe(false);
     expect(await warns(COROSYNC, "0s")).toBe(false);
   },
 );
