@@ -89,10 +89,13 @@ function overhear(): unknown[] {
 const groupMessages: Target = (change) => {
   overheard ??= overhear();
   const cluster = new GuardedCluster();
-  for (let i = 0; i < 10; i++) cluster.say(change.json(change.pick(overheard)));
+  let logged = 0;
+  for (let i = 0; i < 20; i++) {
+    logged = cluster.log.length;
+    cluster.say(change.json(change.pick(overheard)));
+  }
   assertNoDefect(cluster);
-  // Both nodes tell of each: most were taken.
-  return cluster.log.filter((line) => line.includes("Dropped a message")).length <= 10;
+  return !cluster.log.slice(logged).some((line) => line.includes("Dropped a message"));
 };
 
 const REMOTE_MESSAGES = [
