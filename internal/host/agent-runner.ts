@@ -8,7 +8,7 @@ import { type BuiltinAgents, findAgent } from "./agents.ts";
 import { errnoText } from "./errno-text.ts";
 import { clusterOwner } from "./ownership.ts";
 import { rootPrefix, underRoot } from "./paths.ts";
-import { environmentWithSecrets, inputWithSecrets, NO_SECRETS } from "./secrets.ts";
+import { environmentWithSecrets, inputWithSecrets } from "./secrets.ts";
 import { spawn } from "./spawn.ts";
 
 const LONGEST_OUTPUT = 256 * 1024;
@@ -66,7 +66,10 @@ function runAgent(
   const secrets = environmentWithSecrets(run.env);
   for (const fault of secrets.faults) log.write("error", fault);
   // A stop that is not even tried would get the node fenced.
-  if (secrets.faults.length > 0 && run.action !== "stop") return later(done, NO_SECRETS);
+  if (secrets.faults.length > 0 && run.action !== "stop") {
+    const error = "Resource agent's secrets could not be read";
+    return later(done, { ...notThere(), errno: "ENOSECRETS", error });
+  }
   const env = { ...environment, ...secrets.value };
   // The installed tree and the built-in agents may be in different places.
   if (found.ocfRoot !== "") env["OCF_ROOT"] = found.ocfRoot;

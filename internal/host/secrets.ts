@@ -8,7 +8,7 @@ import { readRegular } from "./regular-file.ts";
 const SECRET = "lrm://";
 const FOLDER = "/var/lib/pacemaker/lrm/secrets";
 
-/** As the original's: OCF's "invalid parameter", which bans the resource from this node alone. */
+/** What a run by hand ends with, as the original's: OCF's "invalid parameter". */
 export const NO_SECRETS: SpawnResult = {
   outcome: "exited",
   code: 2,

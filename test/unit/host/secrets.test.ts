@@ -57,6 +57,6 @@ test.each(["kept", "kept:1"])("agents of %s get the secret", async (resource) =>
 
 test.each(["missing", "changed"])("with a %s secret only a stop runs", async (resource) => {
   expect(await fence(resource)).toMatchObject({ errno: "ENOSECRETS", stdout: "" });
-  expect(await operate(resource, "start")).toMatchObject({ code: 2, stdout: "" });
+  expect(await operate(resource, "start")).toMatchObject({ errno: "ENOSECRETS", stdout: "" });
   expect(await operate(resource, "stop")).toMatchObject({ code: 0, stdout: "lrm://" });
 });
