@@ -2,7 +2,7 @@
  * What every program of checks on machines needs. Its arguments are `STACK [CHECK …]`: `reference`,
  * or `local` with LAB_DEB=PACKAGE.deb. KEEP=1 leaves the machines up for a look.
  */
-import { fencings, lab, unusable } from "./machines.ts";
+import { fencings, keepLogs, lab, unusable } from "./machines.ts";
 import { makeCluster, makeMachines } from "./services.ts";
 
 export interface Cluster {
@@ -48,6 +48,7 @@ export async function runChecks(plan: Plan, checks: readonly Check[]): Promise<v
       if (check.spoils === true) nodes = null;
     } catch (error) {
       console.log(`FAILED  ${stack} ${check.name}: ${(error as Error).message.slice(0, 2000)}`);
+      console.log(`        logs: ${keepLogs(`${stack}-${check.name}`)}`);
       process.exitCode = 1;
       // No cluster came up, or this one is to be looked at.
       if (nodes === null || process.env["KEEP"] !== undefined) return;

@@ -128,7 +128,7 @@ const CHECKS: Check[] = [
 
 function prepare({ nodes }: Cluster): void {
   install(nodes, "/usr/lib/ocf/resource.d/lab/load", AGENT);
-  must("node1", "crm_attribute --type rsc_defaults --name resource-stickiness --update 1");
+  must("node1", "pcs resource defaults update resource-stickiness=1");
   // The nodes boot one after the other: the original's slow pcsd would make the last one late.
   for (const node of nodes) on(node, "systemctl disable pcsd; systemctl disable pcsd-ruby");
 }

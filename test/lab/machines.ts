@@ -85,6 +85,15 @@ export async function pauseNetwork(nodes: readonly string[], seconds: number): P
   nft("delete table netdev pause");
 }
 
+/** Copies the nodes' logs to where they outlast the lab, and returns that folder. */
+export function keepLogs(name: string): string {
+  const folder = join(LAB_DIR, "failed", name);
+  const copy =
+    'mkdir -p "$1" && cd "$0" && cp -a --parents fence.log node*/root/var/log/[cp]* "$1"';
+  Bun.spawnSync(["sh", "-c", copy, state, folder]);
+  return folder;
+}
+
 /** Until it is so; seconds that it took. */
 export async function until(what: string, test: () => boolean, limitS: number): Promise<number> {
   const begun = performance.now();

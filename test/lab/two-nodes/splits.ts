@@ -87,8 +87,6 @@ const handOver = (policy: string): Situation => ({
   properties: { ...UNFENCED, "no-quorum-policy": policy },
   home: () => "node2",
   fencings: 0,
-  // Without fencing nothing orders the one's stop before the other's start: an overlap is told.
-  splitBrain: true,
   run: async () => {
     cut();
     const moved = (): boolean => `${holders()} ${promoted()}` === "node1 node1";
