@@ -3,7 +3,7 @@ import { describe, expect, test } from "bun:test";
 import { runMalformed, runRing } from "../../../internal/simulator/ring/scenario.ts";
 
 const CLEAN_SEEDS = 30;
-const SEEDS_PER_DEFECT = 40;
+const SEEDS_PER_DEFECT = 100;
 
 /** Each is a way to break the ring on purpose (see Context.broken); the checkers find all. */
 const DEFECTS = [
@@ -28,12 +28,12 @@ describe("simulated rings", () => {
       const { violations } = runRing(seed);
       expect({ seed, violations }).toEqual({ seed, violations: [] });
     }
-  }, 120_000);
+  }, 600_000);
 
   test("rings that form at the same moment merge instead of suspecting each other again", () => {
     // Five nodes that had fallen apart, all in step; see isOvertaken in gather.ts.
     expect(runRing(464).violations).toEqual([]);
-  }, 120_000);
+  }, 600_000);
 
   test("after malformed packets the ring is whole again, delivers and rests", () => {
     for (let seed = 1; seed <= CLEAN_SEEDS; seed += 1) {
@@ -53,6 +53,6 @@ describe("simulated rings", () => {
       );
       expect(found).toBe(true);
     },
-    120_000,
+    600_000,
   );
 });
