@@ -19,6 +19,8 @@ export class JobLimits {
 
   /** A node that has not said (an older version never does) is taken to be like this one. */
   of(node: string): number {
+    // Without quorum the stops race the other side's starts: no load may slow them.
+    if (this.#parts.membership.quorum?.quorate === false) return this.#most;
     return this.#heard.get(node) ?? this.#most;
   }
 
