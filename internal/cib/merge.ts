@@ -68,8 +68,9 @@ function findChild(parent: Element, wanted: Element): Element | null {
   const id = wanted.get("id");
   const reference = id === null ? wanted.get("id-ref") : null;
   for (const child of parent.children) {
-    if (!(child instanceof Element) || child.name !== wanted.name) continue;
-    if (id !== null && idOf(child) !== id) continue;
+    // Siblings mostly share their name: the id tells them apart sooner.
+    if (!(child instanceof Element) || (id !== null && idOf(child) !== id)) continue;
+    if (child.name !== wanted.name) continue;
     if (reference !== null && child.get("id-ref") !== reference) continue;
     return child;
   }
