@@ -60,12 +60,14 @@ export class Administrator {
   /** Forgets failures and history of a resource on a node, as `pcs resource cleanup` does. */
   cleanup(resource: string, node: string): void {
     this.#cluster.onCleanup?.(resource, node);
+    this.#cluster.machine(node).forgotMs = this.#cluster.queue.nowMs;
     this.#insist("attributeClearFailures", { resource, node }, `cleanup ${resource} on ${node}`);
     this.#insist("historyDelete", { resource, node }, `refresh ${resource} on ${node}`);
   }
 
   /** Has everything probed again, as `pcs resource refresh` does. */
   refresh(node: string): void {
+    this.#cluster.machine(node).forgotMs = this.#cluster.queue.nowMs;
     this.#insist("reprobe", { node }, `refresh ${node}`);
   }
 

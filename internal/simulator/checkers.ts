@@ -14,11 +14,13 @@ import type { Machine } from "./machine.ts";
 import { OperationWatch } from "./operation-watch.ts";
 import { QuorumWatch } from "./quorum-watch.ts";
 import { sameText } from "./same-text.ts";
-import { type Deed, TIMED_OUT } from "./world.ts";
+import { type Deed, effectOf, TIMED_OUT } from "./world.ts";
 import { timeZone } from "./zones.ts";
 
 /** How long two partitions that meet may both have a DC: until the members agree. */
 const TWO_DCS_MS = 5_000;
+/** A cleanup is asked for again and again, for so long. */
+const FORGETTING_MS = 150_000;
 const NOT_RUNNING = 7;
 /** A run that goes wrong says the same thing again and again. */
 const VIOLATION_LIMIT = 20;
@@ -108,7 +110,9 @@ export class Checkers {
     }
   }
 
-  #deed({ node, resource, action, rc, atMs }: Deed): void {
+  #deed(deed: Deed): void {
+    const { node, resource, rc, atMs } = deed;
+    const action = effectOf(deed.action);
     const key = `${node}/${resource}`;
     if (action === "start" && rc === null) this.#start(node, resource, atMs);
     if (action === "promote" && rc === null) this.#hold(node, resource, PROMOTED, "is promoted");
@@ -121,9 +125,13 @@ export class Checkers {
   }
 
   /** An engine that leaves in order has stopped its services, unless it was to leave them alone. */
-  #left({ name, node }: Machine): void {
-    const { world } = this.#cluster;
+  #left({ name, node, forgotMs }: Machine): void {
+    const { world, queue } = this.#cluster;
     const configuration = node!.cib.first("configuration");
+    // Nobody can probe, or know of, what has neither a configuration nor a history.
+    for (const resource of queue.nowMs - forgotMs < FORGETTING_MS ? world.activeOn(name) : []) {
+      if (configuration?.byId(resource) === null) world.deceived.add(resource);
+    }
     const hands = configuration?.descendants("nvpair") ?? [];
     const off = (option: string, value: string): boolean =>
       hands.some((pair) => pair.get("name") === option && pair.get("value") === value);

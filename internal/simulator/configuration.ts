@@ -95,11 +95,12 @@ export function randomConfiguration(random: SeededRandom, nodes: string[]): Conf
   const options: Record<string, string> = {};
   if (sometimes()) options["no-quorum-policy"] = "freeze";
   if (sometimes()) options["batch-limit"] = "2";
+  const migrates = meta("d2", { "allow-migrate": String(!sometimes()) });
   const stickiness: Record<string, string> = sometimes() ? { "resource-stickiness": "100" } : {};
   return {
     resources:
       `<resources>${devices}${primitive("d1", monitor("d1"), meta("d1", stickiness))}` +
-      `${primitive("d2", monitor("d2", "13s"))}${primitive("d3", "", meta("d3", patient))}` +
+      `${primitive("d2", monitor("d2", "13s"), migrates)}${primitive("d3", "", meta("d3", patient))}` +
       `<group id="g">${primitive("g1", monitor("g1"))}${primitive("g2", monitor("g2", "17s"))}` +
       `</group><clone id="c-clone">${primitive("c", monitor("c", "10s"))}</clone>${promotable}` +
       `${primitive(NIGHTLY, "")}${primitive(BLOCKING, BLOCK)}</resources>`,

@@ -144,16 +144,9 @@ export const FAULTS: readonly Fault[] = [
 
 /** Kinds that find faults which are known and not yet mended: they strike only when asked for by name. */
 const ON_REQUEST = new Set([
-  "long-queue",
-  "late-engine",
   "unstartable-agent",
   "babbling-agent",
-  "worst-moment",
   "fenced-by-hand",
-  "malformed-messages",
-  "malformed-requests",
-  "malformed-packets",
-  "erase",
   "living-node-confirmed",
 ]);
 

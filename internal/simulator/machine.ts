@@ -65,6 +65,8 @@ export class Machine {
   ringRuns = false;
   /** Nobody starts its engine for now: after a boot it is in the ring without one. */
   engineHeld = false;
+  /** When it last lost history: by a cleanup, a refresh, or with its engine. */
+  forgotMs = 0;
   /** When power was last lost. */
   offMs = 0;
   /** When its engine ended without having left in order; null when one runs, or none has since. */
@@ -204,6 +206,7 @@ export class Machine {
     this.agents.clear();
     this.#pid += 1;
     const leftovers = this.#running;
+    if (this.#context.world.activeOn(this.name).length > 0) this.forgotMs = this.#context.queue.nowMs;
     this.#running = true;
     this.#engine = new Engine(this, this.#pid, leftovers, this.disk.read(), this.#context);
     this.#engine.join();

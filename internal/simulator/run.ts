@@ -88,7 +88,7 @@ class Run {
     this.#options = options;
     const { seed } = options;
     const random = new SeededRandom(seed * 7919 + 1);
-    const nodes = options.nodes ?? random.between(3, 9);
+    const nodes = options.nodes ?? random.between(2, 9);
     const rebootMs = random.between(2, 20) * 1e3;
     // Drawn in any case: a script of such a run is played again on the same configuration.
     const many = random.between(10, 40);

@@ -100,9 +100,29 @@ const blockedStop: Draw = (r) => {
   ];
 };
 
+/** `top`: the group or clone that the resource is in, else itself. */
+function nextThing(r: SeededRandom, resource: string, top: string): string {
+  return r.pick([
+    ...[`cleanup ${resource} there`, "refresh there", `remove ${top}`, "erase"],
+    ...[`meta ${top} target-role Stopped`, `meta ${top} is-managed false`],
+    ...["standby there", "shut-down there", "stop-cluster all"],
+  ]);
+}
+
+const troubledMigration: Draw = (r) => {
+  const key = `d2/${r.pick(["migrate_to", "migrate_from"])}`;
+  const deed = r.between(0, 3) === 0 ? r.pick(["power-off there", "power-off dc"]) : nextThing(r, "d2", "d2");
+  const forMs = r.between(15_000, 40_000);
+  return [
+    [`agent */${key} takes=${r.between(50, 8_000)}${r.pick(["", "", " rc=1"])}`, forMs],
+    [`during ${key} ${deed}`, forMs],
+    ["standby holder:d2", forMs],
+  ];
+};
+
 /** The ordinary next thing, in the midst of an operation. */
 const worstMoment: Draw = (r) => {
-  const [resource, top] = r.pick([
+  const [resource, top] = r.pick<[string, string]>([
     ["d1", "d1"],
     ["d2", "d2"],
     ["g1", "g"],
@@ -114,15 +134,10 @@ const worstMoment: Draw = (r) => {
     "stop",
     ...(resource === "p" ? ["promote", "demote"] : ["monitor"]),
   ]);
-  const deed = r.pick([
-    ...[`cleanup ${resource} there`, "refresh there", `remove ${top}`, "erase"],
-    ...[`meta ${top} target-role Stopped`, `meta ${top} is-managed false`],
-    ...["standby there", "shut-down there", "stop-cluster all"],
-  ]);
   const forMs = r.between(15_000, 40_000);
   return [
     [`agent */${resource}/${action} takes=${r.between(50, 8_000)}`, forMs],
-    [`during ${resource}/${action} ${deed}`, forMs],
+    [`during ${resource}/${action} ${nextThing(r, resource, top)}`, forMs],
     r.pick<Drawn>([
       [`kill-resource ${resource}`, null],
       [`meta ${resource} target-role Stopped`, 2_000],
@@ -159,6 +174,7 @@ export const TROUBLES: readonly Fault[] = [
   { name: "role-change-fails", draw: roleFails },
   { name: "blocked-stop", draw: blockedStop },
   { name: "worst-moment", draw: worstMoment },
+  { name: "troubled-migration", draw: troubledMigration },
   { name: "fenced-by-hand", draw: fencedByHand },
   { name: "malformed-messages", draw: malformedMessages },
 ];

@@ -52,13 +52,18 @@ const BABBLE = {
   stderr: "ocf-exit-reason:\u001b[31m<failed> &\u0000\uffff\ud800\u001b[0m\n",
 };
 
+/** A service that migrates is suspended on one node and resumed on the other. */
+export function effectOf(action: string): string {
+  return action === "migrate_to" ? "stop" : action === "migrate_from" ? "start" : action;
+}
+
 /** What really runs on the simulated machines, whatever the cluster thinks of it. */
 export class World {
   /** `NODE/RESOURCE` to its role. */
   #active = new Map<string, "started" | "promoted">();
   #scripts = new Map<string, AgentScript>();
   #flapped = new Set<AgentScript>();
-  /** Resources of which a stop was a lie: what is active twice then is not the cluster's doing. */
+  /** Resources whose stop was a lie, or that were abandoned: to be active twice is not the cluster's doing. */
   readonly deceived = new Set<string>();
   /** Nodes that a device said it had switched off, and had not. */
   readonly undead = new Set<string>();
@@ -183,7 +188,7 @@ export class World {
 
   #effect(node: string, resource: string, action: string, nowMs: number): number {
     const key = `${node}/${resource}`;
-    switch (action) {
+    switch (effectOf(action)) {
       case "start":
       case "demote":
         this.#active.set(key, "started");
