@@ -142,14 +142,6 @@ export const FAULTS: readonly Fault[] = [
   ...TROUBLES,
 ];
 
-/** Kinds that find faults which are known and not yet mended: they strike only when asked for by name. */
-const ON_REQUEST = new Set([
-  "unstartable-agent",
-  "babbling-agent",
-  "fenced-by-hand",
-  "living-node-confirmed",
-]);
-
 export interface Pace {
   low: number;
   high: number;
@@ -190,9 +182,7 @@ export function drawFaults(
   const { low, high } = options.pace;
   const { packets, only } = options;
   const kinds = FAULTS.filter(
-    (fault) =>
-      (packets || fault.packets !== true) &&
-      (only?.includes(fault.name) ?? !ON_REQUEST.has(fault.name)),
+    (fault) => (packets || fault.packets !== true) && (only?.includes(fault.name) ?? true),
   );
   if (kinds.length === 0) throw new Error(`no such kind of fault: ${only?.join(", ")}`);
   const steps: Step[] = [];

@@ -206,7 +206,8 @@ export class Machine {
     this.agents.clear();
     this.#pid += 1;
     const leftovers = this.#running;
-    if (this.#context.world.activeOn(this.name).length > 0) this.forgotMs = this.#context.queue.nowMs;
+    if (this.#context.world.activeOn(this.name).length > 0)
+      this.forgotMs = this.#context.queue.nowMs;
     this.#running = true;
     this.#engine = new Engine(this, this.#pid, leftovers, this.disk.read(), this.#context);
     this.#engine.join();

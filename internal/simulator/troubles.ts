@@ -67,7 +67,7 @@ const stalledDisk: Draw = (r, nodes) => [
 /** No process can be made for any operation of a resource, until that is mended and cleaned up. */
 const unstartable: Draw = (r, nodes) => {
   const [node, resource] = [r.pick([...nodes, "*"]), r.pick(RESOURCES)];
-  const errno = r.pick(["E2BIG", "ENOMEM", "EAGAIN"]);
+  const errno = r.pick(["E2BIG", "E2BIG", "ENOMEM"]);
   const forMs = r.between(5_000, 30_000);
   return [
     ...["monitor", "start", "stop"].map(
@@ -111,7 +111,8 @@ function nextThing(r: SeededRandom, resource: string, top: string): string {
 
 const troubledMigration: Draw = (r) => {
   const key = `d2/${r.pick(["migrate_to", "migrate_from"])}`;
-  const deed = r.between(0, 3) === 0 ? r.pick(["power-off there", "power-off dc"]) : nextThing(r, "d2", "d2");
+  const deed =
+    r.between(0, 3) === 0 ? r.pick(["power-off there", "power-off dc"]) : nextThing(r, "d2", "d2");
   const forMs = r.between(15_000, 40_000);
   return [
     [`agent */${key} takes=${r.between(50, 8_000)}${r.pick(["", "", " rc=1"])}`, forMs],

@@ -11,7 +11,7 @@ export interface AgentScript {
   lies?: boolean;
   /** Every second time it fails. */
   flaps?: boolean;
-  /** Its process cannot be made, with this errno. */
+  /** Its process cannot be made, with this errno. Only E2BIG is no sign of a sick machine. */
   errno?: string;
   /** It prints colours, control characters and a megabyte. */
   babbles?: boolean;
@@ -42,7 +42,7 @@ const NOT_RUNNING = 7;
 const PROMOTED = 8;
 /** Reported to listeners for an operation that outlived its timeout; no agent's exit code. */
 export const TIMED_OUT = -1;
-/** The same for one that its engine killed, and for one whose process could not be made. */
+/** The same for one that its engine killed, and for one whose parameters fit into no process. */
 export const KILLED = -2;
 export const NOT_STARTED = -3;
 const SIGKILL = 9;
@@ -129,7 +129,7 @@ export class World {
     const takes = script.takesMs ?? AGENT_MS;
     const text = { ...(script.babbles ? BABBLE : SILENT), runMs: Math.min(takes, run.timeoutMs) };
     if (script.errno !== undefined) {
-      this.#tell(node, run, nowMs, NOT_STARTED);
+      this.#tell(node, run, nowMs, script.errno === "E2BIG" ? NOT_STARTED : 1);
       return { outcome: "failed", code: 0, ...text, errno: script.errno, error: script.errno };
     }
     if (takes > run.timeoutMs) {

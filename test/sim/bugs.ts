@@ -3,28 +3,8 @@
  * within 200 seeds, and the seed must be clean without it. `bun test/sim/bugs.ts [NAME…]` hunts them;
  * README.md here has the list.
  */
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { type Bug, hunt } from "./hunt.ts";
 
-export interface Bug {
-  name: string;
-  /** Below internal/. */
-  file: string;
-  from: string;
-  to: string;
-  /** Only the whole ring, packet by packet, can show it. */
-  packets?: boolean;
-  /** Kinds of faults that reach it, where all of them together would seldom meet; absent: all. */
-  kinds?: readonly string[];
-}
-
-export const ROOT = resolve(import.meta.dir, "../..");
-export const SEED_LIMIT = 200;
-/** Few nodes: the quickest storms. */
-const NODES = 3;
-/** Exit code of sim.ts when a check failed. */
-const FOUND = 3;
 /** Services are stopped and moved. */
 const MOVES = ["standby", "orderly-stop"];
 const CHANGES = ["configuration-change", "configuration-push", "standby", "resource-disabled"];
@@ -167,59 +147,204 @@ export const BUGS: readonly Bug[] = [
     to: 'if (c.broken("deliver-over-hole")) return;',
     packets: true,
   },
+  {
+    name: "time-runs-in-the-queue",
+    file: "controller/ready-queue.ts",
+    from: "Math.max(1, this.#jobLimit(node))",
+    to: "Infinity",
+    also: [
+      { file: "executor/executor.ts", from: "if (transitionKeys.length > 0)", to: "if (false)" },
+    ],
+    kinds: ["long-queue"],
+    faults: 1,
+    says: "was given up before",
+  },
+  {
+    name: "no-head-start",
+    file: "controller/split.ts",
+    from: "  if (!theirs.some(({ name }) => name === target)) return false;",
+    to: "  return false;",
+    kinds: ["partition"],
+    faults: 3,
+    nodes: 2,
+    says: "both sides were fenced",
+  },
+  {
+    name: "short-silence-not-borne",
+    file: "corosync-conf/read.ts",
+    from: 'totem("muster_quick_detection") ?? "no"',
+    to: '"yes"',
+    kinds: ["short-pause"],
+    faults: 6,
+    packets: true,
+    says: "a healthy node was fenced",
+  },
+  {
+    name: "cleanup-kills-the-agent",
+    file: "executor/executor.ts",
+    from: 'running?.state === "queued" && how',
+    to: "running !== null && how",
+    also: [
+      {
+        file: "node/local-resources.ts",
+        from: "if (this.#awaited.on(resource)) {",
+        to: "if (false) {",
+      },
+    ],
+    kinds: ["worst-moment"],
+    faults: 3,
+    says: "something else than its timeout",
+  },
+  {
+    name: "leaves-before-the-probe",
+    file: "controller/transition.ts",
+    from: "of probesBefore(synapse))",
+    to: "of [])",
+    also: [
+      {
+        file: "node/leaving.ts",
+        from: "this.#detained = this.#parts.executor.local.busy;",
+        to: "",
+      },
+    ],
+    kinds: ["blocked-stop"],
+    faults: 3,
+    says: "leaves with b running",
+  },
+  {
+    name: "pending-node-not-recorded",
+    file: "controller/dc.ts",
+    from: 'this.#change("membership", [arrivedChange(node, view.nowMs)]);',
+    to: "",
+    kinds: ["late-engine"],
+    faults: 1,
+    nodes: 2,
+    says: "a healthy node was fenced",
+  },
+  {
+    name: "watchdog-waits-for-the-disk",
+    file: "node/node.ts",
+    from: "return watchdog?.due();",
+    to: 'return group.outbox.waiting > 0 ? this.#parts.effects.setTimer("node:watchdog", 100) : watchdog?.due();',
+    kinds: ["stalled-disk"],
+    faults: 3,
+    says: "by its watchdog",
+  },
+  {
+    name: "unstartable-counts-as-running",
+    file: "scheduler/unpack/operation.ts",
+    from: "if (wasUnstartable(op))",
+    to: "if (false)",
+    kinds: ["unstartable-agent"],
+    faults: 1,
+    says: "a healthy node was fenced",
+  },
+  {
+    name: "confirmed-node-votes-on",
+    file: "node/rooms/fencer.ts",
+    from: 'if (action !== "on") this.#expel(record);',
+    to: "",
+    kinds: ["living-node-confirmed"],
+    faults: 1,
+    says: "goes on voting",
+  },
+  {
+    name: "no-notice-after-a-failure",
+    file: "controller/transition.ts",
+    from: 'failed.some((action) => action.kind !== "rsc_op")',
+    to: "failed.length > 0",
+    kinds: ["role-change-fails"],
+    faults: 3,
+    says: "nobody was notified",
+  },
+  {
+    name: "tolerance-by-the-wall-clock",
+    file: "fencer/history.ts",
+    from: "(this.#witnessed.get(record) ?? -Infinity)",
+    to: "record.completedMs",
+    also: [
+      {
+        file: "fencer/fencer.ts",
+        from: "recentSuccess(target, action, since)",
+        to: "recentSuccess(target, action, this.#context.nowMs - toleranceMs)",
+      },
+    ],
+    kinds: ["fenced-by-hand"],
+    faults: 1,
+    says: "nobody did it",
+  },
+  {
+    name: "lone-ring-stays-alone",
+    file: "totem/totem.ts",
+    from: "decodeMergeDetect(packet)",
+    to: "null",
+    kinds: ["late-address"],
+    faults: 1,
+    packets: true,
+    says: "not at rest",
+  },
+  {
+    name: "hours-read-in-utc",
+    file: "scheduler/working-set.ts",
+    from: "options.localOffset ?? 0",
+    to: "0",
+    kinds: ["clock-leaps"],
+    faults: 3,
+    says: "of local time",
+  },
+  {
+    name: "erased-nodes-stay-away",
+    file: "node/membership.ts",
+    from: "overwrittenMembers(before, cib, this.nodes(), whole)",
+    to: "[]",
+    kinds: ["erase"],
+    faults: 3,
+    says: "not among the nodes",
+  },
+  {
+    name: "exit-reason-taken-as-it-is",
+    file: "controller/history.ts",
+    from: "plainText(record.exitReason)",
+    to: "record.exitReason",
+    also: [
+      {
+        file: "executor/environment.ts",
+        from: "plainText(line.slice(0, LONGEST_EXIT_REASON))",
+        to: "line",
+      },
+    ],
+    kinds: ["babbling-agent"],
+    faults: 3,
+    says: "never recorded",
+  },
+  {
+    name: "requests-not-checked",
+    file: "node/door.ts",
+    from: "schema.safeParse(value)",
+    to: "{ success: true, data: value }",
+    kinds: ["malformed-requests"],
+    faults: 3,
+    says: "accepts",
+  },
+  {
+    name: "messages-not-checked",
+    file: "node/group/messages.ts",
+    from: "return read(decoder.decode(payload));",
+    to: 'try { return { ok: true, value: JSON.parse(decoder.decode(payload)) }; } catch { return read(""); }',
+    kinds: ["malformed-messages"],
+    faults: 3,
+    says: "engine of",
+  },
+  {
+    name: "any-ring-number-believed",
+    file: "totem/plausible.ts",
+    from: "return seq - c.ringSeqSeen <= RING_JUMP_MAX && seq < 2 * RING_SEQ_MAX;",
+    to: "return true;",
+    kinds: ["malformed-packets"],
+    faults: 1,
+    packets: true,
+  },
 ];
-
-/** A copy of the sources with the bug in it. Throws when the sources do not have the place. */
-export function plant(bug: Bug): { folder: string; remove(): void } {
-  const folder = mkdtempSync(join(tmpdir(), "muster-bug-"));
-  for (const part of ["internal", "test/sim"]) {
-    cpSync(join(ROOT, part), join(folder, part), { recursive: true });
-  }
-  for (const file of ["package.json", "tsconfig.json"]) {
-    cpSync(join(ROOT, file), join(folder, file));
-  }
-  symlinkSync(join(ROOT, "node_modules"), join(folder, "node_modules"));
-  writeFileSync(join(folder, "internal", bug.file), patched(bug));
-  return { folder, remove: () => rmSync(folder, { recursive: true }) };
-}
-
-export function patched(bug: Bug): string {
-  const text = readFileSync(join(ROOT, "internal", bug.file), "utf8");
-  const parts = text.split(bug.from);
-  if (parts.length !== 2) throw new Error(`${bug.name}: its place is no longer in ${bug.file}`);
-  return parts.join(bug.to);
-}
-
-/** What the simulator prints of some seeds, run in a folder. */
-function play(folder: string, bug: Bug, seeds: string[]): { failed: boolean; output: string } {
-  const words = ["--first", "--no-shrink", "--nodes", String(NODES)];
-  if (bug.kinds !== undefined) words.push("--kinds", bug.kinds.join(","));
-  words.push("--storm", bug.packets ? "whole" : "model");
-  const run = Bun.spawnSync([process.execPath, "test/sim/sim.ts", ...seeds, ...words], {
-    cwd: folder,
-    stdout: "pipe",
-    stderr: "pipe",
-  });
-  const output = `${run.stdout.toString()}${run.stderr.toString()}`;
-  // Any other exit code is a failure of the program itself, which finds nothing.
-  if (run.exitCode !== 0 && run.exitCode !== FOUND) throw new Error(`${bug.name}: ${output}`);
-  return { failed: run.exitCode === FOUND, output };
-}
-
-/** Lets the simulator look for it; its output, which names the seed if it was found. */
-export function hunt(bug: Bug): { found: boolean; output: string } {
-  const { folder, remove } = plant(bug);
-  try {
-    const { failed, output } = play(folder, bug, ["--seeds", String(SEED_LIMIT)]);
-    if (!failed) return { found: false, output };
-    const seed = /^seed (\d+)/m.exec(output)![1]!;
-    const without = play(ROOT, bug, ["--seed", seed]);
-    if (!without.failed) return { found: true, output };
-    return { found: false, output: `seed ${seed} fails without it, too\n${without.output}` };
-  } finally {
-    remove();
-  }
-}
 
 if (import.meta.main) {
   const names = process.argv.slice(2);

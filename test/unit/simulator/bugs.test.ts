@@ -1,8 +1,14 @@
 import { describe, expect, test } from "bun:test";
-import { BUGS, hunt, patched } from "../../sim/bugs.ts";
+import { BUGS } from "../../sim/bugs.ts";
+import { hunt, patched } from "../../sim/hunt.ts";
 
 /** A few by default, since each takes seconds to minutes: `MUSTER_BUGS=all` hunts every one. */
-const FEW = ["fencing-believed-when-asked", "no-probes"];
+const FEW = [
+  "fencing-believed-when-asked",
+  "no-probes",
+  "pending-node-not-recorded",
+  "no-head-start",
+];
 const wanted = process.env["MUSTER_BUGS"] === "all" ? BUGS.map(({ name }) => name) : FEW;
 
 describe("deliberate bugs", () => {
@@ -10,6 +16,9 @@ describe("deliberate bugs", () => {
     expect(BUGS.length).toBeGreaterThanOrEqual(15);
     expect(new Set(BUGS.map(({ name }) => name)).size).toBe(BUGS.length);
     for (const bug of BUGS) expect(patched(bug)).toContain(bug.to);
+    for (const bug of BUGS) {
+      for (const edit of bug.also ?? []) expect(patched({ ...bug, ...edit })).toContain(edit.to);
+    }
   });
 
   for (const bug of BUGS.filter(({ name }) => wanted.includes(name))) {

@@ -223,7 +223,10 @@ describe("random faults", () => {
 
   test("what a node changed without quorum does not undo what was acknowledged with it", () => {
     // Nodes that are cut off are changed and so get a higher epoch; they are fenced and come back.
-    expect(simulate({ seed: 34, storm: "model" }).violations).toEqual([]);
+    expect(
+      simulate({ seed: 34, nodes: 3, storm: "model", kinds: ["partition", "configuration-change"] })
+        .violations,
+    ).toEqual([]);
   });
 
   test("the same seed gives the same log, byte for byte", () => {

@@ -5,7 +5,7 @@ import { hashOfLog } from "../../sim/hash.ts";
 const ROOT = resolve(import.meta.dir, "../../..");
 const SEED = 7;
 /** What every machine must get. A change of behaviour changes it: `bun test/sim/hash.ts` prints the new one. */
-const HASH = "8a3755f9f19d9a41f4a0fc1e51d67ae4025d0f6215948e8f804c0103a0023e51";
+const HASH = "a37f4a471decb86cf4074f3b931d78b95d9389ce4d0d00b8cccbb9d3d4a927bc";
 
 test("the same seed gives the same log to the byte, here as everywhere", () => {
   expect(hashOfLog(SEED)).toBe(HASH);

@@ -1,0 +1,88 @@
+/** Plants a deliberate bug in a temporary copy of the sources, and lets the simulator look for it. */
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+
+export interface Edit {
+  /** Below internal/. */
+  file: string;
+  from: string;
+  to: string;
+}
+
+export interface Bug extends Edit {
+  name: string;
+  /** Where more than one thing stands against it: the others, each in a file of its own. */
+  also?: readonly Edit[];
+  /** What the find must say; absent: anything. */
+  says?: string;
+  nodes?: number;
+  /** Faults in each run, where many of its kinds would hide each other; absent: as the seed has it. */
+  faults?: number;
+  /** Only the whole ring, packet by packet, can show it. */
+  packets?: boolean;
+  /** Kinds of faults that reach it, where all of them together would seldom meet; absent: all. */
+  kinds?: readonly string[];
+}
+
+export const ROOT = resolve(import.meta.dir, "../..");
+export const SEED_LIMIT = 200;
+/** Few nodes: the quickest storms. */
+const NODES = 3;
+/** Exit code of sim.ts when a check failed. */
+const FOUND = 3;
+
+/** A copy of the sources with the bug in it. Throws when the sources do not have the place. */
+export function plant(bug: Bug): { folder: string; remove(): void } {
+  const folder = mkdtempSync(join(tmpdir(), "muster-bug-"));
+  for (const part of ["internal", "test/sim"]) {
+    cpSync(join(ROOT, part), join(folder, part), { recursive: true });
+  }
+  for (const file of ["package.json", "tsconfig.json"]) {
+    cpSync(join(ROOT, file), join(folder, file));
+  }
+  symlinkSync(join(ROOT, "node_modules"), join(folder, "node_modules"));
+  for (const edit of [bug, ...(bug.also ?? [])]) {
+    writeFileSync(join(folder, "internal", edit.file), patched({ ...bug, ...edit }));
+  }
+  return { folder, remove: () => rmSync(folder, { recursive: true }) };
+}
+
+export function patched(bug: Bug): string {
+  const text = readFileSync(join(ROOT, "internal", bug.file), "utf8");
+  const parts = text.split(bug.from);
+  if (parts.length !== 2) throw new Error(`${bug.name}: its place is no longer in ${bug.file}`);
+  return parts.join(bug.to);
+}
+
+/** What the simulator prints of some seeds, run in a folder. */
+function play(folder: string, bug: Bug, seeds: string[]): { failed: boolean; output: string } {
+  const words = ["--first", "--no-shrink", "--nodes", String(bug.nodes ?? NODES)];
+  if (bug.faults !== undefined) words.push("--faults", String(bug.faults));
+  if (bug.kinds !== undefined) words.push("--kinds", bug.kinds.join(","));
+  words.push("--storm", bug.packets ? "whole" : "model");
+  const run = Bun.spawnSync([process.execPath, "test/sim/sim.ts", ...seeds, ...words], {
+    cwd: folder,
+    stdout: "pipe",
+    stderr: "pipe",
+  });
+  const output = `${run.stdout.toString()}${run.stderr.toString()}`;
+  // Any other exit code is a failure of the program itself, which finds nothing.
+  if (run.exitCode !== 0 && run.exitCode !== FOUND) throw new Error(`${bug.name}: ${output}`);
+  return { failed: run.exitCode === FOUND, output };
+}
+
+/** Lets the simulator look for it; its output, which names the seed if it was found. */
+export function hunt(bug: Bug): { found: boolean; output: string } {
+  const { folder, remove } = plant(bug);
+  try {
+    const { failed, output } = play(folder, bug, ["--seeds", String(SEED_LIMIT)]);
+    if (!failed || !output.includes(bug.says ?? "")) return { found: false, output };
+    const seed = /^seed (\d+)/m.exec(output)![1]!;
+    const without = play(ROOT, bug, ["--seed", seed]);
+    if (!without.failed) return { found: true, output };
+    return { found: false, output: `seed ${seed} fails without it, too\n${without.output}` };
+  } finally {
+    remove();
+  }
+}
