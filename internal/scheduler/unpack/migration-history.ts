@@ -1,5 +1,5 @@
 import type { Element } from "../../xml/mod.ts";
-import { Role } from "../constants.ts";
+import { QuorumPolicy, Role } from "../constants.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { addActiveNode } from "./active-nodes.ts";
 import { opsOf } from "./history-index.ts";
@@ -80,6 +80,12 @@ function recoverWithoutMigration(op: HistoryOp): void {
   op.resource.allowMigrate = false;
 }
 
+/** What was handed to a node out of reach may run there, and a side without quorum fences nobody. */
+function beyondFrozenSide(ws: WorkingSet, target: string): boolean {
+  const frozen = !ws.haveQuorum && ws.config.noQuorumPolicy === QuorumPolicy.freeze;
+  return frozen && ws.findNode(target)?.unclean === true;
+}
+
 /** A migrate_to that succeeded (read on the source). */
 export function migratedTo(ws: WorkingSet, op: HistoryOp): void {
   const found = names(op, "source");
@@ -97,7 +103,8 @@ export function migratedTo(ws: WorkingSet, op: HistoryOp): void {
   }
   const targetNewer = newerThanMigration(ws, resource.id, target, op.xml, from);
   if (sourceNewer && targetNewer) return;
-  if (from !== null && fromRc === "0" && fromStatus === "0") {
+  const arrived = from !== null && fromRc === "0" && fromStatus === "0";
+  if (arrived || (!sourceNewer && beyondFrozenSide(ws, target))) {
     // All that is missing is the stop on the source.
     resource.currentRole = Role.stopped;
     resource.dangling.unshift(op.node);
