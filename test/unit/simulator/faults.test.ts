@@ -217,7 +217,9 @@ describe("a cluster under fault", () => {
 describe("random faults", () => {
   for (let seed = 1; seed <= 6; seed++) {
     test(`seed ${seed}: nothing runs twice, all agree, the cluster comes to rest`, () => {
-      expect(simulate({ seed, storm: "model", faults: 12 }).violations).toEqual([]);
+      expect(
+        simulate({ seed, nodes: 2 + (seed % 4), storm: "model", faults: 12 }).violations,
+      ).toEqual([]);
     });
   }
 
@@ -230,15 +232,17 @@ describe("random faults", () => {
   });
 
   test("the same seed gives the same log, byte for byte", () => {
-    const [first, second] = [77, 77].map((seed) => simulate({ seed, storm: "model", faults: 12 }));
+    const [first, second] = [77, 77].map((seed) =>
+      simulate({ seed, nodes: 3, storm: "model", faults: 12 }),
+    );
     expect(first!.log.length).toBeGreaterThan(100);
     expect(first!.log.join("\n")).toBe(second!.log.join("\n"));
-    const other = simulate({ seed: 78, storm: "model", faults: 12 });
+    const other = simulate({ seed: 78, nodes: 3, storm: "model", faults: 12 });
     expect(other.log.join("\n")).not.toBe(first!.log.join("\n"));
   });
 
   test("the same on the whole ring, packet by packet", () => {
-    const run = () => simulate({ seed: 2, storm: "whole", faults: 6 });
+    const run = () => simulate({ seed: 2, nodes: 3, storm: "whole", faults: 6 });
     const [first, second] = [run(), run()];
     expect(first.violations).toEqual([]);
     expect(first.log.join("\n")).toBe(second.log.join("\n"));
