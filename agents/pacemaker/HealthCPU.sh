@@ -77,7 +77,10 @@ if [ "$ACTION" = meta-data ]; then
     meta_data
     exit $OCF_SUCCESS
 fi
-state=${OCF_RESKEY_state:-$HA_VARRUN/health-cpu-$(instance).state}
+# The file of 0.1.0 while it is there, else the one that the original uses, whatever its meta-data say.
+state=$HA_VARRUN/health-cpu-$(instance).state
+[ -f "$state" ] || state=$HA_VARRUN/HealthCPU-$(instance).state
+state=${OCF_RESKEY_state:-$state}
 
 case $ACTION in
     start)

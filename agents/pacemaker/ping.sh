@@ -128,7 +128,12 @@ if [ "$ACTION" = meta-data ]; then
     meta_data
     exit $OCF_SUCCESS
 fi
-state=${OCF_RESKEY_pidfile:-$HA_VARRUN/ping-$(instance)}
+# The original names it after the attribute, whatever its meta-data say; 0.1.0 never did.
+state=$HA_VARRUN/ping-$(instance)
+if [ ! -f "$state" ] && [ "$OCF_RESKEY_CRM_meta_globally_unique" = false ]; then
+    state=$HA_VARRUN/ping-${OCF_RESKEY_name:-pingd}
+fi
+state=${OCF_RESKEY_pidfile:-$state}
 patience=${OCF_RESKEY_timeout%%[!0-9]*}
 case $OCF_RESKEY_timeout in
     [1-9]*ms | [1-9]*msec) patience=$(((patience + 999) / 1000)) ;;

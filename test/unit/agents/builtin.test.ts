@@ -150,6 +150,18 @@ describe("agents that set node attributes", () => {
     expect((await codes(name, ["validate-all"], { red_limit: "60" }))[0]).toBe(6);
   });
 
+  test.each([
+    ["ping", "the original", "ping-pingd"],
+    ["ping", "0.1.0", "ping-r1"],
+    ["HealthCPU", "the original", "HealthCPU-r1.state"],
+    ["HealthCPU", "0.1.0", "health-cpu-r1.state"],
+  ])("%s that %s started is found running", async (type, _starter, file) => {
+    mkdirSync(join(root, "run"), { recursive: true });
+    writeFileSync(join(root, "run", file), "");
+    const seen = await calls(`ocf:pacemaker:${type}`, ["monitor", "stop", "monitor"], {});
+    expect(seen.codes).toEqual([0, 0, 7]);
+  });
+
   test("SysInfo records facts, and red for a full disk", async () => {
     const parameters = { min_disk_free: "1000000T", disks: "/tmp", disk_unit: "M" };
     const seen = await calls("ocf:pacemaker:SysInfo", ["start", "monitor", "stop"], parameters);
