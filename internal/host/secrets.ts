@@ -1,3 +1,4 @@
+import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { join } from "node:path";
 import type { SpawnResult } from "../ports/mod.ts";
@@ -33,25 +34,31 @@ export function environmentWithSecrets(
   const faults: string[] = [];
   const value = { ...env };
   for (const name of Object.keys(env)) {
-    if (env[name] === SECRET)
-      value[name] = secret(resource, name.replace(/^OCF_RESKEY_/, ""), faults);
+    if (env[name] !== SECRET) continue;
+    const parameter = name.replace(/^OCF_RESKEY_/, "");
+    const bytes = secret(resource, parameter, faults);
+    // The runtime puts nothing else into an environment.
+    if (isUtf8(bytes)) value[name] = bytes.toString();
+    else faults.push(unusable(resource, parameter, "it is not UTF-8; give it a value that is"));
   }
   return { value, faults };
 }
 
 /** The same for a fence agent's input, a `NAME=VALUE` on each line. */
-export function inputWithSecrets(device: string, input: string): WithSecrets<string> {
+export function inputWithSecrets(device: string, input: string): WithSecrets<Buffer<ArrayBuffer>> {
   const faults: string[] = [];
-  const lines = input.split("\n").map((line) => {
+  const parts = input.split(/(\n)/).flatMap((line) => {
     const name = line.split("=", 1)[0]!;
-    if (line !== `${name}=${SECRET}`) return line;
+    if (line !== `${name}=${SECRET}`) return [Buffer.from(line)];
+    const bytes = secret(device, name, faults);
     // A second line would be another option.
-    return `${name}=${secret(device, name, faults).split("\n", 1)[0]}`;
+    const end = bytes.indexOf("\n");
+    return [Buffer.from(`${name}=`), end < 0 ? bytes : bytes.subarray(0, end)];
   });
-  return { value: lines.join("\n"), faults };
+  return { value: Buffer.concat(parts), faults };
 }
 
-function secret(resource: string, name: string, faults: string[]): string {
+function secret(resource: string, name: string, faults: string[]): Buffer {
   // The instances of a clone share the secrets of their primitive, unless they have their own.
   const owners = new Set([resource, resource.replace(/:\d+$/, "")]);
   let why = "";
@@ -62,18 +69,25 @@ function secret(resource: string, name: string, faults: string[]): string {
       why = (error as Error).message;
     }
   }
-  faults.push(`The secret '${name}' of ${resource} cannot be used: ${why}`);
-  return SECRET;
+  faults.push(unusable(resource, name, why));
+  return Buffer.from(SECRET);
 }
 
-function readSecret(resource: string, name: string): string {
+function unusable(resource: string, name: string, why: string): string {
+  return `The secret '${name}' of ${resource} cannot be used: ${why}`;
+}
+
+function readSecret(resource: string, name: string): Buffer {
   if (`${resource}${name}`.includes("/")) throw new Error("its name is no file's");
   const path = join(underRoot(FOLDER), resource, name);
-  const text = readRegular(path).toString();
+  // Byte for byte: a secret has no encoding.
+  const text = readRegular(path).toString("latin1");
   const sum = readRegular(`${path}.sign`).toString().trim().toLowerCase();
   // The original reads the first line alone, without the blanks at its end.
-  const readings = [text.replace(/\n+$/, ""), text.split("\n", 1)[0]!.trimEnd()];
-  const value = readings.find((each) => createHash("md5").update(each).digest("hex") === sum);
+  const readings = [text.replace(/\n+$/, ""), text.split("\n", 1)[0]!.replace(/[ \t-\r]+$/, "")];
+  const value = readings
+    .map((each) => Buffer.from(each, "latin1"))
+    .find((each) => createHash("md5").update(each).digest("hex") === sum);
   if (value === undefined) throw new Error(`${path} does not match the sum in ${name}.sign`);
   return value;
 }

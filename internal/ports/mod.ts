@@ -43,7 +43,7 @@ export class DiskError extends Error {
 export interface SpawnRequest {
   argv: string[];
   env: Record<string, string>;
-  stdin?: string;
+  stdin?: string | Uint8Array<ArrayBuffer>;
   /** Absent: the root folder. */
   cwd?: string;
   /** Run as this user and group; absent: as ourselves. */

@@ -9,12 +9,13 @@ const at = scratch();
 const AGENTS = {
   "ocf:test:echo": { script: 'printf %s "$OCF_RESKEY_password"' },
   "stonith:fence_echo": { script: "cat" },
+  "stonith:fence_latin1": { script: "tr '\\374' U" },
 };
 
-function keep(resource: string, value: string, signed = value): void {
+function keep(resource: string, value: string | Buffer, signed = value): void {
   const folder = at("var/lib/pacemaker/lrm/secrets", resource);
   mkdirSync(folder, { recursive: true });
-  writeFileSync(`${folder}/password`, `${value}\n`);
+  writeFileSync(`${folder}/password`, Buffer.concat([Buffer.from(value), Buffer.from("\n")]));
   writeFileSync(`${folder}/password.sign`, `${Bun.MD5.hash(signed, "hex")}\n`);
 }
 
@@ -32,13 +33,13 @@ function start(run: AgentRun): Promise<RunOutcome> {
   );
 }
 
-function fence(device: string): Promise<RunOutcome> {
+function fence(device: string, agent = "fence_echo"): Promise<RunOutcome> {
   const stdin = "action=off\npassword=lrm://\nnote=x=lrm://\n";
   return start({
     type: "run-fence",
     run: "",
     device,
-    agent: "fence_echo",
+    agent,
     stdin,
     timeoutMs: 60_000,
   });
@@ -59,4 +60,16 @@ test.each(["missing", "changed"])("with a %s secret only a stop runs", async (re
   expect(await fence(resource)).toMatchObject({ errno: "ENOSECRETS", stdout: "" });
   expect(await operate(resource, "start")).toMatchObject({ errno: "ENOSECRETS", stdout: "" });
   expect(await operate(resource, "stop")).toMatchObject({ code: 0, stdout: "lrm://" });
+});
+
+test("a fence agent gets the bytes of a secret that is not UTF-8", async () => {
+  keep("old", Buffer.from("grün", "latin1"));
+  expect((await fence("old", "fence_latin1")).stdout).toContain("password=grUn\n");
+  expect(await operate("old", "start")).toMatchObject({ errno: "ENOSECRETS" });
+});
+
+test("only blanks are cut off a secret, not the last byte of a letter", async () => {
+  keep("french", "voilà \r", "voilà");
+  expect((await fence("french")).stdout).toContain("password=voilà\n");
+  expect((await operate("french", "start")).stdout).toBe("voilà");
 });
