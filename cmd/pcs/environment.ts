@@ -2,7 +2,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { decodeText, err, Limits, ok, type Result, unhidden } from "../../internal/base/mod.ts";
-import { disk } from "../../internal/host/disk.ts";
+import { writeAtomic } from "../../internal/host/disk.ts";
+import { giveToCluster } from "../../internal/host/ownership.ts";
 import { Paths, rootPrefix, underRoot } from "../../internal/host/paths.ts";
 import { localOffset } from "../../internal/host/time-zone.ts";
 import type { AgentCatalog, CibStore, Invocation, PcsEnvironment } from "../../internal/pcs/mod.ts";
@@ -49,7 +50,7 @@ export function makeEnvironment(invocation: Invocation): PcsEnvironment {
     writeFile: async (path, content, secretMode) =>
       attempt(() => writeUserFile(path, content, secretMode)),
     writeSystemFile: async (path, content, mode) =>
-      attempt(() => disk.writeAtomic(underRoot(path), content, mode)),
+      attempt(() => writeSystemFile(path, content, mode)),
     uuid: () => crypto.randomUUID(),
     resolves,
     stdin: () => decodeText(readStdinBytes(Limits.xmlBytes) ?? Buffer.alloc(0)),
@@ -67,6 +68,12 @@ export function makeEnvironment(invocation: Invocation): PcsEnvironment {
     toolOnCopy: runToolOnCopy,
     simulate: simulateCib,
   };
+}
+
+function writeSystemFile(path: string, content: string | Uint8Array, mode?: number): void {
+  // The original's daemons, should they come back, read these as hacluster.
+  const isClusters = path === Paths.cibFile || path === Paths.pacemakerAuthkey;
+  writeAtomic(underRoot(path), content, mode, isClusters ? giveToCluster : undefined);
 }
 
 function cibStore(named: string | null): CibStore {

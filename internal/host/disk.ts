@@ -30,14 +30,20 @@ function read(path: string): Uint8Array | null {
 /**
  * Writes aside, syncs, renames and syncs the folder. The name aside starts with a dot and holds our
  * pid, so that two writers never share one and a leftover of a crash is never taken for content.
+ * `prepare` gets the new file while it is still empty.
  */
-function writeAtomic(path: string, content: Uint8Array | string, mode = 0o600): void {
+export function writeAtomic(
+  path: string,
+  content: Uint8Array | string,
+  mode = 0o600,
+  prepare?: (fd: number) => void,
+): void {
   const folder = dirname(path);
   asideCounter += 1;
   const aside = join(folder, `.${basename(path)}.${process.pid}.${asideCounter}`);
   try {
     mkdirSync(folder, { recursive: true });
-    writeAndSync(aside, content, mode);
+    writeAndSync(aside, content, mode, prepare);
     renameSync(aside, path);
     syncFolder(folder);
   } catch (error) {
@@ -50,11 +56,17 @@ function writeAtomic(path: string, content: Uint8Array | string, mode = 0o600): 
   }
 }
 
-function writeAndSync(path: string, content: Uint8Array | string, mode: number): void {
+function writeAndSync(
+  path: string,
+  content: Uint8Array | string,
+  mode: number,
+  prepare?: (fd: number) => void,
+): void {
   const fd = openSync(path, "wx", mode);
   try {
     // The mode is what was asked for, whatever the umask of this process.
     fchmodSync(fd, mode);
+    prepare?.(fd);
     let bytes = typeof content === "string" ? Buffer.from(content, "utf8") : content;
     while (bytes.length > 0) bytes = bytes.subarray(writeSync(fd, bytes));
     fsyncSync(fd);

@@ -9,6 +9,7 @@ const FILES = [
   { name: "corosync_authkey", path: "/etc/corosync/authkey", required: false },
   { name: "pacemaker_authkey", path: "/etc/pacemaker/authkey", required: false },
   { name: "corosync.conf", path: "/etc/corosync/corosync.conf", required: true },
+  { name: "pcs_settings.conf", path: "/var/lib/pcsd/pcs_settings.conf", required: false },
 ];
 
 const UIDGID_FOLDER = "/etc/corosync/uidgid.d";

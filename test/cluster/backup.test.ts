@@ -1,0 +1,25 @@
+/** What `pcs config backup` saves comes back as it was. */
+import { expect, setDefaultTimeout, test } from "bun:test";
+import { clusterOwner } from "../../internal/host/ownership.ts";
+import { toolShell } from "../harness/tool-shell.ts";
+
+setDefaultTimeout(300_000);
+
+const hasBzip2 = Bun.which("bzip2") !== null;
+if (!hasBzip2) console.log("backups are SKIPPED: bzip2 is not installed");
+const canGive = process.getuid?.() === 0 && clusterOwner() !== null;
+if (!canGive) console.log("owners of restored files are SKIPPED: needs root and hacluster");
+
+const ON_A_NEW_MACHINE = `mkdir -p etc/{corosync,pacemaker} var/lib/{pcsd,pacemaker/cib}
+  cp cib.xml var/lib/pacemaker/cib; touch etc/corosync/corosync.conf etc/pacemaker/authkey
+  echo permissions >var/lib/pcsd/pcs_settings.conf
+  pcs config backup saved; rm -r etc var; pcs config restore --local saved.tar.bz2`;
+
+test.skipIf(!hasBzip2)("pcsd's permissions come back", () => {
+  expect(toolShell(`${ON_A_NEW_MACHINE}; cat var/lib/pcsd/*`)).toBe("permissions\n");
+});
+
+test.skipIf(!hasBzip2 || !canGive)("hacluster can read the restored CIB and key", () => {
+  const owners = "stat -c %U var/lib/pacemaker/cib/cib.xml etc/pacemaker/authkey";
+  expect(toolShell(`${ON_A_NEW_MACHINE}; ${owners}`)).toBe("hacluster\nhacluster\n");
+});
