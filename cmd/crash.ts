@@ -4,9 +4,15 @@ import { errOut } from "./io.ts";
 
 /** crm_exit_t's SOFTWARE. The units restart a daemon that ends with it. */
 const INTERNAL_ERROR = 70;
+/** crm_exit_t's IOERR. */
+const IO_ERROR = 74;
 
 /** One line for who can run the command again, else the whole report. Returns the exit code. */
 export function reportDefect(name: string, error: unknown, repeatable: boolean): number {
+  if (repeatable && (error as NodeJS.ErrnoException | null)?.code === "ENOSPC") {
+    errOut(`${name}: Could not write: No space left on device\n`);
+    return IO_ERROR;
+  }
   const { message, stack } = error instanceof Error ? error : new Error(String(error));
   if (repeatable && process.env["MUSTER_TRACE"] === undefined) {
     errOut(`${name}: internal error: ${message} (MUSTER_TRACE=1 shows where)\n`);

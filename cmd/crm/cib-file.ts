@@ -101,7 +101,10 @@ function store(path: string, bytes: Buffer, newMode: number): void {
 /** Where a symbolic link leads: the link itself stays. */
 function resolveTarget(path: string): string {
   try {
-    return realpathSync(path);
+    const target = realpathSync(path);
+    // Below a folder whose name is not UTF-8, that path leads nowhere.
+    accessSync(target);
+    return target;
   } catch {
     return path;
   }

@@ -42,3 +42,15 @@ test("the digest beside a stored CIB goes on fitting", () => {
     cibadmin -5 -x cib.xml; cat cib.xml.sig`);
   expect(said).toMatch(/^Digest: (\w{32})\n\1$/);
 });
+
+test("a CIB is edited in a folder whose name is not UTF-8", () => {
+  const said = toolShell(`mkdir $'B\\xfcro'; cd B*ro; cp ../cib.xml .; ln -s cib.xml link
+    pcs -f cib.xml resource disable a; pcs -f link resource unmanage a
+    grep -cE 'Stopped|is-managed' cib.xml; readlink link`);
+  expect(said).toBe("2\ncib.xml\n");
+});
+
+test("no room for standard output is no internal error", () => {
+  const said = toolShell("cibadmin --empty >/dev/full; echo $?");
+  expect(said).toBe("cibadmin: Could not write: No space left on device\n74\n");
+});
