@@ -28,8 +28,9 @@ export class VoteQuorum implements SyncService {
   #totalVotes = 0;
   #first = true;
   #waitForAll: boolean;
-  #lowest: number;
-  #highest: number;
+  /** Of the last membership with quorum. Who has seen none cannot know whose the tie is. */
+  #lowest: number | null = null;
+  #highest: number | null = null;
   #syncing = false;
   /** With allow_downscale, nodes that leave never lower the expected votes below this. */
   #barrier: number;
@@ -47,8 +48,6 @@ export class VoteQuorum implements SyncService {
     this.#out = out;
     this.#waitForAll = options.waitForAll;
     this.#barrier = options.expectedVotes;
-    this.#lowest = me;
-    this.#highest = me;
     this.#nodes.set(me, this.#ownNode());
     this.#recalculate(true, false);
   }
@@ -361,8 +360,8 @@ export class VoteQuorum implements SyncService {
   #tieIsOurs(): boolean {
     const rule = this.#options.autoTieBreaker;
     if (rule === null) return false;
-    if (rule === "lowest") return this.#members.includes(this.#lowest);
-    if (rule === "highest") return this.#members.includes(this.#highest);
+    if (rule === "lowest") return this.#members.some((id) => id === this.#lowest);
+    if (rule === "highest") return this.#members.some((id) => id === this.#highest);
     for (const node of rule) {
       if (this.#members.includes(node)) return true;
       if (this.#previousMembers.includes(node)) return false;

@@ -128,6 +128,21 @@ describe("votequorum", () => {
     expect(cluster.quorate(1, 2, 3, 4)).toEqual([true, true, false, false]);
   });
 
+  test.each([
+    ["lowest", [1], [2]],
+    ["highest", [2], [1]],
+    ["lowest", [1, 2], [3, 4]],
+  ] as const)(
+    "auto_tie_breaker %s: %j stays the only side when %j boots apart",
+    (rule, won, lost) => {
+      const cluster = started({ autoTieBreaker: rule }, ...won, ...lost);
+      cluster.ring([...won], [...lost]);
+      for (const id of lost) cluster.boot(id);
+      cluster.ring([...won], [...lost]);
+      expect(cluster.quorate(won[0], lost[0])).toEqual([true, false]);
+    },
+  );
+
   test("auto_tie_breaker_node: highest, or the first of a list that is there", () => {
     const highest = started({ autoTieBreaker: "highest" }, 1, 2, 3, 4);
     highest.ring([1, 2], [3, 4]);
