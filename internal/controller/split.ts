@@ -24,7 +24,8 @@ export function goesFirst(
   cib: Element,
 ): boolean {
   const mayHaveQuorum = ours.expectedVotes - ours.totalVotes >= ours.neededVotes;
-  if (!mayHaveQuorum && clusterProperty(cib, "no-quorum-policy") !== "ignore") return false;
+  const policy = clusterProperty(cib, "no-quorum-policy")?.toLowerCase();
+  if (!mayHaveQuorum && policy !== "ignore") return false;
   const theirs = configured.filter(
     ({ nodeId, uuid }) => !ours.members.includes(nodeId) && !isDown(findNodeState(cib, uuid)),
   );

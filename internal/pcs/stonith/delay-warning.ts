@@ -22,7 +22,7 @@ export async function fencingDelayWarnings(context: PcsContext, cib: Element): P
   if (conf?.ok !== true || nodesOf(conf.value).length !== 2) return [];
   const bothGoOn =
     lastValue(conf.value, "quorum", "two_node") === "1" ||
-    property("no-quorum-policy") === "ignore";
+    property("no-quorum-policy")?.toLowerCase() === "ignore";
   if (!bothGoOn) return [];
   const { delaysDiffer, readConfiguration } = await import("../../fencer/mod.ts");
   const names = nodesOf(conf.value).map(({ name }) => name ?? "");

@@ -32,11 +32,11 @@ test.each([
   expect([shooters(cluster), cluster.world.where("s")]).toEqual([["node1"], ["node1"]]);
 });
 
-test("two against two that ignore quorum and have never met", () => {
+test.each(["ignore", "Ignore"])("two against two that %s quorum and have never met", (policy) => {
   const cluster = machines({
     resources: service("s"),
     nodes: 4,
-    properties: { "no-quorum-policy": "ignore" },
+    properties: { "no-quorum-policy": policy },
   });
   cluster.ring.partition([
     [1, 4],
