@@ -64,8 +64,8 @@ export type DcEvent =
   | { type: "integrating"; members: ClusterNode[] }
   /** An engine went away. `nodeDown`: its node with it. */
   | { type: "left"; node: ClusterNode; nodeDown: boolean; members: ClusterNode[] }
-  /** Ring membership and quorum. */
-  | { type: "quorum"; quorate: boolean; ring: number[] }
+  /** Ring membership and quorum. `exclusive`: only one side of a split can have it. */
+  | { type: "quorum"; quorate: boolean; exclusive: boolean; ring: number[] }
   /** A member wrote its own state and history. */
   | { type: "joined"; node: string }
   | { type: "cib-changed"; reason: ChangeReason; by: string }

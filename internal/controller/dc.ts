@@ -11,6 +11,7 @@ import type {
   HistoryResult,
 } from "./dc-types.ts";
 import { readGraph } from "./graph.ts";
+import { HAND_OVER_MS, stopsByItself } from "./hand-over.ts";
 import { findNodeState } from "./node-state.ts";
 import { arrivedChange, isZero, lostChanges, neverJoined, unseenChange } from "./presence.ts";
 import { Transition } from "./transition.ts";
@@ -53,6 +54,7 @@ type Hold =
   | "fail-count"
   | "fencing-failed"
   | "fenced"
+  | `hand-over:${string}`
   | `respawn:${string}`;
 
 /**
@@ -67,6 +69,8 @@ export class DesignatedController {
   #members: ClusterNode[] = [];
   #ring = new Set<number>();
   #quorate = false;
+  /** We have quorum, and so no other side has. */
+  #soleQuorum = false;
   #joined = new Set<string>();
   #holds = new Set<Hold>();
   /** Nodes whose loss was recorded: the ring and the group each tell of it. */
@@ -100,6 +104,7 @@ export class DesignatedController {
 
   #dispatch(event: DcEvent, view: DcView): void {
     if (event.type === "quorum") {
+      this.#soleQuorum = event.quorate && event.exclusive;
       this.#onQuorum(event.quorate, event.ring, view);
       return;
     }
@@ -213,7 +218,7 @@ export class DesignatedController {
     this.#transition?.abort(INFINITY_SCORE, "node join");
     this.#wanted = true;
     this.#lost.clear();
-    for (const member of this.#members) this.#release(`respawn:${member.name}`);
+    for (const member of this.#members) this.#endWaitFor(member.name);
     this.#releaseStartUpWhenComplete();
     this.#hold("integration", INTEGRATION_MS);
   }
@@ -322,7 +327,19 @@ export class DesignatedController {
     if (!planned) this.#abort(`${node.name} is lost`);
     this.#wanted = true;
     this.#hold("loss", LOSS_MS);
+    if (nodeDown && this.#soleQuorum && stopsByItself(view.cib, state)) this.#awaitHandOver(node);
     this.#change(planned ? "state" : "membership", changes);
+  }
+
+  #awaitHandOver({ name }: ClusterNode): void {
+    const time = `${HAND_OVER_MS / 1000}s`;
+    this.#log("notice", `Fencing is disabled: giving ${name} ${time} to stop its services`);
+    this.#hold(`hand-over:${name}`, HAND_OVER_MS);
+  }
+
+  #endWaitFor(node: string): void {
+    this.#release(`respawn:${node}`);
+    this.#release(`hand-over:${node}`);
   }
 
   #onQuorum(quorate: boolean, ring: number[], view: DcView): void {
@@ -334,6 +351,9 @@ export class DesignatedController {
     const arrived = this.#withoutEngine().filter(({ nodeId }) => !before.has(nodeId));
     this.#markPending(arrived, view);
     if (quorate && !had) this.#awaitReturn(this.#withoutEngine(), view);
+    // Now it is our stops that the others wait for.
+    if (!quorate)
+      for (const { name } of this.#options.configured) this.#release(`hand-over:${name}`);
     const change = quorumChange(view.cib, quorate);
     if (change !== null) this.#change("membership", [change]);
     for (const nodeId of before) if (!this.#ring.has(nodeId)) this.#onRingLoss(nodeId, view);
@@ -487,7 +507,7 @@ export class DesignatedController {
       this.#wanted = true;
     }
     this.#actions.onFenced(target, action, view);
-    this.#release(`respawn:${target}`);
+    this.#endWaitFor(target);
     if (action !== "on") {
       this.#hold("fenced", FENCED_MS);
       // A run under way decides without the record.

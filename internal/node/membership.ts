@@ -66,7 +66,12 @@ export class Membership {
       const members = quorum.members.length;
       effects.log("notice", `Quorum ${quorum.quorate ? "acquired" : "lost"} (${members} members)`);
     }
-    effects.toController({ type: "quorum", quorate: quorum.quorate, ring: quorum.members });
+    effects.toController({
+      type: "quorum",
+      quorate: quorum.quorate,
+      exclusive: 2 * quorum.neededVotes > quorum.expectedVotes,
+      ring: quorum.members,
+    });
     if (quorum.quorate && !this.#quorumSeen) {
       this.#quorumSeen = true;
       // Mostly quorum comes with new members, and all join anew with them.
