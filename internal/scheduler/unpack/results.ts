@@ -54,11 +54,11 @@ export function banForFailure(op: HistoryOp, onFail: OnFail): ScoreReason {
 
 /**
  * The agent's process could not even be made, and that of a stop could not either: its parameters
- * fit into no environment, or a probe found its file not executable. No reboot mends that. The
+ * fit into no environment, or the stop found its file not executable. No reboot mends that. The
  * reasons are the system's words, as the executor records them.
  */
-export function wasUnstartable({ xml, probe }: HistoryOp): boolean {
+export function wasUnstartable({ xml, task }: HistoryOp): boolean {
   if (xml.get("op-status") !== String(Status.error)) return false;
   const reason = xml.get("exit-reason");
-  return reason === "Argument list too long" || (probe && reason === "Permission denied");
+  return reason === "Argument list too long" || (task === "stop" && reason === "Permission denied");
 }

@@ -32,8 +32,10 @@ test.each(["monitor", "start", "stop"])("a %s that could not be started blocks",
   expect(ofClone.filter((deed) => deed.endsWith("node1"))).toEqual([]);
 });
 
-test("a probe by an agent that may not be executed blocks too", () => {
-  expect(after("monitor", NO_RIGHT)).toEqual([]);
+test("an agent that may not be executed is tried for a stop, and that blocks", () => {
+  expect(after("monitor", NO_RIGHT)).toContain("stop node1");
+  expect(after("monitor", NO_RIGHT)).not.toContain("stonith node1");
+  expect(after("stop", NO_RIGHT)).toEqual([]);
 });
 
 test("a stop that ran and failed is fenced, whatever it says", () => {
