@@ -115,6 +115,8 @@ test("services on a remote node: start, tools, failure, takeover, orderly stop",
           output.includes(`RemoteOnline: [ ${NAME} ]`) && !output.includes(`Started ${holder}`)
         );
       });
+      // The new connection's probe has to find it first.
+      ok(cluster.exec(other, "crm_resource", "--wait"));
       expect(cluster.exec(other, "crm_resource", "-r", "d", "--locate").output).toContain(NAME);
 
       // It asks to be let go, and ends when its service is elsewhere.

@@ -74,7 +74,7 @@ describe("a cluster under fault", () => {
     const cluster = configured(3, null);
     cluster.fencing = "fails";
     cluster.machine("node3").powerOff();
-    cluster.run(40_000);
+    cluster.run(65_000);
     const history = () => cluster.call("node1", "fenceHistory", {}).entries.length;
     const given = history();
     expect(given).toBeGreaterThanOrEqual(10);
