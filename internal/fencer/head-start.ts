@@ -1,7 +1,7 @@
 import { parseDurationMs } from "../base/mod.ts";
 import { type Bench, saysOff } from "./bench.ts";
 import type { Context } from "./context.ts";
-import { actionTimeoutMs, delays, supports } from "./device-parameters.ts";
+import { actionTimeoutMs, delays, hostCheck, inStaticList, supports } from "./device-parameters.ts";
 import type { Devices } from "./devices.ts";
 import type { FenceDevice, FenceRequest } from "./types.ts";
 
@@ -114,14 +114,23 @@ export class HeadStart {
 
 /** The administrator has chosen who goes first, or left it to chance. */
 export function delaysDiffer(devices: FenceDevice[], nodes: string[]): boolean {
-  const all = devices.flatMap((device) =>
-    nodes.flatMap((node) => {
-      const { baseMs, maxMs } = delays(device, node);
-      const agentMs = parameterMs(device, "delay");
-      return [baseMs + agentMs, maxMs + agentMs];
-    }),
+  const listed = (device: FenceDevice): boolean => hostCheck(device, null) === "static-list";
+  const byNode = nodes.map((node) =>
+    devices
+      .filter((device) => !listed(device) || inStaticList(device, node))
+      .map((device) => delayRange(device, node)),
   );
-  return new Set(all).size > 1;
+  if (byNode.flat().some(([leastMs, mostMs]) => leastMs < mostMs)) return true;
+  if (new Set(byNode.flat(2)).size <= 1) return false;
+  const patterns = new Set(byNode.map((ranges) => ranges.map(String).sort().join()));
+  // A device without a list may be that of one node alone.
+  return patterns.size > 1 || !devices.every(listed);
+}
+
+function delayRange(device: FenceDevice, node: string): [number, number] {
+  const { baseMs, maxMs } = delays(device, node);
+  const agentMs = parameterMs(device, "delay");
+  return [baseMs + agentMs, maxMs + agentMs];
 }
 
 /** How long a device's configuration says that it may take; 0 when it does not say. */

@@ -56,6 +56,17 @@ test.each<Partial<Setting>>([
   expect(shooters(cluster)).toEqual(["node1"]);
 });
 
+test.each<[Record<string, string>, string[]]>([
+  [{ pcmk_host_list: "node1 node2", pcmk_delay_base: "5s" }, ["node1"]],
+  [{ pcmk_host_list: "remote1", pcmk_delay_max: "5s" }, ["node1"]],
+])("a second device with %j favours neither node", (parameters, first) => {
+  const set = pairs("instance_attributes", "pdu-set", parameters);
+  const resources = `<primitive id="pdu" class="stonith" type="fence_sim">${set}</primitive>`;
+  const cluster = running({ ...TWO, resources });
+  cut(cluster);
+  expect(shooters(cluster)).toEqual(first);
+});
+
 test.each<[string, Partial<Setting>]>([
   ["pcmk_delay_base", { device: { pcmk_delay_base: "node2:5s" } }],
   [
