@@ -57,5 +57,5 @@ test("log lines cannot be forged by what is logged", async () => {
   await log.flush();
   const lines = readFileSync(file, "utf8").split("\n");
   expect(lines).toHaveLength(2);
-  expect(lines[0]).toContain(`n1 muster-engine [${process.pid}] notice: agent said: a Nov`);
+  expect(lines[0]).toContain(`n1 muster-engine [${process.pid}] notice: agent said: a\\nNov`);
 });
