@@ -9,7 +9,7 @@
  * there is compared once more with the descriptions left out, and counted apart.
  *
  * cli-floor.json lists the cases that may fail, and those whose standard error may differ (the
- * README's table of differences says why). A case that is not in it must pass: the floor only
+ * reasons are in packaging/docs/differences.md). A case that is not in it must pass: the floor only
  * rises. MUSTER_CLI_UPDATE=1 takes out what passes by now, and never adds anything.
  */
 import { describe, expect, test } from "bun:test";
