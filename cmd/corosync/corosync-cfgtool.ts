@@ -78,7 +78,7 @@ export async function main(argv: string[], name: string): Promise<number> {
       return kill(node);
     case "H":
       out("Shutting down corosync\n");
-      return tell("shutdown", {}, "2");
+      return shutDown(parsed.options.some(({ letter }) => letter === "F"));
     case null:
       out(USAGE);
       return 0;
@@ -96,6 +96,20 @@ async function tell(op: string, parameters: Record<string, unknown>, error: stri
   if (answer.reason === "not-running") return away(error);
   errOut(`${answer.message}\n`);
   return 1;
+}
+
+async function shutDown(force: boolean): Promise<number> {
+  const answer = await ask<null>("shutdown", { force });
+  if (answer.ok) return 0;
+  if (answer.reason === "not-running") return away("2");
+  if (answer.message !== "CS_ERR_BUSY") {
+    errOut(`${answer.message}\n`);
+    return 1;
+  }
+  errOut("Could not shutdown (error = 10)\n");
+  errOut("Pacemaker runs here, and the node would be fenced. Use pcs cluster stop, or --force.\n");
+  // Corosync's tool ends with 0 after a veto.
+  return 0;
 }
 
 async function kill(nodeId: number): Promise<number> {

@@ -5,7 +5,7 @@ import { icmap, statsMap } from "./cmap.ts";
 import { writeKey } from "./cmap-write.ts";
 import type { RingDaemon } from "./daemon.ts";
 import { Refusal, RING_REQUESTS, type RingOp, type RingRequest } from "./requests.ts";
-import { covers } from "./rights.ts";
+import { covers, ENGINE_GROUP } from "./rights.ts";
 
 type Handler<Op extends RingOp> = (
   daemon: RingDaemon,
@@ -93,7 +93,10 @@ const HANDLERS: { [Op in RingOp]: Handler<Op> } = {
     daemon.run(() => daemon.stack.send(encodeKillNode(node, reason)));
     return null;
   },
-  shutdown: (daemon) => {
+  shutdown: (daemon, { force }) => {
+    // An engine that loses its ring is fenced.
+    const vetoed = [...daemon.clients.all].some((client) => client.group === ENGINE_GROUP);
+    if (vetoed && !force) throw new Refusal("CS_ERR_BUSY");
     setTimeout(() => daemon.stop(), 0);
     return null;
   },

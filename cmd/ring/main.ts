@@ -95,6 +95,9 @@ async function run(options: Options, log: RingLog): Promise<number> {
   process.on("SIGTERM", () => daemon.stop());
   process.on("SIGINT", () => daemon.stop());
   process.on("SIGHUP", () => daemon.lookAgain());
+  process.on("SIGUSR2", () =>
+    log.write("notice", "MAIN", "There is no diagnostic dump: see corosync-cmapctl -m stats"),
+  );
   try {
     return await daemon.start();
   } catch (error) {

@@ -35,7 +35,7 @@ export const RING_REQUESTS = {
   reload: request("manage", {}),
   "reopen-logs": request("manage", {}),
   kill: request("manage", { nodeId: z.uint32(), reason: z.optional(text) }),
-  shutdown: request("manage", {}),
+  shutdown: request("manage", { force: z.optional(z.boolean()) }),
 } as const;
 
 export type RingOp = keyof typeof RING_REQUESTS;

@@ -5,7 +5,7 @@ import type { Admitted } from "./admitted.ts";
 export type RingRight = "read" | "manage";
 
 /** Whoever is in this process group speaks in the node's name. */
-const ENGINE_GROUP = "muster";
+export const ENGINE_GROUP = "muster";
 
 /** Null: none at all. */
 export function rightOf(uid: number, gids: number[], admitted: Admitted): RingRight | null {

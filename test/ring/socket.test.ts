@@ -105,3 +105,17 @@ test.skipIf(!isRoot)(
     }
   },
 );
+
+test("the signal for Corosync's diagnostic dump does not end the ring", async () => {
+  rings.processes.get(1)!.kill("SIGUSR2");
+  expect((await askRing(rings.socket(1), "quorum", {}, LIMIT_MS)).ok).toBe(true);
+});
+
+test("a ring that carries an engine is shut down only by force", async () => {
+  const engine = await rings.connect(1, "muster");
+  await engine.until(() => engine.members === "1", LIMIT_MS);
+  expect(rings.tool(1, "corosync-cfgtool", "-H")).toContain("Could not shutdown (error = 10)");
+  expect((await askRing(rings.socket(1), "quorum", {}, LIMIT_MS)).ok).toBe(true);
+  rings.tool(1, "corosync-cfgtool", "-H", "--force");
+  expect(await rings.processes.get(1)!.exited).toBe(0);
+});
