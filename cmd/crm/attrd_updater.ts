@@ -1,6 +1,7 @@
 import { ExitCode, parseDurationMs } from "../../internal/base/mod.ts";
 import type { AttributeUpdateCall } from "../../internal/node/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
+import { attributeNode } from "./attribute-node.ts";
 import { callEngine } from "./engine.ts";
 import { isGiven, lastValue, type OptionSpec, OUTPUT_OPTIONS } from "./options.ts";
 import { runTool, ToolError, type ToolRun } from "./tool.ts";
@@ -120,7 +121,7 @@ async function change(
     kind: kinds[command] ?? "update",
   };
   if (name === null && pattern !== null) call.regex = true;
-  const node = nodeName(options.given.findLast((o) => o.name === "node")?.value ?? null);
+  const node = attributeNode(options.given.findLast((o) => o.name === "node")?.value ?? null);
   if (node !== null) call.node = node;
   const delay = lastValue(options, "delay");
   if (typeof delay === "string") call.dampenMs = parseDurationMs(delay) ?? 0;
@@ -139,18 +140,9 @@ async function change(
   throw new ToolError(code, `Could not update ${asked}: ${reason}`);
 }
 
-/** The node named, or the one an agent runs for; null for the engine's own. */
-function nodeName(given: string | null): string | null {
-  if (given !== null && given !== "" && given !== "auto" && given !== "localhost") return given;
-  const target = process.env["OCF_RESKEY_CRM_meta_container_attribute_target"];
-  const physical = process.env["OCF_RESKEY_CRM_meta_physical_host"];
-  if (target === "host" && physical !== undefined) return physical;
-  return process.env["OCF_RESKEY_CRM_meta_on_node"] ?? null;
-}
-
 async function query({ output, options }: ToolRun, name: string): Promise<number> {
   const all = isGiven(options, "all");
-  const node = nodeName(lastValue(options, "node") ?? null);
+  const node = attributeNode(lastValue(options, "node") ?? null);
   const answer = await callEngine("attributeQuery", {
     name,
     ...(all ? { allNodes: true } : node === null ? {} : { node }),

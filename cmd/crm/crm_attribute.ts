@@ -1,6 +1,7 @@
 import { ExitCode, PosixPattern } from "../../internal/base/mod.ts";
 import { type CibFailure, CibFailures } from "../../internal/cib/failure.ts";
 import { Element } from "../../internal/xml/mod.ts";
+import { attributeNode } from "./attribute-node.ts";
 import {
   type AttributePlace,
   attributePath,
@@ -89,7 +90,7 @@ async function run(tool: ToolRun): Promise<number> {
   const command = commandOf(tool);
   let name = first("name", "attr-name");
   const pattern = first("pattern");
-  let type = typeOf(first("lifetime"), first("type"));
+  let type = typeOf(tool);
   if (isGiven(options, "promotion")) {
     name = promotionName(first("promotion"));
     type ??= "status";
@@ -108,12 +109,14 @@ async function run(tool: ToolRun): Promise<number> {
   const utilization = isGiven(options, "utilization");
   let nodeName = first("node", "node-uname", "uname");
   type ??= nodeName !== null || utilization ? "nodes" : "crm_config";
-  if (nodeName === null && type !== "crm_config" && type !== "tickets") {
-    nodeName = await localNodeName(source);
+  if (type !== "crm_config" && type !== "tickets") {
+    nodeName = attributeNode(nodeName) ?? nodeName ?? (await localNodeName(source));
   }
   const node = nodeName === null || type === "tickets" ? null : await requireNode(source, nodeName);
   if (!isKnownType(type)) throw performing(NO_MESSAGE);
-  const place = { type, node, utilization, setName: first("set-name") };
+  // Options and defaults are the whole cluster's, whichever node asks.
+  const ofNode = type === "nodes" || type === "status";
+  const place = { type, node: ofNode ? node : null, utilization, setName: first("set-name") };
   const value = first("update", "attr-value") ?? "";
   const wanted = { command, name, pattern, id: first("id", "attr-id"), value, place };
   if (source.kind === "live" && type === "status" && command !== "query") {
@@ -153,8 +156,10 @@ function commandOf({ options }: ToolRun): Wanted["command"] {
   return "query";
 }
 
-function typeOf(lifetime: string | null, type: string | null): string | null {
-  const named = type ?? lifetime;
+/** `--type` and `--lifetime` are two names of one option. */
+function typeOf({ options }: ToolRun): string | null {
+  const named =
+    options.given.findLast(({ name }) => name === "type" || name === "lifetime")?.value ?? null;
   if (named === "reboot") return "status";
   return named === "forever" ? "nodes" : named;
 }

@@ -84,7 +84,7 @@ const OPTIONS: OptionSpec[] = [
   option(LOCATION, "master", "", "Old name of --promoted"),
   valued(OTHER, "node", "N", "NAME", "Node"),
   { long: "host", short: "H", value: "text" },
-  option(OTHER, "recursive", "", "Follow colocations, or the members of a group"),
+  option(OTHER, "recursive", "", "Follow colocations"),
   valued(OTHER, "resource-type", "t", "ELEMENT", "Kind of resource (primitive, group ...)"),
   valued(OTHER, "parameter-value", "v", "VALUE", "Value of the parameter"),
   option(OTHER, "meta", "m", "A meta-attribute"),
@@ -195,7 +195,8 @@ async function withCib(
   }
   const relations = command === "constraints" || command === "stack";
   const explained = command === "explain";
-  const call = await openResourceCall(tool, relations || explained, explained);
+  const follows = command === "set-parameter" && isGiven(options, "recursive");
+  const call = await openResourceCall(tool, relations || follows || explained, explained);
   if (WHOLE_CLONES.has(command)) refuseInstance(call);
   if (relations) {
     const { constraints } = await import("./resource-relations.ts");

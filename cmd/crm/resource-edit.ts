@@ -1,6 +1,7 @@
 import { ExitCode } from "../../internal/base/mod.ts";
 import { CibFailures, type CibRequest, sanitizeId } from "../../internal/cib/mod.ts";
-import type { Resource } from "../../internal/scheduler/mod.ts";
+import { type Resource, resourceParameters } from "../../internal/scheduler/mod.ts";
+import { nodesOf } from "../../internal/status/mod.ts";
 import { Element, Text } from "../../internal/xml/mod.ts";
 import { isGiven, lastValue } from "./options.ts";
 import { exitCodeText } from "./output.ts";
@@ -17,6 +18,9 @@ import { addList } from "./resource-query.ts";
 import { ToolError } from "./tool.ts";
 
 type SetTag = "instance_attributes" | "meta_attributes" | "utilization";
+
+/** Options that name one place in one resource. */
+const CHOOSING = ["set-name", "nvpair"];
 
 function setTag({ tool }: ResourceCall): SetTag {
   const named = lastValue(tool.options, "element");
@@ -43,44 +47,66 @@ export function getParameter(call: ResourceCall, name: string): number {
   return ExitCode.OK;
 }
 
-/** Instance parameters where the resource runs, with those of its template. */
-export function parametersOf(call: ResourceCall, resource: Resource): ReadonlyMap<string, string> {
-  const found = new Map<string, string>();
-  const template = resource.xml.get("template");
-  const sources = [call.cib.byId(resource.xml.id) ?? resource.xml];
-  if (template !== null) sources.push(call.cib.byId(template, "template") ?? sources[0]!);
-  for (const source of sources) {
-    for (const set of source.elements("instance_attributes")) {
-      for (const pair of set.elements("nvpair")) {
-        const name = pair.get("name");
-        if (name !== null && !found.has(name)) found.set(name, pair.get("value") ?? "");
-      }
-    }
-  }
-  return found;
+/** Instance parameters as on the node where the resource runs, if that is only one. */
+function parametersOf(call: ResourceCall, resource: Resource): ReadonlyMap<string, string> {
+  const nodes = nodesOf(resource);
+  return resourceParameters(call.working, resource, nodes.length === 1 ? nodes[0]! : null);
 }
 
-/** A parameter as it stands in the CIB. */
-function findPair(call: ResourceCall, owner: string, tag: SetTag, name: string): Element | null {
+/** A parameter as it stands in the CIB: sets with rules may each hold a value. */
+function findPairs(call: ResourceCall, owner: string, tag: SetTag, name: string): Element[] {
   const { options } = call.tool;
   const [setName, id] = [lastValue(options, "set-name"), lastValue(options, "nvpair")];
   const element = call.cib.first("configuration")?.first("resources")?.byId(owner) ?? null;
-  for (const set of element?.elements(tag) ?? []) {
-    if (typeof setName === "string" && set.id !== setName) continue;
-    for (const pair of set.descendants("nvpair")) {
-      if (typeof id === "string" && pair.id !== id) continue;
-      if (pair.get("name") === name) return pair;
-    }
-  }
-  return null;
+  return (element?.elements(tag) ?? [])
+    .filter((set) => set.id === (setName ?? set.id))
+    .flatMap((set) => set.elements("nvpair"))
+    .filter((pair) => pair.id === (id ?? pair.id) && pair.get("name") === name);
+}
+
+function findPair(call: ResourceCall, owner: string, tag: SetTag, name: string): Element | null {
+  return findPairs(call, owner, tag, name)[0] ?? null;
+}
+
+function refuseSeveral(call: ResourceCall, owner: string, tag: SetTag, name: string): void {
+  const pairs = findPairs(call, owner, tag, name);
+  if (pairs.length < 2) return;
+  const { output } = call.tool;
+  output.info(`Multiple attributes match name=${name}`);
+  for (const pair of pairs) output.info(`  Value: ${pair.get("value") ?? ""} \t(id=${pair.id})`);
+  throw failure(ExitCode.MULTIPLE, "Choose one of them with --nvpair ID");
+}
+
+/** All that a change is made on: a member's own meta attribute would override its group's. */
+function targetsOf(
+  call: ResourceCall,
+  named: Resource,
+  tag: SetTag,
+  name: string,
+  doing: string,
+): Resource[] {
+  const target = targetOf(call, named, tag, name, doing);
+  refuseSeveral(call, target.xml.id, tag, name);
+  const alone = ["force", ...CHOOSING].some((option) => isGiven(call.tool.options, option));
+  if (alone || tag !== "meta_attributes" || target.group === null || target.parent !== null)
+    return [target];
+  const members = target.children.filter(
+    ({ xml }) => findPairs(call, xml.id, tag, name).length === 1,
+  );
+  return [...members, target];
 }
 
 /** The resource that a change of a parameter is about: of a clone, or of what it clones. */
-function targetOf(call: ResourceCall, tag: SetTag, name: string, doing: string): Resource {
-  const resource = requireResource(call);
+function targetOf(
+  call: ResourceCall,
+  resource: Resource,
+  tag: SetTag,
+  name: string,
+  doing: string,
+): Resource {
   const { output } = call.tool;
   if (isForced(call.tool) || tag !== "meta_attributes") return resource;
-  const id = resourceId(call.tool);
+  const id = resource === requireResource(call) ? resourceId(call.tool) : resource.id;
   const { parent } = resource;
   if (parent?.isClone === true) {
     if (findPair(call, resource.xml.id, tag, name) !== null) return resource;
@@ -101,21 +127,40 @@ function targetOf(call: ResourceCall, tag: SetTag, name: string, doing: string):
 /** `--set-parameter`. */
 export async function setParameter(call: ResourceCall, name: string): Promise<number> {
   const value = lastValue(call.tool.options, "parameter-value");
-  if (typeof value !== "string") {
+  if (typeof value !== "string" || value === "") {
     throw failure(ExitCode.USAGE, "You need to supply a value with the -v option");
   }
+  await setOn(call, requireResource(call), name, value, new Set());
+  return ExitCode.OK;
+}
+
+/** With `--recursive`, a meta attribute goes on to all that is colocated with the resource. */
+async function setOn(
+  call: ResourceCall,
+  named: Resource,
+  name: string,
+  value: string,
+  done: Set<Resource>,
+): Promise<void> {
   const tag = setTag(call);
-  const resource = targetOf(call, tag, name, "update");
-  const owner = resource.isPrimitive ? resource.xml.id : resource.id;
-  if (tag === "instance_attributes" && !isForced(call.tool)) refuseMeta(call, owner, name);
-  await setPair(call, owner, elementName(resource), tag, name, value);
-  if (isGiven(call.tool.options, "recursive") && tag === "meta_attributes") {
-    for (const child of resource.children) {
-      const id = child.isPrimitive ? child.xml.id : child.id;
-      await setPair(call, id, elementName(child), tag, name, value);
+  for (const resource of targetsOf(call, named, tag, name, "update")) {
+    if (done.has(resource)) continue;
+    done.add(resource);
+    const { xml } = resource;
+    if (tag === "instance_attributes" && !isForced(call.tool)) refuseMeta(call, xml.id, name);
+    await setPair(call, xml.id, xml.name, tag, name, value);
+    if (tag !== "meta_attributes" || !isGiven(call.tool.options, "recursive")) continue;
+    for (const { dependent, explicit, score } of resource.withThis) {
+      if (explicit && score > 0 && !done.has(dependent))
+        await setOn(inAnySet(call), dependent, name, value, done);
     }
   }
-  return ExitCode.OK;
+}
+
+function inAnySet(call: ResourceCall): ResourceCall {
+  const { tool } = call;
+  const given = tool.options.given.filter(({ name }) => !CHOOSING.includes(name));
+  return { ...call, tool: { ...tool, options: { ...tool.options, given } } };
 }
 
 function refuseMeta(call: ResourceCall, owner: string, name: string): void {
@@ -125,11 +170,7 @@ function refuseMeta(call: ResourceCall, owner: string, name: string): void {
   const what = `'${owner}' called '${name}' (id=${meta.id})`;
   output.err(`WARNING: There is already a meta attribute for ${what}`);
   output.err(`         Delete '${meta.id}' first or use the force option to override`);
-  throw plainFailure(ExitCode.EXISTS);
-}
-
-function elementName(resource: Resource): string {
-  return resource.xml.name;
+  throw plainFailure(ExitCode.MULTIPLE);
 }
 
 /** Sets one pair of a resource's set, which is made where it is not there. */
@@ -168,11 +209,11 @@ function tell({ tool }: ResourceCall, text: string): void {
 /** `--delete-parameter`. */
 export async function deleteParameter(call: ResourceCall, name: string): Promise<number> {
   const tag = setTag(call);
-  const resource = targetOf(call, tag, name, "delete");
-  const owner = resource.isPrimitive ? resource.xml.id : resource.id;
-  const found = findPair(call, owner, tag, name);
-  if (found === null) throw plainFailure(ExitCode.NOSUCH);
-  await deletePair(call, owner, found);
+  for (const { xml } of targetsOf(call, requireResource(call), tag, name, "delete")) {
+    const found = findPair(call, xml.id, tag, name);
+    if (found === null) throw plainFailure(ExitCode.NOSUCH);
+    await deletePair(call, xml.id, found);
+  }
   return ExitCode.OK;
 }
 

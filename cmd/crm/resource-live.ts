@@ -15,7 +15,6 @@ import {
   resourceId,
   timeoutMs,
 } from "./resource-context.ts";
-import { parametersOf } from "./resource-edit.ts";
 import type { ToolRun } from "./tool.ts";
 
 const LONGEST_WAIT_MS = 3_600_000;
@@ -80,12 +79,15 @@ async function tellPending(tool: ToolRun): Promise<void> {
 }
 
 /** `--digests`: what the cluster compares to see that a resource's parameters changed. */
-export function digests(call: ResourceCall): number {
+export async function digests(call: ResourceCall): Promise<number> {
+  const { resourceParameters } = await import("../../internal/scheduler/mod.ts");
   const { output } = call.tool;
   const resource = requireResource(call);
   const node = namedNode(call);
   if (node === null) throw failure(ExitCode.USAGE, "Must supply a node name with -N");
-  const parameters = [...parametersOf(call, resource)].sort(([a], [b]) => (a < b ? -1 : 1));
+  const parameters = [...resourceParameters(call.working, resource, node)].sort(([a], [b]) =>
+    a < b ? -1 : 1,
+  );
   const text = parameters.map(([name, value]) => ` ${name}="${escapeAttribute(value)}"`).join("");
   const hash = md5(` <parameters${text}/>\n`);
   const list = new Element("digests", {

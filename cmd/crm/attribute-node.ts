@@ -1,0 +1,8 @@
+/** The node named, or the one an agent runs for; null for the engine's own. */
+export function attributeNode(given: string | null): string | null {
+  if (given !== null && given !== "" && given !== "auto" && given !== "localhost") return given;
+  const target = process.env["OCF_RESKEY_CRM_meta_container_attribute_target"];
+  const physical = process.env["OCF_RESKEY_CRM_meta_physical_host"];
+  if (target === "host" && physical !== undefined) return physical;
+  return process.env["OCF_RESKEY_CRM_meta_on_node"] || null;
+}
