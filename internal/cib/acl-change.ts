@@ -17,7 +17,8 @@ export function authorizeChange(
   const map = accessOf(before, user, { groups });
   if (map === null) return null;
   const created = new Set<Element>();
-  if (!allowed(before, after, { map, created }, "deny")) return CibFailures.accessDenied;
+  const judging: Judging = { map, created, removed: [] };
+  if (!allowed(before, after, judging, "deny")) return CibFailures.accessDenied;
   if (created.size === 0) return null;
   // Elements that `after` shares with `before` still name their old parents, which XPath follows.
   const copy = after.clone();
@@ -27,21 +28,27 @@ export function authorizeChange(
     const twin = copies.next().value as Element;
     if (created.has(element) && !mayCreate(twin, coming)) return CibFailures.accessDenied;
   }
-  return null;
+  const id = movedInPart(judging);
+  if (id === null) return null;
+  const message = `Permission denied: moving '${id}' would lose parts of it that you may not read`;
+  return { ...CibFailures.accessDenied, message };
 }
 
 interface Judging {
   map: AccessMap;
   /** The outermost new elements. */
   created: Set<Element>;
+  /** The outermost ones that are gone. */
+  removed: Element[];
 }
 
 function allowed(a: Element, b: Element, judging: Judging, inherited: Access): boolean {
   if (a === b) return true;
   const { map, created } = judging;
-  const access = map.elements.get(a) ?? inherited;
-  if (!attributesAllowed(a, b, map, access)) return false;
-  if (access !== "write" && remarks(a) !== remarks(b)) return false;
+  const access = map.get(a) ?? inherited;
+  if (access !== "write" && (!sameAttributes(a, b) || remarks(a) !== remarks(b))) return false;
+  // Under another name it is another setting.
+  if (a.name === "nvpair" && a.get("name") !== b.get("name")) created.add(b);
   const left = Map.groupBy(a.elements().reverse(), key);
   const kept: Element[] = [];
   for (const child of b.elements()) {
@@ -50,8 +57,9 @@ function allowed(a: Element, b: Element, judging: Judging, inherited: Access): b
     else if (allowed(old, child, judging, access)) kept.push(old);
     else return false;
   }
+  for (const gone of [...left.values()].flat()) judging.removed.push(gone);
   // What may not be written stays, and in its order: that of a group's members is their meaning.
-  const fixed = (child: Element): boolean => (map.elements.get(child) ?? access) !== "write";
+  const fixed = (child: Element): boolean => (map.get(child) ?? access) !== "write";
   const stayed = kept.filter(fixed);
   return a
     .elements()
@@ -72,13 +80,13 @@ function remarks(element: Element): string {
     .join("");
 }
 
-export function attributesAllowed(a: Element, b: Element, map: AccessMap, access: Access): boolean {
-  if (sameAttributes(a, b)) return true;
-  for (const name of new Set([...a.attributeNames(), ...b.attributeNames()])) {
-    if (a.get(name) === b.get(name)) continue;
-    if ((map.attributes.get(a)?.get(name) ?? access) !== "write") return false;
-  }
-  return true;
+/** Tools move a resource by deleting it and creating what they saw of it: that one's id, or null. */
+function movedInPart({ map, created, removed }: Judging): string | null {
+  const all = (tops: Iterable<Element>): Element[] => [...tops].flatMap((top) => [...top.walk()]);
+  const coming = new Set(all(created).map(key));
+  const moved = all(removed).filter((element) => element.has("id") && coming.has(key(element)));
+  const isLost = (part: Element): boolean => map.get(part) === "deny";
+  return moved.find((element) => all([element]).some(isLost))?.id ?? null;
 }
 
 /** A set with nothing but an id needs no right of its own around what may be written. */

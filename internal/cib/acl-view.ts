@@ -20,15 +20,13 @@ export class View {
   }
 
   #filter(element: Element, inherited: Access): Element | null {
-    const access = this.access.elements.get(element) ?? inherited;
+    const access = this.access.get(element) ?? inherited;
     const readable = access !== "deny";
     const copy = new Element(element.name);
     let any = readable;
     for (const [name, value] of element.entries()) {
-      const own = this.access.attributes.get(element)?.get(name) ?? access;
-      if (own !== "deny" || name === "id") copy.set(name, value);
+      if (readable || name === "id") copy.set(name, value);
       else this.#hidden.add(`${element.name} ${element.id} ${name}`);
-      if (own !== "deny") any = true;
     }
     for (const child of element.children) {
       if (child instanceof Element) {

@@ -1,13 +1,17 @@
 import { isTrue } from "../base/mod.ts";
 import { type Element, findXPath } from "../xml/mod.ts";
+import { nvpairSets } from "./rules/nvpairs.ts";
 
 export type Access = "write" | "read" | "deny";
 
-/** What a user may do with elements and attributes; what is not listed follows its parent. */
-export interface AccessMap {
-  elements: Map<Element, Access>;
-  /** By element and attribute name, where a permission names an attribute. */
-  attributes: Map<Element, Map<string, Access>>;
+/** What a user may do with elements; one that is not listed follows its parent. */
+export type AccessMap = Map<Element, Access>;
+
+/** A permission on one of the elements that it selects. */
+interface Grant {
+  permission: Element;
+  element: Element;
+  kind: Access;
 }
 
 /** These may do everything, and may act in the name of others. */
@@ -15,10 +19,19 @@ export function isPrivileged(user: string): boolean {
   return user === "root" || user === "hacluster";
 }
 
-/** Whether access rules are switched on in the CIB. */
+/**
+ * Whether access rules are switched on in the CIB. All nodes must judge alike whatever their clocks
+ * say, so a set with a rule always counts if it switches them on, and never otherwise.
+ */
 export function aclEnabled(cib: Element): boolean {
-  const found = findXPath(cib, "/cib/configuration/crm_config//nvpair[@name='enable-acl']");
-  return found !== null && isTrue(found[0]?.get("value"));
+  const config = cib.first("configuration")?.first("crm_config");
+  if (config == null) return false;
+  for (const set of nvpairSets(config, "cluster_property_set", "cib-bootstrap-options")) {
+    const value = set.pairs.find(({ name }) => name === "enable-acl")?.value;
+    if (value === undefined || value.toLowerCase() === "#default") continue;
+    if (isTrue(value) || set.ruled === null) return isTrue(value);
+  }
+  return false;
 }
 
 /**
@@ -33,8 +46,19 @@ export function accessOf(
 ): AccessMap | null {
   if (isPrivileged(user)) return null;
   if (options.always !== true && !aclEnabled(cib)) return null;
-  const groups = options.groups ?? [];
-  const map: AccessMap = { elements: new Map(), attributes: new Map() };
+  const map: AccessMap = new Map();
+  for (const { element, kind } of grantsOf(cib, user, options.groups, options.within)) {
+    map.set(element, stronger(map.get(element), kind));
+  }
+  return map;
+}
+
+export function* grantsOf(
+  cib: Element,
+  user: string,
+  groups: readonly string[] = [],
+  within: Element = cib,
+): Generator<Grant> {
   const acls = cib.first("configuration")?.first("acls") ?? null;
   for (const entry of acls?.elements() ?? []) {
     const name = entry.get("name") ?? entry.id;
@@ -43,28 +67,20 @@ export function accessOf(
     if (!(isUser && name === user) && !isGroup) continue;
     for (const reference of entry.elements()) {
       const role = acls!.elements("acl_role").find((each) => each.id === reference.id);
-      for (const permission of role?.elements() ?? [])
-        apply(options.within ?? cib, permission, map);
+      for (const permission of role?.elements() ?? []) yield* grantsIn(within, permission);
     }
   }
-  return map;
 }
 
-function apply(cib: Element, permission: Element, map: AccessMap): void {
+function grantsIn(cib: Element, permission: Element): Grant[] {
   const kind = permission.get("kind") ?? permission.name;
-  if (kind !== "read" && kind !== "write" && kind !== "deny") return;
-  const attribute = permission.get("attribute");
-  for (const element of findXPath(cib, targetPath(permission)) ?? []) {
-    if (attribute !== null) {
-      const known = map.attributes.get(element) ?? new Map<string, Access>();
-      known.set(attribute, stronger(known.get(attribute), kind));
-      map.attributes.set(element, known);
-    } else map.elements.set(element, stronger(map.elements.get(element), kind));
-  }
+  if (kind !== "read" && kind !== "write" && kind !== "deny") return [];
+  const selected = findXPath(cib, targetPath(permission)) ?? [];
+  return selected.map((element) => ({ permission, element, kind }));
 }
 
 /** Of several permissions on one element, deny wins over write, write over read. */
-function stronger(a: Access | undefined, b: Access): Access {
+export function stronger(a: Access | undefined, b: Access): Access {
   if (a === "deny" || b === "deny") return "deny";
   return a === "write" || b === "write" ? "write" : "read";
 }
@@ -82,7 +98,7 @@ function targetPath(permission: Element): string {
 /** Access to an element: its own, else its nearest ancestor's, else none. */
 export function accessTo(map: AccessMap, element: Element): Access {
   for (let at: Element | null = element; at !== null; at = at.parent) {
-    const access = map.elements.get(at);
+    const access = map.get(at);
     if (access !== undefined) return access;
   }
   return "deny";

@@ -4,9 +4,11 @@ export {
   accessOf,
   accessTo,
   aclEnabled,
+  grantsOf,
   isPrivileged,
+  stronger,
 } from "./acl.ts";
-export { attributesAllowed, authorizeChange } from "./acl-change.ts";
+export { authorizeChange } from "./acl-change.ts";
 export { readableCib, type View, viewOf } from "./acl-view.ts";
 export { sameElement } from "./compare.ts";
 export * from "./dates/mod.ts";

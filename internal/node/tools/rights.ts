@@ -78,8 +78,7 @@ function transient(state: Element): Element {
 export function attributeAccess(cib: Element, view: View, node: string, name: string): Access {
   const holder = transient(statesOf(cib, node)[0]!);
   const pair = [...holder.descendants("nvpair")].find((each) => each.get("name") === name);
-  const ofValue = pair && view.access.attributes.get(pair)?.get("value");
-  return ofValue ?? accessTo(view.access, pair ?? holder);
+  return accessTo(view.access, pair ?? holder);
 }
 
 /** Without failures there is nothing to refuse. */
