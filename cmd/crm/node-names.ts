@@ -11,28 +11,34 @@ export interface KnownNode {
   remote: boolean;
 }
 
-const UPPER = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+/**
+ * Where nodes are named, and in which attribute. The engine answers such plain paths at once; a
+ * union or a function would have agents wait behind other users' costly searches.
+ */
+const NAMED = [
+  ["/cib/configuration/nodes/node", "uname"],
+  [
+    "/cib/configuration/resources//primitive[@class='ocf'][@provider='pacemaker'][@type='remote']",
+    "id",
+  ],
+  ["/cib/configuration/resources//meta_attributes/nvpair[@name='remote-node']", "value"],
+  ["/cib/status/node_state[@remote_node='true']", "id"],
+] as const;
 
 /** Finds a node by name (in any case) among cluster nodes, remote nodes and guests; null if unknown. */
 export async function findNode(source: CibSource, name: string): Promise<KnownNode | null> {
   const lower = name.toLowerCase();
-  const quote = lower.includes("'") ? '"' : "'";
-  const is = (attribute: string): string =>
-    `[translate(@${attribute},'${UPPER}','${UPPER.toLowerCase()}')=${quote}${lower}${quote}]`;
-  const remote = "primitive[@class='ocf'][@provider='pacemaker'][@type='remote']";
-  const xpath = [
-    `/cib/configuration/nodes/node${is("uname")}`,
-    `/cib/configuration/resources//${remote}${is("id")}`,
-    `/cib/configuration/resources//meta_attributes/nvpair[@name='remote-node']${is("value")}`,
-    `/cib/status/node_state[@remote_node='true']${is("id")}`,
-  ].join("|");
-  const result = await source.request({ operation: "query", xpath, noChildren: true });
-  if (!result.ok || result.value.output === null) return null;
-  const { output } = result.value;
-  const found = output.name === "xpath-query" ? output.elements() : [output];
-  const best = found[0]!;
-  if (best.name === "node") return { uuid: best.id, remote: best.get("type") === "remote" };
-  return { uuid: best.name === "nvpair" ? (best.get("value") ?? "") : best.id, remote: true };
+  for (const [xpath, attribute] of NAMED) {
+    const result = await source.request({ operation: "query", xpath, noChildren: true });
+    if (!result.ok && result.error.code !== ExitCode.NOSUCH) return null;
+    const output = result.ok ? result.value.output : null;
+    if (output === null) continue;
+    const all = output.name === "xpath-query" ? output.elements() : [output];
+    const found = all.find((each) => each.get(attribute)?.toLowerCase() === lower);
+    if (found?.name === "node") return { uuid: found.id, remote: found.get("type") === "remote" };
+    if (found !== undefined) return { uuid: found.get(attribute)!, remote: true };
+  }
+  return null;
 }
 
 /** As {@link findNode}, with the tools' complaint when there is no such node. */

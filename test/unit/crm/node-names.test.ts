@@ -1,0 +1,29 @@
+import { expect, test } from "bun:test";
+import type { CibSource } from "../../../cmd/crm/cib-source.ts";
+import { findNode } from "../../../cmd/crm/node-names.ts";
+import { applyCibRequest } from "../../../internal/cib/mod.ts";
+import { isPlain } from "../../../internal/node/tools/search.ts";
+import { parseXml } from "../../../internal/xml/mod.ts";
+
+const CIB = `<cib><configuration>
+<nodes><node id="1" uname="One"/><node id="old" uname="old" type="remote"/></nodes>
+<resources><primitive id="Far" class="ocf" provider="pacemaker" type="remote"/>
+<primitive id="vm"><meta_attributes id="m"><nvpair id="n" name="remote-node" value="guest"/></meta_attributes></primitive>
+</resources></configuration><status><node_state id="gone" remote_node="true"/></status></cib>`;
+
+test.each([
+  ["oNE", { uuid: "1", remote: false }],
+  ["old", { uuid: "old", remote: true }],
+  ["far", { uuid: "Far", remote: true }],
+  ["guest", { uuid: "guest", remote: true }],
+  ["gone", { uuid: "gone", remote: true }],
+  ["vm", null],
+])("node %s is looked up without waiting behind costly searches", async (name, known) => {
+  const cib = parseXml(CIB);
+  if (!cib.ok) throw new Error(cib.error.message);
+  const request: CibSource["request"] = async (asked) => {
+    expect(isPlain(asked.xpath!)).toBe(true);
+    return applyCibRequest(cib.value, asked);
+  };
+  expect(await findNode({ request } as CibSource, name)).toEqual(known);
+});
