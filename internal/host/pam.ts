@@ -6,6 +6,8 @@ const PAM_CONV_ERR = 19;
 const PAM_PROMPT_ECHO_OFF = 1;
 const PAM_PROMPT_ECHO_ON = 2;
 const PAM_SILENT = 0x8000;
+/** Overrides `nullok`, by which any password opens an account that has none, and each is hashed twice. */
+const PAM_DISALLOW_NULL_AUTHTOK = 1;
 
 /**
  * Checks a password by PAM. Blocks for seconds on a wrong one (PAM means to), so it is called in a
@@ -51,7 +53,7 @@ export function checkPassword(service: string, user: string, password: string): 
   let code = pam.symbols.pam_start(ptr(serviceText), ptr(userText), ptr(handlers), ptr(handle));
   if (code !== PAM_SUCCESS) return false;
   const session = Number(handle[0]) as Pointer;
-  code = pam.symbols.pam_authenticate(session, PAM_SILENT);
+  code = pam.symbols.pam_authenticate(session, PAM_SILENT | PAM_DISALLOW_NULL_AUTHTOK);
   if (code === PAM_SUCCESS) code = pam.symbols.pam_acct_mgmt(session, PAM_SILENT);
   pam.symbols.pam_end(session, code);
   secret.fill(0);

@@ -67,6 +67,15 @@ await runChecks({ nodes: 2, prepare: ({ nodes }) => makeReader(nodes) }, [
       ),
   },
   {
+    name: "account-without-password",
+    run({ stack }) {
+      must("node1", "useradd -G haclient blank && passwd -d blank");
+      const admitted = logIn("blank") !== "";
+      ensure(!admitted || stack === "reference", "a made-up password was accepted");
+      return admitted ? "admitted" : "refused";
+    },
+  },
+  {
     name: "socket",
     run() {
       const curl =
