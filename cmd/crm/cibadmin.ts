@@ -292,7 +292,8 @@ const COLORS = { write: "\u001b[32m", read: "\u001b[34m", deny: "\u001b[31m" } a
 /** The CIB with a mark wherever a user's access becomes another. */
 async function printAccess(cib: Element, user: string, style: AccessStyle): Promise<number> {
   const { accessOf, accessTo } = await import("../../internal/cib/acl.ts");
-  const map = accessOf(cib, user, { always: true });
+  const { namedCaller } = await import("../../internal/host/caller.ts");
+  const map = accessOf(cib, user, { always: true, groups: namedCaller(user)?.groups ?? [] });
   const lines = [`<!-- ACLs as evaluated for user ${user} -->`];
   let last: string | null = null;
   const mark = (element: Element): void => {

@@ -120,13 +120,13 @@ interface Row {
 
 async function nodes(tool: ToolRun, types: string): Promise<number> {
   const opened = await openCib();
-  if (!opened.ok) {
-    const { code, message } = opened.error;
+  const answer = opened.ok ? await opened.value.request({ operation: "query" }) : opened;
+  if (!answer.ok) {
+    const { code, message } = answer.error;
     tool.output.err(`error: Command failed: ${message}`);
     throw new ToolError(code, "");
   }
-  const answer = await opened.value.request({ operation: "query" });
-  const cib = answer.ok ? answer.value.output : null;
+  const cib = answer.value.output;
   const wanted = types === "all" ? ["cluster", "guest", "remote"] : types.split(",");
   const rows = (cib === null ? [] : allNodes(cib)).filter((row) => wanted.includes(row.kind));
   const list = tool.output.add(new Element("nodes"));

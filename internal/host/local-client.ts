@@ -1,10 +1,17 @@
 import { ExitCode } from "../base/mod.ts";
 import type { LocalAnswer, LocalCommand, LocalRequest, WatchCall, WatchLine } from "../node/mod.ts";
 import { namedCaller } from "./caller.ts";
+import { errnoOf } from "./errno-text.ts";
 import { Paths, underRoot } from "./paths.ts";
 
 const ENOTCONN = -107;
 const ETIME = -62;
+/** The runtime's own words for these speak of a mistyped URL. */
+const UNREACHED: Readonly<Record<string, string>> = {
+  EACCES: "Permission denied",
+  ENOENT: "Connection refused",
+  ECONNREFUSED: "Connection refused",
+};
 
 /**
  * One question to the engine of this node. Never throws: an engine that is not there, hangs or
@@ -39,7 +46,7 @@ function refused<K extends LocalCommand>(error: Error): LocalAnswer<K> {
   if (error.name === "TimeoutError") {
     return { ok: false, error: { code: ExitCode.TIMEOUT, message: "Timeout", legacy: ETIME } };
   }
-  const { message } = error;
+  const message = UNREACHED[errnoOf(error)] ?? error.message;
   return { ok: false, error: { code: ExitCode.DISCONNECT, message, legacy: ENOTCONN } };
 }
 

@@ -119,3 +119,8 @@ describe("the local socket", () => {
     while (watching.length > 0) await Bun.sleep(1);
   });
 });
+
+test("a socket that cannot be reached is told of in the system's words", async () => {
+  const answer = await callEngine("info", {}, { socketPath: join(folder, "none") });
+  expect(answer).toMatchObject({ error: { code: 102, message: "Connection refused" } });
+});
