@@ -3,6 +3,7 @@ import {
   KnownHostsStore,
   type PcsdWorld,
   PermissionStore,
+  SUPERUSER,
   TokenStore,
 } from "../../internal/api/mod.ts";
 import { Limits, PCS_VERSION, printable } from "../../internal/base/mod.ts";
@@ -18,6 +19,8 @@ const PAM_SERVICE = "pcsd";
 const PAM_TIMEOUT_MS = 60_000;
 const COMMAND_TIMEOUT_MS = 3_600_000;
 const LONGEST_MESSAGE = 1_000;
+/** A member who asks without pause must leave the processors to pcsd, log-ins and the cluster. */
+const GIVING_WAY = ["nice", "-n", "10"];
 
 const log: Log = {
   write: (level, message) =>
@@ -68,7 +71,8 @@ export function makeWorld(reloadCertificate: () => void): PcsdWorld {
     disk,
     log,
     path,
-    run,
+    run: (argv, stdin, caller) =>
+      run(caller["CIB_user"] === SUPERUSER ? argv : [...GIVING_WAY, ...argv], stdin, caller),
     login,
     giveToCluster,
     reloadCertificate,

@@ -50,7 +50,9 @@ def ring_packets():
 
 
 def served(link):
-    assert b" 200 " in link.recv(4096)
+    head = link.recv(4096).lower()
+    # A log-in that fails is answered with 200, too, but without a token.
+    assert b" 200 " in head and b"content-length: 0\r" not in head
 
 
 def tool(*words):
