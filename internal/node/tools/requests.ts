@@ -21,6 +21,7 @@ import type { LocalCommand } from "./local.ts";
 import { controllerStatus, info, removeNode, shutdown, waitIdle } from "./nodes.ts";
 import { historyDelete, reprobe, resourceFail } from "./resources.ts";
 import { permitted } from "./rights.ts";
+import { aclPeer } from "./views.ts";
 
 /** The commands are those of calls.ts: there is no handler without a schema and a right. */
 const HANDLERS: { [K in LocalCommand]: Handler<K> } = {
@@ -88,7 +89,7 @@ export class Requests {
 
   #dispatch<K extends LocalCommand>(command: K, body: unknown, asked: Asked<K>): void {
     const { group, now } = this.#parts;
-    const admitted = admit(command, body, asked.peer);
+    const admitted = admit(command, body, aclPeer(this.#parts.cib, asked.peer));
     if (!admitted.ok) return asked.answer(failed(admitted.error));
     const { call, peer } = admitted.value;
     asked.peer = peer;

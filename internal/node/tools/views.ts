@@ -1,4 +1,4 @@
-import { isPrivileged, type View, viewOf } from "../../cib/mod.ts";
+import { aclEnabled, isPrivileged, type View, viewOf } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Peer } from "../types.ts";
 
@@ -6,6 +6,18 @@ import type { Peer } from "../types.ts";
 const MOST_KEPT = 8;
 
 const kept = new WeakMap<Element, Map<string, View | null>>();
+
+/**
+ * A remote node that an `acl_target` names acts as that user, whoever it says is asking: root of a
+ * guest or container need not be trusted with the cluster.
+ */
+export function aclPeer(cib: Element, peer: Peer): Peer {
+  const { remote, pid } = peer;
+  if (remote === undefined) return peer;
+  const targets = cib.first("configuration")?.first("acls")?.elements("acl_target") ?? [];
+  const named = targets.some((target) => (target.get("name") ?? target.id) === remote);
+  return named && aclEnabled(cib) ? { user: remote, pid, remote } : peer;
+}
 
 /** What a caller sees of the node's present CIB; null when the ACLs do not concern the caller. */
 export function viewFor(cib: Element, { user, groups }: Peer): View | null {

@@ -6,7 +6,7 @@ import { admit } from "./admit.ts";
 import { historyEntries } from "./fencing.ts";
 import { clusterInfo } from "./info.ts";
 import type { WatchCall, WatchLine } from "./local.ts";
-import { seenBy } from "./views.ts";
+import { aclPeer, seenBy } from "./views.ts";
 
 /** Filtering costs as much as the CIB is large: restricted watchers get changes gathered this long. */
 const GATHER_MS = 250;
@@ -31,7 +31,7 @@ export class Watchers {
   }
 
   add(id: number, what: unknown, from: Peer): void {
-    const admitted = admit("watch", what, from);
+    const admitted = admit("watch", what, aclPeer(this.#parts.cib, from));
     if (!admitted.ok) return this.#parts.dropped(`a watch of ${from.user}`, admitted.error.message);
     const { call, peer } = admitted.value;
     this.#watching.set(id, call);
