@@ -17,6 +17,18 @@ function command<T>(
   return { right, input: schema.transform((input) => ["pcs", "--", ...words(input)]) };
 }
 
+/** No names mean no node. To pcs they would mean this one, so a program that does nothing is run. */
+function nodeCommand<T extends { node_names: string[] }>(
+  schema: z.ZodType<T>,
+  verb: (input: T) => string,
+): LibraryCommand {
+  const argv = (input: T): string[] =>
+    input.node_names.length === 0
+      ? ["true"]
+      : ["pcs", "--", "node", verb(input), ...input.node_names];
+  return { right: "write", input: schema.transform(argv) };
+}
+
 const Nodes = z.object({ node_names: z.array(Word) });
 const Standby = Nodes.extend({ standby: z.boolean() });
 const Maintenance = Nodes.extend({ maintenance: z.boolean() });
@@ -24,16 +36,12 @@ const Resources = z.object({ resource_or_tag_ids: z.array(Word).min(1) });
 
 /** Commands of API v1 by NAME/VERSION; v2 names them with dots. */
 export const libraryCommands: Record<string, LibraryCommand> = {
-  "node-standby-unstandby/v1": command("write", Standby, (input) => [
-    "node",
+  "node-standby-unstandby/v1": nodeCommand(Standby, (input) =>
     input.standby ? "standby" : "unstandby",
-    ...input.node_names,
-  ]),
-  "node-maintenance-unmaintenance/v1": command("write", Maintenance, (input) => [
-    "node",
+  ),
+  "node-maintenance-unmaintenance/v1": nodeCommand(Maintenance, (input) =>
     input.maintenance ? "maintenance" : "unmaintenance",
-    ...input.node_names,
-  ]),
+  ),
   "resource-enable/v1": command("write", Resources, (input) => [
     "resource",
     "enable",

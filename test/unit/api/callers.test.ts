@@ -246,3 +246,15 @@ describe("what the original pcs expects", () => {
     expect(machine.ran.at(-1)).toContain("--xpath=/cib/configuration/nodes/node[@uname='node3']");
   });
 });
+
+test.each(["standby", "maintenance"])(
+  "%s for an empty list of nodes does not mean this node",
+  async (mode) => {
+    const answer = await ask("ann", `/api/v1/node-${mode}-un${mode}/v1`, {
+      node_names: [],
+      [mode]: true,
+    });
+    expect(await answer.json()).toMatchObject({ status: "success" });
+    expect(machine.ran.flat()).not.toContain("pcs");
+  },
+);
