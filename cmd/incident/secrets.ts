@@ -94,7 +94,12 @@ export class Secrets {
 
   #hide(element: Element, attribute: string, name: string): boolean {
     const value = element.get(attribute);
-    if (value === null || CLUSTER_ATTRIBUTE.test(name)) return false;
+    if (value === null) return false;
+    if (
+      CLUSTER_ATTRIBUTE.test(name) &&
+      (element.ancestor("node_state") ?? element.ancestor("node"))
+    )
+      return false;
     if (PASSWORD_NAME.test(name)) this.#found("passwords, keys and tokens", value);
     else if (PERSONAL_NAME.test(name)) this.kinds.add("user names and other credentials");
     else if (this.#privateNames.has(name))

@@ -135,3 +135,7 @@ describe("kinds of secrets", () => {
     },
   );
 });
+
+test("a parameter named like a promotion score is still a password", async () => {
+  expect(await withoutSecrets(cib({ "master-password": SECRET }), NOW_MS)).not.toContain(SECRET);
+});
