@@ -216,10 +216,15 @@ export class ClientServer {
     return "this process is in that group already";
   }
 
-  /** The ring has room again. */
+  /** The ring has room again. The engine goes first, or readers who keep sending could take all of it. */
   resume(): void {
+    this.#resume("manage");
+    this.#resume("read");
+  }
+
+  #resume(right: RingRight): void {
     for (const client of this.#clients) {
-      if (!client.paused) continue;
+      if (!client.paused || client.right !== right) continue;
       client.paused = false;
       this.#received(client, new Uint8Array(0));
       if (!client.paused) client.socket.resume();
