@@ -73,6 +73,8 @@ export class RemotedHost {
     const peer = this.#counter;
     return {
       opened: () => {
+        // Others may have shown the key since this one connected.
+        if (this.#peers.size >= Limits.remotePeers) return socket().close();
         this.#peers.set(peer, socket());
         this.#step({ type: "opened", peer });
       },

@@ -1,0 +1,62 @@
+/** The limits of a remote node's port, on loopback. */
+import { afterEach, expect, mock, spyOn, test } from "bun:test";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Limits } from "../../../internal/base/mod.ts";
+import type { AgentHost } from "../../../internal/host/agent-host.ts";
+import { RemotedHost } from "../../../internal/host/remoted-host.ts";
+import { SealedSocket } from "../../../internal/host/sealed-socket.ts";
+
+const [host, key] = ["127.0.0.1", Buffer.alloc(32, 1)];
+let cleanUp: () => Promise<void>;
+afterEach(() => {
+  mock.restore();
+  return cleanUp();
+});
+
+function start(): { port: number; logged: string[] } {
+  const folder = mkdtempSync(join(tmpdir(), "remoted-limits-"));
+  writeFileSync(join(folder, "key"), key);
+  const listening = spyOn(SealedSocket, "listen");
+  const logged: string[] = [];
+  const remoted = new RemotedHost({
+    host,
+    port: 0,
+    authkey: join(folder, "key"),
+    engineSocket: join(folder, "engine.sock"),
+    log: { write: (_level, line) => void logged.push(line) },
+    agents: {} as AgentHost,
+    executor: { nodeName: "r1", ocfRoot: folder, runFolder: folder, operationLimit: 1, env: {} },
+    ready() {},
+  });
+  cleanUp = async () => {
+    remoted.stop();
+    await remoted.exited;
+    rmSync(folder, { recursive: true });
+  };
+  return { port: (listening.mock.results[0]!.value as { port: number }).port, logged };
+}
+
+test("remotePeers, also when they come all at once", async () => {
+  const { port } = start();
+  let closed = 0;
+  const peers = Array.from({ length: Limits.remotePeers * 3 }, () =>
+    SealedSocket.connect({ host, port }, key, { opened() {}, frame() {}, closed: () => closed++ }),
+  );
+  const open = (): number => peers.filter((peer) => peer.open).length;
+  while (closed < Limits.remotePeers * 2 || closed + open() < peers.length) await Bun.sleep(1);
+  expect(open()).toBe(Limits.remotePeers);
+});
+
+test("remoteGreetingMs", async () => {
+  const { port, logged } = start();
+  const timers = spyOn(globalThis, "setTimeout");
+  const deadline = () => timers.mock.calls.find(([, ms]) => ms === Limits.remoteGreetingMs)?.[0];
+  const { promise: closed, resolve } = Promise.withResolvers<void>();
+  await Bun.connect({ hostname: host, port, socket: { data() {}, close: () => resolve() } });
+  while (deadline() === undefined) await Bun.sleep(1);
+  (deadline() as () => void)();
+  await closed;
+  expect(logged).toEqual(["A connection ended: the greeting took too long"]);
+});
