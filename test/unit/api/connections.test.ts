@@ -1,8 +1,9 @@
 /** pcsd's server and client over real sockets, on loopback. */
-import { afterEach, describe, expect, test } from "bun:test";
+import { afterEach, describe, expect, spyOn, test } from "bun:test";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { connect as connectTls, createSecureContext, TLSSocket } from "node:tls";
+import { Connection } from "../../../cmd/pcsd/connections.ts";
 import { HttpServer } from "../../../cmd/pcsd/http-server.ts";
 import { readSettings } from "../../../cmd/pcsd/settings.ts";
 import { pcsdApp } from "../../../internal/api/mod.ts";
@@ -77,6 +78,21 @@ describe("the server", () => {
   test("and on a handshake that is never ended", async () => {
     const { port } = await secure(pcsd, {}, 50);
     expect(await heard(connect(port, addr), "\x16\x03")).toBe("");
+  });
+
+  test("gives a client pcsdClientMs, and a second for each pcsdSlowestBytesPerSecond", async () => {
+    const granted = spyOn(Connection.prototype, "closeIn").mockReturnValue();
+    const clock = spyOn(performance, "now").mockReturnValue(0);
+    cleanUp.push(
+      () => granted.mockRestore(),
+      () => clock.mockRestore(),
+    );
+    const http = new HttpServer(async (request) => new Response((await request.text()).repeat(2)));
+    const port = await listen((socket) => http.accept(socket, ""));
+    const body = "x".repeat(3 * Limits.pcsdSlowestBytesPerSecond);
+    await heard(connect(port, addr), `${LOGIN}Content-Length: ${body.length}\r\n\r\n${body}`);
+    const extraMs = granted.mock.calls.map(([ms]) => ms - Limits.pcsdClientMs);
+    expect([extraMs[0], ...extraMs.slice(-2)]).toEqual([0, 3000, 6000]);
   });
 
   test("takes its own time to answer", async () => {

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, test } from "bun:test";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { Limits } from "../../../internal/base/mod.ts";
 import { CibStorage, emptyCib } from "../../../internal/host/cib-storage.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
 
@@ -62,6 +63,16 @@ describe("the CIB on disk", () => {
       expect(readFileSync(join(folder, "cib.auto.0"), "utf8")).toBe(bad);
     });
   }
+
+  test("backups are numbered up to their limit, and then from the beginning", () => {
+    saved(1);
+    writeFileSync(join(folder, "cib.last"), `${Limits.cibBackups - 1}`);
+    saved(2, 3);
+    writeFileSync(join(folder, "cib.last"), `${Limits.cibBackups * 10}`);
+    saved(4);
+    const backups = readdirSync(folder).filter((name) => name.endsWith(".raw"));
+    expect(backups.sort()).toEqual(["cib-0.raw", `cib-${Limits.cibBackups - 1}.raw`]);
+  });
 
   test("a damaged backup is passed over", () => {
     const storage = saved(1, 2, 3);
