@@ -21,7 +21,29 @@ guard_purge() {
     fi
 }
 
+# pacemaker-common stays beside us for its schemas and alert agents, but dpkg counts these as ours.
+SHARED_CONFFILES="/etc/default/pacemaker /etc/logrotate.d/pacemaker"
+
+# From our removal on, so that our purge passes over them.
+shield_shared_conffiles() {
+    for file in $SHARED_CONFFILES; do
+        if is_known pacemaker-common && [ -z "$(dpkg-divert --listpackage "$file")" ]; then
+            dpkg-divert --quiet --package pacemaker-common --no-rename --divert "$file.replaced" --add "$file"
+        fi
+    done
+}
+
+# undivert PACKAGE FILES
+undivert() {
+    for file in $2; do
+        if [ "$(dpkg-divert --listpackage "$file")" = "$1" ]; then
+            dpkg-divert --quiet --package "$1" --no-rename --remove "$file"
+        fi
+    done
+}
+
 take_over() {
+    undivert pacemaker-common "$SHARED_CONFFILES"
     keep_conffile corosync /etc/corosync/corosync.conf
     keep_conffile sbd /etc/default/sbd
     guard_purge corosync "update-rc.d corosync remove"
@@ -32,9 +54,5 @@ take_over() {
 }
 
 hand_back() {
-    for file in /etc/corosync/corosync.conf /etc/default/sbd; do
-        if [ "$(dpkg-divert --listpackage "$file")" = muster ]; then
-            dpkg-divert --quiet --package muster --no-rename --remove "$file"
-        fi
-    done
+    undivert muster "/etc/corosync/corosync.conf /etc/default/sbd"
 }

@@ -44,6 +44,7 @@ const tidy = step(
 );
 const back = step("originals", `apt-get install ${ORIGINALS}; test ! -e /usr/sbin/muster`);
 const purge = step("purge of ours", "apt-get purge muster");
+const purgeCommon = step("purge of pacemaker-common", "apt-get purge pacemaker-common");
 const lastPurge = step("purge of ours (all gone)", "apt-get purge muster", ensureGone);
 
 function order(name: string, base: string, ...steps: Step[]): Order {
@@ -52,7 +53,33 @@ function order(name: string, base: string, ...steps: Step[]): Order {
 
 export const DEB_ORDERS: Order[] = [
   order("there-and-back", "reference", originals, ours, tidy, upgrade, back, purge),
-  order("back-untidied", "reference", originals, ours, back, purge, ours, tidy, lastPurge),
+  order(
+    "back-untidied",
+    "reference",
+    originals,
+    ours,
+    back,
+    purge,
+    ours,
+    tidy,
+    purgeCommon,
+    lastPurge,
+  ),
+  order(
+    "agents-and-schemas",
+    "reference",
+    originals,
+    ours,
+    step(
+      "agents and schemas outlast autoremove",
+      `apt-mark auto pacemaker-common pacemaker-resource-agents; apt-get autoremove --purge
+      ls /usr/lib/ocf/resource.d/pacemaker/attribute /usr/share/pacemaker/{alerts/alert_file*,pacemaker-4.0.rng}`,
+    ),
+    step("pacemaker-common anew", "apt-get install --reinstall pacemaker-common"),
+    purgeCommon,
+    back,
+    purge,
+  ),
   order(
     "purge-in-one-go",
     "reference",
