@@ -60,6 +60,8 @@ const OPTIONS: OptionSpec[] = [
   },
   { long: "utilization", short: "z", help: "A utilization attribute", group: "Additional" },
   { long: "quiet", short: "q" },
+  // Without effect, but agents such as SysInfo still give it.
+  { long: "section", short: "S", value: "text" },
 ];
 
 const TOOL = {

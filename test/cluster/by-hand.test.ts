@@ -54,3 +54,8 @@ test("an old CIB is upgraded, and operations keep the timeout that they shared",
     "CIB_file=old cibadmin --upgrade --force && crm_verify -x old && grep -c 'value=.33' old";
   expect(toolShell(lines, { old })).toBe("3\n");
 });
+
+test("attrd_updater takes the line that the original's SysInfo gives it", () => {
+  const said = toolShell("attrd_updater -d -d 0 -S status -n '#health_disk' -v red");
+  expect(said).toContain("Could not update #health_disk=red: Connection refused");
+});
