@@ -79,9 +79,14 @@ function malformedRequests(stage: Stage, [name = "", count]: readonly string[]):
   for (const machine of machines(stage, [name])) {
     for (let left = Number(count ?? 1); left > 0 && machine.engine !== null; left--) {
       const [command, body] = malformedRequest(cluster.random);
-      machine.request(command, body, ({ ok }) => {
-        if (ok) cluster.wrong(`${machine.name} accepts ${command} ${JSON.stringify(body)}`);
+      const what = `${command} ${JSON.stringify(body)}`;
+ try {
+     machine.request(command, body, ({ ok }) => {
+        if (ok) cluster.wrong(`${machine.name} accepts ${what}`);
       });
+} catch (error) {
+cluster.wrong(`${machine.name} accepts ${what}, and its host fails on it: ${error}`);
+}
     }
   }
   return nothing;

@@ -266,7 +266,7 @@ export const BUGS: readonly Bug[] = [
       {
         file: "fencer/fencer.ts",
         from: "recentSuccess(target, action, since)",
-        to: "recentSuccess(target, action, this.#context.nowMs - toleranceMs)",
+        to: "recentSuccess(target, action, this.#context.now.wallMs - toleranceMs)",
       },
     ],
     kinds: ["fenced-by-hand"],
