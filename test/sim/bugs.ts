@@ -15,18 +15,24 @@ export const BUGS: readonly Bug[] = [
     file: "scheduler/actions.ts",
     from: "  const policy = ws.config.noQuorumPolicy;",
     to: "  const policy = QuorumPolicy.ignore as QuorumPolicy;",
+    kinds: ["partition", "fencing-fails"],
+    faults: 6,
   },
   {
     name: "unclean-nodes-not-fenced",
     file: "scheduler/fencing.ts",
     from: "const fenced = node.unclean && managed && canFence(ws, node);",
     to: "const fenced = node.unclean && managed && ws.nodes.length > 99;",
+    kinds: ["partition", "power-loss"],
+    faults: 6,
   },
   {
     name: "no-probes",
     file: "scheduler/schedule.ts",
     from: "  scheduleProbes(ws);\n",
     to: "",
+    kinds: ["engine-dies", "cleanup"],
+    faults: 6,
   },
   {
     name: "failed-actions-count-as-done",
@@ -40,12 +46,15 @@ export const BUGS: readonly Bug[] = [
     file: "node/leadership.ts",
     from: "    this.#set(electDc(candidates)?.name ?? null, agreement);",
     to: "    this.#set(this.#dcName ?? electDc(candidates)?.name ?? null, agreement);",
+    kinds: ["partition"],
+    faults: 6,
   },
   {
     name: "loss-not-recorded",
     file: "controller/dc.ts",
     from: '    this.#change(planned ? "state" : "membership", changes);',
     to: "",
+    kinds: ["power-loss", "engine-dies", "partition"],
   },
   {
     name: "fencing-believed-when-asked",
@@ -55,12 +64,16 @@ export const BUGS: readonly Bug[] = [
       '    this.#context.emit({ type: "send", to: offer.node, message });\n' +
       '    const done = { ok: true, exitStatus: 0, status: 0, reason: "", delegate: null };\n' +
       "    if (this.request.timeoutMs > 0) return this.executed(token, done);\n",
+    kinds: ["power-loss"],
+    faults: 6,
   },
   {
     name: "fence-agent-exit-code-ignored",
     file: "fencer/bench.ts",
     from: "      if (code === 0) return {",
     to: "      if (code >= 0) return {",
+    kinds: ["power-loss", "fencing-fails"],
+    faults: 6,
   },
   {
     name: "timeout-counts-as-success",
@@ -91,6 +104,7 @@ export const BUGS: readonly Bug[] = [
     file: "node/group/replica.ts",
     from: "  if (order !== 0) return order > 0;",
     to: "  if (order !== 0) return order < 0;",
+    kinds: ["configuration-change", "power-loss", "power-loss-of-all"],
   },
   {
     name: "held-changes-forgotten",
@@ -111,6 +125,8 @@ export const BUGS: readonly Bug[] = [
     file: "node/leaving.ts",
     from: "    if (group.synced) this.requestShutdown();\n    else",
     to: "    if (group.synced) this.leave();\n    else",
+    kinds: ["orderly-stop"],
+    faults: 6,
   },
   {
     name: "epoch-not-counted",
@@ -124,6 +140,7 @@ export const BUGS: readonly Bug[] = [
     file: "attributes/table.ts",
     from: "return String(clampScore(down ? from - by : from + by));",
     to: "return String(clampScore(down || from >= 2 ? from - by : from + by));",
+    kinds: ["resource-dies"],
   },
   {
     name: "half-is-a-quorum",
@@ -131,6 +148,8 @@ export const BUGS: readonly Bug[] = [
     from: "return Math.trunc((votes + 2) / 2);",
     to: "return Math.max(1, Math.trunc(votes / 4));",
     packets: true,
+    kinds: ["partition"],
+    faults: 6,
   },
   {
     name: "missed-messages-not-asked-for",
@@ -146,6 +165,8 @@ export const BUGS: readonly Bug[] = [
     from: 'if (!c.broken("deliver-over-hole")) return;',
     to: 'if (c.broken("deliver-over-hole")) return;',
     packets: true,
+    kinds: ["bad-network", "resource-dies", "configuration-change"],
+    faults: 6,
   },
   {
     name: "time-runs-in-the-queue",
