@@ -80,13 +80,13 @@ function malformedRequests(stage: Stage, [name = "", count]: readonly string[]):
     for (let left = Number(count ?? 1); left > 0 && machine.engine !== null; left--) {
       const [command, body] = malformedRequest(cluster.random);
       const what = `${command} ${JSON.stringify(body)}`;
- try {
-     machine.request(command, body, ({ ok }) => {
-        if (ok) cluster.wrong(`${machine.name} accepts ${what}`);
-      });
-} catch (error) {
-cluster.wrong(`${machine.name} accepts ${what}, and its host fails on it: ${error}`);
-}
+      try {
+        machine.request(command, body, ({ ok }) => {
+          if (ok) cluster.wrong(`${machine.name} accepts ${what}`);
+        });
+      } catch (error) {
+        cluster.wrong(`${machine.name} accepts ${what}, and its host fails on it: ${error}`);
+      }
     }
   }
   return nothing;
