@@ -85,10 +85,13 @@ function run(systemd: Systemd, job: Job, done: (outcome: RunOutcome) => void): C
   return () => finish({ outcome: "signalled", code: 9 });
 }
 
+function isMissing(error: unknown): boolean {
+  return error instanceof DbusError && /\.(NoSuchUnit|LoadFailed)$/.test(error.error);
+}
+
 function failure(job: Job, error: unknown): Omit<RunOutcome, "runMs" | "stdout" | "stderr"> {
   const name = error instanceof DbusError ? error.error : "";
-  const missing = name.endsWith(".NoSuchUnit") || name.endsWith(".LoadFailed");
-  if (missing) {
+  if (isMissing(error)) {
     const text = `systemd unit ${job.unit} not found`;
     return { outcome: "failed", code: 0, errno: "ENOENT", error: text };
   }
@@ -117,7 +120,12 @@ const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
     return (await runJob(task, "ReloadUnit")) && (await restsUp(task)) ? OCF_RUNNING : OCF_ERROR;
   },
   async stop(task) {
-    if (await exists(task)) await runJob(task, "StopUnit");
+    try {
+      if (await exists(task)) await runJob(task, "StopUnit");
+    } catch (error) {
+      // systemd refuses to stop an inactive unit whose file has a mistake.
+      if (!isMissing(error)) throw error;
+    }
     if (await restsUp(task)) return OCF_ERROR;
     task.dropIns.remove(task.unit);
     await loadDropIns(task);

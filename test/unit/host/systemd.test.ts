@@ -74,6 +74,15 @@ test("systemd's own refusal is a failure", async () => {
   expect(await run("start")).toBe("failed");
 });
 
+test.each([
+  ["inactive", 0],
+  ["active", 1],
+])("the stop of a unit that systemd cannot load, and that is %s", async (state, code) => {
+  systemd.state = state;
+  systemd.troubles["StopUnit"] = ["org.freedesktop.systemd1.NoSuchUnit"];
+  expect(await run("stop")).toBe(code);
+});
+
 test("a refused reload is a warning, and holds up no stop of the node", async () => {
   systemd.troubles["Reload"] = [...DISK_FULL];
   expect([await run("start"), logged]).toEqual([0, ["warning"]]);
