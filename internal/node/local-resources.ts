@@ -61,8 +61,11 @@ export class LocalResources {
   readonly #awaited = new Awaited();
   /** Resources whose history goes as soon as what is under way has ended. */
   readonly #toForget = new Set<string>();
-  /** Resources whose history went, and of which nothing was recorded since. */
-  readonly #forgotten = new Set<string>();
+  /**
+   * Resources whose history went, and of which nothing was recorded since; with the transition whose
+   * monitors were dropped for that.
+   */
+  readonly #forgotten = new Map<string, string | null>();
 
   constructor(node: NodeName) {
     this.#node = node;
@@ -143,7 +146,7 @@ export class LocalResources {
   #operate(action: GraphAction, transitionKey: string, nowMs: number): LocalOutcome {
     const { id, class: agentClass, provider, type } = action.resource!;
     // Sent before the DC heard of the refresh: as the only history it would stand in for the probe.
-    if (action.intervalMs > 0 && this.#forgotten.delete(id))
+    if (action.intervalMs > 0 && this.#overtaken(id, transitionKey))
       return acknowledged(transitionKey, true);
     const agent = { class: agentClass, provider, type };
     this.#callId += 1;
@@ -164,6 +167,14 @@ export class LocalResources {
       return { ...nothing(), executor };
     }
     return { ...this.#record(pendingRecord(request, nowMs)), executor };
+  }
+
+  /** Only one transition can be: where probes are turned off, the next begins with a monitor too. */
+  #overtaken(resource: string, transitionKey: string): boolean {
+    const key = parseTransitionKey(transitionKey);
+    const transition = `${key?.uuid} ${key?.transition}`;
+    if (this.#forgotten.get(resource) === null) this.#forgotten.set(resource, transition);
+    return this.#forgotten.get(resource) === transition;
   }
 
   #cancel(action: GraphAction, resource: string, transitionKey: string): LocalOutcome {
@@ -192,7 +203,7 @@ export class LocalResources {
       return nothing();
     }
     this.#toForget.delete(resource);
-    if (this.#known.delete(resource)) this.#forgotten.add(resource);
+    if (this.#known.delete(resource)) this.#forgotten.set(resource, null);
     const xpath = `${nodeStatePath(this.#node)}//lrm_resource[@id='${resource}']`;
     return {
       ...nothing(),

@@ -1,0 +1,18 @@
+import { expect, test } from "bun:test";
+import { LocalResources } from "../../../internal/node/local-resources.ts";
+import { Element } from "../../../internal/xml/mod.ts";
+
+test("no monitor of the transition that a refresh overtook stands in for the probe", () => {
+  const local = new LocalResources({ uuid: "1", name: "node1" });
+  const runs = (intervalMs: number, key: string): boolean => {
+    const xml = `<rsc_op id="7" operation="monitor" operation_key="s_monitor_${intervalMs}">
+      <primitive id="s" class="lsb" type="s"/><attributes CRM_meta_interval="${intervalMs}"/></rsc_op>`;
+    return local.execute(xml, key, 0).executor.length > 0;
+  };
+  local.adopt(new Element("lrm_resource", { id: "s" }));
+  local.forget("s");
+  const dc = "00000000-0000-0000-0000-000000000001";
+  expect([runs(10_000, `7:1:0:${dc}`), runs(60_000, `8:1:0:${dc}`)]).toEqual([false, false]);
+  // Where probes are turned off, none comes first.
+  expect(runs(10_000, `7:2:7:${dc}`)).toBe(true);
+});
