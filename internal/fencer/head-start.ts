@@ -1,5 +1,6 @@
 import { parseDurationMs } from "../base/mod.ts";
 import { type Bench, saysOff } from "./bench.ts";
+import { type FenceConfiguration, levelsFor } from "./configuration.ts";
 import type { Context } from "./context.ts";
 import { actionTimeoutMs, delays, hostCheck, inStaticList, supports } from "./device-parameters.ts";
 import type { Devices } from "./devices.ts";
@@ -45,8 +46,9 @@ export class HeadStart {
 
   grant(request: FenceRequest): void {
     const { target, action } = request;
-    const { clusterDevices } = this.#devices.configuration;
-    if (clusterDevices.length === 0 || delaysDiffer(clusterDevices, [this.#context.self, target])) {
+    const { configuration } = this.#devices;
+    const nodes = [this.#context.self, target];
+    if (configuration.clusterDevices.length === 0 || delaysDiffer(configuration, nodes)) {
       this.#fence(request);
       return;
     }
@@ -113,18 +115,36 @@ export class HeadStart {
 }
 
 /** The administrator has chosen who goes first, or left it to chance. */
-export function delaysDiffer(devices: FenceDevice[], nodes: string[]): boolean {
-  const listed = (device: FenceDevice): boolean => hostCheck(device, null) === "static-list";
+export function delaysDiffer(configuration: FenceConfiguration, nodes: string[]): boolean {
+  if (nodes.some((node) => beginsAtRandom(configuration, node))) return true;
+  const devices = configuration.clusterDevices;
   const byNode = nodes.map((node) =>
-    devices
-      .filter((device) => !listed(device) || inStaticList(device, node))
-      .map((device) => delayRange(device, node)),
+    devicesOf(devices, node).map((device) => delayRange(device, node)),
   );
-  if (byNode.flat().some(([leastMs, mostMs]) => leastMs < mostMs)) return true;
   if (new Set(byNode.flat(2)).size <= 1) return false;
   const patterns = new Set(byNode.map((ranges) => ranges.map(String).sort().join()));
   // A device without a list may be that of one node alone.
   return patterns.size > 1 || !devices.every(listed);
+}
+
+/** A random delay of a device that is only a backup parts nobody. */
+function beginsAtRandom(configuration: FenceConfiguration, node: string): boolean {
+  const devices = devicesOf(configuration.clusterDevices, node);
+  const random = devices.filter((device) => {
+    const [leastMs, mostMs] = delayRange(device, node);
+    return leastMs < mostMs;
+  });
+  const [first] = levelsFor(configuration, node);
+  if (first !== undefined) return random.some(({ id }) => first.devices.includes(id));
+  return random.length > 0 && random.length === devices.length;
+}
+
+function devicesOf(devices: FenceDevice[], node: string): FenceDevice[] {
+  return devices.filter((device) => !listed(device) || inStaticList(device, node));
+}
+
+function listed(device: FenceDevice): boolean {
+  return hostCheck(device, null) === "static-list";
 }
 
 function delayRange(device: FenceDevice, node: string): [number, number] {

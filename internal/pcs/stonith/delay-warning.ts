@@ -27,6 +27,6 @@ export async function fencingDelayWarnings(context: PcsContext, cib: Element): P
   const { delaysDiffer, readConfiguration } = await import("../../fencer/mod.ts");
   const names = nodesOf(conf.value).map(({ name }) => name ?? "");
   const now = fromEpoch(Math.floor(context.env.nowMs / 1000));
-  const { clusterDevices } = readConfiguration(cib, names[0]!, now, { watchdogTimeoutMs: null });
-  return clusterDevices.length === 0 || delaysDiffer(clusterDevices, names) ? [] : [WARNING];
+  const fencing = readConfiguration(cib, names[0]!, now, { watchdogTimeoutMs: null });
+  return fencing.clusterDevices.length === 0 || delaysDiffer(fencing, names) ? [] : [WARNING];
 }

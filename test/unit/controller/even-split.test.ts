@@ -58,6 +58,7 @@ test.each<Partial<Setting>>([
 
 test.each<[Record<string, string>, string[]]>([
   [{ pcmk_host_list: "node1 node2", pcmk_delay_base: "5s" }, ["node1"]],
+  [{ pcmk_host_list: "node1 node2", pcmk_delay_max: "5s" }, ["node1"]],
   [{ pcmk_host_list: "remote1", pcmk_delay_max: "5s" }, ["node1"]],
 ])("a second device with %j favours neither node", (parameters, first) => {
   const set = pairs("instance_attributes", "pdu-set", parameters);
@@ -65,6 +66,22 @@ test.each<[Record<string, string>, string[]]>([
   const cluster = running({ ...TWO, resources });
   cut(cluster);
   expect(shooters(cluster)).toEqual(first);
+});
+
+test.each<[Record<string, string>, string, boolean]>([
+  [{ pcmk_delay_max: "5s" }, "fence pdu", true],
+  [{ pcmk_delay_max: "5s" }, "pdu fence", false],
+])("a pdu with %j, levels %s: head start %p", (delay, order, granted) => {
+  const set = pairs("instance_attributes", "pdu-set", { pcmk_host_list: "node1 node2", ...delay });
+  const resources = `<primitive id="pdu" class="stonith" type="fence_sim">${set}</primitive>`;
+  const cluster = running({ ...TWO, resources });
+  const level = (id: string, at: number): string =>
+    `<fencing-level id="l${at}" target-pattern="node" index="${at + 1}" devices="${id}"/>`;
+  const input = `<fencing-topology>${order.split(" ").map(level).join("")}</fencing-topology>`;
+  cluster.cib("node1", { operation: "create", scope: "configuration", input });
+  settle(cluster);
+  cut(cluster, 15_000);
+  expect(cluster.log.some((line) => line.includes("node1 goes first"))).toBe(granted);
 });
 
 test.each<[string, Partial<Setting>]>([
