@@ -16,6 +16,8 @@ export interface WatchdogFencing {
   waitMs: number;
   /** Nodes that fence themselves; null: all. */
   targets: string[] | null;
+  /** Remote and guest nodes: nothing there feeds a watchdog, whatever `targets` says. */
+  remotes: string[];
   /** Why this node may not take part; null when it may. */
   unfit: string | null;
 }
@@ -50,7 +52,27 @@ export function readWatchdog(
       `Shutting down: ${name} (${text}) is too short, this node's watchdog needs ${ownMs}ms ` +
       "(SBD_WATCHDOG_TIMEOUT)";
   }
-  return { waitMs, targets: readTargets(configuration, input), unfit };
+  return {
+    waitMs,
+    targets: readTargets(configuration, input),
+    remotes: readRemotes(configuration, input),
+    unfit,
+  };
+}
+
+function readRemotes(configuration: Element, input: RuleInput): string[] {
+  const primitives = configuration.first("resources")?.descendants("primitive") ?? [];
+  const configured = primitives.flatMap((primitive) => {
+    const template = primitive.get("template");
+    const agent = template === null ? primitive : configuration.byId(template, "template");
+    if (agent?.get("provider") === "pacemaker" && agent.get("type") === "remote")
+      return primitive.id;
+    return unpackNvpairs(primitive, "meta_attributes", input).get("remote-node") ?? [];
+  });
+  // One whose connection was deleted may still have to be fenced.
+  const states = configuration.root.first("status")?.elements("node_state") ?? [];
+  const known = states.filter((state) => state.get("remote_node") === "true");
+  return [...configured, ...known.map(({ id }) => id)];
 }
 
 function readTargets(configuration: Element, input: RuleInput): string[] | null {
@@ -64,6 +86,6 @@ function readTargets(configuration: Element, input: RuleInput): string[] | null 
 }
 
 export function fencesItself(watchdog: WatchdogFencing | null, target: string): boolean {
-  if (watchdog === null) return false;
+  if (watchdog === null || hasHost(watchdog.remotes, target)) return false;
   return watchdog.targets === null || hasHost(watchdog.targets, target);
 }

@@ -1,0 +1,22 @@
+import { expect, test } from "bun:test";
+import { fromEpoch } from "../../../internal/cib/mod.ts";
+import { readConfiguration } from "../../../internal/fencer/mod.ts";
+import { fencesItself } from "../../../internal/fencer/watchdog.ts";
+import { parseXml } from "../../../internal/xml/mod.ts";
+import { pairs, service } from "../controller/stage.ts";
+
+test("a remote node feeds no watchdog, so waiting does not fence it", () => {
+  const remote = 'class="ocf" provider="pacemaker" type="remote"';
+  const cib = parseXml(`<cib><configuration><crm_config>
+    ${pairs("cluster_property_set", "o", { "stonith-watchdog-timeout": "10" })}</crm_config>
+    <resources><primitive id="r1" ${remote}/>
+    <template id="t" ${remote}/><primitive id="r2" template="t"/>
+    ${service("vm", [], pairs("meta_attributes", "m", { "remote-node": "guest" }))}
+    </resources></configuration><status><node_state id="1" uname="node1"/>
+    <node_state id="deleted" uname="deleted" remote_node="true"/></status></cib>`);
+  if (!cib.ok) throw new Error(cib.error.message);
+  const own = { watchdogTimeoutMs: 5_000 };
+  const { watchdog } = readConfiguration(cib.value, "node1", fromEpoch(0), own);
+  const nodes = ["node1", "node2", "r1", "r2", "guest", "deleted"];
+  expect(nodes.filter((node) => fencesItself(watchdog, node))).toEqual(["node1", "node2"]);
+});
