@@ -3,7 +3,7 @@ import { connectionLost, type LinkRun, type RemoteLink, succeeded } from "./link
 import type { RemoteOutput } from "./output.ts";
 
 const RETRY_MS = 1_000;
-/** Pings while a connection is up, and the silence after which it counts as lost. */
+/** Pings while a connection is up, and the shortest silence after which it counts as lost. */
 const PING_MS = 1_000;
 const SILENCE_MS = 6_000;
 /** How long an engine that was started again tries to find the connection of the one before. */
@@ -151,7 +151,7 @@ export class RemoteLifecycle {
         return;
       case "ping": {
         const silentMs = this.#options.monotonicMs() - link.heardMs;
-        if (silentMs < SILENCE_MS) this.ping(link);
+        if (silentMs < Math.max(SILENCE_MS, link.patienceMs)) this.ping(link);
         else this.lost(link, `it kept silent for ${Math.round(silentMs / 1000)} s`);
         return;
       }

@@ -31,9 +31,13 @@ export interface RemoteLink {
   /** Last pings sent and answered. */
   asked: number;
   heardMs: number;
+  /** How long it may be silent: the timeout of its monitor. */
+  patienceMs: number;
 }
 
 export const REMOTE_PORT = 3121;
+/** Until a monitor has told its timeout: the one that the agent advises. */
+const PATIENCE_MS = 30_000;
 
 export function newLink(name: string, address: RemoteAddress, fresh: boolean): RemoteLink {
   return {
@@ -47,6 +51,7 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     resources: new LocalResources({ uuid: name, name, remote: true }),
     asked: 0,
     heardMs: 0,
+    patienceMs: PATIENCE_MS,
   };
 }
 

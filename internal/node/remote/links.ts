@@ -33,6 +33,7 @@ export interface RemoteLinksOptions extends RemoteToolsOptions {
   /** A remote node that joins wants to be in standby, or online. */
   startState?(node: string, state: string | undefined): void;
   now(): Instant;
+  cib(): Element;
   emit(effect: NodeEffect): void;
   execute(event: ExecutorEvent): void;
   /** Records an outcome; orders to the executor inside it were taken out before. */
@@ -67,6 +68,8 @@ export class RemoteLinks {
       monotonicMs: () => options.now().monotonicMs,
       up: (link: RemoteLink, fresh: boolean) => {
         if (fresh) this.#appeared(link.name);
+        // Its history stays, and the scheduler reads that in the order of the call ids.
+        else link.resources.continueAfter(findNodeState(options.cib(), link.name));
       },
       dropped: (link: RemoteLink) => this.#dropped(link),
       lost: ({ name }: RemoteLink) => options.execute({ type: "recheck", resource: name }),
@@ -136,6 +139,7 @@ export class RemoteLinks {
       this.#finish(run, connectionLost);
       return;
     }
+    link.patienceMs = timeoutMs;
     this.#wait(link, run, "monitor", timeoutMs);
     if (link.phase === "up") this.#lifecycle.ping(link);
   }

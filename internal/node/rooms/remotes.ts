@@ -13,6 +13,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
       const wanted = startStateChanges(parts.cib, { uuid: name, name, remote: true }, state);
       if (wanted.length > 0) changes.own("client", wanted, null, null);
     },
+    cib: () => parts.cib,
     now: () => parts.now,
     emit: (effect) => effects.emit(effect),
     execute: (event) => effects.toExecutor(event),

@@ -5,7 +5,7 @@ import type { LocalOutcome } from "../../../internal/node/local-resources.ts";
 import type { LocalAnswer, NodeEffect } from "../../../internal/node/mod.ts";
 import { Remoted } from "../../../internal/node/mod.ts";
 import { RemoteLinks, type RemoteLinksOptions } from "../../../internal/node/remote/links.ts";
-import { parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
 
 const OPTIONS = {
   nodeName: "node1",
@@ -46,6 +46,7 @@ class Wire {
 
   constructor(options: Partial<RemoteLinksOptions> = {}) {
     this.links = new RemoteLinks({
+      cib: () => new Element("cib"),
       ...options,
       nodeName: "node1",
       now: () => this.now,
@@ -205,11 +206,34 @@ describe("remote nodes", () => {
     wire.operate("monitor", 60_000);
     await wire.settle();
     wire.reachable = false;
-    for (let i = 0; i < 7; i++) {
+    for (let i = 0; i < 11; i++) {
       wire.nowMs += 2_000;
       wire.links.timer("ping:r1");
     }
     expect(wire.told.at(-1)).toBe("monitor 60000: 1/0");
+  });
+
+  test("a pause shorter than the monitor's timeout is borne", async () => {
+    const wire = new Wire();
+    await wire.start();
+    wire.operate("monitor", 60_000);
+    await wire.settle();
+    wire.nowMs += 19_000;
+    wire.links.timer("ping:r1");
+    await wire.settle();
+    expect([wire.told.at(-1), wire.order("start", KEY)]).toEqual(["monitor 60000: 0/0", true]);
+  });
+
+  test("after the connection has moved, a stop is newer than the last monitor", async () => {
+    const monitor = new Element("lrm_rsc_op", { id: "d_monitor_10000", "call-id": "41" });
+    const state = new Element("node_state", { id: "r1", uname: "r1" }, [monitor]);
+    const cib = new Element("cib", {}, [new Element("status", {}, [state])]);
+    const wire = new Wire({ cib: () => cib });
+    wire.operate("migrate_from");
+    await wire.settle();
+    wire.order("stop", KEY);
+    await wire.settle();
+    expect(wire.outcomes.at(-1)?.result).toMatchObject({ task: "stop", callId: 42 });
   });
 
   test.each([10_000, -600_000])("silence is not the wall clock's step of %d ms", async (step) => {
@@ -221,7 +245,7 @@ describe("remote nodes", () => {
     wire.steppedMs = step;
     wire.links.timer("ping:r1");
     expect(wire.told.at(-1)).toBe("monitor 60000: 0/0");
-    wire.nowMs += 14_000;
+    wire.nowMs += 22_000;
     wire.links.timer("ping:r1");
     expect(wire.told.at(-1)).toBe("monitor 60000: 1/0");
   });
