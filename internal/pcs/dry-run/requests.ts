@@ -57,6 +57,11 @@ export function tryRequest(node: string, path: string, form: Form): TriedRequest
         [`have corosync on ${node} read its configuration again`],
         JSON.stringify({ code: "reloaded" }),
       );
+    case "remove_nodes_from_cib":
+      return tried(
+        [`take the removed nodes out of the CIB on ${node}`],
+        JSON.stringify({ code: "success" }),
+      );
     case "cluster_stop": {
       const component = form["component"] ?? "the cluster";
       const foreseen: Foreseen | null =

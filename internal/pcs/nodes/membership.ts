@@ -8,9 +8,10 @@ import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
 import { formatList, plural } from "../frame/text.ts";
 import { takeQuorumAlong } from "../quorum/votes.ts";
+import { explainFailure } from "./access.ts";
 import { destroyClusters } from "./destroy.ts";
 import { askAll, onAll, reachable, type Target, targets } from "./everywhere.ts";
-import { type NodeFile, sendFiles } from "./files.ts";
+import { type NodeFile, parse, sendFiles } from "./files.ts";
 import { namesIn } from "./members.ts";
 import { checkHosts, shareKnownHosts } from "./setup.ts";
 import { waitForStart } from "./wait-start.ts";
@@ -176,7 +177,11 @@ export async function nodeRemove(
   await destroyLeaving(context, argv, online);
   removeNodes(conf, argv);
   await writeCorosyncConf(context, conf, skip);
-  await forget(context, argv, staying);
+  // A node that stays in the CIB is fenced when the cluster next starts.
+  const here = (await context.env.tool(["crm_node", "-n"])).stdout.trim();
+  const others = online.filter(({ name }) => staying.includes(name));
+  if (staying.includes(here)) await forget(context, argv);
+  else await forgetElsewhere(context, argv, others);
 }
 
 /** Services of a node that goes are moved away first: its pcsd stops the cluster in order. */
@@ -209,13 +214,7 @@ async function refuseQuorumLoss(
 }
 
 /** What the engine knows of nodes that are no longer there. */
-async function forget(
-  context: PcsContext,
-  names: readonly string[],
-  staying: readonly string[],
-): Promise<void> {
-  const here = (await context.env.tool(["crm_node", "-n"])).stdout.trim();
-  if (!staying.includes(here)) return;
+async function forget(context: PcsContext, names: readonly string[]): Promise<void> {
   for (const name of names) {
     const done = await context.env.tool(["crm_node", "--force", "--remove", name]);
     if (done.code !== 0) {
@@ -223,6 +222,24 @@ async function forget(
       context.report.warning(`Unable to remove node(s) '${name}' from pacemaker: ${why}`);
     }
   }
+}
+
+/** Without an engine here, each node that stays tells its own, or edits its file. */
+async function forgetElsewhere(
+  context: PcsContext,
+  names: readonly string[],
+  staying: readonly Target[],
+): Promise<void> {
+  const form = () => ({ data_json: JSON.stringify({ node_list: names }) });
+  await askAll(context, staying, "remote/remove_nodes_from_cib", form, ({ name }, answer) => {
+    const said = answer.ok ? parse<{ code?: string; message?: string }>(answer.body) : null;
+    if (said?.code === "success") return;
+    const why = answer.ok ? (said?.message ?? answer.body) : explainFailure(name, answer);
+    context.report.warning(
+      `${name}: Unable to remove node(s) ${formatList(names)} from pacemaker: ${why}; ` +
+        "run 'pcs cluster node clear' for each, or the cluster may fence it",
+    );
+  });
 }
 
 /** `cluster node clear NODE`: for a node that is gone and still remembered. */

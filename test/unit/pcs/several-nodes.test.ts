@@ -141,3 +141,29 @@ test.each(["status", "cluster verify"])(
     expect(await warns(COROSYNC, "0s")).toBe(false);
   },
 );
+
+describe("node remove, typed on the node that goes", () => {
+  async function removal(code: string): Promise<WorldRun & { asked: unknown[] }> {
+    const asked: unknown[] = [];
+    const call: PcsEnvironment["nodes"]["call"] = async (host, path, form) => {
+      if (path !== "remote/remove_nodes_from_cib") return { ok: true, body: '{"code":"reloaded"}' };
+      asked.push(host.destinations[0]?.addr, form?.["data_json"]);
+      return { ok: true, body: JSON.stringify({ code, message: "disk full" }) };
+    };
+    const run = await pcsInWorld("cluster node remove node1 --force", false, (env) => ({
+      ...env,
+      nodes: { ...env.nodes, call },
+    }));
+    return { ...run, asked };
+  }
+
+  test("has those that stay take it out of the CIB", async () => {
+    const run = await removal("success");
+    expect(run).toMatchObject({ code: 0, asked: ["192.0.2.2", '{"node_list":["node1"]}'] });
+    expect(run.stderr).not.toContain("node clear");
+  });
+
+  test("says what is left to do where that fails", async () => {
+    expect((await removal("failed")).stderr).toMatch(/node2.*disk full.*pcs cluster node clear/);
+  });
+});
