@@ -3,9 +3,32 @@ import { parseIntervalMs } from "../interval.ts";
 import { attributePasses } from "./attribute.ts";
 import { datePasses, evaluateDate } from "./date.ts";
 import type { RuleInput } from "./input.ts";
+import { resolveReference } from "./reference.ts";
+
+/** Rules that one id-ref may lead to; a longer chain could use up the stack. */
+const MAX_REFERENCES = 32;
 
 /** True when the rule holds. A rule without id, or a condition that is malformed, does not. */
 export function evaluateRule(rule: Element, input: RuleInput): boolean {
+  return rulePasses(rule, input, null);
+}
+
+/** Outcomes of the rules that an id-ref led to: each is evaluated once, so a ring of them ends. */
+type Followed = Map<string, boolean>;
+
+function referencePasses(reference: Element, input: RuleInput, followed: Followed): boolean {
+  const id = reference.get("id-ref")!;
+  if (!followed.has(id)) {
+    followed.set(id, false);
+    const rule = followed.size > MAX_REFERENCES ? null : resolveReference(reference);
+    if (rule === null) input.onFault?.(`Ignoring rule because id-ref '${id}' cannot be followed`);
+    else followed.set(id, rulePasses(rule, input, followed));
+  }
+  return followed.get(id)!;
+}
+
+function rulePasses(rule: Element, input: RuleInput, followed: Followed | null): boolean {
+  if (rule.has("id-ref")) return referencePasses(rule, input, followed ?? new Map());
   if (!rule.has("id")) {
     input.onFault?.("Ignoring rule without id");
     return false;
@@ -19,7 +42,7 @@ export function evaluateRule(rule: Element, input: RuleInput): boolean {
   let empty = true;
   for (const condition of rule.elements()) {
     empty = false;
-    const passes = conditionPasses(condition, input);
+    const passes = conditionPasses(condition, input, followed);
     if (passes === any) return any;
   }
   return empty || !any;
@@ -35,10 +58,10 @@ export function evaluateRules(holder: Element, input: RuleInput): boolean {
   return !any;
 }
 
-function conditionPasses(condition: Element, input: RuleInput): boolean {
+function conditionPasses(condition: Element, input: RuleInput, followed: Followed | null): boolean {
   switch (condition.name) {
     case "rule":
-      return evaluateRule(condition, input);
+      return rulePasses(condition, input, followed);
     case "expression":
       return attributePasses(condition, input);
     case "date_expression":

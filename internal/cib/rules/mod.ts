@@ -2,3 +2,4 @@ export { addDurationElement, type DateOutcome, datePasses, evaluateDate } from "
 export { evaluateRule, evaluateRules } from "./evaluate.ts";
 export type { RuleInput } from "./input.ts";
 export { applyNvpairs, type NvpairSet, nvpairSets, unpackNvpairs } from "./nvpairs.ts";
+export { resolveReference } from "./reference.ts";

@@ -2,6 +2,7 @@ import { parseScore } from "../../base/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { evaluateRules } from "./evaluate.ts";
 import type { RuleInput } from "./input.ts";
+import { resolveReference } from "./reference.ts";
 
 /** One set of name/value pairs, read once; `apply` it as often as needed. */
 export interface NvpairSet {
@@ -19,7 +20,7 @@ export interface NvpairSet {
 export function nvpairSets(parent: Element, setName: string, first?: string): NvpairSet[] {
   const sets: NvpairSet[] = [];
   for (const child of parent.elements(setName)) {
-    const element = resolve(child);
+    const element = resolveReference(child);
     if (element !== null) sets.push(readSet(element));
   }
   if (sets.length < 2) return sets;
@@ -31,7 +32,7 @@ function readSet(element: Element): NvpairSet {
   const pairs: NvpairSet["pairs"] = [];
   const holder = element.first("attributes") ?? element;
   for (const pair of holder.elements("nvpair")) {
-    const source = resolve(pair);
+    const source = resolveReference(pair);
     const name = pair.get("name") ?? source?.get("name") ?? null;
     const value = source?.get("value") ?? null;
     if (name !== null && value !== null) pairs.push({ name, value });
@@ -42,12 +43,6 @@ function readSet(element: Element): NvpairSet {
     ruled: element.first("rule") === null ? null : element,
     pairs,
   };
-}
-
-/** The element itself, or the one its id-ref names. */
-function resolve(element: Element): Element | null {
-  const reference = element.get("id-ref");
-  return reference === null ? element : element.root.byId(reference, element.name);
 }
 
 /**

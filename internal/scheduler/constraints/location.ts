@@ -1,5 +1,5 @@
 import { INFINITY_SCORE, PosixPattern } from "../../base/mod.ts";
-import { evaluateRule } from "../../cib/mod.ts";
+import { evaluateRule, resolveReference } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { Discovery, parseRole, Role } from "../constants.ts";
 import type { LocationConstraint } from "../constraint.ts";
@@ -65,8 +65,9 @@ function unpackFor(
     addLocation(ws, xml, resource, role, [entry]);
     return;
   }
-  const rule = xml.elements("rule");
-  for (const each of rule) unpackRule(ws, xml, resource, each, role, matches);
+  for (const rule of xml.elements("rule")) {
+    unpackRule(ws, xml, resource, resolveReference(rule) ?? rule, role, matches);
+  }
 }
 
 function unpackRule(

@@ -20,7 +20,7 @@ function bansOf(working: WorkingSet, options: ShowOptions, prefix: string): Ban[
   const written = working.cib.first("configuration")?.first("constraints");
   return working.locations.toReversed().flatMap((constraint) => {
     const rule = written?.child("rsc_location", constraint.id)?.first("rule") ?? null;
-    const id = rule?.id ?? constraint.id;
+    const id = rule?.get("id-ref") ?? rule?.id ?? constraint.id;
     if (!id.startsWith(prefix)) return [];
     const names = [printableId(constraint.resource), printableId(constraint.resource.top())];
     if (only !== null && only !== undefined && !names.some((name) => only.has(name))) return [];
