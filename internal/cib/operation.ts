@@ -30,6 +30,8 @@ export interface ApplyOptions {
   ) => CibFailure | null;
   /** Only tells what would come of it: the CIB stays as it is, parent links too. */
   dryRun?: boolean;
+  /** False places what a patch moves as version 0.1.0 did. */
+  movesAside?: boolean;
   /** Hides what the user may not read. */
   readable?: (cib: Element, user: string, groups?: string[]) => Element | null;
   /** Finds what a change's XPath means, for one who does not want it held to the user's view. */
@@ -191,7 +193,7 @@ function change(editor: Editor, asked: CibRequest, options: ApplyOptions, sight:
       return raise(editor, "epoch");
     case "apply_patch": {
       if (request.input === undefined) return { failure: CibFailures.invalid };
-      return { failure: applyPatch(editor, request.input, false) };
+      return { failure: applyPatch(editor, request.input, options) };
     }
     case "upgrade":
       return upgrade(editor, options);

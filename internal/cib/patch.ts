@@ -16,12 +16,16 @@ export function patchCib(
   options: { anyVersion?: boolean } = {},
 ): Result<Element, CibFailure> {
   const editor = new Editor(cib);
-  const refused = applyPatch(editor, patch, options.anyVersion === true);
+  const refused = applyPatch(editor, patch, options);
   return refused === null ? ok(editor.commit()) : err(refused);
 }
 
 /** Applies a patchset within an editing; null, or why it cannot be (the editing is then spoiled). */
-export function applyPatch(editor: Editor, patch: Element, anyVersion: boolean): CibFailure | null {
+export function applyPatch(
+  editor: Editor,
+  patch: Element,
+  { anyVersion = false, movesAside = true }: { anyVersion?: boolean; movesAside?: boolean },
+): CibFailure | null {
   if (patch.name !== "diff" || patch.get("format") !== "2") return CibFailures.invalid;
   const outdated = anyVersion ? null : checkVersion(editor.root, patch);
   if (outdated !== null) return outdated;
@@ -30,6 +34,7 @@ export function applyPatch(editor: Editor, patch: Element, anyVersion: boolean):
   for (const change of patch.elements("change")) {
     if (!prepare(editor, change, placed)) failed = true;
   }
+  if (movesAside) for (const each of placed) setAside(editor, each);
   placed.sort((a, b) => a.position - b.position);
   for (const each of placed) if (!place(editor, each)) failed = true;
   if (failed) return CibFailures.diffFailed;
@@ -78,10 +83,19 @@ function setAttributes(editor: Editor, target: Element, change: Element): boolea
   return true;
 }
 
+/** A later change of the same patchset may have deleted what an earlier one named. */
+function isThere(editor: Editor, node: Node): boolean {
+  return editor.has(node instanceof Element ? node : node.parent!);
+}
+
+/** Positions are those of the result: what has yet to move waits at the end, out of the count. */
+function setAside(editor: Editor, { kind, node }: Placing): void {
+  if (kind !== "move" || !isThere(editor, node)) return;
+  editor.move(node, editor.current(node.parent!).children.length - 1);
+}
+
 function place(editor: Editor, { kind, position, node, change }: Placing): boolean {
-  // A later change of the same patchset may have deleted what an earlier one named.
-  const anchor = node instanceof Element ? node : node.parent!;
-  if (!editor.has(anchor)) return false;
+  if (!isThere(editor, node)) return false;
   if (kind === "move") {
     const parent = editor.current(node.parent!);
     if (position < 0 || position >= parent.children.length) return false;

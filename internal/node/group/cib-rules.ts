@@ -29,6 +29,7 @@ export const firstEdition: ApplyOptions = {
   validate: (cib) =>
     validateShared(cib) === null && !hasNormalNode(cib) ? null : CibFailures.schemaValidation,
   upgrade: (cib) => upgradeCib(cib, undefined, { sharedSets: false }),
+  movesAside: false,
   select: (cib, xpath) => findXPath(cib, xpath, { unbounded: true }) ?? [],
   authorize: (before, after, user) =>
     firstEditionAllows(before, after, user) ? null : CibFailures.accessDenied,

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "bun:test";
 import fc from "fast-check";
-import { diffCib, patchCib, sameElement } from "../../../internal/cib/mod.ts";
+import { applyCibRequest, diffCib, patchCib, sameElement } from "../../../internal/cib/mod.ts";
+import { firstEdition } from "../../../internal/node/group/cib-rules.ts";
 import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
 import { cibPair } from "./random-cib.ts";
 
@@ -73,5 +74,33 @@ describe("patchsets", () => {
     );
     const result = patchCib(cib(""), patch);
     expect(result.ok ? 0 : result.error.legacy).toBe(-206);
+  });
+});
+
+describe("members that change places", () => {
+  const group = (ids: string): Element =>
+    cib(`<group id="g">${[...ids].map((id) => `<primitive id="${id}"/>`).join("")}</group>`);
+  const order = (root: Element): string =>
+    root
+      .descendants("primitive")
+      .map(({ id }) => id)
+      .join("");
+  const orders = (ids: string): string[] =>
+    ids === "" ? [""] : [...ids].flatMap((id) => orders(ids.replace(id, "")).map((r) => id + r));
+
+  test.each([true, false])("end in the order wanted (as crm_diff writes it: %p)", (original) => {
+    for (const wanted of [...orders("abcde").slice(1), ...orders("acdex")]) {
+      const patch = diffCib(group("abcde"), group(wanted), { original })!;
+      const result = patchCib(group("abcde"), patch, { anyVersion: true });
+      expect(result.ok && order(result.value)).toBe(wanted);
+    }
+  });
+
+  test("beside a node of version 0.1.0 they end as they do there", () => {
+    const input = diffCib(group("abc"), group("bcxa"), { original: true })!;
+    input.first("version")!.remove();
+    const rules = { ...firstEdition, validate: () => null };
+    const result = applyCibRequest(group("abc"), { operation: "apply_patch", input }, rules);
+    expect(result.ok && order(result.value.cib)).toBe("bxca");
   });
 });
