@@ -28,6 +28,8 @@ const LOSS_MS = 2_000;
 const FENCED_MS = 2_000;
 /** After a failure its fail count is awaited so long, since the scheduler needs both. */
 const FAIL_COUNT_MS = 2_000;
+/** An action that a node could not take leaves no history that would call for a new decision. */
+const REFUSED_RETRY_S = 2;
 
 /** Changes of the CIB after which the scheduler runs again, with what the log says. */
 const DECIDE_ANEW: Partial<Record<ChangeReason, string>> = {
@@ -138,6 +140,7 @@ export class DesignatedController {
         return;
       case "acknowledged":
         this.#actions.onAcknowledged(event.transitionKey, event.ok, this.#transition);
+        if (!event.ok) this.#recheckBy = Math.floor(view.nowMs / 1000) + REFUSED_RETRY_S;
         this.#pump(view);
         return;
       case "queued":
