@@ -1,6 +1,6 @@
 /** Whether a change of the CIB is within a user's rights. */
 import { Comment, type Element } from "../xml/mod.ts";
-import { type Access, type AccessMap, accessOf, accessTo } from "./acl.ts";
+import { type Access, type AccessMap, accessOf, accessTo, aclEnabled } from "./acl.ts";
 import { sameAttributes } from "./compare.ts";
 import { type CibFailure, CibFailures } from "./failure.ts";
 
@@ -23,15 +23,25 @@ export function authorizeChange(
   // Elements that `after` shares with `before` still name their old parents, which XPath follows.
   const copy = after.clone();
   const coming = accessOf(before, user, { groups, within: copy })!;
+  const switchedOff = !aclEnabled(copy);
   const copies = copy.walk();
   for (const element of after.walk()) {
     const twin = copies.next().value as Element;
-    if (created.has(element) && !mayCreate(twin, coming)) return CibFailures.accessDenied;
+    if (!created.has(element)) continue;
+    if (!mayCreate(twin, coming)) return CibFailures.accessDenied;
+    // Anything new can be given the id that a permission names: that must not win further rights.
+    const bearsOnRights = twin.ancestor("acls") !== null || (switchedOff && isProperty(twin));
+    if (bearsOnRights && accessTo(coming, twin.parent!) !== "write")
+      return CibFailures.accessDenied;
   }
   const id = movedInPart(judging);
   if (id === null) return null;
   const message = `Permission denied: moving '${id}' would lose parts of it that you may not read`;
   return { ...CibFailures.accessDenied, message };
+}
+
+function isProperty(element: Element): boolean {
+  return element.name === "crm_config" || element.ancestor("crm_config") !== null;
 }
 
 interface Judging {
@@ -85,7 +95,7 @@ function movedInPart({ map, created, removed }: Judging): string | null {
   const all = (tops: Iterable<Element>): Element[] => [...tops].flatMap((top) => [...top.walk()]);
   const coming = new Set(all(created).map(key));
   const moved = all(removed).filter((element) => element.has("id") && coming.has(key(element)));
-  const isLost = (part: Element): boolean => map.get(part) === "deny";
+  const isLost = (part: Element): boolean => accessTo(map, part) === "deny";
   return moved.find((element) => all([element]).some(isLost))?.id ?? null;
 }
 

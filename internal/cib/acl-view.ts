@@ -13,6 +13,8 @@ export class View {
   readonly #originals = new Map<Element, Element>();
   /** `ELEMENT ID ATTRIBUTE` of each value that was left out. */
   readonly #hidden = new Set<string>();
+  /** The same with the id of the element's parent, and with none. */
+  readonly #hiddenBelow = new Set<string>();
 
   constructor(cib: Element, access: AccessMap) {
     this.access = access;
@@ -26,7 +28,7 @@ export class View {
     let any = readable;
     for (const [name, value] of element.entries()) {
       if (readable || name === "id") copy.set(name, value);
-      else this.#hidden.add(`${element.name} ${element.id} ${name}`);
+      else this.#hide(element, name);
     }
     for (const child of element.children) {
       if (child instanceof Element) {
@@ -38,6 +40,20 @@ export class View {
     }
     if (any) this.#originals.set(copy, element);
     return any ? copy : null;
+  }
+
+  #hide({ name, id, parent }: Element, attribute: string): void {
+    this.#hidden.add(`${name} ${id} ${attribute}`);
+    for (const above of [parent?.id, ""]) this.#hiddenBelow.add(`${name} ${above} ${attribute}`);
+  }
+
+  /** A child without an id is merged into the first one of its name. */
+  #mayMergeIntoHidden(guess: Element): boolean {
+    const { name, parent } = guess;
+    if (parent === null || guess.has("id") || guess.has("id-ref")) return false;
+    return [...guess.attributeNames()].some((each) =>
+      this.#hiddenBelow.has(`${name} ${parent.id} ${each}`),
+    );
   }
 
   /** The element of the CIB that one of the view stands for. */
@@ -57,11 +73,12 @@ export class View {
   }
 
   /** Whether the input of a change states a hidden value, rightly or wrongly. */
-  guessedAt(input: Element): boolean {
+  guessedAt(input: Element, merged: boolean): boolean {
     if (this.#hidden.size === 0) return false;
     // A patch's digest states all values at once.
     if (input.name === "diff" && input.has("digest")) return true;
     for (const element of input.walk()) {
+      if (merged && this.#mayMergeIntoHidden(element)) return true;
       // A patch takes the attributes of a result whatever its name, and puts them where the path says.
       const path =
         element.parent?.name === "change-result" ? element.parent.parent?.get("path") : "";

@@ -19,6 +19,8 @@ export type CibCheck = (cib: Element, before: Element) => CibFailure | null;
 export interface ApplyOptions {
   /** Schema validation; left out, everything well-formed is accepted. Not asked for status changes. */
   validate?: CibCheck;
+  /** A request with the scope `status` counts as a status change, whatever it changes. */
+  believesScope?: boolean;
   /** Turns a CIB into one of the newest schema; without it `upgrade` is refused. */
   upgrade?: (cib: Element) => Result<Element, unknown>;
   /** Whether a change is within the rights of the request's user; only asked when one is named. */
@@ -124,8 +126,11 @@ function sightOf(cib: Element, request: CibRequest, { select }: ApplyOptions): S
 }
 
 /** The request is about what its user cannot see. */
-function isBlind({ view }: Sight, { input }: CibRequest): boolean {
-  return view !== null && (view.root === null || (input !== undefined && view.guessedAt(input)));
+function isBlind({ view }: Sight, { input, operation }: CibRequest): boolean {
+  const merged = operation === "modify" || operation === "create";
+  return (
+    view !== null && (view.root === null || (input !== undefined && view.guessedAt(input, merged)))
+  );
 }
 
 /** Operations that put in something new whether or not it differs. */
@@ -171,8 +176,17 @@ function finish(
     root.set("update-origin", stamp.origin).set("update-client", stamp.client);
     root.set("update-user", stamp.user).set("cib-last-written", stamp.lastWritten);
   }
-  if (request.scope === "status") return null;
+  if (request.scope === "status" && (options.believesScope || sameButStatus(before, root)))
+    return null;
   return options.validate?.(root, before) ?? null;
+}
+
+/** A patch or an XPath reaches beyond the scope that its request names. */
+function sameButStatus(before: Element, after: Element): boolean {
+  const [old, now] = [before.elements(), after.elements()];
+  const same = (a: Element, b: Element): boolean =>
+    a === b || (a.name === "status" && b.name === "status");
+  return old.length === now.length && old.every((section, index) => same(section, now[index]!));
 }
 
 function change(editor: Editor, asked: CibRequest, options: ApplyOptions, sight: Sight): Step {

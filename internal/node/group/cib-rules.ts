@@ -26,6 +26,7 @@ export const cibRules: ApplyOptions = {
 /** As version 0.1.0 judges: without groups, and with an XPath that sees everything at any cost. */
 export const firstEdition: ApplyOptions = {
   ...cibRules,
+  believesScope: true,
   validate: (cib) =>
     validateShared(cib) === null && !hasNormalNode(cib) ? null : CibFailures.schemaValidation,
   upgrade: (cib) => upgradeCib(cib, undefined, { sharedSets: false }),

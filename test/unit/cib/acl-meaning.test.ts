@@ -19,7 +19,12 @@ function granting(...permissions: string[]): string {
   );
 }
 
-function may(cib: string, operation: "modify" | "replace", input: string, rules = cibRules) {
+function may(
+  cib: string,
+  operation: "modify" | "replace" | "apply_patch",
+  input: string,
+  rules = cibRules,
+) {
   const result = applyCibRequest(xml(cib), { operation, input: xml(input), user: "reader" }, rules);
   if (!result.ok) expect(result.error.message).toStartWith("Permission denied");
   return result.ok;
@@ -86,4 +91,74 @@ test("a resource with a hidden parameter can be deleted, but not moved without i
     `<resources><primitive id="${id}" class="ocf" provider="pacemaker" type="Dummy"/></resources>`;
   expect(may(cib, "replace", ungrouped("web"))).toBe(true);
   expect(may(cib, "replace", ungrouped("db"))).toBe(false);
+});
+
+const patchOf = (...changes: string[]) => `<diff format="2">${changes.join("")}</diff>`;
+const creation = (path: string, what: string, position = 0) =>
+  `<change operation="create" path="${path}" position="${position}">${what}</change>`;
+
+describe("a request that calls itself one for the status", () => {
+  const ROLE = '<nvpair id="n" name="target-role" value="Stopped"/>';
+  const passes = (change: string, user: string, rules = cibRules) => {
+    const request = { scope: "status", input: xml(patchOf(change)), user };
+    return applyCibRequest(xml(GUARDED_CIB), { operation: "apply_patch", ...request }, rules).ok;
+  };
+
+  test.each([
+    ["/cib/configuration", "crm_config", 0],
+    ["/cib/configuration", "resources", 0],
+    ["/cib", "configuration", 0],
+    ["/cib", "status", 1],
+  ])("cannot put into %s another %s", (path, name, position) => {
+    const change = creation(path, `<${name} id="x">${ROLE}</${name}>`, position);
+    expect([passes(change, "operator"), passes(change, "root")]).toEqual([false, false]);
+    expect(passes(change, "root", firstEdition)).toBe(true);
+  });
+
+  test("changes the status", () => {
+    expect(passes(creation("/cib/status", ROLE), "operator")).toBe(true);
+  });
+});
+
+test("the right to an id does not reach the ACLs by giving that id to something new", () => {
+  const changes = [
+    '<acl_role id="ro"><acl_permission id="mine" kind="write" xpath="/cib"/></acl_role>',
+    patchOf(
+      creation(
+        "/cib/configuration/crm_config/cluster_property_set",
+        '<nvpair id="mine" name="enable-acl" value="false"/>',
+      ),
+    ),
+    '<constraints><rsc_location id="mine" rsc="web" node="n" score="1"/></constraints>',
+  ];
+  const judged = (cib: string) =>
+    changes.map((each) => may(cib, each.startsWith("<diff") ? "apply_patch" : "modify", each));
+  expect(judged(granting(READ, 'kind="write" reference="mine"'))).toEqual([false, false, true]);
+  expect(judged(granting(WRITE))).toEqual([true, true, true]);
+});
+
+test("a hidden set does not come to light under a new id", () => {
+  const db = "/cib/configuration/resources/group/primitive";
+  const becomes = (path: string, what: string) =>
+    `<change operation="modify" path="${path}"><change-result>${what}</change-result></change>`;
+  const renaming = patchOf(
+    becomes(`${db}/instance_attributes`, '<instance_attributes id="open"/>'),
+    becomes(db, '<primitive id="db2" class="ocf" provider="pacemaker" type="Dummy"/>'),
+  );
+  expect(
+    may(granting(WRITE, `kind="deny" xpath="//*[@id='db-set']"`), "apply_patch", renaming),
+  ).toBe(false);
+  expect(may(granting(WRITE), "apply_patch", renaming)).toBe(true);
+});
+
+test("a guess without an id is refused, right or wrong", () => {
+  for (const value of [SECRET, "wrong"]) {
+    for (const id of ['id="db-set"', ""]) {
+      const set = `<instance_attributes ${id}><nvpair value="${value}"/></instance_attributes>`;
+      expect(may(GUARDED_CIB, "modify", `<primitive id="db">${set}</primitive>`)).toBe(false);
+    }
+  }
+  const open =
+    '<cluster_property_set id="cib-bootstrap-options"><nvpair value="true"/></cluster_property_set>';
+  expect(may(GUARDED_CIB, "modify", open)).toBe(true);
 });
