@@ -44,6 +44,11 @@ function attributeRequest(parts: Parts, call: AttributeUpdateCall, peer: Peer): 
   const remote =
     node !== undefined &&
     (node === peer.remote || clusterInfo(parts).remotes.some(({ name }) => name === node));
+  // Believed of a cluster node, it would turn that node's state into a remote node's.
+  const saidRemote =
+    call.isRemote === true &&
+    node !== undefined &&
+    !parts.names.all().some(({ name, uuid }) => name === node || uuid === node);
   return {
     task: TASKS[call.kind ?? "update"],
     name: call.name,
@@ -55,7 +60,7 @@ function attributeRequest(parts: Parts, call: AttributeUpdateCall, peer: Peer): 
     set: call.setId ?? null,
     setType: call.setType === "utilization" ? "utilization" : "instance_attributes",
     user: peer.user,
-    remote: remote || call.isRemote === true,
+    remote: remote || saidRemote,
   };
 }
 

@@ -38,7 +38,7 @@ export class Watchers {
     if (call.cluster === true) this.cluster([id]);
     if (call.fencing === true) this.fencing([id]);
     if (call.cib !== true) return;
-    const key = JSON.stringify([peer.user, peer.groups]);
+    const key = JSON.stringify([peer.user, peer.groups, peer.remote]);
     const audience = this.#audiences.get(key) ?? { peer, ids: new Set(), shown: this.#seen(peer) };
     this.#audiences.set(key, audience);
     this.#update(audience);
@@ -56,7 +56,8 @@ export class Watchers {
   changed(): void {
     const { cib, effects } = this.#parts;
     for (const audience of this.#audiences.values()) {
-      if (isPrivileged(audience.peer.user) || !aclEnabled(cib)) this.#update(audience);
+      if (isPrivileged(aclPeer(cib, audience.peer).user) || !aclEnabled(cib))
+        this.#update(audience);
       else if (!this.#gathering) {
         this.#gathering = true;
         effects.setTimer("node:watchers", GATHER_MS);
@@ -93,8 +94,9 @@ export class Watchers {
   }
 
   #seen(peer: Peer): Element {
+    const { cib } = this.#parts;
     try {
-      return seenBy(this.#parts.cib, peer) ?? NOTHING;
+      return seenBy(cib, aclPeer(cib, peer)) ?? NOTHING;
     } catch (error) {
       // A permission that cannot be evaluated may be one that denies.
       if (error instanceof XPathLimitError) return NOTHING;

@@ -32,3 +32,21 @@ test("on a remote node that no ACL names, its own users count", () => {
   expect(cluster.ask({ ...ROOT_THERE, user: "reader" }, "cib", ACLS_OFF)).toBe(DENIED);
   expect(cluster.ask(ROOT_THERE, "cib", ACLS_OFF)).toStartWith("0 ");
 });
+
+test("a watch that is older than its node's acl_target is held to it", () => {
+  const cluster = new GuardedCluster();
+  const ids = ["root", ROOT_THERE].map((who) => cluster.send(who, "watch", { cib: true }));
+  const input = '<acl_target id="guest"><role id="ro"/></acl_target>';
+  cluster.ask("root", "cib", { operation: "create", scope: "acls", input });
+  cluster.ask("root", "cib", { operation: "modify", input: '<nvpair id="pw" value="Newer"/>' });
+  const told = (id: number) =>
+    JSON.stringify(cluster.effects.filter((each) => each.type === "watch-line" && each.id === id));
+  expect(ids.map((id) => told(id).includes("Newer"))).toEqual([true, false]);
+});
+
+test.each(["node2", "2"])("an attribute does not make a remote node of %s", (node) => {
+  const cluster = new GuardedCluster();
+  cluster.ask("operator", "attributeUpdate", { name: "site", value: "a", node, isRemote: true });
+  const state = cluster.machine("node1").node!.cib.first("status")!.child("node_state", "2")!;
+  expect([state.get("uname"), state.get("remote_node")]).toEqual(["node2", null]);
+});
