@@ -38,6 +38,9 @@ async function unpack(path: string | null): Promise<Result<ArchiveEntry[], strin
   } catch (error) {
     return err(path === null ? fileErrorText(error) : `'${path}': ${fileErrorText(error)}`);
   }
+  // A few packed bytes can fill a disk: measured first, without writing.
+  const measured = await tar(["-xj", "--to-stdout"], bytes);
+  if (!measured.ok) return measured;
   return inScratch(async (folder) => {
     // Nothing leads out of the folder: tar takes no absolute names and no '..' by itself.
     const done = await tar(
@@ -58,14 +61,16 @@ function filesBelow(folder: string, prefix = ""): ArchiveEntry[] {
 }
 
 async function tar(words: string[], input: Uint8Array | null): Promise<Result<Uint8Array, string>> {
+  const maxBuffer = Limits.archiveBytes;
   let child: Bun.Subprocess<"ignore" | Uint8Array, "pipe", "pipe">;
   try {
     const stdin = input ?? "ignore";
-    child = Bun.spawn(["tar", ...words], { stdin, stdout: "pipe", stderr: "pipe" });
+    child = Bun.spawn(["tar", ...words], { stdin, stdout: "pipe", stderr: "pipe", maxBuffer });
   } catch {
     return err("tar is not installed");
   }
   const [stdout, stderr] = await Promise.all([child.stdout.bytes(), child.stderr.text()]);
+  if (stdout.length > maxBuffer) return err(`it holds more than ${maxBuffer} bytes`);
   return (await child.exited) === 0
     ? ok(stdout)
     : err(stderr.trim().split("\n")[0] ?? "tar failed");

@@ -7,6 +7,7 @@ import { peerGroups } from "../../internal/host/peer-groups.ts";
 import { RING_MESSAGE_MAX } from "../../internal/host/ring-client.ts";
 import {
   FRAME_HEADER,
+  FRAME_MAX,
   FrameKind,
   FrameReader,
   frameHeader,
@@ -124,7 +125,7 @@ export class ClientServer {
       right: right ?? "read",
       group: null,
       queue: new SocketQueue(),
-      reader: new FrameReader(),
+      reader: new FrameReader(right === "manage" ? FRAME_MAX : RING_MESSAGE_MAX + FRAME_HEADER),
       socket,
       paused: false,
       dirty: false,

@@ -60,6 +60,12 @@ export class FrameReader {
   #rest: Uint8Array | null = null;
   /** A frame whose end has not come: its bytes are copied once, whatever chunks they come in. */
   #begun: { frame: Uint8Array; have: number } | null = null;
+  readonly #longest: number;
+
+  /** `longest` counts kind and body. */
+  constructor(longest: number = FRAME_MAX) {
+    this.#longest = longest;
+  }
 
   get buffered(): number {
     return (this.#rest?.length ?? 0) + (this.#begun?.have ?? 0);
@@ -86,7 +92,7 @@ export class FrameReader {
     while (going && data.length - at >= FRAME_HEADER) {
       const length =
         (data[at]! | (data[at + 1]! << 8) | (data[at + 2]! << 16)) + data[at + 3]! * 16777216;
-      if (length < 1 || length > FRAME_MAX) return false;
+      if (length < 1 || length > this.#longest) return false;
       if (data.length - at < 4 + length) {
         const frame = new Uint8Array(4 + length);
         frame.set(data.subarray(at));

@@ -9,7 +9,8 @@ import type { RingDaemon } from "../../../cmd/ring/daemon.ts";
 import { Reconfiguration } from "../../../cmd/ring/reconfiguration.ts";
 import * as rights from "../../../cmd/ring/rights.ts";
 import { Limits } from "../../../internal/base/mod.ts";
-import { FrameKind, jsonFrame } from "../../../internal/host/ring-frames.ts";
+import { RING_MESSAGE_MAX } from "../../../internal/host/ring-client.ts";
+import { FrameKind, frameHeader, jsonFrame } from "../../../internal/host/ring-frames.ts";
 
 let folder: string;
 let events: ClientEvents;
@@ -114,4 +115,11 @@ test("ringReloads", async () => {
   const asked = Array.from({ length: Limits.ringReloads * 10 }, () => reloads.everywhere());
   expect(stalled.run).toHaveBeenCalledTimes(Limits.ringReloads);
   expect(await asked.at(-1)).toEqual({ ok: false, error: "too many reloads wait already" });
+});
+
+test("a reader cannot have room kept for more than a message", async () => {
+  const begins = async (bytes: number) =>
+    (await enter("read")).client.reader.feed(frameHeader(FrameKind.multicast, bytes), () => true);
+  expect(await begins(RING_MESSAGE_MAX)).toBe(true);
+  expect(await begins(RING_MESSAGE_MAX * 3)).toBe(false);
 });
