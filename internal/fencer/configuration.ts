@@ -1,6 +1,6 @@
-import { addScores, INFINITY_SCORE, PosixPattern, parseScore } from "../base/mod.ts";
-import { evaluateRule, type RuleInput, unpackNvpairs } from "../cib/mod.ts";
-import type { Element } from "../xml/mod.ts";
+import { addScores, INFINITY_SCORE, PosixPattern, parseBoolean, parseScore } from "../base/mod.ts";
+import { evaluateRule, type RuleInput, resolveReference, unpackNvpairs } from "../cib/mod.ts";
+import { Element } from "../xml/mod.ts";
 import type { FenceDevice, FenceLevel } from "./types.ts";
 import {
   type OwnWatchdog,
@@ -30,13 +30,21 @@ export function readConfiguration(
 ): FenceConfiguration {
   const configuration = cib.first("configuration");
   const nodeAttributes = readNodeAttributes(configuration, now);
-  const input: RuleInput = {
-    now,
-    nodeAttribute: (name) =>
-      name === "#uname" ? nodeName : (nodeAttributes.get(nodeName)?.get(name) ?? null),
-  };
+  const options = configuration?.first("crm_config") ?? cib;
+  const properties = unpackNvpairs(options, "cluster_property_set", { now }, "cib-bootstrap-options");
+  const own = nodeAttributes.get(nodeName);
+  const nodes = configuration?.first("nodes")?.elements("node");
+  const builtIn = new Map([
+    ["#uname", nodeName],
+    ["#id", nodes?.find((node) => node.get("uname") === nodeName)?.id],
+    ["#kind", "cluster"],
+    ["#cluster-name", properties.get("cluster-name")],
+    ["#site-name", own?.get("site-name") ?? properties.get("cluster-name")],
+  ]);
+  const input: RuleInput = { now, nodeAttribute: (name) => builtIn.get(name) ?? own?.get(name) };
+  const optIn = parseBoolean(properties.get("symmetric-cluster") ?? null) === false;
   return {
-    ...readDevices(configuration, nodeName, input),
+    ...readDevices(configuration, nodeName, input, optIn),
     levels: readLevels(configuration),
     watchdog: readWatchdog(configuration, input, ownWatchdog),
     nodeAttributes,
@@ -59,30 +67,23 @@ function readDevices(
   configuration: Element | null,
   nodeName: string,
   input: RuleInput,
+  optIn: boolean,
 ): Pick<FenceConfiguration, "devices" | "clusterDevices"> {
   const resources = configuration?.first("resources");
   if (resources == null) return { devices: [], clusterDevices: [] };
   const constraints = configuration?.first("constraints") ?? null;
-  const properties = unpackNvpairs(
-    configuration?.first("crm_config") ?? resources,
-    "cluster_property_set",
-    input,
-    "cib-bootstrap-options",
-  );
-  const optIn = ["false", "no", "off", "0", "n"].includes(
-    properties.get("symmetric-cluster")?.toLowerCase() ?? "",
-  );
+  const templates = new Map(resources.elements("template").map((each) => [each.id, each]));
   const devices: FenceDevice[] = [];
   const clusterDevices: FenceDevice[] = [];
   for (const primitive of resources.descendants("primitive")) {
-    if (primitive.get("class") !== "stonith") continue;
-    if (effective(primitive).get("type") === WATCHDOG_AGENT) continue;
-    if (isDisabled(primitive, input)) continue;
+    const merged = withTemplate(primitive, templates.get(primitive.get("template") ?? ""));
+    const agent = merged.get("type") ?? "";
+    if (merged.get("class") !== "stonith" || agent === WATCHDOG_AGENT) continue;
+    const holders = [merged, ...familyOf(primitive).slice(1)];
+    const meta = inherited(holders, "meta_attributes", input);
+    if (meta.get("target-role")?.toLowerCase() === "stopped") continue;
     const score = locationScore(constraints, primitive, nodeName, input, optIn);
-    const parameters = Object.fromEntries(
-      unpackNvpairs(effective(primitive), "instance_attributes", input),
-    );
-    const agent = effective(primitive).get("type") ?? "";
+    const parameters = Object.fromEntries(inherited(holders, "instance_attributes", input));
     const device: FenceDevice = { id: primitive.id, agent, parameters, source: "cib" };
     clusterDevices.push(device);
     if (score >= 0) devices.push(device);
@@ -91,24 +92,17 @@ function readDevices(
 }
 
 /** A primitive made from a template has its type and parameters from there unless it says so. */
-function effective(primitive: Element): Element {
-  const reference = primitive.get("template");
-  const template = reference === null ? null : primitive.root.byId(reference, "template");
-  if (template === null) return primitive;
-  const merged = template.clone();
-  for (const [name, value] of primitive.entries()) merged.set(name, value);
-  for (const child of primitive.elements().toReversed()) merged.insert(0, child.clone());
+function withTemplate(primitive: Element, template: Element | undefined): Element {
+  if (template === undefined) return primitive;
+  const merged = new Element(primitive.name, template.attributes.slice());
+  // Of equal sets the last counts. They keep their parents, so that an id-ref finds the CIB.
+  merged.children = [...template.children, ...primitive.children];
   return merged;
 }
 
-function isDisabled(primitive: Element, input: RuleInput): boolean {
-  for (let at: Element | null = primitive; at !== null; at = at.parent) {
-    if (at.name === "resources") break;
-    const meta = unpackNvpairs(at === primitive ? effective(at) : at, "meta_attributes", input);
-    if (meta.get("target-role")?.toLowerCase() === "stopped") return true;
-    if (meta.has("target-role")) return false;
-  }
-  return false;
+/** The first of the holders that gives a name decides. */
+function inherited(holders: Element[], setName: string, input: RuleInput): Map<string, string> {
+  return new Map(holders.toReversed().flatMap((at) => [...unpackNvpairs(at, setName, input)]));
 }
 
 /** The sum of what location constraints say of a device on this node. */
@@ -119,7 +113,8 @@ function locationScore(
   input: RuleInput,
   optIn: boolean,
 ): number {
-  const names = familyOf(primitive);
+  const ids = familyOf(primitive).map(({ id }) => id);
+  const names = [...ids, ...aliasesOf(primitive, ids)];
   let score = 0;
   let mentioned = false;
   const add = (text: string | null): void => {
@@ -127,38 +122,47 @@ function locationScore(
     score = addScores(score, parseScore(text ?? "0") ?? 0);
   };
   for (const constraint of constraints?.elements("rsc_location") ?? []) {
-    if (!concerns(constraint, names)) continue;
+    if (!concerns(constraint, ids, names)) continue;
     if (constraint.get("node")?.toLowerCase() === nodeName.toLowerCase()) {
       add(constraint.get("score"));
     }
-    for (const rule of constraint.elements("rule")) {
+    for (const written of constraint.elements("rule")) {
+      const rule = resolveReference(written) ?? written;
       const role = rule.get("role")?.toLowerCase() ?? "";
       if (role === "promoted" || role === "master") continue;
-      if (evaluateRule(rule, input)) add(rule.get("score"));
+      const text = rule.get("score") ?? input.nodeAttribute?.(rule.get("score-attribute") ?? "");
+      if (text != null && evaluateRule(rule, input)) add(text);
     }
   }
   return optIn && !mentioned ? -INFINITY_SCORE : score;
 }
 
-/** The device's own id and those of what it is in: a constraint may name any of them. */
-function familyOf(primitive: Element): string[] {
-  const names: string[] = [];
+/** The device and what it is in, from the inside out. */
+function familyOf(primitive: Element): Element[] {
+  const family: Element[] = [];
   for (let at: Element | null = primitive; at !== null && at.name !== "resources"; at = at.parent) {
-    names.push(at.id);
+    family.push(at);
   }
-  return names;
+  return family;
 }
 
-function concerns(constraint: Element, names: string[]): boolean {
+/** The template and the tags by which a constraint may mean a device of that family. */
+function aliasesOf(primitive: Element, ids: string[]): string[] {
+  const tags = primitive.ancestor("configuration")?.first("tags")?.elements("tag") ?? [];
+  const own = tags.filter((tag) => tag.elements("obj_ref").some(({ id }) => ids.includes(id)));
+  return own.map(({ id }) => id).concat(primitive.get("template") ?? []);
+}
+
+function concerns(constraint: Element, ids: string[], names: string[]): boolean {
   const resource = constraint.get("rsc");
   if (resource !== null) return names.includes(resource);
   const pattern = constraint.get("rsc-pattern");
   if (pattern !== null) {
     const expression = PosixPattern.compile(pattern.replace(/^!/, ""));
-    const meant = expression.ok && names.some((name) => expression.value.test(name));
+    const meant = expression.ok && ids.some((id) => expression.value.test(id));
     return meant !== pattern.startsWith("!");
   }
-  const sets = constraint.elements("resource_set");
+  const sets = constraint.elements("resource_set").flatMap((set) => resolveReference(set) ?? []);
   return sets.some((set) => set.elements("resource_ref").some((ref) => names.includes(ref.id)));
 }
 
