@@ -1,4 +1,5 @@
 import { CRM_FEATURE_SET } from "../base/mod.ts";
+import { usualNvpairs } from "../cib/mod.ts";
 import { Element } from "../xml/mod.ts";
 import type { CibChange, DcOptions } from "./dc-types.ts";
 
@@ -58,13 +59,9 @@ export function quorumChange(cib: Element, quorate: boolean): CibChange | null {
   return { operation: "modify", input: new Element("cib", { "have-quorum": value }) };
 }
 
-/** A cluster option as written, first set first (no rules: the controller's own options). */
+/** A cluster option as written (rules are not evaluated: the controller's own options). */
 export function clusterProperty(cib: Element, name: string): string | null {
   const config = cib.first("configuration")?.first("crm_config");
-  for (const set of config?.elements("cluster_property_set") ?? []) {
-    for (const pair of set.elements("nvpair")) {
-      if (pair.get("name") === name) return pair.get("value");
-    }
-  }
-  return null;
+  if (config == null) return null;
+  return usualNvpairs(config, "cluster_property_set", SET).get(name) ?? null;
 }

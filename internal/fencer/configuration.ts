@@ -31,7 +31,12 @@ export function readConfiguration(
   const configuration = cib.first("configuration");
   const nodeAttributes = readNodeAttributes(configuration, now);
   const options = configuration?.first("crm_config") ?? cib;
-  const properties = unpackNvpairs(options, "cluster_property_set", { now }, "cib-bootstrap-options");
+  const properties = unpackNvpairs(
+    options,
+    "cluster_property_set",
+    { now },
+    "cib-bootstrap-options",
+  );
   const own = nodeAttributes.get(nodeName);
   const nodes = configuration?.first("nodes")?.elements("node");
   const builtIn = new Map([

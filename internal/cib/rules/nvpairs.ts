@@ -67,6 +67,18 @@ export function applyNvpairs(
   }
 }
 
+/** For a reader that cannot evaluate rules: a set with one only gives what no other does. */
+export function usualNvpairs(
+  parent: Element,
+  setName: string,
+  first?: string,
+): Map<string, string> {
+  const sets = nvpairSets(parent, setName, first);
+  sets.sort((a, b) => Number(a.ruled !== null) - Number(b.ruled !== null));
+  const pairs = sets.flatMap((set) => set.pairs).reverse();
+  return new Map(pairs.map(({ name, value }) => [name, value]));
+}
+
 /** {@link nvpairSets} and {@link applyNvpairs} in one, for what is read only once. */
 export function unpackNvpairs(
   parent: Element,

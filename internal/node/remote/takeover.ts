@@ -1,3 +1,4 @@
+import { usualNvpairs } from "../../cib/mod.ts";
 import { findNodeState } from "../../controller/mod.ts";
 import { isConnection } from "../../executor/mod.ts";
 import type { Element } from "../../xml/mod.ts";
@@ -26,16 +27,16 @@ function wasStarted(resource: Element): boolean {
 export function configuredParameters(cib: Element, name: string): Record<string, string> {
   const parameters: Record<string, string> = {};
   const take = (holder: Element, set: string, from: string): void => {
-    for (const pair of holder.first(set)?.elements("nvpair") ?? []) {
-      const key = pair.get("name") ?? "";
-      if (key.startsWith(from)) parameters[key.slice(from.length)] = pair.get("value") ?? "";
+    for (const [key, value] of usualNvpairs(holder, set)) {
+      if (key.startsWith(from)) parameters[key.slice(from.length)] = value;
     }
   };
   const own = cib.byId(name, "primitive");
+  const template = own?.has("template") ? cib.byId(own.get("template")!, "template") : null;
+  if (template !== null) take(template, "instance_attributes", "");
   if (own !== null) take(own, "instance_attributes", "");
   for (const primitive of own === null ? cib.descendants("primitive") : []) {
-    const meta = primitive.first("meta_attributes")?.elements("nvpair") ?? [];
-    const guest = meta.some((p) => p.get("name") === "remote-node" && p.get("value") === name);
+    const guest = usualNvpairs(primitive, "meta_attributes").get("remote-node") === name;
     if (guest) take(primitive, "meta_attributes", "remote-");
   }
   return parameters;

@@ -1,3 +1,4 @@
+import { parseBoolean } from "../../base/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Resource } from "../resource.ts";
 import type { WorkingSet } from "../working-set.ts";
@@ -55,12 +56,11 @@ export function readSets(ws: WorkingSet, constraint: Element): ConstraintSet[] {
   if (unknown !== undefined) sayUnknown(ws, constraint, unknown);
   return all.map((xml, i) => {
     const ids = unknown === undefined ? expanded[i]! : named[i]!;
-    const sequential = xml.get("sequential");
     return {
       id: xml.id,
       xml,
       resources: ids.map((id) => member(ws, xml.id, id)),
-      sequential: sequential === null ? null : sequential.toLowerCase() === "true",
+      sequential: parseBoolean(xml.get("sequential")),
       role: xml.get("role"),
       action: xml.get("action"),
     };

@@ -27,9 +27,16 @@ const TEMPLATE = `<template id="t" class="stonith" type="fence_x">${pairs("tp", 
 test("a device made from a template is known, with its own values first", () => {
   const other = `<primitive id="other" class="lsb" type="x">${pairs("login", { password: "p" })}</primitive>`;
   const own = `${pairs("fp", { ip: "own" })}<instance_attributes id-ref="login"/>`;
-  expect(devicesOf(`${TEMPLATE}${other}<primitive id="f" template="t">${own}</primitive>`)).toEqual([
-    { id: "f", agent: "fence_x", source: "cib", parameters: { ip: "own", user: "u", password: "p" } },
-  ]);
+  expect(devicesOf(`${TEMPLATE}${other}<primitive id="f" template="t">${own}</primitive>`)).toEqual(
+    [
+      {
+        id: "f",
+        agent: "fence_x",
+        source: "cib",
+        parameters: { ip: "own", user: "u", password: "p" },
+      },
+    ],
+  );
 });
 
 test("a device has the parameters of its group", () => {
@@ -39,7 +46,8 @@ test("a device has the parameters of its group", () => {
 
 test.each(["tag", "t"])("a constraint reaches a device through '%s'", (name) => {
   const resources = `${TEMPLATE}<primitive id="f" template="t"/>`;
-  const place = (score: string) => `<rsc_location id="l" rsc="${name}" node="n1" score="${score}"/>`;
+  const place = (score: string) =>
+    `<rsc_location id="l" rsc="${name}" node="n1" score="${score}"/>`;
   expect(devicesOf(resources, place("-INFINITY"))).toHaveLength(0);
   expect(devicesOf(resources, place("0"), false)).toHaveLength(1);
 });
