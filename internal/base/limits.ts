@@ -66,6 +66,8 @@ export const Limits = {
   backlog: 4096,
   /** Requests of one user that wait for other nodes or for fencing. */
   waitingRequests: 1024,
+  /** Requests that a busy DC keeps for when it is idle; it does not hear of tools that gave up. */
+  idleWaiters: 65_536,
   /** Open requests and watches of the tools of one remote node. */
   remoteRequests: 512,
   /** Connections to a remote node that have not shown the key; one more closes the oldest. */
@@ -73,6 +75,8 @@ export const Limits = {
   remoteGreetingMs: 5_000,
   /** Connections to a remote node that have shown it. */
   remotePeers: 32,
+  /** One message to or from a remote node. */
+  remoteFrameBytes: 64 * 1024 * 1024,
   /** The other end of a remote node's connection is cut off when this much waits for it. */
   remoteUnreadBytes: 128 * 1024 * 1024,
   /** Name of a node, resource, attribute, user or group in a request. */

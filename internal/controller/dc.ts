@@ -1,4 +1,4 @@
-import { INFINITY_SCORE, parseDurationMs } from "../base/mod.ts";
+import { INFINITY_SCORE, Limits, parseDurationMs } from "../base/mod.ts";
 import { bootstrapChanges, clusterProperty, quorumChange } from "./bootstrap.ts";
 import { ActionRunner } from "./dc-actions.ts";
 import type {
@@ -156,7 +156,7 @@ export class DesignatedController {
         this.#onFenced(event.target, event.action, view);
         return;
       case "wait-idle":
-        this.#waiters.push(event.token);
+        if (this.#waiters.length < Limits.idleWaiters) this.#waiters.push(event.token);
         this.#flushWaiters();
         return;
       case "timer":

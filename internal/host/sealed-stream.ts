@@ -10,6 +10,7 @@ import {
   type KeyObject,
   timingSafeEqual,
 } from "node:crypto";
+import { Limits } from "../base/mod.ts";
 
 /**
  * The bytes between a cluster node and a remote node. Both know the cluster's key. Each side sends a
@@ -27,7 +28,7 @@ const GCM_TAG_BYTES = 16;
 /** A frame's length. */
 const HEAD_BYTES = 4;
 /** Of one frame's content. */
-export const SEALED_FRAME_MAX = 64 * 1024 * 1024;
+export const SEALED_FRAME_MAX = Limits.remoteFrameBytes;
 /** What precedes a raw X25519 key in its DER form. */
 const X25519_PREFIX = Buffer.from("302a300506032b656e032100", "hex");
 

@@ -1,6 +1,6 @@
 /** What a cluster node and a remote node say to each other: JSON in the frames of their connection. */
 import { z } from "zod";
-import { Limits } from "../../base/mod.ts";
+import { ExitCode, Limits } from "../../base/mod.ts";
 import {
   type AgentAction,
   type AgentMetadata,
@@ -10,6 +10,7 @@ import {
   OpStatus,
 } from "../../executor/mod.ts";
 import { amount, type Fields, type MessageOf, message, reader } from "../door.ts";
+import { failed } from "../tools/asked.ts";
 import { caller } from "../tools/calls.ts";
 import type { LocalAnswer, LocalCommand, WatchLine } from "../tools/local.ts";
 
@@ -118,6 +119,19 @@ export const FROM_REMOTE = [
 
 export type ToRemote = MessageOf<typeof TO_REMOTE>;
 export type FromRemote = MessageOf<typeof FROM_REMOTE>;
+
+export const BEYOND_FRAME = failed({
+  code: ExitCode.DATAERR,
+  message: `On a remote node a request or answer may hold ${Limits.remoteFrameBytes} bytes: use a cluster node`,
+  legacy: -90,
+});
+
+export function fitsFrame(payload: string): boolean {
+  const most = Limits.remoteFrameBytes;
+  // A character takes one to three bytes.
+  if (payload.length * 3 <= most) return true;
+  return payload.length <= most && new TextEncoder().encode(payload).length <= most;
+}
 
 export const readToRemote = reader(TO_REMOTE);
 export const readFromRemote = reader(FROM_REMOTE);

@@ -1,7 +1,7 @@
 import type { LogLevel } from "../../ports/mod.ts";
 import type { NodeEffect } from "../types.ts";
 import type { RemoteLink } from "./link.ts";
-import type { ToRemote } from "./messages.ts";
+import { BEYOND_FRAME, fitsFrame, type ToRemote } from "./messages.ts";
 
 /** What the connections to remote nodes have the host do. */
 export class RemoteOutput {
@@ -21,7 +21,10 @@ export class RemoteOutput {
 
   tell(link: RemoteLink, message: ToRemote): void {
     if (link.id === "") return;
-    this.#emit({ type: "remote-send", link: link.id, payload: JSON.stringify(message) });
+    const payload = JSON.stringify(message);
+    if (fitsFrame(payload)) this.#emit({ type: "remote-send", link: link.id, payload });
+    else if (message.kind === "answer") this.tell(link, { ...message, answer: BEYOND_FRAME });
+    else this.log("error", `Dropped a message (${message.kind}) to ${link.name}: it is too large`);
   }
 
   setTimer(id: string, delayMs: number): void {

@@ -15,7 +15,13 @@ import { admit } from "../tools/admit.ts";
 import { failed, NOT_CONNECTED } from "../tools/asked.ts";
 import type { LocalAnswer, LocalCommand } from "../tools/local.ts";
 import type { NodeEffect, Peer } from "../types.ts";
-import { type FromRemote, readToRemote, type ToRemote } from "./messages.ts";
+import {
+  BEYOND_FRAME,
+  type FromRemote,
+  fitsFrame,
+  readToRemote,
+  type ToRemote,
+} from "./messages.ts";
 
 /** Results kept while no cluster node is connected. */
 const MOST_RESULTS = 1_000;
@@ -155,8 +161,10 @@ export class Remoted {
       if (this.#provider === null) return refuse(NOT_CONNECTED);
       const most = Limits.restrictedInputCharacters;
       if (!isPrivileged(peer.user) && JSON.stringify(call).length > most) return refuse(TOO_LARGE);
+      const request = { kind: "request", id, command: event.command, body: call, ...peer } as const;
+      if (!fitsFrame(JSON.stringify(request))) return refuse(BEYOND_FRAME);
       this.#requests.add(id);
-      this.#tell({ kind: "request", id, command: event.command, body: call, ...peer });
+      this.#tell(request);
     }
     this.#underWay.set(id, this.#now.monotonicMs);
   }

@@ -4,6 +4,7 @@ import { expect, test } from "bun:test";
 import { Limits } from "../../../internal/base/mod.ts";
 import { Remoted } from "../../../internal/node/mod.ts";
 import { newLink } from "../../../internal/node/remote/link.ts";
+import { RemoteOutput } from "../../../internal/node/remote/output.ts";
 import { RemoteTools } from "../../../internal/node/remote/tools.ts";
 import { GuardedCluster } from "../../harness/guarded-cluster.ts";
 
@@ -73,6 +74,21 @@ test("remoteRequests", () => {
   expect([passed, refused]).toEqual([Limits.remoteRequests, Limits.remoteRequests * 3]);
 });
 
+test("remoteFrameBytes", () => {
+  const sent: string[] = [];
+  const out = new RemoteOutput(
+    (effect) => effect.type === "remote-send" && sent.push(effect.payload),
+  );
+  const link = { ...newLink("r1", { host: "r1", port: 3121 }, true), id: "1" };
+  const most = Limits.remoteFrameBytes;
+  for (const output of [long(most - 200), "ä".repeat(most * 0.75)]) {
+    const value = { output, changed: false, version: "0.1.0" };
+    out.tell(link, { kind: "answer", id: 1, answer: { ok: true, value } });
+  }
+  expect(sent.map((payload) => payload.slice(0, 99).includes('"ok":true'))).toEqual([true, false]);
+  expect(sent[1]).toContain("use a cluster node");
+}, 60_000);
+
 test("a remote node forwards only what is checked and small, and counts what is under way", () => {
   const remoted = new Remoted({
     nodeName: "r1",
@@ -84,10 +100,10 @@ test("a remote node forwards only what is checked and small, and counts what is 
   const now = { monotonicMs: 0, wallMs: 0 };
   const hear = (message: object) =>
     remoted.step({ type: "message", peer: 1, payload: JSON.stringify(message) }, now);
-  const ask = (id: number, xpath: unknown) => {
+  const ask = (id: number, xpath: unknown, user = "reader") => {
     const [body, peer] = [
       { operation: "query", xpath },
-      { user: "reader", pid: 1 },
+      { user, pid: 1 },
     ];
     return remoted.step({ type: "request", id, command: "cib", body, peer }, now)[0]?.type;
   };
@@ -99,6 +115,7 @@ test("a remote node forwards only what is checked and small, and counts what is 
     "answer",
     "answer",
   ]);
+  expect(ask(4, long(Limits.remoteFrameBytes), "root")).toBe("answer");
   expect(remoted.backlog(now)).toBe(1);
   hear({ kind: "answer", id: 1, answer: { ok: true, value: {} } });
   expect(remoted.backlog(now)).toBe(0);
