@@ -1,6 +1,7 @@
 /** Whether a change of the CIB is within a user's rights. */
 import { Comment, type Element } from "../xml/mod.ts";
-import { type Access, type AccessMap, accessOf, accessTo, aclEnabled } from "./acl.ts";
+import { type Access, type AccessMap, accessOf, accessTo, aclEnabled, grantsOf } from "./acl.ts";
+import { accessAfter } from "./acl-creation.ts";
 import { sameAttributes } from "./compare.ts";
 import { type CibFailure, CibFailures } from "./failure.ts";
 
@@ -22,12 +23,11 @@ export function authorizeChange(
   if (created.size === 0) return null;
   // Elements that `after` shares with `before` still name their old parents, which XPath follows.
   const copy = after.clone();
-  const coming = accessOf(before, user, { groups, within: copy })!;
   const switchedOff = !aclEnabled(copy);
-  const copies = copy.walk();
-  for (const element of after.walk()) {
-    const twin = copies.next().value as Element;
-    if (!created.has(element)) continue;
+  const originals = [...after.walk()];
+  const twins = [...copy.walk()].filter((_, index) => created.has(originals[index]!));
+  const coming = accessAfter(twins, () => [...grantsOf(before, user, groups, copy)]);
+  for (const twin of twins) {
     if (!mayCreate(twin, coming)) return CibFailures.accessDenied;
     // Anything new can be given the id that a permission names: that must not win further rights.
     const bearsOnRights = twin.ancestor("acls") !== null || (switchedOff && isProperty(twin));

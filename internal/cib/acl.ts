@@ -8,7 +8,7 @@ export type Access = "write" | "read" | "deny";
 export type AccessMap = Map<Element, Access>;
 
 /** A permission on one of the elements that it selects. */
-interface Grant {
+export interface Grant {
   permission: Element;
   element: Element;
   kind: Access;
@@ -37,22 +37,23 @@ export function aclEnabled(cib: Element): boolean {
 /**
  * Access of a user (and the groups they are in) by the CIB's `<acls>`. Null when the rules do not
  * concern the user: they are switched off (and not asked for `always`), or it is one who may do
- * everything. `within`: another document to which the permissions are applied.
+ * everything.
  */
 export function accessOf(
   cib: Element,
   user: string,
-  options: { groups?: readonly string[]; always?: boolean; within?: Element } = {},
+  options: { groups?: readonly string[]; always?: boolean } = {},
 ): AccessMap | null {
   if (isPrivileged(user)) return null;
   if (options.always !== true && !aclEnabled(cib)) return null;
   const map: AccessMap = new Map();
-  for (const { element, kind } of grantsOf(cib, user, options.groups, options.within)) {
+  for (const { element, kind } of grantsOf(cib, user, options.groups)) {
     map.set(element, stronger(map.get(element), kind));
   }
   return map;
 }
 
+/** `within`: another document to which the permissions are applied. */
 export function* grantsOf(
   cib: Element,
   user: string,
@@ -85,7 +86,7 @@ export function stronger(a: Access | undefined, b: Access): Access {
   return a === "write" || b === "write" ? "write" : "read";
 }
 
-function targetPath(permission: Element): string {
+export function targetPath(permission: Element): string {
   const xpath = permission.get("xpath");
   if (xpath !== null) return xpath;
   const type = permission.get("object-type") ?? permission.get("tag") ?? "*";

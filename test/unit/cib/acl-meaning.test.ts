@@ -162,3 +162,33 @@ test("a guess without an id is refused, right or wrong", () => {
     '<cluster_property_set id="cib-bootstrap-options"><nvpair value="true"/></cluster_property_set>';
   expect(may(GUARDED_CIB, "modify", open)).toBe(true);
 });
+
+describe("what runs a program is not created by the right to an id", () => {
+  const agent = 'class="ocf" provider="heartbeat" type="anything" description="d"';
+  const pair = (set: string, name: string) =>
+    `<primitive id="web"><${set} id="s"><nvpair id="mine" name="${name}" value="v"/></${set}></primitive>`;
+  const NEW = {
+    primitive: `<resources><primitive id="mine" ${agent}/></resources>`,
+    group: `<resources><group id="mine"><primitive id="p" ${agent}/></group></resources>`,
+    alert: '<configuration><alerts><alert id="mine" path="/bin/true"/></alerts></configuration>',
+    parameter: pair("instance_attributes", "binfile"),
+    role: pair("meta_attributes", "target-role"),
+  };
+
+  test.each([
+    ['reference="mine"', ""],
+    [`xpath="//*[starts-with(@id, 'mi')]"`, ""],
+    [`xpath="//*[@id='s']/nvpair"`, "role"],
+    ['xpath="//*[@description]"', ""],
+    [`xpath="//nvpair[@id='mine']"`, "role"],
+    [`xpath="//primitive[@id='mine']"`, "primitive"],
+    [`xpath="//*[@name='binfile']"`, "parameter"],
+    ['reference="web"', "parameter role"],
+    ['xpath="//resources/*"', "primitive group parameter role"],
+    ['xpath="/cib"', "primitive group alert parameter role"],
+  ])("%s creates: %s", (target, expected) => {
+    const cib = granting(READ, `kind="write" ${target}`);
+    const made = Object.entries(NEW).filter(([, input]) => may(cib, "modify", input));
+    expect(made.map(([name]) => name).join(" ")).toBe(expected);
+  });
+});
