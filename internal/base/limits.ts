@@ -77,6 +77,16 @@ export const Limits = {
   remotePeers: 32,
   /** One message to or from a remote node. */
   remoteFrameBytes: 64 * 1024 * 1024,
+  /** A request or answer of a remote node's tool that never waits for the connection. */
+  remoteSmallCharacters: 16 * 1024,
+  /** What else is sent to its tools before the node must confirm that it has read it. */
+  remoteWindowCharacters: 1024 * 1024,
+  /** What may wait for that: answers, lines of watches; and the other way, members' requests. */
+  remoteHeldCharacters: {
+    answers: 128 * 1024 * 1024,
+    lines: 16 * 1024 * 1024,
+    requests: 8 * 1024 * 1024,
+  },
   /** The other end of a remote node's connection is cut off when this much waits for it. */
   remoteUnreadBytes: 128 * 1024 * 1024,
   /** Name of a node, resource, attribute, user or group in a request. */

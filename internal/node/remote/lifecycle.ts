@@ -62,7 +62,7 @@ export class RemoteLifecycle {
     this.#output.log("notice", `Connected to remote node ${link.name}`);
     this.#options.up(link, link.fresh);
     link.fresh = false;
-    this.#succeed(link, (operation) => operation !== "monitor");
+    this.#succeed(link, ({ operation }) => operation !== "monitor");
     this.ping(link);
   }
 
@@ -74,7 +74,10 @@ export class RemoteLifecycle {
 
   /** The remote node answers, so its connection is well. */
   pong(link: RemoteLink, number: number): void {
-    if (number === link.asked) this.#succeed(link, (operation) => operation === "monitor");
+    this.#succeed(
+      link,
+      ({ operation, afterPing }) => operation === "monitor" && number > afterPing,
+    );
   }
 
   /** Something came over the connection. */
@@ -121,7 +124,7 @@ export class RemoteLifecycle {
     timeoutMs: number,
     done: (outcome: RunOutcome) => void,
   ): void {
-    link.runs.set(run, { operation, done });
+    link.runs.set(run, { operation, afterPing: link.asked, done });
     this.#output.setTimer(`run:${link.name}:${run}`, timeoutMs);
   }
 
@@ -134,12 +137,12 @@ export class RemoteLifecycle {
     link.runs.clear();
   }
 
-  #succeed(link: RemoteLink, which: (operation: LinkRun["operation"]) => boolean): void {
-    for (const [run, { operation, done }] of [...link.runs]) {
-      if (!which(operation)) continue;
+  #succeed(link: RemoteLink, which: (waiting: LinkRun) => boolean): void {
+    for (const [run, waiting] of [...link.runs]) {
+      if (!which(waiting)) continue;
       link.runs.delete(run);
       this.#output.clearTimer(`run:${link.name}:${run}`);
-      done(succeeded);
+      waiting.done(succeeded);
     }
   }
 

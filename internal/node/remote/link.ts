@@ -10,6 +10,8 @@ export interface RemoteAddress {
 /** An operation on the connection that is under way. */
 export interface LinkRun {
   operation: "start" | "migrate_from" | "monitor";
+  /** The last ping before it began. */
+  afterPing: number;
   done: (outcome: RunOutcome) => void;
 }
 

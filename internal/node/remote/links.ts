@@ -13,6 +13,7 @@ import type { LocalOrder } from "../group/messages.ts";
 import type { LocalOutcome } from "../local-resources.ts";
 import type { LocalAnswer, WatchLine } from "../tools/local.ts";
 import type { NodeEffect, NodeEvent } from "../types.ts";
+import { RECEIPT } from "./flow.ts";
 import { RemoteLifecycle } from "./lifecycle.ts";
 import { connectionLost, ended, linkAddress, newLink, type RemoteLink, succeeded } from "./link.ts";
 import { type FromRemote, readFromRemote } from "./messages.ts";
@@ -269,7 +270,8 @@ export class RemoteLinks {
         this.#lifecycle.welcome(link);
         return;
       case "pong":
-        this.#lifecycle.pong(link, message.number);
+        if (message.number === RECEIPT) this.#tools.receipt(link);
+        else this.#lifecycle.pong(link, message.number);
         return;
       case "result":
         this.#result(link, message.result);

@@ -2,6 +2,7 @@ import { Limits } from "../../base/mod.ts";
 import { tooMany } from "../tools/asked.ts";
 import type { LocalAnswer, LocalCommand, WatchLine } from "../tools/local.ts";
 import type { Peer } from "../types.ts";
+import { ToolFlow } from "./flow.ts";
 import type { RemoteLink } from "./link.ts";
 import type { FromRemote, ToRemote } from "./messages.ts";
 
@@ -22,7 +23,8 @@ export class RemoteTools {
   readonly #options: RemoteToolsOptions;
   readonly #tell: (link: RemoteLink, message: ToRemote) => void;
   /** Open requests and watches by our id. */
-  readonly #asked = new Map<number, { link: RemoteLink; id: number }>();
+  readonly #asked = new Map<number, { link: RemoteLink; id: number; begin(): void }>();
+  readonly #flows = new Map<RemoteLink, ToolFlow>();
   #counter = 0;
 
   constructor(options: RemoteToolsOptions, tell: (link: RemoteLink, message: ToRemote) => void) {
@@ -40,6 +42,7 @@ export class RemoteTools {
         this.#options.requestGone(this.#forget(link, message.id));
         return;
       case "watch-gone":
+        this.#flow(link).watchGone(message.id);
         this.#options.watchGone(this.#forget(link, message.id));
         return;
     }
@@ -53,10 +56,24 @@ export class RemoteTools {
     }
     this.#counter += 1;
     const ours = FIRST_ID + this.#counter;
-    this.#asked.set(ours, { link, id });
     const peer = { user, ...(groups && { groups }), pid, remote: link.name };
-    if (message.kind === "watch") this.#options.watch(ours, message.what, peer);
-    else this.#options.request(ours, message.command, message.body, peer);
+    const begin = (): void =>
+      message.kind === "watch"
+        ? this.#options.watch(ours, message.what, peer)
+        : this.#options.request(ours, message.command, message.body, peer);
+    this.#asked.set(ours, { link, id, begin });
+    begin();
+  }
+
+  #flow(link: RemoteLink): ToolFlow {
+    const flow = this.#flows.get(link) ?? new ToolFlow((message) => this.#tell(link, message));
+    this.#flows.set(link, flow);
+    return flow;
+  }
+
+  /** The remote node has read what was sent to its tools. */
+  receipt(link: RemoteLink): void {
+    this.#flow(link).receipt();
   }
 
   #forget(link: RemoteLink, id: number): number {
@@ -70,6 +87,7 @@ export class RemoteTools {
 
   /** The connection is gone, and its tools with it. */
   gone(link: RemoteLink): void {
+    this.#flows.delete(link);
     for (const [id, asked] of this.#asked) {
       if (asked.link !== link) continue;
       this.#asked.delete(id);
@@ -83,14 +101,18 @@ export class RemoteTools {
     if (id < FIRST_ID) return false;
     const asked = this.#asked.get(id);
     this.#asked.delete(id);
-    if (asked !== undefined) this.#tell(asked.link, { kind: "answer", id: asked.id, answer });
+    if (asked !== undefined) this.#flow(asked.link).answer(asked.id, answer);
     return true;
   }
 
   line(id: number, line: WatchLine): boolean {
     if (id < FIRST_ID) return false;
     const asked = this.#asked.get(id);
-    if (asked !== undefined) this.#tell(asked.link, { kind: "watch-line", id: asked.id, line });
+    if (asked === undefined) return true;
+    this.#flow(asked.link).line(asked.id, line, () => {
+      this.#options.watchGone(id);
+      asked.begin();
+    });
     return true;
   }
 }
