@@ -70,7 +70,9 @@ function resolve(s: QuorumSettings, nodes: ConfNode[], warnings: string[]): stri
     }
     // Corosync keeps two_node aside while the device is registered.
   }
-  if (s.twoNode && expected !== 2) {
+  // Two nodes are two whatever they vote: `expected_votes: 1` beside it is a habit from CMAN.
+  const pair = nodes.length === 2 && s.device === null;
+  if (s.twoNode && expected !== 2 && !pair) {
     warnings.push("two_node: 1 is only allowed with expected_votes of 2; it has been disabled");
     s.twoNode = false;
   }

@@ -39,6 +39,17 @@ describe("meaning of corosync.conf", () => {
     });
   });
 
+  test.each([
+    [2, 1, true],
+    [2, 4, true],
+    [3, 1, false],
+    [3, 3, false],
+  ])("two_node with %d nodes and %d expected votes", (count, votes, twoNode) => {
+    const quorum = `provider: corosync_votequorum\n two_node: 1\n expected_votes: ${votes}`;
+    const result = read("", `${nodes(count)}quorum {\n ${quorum}\n}\n`);
+    expect(result.ok && result.value.quorum).toMatchObject({ twoNode });
+  });
+
   test("two_node brings wait_for_all", () => {
     const result = read(
       "",
