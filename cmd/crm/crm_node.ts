@@ -1,6 +1,9 @@
+import { existsSync } from "node:fs";
 import { ExitCode } from "../../internal/base/mod.ts";
+import { Paths, underRoot } from "../../internal/host/paths.ts";
 import type { ClusterInfo } from "../../internal/node/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
+import { cibPath } from "./cib-choice.ts";
 import { callEngine } from "./engine.ts";
 import { isGiven, lastValue, type OptionSpec, OUTPUT_OPTIONS } from "./options.ts";
 import { runTool, ToolError, type ToolRun } from "./tool.ts";
@@ -135,6 +138,14 @@ async function remove({ options }: ToolRun, target: string): Promise<number> {
       ExitCode.USAGE,
       "The supplied command is considered dangerous.  To prevent accidental destruction of the " +
         "cluster, the --force flag is required in order to proceed.",
+    );
+  }
+  // The engine would delete the node from the live CIB. `pcs -f` comes here too.
+  if (cibPath() !== null && existsSync(underRoot(Paths.engineSocket))) {
+    throw new ToolError(
+      ExitCode.DISCONNECT,
+      `Could not purge node ${target} from a file: delete it there with cibadmin or, to purge it ` +
+        "from the cluster, unset CIB_shadow and CIB_file",
     );
   }
   const id = /^\d+$/.test(target) ? Number(target) : undefined;

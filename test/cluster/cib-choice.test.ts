@@ -1,5 +1,6 @@
 /** The environment says which CIB is meant, and no other is touched. */
 import { expect, setDefaultTimeout, test } from "bun:test";
+import { Paths } from "../../internal/host/paths.ts";
 import { toolShell } from "../harness/tool-shell.ts";
 
 setDefaultTimeout(300_000);
@@ -30,4 +31,11 @@ test.each([
   const said = toolShell(`CIB_server=127.0.0.1 CIB_port=9 ${line}; echo $?`);
   expect(said).toContain("unset CIB_server and CIB_port");
   expect(said).toEndWith(`\n${code}\n`);
+});
+
+test.each(["CIB_file=cib.xml", "CIB_shadow=test"])("with %s no live node is removed", (choice) => {
+  const socket = `.${Paths.engineSocket}`;
+  const said = toolShell(`mkdir -p $(dirname ${socket}); touch ${socket}
+    ${choice} crm_node -f -R node2; echo $?`);
+  expect(said).toEndWith("unset CIB_shadow and CIB_file\n102\n");
 });
