@@ -1,4 +1,5 @@
-import { ExitCode, parseDurationMs } from "../../internal/base/mod.ts";
+import { ExitCode } from "../../internal/base/mod.ts";
+import { parseIntervalMs } from "../../internal/cib/interval.ts";
 import type { AttributeUpdateCall } from "../../internal/node/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { attributeNode } from "./attribute-node.ts";
@@ -126,7 +127,7 @@ async function change(
   const node = attributeNode(options.given.findLast((o) => o.name === "node")?.value ?? null);
   if (node !== null) call.node = node;
   const delay = lastValue(options, "delay");
-  if (typeof delay === "string") call.dampenMs = parseDurationMs(delay) ?? 0;
+  if (typeof delay === "string") call.dampenMs = parseIntervalMs(delay) ?? 0;
   const set = lastValue(options, "set");
   if (typeof set === "string") call.setId = set;
   if (isGiven(options, "utilization")) call.setType = "utilization";

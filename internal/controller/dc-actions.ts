@@ -1,4 +1,5 @@
-import { INFINITY_SCORE, parseDurationMs, parseScore } from "../base/mod.ts";
+import { INFINITY_SCORE, parseBoolean, parseScore } from "../base/mod.ts";
+import { parseIntervalMs } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { clusterProperty } from "./bootstrap.ts";
 import type { CibChange, DcEffect, DcOptions, DcView, HistoryResult } from "./dc-types.ts";
@@ -234,15 +235,13 @@ export class ActionRunner {
       );
     }
     this.#log("notice", `Requesting fencing (${operation}) of node ${target}`);
-    const text = clusterProperty(view.cib, "stonith-timeout");
     this.#emit({
       type: "fence",
       requestId,
       target,
       action: operation,
-      timeoutMs:
-        (text === null ? null : parseDurationMs(text)) ?? transition.graph.stonithTimeoutMs,
-      delayMs: delay === undefined ? 0 : (parseDurationMs(delay) ?? 0),
+      timeoutMs: transition.graph.stonithTimeoutMs,
+      delayMs: delay === undefined ? 0 : (parseIntervalMs(delay) ?? 0),
       byPriority: action.element.has("by-priority"),
     });
   }
@@ -316,7 +315,9 @@ export class ActionRunner {
     view: DcView,
   ): boolean {
     const offset =
-      clusterProperty(view.cib, "start-failure-is-fatal") === "false" ? "1" : "INFINITY";
+      parseBoolean(clusterProperty(view.cib, "start-failure-is-fatal")) === false
+        ? "1"
+        : "INFINITY";
     const start = transition?.graph.failedStartOffset ?? offset;
     const stop = transition?.graph.failedStopOffset ?? "INFINITY";
     const value = failCountChange(result, targetRc, { start, stop });

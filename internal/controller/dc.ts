@@ -1,4 +1,5 @@
-import { INFINITY_SCORE, Limits, parseDurationMs } from "../base/mod.ts";
+import { INFINITY_SCORE, Limits } from "../base/mod.ts";
+import { parseIntervalMs } from "../cib/mod.ts";
 import { bootstrapChanges, clusterProperty, quorumChange } from "./bootstrap.ts";
 import { ActionRunner } from "./dc-actions.ts";
 import type {
@@ -462,7 +463,7 @@ export class DesignatedController {
     }
     this.#state = "S_IDLE";
     const text = clusterProperty(view.cib, "cluster-recheck-interval");
-    let delayMs = (text === null ? null : parseDurationMs(text)) ?? DEFAULT_RECHECK_MS;
+    let delayMs = (text === null ? null : parseIntervalMs(text)) ?? DEFAULT_RECHECK_MS;
     if (this.#recheckBy !== null) {
       const due = Math.max(1_000, this.#recheckBy * 1000 - view.nowMs);
       delayMs = delayMs > 0 ? Math.min(delayMs, due) : due;
@@ -576,5 +577,5 @@ export class DesignatedController {
 
 function deadTimeMs(view: DcView): number {
   const text = clusterProperty(view.cib, "dc-deadtime");
-  return (text === null ? null : parseDurationMs(text)) ?? DEFAULT_DC_DEADTIME_MS;
+  return (text === null ? null : parseIntervalMs(text)) ?? DEFAULT_DC_DEADTIME_MS;
 }

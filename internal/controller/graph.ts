@@ -1,4 +1,5 @@
-import { assert, INFINITY_SCORE, parseDurationMs, parseScore } from "../base/mod.ts";
+import { assert, INFINITY_SCORE, parseScore } from "../base/mod.ts";
+import { parseIntervalMs } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /** One action of a transition graph. */
@@ -72,8 +73,8 @@ export function readGraph(root: Element): Graph {
     actions,
     batchLimit: integer(root.get("batch-limit"), 0),
     migrationLimit: integer(root.get("migration-limit"), -1),
-    clusterDelayMs: parseDurationMs(root.get("cluster-delay") ?? "60s") ?? 60_000,
-    stonithTimeoutMs: parseDurationMs(root.get("stonith-timeout") ?? "60s") ?? 60_000,
+    clusterDelayMs: parseIntervalMs(root.get("cluster-delay") ?? "60s") ?? 60_000,
+    stonithTimeoutMs: parseIntervalMs(root.get("stonith-timeout") ?? "60s") ?? 60_000,
     failedStartOffset: root.get("failed-start-offset") ?? "INFINITY",
     failedStopOffset: root.get("failed-stop-offset") ?? "INFINITY",
     recheckBy: recheck === null ? null : integer(recheck, 0),

@@ -1,6 +1,7 @@
 import { addScores, INFINITY_SCORE, PosixPattern, parseBoolean, parseScore } from "../base/mod.ts";
 import { evaluateRule, type RuleInput, resolveReference, unpackNvpairs } from "../cib/mod.ts";
-import { Element } from "../xml/mod.ts";
+import type { Element } from "../xml/mod.ts";
+import { familyOf, holdersOf, inherited } from "./inheritance.ts";
 import type { FenceDevice, FenceLevel } from "./types.ts";
 import {
   type OwnWatchdog,
@@ -77,37 +78,23 @@ function readDevices(
   const resources = configuration?.first("resources");
   if (resources == null) return { devices: [], clusterDevices: [] };
   const constraints = configuration?.first("constraints") ?? null;
-  const templates = new Map(resources.elements("template").map((each) => [each.id, each]));
   const devices: FenceDevice[] = [];
   const clusterDevices: FenceDevice[] = [];
   for (const primitive of resources.descendants("primitive")) {
-    const merged = withTemplate(primitive, templates.get(primitive.get("template") ?? ""));
+    const holders = holdersOf(primitive);
+    const [merged] = holders;
     const agent = merged.get("type") ?? "";
     if (merged.get("class") !== "stonith" || agent === WATCHDOG_AGENT) continue;
-    const holders = [merged, ...familyOf(primitive).slice(1)];
     const meta = inherited(holders, "meta_attributes", input);
     if (meta.get("target-role")?.toLowerCase() === "stopped") continue;
     const score = locationScore(constraints, primitive, nodeName, input, optIn);
     const parameters = Object.fromEntries(inherited(holders, "instance_attributes", input));
     const device: FenceDevice = { id: primitive.id, agent, parameters, source: "cib" };
+    if (meta.get("provides")?.toLowerCase() === "unfencing") device.unfences = true;
     clusterDevices.push(device);
     if (score >= 0) devices.push(device);
   }
   return { devices, clusterDevices };
-}
-
-/** A primitive made from a template has its type and parameters from there unless it says so. */
-function withTemplate(primitive: Element, template: Element | undefined): Element {
-  if (template === undefined) return primitive;
-  const merged = new Element(primitive.name, template.attributes.slice());
-  // Of equal sets the last counts. They keep their parents, so that an id-ref finds the CIB.
-  merged.children = [...template.children, ...primitive.children];
-  return merged;
-}
-
-/** The first of the holders that gives a name decides. */
-function inherited(holders: Element[], setName: string, input: RuleInput): Map<string, string> {
-  return new Map(holders.toReversed().flatMap((at) => [...unpackNvpairs(at, setName, input)]));
 }
 
 /** The sum of what location constraints say of a device on this node. */
@@ -140,15 +127,6 @@ function locationScore(
     }
   }
   return optIn && !mentioned ? -INFINITY_SCORE : score;
-}
-
-/** The device and what it is in, from the inside out. */
-function familyOf(primitive: Element): Element[] {
-  const family: Element[] = [];
-  for (let at: Element | null = primitive; at !== null && at.name !== "resources"; at = at.parent) {
-    family.push(at);
-  }
-  return family;
 }
 
 /** The template and the tags by which a constraint may mean a device of that family. */

@@ -1,4 +1,4 @@
-import { parseDurationMs } from "../base/mod.ts";
+import { parseIntervalMs } from "../cib/mod.ts";
 import type { FenceAgentInfo, FenceDevice } from "./types.ts";
 
 /** Default number of times that an action is tried. */
@@ -12,7 +12,7 @@ export function agentAction(device: FenceDevice, action: string): string {
 /** The timeout configured for an action, else `fallbackMs`. */
 export function actionTimeoutMs(device: FenceDevice, action: string, fallbackMs: number): number {
   const text = device.parameters[`pcmk_${parameterWord(action)}_timeout`];
-  return (text === undefined ? null : parseDurationMs(text)) ?? fallbackMs;
+  return (text === undefined ? null : parseIntervalMs(text)) ?? fallbackMs;
 }
 
 export function actionTries(device: FenceDevice, action: string): number {
@@ -38,10 +38,10 @@ function parameterWord(action: string): string {
  * pcmk_delay_max there is no random part; a base above it counts as the maximum.
  */
 export function delays(device: FenceDevice, target: string): { baseMs: number; maxMs: number } {
-  const maxMs = parseDurationMs(device.parameters["pcmk_delay_max"] ?? "") ?? 0;
+  const maxMs = parseIntervalMs(device.parameters["pcmk_delay_max"] ?? "") ?? 0;
   const text = device.parameters["pcmk_delay_base"] ?? "";
   const base = text.includes(":") ? mapLookup(text, target) : text;
-  const baseMs = parseDurationMs(base ?? "") ?? 0;
+  const baseMs = parseIntervalMs(base ?? "") ?? 0;
   return maxMs > 0 ? { baseMs: Math.min(baseMs, maxMs), maxMs } : { baseMs, maxMs: baseMs };
 }
 
@@ -91,7 +91,8 @@ export type HostCheck = "static-list" | "dynamic-list" | "status" | "none";
 
 /** How to find out which nodes a device can fence. */
 export function hostCheck(device: FenceDevice, info: FenceAgentInfo | null): HostCheck {
-  const { pcmk_host_check: given, pcmk_host_list, pcmk_host_map } = device.parameters;
+  const { pcmk_host_check, pcmk_host_list, pcmk_host_map } = device.parameters;
+  const given = pcmk_host_check?.toLowerCase();
   if (given === "static-list" || given === "dynamic-list" || given === "status") return given;
   if (given === "none") return given;
   if (pcmk_host_list !== undefined || pcmk_host_map !== undefined) return "static-list";
@@ -134,10 +135,10 @@ export function agentInput(
 /** The agent's option for the target; null when it has none or the device is set to one target. */
 function hostArgument(device: FenceDevice, info: FenceAgentInfo | null): string | null {
   const given = device.parameters["pcmk_host_argument"];
-  if (given === "none") return null;
+  if (given?.toLowerCase() === "none") return null;
   const name = given ?? (info?.parameters.includes("plug") === true ? "plug" : "port");
   const fixed = device.parameters[name];
-  return fixed === undefined || fixed === "dynamic" ? name : null;
+  return fixed === undefined || fixed.toLowerCase() === "dynamic" ? name : null;
 }
 
 /** Unfencing has to run on the node that is unfenced. */

@@ -15,6 +15,8 @@ export interface FenceDevice {
   parameters: Record<string, string>;
   /** cib: configured, and neither disabled nor banned on this node. api: registered by a start. */
   source: "cib" | "api";
+  /** provides=unfencing: turning a node on needs this device, whatever its agent says. */
+  unfences?: true;
 }
 
 /** One level of the fencing topology. */

@@ -1,7 +1,7 @@
-import { parseDurationMs } from "../base/mod.ts";
-import { type RuleInput, unpackNvpairs } from "../cib/mod.ts";
+import { parseTimeMs, type RuleInput, unpackNvpairs } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { hasHost, parseHostList } from "./device-parameters.ts";
+import { holdersOf, inherited } from "./inheritance.ts";
 import type { FencerOptions } from "./types.ts";
 
 /** The name that self-fencing has in the topology and for the tools. */
@@ -40,7 +40,7 @@ export function readWatchdog(
   );
   if (text === undefined) return null;
   const automatic = /^\s*-\s*\d/.test(text);
-  const waitMs = automatic ? 2 * (watchdogAskedMs ?? ownMs ?? 0) : (parseDurationMs(text) ?? 0);
+  const waitMs = automatic ? 2 * (watchdogAskedMs ?? ownMs ?? 0) : (parseTimeMs(text) ?? 0);
   if (waitMs === 0) return null;
   let unfit: string | null = null;
   if (ownMs === null) {
@@ -77,11 +77,11 @@ function readRemotes(configuration: Element, input: RuleInput): string[] {
 
 function readTargets(configuration: Element, input: RuleInput): string[] | null {
   const primitives = configuration.first("resources")?.descendants("primitive") ?? [];
-  const device = primitives.find(
-    (primitive) => primitive.id === WATCHDOG_DEVICE && primitive.get("type") === WATCHDOG_AGENT,
-  );
+  const device = primitives.find((primitive) => primitive.id === WATCHDOG_DEVICE);
   if (device === undefined) return null;
-  const list = unpackNvpairs(device, "instance_attributes", input).get("pcmk_host_list");
+  const holders = holdersOf(device);
+  if (holders[0].get("type") !== WATCHDOG_AGENT) return null;
+  const list = inherited(holders, "instance_attributes", input).get("pcmk_host_list");
   return list === undefined ? null : parseHostList(list);
 }
 

@@ -1,5 +1,5 @@
-import { parseBoolean, parseDurationMs } from "../base/mod.ts";
-import { type DateTime, unpackNvpairs } from "../cib/mod.ts";
+import { parseBoolean } from "../base/mod.ts";
+import { type DateTime, parseTimeMs, unpackNvpairs } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 export type AlertKind = "node" | "fencing" | "resource" | "attribute";
@@ -75,7 +75,7 @@ function withSettings(call: AlertCall, element: Element, now: DateTime): AlertCa
   const meta = unpackNvpairs(element, "meta_attributes", input);
   if (parseBoolean(meta.get("enabled") ?? "true") === false) return null;
   const timeout = meta.get("timeout");
-  const timeoutMs = timeout === undefined ? null : parseDurationMs(timeout);
+  const timeoutMs = timeout === undefined ? null : parseTimeMs(timeout);
   const variables = Object.fromEntries(unpackNvpairs(element, "instance_attributes", input));
   return {
     ...call,

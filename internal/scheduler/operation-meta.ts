@@ -110,7 +110,7 @@ function validateOnFail(
   op: Element | null,
   meta: Map<string, string>,
 ): void {
-  const value = meta.get("on-fail");
+  const value = meta.get("on-fail")?.toLowerCase();
   if (task === "demote" && value === undefined) {
     for (const other of configuredOps(resource)) {
       if (other.name !== "monitor" || other.intervalMs === 0 || !other.enabled) continue;

@@ -35,7 +35,8 @@ export function unpackOrdering(ws: WorkingSet, xml: Element): void {
     if (resources.length === 0) continue;
     if (!allKnown(resources)) return;
     const set: OrderedSet = { ...rest, resources };
-    orderWithin(ws, set, kind, xml.get("symmetrical"));
+    const within = set.xml?.has("kind") ? kindOf(ws, set.xml) : kind;
+    orderWithin(ws, set, within, xml.get("symmetrical"));
     if (last !== null) {
       orderSets(ws, last, set, kind, symmetry);
       if (symmetry === "symmetric") orderSets(ws, set, last, kind, "inverse");

@@ -33,7 +33,7 @@ export function unpackOptions(ws: WorkingSet): void {
     return value === undefined ? fallback : (parseIntervalMs(value) ?? fallback);
   };
   const word = (name: string, allowed: string[], fallback: string) => {
-    const value = text(name);
+    const value = text(name)?.toLowerCase();
     return value !== undefined && allowed.includes(value) ? value : fallback;
   };
   const whole = (name: string) => {

@@ -1,5 +1,14 @@
 import { expect, test } from "bun:test";
+import { fromEpoch } from "../../../internal/cib/mod.ts";
 import { clusterProperty } from "../../../internal/controller/mod.ts";
+import {
+  actionTimeoutMs,
+  agentInput,
+  delays,
+  hostCheck,
+} from "../../../internal/fencer/device-parameters.ts";
+import { readConfiguration } from "../../../internal/fencer/mod.ts";
+import { readAlerts } from "../../../internal/node/alert-config.ts";
 import { configuredParameters } from "../../../internal/node/remote/takeover.ts";
 import { unpackConstraints, unpackStatus } from "../../../internal/scheduler/mod.ts";
 import { type Element, parseXml } from "../../../internal/xml/mod.ts";
@@ -41,4 +50,68 @@ test("a connection that is taken over has the address of all its sets and its te
     <primitive id="r" template="t"><instance_attributes id="empty"/><instance_attributes id="ri">
       <nvpair id="rs" name="server" value="own"/></instance_attributes></primitive></resources>`);
   expect(configuredParameters(cib, "r")).toEqual({ server: "own", port: "4000" });
+});
+
+function options(values: Record<string, string>): string {
+  const pairs = Object.entries(values).map(
+    ([name, value]) => `<nvpair id="${name}" name="${name}" value="${value}"/>`,
+  );
+  return `<crm_config><cluster_property_set id="o">${pairs.join("")}</cluster_property_set></crm_config>`;
+}
+
+test("the words of cluster options count in any case", () => {
+  const written = options({
+    "stonith-action": "OFF",
+    "placement-strategy": "Balanced",
+    "node-health-strategy": "Migrate-On-Red",
+  });
+  expect(unpackStatus(cibOf(written), { nowMs: 0 }).config).toMatchObject({
+    fencingAction: "off",
+    placementStrategy: "balanced",
+    healthStrategy: "migrate-on-red",
+  });
+});
+
+test.each(["Mandatory", "Serialize"])("kind=%s of a set goes before its constraint's", (kind) => {
+  const orderings = (outer: string, inner: string) => {
+    const cib = cibOf(`<crm_config/><nodes/><resources>
+      <primitive id="a" class="systemd" type="a"/><primitive id="b" class="systemd" type="b"/></resources>
+      <constraints><rsc_order id="c" kind="${outer}"><resource_set id="s" ${inner}>
+        <resource_ref id="a"/><resource_ref id="b"/></resource_set></rsc_order></constraints>`);
+    const ws = unpackStatus(cib, { nowMs: 0 });
+    unpackConstraints(ws);
+    return ws.orderings.map(({ flags }) => flags);
+  };
+  expect(orderings("Optional", `kind="${kind}"`)).toEqual(orderings(kind, ""));
+});
+
+const WATCHDOG = { watchdogTimeoutMs: 5000 };
+
+test.each(["120seconds", "2mins", "2 minutes", "120.0"])("%s is a time everywhere", (time) => {
+  const parameters = { pcmk_off_timeout: time, pcmk_delay_base: time };
+  const device = { id: "f", agent: "fence_x", parameters, source: "cib" } as const;
+  const cib = cibOf(`${options({ "stonith-watchdog-timeout": time })}
+    <alerts><alert id="a" path="/a"><meta_attributes id="m">
+      <nvpair id="t" name="timeout" value="${time}"/></meta_attributes></alert></alerts>`);
+  expect([
+    actionTimeoutMs(device, "off", 0),
+    delays(device, "n1").baseMs,
+    readConfiguration(cib, "n1", fromEpoch(0), WATCHDOG).watchdog?.waitMs,
+    readAlerts(cib, fromEpoch(0))[0]?.timeoutMs,
+  ]).toEqual(Array(4).fill(120_000));
+});
+
+test("a device's words count in any case", () => {
+  const parameters = { pcmk_host_check: "Status", pcmk_host_argument: "None" };
+  const device = { id: "f", agent: "fence_x", parameters, source: "cib" } as const;
+  expect(hostCheck(device, null)).toBe("status");
+  expect(agentInput(device, "off", "n1", null)).toBe("action=off\nnodename=n1\n");
+});
+
+test("a template can say which nodes fence themselves", () => {
+  const cib = cibOf(`${options({ "stonith-watchdog-timeout": "10" })}<resources>
+    <template id="t" class="stonith" type="fence_watchdog"><instance_attributes id="i">
+      <nvpair id="l" name="pcmk_host_list" value="n1"/></instance_attributes></template>
+    <primitive id="watchdog" template="t"/></resources>`);
+  expect(readConfiguration(cib, "n1", fromEpoch(0), WATCHDOG).watchdog?.targets).toEqual(["n1"]);
 });

@@ -466,6 +466,20 @@ describe("unfencing", () => {
     expect(cluster.replies).toMatchObject([{ exitStatus: 0 }]);
   });
 
+  test("every device with provides=unfencing is needed, and no other", () => {
+    const fabric = (id: string) =>
+      device(id, { ...HOSTS, ip: id }).replace(
+        "</primitive>",
+        `<meta_attributes id="${id}-m"><nvpair id="${id}-p" name="provides" value="unfencing"/>
+        </meta_attributes></primitive>`,
+      );
+    const cluster = new Cluster(cib(device("ipmi", HOSTS) + fabric("san1") + fabric("san2")));
+    cluster.fence("n1", { action: "on" });
+    expect(cluster.answer(ok).stdin).toContain("ip=san1");
+    expect(cluster.answer(ok).stdin).toContain("ip=san2");
+    expect(cluster.replies).toMatchObject([{ exitStatus: 0 }]);
+  });
+
   test("an agent that is not known yet is waited for", () => {
     const cluster = new Cluster(cib(device("scsi", HOSTS)), ["n1", "n3"]);
     cluster.info = null;

@@ -1,0 +1,36 @@
+import { type RuleInput, unpackNvpairs } from "../cib/mod.ts";
+import { Element } from "../xml/mod.ts";
+
+/** Where a primitive's settings come from: itself with its template, then what it is in. */
+export function holdersOf(primitive: Element): [Element, ...Element[]] {
+  return [withTemplate(primitive), ...familyOf(primitive).slice(1)];
+}
+
+/** A primitive made from a template has its type and parameters from there unless it says so. */
+function withTemplate(primitive: Element): Element {
+  const id = primitive.get("template");
+  const template = id === null ? null : primitive.ancestor("resources")?.child("template", id);
+  if (template == null) return primitive;
+  const merged = new Element(primitive.name, template.attributes.slice());
+  // Of equal sets the last counts. They keep their parents, so that an id-ref finds the CIB.
+  merged.children = [...template.children, ...primitive.children];
+  return merged;
+}
+
+/** The first of the holders that gives a name decides. */
+export function inherited(
+  holders: Element[],
+  setName: string,
+  input: RuleInput,
+): Map<string, string> {
+  return new Map(holders.toReversed().flatMap((at) => [...unpackNvpairs(at, setName, input)]));
+}
+
+/** The device and what it is in, from the inside out. */
+export function familyOf(primitive: Element): Element[] {
+  const family: Element[] = [];
+  for (let at: Element | null = primitive; at !== null && at.name !== "resources"; at = at.parent) {
+    family.push(at);
+  }
+  return family;
+}
