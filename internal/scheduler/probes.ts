@@ -9,6 +9,7 @@ import type { Node } from "./node.ts";
 import { newOrdering, orderBeforeTask } from "./orderings.ts";
 import { remoteState } from "./remote-state.ts";
 import type { BundleReplica, Resource } from "./resource.ts";
+import { roleOf } from "./resource-state.ts";
 import type { WorkingSet } from "./working-set.ts";
 
 /** Probes of every resource wherever its state is not known. */
@@ -164,7 +165,15 @@ function probePrimitive(ws: WorkingSet, resource: Resource, node: Node): boolean
   if (!made.runnable && starter.activeOn.length === 0) flags |= O.unrunnableFirstBlocks;
   orderBeforeTask(ws, made, starter, starter.key("start"), flags);
   orderBeforeTask(ws, made, starter, resource.key("reload-agent"), O.ordered);
+  if (ws.options.forController && node.pending && lacksPromoted(top)) {
+    // The promoted instance may be the one that cannot be probed yet.
+    orderBeforeTask(ws, made, top, top.key("promote"), O.ordered | O.unrunnableFirstBlocks);
+  }
   return true;
+}
+
+function lacksPromoted(clone: Resource): boolean {
+  return clone.promotable && roleOf(clone, true) !== Role.promoted;
 }
 
 /** Nothing runs on a guest that is down; one that goes down is stopped before starts there. */

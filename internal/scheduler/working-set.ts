@@ -18,7 +18,7 @@ export interface ScheduleOptions {
   showScores?: boolean;
   /** Collect the utilization lines of `crm_simulate -U`. */
   showUtilization?: boolean;
-  /** Fencing actions of the graph say more than the original's do: what a live DC needs. */
+  /** For a live DC: fencing actions say more than the original's, and promotions await pending nodes. */
   forController?: boolean;
   /** Record the reason of every score. */
   explain?: boolean;
