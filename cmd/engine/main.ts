@@ -9,7 +9,7 @@ import { disk } from "../../internal/host/disk.ts";
 import { EngineHost } from "../../internal/host/engine-host.ts";
 import { fenceAgentInfo } from "../../internal/host/fence-info.ts";
 import { localZone } from "../../internal/host/libc-zone.ts";
-import { notifySupervisor } from "../../internal/host/notify.ts";
+import { notifySupervisor, restartAtStandstill } from "../../internal/host/notify.ts";
 import { Paths, underRoot } from "../../internal/host/paths.ts";
 import { random } from "../../internal/host/random.ts";
 import { RemoteConnections } from "../../internal/host/remote-connections.ts";
@@ -60,7 +60,10 @@ async function runEngine({ settings, log, agents }: Daemon): Promise<number> {
     log,
     saveCib: (...what) => cibDisk.run({ type: "cib", folder, cib: cibText(...what) }),
     marker: { clear: () => disk.remove(marker) },
-    ready: () => void notifySupervisor("READY=1"),
+    ready: () => {
+      notifySupervisor("READY=1");
+      restartAtStandstill();
+    },
     agents,
     remotes: new RemoteConnections(
       underRoot(settings["PCMK_authkey_location"] ?? Paths.pacemakerAuthkey),
