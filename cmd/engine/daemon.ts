@@ -43,4 +43,6 @@ export function stopOnSignals(host: { stop(): void }): void {
   process.on("SIGINT", () => host.stop());
   // A terminal that goes away is no reason to stop a cluster node.
   process.on("SIGHUP", () => undefined);
+  // In the original they turn the blackbox on and off.
+  for (const signal of ["SIGUSR1", "SIGUSR2"]) process.on(signal, () => undefined);
 }
