@@ -1,4 +1,4 @@
-import { ExitCode } from "../../internal/base/mod.ts";
+import { ExitCode, isTrue } from "../../internal/base/mod.ts";
 import type { CibFailure } from "../../internal/cib/mod.ts";
 import { localOffset } from "../../internal/host/time-zone.ts";
 import { timeTexts } from "../../internal/status/mod.ts";
@@ -117,14 +117,14 @@ async function list(
   if (found.length === 0) return ExitCode.OK;
   const all = output.add(new Element("tickets"));
   for (const state of found) {
-    const granted = state.get("granted") === "true";
+    const granted = isTrue(state.get("granted"));
     const since = state.get("last-granted");
     const when = since === null ? null : times.short(Number(since));
     output.info(style === "raw" ? state.id : line(state, granted, when, style === "details"));
     const element = new Element("ticket", {
       id: state.id,
       status: granted ? "granted" : "revoked",
-      standby: String(state.get("standby") === "true"),
+      standby: String(isTrue(state.get("standby"))),
     });
     if (when !== null) element.set("last-granted", when);
     for (const [name, value] of state.entries()) {
@@ -147,7 +147,7 @@ async function allTickets(source: CibSource): Promise<Element[]> {
 
 function line(state: Element, granted: boolean, when: string | null, details: boolean): string {
   const status = granted ? "granted" : "revoked";
-  const standby = state.get("standby") === "true" ? " [standby]" : "";
+  const standby = isTrue(state.get("standby")) ? " [standby]" : "";
   if (!details)
     return `${state.id}\t${status}${standby}${when === null ? "" : ` last-granted="${when}"`}`;
   const facts = [...state.entries()]
@@ -250,7 +250,7 @@ async function cleanup(tool: ToolRun, source: CibSource, ticket: string | null):
   const id = needTicket(ticket);
   const state = (await states(source)).find((each) => each.id === id);
   if (state === undefined) return ExitCode.OK;
-  if (state.get("granted") === "true" && !isGiven(options, "force")) {
+  if (isTrue(state.get("granted")) && !isGiven(options, "force")) {
     output.err(revokeWarning(id));
     throw new ToolError(ExitCode.INSUFFICIENT_PRIV, "");
   }
@@ -299,13 +299,13 @@ async function change(tool: ToolRun, source: CibSource, ticket: string | null): 
   const id = needTicket(ticket);
   const { set, unset } = wanted(tool);
   const before = (await states(source)).find((each) => each.id === id) ?? null;
-  const granted = before?.get("granted") === "true";
+  const granted = isTrue(before?.get("granted"));
   const value = unset.has("granted") ? "false" : set.get("granted");
   if (value !== undefined && !isGiven(tool.options, "force")) {
-    tool.output.err(value === "true" ? grantWarning(id) : revokeWarning(id));
+    tool.output.err(isTrue(value) ? grantWarning(id) : revokeWarning(id));
     throw new ToolError(ExitCode.UNSAFE, "Ticket modification not allowed without --force");
   }
-  if (value === "true" && !granted) set.set("last-granted", String(Math.floor(Date.now() / 1000)));
+  if (isTrue(value) && !granted) set.set("last-granted", String(Math.floor(Date.now() / 1000)));
   const after = new Element("ticket_state", before?.attributes.slice() ?? { id });
   for (const name of unset) after.unset(name);
   for (const [name, text] of set) after.set(name, text);
