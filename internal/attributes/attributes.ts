@@ -228,7 +228,9 @@ export class Attributes {
       this.#unwritten.delete(attribute.name);
       for (const node of nodes) {
         const held = attribute.values.get(node);
-        const nodeId = this.#ids.get(node) ?? (held?.remote === true ? node : null);
+        // A deleted value no longer says that its node is a remote one, whose id is its name.
+        const byName = held?.remote ?? ![...this.#ids.values()].includes(node);
+        const nodeId = this.#ids.get(node) ?? (byName ? node : null);
         if (nodeId === null) {
           // Its id is learnt when it joins; it says its values then.
           this.#log("info", `not writing ${attribute.name} of unknown node ${node}`);

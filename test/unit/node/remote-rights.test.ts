@@ -50,3 +50,15 @@ test.each(["node2", "2"])("an attribute does not make a remote node of %s", (nod
   const state = cluster.machine("node1").node!.cib.first("status")!.child("node_state", "2")!;
   expect([state.get("uname"), state.get("remote_node")]).toEqual(["node2", null]);
 });
+
+test.each([
+  ["attributeUpdate", { name: "fail-count-db#start_0" }],
+  ["attributeClearFailures", { resource: "db" }],
+])("%s takes a remote node's attribute out of the CIB", (command, call) => {
+  const cluster = new GuardedCluster();
+  const recorded = () => cluster.copies().map((copy) => copy.includes("fail-count-db"));
+  cluster.ask(ROOT_THERE, "attributeUpdate", { name: "fail-count-db#start_0", value: "1" });
+  expect(recorded()).toEqual([true, true]);
+  cluster.ask(ROOT_THERE, command, call);
+  expect(recorded()).toEqual([false, false]);
+});
