@@ -26,6 +26,8 @@ export function accessAfter(created: Element[], grants: () => Grant[]): AccessMa
 
 function labelSuffices({ permission, element }: Grant): boolean {
   if (element.ancestor("constraints") !== null) return true;
+  // Tools end a pair's id with its name; under another name it is another setting.
+  if (element.name === "nvpair" && !element.id.endsWith(`-${element.get("name")}`)) return false;
   const steps = targetPath(permission).replace(/'[^']*'|"[^"]*"/g, "");
   return steps.split(/[^\w@-]+/).includes(element.name) && !holdsParameters(element);
 }

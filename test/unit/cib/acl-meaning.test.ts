@@ -178,9 +178,9 @@ describe("what runs a program is not created by the right to an id", () => {
   test.each([
     ['reference="mine"', ""],
     [`xpath="//*[starts-with(@id, 'mi')]"`, ""],
-    [`xpath="//*[@id='s']/nvpair"`, "role"],
+    [`xpath="//*[@id='s']/nvpair"`, ""],
     ['xpath="//*[@description]"', ""],
-    [`xpath="//nvpair[@id='mine']"`, "role"],
+    [`xpath="//nvpair[@id='mine']"`, ""],
     [`xpath="//primitive[@id='mine']"`, "primitive"],
     [`xpath="//*[@name='binfile']"`, "parameter"],
     ['reference="web"', "parameter role"],
@@ -191,4 +191,15 @@ describe("what runs a program is not created by the right to an id", () => {
     const made = Object.entries(NEW).filter(([, input]) => may(cib, "modify", input));
     expect(made.map(([name]) => name).join(" ")).toBe(expected);
   });
+});
+
+test("the right to a pair's id reaches only the setting that the id is named after", () => {
+  const cib = granting(READ, `kind="write" xpath="//nvpair[@id='my-batch-limit']"`);
+  const sets = (name: string) =>
+    may(
+      cib,
+      "modify",
+      `<cluster_property_set id="cib-bootstrap-options"><nvpair id="my-batch-limit" name="${name}" value="1"/></cluster_property_set>`,
+    );
+  expect([sets("batch-limit"), sets("stop-all-resources")]).toEqual([true, false]);
 });
