@@ -11,18 +11,29 @@ export interface Task {
   result: unknown;
 }
 
+interface Kept {
+  task: Task;
+  characters: number;
+}
+
 /** Tasks whose result was not yet fetched. Each user sees, and crowds out, only their own. */
 export class Tasks {
-  readonly #byUser = new Map<string, Map<string, Task>>();
+  readonly #byUser = new Map<string, Map<string, Kept>>();
 
   add(user: string, task: Task): void {
-    const own = this.#byUser.get(user) ?? new Map<string, Task>();
-    this.#byUser.set(user, own.set(task.task_ident, task));
-    if (own.size > Limits.pcsdTasksOfUser) own.delete(own.keys().next().value!);
+    const own = this.#byUser.get(user) ?? new Map<string, Kept>();
+    const characters = JSON.stringify(task.command).length;
+    let total = [...own.values()].reduce((sum, each) => sum + each.characters, characters);
+    for (const [ident, oldest] of own) {
+      if (own.size < Limits.pcsdTasksOfUser && total <= Limits.pcsdTaskCharacters) break;
+      own.delete(ident);
+      total -= oldest.characters;
+    }
+    this.#byUser.set(user, own.set(task.task_ident, { task, characters }));
   }
 
   find(user: string, ident: string): Task | undefined {
-    return this.#byUser.get(user)?.get(ident);
+    return this.#byUser.get(user)?.get(ident)?.task;
   }
 
   forget(user: string, ident: string): void {

@@ -44,6 +44,8 @@ export const Limits = {
   pcsdTokens: 10_000,
   /** Tasks of API v2 kept for one user; one more forgets the oldest. */
   pcsdTasksOfUser: 1_000,
+  /** The same for their commands together, as JSON. */
+  pcsdTaskCharacters: 2 * 1024 * 1024,
   /** Instances of one clone, replicas of one bundle: more are refused by name. */
   instances: 10_000,
   /** Steps of a compiled pattern (rsc-pattern, target-pattern, `--pattern`): longer ones are refused. */
@@ -99,6 +101,8 @@ export const Limits = {
   attributeTableCharacters: 16 * 1024 * 1024,
   /** XML in a change by a user whom ACLs restrict. */
   restrictedInputCharacters: 4 * 1024 * 1024,
+  /** Time for which such a user's monitor may occupy a fence device: fencing waits behind it. */
+  restrictedDeviceMs: 60_000,
   /** Costly XPath searches of one process that wait for the engine's second thread. */
   waitingSearches: 64,
   /** Lines a minute that the engine logs of refused requests, and as many of dropped messages. */

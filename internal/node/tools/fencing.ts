@@ -1,9 +1,10 @@
 /** Requests to the fencer, and its replies as the tools get them. */
-import { ExitCode } from "../../base/mod.ts";
+import { ExitCode, Limits } from "../../base/mod.ts";
 import type { FenceResult, FencerEffect } from "../../fencer/mod.ts";
 import type { Parts } from "../parts.ts";
 import { DONE, failed, type Handler } from "./asked.ts";
 import type { FenceHistoryEntry, LocalAnswer } from "./local.ts";
+import { viewFor } from "./views.ts";
 import { PEER_TIMEOUT_MS } from "./waiting.ts";
 
 const FENCE_TIMEOUT_S = 120;
@@ -49,7 +50,8 @@ export const fenceDevices: Handler<"fenceDevices"> = ({ fencer }, { target }, { 
 export const fenceDeviceAction: Handler<"fenceDeviceAction"> = (parts, call, asked) => {
   const { device, timeoutS = DEVICE_TIMEOUT_S } = call;
   const operation = call.action === "list" ? "list" : "monitor";
-  const timeoutMs = Math.max(0, timeoutS) * 1000;
+  const mostMs = viewFor(parts.cib, asked.peer) === null ? Infinity : Limits.restrictedDeviceMs;
+  const timeoutMs = Math.min(mostMs, Math.max(0, timeoutS) * 1000);
   const wait = { timeoutMs: timeoutMs + PEER_TIMEOUT_MS, key: `${operation} ${device}` };
   parts.waiting.add(asked, wait, (run) =>
     parts.effects.toFencer(

@@ -206,6 +206,14 @@ describe("limits", () => {
     ]);
   });
 
+  test("tasks: large ones are forgotten sooner", async () => {
+    const large = { command_name: "x", params: "x".repeat(Limits.pcsdTaskCharacters / 32 - 100) };
+    for (let i = 0; i < 33; i++) await ask("ann", "/api/v2/task/create", large);
+    const status = async (n: number) =>
+      (await ask("ann", `/api/v2/task/result?task_ident=token-${n}`)).status;
+    expect([await status(1), await status(2)]).toEqual([404, 200]);
+  });
+
   test("tasks: a user crowds out only their own", async () => {
     await ask("hacluster", "/api/v2/task/create");
     for (let i = 0; i <= Limits.pcsdTasksOfUser; i++) await ask("ann", "/api/v2/task/create");

@@ -120,3 +120,19 @@ test("a remote node forwards only what is checked and small, and counts what is 
   hear({ kind: "answer", id: 1, answer: { ok: true, value: {} } });
   expect(remoted.backlog(now)).toBe(0);
 });
+
+test.each([
+  ["reader", 20, 20],
+  ["reader", 9_000, Limits.restrictedDeviceMs / 1000],
+  ["root", 9_000, 9_000],
+])("%s who asks for %d s may occupy a fence device for %d s", (user, timeoutS, grantedS) => {
+  const guarded = new GuardedCluster();
+  const input = '<primitive id="ipmi" class="stonith" type="fence_dummy"/>';
+  guarded.ask("root", "cib", { operation: "create", scope: "resources", input });
+  guarded.run(10_000);
+  guarded.effects.length = 0;
+  guarded.send(user, "fenceDeviceAction", { device: "ipmi", action: "monitor", timeoutS });
+  expect(guarded.effects.find((each) => "stdin" in each)).toMatchObject({
+    timeoutMs: grantedS * 1000,
+  });
+});
