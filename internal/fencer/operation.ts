@@ -3,7 +3,7 @@ import { makePlans, type Offer, type Plan, type Step, totalTimeoutMs } from "./p
 import { because } from "./reason-text.ts";
 import type { FenceAction, FenceMessage, Fencing } from "./types.ts";
 
-/** How long peers may take to say what they can do; they answer at once unless a device is asked. */
+/** How long the offers of all peers are waited for; they answer at once unless a device is asked. */
 const QUERY_MS = 10_000;
 /** Beyond what a device may take: for messages on their way. */
 const SLACK_MS = 2000;
@@ -49,6 +49,8 @@ export class Operation {
   /** Only the first device of an operation waits for what was asked for, each for its own delays. */
   #delayed = false;
   #lastFailure: Outcome | null = null;
+  /** `any`: not all have answered in time, and the first offer that will do is taken. */
+  #awaits: "all" | "any" | "nobody" = "all";
   #over = false;
   /** The target has joined since this began: after a failure nothing more is tried. */
   targetReturned = false;
@@ -70,20 +72,29 @@ export class Operation {
     this.#watchdogMs = watchdogMs;
     this.#conclude = conclude;
     this.#asked = new Set(members);
-    context.setTimer(this.#timer("query"), QUERY_MS, () => this.#choose());
+    context.setTimer(this.#timer("query"), QUERY_MS, () => this.#awaitAny());
+  }
+
+  #awaitAny(): void {
+    this.#awaits = "any";
+    this.#context.setTimer(this.#timer("query"), this.request.timeoutMs, () => {
+      this.#asked.clear();
+      this.#choose();
+    });
+    this.#choose();
   }
 
   /** A node answered what it can do. */
   offered(node: string, offers: Offer[]): void {
     if (!this.#asked.delete(node)) return;
     this.#offers.push(...offers);
-    if (this.#asked.size === 0) this.#choose();
+    if (this.#asked.size === 0 || this.#awaits === "any") this.#choose();
   }
 
   /** A node left: it answers nothing, and finishes nothing. */
   left(node: string): void {
     if (this.#over) return;
-    if (this.#asked.delete(node) && this.#asked.size === 0 && this.#plans.length === 0) {
+    if (this.#asked.delete(node) && this.#asked.size === 0 && this.#awaits !== "nobody") {
       this.#choose();
       return;
     }
@@ -117,12 +128,14 @@ export class Operation {
   }
 
   #choose(): void {
-    this.#context.clearTimer(this.#timer("query"));
-    if (this.#over || this.#plans.length > 0) return;
+    if (this.#awaits === "nobody") return;
     const { action, target, timeoutMs, delayMs } = this.request;
     const watchdog = this.#watchdogMs;
     const { self } = this.#context;
     this.#plans = makePlans(action, target, this.#levels, this.#offers, self, watchdog !== null);
+    if (this.#plans.length === 0 && this.#asked.size > 0) return;
+    this.#awaits = "nobody";
+    this.#context.clearTimer(this.#timer("query"));
     if (this.#plans.length === 0) {
       this.#context.log("warning", `No fence device can ${action} ${target}`);
       const failure = { exitStatus: EXIT_NO_DEVICE, status: STATUS_NO_DEVICE };

@@ -1,0 +1,53 @@
+import { expect, test } from "bun:test";
+import { Context } from "../../../internal/fencer/context.ts";
+import { Operation, type Outcome } from "../../../internal/fencer/operation.ts";
+import type { FencerOptions } from "../../../internal/fencer/types.ts";
+
+function asking() {
+  const context = new Context({ nodeName: "a" } as FencerOptions);
+  const request = {
+    target: "c",
+    action: "reboot",
+    client: "",
+    timeoutMs: 60_000,
+    delayMs: 0,
+  } as const;
+  const ends: Outcome[] = [];
+  const operation = new Operation(context, "1", request, ["a", "b"], [], null, (end) =>
+    ends.push(end),
+  );
+  const device = { device: "pdu", verified: true, timeoutMs: 60_000, required: false };
+  return {
+    ends,
+    operation,
+    offer: (node: string) => operation.offered(node, [{ node, ...device }]),
+    timeUp: () => context.fire("f:1:query"),
+    orders: () => context.end().filter(({ type }) => type === "send").length,
+  };
+}
+
+test("a device that is slow to say what it fences is waited for", () => {
+  const { ends, offer, timeUp, orders } = asking();
+  timeUp();
+  offer("a");
+  expect([ends, orders()]).toEqual([[], 1]);
+});
+
+test("but not for ever", () => {
+  const { ends, timeUp } = asking();
+  timeUp();
+  timeUp();
+  expect(ends).toMatchObject([{ ok: false, exitStatus: 105 }]);
+});
+
+test.each(["answers", "leaves"])(
+  "a peer that %s late does not have the target fenced twice",
+  (how) => {
+    const { operation, offer, timeUp, orders } = asking();
+    offer("a");
+    timeUp();
+    if (how === "answers") offer("b");
+    else operation.left("b");
+    expect(orders()).toBe(1);
+  },
+);
