@@ -3,6 +3,9 @@ import { Limits } from "../base/mod.ts";
 import { SealError, SealedStream } from "./sealed-stream.ts";
 import { SocketQueue } from "./socket-queue.ts";
 
+/** The kernel gives up ten seconds after this; how long silence is borne is for the monitor to say. */
+const KEEP_ALIVE_MS = 600_000;
+
 export interface SealedHandler {
   /** The greeting is done: the peer has the cluster's key. */
   opened(): void;
@@ -121,7 +124,7 @@ export class SealedSocket {
       return;
     }
     socket.setNoDelay(true);
-    socket.setKeepAlive(true, 5_000);
+    socket.setKeepAlive(true, KEEP_ALIVE_MS);
     if (hello === null) return;
     this.#queue.push(hello);
     this.#queue.flush(socket);
