@@ -61,6 +61,7 @@ export class ActionRunner {
   start(action: GraphAction, transition: Transition, view: DcView): void {
     if (action.kind === "pseudo_event") {
       if (action.operation === "stonith") this.#guestsGone(action, view);
+      if (action.operation === "maintenance_nodes") this.#recordMaintenance(action, view);
       transition.end(action.id, true);
       return;
     }
@@ -170,7 +171,7 @@ export class ActionRunner {
     if (transition?.id === entry.transition) transition.end(entry.action.id, reply.ok);
     if (reply.ok) {
       this.#fenceFailures.delete(target);
-      this.#recordUnfencing(entry.action);
+      this.#recordUnfencing(entry.action, view);
       return { target, retryMs: 0, givenUp: false };
     }
     const failures = (this.#fenceFailures.get(target) ?? 0) + 1;
@@ -183,13 +184,19 @@ export class ActionRunner {
   }
 
   /** By which definitions of devices a node was unfenced: when they change it has to be again. */
-  #recordUnfencing({ node, parameters }: GraphAction): void {
+  #recordUnfencing({ node, parameters }: GraphAction, view: DcView): void {
     if (parameters["CRM_meta_stonith_action"] !== "on" || node === null) return;
     for (const name of ["digests_all", "digests_secure"]) {
       const value = parameters[`CRM_meta_${name}`];
       if (value === undefined) continue;
       const attribute = `#${name.replace("_", "-")}`;
-      this.#emit({ type: "set-attribute", node, name: attribute, value, remote: false });
+      this.#emit({
+        type: "set-attribute",
+        node,
+        name: attribute,
+        value,
+        remote: isRemote(view, node),
+      });
     }
   }
 
@@ -198,11 +205,17 @@ export class ActionRunner {
     if (action === "on") {
       const value = String(Math.floor(view.nowMs / 1000));
       const name = "#node-unfenced";
-      this.#emit({ type: "set-attribute", node: target, name, value, remote: false });
+      this.#emit({
+        type: "set-attribute",
+        node: target,
+        name,
+        value,
+        remote: isRemote(view, target),
+      });
       return;
     }
     const uuid = this.#uuidOf(target, view);
-    const remote = findNodeState(view.cib, uuid)?.get("remote_node") === "true";
+    const remote = isRemote(view, uuid);
     const changes = fencedChanges({ uuid, name: target, remote }, "send_stonith_update");
     this.#emit({ type: "change", reason: "fenced", changes });
   }
@@ -218,6 +231,23 @@ export class ActionRunner {
     }
   }
 
+  /** Whoever holds a remote node's connection reads here whether its end is a failure. */
+  #recordMaintenance(action: GraphAction, view: DcView): void {
+    const flag = "node_in_maintenance";
+    for (const node of action.element.first("maintenance")?.elements("node") ?? []) {
+      const value = node.get(flag) ?? "0";
+      const state = findNodeState(view.cib, node.id);
+      if (state === null || state.get(flag) === value) continue;
+      const input = nodeStateUpdate({ uuid: node.id, name: node.id }, {}, "remote_ra_maintenance");
+      input.first("node_state")!.set(flag, value);
+      this.#emit({
+        type: "change",
+        reason: "state",
+        changes: [{ operation: "modify", scope: "status", input }],
+      });
+    }
+  }
+
   // --- Starting -------------------------------------------------------------------------------
 
   #fence(action: GraphAction, transition: Transition, view: DcView): void {
@@ -228,7 +258,7 @@ export class ActionRunner {
     const operation = action.parameters["CRM_meta_stonith_action"] ?? "reboot";
     const reason = action.element.get("reason");
     if (reason !== null && operation !== "on") {
-      const remote = findNodeState(view.cib, target)?.get("remote_node") === "true";
+      const remote = isRemote(view, target);
       this.#log(
         "warning",
         `${remote ? "Remote" : "Cluster"} node ${target} will be fenced: ${reason}`,
@@ -322,7 +352,7 @@ export class ActionRunner {
     const stop = transition?.graph.failedStopOffset ?? "INFINITY";
     const value = failCountChange(result, targetRc, { start, stop });
     if (value === null) return false;
-    const remote = findNodeState(view.cib, result.node)?.get("remote_node") === "true";
+    const remote = isRemote(view, result.node);
     const when = String(Math.floor(view.nowMs / 1000));
     const name = failureAttribute("fail-count", result);
     this.#log("info", `Updating failcount for ${result.resource} on ${result.node}: ${value}`);
@@ -397,6 +427,10 @@ function fencedChanges(node: NodeName, origin: string): CibChange[] {
     { operation: "delete", scope: "status", xpath: `${nodeStatePath(node)}/lrm` },
     { operation: "delete", scope: "status", xpath: transientAttributesPath(node) },
   ];
+}
+
+function isRemote({ cib }: DcView, node: string): boolean {
+  return findNodeState(cib, node)?.get("remote_node") === "true";
 }
 
 function timerId(transition: number, action: number): string {

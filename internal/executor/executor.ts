@@ -79,6 +79,12 @@ export class Executor {
     });
   }
 
+  /** Recurring operations, in any state. */
+  recurring(): OperationRequest[] {
+    const jobs = [...this.#resources.values()].flatMap((queue) => [...queue.recurring.values()]);
+    return jobs.map((job) => job.request);
+  }
+
   #take(event: ExecutorEvent): void {
     switch (event.type) {
       case "execute":

@@ -35,6 +35,8 @@ export interface LocalOutcome {
 }
 
 const ORIGIN = "controld_update_resource_history";
+/** The transition key of what no DC asked for. */
+const UNASKED = "0:0:0:00000000-0000-0000-0000-000000000000";
 /** No exit code yet. */
 const NO_RC = 193;
 /** Under way, these tell that the resource is active; anything else under way tells nothing of it. */
@@ -141,6 +143,18 @@ export class LocalResources {
       default:
         return this.#operate(action, transitionKey, nowMs);
     }
+  }
+
+  /** Stops the connection to a remote node, which takes no time. */
+  disconnect(id: string, nowMs: number): LocalOutcome {
+    const agent = new Element("primitive", {
+      id,
+      class: "ocf",
+      provider: "pacemaker",
+      type: "remote",
+    });
+    const stop = new Element("rsc_op", { operation: "stop" }, [agent]);
+    return this.#operate(readAction(stop), UNASKED, nowMs);
   }
 
   #operate(action: GraphAction, transitionKey: string, nowMs: number): LocalOutcome {
@@ -266,7 +280,7 @@ export class LocalResources {
       rc: 1,
       targetRc: 0,
       exitReason: "Simulated failure",
-      transitionKey: `0:0:0:00000000-0000-0000-0000-000000000000`,
+      transitionKey: UNASKED,
       parameters: {},
       lastRun: seconds,
       lastRcChange: seconds,
@@ -281,6 +295,8 @@ export class LocalResources {
   result(result: OperationResult): LocalOutcome {
     const { resource, action, userData } = result.request;
     const awaited = this.#awaited.end(result.request);
+    // On a remote node another engine may have asked for it: what follows has to sort behind it.
+    this.#callId = Math.max(this.#callId, result.request.callId);
     // Only the record of migrate_to tells that the resource is on its target: it stays until the stop.
     const due =
       this.#toForget.has(resource) && !this.#awaited.on(resource) && action !== "migrate_to";
@@ -391,7 +407,7 @@ function isPending(entry: Element): boolean {
   return entry.get("op-status") === String(OpStatus.PENDING);
 }
 
-function wentAsHoped({ request, status, rc }: OperationResult): boolean {
+export function wentAsHoped({ request, status, rc }: OperationResult): boolean {
   return status === OpStatus.DONE && rc === (parseTransitionKey(request.userData)?.targetRc ?? 0);
 }
 

@@ -63,8 +63,8 @@ function ok(outcome: Outcome): string {
   return outcome.output;
 }
 
-function runsOn(cluster: Cluster, resource: string): string {
-  return cluster.exec("node1", "crm_resource", "-r", resource, "--locate").output;
+function runsOn(cluster: Cluster, resource: string, asked = "node1"): string {
+  return cluster.exec(asked, "crm_resource", "-r", resource, "--locate").output;
 }
 
 test("services on a remote node: start, tools, failure, takeover, orderly stop", async () => {
@@ -118,6 +118,28 @@ test("services on a remote node: start, tools, failure, takeover, orderly stop",
       // The new connection's probe has to find it first.
       ok(cluster.exec(other, "crm_resource", "--wait"));
       expect(cluster.exec(other, "crm_resource", "-r", "d", "--locate").output).toContain(NAME);
+
+      // In maintenance its daemon may end: the service stays, and nothing has failed.
+      const status = (): string => cluster.exec(other, "cibadmin", "-Q", "-o", "status").output;
+      ok(cluster.exec(other, "pcs", "property", "set", "maintenance-mode=true"));
+      await until("the maintenance is recorded", 20_000, () =>
+        status().includes('node_in_maintenance="1"'),
+      );
+      expect(await remote.stop()).toBe(0);
+      await until("the connection is stopped", 20_000, () =>
+        runsOn(cluster, NAME, other).includes("NOT running"),
+      );
+      remote.start();
+      ok(cluster.exec(other, "pcs", "property", "set", "maintenance-mode=false"));
+      await until(
+        "the service is found again",
+        30_000,
+        () =>
+          status().includes('node_in_maintenance="0"') &&
+          runsOn(cluster, "d", other).includes(NAME),
+      );
+      ok(cluster.exec(other, "crm_resource", "--wait"));
+      expect(status()).not.toContain(`fail-count-${NAME}`);
 
       // It asks to be let go, and ends when its service is elsewhere.
       expect(await remote.stop()).toBe(0);

@@ -101,8 +101,10 @@ export class RemoteLifecycle {
   /** The node may be dead or alive: its connection's monitor fails, and the cluster decides. */
   lost(link: RemoteLink, reason: string): void {
     this.#output.log("error", `Lost connection to remote node ${link.name}: ${reason}`);
-    this.drop(link);
+    link.phase = "lost";
+    // First, so that a stop can call off the monitor that would fail.
     this.#options.lost(link);
+    this.drop(link);
   }
 
   drop(link: RemoteLink): void {

@@ -19,7 +19,12 @@ import { connectionLost, ended, linkAddress, newLink, type RemoteLink, succeeded
 import { type FromRemote, readFromRemote } from "./messages.ts";
 import { RemoteOutput } from "./output.ts";
 import { downChanges, upChanges } from "./state.ts";
-import { configuredParameters, heldConnections } from "./takeover.ts";
+import {
+  configuredParameters,
+  heldConnections,
+  isRecorded,
+  unfinishedChanges,
+} from "./takeover.ts";
 import { RemoteTools, type RemoteToolsOptions } from "./tools.ts";
 
 const NOT_RUNNING = 7;
@@ -39,6 +44,8 @@ export interface RemoteLinksOptions extends RemoteToolsOptions {
   execute(event: ExecutorEvent): void;
   /** Records an outcome; orders to the executor inside it were taken out before. */
   record(outcome: LocalOutcome, done: ((error: string | null) => void) | null): void;
+  /** Stops a connection, and records that, without the DC having asked. */
+  stop(node: string): void;
   result(node: string, result: OperationResult): void;
   /** These operations wait for their turn on a remote node. */
   queued(transitionKeys: string[]): void;
@@ -69,11 +76,13 @@ export class RemoteLinks {
       monotonicMs: () => options.now().monotonicMs,
       up: (link: RemoteLink, fresh: boolean) => {
         if (fresh) this.#appeared(link.name);
-        // Its history stays, and the scheduler reads that in the order of the call ids.
-        else link.resources.continueAfter(findNodeState(options.cib(), link.name));
+        else this.#resumed(link);
       },
       dropped: (link: RemoteLink) => this.#dropped(link),
-      lost: ({ name }: RemoteLink) => options.execute({ type: "recheck", resource: name }),
+      lost: (link: RemoteLink) => {
+        if (this.#mayGo(link)) options.stop(link.name);
+        else options.execute({ type: "recheck", resource: link.name });
+      },
       abandoned: ({ name }: RemoteLink) => {
         this.#links.delete(name);
       },
@@ -171,6 +180,23 @@ export class RemoteLinks {
     this.#options.change(upChanges(name));
   }
 
+  #resumed(link: RemoteLink): void {
+    const state = this.#stateOf(link);
+    // Its history stays, and the scheduler reads that in the order of the call ids.
+    link.resources.continueAfter(state);
+    const changes = unfinishedChanges(link.name, state);
+    if (changes.length > 0) this.#options.change(changes);
+  }
+
+  #stateOf({ name }: RemoteLink): Element | null {
+    return findNodeState(this.#options.cib(), name);
+  }
+
+  /** In maintenance a node goes as it likes: nothing is moved first, and it is no failure. */
+  #mayGo(link: RemoteLink): boolean {
+    return !link.handedOver && this.#stateOf(link)?.get("node_in_maintenance") === "1";
+  }
+
   #dropped(link: RemoteLink): void {
     this.#tools.gone(link);
     this.#lifecycle.failWaiting(link);
@@ -266,8 +292,7 @@ export class RemoteLinks {
     this.#lifecycle.heard(link);
     switch (message.kind) {
       case "welcome":
-        if (link.fresh) this.#options.startState?.(link.name, message.startState);
-        this.#lifecycle.welcome(link);
+        this.#welcome(link, message);
         return;
       case "pong":
         if (message.number === RECEIPT) this.#tools.receipt(link);
@@ -281,6 +306,7 @@ export class RemoteLinks {
         return;
       case "stopping": {
         this.#output.log("notice", `Remote node ${link.name} asks to be shut down`);
+        if (this.#mayGo(link)) return this.#options.stop(link.name);
         const now = String(Math.floor(this.#options.now().wallMs / 1000));
         this.#options.setAttribute(link.name, "shutdown", now);
         return;
@@ -291,6 +317,17 @@ export class RemoteLinks {
       case "watch-gone":
         this.#tools.message(link, message);
         return;
+    }
+  }
+
+  #welcome(link: RemoteLink, welcome: Extract<FromRemote, { kind: "welcome" }>): void {
+    if (link.phase !== "connecting") return;
+    if (link.fresh) this.#options.startState?.(link.name, welcome.startState);
+    const state = this.#stateOf(link);
+    this.#lifecycle.welcome(link);
+    if (welcome.restarted === true) this.#appeared(link.name);
+    for (const result of welcome.failing ?? []) {
+      if (!isRecorded(state, result)) this.#result(link, result);
     }
   }
 

@@ -104,7 +104,13 @@ const command = text
 
 /** `key`: the daemon that this node connected to, with the key. `tool`: then as a local request. */
 export const FROM_REMOTE = [
-  message("welcome", "key", "The answer to hello", { startState: text.optional() }),
+  message("welcome", "key", "The answer to hello", {
+    startState: text.optional(),
+    /** The cluster counts on monitors that this daemon was never given. */
+    restarted: z.boolean().optional(),
+    /** Last results of the monitors that fail: whoever was told may not have lived to record them. */
+    failing: z.array(result).optional(),
+  }),
   message("result", "key", "An operation on that node ended", { result }),
   message("queued", "key", "Operations that still wait for their turn", {
     transitionKeys: z.array(text),

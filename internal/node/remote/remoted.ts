@@ -5,11 +5,13 @@ import {
   type ExecutorEffect,
   type ExecutorEvent,
   type ExecutorOptions,
+  type OperationRequest,
   type OperationResult,
   type RunOutcome,
 } from "../../executor/mod.ts";
 import type { LogLevel } from "../../ports/mod.ts";
 import { Complaints } from "../complaints.ts";
+import { wentAsHoped } from "../local-resources.ts";
 import { START_STATE } from "../start-state.ts";
 import { admit } from "../tools/admit.ts";
 import { failed, NOT_CONNECTED } from "../tools/asked.ts";
@@ -77,6 +79,9 @@ export class Remoted {
   /** The cluster node that said hello last; only it is obeyed. */
   #provider: number | null = null;
   #results: OperationResult[] = [];
+  readonly #lastResults = new WeakMap<OperationRequest, OperationResult>();
+  /** A cluster node has heard this daemon's welcome. */
+  #known = false;
   /** Tools that wait for an answer, and those that watch. */
   readonly #requests = new Set<number>();
   readonly #watches = new Set<number>();
@@ -188,6 +193,7 @@ export class Remoted {
     }
     // One that was replaced has no more to say.
     if (peer !== this.#provider) return;
+    this.#known = true;
     switch (message.kind) {
       case "order":
         for (const event of message.events) this.#execute(event);
@@ -222,10 +228,23 @@ export class Remoted {
       this.#results = [];
       this.#execute({ type: "forget-all" });
     }
-    this.#tell({ kind: "welcome", startState: this.#startState });
+    this.#tell({
+      kind: "welcome",
+      startState: this.#startState,
+      restarted: !hello.fresh && !this.#known,
+      failing: this.#failing(),
+    });
     for (const result of this.#results) this.#tell({ kind: "result", result });
     this.#results = [];
     if (this.#stopping) this.#tell({ kind: "stopping" });
+  }
+
+  /** Without those that have yet to be sent. */
+  #failing(): OperationResult[] {
+    return this.#executor
+      .recurring()
+      .flatMap((request) => this.#lastResults.get(request) ?? [])
+      .filter((result) => !wentAsHoped(result) && !this.#results.includes(result));
   }
 
   #lost(): void {
@@ -267,6 +286,7 @@ export class Remoted {
         this.#out.push({ ...effect, type: "run-unit" });
         return;
       case "result":
+        this.#lastResults.set(effect.result.request, effect.result);
         if (this.#provider !== null) this.#tell({ kind: "result", result: effect.result });
         else if (this.#results.length < MOST_RESULTS) this.#results.push(effect.result);
         return;

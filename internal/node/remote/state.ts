@@ -8,7 +8,8 @@ import {
 function stateChange(name: string, up: boolean, origin: string): CibChange {
   const node = { uuid: name, name, remote: true };
   const input = nodeStateUpdate(node, { inCcm: up }, origin);
-  if (up) input.first("node_state")!.set("node_fenced", "0");
+  for (const flag of up ? ["node_fenced", "node_in_maintenance"] : [])
+    input.first("node_state")!.set(flag, "0");
   return { operation: "modify", scope: "status", input, allowCreate: true };
 }
 

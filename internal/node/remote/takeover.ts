@@ -1,6 +1,6 @@
 import { usualNvpairs } from "../../cib/mod.ts";
-import { findNodeState } from "../../controller/mod.ts";
-import { isConnection } from "../../executor/mod.ts";
+import { type CibChange, findNodeState, nodeStatePath } from "../../controller/mod.ts";
+import { isConnection, type OperationResult, OpStatus } from "../../executor/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 
 /**
@@ -21,6 +21,29 @@ function wasStarted(resource: Element): boolean {
   const last = resource.elements("lrm_rsc_op").find((op) => op.id === `${resource.id}_last_0`);
   if (last == null || last.get("rc-code") !== "0") return false;
   return ["start", "monitor", "migrate_from"].includes(last.get("operation") ?? "");
+}
+
+/** Of what was under way on a remote node the order or the result may be lost: it is probed. */
+export function unfinishedChanges(name: string, state: Element | null): CibChange[] {
+  const pending = (op: Element): boolean => op.get("op-status") === String(OpStatus.PENDING);
+  return [...(state?.descendants("lrm_resource") ?? [])]
+    .filter((resource) => resource.elements("lrm_rsc_op").some(pending))
+    .map(({ id }) => ({
+      operation: "delete",
+      scope: "status",
+      xpath: `${nodeStatePath({ name })}//lrm_resource[@id='${id}']`,
+    }));
+}
+
+/** Whether a node's history has this result. */
+export function isRecorded(
+  state: Element | null,
+  { status, rc, request }: OperationResult,
+): boolean {
+  const magic = `${status}:${rc};${request.userData}`;
+  return (
+    state?.descendants("lrm_rsc_op").some((op) => op.get("transition-magic") === magic) ?? false
+  );
 }
 
 /** Parameters of a connection as configured; a guest node's stand with its container. */

@@ -1,4 +1,5 @@
 import { ExitCode } from "../../base/mod.ts";
+import { findNodeState } from "../../controller/mod.ts";
 import {
   type FenceRecord,
   type FenceResult,
@@ -95,7 +96,13 @@ export class FencerRoom {
       watchdog?.fenced();
       leaving.exit(ExitCode.FATAL);
     } else if (leadership.isDc) effects.toController({ type: "fenced", target, action });
-    else this.#unrecorded.set(target, action);
+    else this.#remember(target, action);
+  }
+
+  /** Nobody here hears of a remote node's return: it would count as fenced while it runs services. */
+  #remember(target: string, action: string): void {
+    const remote = findNodeState(this.#parts.cib, target)?.get("remote_node") === "true";
+    if (!remote) this.#unrecorded.set(target, action);
   }
 
   /**

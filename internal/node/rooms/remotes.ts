@@ -18,6 +18,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     emit: (effect) => effects.emit(effect),
     execute: (event) => effects.toExecutor(event),
     record: (outcome, done) => executor.apply(outcome, "client", done),
+    stop: (node) => executor.apply(executor.local.disconnect(node, parts.nowMs)),
     result: (node, result) => executor.alert(node, result),
     queued: (transitionKeys) => effects.send({ kind: "queued", transitionKeys }),
     change: (wanted) => changes.own("membership", wanted, null, null),

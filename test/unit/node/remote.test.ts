@@ -34,6 +34,8 @@ class Wire {
   /** Results of operations on the connection, as the executor would tell them to the DC. */
   readonly told: string[] = [];
   exited = false;
+  /** What agents on the remote node end with. */
+  code = 0;
   connected: string | null = null;
   reachable = true;
   nowMs = 1_000_000;
@@ -56,6 +58,7 @@ class Wire {
         this.outcomes.push(outcome);
         told?.(null);
       },
+      stop: () => this.operate("stop"),
       result: () => {},
       queued: () => {},
       change: (changes) => this.changes.push(...changes),
@@ -137,7 +140,7 @@ class Wire {
       }
       if (effect.type === "run") {
         const { run } = effect;
-        queueMicrotask(() => this.toRemote({ type: "run-done", run, outcome: done(0) }));
+        queueMicrotask(() => this.toRemote({ type: "run-done", run, outcome: done(this.code) }));
       }
     }
   }
@@ -151,11 +154,12 @@ class Wire {
     await this.settle();
   }
 
-  order(operation: string, transitionKey: string): boolean {
+  order(operation: string, transitionKey: string, intervalMs = 0): boolean {
     const xml =
       `<rsc_op id="7" operation="${operation}" operation_key="d_${operation}_0" on_node="r1" ` +
       'on_node_uuid="r1" router_node="node1"><primitive id="d" class="ocf" provider="pacemaker" ' +
-      'type="Dummy"/><attributes CRM_meta_timeout="20000" CRM_meta_on_node="r1"/></rsc_op>';
+      `type="Dummy"/><attributes CRM_meta_interval="${intervalMs}" ` +
+      'CRM_meta_timeout="20000" CRM_meta_on_node="r1"/></rsc_op>';
     return this.links.execute("r1", xml, transitionKey);
   }
 
@@ -312,7 +316,10 @@ describe("remote nodes", () => {
   });
 
   test("an engine that was started again finds the connection of the one before", async () => {
+    const before = new Wire();
+    await before.start();
     const wire = new Wire();
+    wire.remoted = before.remoted;
     const parsed = parseXml(
       `<cib><configuration><resources><primitive id="r1" class="ocf" provider="pacemaker"
         type="remote"><instance_attributes id="i"><nvpair id="s" name="server" value="10.0.0.7"/>
@@ -338,4 +345,79 @@ describe("remote nodes", () => {
     await wire.settle();
     expect(wire.recorded()).toContain('call-id="42"');
   });
+});
+
+/** A CIB with the state of r1, and one operation of `d` there. */
+function knowing(state: Record<string, string>, op: Record<string, string> = {}) {
+  const resource = new Element("lrm_resource", { id: "d" }, [new Element("lrm_rsc_op", op)]);
+  const node = new Element("node_state", { id: "r1", uname: "r1", ...state }, [resource]);
+  const cib = new Element("cib", {}, [new Element("status", {}, [node])]);
+  return { cib: () => cib };
+}
+
+describe("a remote node in maintenance", () => {
+  test("may disconnect, even under a monitor: its connection is stopped, not failed", async () => {
+    const wire = new Wire(knowing({ node_in_maintenance: "1" }));
+    await wire.start();
+    wire.reachable = false;
+    wire.operate("monitor", 60_000);
+    wire.links.event(wire.connected!, { type: "closed", reason: "reset" });
+    await wire.settle();
+    expect(wire.told.slice(1)).toEqual(["monitor 60000: 193/1", "stop 0: 0/0"]);
+  });
+
+  test("is let go at once when its daemon is stopped", async () => {
+    const wire = new Wire(knowing({ node_in_maintenance: "1" }));
+    await wire.start();
+    wire.toRemote({ type: "stop" });
+    await wire.settle();
+    expect([wire.exited, wire.told.at(-1)]).toEqual([true, "stop 0: 0/0"]);
+  });
+});
+
+describe("a connection that changes hands", () => {
+  /** The monitor of `d` told `code` to the node before. */
+  async function moved(code: number, op: Record<string, string>): Promise<Wire> {
+    const before = new Wire();
+    await before.start();
+    before.code = code;
+    before.order("monitor", KEY, 10_000);
+    await before.settle();
+    const wire = new Wire(knowing({}, op));
+    wire.remoted = before.remoted;
+    wire.operate("migrate_from");
+    await wire.settle();
+    return wire;
+  }
+
+  test("a failure that was never recorded is told again, and only such a one", async () => {
+    expect((await moved(7, {})).recorded()).toContain('rc-code="7"');
+    expect((await moved(7, { "transition-magic": `0:7;${KEY}` })).outcomes).toEqual([]);
+    expect((await moved(0, {})).outcomes).toEqual([]);
+  });
+
+  test("what was under way is probed", async () => {
+    const { changes } = await moved(0, { "op-status": "-1" });
+    expect(changes).toMatchObject([
+      { operation: "delete", xpath: "//node_state[@uname='r1']//lrm_resource[@id='d']" },
+    ]);
+  });
+
+  test("behind a daemon that was started again all is probed", async () => {
+    const wire = new Wire();
+    wire.operate("migrate_from");
+    await wire.settle();
+    expect(wire.changes[0]?.xpath).toBe("//node_state[@uname='r1']/lrm");
+  });
+});
+
+test("an answer that comes after the next ping is an answer", async () => {
+  const wire = new Wire();
+  await wire.start();
+  wire.reachable = false;
+  wire.operate("monitor", 60_000);
+  wire.links.timer("ping:r1");
+  wire.links.event(wire.connected!, { type: "message", payload: '{"kind":"pong","number":2}' });
+  await wire.settle();
+  expect(wire.told.at(-1)).toBe("monitor 60000: 0/0");
 });
