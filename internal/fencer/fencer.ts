@@ -6,7 +6,7 @@ import { Context } from "./context.ts";
 import { actionTimeoutMs, delays, supports } from "./device-parameters.ts";
 import { Devices } from "./devices.ts";
 import { HeadStart } from "./head-start.ts";
-import { History } from "./history.ts";
+import { History, isPending } from "./history.ts";
 import { Operation, type Outcome } from "./operation.ts";
 import type { Offer } from "./plan.ts";
 import { because } from "./reason-text.ts";
@@ -239,7 +239,10 @@ export class Fencer {
         this.#ended(message.record);
         break;
       case "history":
-        this.#history.merge(message.records);
+        // What nobody leads any more would never end, and later requests would join it.
+        this.#history.merge(
+          message.records.filter((each) => !isPending(each) || this.#members.includes(each.origin)),
+        );
         break;
       case "history-cleanup":
         this.#history.clean(message.target);

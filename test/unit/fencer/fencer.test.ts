@@ -724,3 +724,14 @@ test("fencing that failed is not tried again on a node that has come back", () =
   cluster.fire(/retry/);
   expect([cluster.runs, cluster.replies[0]?.exitStatus]).toEqual([[], 1]);
 });
+
+test("a request does not join an operation whose leader left before it was told of", () => {
+  const document = cib(device("pdu", HOSTS));
+  const before = new Cluster(document);
+  before.fence("n2");
+  const records = before.fencers.get("n1")!.history(null);
+  const cluster = new Cluster(document, ["n1", "n4"]);
+  cluster.send("n4", { type: "message", from: "n1", message: { kind: "history", records } });
+  cluster.fence("n4");
+  expect(cluster.runs.length).toBe(1);
+});
