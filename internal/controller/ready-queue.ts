@@ -80,10 +80,15 @@ export class ReadyQueue {
 function occupiedNodes(action: GraphAction): string[] {
   const { kind, node, router, parameters } = action;
   if (kind !== "rsc_op" || node === null) return [];
-  if (!isMigration(action)) return [router ?? node];
+  if (!isMigration(action)) return onlyWaits(action) ? [] : [router ?? node];
   const { CRM_meta_migrate_source: source = node, CRM_meta_migrate_target: target = node } =
     parameters;
   return [...new Set([router ?? node, source, target])];
+}
+
+/** A connection is no work, and may wait a minute for a remote node that is off. */
+function onlyWaits({ resource }: GraphAction): boolean {
+  return resource?.provider === "pacemaker" && resource.type === "remote";
 }
 
 function isMigration(action: GraphAction): boolean {

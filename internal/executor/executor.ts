@@ -8,6 +8,7 @@ import {
   jobKey,
   newJob,
   newQueue,
+  type Pool,
   poolOf,
   type ResourceQueue,
   unitName,
@@ -45,8 +46,8 @@ export class Executor {
   /** Fence devices whose start succeeded here: what a probe of them says. */
   readonly #startedDevices = new Set<string>();
   /** Jobs that only wait for the node's limit, oldest first. */
-  readonly #ready: { once: Job[]; recurring: Job[] } = { once: [], recurring: [] };
-  readonly #active = { once: 0, recurring: 0 };
+  readonly #ready: Record<Pool, Job[]> = { once: [], recurring: [], connection: [] };
+  readonly #active = { once: 0, recurring: 0, connection: 0 };
   /** Jobs whose result somebody waits for, and that wait for their turn. */
   readonly #unbegun = new Set<Job>();
   #limit: number;
@@ -223,6 +224,7 @@ export class Executor {
   }
 
   #startReady(): void {
+    for (const job of this.#ready.connection.splice(0)) this.#start(job);
     for (const pool of ["once", "recurring"] as const) {
       while (this.#ready[pool].length > 0 && this.#active[pool] < this.#limit) {
         this.#start(this.#ready[pool].shift()!);

@@ -37,7 +37,7 @@ export interface ResourceQueue {
   delayed: Set<Job>;
 }
 
-export type Pool = "once" | "recurring";
+export type Pool = "once" | "recurring" | "connection";
 
 export function newJob(serial: number, request: OperationRequest, now: Instant): Job {
   return {
@@ -68,8 +68,9 @@ export function jobKey(request: Pick<OperationRequest, "action" | "intervalMs">)
   return `${request.action}_${request.intervalMs}`;
 }
 
-/** Recurring operations are bounded apart from what the cluster waits for. */
+/** Recurring operations are bounded apart from what the cluster waits for. Connections only wait. */
 export function poolOf(job: Job): Pool {
+  if (isConnection(job.request.agent)) return "connection";
   return job.request.intervalMs > 0 ? "recurring" : "once";
 }
 

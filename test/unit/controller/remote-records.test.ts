@@ -2,6 +2,7 @@ import { expect, test } from "bun:test";
 import { ActionRunner } from "../../../internal/controller/dc-actions.ts";
 import type { DcEffect, DcOptions } from "../../../internal/controller/dc-types.ts";
 import { readGraph, Transition } from "../../../internal/controller/mod.ts";
+import { Executor } from "../../../internal/executor/mod.ts";
 import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
 import { running, service, settle, status } from "./stage.ts";
 
@@ -64,4 +65,33 @@ test("the next DC does not record the old fencing of one that has come back", ()
   cluster.run(10_000);
   const { cib } = cluster.machines.find(({ name }) => name !== dc)!.node!;
   expect(cib.first("status")!.child("node_state", "r1")!.get("node_fenced")).toBe("0");
+});
+
+test("waiting for one that is off keeps no service from starting", () => {
+  const synapses = ["remote", "Dummy"].map(
+    (type, id) => `<synapse id="${id}"><action_set><rsc_op id="${id}" operation="start" on_node="n">
+    <primitive id="${type}" class="ocf" provider="pacemaker" type="${type}"/></rsc_op></action_set></synapse>`,
+  );
+  const graph = readGraph(xml(`<transition_graph>${synapses.join("")}</transition_graph>`));
+  const executor = new Executor({
+    nodeName: "n",
+    ocfRoot: "/",
+    runFolder: "/",
+    operationLimit: 1,
+    env: {},
+  });
+  const effects = new Transition(1, graph, () => 1).next().flatMap((action) => {
+    const agent = action.resource!;
+    const request = {
+      ...action,
+      callId: action.id,
+      resource: agent.id,
+      agent,
+      action: "start",
+      startDelayMs: 0,
+      userData: "",
+    };
+    return executor.step({ type: "execute", request }, { monotonicMs: 0, wallMs: 0 });
+  });
+  expect(effects.at(-1)).toMatchObject({ type: "run", action: "start", agent: { type: "Dummy" } });
 });
