@@ -14,7 +14,7 @@ import { Complaints } from "../complaints.ts";
 import { wentAsHoped } from "../local-resources.ts";
 import { START_STATE } from "../start-state.ts";
 import { admit } from "../tools/admit.ts";
-import { failed, NOT_CONNECTED } from "../tools/asked.ts";
+import { failed, NOT_CONNECTED, tooMany } from "../tools/asked.ts";
 import type { LocalAnswer, LocalCommand } from "../tools/local.ts";
 import type { NodeEffect, Peer } from "../types.ts";
 import {
@@ -84,10 +84,14 @@ export class Remoted {
   #known = false;
   /** Tools that wait for an answer, and those that watch. */
   readonly #requests = new Set<number>();
-  readonly #watches = new Set<number>();
+  readonly #watches = new Map<number, FromRemote>();
+  /** Watches that began before the present provider came. */
+  #earlierWatches: number[] = [];
   readonly #drops = new Complaints((line) => this.#log("warning", line));
   /** When each was sent of which nothing has come back, whether or not its tool still waits. */
   readonly #underWay = new Map<number, number>();
+  /** Sizes of the large requests of users other than root. Only the answer tells that one was read. */
+  readonly #large = new Map<number, number>();
   #stopping = false;
   #out: RemotedEffect[] = [];
   #now: Instant = { monotonicMs: 0, wallMs: 0 };
@@ -129,7 +133,8 @@ export class Remoted {
         this.#forward(event);
         return;
       case "request-gone":
-        if (this.#requests.delete(event.id)) this.#tell({ kind: "request-gone", id: event.id });
+        if (this.#requests.delete(event.id) && !this.#large.has(event.id))
+          this.#tell({ kind: "request-gone", id: event.id });
         return;
       case "watch-gone":
         if (this.#watches.delete(event.id)) this.#tell({ kind: "watch-gone", id: event.id });
@@ -160,18 +165,31 @@ export class Remoted {
     if (!admitted.ok) return refuse(admitted);
     const { call, peer } = admitted.value;
     if (event.type === "watch") {
-      this.#watches.add(id);
-      this.#tell({ kind: "watch", id, what: call, ...peer });
+      const watch = { kind: "watch", id, what: call, ...peer } as const;
+      this.#watches.set(id, watch);
+      this.#tell(watch);
     } else {
       if (this.#provider === null) return refuse(NOT_CONNECTED);
-      const most = Limits.restrictedInputCharacters;
-      if (!isPrivileged(peer.user) && JSON.stringify(call).length > most) return refuse(TOO_LARGE);
       const request = { kind: "request", id, command: event.command, body: call, ...peer } as const;
       if (!fitsFrame(JSON.stringify(request))) return refuse(BEYOND_FRAME);
+      const refusal = isPrivileged(peer.user)
+        ? null
+        : this.#reserve(id, JSON.stringify(call).length);
+      if (refusal !== null) return refuse(refusal);
       this.#requests.add(id);
       this.#tell(request);
     }
     this.#underWay.set(id, this.#now.monotonicMs);
+  }
+
+  /** Null when the connection has room for a member's request. */
+  #reserve(id: number, size: number): LocalAnswer | null {
+    if (size <= Limits.remoteSmallCharacters) return null;
+    if (size > Limits.restrictedInputCharacters) return TOO_LARGE;
+    const held = [...this.#large.values()].reduce((sum, each) => sum + each, 0);
+    if (held >= Limits.remoteHeldCharacters.requests) return tooMany("large requests");
+    this.#large.set(id, size);
+    return null;
   }
 
   #message(peer: number, payload: string): void {
@@ -200,8 +218,10 @@ export class Remoted {
         return;
       case "ping":
         this.#tell({ kind: "pong", number: message.number });
+        this.#renewWatch();
         return;
       case "answer":
+        this.#large.delete(message.id);
         this.#underWay.delete(message.id);
         if (this.#requests.delete(message.id)) this.#out.push({ ...message, type: "answer" });
         return;
@@ -222,6 +242,7 @@ export class Remoted {
       this.#failRequests();
       this.#out.push({ type: "close", peer: before });
     }
+    if (before !== peer) this.#earlierWatches = [...this.#watches.keys()];
     this.#provider = peer;
     this.#log("notice", `Node ${hello.from} drives this node as ${hello.remote}`);
     if (hello.fresh) {
@@ -247,6 +268,13 @@ export class Remoted {
       .filter((result) => !wentAsHoped(result) && !this.#results.includes(result));
   }
 
+  /** One at a time: each costs the provider a whole CIB. */
+  #renewWatch(): void {
+    this.#earlierWatches = this.#earlierWatches.filter((id) => this.#watches.has(id));
+    const id = this.#earlierWatches.shift();
+    if (id !== undefined) this.#tell(this.#watches.get(id)!);
+  }
+
   #lost(): void {
     this.#provider = null;
     this.#failRequests();
@@ -257,6 +285,7 @@ export class Remoted {
   #failRequests(): void {
     for (const id of this.#requests) this.#out.push({ type: "answer", id, answer: NOT_CONNECTED });
     this.#requests.clear();
+    this.#large.clear();
   }
 
   #stop(): void {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "bun:test";
+import { Limits } from "../../../internal/base/mod.ts";
 import type { CibChange } from "../../../internal/controller/mod.ts";
 import { Executor, type ExecutorEvent, type RunOutcome } from "../../../internal/executor/mod.ts";
 import type { LocalOutcome } from "../../../internal/node/local-resources.ts";
@@ -49,6 +50,7 @@ class Wire {
   constructor(options: Partial<RemoteLinksOptions> = {}) {
     this.links = new RemoteLinks({
       cib: () => new Element("cib"),
+      watch: () => {},
       ...options,
       nodeName: "node1",
       now: () => this.now,
@@ -66,7 +68,6 @@ class Wire {
       setAttribute: (...words) => this.attributes.push(["set", ...words]),
       request: (...words) => this.asked.push(words),
       requestGone: () => {},
-      watch: () => {},
       watchGone: () => {},
     });
   }
@@ -420,4 +421,80 @@ test("an answer that comes after the next ping is an answer", async () => {
   wire.links.event(wire.connected!, { type: "message", payload: '{"kind":"pong","number":2}' });
   await wire.settle();
   expect(wire.told.at(-1)).toBe("monitor 60000: 0/0");
+});
+
+describe("tools do not crowd a remote node's connection", () => {
+  const peer = { user: "reader", pid: 4 };
+  const MI = 1024 * 1024;
+  const xml = "x".repeat(MI);
+  const sent = (wire: Wire, word: string) =>
+    wire.effects.filter((each) => each.type === "remote-send" && each.payload.includes(word));
+  const drain = async (wire: Wire) => {
+    for (let i = 0; i < 20; i++) await wire.settle();
+  };
+
+  test("watches get a large change in turn, or the whole CIB when they are far behind", async () => {
+    const ids = new Set<number>();
+    const wire: Wire = new Wire({
+      watch(id) {
+        if (ids.has(id)) wire.links.line(id, { type: "cib", xml: "<anew/>" });
+        ids.add(id);
+      },
+    });
+    await wire.start();
+    for (let id = 0; id < 130; id++)
+      wire.toRemote({ type: "watch", id, what: { cib: true }, peer });
+    await wire.settle();
+    for (const id of ids) wire.links.line(id, { type: "patch", xml });
+    expect(sent(wire, '"patch"').length).toBe(1);
+    await drain(wire);
+    const patched = 1 + Limits.remoteHeldCharacters.lines / MI;
+    expect(sent(wire, '"patch"').length).toBe(patched);
+    expect(sent(wire, "<anew/>").length).toBe(130 - patched);
+  });
+
+  test("large answers take turns and small ones pass them", async () => {
+    const wire = new Wire();
+    await wire.start();
+    const outputs = [xml, xml, xml, "small"];
+    for (const id of outputs.keys())
+      wire.toRemote({ type: "request", id, command: "info", body: {}, peer });
+    await wire.settle();
+    for (const [index, output] of outputs.entries()) {
+      const value = { output, changed: false, version: "" };
+      wire.links.answer(wire.asked[index]![0] as number, { ok: true, value });
+    }
+    expect(sent(wire, '"answer"').length).toBe(2);
+    await drain(wire);
+    expect(wire.answers.map(({ ok }) => ok)).toEqual([true, true, true, true]);
+  });
+
+  test("a member's large requests count until they are answered, even if it hangs up", async () => {
+    const wire = new Wire();
+    await wire.start();
+    const body = { operation: "modify", input: xml };
+    const ask = async (id: number) => {
+      wire.toRemote({ type: "request", id, command: "cib", body, peer });
+      wire.toRemote({ type: "request-gone", id });
+      await wire.settle();
+    };
+    for (let id = 0; id < 10; id++) await ask(id);
+    expect([wire.asked.length, wire.answers.length]).toEqual([8, 2]);
+    wire.links.answer(wire.asked[0]![0] as number, { ok: true, value: {} });
+    await wire.settle();
+    await ask(10);
+    expect(wire.asked.length).toBe(9);
+  });
+
+  test("a new driver hears of the watches, one for each ping", async () => {
+    const watched: unknown[] = [];
+    const wire = new Wire({ watch: (_, what) => watched.push(what) });
+    for (const id of [1, 2, 3]) wire.toRemote({ type: "watch", id, what: { cib: true }, peer });
+    await wire.start();
+    expect(watched).toEqual([{ cib: true }]);
+    wire.toRemote({ type: "watch-gone", id: 2 });
+    for (let i = 0; i < 3; i++) wire.links.timer("ping:r1");
+    await wire.settle();
+    expect(watched.length).toBe(2);
+  });
 });
