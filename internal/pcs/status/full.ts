@@ -37,7 +37,7 @@ export async function fullStatus(
   const cib = await asked.cib;
   warnings.push(
     ...stonithWarnings(cib),
-    ...(conf === null ? [] : notInEffect(conf)),
+    ...(live && conf !== null ? notInEffect(conf) : []),
     ...(await fencingDelayWarnings(context, cib)),
     ...moveWarnings(cib, localNow(context.env)),
   );

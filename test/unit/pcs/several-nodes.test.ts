@@ -142,6 +142,19 @@ test.each(["status", "cluster verify"])(
   },
 );
 
+test("status names what is not in effect in a running cluster, not in files", async () => {
+  const warns = async (live: boolean): Promise<boolean> => {
+    const run = await pcsInWorld("status", false, (env) => {
+      const { corosyncConf } = withConf(`${COROSYNC}nozzle {\n}\n`)(env);
+      const tool = async () => ({ code: 0, stdout: "", stderr: "" });
+      return { ...env, tool, cib: { ...env.cib, live }, corosyncConf: { ...corosyncConf, live } };
+    });
+    expect(run.code).toBe(0);
+    return run.stdout.includes("nozzle is not in effect");
+  };
+  expect([await warns(true), await warns(false)]).toEqual([true, false]);
+});
+
 describe("node remove, typed on the node that goes", () => {
   async function removal(code: string): Promise<WorldRun & { asked: unknown[] }> {
     const asked: unknown[] = [];
