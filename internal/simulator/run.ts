@@ -227,7 +227,8 @@ class Run {
       if (this.#over()) return -1;
       // An engine that was told that its node was fenced waits for an administrator.
       for (const machine of cluster.machines) machine.startAgain();
-      restedMs = whole(cluster) ? restedMs + STEP_MS : 0;
+      // The DC may be idle while an administrator's fencing still has time to run.
+      restedMs = whole(cluster) && cluster.devices.underWay.size === 0 ? restedMs + STEP_MS : 0;
       if (restedMs < REST_MS) continue;
       if (settledMs >= 0) return settledMs;
       settledMs = cluster.elapsedMs - from - restedMs;
