@@ -1,3 +1,4 @@
+import { parseBoolean } from "../base/mod.ts";
 import {
   type CibChange,
   type GraphAction,
@@ -177,7 +178,8 @@ export class LocalResources {
     };
     this.#awaited.add(request);
     const executor: ExecutorOrder[] = [{ type: "execute", request }];
-    if (action.operation === "notify" || action.parameters["CRM_meta_record_pending"] === "false") {
+    const unrecorded = parseBoolean(action.parameters["CRM_meta_record_pending"]) === false;
+    if (action.operation === "notify" || unrecorded) {
       return { ...nothing(), executor };
     }
     return { ...this.#record(pendingRecord(request, nowMs)), executor };

@@ -103,3 +103,16 @@ test("a service of priority INFINITY is not started behind its failed stop", () 
   settle(cluster);
   expect(cluster.world.where("s")).toEqual(["node2"]);
 });
+
+test.each([
+  ["true", true],
+  ["false", false],
+  ["0", false],
+])("record-pending=%s", (word, recorded) => {
+  const stop = `name="stop" interval="0" record-pending="${word}"`;
+  const cluster = running({ resources: service("s", [stop]) });
+  cluster.world.script("node2/s/stop", { takesMs: 8_000 });
+  standby(cluster, 2);
+  cluster.run(2_000);
+  expect(status(cluster).includes('op-status="-1"')).toBe(recorded);
+});
