@@ -48,7 +48,7 @@ function query(parts: Parts, search: Search, asked: Asked<"cib">): void {
 }
 
 /**
- * Keeps from the other nodes what they need not do: a costly XPath, and a change that is refused.
+ * Keeps from the other nodes what they need not do: a search in vain, and a change that is refused.
  * An empty change goes first, so that this node has applied all that was ordered before.
  */
 function prepare(parts: Parts, call: CibCall, asked: Asked<"cib">): void {
@@ -66,7 +66,13 @@ function prepare(parts: Parts, call: CibCall, asked: Asked<"cib">): void {
     parts.searches.add({
       asked,
       search,
-      done: (_output, matches) => tryFirst(parts, { ...request, matches }, asked),
+      done: (_output, matches) => {
+        // An XPath may be a condition, which must still hold at the change's turn: so every node
+        // searches again. A restricted user cannot put them to that work.
+        const again = matches.length > 0 && viewFor(parts.cib, asked.peer) === null;
+        if (again) change(parts, request, asked);
+        else tryFirst(parts, { ...request, matches }, asked);
+      },
     });
   });
 }

@@ -111,3 +111,17 @@ test("costly XPath is left to the host, of a change too, and the engine answers 
   expect([cluster.answerTo(slow)?.ok, searches()]).toEqual([true, 2]);
   for (const copy of cluster.copies()) expect(copy).not.toContain("acl_target");
 });
+
+test("of two changes on one condition in a costly XPath only the first is made", () => {
+  const cluster = new GuardedCluster();
+  const xpath = "//primitive[@id='web'][not(starts-with(@description, 'taken'))]";
+  const ids = ["a", "b"].map((who) =>
+    cluster.send("root", "cib", {
+      ...modify(`<primitive id="web" description="taken by ${who}"/>`),
+      xpath,
+    }),
+  );
+  cluster.run(2_000);
+  expect(ids.map((id) => cluster.answerTo(id)?.ok)).toEqual([true, false]);
+  for (const copy of cluster.copies()) expect(copy).toContain("taken by a");
+});
