@@ -49,6 +49,13 @@ export function textElement(name: string, text: string): Element {
 const INLINE = new Set(["span", "a", "b", "i", "em"]);
 const VOID = new Set(["meta", "link", "br"]);
 
+function textIn(element: Element, text: string): string {
+  if (element.name === "style") return text;
+  const isAgentOutput = element.name === "pre" || element.get("class") === "output";
+  const lines = isAgentOutput ? text.split("\n") : [text];
+  return escapeText(lines.map((line) => printable(line)).join("\n"));
+}
+
 /** HTML with line breaks where libxml2 puts them: around block elements with several children. */
 function htmlText(element: Element): string {
   const attributes = [...element.entries()]
@@ -63,7 +70,7 @@ function htmlText(element: Element): string {
   let inner = "";
   children.forEach((child, i) => {
     if (child instanceof Text) {
-      inner += element.name === "style" ? child.text : escapeText(printable(child.text));
+      inner += textIn(element, child.text);
     } else if (child instanceof Element) {
       inner += htmlText(child);
       const next = children[i + 1];

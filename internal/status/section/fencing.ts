@@ -1,3 +1,4 @@
+import { printable } from "../../base/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { LazyList, type Sink } from "../output/sink.ts";
 import type { TimeTexts } from "../times.ts";
@@ -54,12 +55,14 @@ export function fenceEventText(
     const by = event.delegate === null ? "" : ` by ${event.delegate}`;
     const whose = `${by} for ${event.client}@${event.origin}`;
     const at = time === null ? "" : ` at ${time}`;
-    return `${what}${whose} ${full ? "" : "last "}${state}${at}${later}`;
+    return printable(`${what}${whose} ${full ? "" : "last "}${state}${at}${later}`);
   }
   const delegate = event.delegate === null ? "" : `delegate=${event.delegate}, `;
   const label = full ? "completed" : event.state === "failed" ? "last-failed" : "last-successful";
   const at = time === null ? "" : `, ${label}='${time}'`;
-  return `${what} ${state}: ${delegate}client=${event.client}, origin=${event.origin}${at}${later}`;
+  return printable(
+    `${what} ${state}: ${delegate}client=${event.client}, origin=${event.origin}${at}${later}`,
+  );
 }
 
 function laterSucceeded(event: FenceEvent, all: readonly FenceEvent[]): boolean {
