@@ -80,8 +80,11 @@ function keepingSignature(path: string, text: string, write: () => void): void {
   }
 }
 
-/** Why a file that may be written cannot be replaced: its folder, its owner, or a mount on it. */
-const NOT_REPLACEABLE = ["EACCES", "EPERM", "EROFS", "EBUSY"];
+/**
+ * Why a file that may be written cannot be replaced: its folder, a mount on it, or its owner, whom a
+ * container or the file system may not know.
+ */
+const NOT_REPLACEABLE = ["EACCES", "EPERM", "EROFS", "EBUSY", "EINVAL", "ENOTSUP", "ENOSYS"];
 
 /** At once, so that a reader or a power cut finds the old or the new; else written through. */
 function store(path: string, bytes: Buffer, newMode: number): void {
