@@ -42,6 +42,7 @@ export function fileCib(path: string, standsForCluster = false): CibStore {
   };
   return {
     live: standsForCluster,
+    standIn: standsForCluster,
     read: async () => {
       if (!standsForCluster) touch(path);
       return seenByCaller(read());

@@ -39,3 +39,21 @@ test.each(["CIB_file=cib.xml", "CIB_shadow=test"])("with %s no live node is remo
     ${choice} crm_node -f -R node2; echo $?`);
   expect(said).toEndWith("unset CIB_shadow and CIB_file\n102\n");
 });
+
+test("a guest node of a shadow copy comes and goes without its machine", () => {
+  const said = toolShell(`cp cib.xml shadow.test; export CIB_shadow=test CIB_shadow_dir=.
+    pcs cluster node add-guest guest a remote-addr=127.0.0.1; echo added $?
+    pcs cluster node remove-guest guest; echo removed $?; grep -c remote-node shadow.test`);
+  expect(said).toContain("added 0\n");
+  expect(said).toContain("Removing 'pacemaker authkey' from 'guest' was skipped");
+  expect(said).toEndWith("removed 0\n0\n");
+});
+
+test("a running resource is deleted from a shadow copy, where nothing could stop it", () => {
+  const said = toolShell(`
+    crm_simulate -x cib.xml -S --quorum true --node-up node1 -O shadow.test >log
+    export CIB_shadow=test CIB_shadow_dir=.
+    grep -c a_start_0 shadow.test; pcs resource delete a 2>log; echo $?
+    grep -c '<primitive.* id="a"' shadow.test`);
+  expect(said).toBe("1\n0\n0\n");
+});

@@ -34,7 +34,7 @@ export async function addedNode(
   node: string,
   options: Options,
 ): Promise<void> {
-  if (context.env.cib.live) {
+  if (context.cibIsInEffect) {
     await prepareRemote(context, node, options);
     return;
   }
@@ -55,7 +55,7 @@ export async function removeNodes(
   options: Options,
   unconfigure: () => Promise<void>,
 ): Promise<void> {
-  if (context.env.cib.live) {
+  if (context.cibIsInEffect) {
     const skipOffline = options.has("--skip-offline");
     const online = await reachableRemotes(context, nodes, skipOffline);
     await unconfigure();

@@ -110,6 +110,7 @@ function dryCib(store: CibStore) {
   const seen: { before: Element | null; after: Element | null } = { before: null, after: null };
   const cib: CibStore = {
     live: store.live,
+    standIn: store.standIn === true,
     read: async () => {
       if (seen.after !== null) return ok(seen.after.clone());
       const read = await store.read();

@@ -134,6 +134,11 @@ export class PcsContext {
     return this.pushCib(-1, "");
   }
 
+  /** Whether a cluster acts on this CIB: only then do resources stop, and machines are changed to fit. */
+  get cibIsInEffect(): boolean {
+    return this.env.cib.live && this.env.cib.standIn !== true;
+  }
+
   /** Refuses `-f`. */
   requireLive(): void {
     if (!this.env.cib.live) throw new LibraryError(error("This command does not support '-f'"));

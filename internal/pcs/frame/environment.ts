@@ -6,6 +6,8 @@ import type { NodeAccess } from "../nodes/access.ts";
 export interface CibStore {
   /** True when a running cluster's CIB is used, false for `-f FILE`. */
   readonly live: boolean;
+  /** A file that counts as live: that of CIB_shadow or CIB_file. */
+  readonly standIn?: boolean;
   /** The CIB, a fresh tree at each call. The error is complete, such as `unable to get cib`. */
   read(): Promise<Result<Element, string>>;
   /**
