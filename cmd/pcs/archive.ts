@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import { err, Limits, ok, type Result } from "../../internal/base/mod.ts";
 import type { ArchiveEntry } from "../../internal/pcs/mod.ts";
 import { fileErrorText } from "../file-errors.ts";
+import { readStdinBytes } from "../io.ts";
 import { readUserFile, writeUserFile } from "../user-file.ts";
 
 /** Archives as pcs makes them: tar, compressed by bzip2, both run as programs. */
@@ -32,12 +33,14 @@ async function pack(
 }
 
 async function unpack(path: string | null): Promise<Result<ArchiveEntry[], string>> {
-  let bytes: Uint8Array;
+  const limit = Limits.archiveBytes;
+  let bytes: Uint8Array | null;
   try {
-    bytes = readUserFile(path ?? "/dev/stdin", Limits.archiveBytes);
+    bytes = path === null ? readStdinBytes(limit) : readUserFile(path, limit);
   } catch (error) {
     return err(path === null ? fileErrorText(error) : `'${path}': ${fileErrorText(error)}`);
   }
+  if (bytes === null) return err(`it is larger than ${limit} bytes`);
   // A few packed bytes can fill a disk: measured first, without writing.
   const measured = await tar(["-xj", "--to-stdout"], bytes);
   if (!measured.ok) return measured;

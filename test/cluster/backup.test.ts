@@ -23,3 +23,19 @@ test.skipIf(!hasBzip2 || !canGive)("hacluster can read the restored CIB and key"
   const owners = "stat -c %U var/lib/pacemaker/cib/cib.xml etc/pacemaker/authkey";
   expect(toolShell(`${ON_A_NEW_MACHINE}; ${owners}`)).toBe("hacluster\nhacluster\n");
 });
+
+test.skipIf(!hasBzip2)(
+  "no digest that a power cut left makes the restored CIB look damaged",
+  () => {
+    const said = toolShell(`${ON_A_NEW_MACHINE}; echo 0 >var/lib/pacemaker/cib/cib.xml.sig.next
+    pcs config restore --local saved.tar.bz2; ls var/lib/pacemaker/cib`);
+    expect(said).toBe("cib.xml\n");
+  },
+);
+
+// A socket cannot be opened again; a file would begin anew.
+test.skipIf(!hasBzip2)("standard input is read as it was handed over", () => {
+  const said = toolShell(`${ON_A_NEW_MACHINE}; rm -r var; echo heading | cat - saved.tar.bz2 >input
+    { read -r; pcs config restore --local; } <input; cat var/lib/pcsd/*`);
+  expect(said).toBe("permissions\n");
+});

@@ -109,6 +109,7 @@ async function putBack(context: PcsContext, files: ReadonlyMap<string, Uint8Arra
   }
   // The digest of the CIB that was there does not fit the one that is there now.
   await env.removeAll("/var/lib/pacemaker/cib/cib.xml.sig");
+  await env.removeAll("/var/lib/pacemaker/cib/cib.xml.sig.next");
   for (const [name, content] of files) {
     const [folder, file, more] = name.split("/");
     if (folder === "uidgid.d" && file !== undefined && file !== "" && more === undefined) {

@@ -36,13 +36,17 @@ describe("editing a CIB file", () => {
 
   const namespaces = Bun.spawnSync(["sh", "-c", "unshare --user true"]).success;
   if (!namespaces) console.warn("No user namespaces: a file with an unmapped owner is not tried");
-  test.if(namespaces)("an owner that cannot be given, as in a rootless container", () => {
-    const module = JSON.stringify(import.meta.resolve("../../../cmd/crm/cib-file.ts"));
-    const code = `(await import(${module})).changeFile("cib.xml", () => "new")`;
-    Bun.spawnSync(["unshare", "--user", process.execPath, "-e", code], { cwd: folder });
-    expect(readFileSync(file, "utf8")).toBe("new");
-    expect(readdirSync(folder)).toEqual(["cib.xml"]);
-  }, 300_000);
+  test.if(namespaces)(
+    "an owner that cannot be given, as in a rootless container",
+    () => {
+      const module = JSON.stringify(import.meta.resolve("../../../cmd/crm/cib-file.ts"));
+      const code = `(await import(${module})).changeFile("cib.xml", () => "new")`;
+      Bun.spawnSync(["unshare", "--user", process.execPath, "-e", code], { cwd: folder });
+      expect(readFileSync(file, "utf8")).toBe("new");
+      expect(readdirSync(folder)).toEqual(["cib.xml"]);
+    },
+    300_000,
+  );
 
   test("null leaves the file alone", () => {
     const before = statSync(file).ino;
