@@ -76,6 +76,6 @@ export class Watchdog {
 }
 
 /** With two_node either side of a cut has quorum, so a node without its peer cannot go by it. */
-function aloneOfTwo({ expectedVotes, neededVotes, totalVotes }: RingQuorum): boolean {
-  return expectedVotes === 2 && neededVotes === 1 && totalVotes < 2;
+function aloneOfTwo({ members, expectedVotes, neededVotes, totalVotes }: RingQuorum): boolean {
+  return members.length === 1 && neededVotes === 1 && totalVotes < expectedVotes;
 }

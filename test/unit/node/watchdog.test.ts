@@ -54,9 +54,25 @@ describe("the watchdog", () => {
     const both = { expectedVotes: 2, neededVotes: 1 };
     watchdog.quorum(quorum({ ...both, totalVotes: 2 }));
     expect(next()).toEqual(["feed"]);
-    watchdog.quorum(quorum({ ...both, totalVotes: 1 }));
+    watchdog.quorum(quorum({ ...both, members: [1], totalVotes: 1 }));
     expect(next()).toEqual([]);
   });
+
+  test.each([
+    [3, 3, 1],
+    [3, 3, 2],
+    [4, 2, 1],
+  ])(
+    "nor with %d expected votes, %d of both nodes and %d of its own",
+    (expectedVotes, both, own) => {
+      const { watchdog, next } = watched();
+      const pair = { expectedVotes, neededVotes: 1 };
+      watchdog.quorum(quorum({ ...pair, members: [1, 2], totalVotes: both }));
+      expect(next()).toEqual(["feed"]);
+      watchdog.quorum(quorum({ ...pair, members: [1], totalVotes: own }));
+      expect(next()).toEqual([]);
+    },
+  );
 
   test("an engine that takes over from one that died needs quorum from the start", () => {
     const { watchdog, next, orders } = watched(true);
