@@ -47,7 +47,7 @@ export async function restart(call: ResourceCall): Promise<number> {
 }
 
 /** What keeps the resource stopped is released in any case: Ctrl-C must not leave a service down. */
-async function whileHeld<T>(
+export async function whileHeld<T>(
   hold: () => Promise<() => Promise<void>>,
   work: () => Promise<T>,
 ): Promise<T> {
@@ -55,7 +55,8 @@ async function whileHeld<T>(
   const giveUp = (signal: string): never => {
     throw new ToolError(ExitCode.ERROR, `Interrupted by ${signal}: the resource may run again`);
   };
-  for (const signal of SIGNALS) process.once(signal, resolve);
+  // Not just once: when a terminal goes away, both the shell and the kernel send SIGHUP.
+  for (const signal of SIGNALS) process.on(signal, resolve);
   let release: (() => Promise<void>) | null = null;
   try {
     release = await hold();
