@@ -37,7 +37,8 @@ export function readBracket(
     if (char === "]" && at > first) break;
     if (char === "[" && chars[at + 1] === ":") {
       const end = closing(chars, at + 2, ":");
-      const known = end < 0 ? undefined : CLASSES[chars.slice(at + 2, end).join("")];
+      const name = end < 0 ? "" : chars.slice(at + 2, end).join("");
+      const known = Object.hasOwn(CLASSES, name) ? CLASSES[name] : undefined;
       if (known === undefined) return err("a class of characters is not known");
       tests.push((other) => known.test(other));
       at = end + 2;

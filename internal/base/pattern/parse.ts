@@ -17,6 +17,8 @@ export type Piece =
 const MOST_REPEATS = 32_767;
 /** Deepest nesting of brackets. */
 const DEEPEST = 250;
+/** Repetitions of a repetition, as in `a+?`: each is one more level of the tree. */
+const MOST_PILED = 8;
 
 const isWord: CharTest = (char) => /[\p{L}\p{N}_]/u.test(char);
 const isSpace: CharTest = (char) => /\s/.test(char);
@@ -86,13 +88,14 @@ class Reader {
 
   #repeated(atom: Piece): Piece {
     let body = atom;
-    for (;;) {
+    for (let piled = 0; piled <= MOST_PILED; piled++) {
       if (this.#take("*")) body = { kind: "repeat", body, least: 0, most: Infinity };
       else if (this.#take("+")) body = { kind: "repeat", body, least: 1, most: Infinity };
       else if (this.#take("?")) body = { kind: "repeat", body, least: 0, most: 1 };
       else if (this.#take("{")) body = { kind: "repeat", body, ...this.#counts() };
       else return body;
     }
+    throw new Invalid(`more than ${MOST_PILED} repetitions follow each other`);
   }
 
   #counts(): { least: number; most: number } {

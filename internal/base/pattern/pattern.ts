@@ -155,7 +155,12 @@ function emitRepeat(
   steps: Step[],
   { body, least, most }: { body: Piece; least: number; most: number },
 ): boolean {
-  for (let i = 0; i < least; i++) if (!emit(steps, body)) return false;
+  const before = steps.length;
+  for (let i = 0; i < least; i++) {
+    if (!emit(steps, body)) return false;
+    // A body without steps, as `a{0}`, would never reach the limit.
+    if (steps.length === before) return true;
+  }
   if (most === Infinity) {
     const start = steps.length;
     const fork = { kind: "fork" as const, first: start + 1, second: 0 };

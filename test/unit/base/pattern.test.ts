@@ -61,3 +61,13 @@ test("patterns that would keep one who backtracks busy for years", () => {
     expect(match(source, text)).toBeNull();
   }
 });
+
+test("repetitions piled up, and names that every object has, are refused", () => {
+  expect(PosixPattern.compile(`a${"+".repeat(100_000)}`).ok).toBe(false);
+  expect(PosixPattern.compile("[[:constructor:]]").ok).toBe(false);
+  expect(match(`${"(".repeat(250)}a${")????????".repeat(250)}`, "a")).not.toBeNull();
+});
+
+test("nothing, repeated beyond counting, is nothing", () => {
+  expect(match("^a{0}{32767}{32767}{32767}b", "b")).not.toBeNull();
+});
