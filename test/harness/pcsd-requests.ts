@@ -49,7 +49,7 @@ export function bodyOf(path: string, input: object = validInputs[path] ?? {}): s
   if (path.startsWith("/api/")) return JSON.stringify(input);
   const form = new URLSearchParams();
   for (const [name, value] of Object.entries(input)) {
-    form.set(name, typeof value === "string" ? value : JSON.stringify(value));
+    form.append(name, typeof value === "string" ? value : JSON.stringify(value));
   }
   return form.toString();
 }
