@@ -234,7 +234,8 @@ export class DesignatedController {
   }
 
   #onOverwritten(nodes: string[], view: DcView): void {
-    this.#log("notice", `The records of ${nodes.join(", ")} were overwritten: joining again`);
+    const whose = nodes.join(", ") || "remote or absent nodes";
+    this.#log("notice", `The records of ${whose} were overwritten: joining again`);
     this.#state = "S_INTEGRATION";
     this.#bootstrap(view);
     for (const node of [...nodes, this.#options.nodeName]) this.#joined.delete(node);

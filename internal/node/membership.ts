@@ -167,9 +167,10 @@ export class Membership {
   changedByTool(before: Element, whole: boolean): void {
     const { attributes, changes, cib, effects, leadership, options } = this.#parts;
     const nodes = overwrittenMembers(before, cib, this.nodes(), whole);
-    if (nodes.length === 0) return;
+    if (nodes.length === 0 && !whole) return;
+    const restored = restoredStates(before, cib, this.nodes());
+    if (nodes.length + restored.length === 0) return;
     if (leadership.isDc) {
-      const restored = restoredStates(before, cib, this.nodes());
       if (restored.length > 0) changes.own("state", restored, null, null);
       effects.toController({ type: "overwritten", nodes });
       attributes.request({ task: "refresh" });

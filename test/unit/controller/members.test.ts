@@ -113,6 +113,20 @@ describe("a tool takes away what the cluster knows of its members", () => {
     expectUnharmed(cluster);
   });
 
+  test("an old state of a node that is no member does not count", () => {
+    const cluster = running({ resources });
+    const xpath = "//node_state[@uname='node3']";
+    const input = cluster.cib("node1", { operation: "query", xpath }).output!;
+    cluster.machine("node3").shutDown();
+    settle(cluster);
+    cluster.machine("node3").powerOff();
+    cluster.run(10_000);
+    cluster.cib("node1", { operation: "replace", xpath, input });
+    cluster.run(10_000);
+    expect(cluster.cib("node1", { operation: "query", xpath }).output).toContain('expected="down"');
+    expectUnharmed(cluster);
+  });
+
   test("an old status that is pushed does not count", () => {
     const cluster = running({ resources });
     const input = status(cluster);
