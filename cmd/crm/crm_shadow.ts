@@ -206,7 +206,6 @@ function write(tool: ToolRun, name: string, cib: Element, replace: boolean): voi
 }
 
 async function copy(tool: ToolRun, name: string, replace: boolean): Promise<number> {
-  if (replace) existing(name);
   const cib = await realCib();
   write(tool, name, cib, replace);
   return enterShadow(tool, name, "A new shadow instance was created. To begin using it");

@@ -57,3 +57,9 @@ test("a running resource is deleted from a shadow copy, where nothing could stop
     grep -c '<primitive.* id="a"' shadow.test`);
   expect(said).toBe("1\n0\n0\n");
 });
+
+test("a reset makes the shadow copy that is not there yet, and enters it", () => {
+  const said = toolShell(`export SHELL=/bin/bash CIB_file=cib.xml
+    echo 'crm_shadow --which' | crm_shadow --reset test --force; echo $?`);
+  expect(said).toEndWith("crm_shadow shell\ntest\n0\n");
+});
