@@ -156,7 +156,7 @@ function dateSpec(expression: Element, now: DateTime): DateOutcome {
 
 /** Position of a value to `A`, `A-B`, `A-` or `-B`. */
 function rangeOutcome(range: string, value: number): DateOutcome {
-  const match = /^\s*(?:(\d+)(?:(-)(\d+)?)?|-(\d+))$/.exec(range);
+  const match = /^\s*(?:(\+?\d+)(?:(-)(\s*\+?\d+)?)?|-(\s*\+?\d+))$/.exec(range);
   if (match === null) return "invalid";
   const low = match[1] === undefined ? null : Number(match[1]);
   const upper = match[2] === undefined ? (match[1] ?? match[4]) : match[3];

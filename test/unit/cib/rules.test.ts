@@ -108,6 +108,8 @@ describe("date expressions", () => {
     ['hours="11-"', "before"],
     ['hours="-9"', "after"],
     ['hours="9 - 11"', "invalid"],
+    ['hours="9- 11"', "satisfied"],
+    ['hours="+10"', "satisfied"],
     ['months="5" monthdays="6" minutes="11" seconds="12" weekyears="2024"', "satisfied"],
   ])("date_spec %s", (fields, expected) => {
     const text = `<date_expression id="d" operation="date_spec"><date_spec id="s" ${fields}/></date_expression>`;
