@@ -98,6 +98,10 @@ describe("corosync-cmapctl -s on a node that waits for the other", () => {
     expect(set("quorum.cancel_wait_for_all", "u8", "1")).toBe("");
     await client.until(() => client.quorum?.quorate === true, LIMIT_MS / 4);
     expect(set("quorum.expected_votes", "u32", "5")).toBe("");
+    await client.until(() => client.quorum?.expectedVotes === 5, LIMIT_MS / 4);
+    // As in Corosync, two_node needs one vote whatever is expected.
+    expect(client.quorum?.neededVotes).toBe(1);
+    expect(set("quorum.two_node", "u8", "0")).toBe("");
     await client.until(() => client.quorum?.neededVotes === 3, LIMIT_MS / 4);
   });
 
