@@ -32,6 +32,18 @@ export function ownName(
   };
 }
 
+/** The complaint when two members, given by node id, call themselves the same; else null. */
+export function nameClash(members: Iterable<[number, { name: string }]>): string | null {
+  const ids = new Map<string, number>();
+  for (const [nodeId, { name }] of members) {
+    const twin = ids.get(name);
+    if (twin !== undefined)
+      return `Nodes ${twin} and ${nodeId} are both called ${name}: give each its own name in corosync.conf`;
+    ids.set(name, nodeId);
+  }
+  return null;
+}
+
 /** The cluster's nodes by number and name: those of corosync.conf, and those that were met. */
 export class NodeNames {
   /** The array stays the same one: others hold it. */

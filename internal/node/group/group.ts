@@ -1,4 +1,6 @@
+import { ExitCode } from "../../base/mod.ts";
 import type { RingEvent, RingMember } from "../../ports/mod.ts";
+import { nameClash } from "../names.ts";
 import type { Parts } from "../parts.ts";
 import { messageNumber, Reassembler, splitPayload } from "./chunks.ts";
 import {
@@ -45,6 +47,8 @@ export class Group {
   /** Of our last message that was sent, and of the last that came back. */
   #number = 0;
   #returned = 0;
+  /** Offers since the members last changed, by node id. */
+  readonly #named = new Map<number, Offer>();
 
   constructor(parts: Parts) {
     const { nodeId, pid, cib, ground } = parts.options;
@@ -91,6 +95,7 @@ export class Group {
   membership(event: Extract<RingEvent, { type: "membership" }>): void {
     const { effects, membership, watchers } = this.#parts;
     this.#members = event.members;
+    this.#named.clear();
     for (const member of event.left) this.#reassembler.drop(memberKey(member));
     const wasSynced = this.synced;
     const keys = event.members.map(memberKey);
@@ -136,8 +141,7 @@ export class Group {
   #message(from: RingMember, message: GroupMessage): void {
     switch (message.kind) {
       case "offer":
-        this.replica.offer(memberKey(from), message.offer);
-        this.#agree();
+        this.#offered(from, message.offer);
         break;
       case "image":
         if (this.replica.image(memberKey(from), message.xml)) this.#agreed(true);
@@ -148,6 +152,17 @@ export class Group {
       default:
         this.#parts.inbox.message(from.nodeId, message);
     }
+  }
+
+  #offered(from: RingMember, offer: Offer): void {
+    const clash = nameClash(this.#named.set(from.nodeId, offer));
+    if (clash !== null) {
+      // Operations and fencing go by name: each would reach both. All end, as the original's do.
+      this.#parts.effects.log("error", clash);
+      return this.#parts.leaving.exit(ExitCode.FATAL);
+    }
+    this.replica.offer(memberKey(from), offer);
+    this.#agree();
   }
 
   #offer(): void {

@@ -152,3 +152,14 @@ test.each(["runs", "is dead"])(
     expect(cluster.ring.view(1).quorate).toBe(false);
   },
 );
+
+test("nodes that share a name end before they start anything", () => {
+  // The model of the ring would tell of the first exit before all have had the message that caused it.
+  const cluster = machines({ resources, nodes: 2, packets: true });
+  Object.assign(cluster.machine("node2"), { name: "node1" });
+  cluster.powerOn();
+  cluster.run(5_000);
+  expect(cluster.log.join("\n")).toContain("are both called node1");
+  expect(cluster.machines.map(({ engine }) => engine)).toEqual([null, null]);
+  expect([cluster.world.where("s"), cluster.fenced]).toEqual([[], []]);
+});
