@@ -27,9 +27,11 @@ function decide({ cib: text, time }: ScheduleJob): ScheduleDone {
     if (!upgraded.ok) return { graph: null, error: upgraded.error.message };
     const decoder = new TextDecoder();
     let graph = "";
-    for (const piece of schedule(upgraded.value, { ...time, forController: true }).graphText(
-      false,
-    )) {
+    for (const piece of schedule(upgraded.value, {
+      ...time,
+      forController: true,
+      sanitized: false,
+    }).graphText(false)) {
       graph += decoder.decode(piece, { stream: true });
     }
     return { graph: graph + decoder.decode(), error: null };

@@ -30,7 +30,7 @@ export async function transitionLines(outlook: Outlook): Promise<string[]> {
     const upgraded = upgradeCib(cib);
     const input = (upgraded.ok ? upgraded.value : cib).clone();
     for (const each of met) foresee(input, each, here);
-    return stepsOf(schedule(input, time).graph);
+    return stepsOf(schedule(input, { ...time, sanitized: false }).graph);
   };
   const key = (step: Step) => `${step.operation} ${step.resource} ${step.node}`;
   // What the cluster is about to do anyway is no consequence of the change.
