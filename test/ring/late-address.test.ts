@@ -13,6 +13,7 @@ test.each([
     rings.edit((text) => text.replace(rings.address(1), address));
     try {
       const [client] = await rings.form();
+      await client!.until(() => client!.quorum?.members.length === 1);
       expect(client!.quorum?.members).toEqual([1]);
     } finally {
       await rings.stopAll();
