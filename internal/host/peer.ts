@@ -1,5 +1,4 @@
 import { dlopen, FFIType, ptr } from "bun:ffi";
-import { accountOf } from "./accounts.ts";
 
 /** Who is at the other end of a Unix socket, as the kernel says. */
 export interface Peer {
@@ -29,14 +28,4 @@ export function peerOf(fd: number): Peer | null {
   const code = libc.symbols.getsockopt(fd, SOL_SOCKET, SO_PEERCRED, ptr(credentials), ptr(length));
   if (code !== 0 || length[0] !== UCRED_BYTES) return null;
   return { pid: credentials[0]!, uid: credentials[1]!, gid: credentials[2]! };
-}
-
-/** Name of a user by number; null when it has none. May wait for the name service. */
-export function userName(uid: number): string | null {
-  return uid === 0 ? "root" : (accountOf(uid)?.user ?? null);
-}
-
-/** Names of the groups that a user belongs to. May wait for the name service. */
-export function groupNames(user: string): string[] {
-  return accountOf(user)?.groups ?? [];
 }
