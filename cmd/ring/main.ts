@@ -1,13 +1,13 @@
 import { COROSYNC_VERSION } from "../../internal/base/mod.ts";
 import type { CorosyncConfig } from "../../internal/corosync-conf/mod.ts";
 import { Paths, underRoot } from "../../internal/host/paths.ts";
+import { loadConfig } from "../../internal/ring/config.ts";
+import { RingDaemon } from "../../internal/ring/daemon.ts";
+import { RingExit } from "../../internal/ring/exit-codes.ts";
+import { RingLog } from "../../internal/ring/log.ts";
+import { PriorityGuard } from "../../internal/ring/priority.ts";
+import { loadCrypto } from "../../internal/ring/transport/knet-config.ts";
 import { errOut, out } from "../io.ts";
-import { loadConfig } from "./config.ts";
-import { RingDaemon } from "./daemon.ts";
-import { RingExit } from "./exit-codes.ts";
-import { loadCrypto } from "./knet-config.ts";
-import { RingLog } from "./log.ts";
-import { PriorityGuard } from "./priority.ts";
 
 const USAGE = `usage:
         -c     : Corosync config file path.

@@ -1,6 +1,6 @@
 import { closeSync, existsSync, openSync } from "node:fs";
 import { join } from "node:path";
-import { RingExit } from "../ring/exit-codes.ts";
+import { RingExit } from "../../internal/ring/exit-codes.ts";
 import { nodeRoot, type Sandbox, type SandboxNode } from "./layout.ts";
 import { executable, type ProcessName, pidFile, STOP_TIMEOUT_MS } from "./node-control.ts";
 import { markAsNode } from "./node-mark.ts";

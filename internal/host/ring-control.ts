@@ -5,7 +5,7 @@ export type RingAnswer<T> =
   | { ok: true; value: T }
   | { ok: false; reason: "not-running" | "refused" | "timeout"; message: string };
 
-/** One request to the local ring process (see cmd/ring/requests.ts), for tools that run and end. */
+/** One request to the local ring process (see ring/requests.ts), for tools that run and end. */
 export function askRing<T>(
   socketPath: string,
   op: string,

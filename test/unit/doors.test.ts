@@ -2,10 +2,10 @@
 import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { RING_REQUESTS } from "../../cmd/ring/requests.ts";
 import { pcsdRoutes, runPcsCommands } from "../../internal/api/mod.ts";
 import { Limits } from "../../internal/base/mod.ts";
 import { nodeDoors } from "../../internal/node/mod.ts";
+import { RING_REQUESTS } from "../../internal/ring/requests.ts";
 
 const root = join(import.meta.dir, "../..");
 const read = (path: string): string => readFileSync(join(root, path), "utf8");

@@ -31,6 +31,7 @@ const allowed: Record<string, string[]> = {
   status: node,
   pcs: [...node, "status"],
   host: node,
+  ring: [...base, "wire", "corosync-conf", "totem", "quorum", "ports", "host"],
   simulator: [...node, "status"],
   api: [...node, "status", "pcs", "host", "web"],
   web: [...base, "status"],
@@ -105,7 +106,8 @@ describe("walls between the rooms", () => {
         const target = relative(internal, resolve(dirname(file), spec));
         const targetRoom = target.split("/")[0]!;
         if (targetRoom === room) continue;
-        const through = target === `${targetRoom}/mod.ts`;
+        // The host has no door: each program loads only the parts that it needs.
+        const through = targetRoom === "host" || target === `${targetRoom}/mod.ts`;
         if (!through || !(allowed[room] ?? []).includes(targetRoom)) {
           bad.push(`${relative(root, file)} imports ${spec}`);
         }

@@ -1,10 +1,10 @@
 /** Files as older guides and vendors write them. */
 import { expect, test } from "bun:test";
-import { interpret, type RingConfig } from "../../../cmd/ring/config.ts";
-import { Lateness } from "../../../cmd/ring/lateness.ts";
-import { resolveAll } from "../../../cmd/ring/resolve.ts";
-import { tokenAdviceMs } from "../../../cmd/ring/token-advice.ts";
 import { addressNames, parseConf } from "../../../internal/corosync-conf/mod.ts";
+import { interpret, type RingConfig } from "../../../internal/ring/config.ts";
+import { Lateness } from "../../../internal/ring/lateness.ts";
+import { resolveAll } from "../../../internal/ring/resolve.ts";
+import { tokenAdviceMs } from "../../../internal/ring/token-advice.ts";
 
 const node = (id: number): string =>
   `nodeid: ${id}\nname: n${id}\nring0_addr: 10.0.0.${id}\nring1_addr: 10.0.1.${id}`;

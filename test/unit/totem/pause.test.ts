@@ -1,7 +1,7 @@
 /** A network that is silent for a while costs nobody his membership. */
 import { expect, test } from "bun:test";
-import { totemSettings } from "../../../cmd/ring/settings.ts";
 import { parseConf, readConf } from "../../../internal/corosync-conf/mod.ts";
+import { totemSettings } from "../../../internal/ring/settings.ts";
 import { World } from "../../../internal/simulator/ring/world.ts";
 import type { TotemSettings } from "../../../internal/totem/mod.ts";
 

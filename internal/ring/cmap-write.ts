@@ -1,0 +1,54 @@
+/** Writes to the map: a key of the ring's own takes effect or is refused, a user's key is kept. */
+
+import { Limits } from "../base/mod.ts";
+import { type CmapValue, copySection, isLiveKey, readConf, setKey } from "../corosync-conf/mod.ts";
+import type { RingDaemon } from "./daemon.ts";
+import { Refusal } from "./requests.ts";
+
+const RING_OWN =
+  /^(totem|quorum|nodelist|system|runtime|stats|config|uidgid|internal_configuration)\./;
+
+/** Null deletes the key. Throws a {@link Refusal}. */
+export function writeKey(daemon: RingDaemon, key: string, entry: CmapValue | null): void {
+  if (key === "quorum.cancel_wait_for_all") {
+    if (Number(entry?.value) >= 1) daemon.run(() => daemon.quorum.cancelWaitForAll());
+    // A trigger: it reads 0 again at once.
+    keep(daemon, key, entry && { type: "u8", value: 0 });
+  } else if (key === "runtime.force_gather") {
+    if (entry === null || entry.value === "no") return;
+    daemon.run((now) => daemon.stack.totem.forceGather(now, "asked for by a user"));
+  } else if (isLiveKey(key)) changeOption(daemon, key, entry && String(entry.value));
+  else if (RING_OWN.test(key)) throw new Refusal("CS_ERR_ACCESS");
+  else keep(daemon, key, entry);
+}
+
+/** On this node, until the next reload. */
+function changeOption(daemon: RingDaemon, key: string, value: string | null): void {
+  const { config, quorum } = daemon;
+  const tree = copySection(config.tree);
+  setKey(tree, key, value);
+  const settings = readConf(tree, config.resolved);
+  if (!settings.ok) throw new Refusal(`CS_ERR_INVALID_PARAM (${settings.error.message})`);
+  daemon.apply({ ...config, tree, settings: settings.value });
+  // Also where the file says so already: corosync-quorumtool -e may have changed them since.
+  const votes = settings.value.quorum.expectedVotes;
+  if (key === "quorum.expected_votes" && votes !== null)
+    daemon.run(() => quorum.setExpectedVotes(votes));
+}
+
+function keep({ userKeys }: RingDaemon, key: string, entry: CmapValue | null): void {
+  if (entry === null) {
+    if (!userKeys.delete(key)) throw new Refusal("CS_ERR_ACCESS");
+    return;
+  }
+  let chars = 0;
+  for (const [name, { value }] of userKeys) if (name !== key) chars += charsOf(name, value);
+  if (chars + charsOf(key, entry.value) > Limits.ringUserKeyChars)
+    throw new Refusal("CS_ERR_NO_MEMORY");
+  userKeys.set(key, entry);
+}
+
+/** In the answer that lists the map, which must fit into one frame. */
+function charsOf(key: string, value: CmapValue["value"]): number {
+  return JSON.stringify({ key, type: "str", value: String(value) }).length;
+}

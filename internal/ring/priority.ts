@@ -1,0 +1,96 @@
+import { existsSync, rmSync, writeFileSync } from "node:fs";
+import type { CorosyncConfig } from "../corosync-conf/mod.ts";
+import { cpuDeadline } from "../host/cpu-deadline.ts";
+import { Paths, underRoot } from "../host/paths.ts";
+import { enterRealTime, leaveRealTime, lockMemory, moveToRootCgroup } from "../host/realtime.ts";
+import { type CpuSample, CpuUse, type Work } from "./cpu-use.ts";
+import { RingExit } from "./exit-codes.ts";
+import type { RingLog } from "./log.ts";
+
+const SAMPLE_MS = 1000;
+/** CPU seconds without a turn of the event loop; more than all threads can use between samples. */
+const STUCK_S = 5;
+const POSTPONE_MS = 250;
+const Nice = { highest: -20, flooded: -10, ordinary: 0 } as const;
+
+/** Gives the ring its real-time priority, and takes it away before it starves the machine. */
+export class PriorityGuard {
+  readonly #settings: CorosyncConfig;
+  readonly #log: RingLog;
+  /** Left by a runaway for its successor, and removed once that has been calm. */
+  readonly #marker = underRoot(`${Paths.runFolder}/ring.runaway`);
+  #state: "raised" | "probation" | "flooded" | "runaway" = "probation";
+
+  constructor(settings: CorosyncConfig, log: RingLog) {
+    this.#settings = settings;
+    this.#log = log;
+  }
+
+  start(work: () => Work): void {
+    if (!lockMemory()) {
+      this.#warn("Could not lock memory of service to avoid page faults: not permitted");
+    }
+    const postpone = cpuDeadline(STUCK_S, "Runaway: the ring's main loop is stuck. Killing it.");
+    if (postpone === null) this.#warn("No CPU timer: a stuck main loop would not be noticed");
+    else setInterval(postpone, POSTPONE_MS);
+    const use = new CpuUse(sampleOf(work()));
+    setInterval(() => this.#look(use, sampleOf(work())), SAMPLE_MS);
+    if (!existsSync(this.#marker)) this.#raise();
+    else
+      this.#warn(
+        "The last ring process was a runaway: no real-time priority until this one is calm",
+      );
+  }
+
+  #raise(): void {
+    this.#state = "raised";
+    const { schedRr, moveToRootCgroup: move } = this.#settings;
+    if (move === "yes" && !moveToRootCgroup()) this.#warn("Could not move to the root cgroup");
+    if (!schedRr || enterRealTime()) return;
+    if (move === "auto" && moveToRootCgroup(enterRealTime)) return;
+    this.#warn("Could not set SCHED_RR at priority 99: not permitted");
+    if (!leaveRealTime(Nice.highest)) this.#warn("Could not set priority -20: not permitted");
+  }
+
+  #look(use: CpuUse, sample: CpuSample): void {
+    const verdict = use.judge(sample);
+    const uses = `the ring uses ${Math.round(use.share * 100)} % of a core`;
+    if (verdict === "runaway" && this.#state !== "runaway") this.#runaway(uses);
+    else if (verdict === "flooded" && this.#state === "raised" && this.#settings.schedRr) {
+      this.#state = "flooded";
+      leaveRealTime(Nice.flooded);
+      this.#warn(
+        `Overload: ${uses} without ordering messages. No real-time priority until that ends.`,
+      );
+    } else if (verdict === "calm" && this.#state !== "raised") {
+      this.#log.write("notice", "MAIN", "The ring is calm: back to the configured priority");
+      rmSync(this.#marker, { force: true });
+      this.#raise();
+    }
+  }
+
+  /** A restart costs the node its membership, so it is not repeated where it did not help. */
+  #runaway(uses: string): void {
+    this.#state = "runaway";
+    leaveRealTime(Nice.ordinary);
+    const again = existsSync(this.#marker);
+    const next = again ? "A restart did not help; going on." : "Exiting, to be started again.";
+    const text = `Runaway: ${uses} without work, and has given up real-time priority. ${next}`;
+    if (again) return this.#log.write("error", "MAIN", text);
+    this.#log.fatal(text);
+    try {
+      writeFileSync(this.#marker, "", { flag: "wx" });
+    } finally {
+      process.exit(RingExit.defect);
+    }
+  }
+
+  #warn(text: string): void {
+    this.#log.write("warning", "MAIN", text);
+  }
+}
+
+function sampleOf(work: Work): CpuSample {
+  const { user, system } = process.cpuUsage();
+  return { ...work, nowMs: performance.now(), cpuMs: (user + system) / 1000 };
+}

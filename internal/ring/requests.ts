@@ -1,0 +1,58 @@
+/** Every request of the ring's socket: who may send it, and what it must look like. */
+import * as z from "zod/mini";
+import { Limits } from "../base/mod.ts";
+import { CMAP_TYPES } from "../corosync-conf/mod.ts";
+import type { RingRight } from "./rights.ts";
+
+function request<Shape extends z.core.$ZodShape>(
+  right: RingRight,
+  shape: Shape,
+): { right: RingRight; schema: z.ZodMiniObject<z.core.util.Writeable<Shape>> } {
+  return { right, schema: z.object(shape) };
+}
+
+const key = z.string().check(z.regex(/^[\w.\-/:]{3,255}$/));
+const text = z.string().check(z.maxLength(Limits.ringValueChars));
+
+/** By the request's `op`. */
+export const RING_REQUESTS = {
+  status: request("read", {}),
+  quorum: request("read", {}),
+  "quorum-watch": request("read", {}),
+  counters: request("read", {}),
+  groups: request("read", {}),
+  cmap: request("read", { map: z.optional(z.enum(["icmap", "stats"])) }),
+  "cmap-set": request("manage", {
+    key,
+    type: z.enum(CMAP_TYPES),
+    value: z.union([z.number(), text]),
+  }),
+  "cmap-delete": request("manage", { key }),
+  "cmap-clear": request("manage", {}),
+  "expected-votes": request("manage", { votes: z.uint32() }),
+  votes: request("manage", { nodeId: z.uint32(), votes: z.uint32() }),
+  "cancel-wait-for-all": request("manage", {}),
+  reload: request("manage", {}),
+  "reopen-logs": request("manage", {}),
+  kill: request("manage", { nodeId: z.uint32(), reason: z.optional(text) }),
+  shutdown: request("manage", { force: z.optional(z.boolean()) }),
+} as const;
+
+export type RingOp = keyof typeof RING_REQUESTS;
+export type RingRequest<Op extends RingOp> = z.infer<(typeof RING_REQUESTS)[Op]["schema"]>;
+
+/**
+ * The frame that joins a process group; see rightToJoin. The name must come off the wire as it went
+ * in, or another spelling (with a byte order mark, say) would lead into the engine's group.
+ */
+export const JOIN_REQUEST = z.object({
+  group: z.string().check(
+    z.regex(/^\P{C}+$/u),
+    z.refine((name) => Buffer.byteLength(name) < 128),
+  ),
+});
+
+/** A request that the ring turns down; the tool shows the message. */
+export class Refusal extends Error {
+  override name = "Refusal";
+}
