@@ -6,6 +6,7 @@ export class Connection {
   /** The client's address; on the Unix socket, its user. */
   readonly source: string;
   readonly socket: Socket;
+  /** Since the last answer. */
   requests = 0;
   #timer: Timer | undefined;
 

@@ -5,14 +5,14 @@ import { Connection, Connections } from "./connections.ts";
 
 type Handler = (request: Request, source: string) => Response | Promise<Response>;
 
-/** Requests behind the first are not answered; so many are overlooked before we hang up. */
+/** Requests that do not wait for the last answer get none; so many are overlooked before we hang up. */
 const OVERLOOKED_REQUESTS = 8;
 /** A client that is refused while it sends has this long to notice: a reset would lose the answer. */
 const LINGER_MS = 2_000;
 
 /**
- * HTTP on sockets that others accept, one request each. `Bun.serve` would tell neither who is at a
- * Unix socket nor how many connections there are, and has no deadline for a slow sender.
+ * HTTP on sockets that others accept, one request at a time. `Bun.serve` would tell neither who is
+ * at a Unix socket nor how many connections there are, and has no deadline for a slow sender.
  */
 export class HttpServer {
   readonly #connections = new Connections();
@@ -54,27 +54,57 @@ export class HttpServer {
     outgoing: ServerResponse,
   ): Promise<void> {
     connection.keepOpen();
-    const body = incoming.method === "POST" ? this.#body(connection, incoming) : null;
-    const request = toRequest(incoming, body);
+    const hasBody = incoming.method !== "GET" && incoming.method !== "HEAD";
+    const request = toRequest(incoming, hasBody ? this.#body(connection, incoming) : null);
     const response =
       request === null
         ? new Response("Bad Request", { status: 400 })
         : await this.#handle(request, connection.source);
+    const headers = { "content-type": "text/plain", ...response.headers.toJSON() };
+    if (response.body !== null && headers["content-type"].startsWith("text/event-stream")) {
+      outgoing.writeHead(response.status, { ...headers, connection: "close" }).flushHeaders();
+      return this.#stream(connection, response.body, outgoing);
+    }
     const bytes = await response.bytes();
-    const headers = { "content-length": bytes.length, connection: "close" };
+    const allRead = incoming.complete || !hasBody;
+    const again = allRead && connection.requests === 1 && asksToKeepAlive(incoming);
     outgoing.writeHead(response.status, {
-      "content-type": "text/plain",
-      ...response.headers.toJSON(),
       ...headers,
+      "content-length": bytes.length,
+      connection: again ? "keep-alive" : "close",
     });
-    if (incoming.complete || body === null) {
+    if (allRead) {
       connection.closeIn(this.#timeFor(bytes.length));
-      outgoing.end(bytes);
+      // Not before the answer has left: answers that nobody reads must not pile up.
+      outgoing.end(bytes, () => {
+        if (again && connection.requests === 1) connection.requests = 0;
+      });
       return;
     }
     connection.closeIn(LINGER_MS);
     outgoing.write(bytes);
     incoming.on("end", () => outgoing.end()).resume();
+  }
+
+  /** An answer without end. Its source is cancelled when the client leaves or stops reading. */
+  async #stream(
+    connection: Connection,
+    events: ReadableStream<Uint8Array>,
+    outgoing: ServerResponse,
+  ): Promise<void> {
+    const { socket } = connection;
+    const reader = events.getReader();
+    const cancel = (): void => void reader.cancel().catch(() => {});
+    if (socket.destroyed) return cancel();
+    socket.on("close", cancel);
+    for (let next = await reader.read(); !next.done; next = await reader.read()) {
+      const { value } = next;
+      connection.closeIn(this.#timeFor(value.length));
+      await new Promise((sent) => outgoing.write(value, sent));
+      connection.keepOpen();
+    }
+    connection.closeIn(this.#clientMs);
+    outgoing.end();
   }
 
   /** Read only as far as the handler asks for it. */
@@ -93,6 +123,11 @@ export class HttpServer {
     const cancel = async (): Promise<void> => void (await chunks.return?.());
     return new ReadableStream({ pull, cancel }, { highWaterMark: 0 });
   }
+}
+
+/** Browsers do; a handshake for each of their requests would cost more than the answer. */
+function asksToKeepAlive(incoming: IncomingMessage): boolean {
+  return incoming.headers.connection?.toLowerCase() === "keep-alive";
 }
 
 /** Null: a method, path or header that a Request cannot hold. */

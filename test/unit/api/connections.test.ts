@@ -95,6 +95,57 @@ describe("the server", () => {
     expect([extraMs[0], ...extraMs.slice(-2)]).toEqual([0, 3000, 6000]);
   });
 
+  test("answers again on a connection that asks to be kept alive", async () => {
+    const { port } = await secure(async (request) => new Response(`<${await request.text()}>`));
+    const socket = connectTls({ host: addr, port, rejectUnauthorized: false });
+    for (let count = 10; count < 40; count++) {
+      socket.write(
+        `PUT / HTTP/1.1\r\nHost: x\r\nConnection: keep-alive\r\nContent-Length: 2\r\n\r\n${count}`,
+      );
+      let text = "";
+      while (!text.endsWith(">")) text += await once(socket, "data");
+      expect(text).toEndWith(`<${count}>`);
+    }
+  });
+
+  describe("events", () => {
+    const headers = { "content-type": "text/event-stream" };
+    const ASK = "GET / HTTP/1.1\r\nHost: x\r\n\r\n";
+
+    test("arrive as they are made, until the client leaves", async () => {
+      const ended = Promise.withResolvers<void>();
+      const events = new ReadableStream({
+        start: (stream) => stream.enqueue(Buffer.from("data: 1\n\n")),
+        cancel: () => ended.resolve(),
+      });
+      const { port } = await secure(() => new Response(events, { headers }));
+      const socket = connectTls({ host: addr, port, rejectUnauthorized: false });
+      socket.on("data", (chunk) => chunk.includes("data: 1") && socket.destroy());
+      expect(await heard(socket, ASK)).toContain("data: 1");
+      await ended.promise;
+    });
+
+    test("do not pile up for a client that reads none", async () => {
+      const ended = Promise.withResolvers<void>();
+      let megabytes = 0;
+      const events = new ReadableStream({
+        pull(stream) {
+          megabytes += 1 / 64;
+          if (megabytes > 200) ended.resolve();
+          else stream.enqueue(new Uint8Array(16 * 1024));
+        },
+        cancel: () => ended.resolve(),
+      });
+      const port = await plain(1_500, () => new Response(events, { headers }));
+      connect(port, addr)
+        .on("error", () => {})
+        .pause()
+        .write(ASK);
+      await ended.promise;
+      expect(megabytes).toBeLessThan(200);
+    });
+  });
+
   test("takes its own time to answer", async () => {
     const port = await plain(1_500, () => Bun.sleep(1_600).then(() => new Response("late")));
     expect(await heard(connect(port, addr), `${LOGIN}\r\n`)).toEndWith("late");
