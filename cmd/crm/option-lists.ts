@@ -1,6 +1,7 @@
 import { ExitCode, PACEMAKER_VERSION } from "../../internal/base/mod.ts";
+import type { KnownOption } from "../../internal/cib/mod.ts";
 import { Element, Text } from "../../internal/xml/mod.ts";
-import { type KnownOption, OPTION_LISTS, type OptionList } from "./option-table.ts";
+import { OPTION_LISTS, type OptionList } from "./option-table.ts";
 import { ToolError, type ToolRun } from "./tool.ts";
 
 /** Prints the options of a type; `all` adds advanced and deprecated ones to the text. XML has all. */

@@ -1,6 +1,6 @@
 import { isTrue } from "../base/mod.ts";
 import { type Element, findXPath } from "../xml/mod.ts";
-import { nvpairSets } from "./rules/nvpairs.ts";
+import { propertySets } from "./options/properties.ts";
 
 export type Access = "write" | "read" | "deny";
 
@@ -24,9 +24,7 @@ export function isPrivileged(user: string): boolean {
  * say, so a set with a rule always counts if it switches them on, and never otherwise.
  */
 export function aclEnabled(cib: Element): boolean {
-  const config = cib.first("configuration")?.first("crm_config");
-  if (config == null) return false;
-  for (const set of nvpairSets(config, "cluster_property_set", "cib-bootstrap-options")) {
+  for (const set of propertySets(cib)) {
     const value = set.pairs.find(({ name }) => name === "enable-acl")?.value;
     if (value === undefined || value.toLowerCase() === "#default") continue;
     if (isTrue(value) || set.ruled === null) return isTrue(value);

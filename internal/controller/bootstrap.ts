@@ -1,9 +1,7 @@
 import { CRM_FEATURE_SET } from "../base/mod.ts";
-import { usualNvpairs } from "../cib/mod.ts";
+import { BOOTSTRAP_SET, usualNvpairs } from "../cib/mod.ts";
 import { Element } from "../xml/mod.ts";
 import type { CibChange, DcOptions } from "./dc-types.ts";
-
-const SET = "cib-bootstrap-options";
 
 /** What a new DC writes into the CIB about itself and the cluster: only what differs. */
 export function bootstrapChanges(
@@ -42,10 +40,10 @@ export function bootstrapChanges(
 
 /** Sets the cluster properties that differ from the CIB, or null. An empty value is not written. */
 export function propertyChange(cib: Element, wanted: Record<string, string>) {
-  const set = new Element("cluster_property_set", { id: SET });
+  const set = new Element("cluster_property_set", { id: BOOTSTRAP_SET });
   for (const [name, value] of Object.entries(wanted)) {
     if (value === "" || clusterProperty(cib, name) === value) continue;
-    set.append(new Element("nvpair", { id: `${SET}-${name}`, name, value }));
+    set.append(new Element("nvpair", { id: `${BOOTSTRAP_SET}-${name}`, name, value }));
   }
   if (set.children.length === 0) return null;
   const input = new Element("crm_config", {}, [set]);
@@ -59,9 +57,9 @@ export function quorumChange(cib: Element, quorate: boolean): CibChange | null {
   return { operation: "modify", input: new Element("cib", { "have-quorum": value }) };
 }
 
-/** A cluster option as written (rules are not evaluated: the controller's own options). */
+/** A property that the cluster writes itself, as it stands. Options are read by `propertiesOf`. */
 export function clusterProperty(cib: Element, name: string): string | null {
   const config = cib.first("configuration")?.first("crm_config");
   if (config == null) return null;
-  return usualNvpairs(config, "cluster_property_set", SET).get(name) ?? null;
+  return usualNvpairs(config, "cluster_property_set", BOOTSTRAP_SET).get(name) ?? null;
 }

@@ -1,7 +1,5 @@
-import { INFINITY_SCORE, parseBoolean, parseScore } from "../base/mod.ts";
-import { parseIntervalMs } from "../cib/mod.ts";
-import type { Element } from "../xml/mod.ts";
-import { clusterProperty } from "./bootstrap.ts";
+import { INFINITY_SCORE } from "../base/mod.ts";
+import { parseIntervalMs, propertiesOf } from "../cib/mod.ts";
 import type { CibChange, DcEffect, DcOptions, DcView, HistoryResult } from "./dc-types.ts";
 import { failCountChange, failureAttribute } from "./fail-count.ts";
 import type { GraphAction } from "./graph.ts";
@@ -23,7 +21,6 @@ const FENCE_QUICK_RETRIES = 4;
 const FENCE_LATER_RETRY_MS = 3_000;
 /** Between attempts once stonith-max-attempts of them failed, when nothing else happens. */
 const FENCE_GIVEN_UP_MS = 20_000;
-const DEFAULT_FENCE_ATTEMPTS = 10;
 const TIMED_OUT = 2;
 const PENDING = -1;
 const GENERIC_ERROR = 1;
@@ -178,7 +175,7 @@ export class ActionRunner {
     this.#fenceFailures.set(target, failures);
     const why = reply.reason === "" ? "" : `: ${reply.reason}`;
     this.#log("error", `Fencing of ${target} failed (attempt ${failures})${why}`);
-    const givenUp = failures >= fenceAttempts(view.cib);
+    const givenUp = failures >= propertiesOf(view).positive("stonith-max-attempts");
     const soonMs = failures > FENCE_QUICK_RETRIES ? FENCE_LATER_RETRY_MS : FENCE_RETRY_MS;
     return { target, retryMs: givenUp ? FENCE_GIVEN_UP_MS : soonMs, givenUp };
   }
@@ -344,10 +341,7 @@ export class ActionRunner {
     transition: Transition | null,
     view: DcView,
   ): boolean {
-    const offset =
-      parseBoolean(clusterProperty(view.cib, "start-failure-is-fatal")) === false
-        ? "1"
-        : "INFINITY";
+    const offset = propertiesOf(view).get("start-failure-is-fatal") ? "INFINITY" : "1";
     const start = transition?.graph.failedStartOffset ?? offset;
     const stop = transition?.graph.failedStopOffset ?? "INFINITY";
     const value = failCountChange(result, targetRc, { start, stop });
@@ -439,11 +433,4 @@ function timerId(transition: number, action: number): string {
 
 function numberOrNull(text: string | undefined): number | null {
   return text === undefined ? null : Number(text);
-}
-
-/** stonith-max-attempts: after so many failures in a row a node is fenced only when something changed. */
-function fenceAttempts(cib: Element): number {
-  const text = clusterProperty(cib, "stonith-max-attempts");
-  const score = text === null ? null : parseScore(text);
-  return score !== null && score > 0 ? score : DEFAULT_FENCE_ATTEMPTS;
 }

@@ -1,3 +1,4 @@
+import type { TimedCib } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { GraphAction } from "./graph.ts";
 import type { NodeName } from "./node-state.ts";
@@ -134,8 +135,4 @@ export interface DcOptions {
 }
 
 /** What the DC reads with each step. */
-export interface DcView {
-  cib: Element;
-  /** The wall clock: for dates, never for durations. */
-  nowMs: number;
-}
+export type DcView = TimedCib;

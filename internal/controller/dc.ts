@@ -1,6 +1,6 @@
 import { INFINITY_SCORE, Limits } from "../base/mod.ts";
-import { parseIntervalMs } from "../cib/mod.ts";
-import { bootstrapChanges, clusterProperty, quorumChange } from "./bootstrap.ts";
+import { propertiesOf } from "../cib/mod.ts";
+import { bootstrapChanges, quorumChange } from "./bootstrap.ts";
 import { ActionRunner } from "./dc-actions.ts";
 import type {
   ChangeReason,
@@ -15,14 +15,13 @@ import { readGraph } from "./graph.ts";
 import { HAND_OVER_MS, stopsByItself } from "./hand-over.ts";
 import { findNodeState } from "./node-state.ts";
 import { arrivedChange, isZero, lostChanges, neverJoined, unseenChange } from "./presence.ts";
+import { endsLock } from "./shutdown-lock.ts";
 import { Transition } from "./transition.ts";
 
 /** How long a node whose engine died may take to start it again before it counts as failed. */
 const RESPAWN_MS = 5_000;
-/** How long members may take to join before the DC goes on without them. */
+/** How long members may take to join before the DC goes on without them, unless configured. */
 const INTEGRATION_MS = 30_000;
-const DEFAULT_DC_DEADTIME_MS = 20_000;
-const DEFAULT_RECHECK_MS = 900_000;
 /** The record of a lost node is awaited so long: a decision without it would count on the node. */
 const LOSS_MS = 2_000;
 /** The same of a node's fencing: a decision without its record would fence it once more. */
@@ -57,6 +56,7 @@ type Hold =
   | "fail-count"
   | "fencing-failed"
   | "fenced"
+  | "transition-delay"
   | `hand-over:${string}`
   | `respawn:${string}`;
 
@@ -182,7 +182,7 @@ export class DesignatedController {
       if (findNodeState(view.cib, uuid)?.get("join") === "member") this.#joined.add(name);
     }
     this.#endIntegration();
-    this.#startRun();
+    this.#startRun(view);
   }
 
   #onDeposed(): void {
@@ -199,7 +199,7 @@ export class DesignatedController {
 
   /** Nodes that may only be late to start are not yet missing: nobody is fenced for being second. */
   #holdForStartUp(uptimeMs: number, view: DcView): void {
-    const left = deadTimeMs(view) - uptimeMs;
+    const left = propertiesOf(view).get("dc-deadtime") - uptimeMs;
     if (left > 0) this.#hold("start-up", left);
     this.#releaseStartUpWhenComplete();
   }
@@ -224,7 +224,7 @@ export class DesignatedController {
     this.#lost.clear();
     for (const member of this.#members) this.#endWaitFor(member.name);
     this.#releaseStartUpWhenComplete();
-    this.#hold("integration", INTEGRATION_MS);
+    this.#hold("integration", integrationMs(view));
   }
 
   #bootstrap(view: DcView): void {
@@ -239,7 +239,7 @@ export class DesignatedController {
     this.#state = "S_INTEGRATION";
     this.#bootstrap(view);
     for (const node of [...nodes, this.#options.nodeName]) this.#joined.delete(node);
-    this.#hold("integration", INTEGRATION_MS);
+    this.#hold("integration", integrationMs(view));
   }
 
   #withoutEngine(): ClusterNode[] {
@@ -262,7 +262,7 @@ export class DesignatedController {
   #awaitReturn(nodes: ClusterNode[], view: DcView): void {
     for (const { uuid, name } of nodes) {
       const lost = findNodeState(view.cib, uuid)?.get("expected") === "member";
-      if (lost) this.#hold(`respawn:${name}`, deadTimeMs(view));
+      if (lost) this.#hold(`respawn:${name}`, propertiesOf(view).get("dc-deadtime"));
     }
   }
 
@@ -332,7 +332,7 @@ export class DesignatedController {
     if (!planned) this.#abort(`${node.name} is lost`);
     this.#wanted = true;
     this.#hold("loss", LOSS_MS);
-    if (nodeDown && this.#soleQuorum && stopsByItself(view.cib, state)) this.#awaitHandOver(node);
+    if (nodeDown && this.#soleQuorum && stopsByItself(view, state)) this.#awaitHandOver(node);
     this.#change(planned ? "state" : "membership", changes);
   }
 
@@ -389,7 +389,7 @@ export class DesignatedController {
     if (reason === "fenced") this.#release("fenced");
     const why = DECIDE_ANEW[reason];
     if (why !== undefined) this.#evaluate(why, view);
-    else this.#startRun();
+    else this.#startRun(view);
   }
 
   /** What is under way ends early. */
@@ -406,12 +406,14 @@ export class DesignatedController {
     this.#wanted = true;
     this.#abort(reason);
     if (this.#transition !== null) this.#pump(view);
-    else this.#startRun();
+    else this.#startRun(view);
   }
 
-  #startRun(): void {
+  #startRun(view: DcView, delayed = false): void {
     if (!this.#wanted || this.#runPending || this.#holds.size > 0) return;
     if (this.#transition !== null) return;
+    const delayMs = delayed ? 0 : propertiesOf(view).get("transition-delay");
+    if (delayMs > 0) return this.#hold("transition-delay", delayMs);
     this.#wanted = false;
     this.#runPending = true;
     this.#run += 1;
@@ -430,7 +432,7 @@ export class DesignatedController {
       return;
     }
     if (this.#wanted) {
-      this.#startRun();
+      this.#startRun(view);
       return;
     }
     this.#transition = new Transition(event.run, readGraph(event.graph), this.#options.jobLimit);
@@ -445,6 +447,8 @@ export class DesignatedController {
     if (transition === null) return;
     for (let start = transition.next(); start.length > 0; start = transition.next()) {
       for (const action of start) this.#actions.start(action, transition, view);
+      // Once it is free, the resource may belong elsewhere.
+      if (start.some(endsLock)) this.#wanted = true;
     }
     if (!transition.over) return;
     const { total, done, failed } = transition.counts();
@@ -459,12 +463,11 @@ export class DesignatedController {
 
   #settle(view: DcView): void {
     if (this.#wanted) {
-      this.#startRun();
+      this.#startRun(view);
       return;
     }
     this.#state = "S_IDLE";
-    const text = clusterProperty(view.cib, "cluster-recheck-interval");
-    let delayMs = (text === null ? null : parseIntervalMs(text)) ?? DEFAULT_RECHECK_MS;
+    let delayMs = propertiesOf(view).get("cluster-recheck-interval");
     if (this.#recheckBy !== null) {
       const due = Math.max(1_000, this.#recheckBy * 1000 - view.nowMs);
       delayMs = delayMs > 0 ? Math.min(delayMs, due) : due;
@@ -487,7 +490,7 @@ export class DesignatedController {
     if (outcome === "failed") this.#wanted = true;
     if (outcome === "unexpected") this.#evaluate("unexpected result", view);
     this.#pump(view);
-    this.#startRun();
+    this.#startRun(view);
   }
 
   // --- Fencing --------------------------------------------------------------------------------
@@ -518,7 +521,7 @@ export class DesignatedController {
       // A run under way decides without the record.
       if (this.#runPending) this.#wanted = true;
     }
-    this.#startRun();
+    this.#startRun(view);
   }
 
   // --- Timers ---------------------------------------------------------------------------------
@@ -543,7 +546,7 @@ export class DesignatedController {
     this.#holds.delete(id as Hold);
     if (id.startsWith("respawn:")) this.#onRespawnExpired(id.slice("respawn:".length), view);
     if (id === "integration") this.#onIntegrationExpired();
-    this.#startRun();
+    this.#startRun(view, id === "transition-delay");
   }
 
   #onRespawnExpired(name: string, view: DcView): void {
@@ -576,7 +579,8 @@ export class DesignatedController {
   }
 }
 
-function deadTimeMs(view: DcView): number {
-  const text = clusterProperty(view.cib, "dc-deadtime");
-  return (text === null ? null : parseIntervalMs(text)) ?? DEFAULT_DC_DEADTIME_MS;
+function integrationMs(view: DcView): number {
+  const properties = propertiesOf(view);
+  if (properties.configured("join-integration-timeout") === undefined) return INTEGRATION_MS;
+  return properties.get("join-integration-timeout") || INTEGRATION_MS;
 }

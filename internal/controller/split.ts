@@ -1,5 +1,5 @@
+import { propertiesOf, type TimedCib } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import { clusterProperty } from "./bootstrap.ts";
 import type { ClusterNode } from "./dc-types.ts";
 import { findNodeState } from "./node-state.ts";
 import { isZero } from "./presence.ts";
@@ -21,13 +21,13 @@ export function goesFirst(
   target: string,
   ours: Side,
   configured: ClusterNode[],
-  cib: Element,
+  view: TimedCib,
 ): boolean {
   const mayHaveQuorum = ours.expectedVotes - ours.totalVotes >= ours.neededVotes;
-  const policy = clusterProperty(cib, "no-quorum-policy")?.toLowerCase();
+  const policy = propertiesOf(view).get("no-quorum-policy");
   if (!mayHaveQuorum && policy !== "ignore") return false;
   const theirs = configured.filter(
-    ({ nodeId, uuid }) => !ours.members.includes(nodeId) && !isDown(findNodeState(cib, uuid)),
+    ({ nodeId, uuid }) => !ours.members.includes(nodeId) && !isDown(findNodeState(view.cib, uuid)),
   );
   if (!theirs.some(({ name }) => name === target)) return false;
   if (theirs.length !== ours.members.length) return theirs.length > ours.members.length;

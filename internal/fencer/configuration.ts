@@ -1,5 +1,11 @@
-import { addScores, INFINITY_SCORE, PosixPattern, parseBoolean, parseScore } from "../base/mod.ts";
-import { evaluateRule, type RuleInput, resolveReference, unpackNvpairs } from "../cib/mod.ts";
+import { addScores, INFINITY_SCORE, PosixPattern, parseScore } from "../base/mod.ts";
+import {
+  evaluateRule,
+  propertiesAt,
+  type RuleInput,
+  resolveReference,
+  unpackNvpairs,
+} from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { familyOf, holdersOf, inherited } from "./inheritance.ts";
 import type { FenceDevice, FenceLevel } from "./types.ts";
@@ -31,24 +37,18 @@ export function readConfiguration(
 ): FenceConfiguration {
   const configuration = cib.first("configuration");
   const nodeAttributes = readNodeAttributes(configuration, now);
-  const options = configuration?.first("crm_config") ?? cib;
-  const properties = unpackNvpairs(
-    options,
-    "cluster_property_set",
-    { now },
-    "cib-bootstrap-options",
-  );
+  const properties = propertiesAt(cib, now);
   const own = nodeAttributes.get(nodeName);
   const nodes = configuration?.first("nodes")?.elements("node");
   const builtIn = new Map([
     ["#uname", nodeName],
     ["#id", nodes?.find((node) => node.get("uname") === nodeName)?.id],
     ["#kind", "cluster"],
-    ["#cluster-name", properties.get("cluster-name")],
-    ["#site-name", own?.get("site-name") ?? properties.get("cluster-name")],
+    ["#cluster-name", properties.configured("cluster-name")],
+    ["#site-name", own?.get("site-name") ?? properties.configured("cluster-name")],
   ]);
   const input: RuleInput = { now, nodeAttribute: (name) => builtIn.get(name) ?? own?.get(name) };
-  const optIn = parseBoolean(properties.get("symmetric-cluster") ?? null) === false;
+  const optIn = !properties.get("symmetric-cluster");
   return {
     ...readDevices(configuration, nodeName, input, optIn),
     levels: readLevels(configuration),

@@ -1,4 +1,4 @@
-import { parseTimeMs, type RuleInput, unpackNvpairs } from "../cib/mod.ts";
+import { propertiesAt, type RuleInput, unpackNvpairs } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { hasHost, parseHostList } from "./device-parameters.ts";
 import { holdersOf, inherited } from "./inheritance.ts";
@@ -32,15 +32,12 @@ export function readWatchdog(
   input: RuleInput,
   { watchdogTimeoutMs: ownMs, watchdogAskedMs }: OwnWatchdog,
 ): WatchdogFencing | null {
-  const config = configuration?.first("crm_config");
-  if (configuration == null || config == null) return null;
+  if (configuration === null) return null;
+  const properties = propertiesAt(configuration.root, input.now);
   const name = "stonith-watchdog-timeout";
-  const text = unpackNvpairs(config, "cluster_property_set", input, "cib-bootstrap-options").get(
-    name,
-  );
-  if (text === undefined) return null;
-  const automatic = /^\s*-\s*\d/.test(text);
-  const waitMs = automatic ? 2 * (watchdogAskedMs ?? ownMs ?? 0) : (parseTimeMs(text) ?? 0);
+  const text = properties.text(name);
+  const givenMs = properties.get(name);
+  const waitMs = givenMs < 0 ? 2 * (watchdogAskedMs ?? ownMs ?? 0) : givenMs;
   if (waitMs === 0) return null;
   let unfit: string | null = null;
   if (ownMs === null) {

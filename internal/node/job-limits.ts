@@ -1,4 +1,5 @@
-import { clusterProperty, throttledLimit } from "../controller/mod.ts";
+import { propertiesOf } from "../cib/mod.ts";
+import { throttledLimit } from "../controller/mod.ts";
 import type { Parts } from "./parts.ts";
 
 /** How often the machine's load is looked at. */
@@ -35,10 +36,11 @@ export class JobLimits {
   }
 
   configure(): void {
-    const { cib, effects, options } = this.#parts;
-    const wish =
-      options.agentEnv["PCMK_node_action_limit"] || clusterProperty(cib, "node-action-limit");
-    const wanted = Number.parseInt(wish ?? "", 10);
+    const { effects, options } = this.#parts;
+    const own = options.agentEnv["PCMK_node_action_limit"];
+    const wanted = own
+      ? Number.parseInt(own, 10)
+      : propertiesOf(this.#parts).get("node-action-limit");
     this.#most = wanted > 0 ? Math.min(wanted, Number.MAX_SAFE_INTEGER) : options.operationLimit;
     effects.toExecutor({ type: "limit", operations: this.#most });
     this.#tell();
@@ -56,11 +58,11 @@ export class JobLimits {
   }
 
   #tell(): void {
-    const { cib, effects } = this.#parts;
+    const { effects } = this.#parts;
     const jobs = throttledLimit(
       this.#most,
       this.#loadPerCore,
-      clusterProperty(cib, "load-threshold"),
+      propertiesOf(this.#parts).get("load-threshold"),
     );
     if (jobs === this.#told) return;
     this.#told = jobs;

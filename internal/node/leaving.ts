@@ -1,14 +1,11 @@
 import { ExitCode } from "../base/mod.ts";
-import { parseIntervalMs } from "../cib/mod.ts";
-import { clusterProperty } from "../controller/mod.ts";
+import { propertiesOf } from "../cib/mod.ts";
 import type { Parts } from "./parts.ts";
 
 /** How long a stop waits for the cluster when the ring or the peers are not there. */
 const STOP_ALONE_MS = 10_000;
 /** How long a stop waits until the cluster knows what runs here. */
 const STOP_UNPROBED_MS = 60_000;
-/** By default, after this long an orderly stop is given up and the engine goes as it is. */
-const SHUTDOWN_ESCALATION_MS = 20 * 60_000;
 
 /** How a node stops: it asks the cluster to empty it, and goes when it is let go. */
 export class Leaving {
@@ -40,8 +37,7 @@ export class Leaving {
     this.#stopping = true;
     const { effects, group } = this.#parts;
     effects.log("notice", "Stopping: the resources of this node are moved or stopped first");
-    const patience = clusterProperty(this.#parts.cib, "shutdown-escalation") ?? "";
-    effects.setTimer("node:escalate", parseIntervalMs(patience) || SHUTDOWN_ESCALATION_MS);
+    effects.setTimer("node:escalate", propertiesOf(this.#parts).positive("shutdown-escalation"));
     if (group.synced) this.requestShutdown();
     else effects.setTimer("node:stop-alone", STOP_ALONE_MS);
   }

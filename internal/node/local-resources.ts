@@ -13,6 +13,7 @@ import {
   operationKey,
   parseTransitionKey,
   readAction,
+  ShutdownLocks,
 } from "../controller/mod.ts";
 import {
   type AgentId,
@@ -62,6 +63,7 @@ export class LocalResources {
   #callId = 0;
   #known = new Map<string, KnownResource>();
   readonly #awaited = new Awaited();
+  readonly #locks = new ShutdownLocks();
   /** Resources whose history goes as soon as what is under way has ended. */
   readonly #toForget = new Set<string>();
   /**
@@ -177,6 +179,7 @@ export class LocalResources {
       userData: transitionKey,
     };
     this.#awaited.add(request);
+    this.#locks.note(id, action);
     const executor: ExecutorOrder[] = [{ type: "execute", request }];
     const unrecorded = parseBoolean(action.parameters["CRM_meta_record_pending"]) === false;
     if (action.operation === "notify" || unrecorded) {
@@ -366,6 +369,7 @@ export class LocalResources {
     }
     const resource = { id: record.resource, ...known.agent };
     const input = historyUpdate(this.#node, resource, entries, record.origin);
+    this.#locks.mark(input, record);
     const result = {
       node: this.#node.name,
       resource: record.resource,

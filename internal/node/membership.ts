@@ -1,5 +1,11 @@
 import { CRM_FEATURE_SET } from "../base/mod.ts";
-import { type ClusterNode, overwrittenMembers, restoredStates } from "../controller/mod.ts";
+import { propertiesOf } from "../cib/mod.ts";
+import {
+  type ClusterNode,
+  keepLocks,
+  overwrittenMembers,
+  restoredStates,
+} from "../controller/mod.ts";
 import type { RingEvent, RingQuorum } from "../ports/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { LostMember } from "./group/group.ts";
@@ -209,6 +215,7 @@ export class Membership {
     const self = names.byId(options.nodeId);
     if (first) remotes.takeOver(cib, self.uuid, (resource) => executor.local.adopt(resource));
     const history = executor.local.history();
+    if (propertiesOf(this.#parts).get("shutdown-lock")) keepLocks(history, cib);
     const changes = joinChanges(cib, self, this.#joinedAt, history, first, this.#quorumSeen);
     this.#takeStartState(self);
     this.#parts.changes.own("join", changes, null, null);

@@ -1,4 +1,4 @@
-import type { Instant } from "../base/mod.ts";
+import type { Instant, TimeZone } from "../base/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { Alerts } from "./alerts.ts";
 import { Complaints } from "./complaints.ts";
@@ -85,6 +85,10 @@ export class Parts {
   /** The wall clock: for dates, never for durations. */
   get nowMs(): number {
     return this.now.wallMs;
+  }
+
+  get timeZone(): TimeZone {
+    return this.options.timeZone;
   }
 
   get uptimeMs(): number {

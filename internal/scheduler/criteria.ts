@@ -14,8 +14,7 @@ import type { WorkingSet } from "./working-set.ts";
 export function applyHealth(ws: WorkingSet): void {
   const strategy = ws.config.healthStrategy;
   if (strategy === "none") return;
-  const base =
-    strategy === "progressive" ? scoreOf(ws, ws.properties.get("node-health-base"), 0) : 0;
+  const base = strategy === "progressive" ? ws.properties.get("node-health-base") : 0;
   for (const node of ws.nodes) {
     let health = base;
     for (const [name, value] of node.attributes) {

@@ -1,4 +1,4 @@
-import { type DateTime, fromEpoch } from "../cib/mod.ts";
+import { ClusterProperties, type DateTime, fromEpoch } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Action } from "./action.ts";
 import type { QuorumPolicy } from "./constants.ts";
@@ -73,8 +73,7 @@ export interface ClusterOptions {
 export class WorkingSet {
   readonly cib: Element;
   readonly options: ScheduleOptions;
-  /** Cluster properties by name, without those whose values are none. */
-  properties: ReadonlyMap<string, string> = new Map<string, string>();
+  properties = new ClusterProperties();
   config!: ClusterOptions;
 
   haveQuorum = false;

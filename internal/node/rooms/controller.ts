@@ -32,8 +32,8 @@ export class ControllerRoom {
   }
 
   step(event: DcEvent): void {
-    const { cib, effects, nowMs } = this.#parts;
-    for (const effect of this.#dc.step(event, { cib, nowMs })) {
+    const { cib, effects, nowMs, timeZone } = this.#parts;
+    for (const effect of this.#dc.step(event, { cib, nowMs, timeZone })) {
       effects.emit({ type: "from-controller", effect });
     }
   }
@@ -72,7 +72,7 @@ export class ControllerRoom {
   }
 
   #fence(effect: Extract<DcEffect, { type: "fence" }>): void {
-    const { cib, effects, membership, names, options } = this.#parts;
+    const { effects, membership, names, options } = this.#parts;
     const { requestId, target, timeoutMs, delayMs } = effect;
     const action = effect.action === "off" || effect.action === "on" ? effect.action : "reboot";
     const client = `pacemaker-controld.${options.pid}`;
@@ -80,7 +80,7 @@ export class ControllerRoom {
     const undecided = action !== "on" && !effect.byPriority && quorum !== null;
     effects.toFencer({
       type: "fence",
-      targetFirst: undecided && goesFirst(target, quorum, names.configured, cib),
+      targetFirst: undecided && goesFirst(target, quorum, names.configured, this.#parts),
       request: { requestId, target, action, timeoutMs, delayMs, toleranceMs: 0, client },
     });
   }

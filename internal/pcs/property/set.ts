@@ -1,4 +1,4 @@
-import { parseDuration } from "../../cib/mod.ts";
+import { BOOTSTRAP_SET, findClusterOption, parseDuration } from "../../cib/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import type { AgentParameter } from "../agent/model.ts";
 import {
@@ -22,7 +22,14 @@ import { crmConfigOf } from "../cib/sections.ts";
 import { keyValues, requireUnique } from "../frame/arguments.ts";
 import type { PcsContext } from "../frame/context.ts";
 import { type Options, timeoutSeconds } from "../frame/options.ts";
-import { CommandLineError, error, forceable, LibraryError, type Report } from "../frame/report.ts";
+import {
+  CommandLineError,
+  error,
+  forceable,
+  LibraryError,
+  type Report,
+  warning,
+} from "../frame/report.ts";
 import { formatList, plural } from "../frame/text.ts";
 import { propertyMetadata, READ_ONLY } from "./metadata.ts";
 import { checkWatchdogTimeout } from "./watchdog.ts";
@@ -73,26 +80,33 @@ export async function setProperties(
     context.report.all(await checkWatchdogTimeout(context, watchdog, { forced, fed }));
   }
   context.report.stopOnErrors();
+  context.report.all(withoutEffect(wanted));
   setPairsInOrder(set, wanted, ids);
   await context.pushCib();
 }
 
-const DEFAULT_SET = "cib-bootstrap-options";
+function withoutEffect(wanted: Pairs): Report[] {
+  return [...wanted].flatMap(([name, value]) => {
+    const why = findClusterOption(name)?.noEffect;
+    if (why === undefined || value === "") return [];
+    return warning(`Cluster property '${name}' has no effect in muster: ${why}`);
+  });
+}
 
 /** The first set of properties, made when there is none. */
 export function propertySetOf(cib: Element): Element {
   const config = crmConfigOf(cib);
   const existing = config.first("cluster_property_set");
   if (existing !== null) return existing;
-  if (idExists(cib, DEFAULT_SET)) {
+  if (idExists(cib, BOOTSTRAP_SET)) {
     throw new LibraryError(
       error(
-        `Cannot create default cluster_property_set element, ID '${DEFAULT_SET}' already exists. ` +
+        `Cannot create default cluster_property_set element, ID '${BOOTSTRAP_SET}' already exists. ` +
           "Find elements with the ID and remove them from cluster configuration.",
       ),
     );
   }
-  return config.append(new Element("cluster_property_set", { id: DEFAULT_SET }));
+  return config.append(new Element("cluster_property_set", { id: BOOTSTRAP_SET }));
 }
 
 function checkRemoved(

@@ -1,9 +1,6 @@
-import { parseBoolean } from "../../base/mod.ts";
-import { fromEpoch, parseIntervalMs } from "../../cib/mod.ts";
+import { fromEpoch, propertiesAt } from "../../cib/mod.ts";
 import { lastValue, parseConf } from "../../corosync-conf/mod.ts";
 import type { Element } from "../../xml/mod.ts";
-import { nvsetValue } from "../cib/nvset.ts";
-import { crmConfigOf } from "../cib/sections.ts";
 import { nodesOf } from "../corosync/model.ts";
 import type { PcsContext } from "../frame/context.ts";
 
@@ -14,19 +11,18 @@ const WARNING =
 /** Of a running cluster in which two nodes could ask for each other's fencing at the same moment. */
 export async function fencingDelayWarnings(context: PcsContext, cib: Element): Promise<string[]> {
   if (!context.env.cib.live) return [];
-  const property = (name: string) => nvsetValue(crmConfigOf(cib), "cluster_property_set", name);
-  if (parseBoolean(property("stonith-enabled")) === false) return [];
-  if ((parseIntervalMs(property("priority-fencing-delay") ?? "0") ?? 0) > 0) return [];
+  const now = fromEpoch(Math.floor(context.env.nowMs / 1000));
+  const properties = propertiesAt(cib, now);
+  if (!properties.get("stonith-enabled") || properties.get("priority-fencing-delay") > 0) return [];
   const text = await context.env.corosyncConf.read();
   const conf = text.ok ? parseConf(text.value) : null;
   if (conf?.ok !== true || nodesOf(conf.value).length !== 2) return [];
   const bothGoOn =
     lastValue(conf.value, "quorum", "two_node") === "1" ||
-    property("no-quorum-policy")?.toLowerCase() === "ignore";
+    properties.get("no-quorum-policy") === "ignore";
   if (!bothGoOn) return [];
   const { delaysDiffer, readConfiguration } = await import("../../fencer/mod.ts");
   const names = nodesOf(conf.value).map(({ name }) => name ?? "");
-  const now = fromEpoch(Math.floor(context.env.nowMs / 1000));
   const fencing = readConfiguration(cib, names[0]!, now, { watchdogTimeoutMs: null });
   return fencing.clusterDevices.length === 0 || delaysDiffer(fencing, names) ? [] : [WARNING];
 }

@@ -38,7 +38,7 @@ function writeHead(ws: WorkingSet, writer: GraphWriter): void {
   const config = ws.config;
   writer.open("transition_graph");
   writer.set("cluster-delay", config.clusterDelay);
-  writer.set("stonith-timeout", ws.properties.get("stonith-timeout") ?? "60s");
+  writer.set("stonith-timeout", ws.properties.text("stonith-timeout"));
   writer.set("failed-stop-offset", "INFINITY");
   writer.set("failed-start-offset", config.startFailureFatal ? "INFINITY" : "1");
   writer.set("batch-limit", config.batchLimit);

@@ -103,7 +103,7 @@ export function addNodeAttributes(
   node.isDc = node.id === ws.cib.get("dc-uuid");
   if (node.isDc) ws.dcNode = node;
   attributes.set("#is_dc", String(node.isDc));
-  const cluster = ws.properties.get("cluster-name");
+  const cluster = ws.properties.configured("cluster-name");
   if (cluster !== undefined) attributes.set("#cluster-name", cluster);
   if (xml !== null) {
     for (const [name, value] of unpackPairs(ws, xml, "instance_attributes", { attributes })) {

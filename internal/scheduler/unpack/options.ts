@@ -1,88 +1,52 @@
-import { INFINITY_SCORE, isTrue, parseBoolean } from "../../base/mod.ts";
-import { parseIntervalMs } from "../../cib/mod.ts";
+import { INFINITY_SCORE, isTrue } from "../../base/mod.ts";
+import { BOOTSTRAP_SET, ClusterProperties } from "../../cib/mod.ts";
 import { QuorumPolicy } from "../constants.ts";
 import type { ClusterOptions, WorkingSet } from "../working-set.ts";
-import { checkedOptions } from "./option-checks.ts";
 import { unpackPairs } from "./pairs.ts";
-
-/** Old spellings that still count when the new one is absent. */
-const OLD_NAMES: Record<string, string> = {
-  "no-quorum-policy": "no_quorum_policy",
-  "symmetric-cluster": "symmetric_cluster",
-  "stonith-enabled": "stonith_enabled",
-  "stonith-action": "stonith_action",
-  "stop-orphan-resources": "stop_orphan_resources",
-  "stop-orphan-actions": "stop_orphan_actions",
-  "cluster-delay": "transition_idle_timeout",
-};
 
 /** Reads the cluster properties into typed options; invalid values mean the default. */
 export function unpackOptions(ws: WorkingSet): void {
   const crmConfig = ws.cib.first("configuration")?.first("crm_config") ?? null;
   if (crmConfig !== null) {
-    const pairs = unpackPairs(ws, crmConfig, "cluster_property_set", {
-      firstId: "cib-bootstrap-options",
-    });
-    ws.properties = checkedOptions(ws, pairs);
+    const pairs = unpackPairs(ws, crmConfig, "cluster_property_set", { firstId: BOOTSTRAP_SET });
+    ws.properties = new ClusterProperties(pairs);
   }
-  const text = (name: string) =>
-    ws.properties.get(name) ?? ws.properties.get(OLD_NAMES[name] ?? name);
-  const flag = (name: string, fallback: boolean) => parseBoolean(text(name)) ?? fallback;
-  const time = (name: string, fallback: number) => {
-    const value = text(name);
-    return value === undefined ? fallback : (parseIntervalMs(value) ?? fallback);
-  };
-  const word = (name: string, allowed: string[], fallback: string) => {
-    const value = text(name)?.toLowerCase();
-    return value !== undefined && allowed.includes(value) ? value : fallback;
-  };
-  const whole = (name: string) => {
-    const value = text(name);
-    return value !== undefined && /^[+-]?\d+$/.test(value) ? Number(value) : 0;
-  };
+  for (const text of ws.properties.faults()) ws.messages.push({ level: "error", text });
   ws.haveQuorum = isTrue(ws.cib.get("have-quorum"));
-  const fencingEnabled = flag("stonith-enabled", true);
-  const action = word("stonith-action", ["reboot", "off", "poweroff"], "reboot");
-  const delay = text("cluster-delay");
-  const migrationLimit = text("migration-limit");
-  const config: ClusterOptions = {
-    noQuorumPolicy: QuorumPolicy.stop,
-    symmetric: flag("symmetric-cluster", true),
-    fencingEnabled,
-    fencingAction: action === "poweroff" ? "off" : action,
-    fencingTimeoutMs: time("stonith-timeout", 60_000),
-    startupFencing: fencingEnabled && flag("startup-fencing", true),
-    concurrentFencing: flag("concurrent-fencing", true),
-    startupProbes: flag("enable-startup-probes", true),
-    stopOrphanResources: flag("stop-orphan-resources", true),
-    stopOrphanActions: flag("stop-orphan-actions", true),
-    startFailureFatal: flag("start-failure-is-fatal", true),
-    maintenanceMode: flag("maintenance-mode", false),
-    stopAll: flag("stop-all-resources", false),
-    clusterDelay: delay !== undefined && parseIntervalMs(delay) !== null ? delay : "60s",
-    batchLimit: text("batch-limit") ?? "0",
-    migrationLimit: migrationLimit ?? "-1",
-    placementStrategy: word(
-      "placement-strategy",
-      ["default", "utilization", "minimal", "balanced"],
-      "default",
-    ),
-    healthStrategy: word(
-      "node-health-strategy",
-      ["none", "migrate-on-red", "only-green", "progressive", "custom"],
-      "none",
-    ),
-    shutdownLock: flag("shutdown-lock", false),
-    shutdownLockMs: time("shutdown-lock-limit", 0),
-    priorityFencingDelayMs: time("priority-fencing-delay", 0),
-    nodePendingTimeoutMs: time("node-pending-timeout", 0),
-    haveWatchdog: flag("have-watchdog", false),
-  };
-  config.noQuorumPolicy = quorumPolicy(ws, text("no-quorum-policy"), config);
-  if (migrationLimit !== undefined && whole("migration-limit") <= 0) config.migrationLimit = "-1";
-  ws.config = config;
+  ws.config = configOf(ws);
   ws.unfencingEnabled = asksForUnfencing(ws);
-  ws.haveFencing = fencingEnabled && config.haveWatchdog;
+  ws.haveFencing = ws.config.fencingEnabled && ws.config.haveWatchdog;
+}
+
+function configOf(ws: WorkingSet): ClusterOptions {
+  const { properties } = ws;
+  const fencingEnabled = properties.get("stonith-enabled");
+  const migrationLimit = properties.text("migration-limit");
+  return {
+    noQuorumPolicy: quorumPolicy(ws, fencingEnabled),
+    symmetric: properties.get("symmetric-cluster"),
+    fencingEnabled,
+    fencingAction: properties.get("stonith-action"),
+    fencingTimeoutMs: properties.get("stonith-timeout"),
+    startupFencing: fencingEnabled && properties.get("startup-fencing"),
+    concurrentFencing: properties.get("concurrent-fencing"),
+    startupProbes: properties.get("enable-startup-probes"),
+    stopOrphanResources: properties.get("stop-orphan-resources"),
+    stopOrphanActions: properties.get("stop-orphan-actions"),
+    startFailureFatal: properties.get("start-failure-is-fatal"),
+    maintenanceMode: properties.get("maintenance-mode"),
+    stopAll: properties.get("stop-all-resources"),
+    clusterDelay: properties.text("cluster-delay"),
+    batchLimit: properties.text("batch-limit"),
+    migrationLimit: /^\+?0*[1-9]\d*$/.test(migrationLimit) ? migrationLimit : "-1",
+    placementStrategy: properties.get("placement-strategy"),
+    healthStrategy: properties.get("node-health-strategy"),
+    shutdownLock: properties.get("shutdown-lock"),
+    shutdownLockMs: properties.get("shutdown-lock-limit"),
+    priorityFencingDelayMs: properties.get("priority-fencing-delay"),
+    nodePendingTimeoutMs: properties.get("node-pending-timeout"),
+    haveWatchdog: properties.get("have-watchdog"),
+  };
 }
 
 /** Whether any resource, or the defaults, require or provide unfencing. */
@@ -100,8 +64,8 @@ function asksForUnfencing(ws: WorkingSet): boolean {
   return false;
 }
 
-function quorumPolicy(ws: WorkingSet, text: string | undefined, config: ClusterOptions) {
-  switch (text?.toLowerCase()) {
+function quorumPolicy(ws: WorkingSet, fencingEnabled: boolean): ClusterOptions["noQuorumPolicy"] {
+  switch (ws.properties.get("no-quorum-policy")) {
     case "ignore":
       return QuorumPolicy.ignore;
     case "freeze":
@@ -110,7 +74,7 @@ function quorumPolicy(ws: WorkingSet, text: string | undefined, config: ClusterO
       return QuorumPolicy.demote;
     case "fence":
     case "suicide": {
-      if (!config.fencingEnabled) return QuorumPolicy.stop;
+      if (!fencingEnabled) return QuorumPolicy.stop;
       // Without quorum at start there is no reason yet to panic.
       const panic = Number.parseInt(ws.cib.get("no-quorum-panic") ?? "0", 10);
       return panic > 0 || ws.haveQuorum ? QuorumPolicy.fence : QuorumPolicy.stop;
@@ -123,13 +87,9 @@ function quorumPolicy(ws: WorkingSet, text: string | undefined, config: ClusterO
 /** Score of a health colour or number under the configured strategy. */
 export function healthColourScore(ws: WorkingSet, colour: "red" | "yellow" | "green"): number {
   const strategy = ws.config.healthStrategy;
-  const configured = () => {
-    const text = ws.properties.get(`node-health-${colour}`);
-    const parsed = text === undefined ? null : plainScore(text);
-    return parsed ?? (colour === "red" ? -INFINITY_SCORE : 0);
-  };
   if (strategy === "none") return 0;
-  if (strategy === "progressive" || strategy === "custom") return configured();
+  if (strategy === "progressive" || strategy === "custom")
+    return ws.properties.get(`node-health-${colour}`);
   if (colour === "red") return -INFINITY_SCORE;
   if (colour === "yellow") return strategy === "only-green" ? -INFINITY_SCORE : 0;
   return 0;

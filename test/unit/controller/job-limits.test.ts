@@ -49,10 +49,10 @@ test("a start-delay is no part of an operation's time", () => {
 
 test("load above load-threshold lowers a node's limit, never below one", () => {
   const loads = [0.9, 1, 1.3, 1.7];
-  expect(loads.map((load) => throttledLimit(16, load, null))).toEqual([16, 8, 4, 1]);
-  expect(loads.map((load) => throttledLimit(2, load, "80%"))).toEqual([2, 1, 1, 1]);
-  expect(throttledLimit(16, 1.7, "200%")).toBe(16);
-  expect(throttledLimit(16, 50, "0%")).toBe(16);
+  expect(loads.map((load) => throttledLimit(16, load, 80))).toEqual([16, 8, 4, 1]);
+  expect(loads.map((load) => throttledLimit(2, load, 80))).toEqual([2, 1, 1, 1]);
+  expect(throttledLimit(16, 1.7, 200)).toBe(16);
+  expect(throttledLimit(16, 50, 0)).toBe(16);
 });
 
 test("stops that take longer than 20 minutes in all end within shutdown-escalation", () => {

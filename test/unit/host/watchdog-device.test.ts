@@ -58,6 +58,7 @@ describe("a device with a timeout of its own", () => {
     const pair = new Element("nvpair", { id: "n", name: "stonith-watchdog-timeout", value: "-1" });
     const set = new Element("cluster_property_set", { id: "s" }, [pair]);
     const configuration = new Element("configuration", {}, [new Element("crm_config", {}, [set])]);
+    new Element("cib").append(configuration);
     const read = (watchdogTimeoutMs: number) =>
       readWatchdog(
         configuration,

@@ -1,0 +1,10 @@
+export {
+  BOOTSTRAP_SET,
+  ClusterProperties,
+  findClusterOption,
+  propertiesAt,
+  propertiesOf,
+  type TimedCib,
+} from "./properties.ts";
+export { CLUSTER_OPTIONS } from "./table.ts";
+export { type KnownOption, OptionTypes } from "./types.ts";

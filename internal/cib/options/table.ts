@@ -1,0 +1,302 @@
+import { type KnownOption, type OptionType, OptionTypes } from "./types.ts";
+
+export interface ClusterOption extends KnownOption, OptionType<unknown> {
+  /** A spelling that still counts when the name is absent. */
+  oldName?: string;
+  /** A wrong value is no error of the configuration. */
+  unchecked?: boolean;
+  /** Why setting it changes nothing. */
+  noEffect?: string;
+}
+
+const { yes, no, text, integer, score, percentage, duration, timeout, select } = OptionTypes;
+
+const BUG = "Needing another value points to a bug.";
+const HEALTH = 'Used when node-health-strategy is "progressive" or "custom".';
+
+const fenceAction = select("reboot", "off");
+
+/** Every cluster option, in the order in which the tools list them. */
+export const CLUSTER_OPTIONS = [
+  {
+    name: "dc-version",
+    ...text,
+    type: "version",
+    generated: true,
+    short: "Version that the designated controller runs",
+    long: "With the identity of its source, to tell builds apart.",
+  },
+  {
+    name: "cluster-infrastructure",
+    ...text,
+    generated: true,
+    short: "What carries the cluster's messages",
+    long: "For information.",
+  },
+  {
+    name: "cluster-name",
+    ...text,
+    short: "Name of the cluster",
+    long: "Free to choose; rules can test it as #cluster-name, and agents may use it.",
+  },
+  {
+    name: "dc-deadtime",
+    ...duration("20s"),
+    short: "How long a starting node waits to hear from others",
+    long: "Depends on how fast the network and the machines are.",
+  },
+  {
+    name: "cluster-recheck-interval",
+    ...duration("15min"),
+    short: "How often to look at the cluster again when nothing happens",
+    long: "Rules with dates are evaluated then at the latest. 0 switches this off.",
+  },
+  {
+    name: "fence-reaction",
+    ...select("stop", "panic"),
+    unchecked: true,
+    short: "What a node does when it learns that it was fenced itself",
+    long: '"stop" stops the cluster there, "panic" reboots the machine at once.',
+  },
+  {
+    name: "election-timeout",
+    noEffect: "all nodes work out the same DC without a vote",
+    ...duration("2min"),
+    advanced: true,
+    short: `Time after which an undecided election has failed. ${BUG}`,
+  },
+  {
+    name: "shutdown-escalation",
+    ...duration("20min"),
+    advanced: true,
+    short: `Time after which an unfinished stop is cut short. ${BUG}`,
+  },
+  {
+    name: "join-integration-timeout",
+    ...duration("3min"),
+    advanced: true,
+    short: `Time for nodes to answer an offer to join. ${BUG}`,
+  },
+  {
+    name: "join-finalization-timeout",
+    noEffect: "nodes join in one step, which join-integration-timeout limits",
+    ...duration("30min"),
+    advanced: true,
+    short: `Time for joining nodes to finish. ${BUG}`,
+  },
+  {
+    name: "transition-delay",
+    ...duration("0s"),
+    advanced: true,
+    short: "Wait before recovery; slows down every recovery",
+    long: "Lets further events arrive first, such as changes of a ping attribute.",
+  },
+  {
+    name: "no-quorum-policy",
+    oldName: "no_quorum_policy",
+    ...select("stop", "freeze", "ignore", "demote", "fence", "suicide"),
+    short: "What to do without quorum",
+  },
+  {
+    name: "shutdown-lock",
+    ...no,
+    short: "Keep resources for a node that was shut down in an orderly way",
+    long: "They stay stopped until the node is back, or until shutdown-lock-limit has passed.",
+  },
+  {
+    name: "shutdown-lock-limit",
+    ...duration("0"),
+    short: "Longest time that resources are kept for a node that was shut down",
+    long: "Counted from the begin of the shutdown; 0 means without limit.",
+  },
+  { name: "enable-acl", ...no, short: "Use access control lists for the configuration" },
+  {
+    name: "symmetric-cluster",
+    oldName: "symmetric_cluster",
+    ...yes,
+    short: "Resources may run on every node by default",
+  },
+  {
+    name: "maintenance-mode",
+    ...no,
+    short: "Leave all resources alone: no start, stop or monitor",
+  },
+  {
+    name: "start-failure-is-fatal",
+    ...yes,
+    short: "A failed start keeps the resource away from that node",
+    long: "If false, the failure counts towards migration-threshold like any other.",
+  },
+  {
+    name: "enable-startup-probes",
+    ...yes,
+    short: "Look for running resources when a node joins",
+  },
+  {
+    name: "stonith-enabled",
+    oldName: "stonith_enabled",
+    ...yes,
+    advanced: true,
+    short: "Nodes may be fenced in recovery",
+    long: "If false, lost nodes are taken to be harmless; data can be lost when they are not.",
+  },
+  {
+    name: "stonith-action",
+    oldName: "stonith_action",
+    ...fenceAction,
+    read: (word: string) => fenceAction.read(word.replace(/^poweroff$/i, "off")),
+    short: "What to do to a node to fence it",
+  },
+  {
+    name: "stonith-timeout",
+    ...duration("60s"),
+    short: "Time for an on, off or reboot of a fence device, by default",
+  },
+  {
+    name: "have-watchdog",
+    ...no,
+    generated: true,
+    short: "Whether a watchdog guards the nodes",
+    long: "Found out by the cluster, by whether SBD is in use; what is configured is not looked at.",
+  },
+  {
+    name: "stonith-watchdog-timeout",
+    ...timeout("0"),
+    unchecked: true,
+    short: "Time after which a lost node's watchdog has surely fenced it",
+    long:
+      "0 never relies on that; a negative value means twice SBD_WATCHDOG_TIMEOUT. It must be " +
+      "longer than SBD_WATCHDOG_TIMEOUT on every node.",
+  },
+  {
+    name: "stonith-max-attempts",
+    ...score("10"),
+    short: "Failures after which fencing a node is not tried again at once",
+  },
+  { name: "concurrent-fencing", ...yes, deprecated: true, short: "Fence several nodes at a time" },
+  {
+    name: "startup-fencing",
+    ...yes,
+    advanced: true,
+    short: "Fence nodes that were never seen since the start",
+    long: "If false, such nodes may run resources unnoticed, and data can be lost.",
+  },
+  {
+    name: "priority-fencing-delay",
+    ...duration("0"),
+    short: "Delay before fencing the nodes whose resources have the highest priority",
+    long:
+      "Lets the more important side win in a split without majority. Should be twice the longest " +
+      "pcmk_delay_base or pcmk_delay_max, which are added to it.",
+  },
+  {
+    name: "node-pending-timeout",
+    ...duration("0"),
+    short: "Time for a member of the ring to join the controllers",
+    long: "A node that takes longer is fenced; 0 waits without limit.",
+  },
+  {
+    name: "cluster-delay",
+    oldName: "transition_idle_timeout",
+    ...duration("60s"),
+    short: "Longest time for messages between nodes",
+    long: "Added to an action's own timeout before it counts as lost.",
+  },
+  {
+    name: "load-threshold",
+    ...percentage("80%"),
+    short: "Load that the cluster may put on nodes",
+    long: "Recovery slows down as a node's load comes near it.",
+  },
+  {
+    name: "node-action-limit",
+    ...integer("0"),
+    short: "Actions at a time on one node (0: twice its cores)",
+  },
+  {
+    name: "batch-limit",
+    ...integer("0"),
+    short: "Actions at a time on all nodes together",
+    long: "0 limits them only while a node's load is high.",
+  },
+  {
+    name: "migration-limit",
+    ...integer("-1"),
+    short: "Live migrations at a time on one node (-1: no limit)",
+  },
+  {
+    name: "cluster-ipc-limit",
+    noEffect: "the daemons that it protects are one process here",
+    ...integer("500"),
+    type: "nonnegative_integer",
+    short: "Messages that may wait for a daemon before it is cut off",
+    long: "Resources times nodes is a good value for a large cluster.",
+  },
+  { name: "stop-all-resources", ...no, short: "Stop everything" },
+  {
+    name: "stop-orphan-resources",
+    oldName: "stop_orphan_resources",
+    ...yes,
+    short: "Stop resources that are no longer configured",
+  },
+  {
+    name: "stop-orphan-actions",
+    oldName: "stop_orphan_actions",
+    ...yes,
+    short: "Cancel recurring operations that are no longer configured",
+  },
+  {
+    name: "pe-error-series-max",
+    ...integer("-1"),
+    short: "Scheduler inputs with errors to keep",
+    long: "0 keeps none, -1 all.",
+  },
+  {
+    name: "pe-warn-series-max",
+    noEffect: "inputs with warnings are kept with the others, under pe-input-series-max",
+    ...integer("5000"),
+    short: "Scheduler inputs with warnings to keep",
+    long: "0 keeps none, -1 all.",
+  },
+  {
+    name: "pe-input-series-max",
+    ...integer("4000"),
+    short: "Other scheduler inputs to keep",
+    long: "0 keeps none, -1 all.",
+  },
+  {
+    name: "node-health-strategy",
+    ...select("none", "migrate-on-red", "only-green", "progressive", "custom"),
+    short: "What node health attributes mean",
+    long: "Attributes whose names begin with #health- hold red, yellow, green or a score.",
+  },
+  {
+    name: "node-health-base",
+    ...score("0"),
+    short: "Health that a node begins with",
+    long: 'Used when node-health-strategy is "progressive".',
+  },
+  {
+    name: "node-health-green",
+    ...score("0"),
+    short: 'Score that "green" stands for',
+    long: HEALTH,
+  },
+  {
+    name: "node-health-yellow",
+    ...score("0"),
+    short: 'Score that "yellow" stands for',
+    long: HEALTH,
+  },
+  {
+    name: "node-health-red",
+    ...score("-INFINITY"),
+    short: 'Score that "red" stands for',
+    long: HEALTH,
+  },
+  {
+    name: "placement-strategy",
+    ...select("default", "utilization", "minimal", "balanced"),
+    short: "How resources are spread over the nodes",
+  },
+] as const satisfies readonly ClusterOption[];
