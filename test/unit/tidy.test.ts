@@ -30,11 +30,12 @@ const allowed: Record<string, string[]> = {
   node,
   status: node,
   pcs: [...node, "status"],
+  timeline: [...node, "status"],
   host: node,
   ring: [...base, "wire", "corosync-conf", "totem", "quorum", "ports", "host"],
   simulator: [...node, "status"],
-  api: [...node, "status", "pcs", "host", "web"],
-  web: [...base, "status"],
+  api: [...node, "status", "pcs", "host", "web", "timeline"],
+  web: [...base, "status", "timeline"],
 };
 
 /** Rooms without clock, random, file, socket or process. */
@@ -48,6 +49,7 @@ const pureRooms = new Set([
   "node",
   "status",
   "pcs",
+  "timeline",
   ...pure,
 ]);
 

@@ -2,6 +2,7 @@ import type { AttributeMessage } from "../../attributes/mod.ts";
 import { ExitCode } from "../../base/mod.ts";
 import { parseXml } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
+import { configurationLine, operationLine } from "./change-log.ts";
 import type { OuterMessage } from "./group.ts";
 import type { ChangeMessage, LocalOrder } from "./messages.ts";
 import type { Applied } from "./replica.ts";
@@ -21,6 +22,9 @@ export class Inbox {
   changed(from: number, { reason, requests, result }: ChangeMessage, applied: Applied): void {
     const { effects, names, watchers } = this.#parts;
     const by = names.byId(from).name;
+    const operation = result && operationLine(result, requests);
+    if (operation) effects.log("info", operation);
+    if (applied.configChanged) effects.log("info", configurationLine(applied.after));
     if (applied.changed) watchers.changed();
     if (applied.changed && NEWS.has(reason)) this.#noteDates(requests);
     if (applied.configChanged) this.configurationChanged();

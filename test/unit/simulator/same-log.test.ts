@@ -5,7 +5,7 @@ import { hashOfLog } from "../../sim/hash.ts";
 const ROOT = resolve(import.meta.dir, "../../..");
 const SEED = 7;
 /** What every machine must get. A change of behaviour changes it: `bun test/sim/hash.ts` prints the new one. */
-const HASH = "a37f4a471decb86cf4074f3b931d78b95d9389ce4d0d00b8cccbb9d3d4a927bc";
+const HASH = "99214f77d2f36d42542d335cdc7a68da84cb9c5a86c86f5942773fc5f2ea36af";
 
 test("the same seed gives the same log to the byte, here as everywhere", () => {
   expect(hashOfLog(SEED)).toBe(HASH);

@@ -1,0 +1,39 @@
+/**
+ * Log lines that every member writes alike, at the same point of the order. So each node's log tells
+ * the whole story, and the timeline (which reads these words) can align the nodes' clocks by them.
+ */
+import { execStatusText, exitText } from "../../base/mod.ts";
+import { cibVersion, formatVersion } from "../../cib/mod.ts";
+import { type HistoryResult, operationKey, parseTransitionKey } from "../../controller/mod.ts";
+import { OpStatus } from "../../executor/mod.ts";
+import { type Element, parseXml } from "../../xml/mod.ts";
+import type { WireRequest } from "./messages.ts";
+
+/** What a probe may find without being a failure: running, promoted, and either of them degraded. */
+const FOUND_ACTIVE = [0, 8, 190, 191];
+
+export function configurationLine(cib: Element): string {
+  const who = `${cib.get("update-user") ?? "somebody"} on ${cib.get("update-origin") ?? "some node"}`;
+  return `Configuration ${formatVersion(cibVersion(cib))} by ${who}`;
+}
+
+/** Null for what is no news: a monitor that begins, a probe that finds nothing. */
+export function operationLine(result: HistoryResult, requests: WireRequest[]): string | null {
+  const { resource, task, intervalMs, node, status, rc, transitionKey } = result;
+  const what = `Operation ${operationKey(resource, task, intervalMs)} on ${node} [${transitionKey}]`;
+  if (status === OpStatus.PENDING) return task === "monitor" ? null : `${what} began`;
+  const done = status === OpStatus.DONE;
+  const expected = done && rc === (parseTransitionKey(transitionKey)?.targetRc ?? 0);
+  const probe = task === "monitor" && intervalMs === 0;
+  const found = probe && done && FOUND_ACTIVE.includes(rc);
+  if (probe && expected && !found) return null;
+  const outcome = done ? exitText(rc) : execStatusText(status);
+  if (expected || found) return `${what} ended: ${outcome}`;
+  const reason = exitReason(requests);
+  return `${what} failed: ${outcome}${reason ? `, reason: ${reason}` : ""}`;
+}
+
+function exitReason(requests: WireRequest[]): string | null {
+  const parsed = parseXml(requests.at(-1)?.input ?? "");
+  return parsed.ok ? (parsed.value.descendants("lrm_rsc_op")[0]?.get("exit-reason") ?? null) : null;
+}

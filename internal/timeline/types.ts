@@ -1,0 +1,81 @@
+/** What happened in a cluster, as plain data. Times are milliseconds since 1970, all by one clock. */
+export interface Timeline {
+  /** The node whose clock that is, and its seconds east of UTC. */
+  clock: { node: string; offset: number };
+  /** Those that a fault left open first, then the newest. */
+  outages: Outage[];
+  /** Oldest first. */
+  events: TimelineEvent[];
+  /** What limits the above: clocks that differ, logs that are missing. */
+  remarks: string[];
+}
+
+export type EventKind =
+  | "node"
+  | "fencing"
+  | "change"
+  | "decision"
+  | "operation"
+  | "failure"
+  | "log";
+
+export interface TimelineEvent {
+  atMs: number;
+  /** Whose files tell of it. */
+  node: string;
+  kind: EventKind;
+  text: string;
+}
+
+/** One cause, and the services that were away for it. */
+export interface Outage {
+  atMs: number;
+  cause: string;
+  absences: Absence[];
+  /** What the cluster did about it, in order. */
+  response: string[];
+  /** What is left for a person to do. */
+  remedy: string[];
+}
+
+export interface Absence {
+  /** A resource or a group; `db (promoted)` when only that role is meant. */
+  service: string;
+  fromMs: number;
+  /** Null: it is still away. */
+  toMs: number | null;
+  /** The node that it ran on before, and after. */
+  before: string;
+  after: string | null;
+  /** How often it went away between these times. */
+  times: number;
+}
+
+/** A CIB of some time. */
+export interface Saved {
+  file: string;
+  savedMs: number;
+  /** Seconds east of UTC on its node then, for rules. Absent in older files, whose rules went by UTC. */
+  localOffset?: number;
+  readonly xml: string;
+}
+
+/** A node's clock when its files were read, and its time zone's offsets, newest first. */
+export interface NodeClock {
+  nowMs: number;
+  zone: { sinceMs: number; offset: number }[];
+}
+
+/** What one node has on its disk. */
+export interface NodeRecords {
+  node: string;
+  /** The configuration now, and the numbered backups, oldest first. XML. */
+  cib: string | null;
+  history: Saved[];
+  /** What the scheduler was asked, oldest first; only on nodes that were DC. */
+  inputs: Saved[];
+  /** Lines of the engine's log, then of the ring's, each oldest first. */
+  log: string[];
+  /** Not in older files. */
+  clock?: NodeClock;
+}
