@@ -25,9 +25,8 @@ export class FairQueue<T> {
   }
 
   take(): T | undefined {
-    const [first] = this.#users;
-    if (first === undefined) return undefined;
-    const [user, processes] = first;
+    if (this.empty) return undefined;
+    const [user, processes] = this.#users.entries().next().value!;
     const [pid, items] = processes.entries().next().value!;
     const item = items.shift();
     processes.delete(pid);

@@ -12,6 +12,7 @@ import {
   type PathIn,
   readCounter,
   readRegular,
+  writeCounter,
 } from "./regular-file.ts";
 
 const FILE = "cib.xml";
@@ -195,11 +196,10 @@ function backUp(at: PathIn): void {
   const inode = (name: string) => lstatSync(at(name), { throwIfNoEntry: false })?.ino;
   if (inode(FILE) === undefined || inode(FILE) === inode(`cib-${previous}.raw`)) return;
   const name = `cib-${number}.raw`;
-  createClusterFile(at(`.${LAST}.new`), String((number + 1) % Limits.cibBackups), 0o640);
   try {
     for (const old of [name, `${name}.sig`]) rmSync(at(old), { force: true });
     linkSync(at(FILE), at(name));
-    renameSync(at(`.${LAST}.new`), at(LAST));
+    writeCounter(at(LAST), (number + 1) % Limits.cibBackups);
     linkSync(at(SIGNATURE), at(`${name}.sig`));
   } catch {
     // A backup less must not keep the new configuration from being written.

@@ -1,6 +1,6 @@
 /** A request line with its headers may be this long. */
 const LONGEST_HEAD_BYTES = 16 * 1024;
-const END_OF_HEAD = Buffer.from("\r\n\r\n");
+const END_OF_HEAD = "\r\n\r\n";
 
 export interface HttpRequest {
   method: string;
@@ -63,19 +63,17 @@ export class HttpReader {
   #readHead(): NextRequest | null {
     if (this.#bytes === 0) return null;
     const all = this.#joined();
-    const end = all.subarray(0, LONGEST_HEAD_BYTES).indexOf(END_OF_HEAD);
+    const text = all.toString("latin1", 0, LONGEST_HEAD_BYTES);
+    const end = text.indexOf(END_OF_HEAD);
     if (end < 0) {
       const hopeless = all.length >= LONGEST_HEAD_BYTES || !looksLikeHttp(all);
       return hopeless ? refuse(400, "not an HTTP request") : null;
     }
-    const [line = "", ...fields] = all.toString("latin1", 0, end).split("\r\n");
-    const match = /^([A-Z]+) (\S+) HTTP\/1\.[01]$/.exec(line);
+    const head = text.slice(0, end + 2);
+    const match = /^([A-Z]+) (\S+) HTTP\/1\.[01]\r\n/.exec(head);
     if (match === null) return refuse(400, "not an HTTP request");
-    const length = fields
-      .find((field) => /^content-length:/i.test(field))
-      ?.slice(15)
-      .trim();
-    if (fields.some((field) => /^transfer-encoding:/i.test(field))) {
+    const length = /\r\ncontent-length:([^\r]*)/i.exec(head)?.[1]?.trim();
+    if (/\r\ntransfer-encoding:/i.test(head)) {
       return refuse(400, "the request has no content length");
     }
     if (length !== undefined && !/^\d{1,15}$/.test(length))

@@ -38,10 +38,10 @@ export function refusal(message: string): LocalAnswer {
 }
 
 export function response(status: number, answer: LocalAnswer): Buffer {
-  const bytes = Buffer.from(JSON.stringify(answer));
+  const text = JSON.stringify(answer);
   const line = `HTTP/1.1 ${status} ${REASONS[status] ?? "Refused"}`;
-  const fields = `Content-Type: application/json\r\nContent-Length: ${bytes.length}`;
-  return Buffer.concat([Buffer.from(`${line}\r\n${fields}\r\n\r\n`), bytes]);
+  const fields = `Content-Type: application/json\r\nContent-Length: ${Buffer.byteLength(text)}`;
+  return Buffer.from(`${line}\r\n${fields}\r\n\r\n${text}`);
 }
 
 const chunks = new WeakMap<WatchLine, Buffer>();

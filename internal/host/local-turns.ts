@@ -16,8 +16,8 @@ export class Turns {
   readonly #congested: () => boolean;
   readonly #local = new FairQueue<Job>();
   readonly #forRing = new FairQueue<Job>();
-  /** Null when the event loop has come round since work was last done. */
-  #endsMs: number | null = null;
+  /** Time that jobs have taken since the event loop last had its turn. */
+  #spentMs = 0;
   #sentMs = 0;
   #working = false;
   #ringLast = false;
@@ -29,6 +29,7 @@ export class Turns {
 
   /** Does the job at once if nothing else waits. */
   add(client: Client, job: Job, needsRing: boolean): void {
+    if (!needsRing && this.#free) return this.#work(job);
     (needsRing ? this.#forRing : this.#local).add(client, job);
     if (!this.#working) this.#work();
   }
@@ -37,13 +38,15 @@ export class Turns {
     for (const queue of [this.#local, this.#forRing]) queue.remove(client, (each) => each === job);
   }
 
-  #work(): void {
+  get #free(): boolean {
+    const nobodyWaits = this.#local.empty && this.#forRing.empty;
+    return nobodyWaits && !this.#working && this.#spentMs < Limits.localTurnMs;
+  }
+
+  #work(first?: Job): void {
     this.#working = true;
     try {
-      for (let job = this.#next(); job !== undefined; job = this.#next()) {
-        this.#endsMs ??= this.#beginTurn();
-        job();
-      }
+      for (let job = first ?? this.#next(); job !== undefined; job = this.#next()) this.#run(job);
     } finally {
       this.#working = false;
     }
@@ -54,17 +57,20 @@ export class Turns {
     }, LOOK_MS);
   }
 
-  #beginTurn(): number {
+  #run(job: Job): void {
+    const begunMs = performance.now();
+    job();
+    this.#spentMs += performance.now() - begunMs;
+    if (this.#spentMs < Limits.localTurnMs) return;
     setImmediate(() => {
-      this.#endsMs = null;
+      this.#spentMs = 0;
       this.#work();
     });
-    return performance.now() + Limits.localTurnMs;
   }
 
   #next(): Job | undefined {
+    if (this.#spentMs >= Limits.localTurnMs) return undefined;
     const nowMs = performance.now();
-    if (this.#endsMs !== null && nowMs >= this.#endsMs) return undefined;
     const held = this.#forRing.empty || (this.#congested() && nowMs - this.#sentMs < TRICKLE_MS);
     // The two queues alternate, so that neither starves the other.
     this.#ringLast = !held && (this.#local.empty || !this.#ringLast);

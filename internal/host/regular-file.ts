@@ -7,6 +7,7 @@ import {
   constants,
   fchmodSync,
   fstatSync,
+  ftruncateSync,
   lstatSync,
   mkdirSync,
   openSync,
@@ -123,5 +124,22 @@ export function readCounter(path: string): number {
     return Math.max(0, Number.parseInt(readRegular(path).toString(), 10) || 0);
   } catch {
     return 0;
+  }
+}
+
+/** In place where it can be: to replace a file makes the file system write it out at once. */
+export function writeCounter(path: string, number: number): void {
+  const text = String(number);
+  try {
+    withDescriptor(openRegular(path, O_WRONLY | O_NOFOLLOW), (fd) => {
+      const { nlink, size } = fstatSync(fd);
+      if (nlink > 1) throw new NotRegularError(path);
+      const shrinks = size > text.length;
+      // The line break keeps the old digits out of the number until they are cut off.
+      writeFileSync(fd, shrinks ? `${text}\n` : text);
+      if (shrinks) ftruncateSync(fd, text.length);
+    });
+  } catch {
+    createClusterFile(path, text, 0o640);
   }
 }

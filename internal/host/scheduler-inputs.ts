@@ -1,6 +1,6 @@
 import { futimesSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
-import { createClusterFile, inClusterFolder, readCounter } from "./regular-file.ts";
+import { createClusterFile, inClusterFolder, readCounter, writeCounter } from "./regular-file.ts";
 
 /** Inputs kept of each kind, as the original's defaults of pe-*-series-max. */
 const KEPT = { input: 4000, warn: 5000, error: 4000 };
@@ -60,12 +60,10 @@ export function writeInput(input: SchedulerInput): void {
   // A replay reads rules as of the file's date, however late the disk took it.
   const date = new Date(input.nowMs);
   inClusterFolder(input.folder, (at) => {
-    const put = (name: string, content: Uint8Array | string): void => {
-      createClusterFile(at(".new"), content, 0o640, (fd) => futimesSync(fd, date, date));
-      renameSync(at(".new"), at(name));
-    };
-    put(nameOf(input), Bun.zstdCompressSync(Buffer.from(input.text), { level: 3 }));
-    put(`pe-${input.kind}.last`, String(input.next));
+    const packed = Bun.zstdCompressSync(Buffer.from(input.text), { level: 3 });
+    createClusterFile(at(".new"), packed, 0o640, (fd) => futimesSync(fd, date, date));
+    renameSync(at(".new"), at(nameOf(input)));
+    writeCounter(at(`pe-${input.kind}.last`), input.next);
   });
 }
 

@@ -29,9 +29,15 @@ export function message<Kind extends string, Right extends string, Shape extends
   return { name, right, about, schema: z.object({ kind: z.literal(name), ...fields }) };
 }
 
-/** The value without what the schema does not name, or what is wrong with it. */
+const compiled = new WeakMap<z.ZodType, z.ZodType>();
+
+/**
+ * The value without what the schema does not name, or what is wrong with it. A schema is compiled
+ * when it is first used.
+ */
 export function checked<T>(schema: z.ZodType<T>, value: unknown): Result<T> {
-  const parsed = schema.safeParse(value);
+  if (!compiled.has(schema)) compiled.set(schema, z.compile(schema));
+  const parsed = (compiled.get(schema) as z.ZodType<T>).safeParse(value);
   if (parsed.success) return ok(parsed.data);
   const { path, message: why } = parsed.error.issues[0]!;
   return err(path.length === 0 ? why : `${path.join(".")}: ${why}`);
@@ -39,11 +45,11 @@ export function checked<T>(schema: z.ZodType<T>, value: unknown): Result<T> {
 
 export type MessageOf<Table extends readonly Description[]> = z.output<Table[number]["schema"]>;
 
-/** Reads the messages of a table from JSON text. A kind's check is compiled when it first comes. */
+/** Reads the messages of a table from JSON text. */
 export function reader<Table extends readonly Description[]>(
   table: Table,
 ): (text: string) => Result<MessageOf<Table>> {
-  const compiled = new Map<unknown, z.ZodType>();
+  const schemas = new Map<unknown, z.ZodType>(table.map(({ name, schema }) => [name, schema]));
   return (text) => {
     let value: { kind?: unknown } | null;
     try {
@@ -52,12 +58,9 @@ export function reader<Table extends readonly Description[]>(
       return err("it is not JSON");
     }
     const kind = value?.kind;
-    if (!compiled.has(kind)) {
-      const described = table.find(({ name }) => name === kind);
-      if (described === undefined) return err("its kind is unknown to this version");
-      compiled.set(kind, z.compile(described.schema));
-    }
-    const read = checked(compiled.get(kind)!, value) as Result<MessageOf<Table>>;
+    const schema = schemas.get(kind);
+    if (schema === undefined) return err("its kind is unknown to this version");
+    const read = checked(schema, value) as Result<MessageOf<Table>>;
     return read.ok ? read : err(`${kind}: ${read.error}`);
   };
 }

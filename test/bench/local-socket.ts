@@ -1,5 +1,5 @@
 /**
- * The engine's socket, this build beside another: `bun test/bench/local-socket.ts OTHER_MUSTER`.
+ * The engine's socket, this build beside another: `bun test/bench/local-socket.ts OTHER_MUSTER [--latency]`.
  * Prints the median latency of each request with the ratio, then the longest wait of a client of this
  * build while another hammers with each kind of request; ends with 1 if that is over a second.
  */
@@ -10,6 +10,8 @@ import { Cluster } from "../harness/cluster.ts";
 import { musterBinary } from "../harness/sandbox-fixture.ts";
 
 const ROUNDS = 500;
+/** Requests in a row, and the pause in which their engines finish what follows from them. */
+const TURN = { requests: 20, pauseMs: 50 };
 const HAMMER = { connections: 200, ms: 4_000, resources: 400 };
 
 type Request = (count: number) => [command: string, body: object];
@@ -68,13 +70,19 @@ async function withEngine(muster: string, net: string, use: (unix: string) => Pr
   }
 }
 
+async function turn(unix: string, request: Request, times: number[]): Promise<void> {
+  for (let count = 0; count < TURN.requests; count++)
+    times.push(await ask(unix, request(times.length)));
+  await Bun.sleep(TURN.pauseMs);
+}
+
 /** In turns, so that both meet the same load of the machine. */
 async function latency(ours: string, other: string): Promise<void> {
   for (const [name, request] of Object.entries(USUAL)) {
     const times: [number[], number[]] = [[], []];
-    for (let count = 0; count < ROUNDS; count++) {
-      times[0].push(await ask(ours, request(count)));
-      times[1].push(await ask(other, request(count)));
+    while (times[0].length < ROUNDS) {
+      await turn(ours, request, times[0]);
+      await turn(other, request, times[1]);
     }
     const [a, b] = times.map((all) => all.sort((x, y) => x - y)[ROUNDS / 2]!) as [number, number];
     console.log(
@@ -114,6 +122,6 @@ if (first === "--hammer") hammer(socket!, HAMMERS[kind!]!);
 else {
   await withEngine(musterBinary, "141", async (ours) => {
     if (first !== undefined) await withEngine(first, "142", (other) => latency(ours, other));
-    await fairness(ours);
+    if (socket !== "--latency") await fairness(ours);
   });
 }

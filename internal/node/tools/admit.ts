@@ -26,6 +26,7 @@ export function admit<K extends CallName>(
 /** Null has always stood for a field that is left out. */
 function givenFields(body: unknown): Record<string, unknown> {
   if (typeof body !== "object" || body === null) return {};
+  if (!Object.values(body).includes(null)) return { ...body };
   return Object.fromEntries(Object.entries(body).filter(([, value]) => value != null));
 }
 
