@@ -89,6 +89,7 @@ function carryOut(cib: Element, request: CibRequest, options: ApplyOptions): App
     if (found === null) return refuse(CibFailures.noObject);
     return ok({ cib, changed: false, configChanged: false, output: found });
   }
+  if (hasOutdatedMatches(cib, request, options)) return refuse(CibFailures.oldData);
   const sight = sightOf(cib, request, options);
   if (isBlind(sight, request)) return refuse(CibFailures.accessDenied);
   const editor = new Editor(cib);
@@ -115,6 +116,14 @@ function carryOut(cib: Element, request: CibRequest, options: ApplyOptions): App
 
 function restrictedUser(user: string | undefined): string | null {
   return user === undefined || isPrivileged(user) ? null : user;
+}
+
+function hasOutdatedMatches(
+  cib: Element,
+  { matchedIn }: CibRequest,
+  { select }: ApplyOptions,
+): boolean {
+  return select === undefined && matchedIn !== undefined && matchedIn !== cib.get("epoch");
 }
 
 function sightOf(cib: Element, request: CibRequest, { select }: ApplyOptions): Sight {

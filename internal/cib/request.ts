@@ -21,6 +21,8 @@ export interface CibRequest {
   xpath?: string;
   /** Of a change: what `xpath` selects, where that was worked out beforehand. */
   matches?: Place[];
+  /** The epoch in which they were; in another one the change is refused as outdated. */
+  matchedIn?: string;
   input?: Element;
   /** modify: create what is not there. */
   allowCreate?: boolean;

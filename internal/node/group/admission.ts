@@ -1,7 +1,6 @@
 import {
   applyCibRequest,
   type CibFailure,
-  CibFailures,
   mayBeTooLong,
   refuseLongParameters,
 } from "../../cib/mod.ts";
@@ -14,17 +13,13 @@ import { fromWire, type WireRequest } from "./messages.ts";
  * this: members of an older version would apply what the others refuse.
  */
 export function refusalAtTheDoor(cib: Element, wire: WireRequest): CibFailure | null {
-  if (wire.scope === "status" || !mayBeTooLong(wire.input?.length ?? 0)) return null;
+  if (!mayBeTooLong(wire.input?.length ?? 0)) return null;
   const request = fromWire(wire);
   if (request === null) return null;
   let refusal: CibFailure | null = null;
-  const validate = (after: Element): CibFailure => {
-    refusal = refuseLongParameters(after, cib);
-    // Only a request that fails leaves the CIB entirely alone.
-    return CibFailures.invalid;
-  };
+  const validate = (after: Element) => (refusal = refuseLongParameters(after, cib));
   try {
-    applyCibRequest(cib, request, { ...cibRules, validate });
+    applyCibRequest(cib, request, { ...cibRules, validate, dryRun: true });
   } catch {
     // The members trip over it alike, and say so.
   }

@@ -49,6 +49,7 @@ const wireRequest = z.object({
     .array(z.array(z.tuple([text, text, z.number()])))
     .catch([])
     .exactOptional(),
+  matchedIn: text.exactOptional(),
   input: text.exactOptional(),
   allowCreate: flag,
   scoreUpdate: flag,

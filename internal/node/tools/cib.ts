@@ -10,6 +10,9 @@ import type { CibCall, LocalAnswer, LocalFailure } from "./local.ts";
 import { isPlain, runSearch, type Search } from "./search.ts";
 import { seenBy, viewFor } from "./views.ts";
 
+/** Searches for one change, while others keep changing the configuration under it. */
+const MOST_SEARCHES = 16;
+
 export const cib: Handler<"cib"> = (parts, call, asked) => {
   const { input, ...search } = call;
   const restricted = viewFor(parts.cib, asked.peer) !== null;
@@ -51,9 +54,14 @@ function query(parts: Parts, search: Search, asked: Asked<"cib">): void {
  * Keeps from the other nodes what they need not do: a search in vain, and a change that is refused.
  * An empty change goes first, so that this node has applied all that was ordered before.
  */
-function prepare(parts: Parts, call: CibCall, asked: Asked<"cib">): void {
+function prepare(parts: Parts, call: CibCall, asked: Asked<"cib">, searches = 1): void {
   const { input: _, ...search } = call;
   const request = signed(call, asked);
+  const answer = (answered: LocalAnswer<"cib">): void => {
+    const outdated = !answered.ok && answered.error.code === CibFailures.oldData.code;
+    if (outdated && searches < MOST_SEARCHES) prepare(parts, call, asked, searches + 1);
+    else asked.answer(answered);
+  };
   let gone = false;
   asked.onGone = () => {
     gone = true;
@@ -66,12 +74,12 @@ function prepare(parts: Parts, call: CibCall, asked: Asked<"cib">): void {
     parts.searches.add({
       asked,
       search,
-      done: (_output, matches) => {
+      done: (_output, matches, matchedIn) => {
         // An XPath may be a condition, which must still hold at the change's turn: so every node
-        // searches again. A restricted user cannot put them to that work.
+        // searches again. A restricted user cannot put them to that work, and is searched for anew here.
         const again = matches.length > 0 && viewFor(parts.cib, asked.peer) === null;
         if (again) change(parts, request, asked);
-        else tryFirst(parts, { ...request, matches }, asked);
+        else tryFirst(parts, { ...request, matches, matchedIn }, { ...asked, answer });
       },
     });
   });

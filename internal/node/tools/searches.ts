@@ -8,7 +8,7 @@ import { viewFor } from "./views.ts";
 interface Job {
   asked: Asked;
   search: Search;
-  done(output: string | null, matches: Place[]): void;
+  done(output: string | null, matches: Place[], epoch: string): void;
 }
 
 /** Hands searches to the host, one at a time, each on what its caller may read when its turn comes. */
@@ -50,6 +50,7 @@ export class Searches {
     const view = viewFor(cib, asked.peer);
     const seen = view === null ? cib : view.root;
     if (seen === null) return asked.answer(failed(CibFailures.accessDenied));
+    const epoch = cib.get("epoch") ?? "";
     const places = (numbers: number[]): Place[] => {
       if (numbers.length === 0) return [];
       const all = [...seen.walk()];
@@ -57,7 +58,7 @@ export class Searches {
     };
     this.#running = (found) => {
       if (!found.ok) return asked.answer(failed(found.error));
-      requests.guarded(asked, () => done(found.value.output, places(found.value.matches)));
+      requests.guarded(asked, () => done(found.value.output, places(found.value.matches), epoch));
     };
     effects.emit({ type: "search", cib: seen, search });
   }

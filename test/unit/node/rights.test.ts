@@ -125,3 +125,18 @@ test("of two changes on one condition in a costly XPath only the first is made",
   expect(ids.map((id) => cluster.answerTo(id)?.ok)).toEqual([true, false]);
   for (const copy of cluster.copies()) expect(copy).toContain("taken by a");
 });
+
+test.each([
+  ["only the first is made", "[starts-with(@value, 'Stop')]", [true, false], "Started"],
+  ["both are made if it still holds", "[starts-with(@value, 'St')]", [true, true], "Promoted"],
+])("of a restricted user's two changes on one condition %s", (_, condition, made, value) => {
+  const cluster = new GuardedCluster();
+  cluster.ask("root", "cib", STOP);
+  const xpath = `//nvpair[@id='role']${condition}`;
+  const ids = ["Started", "Promoted"].map((role) =>
+    cluster.send("operator", "cib", { ...modify(`<nvpair id="role" value="${role}"/>`), xpath }),
+  );
+  cluster.run(2_000);
+  expect(ids.map((id) => cluster.answerTo(id)?.ok)).toEqual(made);
+  for (const copy of cluster.copies()) expect(copy).toContain(`"target-role" value="${value}"`);
+});
