@@ -1,9 +1,11 @@
 /** The users and groups that the ring's socket is open to, by number. */
+
 import { readdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { sectionsNamed } from "../corosync-conf/mod.ts";
 import { lookUpId } from "../host/accounts.ts";
-import { type RingConfig, readTree } from "./config.ts";
+import type { RingConfig } from "../member/mod.ts";
+import { readTree } from "./config.ts";
 
 export interface Admitted {
   /** hacluster and haclient; null where the machine has none. */

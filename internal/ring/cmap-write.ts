@@ -11,12 +11,12 @@ const RING_OWN =
 /** Null deletes the key. Throws a {@link Refusal}. */
 export function writeKey(daemon: RingDaemon, key: string, entry: CmapValue | null): void {
   if (key === "quorum.cancel_wait_for_all") {
-    if (Number(entry?.value) >= 1) daemon.run(() => daemon.quorum.cancelWaitForAll());
+    if (Number(entry?.value) >= 1) daemon.run(() => daemon.member.quorum.cancelWaitForAll());
     // A trigger: it reads 0 again at once.
     keep(daemon, key, entry && { type: "u8", value: 0 });
   } else if (key === "runtime.force_gather") {
     if (entry === null || entry.value === "no") return;
-    daemon.run((now) => daemon.stack.totem.forceGather(now, "asked for by a user"));
+    daemon.run((now) => daemon.member.stack.totem.forceGather(now, "asked for by a user"));
   } else if (isLiveKey(key)) changeOption(daemon, key, entry && String(entry.value));
   else if (RING_OWN.test(key)) throw new Refusal("CS_ERR_ACCESS");
   else keep(daemon, key, entry);
@@ -24,12 +24,12 @@ export function writeKey(daemon: RingDaemon, key: string, entry: CmapValue | nul
 
 /** On this node, until the next reload. */
 function changeOption(daemon: RingDaemon, key: string, value: string | null): void {
-  const { config, quorum } = daemon;
+  const { config, quorum } = daemon.member;
   const tree = copySection(config.tree);
   setKey(tree, key, value);
   const settings = readConf(tree, config.resolved);
   if (!settings.ok) throw new Refusal(`CS_ERR_INVALID_PARAM (${settings.error.message})`);
-  daemon.apply({ ...config, tree, settings: settings.value });
+  daemon.run(() => daemon.member.apply({ ...config, tree, settings: settings.value }));
   // Also where the file says so already: corosync-quorumtool -e may have changed them since.
   const votes = settings.value.quorum.expectedVotes;
   if (key === "quorum.expected_votes" && votes !== null)

@@ -26,7 +26,7 @@ export function icmap(daemon: RingDaemon): Map_ {
   }
   runtimeConfig(daemon, u32, str);
   members(daemon, map);
-  const quorum = daemon.quorumStatus;
+  const quorum = daemon.member.quorumStatus;
   const ids = quorum.nodes.map((node) => node.nodeId);
   u32("runtime.votequorum.this_node_id", me.nodeId);
   if (ids.length > 0) {
@@ -36,7 +36,7 @@ export function icmap(daemon: RingDaemon): Map_ {
   const flag = (name: string, on: boolean) =>
     map.set(`runtime.votequorum.${name}`, { type: "u8", value: on ? 1 : 0 });
   flag("two_node", settings.quorum.twoNode);
-  flag("wait_for_all_status", daemon.quorum.waitingForAll);
+  flag("wait_for_all_status", daemon.member.quorum.waitingForAll);
   return map;
 }
 
@@ -83,12 +83,12 @@ function runtimeConfig(
 }
 
 function members(daemon: RingDaemon, map: Map_): void {
-  const present = daemon.stack.totem.members;
-  for (const [node, count] of daemon.joinCounts) {
+  const present = daemon.member.stack.totem.members;
+  for (const [node, count] of daemon.member.joinCounts) {
     const prefix = `runtime.members.${node}`;
     const addresses = [...(daemon.config.addresses.get(node) ?? [])];
     const ip = addresses.map(([link, address]) => `r(${link}) ip(${address}) `).join("");
-    const version = daemon.versions.versions.get(node) ?? 0n;
+    const version = daemon.member.versions.versions.get(node) ?? 0n;
     map.set(`${prefix}.config_version`, { type: "u64", value: String(version) });
     map.set(`${prefix}.ip`, { type: "str", value: ip });
     map.set(`${prefix}.join_count`, { type: "u32", value: count });
@@ -101,7 +101,7 @@ function members(daemon: RingDaemon, map: Map_): void {
 export function statsMap(daemon: RingDaemon): Map_ {
   const map: Map_ = new Map();
   const u64 = (key: string, value: number) => map.set(`stats.${key}`, { type: "u64", value });
-  const totem = daemon.stack.totem.stats;
+  const totem = daemon.member.stack.totem.stats;
   u64("srp.continuous_gather", totem.continuousGather);
   u64("srp.commit_entered", totem.commitEntered);
   u64("srp.gather_entered", totem.gatherEntered);
@@ -125,7 +125,7 @@ export function statsMap(daemon: RingDaemon): Map_ {
   linkStats(daemon, map);
   histogram(map, "stats.muster.token_rotation", daemon.lateness.rotation);
   histogram(map, "stats.muster.lateness", daemon.lateness.timerLate);
-  const limit = daemon.stack.totem.silenceLimitMs;
+  const limit = daemon.member.stack.totem.silenceLimitMs;
   if (limit !== null) map.set("stats.muster.silence_limit_ms", { type: "dbl", value: limit });
   map.set("stats.muster.token_advice_ms", {
     type: "u32",

@@ -3,32 +3,20 @@ import { hostname } from "node:os";
 import { err, ok, type Result } from "../base/mod.ts";
 import {
   addressNames,
+  type ConfMeaningError,
   type ConfNode,
   type ConfSection,
-  type CorosyncConfig,
   findLocalNode,
   parseConf,
-  type Resolved,
-  readConf,
 } from "../corosync-conf/mod.ts";
 import { settingsText } from "../host/defaults-file.ts";
 import { errnoOf, errnoText } from "../host/errno-text.ts";
 import { givenMachineName } from "../host/machine-name.ts";
 import { ownAddresses } from "../host/own-addresses.ts";
+import { type ConfFile, complaintText, interpret, type RingConfig } from "../member/mod.ts";
 import { canonical } from "./address.ts";
 import { RingExit } from "./exit-codes.ts";
-import { chooseAddress, resolveAll } from "./resolve.ts";
-
-/** A configuration that the ring can run on. */
-export interface RingConfig {
-  path: string;
-  tree: ConfSection;
-  settings: CorosyncConfig;
-  me: ConfNode;
-  resolved: Resolved;
-  /** Literal address by node id and link. */
-  addresses: Map<number, Map<number, string>>;
-}
+import { resolveAll } from "./resolve.ts";
 
 /** What was wrong, as Corosync prints it; `logged` messages carry a time stamp and subsystem. */
 export interface ConfigError {
@@ -42,10 +30,17 @@ export async function loadConfig(path: string): Promise<Result<RingConfig, Confi
   const tree = await readTree(path);
   if (!tree.ok) return tree;
   const read = interpret(path, tree.value, await resolveAll(addressNames(tree.value)));
-  if (!read.ok) return read;
+  if (!read.ok) return refusal(path, read.error);
   const me = await localNode(read.value);
   if (me === null) return logged("parse error in config: No valid name found for local host");
   return ok({ ...read.value, me });
+}
+
+/** For a reload: the file as it is now, its names looked up. */
+export async function rereadFile(path: string): Promise<Result<ConfFile>> {
+  const tree = await readTree(path);
+  if (!tree.ok) return err(tree.error.message);
+  return ok({ tree: tree.value, resolved: await resolveAll(addressNames(tree.value)) });
 }
 
 export async function readTree(path: string): Promise<Result<ConfSection, ConfigError>> {
@@ -57,24 +52,13 @@ export async function readTree(path: string): Promise<Result<ConfSection, Config
     return plain(`Can't read file ${path}: ${errnoText(code) ?? code}`);
   }
   const tree = parseConf(text);
-  return tree.ok ? tree : plain(`parser error: ${path}:${tree.error.line}: ${tree.error.message}`);
+  return tree.ok ? tree : refusal(path, tree.error);
 }
 
-/** What the file means on any node. */
-export function interpret(
-  path: string,
-  tree: ConfSection,
-  resolved: Resolved,
-): Result<Omit<RingConfig, "me">, ConfigError> {
-  const settings = readConf(tree, resolved);
-  if (!settings.ok) {
-    const { line, message, logging } = settings.error;
-    if (logging === true) return err({ message, logged: false, exitCode: RingExit.logging });
-    return line === null ? logged(message) : plain(`parser error: ${path}:${line}: ${message}`);
-  }
-  const addresses = linkAddresses(settings.value, resolved);
-  if (!addresses.ok) return logged(addresses.error);
-  return ok({ path, tree, resolved, settings: settings.value, addresses: addresses.value });
+function refusal(path: string, error: ConfMeaningError): { ok: false; error: ConfigError } {
+  const message = complaintText(path, error);
+  if (error.logging === true) return err({ message, logged: false, exitCode: RingExit.logging });
+  return error.line === null ? logged(message) : plain(message);
 }
 
 function plain(message: string): { ok: false; error: ConfigError } {
@@ -116,23 +100,4 @@ async function localNode({
   if (found !== undefined) return found;
   const aliases = await resolveAll(nodes.flatMap((node) => node.name ?? []));
   return nodes.find((node) => isOwn(aliases.get(node.name ?? ""))) ?? null;
-}
-
-function linkAddresses(
-  settings: CorosyncConfig,
-  resolved: Resolved,
-): Result<RingConfig["addresses"]> {
-  const all = new Map<number, Map<number, string>>();
-  for (const node of settings.nodes) {
-    const links = new Map<number, string>();
-    for (const [link, name] of node.addresses) {
-      const address = chooseAddress(name, resolved.get(name) ?? [], settings.ipVersion);
-      if (address === undefined) {
-        return err(`failed to parse bindnet address '${name}'`);
-      }
-      links.set(link, address);
-    }
-    all.set(node.nodeId, links);
-  }
-  return ok(all);
 }

@@ -1,4 +1,5 @@
 import { FrameKind, jsonFrame } from "../host/ring-frames.ts";
+import type { ReloadOutcome } from "../member/mod.ts";
 import { encodeKillNode } from "../wire/mod.ts";
 import type { Client } from "./clients.ts";
 import { icmap, statsMap } from "./cmap.ts";
@@ -25,40 +26,40 @@ const HANDLERS: { [Op in RingOp]: Handler<Op> } = {
     };
   },
   quorum: (daemon) => ({
-    ...daemon.quorumStatus,
+    ...daemon.member.quorumStatus,
     nodeId: daemon.config.me.nodeId,
     provider: daemon.config.settings.quorum.enabled ? "corosync_votequorum" : null,
     names: nodeNames(daemon),
   }),
   "quorum-watch": (daemon, _, client) => {
     const send = () => {
-      daemon.clients.send(client, reply({ ok: true, value: daemon.quorumStatus }));
+      daemon.clients.send(client, reply({ ok: true, value: daemon.member.quorumStatus }));
       daemon.clients.flush();
     };
     const watchers = daemon.quorumWatchers;
     if (!watchers.has(client)) client.onEnd.push(() => watchers.delete(client));
     watchers.set(client, send);
-    return daemon.quorumStatus;
+    return daemon.member.quorumStatus;
   },
   "expected-votes": (daemon, { votes }) => {
-    if (!daemon.quorum.mayExpect(votes)) throw new Refusal("CS_ERR_INVALID_PARAM");
-    daemon.run(() => daemon.quorum.setExpectedVotes(votes));
+    if (!daemon.member.quorum.mayExpect(votes)) throw new Refusal("CS_ERR_INVALID_PARAM");
+    daemon.run(() => daemon.member.quorum.setExpectedVotes(votes));
     return null;
   },
   votes: (daemon, { nodeId: node, votes }) => {
-    const may = daemon.quorum.mayVote(node, votes);
+    const may = daemon.member.quorum.mayVote(node, votes);
     if (may === "unknown") throw new Refusal("CS_ERR_NAME_NOT_FOUND");
     if (!may) throw new Refusal("CS_ERR_INVALID_PARAM");
-    daemon.run(() => daemon.quorum.setVotes(node, votes));
+    daemon.run(() => daemon.member.quorum.setVotes(node, votes));
     return null;
   },
   "cancel-wait-for-all": (daemon) => {
-    daemon.run(() => daemon.quorum.cancelWaitForAll());
+    daemon.run(() => daemon.member.quorum.cancelWaitForAll());
     return null;
   },
   counters: (daemon) => ({
-    totem: daemon.stack.totem.stats,
-    progress: daemon.stack.totem.progress,
+    totem: daemon.member.stack.totem.stats,
+    progress: daemon.member.stack.totem.progress,
     transport: daemon.transport?.counters() ?? {},
   }),
   cmap: (daemon, request, client) => {
@@ -78,9 +79,12 @@ const HANDLERS: { [Op in RingOp]: Handler<Op> } = {
     daemon.lateness.clear();
     return null;
   },
-  groups: (daemon) => daemon.groups.all,
+  groups: (daemon) => daemon.member.groups.all,
   reload: async (daemon) => {
-    const outcome = await daemon.reconfiguration.everywhere();
+    const outcome = await new Promise<ReloadOutcome>((resolve) =>
+      daemon.run(() => daemon.member.reconfiguration.everywhere(resolve)),
+    );
+    await daemon.admitting;
     if (!outcome.ok) throw new Refusal(outcome.error);
     return outcome.value;
   },
@@ -89,8 +93,8 @@ const HANDLERS: { [Op in RingOp]: Handler<Op> } = {
     return null;
   },
   kill: (daemon, { nodeId: node, reason = "" }) => {
-    if (!daemon.stack.totem.members.includes(node)) throw new Refusal("CS_ERR_NOT_EXIST");
-    daemon.run(() => daemon.stack.send(encodeKillNode(node, reason)));
+    if (!daemon.member.stack.totem.members.includes(node)) throw new Refusal("CS_ERR_NOT_EXIST");
+    daemon.run(() => daemon.member.stack.send(encodeKillNode(node, reason)));
     return null;
   },
   shutdown: (daemon, { force }) => {

@@ -1,27 +1,23 @@
-import { type CmapValue, isAddress } from "../corosync-conf/mod.ts";
+import type { CmapValue } from "../corosync-conf/mod.ts";
 import { notifySupervisor } from "../host/notify.ts";
 import { Paths, underRoot } from "../host/paths.ts";
 import { FrameKind, jsonFrame } from "../host/ring-frames.ts";
-import type { ListedNode } from "../ports/mod.ts";
-import { type QuorumStatus, VoteQuorum } from "../quorum/mod.ts";
-import { Groups, RingStack } from "../totem/mod.ts";
-import { encodeShutdown, MCAST_HEADER_SIZE, PacketType } from "../wire/mod.ts";
+import { Member, type MemberPorts, type RingConfig, type Subsystem } from "../member/mod.ts";
+import type { QuorumStatus } from "../quorum/mod.ts";
+import { PacketType } from "../wire/mod.ts";
 import { type Admitted, readAdmitted } from "./admitted.ts";
 import { type Client, ClientServer, membershipFrame, messageHead } from "./clients.ts";
-import type { RingConfig } from "./config.ts";
+import { rereadFile } from "./config.ts";
 import { answer } from "./control.ts";
 import type { Work } from "./cpu-use.ts";
 import { RingExit } from "./exit-codes.ts";
 import { Lateness } from "./lateness.ts";
-import type { RingLog, Subsystem } from "./log.ts";
-import { quorumFrame, toWireQuorum } from "./quorum-frame.ts";
-import { Reconfiguration } from "./reconfiguration.ts";
+import type { RingLog } from "./log.ts";
+import { quorumFrame } from "./quorum-frame.ts";
 import { RingSeqFile } from "./ring-seq.ts";
-import { CfgService, ConfigVersions, QuorumPlace } from "./services.ts";
-import { quorumOptions, totemSettings } from "./settings.ts";
 import { CutList } from "./transport/cut.ts";
 import { openTransport } from "./transport/open-transport.ts";
-import type { LinkStatus, Transport } from "./transport/transport.ts";
+import type { HostTransport, LinkStatus } from "./transport/transport.ts";
 
 /** Clients are not read while more than this waits for the token. */
 const SEND_HIGH_BYTES = 2 * 1024 * 1024;
@@ -35,31 +31,23 @@ const CONGESTED_MS = 10;
 const LONGEST_TOKEN_DELAY_MS = 50;
 /** A timer this late means that the machine did not run us: sockets are read first. */
 const LATE_MS = 30;
-/** Below this a suitable size is none: a path so narrow is still being measured. */
-const KIN_PAYLOAD_LEAST = 16 * 1024;
-/** No path is so narrow that smaller frames would pay. */
-const SMALLEST_PAYLOAD = 400;
 /** How long an orderly exit may wait for its last words to be ordered. */
 const LEAVE_WAIT_MS = 300;
 
-/** The ring process: sockets, clock and disk around the pure stack. */
+/** The ring process: sockets, clock and disk around the pure member. */
 export class RingDaemon {
-  config: RingConfig;
   readonly log: RingLog;
-  readonly stack: RingStack;
-  readonly groups: Groups;
-  readonly quorum: VoteQuorum;
-  readonly versions: ConfigVersions;
+  readonly member: Member;
   readonly lateness = new Lateness();
   readonly clients: ClientServer;
-  readonly reconfiguration: Reconfiguration = new Reconfiguration(this);
   readonly startedAt = Date.now();
   /** Keys of the map that mean nothing to the ring. */
   readonly userKeys = new Map<string, CmapValue>();
-  readonly joinCounts = new Map<number, number>();
   /** Watchers of quorum changes (corosync-quorumtool -m). */
   readonly quorumWatchers = new Map<Client, () => void>();
-  transport: Transport | null = null;
+  transport: HostTransport | null = null;
+  /** Resolves when the users of the latest configuration are let in. */
+  admitting: Promise<void> = Promise.resolve();
   readonly #cut = new CutList();
   readonly #seqFile: RingSeqFile;
   #timer: ReturnType<typeof setTimeout> | null = null;
@@ -69,75 +57,53 @@ export class RingDaemon {
   #draining = false;
   #flushing = false;
   #stopping = false;
-  #lastQuorum: QuorumStatus | null = null;
-  /** Members that are known to be of our kind while the ring stands. */
-  #kin: readonly number[] = [];
   #finished: (code: number) => void = () => {};
 
   constructor(config: RingConfig, log: RingLog) {
-    this.config = config;
     this.log = log;
     const me = config.me.nodeId;
     this.#seqFile = new RingSeqFile(underRoot(config.settings.stateDir), me, (text) =>
       log.write("error", "TOTEM", text),
     );
-    this.groups = new Groups(me, {
-      send: (message, options) => this.stack.send(message, options),
-      changed: (change) => this.#toGroup(change.group, membershipFrame(change)),
-      message: (group, from, payload) =>
-        this.#toGroup(group, messageHead(from, payload.length), payload),
-    });
-    this.quorum = new VoteQuorum(me, quorumOptions(config), {
-      send: (message) => this.stack.send(message),
-      changed: (status) => this.#quorumChanged(status),
-      log: (level, text) => this.log.write(level, "QUORUM", text),
-    });
-    this.versions = new ConfigVersions(
-      () => this.config.settings.configVersion,
-      (newest) => this.#olderConfig(newest),
-    );
-    this.stack = this.#makeStack(me);
+    this.member = new Member({ config, ringSeq: this.#seqFile.next() }, this.#ports());
     this.clients = this.#makeClients();
   }
 
-  #makeStack(me: number): RingStack {
-    const cfg = new CfgService(me, {
-      killed: (reason) => this.#killed(reason),
-      reload: (from) => this.reconfiguration.reload(from),
-      cryptoPhase: (phase, from) => this.reconfiguration.keyPhase(phase, from),
-      leaving: (from) => this.#say("CFG", `Node ${from} was shut down by sysadmin`),
-    });
-    const quorum = this.config.settings.quorum.enabled ? [this.quorum] : [];
-    return new RingStack({
-      me,
-      ringSeq: this.#seqFile.next(),
-      settings: totemSettings(this.config.settings),
-      synchronized: [this.versions, this.groups, new QuorumPlace(), ...quorum],
-      plain: [cfg],
-      effects: {
-        unicast: (node, packet, copies = 0) => this.transport?.unicast(node, packet, copies),
-        broadcast: (packet, scope, copies = 0) =>
-          this.transport?.broadcast(packet, this.#targets(scope), copies),
-        loopback: (packet) => this.#loopback(packet),
-        storeRingSeq: (seq) => this.#seqFile.store(seq),
-        log: (level, text) => this.log.write(level, "TOTEM", text),
-        ringChanged: (change) => this.#ringChanged(change),
-        synchronized: (allMuster) => this.#synchronized(allMuster),
+  get config(): RingConfig {
+    return this.member.config;
+  }
+
+  #ports(): MemberPorts {
+    return {
+      loopback: (packet) => this.#loopback(packet),
+      storeRingSeq: (seq) => this.#seqFile.store(seq),
+      log: (level, subsystem, text) => this.log.write(level, subsystem, text),
+      readFile: async (done) => {
+        const file = await rereadFile(this.config.path);
+        if (!this.#stopping) this.run(() => done(file));
       },
-    });
+      // Not within the step that delivers it: the token and our clients' messages go out first.
+      end: (why) =>
+        setImmediate(() => (why === "killed" ? this.#end(RingExit.killed) : this.stop())),
+      reconfigured: () => this.#reconfigured(),
+      groupChanged: (change) => this.#toGroup(change.group, membershipFrame(change)),
+      groupMessage: (group, from, payload) =>
+        this.#toGroup(group, messageHead(from, payload.length), payload),
+      quorumChanged: (status) => this.#quorumChanged(status),
+    };
   }
 
   #makeClients(): ClientServer {
     return new ClientServer({
       join: (client) => this.#clientJoins(client),
       multicast: (client, payload, safe) =>
-        this.groups.sendLocal(client.group!, client.pid, payload, safe),
+        this.member.groups.sendLocal(client.group!, client.pid, payload, safe),
       left: (client, died) => {
-        this.groups.leaveLocal(client.group!, client.pid, died);
+        this.member.groups.leaveLocal(client.group!, client.pid, died);
         this.run(() => {});
       },
       request: (client, request) => answer(this, client, request),
-      mayRead: () => this.stack.queuedBytes < SEND_HIGH_BYTES,
+      mayRead: () => this.member.stack.queuedBytes < SEND_HIGH_BYTES,
       batchDone: () => this.run(() => {}),
       log: (text) => this.log.write("warning", "CPG", text),
     });
@@ -146,25 +112,24 @@ export class RingDaemon {
   /** Resolves to the exit code when the ring has stopped. */
   async start(): Promise<number> {
     const { settings, me } = this.config;
-    const admitted = await this.readAdmitted();
-    this.transport = await openTransport(this.config, this.#cut, {
+    const admitted = await this.#readAdmitted();
+    const transport = await openTransport(this.config, this.#cut, {
       packet: (packet) => this.#received(packet),
       log: (level, text) => this.log.write(level, "KNET", text),
-      reachable: () => {},
-      sized: () => this.#setKin(this.#kin),
+      sized: () => this.member.tune(),
     });
+    this.transport = transport;
     this.clients.listen(underRoot(Paths.ringSocket), admitted);
     this.#say("TOTEM", `Initializing transport (${settings.transport}) as node ${me.nodeId}`);
     const finished = new Promise<number>((resolve) => {
       this.#finished = resolve;
     });
-    this.run((now) => this.stack.totem.start(now));
-    if (!settings.quorum.enabled) this.#lastQuorum = this.#alwaysQuorate();
+    this.run((now) => this.member.start(transport, now));
     notifySupervisor("READY=1");
     return finished;
   }
 
-  readAdmitted(): Promise<Admitted> {
+  #readAdmitted(): Promise<Admitted> {
     return readAdmitted(this.config, (text) => this.log.write("warning", "CFG", text));
   }
 
@@ -179,7 +144,7 @@ export class RingDaemon {
   }
 
   get #frames(): number {
-    const { mcastSent, mcastReceived, mcastRetransmitted } = this.stack.totem.stats;
+    const { mcastSent, mcastReceived, mcastRetransmitted } = this.member.stack.totem.stats;
     return mcastSent + mcastReceived + mcastRetransmitted;
   }
 
@@ -187,22 +152,13 @@ export class RingDaemon {
     this.log.write("notice", subsystem, text);
   }
 
-  #targets(scope: "members" | "listed"): readonly number[] {
-    return scope === "members"
-      ? this.stack.totem.recipients
-      : this.config.settings.nodes.map((node) => node.nodeId);
-  }
-
   /** One step of the stack: effects out, then the timer for the next one. */
   run(step: (nowMs: number) => void): void {
     const now = performance.now();
-    this.quorum.now = now;
     const frames = this.#frames;
-    step(now);
-    this.stack.flush(now);
-    this.transport?.flush();
+    this.member.step(now, step);
     this.#flushClients();
-    if (this.stack.queuedBytes < SEND_LOW_BYTES) this.clients.resume();
+    if (this.member.stack.queuedBytes < SEND_LOW_BYTES) this.clients.resume();
     this.#arm(now);
     if (this.#frames !== frames) this.#orderingMs += performance.now() - now;
   }
@@ -233,8 +189,8 @@ export class RingDaemon {
   #process(packet: Uint8Array): void {
     if (this.#stopping) return;
     this.run((now) => {
-      this.lateness.packet(packet, now, this.stack.totem.flowing);
-      this.stack.totem.packet(packet, now);
+      this.lateness.packet(packet, now, this.member.stack.totem.flowing);
+      this.member.stack.totem.packet(packet, now);
     });
   }
 
@@ -252,7 +208,7 @@ export class RingDaemon {
 
   /** One timer of the runtime for all of ours; re-armed only when something is due earlier. */
   #arm(now: number): void {
-    const due = Math.min(this.stack.totem.nextTick, this.quorum.nextTick);
+    const due = this.member.nextTick;
     if (due === Infinity || this.#stopping) return;
     if (this.#timer !== null && this.#timerDue <= due) return;
     if (this.#timer !== null) clearTimeout(this.#timer);
@@ -270,12 +226,12 @@ export class RingDaemon {
       return;
     }
     // We were not scheduled: what waits in the sockets may be the very token we miss.
-    if (late > this.stack.totem.settings.token / 5) {
+    if (late > this.member.stack.totem.settings.token / 5) {
       this.log.write(
         "warning",
         "MAIN",
         `Corosync main process was not scheduled for ${late.toFixed(4)} ms ` +
-          `(threshold is ${(this.stack.totem.settings.token / 5).toFixed(4)} ms). ` +
+          `(threshold is ${(this.member.stack.totem.settings.token / 5).toFixed(4)} ms). ` +
           "Consider token timeout increase.",
       );
     }
@@ -284,72 +240,12 @@ export class RingDaemon {
 
   #tick(): void {
     if (this.#stopping) return;
-    this.run((now) => {
-      if (this.stack.totem.nextTick <= now) this.stack.totem.tick(now);
-      if (this.quorum.nextTick <= now) this.quorum.tick(now);
-    });
-  }
-
-  #ringChanged(change: {
-    ring: { rep: number; seq: number };
-    members: readonly number[];
-    left: readonly number[];
-    joined: readonly number[];
-  }): void {
-    this.#setKin([]);
-    const parts = [
-      ...(change.joined.length > 0 ? [` joined: ${change.joined.join(" ")}`] : []),
-      ...(change.left.length > 0 ? [` left: ${change.left.join(" ")}`] : []),
-    ];
-    const ring = `${change.ring.rep.toString(16)}.${change.ring.seq.toString(16)}`;
-    this.#say("TOTEM", `A new membership (${ring}) was formed. Members${parts.join("")}`);
-    for (const node of change.joined) {
-      this.joinCounts.set(node, (this.joinCounts.get(node) ?? 0) + 1);
-    }
-  }
-
-  #synchronized(allMuster: boolean): void {
-    this.#setKin(allMuster ? this.stack.totem.members : []);
-    this.#say("MAIN", "Completed service synchronization, ready to provide service.");
-    if (!this.config.settings.quorum.enabled) this.#quorumChanged(this.#alwaysQuorate());
-  }
-
-  /** Between our own kind packets take a shorter way, for which another size suits. */
-  #setKin(kin: readonly number[]): void {
-    this.#kin = kin;
-    this.transport?.setKin(kin);
-    const settings = totemSettings(this.config.settings);
-    const room = (this.transport?.kinPacketRoom ?? Infinity) - MCAST_HEADER_SIZE;
-    const suits = kin.length > 1 && room >= KIN_PAYLOAD_LEAST;
-    const payloadLimit = suits ? Math.min(settings.payloadLimit, room) : settings.payloadLimit;
-    const datagram = (this.transport?.datagramRoom ?? Infinity) - MCAST_HEADER_SIZE;
-    const payloadLeast = Math.min(payloadLimit, Math.max(datagram, SMALLEST_PAYLOAD));
-    this.stack.totem.reconfigure({ ...settings, payloadLimit, payloadLeast });
-  }
-
-  #alwaysQuorate(): QuorumStatus {
-    const members = [...this.stack.totem.members];
-    return { ...this.quorum.status(), quorate: true, members, ring: this.stack.totem.ring };
+    this.run((now) => this.member.tick(now));
   }
 
   #quorumChanged(status: QuorumStatus): void {
-    const members = status.members.join(" ");
-    if (members !== this.#lastQuorum?.members.join(" ")) {
-      this.#say("QUORUM", `Members[${status.members.length}]: ${members}`);
-    }
-    this.#lastQuorum = status;
-    for (const client of this.clients.all) {
-      if (client.group !== null) this.clients.send(client, quorumFrame(status));
-    }
+    this.#toAllGroups(quorumFrame(status));
     for (const watcher of this.quorumWatchers.values()) watcher();
-  }
-
-  /** What was last announced; before the first ring, a lone node without quorum. */
-  get quorumStatus(): QuorumStatus {
-    const status = this.config.settings.quorum.enabled
-      ? this.quorum.status()
-      : this.#alwaysQuorate();
-    return { ...status, members: this.#lastQuorum?.members ?? [], ring: this.stack.totem.ring };
   }
 
   #clientJoins(client: Client): boolean {
@@ -357,25 +253,17 @@ export class RingDaemon {
       (other) => other !== client && other.group === client.group && other.pid === client.pid,
     );
     if (taken) return false;
-    this.clients.send(client, this.#helloFrame());
-    if (this.#lastQuorum !== null) {
-      this.clients.send(client, jsonFrame(FrameKind.quorum, toWireQuorum(this.#lastQuorum)));
-    }
-    this.groups.joinLocal(client.group!, client.pid);
+    const { hello, lastQuorum, groups } = this.member;
+    this.clients.send(client, jsonFrame(FrameKind.hello, hello));
+    if (lastQuorum !== null) this.clients.send(client, quorumFrame(lastQuorum));
+    groups.joinLocal(client.group!, client.pid);
     return true;
   }
 
-  #helloFrame(): Uint8Array {
-    const { settings, me } = this.config;
-    return jsonFrame(FrameKind.hello, {
-      nodeId: me.nodeId,
-      clusterName: settings.clusterName,
-      nodes: settings.nodes.map((node): ListedNode => {
-        const name = node.name ?? node.addresses.get(0) ?? String(node.nodeId);
-        const nameless = node.name === null && isAddress(name);
-        return { nodeId: node.nodeId, name, ...(nameless ? { nameless } : {}) };
-      }),
-    });
+  #toAllGroups(frame: Uint8Array): void {
+    for (const client of this.clients.all) {
+      if (client.group !== null) this.clients.send(client, frame);
+    }
   }
 
   #toGroup(group: string, frame: Uint8Array, payload?: Uint8Array): void {
@@ -384,23 +272,18 @@ export class RingDaemon {
     }
   }
 
-  /** Goes on with a configuration that was checked against the running one. */
-  apply(config: RingConfig): void {
-    if (this.#stopping) return;
-    this.config = config;
-    this.log.configure(config.settings.logging);
-    for (const warning of config.settings.warnings) this.log.write("warning", "CFG", warning);
-    this.transport?.reconfigure(config);
-    this.#setKin(this.#kin);
-    for (const client of this.clients.all) {
-      if (client.group !== null) this.clients.send(client, this.#helloFrame());
-    }
-    if (config.settings.quorum.enabled) this.quorum.reconfigure(quorumOptions(config));
-    this.run(() => {});
+  #reconfigured(): void {
+    const { logging, warnings } = this.config.settings;
+    this.log.configure(logging);
+    for (const warning of warnings) this.log.write("warning", "CFG", warning);
+    this.#toAllGroups(jsonFrame(FrameKind.hello, this.member.hello));
+    this.admitting = this.admitting
+      .then(async () => this.clients.admit(await this.#readAdmitted()))
+      .catch((error) => this.log.write("error", "CFG", `Unable to read uidgid: ${error}`));
   }
 
   get links(): LinkStatus[] {
-    return this.transport?.status(this.stack.totem.members).links ?? [];
+    return this.transport?.status(this.member.stack.totem.members).links ?? [];
   }
 
   /** SIGHUP of the sandbox: the list of cut peers, and log files. */
@@ -409,34 +292,14 @@ export class RingDaemon {
     this.log.reopen();
   }
 
-  /** Corosync's words; what manages it reads them in the log. */
-  #olderConfig(newest: bigint): void {
-    const own = this.config.settings.configVersion;
-    this.log.write(
-      "error",
-      "CMAP",
-      `Received config version (${newest}) is different than my config version (${own})! Exiting`,
-    );
-    setImmediate(() => this.stop());
-  }
-
-  #killed(reason: string): void {
-    this.log.write("error", "CFG", `Killed by node: ${reason}`);
-    // Not within the step that delivers it: the token and our clients' messages go out first.
-    setImmediate(() => this.#end(RingExit.killed));
-  }
-
   /** Orderly exit: says good-bye on every layer, then stops listening, then leaves. */
   stop(): void {
     if (this.#stopping) return;
     this.#say("MAIN", "Node was shut down by a signal");
-    this.run(() => {
-      if (this.config.settings.quorum.allowDownscale) this.quorum.announceLeaving();
-      this.stack.send(encodeShutdown());
-    });
+    this.run(() => this.member.announceLeaving());
     const begun = performance.now();
     const wait = () => {
-      const sent = this.stack.queuedBytes === 0;
+      const sent = this.member.stack.queuedBytes === 0;
       if (sent || performance.now() - begun > LEAVE_WAIT_MS) this.#leave();
       else setTimeout(wait, 5);
     };
@@ -445,7 +308,7 @@ export class RingDaemon {
 
   #leave(): void {
     this.#stopping = true;
-    this.stack.totem.leave(performance.now());
+    this.member.stack.totem.leave(performance.now());
     this.transport?.flush();
     this.#say("MAIN", "Corosync Cluster Engine exiting normally");
     this.#end(0);

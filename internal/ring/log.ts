@@ -10,19 +10,7 @@ import { isDevice } from "../host/log-file.ts";
 import { underRoot } from "../host/paths.ts";
 import { APPEND, NotRegularError, openToAppend, withDescriptor } from "../host/regular-file.ts";
 import { stderrIsJournal, syslog } from "../host/syslog.ts";
-
-export type RingLogLevel = "error" | "warning" | "notice" | "info" | "debug";
-/** Corosync's subsystem names. */
-export type Subsystem =
-  | "CMAP"
-  | "MAIN"
-  | "TOTEM"
-  | "QUORUM"
-  | "VOTEQ"
-  | "CPG"
-  | "CFG"
-  | "KNET"
-  | "SYNC";
+import type { RingLogLevel, Subsystem } from "../member/mod.ts";
 
 const SEVERITY: Record<RingLogLevel, number> = {
   error: 3,

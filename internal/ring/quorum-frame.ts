@@ -2,7 +2,7 @@ import { FrameKind, jsonFrame } from "../host/ring-frames.ts";
 import type { QuorumStatus } from "../quorum/mod.ts";
 
 /** The part of the status that group members hear of, as JSON. */
-export function toWireQuorum(status: QuorumStatus) {
+function toWireQuorum(status: QuorumStatus) {
   return {
     quorate: status.quorate,
     members: status.members,

@@ -1,5 +1,5 @@
 import { copySection, readConf, setKey } from "../corosync-conf/mod.ts";
-import type { RingConfig } from "./config.ts";
+import type { RingConfig } from "../member/mod.ts";
 import type { Lateness } from "./lateness.ts";
 
 const STEP_MS = 50;

@@ -1,19 +1,21 @@
-import { parseConf, readConf } from "../corosync-conf/mod.ts";
+import type { MemberPorts } from "../member/mod.ts";
 import type { RingEvent, RingMember, RingQuorum } from "../ports/mod.ts";
-import { type QuorumStatus, VoteQuorum } from "../quorum/mod.ts";
-import { type GroupChange, Groups, RingStack, type TotemSettings } from "../totem/mod.ts";
+import type { QuorumStatus } from "../quorum/mod.ts";
+import type { GroupChange } from "../totem/mod.ts";
 import type { EventQueue } from "./event-queue.ts";
 import { malformedPacket } from "./malformed.ts";
 import type { SeededRandom } from "./random.ts";
+import { bareTransport } from "./ring/bare-transport.ts";
+import { confText, type Plan } from "./ring/conf.ts";
+import { type Clock, RingProcess } from "./ring/process.ts";
 import type { Ring, View, Weather } from "./ring.ts";
 
 const GROUP = "muster";
 /** One way between two nodes, and between a node's ring and its engine, in milliseconds. */
 const WIRE_MS = { least: 0.15, spread: 0.2 };
 const LOCAL_MS = 0.05;
-const LOOPBACK_MS = 0.01;
-/** A socket's buffer of a process that does not run. */
-const SOCKET_PACKETS = 4_000;
+const READ_MS = 2;
+const TOKEN_MS = 1_000;
 /** CPG's reasons for a member that left. */
 const LEFT: Record<number, "leave" | "nodedown" | "procdown"> = {
   2: "leave",
@@ -26,25 +28,13 @@ interface Engine {
   onEvent(event: RingEvent): void;
 }
 
-interface Life {
-  stack: RingStack;
-  groups: Groups;
-  quorum: VoteQuorum;
-  alive: boolean;
-  /** When its next timer is due. */
-  armedMs: number;
-  lastQuorum: QuorumStatus | null;
-}
-
 interface Station {
   nodeId: number;
-  life: Life | null;
+  life: RingProcess | null;
   engine: Engine | null;
   ringSeq: number;
   side: number;
   epoch: number;
-  /** What waits while its process does not run; null while it does. */
-  paused: (() => void)[] | null;
 }
 
 /**
@@ -56,12 +46,9 @@ export class TotemRing implements Ring {
   changes = 0;
   readonly #queue: EventQueue;
   readonly #random: SeededRandom;
-  readonly #names: { nodeId: number; name: string }[];
-  readonly #clusterName: string;
-  readonly #twoNode: boolean;
   readonly #stations = new Map<number, Station>();
-  readonly #startMs: number;
-  readonly #settings: TotemSettings;
+  readonly #clock: Clock;
+  readonly #plan: Plan;
   #cuts = new Set<string>();
   #weather: Weather | null = null;
   #garbledPercent = 0;
@@ -79,27 +66,36 @@ export class TotemRing implements Ring {
     this.#broke = broke;
     this.#queue = queue;
     this.#random = random;
-    this.#names = nodes;
-    this.#clusterName = clusterName;
-    this.#twoNode = twoNode;
-    this.#startMs = queue.nowMs;
-    this.#settings = settings(nodes.length);
+    const startMs = queue.nowMs;
+    this.#clock = {
+      get now() {
+        return queue.nowMs - startMs;
+      },
+      after: (delayMs, run) => queue.after(delayMs, run),
+    };
+    const totem = { cluster_name: clusterName, token: TOKEN_MS, netmtu: 1_300 };
+    this.#plan = { nodes: nodes.map((node) => node.nodeId), links: [0], twoNode, totem };
     for (const { nodeId } of nodes) {
       this.#stations.set(nodeId, {
-        ...{ nodeId, life: null, engine: null, ringSeq: 0 },
-        ...{ side: 0, epoch: 0, paused: null },
+        nodeId,
+        life: null,
+        engine: null,
+        ringSeq: 0,
+        side: 0,
+        epoch: 0,
       });
     }
   }
 
   get underWay(): number {
     return (
-      Math.max(...[...this.#stations.values()].map((s) => s.life?.stack.queuedBytes ?? 0)) >> 8
+      Math.max(...[...this.#stations.values()].map((s) => s.life?.member.stack.queuedBytes ?? 0)) >>
+      8
     );
   }
 
   get tokenMs(): number {
-    return this.#settings.token;
+    return tokenMs(this.#stations.size);
   }
 
   get rough(): boolean {
@@ -126,9 +122,14 @@ export class TotemRing implements Ring {
     const station = this.#station(nodeId);
     if (station.life !== null) return;
     this.changes += 1;
-    const life = this.#boot(station);
-    station.life = life;
-    this.#step(life, () => life.stack.totem.start(this.#now));
+    station.life = new RingProcess({
+      nodeId,
+      clock: this.#clock,
+      ringSeq: station.ringSeq,
+      file: () => ({ text: confText(this.#plan), takesMs: READ_MS }),
+      ports: this.#ports(station),
+    });
+    station.life.start(bareTransport(nodeId, (to, packet) => this.#send(nodeId, to, packet)));
   }
 
   powerOff(nodeId: number): void {
@@ -136,7 +137,6 @@ export class TotemRing implements Ring {
     if (station.life !== null) station.life.alive = false;
     station.life = null;
     station.engine = null;
-    station.paused = null;
     station.epoch += 1;
     this.changes += 1;
   }
@@ -148,9 +148,10 @@ export class TotemRing implements Ring {
     const engine = { pid, onEvent };
     station.engine = engine;
     station.epoch += 1;
-    onEvent({ type: "hello", nodeId, clusterName: this.#clusterName, nodes: this.#names });
-    if (life.lastQuorum !== null) this.#tell(station, engine, quorumEvent(life.lastQuorum));
-    this.#whenRunning(station, () => this.#step(life, () => life.groups.joinLocal(GROUP, pid)));
+    const { hello, lastQuorum, groups } = life.member;
+    onEvent({ type: "hello", ...hello });
+    if (lastQuorum !== null) this.#tell(station, engine, quorumEvent(lastQuorum));
+    life.run(() => groups.joinLocal(GROUP, pid));
   }
 
   leave(nodeId: number, reason: "leave" | "procdown"): void {
@@ -159,21 +160,15 @@ export class TotemRing implements Ring {
     if (engine === null) return;
     station.engine = null;
     station.epoch += 1;
-    if (life === null) return;
-    this.#whenRunning(station, () =>
-      this.#step(life, () => life.groups.leaveLocal(GROUP, engine.pid, reason === "procdown")),
-    );
+    life?.run(() => life.member.groups.leaveLocal(GROUP, engine.pid, reason === "procdown"));
   }
 
   pause(nodeId: number): void {
-    this.#station(nodeId).paused ??= [];
+    this.#station(nodeId).life?.pause();
   }
 
   resume(nodeId: number): void {
-    const station = this.#station(nodeId);
-    const waiting = station.paused ?? [];
-    station.paused = null;
-    for (const run of waiting) this.#whenRunning(station, run);
+    this.#station(nodeId).life?.resume();
   }
 
   partition(sides: number[][]): void {
@@ -198,11 +193,11 @@ export class TotemRing implements Ring {
   }
 
   view(nodeId: number): View {
-    const { life } = this.#station(nodeId);
-    if (life?.lastQuorum == null) return { side: -nodeId, quorate: false, members: 1 };
+    const status = this.#station(nodeId).life?.member.lastQuorum;
+    if (status == null) return { side: -nodeId, quorate: false, members: 1 };
     // A ring that still forms, or whose members still tell each other what they hold, is nobody's yet.
-    const { rep, seq } = life.lastQuorum.ring;
-    const { quorate, members } = life.lastQuorum;
+    const { rep, seq } = status.ring;
+    const { quorate, members } = status;
     return { side: seq * 256 + rep, quorate, members: members.length };
   }
 
@@ -215,67 +210,38 @@ export class TotemRing implements Ring {
     const { life } = station;
     if (life === null) return;
     this.#queue.after(LOCAL_MS, () =>
-      this.#whenRunning(station, () => {
+      life.run(() => {
         // The process may have ended, and its connection with it.
         if (station.life !== life || station.engine?.pid !== from.pid) return;
-        this.#step(life, () => life.groups.sendLocal(GROUP, from.pid, payload));
+        life.member.groups.sendLocal(GROUP, from.pid, payload);
       }),
     );
-  }
-
-  get #now(): number {
-    return this.#queue.nowMs - this.#startMs;
   }
 
   #station(nodeId: number): Station {
     return this.#stations.get(nodeId)!;
   }
 
-  #boot(station: Station): Life {
-    const { nodeId } = station;
-    const ids = this.#names.map((node) => node.nodeId);
-    const groups = new Groups(nodeId, {
-      send: (message, options) => life.stack.send(message, options),
-      changed: (change) => this.#toEngine(station, membershipEvent(change)),
-      message: (_, { nodeId: id, pid }, payload) =>
-        this.#toEngine(station, { type: "message", from: { nodeId: id, pid }, payload }),
-    });
-    const quorum = new VoteQuorum(nodeId, votes(ids.length, this.#twoNode), {
-      send: (message) => life.stack.send(message),
-      changed: (status) => {
-        this.changes += 1;
-        life.lastQuorum = status;
-        this.#toEngine(station, quorumEvent(status));
+  #ports(station: Station): Omit<MemberPorts, "loopback" | "readFile"> {
+    return {
+      storeRingSeq: (seq) => {
+        station.ringSeq = seq;
       },
       log: () => {},
-    });
-    const stack = new RingStack({
-      me: nodeId,
-      ringSeq: station.ringSeq + 1,
-      settings: this.#settings,
-      synchronized: [groups, quorum],
-      plain: [],
-      effects: {
-        unicast: (node, packet) => this.#send(nodeId, node, packet),
-        broadcast: (packet, scope) => {
-          const to = scope === "members" ? stack.totem.recipients : ids;
-          for (const node of to) if (node !== nodeId) this.#send(nodeId, node, packet);
-        },
-        loopback: (packet) =>
-          this.#queue.after(LOOPBACK_MS, () => this.#receive(station, life, packet)),
-        storeRingSeq: (seq) => {
-          station.ringSeq = seq;
-        },
-        log: () => {},
-        ringChanged: () => {
-          this.changes += 1;
-          station.epoch += 1;
-        },
-        synchronized: () => {},
+      end: (why) => this.#broke(station.nodeId, `ends as ${why}`),
+      reconfigured: () => this.#toEngine(station, { type: "hello", ...station.life!.member.hello }),
+      groupChanged: (change) => this.#toEngine(station, membershipEvent(change)),
+      groupMessage: (_, { nodeId, pid }, payload) =>
+        this.#toEngine(station, { type: "message", from: { nodeId, pid }, payload }),
+      quorumChanged: (status) => {
+        this.changes += 1;
+        this.#toEngine(station, quorumEvent(status));
       },
-    });
-    const life: Life = { stack, groups, quorum, alive: true, armedMs: Infinity, lastQuorum: null };
-    return life;
+      ringChanged: () => {
+        this.changes += 1;
+        station.epoch += 1;
+      },
+    };
   }
 
   #send(from: number, to: number, packet: Uint8Array): void {
@@ -298,46 +264,13 @@ export class TotemRing implements Ring {
     }
   }
 
-  #receive(station: Station, life: Life, packet: Uint8Array): void {
-    this.#whenRunning(station, () => {
-      try {
-        this.#step(life, () => life.stack.totem.packet(packet, this.#now));
-      } catch (error) {
-        life.alive = false;
-        this.#broke(station.nodeId, error);
-      }
-    });
-  }
-
-  #whenRunning(station: Station, run: () => void): void {
-    if (station.paused === null) run();
-    else if (station.paused.length < SOCKET_PACKETS) station.paused.push(run);
-  }
-
-  /** One step of a node's ring, then its timer. */
-  #step(life: Life, run: () => void): void {
-    if (!life.alive) return;
-    const { stack, quorum } = life;
-    quorum.now = this.#now;
-    run();
-    stack.flush(this.#now);
-    const due = Math.min(stack.totem.nextTick, quorum.nextTick);
-    if (due >= life.armedMs || due === Infinity) return;
-    life.armedMs = due;
-    const station = [...this.#stations.values()].find((each) => each.life === life);
-    this.#queue.after(due - this.#now, () => {
-      if (life.armedMs !== due || station === undefined) return;
-      life.armedMs = Infinity;
-      this.#whenRunning(station, () => this.#tick(life));
-    });
-  }
-
-  #tick(life: Life): void {
-    this.#step(life, () => {
-      const now = this.#now + TIMER_ROUNDING_MS;
-      if (life.stack.totem.nextTick <= now) life.stack.totem.tick(this.#now + TIMER_ROUNDING_MS);
-      if (life.quorum.nextTick <= now) life.quorum.tick(now);
-    });
+  #receive(station: Station, life: RingProcess, packet: Uint8Array): void {
+    try {
+      life.receive(packet);
+    } catch (error) {
+      life.alive = false;
+      this.#broke(station.nodeId, error);
+    }
   }
 
   #toEngine(station: Station, event: RingEvent): void {
@@ -353,52 +286,24 @@ export class TotemRing implements Ring {
 }
 
 function runs(station: Station): boolean {
-  return station.life !== null && station.paused === null;
+  return station.life?.paused === false;
 }
-
-/** Sums of binary fractions miss a due moment by less than this. */
-const TIMER_ROUNDING_MS = 0.001;
 
 /** The token timeout of so many nodes. */
 export function tokenMs(nodes: number): number {
-  return 1_000 + Math.max(0, nodes - 2) * 650;
-}
-
-/** What a cluster gets whose corosync.conf says nothing of it. */
-function quickByDefault(): boolean {
-  const text = "nodelist {\nnode {\nring0_addr: 192.0.2.1\nnodeid: 1\n}\n}\n";
-  const tree = parseConf(text);
-  const config = tree.ok ? readConf(tree.value) : null;
-  if (!config?.ok) throw new Error("the simulator's corosync.conf is refused");
-  return config.value.quickDetection;
-}
-
-/** As corosync.conf with a token of one second has it. */
-function settings(nodes: number): TotemSettings {
-  const token = tokenMs(nodes);
-  const tokenRetransmit = Math.trunc(token / 4.2);
-  return {
-    ...{ token, tokenRetransmit, hold: Math.trunc(tokenRetransmit * 0.8 - 10) },
-    ...{ consensus: token * 1.2, join: 50, merge: 200, failRecv: 2_500, seqnoUnchanged: 30 },
-    ...{ windowSize: 50, maxMessages: 17, missCount: 5, tokenWarning: 0 },
-    ...{ quickDetection: quickByDefault(), payloadLimit: 1_200, payloadLeast: 1_200 },
-  };
-}
-
-function votes(nodes: number, twoNode: boolean) {
-  return {
-    ...{ enabled: true, votes: 1, expectedVotes: nodes, twoNode, waitForAll: twoNode },
-    ...{ lastManStanding: false, lastManStandingWindowMs: 10_000, autoTieBreaker: null },
-    ...{ allowDownscale: false, device: null },
-  };
+  return TOKEN_MS + Math.max(0, nodes - 2) * 650;
 }
 
 function quorumEvent(status: QuorumStatus): RingEvent {
   const { quorate, members, expectedVotes, totalVotes, neededVotes } = status;
   const ringId = { rep: status.ring.rep, seq: BigInt(status.ring.seq) };
   const quorum: RingQuorum = {
-    ...{ quorate, members, ringId },
-    ...{ expectedVotes, totalVotes, neededVotes },
+    quorate,
+    members,
+    ringId,
+    expectedVotes,
+    totalVotes,
+    neededVotes,
   };
   return { type: "quorum", quorum };
 }

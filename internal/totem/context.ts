@@ -23,8 +23,6 @@ export class Context {
   settings: TotemSettings;
   readonly out: TotemEffects;
   readonly source: TotemSource;
-  /** Deliberate defects, set by the simulator's own tests only. */
-  readonly faults: ReadonlySet<string> | null;
 
   now = 0;
   state: TotemState = "gather";
@@ -144,20 +142,14 @@ export class Context {
     settings: TotemSettings;
     effects: TotemEffects;
     source: TotemSource;
-    faults?: ReadonlySet<string> | null;
   }) {
     this.me = options.me;
     this.settings = options.settings;
     this.out = options.effects;
     this.source = options.source;
-    this.faults = options.faults ?? null;
     this.ring = { rep: options.me, seq: options.ringSeq };
     this.oldRing = this.ring;
     this.ringSeqSeen = options.ringSeq;
-  }
-
-  broken(fault: string): boolean {
-    return this.faults?.has(fault) === true;
   }
 
   drop(cause: string): void {

@@ -6,15 +6,11 @@ import type { NodeSet } from "./sets.ts";
 /** Raises our aru over what is there without a gap. */
 export function updateAru(c: Context): void {
   const queue = c.state === "recovery" ? c.recovered : c.regular;
-  if (c.broken("aru-skips-gap")) {
-    c.aru = c.highReceived;
-    return;
-  }
   while (seqBefore(c.aru, c.highReceived) && queue.has(seqAdd(c.aru, 1))) c.aru = seqAdd(c.aru, 1);
 }
 
 function isSafe(c: Context, seq: number, packet: Uint8Array): boolean {
-  if (Mcast.guarantee(packet) !== Guarantee.safe || c.broken("safe-at-once")) return true;
+  if (Mcast.guarantee(packet) !== Guarantee.safe) return true;
   return !seqBefore(c.safeUpTo, seq);
 }
 
@@ -32,15 +28,13 @@ export function deliverUpTo(c: Context, end: number, reach: Reach): void {
     const seq = seqAdd(c.highDelivered, 1);
     if (!c.regular.inRange(seq)) return;
     const packet = c.regular.get(seq);
-    if (packet === null && only === null) {
-      if (!c.broken("deliver-over-hole")) return;
-    }
+    if (packet === null && only === null) return;
     // It holds up all behind it: there is one order.
     if (reach === "whole" && packet !== null && !isSafe(c, seq, packet)) return;
     c.highDelivered = seq;
     if (packet === null) continue;
     const wanted = only === null || only.includes(Mcast.from(packet));
-    if (wanted || c.broken("deliver-from-anyone")) {
+    if (wanted) {
       c.out.deliver(Mcast.nodeId(packet), Mcast.payload(packet));
     }
   }

@@ -41,10 +41,8 @@ export function enterRecovery(c: Context, token: CommitToken): void {
 function collectForReorigination(c: Context, token: CommitToken): void {
   const mates = token.members.filter((_, i) => c.transitional.includes(token.nodeIds[i]!));
   if (mates.every((mate) => mate.received)) return;
-  if (c.broken("forget-recovery")) return;
   let low = c.oldSaved!.highReceived;
   for (const mate of mates) if (seqBefore(mate.aru, low)) low = mate.aru;
-  if (c.broken("recover-own-aru")) low = c.oldSaved!.aru;
   // Whatever the token says, we hold no more than one queue.
   const range = Math.min(seqDistance(low, c.oldSaved!.highReceived), 2 * SORT_QUEUE_ENTRIES);
   for (let i = 1; i <= range; i += 1) {

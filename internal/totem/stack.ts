@@ -1,4 +1,4 @@
-import { decodeServiceHeader, type RingId, type SyncService, splitGroup } from "../wire/mod.ts";
+import { decodeServiceHeader, type SyncService, splitGroup } from "../wire/mod.ts";
 import { Assembler } from "./assembler.ts";
 import { Packer, type SendOptions } from "./packer.ts";
 import type { NodeSet } from "./sets.ts";
@@ -12,10 +12,12 @@ export interface PlainService {
   deliver(fn: number, from: number, message: Uint8Array): void;
 }
 
+export type RingChange = Omit<Configuration, "kind">;
+
 export interface StackEffects
   extends Pick<TotemEffects, "unicast" | "broadcast" | "loopback" | "storeRingSeq" | "log"> {
   /** The ring changed; services are not in step yet. */
-  ringChanged(change: { ring: RingId; members: NodeSet; left: NodeSet; joined: NodeSet }): void;
+  ringChanged(change: RingChange): void;
   /** What comes now until {@link ringChanged} is the old ring's, among those who came along. */
   transitional?(members: NodeSet): void;
   /** All services are in step, and ordinary messages flow. */
@@ -53,7 +55,6 @@ export class RingStack {
     effects: StackEffects;
     synchronized: SyncService[];
     plain: PlainService[];
-    faults?: ReadonlySet<string> | null;
   }) {
     this.#fx = options.effects;
     this.#services = new Map(
@@ -69,7 +70,6 @@ export class RingStack {
       me: options.me,
       ringSeq: options.ringSeq,
       settings: options.settings,
-      faults: options.faults ?? null,
       effects: {
         unicast: (node, packet, copies) => fx.unicast(node, packet, copies),
         broadcast: (packet, scope, copies) => fx.broadcast(packet, scope, copies),

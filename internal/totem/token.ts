@@ -59,11 +59,11 @@ export function handleToken(c: Context, token: Token): void {
     c.drop("token-other-ring");
     return;
   }
-  if (seqAtMost(token.tokenSeq, c.tokenSeq) && !c.broken("accept-old-token")) {
+  if (seqAtMost(token.tokenSeq, c.tokenSeq)) {
     c.drop("token-repeated");
     return;
   }
-  if (!plausibleToken(c, token) && !c.broken("accept-old-token")) {
+  if (!plausibleToken(c, token)) {
     c.drop("implausible");
     return;
   }
@@ -93,7 +93,6 @@ export function handleToken(c: Context, token: Token): void {
     token.aru = c.aru;
     token.aruAddr = token.aru === token.seq ? 0 : c.me;
   }
-  if (c.broken("token-aru-is-seq")) token.aru = token.seq;
   c.aruStuck = token.aru === lastAru && token.aruAddr !== 0 ? c.aruStuck + 1 : 0;
   if (c.aruStuck > c.settings.failRecv && token.aruAddr === c.me) {
     c.out.log("error", "FAILED TO RECEIVE");
@@ -190,7 +189,6 @@ function serveRequests(c: Context, token: Token, allowed: number): number {
     if (!queue.inRange(seq)) break;
     if (queue.has(seq) || queue.countMiss(seq) < c.settings.missCount) continue;
     if (token.rtr.some((entry) => entry.seq === seq && sameRing(entry.ring, c.ring))) continue;
-    if (c.broken("never-request")) continue;
     token.rtr.push({ ring: c.ring, seq });
     c.stats.retransmitRequests += 1;
   }
@@ -212,7 +210,7 @@ function sendAgain(c: Context, queue: SortQueue, seq: number): boolean {
   const packet = queue.get(seq);
   if (packet === null) return false;
   const copies = Math.min(queue.countService(seq), RESENT_COPIES_MAX);
-  if (!c.broken("skip-retransmission")) c.out.broadcast(packet, "members", copies);
+  c.out.broadcast(packet, "members", copies);
   return true;
 }
 
@@ -259,15 +257,13 @@ function sendMessages(c: Context, token: Token, allowed: number): number {
 /** What the token called received by all when it came and when it came last, is. */
 function noteSafe(c: Context, tokenAru: number): void {
   if (c.state !== "operational") return;
-  const held = c.broken("safe-after-one-visit") ? tokenAru : seqMin(tokenAru, c.lastTokenAru);
+  const held = seqMin(tokenAru, c.lastTokenAru);
   if (seqBefore(c.safeUpTo, held)) c.safeUpTo = held;
 }
 
 /** Frees what all hold: seen in this and the last rotation, and delivered here. */
 function release(c: Context, tokenAru: number): void {
-  const to = c.broken("release-early")
-    ? c.highDelivered
-    : seqMin(seqMin(tokenAru, c.lastTokenAru), c.highDelivered);
+  const to = seqMin(seqMin(tokenAru, c.lastTokenAru), c.highDelivered);
   if (!seqBefore(c.lastReleased, to)) return;
   c.regular.release(to);
   c.lastReleased = to;
@@ -288,8 +284,7 @@ function countRecovery(c: Context, token: Token): void {
   if (c.retransFlagCount === 2) c.installSeq = token.seq;
   const all = c.retransFlagCount >= 3 && seqAtMost(c.installSeq, token.aru);
   c.rotationCount = all ? c.rotationCount + 1 : 0;
-  const enough = c.broken("leave-recovery-early") ? c.retransFlagCount >= 1 : c.rotationCount >= 2;
-  if (enough) enterOperational(c);
+  if (c.rotationCount >= 2) enterOperational(c);
 }
 
 /** Looks for other rings; the representative speaks for its ring. */

@@ -4,12 +4,14 @@
  * README.md here has the list.
  */
 import { type Bug, hunt } from "./hunt.ts";
+import { RING_BUGS } from "./ring-bugs.ts";
 
 /** Services are stopped and moved. */
 const MOVES = ["standby", "orderly-stop"];
 const CHANGES = ["configuration-change", "configuration-push", "standby", "resource-disabled"];
 
 export const BUGS: readonly Bug[] = [
+  ...RING_BUGS,
   {
     name: "quorum-policy-ignored",
     file: "scheduler/actions.ts",
@@ -154,16 +156,16 @@ export const BUGS: readonly Bug[] = [
   {
     name: "missed-messages-not-asked-for",
     file: "totem/token.ts",
-    from: 'if (c.broken("never-request")) continue;',
-    to: 'if (!c.broken("never-request")) continue;',
+    from: "token.rtr.push({ ring: c.ring, seq });",
+    to: "continue;",
     packets: true,
     kinds: ["bad-network", "resource-dies", ...CHANGES],
   },
   {
     name: "messages-delivered-over-holes",
     file: "totem/delivery.ts",
-    from: 'if (!c.broken("deliver-over-hole")) return;',
-    to: 'if (c.broken("deliver-over-hole")) return;',
+    from: "if (packet === null && only === null) return;",
+    to: "",
     packets: true,
     kinds: ["bad-network", "resource-dies", "configuration-change"],
     faults: 6,

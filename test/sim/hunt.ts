@@ -16,6 +16,8 @@ export interface Bug extends Edit {
   also?: readonly Edit[];
   /** What the find must say; absent: anything. */
   says?: string;
+  /** Runs of the ring alone look for it, of this kind (see totem.ts); absent: whole clusters do. */
+  ring?: "faults" | "changes";
   nodes?: number;
   /** Faults in each run, where many of its kinds would hide each other; absent: as the seed has it. */
   faults?: number;
@@ -55,13 +57,22 @@ export function patched(bug: Bug): string {
   return parts.join(bug.to);
 }
 
-/** What the simulator prints of some seeds, run in a folder. */
-function play(folder: string, bug: Bug, seeds: string[]): { failed: boolean; output: string } {
+function command(bug: Bug, first: string, count: string): string[] {
+  if (bug.ring !== undefined) return ["test/sim/totem.ts", first, count, bug.ring, "--first"];
   const words = ["--first", "--no-shrink", "--nodes", String(bug.nodes ?? NODES)];
   if (bug.faults !== undefined) words.push("--faults", String(bug.faults));
   if (bug.kinds !== undefined) words.push("--kinds", bug.kinds.join(","));
   words.push("--storm", bug.packets ? "whole" : "model");
-  const run = Bun.spawnSync([process.execPath, "test/sim/sim.ts", ...seeds, ...words], {
+  return ["test/sim/sim.ts", "--from", first, "--seeds", count, ...words];
+}
+
+/** What the simulator prints of some seeds, run in a folder. */
+function play(
+  folder: string,
+  bug: Bug,
+  seeds: [first: string, count: string],
+): { failed: boolean; output: string } {
+  const run = Bun.spawnSync([process.execPath, ...command(bug, ...seeds)], {
     cwd: folder,
     stdout: "pipe",
     stderr: "pipe",
@@ -76,10 +87,10 @@ function play(folder: string, bug: Bug, seeds: string[]): { failed: boolean; out
 export function hunt(bug: Bug): { found: boolean; output: string } {
   const { folder, remove } = plant(bug);
   try {
-    const { failed, output } = play(folder, bug, ["--seeds", String(SEED_LIMIT)]);
+    const { failed, output } = play(folder, bug, ["1", String(SEED_LIMIT)]);
     if (!failed || !output.includes(bug.says ?? "")) return { found: false, output };
     const seed = /^seed (\d+)/m.exec(output)![1]!;
-    const without = play(ROOT, bug, ["--seed", seed]);
+    const without = play(ROOT, bug, [seed, "1"]);
     if (!without.failed) return { found: true, output };
     return { found: false, output: `seed ${seed} fails without it, too\n${without.output}` };
   } finally {

@@ -10,6 +10,7 @@ const base = ["base"];
 const xml = ["base", "xml"];
 const cib = [...xml, "cib"];
 const pure = ["scheduler", "controller", "executor", "fencer", "attributes", "totem", "quorum"];
+const member = [...base, "wire", "corosync-conf", "totem", "quorum", "ports", "member"];
 const node = [...cib, "wire", "corosync-conf", "ports", ...pure, "node"];
 
 /** What each room may import besides itself. */
@@ -32,8 +33,9 @@ const allowed: Record<string, string[]> = {
   pcs: [...node, "status"],
   timeline: [...node, "status"],
   host: node,
-  ring: [...base, "wire", "corosync-conf", "totem", "quorum", "ports", "host"],
-  simulator: [...node, "status"],
+  member,
+  ring: [...member, "host"],
+  simulator: [...node, "member", "ring", "status"],
   api: [...node, "status", "pcs", "host", "web", "timeline"],
   web: [...base, "status", "timeline"],
 };
@@ -47,6 +49,7 @@ const pureRooms = new Set([
   "wire",
   "ports",
   "node",
+  "member",
   "status",
   "pcs",
   "timeline",

@@ -1,5 +1,5 @@
+import type { RingConfig } from "../../member/mod.ts";
 import type { KnetCrypto } from "../../wire/mod.ts";
-import type { RingConfig } from "../config.ts";
 import { loadCrypto } from "./knet-config.ts";
 
 const ACTIVATE = 1;
@@ -29,7 +29,7 @@ export class KnetKeys {
     return null;
   }
 
-  /** See Transport.prepareKey. */
+  /** See Transport.prepare. */
   prepare(config: RingConfig): boolean {
     const crypto = loadCrypto(config.settings);
     if (crypto.sameAs(this.sealing)) return false;

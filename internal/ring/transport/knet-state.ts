@@ -1,4 +1,5 @@
 import type { UdpSocket } from "../../host/udp.ts";
+import type { RingConfig } from "../../member/mod.ts";
 import {
   type BulkReceiver,
   type KnetReceiver,
@@ -6,7 +7,6 @@ import {
   type LinkState,
   plaintextRoom,
 } from "../../wire/mod.ts";
-import type { RingConfig } from "../config.ts";
 import type { CutList } from "./cut.ts";
 import type { KnetKeys } from "./knet-keys.ts";
 import type { LinkOut } from "./link-out.ts";

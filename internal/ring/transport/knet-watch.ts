@@ -52,15 +52,11 @@ export class KnetWatch {
           break;
         case "up":
           events.log("info", `link: host: ${host.nodeId} link: ${path.link} is up`);
-          if (host.paths.filter((p) => p.state.connected).length === 1) {
-            events.reachable(host.nodeId, true);
-          }
           break;
         case "down":
           events.log("info", `link: host: ${host.nodeId} link: ${path.link} is down`);
           if (!reachable(host)) {
             events.log("warning", `host: host: ${host.nodeId} has no active links`);
-            events.reachable(host.nodeId, false);
           }
           break;
         case "mtu":

@@ -1,5 +1,6 @@
 import type { LinkSettings } from "../../corosync-conf/mod.ts";
 import { LateUdpSocket } from "../../host/udp-late.ts";
+import type { RingConfig } from "../../member/mod.ts";
 import {
   Assemblies,
   BULK_HEADER,
@@ -9,7 +10,6 @@ import {
   setTarget,
 } from "../../wire/mod.ts";
 import { canonical } from "../address.ts";
-import type { RingConfig } from "../config.ts";
 import type { CutList } from "./cut.ts";
 import { checkSupported } from "./knet-compression.ts";
 import { arrangeHosts } from "./knet-hosts.ts";
@@ -19,12 +19,12 @@ import { KnetSender } from "./knet-sender.ts";
 import { KnetState, type OwnLink, type Path, pathOf } from "./knet-state.ts";
 import { KnetWatch } from "./knet-watch.ts";
 import { LinkOut, runPieces } from "./link-out.ts";
-import type { LinkStatus, Transport, TransportEvents, TransportStatus } from "./transport.ts";
+import type { HostTransport, LinkStatus, TransportEvents, TransportStatus } from "./transport.ts";
 
 const BUFFER_BYTES = 16 * 1024 * 1024;
 
 /** The knet transport: several links to each node, measured and watched, encrypted. */
-export class KnetTransport implements Transport {
+export class KnetTransport implements HostTransport {
   readonly #state: KnetState;
   readonly #watch: KnetWatch;
   readonly #intake: KnetIntake;
@@ -118,7 +118,8 @@ export class KnetTransport implements Transport {
     arrangeHosts(this.#state, this.#assemblies);
   }
 
-  prepareKey(config: RingConfig): boolean {
+  prepare(config: RingConfig): boolean {
+    checkSupported(config.settings);
     return this.#state.keys.prepare(config);
   }
 

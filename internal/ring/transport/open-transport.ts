@@ -1,8 +1,8 @@
-import type { RingConfig } from "../config.ts";
+import type { RingConfig } from "../../member/mod.ts";
 import type { CutList } from "./cut.ts";
 import { KnetTransport } from "./knet.ts";
 import { loadCrypto } from "./knet-config.ts";
-import type { Transport, TransportEvents } from "./transport.ts";
+import type { HostTransport, TransportEvents } from "./transport.ts";
 import { UdpTransport } from "./udp-multicast.ts";
 import { UdpuTransport } from "./udpu.ts";
 
@@ -11,7 +11,7 @@ export async function openTransport(
   config: RingConfig,
   cut: CutList,
   events: TransportEvents,
-): Promise<Transport> {
+): Promise<HostTransport> {
   const { settings } = config;
   switch (settings.transport) {
     case "udpu":

@@ -1,4 +1,4 @@
-import type { RingConfig } from "../config.ts";
+import type { RingConfig } from "../../member/mod.ts";
 
 export interface Peer {
   nodeId: number;

@@ -1,7 +1,7 @@
 import { isIPv6 } from "node:net";
 import type { UdpSocket } from "../../host/udp.ts";
 import { LateUdpSocket } from "../../host/udp-late.ts";
-import type { RingConfig } from "../config.ts";
+import type { RingConfig } from "../../member/mod.ts";
 import type { CutList } from "./cut.ts";
 import type { TransportEvents } from "./transport.ts";
 import type { Batch } from "./udp-peers.ts";

@@ -1,5 +1,5 @@
+import type { RingConfig } from "../../member/mod.ts";
 import { canonical } from "../address.ts";
-import type { RingConfig } from "../config.ts";
 import type { CutList } from "./cut.ts";
 import { type Peer, peersOf } from "./peers.ts";
 import type { TransportEvents, TransportStatus } from "./transport.ts";
@@ -84,8 +84,13 @@ export class UdpPeers {
     const nodes = [...this.#peers.values()]
       .sort((a, b) => a.nodeId - b.nodeId)
       .map(({ nodeId, address }) => ({
-        ...{ nodeId, address, enabled: true, connected: members.includes(nodeId) },
-        ...{ mtu: 0, latencyMs: null, downCount: 0 },
+        nodeId,
+        address,
+        enabled: true,
+        connected: members.includes(nodeId),
+        mtu: 0,
+        latencyMs: null,
+        downCount: 0,
       }));
     return { links: [{ link: 0, protocol: "udp", address: this.me.address, nodes }] };
   }

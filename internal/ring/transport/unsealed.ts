@@ -1,10 +1,10 @@
-import type { RingConfig } from "../config.ts";
+import type { RingConfig } from "../../member/mod.ts";
 import type { CutList } from "./cut.ts";
-import type { Transport, TransportEvents, TransportStatus } from "./transport.ts";
+import type { HostTransport, TransportEvents, TransportStatus } from "./transport.ts";
 import { type Batch, UdpPeers } from "./udp-peers.ts";
 
 /** What the transports without links and encryption, udp and udpu, have in common. */
-export abstract class UnsealedTransport implements Transport {
+export abstract class UnsealedTransport implements HostTransport {
   protected readonly peers: UdpPeers;
   #toNodes: Batch = [];
   readonly kinPacketRoom = Infinity;
@@ -48,7 +48,7 @@ export abstract class UnsealedTransport implements Transport {
   setKin(): void {}
 
   /** There is no key to change. */
-  prepareKey(): boolean {
+  prepare(): boolean {
     return false;
   }
 

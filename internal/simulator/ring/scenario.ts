@@ -20,9 +20,9 @@ const TROUBLE_MS = 3000;
 export const SETTLE_MS = 4 * (SIM_SETTINGS.token + SIM_SETTINGS.consensus) + 1000;
 
 /** One run: load and faults from the seed, then calm, then every check. */
-export function runRing(seed: number, faults: ReadonlySet<string> | null = null): RunResult {
+export function runRing(seed: number): RunResult {
   const nodes = 3 + (seed % 7);
-  const world = new World({ seed, nodes, faults });
+  const world = new World({ seed, nodes });
   planLoad(world, TROUBLE_MS + SETTLE_MS);
   planFaults(world);
   world.agenda.runUntil(TROUBLE_MS);

@@ -1,5 +1,7 @@
 import type { TotemSettings } from "../../totem/mod.ts";
 import { Agenda } from "./agenda.ts";
+import { bareTransport } from "./bare-transport.ts";
+import { confText } from "./conf.ts";
 import { malformed } from "./malformed.ts";
 import { SimNode } from "./node.ts";
 import { SeededRandom } from "./random.ts";
@@ -7,8 +9,6 @@ import { SeededRandom } from "./random.ts";
 export interface WorldOptions {
   seed: number;
   nodes: number;
-  /** Deliberate defects of the ring, by name. */
-  faults?: ReadonlySet<string> | null;
 }
 
 /** Ten times as quick as real ones, and so is the network: a run is short. */
@@ -51,7 +51,6 @@ export class World {
   /** What each node has on its disk. */
   readonly ringSeqs = new Map<number, number>();
   readonly #cuts = new Set<string>();
-  readonly #faults: ReadonlySet<string> | null;
   #weather: Weather;
   readonly #quick: boolean;
   /** Share of the packets before which a malformed one arrives. */
@@ -62,7 +61,6 @@ export class World {
   constructor(options: WorldOptions) {
     this.random = new SeededRandom(options.seed);
     this.ids = Array.from({ length: options.nodes }, (_, i) => i + 1);
-    this.#faults = options.faults ?? null;
     const r = this.random;
     this.#quick = r.chance(0.5);
     this.#weather = {
@@ -82,27 +80,29 @@ export class World {
     if (this.up.has(id)) return;
     const life = this.lives.filter((node) => node.id === id).length + 1;
     this.#tell(`boot ${id} (life ${life})`);
-    const node = new SimNode({
-      id,
-      life,
-      ids: this.ids,
-      ringSeq: (this.ringSeqs.get(id) ?? 0) + 1,
-      settings: { ...SIM_SETTINGS, listed: this.ids, quickDetection: this.#quick },
-      agenda: this.agenda,
-      net: { send: (from, to, packet) => this.#send(from, to, packet) },
-      storeRingSeq: (seq) => this.ringSeqs.set(id, seq),
-      faults: this.#faults,
+    const text = confText({ nodes: this.ids, links: [0], twoNode: false, totem: {} });
+    const node = new SimNode(life, {
+      nodeId: id,
+      clock: this.agenda,
+      ringSeq: this.ringSeqs.get(id) ?? 0,
+      file: () => ({ text, takesMs: 1 }),
+      ports: {
+        storeRingSeq: (seq) => this.ringSeqs.set(id, seq),
+        log: () => {},
+        end: () => this.crash(id),
+      },
     });
+    node.member.tune({ ...SIM_SETTINGS, listed: this.ids, quickDetection: this.#quick });
     this.up.set(id, node);
     this.lives.push(node);
-    node.start();
+    node.process.start(bareTransport(id, (to, packet) => this.#send(id, to, packet)));
   }
 
   crash(id: number): void {
     const node = this.up.get(id);
     if (node === undefined) return;
     this.#tell(`crash ${id}`);
-    node.alive = false;
+    node.process.alive = false;
     this.up.delete(id);
   }
 
@@ -113,14 +113,14 @@ export class World {
     if (this.malformedShare > 0 && r.chance(this.malformedShare)) {
       const bad = malformed(packet, r);
       const victim = r.chance(0.8) ? to : r.pick(this.ids);
-      this.agenda.after(0, () => this.up.get(victim)?.receive(bad));
+      this.agenda.after(0, () => this.up.get(victim)?.process.receive(bad));
     }
     const copies = r.chance(w.duplicates) ? 2 : 1;
     for (let i = 0; i < copies; i += 1) {
       let delay = w.delayMs * (0.5 + r.fraction());
       if (r.chance(w.stragglers)) delay += r.fraction() * 40;
       // A packet that is under way arrives at whoever lives there by then.
-      this.agenda.after(delay, () => this.up.get(to)?.receive(packet.slice()));
+      this.agenda.after(delay, () => this.up.get(to)?.process.receive(packet.slice()));
     }
   }
 
@@ -147,10 +147,10 @@ export class World {
 
   pause(id: number, ms: number): void {
     const node = this.up.get(id);
-    if (node === undefined || node.paused) return;
+    if (node === undefined || node.process.paused) return;
     this.#tell(`pause ${id} for ${ms} ms`);
-    node.pause();
-    this.agenda.after(ms, () => node.resume());
+    node.process.pause();
+    this.agenda.after(ms, () => node.process.resume());
   }
 
   /** The network behaves from now on, and everybody is up. */

@@ -1,7 +1,7 @@
 /** Files as older guides and vendors write them. */
 import { expect, test } from "bun:test";
 import { addressNames, parseConf } from "../../../internal/corosync-conf/mod.ts";
-import { interpret, type RingConfig } from "../../../internal/ring/config.ts";
+import { interpret, type RingConfig } from "../../../internal/member/mod.ts";
 import { Lateness } from "../../../internal/ring/lateness.ts";
 import { resolveAll } from "../../../internal/ring/resolve.ts";
 import { tokenAdviceMs } from "../../../internal/ring/token-advice.ts";

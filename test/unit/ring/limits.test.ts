@@ -7,9 +7,8 @@ import { join } from "node:path";
 import { Limits } from "../../../internal/base/mod.ts";
 import { RING_MESSAGE_MAX } from "../../../internal/host/ring-client.ts";
 import { FrameKind, frameHeader, jsonFrame } from "../../../internal/host/ring-frames.ts";
+import { Reconfiguration } from "../../../internal/member/reconfiguration.ts";
 import { type Client, type ClientEvents, ClientServer } from "../../../internal/ring/clients.ts";
-import type { RingDaemon } from "../../../internal/ring/daemon.ts";
-import { Reconfiguration } from "../../../internal/ring/reconfiguration.ts";
 import * as rights from "../../../internal/ring/rights.ts";
 
 let folder: string;
@@ -110,10 +109,13 @@ test("room on a full ring goes to the engine before a reader who connected earli
 });
 
 test("ringReloads", async () => {
-  const stalled = { config: { me: { nodeId: 1 } }, run: mock() };
-  const reloads = new Reconfiguration(stalled as unknown as RingDaemon);
-  const asked = Array.from({ length: Limits.ringReloads * 10 }, () => reloads.everywhere());
-  expect(stalled.run).toHaveBeenCalledTimes(Limits.ringReloads);
+  const send = mock();
+  const reloads = new Reconfiguration({ nodeId: 1, stack: { send } } as never, {} as never);
+  const asked = Array.from(
+    { length: Limits.ringReloads * 10 },
+    () => new Promise((resolve) => reloads.everywhere(resolve)),
+  );
+  expect(send).toHaveBeenCalledTimes(Limits.ringReloads);
   expect(await asked.at(-1)).toEqual({ ok: false, error: "too many reloads wait already" });
 });
 

@@ -5,7 +5,7 @@ import { hashOfLog } from "../../sim/hash.ts";
 const ROOT = resolve(import.meta.dir, "../../..");
 const SEED = 7;
 /** What every machine must get. A change of behaviour changes it: `bun test/sim/hash.ts` prints the new one. */
-const HASH = "99214f77d2f36d42542d335cdc7a68da84cb9c5a86c86f5942773fc5f2ea36af";
+const HASH = "ab8af13506fbb00600716af08abead145f6758335e96ae33815439c8060887dd";
 
 test("the same seed gives the same log to the byte, here as everywhere", () => {
   expect(hashOfLog(SEED)).toBe(HASH);

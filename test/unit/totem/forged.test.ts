@@ -25,7 +25,7 @@ test.each<[string, Partial<Join>]>([
   settled(world);
   const node = world.up.get(1)!;
   node.stack.totem.forceGather(world.agenda.now, "a test");
-  node.receive(encodeJoin({ ...JOIN, ...forged }));
+  node.process.receive(encodeJoin({ ...JOIN, ...forged }));
   world.crash(3);
   expect(settled(world)).toEqual(WHOLE);
   expect(node.stack.totem.ring.seq).toBeLessThan(1000);

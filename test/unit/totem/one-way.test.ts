@@ -11,7 +11,7 @@ test.each(["3>1", "2>3", "1>3 3>1", "1>2 2>1", "1>3 2>3", "2>1 3>1", "3>1 3>2"])
     const world = new World({ seed: 1, nodes: 3 });
     const totems = [...world.up.values()].map((node) => node.stack.totem);
     const pass = (ms: number): void => world.agenda.runUntil(world.agenda.now + ms);
-    for (const totem of totems) totem.reconfigure({ ...SIM_SETTINGS, quickDetection: false });
+    for (const { member } of world.lives) member.tune({ ...SIM_SETTINGS, quickDetection: false });
     world.calm();
     pass(1000);
     for (const cut of cuts.split(" ")) world.cutOneWay(Number(cut[0]), Number(cut[2]));

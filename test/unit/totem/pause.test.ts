@@ -1,7 +1,7 @@
 /** A network that is silent for a while costs nobody his membership. */
 import { expect, test } from "bun:test";
 import { parseConf, readConf } from "../../../internal/corosync-conf/mod.ts";
-import { totemSettings } from "../../../internal/ring/settings.ts";
+import { totemSettings } from "../../../internal/member/settings.ts";
 import { World } from "../../../internal/simulator/ring/world.ts";
 import type { TotemSettings } from "../../../internal/totem/mod.ts";
 
@@ -18,7 +18,7 @@ function losesNode(totems: string[], trouble: (world: World) => void): boolean {
   const world = new World({ seed: 1, nodes: totems.length });
   world.calm();
   for (const [id, node] of world.up) {
-    node.stack.totem.reconfigure(settingsOf(totems[id - 1]!, world.ids));
+    node.member.tune(settingsOf(totems[id - 1]!, world.ids));
   }
   world.agenda.runUntil(30_000);
   for (const node of world.lives) node.seen.length = 0;

@@ -1,26 +1,11 @@
 /** Rings under faults, in simulated time. `bun test/sim/totem.ts FIRST COUNT` runs many more. */
+
 import { describe, expect, test } from "bun:test";
 import { runMalformed, runRing } from "../../../internal/simulator/ring/scenario.ts";
+import { hunt } from "../../sim/hunt.ts";
+import { RING_BUGS } from "../../sim/ring-bugs.ts";
 
 const CLEAN_SEEDS = 30;
-const SEEDS_PER_DEFECT = 100;
-
-/** Each is a way to break the ring on purpose (see Context.broken); the checkers find all. */
-const DEFECTS = [
-  "accept-old-token",
-  "aru-skips-gap",
-  "deliver-from-anyone",
-  "deliver-over-hole",
-  "forget-recovery",
-  "leave-recovery-early",
-  "never-request",
-  "recover-own-aru",
-  "release-early",
-  "safe-after-one-visit",
-  "safe-at-once",
-  "skip-retransmission",
-  "token-aru-is-seq",
-];
 
 describe("simulated rings", () => {
   test(`${CLEAN_SEEDS} seeds without a violation`, () => {
@@ -45,13 +30,10 @@ describe("simulated rings", () => {
     expect(runRing(7)).toEqual(runRing(7));
   }, 60_000);
 
-  test.each(DEFECTS)(
-    "finds the defect %s",
-    (defect) => {
-      const found = Array.from({ length: SEEDS_PER_DEFECT }, (_, i) => i + 1).some(
-        (seed) => runRing(seed, new Set([defect])).violations.length > 0,
-      );
-      expect(found).toBe(true);
+  test.each([...RING_BUGS])(
+    "finds the defect $name",
+    (bug) => {
+      expect(hunt(bug)).toMatchObject({ found: true });
     },
     600_000,
   );

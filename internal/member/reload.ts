@@ -1,14 +1,7 @@
 /** A reloaded corosync.conf, checked against the one that runs before anything is changed. */
 import { err, ok, type Result } from "../base/mod.ts";
-import {
-  addressNames,
-  keepFixed,
-  keepFixedOfLinks,
-  readConf,
-  runningLink,
-} from "../corosync-conf/mod.ts";
-import { interpret, type RingConfig, readTree } from "./config.ts";
-import { resolveAll } from "./resolve.ts";
+import { keepFixed, keepFixedOfLinks, readConf, runningLink } from "../corosync-conf/mod.ts";
+import { type ConfFile, complaintText, interpret, type RingConfig } from "./config.ts";
 
 export interface Reloaded {
   config: RingConfig;
@@ -16,15 +9,12 @@ export interface Reloaded {
   notices: string[];
 }
 
-export async function rereadConfig(running: RingConfig): Promise<Result<Reloaded>> {
-  const tree = await readTree(running.path);
-  if (!tree.ok) return err(tree.error.message);
-  const kept = keepFixed(tree.value, running.tree);
-  const resolved = await resolveAll(addressNames(tree.value));
-  const meant = readConf(tree.value, resolved);
-  if (meant.ok) kept.push(...keepFixedOfLinks(tree.value, meant.value, running.settings));
-  const read = interpret(running.path, tree.value, resolved);
-  if (!read.ok) return err(read.error.message);
+export function reloaded(running: RingConfig, { tree, resolved }: ConfFile): Result<Reloaded> {
+  const kept = keepFixed(tree, running.tree);
+  const meant = readConf(tree, resolved);
+  if (meant.ok) kept.push(...keepFixedOfLinks(tree, meant.value, running.settings));
+  const read = interpret(running.path, tree, resolved);
+  if (!read.ok) return err(complaintText(running.path, read.error));
   const { nodeId } = running.me;
   const me = read.value.settings.nodes.find((node) => node.nodeId === nodeId);
   if (me === undefined)

@@ -1,0 +1,32 @@
+import type { Result } from "../base/mod.ts";
+import type { QuorumStatus } from "../quorum/mod.ts";
+import type { GroupChange, GroupMember, StackEffects } from "../totem/mod.ts";
+import type { ConfFile } from "./config.ts";
+
+export type RingLogLevel = "error" | "warning" | "notice" | "info" | "debug";
+/** Corosync's subsystem names. */
+export type Subsystem =
+  | "CMAP"
+  | "MAIN"
+  | "TOTEM"
+  | "QUORUM"
+  | "VOTEQ"
+  | "CPG"
+  | "CFG"
+  | "KNET"
+  | "SYNC";
+
+/** What a member asks of the process that runs it, and what it tells it. */
+export interface MemberPorts
+  extends Pick<StackEffects, "loopback" | "storeRingSeq">,
+    Partial<Pick<StackEffects, "ringChanged" | "transitional">> {
+  log(level: RingLogLevel, subsystem: Subsystem, text: string): void;
+  /** Reads corosync.conf. `done` is called later, as a step of its own. */
+  readFile(done: (file: Result<ConfFile>) => void): void;
+  /** The member must end: another node says so, or the others have a newer file. */
+  end(why: "killed" | "outdated"): void;
+  reconfigured?(): void;
+  groupChanged?(change: GroupChange): void;
+  groupMessage?(group: string, from: GroupMember, payload: Uint8Array): void;
+  quorumChanged?(status: QuorumStatus): void;
+}

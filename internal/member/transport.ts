@@ -1,0 +1,24 @@
+import type { RingConfig } from "./config.ts";
+
+/** How the ring's packets travel. Node ids outside, addresses inside. */
+export interface Transport {
+  /** Queued until {@link flush}. `copies`: see TotemEffects. */
+  unicast(node: number, packet: Uint8Array, copies: number): void;
+  broadcast(packet: Uint8Array, to: readonly number[], copies: number): void;
+  flush(): void;
+  /** These members of the ring are of our kind; large packets to them may take a shorter way. */
+  setKin(nodes: readonly number[]): void;
+  /** Bytes of one totem packet that suit the way to our kind; Infinity where it makes no odds. */
+  readonly kinPacketRoom: number;
+  /** Bytes of one totem packet that travel as one datagram; Infinity where all do. */
+  readonly datagramRoom: number;
+  /** Nodes and links of a reloaded configuration. */
+  reconfigure(config: RingConfig): void;
+  /**
+   * Throws when it could not run on a reloaded file. Opens packets of that file's key too, from now
+   * on; false when it is the one in use.
+   */
+  prepare(config: RingConfig): boolean;
+  /** 1: the prepared key seals; 2: the old one is forgotten. */
+  keyPhase(phase: number): void;
+}
