@@ -1,10 +1,10 @@
 import type { AgentHost } from "../../internal/host/agent-host.ts";
 import { within } from "../../internal/host/clock.ts";
 import { readDefaults } from "../../internal/host/defaults-file.ts";
+import type { DaemonLog } from "../../internal/host/log.ts";
 import { Paths } from "../../internal/host/paths.ts";
 import { useClusterUmask } from "../../internal/host/umask.ts";
 import { unheededVariables } from "../../internal/host/unheeded-variables.ts";
-import type { Log } from "../../internal/ports/mod.ts";
 import { machineAgents } from "./agents.ts";
 import type { Settings } from "./environment.ts";
 import { openLogging } from "./logging.ts";
@@ -14,7 +14,7 @@ const CLOSE_MS = 5_000;
 
 export interface Daemon {
   settings: Settings;
-  log: Log;
+  log: DaemonLog;
   agents: AgentHost;
 }
 

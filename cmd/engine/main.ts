@@ -4,12 +4,13 @@ import { availableParallelism, cpus, loadavg } from "node:os";
 import { join } from "node:path";
 import { PACEMAKER_VERSION } from "../../internal/base/mod.ts";
 import { CibStorage, cibText } from "../../internal/host/cib-storage.ts";
-import { now } from "../../internal/host/clock.ts";
+import { now, within } from "../../internal/host/clock.ts";
 import { disk } from "../../internal/host/disk.ts";
 import { EngineHost } from "../../internal/host/engine-host.ts";
 import { fenceAgentInfo } from "../../internal/host/fence-info.ts";
 import { localZone } from "../../internal/host/libc-zone.ts";
 import { notifySupervisor, restartAtStandstill } from "../../internal/host/notify.ts";
+import { panic } from "../../internal/host/panic.ts";
 import { Paths, underRoot } from "../../internal/host/paths.ts";
 import { random } from "../../internal/host/random.ts";
 import { RemoteConnections } from "../../internal/host/remote-connections.ts";
@@ -20,6 +21,9 @@ import { schedulerThread } from "./scheduler-thread.ts";
 import { searchThread } from "./search-thread.ts";
 import { openWatchdog } from "./watchdog.ts";
 import { diskThread } from "./workers.ts";
+
+/** How long a reset of the machine waits for the log. */
+const LAST_WORDS_MS = 200;
 
 const USAGE = `Usage: pacemakerd [options]
 
@@ -69,6 +73,14 @@ async function runEngine({ settings, log, agents }: Daemon): Promise<number> {
       underRoot(settings["PCMK_authkey_location"] ?? Paths.pacemakerAuthkey),
     ),
     watchdog: () => openWatchdog(log),
+    panic: async () => {
+      log.write("error", "Resetting this machine: fence-reaction is panic");
+      await within(LAST_WORDS_MS, log.flush());
+      log.write(
+        "error",
+        `This machine was not reset: ${await panic(settings["PCMK_panic_action"])}`,
+      );
+    },
     scheduler: (done) => schedulerThread({ folder: underRoot(Paths.schedulerInputs), log }, done),
     search: searchThread(),
     node: {

@@ -1,3 +1,5 @@
+import type { LocalTime } from "../../internal/base/mod.ts";
+import { localDate, propertiesAt } from "../../internal/cib/mod.ts";
 import type { SchedulerPort } from "../../internal/host/engine-host.ts";
 import { SchedulerInputs } from "../../internal/host/scheduler-inputs.ts";
 import { Thread } from "../../internal/host/thread.ts";
@@ -23,14 +25,17 @@ export function schedulerThread({ folder, log }: ThreadOptions, done: Done): Sch
       log.write("warning", `Scheduler input ${input.number} could not be saved: ${message}`);
     }),
   );
-  const decide = async (run: number, job: ScheduleJob): Promise<void> => {
+  const decide = async (run: number, cib: Element, time: LocalTime): Promise<void> => {
+    const job = { cib: printXml(cib), time };
+    const properties = propertiesAt(cib, localDate(time));
     const decided = await scheduler.run(job).catch(died);
-    const path = inputs.save(decided.error === null ? "input" : "error", job.cib, job.time.nowMs);
+    const kind = decided.error === null ? "input" : "error";
+    const path = inputs.save(kind, job.cib, time.nowMs, properties.get(`pe-${kind}-series-max`));
     const where = path === null ? "" : `, saving inputs in ${path}`;
     log.write("notice", `Calculated transition ${run}${where}`);
     deliver(run, decided, done);
   };
-  return { run: (run, cib, time) => void decide(run, { cib: printXml(cib), time }) };
+  return { run: (run, cib, time) => void decide(run, cib, time) };
 }
 
 function died({ message }: Error): ScheduleDone {

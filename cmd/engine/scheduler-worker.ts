@@ -30,7 +30,6 @@ function decide({ cib: text, time }: ScheduleJob): ScheduleDone {
     for (const piece of schedule(upgraded.value, {
       ...time,
       forController: true,
-      sanitized: false,
     }).graphText(false)) {
       graph += decoder.decode(piece, { stream: true });
     }

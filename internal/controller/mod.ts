@@ -19,7 +19,7 @@ export {
   transientAttributesPath,
 } from "./node-state.ts";
 export { overwrittenMembers, restoredStates } from "./overwritten.ts";
-export { keepLocks, ShutdownLocks } from "./shutdown-lock.ts";
+export { forgetUnlocked, keepLocks, ShutdownLocks, unlockChange } from "./shutdown-lock.ts";
 export { goesFirst } from "./split.ts";
 export { throttledLimit } from "./throttle.ts";
 export { Transition } from "./transition.ts";

@@ -1,9 +1,11 @@
 /** With `shutdown-lock`, a resource's history on a node says since when it waits for that node. */
 
 import { Element } from "../xml/mod.ts";
+import type { CibChange } from "./dc-types.ts";
 import type { GraphAction } from "./graph.ts";
 import type { OperationRecord } from "./history.ts";
-import { findNodeState } from "./node-state.ts";
+import { findNodeState, type NodeName, nodeStatePath, nodeStateUpdate } from "./node-state.ts";
+import { isZero } from "./presence.ts";
 
 const LOCK = "shutdown-lock";
 const PENDING = -1;
@@ -44,4 +46,31 @@ export function keepLocks(history: Element, cib: Element): void {
     if (known !== null) known.set(LOCK, since);
     else list.append(new Element("lrm_resource", Object.fromEntries(recorded.entries())));
   }
+}
+
+/** Deletes a node's history, all but its locks. */
+export function forgetUnlocked(cib: Element, node: NodeName): CibChange[] {
+  const forget: CibChange = {
+    operation: "delete",
+    scope: "status",
+    xpath: `${nodeStatePath(node)}/lrm`,
+  };
+  const locks = new Element("lrm", { id: node.uuid });
+  keepLocks(locks, cib);
+  if (locks.descendants("lrm_resource").length === 0) return [forget];
+  const input = nodeStateUpdate(node, {}, "remote_node_up", [locks]);
+  return [forget, { operation: "modify", scope: "status", input, allowCreate: true }];
+}
+
+/** Frees a resource that waits for this node while it is down; null when it does not. */
+export function unlockChange(cib: Element, name: string, resource: string): CibChange | null {
+  const state = cib
+    .first("status")
+    ?.elements()
+    .find((each) => each.get("uname") === name);
+  if (state === undefined || !isZero(state.get("crmd") ?? state.get("in_ccm"))) return null;
+  const entry = state.first("lrm")?.first("lrm_resources")?.child("lrm_resource", resource);
+  if ((entry?.get(LOCK) ?? "0") === "0") return null;
+  const xpath = `${nodeStatePath({ name })}//lrm_resource[@id='${resource}']`;
+  return { operation: "delete", scope: "status", xpath };
 }

@@ -1,5 +1,6 @@
 import { type Instant, localTime } from "../base/mod.ts";
 import { localDate } from "../cib/mod.ts";
+import type { Element } from "../xml/mod.ts";
 import { Bench, type Work } from "./bench.ts";
 import { levelsFor, readConfiguration } from "./configuration.ts";
 import { Context } from "./context.ts";
@@ -45,6 +46,8 @@ export class Fencer {
   /** Who on this node waits for which operation. */
   readonly #waiting = new Map<string, FenceRequest[]>();
   #members: string[] = [];
+  /** The CIB, if time alone can change what it says. */
+  #dated: Element | null = null;
 
   constructor(options: FencerOptions) {
     this.#context = new Context(options);
@@ -75,15 +78,20 @@ export class Fencer {
     return itself ? [...ids, WATCHDOG_DEVICE] : ids;
   }
 
+  #configure(cib: Element): void {
+    const { now, options, self } = this.#context;
+    const date = localDate(localTime(now.wallMs, options.timeZone));
+    this.#devices.configure(readConfiguration(cib, self, date, options));
+  }
+
   #take(event: FencerEvent): void {
+    if (this.#dated !== null && choosesDevices(event)) this.#configure(this.#dated);
     switch (event.type) {
       case "cib": {
-        const { timeZone } = this.#context.options;
-        const now = localDate(localTime(this.#context.now.wallMs, timeZone));
-        const { self } = this.#context;
-        const configuration = readConfiguration(event.cib, self, now, this.#context.options);
-        this.#devices.configure(configuration);
-        const unfit = configuration.watchdog?.unfit ?? null;
+        const dates = event.cib.first("configuration")?.descendants("date_expression") ?? [];
+        this.#dated = dates.length > 0 ? event.cib : null;
+        this.#configure(event.cib);
+        const unfit = this.#devices.configuration.watchdog?.unfit ?? null;
         if (unfit !== null) this.#context.emit({ type: "unfit", reason: unfit });
         break;
       }
@@ -481,3 +489,8 @@ export class Fencer {
 type Query = Extract<FenceMessage, { kind: "query" }>;
 
 type Execute = Extract<FenceMessage, { kind: "execute" }>;
+
+function choosesDevices(event: FencerEvent): boolean {
+  if (event.type === "message") return event.message.kind === "query";
+  return event.type === "fence" || event.type === "device" || event.type === "list";
+}

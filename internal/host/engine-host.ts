@@ -60,6 +60,8 @@ export interface EngineOptions {
   remotes: RemoteConnections;
   /** Opens this machine's watchdog device; null when it has none. */
   watchdog: () => WatchdogDevice | null;
+  /** Resets this machine; settles only where it cannot. */
+  panic: () => Promise<void>;
   scheduler: (
     done: (run: number, graph: Element | null, error: string | null) => void,
   ) => SchedulerPort;
@@ -83,6 +85,7 @@ export class EngineHost {
   #writing = Promise.resolve();
   #ended = false;
   #expelling = Promise.resolve();
+  #panicking = Promise.resolve();
   #saidWaiting = false;
 
   constructor(options: EngineOptions) {
@@ -218,6 +221,9 @@ export class EngineHost {
       case "watchdog":
         this.#feed(effect.order);
         return;
+      case "panic":
+        this.#panicking = this.#options.panic();
+        return;
       case "exit":
         if (effect.clean) this.#options.marker.clear();
         this.#end(effect.code);
@@ -291,6 +297,7 @@ export class EngineHost {
 
   async #linger(code: number): Promise<void> {
     await Bun.sleep(LEAVE_MS);
+    await this.#panicking;
     await this.#expelling;
     await within(STALL_MS, this.#writing);
     // With any other code the next engine is due at once.

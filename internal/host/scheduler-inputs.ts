@@ -2,9 +2,7 @@ import { futimesSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { createClusterFile, inClusterFolder, readCounter, writeCounter } from "./regular-file.ts";
 
-/** Inputs kept of each kind, as the original's defaults of pe-*-series-max. */
-const KEPT = { input: 4000, warn: 5000, error: 4000 };
-export type InputKind = keyof typeof KEPT;
+export type InputKind = "input" | "error";
 
 /** Inputs that may wait for the disk, in characters; further ones are not kept. */
 const MOST_WAITING = 64 * 1024 * 1024;
@@ -34,14 +32,15 @@ export class SchedulerInputs {
     this.#folder = folder;
     this.#write = write;
     const next = (kind: InputKind): number => readCounter(join(folder, `pe-${kind}.last`));
-    this.#next = { input: next("input"), warn: next("warn"), error: next("error") };
+    this.#next = { input: next("input"), error: next("error") };
   }
 
-  /** Gives the path that the input is going to have, or null when it is not kept. */
-  save(kind: InputKind, text: string, nowMs: number): string | null {
-    if (this.#waiting > MOST_WAITING) return null;
-    const number = this.#next[kind] % KEPT[kind];
-    const next = (number + 1) % KEPT[kind];
+  /** Gives the path that the input is going to have, or null. `kept`: how many of its kind; -1 all. */
+  save(kind: InputKind, text: string, nowMs: number, kept: number): string | null {
+    if (kept === 0 || this.#waiting > MOST_WAITING) return null;
+    const round = kept > 0 ? kept : Number.MAX_SAFE_INTEGER;
+    const number = this.#next[kind] % round;
+    const next = (number + 1) % round;
     const input = { folder: this.#folder, kind, number, next, text, nowMs };
     this.#next[kind] = next;
     this.#waiting += text.length;

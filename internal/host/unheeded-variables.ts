@@ -1,6 +1,6 @@
 /** Settings of the original daemons that change what a cluster does, or whom it trusts, and that ours lack. */
 const UNHEEDED = [
-  ...["PCMK_panic_action", "PCMK_fail_fast", "PCMK_remote_pid1"],
+  ...["PCMK_fail_fast", "PCMK_remote_pid1"],
   "PCMK_schema_directory",
   ...["PCMK_ca_file", "PCMK_cert_file", "PCMK_crl_file", "PCMK_key_file", "PCMK_tls_priorities"],
   "SBD_DEVICE",

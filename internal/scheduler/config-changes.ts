@@ -110,7 +110,7 @@ function definitionChanged(ws: WorkingSet, resource: Resource, node: Node, op: E
   }
   const verdict = compareOpDigest(ws, resource, node, op);
   if (verdict === "match") return false;
-  if (ws.options.sanitized !== false && onlyPrivateChanged(ws, resource, node, op)) {
+  if (ws.options.sanitized && onlyPrivateChanged(ws, resource, node, op)) {
     ws.notice(
       `Only 'private' parameters to ${readableInterval(intervalMs)}-interval ` +
         `${taskForDigest(task, intervalMs)} for ${resource.id} on ${node.name} changed: ` +

@@ -256,7 +256,7 @@ export function compareFencingDigest(
     ws.notice(`Only 'private' parameters to ${resource.id} for unfencing ${node.name} changed`);
     return { verdict: "match", all, secure };
   }
-  if (ws.options.sanitized !== false) {
+  if (ws.options.sanitized) {
     ws.notice(
       `Parameters to ${resource.id} for unfencing ${node.name} changed, ` +
         `try '${resource.id}:${agent}:${secure}'`,

@@ -22,9 +22,8 @@ export interface ScheduleOptions {
   forController?: boolean;
   /** Record the reason of every score. */
   explain?: boolean;
-  /** Input is a file, possibly stripped of private parameters (all but `-L`). */
+  /** The input may be stripped of private parameters: a change of those alone is passed over. */
   sanitized?: boolean;
-  /** Have the pending operations shown in the status (crm_mon does, revised status does not). */
 }
 
 /** Something to be told about the configuration. `log`: what no error or warning of it is. */

@@ -187,6 +187,9 @@ export class Engine {
       case "expel":
         this.#context.expel(effect.nodeId);
         return;
+      case "panic":
+        this.#context.queue.after(0, () => this.#machine.powerOff());
+        return;
       case "exit":
         this.#machine.ended(effect.code, effect.clean);
         return;
@@ -235,7 +238,7 @@ export class Engine {
       const upgraded = upgradeCib(cib);
       if (!upgraded.ok) throw new Error(upgraded.error.message);
       const now = localTime(this.#machine.clockMs, timeZone(this.#context.zone));
-      return schedule(upgraded.value, { ...now, forController: true, sanitized: false }).graph;
+      return schedule(upgraded.value, { ...now, forController: true }).graph;
     } catch (error) {
       this.#context.defect(this.#machine, error);
       return null;

@@ -32,7 +32,7 @@ export function runCase(folder: string, item: Case, explain = false): ScheduleRe
     const date = parseDate(asked, { now: seconds, localOffset: 0 });
     if (date !== null) seconds = toEpoch(date);
   }
-  return schedule(cib, { nowMs: seconds * 1000, showScores: true, explain });
+  return schedule(cib, { nowMs: seconds * 1000, showScores: true, sanitized: true, explain });
 }
 
 function squash(text: string): string[] {

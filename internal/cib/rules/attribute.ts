@@ -134,19 +134,24 @@ function leadingInteger(text: string): bigint | null {
 }
 
 function leadingNumber(text: string): number | null {
+  if (/^\s*[+-]?0x[\da-f]/i.test(text)) return Number.parseInt(text, 16);
   const match = /^\s*[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?/i.exec(text);
   if (match === null) return null;
   const value = Number(match[0]);
   return Number.isFinite(value) ? value : null;
 }
 
-/** Dotted numbers, part by part; a missing part counts as 0, text in a part as nothing. */
-export function compareVersions(a: string, b: string): number {
-  const [x, y] = [a.split("."), b.split(".")];
+/** Number by number; a missing one counts as 0. */
+function compareVersions(a: string, b: string): number {
+  const [x, y] = [versionParts(a), versionParts(b)];
   for (let i = 0; i < Math.max(x.length, y.length); i++) {
-    const left = Number.parseInt(x[i] ?? "0", 10) || 0;
-    const right = Number.parseInt(y[i] ?? "0", 10) || 0;
-    if (left !== right) return left < right ? -1 : 1;
+    const difference = (x[i] ?? 0) - (y[i] ?? 0);
+    if (difference !== 0) return difference;
   }
   return 0;
+}
+
+/** Up to the first letter. As in the original a dash is a minus sign: 1.10-5 is before 1.10-2. */
+function versionParts(text: string): number[] {
+  return Array.from(text.matchAll(/\s*([+-]?\d+)\.?|\./gy), ([, digits]) => Number(digits ?? 0));
 }

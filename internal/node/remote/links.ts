@@ -177,7 +177,7 @@ export class RemoteLinks {
 
   #appeared(name: string): void {
     this.#options.forgetAttributes(name);
-    this.#options.change(upChanges(name));
+    this.#options.change(upChanges(this.#options.cib(), name));
   }
 
   #resumed(link: RemoteLink): void {

@@ -1,9 +1,11 @@
 import {
   type CibChange,
+  forgetUnlocked,
   nodeStatePath,
   nodeStateUpdate,
   transientAttributesPath,
 } from "../../controller/mod.ts";
+import type { Element } from "../../xml/mod.ts";
 
 function stateChange(name: string, up: boolean, origin: string): CibChange {
   const node = { uuid: name, name, remote: true };
@@ -14,9 +16,9 @@ function stateChange(name: string, up: boolean, origin: string): CibChange {
 }
 
 /** A remote node is connected: what was known of it is void, it will be probed. */
-export function upChanges(name: string): CibChange[] {
+export function upChanges(cib: Element, name: string): CibChange[] {
   return [
-    { operation: "delete", scope: "status", xpath: `${nodeStatePath({ name })}/lrm` },
+    ...forgetUnlocked(cib, { uuid: name, name, remote: true }),
     { operation: "delete", scope: "status", xpath: transientAttributesPath({ name }) },
     stateChange(name, true, "remote_node_up"),
   ];

@@ -1,4 +1,5 @@
 import { ExitCode } from "../../base/mod.ts";
+import { propertiesOf } from "../../cib/mod.ts";
 import { findNodeState } from "../../controller/mod.ts";
 import {
   type FenceRecord,
@@ -94,6 +95,8 @@ export class FencerRoom {
     if (target === options.nodeName && action !== "on") {
       effects.log("error", `We were allegedly just fenced by ${record.delegate ?? record.origin}`);
       watchdog?.fenced();
+      if (propertiesOf(this.#parts).get("fence-reaction") === "panic")
+        effects.emit({ type: "panic" });
       leaving.exit(ExitCode.FATAL);
     } else if (leadership.isDc) effects.toController({ type: "fenced", target, action });
     else this.#remember(target, action);

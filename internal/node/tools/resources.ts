@@ -1,6 +1,6 @@
 /** Requests that the executor of some node carries out. */
 import { ExitCode } from "../../base/mod.ts";
-import { propertyChange } from "../../controller/mod.ts";
+import { propertyChange, unlockChange } from "../../controller/mod.ts";
 import { type LocalOrder, toWire } from "../group/messages.ts";
 import type { Parts } from "../parts.ts";
 import type { Peer } from "../types.ts";
@@ -8,6 +8,12 @@ import { type Asked, failed, type Handler } from "./asked.ts";
 
 export const historyDelete: Handler<"historyDelete"> = (parts, call, asked) => {
   const { node, resource, router } = call;
+  const unlock = unlockChange(parts.cib, node, resource);
+  if (unlock !== null) {
+    // Its node is down and cannot be asked.
+    parts.changes.own("membership", [unlock], null, null);
+    return asked.answer({ ok: true, value: {} });
+  }
   const order = { order: "history-delete", resource, node } as const;
   send(parts, asked, router ?? node, order, () => noteRefresh(parts, asked.peer));
 };

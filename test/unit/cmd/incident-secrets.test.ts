@@ -69,6 +69,17 @@ describe("an incident file", () => {
     expect(actions(await withoutSecrets(xml, NOW_MS))).toEqual([]);
   });
 
+  test("still shows what a changed private parameter brought about", async () => {
+    const open = { server: "10.0.0.1" };
+    const secure = `op-secure-params=" passwd " op-secure-digest="${parametersDigest(open, 0)}"`;
+    const xml = cib({ ...open, passwd: SECRET }, { ...open, passwd: "another" }).replace(
+      "op-force-restart",
+      `${secure} $&`,
+    );
+    expect(actions(xml)).toContain("db_reload-agent_0");
+    expect(actions(await withoutSecrets(xml, NOW_MS))).toEqual(actions(xml));
+  });
+
   test("still shows the restart of a definition that had changed", async () => {
     const given = { passwd: SECRET, api_token: SECRET, server: "10.0.0.1" };
     for (const change of [{ server: "10.0.0.2" }, { api_token: "another" }]) {

@@ -1,21 +1,12 @@
 import { expect, test } from "bun:test";
 import { Limits } from "../../../internal/base/mod.ts";
-import { type DcEvent, DesignatedController } from "../../../internal/controller/mod.ts";
+import type { DcEvent } from "../../../internal/controller/mod.ts";
 import { Element } from "../../../internal/xml/mod.ts";
-import { running } from "./stage.ts";
+import { controllerOf, running } from "./stage.ts";
 
 test.each([1, 4])("a busy DC that is asked %d times idleWaiters", (times) => {
   const members = [{ nodeId: 1, uuid: "1", name: "node1" }];
-  const dc = new DesignatedController({
-    nodeName: "node1",
-    uuid: "u",
-    clusterName: "c",
-    configured: members,
-    dcVersion: "3.0.0",
-    haveWatchdog: false,
-    leftovers: false,
-    jobLimit: () => 4,
-  });
+  const dc = controllerOf(members);
   const { cib } = running({ nodes: 1, resources: "" }).machine("node1").node!;
   const step = (event: DcEvent) => dc.step(event, { cib, nowMs: 0 });
   step({ type: "elected", joining: false, members, ring: [1], fresh: false, uptimeMs: 0 });

@@ -1,7 +1,10 @@
 /** Cluster options that only a running cluster heeds. */
+
 import { expect, test } from "bun:test";
+import { propertiesOf } from "../../../internal/cib/mod.ts";
 import type { SimulatedCluster } from "../../../internal/simulator/mod.ts";
 import {
+  controllerOf,
   deeds,
   expectUnharmed,
   fenced,
@@ -53,7 +56,9 @@ function lockedOnNode2(properties: Record<string, string> = {}): SimulatedCluste
   settle(cluster);
   expect(cluster.world.where("s")).toEqual(["node2"]);
   cluster.machine("node2").shutDown();
-  cluster.run(30_000);
+  cluster.run(15_000);
+  cluster.machine("node2").powerOff();
+  cluster.run(15_000);
   expect(cluster.world.where("s")).toEqual([]);
   return cluster;
 }
@@ -63,8 +68,6 @@ test("shutdown-lock keeps a service for its node, and ends with the start there"
   const input = '<rsc_location id="elsewhere" rsc="s" node="node3" score="10"/>';
   cluster.cib("node1", { operation: "create", scope: "constraints", input });
   const done = deeds(cluster);
-  cluster.machine("node2").powerOff();
-  cluster.run(10_000);
   cluster.machine("node2").powerOn();
   cluster.run(30_000);
   expect(done.filter((deed) => deed.startsWith("start"))).toEqual(["start node2", "start node3"]);
@@ -75,4 +78,69 @@ test("shutdown-lock keeps a service for its node, and ends with the start there"
 test("shutdown-lock-limit ends the wait", () => {
   const cluster = lockedOnNode2({ "shutdown-lock-limit": "1min" });
   expect(secondsUntil(cluster, () => isAway(cluster))).toBeWithin(29, 34);
+});
+
+test("a refresh on the absent node ends it too", () => {
+  const cluster = lockedOnNode2();
+  cluster.call("node1", "historyDelete", { node: "node2", resource: "s" });
+  expect(secondsUntil(cluster, () => isAway(cluster))).toBe(0);
+});
+
+test.each([
+  ["stop", true],
+  ["panic", false],
+])("fence-reaction=%s: the machine that hears of its fencing stays on: %p", (reaction, on) => {
+  const cluster = running({ resources: "", properties: { "fence-reaction": reaction } });
+  cluster.call("node1", "fenceConfirm", { node: "node2" });
+  cluster.run(2_000);
+  expect(cluster.machine("node2").node).toBeNull();
+  expect(cluster.machine("node2").powered).toBe(on);
+});
+
+test("cluster-recheck-interval is how often an idle DC decides", () => {
+  const cluster = running({ resources, properties: { "cluster-recheck-interval": "PT1M" } });
+  const runs = cluster.schedulerRuns;
+  cluster.run(150_000);
+  expect(cluster.schedulerRuns - runs).toBe(2);
+});
+
+test("shutdown-escalation cuts a stop short", () => {
+  const properties = { "shutdown-escalation": "PT3S", "transition-delay": "8s" };
+  const cluster = running({ resources, properties });
+  cluster.run(30_000);
+  cluster.machine("node2").shutDown();
+  expect(
+    secondsUntil(cluster, () => cluster.log.some((line) => line.includes("took too long"))),
+  ).toBe(3);
+});
+
+test("join-integration-timeout is how long the DC waits for a member", () => {
+  const members = [{ nodeId: 1, uuid: "1", name: "node1" }];
+  const dc = controllerOf(members);
+  const properties = { "join-integration-timeout": "PT2M" };
+  const { cib } = running({ nodes: 1, resources: "", properties }).machine("node1").node!;
+  const effects = dc.step(
+    { type: "elected", joining: true, members, ring: [1], fresh: false, uptimeMs: 0 },
+    { cib, nowMs: 0 },
+  );
+  expect(effects).toContainEqual({ type: "set-timer", id: "integration", delayMs: 120_000 });
+});
+
+test("the DC writes what it knows of the cluster", () => {
+  const { cib } = running({ nodes: 1, resources: "", watchdogMs: 5_000 }).machine("node1").node!;
+  const properties = propertiesOf({ cib, nowMs: 0 });
+  expect(properties.get("dc-version")).toStartWith("3.0.0");
+  expect(properties.get("cluster-infrastructure")).toBe("corosync");
+  expect(properties.get("have-watchdog")).toBe(true);
+});
+
+test("after stonith-max-attempts the next attempt is a while away", () => {
+  const cluster = running({ resources, properties: { "stonith-max-attempts": "2" } });
+  cluster.fencing = "fails";
+  cluster.machine("node2").powerOff();
+  const attempt = (number: number) => () =>
+    cluster.log.some((line) => line.includes(`failed (attempt ${number})`));
+  secondsUntil(cluster, attempt(1));
+  expect(secondsUntil(cluster, attempt(2))).toBeLessThan(20);
+  expect(secondsUntil(cluster, attempt(3))).toBeGreaterThanOrEqual(20);
 });

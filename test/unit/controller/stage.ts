@@ -1,5 +1,7 @@
 /** Small simulated clusters for the controller's tests. */
+
 import { expect } from "bun:test";
+import { type ClusterNode, DesignatedController } from "../../../internal/controller/mod.ts";
 import { type ClusterOptions, SimulatedCluster } from "../../../internal/simulator/mod.ts";
 
 type Values = Record<string, string>;
@@ -82,4 +84,18 @@ export function expectUnharmed(cluster: SimulatedCluster): void {
   expect(fenced(cluster)).toEqual([]);
   expect(cluster.world.violations).toEqual([]);
   expect(status(cluster).match(/name="fail-count[^"]*"/g)).toBeNull();
+}
+
+/** The controller of node1 by itself. */
+export function controllerOf(members: ClusterNode[]): DesignatedController {
+  return new DesignatedController({
+    nodeName: "node1",
+    uuid: "u",
+    clusterName: "c",
+    configured: members,
+    dcVersion: "3.0.0",
+    haveWatchdog: false,
+    leftovers: false,
+    jobLimit: () => 4,
+  });
 }

@@ -62,7 +62,9 @@ describe("crm_simulate scenarios", () => {
     test(`${name}: actions and their order`, () => {
       const cib = cluster(name);
       const nowMs = Number(cib.get("execution-date")) * 1000;
-      expect(squashed(schedule(cib, { nowMs }).dot())).toEqual(expected("expected.dot"));
+      expect(squashed(schedule(cib, { nowMs, sanitized: true }).dot())).toEqual(
+        expected("expected.dot"),
+      );
     });
   }
 });

@@ -169,6 +169,18 @@ describe("one device", () => {
     expect(cluster.timers.size).toBe(0);
   });
 
+  test("a parameter under a date rule has the value of the moment, on every node", () => {
+    const later = `<instance_attributes id="later" score="9">
+      <rule id="r"><date_expression id="d" operation="gt" start="1970-01-02"/></rule>
+      <nvpair id="later-ip" name="ip" value="10.0.0.2"/></instance_attributes></primitive>`;
+    const cluster = new Cluster(cib(device("ipmi", HOSTS).replace("</primitive>", later)));
+    cluster.fence("n3");
+    expect(cluster.answer(ok).stdin).toContain("ip=10.0.0.1");
+    cluster.now += 2 * 86_400_000;
+    cluster.fence("n3");
+    expect(cluster.answer(ok).stdin).toContain("ip=10.0.0.2");
+  });
+
   test("the target does not fence itself while others can", () => {
     const cluster = new Cluster(cib(device("ipmi", HOSTS)));
     cluster.fence("n3");

@@ -17,7 +17,7 @@ function decisions(name: string): Record<string, string> {
   const upgraded = upgradeCib(parsed.value);
   if (!upgraded.ok) throw new Error(upgraded.error.message);
   const nowMs = Number(upgraded.value.get("execution-date")) * 1000;
-  const result = schedule(upgraded.value, { nowMs, showScores: true });
+  const result = schedule(upgraded.value, { nowMs, showScores: true, sanitized: true });
   const sink = new TextSink();
   writeTransition(sink, result.working);
   return {
