@@ -3,6 +3,8 @@ import { write } from "node:fs";
 /** Lines kept while their file takes none; later ones are counted and dropped. */
 const MOST_WAITING_BYTES = 4 * 1024 * 1024;
 const RETRY_MS = 1_000;
+/** Lines that follow a write within this time share the next: each write wakes another thread. */
+const GATHER_MS = 20;
 
 /** Takes as many of the bytes as it can, and tells how many. */
 export type Sink = (bytes: Uint8Array) => Promise<number>;
@@ -52,7 +54,10 @@ export class LineQueue {
 
   async #drain(): Promise<void> {
     try {
-      while (this.#bytes > 0) await this.#writeSome();
+      while (this.#bytes > 0) {
+        await this.#writeSome();
+        if (this.#waiting[0]?.length === 0) await Bun.sleep(GATHER_MS);
+      }
     } catch (error) {
       if (!this.#failing) this.#options.onFailure?.(error as Error);
       this.#failing = true;

@@ -50,8 +50,8 @@ export class Turns {
     } finally {
       this.#working = false;
     }
-    if (this.#forRing.empty) return;
-    this.#look ??= setTimeout(() => {
+    if (this.#forRing.empty || this.#look !== null) return;
+    this.#look = setTimeout(() => {
       this.#look = null;
       this.#work();
     }, LOOK_MS);

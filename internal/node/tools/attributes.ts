@@ -29,8 +29,9 @@ export const attributeUpdate: Handler<"attributeUpdate"> = (parts, call, asked) 
   if (!attributes.hasRoomFor(request)) return asked.answer(FULL);
   const { wait = "none" } = call;
   if (wait === "none") {
-    attributes.request(request);
-    return asked.answer(DONE);
+    // The answer first: the ring, once woken, takes the processor from us.
+    asked.answer(DONE);
+    return attributes.request(request);
   }
   const from = wait === "local" ? [options.nodeName] : membership.nodes().map(({ name }) => name);
   waiting.add(asked, { from }, (token) =>
