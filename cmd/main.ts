@@ -12,8 +12,9 @@ async function door(argv0: string, words: string[]): Promise<number> {
   if (own !== undefined && own.subcommand !== true) return run(own, words, called);
   const first = words[0];
   if (first === undefined || first === "--help" || first === "-h" || first === "help") {
-    out(help());
-    return first === undefined ? 1 : 0;
+    const { help } = await import("./help/manual.ts");
+    const code = help(first === "help" ? words.slice(1) : []);
+    return first === undefined ? 1 : code;
   }
   if (first === "--version") {
     out(`muster ${VERSION}\n`);
@@ -43,25 +44,6 @@ async function run(face: Face, argv: string[], name: string): Promise<number> {
     // A daemon under systemd is not run again by hand: its report goes into the journal.
     return reportDefect(name, error, process.env["NOTIFY_SOCKET"] === undefined);
   }
-}
-
-function help(): string {
-  const row = ([name, face]: [string, Face]) => `  ${name.padEnd(24)} ${face.summary}\n`;
-  const all = Object.entries(faces).sort(([a], [b]) => a.localeCompare(b));
-  return (
-    "muster: a complete high-availability cluster in one executable\n\n" +
-    "Usage: muster COMMAND [ARGUMENTS]\n\nOwn commands:\n" +
-    all
-      .filter(([, f]) => f.subcommand === true)
-      .map(row)
-      .join("") +
-    "\nPrograms, also under their own names:\n" +
-    all
-      .filter(([, f]) => f.subcommand !== true)
-      .map(row)
-      .join("") +
-    "\n'muster COMMAND --help' tells more of each.\n"
-  );
 }
 
 process.exitCode = await door(process.argv0, process.argv.slice(2));

@@ -1,54 +1,49 @@
-import { describe, expect, test } from "bun:test";
-import { bashOptions, zshOptions } from "../../../cmd/manual/completion.ts";
-import { readHelp } from "../../../cmd/manual/help-text.ts";
-import { pcsPage, programPage } from "../../../cmd/manual/roff.ts";
-import type { Noun } from "../../../internal/pcs/frame/route.ts";
-import { nouns } from "../../../internal/pcs/nouns/table.ts";
+import { expect, test } from "bun:test";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { PAGES } from "../../../cmd/help/pages.ts";
+import { musterBinary } from "../../harness/sandbox-fixture.ts";
 
-const HELP = `Usage:
-  tool [OPTION…]
+const root = join(import.meta.dir, "../../..");
+const files = readdirSync(join(root, "packaging/docs")).filter((name) => name.endsWith(".md"));
+const read = (path: string) => readFileSync(join(root, path), "utf8");
 
-Does a thing
+function help(...words: string[]): string {
+  const { exitCode, stdout, stderr } = Bun.spawnSync([musterBinary, "help", ...words]);
+  return `${exitCode} ${stdout}${stderr}`;
+}
 
-Options:
-  -n, --name=TEXT            What it's called
-      --all                  Everything [slow]
-`;
+test("every page is a topic, and stands in the README", () => {
+  expect(
+    Object.keys(PAGES)
+      .map((topic) => `${topic}.md`)
+      .sort(),
+  ).toEqual(files.toSorted());
+  expect(files.filter((name) => !read("README.md").includes(`docs/${name}`))).toEqual([]);
+});
 
-describe("manual pages and completions", () => {
-  const help = readHelp("tool", "does a thing", HELP);
+test("links and paths of sources lead somewhere", () => {
+  const pages = [
+    "README.md",
+    "internal/README.md",
+    ...files.map((name) => `packaging/docs/${name}`),
+  ];
+  const broken = pages.flatMap((page) =>
+    [...read(page).matchAll(/\]\(([\w/.-]+)[#)]|`(\w[\w-]*\/[\w/.-]+\.tsx?)`/g)]
+      .map(([, link, source]) => link ?? source!)
+      .filter((path) => ![dirname(page), "."].some((from) => existsSync(join(root, from, path))))
+      .map((path) => `${page}: ${path}`),
+  );
+  expect(broken).toEqual([]);
+});
 
-  test("a program's help is taken apart", () => {
-    expect(help.usage).toEqual(["tool [OPTION…]"]);
-    expect(help.sections).toEqual([
-      {
-        title: "Options",
-        options: [
-          { short: "-n", long: "--name", value: "TEXT", text: "What it's called" },
-          { short: null, long: "--all", value: null, text: "Everything [slow]" },
-        ],
-      },
-    ]);
-  });
-
-  test("the page holds each option, its hyphens as they are typed", () => {
-    const page = programPage(help, "1");
-    expect(page).toStartWith(".TH TOOL 8");
-    expect(page).toContain(".TP\n\\fB\\-n, \\-\\-name\\fR \\fITEXT\\fR\nWhat it's called\n");
-  });
-
-  test("shells offer each option", () => {
-    expect(bashOptions(help)).toContain("compgen -W '--name -n --all'");
-    expect(zshOptions(help)).toContain("'--all[Everything \\[slow\\]]'");
-    expect(zshOptions(help)).toContain("'--name[What it'\\''s called]:TEXT:_files'");
-  });
-
-  test("the page of pcs has every command of its table", async () => {
-    const tree: [string, Noun][] = [];
-    for (const [name, load] of Object.entries(nouns)) tree.push([name, await load()]);
-    const page = pcsPage(tree, [["-f FILE", "A file."]], "1");
-    for (const name of Object.keys(nouns)) expect(page).toContain(`.SS ${name}\n`);
-    expect(page).toContain("\\fBresource\\fR group add ");
-    expect(page.split("\n").filter((line) => line === ".TP").length).toBeGreaterThan(200);
-  });
+test.each([
+  [[], /^0 muster: .*Own commands.* install +Install a cluster/s],
+  [["install"], /^0 # Install a cluster.*`muster help operate`/s],
+  [["Fencing"], /^0 # Operations and fencing/],
+  [["crm_mon"], /^0 .*muster crm_mon --help/s],
+  [["quorum", "unblock"], /^0 These topics.* operate /s],
+  [["__proto__"], /^1 muster: no page mentions '__proto__'.* install /s],
+])("muster help %j", (words, expected) => {
+  expect(help(...words)).toMatch(expected);
 });

@@ -1,0 +1,67 @@
+import { faces } from "../faces.ts";
+import { errOut, out } from "../io.ts";
+import { PAGES } from "./pages.ts";
+
+/** `muster help [TOPIC]`. A word that is no topic is looked for in the pages. */
+export function help(words: string[]): number {
+  const asked = words.join(" ").toLowerCase().replace(/\.md$/, "");
+  if (asked === "" || asked.startsWith("-")) {
+    out(overview());
+    return 0;
+  }
+  const page = pageAbout(asked);
+  const mentions = Object.entries(PAGES).filter(([, text]) => text.toLowerCase().includes(asked));
+  if (page !== undefined) out(forTerminal(page));
+  else if (Object.hasOwn(faces, asked)) {
+    out(`${asked}: ${faces[asked]!.summary}\nIts usage: muster ${asked} --help\n`);
+  } else if (mentions.length > 0) out(`These topics mention '${asked}':\n${topics(mentions)}`);
+  else {
+    errOut(`muster: no page mentions '${asked}'. The topics:\n${topics(Object.entries(PAGES))}`);
+    return 1;
+  }
+  return 0;
+}
+
+/** One word of a topic is enough where no other has it: `fencing`, `remote`. */
+function pageAbout(asked: string): string | undefined {
+  const topic = asked.replaceAll(" ", "-");
+  if (Object.hasOwn(PAGES, topic)) return PAGES[topic];
+  const near = Object.keys(PAGES).filter((name) => name.split("-").includes(topic));
+  return near.length === 1 ? PAGES[near[0]!] : undefined;
+}
+
+/** A link to another page becomes the command that prints it. */
+function forTerminal(page: string): string {
+  return page.replace(/\[([^\]]+)\]\(([\w-]+)\.md(?:#[\w-]+)?\)/g, "$1 (`muster help $2`)");
+}
+
+function row(name: string, about: string): string {
+  return `  ${name.padEnd(24)} ${about}\n`;
+}
+
+function topics(pages: [string, string][]): string {
+  return pages.map(([topic, text]) => row(topic, /^# (.*)/.exec(text)?.[1] ?? "")).join("");
+}
+
+function commands(own: boolean): string {
+  return Object.entries(faces)
+    .filter(([, face]) => (face.subcommand === true) === own)
+    .sort(([a], [b]) => a.localeCompare(b))
+    .map(([name, face]) => row(name, face.summary))
+    .join("");
+}
+
+function overview(): string {
+  return `muster: a complete high-availability cluster in one executable
+
+Usage: muster COMMAND [ARGUMENTS]
+
+Own commands:
+${commands(true)}
+Programs, also under their own names:
+${commands(false)}
+'muster COMMAND --help' tells more of each.
+
+The manual, by 'muster help TOPIC':
+${topics(Object.entries(PAGES))}`;
+}

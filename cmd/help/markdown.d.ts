@@ -1,0 +1,5 @@
+/** Pages of the manual are put into the executable as text. */
+declare module "*.md" {
+  const text: string;
+  export default text;
+}
