@@ -11,8 +11,11 @@ import { dirname, join } from "node:path";
 import type { Log } from "../ports/mod.ts";
 import { makeOpenFolder } from "./umask.ts";
 
-/** What may be running us; a unit that the cluster runs is ordered before them. */
-export const OWN_UNITS = ["pacemaker.service", "pacemaker_remote.service"];
+/**
+ * Stands between the cluster's units and ours, and stays up when the engine crashes. With a direct order
+ * systemd would hold the engine's restart behind any start or stop under way.
+ */
+const TARGET = "pacemaker-resources.target";
 
 export interface DropInPaths {
   /** systemd's folder of units in /run. */
@@ -121,5 +124,5 @@ export class DropIns {
 function dropInText(unit: string): string {
   const name = unit.replace(/\.[a-z]+$/, "");
   const service = unit.endsWith(".service") ? "\n[Service]\nRestart=no\n" : "";
-  return `[Unit]\nDescription=Cluster Controlled ${name}\nBefore=${OWN_UNITS.join(" ")}\n${service}`;
+  return `[Unit]\nDescription=Cluster Controlled ${name}\nBefore=${TARGET}\n${service}`;
 }

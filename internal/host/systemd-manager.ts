@@ -62,17 +62,21 @@ export class SystemdManager {
 
   /** The unit's active state (active, inactive, failed, activating …), or `not-found`. */
   async state(unit: string, over: Over): Promise<string> {
-    const loaded = await this.#bus.call(
-      { ...MANAGER, member: "LoadUnit", arguments: [unit] },
-      over,
-    );
-    const path = new Reader(loaded.body).string();
+    const path = await this.#load(unit, over);
     const [load, active] = await Promise.all([
       this.#property(path, "Unit", "LoadState", over),
       this.#property(path, "Unit", "ActiveState", over),
     ]);
     // A unit whose file was removed while it runs is still there.
     return load === "not-found" && (active === "inactive" || active === "failed") ? load : active;
+  }
+
+  async hasJob(unit: string, over: Over): Promise<boolean> {
+    const job = await this.#variant(await this.#load(unit, over), "Unit", "Job", over);
+    // The job's number and its path; 0 is none.
+    job.signature();
+    job.align(8);
+    return job.uint32() !== 0;
   }
 
   async reload(): Promise<void> {
@@ -83,6 +87,12 @@ export class SystemdManager {
   close(): void {
     this.#closed = true;
     this.#bus.close();
+  }
+
+  /** Gives the unit's path. */
+  async #load(unit: string, over: Over): Promise<string> {
+    const reply = await this.#bus.call({ ...MANAGER, member: "LoadUnit", arguments: [unit] }, over);
+    return new Reader(reply.body).string();
   }
 
   async #exists(job: string, over: Over): Promise<boolean> {
@@ -96,13 +106,17 @@ export class SystemdManager {
   }
 
   async #property(path: string, kind: string, name: string, over: Over): Promise<string> {
+    return (await this.#variant(path, kind, name, over)).textVariant() ?? "";
+  }
+
+  async #variant(path: string, kind: string, name: string, over: Over): Promise<Reader> {
     const call = {
       path,
       interface: PROPERTIES,
       member: "Get",
       arguments: [`${SYSTEMD}.${kind}`, name],
     };
-    return new Reader((await this.#bus.call(call, over)).body).textVariant() ?? "";
+    return new Reader((await this.#bus.call(call, over)).body);
   }
 
   /** Else a service that dies would go unnoticed until its next monitor, which connects anyway. */

@@ -6,9 +6,11 @@ import { clock, within } from "./clock.ts";
 import { DbusError, SYSTEM_BUS } from "./dbus.ts";
 import { Paths, rootPrefix } from "./paths.ts";
 import { type Over, SYSTEMD, type SystemdPaths } from "./systemd-bus.ts";
-import { type DropInPaths, DropIns, OWN_UNITS } from "./systemd-drop-ins.ts";
+import { type DropInPaths, DropIns } from "./systemd-drop-ins.ts";
 import { isUp, SystemdManager } from "./systemd-manager.ts";
 
+/** What may be running us. */
+const OWN_UNITS = ["pacemaker.service", "pacemaker_remote.service"];
 /** While a job goes on, or a unit is neither up nor down. */
 const POLL_MS = 200;
 
@@ -105,7 +107,7 @@ function failure(job: Job, error: unknown): Omit<RunOutcome, "runMs" | "stdout" 
 /** Each gives its OCF code. */
 const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
   async status(task) {
-    const up = await restsUp(task);
+    const up = (await restsUp(task)) || (await comesUp(task));
     task.dropIns.found(task.unit, up);
     return up ? OCF_RUNNING : OCF_NOT_RUNNING;
   },
@@ -148,8 +150,8 @@ async function runJob(task: Task, member: string): Promise<boolean> {
   let job = await manager.enqueue(member, unit, "replace", over);
   let ordered = true;
   for (;;) {
-    // systemd puts a job behind the stop of any unit that is ordered after it: our own, once somebody
-    // asked for that, which in turn waits for this job. Then the order has to go.
+    // systemd puts a job behind the stop of any unit that is ordered after it: our own, when the machine
+    // shuts down, which in turn waits for this job. Then the order has to go.
     if (ordered && (await isDraining(task))) {
       ordered = false;
       task.dropIns.remove(unit);
@@ -173,4 +175,10 @@ async function restsUp({ manager, unit, over }: Task): Promise<boolean> {
     if (state !== "activating" && state !== "deactivating") return isUp(state);
     await Bun.sleep(POLL_MS);
   }
+}
+
+/** A unit is down while its start, which an earlier engine may have ordered, waits for another unit. */
+async function comesUp(task: Task): Promise<boolean> {
+  while (await task.manager.hasJob(task.unit, task.over)) await Bun.sleep(POLL_MS);
+  return restsUp(task);
 }

@@ -12,6 +12,8 @@ export class FakeSystemd {
   /** For the next calls of each method, and for the greeting (`AUTH`). */
   troubles: Record<string, Trouble[]> = {};
   readonly calls: string[] = [];
+  /** A start waits for another unit until it was asked about so many times. */
+  startWaits = 0;
   #jobWaits = false;
   readonly #server: { stop(now: boolean): void };
 
@@ -56,11 +58,18 @@ export class FakeSystemd {
     }
     if (member !== "Get") return Buffer.alloc(0);
     if (path === "/job/1" && !this.#jobWaits) return "org.freedesktop.DBus.Error.UnknownObject";
+    if (body.includes("\0Job\0")) return this.#job();
     const state = path.includes("pacemaker") ? this.ownState : this.state;
     return Buffer.concat([
       Buffer.from("\x01s\0\0"),
       string(body.includes("LoadState") ? "loaded" : state),
     ]);
+  }
+
+  #job(): Buffer {
+    if (this.startWaits === 1) this.state = "active";
+    this.startWaits = Math.max(0, this.startWaits - 1);
+    return Buffer.concat([Buffer.from("\x04(uo)\0\0\0"), numbers(this.startWaits), string("/")]);
   }
 }
 

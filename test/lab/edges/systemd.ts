@@ -77,10 +77,46 @@ async function leftRunning(cluster: Cluster): Promise<void> {
   await until("the drop-in is back", () => property("steady", "Restart") === "no", 30);
 }
 
+/** Both take longer than an engine has to come back. */
+const SLOW_UNIT = UNIT.replaceAll("sleep 2", "sleep 12");
+
+async function engineDiesDuringJobs(cluster: Cluster): Promise<void> {
+  install(cluster.nodes, "/etc/systemd/system/app@slow.service", SLOW_UNIT);
+  must("node1", "pcs resource create slow systemd:app@slow --disabled --force");
+  must("node1", "pcs constraint location slow prefers node2");
+  for (const [verb, passing, state] of [
+    ["enable", "activating", "active"],
+    ["disable", "deactivating", "inactive"],
+  ]) {
+    must("node1", `pcs resource ${verb} slow`);
+    await until(`it is ${passing}`, () => property("slow", "ActiveState") === passing, 60);
+    must("node2", "systemctl kill --kill-whom=main -s KILL pacemaker");
+    await until(`it is ${state}`, () => property("slow", "ActiveState") === state, 60);
+    await rest("node1");
+    ensureUnharmed(cluster);
+  }
+}
+
+/** The cluster stops `busy` first and `steady` behind it; systemd alone would stop both at once. */
+async function machineShutsDown(cluster: Cluster): Promise<void> {
+  await makeUnits(cluster);
+  must("node1", "pcs constraint order steady-clone then busy-clone");
+  const note = (word: string): string => `/bin/sh -c "echo %i ${word} >>/lab/stops"`;
+  const notes = `[Service]\nExecStop=\nExecStop=${note("begins")}\nExecStop=/bin/sleep 2\nExecStop=${note("ends")}\n`;
+  install(["node2"], "/etc/systemd/system/app@.service.d/notes.conf", notes);
+  must("node2", "systemctl daemon-reload; systemctl poweroff --no-block");
+  await until("node2 has left", () => must("node1", "crm_mon -1").includes("OFFLINE"), 90);
+  const stops = must("node1", "paste -sd, /lab/stops").trim();
+  ensure(stops === "busy begins,busy ends,steady begins,steady ends", stops);
+  ensureUnharmed(cluster);
+}
+
 export const systemdChecks: Check[] = [
   bears("dbus-restart", "systemctl restart dbus"),
   bears("reexec", "for i in 1 2 3 4 5; do systemctl daemon-reexec; sleep 0.3; done"),
   bears("dbus-away", "systemctl stop dbus.socket dbus", "systemctl start dbus"),
   { name: "full-run", run: stopWithoutReload },
+  { name: "engine-dies-during-jobs", run: engineDiesDuringJobs },
+  { name: "machine-shuts-down", run: machineShutsDown, spoils: true },
   { name: "left-running", run: leftRunning, spoils: true },
 ];

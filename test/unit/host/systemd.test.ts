@@ -124,3 +124,8 @@ test.each(["active", "failed"])(
     expect(hasDropIn()).toBe(state === "active");
   },
 );
+
+test("a unit whose start waits for another is not taken for stopped", async () => {
+  systemd.startWaits = 2;
+  expect(await run("status")).toBe(0);
+});
