@@ -7,20 +7,22 @@ export type JobLimit = (node: string) => number;
 interface Lane {
   nodes: string[];
   migrates: boolean;
-  /** The one that is first in the graph is at the end. */
+  /** The one whose turn is first is at the end. */
   synapses: Synapse[];
 }
 
-/** Synapses whose inputs are done, given out in the graph's order as their nodes have room. */
+/** Synapses whose inputs are done, given out by rank as their nodes have room. */
 export class ReadyQueue {
   readonly #jobLimit: JobLimit;
   readonly #migrationLimit: number;
+  readonly #rank: (synapse: Synapse) => number;
   readonly #lanes = new Map<string, Lane>();
   /** In flight, by node. */
   readonly #jobs = new Map<string, number>();
   readonly #migrations = new Map<string, number>();
 
-  constructor(jobLimit: JobLimit, migrationLimit: number) {
+  constructor(jobLimit: JobLimit, migrationLimit: number, rank: (synapse: Synapse) => number) {
+    this.#rank = rank;
     this.#jobLimit = jobLimit;
     this.#migrationLimit = migrationLimit > 0 ? migrationLimit : Number.POSITIVE_INFINITY;
   }
@@ -35,7 +37,7 @@ export class ReadyQueue {
     const key = `${migrates} ${nodes.join(" ")}`;
     const lane = this.#lanes.get(key) ?? { nodes, migrates, synapses: [] };
     this.#lanes.set(key, lane);
-    const later = lane.synapses.findLastIndex((other) => other.id > synapse.id);
+    const later = lane.synapses.findLastIndex((other) => this.#rank(other) > this.#rank(synapse));
     lane.synapses.splice(later + 1, 0, synapse);
   }
 
@@ -49,7 +51,7 @@ export class ReadyQueue {
     for (const lane of this.#lanes.values()) {
       const head = lane.synapses.at(-1);
       if (head === undefined || !this.#hasRoom(lane)) continue;
-      if (first === null || head.id < first.synapses.at(-1)!.id) first = lane;
+      if (first === null || this.#rank(head) < this.#rank(first.synapses.at(-1)!)) first = lane;
     }
     const synapse = first?.synapses.pop() ?? null;
     for (const action of synapse?.actions ?? []) this.#count(action, 1);

@@ -2,6 +2,7 @@ import { INFINITY_SCORE } from "../base/mod.ts";
 import type { Graph, GraphAction, Synapse } from "./graph.ts";
 import { lastProbes } from "./last-probes.ts";
 import { type JobLimit, ReadyQueue } from "./ready-queue.ts";
+import { ranking } from "./urgency.ts";
 
 /** An action that was started and has not ended. */
 interface Pending {
@@ -35,11 +36,11 @@ export class Transition {
   constructor(id: number, graph: Graph, jobLimit: JobLimit = () => Number.POSITIVE_INFINITY) {
     this.id = id;
     this.graph = graph;
-    this.#ready = new ReadyQueue(jobLimit, graph.migrationLimit);
     const synapseOf = new Map<number, Synapse>();
     for (const synapse of graph.synapses) {
       for (const action of synapse.actions) synapseOf.set(action.id, synapse);
     }
+    this.#ready = new ReadyQueue(jobLimit, graph.migrationLimit, ranking(graph, synapseOf));
     const probesBefore = lastProbes(graph);
     // From the end: the queue takes an earlier synapse without a search.
     for (const synapse of graph.synapses.toReversed()) {

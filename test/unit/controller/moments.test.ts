@@ -116,3 +116,26 @@ test.each([
   cluster.run(2_000);
   expect(status(cluster).includes('op-status="-1"')).toBe(recorded);
 });
+
+test("after a split without fencing a busy node demotes first", () => {
+  const meta = pairs("meta_attributes", "db-meta", { promotable: "true" });
+  const cluster = running({
+    nodes: 2,
+    twoNode: true,
+    properties: { "stonith-enabled": "false", "node-action-limit": "1" },
+    resources: `${service("s1")}${service("s2")}<clone id="dbs">${meta}${service("db")}</clone>`,
+    constraints: ["node1", "node2"]
+      .map(
+        (node) =>
+          `<rsc_location id="up-${node}" rsc="dbs" role="Promoted" node="${node}" score="9"/>`,
+      )
+      .join(""),
+  });
+  cluster.ring.partition([[1], [2]]);
+  cluster.run(20_000);
+  cluster.world.script("*/s*/stop", { takesMs: 10_000 });
+  const done = deeds(cluster);
+  cluster.ring.heal();
+  cluster.run(5_000);
+  expect(done).toEqual(["demote node2"]);
+});
