@@ -15,6 +15,8 @@ export interface OperationRecord {
   rc: number;
   targetRc: number;
   exitReason: string;
+  /** Why the agent could not be started. */
+  errno?: string | undefined;
   transitionKey: string;
   /** Resource and operation parameters with CRM_meta_*. */
   parameters: Record<string, string>;
@@ -120,6 +122,11 @@ function entry(
     if (source !== undefined) element.set("migrate_source", source);
     if (target !== undefined) element.set("migrate_target", target);
   }
+  if (record.errno !== undefined) element.set("errno", record.errno);
+  // The scheduler needs it still when the resource is deleted.
+  const onFail = record.parameters["CRM_meta_on_fail"];
+  if (task === "stop" && onFail !== undefined && operationFailed(record))
+    element.set("on-fail", onFail);
   element.set("op-digest", parametersDigest(record.parameters, record.intervalMs));
   if (record.metadata !== null && record.status !== NOT_SUPPORTED && record.status !== PENDING) {
     addRestartDigest(element, record, record.metadata);

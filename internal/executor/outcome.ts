@@ -7,6 +7,7 @@ export interface Verdict {
   /** OCF exit code. */
   rc: number;
   exitReason: string;
+  errno?: string;
 }
 
 const OCF_ERROR = 1;
@@ -83,10 +84,15 @@ function judgeFailure(outcome: RunOutcome): Verdict {
         status: OpStatus.ERROR,
         rc: OCF_INSUFFICIENT_PRIV,
         exitReason: outcome.error ?? "Permission denied",
+        errno: "EACCES",
       };
     case "E2BIG":
-      // By these words the scheduler knows that nothing ran.
-      return { status: OpStatus.ERROR, rc: OCF_ERROR, exitReason: "Argument list too long" };
+      return {
+        status: OpStatus.ERROR,
+        rc: OCF_ERROR,
+        exitReason: "Argument list too long",
+        errno: "E2BIG",
+      };
     case "ENOSECRETS":
       return { status: OpStatus.NO_SECRETS, rc: OCF_ERROR, exitReason: outcome.error ?? "" };
     case "ENODEVICE":

@@ -56,6 +56,8 @@ export interface OperationResult {
   rc: number;
   /** The agent's explanation, or ours; empty when there is none. */
   exitReason: string;
+  /** Why the agent could not be started, where a reboot would not help: E2BIG or EACCES. */
+  errno?: string | undefined;
   /** Standard output, bounded. */
   output: string;
   /** Waiting in the queue, and running, in milliseconds. */

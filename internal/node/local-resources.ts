@@ -25,6 +25,7 @@ import { Element, parseXml } from "../xml/mod.ts";
 import { Awaited } from "./awaited.ts";
 import type { LocalOrder } from "./group/messages.ts";
 import type { ExecutorOrder } from "./remote/messages.ts";
+import { RunningParameters } from "./running-parameters.ts";
 
 /** What is to be done after one of the calls below. */
 export interface LocalOutcome {
@@ -43,6 +44,9 @@ const UNASKED = "0:0:0:00000000-0000-0000-0000-000000000000";
 const NO_RC = 193;
 /** Under way, these tell that the resource is active; anything else under way tells nothing of it. */
 const TELLING = new Set(["start", "promote", "migrate_to", "migrate_from"]);
+
+/** Attributes that only some failed operations have. */
+const FAILURE_MARKS = ["errno", "on-fail"];
 
 interface KnownResource {
   agent: AgentId;
@@ -64,6 +68,7 @@ export class LocalResources {
   #known = new Map<string, KnownResource>();
   readonly #awaited = new Awaited();
   readonly #locks = new ShutdownLocks();
+  readonly #running = new RunningParameters();
   /** Resources whose history goes as soon as what is under way has ended. */
   readonly #toForget = new Set<string>();
   /**
@@ -175,7 +180,10 @@ export class LocalResources {
       intervalMs: action.intervalMs,
       timeoutMs: action.timeoutMs,
       startDelayMs: Number(action.parameters["CRM_meta_start_delay"] ?? 0),
-      parameters: action.parameters,
+      parameters:
+        action.operation === "stop"
+          ? this.#running.forStop(id, action.parameters)
+          : action.parameters,
       userData: transitionKey,
     };
     this.#awaited.add(request);
@@ -222,6 +230,7 @@ export class LocalResources {
       return nothing();
     }
     this.#toForget.delete(resource);
+    this.#running.forget(resource);
     if (this.#known.delete(resource)) this.#forgotten.set(resource, null);
     const xpath = `${nodeStatePath(this.#node)}//lrm_resource[@id='${resource}']`;
     return {
@@ -320,6 +329,7 @@ export class LocalResources {
     }
     // They cannot fail: their result decides nothing.
     if (request.action === "notify") return acknowledged(request.userData, true);
+    this.#running.note(result);
     return this.#record({
       resource: request.resource,
       agent: request.agent,
@@ -330,6 +340,7 @@ export class LocalResources {
       rc: result.rc,
       targetRc: parseTransitionKey(request.userData)?.targetRc ?? 0,
       exitReason: result.exitReason,
+      errno: result.errno,
       transitionKey: request.userData,
       parameters: request.parameters,
       lastRun: Math.floor(result.lastRunMs / 1000),
@@ -363,6 +374,9 @@ export class LocalResources {
     const entries = historyEntries(record, this.#node.name);
     for (const entry of entries) {
       const last = known.entries.get(entry.id);
+      // The CIB merges an entry into the last one.
+      for (const mark of FAILURE_MARKS)
+        if (last?.has(mark) && !entry.has(mark)) entry.set(mark, "");
       if (!isPending(entry)) known.before.delete(entry.id);
       else if (last !== undefined && !isPending(last)) known.before.set(entry.id, last);
       known.entries.set(entry.id, entry.clone());

@@ -30,6 +30,7 @@ export interface Deed extends Omit<Trace, "rc"> {
   rc: number | null;
   /** What the agent is told as `CRM_meta_NAME`. */
   meta(name: string): string | undefined;
+  parameter(name: string): string | undefined;
 }
 
 /** How long an agent takes that nothing ails. */
@@ -173,9 +174,10 @@ export class World {
 
   #tell(node: string, run: AgentRun, atMs: number, rc: number | null): void {
     const resource = run.env["OCF_RESOURCE_INSTANCE"] ?? "";
-    const meta: Deed["meta"] = (name) => run.env[`OCF_RESKEY_CRM_meta_${name}`];
+    const parameter: Deed["parameter"] = (name) => run.env[`OCF_RESKEY_${name}`];
+    const meta: Deed["meta"] = (name) => parameter(`CRM_meta_${name}`);
     for (const listener of this.listeners) {
-      listener({ atMs, node, resource, action: run.action, rc, meta });
+      listener({ atMs, node, resource, action: run.action, rc, meta, parameter });
     }
   }
 

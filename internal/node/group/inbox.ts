@@ -53,6 +53,7 @@ export class Inbox {
   configurationChanged(): void {
     const { alerts, cib, effects, jobLimits } = this.#parts;
     this.#parts.names.recall(cib);
+    this.#parts.executor.deleted.configure(cib);
     alerts.configure(cib);
     effects.toFencer({ type: "cib", cib });
     jobLimits.configure();

@@ -59,6 +59,7 @@ const result = z.object({
   status: z.enum(OpStatus),
   rc: z.number(),
   exitReason: text,
+  errno: text.optional(),
   output: text,
   queueTimeMs: amount,
   execTimeMs: amount,

@@ -6,7 +6,8 @@ import {
   type OperationResult,
   OpStatus,
 } from "../../executor/mod.ts";
-import { parseXml } from "../../xml/mod.ts";
+import { parseXml, printXml } from "../../xml/mod.ts";
+import { DeletedResources } from "../deleted-resources.ts";
 import type { LocalOrder } from "../group/messages.ts";
 import { type LocalOutcome, LocalResources } from "../local-resources.ts";
 import type { Parts } from "../parts.ts";
@@ -16,6 +17,7 @@ type OrderDone = (error: string | null) => void;
 /** The executor within a node: actions go in, and results come out as history. */
 export class ExecutorRoom {
   readonly local: LocalResources;
+  readonly deleted = new DeletedResources();
   readonly #parts: Parts;
   readonly #executor: Executor;
 
@@ -67,9 +69,11 @@ export class ExecutorRoom {
   }
 
   /** Carries out an action of the DC, here or on a remote node that this node is connected to. */
-  executeAction(xml: string, transitionKey: string): void {
+  executeAction(sent: string, transitionKey: string): void {
     const { effects, nowMs, options, remotes } = this.#parts;
-    const parsed = parseXml(xml);
+    const parsed = parseXml(sent);
+    const xml =
+      parsed.ok && this.deleted.restoreOnFail(parsed.value) ? printXml(parsed.value) : sent;
     const target = parsed.ok ? parsed.value.get("on_node") : null;
     if (target === null || target === options.nodeName) {
       this.apply(this.local.execute(xml, transitionKey, nowMs));

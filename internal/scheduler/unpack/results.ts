@@ -54,11 +54,10 @@ export function banForFailure(op: HistoryOp, onFail: OnFail): ScoreReason {
 
 /**
  * The agent's process could not even be made, and that of a stop could not either: its parameters
- * fit into no environment, or the stop found its file not executable. No reboot mends that. The
- * reasons are the system's words, as the executor records them.
+ * fit into no environment, or the stop found its file not executable. No reboot mends that.
  */
 export function wasUnstartable({ xml, task }: HistoryOp): boolean {
   if (xml.get("op-status") !== String(Status.error)) return false;
-  const reason = xml.get("exit-reason");
-  return reason === "Argument list too long" || (task === "stop" && reason === "Permission denied");
+  const errno = xml.get("errno");
+  return errno === "E2BIG" || (task === "stop" && errno === "EACCES");
 }

@@ -4,8 +4,8 @@ import { schedule } from "../../../internal/scheduler/mod.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 
 const AGENT = 'id="big" class="ocf" provider="pacemaker" type="Dummy"';
-const TOO_LONG = 'op-status="4" rc-code="1" exit-reason="Argument list too long"';
-const NO_RIGHT = 'op-status="4" rc-code="4" exit-reason="Permission denied"';
+const TOO_LONG = 'op-status="4" rc-code="1" errno="E2BIG"';
+const NO_RIGHT = 'op-status="4" rc-code="4" errno="EACCES"';
 
 /** What is done, probes and the fence device apart, after this result on node1. */
 function after(task: string, result: string, resource = `<primitive ${AGENT}/>`): string[] {

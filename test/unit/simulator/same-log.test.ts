@@ -5,7 +5,7 @@ import { hashOfLog } from "../../sim/hash.ts";
 const ROOT = resolve(import.meta.dir, "../../..");
 const SEED = 7;
 /** What every machine must get. A change of behaviour changes it: `bun test/sim/hash.ts` prints the new one. */
-const HASH = "ab8af13506fbb00600716af08abead145f6758335e96ae33815439c8060887dd";
+const HASH = "7ee029a45c6b6641e488d79540613148afe6d588d5057fa0a95d41ad8b01c9a3";
 
 test("the same seed gives the same log to the byte, here as everywhere", () => {
   expect(hashOfLog(SEED)).toBe(HASH);
