@@ -95,14 +95,14 @@ export class CibStorage {
   /** The part of {@link save} that waits for the disk. */
   write({ text, digest, ground }: CibText): void {
     inClusterFolder(this.#folder, (at, folder) => {
-      const signature = writeAside(at, SIGNATURE, digest);
-      const content = writeAside(at, FILE, text);
+      // Both exist before either is synced, so that the file system commits once.
+      const signature = writeAside(at, SIGNATURE, digest, () => writeAside(at, FILE, text));
       keepGround(at, digest, ground);
       // Only now: attempts that fail must not use up the older configurations.
       backUp(at);
       // At any moment one of the two signatures fits the file that is in place.
       renameSync(signature, at(NEXT_SIGNATURE));
-      renameSync(content, at(FILE));
+      renameSync(at(aside(FILE)), at(FILE));
       renameSync(at(NEXT_SIGNATURE), at(SIGNATURE));
       fsyncSync(folder);
     });
@@ -169,9 +169,16 @@ export class CibStorage {
 }
 
 /** Always under the same name, so that attempts that were cut short leave no more than one behind. */
-function writeAside(at: PathIn, name: string, content: string): string {
-  const path = at(`.${name}.new`);
-  createClusterFile(path, content, 0o600, fsyncSync);
+function aside(name: string): string {
+  return `.${name}.new`;
+}
+
+function writeAside(at: PathIn, name: string, content: string, beforeSync?: () => void): string {
+  const path = at(aside(name));
+  createClusterFile(path, content, 0o600, (fd) => {
+    beforeSync?.();
+    fsyncSync(fd);
+  });
   return path;
 }
 

@@ -9,11 +9,20 @@ export type Search = Omit<CibCall, "input">;
 /** Of a query the answer's XML; of a change the matches' numbers in document order. */
 export type Found = Result<{ output: string | null; matches: number[] }, LocalFailure>;
 
+/** Most tools begin by asking for the whole CIB, and each change makes a new root. */
+const printed = new WeakMap<Element, string>();
+
+function printOnce(cib: Element): string {
+  if (!printed.has(cib)) printed.set(cib, printXml(cib, { pretty: true }));
+  return printed.get(cib)!;
+}
+
 export function runSearch(cib: Element, search: Search): Found {
   if (search.operation === "query") {
     const result = applyCibRequest(cib, search);
     if (!result.ok) return result;
     const { output } = result.value;
+    if (output === cib) return ok({ output: printOnce(cib), matches: [] });
     return ok({ output: output && printXml(output, { pretty: true }), matches: [] });
   }
   try {
