@@ -5,6 +5,8 @@ import { readSync, writeSync } from "node:fs";
 export interface Captured {
   stdout: string;
   stderr: string;
+  /** What it reads as standard input. */
+  stdin?: string;
 }
 
 const capture = new AsyncLocalStorage<Captured>();
@@ -54,7 +56,8 @@ export function readStdin(limitBytes: number): string | null {
 
 /** As {@link readStdin}, before it is taken for text. */
 export function readStdinBytes(limitBytes: number): Buffer | null {
-  return readToEnd(0, limitBytes);
+  const given = capture.getStore()?.stdin;
+  return given === undefined ? readToEnd(0, limitBytes) : Buffer.from(given);
 }
 
 /** All that comes from a file descriptor; null when it is more than `limitBytes`. */

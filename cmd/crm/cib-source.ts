@@ -3,7 +3,7 @@ import type { CibFailure, CibRequest } from "../../internal/cib/mod.ts";
 import type { CibCall, CibReply } from "../../internal/node/mod.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { cibPath } from "./cib-choice.ts";
-import { callEngine, NOT_CONNECTED, refusesRemote } from "./engine.ts";
+import { callEngine, hasEngine, NOT_CONNECTED } from "./engine.ts";
 
 /** Outcome of a request: the answer's XML, if it has any, and whether the CIB became another. */
 export interface CibAnswer {
@@ -34,10 +34,8 @@ export async function openCib(): Promise<Result<CibSource, CibFailure>> {
   return openFile(path);
 }
 
-async function openLive(): Promise<Result<CibSource, CibFailure>> {
-  const { existsSync } = await import("node:fs");
-  const { Paths, underRoot } = await import("../../internal/host/paths.ts");
-  if (refusesRemote() || !existsSync(underRoot(Paths.engineSocket))) return err(NOT_CONNECTED);
+function openLive(): Result<CibSource, CibFailure> {
+  if (!hasEngine()) return err(NOT_CONNECTED);
   return ok({ kind: "live", request: requestLive, requestText: requestLiveText });
 }
 

@@ -1,6 +1,10 @@
+import { AsyncLocalStorage } from "node:async_hooks";
+import { existsSync } from "node:fs";
 import { ExitCode } from "../../internal/base/mod.ts";
 import type { CibFailure } from "../../internal/cib/mod.ts";
 import { callEngine as callLocal } from "../../internal/host/local-client.ts";
+import { Paths, underRoot } from "../../internal/host/paths.ts";
+import type { EngineStandIn } from "../../internal/pcs/mod.ts";
 import { errOut } from "../io.ts";
 import { remoteRefusal } from "./cib-choice.ts";
 
@@ -13,7 +17,7 @@ export const NOT_CONNECTED: CibFailure = {
 let told = false;
 
 /** Whether the user means another machine's cluster; says once that it cannot be reached. */
-export function refusesRemote(): boolean {
+function refusesRemote(): boolean {
   const refusal = remoteRefusal();
   if (refusal === null) return false;
   if (!told) errOut(`${refusal}\n`);
@@ -21,6 +25,17 @@ export function refusesRemote(): boolean {
   return true;
 }
 
+/** Set while a tool runs as part of a dry run. */
+export const standIn = new AsyncLocalStorage<EngineStandIn>();
+
+/** Whether there is an engine to ask. */
+export function hasEngine(): boolean {
+  if (refusesRemote()) return false;
+  return standIn.getStore() !== undefined || existsSync(underRoot(Paths.engineSocket));
+}
+
 /** The tools' way to this node's engine: closed when another cluster is meant. */
-export const callEngine: typeof callLocal = async (command, request, options) =>
-  refusesRemote() ? { ok: false, error: NOT_CONNECTED } : callLocal(command, request, options);
+export const callEngine: typeof callLocal = async (command, request, options) => {
+  if (refusesRemote()) return { ok: false, error: NOT_CONNECTED };
+  return (await standIn.getStore()?.(command, request)) ?? callLocal(command, request, options);
+};

@@ -1,7 +1,9 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { decodeText, err, Limits, ok, type Result, unhidden } from "../../internal/base/mod.ts";
+import { accountOf } from "../../internal/host/accounts.ts";
+import { namedCaller } from "../../internal/host/caller.ts";
 import { writeAtomic } from "../../internal/host/disk.ts";
 import { giveToCluster } from "../../internal/host/ownership.ts";
 import { Paths, rootPrefix, underRoot } from "../../internal/host/paths.ts";
@@ -18,7 +20,7 @@ import { liveCib } from "./live-cib.ts";
 import { nodeAccess } from "./nodes.ts";
 import { serviceControl } from "./services.ts";
 import { ask, atTerminal } from "./terminal.ts";
-import { runTool, runToolOnCopy, simulateCib } from "./tools.ts";
+import { isInstalled, runTool, runToolAgainst, runToolOnCopy, simulateCib } from "./tools.ts";
 
 /** What the verbs may know and touch, on this machine. */
 export function makeEnvironment(invocation: Invocation): PcsEnvironment {
@@ -66,6 +68,9 @@ export function makeEnvironment(invocation: Invocation): PcsEnvironment {
     ask,
     tool: (argv, stdin = "") => runTool(argv, stdin, cibFile),
     toolOnCopy: runToolOnCopy,
+    toolAgainst: runToolAgainst,
+    isInstalled,
+    caller: () => namedCaller() ?? (cibFile === null ? accountOf(userInfo().uid) : null),
     simulate: simulateCib,
   };
 }

@@ -2,21 +2,34 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { err, ok, type Result } from "../../internal/base/mod.ts";
-import type { Simulation, ToolResult } from "../../internal/pcs/mod.ts";
+import type { EngineStandIn, Simulation, ToolResult } from "../../internal/pcs/mod.ts";
 import { parseXml } from "../../internal/xml/mod.ts";
+import { standIn } from "../crm/engine.ts";
 import { capturing } from "../io.ts";
 
 /** Faces that only ask the engine and print: they need no process of their own. */
 const INSIDE = new Set(["crm_mon", "crm_node", "crm_resource", "crm_ticket"]);
 
 /** The start of a process costs more than all that these have to do. */
-async function runInside(argv: readonly string[]): Promise<ToolResult> {
+async function runInside(argv: readonly string[], stdin = ""): Promise<ToolResult> {
   const [name = "", ...words] = argv;
-  const captured = { stdout: "", stderr: "" };
+  const captured = { stdout: "", stderr: "", stdin };
   const { faces } = await import("../faces.ts");
   const face = await faces[name]!.load();
   const code = await capturing(captured, async () => face.main(words, name));
-  return { code, ...captured };
+  return { code, stdout: captured.stdout, stderr: captured.stderr };
+}
+
+export function runToolAgainst(
+  engine: EngineStandIn,
+  argv: readonly string[],
+  stdin: string,
+): Promise<ToolResult> {
+  return standIn.run(engine, () => runInside(argv, stdin));
+}
+
+export async function isInstalled(name: string): Promise<boolean> {
+  return Object.hasOwn((await import("../faces.ts")).faces, name) || Bun.which(name) !== null;
 }
 
 /**
@@ -32,7 +45,7 @@ export async function runTool(
   if (cibFile === null && stdin === "" && INSIDE.has(name)) return runInside(argv);
   const { faces } = await import("../faces.ts");
   const ours = Object.hasOwn(faces, name);
-  if (!ours && Bun.which(name) === null) {
+  if (!(await isInstalled(name))) {
     return { code: 127, stdout: "", stderr: `${name} is not installed` };
   }
   const script = process.argv[1];

@@ -8,4 +8,5 @@ export { levelsFor, readConfiguration } from "./configuration.ts";
 export { Fencer, HUMAN } from "./fencer.ts";
 export { delaysDiffer } from "./head-start.ts";
 export { fenceMessage } from "./messages.ts";
+export { canBeFenced } from "./reach.ts";
 export * from "./types.ts";

@@ -1,8 +1,11 @@
+export type { Prediction } from "./dry-run/predict.ts";
+export { type Supposition, whatIf } from "./dry-run/what-if.ts";
 export type {
   AgentCatalog,
   AgentRun,
   ArchiveEntry,
   CibStore,
+  EngineStandIn,
   FolderEntry,
   PcsEnvironment,
   ServiceVerb,
@@ -11,5 +14,5 @@ export type {
   ToolResult,
 } from "./frame/environment.ts";
 export { GetoptError, parseLine } from "./frame/getopt.ts";
-export { type Invocation, type Output, readCommandLine, runPcs } from "./frame/run.ts";
+export { type Invocation, type Output, predictPcs, readCommandLine, runPcs } from "./frame/run.ts";
 export type { KnownHost, NodeAccess } from "./nodes/access.ts";

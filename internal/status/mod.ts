@@ -1,6 +1,12 @@
 export { clusterStatusXml, type StatusReport, writeClusterStatus } from "./cluster-status.ts";
 export { type Explanation, explainResource, type NodeExplanation } from "./explain/explain.ts";
 export { explanationText } from "./explain/text.ts";
+export { ClusterCopy } from "./forecast/cluster-copy.ts";
+export { forecastOf } from "./forecast/forecast.ts";
+export { placementOf } from "./forecast/placement.ts";
+export { type Supposition, suppose } from "./forecast/suppose.ts";
+export { forecastParagraphs, paragraph } from "./forecast/text.ts";
+export type { Forecast, ForecastOutage, ForecastStep, Placement } from "./forecast/types.ts";
 export { nodeSelected, SECTIONS, type Section, type ShowOptions } from "./options.ts";
 export { type HtmlOptions, htmlPage } from "./output/html-page.ts";
 export { HtmlSink } from "./output/html-sink.ts";

@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { runToolAgainst } from "../../cmd/pcs/tools.ts";
 import { err, ok, type Result } from "../../internal/base/mod.ts";
 import { type PcsEnvironment, readCommandLine, runPcs } from "../../internal/pcs/mod.ts";
 import { parseXml } from "../../internal/xml/mod.ts";
@@ -332,6 +333,9 @@ function environment(changes: string[], file: boolean, withDevice: boolean): Pcs
         : fromSource(argv, stdin ?? "", CIB);
     },
     toolOnCopy: (cib, argv, stdin) => fromSource(argv, stdin ?? "", cib),
+    toolAgainst: runToolAgainst,
+    isInstalled: async () => true,
+    caller: () => null,
     simulate: async (cib) => {
       const folder = mkdtempSync(join(tmpdir(), "muster-world-"));
       try {

@@ -1,13 +1,10 @@
-import { existsSync } from "node:fs";
 import { ExitCode } from "../../../internal/base/mod.ts";
 import { upgradeCib } from "../../../internal/cib/mod.ts";
-import { callEngine } from "../../../internal/host/local-client.ts";
-import { Paths, underRoot } from "../../../internal/host/paths.ts";
 import type { FenceEvent } from "../../../internal/status/mod.ts";
 import { type Element, parseXml } from "../../../internal/xml/mod.ts";
 import { cibPath } from "../cib-choice.ts";
 import { openCib } from "../cib-source.ts";
-import { refusesRemote } from "../engine.ts";
+import { callEngine, hasEngine } from "../engine.ts";
 
 /** Everything that one report is made from. */
 export interface Snapshot {
@@ -25,7 +22,7 @@ export type SnapshotResult =
 /** The cluster as it is now, from a file or from the running engine. */
 export async function takeSnapshot(): Promise<SnapshotResult> {
   if (cibPath() !== null) return fromFile();
-  if (refusesRemote() || !existsSync(underRoot(Paths.engineSocket))) {
+  if (!hasEngine()) {
     const message = "Connection to cluster failed: Connection refused";
     return { ok: false, message, code: ExitCode.DISCONNECT };
   }

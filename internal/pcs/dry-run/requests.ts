@@ -1,4 +1,4 @@
-import type { Foreseen } from "./foreseen.ts";
+import type { ClusterCopy } from "../../status/mod.ts";
 
 /** Requests to a node's pcsd that only look. */
 const READING = new Set([
@@ -15,7 +15,8 @@ export interface TriedRequest {
   steps: string[];
   /** What a node answers that did it. */
   body: string;
-  foreseen: Foreseen | null;
+  /** What the cluster would meet by that. */
+  event: ((copy: ClusterCopy) => void) | null;
   /** The corosync.conf that it would get. */
   corosyncConf: string | null;
 }
@@ -29,7 +30,7 @@ export function tryRequest(node: string, path: string, form: Form): TriedRequest
   const tried = (steps: string[], body = ""): TriedRequest => ({
     steps,
     body,
-    foreseen: null,
+    event: null,
     corosyncConf: null,
   });
   switch (verb) {
@@ -62,16 +63,17 @@ export function tryRequest(node: string, path: string, form: Form): TriedRequest
         [`take the removed nodes out of the CIB on ${node}`],
         JSON.stringify({ code: "success" }),
       );
-    case "cluster_stop": {
-      const component = form["component"] ?? "the cluster";
-      const foreseen: Foreseen | null =
-        component === "corosync" ? null : { kind: "shutdown", node };
-      return { ...tried([`stop ${component} on ${node}`]), foreseen };
-    }
+    case "cluster_start":
+      return { ...tried([`start the cluster on ${node}`]), event: (copy) => copy.startNode(node) };
+    case "cluster_stop":
+      return {
+        ...tried([`stop ${form["component"] ?? "the cluster"} on ${node}`]),
+        event: (copy) => copy.stopNode(node),
+      };
     case "cluster_destroy":
       return {
         ...tried([`stop the cluster on ${node} and remove its configuration`]),
-        foreseen: { kind: "shutdown", node },
+        event: (copy) => copy.stopNode(node),
       };
     default:
       return tried([`${STEPS[verb] ?? `ask for '${verb}'`} on ${node}`]);
@@ -79,7 +81,6 @@ export function tryRequest(node: string, path: string, form: Form): TriedRequest
 }
 
 const STEPS: Record<string, string> = {
-  cluster_start: "start the cluster",
   cluster_enable: "have the cluster start with the machine",
   cluster_disable: "have the cluster not start with the machine",
   known_hosts_change: "store how to reach the other nodes",
@@ -103,7 +104,7 @@ function putFiles(node: string, form: Form): TriedRequest {
   return {
     steps: names.map((name) => `put '${name}' on ${node}`),
     body: JSON.stringify({ files }),
-    foreseen: null,
+    event: null,
     corosyncConf: conf?.data ?? null,
   };
 }

@@ -1,23 +1,17 @@
-import type { Foreseen } from "./foreseen.ts";
-
 /** What a dry run does when a verb calls another program. */
-export type ToolCall =
-  /** It only looks: let it. */
-  | { way: "run" }
-  /** What it changes is in the CIB: it works on a copy. */
-  | { way: "copy" }
-  /** It answers at once: there is nothing to wait for. */
-  | { way: "skip" }
-  /** It would do something; what the cluster would then meet, if that can be told. */
-  | { way: "tell"; foreseen: Foreseen | null };
+import { parseXml, printXml } from "../../xml/mod.ts";
+import type { ToolResult } from "../frame/environment.ts";
+import { error, LibraryError } from "../frame/report.ts";
+import { engineOf } from "./engine.ts";
+import { isOnCluster, type Trial } from "./trial.ts";
 
-const RUN: ToolCall = { way: "run" };
-const COPY: ToolCall = { way: "copy" };
-const TELL: ToolCall = { way: "tell", foreseen: null };
+export const DONE: ToolResult = { code: 0, stdout: "", stderr: "" };
 
-/** Options that make a program which mostly looks a changing one. */
+/** They work on the file that the verb works on, or else through the engine. */
+const CIB_TOOLS = new Set(["cibadmin", "crm_attribute", "crm_mon", "crm_resource", "crm_ticket"]);
+
+/** Programs that only look, unless they get one of these options. */
 const CHANGING: Record<string, readonly string[]> = {
-  crm_mon: [],
   crm_simulate: [],
   crm_verify: [],
   crm_diff: [],
@@ -30,70 +24,52 @@ const CHANGING: Record<string, readonly string[]> = {
   "corosync-qdevice-tool": ["-H"],
 };
 
-const FORGETTING = ["--cleanup", "--refresh"];
-const MOVING = ["--move", "--ban", "--clear"];
-
-/** How a program is treated, by its command line. */
-export function toolCall(argv: readonly string[]): ToolCall {
+export async function tryTool(
+  trial: Trial,
+  argv: readonly string[],
+  stdin = "",
+): Promise<ToolResult> {
+  const { env } = trial;
   const [name = "", ...words] = argv;
-  const changing = CHANGING[name];
-  if (changing !== undefined) {
-    return words.some((word) => changing.includes(word)) ? TELL : RUN;
+  if (onlyLooks(name, words)) return env.tool(argv, stdin);
+  const tell = () => trial.effects.add(`run '${argv.join(" ")}'`);
+  const runsAgent = name === "crm_resource" && words.some((word) => word.startsWith("--force-"));
+  const onCib = CIB_TOOLS.has(name) && !runsAgent;
+  if (onCib && !isOnCluster(env)) return onFileCopy(trial, argv, stdin);
+  const onFencer = name === "stonith_admin" && !words.includes("--broadcast");
+  if (onCib || onFencer || (name === "crm_node" && isOnCluster(env))) {
+    const run = await env.toolAgainst(engineOf(trial, tell), argv, stdin);
+    if (run.code === 0 && words.includes("--restart")) tell();
+    return run;
   }
-  switch (name) {
-    case "cibadmin":
-    case "crm_ticket":
-      return COPY;
-    case "crm_attribute":
-      return attributeCall(words);
-    case "crm_resource":
-      return resourceCall(words);
-    case "stonith_admin":
-      return fencingCall(words);
-    case "sbd":
-      return words[0] === "query-watchdog" ? RUN : TELL;
-    default:
-      return TELL;
-  }
+  if (!(await env.isInstalled(name)))
+    return { ...DONE, code: 127, stderr: `${name} is not installed` };
+  tell();
+  trial.unknowns.add(
+    `Whether ${runsAgent ? "the agent" : name} succeeds: a dry run does not run it.`,
+  );
+  if (words.includes("quorum.cancel_wait_for_all")) await trial.happen((copy) => copy.recount());
+  if (name === "corosync-quorumtool" && words[0] === "-e")
+    await trial.happen((copy) => copy.recount(Number(words[1])));
+  return DONE;
 }
 
-/** Attributes that last until a node's next start are kept by the running cluster alone. */
-function attributeCall(words: readonly string[]): ToolCall {
-  if (words.some((word) => word.startsWith("--list-options"))) return RUN;
-  const lasting = words.some((word, i) => word === "-t" && words[i + 1] === "nodes");
-  return lasting ? COPY : TELL;
+function onlyLooks(name: string, words: readonly string[]): boolean {
+  if (name === "sbd") return words[0] === "query-watchdog";
+  if (name === "crm_attribute") return words[0]?.startsWith("--list-options") === true;
+  return CHANGING[name]?.every((option) => !words.includes(option)) === true;
 }
 
-function resourceCall(words: readonly string[]): ToolCall {
-  if (words.includes("--wait")) return { way: "skip" };
-  if (words.some((word) => MOVING.includes(word))) return COPY;
-  const resource = optionValue(words, "--resource");
-  if (words.some((word) => FORGETTING.includes(word))) {
-    const node = optionValue(words, "--node");
-    return { way: "tell", foreseen: { kind: "forget", resource, node } };
-  }
-  if (words.includes("--restart") && resource !== null) {
-    return {
-      way: "tell",
-      foreseen: { kind: "restart", resource, node: optionValue(words, "--node") },
-    };
-  }
-  return TELL;
-}
-
-function fencingCall(words: readonly string[]): ToolCall {
-  const [option, node = ""] = words;
-  if (option === "--history") {
-    return words.some((word) => word === "--cleanup" || word === "--broadcast") ? TELL : RUN;
-  }
-  if (option === "-C") return { way: "tell", foreseen: { kind: "confirmed", node } };
-  if (option === "-F" || option === "-B") {
-    return { way: "tell", foreseen: { kind: "fencing", node } };
-  }
-  return TELL;
-}
-
-function optionValue(words: readonly string[], option: string): string | null {
-  const at = words.indexOf(option);
-  return at < 0 ? null : (words[at + 1] ?? null);
+async function onFileCopy(
+  trial: Trial,
+  argv: readonly string[],
+  stdin: string,
+): Promise<ToolResult> {
+  const copy = await trial.copy();
+  if (!copy.ok) throw new LibraryError(error(copy.error));
+  const before = printXml(copy.value.cib);
+  const run = await trial.env.toolOnCopy(before, argv, stdin);
+  const parsed = parseXml(run.cib);
+  if (run.cib !== before && parsed.ok) trial.store(copy.value, parsed.value);
+  return run;
 }

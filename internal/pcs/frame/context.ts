@@ -32,7 +32,7 @@ export class PcsContext {
     this.report = new Reporter((line) => writeErr(`${line}\n`));
   }
 
-  /** The verb is only tried out: the cluster will not do what it would be waited for. */
+  /** The verb is only tried out: it works on a copy of the cluster, where no daemon starts. */
   get dryRun(): boolean {
     return this.options.has("--dry-run");
   }

@@ -1,4 +1,5 @@
 import type { Result } from "../../base/mod.ts";
+import type { LocalAnswer, LocalCommand, LocalRequest } from "../../node/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { NodeAccess } from "../nodes/access.ts";
 
@@ -53,6 +54,12 @@ export interface ToolResult {
   stdout: string;
   stderr: string;
 }
+
+/** Answers a tool in the engine's place; null leaves the request to the engine. */
+export type EngineStandIn = <K extends LocalCommand>(
+  command: K,
+  request: LocalRequest<K>,
+) => Promise<LocalAnswer<K> | null>;
 
 export interface FolderEntry {
   name: string;
@@ -147,6 +154,11 @@ export interface PcsEnvironment {
     argv: readonly string[],
     stdin?: string,
   ): Promise<ToolResult & { cib: string }>;
+  /** One of our own tools, whose requests to the engine go to a stand-in. */
+  toolAgainst(engine: EngineStandIn, argv: readonly string[], stdin: string): Promise<ToolResult>;
+  isInstalled(tool: string): Promise<boolean>;
+  /** Whose rights a change of the CIB is judged by; null where nobody's are. */
+  caller(): { user: string; groups: string[] } | null;
   /** What the cluster would do with that CIB. */
   simulate(cib: string): Promise<Result<Simulation, string>>;
 }

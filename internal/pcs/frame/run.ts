@@ -1,9 +1,9 @@
 import { typesetOption } from "../../base/mod.ts";
+import type { Prediction } from "../dry-run/predict.ts";
 import { nouns } from "../nouns/table.ts";
 import { PcsContext } from "./context.ts";
 import type { PcsEnvironment } from "./environment.ts";
 import { GetoptError, type ParsedLine, parseLine } from "./getopt.ts";
-import { localNow } from "./local-time.ts";
 import { Options } from "./options.ts";
 import { CommandLineError, Exit, LibraryError } from "./report.ts";
 import { route } from "./router.ts";
@@ -106,14 +106,25 @@ export async function runPcs(
   output: Output,
 ): Promise<number> {
   if (!invocation.options.has("--dry-run")) return runVerb(invocation, env, output);
-  const [{ dryRunEnvironment }, { dryRunReport }] = await Promise.all([
-    import("../dry-run/environment.ts"),
-    import("../dry-run/report.ts"),
-  ]);
-  const run = dryRunEnvironment(env);
-  const code = await runVerb(invocation, run.env, output);
-  if (code === 0) output.out(`${(await dryRunReport(run, localNow(env))).join("\n")}\n`);
-  return code;
+  const asData = env.variable("MUSTER_DRY_RUN_FORMAT") === "json";
+  const prediction = await predictPcs(
+    invocation,
+    env,
+    asData ? { ...output, out: output.err } : output,
+  );
+  const { predictionText } = await import("../dry-run/predict.ts");
+  output.out(asData ? `${JSON.stringify(prediction)}\n` : predictionText(prediction));
+  return prediction.code;
+}
+
+/** What a command line with `--dry-run` would do; `output` gets what the verb itself prints. */
+export async function predictPcs(
+  invocation: Invocation,
+  env: PcsEnvironment,
+  output: Output,
+): Promise<Prediction> {
+  const { predict } = await import("../dry-run/predict.ts");
+  return predict((dryEnv, dryOutput) => runVerb(invocation, dryEnv, dryOutput), env, output);
 }
 
 async function runVerb(

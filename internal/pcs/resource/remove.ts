@@ -124,7 +124,7 @@ export async function stopFirst(
   force: boolean,
 ): Promise<Element> {
   const { report } = context;
-  if (resources.length === 0 || !context.cibIsInEffect || context.dryRun) return cib;
+  if (resources.length === 0 || !context.cibIsInEffect) return cib;
   if (force) {
     report.warning(
       "Resources are not going to be stopped before deletion, this may result in orphaned " +

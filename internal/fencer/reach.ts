@@ -1,0 +1,28 @@
+import type { RuleInput } from "../cib/mod.ts";
+import type { Element } from "../xml/mod.ts";
+import { levelsFor, readConfiguration } from "./configuration.ts";
+import { hostCheck, inStaticList } from "./device-parameters.ts";
+import { makePlans } from "./plan.ts";
+import { fencesItself } from "./watchdog.ts";
+
+/** Stands for the target's own watchdog, of which the CIB does not tell the timeout. */
+const SOME_WATCHDOG = { watchdogTimeoutMs: 1 };
+
+/**
+ * Whether the configuration has a way to switch a node off. A device without a list of hosts, which
+ * would have to be asked, is taken to know the cluster's nodes and no others.
+ */
+export function canBeFenced(cib: Element, target: string, now: RuleInput["now"]): boolean {
+  const configuration = readConfiguration(cib, target, now, SOME_WATCHDOG);
+  const states = cib.first("status")?.elements("node_state") ?? [];
+  const isNode =
+    configuration.nodeAttributes.has(target) ||
+    states.some((state) => state.get("uname") === target);
+  const offers = configuration.clusterDevices
+    .filter((device) =>
+      hostCheck(device, null) === "static-list" ? inStaticList(device, target) : isNode,
+    )
+    .map(({ id }) => ({ node: "", device: id, verified: true, timeoutMs: 0, required: false }));
+  const itself = isNode && fencesItself(configuration.watchdog, target);
+  return makePlans("off", target, levelsFor(configuration, target), offers, "", itself).length > 0;
+}

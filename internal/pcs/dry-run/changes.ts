@@ -1,0 +1,53 @@
+import { diffCib } from "../../cib/mod.ts";
+import { type Element, printXml } from "../../xml/mod.ts";
+
+/** How two CIBs differ, without what the cluster itself writes there. */
+export function changeLines(before: Element, after: Element): string[] {
+  const changes = diffCib(configured(before), configured(after))?.elements("change") ?? [];
+  return changes.flatMap((change) => linesOf(change, before));
+}
+
+function configured(cib: Element): Element {
+  const copy = cib.clone();
+  for (const name of ["have-quorum", "dc-uuid"]) copy.unset(name);
+  for (const state of copy.ensure("status").elements("node_state")) state.remove();
+  return copy;
+}
+
+/** A path of the patchset without what all of them begin with. */
+function shortPath(path: string): string {
+  return path.replace(/^\/cib(\/configuration)?\/?/, "") || "cib";
+}
+
+function linesOf(change: Element, before: Element): string[] {
+  const path = change.get("path") ?? "";
+  const operation = change.get("operation");
+  if (operation === "delete") return [`- ${shortPath(path)}`];
+  if (operation === "move") return [`> ${shortPath(path)}, to place ${change.get("position")}`];
+  if (operation === "create") {
+    const created = change.first();
+    if (created === null) return [];
+    const text = printXml(created, { pretty: true }).trimEnd().split("\n");
+    return [`+ in ${shortPath(path)}:`, ...text.map((line) => `+   ${line}`)];
+  }
+  const old = elementAt(before, path);
+  // Versions count changes, they are none.
+  const attributes = (change.first("change-list")?.elements("change-attr") ?? []).filter(
+    (attribute) => path !== "/cib" || !VERSIONS.includes(attribute.get("name") ?? ""),
+  );
+  const parts = attributes.map((attribute) => {
+    const name = attribute.get("name") ?? "";
+    const was = old?.get(name) ?? null;
+    if (attribute.get("operation") === "unset") return `${name}: '${was ?? ""}' removed`;
+    const now = attribute.get("value") ?? "";
+    return was === null ? `${name}: '${now}' added` : `${name}: '${was}' becomes '${now}'`;
+  });
+  return parts.map((part) => `~ ${shortPath(path)} ${part}`);
+}
+
+const VERSIONS = ["admin_epoch", "epoch", "num_updates"];
+
+function elementAt(root: Element, path: string): Element | null {
+  const id = /\[@id='([^']*)'\]$/.exec(path)?.[1];
+  return id === undefined ? null : root.byId(id);
+}

@@ -1,0 +1,75 @@
+import { type Forecast, forecastOf, forecastParagraphs, paragraph } from "../../status/mod.ts";
+import type { PcsEnvironment } from "../frame/environment.ts";
+import type { Output } from "../frame/run.ts";
+import { dryRunEnvironment } from "./environment.ts";
+import { lineDiff } from "./lines.ts";
+import { Trial } from "./trial.ts";
+
+/** All that a command would do. */
+export interface Prediction {
+  code: number;
+  /** Changes of the CIB, a line each. */
+  configuration: string[];
+  files: { path: string; lines: string[] }[];
+  /** What services, other programs and other nodes would be asked for. */
+  effects: string[];
+  /** Null when the cluster would learn nothing of the command. */
+  forecast: Forecast | null;
+  /** What cannot be foretold, the forecast's too. */
+  unknowns: string[];
+}
+
+const COMPLAINT = /^(Error|Warning|Deprecation Warning|Hint)\b/;
+
+/** Runs a verb, with all its checks and waits, against a copy of the cluster. */
+export async function predict(
+  verb: (env: PcsEnvironment, output: Output) => Promise<number>,
+  env: PcsEnvironment,
+  output: Output,
+): Promise<Prediction> {
+  const trial = new Trial(env);
+  // "Node: node2 fenced" must not read as if it had happened.
+  const marked = (text: string) =>
+    trial.hasActed && !COMPLAINT.test(text) ? text.replace(/^(?=.)/gm, "(dry run) ") : text;
+  const code = await verb(dryRunEnvironment(trial), {
+    out: (text) => output.out(marked(text)),
+    err: (text) => output.err(marked(text)),
+  });
+  const forecast = trial.changed && forecastOf(trial.changed);
+  const files = trial.files.map(({ path, before, after }) => ({
+    path,
+    lines: lineDiff(before, after),
+  }));
+  return {
+    code,
+    configuration: trial.configurationLines(),
+    files: files.filter(({ lines }) => lines.length > 0),
+    effects: [...trial.effects],
+    forecast,
+    unknowns: [...trial.unknowns, ...(forecast?.unknowns ?? [])],
+  };
+}
+
+/** Empty for a command that is refused before it does anything: its error says all. */
+export function predictionText({
+  code,
+  configuration,
+  files,
+  effects,
+  forecast,
+  unknowns,
+}: Prediction): string {
+  const parts = [
+    paragraph("Changes of the configuration:", configuration),
+    ...files.map(({ path, lines }) => paragraph(`Changes of ${path}:`, lines)),
+    paragraph("This command would:", effects),
+    ...(forecast === null ? [] : forecastParagraphs(forecast)),
+  ].filter((part) => part.length > 0);
+  if (parts.length === 0 && code !== 0) return "";
+  if (parts.length === 0) parts.push(["Nothing would change."]);
+  if (unknowns.length > 0) parts.push(paragraph("What cannot be foretold:", unknowns));
+  if (code !== 0)
+    parts.push([`The command would fail with exit code ${code}, after doing the above.`]);
+  parts.push(["Dry run: nothing was done."]);
+  return `${parts.map((part) => part.join("\n")).join("\n\n")}\n`;
+}

@@ -1,0 +1,120 @@
+import { err, ok, type Result } from "../../base/mod.ts";
+import {
+  applyCibRequest,
+  authorizeChange,
+  type CibCheck,
+  CibFailures,
+  type CibRequest,
+  isPrivileged,
+  refuseLongParameters,
+  upgradeCib,
+  validateCib,
+} from "../../cib/mod.ts";
+import type { ClusterCopy } from "../../status/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+import type { PcsEnvironment } from "../frame/environment.ts";
+import { localNow } from "../frame/local-time.ts";
+import { changeLines } from "./changes.ts";
+import { copyCluster } from "./copy.ts";
+
+export interface ChangedFile {
+  path: string;
+  before: string;
+  after: string;
+}
+
+/** What a verb does while it is tried out: to a copy of the cluster, and beside it. */
+export class Trial {
+  /** The real one. Only what looks is let through to it. */
+  readonly env: PcsEnvironment;
+  readonly files: ChangedFile[] = [];
+  /** What would be done besides, in order. */
+  readonly effects = new Set<string>();
+  readonly unknowns = new Set<string>();
+  /** The copy, once something was done to it. */
+  changed: ClusterCopy | null = null;
+  #copy: Promise<Result<ClusterCopy, string>> | null = null;
+  #first: Element | null = null;
+  #firstChange: string[] = [];
+
+  constructor(env: PcsEnvironment) {
+    this.env = env;
+  }
+
+  get hasActed(): boolean {
+    return this.changed !== null || this.files.length + this.effects.size > 0;
+  }
+
+  copy(): Promise<Result<ClusterCopy, string>> {
+    this.#copy ??= this.#makeCopy();
+    return this.#copy;
+  }
+
+  /** Lets something happen to the copy. */
+  async happen(event: (copy: ClusterCopy) => void): Promise<void> {
+    const copy = await this.copy();
+    if (!copy.ok) {
+      this.unknowns.add("What the cluster does then: its state cannot be read on this machine.");
+      return;
+    }
+    this.changed = copy.value;
+    event(copy.value);
+  }
+
+  /** A request to the copy's CIB, judged as the cluster judges it. */
+  request(copy: ClusterCopy, request: CibRequest): ReturnType<typeof applyCibRequest> {
+    const caller = request.operation === "query" ? null : this.#judgedCaller(copy.cib);
+    const rules = { validate, upgrade: upgradeCib, authorize: authorizeChange };
+    const applied = applyCibRequest(copy.cib, { ...request, ...caller }, rules);
+    if (applied.ok && applied.value.changed) this.store(copy, applied.value.cib.clone());
+    return applied;
+  }
+
+  store(copy: ClusterCopy, cib: Element): void {
+    copy.cib = cib;
+    this.changed = copy;
+    if (this.#firstChange.length === 0) this.#firstChange = this.#lasting();
+  }
+
+  /** How the configuration differs in the end; if it does not, how it did in between. */
+  configurationLines(): string[] {
+    const lasting = this.#lasting();
+    if (lasting.length > 0 || this.#firstChange.length === 0) return lasting;
+    return [...this.#firstChange, "(taken back before the command ends)"];
+  }
+
+  #lasting(): string[] {
+    return this.#first === null || this.changed === null
+      ? []
+      : changeLines(this.#first, this.changed.cib);
+  }
+
+  #judgedCaller(cib: Element): ReturnType<PcsEnvironment["caller"]> {
+    const caller = this.env.caller();
+    if (caller === null || isPrivileged(caller.user)) return null;
+    if (cib.first("configuration")?.first("acls") != null) return caller;
+    this.unknowns.add(`Whether ACLs that ${caller.user} cannot read refuse the change.`);
+    return null;
+  }
+
+  async #makeCopy(): Promise<Result<ClusterCopy, string>> {
+    const { env } = this;
+    const read = await env.cib.read();
+    if (!read.ok) return err(read.error);
+    this.#first = read.value;
+    const votes = isOnCluster(env)
+      ? (await env.tool(["corosync-quorumtool", "-p", "-s"])).stdout
+      : "";
+    return ok(copyCluster(read.value, localNow(env), votes));
+  }
+}
+
+export function isOnCluster({ cib }: PcsEnvironment): boolean {
+  return cib.live && cib.standIn !== true;
+}
+
+/** What ACLs leave of a CIB need not fit the schema: then the change is not to blame. */
+const validate: CibCheck = (cib, before) =>
+  validateCib(cib) !== null && validateCib(before) === null
+    ? CibFailures.schemaValidation
+    : refuseLongParameters(cib, before);

@@ -1,0 +1,20 @@
+import { err, type LocalTime, ok, type Result } from "../../base/mod.ts";
+import type { Forecast, Supposition } from "../../status/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+
+export type { Supposition };
+
+/** What the cluster would do then; the error says why it cannot happen. */
+export async function whatIf(
+  cib: Element,
+  supposed: Supposition,
+  time: LocalTime,
+  quorumText = "",
+): Promise<Result<Forecast, string>> {
+  // Every start of pcs passes this room's door, and few need the scheduler.
+  const { forecastOf, suppose } = await import("../../status/mod.ts");
+  const { copyCluster } = await import("./copy.ts");
+  const copy = copyCluster(cib, time, quorumText);
+  const refusal = suppose(copy, supposed);
+  return refusal === null ? ok(forecastOf(copy)) : err(refusal);
+}

@@ -1,0 +1,279 @@
+import { upgradeCib } from "../../cib/mod.ts";
+import type { GraphAction } from "../../controller/mod.ts";
+import {
+  type Node,
+  type Resource,
+  Role,
+  type ScheduleOptions,
+  schedule,
+  unpackStatus,
+  type WorkingSet,
+} from "../../scheduler/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+import { AmbiguousNode, StatusWriter } from "../simulate/status-writer.ts";
+import { Journal } from "./journal.ts";
+import {
+  clearFailures,
+  type FailureFilter,
+  finishPending,
+  historiesOf,
+  setTransient,
+  statesOf,
+} from "./node-states.ts";
+import { majority, type PartitionVotes, usualVotes, withMember } from "./quorum.ts";
+import { handOverScore, recordResult, recordUnfencing, timesTaken } from "./results.ts";
+import { type OrderedAction, taskOf, walkGraph } from "./walk.ts";
+
+const TRANSITIONS_MAX = 12;
+const OCF = { running: 0, notRunning: 7, promoted: 8 };
+
+/** What a copy is told beside the CIB. */
+export interface CopyOptions extends ScheduleOptions {
+  votes?: PartitionVotes | null;
+  /** Whether something could switch a node off; without it, all fencing succeeds. */
+  canFence?(cib: Element, node: string): boolean;
+}
+
+/** A cluster on paper: things happen to it, and it acts on them with agents that never fail. */
+export class ClusterCopy {
+  cib: Element;
+  readonly options: CopyOptions;
+  readonly journal: Journal;
+  readonly warnings = new Set<string>();
+  readonly unknowns = new Set<string>();
+  /** On how many nodes the failures of a resource were cleared. */
+  readonly cleared = new Map<string, number>();
+  /** As it was when the copy was made. */
+  readonly original: WorkingSet;
+  /** What probes will find where a history was deleted, by resource and node. */
+  readonly #unrecorded = new Map<string, number>();
+  readonly #demotedOn = new Map<string, string>();
+  #votes: PartitionVotes;
+
+  constructor(cib: Element, options: CopyOptions) {
+    this.cib = cib.clone();
+    this.options = options;
+    this.journal = new Journal(timesTaken(cib));
+    this.original = unpackStatus(upgraded(cib), options);
+    this.#votes = options.votes ?? usualVotes(this.original);
+  }
+
+  /** Runs one transition after the other until none is left; the scheduler's last decision. */
+  settle(): WorkingSet {
+    finishPending(this.cib);
+    const met = new Set<string>();
+    for (;;) {
+      const { working, graph } = schedule(upgraded(this.cib), this.options);
+      if (!working.nodes.some((node) => node.online)) return working;
+      const actions = this.#upToSurprise(walkGraph(graph, (action) => this.#succeeds(action)));
+      const real = actions.filter(
+        ({ action }) => action.kind !== "pseudo_event" && action.operation !== "cancel",
+      );
+      if (real.length === 0) return working;
+      const key = real.map(({ action }) => `${action.operationKey} ${action.node}`).join();
+      if (met.has(key) || met.size >= TRANSITIONS_MAX || !this.#carryOut(actions, working)) {
+        this.unknowns.add("What follows these steps: the simulated cluster does not come to rest.");
+        return working;
+      }
+      met.add(key);
+    }
+  }
+
+  isOnline(name: string): boolean {
+    return this.#node(name)?.online === true;
+  }
+
+  /** A node's cluster software starts. */
+  startNode(name: string): void {
+    const node = this.#node(name);
+    if (node === undefined) this.unknowns.add(`What moves to ${name}: it is new to the cluster.`);
+    if (node === undefined || node.online) return;
+    const writer = this.#writer();
+    writer.nodeState(name, node.id);
+    writer.forgetHistory(writer.setNodeState(name, true));
+    this.#setMember(node, true);
+  }
+
+  /** A node asks to leave in good order. */
+  stopNode(name: string): void {
+    if (!this.isOnline(name)) return;
+    for (const state of statesOf(this.cib, name))
+      setTransient(state, "shutdown", String(this.original.nowSeconds));
+  }
+
+  /** A node falls silent. */
+  loseNode(name: string): void {
+    const node = this.#node(name);
+    if (node?.online !== true) return;
+    this.#loseServices(node);
+    if (node.connection !== null)
+      return this.failResource(node.connection.launcher ?? node.connection);
+    for (const state of statesOf(this.cib, name))
+      state.set("in_ccm", "false").set("crmd", "offline").set("join", "down");
+    this.#setMember(node, false);
+  }
+
+  /** A node is known to be off. */
+  confirmDown(name: string): void {
+    const node = this.#node(name);
+    if (node === undefined) return;
+    this.loseNode(name);
+    this.#recordDown(node, true);
+  }
+
+  /** A monitor finds a resource dead. */
+  failResource(resource: Resource): void {
+    const writer = this.#writer();
+    for (const { name, id } of resource.activeOn) {
+      const state = writer.nodeState(name, id);
+      const [history] = historiesOf(state, resource.nameInHistory);
+      if (history === undefined) continue;
+      const intervals = history.elements().map((operation) => Number(operation.get("interval")));
+      const intervalMs = intervals.findLast((ms) => ms > 0);
+      this.journal.lose(resource, name);
+      if (intervalMs === undefined) {
+        this.warnings.add(`No monitor watches ${history.id}: the cluster would not notice.`);
+        continue;
+      }
+      const monitor = { resource: history.id, task: "monitor", intervalMs };
+      const rc = OCF.notRunning;
+      writer.countFailure(state, monitor, rc, false);
+      writer.addResult(history, name, {
+        ...monitor,
+        rc,
+        targetRc: healthyCode(resource),
+        exitReason: "",
+        parameters: null,
+      });
+    }
+  }
+
+  clearFailures(filter: FailureFilter & { node?: string }): void {
+    for (const state of statesOf(this.cib, filter.node)) {
+      for (const id of clearFailures(state, filter))
+        this.cleared.set(id, (this.cleared.get(id) ?? 0) + 1);
+    }
+  }
+
+  /** Deletes the history of a resource on a node, or of all. What runs goes on running. */
+  forgetHistory(node: string, resource?: string): void {
+    const active = this.original.nodesByName.get(node)?.active ?? [];
+    for (const history of statesOf(this.cib, node).flatMap((state) =>
+      historiesOf(state, resource),
+    )) {
+      const running = active.find((each) => each.nameInHistory === history.id);
+      if (running !== undefined && !(running.failed && wasFoundDead(history))) {
+        this.#unrecorded.set(`${history.id} ${node}`, healthyCode(running));
+      }
+      history.remove();
+    }
+  }
+
+  /** The ring waits for absent nodes no longer, or expects another number of votes. */
+  recount(expected?: number): void {
+    if (expected !== undefined) this.#votes = { ...this.#votes, needed: majority(expected) };
+    this.cib.set("have-quorum", this.#votes.total >= this.#votes.needed ? "1" : "0");
+  }
+
+  #node(name: string): Node | undefined {
+    return unpackStatus(upgraded(this.cib), this.options).nodesByName.get(name);
+  }
+
+  #writer(): StatusWriter {
+    return new StatusWriter(this.cib, this.original.nowSeconds, () => {}, false);
+  }
+
+  #succeeds(action: GraphAction): boolean {
+    if (action.kind !== "crm_event" || taskOf(action) !== "fence") return true;
+    if (this.options.canFence?.(this.cib, action.node ?? "") !== false) return true;
+    this.warnings.add(
+      `No fence device can switch off ${action.node}: what ran there is not recovered.`,
+    );
+    return false;
+  }
+
+  /** A probe that finds a resource running ends the transition. */
+  #upToSurprise(actions: OrderedAction[]): OrderedAction[] {
+    const probes = actions.filter(
+      ({ action }) => action.operation === "monitor" && action.intervalMs === 0,
+    );
+    return probes.some(({ action }) => this.#unrecorded.has(placeOf(action))) ? probes : actions;
+  }
+
+  /** False when the status section is too damaged to take the results. */
+  #carryOut(actions: readonly OrderedAction[], working: WorkingSet): boolean {
+    const writer = this.#writer();
+    try {
+      for (const { action } of actions) this.#record(writer, action, working);
+    } catch (error) {
+      if (error instanceof AmbiguousNode) return false;
+      throw error;
+    } finally {
+      this.journal.transition(actions, working);
+    }
+    return true;
+  }
+
+  #record(writer: StatusWriter, action: GraphAction, working: WorkingSet): void {
+    const node = working.nodesByName.get(action.node ?? "");
+    if (node === undefined) return;
+    const task = taskOf(action);
+    if (task === "fence") this.#loseServices(node);
+    if (task === "fence" || task === "do_shutdown") return this.#recordDown(node, task === "fence");
+    if (task === "unfence")
+      return recordUnfencing(writer.nodeState(node.name, node.id), action, working.nowSeconds);
+    if (action.resource === null) return;
+    const found = task === "monitor" ? this.#unrecorded.get(placeOf(action)) : undefined;
+    recordResult(writer, action, found ?? action.targetRc);
+    this.#unrecorded.delete(placeOf(action));
+    const { id } = action.resource;
+    if (task === "demote") this.#demotedOn.set(id, node.name);
+    if (task === "promote")
+      handOverScore(this.cib, id, this.#demotedOn.get(id) ?? node.name, node.name);
+  }
+
+  #loseServices(node: Node): void {
+    for (const resource of node.active) this.journal.lose(resource, node.name);
+  }
+
+  #recordDown(node: Node, fenced: boolean): void {
+    const writer = this.#writer();
+    const state = writer.nodeState(node.name, node.id);
+    writer.setNodeState(node.name, false);
+    state.first("transient_attributes")?.remove();
+    if (fenced) state.first("lrm")?.remove();
+    if (node.isRemote)
+      state.set("remote_node", "true").set("node_fenced", String(this.original.nowSeconds));
+    else this.#setMember(node, false);
+  }
+
+  #setMember(node: Node, present: boolean): void {
+    const before = this.#votes;
+    this.#votes = withMember(before, node.name, present);
+    const { total, needed, members } = this.#votes;
+    if (present || (total < before.total && total < needed)) this.recount();
+    const heir = this.original.nodesByName.get(members[0]?.name ?? "");
+    if (!present && heir !== undefined && this.cib.get("dc-uuid") === node.id)
+      this.cib.set("dc-uuid", heir.id);
+  }
+}
+
+function upgraded(cib: Element): Element {
+  const result = upgradeCib(cib);
+  return result.ok ? result.value : cib;
+}
+
+function placeOf({ resource, node }: GraphAction): string {
+  return `${resource?.id} ${node}`;
+}
+
+function healthyCode(resource: Resource): number {
+  return resource.currentRole === Role.promoted ? OCF.promoted : OCF.running;
+}
+
+function wasFoundDead(history: Element): boolean {
+  const failure = history.child("lrm_rsc_op", `${history.id}_last_failure_0`);
+  return (
+    failure?.get("operation") === "start" || Number(failure?.get("rc-code")) === OCF.notRunning
+  );
+}

@@ -1,0 +1,67 @@
+import type { WorkingSet } from "../../scheduler/mod.ts";
+import { ClusterCopy } from "./cluster-copy.ts";
+import { findOrderLoop } from "./order-loop.ts";
+import { placementOf, primitivesOf, serviceName } from "./placement.ts";
+import type { Forecast, ForecastOutage, ForecastStep } from "./types.ts";
+
+/** Lets a copy come to rest, and tells what came of all that was done to it. */
+export function forecastOf(copy: ClusterCopy): Forecast {
+  const atRest = copy.settle();
+  const untouched = new ClusterCopy(copy.original.cib, copy.options);
+  untouched.settle();
+  const dueSteps = new Set(untouched.journal.steps.map(stepKey));
+  const dueOutages = new Set(untouched.journal.outages().map(outageKey));
+  const steps = copy.journal.steps.map((step) => ({
+    ...step,
+    anyway: dueSteps.delete(stepKey(step)),
+  }));
+  return {
+    steps,
+    outages: copy.journal.outages().filter((outage) => !dueOutages.delete(outageKey(outage))),
+    placement: [...placementOf(atRest).values()],
+    warnings: [...copy.warnings, ...warnings(copy.original, atRest)],
+    unknowns: [...new Set([...copy.unknowns, ...unknowns(copy, atRest, steps)])],
+  };
+}
+
+function stepKey({ action, resource, node }: ForecastStep): string {
+  return `${action} ${resource} ${node}`;
+}
+
+function outageKey({ resource, part, from, to }: ForecastOutage): string {
+  return `${resource} ${part} ${from} ${to === null}`;
+}
+
+function* warnings(before: WorkingSet, after: WorkingSet): Iterable<string> {
+  const loop = findOrderLoop(after);
+  if (loop !== null) yield `The ${loop.text}. In this loop nothing can be started or moved.`;
+  if (!after.nodes.some((node) => node.online)) return;
+  if (before.haveQuorum && !after.haveQuorum) yield "The nodes that are left would have no quorum.";
+  if (after.config.fencingEnabled && !after.haveFencing) {
+    yield "Nothing is started or stopped while stonith-enabled is true and no fence device is defined.";
+  }
+}
+
+function* unknowns(
+  copy: ClusterCopy,
+  atRest: WorkingSet,
+  steps: readonly ForecastStep[],
+): Iterable<string> {
+  const promotable = atRest.resources.flatMap(primitivesOf).filter((each) => each.top().promotable);
+  const scored = new Set(promotable.map(serviceName));
+  const failed = new Set(copy.original.failedOps.map(({ xml }) => xml.parent?.id));
+  for (const { action, resource, node } of steps.filter(({ anyway }) => !anyway)) {
+    if (action === "fence") yield `Whether and when ${node} comes back, and what then moves to it.`;
+    if (resource === null) continue;
+    if (scored.has(resource) && (action === "start" || action === "promote")) {
+      yield `Where ${resource} is promoted in the end, and what follows it: its agent sets the promotion scores.`;
+    }
+    if (failed.has(resource)) yield `Whether ${resource} fails again: it is taken to work now.`;
+    if (action === "start" && (copy.cleared.get(resource) ?? 0) > 1) {
+      yield `On which node ${resource} starts first: its failures are cleared on one node after the other.`;
+    }
+  }
+  if (atRest.recheckBy > atRest.nowSeconds) {
+    yield `What happens in ${atRest.recheckBy - atRest.nowSeconds} seconds, when a rule's time comes or a failure expires.`;
+  }
+}

@@ -1,0 +1,133 @@
+import type { GraphAction } from "../../controller/mod.ts";
+import { type Resource, Role, type WorkingSet } from "../../scheduler/mod.ts";
+import { serviceName } from "./placement.ts";
+import type { Duration, ForecastOutage, ForecastStep } from "./types.ts";
+import { type OrderedAction, taskOf } from "./walk.ts";
+
+const TOLD = /^(start|stop|promote|demote|reload.*|migrate_.*|(un)?fence)$/;
+
+/** A service, or its promoted role, goes or comes on a node. */
+interface Turn extends Pick<ForecastOutage, "resource" | "part"> {
+  node: string;
+  comes: boolean;
+  /** Since the forecast began. */
+  at: Duration;
+}
+
+/** The steps of a forecast as they are taken, and the outages that they add up to. */
+export class Journal {
+  readonly steps: ForecastStep[] = [];
+  elapsed: Duration = { expectedMs: 0, longestMs: 0 };
+  readonly #turns: Turn[] = [];
+  readonly #timesTaken: ReadonlyMap<string, number>;
+  #transition = 0;
+
+  constructor(timesTaken: ReadonlyMap<string, number>) {
+    this.#timesTaken = timesTaken;
+  }
+
+  /** A resource ends without being stopped. */
+  lose(resource: Resource, node: string): void {
+    if (resource.currentRole === Role.promoted) this.#turn("demote", resource, node, this.elapsed);
+    this.#turn("stop", resource, node, this.elapsed);
+  }
+
+  /** Fencing that a user asks for: it is part of no transition. */
+  fence(node: string, timeoutMs: number): void {
+    this.#transition += 1;
+    this.#step("fence", null, node, []);
+    this.elapsed = { ...this.elapsed, longestMs: this.elapsed.longestMs + timeoutMs };
+  }
+
+  transition(actions: readonly OrderedAction[], working: WorkingSet): void {
+    this.#transition += 1;
+    const begun = this.elapsed;
+    const owners = new Map(working.actions.map(({ id, resource }) => [id, resource]));
+    const done = new Map<number, { end: Duration; steps: number[] }>();
+    const migrated = new Set<Resource | null>();
+    for (const { action, inputs } of actions) {
+      const before = inputs.flatMap((id) => done.get(id) ?? []);
+      const start = before.map(({ end }) => end).reduce(later, begun);
+      const end = this.#endOf(action, start, working);
+      const [task, resource, node] = [
+        taskOf(action),
+        owners.get(action.id) ?? null,
+        action.node ?? "",
+      ];
+      let steps = [...new Set(before.flatMap((each) => each.steps))];
+      if (action.kind !== "pseudo_event" && TOLD.test(task)) {
+        steps = [this.#step(task, resource && serviceName(resource), node, steps)];
+        if (task === "migrate_from") migrated.add(resource);
+        if (resource !== null && !migrated.has(resource)) {
+          this.#turn(task, resource, node, task === "stop" || task === "demote" ? start : end);
+        }
+      }
+      done.set(action.id, { end, steps });
+      this.elapsed = later(this.elapsed, end);
+    }
+  }
+
+  outages(): ForecastOutage[] {
+    const byService = Map.groupBy(this.#turns, ({ resource, part }) => `${resource} ${part}`);
+    return [...byService.values()].flatMap(outagesOf);
+  }
+
+  #endOf(action: GraphAction, start: Duration, { config }: WorkingSet): Duration {
+    if (action.kind === "pseudo_event") return start;
+    const tookMs = this.#timesTaken.get(`${action.resource?.id} ${action.operation}`) ?? 0;
+    const timeoutMs = action.operation === "stonith" ? config.fencingTimeoutMs : action.timeoutMs;
+    return {
+      expectedMs: start.expectedMs + tookMs,
+      longestMs: start.longestMs + Math.max(tookMs, timeoutMs),
+    };
+  }
+
+  #step(action: string, resource: string | null, node: string, after: number[]): number {
+    const transition = this.#transition;
+    return this.steps.push({ action, resource, node, transition, after, anyway: false }) - 1;
+  }
+
+  #turn(task: string, resource: Resource, node: string, at: Duration): void {
+    const ofRole = task === "promote" || task === "demote";
+    if (!ofRole && task !== "start" && task !== "stop") return;
+    const whole = resource.top().isClone ? "instance" : "service";
+    const comes = task === "start" || task === "promote";
+    this.#turns.push({
+      resource: serviceName(resource),
+      part: ofRole ? "promoted" : whole,
+      node,
+      comes,
+      at,
+    });
+  }
+}
+
+function later(a: Duration, b: Duration): Duration {
+  return {
+    expectedMs: Math.max(a.expectedMs, b.expectedMs),
+    longestMs: Math.max(a.longestMs, b.longestMs),
+  };
+}
+
+/** Pairs each going of one service with its coming back, on the same node if it went there. */
+function outagesOf(turns: readonly Turn[]): ForecastOutage[] {
+  const all: { outage: ForecastOutage; since: Duration }[] = [];
+  for (const { resource, part, node, comes, at } of turns) {
+    const open = all.filter(({ outage }) => outage.to === null);
+    const here = open.find(({ outage }) => outage.from === node);
+    if (!comes) {
+      if (here === undefined)
+        all.push({ outage: { resource, part, from: node, to: null, duration: null }, since: at });
+      continue;
+    }
+    const ended = part === "service" ? open : here === undefined ? open.slice(0, 1) : [here];
+    for (const { outage, since } of ended) {
+      outage.to = node;
+      outage.duration = {
+        expectedMs: Math.max(0, at.expectedMs - since.expectedMs),
+        longestMs: Math.max(0, at.longestMs - since.longestMs),
+      };
+    }
+  }
+  return all.map(({ outage }) => outage);
+}

@@ -1,0 +1,65 @@
+/** Changes of the status section that the daemons make beside the results of operations. */
+import type { Element } from "../../xml/mod.ts";
+import { pairsOf, setPair } from "./pairs.ts";
+
+/** The state of a node, or those of all. */
+export function statesOf(cib: Element, node?: string): Element[] {
+  const states = cib.first("status")?.elements("node_state") ?? [];
+  return states.filter((state) => node === undefined || state.get("uname") === node);
+}
+
+/** The history of a resource on a node, or those of all. */
+export function historiesOf(state: Element, resource?: string): Element[] {
+  const all = state.first("lrm")?.first("lrm_resources")?.elements("lrm_resource") ?? [];
+  return all.filter(({ id }) => resource === undefined || id === resource);
+}
+
+export function transientPair(state: Element, name: string): Element | undefined {
+  return pairsOf(state.first("transient_attributes"), "instance_attributes", name)[0];
+}
+
+export function setTransient(state: Element, name: string, value: string | null): void {
+  transientPair(state, name)?.remove();
+  const holder = state.ensure("transient_attributes").set("id", state.id);
+  setPair(holder, "instance_attributes", name, value);
+}
+
+/** Which failures are meant; what is left out means all. */
+export interface FailureFilter {
+  resource?: string;
+  operation?: string;
+  intervalMs?: number;
+}
+
+/** Removes fail counts and times of last failure; the resources that had some. */
+export function clearFailures(state: Element, filter: FailureFilter): Set<string> {
+  const cleared = new Set<string>();
+  for (const pair of state.first("transient_attributes")?.descendants("nvpair") ?? []) {
+    const [, resource, operation] =
+      /^(?:fail-count|last-failure)-([^#]+)(?:#(.+))?$/.exec(pair.get("name") ?? "") ?? [];
+    if (resource === undefined) continue;
+    const names = [undefined, resource, resource.replace(/:\d+$/, "")];
+    if (!names.includes(filter.resource)) continue;
+    if (filter.operation && operation !== `${filter.operation}_${filter.intervalMs ?? 0}`) continue;
+    pair.remove();
+    cleared.add(resource);
+  }
+  return cleared;
+}
+
+/** Operations that are under way end as they are expected to. */
+export function finishPending(cib: Element): void {
+  for (const history of statesOf(cib).flatMap((state) => historiesOf(state))) {
+    const operations = history.elements("lrm_rsc_op");
+    for (const operation of operations.filter((each) => each.get("op-status") === "-1")) {
+      const key = operation.get("transition-key") ?? "";
+      const rc = key.split(":")[2] ?? "0";
+      const lastCall = Math.max(0, ...operations.map((each) => Number(each.get("call-id")) || 0));
+      operation
+        .set("op-status", "0")
+        .set("rc-code", rc)
+        .set("call-id", String(lastCall + 1));
+      operation.set("transition-magic", `0:${rc};${key}`);
+    }
+  }
+}

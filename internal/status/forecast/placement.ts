@@ -1,0 +1,46 @@
+import { type Node, type Resource, Role, type WorkingSet } from "../../scheduler/mod.ts";
+import type { Placement } from "./types.ts";
+
+/** The primitives that a resource consists of. */
+export function primitivesOf(resource: Resource): Resource[] {
+  if (resource.isPrimitive) return [resource];
+  const bundled = resource.bundleData?.child ?? [];
+  return [...new Set(resource.children.concat(bundled))].flatMap(primitivesOf);
+}
+
+/** The resource and what it is part of, from the inside out. */
+export function lineage(resource: Resource): Resource[] {
+  return resource.parent === null ? [resource] : [resource, ...lineage(resource.parent)];
+}
+
+/** The name that lasts: the numbers of anonymous instances change from one decision to the next. */
+export function serviceName(resource: Resource): string {
+  return resource.unique ? resource.id : resource.id.replace(/:\d+$/, "");
+}
+
+/** Where it is known to be active; of a lost node nothing is known. */
+export function liveNodes(resource: Resource): Node[] {
+  return resource.activeOn.filter((node) => node.online);
+}
+
+/** Where each primitive is active, by its name. */
+export function placementOf(working: WorkingSet): Map<string, Placement> {
+  const all = new Map<string, Placement>();
+  for (const primitive of working.resources.flatMap(primitivesOf)) {
+    const resource = serviceName(primitive);
+    const nodes = liveNodes(primitive).map(({ name }) => name);
+    if (primitive.orphan && nodes.length === 0) continue;
+    const entry = all.get(resource) ?? { resource, nodes: [], promoted: [] };
+    entry.nodes = [...entry.nodes, ...nodes].sort();
+    if (primitive.currentRole === Role.promoted)
+      entry.promoted = [...entry.promoted, ...nodes].sort();
+    all.set(resource, entry);
+  }
+  return all;
+}
+
+/** The primitives of the resource or instance with that id. */
+export function primitivesNamed(working: WorkingSet, id: string): Resource[] {
+  const isNamed = (resource: Resource) => resource.xml.id === id || resource.id === id;
+  return working.resources.flatMap(primitivesOf).filter((each) => lineage(each).some(isNamed));
+}

@@ -1,0 +1,32 @@
+import type { WorkingSet } from "../../scheduler/mod.ts";
+
+/** The votes of a partition. A node that is not among the members has one when it comes. */
+export interface PartitionVotes {
+  total: number;
+  needed: number;
+  members: { name: string; votes: number }[];
+}
+
+/** Where the ring cannot be asked: a vote for each node, and two nodes set up as pcs does it. */
+export function usualVotes(working: WorkingSet): PartitionVotes {
+  const nodes = working.nodes.filter((node) => !node.isRemote);
+  const members = nodes.filter((node) => node.online).map(({ name }) => ({ name, votes: 1 }));
+  const needed = nodes.length === 2 ? 1 : majority(nodes.length);
+  const total = members.length;
+  return { total, needed: working.haveQuorum ? Math.min(needed, total) : needed, members };
+}
+
+export function majority(expected: number): number {
+  return Math.floor(expected / 2) + 1;
+}
+
+/** The votes once a node has come or gone. */
+export function withMember(votes: PartitionVotes, name: string, present: boolean): PartitionVotes {
+  const member = votes.members.find((each) => each.name === name);
+  if (present === (member !== undefined)) return votes;
+  if (member === undefined) {
+    return { ...votes, total: votes.total + 1, members: [...votes.members, { name, votes: 1 }] };
+  }
+  const members = votes.members.filter((each) => each !== member);
+  return { ...votes, total: votes.total - member.votes, members };
+}

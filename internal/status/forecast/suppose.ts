@@ -1,0 +1,32 @@
+import type { ClusterCopy } from "./cluster-copy.ts";
+import { setNodePair } from "./pairs.ts";
+import { primitivesNamed } from "./placement.ts";
+
+/** Something that may happen to a cluster. To the others, a node that is cut off has died. */
+export type Supposition =
+  | { kind: "node-dies" | "node-stops" | "standby"; node: string }
+  | { kind: "resource-fails"; resource: string; node?: string | undefined };
+
+/** Lets it happen to a copy; null, or why it cannot happen. */
+export function suppose(copy: ClusterCopy, supposed: Supposition): string | null {
+  if (supposed.node !== undefined && !copy.original.nodesByName.has(supposed.node)) {
+    return `Node '${supposed.node}' does not appear to exist in configuration`;
+  }
+  if (supposed.kind === "resource-fails") return fail(copy, supposed.resource, supposed.node);
+  if (supposed.kind === "node-dies") copy.loseNode(supposed.node);
+  else if (supposed.kind === "node-stops") copy.stopNode(supposed.node);
+  else setNodePair(copy.cib, supposed.node, "instance_attributes", "standby", "on");
+  return null;
+}
+
+/** Of a group or clone, the first part that runs fails. */
+function fail(copy: ClusterCopy, id: string, node?: string): string | null {
+  const parts = primitivesNamed(copy.original, id);
+  if (parts.length === 0) return `Resource '${id}' does not exist`;
+  const running = parts.find(({ activeOn }) =>
+    activeOn.some(({ name }) => name === (node ?? name)),
+  );
+  if (running === undefined) return `Resource '${id}' is not running on ${node ?? "any node"}`;
+  copy.failResource(running);
+  return null;
+}

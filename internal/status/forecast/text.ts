@@ -1,0 +1,38 @@
+import type { Duration, Forecast, ForecastOutage, ForecastStep } from "./types.ts";
+
+/** A heading with its lines; nothing where there are none. */
+export function paragraph(heading: string, lines: readonly string[]): string[] {
+  return lines.length === 0 ? [] : [heading, ...lines.map((line) => `  ${line}`)];
+}
+
+/** Steps, outages and warnings as paragraphs. */
+export function forecastParagraphs({ steps, outages, warnings }: Forecast): string[][] {
+  const caused = steps.filter(({ anyway }) => !anyway).map(stepText);
+  const due = steps.filter(({ anyway }) => anyway).map(stepText);
+  const nothing = `The cluster would do nothing${due.length === 0 ? "" : " else"}.`;
+  return [
+    paragraph("In any case, the cluster is about to:", due),
+    caused.length === 0 ? [nothing] : paragraph("The cluster would then:", caused),
+    paragraph("Services that would be stopped:", outages.map(outageText)),
+    warnings.map((warning) => `Warning: ${warning}`),
+  ];
+}
+
+function stepText({ action, resource, node }: ForecastStep): string {
+  return resource === null ? `${action} node ${node}` : `${action} ${resource} on ${node}`;
+}
+
+function outageText({ resource, part, from, duration }: ForecastOutage): string {
+  const which = {
+    service: "",
+    instance: ` its instance on ${from},`,
+    promoted: ` as promoted on ${from},`,
+  }[part];
+  const never = `and not ${part === "promoted" ? "promoted" : "started"} again`;
+  return `${resource},${which} ${duration === null ? never : rangeText(duration)}`;
+}
+
+function rangeText({ expectedMs, longestMs }: Duration): string {
+  const [least, most] = [Math.floor(expectedMs / 1000), Math.ceil(longestMs / 1000)];
+  return `for ${least === 0 ? "under 1" : least} s (by the times on record) to ${most} s (by the timeouts)`;
+}

@@ -1,0 +1,41 @@
+import { type GraphAction, readGraph } from "../../controller/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+
+/** An action with the ids of those that it waits for. */
+export interface OrderedAction {
+  action: GraphAction;
+  inputs: number[];
+}
+
+/**
+ * The actions of a graph that get done, each after all that it waits for. Left out are those that
+ * do not succeed, those that wait for each other, and all behind them.
+ */
+export function walkGraph(
+  graph: Element,
+  succeeds: (action: GraphAction) => boolean,
+): OrderedAction[] {
+  const all = readGraph(graph).synapses.flatMap(({ actions, inputs }) =>
+    actions.map((action) => ({ action, inputs, missing: new Set(inputs) })),
+  );
+  const links = all.flatMap((waiter) => [...waiter.missing].map((input) => ({ waiter, input })));
+  const linksFrom = Map.groupBy(links, ({ input }) => input);
+  const ready = all.filter(({ missing }) => missing.size === 0);
+  const done: OrderedAction[] = [];
+  // The list grows while it is walked.
+  for (const next of ready) {
+    if (!succeeds(next.action)) continue;
+    done.push(next);
+    for (const { waiter, input } of linksFrom.get(next.action.id) ?? []) {
+      waiter.missing.delete(input);
+      if (waiter.missing.size === 0) ready.push(waiter);
+    }
+  }
+  return done;
+}
+
+/** The task of an action, with fencing told apart from unfencing. */
+export function taskOf({ operation, parameters }: GraphAction): string {
+  if (operation !== "stonith") return operation;
+  return parameters["CRM_meta_stonith_action"] === "on" ? "unfence" : "fence";
+}
