@@ -1,33 +1,80 @@
-import { fstatSync, readdirSync, readSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { join } from "node:path";
-import { Paths } from "../../internal/host/paths.ts";
-import { openToRead, readRegular, withDescriptor } from "../../internal/host/regular-file.ts";
-import { readInput } from "../../internal/host/scheduler-inputs.ts";
+import {
+  type ConfSection,
+  lastValue,
+  newSection,
+  optionValue,
+  parseConf,
+  sectionsNamed,
+} from "../../internal/corosync-conf/mod.ts";
+import { readDefaults } from "../../internal/host/defaults-file.ts";
+import { Paths, rootPrefix, underRoot } from "../../internal/host/paths.ts";
+import { readRegular } from "../../internal/host/regular-file.ts";
 import { localOffset } from "../../internal/host/time-zone.ts";
-import type { Part, Saved } from "./file.ts";
+import type { NodeClock, Saved } from "../../internal/timeline/mod.ts";
+import { decompressed } from "../crm/compression.ts";
+import { logFile } from "../engine/environment.ts";
+import type { Part } from "./file.ts";
+import { logLines, namesIn } from "./logs.ts";
 
-const LOG_BYTES = 4 * 1024 * 1024;
+/** Time zones change at full and half hours; logs are kept for a year. */
+const ZONE_STEP_S = 1800;
+const DAY_S = 86_400;
+const ZONE_DAYS = 400;
 
-/**
- * What the node whose files lie under `root` (empty: this machine) knows, secrets included.
- * A document is read when its text is asked for.
- */
-export function collectPart(root: string, node: string): Part {
-  const at = (path: string): string => join(root, path);
+/** What this node knows, secrets included. A document is read when its text is asked for. */
+export async function collectPart(sinceMs: number): Promise<Omit<Part, "node">> {
+  const leftOut: string[] = [];
+  const logs = [logFile({ ...readDefaults(), ...process.env }) ?? [], ringLog()].flat();
+  const log = (await Promise.all(logs.map((path) => logLines(path, leftOut)))).flat();
+  const recent = (all: Saved[]): Saved[] =>
+    all.filter((_, i) => (all[i + 1]?.savedMs ?? Infinity) >= sinceMs);
   return {
-    node,
-    cib: orNull(() => readRegular(at(Paths.cibFile)).toString()),
-    history: documents(at(Paths.cibFolder), /^cib-\d+\.raw$/),
-    inputs: documents(at(Paths.schedulerInputs), /^pe-(input|warn|error)-\d+\.(zst|bz2)$/),
-    log: [
-      ...logLines(at(join(Paths.logFolder, "pacemaker.log"))),
-      ...logLines(at(join(Paths.corosyncLogFolder, "corosync.log"))),
-    ],
+    cib: orNull(() => readRegular(underRoot(Paths.cibFile)).toString()),
+    history: recent(documents(underRoot(Paths.cibFolder), /^cib-\d+\.raw$/)),
+    inputs: recent(
+      documents(underRoot(Paths.schedulerInputs), /^pe-(input|warn|error)-\d+\.(zst|bz2)$/),
+    ),
+    log,
+    clock: clockAt(Date.now()),
+    leftOut,
   };
 }
 
+export function configuredNodes(): string[] {
+  const nodes = sectionsNamed(corosyncConf(), "nodelist").flatMap((list) =>
+    sectionsNamed(list, "node"),
+  );
+  return nodes.flatMap((node) => optionValue(node, "name") ?? []);
+}
+
+function corosyncConf(): ConfSection {
+  const parsed = orNull(() => parseConf(readRegular(underRoot(Paths.corosyncConf)).toString()));
+  return parsed?.ok ? parsed.value : newSection("");
+}
+
+function ringLog(): string {
+  const path =
+    lastValue(corosyncConf(), "logging", "logfile") ??
+    join(Paths.corosyncLogFolder, "corosync.log");
+  return path.startsWith(rootPrefix()) ? path : underRoot(path);
+}
+
+function clockAt(nowMs: number): NodeClock {
+  const zone: NodeClock["zone"] = [];
+  let at = Math.floor(nowMs / 1000 / ZONE_STEP_S) * ZONE_STEP_S;
+  for (let day = 0; day < ZONE_DAYS; day++, at -= DAY_S) {
+    const offset = localOffset(at);
+    if (localOffset(at - DAY_S) === offset) continue;
+    while (localOffset(at - ZONE_STEP_S) === offset) at -= ZONE_STEP_S;
+    zone.push({ sinceMs: at * 1000, offset });
+  }
+  return { nowMs, zone: [...zone, { sinceMs: 0, offset: localOffset(at) }] };
+}
+
 function documents(folder: string, name: RegExp): Saved[] {
-  const files = (orNull(() => readdirSync(folder)) ?? []).filter((file) => name.test(file));
+  const files = namesIn(folder).filter((file) => name.test(file));
   const all = files.map((file) => ({
     file,
     savedMs: orNull(() => statSync(join(folder, file)).mtimeMs) ?? 0,
@@ -35,7 +82,7 @@ function documents(folder: string, name: RegExp): Saved[] {
       return localOffset(Math.floor(this.savedMs / 1000));
     },
     get xml(): string {
-      return readInput(join(folder, file), readRegular);
+      return decompressed(readRegular(join(folder, file))).toString();
     },
   }));
   return all.sort((a, b) => a.savedMs - b.savedMs || numberOf(a.file) - numberOf(b.file));
@@ -43,18 +90,6 @@ function documents(folder: string, name: RegExp): Saved[] {
 
 function numberOf(file: string): number {
   return Number(/\d+/.exec(file)?.[0] ?? 0);
-}
-
-/** The last lines of a log. */
-function logLines(path: string): string[] {
-  const tail = (fd: number): string[] => {
-    const start = Math.max(0, fstatSync(fd).size - LOG_BYTES);
-    const bytes = Buffer.alloc(LOG_BYTES);
-    const lines = bytes.toString("utf8", 0, readSync(fd, bytes, 0, LOG_BYTES, start)).split("\n");
-    // A line that lost its beginning may have lost the name that gives its secret away.
-    return lines.slice(start > 0 ? 1 : 0).filter(Boolean);
-  };
-  return orNull(() => withDescriptor(openToRead(path), tail)) ?? [];
 }
 
 /** A file that cannot be read costs that file only. */

@@ -1,75 +1,94 @@
-import { hostname } from "node:os";
+import { parseArgs } from "node:util";
 import { printable } from "../../internal/base/mod.ts";
-import { rootPrefix } from "../../internal/host/paths.ts";
+import { eventLines, factsOf, outageLines, timelineOf } from "../../internal/timeline/mod.ts";
 import { errOut, out } from "../io.ts";
-import { collectPart } from "./collect.ts";
-import { IncidentError, type Missing, type Part, partJson, readIncident } from "./file.ts";
-import { packPart } from "./pack.ts";
+import { IncidentError, partJson, readIncident } from "./file.ts";
+import { allParts, ownPart } from "./gather.ts";
 import { replay } from "./replay.ts";
-import { partFrom, saveIncident } from "./save.ts";
+import { saveIncident } from "./save.ts";
 
 const USAGE = `muster incident: what happened, in one file
 
 Usage: muster incident COMMAND
 
+  timeline       which service was away, when and why, from this node's files; then every event
   save FILE      packs configuration history, scheduler inputs, and membership and operation events of
                  this node and of all others that answer (through pcsd). It says which kinds of
                  secrets it removed, and which older documents it had no room for.
-  replay FILE    shows the timeline, decides every transition again with its reasons, and compares it
-                 with what was done. Exit code 1 when some transition comes out otherwise.
+  replay FILE    shows the outages and the timeline, decides every transition again with its reasons,
+                 and compares it with what was done. Exit code 1 when some comes out otherwise.
   part [NAME]    this node's own part, as JSON; what pcsd gives to the others
+
+  --brief        timeline, replay: only the outages
+  --json         timeline, replay: outages and events as JSON
+  --hours N      timeline: how far back (24)
 
 In a sandbox 'muster sandbox incident FILE' saves what all its nodes know.
 `;
 
-/** How long another node may take to pack its part. */
-const PEER_MS = 60_000;
+const OPTIONS = {
+  brief: { type: "boolean" },
+  json: { type: "boolean" },
+  hours: { type: "string" },
+  help: { type: "boolean", short: "h" },
+} as const;
 
-async function ownName(): Promise<string> {
-  const { callEngine } = await import("../../internal/host/local-client.ts");
-  const answer = await callEngine("info", {}).catch(() => null);
-  return answer?.ok === true ? answer.value.nodeName : hostname();
+interface Options {
+  brief?: boolean;
+  json?: boolean;
+  hours?: string;
 }
 
-async function ownPart(name: string): Promise<Part> {
-  return packPart(collectPart(rootPrefix(), name));
+function print(lines: string[]): void {
+  out(`${lines.map((line) => printable(line)).join("\n")}\n`);
 }
 
-async function* allParts(): AsyncGenerator<Part | Missing> {
-  const own = await ownName();
-  yield ownPart(own);
-  const { nodeAccess } = await import("../pcs/nodes.ts");
-  const access = nodeAccess(PEER_MS);
-  for (const [node, host] of await access.known()) {
-    if (node === own) continue;
-    const answer = await access.call(host, "remote/incident");
-    yield answer.ok ? partFrom(node, answer.body) : { node, why: "it does not answer, or refuses" };
+async function showTimeline({ brief, json, hours = "24" }: Options): Promise<void> {
+  if (!(Number(hours) > 0))
+    throw new IncidentError(`--hours needs a number above 0, not '${hours}'`);
+  const nowMs = Date.now();
+  const sinceMs = nowMs - Number(hours) * 3_600_000;
+  const timeline = timelineOf(factsOf([await ownPart(undefined, sinceMs)], nowMs), sinceMs);
+  if (json) return out(`${JSON.stringify(timeline)}\n`);
+  print(outageLines(timeline, nowMs));
+  if (!brief) print(["", "Timeline", ...eventLines(timeline)]);
+}
+
+async function showReplay(path: string, { brief, json }: Options): Promise<number> {
+  const incident = await readIncident(path);
+  const { lines, timeline, same } = replay(incident, brief);
+  if (json) out(`${JSON.stringify({ ...timeline, missing: incident.missing })}\n`);
+  else print(lines);
+  return same ? 0 : 1;
+}
+
+async function run(args: string[]): Promise<number> {
+  const { values, positionals } = parseArgs({ args, options: OPTIONS, allowPositionals: true });
+  const [verb, word] = positionals;
+  if (values.help || verb === "help") out(USAGE);
+  else if (verb === "replay" && word !== undefined) return showReplay(word, values);
+  else if (verb === "save" && word !== undefined)
+    print(await saveIncident(word, allParts(await ownPart())));
+  else if (verb === "timeline" && word === undefined) await showTimeline(values);
+  else if (verb === "part") {
+    for (const piece of partJson(await ownPart(word))) out(piece);
+    out("\n");
+  } else {
+    errOut(USAGE);
+    return 1;
   }
+  return 0;
 }
 
 export async function main(argv: string[]): Promise<number> {
-  const [verb, path] = argv;
   try {
-    if (verb === "part") {
-      for (const piece of partJson(await ownPart(argv[1] ?? (await ownName())))) out(piece);
-      out("\n");
-      return 0;
-    }
-    if (verb === "save" && path !== undefined) {
-      for (const line of await saveIncident(path, allParts())) out(`${line}\n`);
-      return 0;
-    }
-    if (verb === "replay" && path !== undefined) {
-      const { lines, same } = replay(await readIncident(path));
-      out(`${lines.map((line) => printable(line)).join("\n")}\n`);
-      return same ? 0 : 1;
-    }
+    return await run(argv);
   } catch (error) {
-    if (!(error instanceof IncidentError)) throw error;
-    errOut(`muster incident: ${error.message}\n`);
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (error instanceof IncidentError) errOut(`muster incident: ${message}\n`);
+    else if (code?.startsWith("ERR_PARSE_ARGS"))
+      errOut(`muster incident: ${message.split(/\.\s/)[0]}. See 'muster incident --help'.\n`);
+    else throw error;
     return 1;
   }
-  const asked = verb === "--help" || verb === "-h" || verb === "help";
-  (asked ? out : errOut)(USAGE);
-  return asked ? 0 : 1;
 }

@@ -1,5 +1,6 @@
+import type { Saved } from "../../internal/timeline/mod.ts";
 import { agentCatalog } from "../pcs/agents.ts";
-import type { Part, Saved } from "./file.ts";
+import { compressed, type Part } from "./file.ts";
 import { Secrets } from "./secrets.ts";
 
 interface Room {
@@ -28,13 +29,13 @@ export async function packPart(raw: Part, room: typeof ROOM = ROOM): Promise<Par
   const history = await newest(secrets, raw.history, room.history, "configurations");
   const log = raw.log.map((line) => secrets.line(line));
   return {
-    node: raw.node,
+    ...raw,
     cib,
     history: history.kept,
     inputs: inputs.kept,
     log,
     removed: [...secrets.kinds].sort(),
-    leftOut: [...inputs.leftOut, ...history.leftOut],
+    leftOut: [...(raw.leftOut ?? []), ...inputs.leftOut, ...history.leftOut],
   };
 }
 
@@ -61,21 +62,9 @@ async function newest(
       continue;
     }
     bytes += xml.length;
-    kept.unshift(compressed(saved, Bun.zstdCompressSync(xml, { level: 1 })));
+    kept.unshift(compressed(saved, xml));
     if (xml.length > LARGE_BYTES) Bun.gc(true);
   }
   if (older.length > 0) leftOut.push(`${older.length} older ${what}, up to ${older.at(-1)!.file}`);
   return { kept, leftOut };
-}
-
-/** Waits for its turn to be written at a small part of its size. */
-function compressed({ file, savedMs, localOffset = 0 }: Saved, bytes: Uint8Array): Saved {
-  return {
-    file,
-    savedMs,
-    localOffset,
-    get xml(): string {
-      return Bun.zstdDecompressSync(bytes).toString();
-    },
-  };
 }

@@ -1,33 +1,13 @@
-import { z } from "zod";
 import { printable, VERSION } from "../../internal/base/mod.ts";
-import { type Missing, type Part, partJson, writeCompressed } from "./file.ts";
+import { type Missing, type Part, partJson, partSchema, writeCompressed } from "./file.ts";
 import { packPart } from "./pack.ts";
-
-const Documents = z.array(
-  z.object({
-    file: z.string(),
-    savedMs: z.number(),
-    localOffset: z.number().exactOptional(),
-    xml: z.string(),
-  }),
-);
-const Lines = z.array(z.string());
-const Answer = z.object({
-  node: z.string(),
-  cib: z.string().nullable(),
-  history: Documents,
-  inputs: Documents,
-  log: Lines,
-  removed: Lines.exactOptional(),
-  leftOut: Lines.exactOptional(),
-});
 
 /** What another node's `muster incident part` printed. */
 export async function partFrom(node: string, answer: string): Promise<Part | Missing> {
   try {
-    const part = Answer.parse(JSON.parse(answer));
-    // A node that does not say what it removed runs a release that knew fewer secrets.
-    return part.removed === undefined ? await packPart(part) : part;
+    const part = partSchema().parse(JSON.parse(answer));
+    // A node that does not tell its clock runs a release that knew fewer secrets.
+    return part.clock === undefined ? await packPart(part) : part;
   } catch {
     return { node, why: "its answer is no part of an incident" };
   }

@@ -10,12 +10,18 @@ export const PASSWORD_NAME = new RegExp(WORD, "i");
 
 const NAME = `${WORD}[\\w-]{0,40}`;
 /** A word as a shell reads it, with its quoted parts. */
-const VALUE = String.raw`(?:\\"[^"]*"|"(?:\\.|[^"\\])*"|'[^']*'|\\.|\S)+`;
+export const VALUE = String.raw`(?:\\"[^"]*"|"(?:\\.|[^"\\])*"|'[^']*'|\\.|\S)+`;
 
 /** Kind, what stands before the secret, and the secret. */
 const FORMS = (
   [
     ["passwords in addresses", String.raw`://[^\s/:@]*:`, String.raw`\S{1,256}(?=@)`],
+    // Web hooks have theirs in the path or the query.
+    [
+      "tokens in addresses",
+      String.raw`\bhttps?://[^\s/?]{1,256}[/?]`,
+      String.raw`[^\s"']{0,256}[\w-]{16}[^\s"']*`,
+    ],
     ["authorization headers", String.raw`authorization: *\w+ +|\bbearer +`, String.raw`[^\s"']+`],
     ["named values in text", `${NAME}["'] value=`, VALUE],
     [

@@ -2,6 +2,7 @@ import { isTrue } from "../../internal/base/mod.ts";
 import { upgradeCib } from "../../internal/cib/mod.ts";
 import { carryDigests } from "../../internal/scheduler/mod.ts";
 import { Comment, type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
+import { withoutArguments } from "./secret-arguments.ts";
 import { HIDDEN, lineWithoutSecrets, PASSWORD_NAME } from "./secret-text.ts";
 
 /** Not passwords, and still nobody else's business. */
@@ -13,6 +14,9 @@ const FREE_TEXT = ["value", "description", "exit-reason", "options", "run-comman
 /** Shorter values are not looked for elsewhere: they would be found in ordinary words. */
 const SHORTEST_SOUGHT = 6;
 
+/** A line of a daemon's log, up to where it quotes an agent. */
+const OUR_WORDS = /^\w{3} +\d+ [\d:.]+ (\S+ muster-\w+ )?\[\d+\] .*?( output \[|, reason: |$)/;
+
 /** The meta-data of `class:provider:type`; null when it cannot be had. */
 type Describe = (agent: string) => Promise<string | null>;
 
@@ -23,10 +27,11 @@ export class Secrets {
   readonly #describe: Describe;
   readonly #agents = new Set<string>();
   readonly #privateNames = new Set<string>();
-  readonly #values = new Set<string>();
+  readonly #values = new Sought();
+  /** Mostly ordinary words, so they are looked for only in what agents said. */
+  readonly #arguments = new Sought();
   /** Of nodes and resources: they stay, even where somebody took one for a password. */
   readonly #ids = new Set<string>();
-  #sought: RegExp | null = null;
 
   constructor(describe: Describe) {
     this.#describe = describe;
@@ -47,7 +52,9 @@ export class Secrets {
     await this.#learn(all);
     const changed = all.filter((element) => this.#clean(element)).length;
     const repeated = all.filter((element) =>
-      rewrite(element, (text) => this.#withoutKnown(text)),
+      rewrite(element, (text, name) =>
+        this.#values.hide(name === "exit-reason" ? this.#arguments.hide(text) : text),
+      ),
     ).length;
     if (upgraded.ok && changed + repeated > 0) carryDigests(original, hidden, nowMs, localOffset);
     return printXml(hidden);
@@ -55,7 +62,9 @@ export class Secrets {
 
   /** Best called after the documents: agents print their passwords in any form. */
   line(line: string): string {
-    return lineWithoutSecrets(this.#withoutKnown(line), (kind) => this.kinds.add(kind));
+    const ours = OUR_WORDS.exec(line)?.[0] ?? "";
+    const text = ours + this.#arguments.hide(line.slice(ours.length));
+    return lineWithoutSecrets(this.#values.hide(text), (kind) => this.kinds.add(kind));
   }
 
   async #learn(all: Element[]): Promise<void> {
@@ -87,9 +96,14 @@ export class Secrets {
     }
     if (element.name === "nvpair" && this.#hide(element, "value", element.get("name") ?? ""))
       return true;
-    return rewrite(element, (text) =>
-      lineWithoutSecrets(text, (kind, value) => this.#found(kind, value)),
-    );
+    return rewrite(element, (text, attribute) => {
+      const rest = lineWithoutSecrets(text, (kind, value) => this.#found(kind, value));
+      const name = attribute === "value" ? (element.get("name") ?? "") : attribute;
+      if (element.ancestor("node_state") !== null) return rest;
+      return withoutArguments(name, rest, (word) =>
+        this.#found("arguments of commands", word, this.#arguments),
+      );
+    });
   }
 
   #hide(element: Element, attribute: string, name: string): boolean {
@@ -109,14 +123,24 @@ export class Secrets {
     return true;
   }
 
-  #found(kind: string, value: string): void {
+  #found(kind: string, value: string, sought: Sought = this.#values): void {
     this.kinds.add(kind);
-    if (value.length < SHORTEST_SOUGHT || this.#ids.has(value) || this.#values.has(value)) return;
+    if (!this.#ids.has(value)) sought.add(value);
+  }
+}
+
+/** Secrets that are known by their value. */
+class Sought {
+  readonly #values = new Set<string>();
+  #sought: RegExp | null = null;
+
+  add(value: string): void {
+    if (value.length < SHORTEST_SOUGHT || this.#values.has(value)) return;
     this.#values.add(value);
     this.#sought = null;
   }
 
-  #withoutKnown(text: string): string {
+  hide(text: string): string {
     if (this.#values.size === 0) return text;
     if (this.#sought === null) {
       const longestFirst = [...this.#values].sort((a, b) => b.length - a.length);
@@ -130,12 +154,12 @@ export class Secrets {
 }
 
 /** True when some free text of the element came out otherwise. */
-function rewrite(element: Element, change: (text: string) => string): boolean {
+function rewrite(element: Element, change: (text: string, attribute: string) => string): boolean {
   let changed = false;
   for (const name of FREE_TEXT) {
     const text = element.get(name);
     if (text === null) continue;
-    element.set(name, change(text));
+    element.set(name, change(text, name));
     changed ||= element.get(name) !== text;
   }
   return changed;

@@ -1,4 +1,4 @@
-import { futimesSync, readFileSync, renameSync } from "node:fs";
+import { futimesSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { createClusterFile, inClusterFolder, readCounter, writeCounter } from "./regular-file.ts";
 
@@ -64,18 +64,4 @@ export function writeInput(input: SchedulerInput): void {
     renameSync(at(".new"), at(nameOf(input)));
     writeCounter(at(`pe-${input.kind}.last`), input.next);
   });
-}
-
-/**
- * The text of an input file: plain, `.zst` as we write it, `.bz2` as the original does (needs the
- * bzip2 program). Throws when it cannot be read.
- */
-export function readInput(path: string, read: (path: string) => Buffer = readFileSync): string {
-  const bytes = read(path);
-  if (path.endsWith(".bz2")) {
-    const run = Bun.spawnSync(["bzip2", "-dc"], { stdin: bytes, stdout: "pipe", stderr: "pipe" });
-    if (run.exitCode !== 0) throw new Error(run.stderr.toString().trim() || "bzip2 failed");
-    return run.stdout.toString();
-  }
-  return (path.endsWith(".zst") ? Buffer.from(Bun.zstdDecompressSync(bytes)) : bytes).toString();
 }

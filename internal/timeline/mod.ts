@@ -1,1 +1,5 @@
+export type { Decision } from "./decisions.ts";
+export { factsOf } from "./facts.ts";
+export { eventLines, outageLines } from "./text.ts";
+export { timelineOf } from "./timeline.ts";
 export type * from "./types.ts";

@@ -147,6 +147,30 @@ describe("kinds of secrets", () => {
   );
 });
 
+test.each([
+  ["command", "/opt/db/serve admin @@ --port 5432"],
+  ["command", "sh -c 'login admin @@'"],
+  ["command", "X=@@ serve"],
+  ["cmdline_options", "@@"],
+  ["extra_opts", "-x@@"],
+  ["check", "/opt/db/ping --as=@@"],
+  ["url", "https://hooks.example/services/T1/@@"],
+])("a secret that no name gives away: %s=%s", async (name, form) => {
+  const secrets = new Secrets(async () => null);
+  const value = form.replace("@@", SECRET);
+  const cleaned = (await secrets.cib(cib({ [name]: value, server: "a" }), NOW_MS))!;
+  expect(cleaned + secrets.line(`serve: cannot run ${value}`)).not.toContain(SECRET);
+  expect(actions(cleaned)).toEqual([]);
+});
+
+test("program, options, paths and ports stay; so do our own words in the log", async () => {
+  const secrets = new Secrets(async () => null);
+  const cleaned = await secrets.cib(cib({ command: "db -c /etc/db --port=54 started" }), NOW_MS);
+  expect(cleaned).toContain("db -c /etc/db --port=54 **removed**");
+  const line = "Dec 25 03:25:18.926 a muster-engine [1] notice: Engine of node a (1) started";
+  expect(secrets.line(line)).toBe(line);
+});
+
 test("a parameter named like a promotion score is still a password", async () => {
   expect(await withoutSecrets(cib({ "master-password": SECRET }), NOW_MS)).not.toContain(SECRET);
 });

@@ -1,0 +1,53 @@
+/** Gets the parts of this node and of all others of its cluster. */
+import { hostname } from "node:os";
+import { callEngine } from "../../internal/host/local-client.ts";
+import { parseXml } from "../../internal/xml/mod.ts";
+import { collectPart, configuredNodes } from "./collect.ts";
+import type { Missing, Part } from "./file.ts";
+import { packPart } from "./pack.ts";
+import { partFrom } from "./save.ts";
+
+/** How long another node may take to pack its part. */
+const PEER_MS = 60_000;
+
+/** With `sinceMs`, of the documents before that time only the last. */
+export async function ownPart(name?: string, sinceMs = 0): Promise<Part> {
+  const part = await collectPart(sinceMs);
+  return packPart({ ...part, node: name ?? (await ownName(part.log)) });
+}
+
+async function ownName(log: string[]): Promise<string> {
+  const answer = await callEngine("info", {}).catch(() => null);
+  if (answer?.ok === true) return answer.value.nodeName;
+  const started = /notice: Engine of node (\S+) /;
+  return started.exec(log.findLast((line) => started.test(line)) ?? "")?.[1] ?? hostname();
+}
+
+export async function* allParts(own: Part): AsyncGenerator<Part | Missing> {
+  yield own;
+  const { nodeAccess } = await import("../pcs/nodes.ts");
+  const access = nodeAccess(PEER_MS);
+  const known = new Map(await access.known());
+  // pcs may also know the nodes of other clusters.
+  const members = new Set([...configuredNodes(), ...nodesIn(own.cib)]);
+  for (const node of members.size > 0 ? members : known.keys()) {
+    if (node === own.node) continue;
+    const host = known.get(node);
+    if (host === undefined) {
+      yield { node, why: `pcs has no token for it; run 'pcs host auth ${node}' and save again` };
+      continue;
+    }
+    const answer = await access.call(host, "remote/incident");
+    yield answer.ok ? partFrom(node, answer.body) : { node, why: "it does not answer, or refuses" };
+  }
+}
+
+/** Cluster, remote and guest nodes. */
+function nodesIn(cib: string | null): string[] {
+  const parsed = parseXml(cib ?? "");
+  return (parsed.ok ? [...parsed.value.walk()] : []).flatMap((element) => {
+    if (element.name === "node") return element.get("uname") ?? [];
+    if (element.name === "primitive" && element.get("type") === "remote") return element.id;
+    return element.get("name") === "remote-node" ? (element.get("value") ?? []) : [];
+  });
+}

@@ -1,0 +1,137 @@
+/** Why a resource ran nowhere, and what a person can do about that. */
+import { type Change, changeText } from "./changes.ts";
+import type { Facts } from "./facts.ts";
+import type { Gap } from "./gaps.ts";
+import { byTime } from "./log-lines.ts";
+import type { Loss } from "./losses.ts";
+import { type Operation, operationText } from "./operations.ts";
+import { durationText } from "./words.ts";
+
+export interface Cause {
+  atMs: number;
+  text: string;
+  remedy: string[];
+  /** Nobody asked for it. */
+  isFault: boolean;
+}
+
+/** How far a cause is looked for where the decisions do not tell what was new. */
+const LOOK_BACK_MS = 60_000;
+
+export class Causes {
+  readonly #facts: Facts;
+  /** All that can make the scheduler stop something. */
+  readonly #triggers: Cause[];
+
+  constructor(facts: Facts) {
+    this.#facts = facts;
+    this.#triggers = [
+      ...facts.news.map(({ atMs, text }) => ofNews(atMs, text)),
+      ...facts.lines.flatMap(({ atMs, node, text }) => ofLine(atMs, node, text) ?? []),
+      ...facts.operations.filter(({ phase }) => phase === "failed").map(ofFailure),
+      ...facts.losses.map(ofLoss),
+      ...facts.changes.map((change) => ofChange(change, facts)),
+    ].sort(byTime);
+  }
+
+  of(gap: Gap): Cause {
+    const { ending } = gap;
+    if (ending.how === "loss") return ofLoss(ending.loss);
+    if (ending.how === "unseen") return this.#ofUnseen(gap);
+    return ending.operation.phase === "failed" ? ofFailure(ending.operation) : this.#ofStop(gap);
+  }
+
+  /** What was new in the first of the decisions that wanted this stop. */
+  #ofStop(gap: Gap): Cause {
+    const decisions = this.#facts.decisions.filter(({ atMs }) => atMs <= gap.fromMs);
+    const content = decisions.findLastIndex(
+      ({ atMs, disturbed }) => atMs < gap.upMs || !disturbed.includes(gap.resource),
+    );
+    const decidedMs = decisions[content + 1]?.atMs;
+    const untilMs = decidedMs ?? gap.fromMs;
+    const since = (ms: number): Cause[] =>
+      this.#triggers.filter(({ atMs }) => atMs >= ms && atMs <= untilMs);
+    const fresh = decidedMs === undefined ? [] : since((decisions[content]?.atMs ?? untilMs) + 1);
+    const certain = this.#likeliest(fresh, gap);
+    if (certain !== undefined) return certain;
+    const last = since(untilMs - LOOK_BACK_MS).at(-1);
+    // Without the decision, or with nothing new in it, only the order of events is known.
+    if (last !== undefined) return { ...last, text: `probably this: ${last.text}` };
+    const text =
+      decidedMs === undefined
+        ? "the cluster stopped it; the decision is not among these files"
+        : "nothing was changed and nothing failed: a rule's time came, or a timeout ran out";
+    return { atMs: untilMs, text, remedy: [], isFault: false };
+  }
+
+  #likeliest(causes: Cause[], { resource, node }: Gap): Cause | undefined {
+    const ids = this.#facts.places.get(resource)?.ids ?? [resource];
+    const weight = ({ text, isFault }: Cause): number => {
+      const words = text.split(/[^\w.-]+/);
+      const namesIt = ids.some((id) => words.includes(id));
+      return (namesIt ? 4 : 0) + (isFault ? 2 : 0) + (words.includes(node) ? 1 : 0);
+    };
+    return causes.toSorted((a, b) => weight(a) - weight(b)).at(-1);
+  }
+
+  #ofUnseen({ node, fromMs, resource }: Gap): Cause {
+    const own = this.#facts.lines.filter((line) => line.node === node && line.atMs <= fromMs);
+    const start = own.findLastIndex(({ text }) => /^Engine of node .* started/.test(text));
+    const startMs = own[start]?.atMs ?? -Infinity;
+    const knownMs = this.#facts.operations.findLast(
+      (each) => each.resource === resource && each.atMs < fromMs,
+    )?.atMs;
+    if (knownMs === undefined || knownMs > startMs) {
+      const text = `a probe found it stopped on ${node}; it ended earlier, unobserved`;
+      return { atMs: fromMs, text, remedy: ["look into the service's own log"], isFault: true };
+    }
+    const text =
+      `${node} went down with no other node to see it (a power cut?). The outage began earlier ` +
+      `than shown, at most by ${durationText(fromMs - knownMs)}`;
+    return { atMs: startMs, text, remedy: [askJournal(node)], isFault: true };
+  }
+}
+
+function askJournal(node: string): string {
+  return `find out what happened to ${node}: 'journalctl -b -1 -e' there`;
+}
+
+export function ofFailure(operation: Operation): Cause {
+  const { atMs, resource, node } = operation;
+  const remedy = [`repair ${resource} on ${node}, then 'pcs resource cleanup ${resource}'`];
+  return { atMs, text: `the ${operationText(operation)}`, remedy, isFault: true };
+}
+
+function ofLoss({ atMs, silentMs, node, text, backMs }: Loss): Cause {
+  const noticed = atMs > silentMs ? `; given up after ${durationText(atMs - silentMs)}` : "";
+  const state =
+    backMs === null
+      ? `if ${node} is still out, check its power and network, then 'pcs cluster start ${node}'`
+      : `nothing urgent for ${node}: it was back ${durationText(backMs - silentMs)} later`;
+  return { atMs, text: text + noticed, remedy: [state, askJournal(node)], isFault: true };
+}
+
+function ofChange(change: Change, { settings }: Facts): Cause {
+  const restricting = change.edits.flatMap(({ setting }) => (setting?.undo ? [setting] : []));
+  const inForce = restricting.filter(({ name, value }) =>
+    settings.values().some((now) => now.name === name && now.value === value),
+  );
+  const remedy = inForce.map(({ undo }) => `it is still in force; if it is not wanted: '${undo}'`);
+  return { atMs: change.atMs, text: changeText(change, 3), remedy, isFault: false };
+}
+
+function ofNews(atMs: number, text: string): Cause {
+  const remedy = text.endsWith(" joined the cluster")
+    ? [
+        "if services should stay where they are, set resource-stickiness and lower their preferences",
+      ]
+    : [];
+  return { atMs, text, remedy, isFault: false };
+}
+
+function ofLine(atMs: number, node: string, text: string): Cause | null {
+  if (text.startsWith("Stopping: ")) return ofNews(atMs, `the cluster was told to stop on ${node}`);
+  if (!text.startsWith("Quorum lost")) return null;
+  const remedy = ["more than half of the nodes must run and reach each other: 'pcs quorum status'"];
+  return { atMs, text: `${node} lost quorum: too few nodes were left`, remedy, isFault: true };
+}

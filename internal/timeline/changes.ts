@@ -1,0 +1,125 @@
+/** Who changed what: the logs tell who and when, the saved configurations what. */
+import { type Element, parseXml } from "../xml/mod.ts";
+import { byTime } from "./log-lines.ts";
+import type { MergedLog } from "./one-clock.ts";
+import { type Edit, editsBetween, type Settings, settingsOf } from "./settings.ts";
+import type { NodeRecords, Saved } from "./types.ts";
+import { someOf } from "./words.ts";
+
+export interface Change {
+  atMs: number;
+  node: string;
+  /** `root on node1`. */
+  who: string;
+  /** Empty when the versions to compare were not kept. */
+  edits: Edit[];
+}
+
+/** What a primitive is part of. */
+export interface Place {
+  group: string | null;
+  /** Its own id and those of all that hold it. */
+  ids: string[];
+  isFenceDevice: boolean;
+}
+
+export interface ConfigurationHistory {
+  changes: Change[];
+  /** Of the newest version. */
+  settings: Settings;
+  places: Map<string, Place>;
+}
+
+interface Version extends Omit<Change, "edits"> {
+  copies: Saved[];
+}
+
+const LOGGED = /^Configuration (\d+\.\d+)\.\d+ by (.*)$/;
+
+/** Holds two versions at a time. */
+export function historyOf(
+  parts: NodeRecords[],
+  log: MergedLog,
+  nowMs: number,
+): ConfigurationHistory {
+  const changes: Change[] = [];
+  const places = new Map<string, Place>();
+  let settings: Settings | null = null;
+  /** Who made versions that were not kept: their edits show in the next that was. */
+  const authors = new Set<string>();
+  for (const { copies, ...version } of versionsOf(parts, log, nowMs)) {
+    const cib = firstReadable(copies);
+    authors.add(version.who);
+    if (cib === null || settings === null) changes.push({ ...version, edits: [] });
+    if (cib === null) continue;
+    const next = settingsOf(cib);
+    const edits = settings === null ? [] : editsBetween(settings, next);
+    if (edits.length > 0) changes.push({ ...version, who: [...authors].join(" or "), edits });
+    for (const primitive of cib.descendants("primitive"))
+      places.set(primitive.id, placeOf(primitive));
+    settings = next;
+    authors.clear();
+  }
+  return {
+    changes: changes.filter(({ who }) => who !== "").sort(byTime),
+    settings: settings ?? new Map(),
+    places,
+  };
+}
+
+export function changeText({ who, edits }: Change, most: number): string {
+  const texts = edits.map(({ text }) => text);
+  return `${who} ${someOf(texts, most) || "changed the configuration (no copy tells how)"}`;
+}
+
+function versionsOf(parts: NodeRecords[], log: MergedLog, nowMs: number): Version[] {
+  const versions = new Map<string, Version>();
+  for (const { node, cib, history, inputs, clock } of parts) {
+    const present = { file: "cib.xml", savedMs: clock?.nowMs ?? nowMs, xml: cib ?? "" };
+    for (const saved of [...history, present, ...inputs]) {
+      const head = headOf(saved);
+      if (head === null) continue;
+      const atMs = log.commonTime(node, Math.floor(saved.savedMs));
+      const version = versions.get(head.number) ?? { atMs, node, who: head.who, copies: [] };
+      version.atMs = Math.min(version.atMs, atMs);
+      version.copies.push(saved);
+      versions.set(head.number, version);
+    }
+  }
+  for (const { atMs, node, text } of log.lines) {
+    const [, number, who = ""] = LOGGED.exec(text) ?? [];
+    if (number === undefined) continue;
+    versions.set(number, { atMs, node, who, copies: versions.get(number)?.copies ?? [] });
+  }
+  const numbers = [...versions.keys()].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+  return numbers.map((number) => versions.get(number)!);
+}
+
+/** Most documents repeat a version: only their first tag is parsed. */
+function headOf({ xml }: Saved): { number: string; who: string } | null {
+  const parsed = parseXml(`${/<cib\s[^>]*>/.exec(xml)?.[0]}</cib>`);
+  if (!parsed.ok) return null;
+  const [admin, epoch, user, origin] = ["admin_epoch", "epoch", "update-user", "update-origin"].map(
+    (name) => parsed.value.get(name),
+  );
+  return { number: `${admin ?? 0}.${epoch ?? 0}`, who: user ? `${user} on ${origin}` : "" };
+}
+
+function firstReadable(copies: Saved[]): Element | null {
+  for (const { xml } of copies) {
+    const parsed = parseXml(xml);
+    if (parsed.ok) return parsed.value;
+  }
+  return null;
+}
+
+function placeOf(primitive: Element): Place {
+  const holders = ["group", "clone", "bundle"].flatMap(
+    (name) => primitive.ancestor(name)?.id ?? [],
+  );
+  return {
+    group: primitive.ancestor("group")?.id ?? null,
+    ids: [primitive.id, ...holders],
+    isFenceDevice: primitive.get("class") === "stonith",
+  };
+}

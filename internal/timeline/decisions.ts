@@ -1,0 +1,140 @@
+/** The runs of the scheduler that a DC's log tells of, each made again from its input. */
+import { upgradeCib } from "../cib/mod.ts";
+import { schedule, type WorkingSet } from "../scheduler/mod.ts";
+import { plannedChanges, TextSink, writeTransition } from "../status/mod.ts";
+import { type Element, parseXml } from "../xml/mod.ts";
+import type { Line } from "./log-lines.ts";
+import { idOf, type Snapshot, snapshotOf } from "./snapshot.ts";
+import type { NodeRecords, Saved } from "./types.ts";
+
+/** A run as the log tells it. */
+interface Logged {
+  /** Null: the log does not reach back to it. */
+  run: number | null;
+  /** How the transition ended; null when the log does not say. */
+  outcome: string | null;
+  /** Actions that the DC started, each as `OPERATION KEY on NODE`. */
+  started: string[];
+}
+
+/** A run as it comes out now. */
+interface Replayed {
+  decided: string[];
+  /** What changes and why, as crm_simulate tells it. */
+  summary: string[];
+  /** Resources that it stops, moves or demotes. */
+  disturbed: string[];
+  snapshot: Snapshot;
+}
+
+export interface Decision extends Logged, Replayed {
+  node: string;
+  file: string;
+  /** When its input was taken. */
+  atMs: number;
+  /** Started, but not decided now. Empty: the same transition, as far as it was walked. */
+  strange: string[];
+  /** Decided, and not started although the transition was complete. */
+  absent: string[];
+}
+
+const CALCULATED = /^Calculated transition (\d+)(?:.*saving inputs in .*\/(pe-[a-z]+-\d+\.\w+))?/;
+const INITIATING = /^Initiating (\S+) operation (\S+) (?:locally )?on (\S+)/;
+const FENCING = /^Requesting fencing \((\S+)\) (?:of|targeting) node (\S+)/;
+const ENDED = /^Transition (\d+) \(.*?\): (.*)$/;
+
+/** Times are by the node's own clock. `remark` is told of inputs that cannot be read. */
+export function decisionsOf(
+  { node, inputs }: NodeRecords,
+  lines: Line[],
+  remark: (text: string) => void,
+): Decision[] {
+  const runs = loggedRuns(lines);
+  return inputs.flatMap((input): Decision[] => {
+    const { file } = input;
+    try {
+      const logged = runs.get(file) ?? { run: null, outcome: null, started: [] };
+      const replayed = replay(input);
+      const [started, decided] = [new Set(logged.started), new Set(replayed.decided)];
+      const strange = [...started.difference(decided)];
+      const absent = logged.outcome === "Complete" ? [...decided.difference(started)] : [];
+      const atMs = Math.round(input.savedMs);
+      return [{ ...logged, ...replayed, node, file, atMs, strange, absent }];
+    } catch (error) {
+      remark(`${file} of ${node} is damaged and left out: ${(error as Error).message}`);
+      return [];
+    }
+  });
+}
+
+/** By input file. Their names come round again, so the last run with a name counts. */
+function loggedRuns(lines: Line[]): Map<string, Logged> {
+  const runs = new Map<string, Logged>();
+  let current: Logged | null = null;
+  for (const { text } of lines) {
+    const [, run, file = ""] = CALCULATED.exec(text) ?? [];
+    if (run !== undefined) {
+      current = { run: Number(run), outcome: null, started: [] };
+      runs.set(file, current);
+    }
+    const [, operation, key = "", node = ""] = INITIATING.exec(text) ?? [];
+    if (operation !== undefined) current?.started.push(actionText(operation, key, node));
+    const fenced = FENCING.exec(text);
+    if (fenced !== null) current?.started.push(`${fenced[1]} fencing of ${fenced[2]}`);
+    const ended = ENDED.exec(text);
+    if (ended !== null && current?.run === Number(ended[1])) {
+      current.outcome = ended[2]!;
+      current = null;
+    }
+  }
+  return runs;
+}
+
+/** Log and graph differ in whether they number the instances of a clone. */
+function actionText(operation: string, key: string, node: string): string {
+  return `${operation} ${key.replace(/:\d+_/, "_")} on ${node}`;
+}
+
+function replay({ xml, savedMs, localOffset = 0 }: Saved): Replayed {
+  const parsed = parseXml(xml);
+  const cib = parsed.ok ? upgradeCib(parsed.value) : parsed;
+  if (!cib.ok) throw new Error(cib.error.message);
+  // Not "sanitized": digests were made anew when secrets were removed.
+  const { graph, working } = schedule(cib.value, { nowMs: savedMs, localOffset, sanitized: false });
+  const disturbed = working.resources
+    .flatMap(plannedChanges)
+    .filter(({ change }) => !["Start", "Promote", "Reload"].includes(change))
+    .map(({ resource }) => idOf(resource));
+  const snapshot = snapshotOf(cib.value, working);
+  // A copy, since each name that was cut from the document would keep all of it in memory.
+  return structuredClone({
+    decided: actionsOf(graph),
+    summary: summaryOf(working),
+    disturbed,
+    snapshot,
+  });
+}
+
+/** What is done to somebody; pseudo-events and the DC's own bookkeeping are left out. */
+function actionsOf(graph: Element): string[] {
+  const actions = graph.descendants("action_set").flatMap((set) => set.elements());
+  return actions.flatMap((action) => {
+    const operation = action.get("operation") ?? "";
+    const node = action.get("on_node") ?? "";
+    if (operation === "stonith") {
+      const how = action.first("attributes")?.get("CRM_meta_stonith_action") ?? "reboot";
+      return [`${how} fencing of ${node}`];
+    }
+    const logged = action.name === "rsc_op" && operation !== "clear_failcount";
+    return logged ? [actionText(operation, action.get("operation_key") ?? "", node)] : [];
+  });
+}
+
+function summaryOf(working: WorkingSet): string[] {
+  const sink = new TextSink();
+  writeTransition(sink, working);
+  return sink
+    .take()
+    .split("\n")
+    .filter((line) => line.trim() !== "");
+}

@@ -1,0 +1,66 @@
+/** All that the nodes' files tell, by one clock and oldest first. */
+import { type ConfigurationHistory, historyOf } from "./changes.ts";
+import { type Decision, decisionsOf } from "./decisions.ts";
+import { byTime, type Line, linesOf } from "./log-lines.ts";
+import { type Loss, lossesOf } from "./losses.ts";
+import { MergedLog } from "./one-clock.ts";
+import { type Operation, operationOf, withOlderOperations } from "./operations.ts";
+import { newsBetween } from "./snapshot.ts";
+import type { NodeClock, NodeRecords, Timeline } from "./types.ts";
+
+export interface Facts extends ConfigurationHistory, Pick<Timeline, "clock" | "remarks"> {
+  lines: Line[];
+  operations: Operation[];
+  losses: Loss[];
+  decisions: Decision[];
+  /** What only the scheduler's inputs tell: attributes, tickets, nodes that joined. */
+  news: { atMs: number; node: string; text: string }[];
+}
+
+/** `nowMs`: when the files were read. */
+export function factsOf(parts: NodeRecords[], nowMs: number): Facts {
+  const remarks: string[] = [];
+  const remark = (text: string): void => void remarks.push(text);
+  const log = new MergedLog();
+  const decisions = parts.flatMap((part) => {
+    const own = linesOf(part.node, part.log, clockOf(part, nowMs), remark);
+    if (own.length === 0) remark(`${part.node} has no log.`);
+    log.add(part.node, own, remark);
+    return decisionsOf(part, own, remark);
+  });
+  for (const decision of decisions) decision.atMs = log.commonTime(decision.node, decision.atMs);
+  decisions.sort(byTime);
+  const lines = withOlderOperations(log.lines);
+  const first = parts.find((part) => part.log.length > 0) ?? parts[0];
+  return {
+    ...historyOf(parts, log, nowMs),
+    clock: {
+      node: first?.node ?? "",
+      offset: (first && clockOf(first, nowMs).zone[0]?.offset) ?? 0,
+    },
+    remarks,
+    lines,
+    operations: lines.flatMap((line) => operationOf(line) ?? []),
+    losses: lossesOf(lines),
+    decisions,
+    news: decisions
+      .slice(1)
+      .flatMap(({ atMs, node, snapshot }, i) =>
+        newsBetween(decisions[i]!.snapshot, snapshot).map((text) => ({ atMs, node, text })),
+      ),
+  };
+}
+
+const QUARTER_HOUR_S = 900;
+
+/** Older files name no time zone. A backup has it: its date in local time, beside its file's. */
+function clockOf({ clock, history, node }: NodeRecords, nowMs: number): NodeClock {
+  if (clock !== undefined) return clock;
+  const saved =
+    history.findLast(({ xml }) => xml.includes(`update-origin="${node}"`)) ?? history.at(-1);
+  const written = /cib-last-written="([^"]*)"/.exec(saved?.xml ?? "")?.[1];
+  const aheadS = (Date.parse(`${written} UTC`) - (saved?.savedMs ?? 0)) / 1000;
+  const guess =
+    Math.abs(aheadS) < 15 * 3600 ? Math.round(aheadS / QUARTER_HOUR_S) * QUARTER_HOUR_S : 0;
+  return { nowMs, zone: [{ sinceMs: 0, offset: saved?.localOffset || guess || 0 }] };
+}

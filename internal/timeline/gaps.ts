@@ -1,0 +1,129 @@
+/** Follows where each resource runs, and notes the times in which it ran nowhere. */
+import type { Decision } from "./decisions.ts";
+import { byTime } from "./log-lines.ts";
+import type { Loss } from "./losses.ts";
+import type { Operation } from "./operations.ts";
+import type { Instance } from "./snapshot.ts";
+
+/** How the last instance ended. `unseen`: a probe found it stopped. */
+export type Ending =
+  | { how: "operation"; operation: Operation }
+  | { how: "loss"; loss: Loss }
+  | { how: "unseen" };
+
+/** `node` is where it ran; with `promoted`, that role alone is meant. */
+export interface Gap extends Instance {
+  /** Since when it had run there. */
+  upMs: number;
+  fromMs: number;
+  toMs: number | null;
+  after: string | null;
+  ending: Ending;
+}
+
+/** An input that is taken this soon after an operation may not hold it yet. */
+const SETTLED_MS = 1_000;
+const GOING_DOWN = new Set(["stop", "demote"]);
+const COMING_UP = new Set(["start", "promote", "migrate_from", "monitor"]);
+
+export function gapsOf(operations: Operation[], losses: Loss[], decisions: Decision[]): Gap[] {
+  const tracker = new Tracker();
+  for (const instance of runningAtFirst(operations, decisions[0])) tracker.up(instance, -Infinity);
+  for (const step of [...operations, ...losses, ...decisions].sort(byTime)) {
+    if ("task" in step) tracker.operation(step);
+    else if ("snapshot" in step) tracker.decision(step);
+    else tracker.loss(step);
+  }
+  return tracker.gaps.sort((a, b) => a.fromMs - b.fromMs);
+}
+
+/** What was started before the logs begin. */
+function runningAtFirst(operations: Operation[], first: Decision | undefined): Instance[] {
+  const place = ({ resource, node }: Operation | Instance): string => `${resource} ${node}`;
+  const earliest = new Map(operations.toReversed().map((each) => [place(each), each]));
+  const implied = [...earliest.values()]
+    .filter(({ task, intervalMs }) => GOING_DOWN.has(task) || intervalMs > 0)
+    .map(({ resource, node, task }) => ({ resource, node, promoted: task === "demote" }));
+  const seen = first?.snapshot.active.filter(
+    (instance) => (earliest.get(place(instance))?.atMs ?? Infinity) > first.atMs,
+  );
+  return [...implied, ...(seen ?? [])];
+}
+
+/** One role of one resource. */
+interface Service {
+  resource: string;
+  promoted: boolean;
+  /** Since when it runs on which nodes. */
+  nodes: Map<string, number>;
+  gap: Gap | null;
+}
+
+class Tracker {
+  readonly gaps: Gap[] = [];
+  readonly #services = new Map<string, Service>();
+  readonly #touchedMs = new Map<string, number>();
+  /** Their own view of what runs on them counts again when they are online in another's. */
+  readonly #lostMs = new Map<string, number>();
+
+  operation(operation: Operation): void {
+    const { atMs, resource, node, task, phase, outcome } = operation;
+    this.#touchedMs.set(resource, atMs);
+    if (GOING_DOWN.has(task) || phase === "failed") {
+      const ending = { how: "operation", operation } as const;
+      this.#down(this.#service(resource, true), node, atMs, ending);
+      if (task !== "demote") this.#down(this.#service(resource, false), node, atMs, ending);
+    } else if (phase === "ended" && COMING_UP.has(task) && outcome !== "Not running") {
+      this.up({ resource, node, promoted: task === "promote" || outcome === "Promoted" }, atMs);
+    }
+  }
+
+  loss(loss: Loss): void {
+    this.#lostMs.set(loss.node, loss.atMs);
+    for (const service of this.#services.values())
+      this.#down(service, loss.node, loss.silentMs, { how: "loss", loss });
+  }
+
+  /** Makes up for what the logs lack. */
+  decision({ atMs, snapshot, node: dc }: Decision): void {
+    const settled = (sinceMs = -Infinity): boolean => atMs - sinceMs > SETTLED_MS;
+    for (const node of snapshot.online) {
+      if (snapshot.online.length > 1 && settled(this.#lostMs.get(node))) this.#lostMs.delete(node);
+    }
+    if (this.#lostMs.has(dc)) return;
+    for (const instance of snapshot.active) {
+      const trusted = instance.healthy && !this.#lostMs.has(instance.node);
+      if (trusted && settled(this.#touchedMs.get(instance.resource))) this.up(instance, atMs);
+    }
+    for (const resource of snapshot.stopped.filter((id) => settled(this.#touchedMs.get(id)))) {
+      for (const service of [this.#service(resource, true), this.#service(resource, false)]) {
+        for (const node of snapshot.online) this.#down(service, node, atMs, { how: "unseen" });
+      }
+    }
+  }
+
+  up({ resource, node, promoted }: Instance, atMs: number): void {
+    for (const role of promoted ? [false, true] : [false]) {
+      const service = this.#service(resource, role);
+      if (!service.nodes.has(node)) service.nodes.set(node, atMs);
+      if (service.gap !== null) Object.assign(service.gap, { toMs: atMs, after: node });
+      service.gap = null;
+    }
+  }
+
+  #down(service: Service, node: string, atMs: number, ending: Ending): void {
+    const { resource, promoted, nodes } = service;
+    const upMs = nodes.get(node) ?? atMs;
+    const fromMs = Math.max(atMs, upMs);
+    if (!nodes.delete(node) || nodes.size > 0) return;
+    service.gap = { resource, promoted, node, upMs, fromMs, toMs: null, after: null, ending };
+    this.gaps.push(service.gap);
+  }
+
+  #service(resource: string, promoted: boolean): Service {
+    const key = `${resource} ${promoted}`;
+    const service = this.#services.get(key) ?? { resource, promoted, nodes: new Map(), gap: null };
+    this.#services.set(key, service);
+    return service;
+  }
+}

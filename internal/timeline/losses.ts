@@ -1,0 +1,95 @@
+/** Which nodes were lost or fenced, and when. Each side of a split says that it lost the other. */
+import type { Line } from "./log-lines.ts";
+
+export interface Loss {
+  /** When the cluster knew. */
+  atMs: number;
+  /** When the node fell silent, as near as the ring's log tells. */
+  silentMs: number;
+  node: string;
+  text: string;
+  fenced: boolean;
+  /** When its engine ran again. */
+  backMs: number | null;
+}
+
+const LOST = /^Lost (?:(\S+): node is gone|connection to remote node (\S+): )/;
+const FENCED = /^(?:reboot|off) of (\S+) (?:by \S+ )?for (\S+) succeeded/;
+const BACK = /^(?:Engine of node (\S+) .*started|Connected to remote node (\S+))/;
+const SILENCE = /^Token has not been received in (\d+) ms/;
+const WHY_FENCED = / node (\S+) will be fenced: (.*)/;
+const RELEVANT = [LOST, FENCED, BACK, SILENCE, WHY_FENCED, /^Quorum lost|^A new membership/];
+/** Nodes notice the same split within this time. */
+const SAME_SPLIT_MS = 10_000;
+
+function nodeIn(form: RegExp, line: Line): string | undefined {
+  const match = form.exec(line.text);
+  return match?.[1] ?? match?.[2];
+}
+
+export function lossesOf(all: Line[]): Loss[] {
+  const lines = all.filter(({ text }) => RELEVANT.some((form) => form.test(text)));
+  const losses: Loss[] = [];
+  const latest = (node: string | undefined): Loss | undefined =>
+    losses.findLast((loss) => loss.node === node && loss.backMs === null);
+  for (const line of lines) {
+    const returned = latest(nodeIn(BACK, line));
+    if (returned !== undefined) returned.backMs = line.atMs;
+    const fenced = nodeIn(FENCED, line);
+    const node = fenced ?? nodeIn(LOST, line);
+    if (node === undefined) continue;
+    const known = latest(node);
+    const recent = known !== undefined && line.atMs - known.atMs < SAME_SPLIT_MS;
+    if (fenced === undefined) {
+      if (!recent && !isOfLosingSide(line, node, lines)) losses.push(silence(line, node, lines));
+    } else if (known !== undefined && !known.fenced) known.fenced = true;
+    else losses.push(fencing(line, node, lines));
+  }
+  return losses;
+}
+
+function around(lines: Line[], { atMs }: Line): Line[] {
+  return lines.filter((line) => Math.abs(line.atMs - atMs) < SAME_SPLIT_MS);
+}
+
+/** The node that is said to be lost went on with quorum, or fenced the one that says so. */
+function isOfLosingSide(report: Line, node: string, lines: Line[]): boolean {
+  const near = around(lines, report);
+  const lostQuorum = (who: string): boolean =>
+    near.some((line) => line.node === who && line.text.startsWith("Quorum lost"));
+  const before = lines.filter((line) => line.atMs < report.atMs + SAME_SPLIT_MS);
+  const since = before.findLastIndex(
+    (line) => line.atMs < report.atMs && nodeIn(BACK, line) === report.node,
+  );
+  const accusers = before.slice(since + 1).filter((line) => nodeIn(LOST, line) === report.node);
+  if (accusers.length === 0) return false;
+  if (lostQuorum(report.node)) return !lostQuorum(node);
+  const victims = lines.filter((line) => line.atMs > report.atMs).map((l) => nodeIn(FENCED, l));
+  return victims.find((victim) => victim === node || victim === report.node) === report.node;
+}
+
+function silence(report: Line, node: string, lines: Line[]): Loss {
+  const { atMs } = report;
+  // The warning is of this loss only if no other membership has come since.
+  const [warning] = lines
+    .filter((line) => line.node === report.node && line.atMs <= atMs)
+    .filter((line) => SILENCE.test(line.text) || line.text.startsWith("A new membership"))
+    .slice(-2)
+    .filter((line) => SILENCE.test(line.text));
+  const waitedMs = Number(SILENCE.exec(warning?.text ?? "")?.[1]);
+  const fits = warning !== undefined && atMs - warning.atMs < 4 * waitedMs + 1000;
+  const livedOn = around(lines, report).some((line) => line.node === node && LOST.test(line.text));
+  const text = livedOn
+    ? `${node} was cut off from the others (its own log goes on)`
+    : `${node} stopped answering (power, crash or network)`;
+  const silentMs = fits ? warning.atMs - waitedMs : atMs;
+  return { atMs, silentMs, node, text, fenced: false, backMs: null };
+}
+
+function fencing({ atMs, text: told }: Line, node: string, lines: Line[]): Loss {
+  const client = FENCED.exec(told)![2]!;
+  const decided = lines.findLast((line) => line.atMs <= atMs && nodeIn(WHY_FENCED, line) === node);
+  const why = client.startsWith("pacemaker-controld") && WHY_FENCED.exec(decided?.text ?? "")?.[2];
+  const text = `${node} was fenced${why ? `: ${why}` : ` at the request of ${client}`}`;
+  return { atMs, silentMs: atMs, node, text, fenced: true, backMs: null };
+}

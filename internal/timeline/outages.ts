@@ -1,0 +1,136 @@
+/** Gaps that have one cause are one outage. */
+import { type Cause, Causes, ofFailure } from "./causes.ts";
+import { changeText } from "./changes.ts";
+import { decisionItems, fencingText } from "./events.ts";
+import type { Facts } from "./facts.ts";
+import { type Gap, gapsOf } from "./gaps.ts";
+import { byTime } from "./log-lines.ts";
+import type { Absence, Outage } from "./types.ts";
+import { someOf } from "./words.ts";
+
+interface Episode {
+  cause: Cause;
+  gaps: Gap[];
+  endMs: number;
+}
+
+/** The same fault again within this time belongs to the same outage. */
+const RELAPSE_MS = 60_000;
+const MOST_OUTAGES = 200;
+
+export function outagesOf(facts: Facts): Outage[] {
+  const urgency = ({ cause, endMs }: Episode): number =>
+    Number(cause.isFault && endMs === Infinity);
+  return episodesOf(facts)
+    .reverse()
+    .sort((a, b) => urgency(b) - urgency(a))
+    .slice(0, MOST_OUTAGES)
+    .map((episode) => outageOf(episode, facts));
+}
+
+function episodesOf(facts: Facts): Episode[] {
+  const causes = new Causes(facts);
+  const episodes: Episode[] = [];
+  for (const gap of gapsOf(facts.operations, facts.losses, facts.decisions)) {
+    if (facts.places.get(gap.resource)?.isFenceDevice) continue;
+    const cause = causes.of(gap);
+    const endMs = gap.toMs ?? Infinity;
+    const same = episodes.findLast((episode) => episode.cause.text === cause.text);
+    if (same !== undefined && continues(same, cause)) {
+      same.gaps.push(gap);
+      same.endMs = Math.max(same.endMs, endMs);
+    } else episodes.push({ cause, gaps: [gap], endMs });
+  }
+  return episodes;
+}
+
+function continues({ cause, endMs }: Episode, next: Cause): boolean {
+  return cause.atMs === next.atMs || (next.isFault && next.atMs - endMs < RELAPSE_MS);
+}
+
+function outageOf(episode: Episode, facts: Facts): Outage {
+  const { cause, gaps } = episode;
+  const failures = during(episode, facts.operations)
+    .filter(
+      ({ phase, resource }) => phase === "failed" && gaps.some((gap) => gap.resource === resource),
+    )
+    .map(ofFailure);
+  const remedy = [
+    ...fencingRemedy(episode, facts),
+    ...[cause, ...failures].flatMap((each) => each.remedy),
+    ...openRemedy(episode, facts),
+  ];
+  return {
+    atMs: Math.min(cause.atMs, gaps[0]!.fromMs),
+    cause: cause.text,
+    absences: absencesOf(gaps, facts),
+    response: responseOf(episode, failures, facts),
+    remedy: [...new Set(remedy)],
+  };
+}
+
+function during<T extends { atMs: number }>({ cause, endMs }: Episode, all: T[]): T[] {
+  return all.filter(({ atMs }) => atMs >= cause.atMs && atMs <= endMs);
+}
+
+function responseOf(episode: Episode, failures: Cause[], facts: Facts): string[] {
+  const { cause, gaps } = episode;
+  const ids = new Set(gaps.flatMap(({ resource }) => facts.places.get(resource)?.ids ?? resource));
+  const concerns = (text: string): boolean => text.split(/[^\w.-]+/).some((word) => ids.has(word));
+  const decided = during(episode, facts.decisions).flatMap(({ atMs, summary }) => {
+    const items = decisionItems(summary).filter(concerns);
+    return items.length === 0 ? [] : [{ atMs, text: `decided: ${someOf(items, 2)}` }];
+  });
+  const fencings = during(episode, facts.lines)
+    .map(({ atMs, text }) => ({ atMs, text: fencingText(text) ?? "" }))
+    .filter(({ text }) => gaps.some(({ node }) => text.split(/[ :]/).includes(node)));
+  const changes = during(episode, facts.changes)
+    .map((change) => ({ atMs: change.atMs, text: changeText(change, 2) }))
+    .filter(({ atMs, text }) => atMs > cause.atMs && concerns(text));
+  const news = during(episode, facts.news).filter(({ text }) => concerns(text));
+  const steps = [...failures, ...changes, ...news, ...decided, ...fencings].sort(byTime);
+  return [...new Set(steps.map(({ text }) => text))].filter((text) => !cause.text.endsWith(text));
+}
+
+function fencingRemedy(episode: Episode, { lines }: Facts): string[] {
+  const { ending } = episode.gaps[0]!;
+  if (ending.how !== "loss" || ending.loss.fenced || episode.endMs !== Infinity) return [];
+  const { node } = ending.loss;
+  const tried = during(episode, lines).some(({ text }) =>
+    fencingText(text)?.includes(`${node} failed`),
+  );
+  const confirm = `switch ${node} off by hand and only then 'pcs stonith confirm ${node}'`;
+  return tried ? [`repair the fence device, or ${confirm}`] : [];
+}
+
+function openRemedy({ gaps }: Episode, { settings }: Facts): string[] {
+  const open = gaps.findLast(
+    ({ toMs, resource }) => toMs === null && settings.has(`primitive ${resource}`),
+  );
+  return open ? [`'pcs resource explain ${open.resource}' tells what keeps it away now`] : [];
+}
+
+/** A group stands for its members when all of them were away. */
+function absencesOf(gaps: Gap[], { places }: Facts): Absence[] {
+  const away = new Set(gaps.map(({ resource }) => resource));
+  const partly = new Set([...places].flatMap(([id, { group }]) => (away.has(id) ? [] : [group])));
+  const serviceOf = ({ resource, promoted }: Gap): string => {
+    const group = places.get(resource)?.group ?? null;
+    return (
+      (group === null || partly.has(group) ? resource : group) + (promoted ? " (promoted)" : "")
+    );
+  };
+  return [...Map.groupBy(gaps, serviceOf)].map(([service, own]) => {
+    const first = own[0]!;
+    const last = own.reduce((a, b) => ((a.toMs ?? Infinity) > (b.toMs ?? Infinity) ? a : b));
+    const times = own.filter(({ resource }) => resource === first.resource).length;
+    return {
+      service,
+      fromMs: first.fromMs,
+      toMs: last.toMs,
+      before: first.node,
+      after: last.after,
+      times,
+    };
+  });
+}

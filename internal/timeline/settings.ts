@@ -1,0 +1,93 @@
+/** A configuration as a flat list of things that can be named, and how two such lists differ. */
+import { isTrue } from "../base/mod.ts";
+import type { Element } from "../xml/mod.ts";
+
+export interface Setting {
+  /** `constraint cli-ban-web-on-node1`, `target-role of web`. */
+  name: string;
+  value: string;
+  /** The command that takes it back, if it can keep a service from running somewhere. */
+  undo: string | null;
+}
+
+export type Settings = Map<string, Setting>;
+
+export interface Edit {
+  text: string;
+  /** Null: it was removed. */
+  setting: Setting | null;
+}
+
+const RESOURCES = new Set(["primitive", "group", "clone", "bundle", "template"]);
+const SETS = /_(attributes|set)$|^(utilization|operations)$/;
+
+export function settingsOf(cib: Element): Settings {
+  const settings: Settings = new Map();
+  for (const element of cib.first("configuration")?.walk() ?? []) {
+    const setting = settingOf(element);
+    if (setting !== null) settings.set(`${element.name} ${element.id}`, setting);
+  }
+  return settings;
+}
+
+function settingOf(element: Element): Setting | null {
+  if (element.name === "nvpair") return pair(element);
+  if (element.parent?.name === "constraints") return constraint(element);
+  if (element.id === "" || SETS.test(element.name) || element.ancestor("constraints")) return null;
+  const members = element.elements().filter(({ name }) => RESOURCES.has(name));
+  const value = [attributesOf(element), ...members.map(({ id }) => id)].join(" ").trim();
+  const kind = element.name === "primitive" ? "resource" : element.name;
+  return { name: `${kind} ${element.id}`, value, undo: null };
+}
+
+function attributesOf(element: Element): string {
+  const named = [...element.entries()].filter(([name]) => name !== "id" || isReference(element));
+  return named.map(([name, value]) => `${name}=${value}`).join(" ");
+}
+
+function isReference(element: Element): boolean {
+  return element.name.endsWith("_ref");
+}
+
+function pair(element: Element): Setting {
+  const [name, value] = [element.get("name") ?? "", element.get("value") ?? ""];
+  const holder = element.parent!.parent!;
+  const owner = holder.get("uname") ?? (holder.id || holder.name);
+  let undo: string | null = null;
+  if (name === "target-role" && value.toLowerCase() !== "started" && RESOURCES.has(holder.name))
+    undo = `pcs resource enable ${owner}`;
+  if (name === "standby" && isTrue(value)) undo = `pcs node unstandby ${owner}`;
+  if (name === "stop-all-resources" && isTrue(value)) undo = `pcs property set ${name}=false`;
+  return { name: owner === "crm_config" ? `property ${name}` : `${name} of ${owner}`, value, undo };
+}
+
+function constraint(element: Element): Setting {
+  const { id } = element;
+  const [resource, node, score] = ["rsc", "node", "score"].map((name) => element.get(name));
+  const plainBan =
+    node && score === "-INFINITY" && (element.get("role") ?? "Started") === "Started";
+  const all = [...element.walk()].map(attributesOf).filter(Boolean).join(" ");
+  return {
+    name: `constraint ${id}`,
+    value: plainBan && resource ? `${resource} is banned from ${node}` : all,
+    undo: id.startsWith("cli-") ? `pcs resource clear ${resource}` : `pcs constraint delete ${id}`,
+  };
+}
+
+export function editsBetween(before: Settings, after: Settings): Edit[] {
+  const edits: Edit[] = [];
+  for (const [key, setting] of after) {
+    const { name, value } = setting;
+    const old = before.get(key)?.value;
+    if (old === value) continue;
+    const added = key.startsWith("nvpair ")
+      ? `set ${name} to ${value}`
+      : `added ${name} (${value})`;
+    const text = old === undefined ? added : `changed ${name} from '${old}' to '${value}'`;
+    edits.push({ text, setting });
+  }
+  for (const [key, { name }] of before) {
+    if (!after.has(key)) edits.push({ text: `removed ${name}`, setting: null });
+  }
+  return edits;
+}

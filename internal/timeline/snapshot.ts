@@ -1,0 +1,94 @@
+/** The state of the cluster that one input of the scheduler holds, small enough to keep. */
+import { type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
+import type { Element } from "../xml/mod.ts";
+
+export interface Instance {
+  resource: string;
+  node: string;
+  promoted: boolean;
+}
+
+export interface Snapshot {
+  /** By their history: also those that failed, or whose node is lost. */
+  active: (Instance & { healthy: boolean })[];
+  /** Nodes that are online, and clean. */
+  online: string[];
+  /** Resources that are known to be stopped on all of those. */
+  stopped: string[];
+  /** What decisions depend on besides configuration and operations: attributes, tickets. */
+  conditions: Map<string, string>;
+}
+
+export function snapshotOf(cib: Element, working: WorkingSet): Snapshot {
+  const online = working.nodes.filter((node) => node.online && !node.unclean);
+  const primitives = working.resources.flatMap(primitivesOf);
+  const active = primitives.flatMap((resource) =>
+    resource.activeOn.map((node) => ({
+      resource: idOf(resource),
+      node: node.name,
+      promoted: resource.currentRole === Role.promoted,
+      healthy: online.includes(node) && !resource.failed && !isChanging(resource),
+    })),
+  );
+  const running = new Set(active.map(({ resource }) => resource));
+  const unprobed = new Set(
+    working.actions.flatMap(({ resource, key }) =>
+      resource && key.endsWith("_monitor_0") ? idOf(resource) : [],
+    ),
+  );
+  const stopped = primitives.map(idOf).filter((id) => !running.has(id) && !unprobed.has(id));
+  return { active, online: online.map(({ name }) => name), stopped, conditions: conditionsOf(cib) };
+}
+
+export function idOf(resource: Resource): string {
+  return resource.id.replace(/:\d+$/, "");
+}
+
+function isChanging({ startPending, pendingTask }: Resource): boolean {
+  return startPending || (pendingTask !== null && pendingTask !== "monitor");
+}
+
+function primitivesOf(resource: Resource): Resource[] {
+  return resource.isPrimitive ? [resource] : resource.children.flatMap(primitivesOf);
+}
+
+function conditionsOf(cib: Element): Map<string, string> {
+  const conditions = new Map<string, string>();
+  const status = cib.first("status");
+  for (const state of status?.elements("node_state") ?? []) {
+    for (const pair of state.first("transient_attributes")?.descendants("nvpair") ?? []) {
+      const name = pair.get("name") ?? "";
+      if (/^(#|last-failure-)/.test(name)) continue;
+      conditions.set(`${name} on ${state.get("uname")}`, pair.get("value") ?? "");
+    }
+  }
+  for (const ticket of status?.first("tickets")?.elements() ?? []) {
+    const held = ticket.get("standby") === "true" ? "standby" : "granted";
+    conditions.set(`ticket ${ticket.id}`, ticket.get("granted") === "true" ? held : "revoked");
+  }
+  return conditions;
+}
+
+/** What is new in `after`, in words. Failures and losses are left to the log, which has their time. */
+export function newsBetween(before: Snapshot, after: Snapshot): string[] {
+  const joined = after.online.filter((node) => !before.online.includes(node));
+  const gone = before.online.filter((node) => !after.online.includes(node));
+  const names = new Set([...before.conditions.keys(), ...after.conditions.keys()]);
+  const changes = [...names].flatMap((name) => {
+    const [old, now] = [before.conditions.get(name), after.conditions.get(name)];
+    if (old === now || [...joined, ...gone].some((node) => name.endsWith(` on ${node}`))) return [];
+    return conditionText(name, old, now) ?? [];
+  });
+  return [...joined.map((node) => `${node} joined the cluster`), ...changes];
+}
+
+function conditionText(name: string, old = "unset", now = "unset"): string | null {
+  const [, resource, node] = /^fail-count-([^#\s]+)\S* on (.*)/.exec(name) ?? [];
+  if (resource !== undefined)
+    return now === "unset"
+      ? `the failures of ${resource} on ${node} were cleaned up or expired`
+      : null;
+  if (name.startsWith("shutdown on "))
+    return Number(now) > 0 ? `the cluster was told to stop${name.slice("shutdown".length)}` : null;
+  return `${name} went from ${old} to ${now}`;
+}

@@ -1,0 +1,64 @@
+/** A timeline for the terminal. */
+import type { Absence, Outage, Timeline } from "./types.ts";
+import { durationText } from "./words.ts";
+
+/** Lines under one label of an outage. */
+const MOST_LINES = 5;
+
+/** `2026-12-31 23:59:58.120`. */
+function stamp(ms: number, { offset }: Timeline["clock"]): string {
+  return new Date(ms + offset * 1000).toISOString().slice(0, -1).replace("T", " ");
+}
+
+/** What somebody who was asleep reads first. `nowMs`: when the files were read. */
+export function outageLines(
+  { clock, events, outages, remarks }: Timeline,
+  nowMs: number,
+): string[] {
+  const zone = `UTC${clock.offset < 0 ? "-" : "+"}${new Date(Math.abs(clock.offset) * 1000).toISOString().slice(11, 16)}`;
+  const since = stamp(events[0]?.atMs ?? nowMs, clock).slice(0, 16);
+  return [
+    `Times are by the clock of ${clock.node} (${zone}); the records begin ${since}.`,
+    ...remarks,
+    "",
+    outages.length === 0
+      ? "These records show no outage."
+      : `Outages: ${outages.length}, the latest first`,
+    ...outages.flatMap((outage) => ["", ...told(outage, clock, nowMs)]),
+  ];
+}
+
+function told(outage: Outage, clock: Timeline["clock"], nowMs: number): string[] {
+  return [
+    `  ${stamp(outage.atMs, clock).slice(0, 19)}`,
+    ...labelled("Cause", [outage.cause]),
+    ...labelled(
+      "Away",
+      outage.absences.map((each) => absenceText(each, clock, nowMs)),
+    ),
+    ...labelled("Then", outage.response),
+    ...labelled(
+      "To do",
+      outage.remedy.length > 0 ? outage.remedy : ["nothing, if this was intended"],
+    ),
+  ];
+}
+
+/** Of many lines, the first ones and the last. */
+function labelled(label: string, lines: string[]): string[] {
+  const hidden = lines.length - MOST_LINES + 1;
+  const shown = hidden > 1 ? lines.toSpliced(MOST_LINES - 2, hidden, `(${hidden} more)`) : lines;
+  return shown.map((line, i) => `    ${(i === 0 ? `${label}:` : "").padEnd(7)}${line}`);
+}
+
+function absenceText(absence: Absence, clock: Timeline["clock"], nowMs: number): string {
+  const { service, fromMs, toMs, before, after, times } = absence;
+  const [from, to] = [fromMs, toMs ?? nowMs].map((ms) => stamp(ms, clock).slice(11, 21));
+  const long = `${times > 1 ? `${times} times in` : "for"} ${durationText((toMs ?? nowMs) - fromMs)}`;
+  if (toMs === null) return `${service} ${long} and STILL AWAY, since ${from} (was on ${before})`;
+  return `${service} ${long}, ${from} to ${to} (${before === after ? `on ${before}` : `${before} -> ${after}`})`;
+}
+
+export function eventLines({ clock, events }: Timeline): string[] {
+  return events.map(({ atMs, node, text }) => `  ${stamp(atMs, clock)} ${node.padEnd(8)} ${text}`);
+}

@@ -1,0 +1,16 @@
+import { eventsOf } from "./events.ts";
+import type { Facts } from "./facts.ts";
+import { outagesOf } from "./outages.ts";
+import type { Timeline } from "./types.ts";
+
+/** What happened from `sinceMs` on, with the outages that reach into that time. */
+export function timelineOf(facts: Facts, sinceMs: number = -Infinity): Timeline {
+  return {
+    clock: facts.clock,
+    outages: outagesOf(facts).filter(({ absences }) =>
+      absences.some(({ toMs }) => (toMs ?? Infinity) >= sinceMs),
+    ),
+    events: eventsOf(facts).filter(({ atMs }) => atMs >= sinceMs),
+    remarks: facts.remarks,
+  };
+}
