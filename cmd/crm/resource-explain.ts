@@ -23,6 +23,7 @@ function explanationXml(one: Explanation): Element {
   if (one.goes_to !== null) element.set("goes-to", one.goes_to);
   element.set("why", one.why);
   for (const remark of one.remarks) element.append(textElement("remark", remark));
+  for (const way of one.to_change) element.append(textElement("to-change", way));
   for (const link of one.chain) {
     const child = element.append(new Element("colocated", { id: link.resource, with: link.with }));
     if (link.constraint !== null) child.set("constraint", link.constraint);

@@ -22,6 +22,8 @@ export type ScoreReason =
   | { kind: "colocation"; constraint: string; with: string; wish?: true }
   | { kind: "colocation-undone"; constraint: string; with: string }
   | { kind: "target-role"; role: string }
+  /** For another reason than its target-role, such as on-fail=stop. */
+  | { kind: "to-be-stopped" }
   | { kind: "promotion-score"; score: number }
   | { kind: "instance-limit"; clone: string; max: number }
   | { kind: "collective-banned"; collective: string }

@@ -1,5 +1,6 @@
 export { clusterStatusXml, type StatusReport, writeClusterStatus } from "./cluster-status.ts";
-export { type Explanation, explainResource, type NodeExplanation } from "./explain/explain.ts";
+export { type Explanation, explainResource } from "./explain/explain.ts";
+export type { NodeExplanation } from "./explain/verdict.ts";
 export { explanationText } from "./explain/text.ts";
 export { ClusterCopy } from "./forecast/cluster-copy.ts";
 export { forecastOf } from "./forecast/forecast.ts";

@@ -3,6 +3,7 @@ import { A, QuorumPolicy, Role } from "../constants.ts";
 import type { Colocation } from "../constraint.ts";
 import type { Nested } from "../nested.ts";
 import type { Node } from "../node.ts";
+import type { ScoreReason } from "../reason.ts";
 import type { Resource } from "../resource.ts";
 import { currentNode } from "../resource-state.ts";
 import { resourceLocation } from "../score-tables.ts";
@@ -35,7 +36,9 @@ export function* assignPrimitive(
   for (const c of thisWith) if (!mandatory(c)) yield applyThisWith(ws, resource, c);
   for (const c of withThis) if (!mandatory(c)) addDependentScores(ws, resource, c);
   if (resource.nextRole === Role.stopped) {
-    resourceLocation(ws, resource, null, -INFINITY_SCORE, { kind: "target-role", role: "Stopped" });
+    const disabled = resource.meta.get("target-role")?.toLowerCase() === "stopped";
+    const reason: ScoreReason = disabled ? { kind: "target-role", role: "Stopped" } : { kind: "to-be-stopped" };
+    resourceLocation(ws, resource, null, -INFINITY_SCORE, reason);
   } else if (
     resource.nextRole > resource.currentRole &&
     !ws.haveQuorum &&

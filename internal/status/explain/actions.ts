@@ -14,15 +14,15 @@ export interface PlannedAction {
 /** In the order in which they are done. Monitors follow from these, and tell nothing of their own. */
 const TOLD = ["migrate_to", "migrate_from", "demote", "stop", "reload", "start", "promote"];
 
-/** What is to be done with a primitive, in the order of doing. */
-export function actionsOf(resource: Resource): PlannedAction[] {
+/** What is to be done with a primitive, in the order of doing; `done`: ids of what can be. */
+export function actionsOf(resource: Resource, done: ReadonlySet<number>): PlannedAction[] {
   return resource.actions
     .filter((action) => !action.optional && TOLD.includes(action.task))
     .sort((a, b) => TOLD.indexOf(a.task) - TOLD.indexOf(b.task))
-    .map(({ task, node, runnable, reason }) => ({
+    .map(({ id, task, node, reason }) => ({
       task,
       node: node?.name ?? null,
-      runnable,
+      runnable: done.has(id),
       reason,
       because: reason === null ? null : reasonText(reason),
     }));

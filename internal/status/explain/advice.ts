@@ -1,67 +1,78 @@
-import type { Node, Resource, ScoreReason } from "../../scheduler/mod.ts";
+import type { WorkingSet } from "../../scheduler/mod.ts";
+import { ClusterCopy } from "../forecast/cluster-copy.ts";
+import type { Remedy } from "./remedies.ts";
 
-/** What would have to change for a reason to go away; null where nothing sensible can be said. */
-export function remedy(reason: ScoreReason, resource: Resource, node: Node): string | null {
-  const { configId } = resource;
-  const id = configId === "" ? resource.id : configId;
-  switch (reason.kind) {
-    case "location":
-      return /^cli-(ban|prefer)-/.test(reason.constraint)
-        ? `'pcs resource clear ${id}' removes what an earlier move or ban left behind`
-        : `change or remove it: 'pcs constraint delete ${reason.constraint}'`;
-    case "migration-threshold":
-    case "failed-operation":
-      return `find out why it fails on ${node.name}, then 'pcs resource cleanup ${id} node=${node.name}'`;
-    case "masked-probe":
-      return `install or repair its agent and software on ${node.name}, then 'pcs resource refresh ${id} node=${node.name}'`;
-    case "shutdown-lock":
-      return `start node '${reason.lockedTo}' again, or 'pcs resource refresh ${id} node=${reason.lockedTo}'`;
-    case "ticket":
-      return `grant the ticket: 'crm_ticket --ticket ${reason.ticket} --grant'`;
-    case "target-role":
-      return `'pcs resource enable ${id}'`;
-    case "colocation":
-      return `have '${reason.with}' run on ${node.name}; 'pcs resource explain ${reason.with} --node ${node.name}' says what that takes`;
-    case "instance-limit":
-      return `raise clone-node-max of '${reason.clone}', if two on one node make sense`;
-    case "collective-banned":
-      return `'pcs resource explain ${reason.collective} --node ${node.name}'`;
-    case "instance-surplus":
-      return `raise clone-max of '${reason.clone}'; nothing is wrong otherwise`;
-    case "utilization":
-      return `free capacity on ${node.name}, or raise the node's utilization attributes`;
-    case "health":
-      return `cure what ails ${node.name}, or clear its #health attributes`;
-    case "orphan":
-      return "configure it again, or let the cluster stop it";
-    case "multiply-active":
-      return `stop it on all nodes but one, then 'pcs resource cleanup ${id}'`;
-    case "came-without-quorum":
-      return "bring back quorum; then the node takes part";
-    case "exclusive-discovery":
-      return "add the node to the location constraint that has resource-discovery=exclusive";
-    default:
-      return null;
+const COMMANDS_MAX = 6;
+/** A trial costs by the size of the CIB: all of them together may go through so many elements. */
+const ELEMENTS_MAX = 200_000;
+const TRIALS = { least: 4, most: 150 };
+
+/** What the user is after, and what might bring it about, in any state of the cluster. */
+export interface Goal {
+  reached(state: WorkingSet): boolean;
+  candidates(state: WorkingSet): Iterable<Remedy>;
+}
+
+/** Finds commands that reach a goal, by trying them on copies of the cluster. */
+export class Adviser {
+  /** Some advice was not looked for, because the trials were used up. */
+  exhausted = false;
+  readonly #working: WorkingSet;
+  readonly #outcomes = new Map<string, WorkingSet>();
+  readonly #trialsMax: number;
+
+  constructor(working: WorkingSet) {
+    this.#working = working;
+    const affordable = ELEMENTS_MAX / [...working.cib.walk()].length;
+    this.#trialsMax = Math.min(TRIALS.most, Math.max(TRIALS.least, affordable));
+  }
+
+  /** Commands that reach the goal together and of which none can be spared; else none. */
+  plan(goal: Goal): Remedy[] {
+    const plan: Remedy[] = [];
+    const isNew = ({ command }: Remedy) => plan.every((each) => each.command !== command);
+    for (let state = this.after(plan); state !== null; state = this.after(plan)) {
+      if (goal.reached(state)) return this.#pruned(plan, goal);
+      const next = [...goal.candidates(state)].find(isNew);
+      if (next === undefined || plan.length === COMMANDS_MAX) break;
+      plan.push(next);
+    }
+    return [];
+  }
+
+  /** The cluster at rest after these commands; null when no trial is left. */
+  after(plan: readonly Remedy[]): WorkingSet | null {
+    const key = plan.map(({ command }) => command).join("\n");
+    const known = this.#outcomes.get(key);
+    if (known !== undefined) return known;
+    this.exhausted ||= this.#outcomes.size >= this.#trialsMax;
+    if (this.exhausted) return null;
+    const { cib, options, nodesByName } = this.#working;
+    // Who has the time to ask about a lost node has found that fencing it does not work.
+    const canFence = (_cib: unknown, node: string) => nodesByName.get(node)?.online !== false;
+    const copy = new ClusterCopy(cib, { ...options, canFence });
+    // The cluster is quicker than whoever types the next command.
+    let state = copy.settle();
+    for (const remedy of plan) {
+      remedy.apply(copy);
+      state = copy.settle();
+    }
+    this.#outcomes.set(key, state);
+    return state;
+  }
+
+  #pruned(plan: Remedy[], goal: Goal): Remedy[] {
+    for (const spared of plan) {
+      const rest = plan.filter((each) => each !== spared);
+      const state = this.after(rest);
+      if (state === null) return [];
+      if (goal.reached(state)) return this.#pruned(rest, goal);
+    }
+    return plan;
   }
 }
 
-/** Why a node takes no resources at all, and what ends that; null when it takes them. */
-export function nodeObstacle(node: Node): { why: string; remedy: string } | null {
-  const { name } = node;
-  if (node.unclean) {
-    return {
-      why: "the node's state is unknown; it is to be fenced",
-      remedy: `see 'pcs stonith history'; once ${name} is certain to be off: 'pcs stonith confirm ${name}'`,
-    };
-  }
-  if (!node.online) return { why: "the node is offline", remedy: `'pcs cluster start ${name}'` };
-  if (node.standby || node.standbyOnFail) {
-    return { why: "the node is in standby", remedy: `'pcs node unstandby ${name}'` };
-  }
-  if (node.maintenance) {
-    return { why: "the node is in maintenance", remedy: `'pcs node unmaintenance ${name}'` };
-  }
-  if (node.shutdown) return { why: "the node is shutting down", remedy: "wait for it to return" };
-  if (node.pending) return { why: "the node is joining", remedy: "wait until it has joined" };
-  return null;
+/** A line for each command. */
+export function planText(plan: readonly Remedy[]): string[] {
+  return plan.map(({ first, command }, i) => `${i === 0 ? "" : "and then "}${first === undefined ? "" : `${first}: `}'${command}'`);
 }

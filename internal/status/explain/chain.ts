@@ -1,5 +1,7 @@
 import { INFINITY_SCORE } from "../../base/mod.ts";
-import type { Resource, WorkingSet } from "../../scheduler/mod.ts";
+import { nodeList } from "./cause.ts";
+import { destinations } from "./colocations.ts";
+import { type Resource, Role, type WorkingSet } from "../../scheduler/mod.ts";
 import { because, isInternal } from "./words.ts";
 
 /** One link of what a resource must be with. */
@@ -10,8 +12,11 @@ export interface ChainLink {
   member: string | null;
   /** The constraint's id; null between the members of a group. */
   constraint: string | null;
-  /** Where the other one is to run; null: nowhere. */
+  /** Where the other one is to run (of a clone, a list); null: nowhere. */
   on: string | null;
+  /** Only the promoted instances of the other one count. */
+  promoted: boolean;
+  bundled: boolean;
   /** At the end of the chain: what holds the last one there. */
   because: string | null;
 }
@@ -30,18 +35,21 @@ export function chainOf(working: WorkingSet, resource: Resource): ChainLink[] {
     );
     if (must === undefined) break;
     const next = lastOf(must.primary);
+    const promoted = must.primaryRole === Role.promoted;
     links.push({
       resource: at.id,
       with: must.primary.id,
       member: next === must.primary ? null : next.id,
       constraint: isInternal(must.id) ? null : must.id,
-      on: next.assignedTo?.name ?? null,
+      on: nodeList(destinations(next, promoted ? Role.promoted : Role.unknown)) || null,
+      promoted,
+      bundled: at.bundle() !== null,
       because: null,
     });
     at = next;
   }
   const last = links[links.length - 1];
-  if (last !== undefined) last.because = holds(working, at);
+  if (last?.on != null) last.because = holds(working, at);
   return links;
 }
 

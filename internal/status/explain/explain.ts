@@ -1,33 +1,24 @@
-import { formatScore, INFINITY_SCORE } from "../../base/mod.ts";
-import {
-  type Node,
-  type Resource,
-  roleName,
-  type ScoreReason,
-  type WorkingSet,
-} from "../../scheduler/mod.ts";
+import { INFINITY_SCORE } from "../../base/mod.ts";
+import { type Resource, roleName, type WorkingSet } from "../../scheduler/mod.ts";
+import { ClusterCopy } from "../forecast/cluster-copy.ts";
+import { findOrderLoop, type OrderLoop } from "../forecast/order-loop.ts";
+import { liveNodes, primitivesNamed, serviceName } from "../forecast/placement.ts";
 import { actionsOf, type PlannedAction } from "./actions.ts";
-import { nodeObstacle, remedy } from "./advice.ts";
+import { Adviser, type Goal, planText } from "./advice.ts";
+import { whyOf } from "./cause.ts";
 import { type ChainLink, chainOf } from "./chain.ts";
-import { because, isInternal } from "./words.ts";
-
-/** What a node is worth to a resource, why, and what would make it the one. */
-export interface NodeExplanation {
-  node: string;
-  score: string;
-  verdict: "chosen" | "possible" | "forbidden" | "unavailable";
-  /** Why it does not go there; null for the node it goes to. */
-  why_not: string | null;
-  /** Other instances of its clone have taken what the node may have. */
-  full: boolean;
-  to_change: string[];
-  reasons: { score: string; because: string }[];
-}
+import { type Fate, fateOf, fateText, type Outlook, outlookOf } from "./fate.ts";
+import { managed, nodesIn, promoted, running, runningOn, WITHOUT_LOOP } from "./goals.ts";
+import { unfenced } from "./hindrances.ts";
+import { unpromoted } from "./promotion.ts";
+import { explainNode, type NodeExplanation } from "./verdict.ts";
+import { whySo } from "./why.ts";
 
 export interface Explanation {
   resource: string;
   role: string;
   runs_on: string[];
+  /** Where it is after the next transition. */
   goes_to: string | null;
   /** Why there (or why nowhere), in one sentence. */
   why: string;
@@ -38,154 +29,110 @@ export interface Explanation {
   /** What is to be done with it, and what for. */
   actions: PlannedAction[];
   nodes: NodeExplanation[];
+  /** What is, what is to be, and why, as one sentence. */
+  summary: string;
+  /** Commands that end what holds it back, when all are run in this order. */
+  to_change: string[];
+}
+
+/** What the explanations of one question share. */
+interface Inquiry {
+  working: WorkingSet;
+  outlook: Outlook;
+  atRest: WorkingSet;
+  loop: OrderLoop | null;
+  adviser: Adviser;
 }
 
 /**
  * Explains each primitive (instances each on its own) of the resource with that configured id, by
  * a run of the scheduler with `explain`; `only`: one node's part alone.
  */
-export function explainResource(
-  working: WorkingSet,
-  id: string,
-  only: string | null,
-): Explanation[] {
-  const found: Resource[] = [];
-  const visit = (resource: Resource, inside: boolean): void => {
-    const wanted = inside || resource.xml.id === id || resource.id === id;
-    if (wanted && resource.children.length === 0) found.push(resource);
-    for (const child of resource.children) visit(child, wanted);
+export function explainResource(working: WorkingSet, id: string, only: string | null): Explanation[] {
+  const outlook = outlookOf(working);
+  const inquiry: Inquiry = {
+    working,
+    outlook,
+    atRest: outlook.done.size === 0 ? working : new ClusterCopy(working.cib, working.options).settle(),
+    loop: outlook.stuck ? findOrderLoop(working) : null,
+    adviser: new Adviser(working),
   };
-  for (const resource of working.resources) visit(resource, false);
-  return found.map((resource) => explain(working, resource, only));
+  return primitivesNamed(working, id).map((resource) => explain(inquiry, resource, only));
 }
 
-function explain(working: WorkingSet, resource: Resource, only: string | null): Explanation {
+function explain(inquiry: Inquiry, resource: Resource, only: string | null): Explanation {
+  const { working, outlook, adviser } = inquiry;
+  const fate = fateOf(resource, outlook);
+  const actions = actionsOf(resource, outlook.done);
   const nodes = working.nodes
-    .filter((node) => !node.isGuest || resource.allowed.score(node, -INFINITY_SCORE) >= 0)
-    .map((node) => explainNode(working, resource, node));
+    .filter((node) => !node.isGuest || node.name === only || resource.allowed.score(node, -INFINITY_SCORE) >= 0)
+    .map((node) => explainNode({ working, resource, node }));
+  const possible = resource.actions.every((each) => each.optional || each.runnable);
+  const loop = fate.thwarted && possible ? inquiry.loop : null;
+  const why = loop?.text ?? whySo(working, resource, fate, nodes);
+  const goal = loop === null ? goalOf(inquiry, resource, fate) : WITHOUT_LOOP;
+  const toChange = goal === null ? [] : planText(adviser.plan(goal));
+  const shown = nodes.filter((one) => one.node === (only ?? one.node));
+  for (const one of shown) one.to_change = nodeAdvice(adviser, resource, one);
+  const later = laterText(inquiry, resource);
   return {
     resource: resource.id,
     role: roleName(resource.currentRole),
     runs_on: resource.activeOn.map((node) => node.name),
-    goes_to: resource.assignedTo?.name ?? null,
-    why: why(working, resource, nodes),
-    remarks: remarks(working, resource),
+    goes_to: fate.nodes[0]?.name ?? null,
+    why,
+    remarks: [...later, ...remarks(inquiry, resource, fate)],
     chain: chainOf(working, resource),
-    actions: actionsOf(resource),
-    nodes: nodes.filter((one) => only === null || one.node === only),
+    actions,
+    nodes: shown,
+    summary: `${resource.id} ${fateText(resource, fate)}${later.length > 0 ? ", for now" : ""}: ${why}.`,
+    to_change: toChange,
   };
 }
 
-function explainNode(working: WorkingSet, resource: Resource, node: Node): NodeExplanation {
-  const records = working.reasons?.of(resource, node).filter((one) => one.delta !== 0) ?? [];
-  const listed = resource.allowed.has(node);
-  const score = listed ? resource.allowed.score(node) : -INFINITY_SCORE;
-  const bans = records.filter((one) => one.delta <= -INFINITY_SCORE);
-  const obstacle = nodeObstacle(node);
-  const out: NodeExplanation = {
-    node: node.name,
-    score: formatScore(score),
-    verdict: "possible",
-    why_not: null,
-    full: bans.some((one) => one.reason.kind === "instance-limit"),
-    to_change: [],
-    reasons: records.map(({ delta, reason }) => ({
-      score: formatScore(delta),
-      because: because(reason),
-    })),
-  };
-  if (node === resource.assignedTo) {
-    out.verdict = "chosen";
-  } else if (obstacle !== null) {
-    out.verdict = "unavailable";
-    out.why_not = obstacle.why;
-    out.to_change.push(obstacle.remedy);
-  } else if (!listed) {
-    out.verdict = "forbidden";
-    out.why_not = "the cluster is opt-in, and no location constraint allows the node";
-    out.to_change.push(`'pcs constraint location ${resource.top().id} prefers ${node.name}'`);
-  } else if (score < 0) {
-    out.verdict = "forbidden";
-    const causes = bans.length > 0 ? bans : records.filter((one) => one.delta < 0);
-    const texts = causes.map((one) => forbidden(working, one.reason, node));
-    out.why_not = [...new Set(texts)].join("; ");
-    const ways = causes.map((one) => remedy(one.reason, resource, node));
-    out.to_change.push(...new Set(ways.filter((way) => way !== null)));
-  } else if (resource.assignedTo !== null) {
-    const best = resource.allowed.score(resource.assignedTo);
-    if (score < best) {
-      out.why_not = `it is worth less than ${resource.assignedTo.name} (${formatScore(best)})`;
-      const lacking = best >= INFINITY_SCORE ? INFINITY_SCORE : best - score + 1;
-      out.to_change.push(
-        `a location constraint with ${formatScore(lacking)} more: 'pcs constraint location ` +
-          `${resource.top().id} prefers ${node.name}=${formatScore(lacking)}'`,
-      );
-    } else {
-      out.why_not = `${resource.assignedTo.name} is worth as much, and has less to run or is where it is now`;
-    }
+/** What is lacking most; null when nothing is. */
+function goalOf({ working, adviser }: Inquiry, resource: Resource, fate: Fate): Goal | null {
+  if (!resource.managed) return managed(resource);
+  if (fate.nodes.length === 0 || liveNodes(resource).length === 0) {
+    const others = resource.unique ? [] : nodesIn(adviser.after([]) ?? working, resource);
+    return running(resource, fate.nodes.length === 0 ? others.length : 0);
   }
-  return out;
+  if (fate.thwarted && resource.assignedTo !== null) return runningOn(resource, resource.assignedTo.name, false);
+  return resource.top().promotable ? promoted(resource) : null;
 }
 
-/** A ban in words, a colocation with where the other one is. */
-function forbidden(working: WorkingSet, reason: ScoreReason, node: Node): string {
-  const other = reason.kind === "colocation" ? working.resourcesById.get(reason.with) : undefined;
-  if (reason.kind !== "colocation" || reason.wish || other === undefined) return because(reason);
-  const by = isInternal(reason.constraint) ? "its group" : `constraint '${reason.constraint}'`;
-  const on = other.assignedTo;
-  if (on === node) return `it may not be with '${other.id}' (${by}), which is to run here`;
-  const place = on === null ? "is to run nowhere" : `is to run on ${on.name}`;
-  return `it must be with '${other.id}' (${by}), which ${place}`;
+function nodeAdvice(adviser: Adviser, resource: Resource, { node, verdict }: NodeExplanation): string[] {
+  if (verdict === "chosen" || !resource.managed) return [];
+  const plan = adviser.plan(runningOn(resource, node, verdict !== "possible"));
+  const lines = planText(plan);
+  const state = plan.length === 0 ? null : adviser.after(plan);
+  const nodes = state === null ? [node] : nodesIn(state, resource);
+  if (nodes.includes(node)) return lines;
+  return lines.with(-1, `${lines.at(-1)}; it may then run here, and runs on ${nodes.join(", ")}`);
 }
 
-/** The heaviest reason for the chosen node, or what all nodes have in common. */
-function why(working: WorkingSet, resource: Resource, nodes: readonly NodeExplanation[]): string {
-  const chosen = resource.assignedTo;
-  if (chosen === null) {
-    if (!resource.managed) return "it is unmanaged, and runs nowhere";
-    const usable = nodes.filter((one) => one.verdict === "possible");
-    if (usable.length > 0) return "what it depends on runs nowhere, or it is not wanted";
-    const full = nodes.filter((one) => one.full);
-    if (full.length > 0) {
-      const { id: clone, clone: data } = resource.top();
-      const wanted = data === null ? "" : `; clone-max asks for ${data.max} in all`;
-      return `nobody needs it: each node that may run '${clone}' has as many instances as it may${wanted}`;
-    }
-    const common = new Set(nodes.map((one) => one.why_not));
-    if (common.size === 1) return `${[...common][0]}, on every node`;
-    return "no node may run it; each one's reason stands below";
-  }
-  if (!resource.managed) return "it is unmanaged, and stays where it is";
-  const records = working.reasons?.of(resource, chosen).filter((one) => one.delta > 0) ?? [];
-  const heaviest = records.reduce((a, b) => (b.delta > a.delta ? b : a), records[0]!);
-  const others = nodes.filter((one) => one.node !== chosen.name);
-  const only = others.every((one) => one.verdict !== "possible");
-  if (only && others.length > 0) {
-    const same = new Set(others.map((one) => one.why_not));
-    if (same.size === 1) return `no other node may run it: ${[...same][0]}`;
-    const rest = others.map((one) => `${one.node}: ${one.why_not}`);
-    return `no other node may run it (${rest.join("; ")})`;
-  }
-  if (heaviest !== undefined) return because(heaviest.reason);
-  if (resource.activeOn.includes(chosen)) return "it is there already, and nothing calls it away";
-  return "no node is preferred, and that one has least to run";
+/** A sentence, if the transitions after the next one lead elsewhere. */
+function laterText({ working, outlook, atRest }: Inquiry, resource: Resource): string[] {
+  const name = serviceName(resource);
+  const next = primitivesNamed(working, name).flatMap((each) => fateOf(each, outlook).nodes);
+  const last = nodesIn(atRest, resource).join(", ");
+  if (last === next.filter((node) => node.online).map((node) => node.name).sort().join(", ")) return [];
+  return [`The cluster decides again after its next steps; then ${name} runs ${last === "" ? "nowhere" : `on ${last}`}.`];
 }
 
-function remarks(working: WorkingSet, resource: Resource): string[] {
-  const out: string[] = [];
+function* remarks({ working, adviser }: Inquiry, resource: Resource, fate: Fate): Iterable<string> {
   if (working.config.maintenanceMode) {
-    out.push("The cluster is in maintenance mode: nothing is started or stopped.");
-  } else if (!resource.managed) {
-    out.push(
-      `It is unmanaged: the cluster leaves it alone ('pcs resource manage ${resource.id}').`,
-    );
+    yield "The cluster is in maintenance mode: nothing is started or stopped.";
+  } else if (!resource.managed && !resource.blocked) {
+    const [remedy, ...more] = adviser.plan(managed(resource));
+    const plain = remedy !== undefined && remedy.first === undefined && more.length === 0;
+    if (plain) yield `It is unmanaged: the cluster leaves it alone ('${remedy.command}').`;
   }
-  if (!working.haveQuorum) out.push("This partition has no quorum; no-quorum-policy applies.");
-  if (resource.blocked) {
-    out.push(
-      "It is blocked: an operation failed in a way that only an administrator can end " +
-        `('pcs resource cleanup ${resource.id}' once it is repaired).`,
-    );
-  }
-  return out;
+  if (!working.haveQuorum) yield "This partition has no quorum; no-quorum-policy applies.";
+  if (resource.failed && resource.managed) yield "It has failed, and may give no service now.";
+  const fencing = whyOf([...unfenced(working, resource)]);
+  if (fencing !== "" && !fate.thwarted) yield `It waits: ${fencing}.`;
+  const demoted = whyOf([...unpromoted(working, resource)]);
+  if (demoted !== "" && fate.nodes.length > 0) yield `No instance is to be promoted: ${demoted}.`;
+  if (adviser.exhausted) yield "Not all advice was tried out; ask about one resource and one node to get more.";
 }

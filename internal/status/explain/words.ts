@@ -1,3 +1,4 @@
+import { INFINITY_SCORE } from "../../base/mod.ts";
 import type { ScoreReason } from "../../scheduler/mod.ts";
 
 /** A reason in words. */
@@ -8,6 +9,7 @@ export function because(reason: ScoreReason): string {
     case "node-offline":
       return "the node is not available";
     case "location": {
+      if (isHealth(reason.constraint)) return "health of the node (node-health-strategy)";
       const role = reason.role === undefined ? "" : ` for role ${reason.role}`;
       return `location constraint '${reason.constraint}'${role}`;
     }
@@ -18,13 +20,14 @@ export function because(reason: ScoreReason): string {
     case "stickiness":
       return `resource-stickiness ${reason.value}: it runs here`;
     case "migration-threshold":
-      return `failed here ${reason.failCount} times; migration-threshold is ${reason.threshold}`;
+      if (reason.failCount >= INFINITY_SCORE) return "failed here in a way that is final for the node";
+      return `failed here ${reason.failCount === 1 ? "once" : `${reason.failCount} times`}; migration-threshold is ${reason.threshold}`;
     case "exclusive-discovery":
       return "a location constraint allows other nodes only (resource-discovery=exclusive)";
     case "came-without-quorum":
       return "there was no quorum since this node came, and no-quorum-policy is freeze: others may not know of it";
     case "failed-operation":
-      return `operation '${reason.operation}' failed; on-fail is ${reason.onFail}`;
+      return `${reason.operation === "" ? "an operation" : `operation '${reason.operation}'`} failed; on-fail is ${reason.onFail}`;
     case "masked-probe":
       return `'${reason.operation}' says that it cannot run here`;
     case "orphan":
@@ -44,6 +47,8 @@ export function because(reason: ScoreReason): string {
       return `colocation constraint '${reason.constraint}' with '${reason.with}' is given up: it would leave no node`;
     case "target-role":
       return `target-role is ${reason.role}`;
+    case "to-be-stopped":
+      return "it is to stay stopped";
     case "promotion-score":
       return `promotion score ${reason.score}`;
     case "promotion-order":
@@ -66,4 +71,9 @@ export function because(reason: ScoreReason): string {
 /** Made by the program for a group's members or a bundle's parts, not written by the user. */
 export function isInternal(constraint: string): boolean {
   return constraint.startsWith("#");
+}
+
+/** The scheduler turns a node's health into location constraints. */
+export function isHealth(constraint: string): boolean {
+  return constraint.startsWith("node-health:");
 }

@@ -48,6 +48,7 @@ export class ClusterCopy {
   /** What probes will find where a history was deleted, by resource and node. */
   readonly #unrecorded = new Map<string, number>();
   readonly #demotedOn = new Map<string, string>();
+  #atRest: WorkingSet | null = null;
   #votes: PartitionVotes;
 
   constructor(cib: Element, options: CopyOptions) {
@@ -64,6 +65,7 @@ export class ClusterCopy {
     const met = new Set<string>();
     for (;;) {
       const { working, graph } = schedule(upgraded(this.cib), this.options);
+      this.#atRest = working;
       if (!working.nodes.some((node) => node.online)) return working;
       const actions = this.#upToSurprise(walkGraph(graph, (action) => this.#succeeds(action)));
       const real = actions.filter(
@@ -157,7 +159,7 @@ export class ClusterCopy {
 
   /** Deletes the history of a resource on a node, or of all. What runs goes on running. */
   forgetHistory(node: string, resource?: string): void {
-    const active = this.original.nodesByName.get(node)?.active ?? [];
+    const active = (this.#atRest ?? this.original).nodesByName.get(node)?.active ?? [];
     for (const history of statesOf(this.cib, node).flatMap((state) =>
       historiesOf(state, resource),
     )) {

@@ -16,16 +16,21 @@ export function findOrderLoop(working: WorkingSet): OrderLoop | null {
   const circle = findCircle(working.actions.filter(({ task }) => RISING.has(task)));
   const resources = circle.flatMap(({ resource }) => resource ?? []);
   if (resources.length === 0) return null;
-  const ids = new Set(resources.flatMap(lineage).map(({ xml }) => xml.id));
-  const orders = working.cib.first("configuration")?.first("constraints")?.elements("rsc_order");
-  const constraints = (orders ?? [])
-    .filter((order) => orderedIds(order).filter((id) => ids.has(id)).length > 1)
-    .map(({ id }) => id);
+  const constraints = ordersBetween(working, resources, resources);
   const names = [...new Set(resources.filter((each) => each.isPrimitive).map(({ xml }) => xml.id))];
   const sources = [...groupsOf(resources), ...constraints.map((id) => `constraint '${id}'`)];
   const by = sources.length === 0 ? "" : ` (${sources.join(", ")})`;
   const text = `orders contradict each other: ${[...names, names[0]].join(" before ")}${by}`;
   return { constraints, text };
+}
+
+/** Ids of the order constraints that name one of `these` and another of `those`, or what they are in. */
+export function ordersBetween({ cib }: WorkingSet, these: readonly Resource[], those: readonly Resource[]): string[] {
+  const idsOf = (resources: readonly Resource[]) => new Set(resources.flatMap(lineage).map(({ xml }) => xml.id));
+  const [ours, theirs] = [idsOf(these), idsOf(those)];
+  const joins = (ids: string[]) => ids.some((a) => ours.has(a) && ids.some((b) => b !== a && theirs.has(b)));
+  const orders = cib.first("configuration")?.first("constraints")?.elements("rsc_order") ?? [];
+  return orders.filter((order) => joins(orderedIds(order))).map(({ id }) => id);
 }
 
 function orderedIds(order: Element): string[] {

@@ -1,0 +1,87 @@
+/** What becomes of a resource in the next transition: by what gets done, not by what is wished. */
+import { type Node, type Resource, Role, roleName, schedule, type WorkingSet } from "../../scheduler/mod.ts";
+import { taskOf, walkGraph } from "../forecast/walk.ts";
+import { nodeList } from "./cause.ts";
+
+/** The next transition. */
+export interface Outlook {
+  /** Ids of the actions that get done. */
+  done: Set<number>;
+  fenced: Set<string | null>;
+  /** Some actions wait for each other, or for those that do. */
+  stuck: boolean;
+}
+
+export interface Fate {
+  /** Where it is active afterwards. */
+  nodes: Node[];
+  /** What is done to it. */
+  tasks: Set<string>;
+  /** It does not get where the scheduler wants it. */
+  thwarted: boolean;
+}
+
+const UNDER_WAY: Record<string, string> = {
+  start: "started",
+  stop: "stopped",
+  promote: "promoted",
+  demote: "demoted",
+  migrate_to: "migrated",
+  migrate_from: "migrated",
+};
+
+export function outlookOf({ cib, options }: WorkingSet): Outlook {
+  const { graph } = schedule(cib, { ...options, explain: false });
+  const actions = walkGraph(graph, () => true).map(({ action }) => action);
+  return {
+    done: new Set(actions.map(({ id }) => id)),
+    fenced: new Set(actions.filter((action) => taskOf(action) === "fence").map(({ node }) => node)),
+    stuck: actions.length < graph.elements("synapse").length,
+  };
+}
+
+export function fateOf(resource: Resource, { done, fenced }: Outlook): Fate {
+  const actions = resource.actions.filter(({ id }) => done.has(id));
+  const on = (task: string) => actions.flatMap((action) => (action.task === task && !action.pseudo ? (action.node ?? []) : []));
+  const stopped = on("stop");
+  const kept = resource.activeOn.filter((node) => !stopped.includes(node) && !fenced.has(node.name));
+  const nodes = [...new Set([...on("start"), ...on("migrate_from"), ...kept])];
+  const wanted = resource.assignedTo;
+  return {
+    nodes,
+    tasks: new Set(actions.filter(({ pseudo }) => !pseudo).map(({ task }) => task)),
+    thwarted: wanted === null ? nodes.length > 0 : !nodes.includes(wanted),
+  };
+}
+
+/** Such as "runs on node1 (Started) and is to move to node2". */
+export function fateText(resource: Resource, fate: Fate): string {
+  return `${presentText(resource)} and ${futureText(resource, fate)}${roleText(resource, fate)}`;
+}
+
+function presentText(resource: Resource): string {
+  const { activeOn, startPending, pendingTask } = resource;
+  if (activeOn.length === 0) return "does not run";
+  const where = nodeList(activeOn);
+  if (activeOn.every((node) => !node.online)) return `was last seen on ${where}`;
+  const underWay = UNDER_WAY[startPending ? "start" : (pendingTask ?? "")];
+  if (underWay !== undefined) return `is being ${underWay} on ${where}`;
+  if (resource.failed && !resource.managed) return `has failed on ${where}`;
+  return `runs on ${where} (${roleName(resource.currentRole)})`;
+}
+
+function futureText({ activeOn, startPending }: Resource, { nodes, tasks }: Fate): string {
+  const where = nodeList(nodes);
+  if (activeOn.length === 0) return nodes.length === 0 ? "is not to" : `is to start on ${where}`;
+  if (nodes.length === 0) return "is to be stopped";
+  if (where !== nodeList(activeOn)) {
+    return nodes.every((node) => activeOn.includes(node)) ? `is to run on ${where} only` : `is to move to ${where}`;
+  }
+  if (nodes.every((node) => !node.online)) return "is not recovered";
+  return tasks.has("start") && (tasks.has("stop") || !startPending) ? "is to be restarted there" : "stays there";
+}
+
+function roleText({ currentRole }: Resource, { nodes, tasks }: Fate): string {
+  if (tasks.has("promote")) return ", to be promoted";
+  return tasks.has("demote") && nodes.length > 0 && currentRole === Role.promoted ? ", to be demoted" : "";
+}

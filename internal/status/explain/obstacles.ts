@@ -1,0 +1,153 @@
+/** What keeps a resource off one node. */
+import { INFINITY_SCORE } from "../../base/mod.ts";
+import { type Node, type Resource, type ScoreReason, scoreOf, type WorkingSet } from "../../scheduler/mod.ts";
+import { lineage, primitivesNamed, primitivesOf, serviceName } from "../forecast/placement.ts";
+import type { Cause, Spot } from "./cause.ts";
+import { colocationCause } from "./colocations.ts";
+import { targetRole } from "./hindrances.ts";
+import { cleanUp, confirmDown, constraintOf, forget, obtainTicket, prefer, removeConstraint, setCapacity, startNode, unsetAttribute } from "./remedies.ts";
+import { because, isHealth } from "./words.ts";
+
+/** How far the wishes of dependents of dependents are followed. */
+const WISHES_MAX = 4;
+
+/** Why a node takes no resources at all; null when it takes them. */
+export function nodeObstacle(working: WorkingSet, node: Node): Cause | null {
+  const mode = (name: string): Cause => ({
+    why: `the node is in ${name}`,
+    remedies: [unsetAttribute(working.cib, node, name, `pcs node un${name} ${node.name}`)],
+  });
+  if (node.unclean) return { why: "the node has to be fenced", remedies: node.online ? [] : [confirmDown(node)] };
+  if (node.pending) return { why: "the node is joining" };
+  if (node.connection !== null && (!node.online || node.shutdown)) {
+    return { why: "the connection to the node is not to run", behind: [{ resource: node.connection, node: null }] };
+  }
+  if (!node.online) return { why: "the node is offline", remedies: [startNode(node)] };
+  if (node.standbyOnFail) {
+    const failed = working.failedOps.filter((each) => each.node === node.name);
+    const resources = failed.flatMap(({ xml }) => primitivesNamed(working, xml.parent?.id ?? ""));
+    return { why: "the node is in standby after a failure (on-fail=standby)", remedies: resources.map((each) => cleanUp(each, node)) };
+  }
+  if (node.standby) return mode("standby");
+  if (node.maintenance) return mode("maintenance");
+  return node.shutdown ? { why: "the node is shutting down" } : null;
+}
+
+/** Why its score there is below zero; empty when it is not. */
+export function bansOf(spot: Spot): Cause[] {
+  const { working, resource, node } = spot;
+  if (!resource.allowed.has(node)) {
+    if (working.config.symmetric || resource.top().parent !== null) return [{ why: "it is not meant for this node" }];
+    const why = "the cluster is opt-in, and no location constraint allows the node";
+    return [{ why, remedies: [prefer(working.cib, resource, node, 1)] }];
+  }
+  if (resource.allowed.score(node) >= 0) return [];
+  const causes = heaviestReasons(spot).map((reason) => causeOf(spot, reason, 0));
+  return causes.length > 0 ? causes : [{ why: "its score here is below zero" }];
+}
+
+function heaviestReasons({ working, resource, node }: Spot): ScoreReason[] {
+  const against = working.reasons?.of(resource, node).filter(({ delta }) => delta < 0) ?? [];
+  const bans = against.filter(({ delta }) => delta <= -INFINITY_SCORE);
+  return (bans.length > 0 ? bans : against).map(({ reason }) => reason);
+}
+
+/** What keeps a dependent off the node by itself, not because it follows another. */
+function ownCauses(spot: Spot, depth: number): Cause[] {
+  if (depth > WISHES_MAX) return [];
+  const own = heaviestReasons(spot).filter((reason) => reason.kind !== "colocation" || reason.wish);
+  return own.slice(0, 1).map((reason) => causeOf(spot, reason, depth));
+}
+
+function causeOf(spot: Spot, reason: ScoreReason, depth: number): Cause {
+  const { working, resource, node } = spot;
+  const why = because(reason);
+  switch (reason.kind) {
+    case "location":
+      return isHealth(reason.constraint) ? health(spot) : location(working, reason.constraint, why);
+    case "colocation":
+      return colocationCause(spot, reason, (other) => ownCauses({ ...spot, resource: other }, depth + 1));
+    case "migration-threshold":
+    case "failed-operation":
+      return failure(spot, why, reason.kind === "failed-operation");
+    case "masked-probe":
+      return { why, remedies: [forget("refresh", resource, node.name, `once its agent and software work on ${node.name}`)] };
+    case "shutdown-lock":
+      return { why, remedies: resource.lockNode === null ? [] : [startNode(resource.lockNode)] };
+    case "ticket": {
+      const ticket = working.tickets.get(reason.ticket);
+      return { why: ticket?.granted ? `ticket '${ticket.id}' is in standby` : why, remedies: ticket ? [obtainTicket(ticket)] : [] };
+    }
+    case "target-role":
+      return targetRole(working, resource);
+    case "to-be-stopped":
+      return failure(spot, why, true);
+    case "collective-banned": {
+      const whole = lineage(resource).slice(1).find(({ id }) => id === reason.collective);
+      return (whole && bansOf({ ...spot, resource: whole })[0]) ?? { why };
+    }
+    case "utilization":
+      return capacity(spot, why);
+    default:
+      return { why };
+  }
+}
+
+function location({ cib }: WorkingSet, id: string, why: string): Cause {
+  const constraint = constraintOf(cib, id);
+  const rule = constraint?.first("rule");
+  const limit = rule?.get("boolean-op") === "or" ? undefined : rule?.elements("date_expression").find((each) => each.get("operation") === "lt");
+  const named = why.replace(`'${id}'`, `'${constraint?.id ?? id}'`);
+  return { why: limit === undefined ? named : `${named}, which ends at ${limit.get("end")}`, remedies: removeConstraint(cib, id) };
+}
+
+function health({ working, node }: Spot): Cause {
+  const bad = [...node.attributes].filter(([name, value]) => name.startsWith("#health") && scoreOf(working, value, 0) < 0);
+  const facts = bad.map(([name, value]) => `node attribute ${name} is ${value}`);
+  return {
+    why: [...facts, `node-health-strategy is ${working.config.healthStrategy}`].join(", and "),
+    remedies: bad.map(([name]) => ({ ...unsetAttribute(working.cib, node, name), first: `once you have repaired what ${name} reports` })),
+  };
+}
+
+/** `anywhere`: a failure on another node may be the one that bans it here. */
+function failure({ working, resource, node }: Spot, why: string, anywhere: boolean): Cause {
+  const parts = [...primitivesOf(resource), ...primitivesOf(resource.top())];
+  const failures = (anywhere ? [node, ...working.nodes] : [node]).flatMap((where) => {
+    const part = parts.find((each) => hasFailed(working, each, where));
+    return part === undefined ? [] : [{ part, where }];
+  });
+  const remedies = failures.map(({ part, where }) => cleanUp(part, where));
+  const [first] = failures;
+  if (first === undefined) return { why, remedies: [cleanUp(resource, node)] };
+  const name = serviceName(first.part);
+  if (first.where !== node || name !== serviceName(resource)) {
+    return { why: `${why} ('${name}' failed on ${first.where.name})`, remedies };
+  }
+  const starts = scoreOf(working, node.attributes.get(`fail-count-${name}#start_0`), 0);
+  const fatal = "its start failed here, and is not tried again (start-failure-is-fatal)";
+  return { why: starts >= INFINITY_SCORE && !anywhere ? fatal : why, remedies };
+}
+
+function hasFailed(working: WorkingSet, resource: Resource, node: Node): boolean {
+  const name = serviceName(resource);
+  if ([...node.attributes.keys()].some((key) => key.startsWith(`fail-count-${name}#`))) return true;
+  return working.failedOps.some((each) => each.node === node.name && each.xml.parent?.id === name);
+}
+
+function capacity({ resource, node }: Spot, otherwise: string): Cause {
+  const needs = [...resource.utilization].map(([name, amount]) => {
+    const total = Number(node.utilization.get(name) ?? 0);
+    return { name, needed: Number(amount), total, left: node.capacity.get(name) ?? total };
+  });
+  const short = needs.filter(({ needed, left }) => needed > left);
+  const texts = short.map(({ name, needed, total, left }) =>
+    needed > total
+      ? `it needs ${name}=${needed}, and the node is not large enough (${total} in all)`
+      : `it needs ${name}=${needed}, and the node has not enough capacity left (${left} of ${total})`,
+  );
+  return {
+    why: texts.join("; ") || otherwise,
+    remedies: short.map(({ name, needed, total, left }) => setCapacity(node, name, total + needed - left)),
+  };
+}

@@ -1,0 +1,166 @@
+/** Commands that may be advised, each with what it does to a copy of the cluster. */
+import { formatScore } from "../../base/mod.ts";
+import type { Node, Resource, Ticket } from "../../scheduler/mod.ts";
+import { Element } from "../../xml/mod.ts";
+import type { ClusterCopy } from "../forecast/cluster-copy.ts";
+import { setTransient, statesOf, transientPair } from "../forecast/node-states.ts";
+import { pairsOf, setNodePair, setPair } from "../forecast/pairs.ts";
+import { lineage, primitivesOf, serviceName } from "../forecast/placement.ts";
+
+export interface Remedy {
+  command: string;
+  /** What to do, or to make sure of, before it. */
+  first?: string;
+  apply(copy: ClusterCopy): void;
+}
+
+const META = "meta_attributes";
+
+export function section(cib: Element, name: string): Element {
+  return cib.first("configuration")?.first(name) ?? new Element(name);
+}
+
+export function setProperty(name: string, value: string): Remedy {
+  return {
+    command: `pcs property set ${name}=${value}`,
+    apply: ({ cib }) => setPair(section(cib, "crm_config"), "cluster_property_set", name, value),
+  };
+}
+
+/**
+ * Ends a meta attribute wherever it has a value that `hinders`: with pcs's `verb` for that, if there
+ * is one. What comes from defaults or a template is overridden with `value`.
+ */
+export function resetMeta(
+  cib: Element,
+  resource: Resource,
+  { name, value, verb, hinders }: { name: string; value: string; verb?: string; hinders(value: string): boolean },
+): Remedy[] {
+  const configured = lineage(resource).flatMap(({ xml }) => section(cib, "resources").byId(xml.id) ?? []);
+  const owners = configured.filter((owner) => pairsOf(owner, META, name).some((pair) => hinders(pair.get("value") ?? "")));
+  return (owners.length > 0 ? owners : configured.slice(-1)).map((owner) => {
+    const noun = owner.get("class") === "stonith" ? "stonith" : "resource";
+    const byVerb = owners.length > 0 && verb !== undefined && (noun === "resource" || verb === "enable");
+    const setting = owner.name === "bundle" ? `bundle update ${owner.id} meta` : `meta ${owner.id}`;
+    return {
+      command: byVerb ? `pcs ${noun} ${verb} ${owner.id}` : `pcs ${noun} ${setting} ${name}=${value}`,
+      apply: (copy) => setPair(section(copy.cib, "resources").byId(owner.id)!, META, name, byVerb ? null : value),
+    };
+  });
+}
+
+/** Nothing for a constraint that the scheduler made up itself. */
+export function removeConstraint(cib: Element, id: string): Remedy[] {
+  const constraint = constraintOf(cib, id);
+  if (constraint === null) return [];
+  const apply: Remedy["apply"] = (copy) => constraintOf(copy.cib, id)?.remove();
+  const resource = constraint.get("rsc");
+  const ban = `cli-ban-${resource}-on-`;
+  if (constraint.id === `cli-prefer-${resource}`) {
+    const node = constraint.get("node") ?? constraint.descendants("expression")[0]?.get("value");
+    return [{ command: `pcs resource clear ${resource} ${node}`, apply }];
+  }
+  if (constraint.id.startsWith(ban)) {
+    return [{ command: `pcs resource clear ${resource} ${constraint.id.slice(ban.length)}`, apply }];
+  }
+  return [{ first: "if the constraint is not needed", command: `pcs constraint delete ${constraint.id}`, apply }];
+}
+
+/** The constraint with that id, or the one around the rule or set with it. */
+export function constraintOf(cib: Element, id: string): Element | null {
+  return section(cib, "constraints").elements().find((each) => each.id === id || each.byId(id) !== null) ?? null;
+}
+
+/** pcs replaces a constraint of the same resource and node, so the new one has that score too. */
+export function prefer(cib: Element, resource: Resource, node: Node, more: number): Remedy {
+  const rsc = resource.top(true).id;
+  const replaced = (root: Element) =>
+    section(root, "constraints").elements("rsc_location").filter((each) => each.get("rsc") === rsc && each.get("node") === node.name);
+  const had = replaced(cib).reduce((sum, each) => sum + (Number(each.get("score")) || 0), 0);
+  const score = formatScore(had + more);
+  return {
+    command: `pcs constraint location ${rsc} prefers ${node.name}=${score}`,
+    apply: (copy) => {
+      for (const old of replaced(copy.cib)) old.remove();
+      const id = `location-${rsc}-${node.name}-${score}`;
+      section(copy.cib, "constraints").append(new Element("rsc_location", { id, rsc, node: node.name, score }));
+    },
+  };
+}
+
+export function forget(verb: "cleanup" | "refresh", resource: Resource, node: string, first: string): Remedy {
+  const top = resource.top();
+  const named = top.isClone && top.unique ? top.id : resource.xml.id;
+  return {
+    first,
+    command: `pcs resource ${verb} ${named} node=${node}`,
+    apply: (copy) => {
+      if (!copy.isOnline(node)) return;
+      for (const part of primitivesOf(top)) {
+        copy.clearFailures({ resource: serviceName(part), node });
+        copy.forgetHistory(node, part.nameInHistory);
+      }
+    },
+  };
+}
+
+export function cleanUp(resource: Resource, { name }: Node): Remedy {
+  return forget("cleanup", resource, name, `once you have repaired what made ${resource.xml.id} fail on ${name}`);
+}
+
+export function startNode({ name }: Node): Remedy {
+  return { command: `pcs cluster start ${name}`, apply: (copy) => copy.startNode(name) };
+}
+
+export function confirmDown({ name }: Node): Remedy {
+  return {
+    first: `if it cannot be fenced, and only once you have seen that ${name} is switched off`,
+    command: `pcs stonith confirm ${name}`,
+    apply: (copy) => copy.confirmDown(name),
+  };
+}
+
+/** Removes a node attribute from where it is kept; `lasting` does it for one in the configuration. */
+export function unsetAttribute(cib: Element, { name: node }: Node, name: string, lasting?: string): Remedy {
+  const remove = `crm_attribute --node ${node} --name=${name} --delete`;
+  if (statesOf(cib, node).some((state) => transientPair(state, name) !== undefined)) {
+    return { command: `${remove} --lifetime reboot`, apply: transientChange(node, name, null) };
+  }
+  return { command: lasting ?? remove, apply: (copy) => setNodePair(copy.cib, node, "instance_attributes", name, null) };
+}
+
+export function setPromotionScore(resource: Resource, { name }: Node): Remedy {
+  const id = serviceName(resource);
+  return {
+    first: `the agent sets the score; by hand, only if you know that ${name} has the newest data`,
+    command: `crm_attribute --promotion=${id} --node ${name} --update 1000`,
+    apply: transientChange(name, `master-${id}`, "1000"),
+  };
+}
+
+function transientChange(node: string, name: string, value: string | null): Remedy["apply"] {
+  return ({ cib }) => {
+    for (const state of statesOf(cib, node)) setTransient(state, name, value);
+  };
+}
+
+export function setCapacity({ name: node }: Node, name: string, amount: number): Remedy {
+  return {
+    first: `if ${node} really has that much`,
+    command: `pcs node utilization ${node} ${name}=${amount}`,
+    apply: ({ cib }) => setNodePair(cib, node, "utilization", name, String(amount)),
+  };
+}
+
+export function obtainTicket({ id, granted }: Ticket): Remedy {
+  return {
+    first: "once you are sure that no other site holds the ticket",
+    command: `crm_ticket --ticket ${id} ${granted ? "--activate" : "--grant --force"}`,
+    apply: ({ cib }) => {
+      const tickets = cib.ensure("status").ensure("tickets");
+      const state = tickets.child("ticket_state", id) ?? tickets.append(new Element("ticket_state", { id }));
+      if (granted) state.set("standby", "false");
+      else state.set("granted", "true");
+    },
+  };
+}

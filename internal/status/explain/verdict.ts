@@ -1,0 +1,50 @@
+import { formatScore, INFINITY_SCORE } from "../../base/mod.ts";
+import { type Spot, whyOf } from "./cause.ts";
+import { hindrancesOf } from "./hindrances.ts";
+import { bansOf, nodeObstacle } from "./obstacles.ts";
+import { because } from "./words.ts";
+
+/** What a node is worth to a resource, why, and what would make it the one. */
+export interface NodeExplanation {
+  node: string;
+  score: string;
+  verdict: "chosen" | "possible" | "forbidden" | "unavailable";
+  /** Why it does not go there; null for the node it goes to, and where no reason is known. */
+  why_not: string | null;
+  /** Other instances of its clone have taken what the node may have. */
+  full: boolean;
+  /** Commands that change the verdict when all are run in this order. */
+  to_change: string[];
+  reasons: { score: string; because: string }[];
+}
+
+/** Without advice, which costs far more. */
+export function explainNode(spot: Spot): NodeExplanation {
+  const { working, resource, node } = spot;
+  const records = working.reasons?.of(resource, node).filter((one) => one.delta !== 0) ?? [];
+  const [verdict, whyNot] = verdictOf(spot);
+  return {
+    node: node.name,
+    score: formatScore(resource.allowed.score(node, -INFINITY_SCORE)),
+    verdict,
+    why_not: whyNot || null,
+    full: records.some(({ reason }) => reason.kind === "instance-limit"),
+    to_change: [],
+    reasons: records.map(({ delta, reason }) => ({ score: formatScore(delta), because: because(reason) })),
+  };
+}
+
+function verdictOf(spot: Spot): [NodeExplanation["verdict"], string] {
+  const { working, resource, node } = spot;
+  const chosen = resource.assignedTo;
+  if (node === chosen) return ["chosen", ""];
+  const obstacle = nodeObstacle(working, node);
+  if (obstacle !== null) return ["unavailable", obstacle.why];
+  const bans = bansOf(spot);
+  if (bans.length > 0) return ["forbidden", whyOf(bans)];
+  if (chosen === null || !resource.managed) return ["forbidden", whyOf(hindrancesOf(working, resource))];
+  const [score, best] = [resource.allowed.score(node), resource.allowed.score(chosen)];
+  if (score < best) return ["possible", `it is worth less than ${chosen.name} (${formatScore(best)})`];
+  if (score > best) return ["possible", ""];
+  return ["possible", `${chosen.name} is worth as much, and has less to run or is where it is now`];
+}
