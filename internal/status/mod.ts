@@ -1,7 +1,7 @@
 export { clusterStatusXml, type StatusReport, writeClusterStatus } from "./cluster-status.ts";
 export { type Explanation, explainResource } from "./explain/explain.ts";
-export type { NodeExplanation } from "./explain/verdict.ts";
 export { explanationText } from "./explain/text.ts";
+export type { NodeExplanation } from "./explain/verdict.ts";
 export { ClusterCopy } from "./forecast/cluster-copy.ts";
 export { forecastOf } from "./forecast/forecast.ts";
 export { placementOf } from "./forecast/placement.ts";

@@ -222,7 +222,7 @@ export const CHANGING: readonly ChangingVerb[] = [
     client local-auth -u hacluster -p x
     pcsd deauth
     pcsd sync-certificates
-    quorum expected-votes 3
+    quorum expected-votes 1
     quorum unblock --yes`,
   ),
 ];

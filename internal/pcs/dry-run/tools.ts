@@ -2,6 +2,7 @@
 import { parseXml, printXml } from "../../xml/mod.ts";
 import type { ToolResult } from "../frame/environment.ts";
 import { error, LibraryError } from "../frame/report.ts";
+import { parseVotes } from "../quorum/votes.ts";
 import { engineOf } from "./engine.ts";
 import { isOnCluster, type Trial } from "./trial.ts";
 
@@ -44,13 +45,26 @@ export async function tryTool(
   }
   if (!(await env.isInstalled(name)))
     return { ...DONE, code: 127, stderr: `${name} is not installed` };
+  if (name === "corosync-quorumtool" && words[0] === "-e")
+    return expectVotes(trial, Number(words[1]), tell);
   tell();
   trial.unknowns.add(
     `Whether ${runsAgent ? "the agent" : name} succeeds: a dry run does not run it.`,
   );
   if (words.includes("quorum.cancel_wait_for_all")) await trial.happen((copy) => copy.recount());
-  if (name === "corosync-quorumtool" && words[0] === "-e")
-    await trial.happen((copy) => copy.recount(Number(words[1])));
+  return DONE;
+}
+
+/** The ring takes only a number of which the votes present are a majority. */
+async function expectVotes(trial: Trial, expected: number, tell: () => void): Promise<ToolResult> {
+  const status = await trial.env.tool(["corosync-quorumtool", "-p", "-s"]);
+  const present = parseVotes(status.stdout)?.total;
+  if (present === undefined) return { ...status, code: 1 };
+  if (expected < present || expected >= 2 * present) {
+    return { ...DONE, code: 1, stderr: "Unable to set expected votes: CS_ERR_INVALID_PARAM" };
+  }
+  tell();
+  await trial.happen((copy) => copy.recount(expected));
   return DONE;
 }
 

@@ -37,7 +37,9 @@ export function* assignPrimitive(
   for (const c of withThis) if (!mandatory(c)) addDependentScores(ws, resource, c);
   if (resource.nextRole === Role.stopped) {
     const disabled = resource.meta.get("target-role")?.toLowerCase() === "stopped";
-    const reason: ScoreReason = disabled ? { kind: "target-role", role: "Stopped" } : { kind: "to-be-stopped" };
+    const reason: ScoreReason = disabled
+      ? { kind: "target-role", role: "Stopped" }
+      : { kind: "to-be-stopped" };
     resourceLocation(ws, resource, null, -INFINITY_SCORE, reason);
   } else if (
     resource.nextRole > resource.currentRole &&

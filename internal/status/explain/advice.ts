@@ -74,5 +74,8 @@ export class Adviser {
 
 /** A line for each command. */
 export function planText(plan: readonly Remedy[]): string[] {
-  return plan.map(({ first, command }, i) => `${i === 0 ? "" : "and then "}${first === undefined ? "" : `${first}: `}'${command}'`);
+  return plan.map(
+    ({ first, command }, i) =>
+      `${i === 0 ? "" : "and then "}${first === undefined ? "" : `${first}: `}'${command}'`,
+  );
 }

@@ -15,7 +15,11 @@ export function obstaclesOf(spot: Spot): Cause[] {
 }
 
 /** What might let a resource run on a node, or on any: its own troubles first, then those behind. */
-export function* candidatesFor(working: WorkingSet, resource: Resource, node: Node | null): Iterable<Remedy> {
+export function* candidatesFor(
+  working: WorkingSet,
+  resource: Resource,
+  node: Node | null,
+): Iterable<Remedy> {
   const queue = [{ resource, node }];
   const met = new Set<string>();
   const preferences: Remedy[] = [];
@@ -24,11 +28,16 @@ export function* candidatesFor(working: WorkingSet, resource: Resource, node: No
     const key = `${at.resource.id} ${at.node?.name}`;
     if (met.has(key) || met.add(key).size > SPOTS_MAX) continue;
     const asPartner = at.resource === resource ? [] : unpromoted(working, at.resource);
-    for (const cause of [...hindrancesOf(working, at.resource), ...placeCauses(working, at.resource, at.node), ...asPartner]) {
+    for (const cause of [
+      ...hindrancesOf(working, at.resource),
+      ...placeCauses(working, at.resource, at.node),
+      ...asPartner,
+    ]) {
       yield* cause.remedies ?? [];
       queue.push(...(cause.behind ?? []));
     }
-    if (at.node !== null) preferences.push(...outbid({ working, resource: at.resource, node: at.node }));
+    if (at.node !== null)
+      preferences.push(...outbid({ working, resource: at.resource, node: at.node }));
   }
   yield* preferences;
 }
@@ -46,8 +55,13 @@ function outbid(spot: Spot): Remedy[] {
   const chosen = resource.assignedTo;
   if (chosen === null || chosen === node || obstaclesOf(spot).length > 0) return [];
   const best = resource.allowed.score(chosen);
-  if (best < INFINITY_SCORE) return [prefer(working.cib, resource, node, Math.max(0, best - resource.allowed.score(node)) + 1)];
+  if (best < INFINITY_SCORE)
+    return [
+      prefer(working.cib, resource, node, Math.max(0, best - resource.allowed.score(node)) + 1),
+    ];
   return (working.reasons?.of(resource, chosen) ?? []).flatMap(({ delta, reason }) =>
-    delta >= INFINITY_SCORE && reason.kind === "location" ? removeConstraint(working.cib, reason.constraint) : [],
+    delta >= INFINITY_SCORE && reason.kind === "location"
+      ? removeConstraint(working.cib, reason.constraint)
+      : [],
   );
 }

@@ -1,7 +1,7 @@
 import { INFINITY_SCORE } from "../../base/mod.ts";
+import { type Resource, Role, type WorkingSet } from "../../scheduler/mod.ts";
 import { nodeList } from "./cause.ts";
 import { destinations } from "./colocations.ts";
-import { type Resource, Role, type WorkingSet } from "../../scheduler/mod.ts";
 import { because, isInternal } from "./words.ts";
 
 /** One link of what a resource must be with. */

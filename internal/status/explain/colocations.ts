@@ -15,13 +15,22 @@ export function destinations(resource: Resource, role: Role = Role.unknown): Nod
     const node = part.assignedTo;
     if (node === null || (inRole && part.nextRole !== role)) return [];
     if (resource.isBundle && part.isConnection) return [];
-    if (part.actions.some(({ task, runnable }) => task === "start" && !runnable) && !staysActive(part)) return [];
-    return (resource.isBundle && node.isBundle ? node.connection?.launcher?.assignedTo : node) ?? [];
+    if (
+      part.actions.some(({ task, runnable }) => task === "start" && !runnable) &&
+      !staysActive(part)
+    )
+      return [];
+    return (
+      (resource.isBundle && node.isBundle ? node.connection?.launcher?.assignedTo : node) ?? []
+    );
   });
 }
 
 function staysActive({ activeOn, actions }: Resource): boolean {
-  return activeOn.length > 0 && !actions.some((each) => each.task === "stop" && each.runnable && !each.optional);
+  return (
+    activeOn.length > 0 &&
+    !actions.some((each) => each.task === "stop" && each.runnable && !each.optional)
+  );
 }
 
 /** `causesOf` tells what keeps another resource off the same node. */
@@ -35,22 +44,26 @@ export function colocationCause(
   const behind = primitivesOf(other).map((part) => ({ resource: part, node }));
   const family = [...lineage(resource), ...lineage(other)];
   const colocation = working.colocations.find(
-    ({ id, dependent, primary }) => id === reason.constraint && family.includes(dependent) && family.includes(primary),
+    ({ id, dependent, primary }) =>
+      id === reason.constraint && family.includes(dependent) && family.includes(primary),
   );
   const remedies = removeConstraint(working.cib, reason.constraint);
   const apart = (colocation?.score ?? 0) < 0;
   if (reason.wish) {
-    if (apart) return { why: `'${other.id}', which is to be kept apart from it, wants this node`, remedies };
+    if (apart)
+      return { why: `'${other.id}', which is to be kept apart from it, wants this node`, remedies };
     const [cause] = behind.flatMap((each) => causesOf(each.resource));
     const why = cause && `'${other.id}', which is to be with it, may not run here: ${cause.why}`;
     return { why: why ?? because(reason), behind };
   }
-  if (colocation === undefined || colocation.nodeAttribute !== "#uname") return { why: because(reason), behind };
+  if (colocation === undefined || colocation.nodeAttribute !== "#uname")
+    return { why: because(reason), behind };
   const own = resource.bundle() === null ? "its group" : "its bundle";
   const partner = `'${other.id}' (${isInternal(reason.constraint) ? own : `constraint '${reason.constraint}'`})`;
   const nodes = destinations(other, colocation.primaryRole);
   const verb = colocation.primaryRole === Role.promoted ? "be promoted" : "run";
-  if (apart !== nodes.includes(node) || colocation.primaryRole === Role.unpromoted) return { why: because(reason), behind };
+  if (apart !== nodes.includes(node) || colocation.primaryRole === Role.unpromoted)
+    return { why: because(reason), behind };
   if (apart) {
     const may = colocation.score <= -INFINITY_SCORE ? "may" : "should";
     return { why: `it ${may} not be with ${partner}, which is to ${verb} here`, remedies };

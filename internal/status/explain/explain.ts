@@ -11,6 +11,7 @@ import { type Fate, fateOf, fateText, type Outlook, outlookOf } from "./fate.ts"
 import { managed, nodesIn, promoted, running, runningOn, WITHOUT_LOOP } from "./goals.ts";
 import { unfenced } from "./hindrances.ts";
 import { unpromoted } from "./promotion.ts";
+import { cleanUp } from "./remedies.ts";
 import { explainNode, type NodeExplanation } from "./verdict.ts";
 import { whySo } from "./why.ts";
 
@@ -48,12 +49,17 @@ interface Inquiry {
  * Explains each primitive (instances each on its own) of the resource with that configured id, by
  * a run of the scheduler with `explain`; `only`: one node's part alone.
  */
-export function explainResource(working: WorkingSet, id: string, only: string | null): Explanation[] {
+export function explainResource(
+  working: WorkingSet,
+  id: string,
+  only: string | null,
+): Explanation[] {
   const outlook = outlookOf(working);
   const inquiry: Inquiry = {
     working,
     outlook,
-    atRest: outlook.done.size === 0 ? working : new ClusterCopy(working.cib, working.options).settle(),
+    atRest:
+      outlook.done.size === 0 ? working : new ClusterCopy(working.cib, working.options).settle(),
     loop: outlook.stuck ? findOrderLoop(working) : null,
     adviser: new Adviser(working),
   };
@@ -65,7 +71,10 @@ function explain(inquiry: Inquiry, resource: Resource, only: string | null): Exp
   const fate = fateOf(resource, outlook);
   const actions = actionsOf(resource, outlook.done);
   const nodes = working.nodes
-    .filter((node) => !node.isGuest || node.name === only || resource.allowed.score(node, -INFINITY_SCORE) >= 0)
+    .filter(
+      (node) =>
+        !node.isGuest || node.name === only || resource.allowed.score(node, -INFINITY_SCORE) >= 0,
+    )
     .map((node) => explainNode({ working, resource, node }));
   const possible = resource.actions.every((each) => each.optional || each.runnable);
   const loop = fate.thwarted && possible ? inquiry.loop : null;
@@ -97,12 +106,25 @@ function goalOf({ working, adviser }: Inquiry, resource: Resource, fate: Fate): 
     const others = resource.unique ? [] : nodesIn(adviser.after([]) ?? working, resource);
     return running(resource, fate.nodes.length === 0 ? others.length : 0);
   }
-  if (fate.thwarted && resource.assignedTo !== null) return runningOn(resource, resource.assignedTo.name, false);
+  if (fate.thwarted && resource.assignedTo !== null)
+    return runningOn(resource, resource.assignedTo.name, false);
   return resource.top().promotable ? promoted(resource) : null;
 }
 
-function nodeAdvice(adviser: Adviser, resource: Resource, { node, verdict }: NodeExplanation): string[] {
+function nodeAdvice(
+  adviser: Adviser,
+  resource: Resource,
+  { node, verdict }: NodeExplanation,
+): string[] {
   if (verdict === "chosen" || !resource.managed) return [];
+  const clearing = resource.actions.find(
+    (each) => each.task === "clear_failcount" && each.node?.name === node,
+  );
+  if (verdict === "forbidden" && clearing?.node && clearing.runnable) {
+    return [
+      `wait: the cluster is about to do what '${cleanUp(resource, clearing.node).command}' does`,
+    ];
+  }
   const plan = adviser.plan(runningOn(resource, node, verdict !== "possible"));
   const lines = planText(plan);
   const state = plan.length === 0 ? null : adviser.after(plan);
@@ -116,8 +138,18 @@ function laterText({ working, outlook, atRest }: Inquiry, resource: Resource): s
   const name = serviceName(resource);
   const next = primitivesNamed(working, name).flatMap((each) => fateOf(each, outlook).nodes);
   const last = nodesIn(atRest, resource).join(", ");
-  if (last === next.filter((node) => node.online).map((node) => node.name).sort().join(", ")) return [];
-  return [`The cluster decides again after its next steps; then ${name} runs ${last === "" ? "nowhere" : `on ${last}`}.`];
+  if (
+    last ===
+    next
+      .filter((node) => node.online)
+      .map((node) => node.name)
+      .sort()
+      .join(", ")
+  )
+    return [];
+  return [
+    `The cluster decides again after its next steps; then ${name} runs ${last === "" ? "nowhere" : `on ${last}`}.`,
+  ];
 }
 
 function* remarks({ working, adviser }: Inquiry, resource: Resource, fate: Fate): Iterable<string> {
@@ -134,5 +166,6 @@ function* remarks({ working, adviser }: Inquiry, resource: Resource, fate: Fate)
   if (fencing !== "" && !fate.thwarted) yield `It waits: ${fencing}.`;
   const demoted = whyOf([...unpromoted(working, resource)]);
   if (demoted !== "" && fate.nodes.length > 0) yield `No instance is to be promoted: ${demoted}.`;
-  if (adviser.exhausted) yield "Not all advice was tried out; ask about one resource and one node to get more.";
+  if (adviser.exhausted)
+    yield "Not all advice was tried out; ask about one resource and one node to get more.";
 }

@@ -1,5 +1,12 @@
 /** What becomes of a resource in the next transition: by what gets done, not by what is wished. */
-import { type Node, type Resource, Role, roleName, schedule, type WorkingSet } from "../../scheduler/mod.ts";
+import {
+  type Node,
+  type Resource,
+  Role,
+  roleName,
+  schedule,
+  type WorkingSet,
+} from "../../scheduler/mod.ts";
 import { taskOf, walkGraph } from "../forecast/walk.ts";
 import { nodeList } from "./cause.ts";
 
@@ -42,9 +49,14 @@ export function outlookOf({ cib, options }: WorkingSet): Outlook {
 
 export function fateOf(resource: Resource, { done, fenced }: Outlook): Fate {
   const actions = resource.actions.filter(({ id }) => done.has(id));
-  const on = (task: string) => actions.flatMap((action) => (action.task === task && !action.pseudo ? (action.node ?? []) : []));
+  const on = (task: string) =>
+    actions.flatMap((action) =>
+      action.task === task && !action.pseudo ? (action.node ?? []) : [],
+    );
   const stopped = on("stop");
-  const kept = resource.activeOn.filter((node) => !stopped.includes(node) && !fenced.has(node.name));
+  const kept = resource.activeOn.filter(
+    (node) => !stopped.includes(node) && !fenced.has(node.name),
+  );
   const nodes = [...new Set([...on("start"), ...on("migrate_from"), ...kept])];
   const wanted = resource.assignedTo;
   return {
@@ -75,13 +87,19 @@ function futureText({ activeOn, startPending }: Resource, { nodes, tasks }: Fate
   if (activeOn.length === 0) return nodes.length === 0 ? "is not to" : `is to start on ${where}`;
   if (nodes.length === 0) return "is to be stopped";
   if (where !== nodeList(activeOn)) {
-    return nodes.every((node) => activeOn.includes(node)) ? `is to run on ${where} only` : `is to move to ${where}`;
+    return nodes.every((node) => activeOn.includes(node))
+      ? `is to run on ${where} only`
+      : `is to move to ${where}`;
   }
   if (nodes.every((node) => !node.online)) return "is not recovered";
-  return tasks.has("start") && (tasks.has("stop") || !startPending) ? "is to be restarted there" : "stays there";
+  return tasks.has("start") && (tasks.has("stop") || !startPending)
+    ? "is to be restarted there"
+    : "stays there";
 }
 
 function roleText({ currentRole }: Resource, { nodes, tasks }: Fate): string {
   if (tasks.has("promote")) return ", to be promoted";
-  return tasks.has("demote") && nodes.length > 0 && currentRole === Role.promoted ? ", to be demoted" : "";
+  return tasks.has("demote") && nodes.length > 0 && currentRole === Role.promoted
+    ? ", to be demoted"
+    : "";
 }

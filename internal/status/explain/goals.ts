@@ -15,19 +15,25 @@ function twins(state: WorkingSet, resource: Resource): Resource[] {
 
 /** The nodes where it runs in that state. */
 export function nodesIn(state: WorkingSet, resource: Resource): string[] {
-  return twins(state, resource).flatMap(liveNodes).map(({ name }) => name).sort();
+  return twins(state, resource)
+    .flatMap(liveNodes)
+    .map(({ name }) => name)
+    .sort();
 }
 
 /** An instance that is still to be placed has the reasons that matter. */
 function idlest(state: WorkingSet, resource: Resource): Resource[] {
-  return twins(state, resource).sort((a, b) => liveNodes(a).length - liveNodes(b).length).slice(0, 1);
+  return twins(state, resource)
+    .sort((a, b) => liveNodes(a).length - liveNodes(b).length)
+    .slice(0, 1);
 }
 
 /** It runs on more nodes than `count`. */
 export function running(resource: Resource, count: number): Goal {
   return {
     reached: (state) => nodesIn(state, resource).length > count,
-    candidates: (state) => idlest(state, resource).flatMap((twin) => [...candidatesFor(state, twin, null)]),
+    candidates: (state) =>
+      idlest(state, resource).flatMap((twin) => [...candidatesFor(state, twin, null)]),
   };
 }
 
@@ -35,20 +41,28 @@ export function running(resource: Resource, count: number): Goal {
 export function runningOn(resource: Resource, name: string, orMay: boolean): Goal {
   const spots = (working: WorkingSet) => {
     const node = working.nodesByName.get(name);
-    return node === undefined ? [] : idlest(working, resource).map((twin) => ({ working, resource: twin, node }));
+    return node === undefined
+      ? []
+      : idlest(working, resource).map((twin) => ({ working, resource: twin, node }));
   };
   const may = (state: WorkingSet) =>
-    spots(state).some((spot) => liveNodes(spot.resource).length > 0 && obstaclesOf(spot).length === 0);
+    spots(state).some(
+      (spot) => liveNodes(spot.resource).length > 0 && obstaclesOf(spot).length === 0,
+    );
   return {
     reached: (state) => nodesIn(state, resource).includes(name) || (orMay && may(state)),
-    candidates: (state) => spots(state).flatMap((spot) => [...candidatesFor(state, spot.resource, spot.node)]),
+    candidates: (state) =>
+      spots(state).flatMap((spot) => [...candidatesFor(state, spot.resource, spot.node)]),
   };
 }
 
 export function managed(resource: Resource): Goal {
   return {
     reached: (state) => twins(state, resource).every((twin) => twin.managed),
-    candidates: (state) => twins(state, resource).flatMap((twin) => [...leftAlone(state, twin)]).flatMap(({ remedies = [] }) => remedies),
+    candidates: (state) =>
+      twins(state, resource)
+        .flatMap((twin) => [...leftAlone(state, twin)])
+        .flatMap(({ remedies = [] }) => remedies),
   };
 }
 
@@ -56,11 +70,18 @@ export function promoted(resource: Resource): Goal {
   const isSame = ({ assignedTo }: Resource) => assignedTo?.name === resource.assignedTo?.name;
   return {
     reached: (state) => twins(state, resource).some((twin) => twin.currentRole === Role.promoted),
-    candidates: (state) => twins(state, resource).filter(isSame).flatMap((twin) => [...unpromoted(state, twin)]).flatMap(({ remedies = [] }) => remedies),
+    candidates: (state) =>
+      twins(state, resource)
+        .filter(isSame)
+        .flatMap((twin) => [...unpromoted(state, twin)])
+        .flatMap(({ remedies = [] }) => remedies),
   };
 }
 
 export const WITHOUT_LOOP: Goal = {
   reached: (state) => findOrderLoop(state) === null,
-  candidates: (state) => (findOrderLoop(state)?.constraints ?? []).toReversed().flatMap((id) => removeConstraint(state.cib, id)),
+  candidates: (state) =>
+    (findOrderLoop(state)?.constraints ?? [])
+      .toReversed()
+      .flatMap((id) => removeConstraint(state.cib, id)),
 };

@@ -1,11 +1,20 @@
 /** What holds a resource back whichever node it might use. */
 import { isTrue } from "../../base/mod.ts";
 import type { Resource, WorkingSet } from "../../scheduler/mod.ts";
+import { pairsOf } from "../forecast/pairs.ts";
 import { lineage } from "../forecast/placement.ts";
 import { type Cause, nodeList } from "./cause.ts";
-import { pairsOf } from "../forecast/pairs.ts";
+import {
+  cleanUp,
+  confirmDown,
+  obtainTicket,
+  resetMeta,
+  section,
+  setProperty,
+  startNode,
+  unsetAttribute,
+} from "./remedies.ts";
 import { waiting } from "./waiting.ts";
-import { cleanUp, confirmDown, obtainTicket, resetMeta, section, setProperty, startNode, unsetAttribute } from "./remedies.ts";
 
 const NO_FENCING: Cause = {
   why: "nothing is started or stopped while stonith-enabled is true and no fence device is defined",
@@ -17,13 +26,27 @@ const NO_FENCING: Cause = {
   ],
 };
 
-const TARGET_ROLE = { name: "target-role", value: "Started", verb: "enable", hinders: (role: string) => /^(stopped|unpromoted|slave)$/i.test(role) };
-const IS_MANAGED = { name: "is-managed", value: "true", verb: "manage", hinders: (value: string) => !isTrue(value) };
+const TARGET_ROLE = {
+  name: "target-role",
+  value: "Started",
+  verb: "enable",
+  hinders: (role: string) => /^(stopped|unpromoted|slave)$/i.test(role),
+};
+const IS_MANAGED = {
+  name: "is-managed",
+  value: "true",
+  verb: "manage",
+  hinders: (value: string) => !isTrue(value),
+};
 const MAINTENANCE = { name: "maintenance", value: "false", hinders: isTrue };
 
 /** Gravest first. */
 export function hindrancesOf(working: WorkingSet, resource: Resource): Cause[] {
-  const firm = [...leftAlone(working, resource), ...unwanted(working, resource), ...quorum(working, resource)];
+  const firm = [
+    ...leftAlone(working, resource),
+    ...unwanted(working, resource),
+    ...quorum(working, resource),
+  ];
   return [...firm, ...waiting(working, resource), ...unfenced(working, resource)];
 }
 
@@ -33,7 +56,10 @@ export function* leftAlone(working: WorkingSet, resource: Resource): Iterable<Ca
   const { cib, config } = working;
   if (config.fencingEnabled && !working.haveFencing) yield NO_FENCING;
   if (config.maintenanceMode) {
-    yield { why: "the cluster is in maintenance mode", remedies: [setProperty("maintenance-mode", "false")] };
+    yield {
+      why: "the cluster is in maintenance mode",
+      remedies: [setProperty("maintenance-mode", "false")],
+    };
     return;
   }
   const serviced = resource.activeOn.filter((node) => node.maintenance);
@@ -42,32 +68,47 @@ export function* leftAlone(working: WorkingSet, resource: Resource): Iterable<Ca
     yield { why: `${node.name} is in maintenance`, remedies: [remedy] };
   }
   if (isTrue(resource.meta.get("maintenance"))) {
-    yield { why: "it is in maintenance (maintenance=true)", remedies: resetMeta(cib, resource, MAINTENANCE) };
+    yield {
+      why: "it is in maintenance (maintenance=true)",
+      remedies: resetMeta(cib, resource, MAINTENANCE),
+    };
   }
   if (!isTrue(resource.meta.get("is-managed") ?? "true")) {
-    yield { why: "it is unmanaged (is-managed=false)", remedies: resetMeta(cib, resource, IS_MANAGED) };
+    yield {
+      why: "it is unmanaged (is-managed=false)",
+      remedies: resetMeta(cib, resource, IS_MANAGED),
+    };
   }
   if (resource.blocked) yield* blocked(working, resource);
   for (const { ticket, lossPolicy } of lineage(resource).flatMap(({ tickets }) => tickets)) {
     if (lossPolicy !== "freeze" || (ticket.granted && !ticket.standby)) continue;
-    yield { why: `ticket '${ticket.id}' is lost, and loss-policy is freeze`, remedies: [obtainTicket(ticket)] };
+    yield {
+      why: `ticket '${ticket.id}' is lost, and loss-policy is freeze`,
+      remedies: [obtainTicket(ticket)],
+    };
   }
 }
 
 function* blocked(working: WorkingSet, resource: Resource): Iterable<Cause> {
   const { activeOn } = resource;
   for (const node of activeOn) {
-    const failure = working.failedOps.findLast((each) => each.node === node.name && each.xml.parent?.id === resource.nameInHistory);
+    const failure = working.failedOps.findLast(
+      (each) => each.node === node.name && each.xml.parent?.id === resource.nameInHistory,
+    );
     if (failure === undefined || !resource.failed) continue;
     const why = `its ${failure.xml.get("operation")} failed on ${node.name}, and it is blocked until that is cleaned up`;
     yield { why, remedies: [cleanUp(resource, node)] };
   }
-  if (activeOn.length > 1) yield { why: `it is active on ${nodeList(activeOn)} at once; stop it by hand on all but one` };
+  if (activeOn.length > 1)
+    yield { why: `it is active on ${nodeList(activeOn)} at once; stop it by hand on all but one` };
 }
 
 export function* unwanted(working: WorkingSet, resource: Resource): Iterable<Cause> {
   if (working.config.stopAll) {
-    yield { why: "the cluster property stop-all-resources is true", remedies: [setProperty("stop-all-resources", "false")] };
+    yield {
+      why: "the cluster property stop-all-resources is true",
+      remedies: [setProperty("stop-all-resources", "false")],
+    };
   }
   if (isDisabled(resource)) yield targetRole(working, resource);
 }
@@ -78,25 +119,35 @@ function isDisabled(resource: Resource): boolean {
 
 /** Names where the resource has its target-role from. */
 export function targetRole({ cib }: WorkingSet, resource: Resource): Cause {
-  const owner = lineage(resource).find(({ xml }) => pairsOf(xml, "meta_attributes", "target-role").length > 0);
-  const inDefaults = pairsOf(section(cib, "rsc_defaults"), "meta_attributes", "target-role").length > 0;
+  const owner = lineage(resource).find(
+    ({ xml }) => pairsOf(xml, "meta_attributes", "target-role").length > 0,
+  );
+  const inDefaults =
+    pairsOf(section(cib, "rsc_defaults"), "meta_attributes", "target-role").length > 0;
   const ofOwner = owner === undefined || owner === resource ? "" : ` for '${owner.xml.id}'`;
   const where = owner === undefined && inDefaults ? " in the resource defaults" : ofOwner;
-  return { why: `target-role is ${resource.meta.get("target-role")}${where}`, remedies: resetMeta(cib, resource, TARGET_ROLE) };
+  return {
+    why: `target-role is ${resource.meta.get("target-role")}${where}`,
+    remedies: resetMeta(cib, resource, TARGET_ROLE),
+  };
 }
 
 function* quorum(working: WorkingSet, resource: Resource): Iterable<Cause> {
   const policy = working.properties.get("no-quorum-policy")?.toLowerCase() ?? "stop";
   if (working.haveQuorum || policy === "ignore" || !resource.needsQuorum) return;
   const absent = working.nodes.filter((node) => !node.isRemote && !node.online);
-  yield { why: `this partition has no quorum (no-quorum-policy is ${policy})`, remedies: absent.map(startNode) };
+  yield {
+    why: `this partition has no quorum (no-quorum-policy is ${policy})`,
+    remedies: absent.map(startNode),
+  };
 }
 
 export function* unfenced(working: WorkingSet, resource: Resource): Iterable<Cause> {
   for (const node of working.nodes) {
     if (!node.unclean || node.isGuest || !working.config.fencingEnabled) continue;
-    const waits = resource.activeOn.includes(node) || (resource.needsFencing && resource.activeOn.length === 0 && resource.assignedTo !== null);
+    const waits =
+      resource.activeOn.includes(node) ||
+      (resource.needsFencing && resource.activeOn.length === 0 && resource.assignedTo !== null);
     if (waits) yield { why: `${node.name} has to be fenced first`, remedies: [confirmDown(node)] };
   }
 }
-

@@ -1,11 +1,28 @@
 /** What keeps a resource off one node. */
 import { INFINITY_SCORE } from "../../base/mod.ts";
-import { type Node, type Resource, type ScoreReason, scoreOf, type WorkingSet } from "../../scheduler/mod.ts";
+import {
+  type Node,
+  type Resource,
+  type ScoreReason,
+  scoreOf,
+  type WorkingSet,
+} from "../../scheduler/mod.ts";
 import { lineage, primitivesNamed, primitivesOf, serviceName } from "../forecast/placement.ts";
 import type { Cause, Spot } from "./cause.ts";
 import { colocationCause } from "./colocations.ts";
 import { targetRole } from "./hindrances.ts";
-import { cleanUp, confirmDown, constraintOf, forget, obtainTicket, prefer, removeConstraint, setCapacity, startNode, unsetAttribute } from "./remedies.ts";
+import {
+  cleanUp,
+  confirmDown,
+  constraintOf,
+  forget,
+  obtainTicket,
+  prefer,
+  removeConstraint,
+  setCapacity,
+  startNode,
+  unsetAttribute,
+} from "./remedies.ts";
 import { because, isHealth } from "./words.ts";
 
 /** How far the wishes of dependents of dependents are followed. */
@@ -17,16 +34,23 @@ export function nodeObstacle(working: WorkingSet, node: Node): Cause | null {
     why: `the node is in ${name}`,
     remedies: [unsetAttribute(working.cib, node, name, `pcs node un${name} ${node.name}`)],
   });
-  if (node.unclean) return { why: "the node has to be fenced", remedies: node.online ? [] : [confirmDown(node)] };
+  if (node.unclean)
+    return { why: "the node has to be fenced", remedies: node.online ? [] : [confirmDown(node)] };
   if (node.pending) return { why: "the node is joining" };
   if (node.connection !== null && (!node.online || node.shutdown)) {
-    return { why: "the connection to the node is not to run", behind: [{ resource: node.connection, node: null }] };
+    return {
+      why: "the connection to the node is not to run",
+      behind: [{ resource: node.connection, node: null }],
+    };
   }
   if (!node.online) return { why: "the node is offline", remedies: [startNode(node)] };
   if (node.standbyOnFail) {
     const failed = working.failedOps.filter((each) => each.node === node.name);
     const resources = failed.flatMap(({ xml }) => primitivesNamed(working, xml.parent?.id ?? ""));
-    return { why: "the node is in standby after a failure (on-fail=standby)", remedies: resources.map((each) => cleanUp(each, node)) };
+    return {
+      why: "the node is in standby after a failure (on-fail=standby)",
+      remedies: resources.map((each) => cleanUp(each, node)),
+    };
   }
   if (node.standby) return mode("standby");
   if (node.maintenance) return mode("maintenance");
@@ -37,7 +61,8 @@ export function nodeObstacle(working: WorkingSet, node: Node): Cause | null {
 export function bansOf(spot: Spot): Cause[] {
   const { working, resource, node } = spot;
   if (!resource.allowed.has(node)) {
-    if (working.config.symmetric || resource.top().parent !== null) return [{ why: "it is not meant for this node" }];
+    if (working.config.symmetric || resource.top().parent !== null)
+      return [{ why: "it is not meant for this node" }];
     const why = "the cluster is opt-in, and no location constraint allows the node";
     return [{ why, remedies: [prefer(working.cib, resource, node, 1)] }];
   }
@@ -66,24 +91,41 @@ function causeOf(spot: Spot, reason: ScoreReason, depth: number): Cause {
     case "location":
       return isHealth(reason.constraint) ? health(spot) : location(working, reason.constraint, why);
     case "colocation":
-      return colocationCause(spot, reason, (other) => ownCauses({ ...spot, resource: other }, depth + 1));
+      return colocationCause(spot, reason, (other) =>
+        ownCauses({ ...spot, resource: other }, depth + 1),
+      );
     case "migration-threshold":
     case "failed-operation":
       return failure(spot, why, reason.kind === "failed-operation");
     case "masked-probe":
-      return { why, remedies: [forget("refresh", resource, node.name, `once its agent and software work on ${node.name}`)] };
+      return {
+        why,
+        remedies: [
+          forget(
+            "refresh",
+            resource,
+            node.name,
+            `once its agent and software work on ${node.name}`,
+          ),
+        ],
+      };
     case "shutdown-lock":
       return { why, remedies: resource.lockNode === null ? [] : [startNode(resource.lockNode)] };
     case "ticket": {
       const ticket = working.tickets.get(reason.ticket);
-      return { why: ticket?.granted ? `ticket '${ticket.id}' is in standby` : why, remedies: ticket ? [obtainTicket(ticket)] : [] };
+      return {
+        why: ticket?.granted ? `ticket '${ticket.id}' is in standby` : why,
+        remedies: ticket ? [obtainTicket(ticket)] : [],
+      };
     }
     case "target-role":
       return targetRole(working, resource);
     case "to-be-stopped":
       return failure(spot, why, true);
     case "collective-banned": {
-      const whole = lineage(resource).slice(1).find(({ id }) => id === reason.collective);
+      const whole = lineage(resource)
+        .slice(1)
+        .find(({ id }) => id === reason.collective);
       return (whole && bansOf({ ...spot, resource: whole })[0]) ?? { why };
     }
     case "utilization":
@@ -96,17 +138,28 @@ function causeOf(spot: Spot, reason: ScoreReason, depth: number): Cause {
 function location({ cib }: WorkingSet, id: string, why: string): Cause {
   const constraint = constraintOf(cib, id);
   const rule = constraint?.first("rule");
-  const limit = rule?.get("boolean-op") === "or" ? undefined : rule?.elements("date_expression").find((each) => each.get("operation") === "lt");
+  const limit =
+    rule?.get("boolean-op") === "or"
+      ? undefined
+      : rule?.elements("date_expression").find((each) => each.get("operation") === "lt");
   const named = why.replace(`'${id}'`, `'${constraint?.id ?? id}'`);
-  return { why: limit === undefined ? named : `${named}, which ends at ${limit.get("end")}`, remedies: removeConstraint(cib, id) };
+  return {
+    why: limit === undefined ? named : `${named}, which ends at ${limit.get("end")}`,
+    remedies: removeConstraint(cib, id),
+  };
 }
 
 function health({ working, node }: Spot): Cause {
-  const bad = [...node.attributes].filter(([name, value]) => name.startsWith("#health") && scoreOf(working, value, 0) < 0);
+  const bad = [...node.attributes].filter(
+    ([name, value]) => name.startsWith("#health") && scoreOf(working, value, 0) < 0,
+  );
   const facts = bad.map(([name, value]) => `node attribute ${name} is ${value}`);
   return {
     why: [...facts, `node-health-strategy is ${working.config.healthStrategy}`].join(", and "),
-    remedies: bad.map(([name]) => ({ ...unsetAttribute(working.cib, node, name), first: `once you have repaired what ${name} reports` })),
+    remedies: bad.map(([name]) => ({
+      ...unsetAttribute(working.cib, node, name),
+      first: `once you have repaired what ${name} reports`,
+    })),
   };
 }
 
@@ -148,6 +201,8 @@ function capacity({ resource, node }: Spot, otherwise: string): Cause {
   );
   return {
     why: texts.join("; ") || otherwise,
-    remedies: short.map(({ name, needed, total, left }) => setCapacity(node, name, total + needed - left)),
+    remedies: short.map(({ name, needed, total, left }) =>
+      setCapacity(node, name, total + needed - left),
+    ),
   };
 }

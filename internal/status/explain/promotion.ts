@@ -11,22 +11,33 @@ export function* unpromoted(working: WorkingSet, resource: Resource): Iterable<C
   const [clone, node] = [resource.top(), resource.assignedTo];
   if (!clone.promotable || node === null || !resource.managed) return;
   const parts = primitivesOf(clone);
-  if (parts.some(({ nextRole }) => nextRole === Role.promoted)) return yield* waiting(working, resource, ["promote"]);
-  if (/^(unpromoted|slave)$/i.test(resource.meta.get("target-role") ?? "")) return yield targetRole(working, resource);
+  if (parts.some(({ nextRole }) => nextRole === Role.promoted))
+    return yield* waiting(working, resource, ["promote"]);
+  if (/^(unpromoted|slave)$/i.test(resource.meta.get("target-role") ?? ""))
+    return yield targetRole(working, resource);
   for (const { ticket } of clone.tickets) {
-    if (!ticket.granted || ticket.standby) yield { why: `ticket '${ticket.id}' is missing`, remedies: [obtainTicket(ticket)] };
+    if (!ticket.granted || ticket.standby)
+      yield { why: `ticket '${ticket.id}' is missing`, remedies: [obtainTicket(ticket)] };
   }
-  const names = new Set(parts.flatMap((part) => [`master-${serviceName(part)}`, `master-${part.nameInHistory}`]));
+  const names = new Set(
+    parts.flatMap((part) => [`master-${serviceName(part)}`, `master-${part.nameInHistory}`]),
+  );
   const nodes = parts.flatMap(({ assignedTo }) => assignedTo ?? []);
   const holders = nodes.flatMap((each) => [each, each.connection?.launcher?.assignedTo ?? each]);
   if (!holders.some(({ attributes }) => [...names].some((name) => attributes.has(name)))) {
     const unset = `node attribute master-${serviceName(resource)} is unset on ${nodeList(nodes)}`;
-    const remedies = resource.activeOn.includes(node) && !resource.startPending ? [setPromotionScore(resource, node)] : [];
+    const remedies =
+      resource.activeOn.includes(node) && !resource.startPending
+        ? [setPromotionScore(resource, node)]
+        : [];
     return yield { why: `no running instance has a promotion score (${unset})`, remedies };
   }
   const instance = resource.parent === clone ? resource : (resource.parent ?? resource);
   for (const { delta, reason } of working.reasons?.promotion(instance) ?? []) {
     if (delta >= 0 || reason.kind === "promotion-order") continue;
-    yield { why: `on ${node.name}, ${because(reason)}`, remedies: reason.kind === "location" ? removeConstraint(working.cib, reason.constraint) : [] };
+    yield {
+      why: `on ${node.name}, ${because(reason)}`,
+      remedies: reason.kind === "location" ? removeConstraint(working.cib, reason.constraint) : [],
+    };
   }
 }

@@ -34,17 +34,30 @@ export function setProperty(name: string, value: string): Remedy {
 export function resetMeta(
   cib: Element,
   resource: Resource,
-  { name, value, verb, hinders }: { name: string; value: string; verb?: string; hinders(value: string): boolean },
+  {
+    name,
+    value,
+    verb,
+    hinders,
+  }: { name: string; value: string; verb?: string; hinders(value: string): boolean },
 ): Remedy[] {
-  const configured = lineage(resource).flatMap(({ xml }) => section(cib, "resources").byId(xml.id) ?? []);
-  const owners = configured.filter((owner) => pairsOf(owner, META, name).some((pair) => hinders(pair.get("value") ?? "")));
+  const configured = lineage(resource).flatMap(
+    ({ xml }) => section(cib, "resources").byId(xml.id) ?? [],
+  );
+  const owners = configured.filter((owner) =>
+    pairsOf(owner, META, name).some((pair) => hinders(pair.get("value") ?? "")),
+  );
   return (owners.length > 0 ? owners : configured.slice(-1)).map((owner) => {
     const noun = owner.get("class") === "stonith" ? "stonith" : "resource";
-    const byVerb = owners.length > 0 && verb !== undefined && (noun === "resource" || verb === "enable");
+    const byVerb =
+      owners.length > 0 && verb !== undefined && (noun === "resource" || verb === "enable");
     const setting = owner.name === "bundle" ? `bundle update ${owner.id} meta` : `meta ${owner.id}`;
     return {
-      command: byVerb ? `pcs ${noun} ${verb} ${owner.id}` : `pcs ${noun} ${setting} ${name}=${value}`,
-      apply: (copy) => setPair(section(copy.cib, "resources").byId(owner.id)!, META, name, byVerb ? null : value),
+      command: byVerb
+        ? `pcs ${noun} ${verb} ${owner.id}`
+        : `pcs ${noun} ${setting} ${name}=${value}`,
+      apply: (copy) =>
+        setPair(section(copy.cib, "resources").byId(owner.id)!, META, name, byVerb ? null : value),
     };
   });
 }
@@ -61,21 +74,35 @@ export function removeConstraint(cib: Element, id: string): Remedy[] {
     return [{ command: `pcs resource clear ${resource} ${node}`, apply }];
   }
   if (constraint.id.startsWith(ban)) {
-    return [{ command: `pcs resource clear ${resource} ${constraint.id.slice(ban.length)}`, apply }];
+    return [
+      { command: `pcs resource clear ${resource} ${constraint.id.slice(ban.length)}`, apply },
+    ];
   }
-  return [{ first: "if the constraint is not needed", command: `pcs constraint delete ${constraint.id}`, apply }];
+  return [
+    {
+      first: "if the constraint is not needed",
+      command: `pcs constraint delete ${constraint.id}`,
+      apply,
+    },
+  ];
 }
 
 /** The constraint with that id, or the one around the rule or set with it. */
 export function constraintOf(cib: Element, id: string): Element | null {
-  return section(cib, "constraints").elements().find((each) => each.id === id || each.byId(id) !== null) ?? null;
+  return (
+    section(cib, "constraints")
+      .elements()
+      .find((each) => each.id === id || each.byId(id) !== null) ?? null
+  );
 }
 
 /** pcs replaces a constraint of the same resource and node, so the new one has that score too. */
 export function prefer(cib: Element, resource: Resource, node: Node, more: number): Remedy {
   const rsc = resource.top(true).id;
   const replaced = (root: Element) =>
-    section(root, "constraints").elements("rsc_location").filter((each) => each.get("rsc") === rsc && each.get("node") === node.name);
+    section(root, "constraints")
+      .elements("rsc_location")
+      .filter((each) => each.get("rsc") === rsc && each.get("node") === node.name);
   const had = replaced(cib).reduce((sum, each) => sum + (Number(each.get("score")) || 0), 0);
   const score = formatScore(had + more);
   return {
@@ -83,12 +110,19 @@ export function prefer(cib: Element, resource: Resource, node: Node, more: numbe
     apply: (copy) => {
       for (const old of replaced(copy.cib)) old.remove();
       const id = `location-${rsc}-${node.name}-${score}`;
-      section(copy.cib, "constraints").append(new Element("rsc_location", { id, rsc, node: node.name, score }));
+      section(copy.cib, "constraints").append(
+        new Element("rsc_location", { id, rsc, node: node.name, score }),
+      );
     },
   };
 }
 
-export function forget(verb: "cleanup" | "refresh", resource: Resource, node: string, first: string): Remedy {
+export function forget(
+  verb: "cleanup" | "refresh",
+  resource: Resource,
+  node: string,
+  first: string,
+): Remedy {
   const top = resource.top();
   const named = top.isClone && top.unique ? top.id : resource.xml.id;
   return {
@@ -105,7 +139,12 @@ export function forget(verb: "cleanup" | "refresh", resource: Resource, node: st
 }
 
 export function cleanUp(resource: Resource, { name }: Node): Remedy {
-  return forget("cleanup", resource, name, `once you have repaired what made ${resource.xml.id} fail on ${name}`);
+  return forget(
+    "cleanup",
+    resource,
+    name,
+    `once you have repaired what made ${resource.xml.id} fail on ${name}`,
+  );
 }
 
 export function startNode({ name }: Node): Remedy {
@@ -121,12 +160,20 @@ export function confirmDown({ name }: Node): Remedy {
 }
 
 /** Removes a node attribute from where it is kept; `lasting` does it for one in the configuration. */
-export function unsetAttribute(cib: Element, { name: node }: Node, name: string, lasting?: string): Remedy {
+export function unsetAttribute(
+  cib: Element,
+  { name: node }: Node,
+  name: string,
+  lasting?: string,
+): Remedy {
   const remove = `crm_attribute --node ${node} --name=${name} --delete`;
   if (statesOf(cib, node).some((state) => transientPair(state, name) !== undefined)) {
     return { command: `${remove} --lifetime reboot`, apply: transientChange(node, name, null) };
   }
-  return { command: lasting ?? remove, apply: (copy) => setNodePair(copy.cib, node, "instance_attributes", name, null) };
+  return {
+    command: lasting ?? remove,
+    apply: (copy) => setNodePair(copy.cib, node, "instance_attributes", name, null),
+  };
 }
 
 export function setPromotionScore(resource: Resource, { name }: Node): Remedy {
@@ -158,7 +205,8 @@ export function obtainTicket({ id, granted }: Ticket): Remedy {
     command: `crm_ticket --ticket ${id} ${granted ? "--activate" : "--grant --force"}`,
     apply: ({ cib }) => {
       const tickets = cib.ensure("status").ensure("tickets");
-      const state = tickets.child("ticket_state", id) ?? tickets.append(new Element("ticket_state", { id }));
+      const state =
+        tickets.child("ticket_state", id) ?? tickets.append(new Element("ticket_state", { id }));
       if (granted) state.set("standby", "false");
       else state.set("granted", "true");
     },

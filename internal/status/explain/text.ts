@@ -16,7 +16,10 @@ export function explanationText(one: Explanation): string[] {
 
 function chainLines({ chain }: Explanation): string[] {
   return chain.map((link, i) => {
-    const by = link.constraint === null ? `its ${link.bundled ? "bundle" : "group"}` : `constraint '${link.constraint}'`;
+    const by =
+      link.constraint === null
+        ? `its ${link.bundled ? "bundle" : "group"}`
+        : `constraint '${link.constraint}'`;
     const place = `is to ${link.promoted ? "be promoted" : "run"} ${link.on === null ? "nowhere" : `on ${link.on}`}`;
     const end = link.because === null ? "" : `, because of: ${link.because}`;
     const lead = i === 0 ? "  Must be with: " : "          then: ";

@@ -30,7 +30,10 @@ export function explainNode(spot: Spot): NodeExplanation {
     why_not: whyNot || null,
     full: records.some(({ reason }) => reason.kind === "instance-limit"),
     to_change: [],
-    reasons: records.map(({ delta, reason }) => ({ score: formatScore(delta), because: because(reason) })),
+    reasons: records.map(({ delta, reason }) => ({
+      score: formatScore(delta),
+      because: because(reason),
+    })),
   };
 }
 
@@ -42,9 +45,11 @@ function verdictOf(spot: Spot): [NodeExplanation["verdict"], string] {
   if (obstacle !== null) return ["unavailable", obstacle.why];
   const bans = bansOf(spot);
   if (bans.length > 0) return ["forbidden", whyOf(bans)];
-  if (chosen === null || !resource.managed) return ["forbidden", whyOf(hindrancesOf(working, resource))];
+  if (chosen === null || !resource.managed)
+    return ["forbidden", whyOf(hindrancesOf(working, resource))];
   const [score, best] = [resource.allowed.score(node), resource.allowed.score(chosen)];
-  if (score < best) return ["possible", `it is worth less than ${chosen.name} (${formatScore(best)})`];
+  if (score < best)
+    return ["possible", `it is worth less than ${chosen.name} (${formatScore(best)})`];
   if (score > best) return ["possible", ""];
   return ["possible", `${chosen.name} is worth as much, and has less to run or is where it is now`];
 }

@@ -4,17 +4,24 @@ import { lineage, primitivesOf } from "../forecast/placement.ts";
 import type { Cause } from "./cause.ts";
 
 /** Actions of other resources that must come before its own, and cannot be done. */
-export function* waiting(working: WorkingSet, resource: Resource, tasks = ["start", "stop"]): Iterable<Cause> {
+export function* waiting(
+  working: WorkingSet,
+  resource: Resource,
+  tasks = ["start", "stop"],
+): Iterable<Cause> {
   if (resource.assignedTo === null && resource.currentRole === Role.stopped) return;
   const family = lineage(resource);
-  const stuck = family.flatMap(({ actions }) => actions).filter(({ task, runnable }) => !runnable && tasks.includes(task));
+  const stuck = family
+    .flatMap(({ actions }) => actions)
+    .filter(({ task, runnable }) => !runnable && tasks.includes(task));
   for (const action of stuck) {
     for (const { resource: other, task } of unrunnableBefore(action)) {
       if (other === null || family.includes(other)) continue;
       const must = FIRST_TASKS[task];
       if (must === undefined) continue;
       const orders = ordersBetween(working, [resource], [other]).map((id) => `constraint '${id}'`);
-      const by = other.parent?.group && other.parent === resource.parent ? "its group" : orders.join(", ");
+      const by =
+        other.parent?.group && other.parent === resource.parent ? "its group" : orders.join(", ");
       yield {
         why: `'${other.id}' must ${must} first${by === "" ? "" : ` (${by})`}, and that cannot be done`,
         behind: primitivesOf(other).map((part) => ({ resource: part, node: null })),
@@ -22,7 +29,10 @@ export function* waiting(working: WorkingSet, resource: Resource, tasks = ["star
     }
     if (action.reason?.kind === "colocation") {
       const other = working.resourcesById.get(action.reason.with);
-      const behind = (other === undefined ? [] : primitivesOf(other)).map((part) => ({ resource: part, node: null }));
+      const behind = (other === undefined ? [] : primitivesOf(other)).map((part) => ({
+        resource: part,
+        node: null,
+      }));
       yield { why: `it must be with '${action.reason.with}', which cannot be started`, behind };
     }
   }
@@ -42,7 +52,11 @@ function unrunnableBefore(action: Action): Action[] {
   const binding = O.unrunnableFirstBlocks | O.minRunnable;
   const firsts = (then: Action) =>
     then.before
-      .filter(({ action: first, flags }) => !first.runnable && ((flags & binding) !== 0 || (flags !== 0 && first.resource?.blocked === true)))
+      .filter(
+        ({ action: first, flags }) =>
+          !first.runnable &&
+          ((flags & binding) !== 0 || (flags !== 0 && first.resource?.blocked === true)),
+      )
       .map((link) => link.action);
   return firsts(action).flatMap((first) => (first.resource === null ? firsts(first) : [first]));
 }

@@ -8,7 +8,12 @@ import { because } from "./words.ts";
 const FAILURES = ["migration-threshold", "failed-operation", "masked-probe", "utilization"];
 
 /** The reason for a resource's fate, in one sentence. */
-export function whySo(working: WorkingSet, resource: Resource, fate: Fate, nodes: readonly NodeExplanation[]): string {
+export function whySo(
+  working: WorkingSet,
+  resource: Resource,
+  fate: Fate,
+  nodes: readonly NodeExplanation[],
+): string {
   if (!resource.managed) return whyOf([...leftAlone(working, resource)]) || "it is unmanaged";
   const wishes = whyOf([...unwanted(working, resource)]);
   if (fate.thwarted) {
@@ -19,28 +24,44 @@ export function whySo(working: WorkingSet, resource: Resource, fate: Fate, nodes
   return wishes || whyNowhere(working, resource, nodes);
 }
 
-function whyNowhere(working: WorkingSet, resource: Resource, nodes: readonly NodeExplanation[]): string {
+function whyNowhere(
+  working: WorkingSet,
+  resource: Resource,
+  nodes: readonly NodeExplanation[],
+): string {
   if (nodes.length === 0) return "the cluster has no node for it";
   const hasFailed = ({ node }: NodeExplanation) =>
-    working.reasons?.of(resource, working.nodesByName.get(node)!).some(({ reason }) => FAILURES.includes(reason.kind));
+    working.reasons
+      ?.of(resource, working.nodesByName.get(node)!)
+      .some(({ reason }) => FAILURES.includes(reason.kind));
   const failed = nodes.filter((one) => one.verdict === "unavailable" || hasFailed(one));
-  if (failed.length > 0 && nodes.some((one) => one.full)) return `no node is left for it (${eachReason(failed)})`;
+  if (failed.length > 0 && nodes.some((one) => one.full))
+    return `no node is left for it (${eachReason(failed)})`;
   if (nodes.some((one) => one.full)) {
     const { id, clone } = resource.top();
     const wanted = clone === null ? "" : `; clone-max asks for ${clone.max} in all`;
     return `nobody needs it: each node that may run '${id}' has as many instances as it may${wanted}`;
   }
   const common = commonReason(nodes);
-  return common === null ? "no node may run it; each one's reason stands below" : `${common}, on every node`;
+  return common === null
+    ? "no node may run it; each one's reason stands below"
+    : `${common}, on every node`;
 }
 
-function whyThere(working: WorkingSet, resource: Resource, chosen: Node, nodes: readonly NodeExplanation[]): string {
+function whyThere(
+  working: WorkingSet,
+  resource: Resource,
+  chosen: Node,
+  nodes: readonly NodeExplanation[],
+): string {
   const others = nodes.filter((one) => one.node !== chosen.name);
   if (others.length > 0 && others.every((one) => one.verdict !== "possible")) {
     const common = commonReason(others);
     return `no other node may run it${common === null ? ` (${eachReason(others)})` : `: ${common}`}`;
   }
-  const left = others.filter((one) => one.verdict !== "possible" && resource.activeOn.some(({ name }) => name === one.node));
+  const left = others.filter(
+    (one) => one.verdict !== "possible" && resource.activeOn.some(({ name }) => name === one.node),
+  );
   if (left.length > 0) return `it cannot stay (${eachReason(left)})`;
   const [heaviest] = working.reasons?.of(resource, chosen).sort((a, b) => b.delta - a.delta) ?? [];
   if (heaviest !== undefined && heaviest.delta > 0) return because(heaviest.reason);

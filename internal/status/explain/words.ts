@@ -20,7 +20,8 @@ export function because(reason: ScoreReason): string {
     case "stickiness":
       return `resource-stickiness ${reason.value}: it runs here`;
     case "migration-threshold":
-      if (reason.failCount >= INFINITY_SCORE) return "failed here in a way that is final for the node";
+      if (reason.failCount >= INFINITY_SCORE)
+        return "failed here in a way that is final for the node";
       return `failed here ${reason.failCount === 1 ? "once" : `${reason.failCount} times`}; migration-threshold is ${reason.threshold}`;
     case "exclusive-discovery":
       return "a location constraint allows other nodes only (resource-discovery=exclusive)";

@@ -25,10 +25,16 @@ export function findOrderLoop(working: WorkingSet): OrderLoop | null {
 }
 
 /** Ids of the order constraints that name one of `these` and another of `those`, or what they are in. */
-export function ordersBetween({ cib }: WorkingSet, these: readonly Resource[], those: readonly Resource[]): string[] {
-  const idsOf = (resources: readonly Resource[]) => new Set(resources.flatMap(lineage).map(({ xml }) => xml.id));
+export function ordersBetween(
+  { cib }: WorkingSet,
+  these: readonly Resource[],
+  those: readonly Resource[],
+): string[] {
+  const idsOf = (resources: readonly Resource[]) =>
+    new Set(resources.flatMap(lineage).map(({ xml }) => xml.id));
   const [ours, theirs] = [idsOf(these), idsOf(those)];
-  const joins = (ids: string[]) => ids.some((a) => ours.has(a) && ids.some((b) => b !== a && theirs.has(b)));
+  const joins = (ids: string[]) =>
+    ids.some((a) => ours.has(a) && ids.some((b) => b !== a && theirs.has(b)));
   const orders = cib.first("configuration")?.first("constraints")?.elements("rsc_order") ?? [];
   return orders.filter((order) => joins(orderedIds(order))).map(({ id }) => id);
 }

@@ -108,6 +108,8 @@ export async function pcsIn(world: World, ...argv: string[]): Promise<Outcome> {
     columns: null,
     tool: world.tool ?? nobody,
     ask: () => null,
+    variable: () => null,
+    caller: () => null,
   } as unknown as PcsEnvironment;
   const invocation = await readCommandLine(argv, output);
   const code = typeof invocation === "number" ? invocation : await runPcs(invocation, env, output);
