@@ -54,6 +54,11 @@ make_folder() {
     [ -d "$1" ] || mkdir -p "$1" || fail $OCF_ERR_PERM "cannot make the folder $1"
 }
 
+mark_started() {
+    make_folder "$(dirname "$1")"
+    touch "$1" || fail $OCF_ERR_PERM "cannot write $1"
+}
+
 is_number() {
     case $1 in '' | *[!0-9]*) return 1 ;; esac
 }

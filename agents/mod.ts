@@ -4,9 +4,13 @@ import type { BuiltinAgents } from "../internal/host/agents.ts";
 import ipaddr2 from "./heartbeat/IPaddr2.sh" with { type: "text" };
 import lib from "./lib.sh" with { type: "text" };
 import process from "./muster/process.sh" with { type: "text" };
+import attribute from "./pacemaker/attribute.sh" with { type: "text" };
 import clusterMon from "./pacemaker/ClusterMon.sh" with { type: "text" };
 import dummy from "./pacemaker/Dummy.sh" with { type: "text" };
 import healthCpu from "./pacemaker/HealthCPU.sh" with { type: "text" };
+import healthIoWait from "./pacemaker/HealthIOWait.sh" with { type: "text" };
+import healthSmart from "./pacemaker/HealthSMART.sh" with { type: "text" };
+import ifspeed from "./pacemaker/ifspeed.sh" with { type: "text" };
 import ping from "./pacemaker/ping.sh" with { type: "text" };
 import remote from "./pacemaker/remote.sh" with { type: "text" };
 import stateful from "./pacemaker/Stateful.sh" with { type: "text" };
@@ -20,8 +24,12 @@ export const builtinAgents: BuiltinAgents = {
   "ocf:pacemaker:ClusterMon": script(clusterMon),
   "ocf:pacemaker:Dummy": script(dummy),
   "ocf:pacemaker:HealthCPU": script(healthCpu),
+  "ocf:pacemaker:HealthIOWait": script(healthIoWait),
+  "ocf:pacemaker:HealthSMART": script(healthSmart),
   "ocf:pacemaker:Stateful": script(stateful),
   "ocf:pacemaker:SysInfo": script(sysInfo),
+  "ocf:pacemaker:attribute": script(attribute),
+  "ocf:pacemaker:ifspeed": script(ifspeed),
   "ocf:pacemaker:ping": script(ping),
   "ocf:pacemaker:remote": script(remote),
   "stonith:fence_sandbox": { face: "fence_sandbox" },

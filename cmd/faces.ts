@@ -132,6 +132,10 @@ export const faces: Record<string, Face> = {
     summary: "query and change the cluster's configuration",
     load: () => import("./crm/cibadmin.ts"),
   },
+  cibsecret: {
+    summary: "keep passwords of resources out of the configuration",
+    load: () => import("./cibsecret/main.ts"),
+  },
   crm_mon: {
     summary: "shows the state of the cluster",
     load: () => import("./crm/crm_mon.ts"),

@@ -52,18 +52,25 @@ alive() {
     [ -s "$pidfile" ] || return 1
     read -r pid _ <"$pidfile"
     is_number "$pid" && kill -0 "$pid" 2>/dev/null &&
-        tr '\0' ' ' <"/proc/$pid/cmdline" 2>/dev/null | grep -q crm_mon
+        tr '\0' ' ' <"/proc/$pid/cmdline" 2>/dev/null | grep crm_mon | grep -qF -- "$pidfile"
+}
+
+# The original keeps its file in /tmp, where anybody could put one: it counts only as the user's own.
+started_by_original() {
+    pidfile=/tmp/ClusterMon_$OCF_RESOURCE_INSTANCE.pid
+    [ -n "$(find "$pidfile" -maxdepth 0 -type f -user "$user" 2>/dev/null)" ] && alive
 }
 
 monitor_start() {
     alive && return $OCF_SUCCESS
     make_folder "$(dirname "$pidfile")"
-    command="$HA_SBIN_DIR/crm_mon -p $pidfile -d -i $((${OCF_RESKEY_update:-15000} / 1000))"
-    command="$command $OCF_RESKEY_extra_options --output-as=html --output-to=$htmlfile"
-    user=${OCF_RESKEY_user:-root}
+    # Small values are seconds, as in the original.
+    seconds=${OCF_RESKEY_update:-15000}
+    [ "$seconds" -lt 1000 ] || seconds=$((seconds / 1000))
+    command="$HA_SBIN_DIR/crm_mon -p \"$pidfile\" -d -i $seconds"
+    command="$command $OCF_RESKEY_extra_options --output-as=html --output-to=\"$htmlfile\""
     if [ "$user" = "$(id -un)" ]; then
-        # shellcheck disable=SC2086
-        $command </dev/null
+        sh -c "$command" </dev/null
     else
         su - "$user" -c "$command" </dev/null
     fi || fail $OCF_ERR_GENERIC "crm_mon did not start"
@@ -89,7 +96,7 @@ monitor_stop() {
 monitor_validate() {
     is_number "${OCF_RESKEY_update:-15000}" ||
         fail $OCF_ERR_CONFIGURED "update is no number: $OCF_RESKEY_update"
-    id "${OCF_RESKEY_user:-root}" >/dev/null 2>&1 ||
+    id "$user" >/dev/null 2>&1 ||
         fail $OCF_ERR_ARGS "there is no user $OCF_RESKEY_user"
 }
 
@@ -97,8 +104,13 @@ if [ "$ACTION" = meta-data ]; then
     meta_data
     exit $OCF_SUCCESS
 fi
-pidfile=${OCF_RESKEY_pidfile:-$HA_RSCTMP/ClusterMon_$(instance).pid}
-htmlfile=${OCF_RESKEY_htmlfile:-$HA_RSCTMP/ClusterMon_$(instance).html}
+user=${OCF_RESKEY_user:-$(id -un)}
+# Another user cannot write where root's files are.
+folder=$HA_RSCTMP
+[ "$user" = "$(id -un)" ] || folder=/tmp
+pidfile=$OCF_RESKEY_pidfile
+[ -n "$pidfile" ] || started_by_original || pidfile=$folder/ClusterMon_$(instance).pid
+htmlfile=${OCF_RESKEY_htmlfile:-$folder/ClusterMon_$(instance).html}
 
 case $ACTION in
     start) monitor_validate && monitor_start ;;

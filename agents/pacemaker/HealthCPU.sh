@@ -83,11 +83,7 @@ state=$HA_VARRUN/health-cpu-$(instance).state
 state=${OCF_RESKEY_state:-$state}
 
 case $ACTION in
-    start)
-        health_validate
-        make_folder "$(dirname "$state")"
-        : >"$state" || fail $OCF_ERR_PERM "cannot write $state"
-        ;;
+    start) health_validate && mark_started "$state" ;;
     stop)
         "$HA_SBIN_DIR/attrd_updater" -D -n "#health-cpu" -d "${OCF_RESKEY_dampening:-30s}"
         rm -f "$state"

@@ -6,8 +6,8 @@ import { underRoot } from "./paths.ts";
 import { readRegular } from "./regular-file.ts";
 
 /** Stands in the CIB for a value that only the nodes have (cibsecret). */
-const SECRET = "lrm://";
-const FOLDER = "/var/lib/pacemaker/lrm/secrets";
+export const SECRET = "lrm://";
+export const SECRETS_FOLDER = "/var/lib/pacemaker/lrm/secrets";
 
 /** What a run by hand ends with, as the original's: OCF's "invalid parameter". */
 export const NO_SECRETS: SpawnResult = {
@@ -77,9 +77,15 @@ function unusable(resource: string, name: string, why: string): string {
   return `The secret '${name}' of ${resource} cannot be used: ${why}`;
 }
 
-function readSecret(resource: string, name: string): Buffer {
+/** What the file beside a secret holds. */
+export function sumOf(secret: Buffer): string {
+  return createHash("md5").update(secret).digest("hex");
+}
+
+/** Throws when it is missing or does not match its sum. */
+export function readSecret(resource: string, name: string): Buffer {
   if (`${resource}${name}`.includes("/")) throw new Error("its name is no file's");
-  const path = join(underRoot(FOLDER), resource, name);
+  const path = join(underRoot(SECRETS_FOLDER), resource, name);
   // Byte for byte: a secret has no encoding.
   const text = readRegular(path).toString("latin1");
   const sum = readRegular(`${path}.sign`).toString().trim().toLowerCase();
@@ -87,7 +93,7 @@ function readSecret(resource: string, name: string): Buffer {
   const readings = [text.replace(/\n+$/, ""), text.split("\n", 1)[0]!.replace(/[ \t-\r]+$/, "")];
   const value = readings
     .map((each) => Buffer.from(each, "latin1"))
-    .find((each) => createHash("md5").update(each).digest("hex") === sum);
+    .find((each) => sumOf(each) === sum);
   if (value === undefined) throw new Error(`${path} does not match the sum in ${name}.sign`);
   return value;
 }

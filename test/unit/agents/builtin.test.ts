@@ -152,6 +152,7 @@ describe("agents that set node attributes", () => {
 
   test.each([
     ["ping", "the original", "ping-pingd"],
+    ["HealthIOWait", "the original", "HealthIoWait-r1.state"],
     ["ping", "0.1.0", "ping-r1"],
     ["HealthCPU", "the original", "HealthCPU-r1.state"],
     ["HealthCPU", "0.1.0", "health-cpu-r1.state"],
@@ -160,6 +161,37 @@ describe("agents that set node attributes", () => {
     writeFileSync(join(root, "run", file), "");
     const seen = await calls(`ocf:pacemaker:${type}`, ["monitor", "stop", "monitor"], {});
     expect(seen.codes).toEqual([0, 0, 7]);
+  });
+
+  test("attribute sets its values, and fails when it does not find them again", async () => {
+    const seen = await calls("ocf:pacemaker:attribute", ["monitor", "start", "monitor", "stop"], {
+      active_value: "here",
+    });
+    expect(seen.codes).toEqual([7, 0, 1, 0]);
+    expect(seen.calls).toMatch(/-n opa-r1 -U here\n.*-n opa-r1 -U 0\n/s);
+  });
+
+  test("ifspeed gives 0 for an interface that is not there", async () => {
+    const seen = await calls("ocf:pacemaker:ifspeed", ["start", "stop", "monitor"], {
+      iface: "none0",
+    });
+    expect(seen).toEqual({ codes: [0, 0, 7], calls: "-n ifspeed -B 0 -d 5\n-D -n ifspeed\n" });
+  });
+
+  test.each([
+    ["/dev/30", "green"],
+    ["/dev/57 /dev/30", "yellow"],
+    ["/dev/57 /dev/61", "red"],
+  ])("HealthSMART with drives as warm as their names: %s is %s", async (drives, color) => {
+    const smartctl = join(root, "smartctl");
+    const report =
+      "SMART support is: Enabled\ntest result: PASSED\n194 . . . . . . . . $(basename $4)";
+    writeFileSync(smartctl, `#!/bin/sh\necho "${report}"`, { mode: 0o755 });
+    const seen = await calls("ocf:pacemaker:HealthSMART", ["start", "monitor", "stop"], {
+      drives,
+      smartctl,
+    });
+    expect(seen.calls).toContain(`-n #health-smart -B ${color}`);
   });
 
   test("SysInfo records facts, and red for a full disk", async () => {
@@ -285,4 +317,21 @@ describe("finding agents", () => {
     writeFileSync(join(folder, "passwd.sign"), `${sum}\n`);
     expect((await run("ocf:test:tell", "start", parameters)).stdout).toBe("geheim\n");
   });
+});
+
+test("ClusterMon finds and stops the process that the original started", async () => {
+  const pidfile = "/tmp/ClusterMon_r1.pid";
+  const original = Bun.spawn(["sh", "-c", "read line", "crm_mon", "-p", pidfile], {
+    stdin: "pipe",
+  });
+  writeFileSync(pidfile, `   ${original.pid}\n`);
+  try {
+    expect(await codes("ocf:pacemaker:ClusterMon", ["monitor", "stop", "monitor"])).toEqual([
+      0, 0, 7,
+    ]);
+    expect(await original.exited).not.toBe(0);
+  } finally {
+    original.kill();
+    rmSync(pidfile, { force: true });
+  }
 });
