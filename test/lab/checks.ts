@@ -24,6 +24,8 @@ export interface Plan {
   nodes: number;
   /** Machines whose pcsd know each other, and no cluster yet. Else: two links, started, with fencing. */
   bare?: boolean;
+  /** The lab's root to use for a stack, where it needs more packages. */
+  root?: (stack: string) => string;
   /** Run once on each new cluster. */
   prepare?: (cluster: Cluster) => unknown;
 }
@@ -74,7 +76,8 @@ function takeDownAtExit(): void {
 }
 
 async function bringUp(stack: string, plan: Plan): Promise<string[]> {
-  const nodes = await (plan.bare === true ? makeMachines : makeCluster)(stack, plan.nodes);
+  const root = plan.root?.(stack) ?? stack;
+  const nodes = await (plan.bare === true ? makeMachines : makeCluster)(root, plan.nodes);
   await plan.prepare?.(fromNow(stack, nodes));
   return nodes;
 }

@@ -95,12 +95,17 @@ export function keepLogs(name: string): string {
 }
 
 /** Until it is so; seconds that it took. */
-export async function until(what: string, test: () => boolean, limitS: number): Promise<number> {
+export async function until(
+  what: string,
+  test: () => boolean,
+  limitS: number,
+  everyMs = 200,
+): Promise<number> {
   const begun = performance.now();
   while (!test()) {
     if (performance.now() - begun > limitS * 1000)
       throw new Error(`not within ${limitS} s: ${what}`);
-    await Bun.sleep(200);
+    await Bun.sleep(everyMs);
   }
   return (performance.now() - begun) / 1000;
 }
