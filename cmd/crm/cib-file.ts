@@ -18,11 +18,11 @@ import {
 import { basename, dirname, join } from "node:path";
 import { Limits } from "../../internal/base/mod.ts";
 import { diskDigest } from "../../internal/cib/mod.ts";
+import { compressedFor } from "../../internal/host/compression.ts";
 import { errnoOf } from "../../internal/host/errno-text.ts";
 import { withFileLock } from "../../internal/host/file-lock.ts";
 import { parseXml } from "../../internal/xml/mod.ts";
 import { fileKind, writeUserFile } from "../user-file.ts";
-import { compressedFor } from "./compression.ts";
 import { readXmlFile, textOrNull } from "./xml-input.ts";
 
 /** The file's text; null when there is no such file, empty when it cannot be read as one. */

@@ -1,8 +1,8 @@
 import { err, Limits, type Result } from "../../internal/base/mod.ts";
+import { decompressed } from "../../internal/host/compression.ts";
 import { decodeXml } from "../../internal/xml/mod.ts";
 import { errOut, readStdinBytes } from "../io.ts";
 import { readUserFile } from "../user-file.ts";
-import { decompressed } from "./compression.ts";
 
 /** The text of an XML document in a file, in the encoding that it declares; null for no such file. */
 export function readXmlFile(path: string): Result<string> | null {

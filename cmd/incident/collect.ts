@@ -13,7 +13,7 @@ import { Paths, rootPrefix, underRoot } from "../../internal/host/paths.ts";
 import { readRegular } from "../../internal/host/regular-file.ts";
 import { localOffset } from "../../internal/host/time-zone.ts";
 import type { NodeClock, Saved } from "../../internal/timeline/mod.ts";
-import { decompressed } from "../crm/compression.ts";
+import { decompressed } from "../../internal/host/compression.ts";
 import { logFile } from "../engine/environment.ts";
 import type { Part } from "./file.ts";
 import { logLines, namesIn } from "./logs.ts";

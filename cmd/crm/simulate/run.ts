@@ -1,6 +1,7 @@
 import { closeSync, openSync, writeFileSync } from "node:fs";
 import { ExitCode, type LocalTime } from "../../../internal/base/mod.ts";
 import { formatDate, fromEpoch, parseDate, toEpoch } from "../../../internal/cib/mod.ts";
+import { compressedFor } from "../../../internal/host/compression.ts";
 import { localNow } from "../../../internal/host/time-zone.ts";
 import {
   decide,
@@ -20,7 +21,6 @@ import {
 } from "../../../internal/status/mod.ts";
 import { type Element, printXml } from "../../../internal/xml/mod.ts";
 import { writeUserFile } from "../../user-file.ts";
-import { compressedFor } from "../compression.ts";
 import { dateContext } from "../local-time.ts";
 import { ToolError } from "../tool.ts";
 import type { Report } from "./report.ts";

@@ -1,5 +1,5 @@
 /** Saved scheduler inputs are compressed: ours by zstd, the original's by bzip2. */
-import { Limits } from "../../internal/base/mod.ts";
+import { Limits } from "../base/mod.ts";
 
 const ZSTD_MAGIC = "\x28\xb5\x2f\xfd";
 
