@@ -8,6 +8,7 @@ export * from "./fair-queue.ts";
 export * from "./hash-order.ts";
 export * from "./limits.ts";
 export * from "./md5.ts";
+export * from "./nearest.ts";
 export { PosixPattern } from "./pattern/pattern.ts";
 export * from "./plain-text.ts";
 export * from "./printable.ts";

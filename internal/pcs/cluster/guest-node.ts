@@ -15,6 +15,7 @@ import { keyValues } from "../frame/arguments.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, forceable, LibraryError, type Report } from "../frame/report.ts";
+import { formatList } from "../frame/text.ts";
 import { nodesInCib } from "../resource/remote-nodes.ts";
 import { knownAddress, readKnownHosts } from "./known-hosts.ts";
 import {
@@ -105,7 +106,7 @@ export async function nodeRemoveGuest(
     );
   }
   if (guests.length > 1) {
-    const ids = guests.map((guest) => `'${guest.id}'`).join(", ");
+    const ids = formatList(guests.map((guest) => guest.id));
     context.report.add(
       forceable(options.force, `more than one resource for '${wanted}' found: ${ids}`),
     );

@@ -1,13 +1,14 @@
 import type { Element } from "../../xml/mod.ts";
 import { unknownOptions } from "../checks/mod.ts";
 import { IdProvider, idTaken } from "../cib/ids.ts";
+import { applyRemoval, planRemoval, removalReports } from "../cib/remove.ts";
 import { resourcesOf } from "../cib/sections.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, forceable, LibraryError } from "../frame/report.ts";
+import { formatList, plural } from "../frame/text.ts";
 import { chooseAgent } from "../resource/agent-choice.ts";
 import { type PrimitiveArguments, parsePrimitive } from "../resource/create-arguments.ts";
-import { dropReferences } from "../resource/group.ts";
 import { createPrimitive, currentAttributes } from "../resource/primitive.ts";
 import { isRemoteConnection, nodesInCib, REMOTE_AGENT } from "../resource/remote-nodes.ts";
 import { stopFirst } from "../resource/remove.ts";
@@ -104,19 +105,16 @@ export async function nodeRemoveRemote(
   }
   const ids = remotes.map((remote) => remote.id);
   if (ids.length > 1) {
-    const list = ids.map((id) => `'${id}'`).join(", ");
     context.report.add(
-      forceable(options.force, `more than one resource for '${wanted}' found: ${list}`),
+      forceable(options.force, `more than one resource for '${wanted}' found: ${formatList(ids)}`),
     );
     context.report.stopOnErrors();
   }
   await removeNodes(context, ids, options, async () => {
-    const stopped = await stopFirst(context, cib, remotes, options.force);
-    for (const id of ids) {
-      context.report.info(`Removing resource: '${id}'`);
-      dropReferences(context, stopped, id, false);
-      resourcesOf(stopped).byId(id, "primitive")?.remove();
-    }
+    const removal = planRemoval(cib, ids);
+    context.report.info(`Removing ${plural(ids, "resource")}: ${formatList(ids)}`);
+    context.report.all(removalReports(removal));
+    applyRemoval(await stopFirst(context, cib, remotes, options.force), removal);
     await context.pushCib();
   });
 }

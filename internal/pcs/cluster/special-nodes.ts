@@ -1,5 +1,6 @@
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
+import { formatList } from "../frame/text.ts";
 import { prepareRemote, reachableRemotes, releaseRemotes } from "../nodes/remote-service.ts";
 
 /** Options of the verbs that add and remove remote and guest nodes. */
@@ -42,7 +43,7 @@ export async function addedNode(
     `Distribution of 'pacemaker authkey' to '${node}' was skipped because ${NOT_LIVE}. Please, ` +
       "distribute the file(s) manually.",
   );
-  sayActions(context, node, ["enable", "start"]);
+  sayActions(context, [node], ["enable", "start"]);
 }
 
 /**
@@ -64,18 +65,22 @@ export async function removeNodes(
     return;
   }
   await unconfigure();
-  for (const node of nodes) sayActions(context, node, ["disable", "stop"]);
-  const list = nodes.map((node) => `'${node}'`).join(", ");
+  sayActions(context, nodes, ["disable", "stop"]);
+  const list = formatList(nodes);
   context.report.info(
     `Removing 'pacemaker authkey' from ${list} was skipped because ${NOT_LIVE}. Please, remove ` +
       "the file(s) manually.",
   );
 }
 
-function sayActions(context: PcsContext, node: string, actions: readonly string[]): void {
+function sayActions(
+  context: PcsContext,
+  nodes: readonly string[],
+  actions: readonly string[],
+): void {
   const list = actions.map((action) => `'pacemaker_remote ${action}'`).join(", ");
   context.report.info(
-    `Running action(s) ${list} on '${node}' was skipped because ${NOT_LIVE}. Please, run the ` +
+    `Running action(s) ${list} on ${formatList(nodes)} was skipped because ${NOT_LIVE}. Please, run the ` +
       "action(s) manually.",
   );
 }

@@ -1,3 +1,4 @@
+import { didYouMean } from "../../base/mod.ts";
 import { LONG_OPTIONS, SHORT_OPTIONS } from "./option-names.ts";
 
 /** A command line taken apart. */
@@ -13,7 +14,26 @@ export interface ParsedLine {
 }
 
 /** The command line is not well-formed; the text is complete. */
-export class GetoptError extends Error {}
+export class GetoptError extends Error {
+  readonly hint: string | null;
+
+  constructor(message: string, hint: string | null = null) {
+    super(message);
+    this.hint = hint;
+  }
+}
+
+/** Options of earlier releases that guides still show. */
+const FORMER_OPTIONS = new Map([
+  ["master", "write 'promotable' after the resource's options, or --promoted to name the role"],
+  ["clone", "write 'clone', without dashes, after the resource's options"],
+]);
+
+function unknownOption(typed: string): GetoptError {
+  const known = LONG_OPTIONS.map((name) => `--${name.replace("=", "")}`);
+  const hint = FORMER_OPTIONS.get(typed) ?? didYouMean(`--${typed}`, known);
+  return new GetoptError(`option --${typed} not recognized`, hint);
+}
 
 /**
  * Takes the command line apart as the original does: options may stand anywhere, long ones may be
@@ -105,7 +125,7 @@ function takeLong(text: string, rest: string[], options: [string, string][]): st
 
 function resolveLong(typed: string): { name: string; hasValue: boolean } {
   const candidates = LONG_OPTIONS.filter((option) => option.startsWith(typed));
-  if (candidates.length === 0) throw new GetoptError(`option --${typed} not recognized`);
+  if (candidates.length === 0) throw unknownOption(typed);
   if (isLong(typed)) return { name: typed, hasValue: typed.endsWith("=") };
   if (isLong(`${typed}=`)) return { name: typed, hasValue: true };
   if (candidates.length > 1) throw new GetoptError(`option --${typed} not a unique prefix`);

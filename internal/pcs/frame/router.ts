@@ -2,7 +2,9 @@ import type { PcsContext } from "./context.ts";
 import type { Options } from "./options.ts";
 import { CommandLineError, Exit } from "./report.ts";
 import type { Noun, Route } from "./route.ts";
-import { showUsage } from "./usage.ts";
+
+/** Ends a command whose verb is not known; what may have been meant is already said. */
+export class WrongVerb extends Exit {}
 
 /**
  * Walks down the words of the command line and runs the verb. A wrong command line is answered by
@@ -23,11 +25,12 @@ export async function route(
       const refused = rest[0] === undefined ? null : (current.refuse?.(rest[0]) ?? null);
       if (refused !== null) throw refused;
       const word = rest[0] ?? current.default;
-      const next = word === undefined ? undefined : ownRoute(current, word);
-      if (word === undefined || next === undefined) {
-        // A word that is not known here leaves an empty place in the usage's first line.
-        if (word !== undefined) typed.push("");
-        throw new CommandLineError();
+      if (word === undefined) throw new CommandLineError();
+      const next = ownRoute(current, word);
+      if (next === undefined) {
+        const { wrongVerbUsage } = await import("../help/wrong-verb.ts");
+        context.writeError(wrongVerbUsage(noun, current, typed, rest));
+        throw new WrongVerb(1);
       }
       rest = rest.slice(1);
       typed.push(word);
@@ -40,7 +43,8 @@ export async function route(
     if (failure.text !== null) context.writeError(`Error: ${failure.text}\n`);
     if (failure.hint !== null) context.writeError(`Hint: ${failure.hint}\n`);
     if (failure.text === null || failure.both) {
-      context.writeError(showUsage(noun, [...typed, ...failure.place]));
+      const { showUsage } = await import("./usage.ts");
+      context.writeError(showUsage(noun, [...typed, ...failure.place], rest));
     }
     throw new Exit(1);
   }

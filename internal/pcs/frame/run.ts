@@ -6,7 +6,7 @@ import type { PcsEnvironment } from "./environment.ts";
 import { GetoptError, type ParsedLine, parseLine } from "./getopt.ts";
 import { Options } from "./options.ts";
 import { CommandLineError, Exit, LibraryError } from "./report.ts";
-import { route } from "./router.ts";
+import { route, WrongVerb } from "./router.ts";
 
 /** What the command line asks for before any verb runs; the face opens files by it. */
 export interface Invocation {
@@ -37,7 +37,7 @@ export async function readCommandLine(
   } catch (failure) {
     if (!(failure instanceof GetoptError)) throw failure;
     const { mainUsage } = await import("../help/main.ts");
-    output.err(`Error: ${failure.message}\n${mainUsage()}`);
+    output.err(`Error: ${failure.message}\n${mainUsage(failure.hint)}`);
     return 1;
   }
   const literal = argv.includes("--") ? argv.slice(argv.indexOf("--")) : [];
@@ -133,20 +133,25 @@ async function runVerb(
   output: Output,
 ): Promise<number> {
   const { options } = invocation;
-  const context = new PcsContext(env, options, output.out, output.err);
+  let said = "";
+  const context = new PcsContext(env, options, output.out, (text) => {
+    said += text;
+    output.err(text);
+  });
   const [word, ...rest] = invocation.line.words;
   const load = word !== undefined && Object.hasOwn(nouns, word) ? nouns[word] : undefined;
   if (word === undefined || load === undefined) {
     const { mainUsage } = await import("../help/main.ts");
     if (word !== "help") {
-      output.err(mainUsage());
+      const { wrongNounHint } = await import("../help/wrong-verb.ts");
+      output.err(mainUsage(wrongNounHint(invocation.line.words)));
       return 1;
     }
     output.out(mainUsage());
     return 0;
   }
+  const noun = await load();
   try {
-    const noun = await load();
     if (rest[0] === "help") {
       const { nounHelp } = await import("../help/main.ts");
       output.out(nounHelp(word, noun, rest.slice(1)));
@@ -155,7 +160,12 @@ async function runVerb(
     await route(noun, [word], context, rest, options);
     return 0;
   } catch (failure) {
-    return exitCodeOf(failure, context, output);
+    const code = exitCodeOf(failure, context, output);
+    if (code !== 1 || failure instanceof WrongVerb) return code;
+    const { hintsAfter } = await import("../help/hints.ts");
+    for (const line of await hintsAfter(said, env, noun, invocation.line.words))
+      output.err(`${line}\n`);
+    return code;
   }
 }
 

@@ -1,25 +1,53 @@
+import { notesOn } from "../help/terms.ts";
 import type { Noun, Route, Usage } from "./route.ts";
+
+/** A verb with these two names is written once in the tables. */
+const TWO_NAMES = /^((?:[\w-]+ )*)delete \| remove\b/;
 
 /** All usage entries of a noun, in the order of its table. */
 export function usageEntries(route: Route): Usage[] {
-  const own = route.usage ?? [];
+  const own = (route.usage ?? []).flatMap(({ synopsis, about }) => {
+    const forms = TWO_NAMES.test(synopsis)
+      ? ["delete", "remove"].map((name) => synopsis.replace(TWO_NAMES, `$1${name}`))
+      : [synopsis];
+    return forms.map((form) => ({ synopsis: form, about: [about, ...notesOn(form)].join("\n") }));
+  });
   return [...own, ...Object.values(route.words ?? {}).flatMap(usageEntries)];
 }
 
-/**
- * The usage text of the words typed (`["resource", "group", "add"]`), of the whole noun when no
- * entry begins with them.
- */
-export function showUsage(noun: Noun, typed: readonly string[]): string {
+/** The entries that fit most of the words behind the noun; all when none fits the first. */
+export function entriesFor(noun: Noun, words: readonly string[]): Usage[] {
+  let entries = usageEntries(noun);
+  for (const [place, word] of words.entries()) {
+    const fitting = entries.filter((entry) => wordsOf(entry)[place] === word);
+    if (fitting.length === 0) break;
+    entries = fitting;
+  }
+  return entries;
+}
+
+function wordsOf({ synopsis }: Usage): string[] {
+  return synopsis.replace(/[[\]]/g, "").split(" ");
+}
+
+/** The usage text of the words typed (`["resource", "group", "add"]`) and their arguments. */
+export function showUsage(
+  noun: Noun,
+  typed: readonly string[],
+  argv: readonly string[] = [],
+): string {
+  const entries = entriesFor(noun, [...typed.slice(1), ...argv]);
+  return usageText(noun, typed, entries.map(formatEntry));
+}
+
+/** Paragraphs under the first line of a usage, which programs compare with the original's. */
+export function usageText(
+  noun: Noun,
+  typed: readonly string[],
+  paragraphs: readonly string[],
+): string {
   const [name = "", ...words] = typed;
-  const all = usageEntries(noun);
-  const prefix = words.filter((word) => word !== "").join(" ");
-  const chosen = all.filter(
-    ({ synopsis }) => synopsis === prefix || synopsis.startsWith(`${prefix} `),
-  );
-  const heading = `\nUsage: pcs ${headingOf(noun, all, name, words)}`;
-  const entries = prefix !== "" && chosen.length > 0 ? chosen : all;
-  return `${heading}\n${entries.map(formatEntry).join("\n")}\n`;
+  return `\nUsage: pcs ${headingOf(noun, usageEntries(noun), name, words)}\n${paragraphs.join("\n")}\n`;
 }
 
 /** Names the longest part of what was typed that an entry begins with. */
@@ -38,7 +66,7 @@ function headingOf(
   return `${name} ${place}...`;
 }
 
-function formatEntry(usage: Usage): string {
+export function formatEntry(usage: Usage): string {
   const synopsis = wrap(usage.synopsis, 76).map(
     (line, i) => (i === 0 ? "    " : "            ") + line,
   );

@@ -4,7 +4,7 @@ import { nouns } from "../nouns/table.ts";
 import { PCS_OPTIONS } from "./global-options.ts";
 
 /** Usage of pcs as a whole. */
-export function mainUsage(): string {
+export function mainUsage(hint: string | null = null): string {
   return (
     "\nUsage: pcs [-f file] [-h] [commands]...\n" +
     "Configure and control a high-availability cluster.\n\nOptions:\n" +
@@ -12,7 +12,8 @@ export function mainUsage(): string {
     "\nCommands:\n" +
     Object.keys(nouns)
       .map((noun) => `    ${noun}\n`)
-      .join("")
+      .join("") +
+    (hint === null ? "" : `\nHint: ${hint}\n`)
   );
 }
 

@@ -1,7 +1,8 @@
+import type { ConfSection } from "../../corosync-conf/mod.ts";
 import { readKnownHosts } from "../cluster/known-hosts.ts";
 import { checkNewNodes } from "../corosync/check-nodes.ts";
 import { readCorosyncConf, writeCorosyncConf } from "../corosync/file.ts";
-import { addNodes, nodesOf, removeNodes, transportOf } from "../corosync/model.ts";
+import { addNodes, nodesOf, quorumDevice, removeNodes, transportOf } from "../corosync/model.ts";
 import { KeyValues } from "../frame/arguments.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
@@ -169,6 +170,7 @@ export async function nodeRemove(
         "whole cluster, run 'pcs cluster destroy --all' instead",
     );
   }
+  refuseTieBreaker(context, conf, argv);
   context.report.stopOnErrors();
   const skip = options.has("--skip-offline");
   const online = await reachable(context, members, skip);
@@ -182,6 +184,20 @@ export async function nodeRemove(
   const others = online.filter(({ name }) => staying.includes(name));
   if (staying.includes(here)) await forget(context, argv);
   else await forgetElsewhere(context, argv, others);
+}
+
+function refuseTieBreaker(
+  context: PcsContext,
+  conf: ConfSection,
+  leaving: readonly string[],
+): void {
+  const id = quorumDevice(conf)?.modelOptions.get("tie_breaker");
+  const name = nodesOf(conf).find((node) => node.nodeid === id)?.name ?? null;
+  if (name === null || !leaving.includes(name)) return;
+  context.report.error(
+    `Node '${name}' with id '${id}' is used as a tie breaker for a qdevice and therefore cannot be ` +
+      "removed, run 'pcs quorum device update model tie_breaker=<node id>' to change it",
+  );
 }
 
 /** Services of a node that goes are moved away first: its pcsd stops the cluster in order. */

@@ -87,7 +87,9 @@ const node: Route = {
       usage: [
         {
           synopsis: "node add-guest <node name> <resource id> [options] [--wait[=<n>]]",
-          about: "Makes a resource, a virtual machine for one, a guest node.",
+          about:
+            "Makes a resource, a virtual machine for one, a guest node. Options: remote-addr, " +
+            "remote-port (3121), remote-connect-timeout (60s).",
         },
       ],
     },
@@ -99,7 +101,8 @@ const node: Route = {
           synopsis:
             "node add-remote <node name> [<address>] [options] [op <action> <options>...] " +
             "[meta <options>] [--no-default-ops] [--wait[=<n>]]",
-          about: "Adds a machine that runs pacemaker_remote.",
+          about:
+            "Adds a machine that runs pacemaker_remote. Options: port (3121), reconnect_interval.",
         },
       ],
     },
@@ -284,8 +287,9 @@ export const cluster: Noun = {
       complete: ["add", "delete", "remove"],
       usage: [
         {
-          synopsis: "uidgid [add | delete | remove [uid=<uid>] [gid=<gid>]]",
-          about: "Shows or changes who may talk to Corosync.",
+          synopsis: "uidgid", about: "Shows who may talk to Corosync." },
+{ synopsis: "uidgid add [uid=<uid>] [gid=<gid>]", about: "Lets a user or group talk to Corosync." },
+{ synopsis: "uidgid delete | remove [uid=<uid>] [gid=<gid>]", about: "Takes that right from a user or group.",
         },
       ],
     },

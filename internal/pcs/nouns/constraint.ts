@@ -58,7 +58,7 @@ export const constraint: Noun = {
         },
         {
           synopsis:
-            "location add <id> <resource> <node> score=<score> [resource-discovery=<option>]",
+            "location add <id> <resource> <node> [score=<score>] [resource-discovery=<option>]",
           about: "Adds a location constraint of that id.",
         },
         {
@@ -78,14 +78,18 @@ export const constraint: Noun = {
         {
           synopsis: "order [<action>] <resource> then [<action>] <resource> [<option>=<value>...]",
           about:
-            "The second action waits for the first. Actions: start, promote, demote, stop. " +
-            "Options: id, kind (Optional, Mandatory, Serialize), symmetrical, require-all.",
+            "The second action waits for the first. Actions: start (the default), promote, demote, stop. " +
+            "Options: id, kind=Mandatory|Optional|Serialize, symmetrical=true|false, " +
+            "require-all=true|false; the first value is the default.",
         },
         {
           synopsis:
             "order set <resource>... [<option>=<value>...] [set <resource>... [options]]... " +
             "[setoptions [<option>=<value>...]]",
-          about: "Puts sets of resources in order.",
+          about:
+            "Puts sets of resources in order. Options of a set: sequential=true|false, " +
+            "require-all=true|false, action=start|promote|demote|stop. After setoptions: id, " +
+            "kind=Mandatory|Optional|Serialize, symmetrical=true|false. The first value is the default.",
         },
         {
           synopsis: "order delete | remove <resource>...",
@@ -103,7 +107,7 @@ export const constraint: Noun = {
               synopsis:
                 "ticket set <resource>... [<option>=<value>...] [set ...]... setoptions " +
                 "ticket=<ticket> [loss-policy=fence|stop|freeze|demote] [id=<id>]",
-              about: "Makes sets of resources depend on a ticket.",
+              about: "Makes sets of resources depend on a ticket. A set may have a role.",
             },
           ],
         },
@@ -161,7 +165,8 @@ export const constraint: Noun = {
               synopsis:
                 "colocation set <resource>... [<option>=<value>...] [set ...]... " +
                 "[setoptions [score=<score>] [id=<id>]]",
-              about: "Keeps sets of resources together.",
+              about:
+                "Keeps sets of resources together. Options of a set: sequential=true|false, role.",
             },
           ],
         },

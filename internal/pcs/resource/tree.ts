@@ -1,6 +1,7 @@
 import { isTrue } from "../../base/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import type { IdProvider } from "../cib/ids.ts";
+import { updateSetInOrder } from "../cib/legacy-nvset.ts";
 import { arrangeFirstNvset, nvsetValue } from "../cib/nvset.ts";
 
 /** Questions about the nesting of resources: bundle or clone, group, primitive. */
@@ -123,13 +124,13 @@ function dropEmptyGroup(group: Element): void {
 }
 
 /** Turns the old element `<master>` into a promotable clone, in place. */
-export function masterToClone(master: Element, ids: IdProvider): Element {
+export function masterToClone(master: Element): Element {
   const clone = new Element("clone", { id: master.id });
   master.replaceWith(clone);
   for (const child of [...master.children]) {
     master.removeChild(child);
     clone.append(child);
   }
-  setMeta(clone, "promotable", "true", ids);
+  updateSetInOrder(clone, "meta_attributes", [["promotable", "true"]]);
   return clone;
 }

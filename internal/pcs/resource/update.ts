@@ -1,7 +1,6 @@
 import { Element } from "../../xml/mod.ts";
 import { loadAgent } from "../agent/load.ts";
 import { agentFailureReport } from "../agent/name.ts";
-import { IdProvider } from "../cib/ids.ts";
 import { updateSetInOrder } from "../cib/legacy-nvset.ts";
 import { resourcesOf } from "../cib/sections.ts";
 import { keyValues } from "../frame/arguments.ts";
@@ -186,7 +185,7 @@ async function updateClone(
   const resources = resourcesOf(cib);
   let clone = resources.byId(id, "clone");
   const master = resources.byId(id, "master");
-  if (clone === null && master !== null) clone = masterToClone(master, new IdProvider(cib));
+  if (clone === null && master !== null) clone = masterToClone(master);
   const child = clone === null ? null : innerResource(clone);
   if (clone === null || child === null) context.die(`Unable to find resource: ${id}`);
   const rest = ["meta", ...words.attributes, ...words.meta];
@@ -235,8 +234,7 @@ export async function updateMeta(
   checkGuest(context, cib, meta, options.force);
   const resources = resourcesOf(cib);
   const master = resources.byId(id, "master");
-  const element =
-    master === null ? anyResource(resources, id) : masterToClone(master, new IdProvider(cib));
+  const element = master === null ? anyResource(resources, id) : masterToClone(master);
   if (element === null) {
     throw new CommandLineError(`unable to find a resource/clone/group: ${id}`);
   }

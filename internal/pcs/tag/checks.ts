@@ -121,7 +121,12 @@ function checkRemoved({ id, tag, add, remove }: TagChange): Report[] {
   }
   const empties = add.length === 0 && current.every((member) => remove.includes(member));
   if (reports.length === 0 && empties) {
-    reports.push(error(`There would be no references left in the tag '${id}'`));
+    reports.push(
+      error(
+        `There would be no references left in the tag '${id}', please remove the whole tag ` +
+          `using the 'pcs tag remove ${id}' command`,
+      ),
+    );
   }
   return reports;
 }

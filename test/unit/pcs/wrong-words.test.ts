@@ -1,0 +1,75 @@
+import { expect, test } from "bun:test";
+import { nearest } from "../../../internal/base/mod.ts";
+import { cibOf, type Outcome, pcs, pcsIn, primitive } from "./memory.ts";
+
+const CIB = cibOf(
+  primitive("web") + primitive("database"),
+  '<tags><tag id="t"><obj_ref id="web"/></tag></tags>',
+);
+const run = (line: string, cib = CIB): Promise<Outcome> => pcs(cib, ...line.split(" "));
+
+test.each([
+  ["resource crate x", "Did you mean 'pcs resource create'?\n\n    create <resource id>"],
+  ["resource web disable", "Did you mean 'pcs resource disable'?"],
+  ["resource group ad g web", "Commands: add, delete, list, remove."],
+  ["cluster standby a", "Did you mean 'pcs node standby'?"],
+  ["resouce config", "did you mean 'resource'?"],
+  ["create resource x", "did you mean 'pcs resource create'?"],
+  ["resource create x Dummy --disabeld", "did you mean '--disabled'?"],
+  ["resource meta wbe a=1", "'wbe': did you mean 'web'?\n    pcs resource meta <resource id"],
+  ["resource delete Databse", "did you mean 'database'?"],
+  ["resource create x ocf:test:Dumy", "did you mean 'ocf:test:Dummy'?"],
+  ["resource create x Dumy", "did you mean 'Dummy'?"],
+  ["resource create x Dummy neded=1", "did you mean 'needed'?"],
+  ["resource create x Dummy needed=1 op monitor on-fail=restrat", "did you mean 'restart'?"],
+  ["constraint location web prefer a", "did you mean 'prefers'?"],
+  ["tag update t remove web", "'pcs tag remove t'"],
+])("pcs %s says how to go on", async (line, hint) => {
+  const { code, stderr } = await run(line);
+  expect(stderr).toContain(hint);
+  expect(stderr.split("\n").length).toBeLessThan(60);
+  expect(code).toBe(1);
+});
+
+test("a word that is right, far off or only numbered otherwise gets no guess", () => {
+  for (const word of ["node1", "node3", "nothing", ""])
+    expect(nearest(word, ["node1", "node2"])).toBeNull();
+});
+
+test.each(["tag", "alert recipient", "constraint order", "constraint ticket"])(
+  "%s shows the name that was typed",
+  async (noun) => {
+    const { stderr } = await run(`${noun} remove`);
+    expect(stderr).toContain(" remove <");
+    expect(stderr).not.toContain("delete");
+  },
+);
+
+test("usage names roles and defaults", async () => {
+  const { stdout } = await run("constraint colocation add --help");
+  expect(stdout).toContain("Started (the default), Stopped, Promoted, Unpromoted");
+});
+
+test("a master that becomes a clone gets its new set last", async () => {
+  const { cib } = await run(
+    "resource meta m a=1",
+    cibOf(`<master id="m">${primitive("p")}</master>`),
+  );
+  expect(
+    cib
+      .byId("m")!
+      .elements()
+      .map(({ name }) => name),
+  ).toEqual(["primitive", "meta_attributes"]);
+});
+
+test("several remote nodes of one address are removed in one go", async () => {
+  const remote = (id: string): string =>
+    `<primitive id="${id}" class="ocf" provider="pacemaker" type="remote"><instance_attributes id="${id}-i">` +
+    `<nvpair id="${id}-s" name="server" value="host"/></instance_attributes></primitive>`;
+  const world = { cib: cibOf(remote("s") + remote("r")), corosyncConf: "" };
+  const { stderr, cib } = await pcsIn(world, "cluster", "node", "delete-remote", "host", "--force");
+  expect(stderr).toContain("found: 'r', 's'\nRemoving resources: 'r', 's'\n");
+  expect(stderr).toContain("stop' on 'r', 's' was skipped");
+  expect(cib.descendants("primitive")).toEqual([]);
+});
