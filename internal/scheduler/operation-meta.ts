@@ -77,12 +77,17 @@ function readMeta(
   const timeout = meta.get("timeout");
   const timeoutMs = timeout === undefined ? null : parseTimeMs(timeout);
   meta.set("timeout", String(Math.min(timeoutMs || DEFAULT_TIMEOUT_MS, LONGEST_MS)));
-  validateOnFail(resource, task, op, meta);
-  startDelay(ws, meta, intervalMs);
+  validateOnFail(ws, resource, task, op, meta);
+  startDelay(ws, op, meta, intervalMs);
   return meta;
 }
 
-function startDelay(ws: WorkingSet, meta: Map<string, string>, intervalMs: number): void {
+function startDelay(
+  ws: WorkingSet,
+  op: Element | null,
+  meta: Map<string, string>,
+  intervalMs: number,
+): void {
   const delay = meta.get("start-delay");
   if (delay !== undefined) {
     meta.set("start-delay", String(Math.min(parseTimeMs(delay) ?? 0, LONGEST_MS)));
@@ -92,7 +97,10 @@ function startDelay(ws: WorkingSet, meta: Map<string, string>, intervalMs: numbe
   if (origin === undefined || intervalMs <= 0) return;
   const start = parseDate(origin, { now: ws.nowSeconds, localOffset: ws.now.offset });
   if (start === null) {
-    ws.problem("error", `Ignoring 'interval-origin' because '${origin}' is not valid`);
+    ws.problem(
+      "error",
+      `Ignoring 'interval-origin' for operation '${op?.id ?? ""}' because '${origin}' is not valid`,
+    );
     return;
   }
   const interval = timeoutSeconds(intervalMs);
@@ -105,6 +113,7 @@ function startDelay(ws: WorkingSet, meta: Map<string, string>, intervalMs: numbe
 
 /** Takes out what makes no sense; gives `demote` the handling of the promoted monitor. */
 function validateOnFail(
+  ws: WorkingSet,
   resource: Resource,
   task: string,
   op: Element | null,
@@ -130,7 +139,12 @@ function validateOnFail(
     const name = op?.get("name");
     const promotedMonitor =
       name === "monitor" && meta.has("interval") && parseRole(op?.get("role")) === Role.promoted;
-    if (name !== "promote" && !promotedMonitor) meta.delete("on-fail");
+    if (name === "promote" || promotedMonitor) return;
+    meta.delete("on-fail");
+    ws.problem(
+      "error",
+      `Resetting 'on-fail' for ${resource.id} ${task} action to default value because 'demote' is not allowed for it`,
+    );
     return;
   }
   if (task === "stop" && value === "standby") meta.delete("on-fail");

@@ -12,7 +12,9 @@ export function deprecations(working: WorkingSet, resources: readonly Resource[]
     ...resources.flatMap((resource) => [...ofResource(resource)]),
     ...elements.flatMap((element) => [...ofElement(working, element)]),
   ];
-  const byKind = Map.groupBy(all, (text) => text.replace(/\(such as .*?\)/, ""));
+  const byKind = Map.groupBy(all, (text) =>
+    text.replace(/\(such as .*?\) (?!to the explicit)/, ""),
+  );
   return [...byKind.values()].map((texts) => texts[0]!);
 }
 

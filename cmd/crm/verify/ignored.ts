@@ -1,4 +1,5 @@
-import { isTrue, parseBoolean } from "../../../internal/base/mod.ts";
+import { CRM_FEATURE_SET, isTrue, parseBoolean } from "../../../internal/base/mod.ts";
+import { resolveReference } from "../../../internal/cib/mod.ts";
 import {
   configuredOps,
   parseRole,
@@ -21,13 +22,20 @@ export function* ignoredSettings(
   yield* ofCluster(working);
   for (const resource of resources) {
     yield* ofMeta(working, resource);
-    yield* ofOperations(resource);
+    yield* ofStop(resource);
   }
+  for (const xml of working.cib.first("configuration")?.walk() ?? []) yield* ofElement(xml);
   const constraints = working.cib.first("configuration")?.first("constraints")?.elements() ?? [];
   for (const constraint of constraints) yield* ofConstraint(working, constraint);
 }
 
 function* ofCluster({ cib, config, nodes }: WorkingSet): Generator<Finding> {
+  const featureSet = cib.get("crm_feature_set") ?? "";
+  if (featureSet.localeCompare(CRM_FEATURE_SET, "en", { numeric: true }) > 0) {
+    yield error(
+      `Can't process CIB with feature set '${featureSet}' greater than our own '${CRM_FEATURE_SET}'`,
+    );
+  }
   const properties = cib.first("configuration")?.first("crm_config")?.elements() ?? [];
   if (
     !config.fencingEnabled &&
@@ -59,6 +67,10 @@ function* ofMeta({ config }: WorkingSet, resource: Resource): Generator<Finding>
       : "fencing is disabled";
     yield warning(`Resetting "requires" for ${id} to "quorum" because ${why}`);
   }
+  if (top.promotable && resource.group !== null && parseBoolean(meta.get("collocated")) === false) {
+    const nodes = new Set(resource.children.map((member) => member.assignedTo));
+    if (nodes.size > 1) yield error(`Cannot promote non-colocated child ${id}`);
+  }
   if (!top.isClone || top.unique) return;
   const uniqueWanted = isTrue(written(top.xml.elements("meta_attributes"), "globally-unique"));
   if (uniqueWanted && resource.isPrimitive && cls !== "ocf" && cls !== "stonith") {
@@ -75,17 +87,30 @@ function* ofMeta({ config }: WorkingSet, resource: Resource): Generator<Finding>
 }
 
 /** As the original, this finds no fault with the stop of a resource that does not run. */
-function* ofOperations(resource: Resource): Generator<Finding> {
-  for (const { xml, name, intervalMs, enabled } of configuredOps(resource)) {
-    const onFail = enabled ? xml.get("on-fail") : null;
-    const reset = `Resetting 'on-fail' for ${resource.id} ${name} action to default value because '${onFail}' is not allowed for`;
-    const watchesPromoted =
-      name === "monitor" && intervalMs > 0 && parseRole(xml.get("role")) === Role.promoted;
-    if (name === "stop") {
-      const senseless = onFail === "standby" || onFail === "stop" || onFail === "demote";
-      if (senseless && resource.activeOn.length > 0) yield error(`${reset} stop`);
-    } else if (onFail === "demote" && name !== "promote" && !watchesPromoted)
-      yield error(`${reset} it`);
+function* ofStop(resource: Resource): Generator<Finding> {
+  if (resource.activeOn.length === 0) return;
+  for (const { xml, name, enabled } of configuredOps(resource)) {
+    const onFail = enabled && name === "stop" ? xml.get("on-fail") : null;
+    if (onFail !== "standby" && onFail !== "stop" && onFail !== "demote") continue;
+    yield error(
+      `Resetting 'on-fail' for ${resource.id} stop action to default value because '${onFail}' is not allowed for stop`,
+    );
+  }
+}
+
+function* ofElement(xml: Element): Generator<Finding> {
+  const { name, id } = xml;
+  if (resolveReference(xml) === null) {
+    const reference = xml.get("id-ref");
+    yield error(
+      `Ignoring invalid ${name} configuration: id-ref '${reference}' does not reference a valid object  xpath=//${name}[@id='${reference}']`,
+    );
+  }
+  const network =
+    name === "bundle" && xml.first("primitive") !== null ? xml.first("network") : null;
+  if (network === null || network.has("ip-range-start") || !network.has("control-port")) return;
+  if (xml.elements().some((container) => Number(container.get("replicas-per-host")) > 1)) {
+    yield error(`Specifying the 'control-port' for ${id} requires 'replicas-per-host=1'`);
   }
 }
 

@@ -30,9 +30,22 @@ export function evaluateDate(expression: Element, input: DateInput): DateOutcome
   const outcome = outcomeOf(expression, input);
   if (outcome === "invalid") {
     const { id } = expression;
-    input.onFault?.(`Treating date_expression ${id} as not passing because it is invalid`);
+    input.onFault?.(
+      `Treating date_expression ${id} as not passing because ${flawOf(expression, input)}`,
+    );
   }
   return outcome;
+}
+
+function flawOf(expression: Element, input: DateInput): string {
+  for (const name of ["start", "end"] as const) {
+    if (bound(expression, name, input) === "invalid") return `${name} is invalid`;
+  }
+  for (const [name, range] of expression.first("date_spec")?.entries() ?? []) {
+    if (name !== "id" && rangeOutcome(range, 0) === "invalid")
+      return `'${range}' is not a valid range for date_spec attribute ${name}`;
+  }
+  return expression.first("duration") === null ? "it is invalid" : "duration is invalid";
 }
 
 function outcomeOf(expression: Element, input: DateInput): DateOutcome {

@@ -95,7 +95,12 @@ function agentPasses(condition: Element, input: RuleInput): boolean {
 function operationPasses(condition: Element, input: RuleInput): boolean {
   const operation = input.operation;
   if (operation === undefined || !condition.has("id")) return false;
-  if (condition.get("name") !== operation.name) return false;
   const interval = condition.get("interval");
-  return interval === null || parseIntervalMs(interval) === operation.intervalMs;
+  const intervalMs = interval === null ? operation.intervalMs : parseIntervalMs(interval);
+  if (intervalMs === null) {
+    input.onFault?.(
+      `Treating op_expression ${condition.id} as not passing because '${interval}' is not a valid interval`,
+    );
+  }
+  return condition.get("name") === operation.name && intervalMs === operation.intervalMs;
 }

@@ -6,51 +6,57 @@ import {
   RESOURCE_META,
   replacementFor,
 } from "./legacy-names.ts";
-import type { UpgradeRemark } from "./upgrade.ts";
+import type { Change, Tell } from "./remarks.ts";
 
 const NEW_ID = "_2TO3_";
 
+interface Step {
+  tell: Tell;
+  /** Version 0.1.0 moved a setting even where another set defined it already. */
+  firstEdition: boolean;
+}
+
 /** Turns a 2.x CIB into a 3.0 one, in place: names that had been deprecated go away. */
-export function upgradeFrom2(cib: Element, onRemark: (remark: UpgradeRemark) => void): void {
+export function upgradeFrom2(cib: Element, step: Step): void {
   const configuration = cib.first("configuration");
   if (configuration === null) return;
-  upgradeProperties(configuration, onRemark);
+  upgradeProperties(configuration, step);
   for (const node of configuration.first("nodes")?.elements("node") ?? []) {
     if (node.get("type") !== "normal") continue;
     node.set("type", "member");
-    const text = `Cluster node: ${node.get("uname")} (id=${node.id}): keeping type as type, redefined as member, for matching normal`;
-    onRemark({ level: "debug", text });
+    step.tell("Cluster node", `${node.get("uname")} (id=${node.id})`, {
+      name: "type",
+      to: "type",
+      as: "member",
+      value: "normal",
+    });
   }
   const resources = configuration.first("resources");
   if (resources !== null) {
     for (const element of [...resources.walk()]) {
-      if (element.name === "primitive" || element.name === "template") upgradePrimitive(element);
+      if (element.name === "primitive" || element.name === "template")
+        upgradePrimitive(element, step);
     }
   }
   for (const constraint of configuration.first("constraints")?.elements("rsc_colocation") ?? []) {
-    constraint.unset("score-attribute");
-    constraint.unset("score-attribute-mangle");
+    for (const name of ["score-attribute", "score-attribute-mangle"]) {
+      if (constraint.has(name))
+        step.tell("Constraints-colocation", constraint.id, { name, to: null });
+      constraint.unset(name);
+    }
   }
 }
 
-function upgradeProperties(
-  configuration: Element,
-  onRemark: (remark: UpgradeRemark) => void,
-): void {
+function upgradeProperties(configuration: Element, step: Step): void {
   const moved = { rsc_defaults: [] as Element[], op_defaults: [] as Element[] };
   for (const set of configuration.first("crm_config")?.elements("cluster_property_set") ?? []) {
     const ruled = set.first("rule") !== null;
     for (const pair of set.elements("nvpair")) {
       const found = replacementFor(PROPERTIES, pair.get("name") ?? "", pair.get("value") ?? "");
       if (found === null) continue;
+      step.tell("Cluster properties", pair.id, { name: pair.get("name")!, ...found });
       if (found.to === null || found.where !== undefined) pair.remove();
-      if (found.to === null) {
-        onRemark({
-          level: "info",
-          text: `Cluster properties: ${pair.id}: dropping ${pair.get("name")}`,
-        });
-        continue;
-      }
+      if (found.to === null) continue;
       pair.set("name", found.to);
       if (found.as !== undefined) pair.set("value", found.as);
       // Sets with rules are evaluated elsewhere; what they said of defaults is lost.
@@ -59,8 +65,16 @@ function upgradeProperties(
     if (set.elements("nvpair").length === 0) set.remove();
   }
   for (const name of ["op_defaults", "rsc_defaults"] as const) {
-    if (moved[name].length > 0) addDefaults(configuration, name, moved[name]);
+    const wanted = moved[name].filter(
+      (pair) => step.firstEdition || !definesMeta(configuration.first(name), pair.get("name")!),
+    );
+    if (wanted.length > 0) addDefaults(configuration, name, wanted);
   }
+}
+
+function definesMeta(holder: Element | null, name: string): boolean {
+  const pairs = holder?.elements("meta_attributes").flatMap((set) => set.elements("nvpair")) ?? [];
+  return pairs.some((pair) => pair.get("name") === name);
 }
 
 function addDefaults(
@@ -82,17 +96,19 @@ function addDefaults(
   }
 }
 
-function upgradePrimitive(primitive: Element): void {
+function upgradePrimitive(primitive: Element, step: Step): void {
   for (const set of primitive.elements("instance_attributes")) {
-    for (const pair of set.elements("nvpair")) upgradeParameter(pair);
+    for (const pair of set.elements("nvpair")) upgradeParameter(pair, step);
     removeIfEmptied(set);
   }
-  for (const set of primitive.elements("meta_attributes")) upgradeMeta(set);
+  for (const set of primitive.elements("meta_attributes")) upgradeMeta(set, step);
   const requires: Element[] = [];
   const sets: Element[] = [];
   for (const op of primitive.first("operations")?.elements("op") ?? []) {
+    tellOfOperation(op, primitive.id, step);
     upgradeOperation(op, requires, sets);
   }
+  if (!step.firstEdition && definesMeta(primitive, "requires")) return;
   // Of several operations the last one says what the resource requires.
   const added = requires.slice(-1);
   if (added.length > 0) {
@@ -102,25 +118,38 @@ function upgradePrimitive(primitive: Element): void {
   for (const set of sets) primitive.append(set);
 }
 
-function upgradeParameter(pair: Element): void {
+function upgradeParameter(pair: Element, { tell }: Step): void {
   const name = pair.get("name") ?? "";
-  const value = pair.get("value") ?? "";
+  const section = "Resource instance_attributes";
   const renamed = FENCE_PARAMETERS.get(name);
-  if (renamed !== undefined) pair.set("name", renamed);
+  if (renamed !== undefined) {
+    pair.set("name", renamed);
+    tell(section, pair.id, { name, to: renamed });
+  }
   if (name !== "pcmk_arg_map") return;
   // Only a lone "port:NAME" has a counterpart.
-  if (value.startsWith("port:") && !value.includes(",")) {
-    pair.set("name", "pcmk_host_argument").set("value", value.slice("port:".length));
-  } else {
+  const port = /^port:([^,]*)$/.exec(pair.get("value") ?? "")?.[1];
+  if (port === undefined) {
     pair.remove();
+    tell(section, pair.id, { name, to: null });
+  } else {
+    const to = "pcmk_host_argument";
+    pair.set("name", to).set("value", port);
+    tell(section, pair.id, { name, to, value: "port: prefix that will, meanwhile, get dropped" });
   }
 }
 
 /** As the original has it, an old name is only put into new words where no pair stands before it. */
-function upgradeMeta(set: Element): void {
+function upgradeMeta(set: Element, { tell }: Step): void {
   let first = true;
   for (const pair of set.elements("nvpair")) {
     const found = replacementFor(RESOURCE_META, pair.get("name") ?? "", pair.get("value") ?? "");
+    if (found !== null) {
+      tell("Resource meta_attributes", `${set.parent!.id} (meta=${set.id})`, {
+        name: pair.get("name")!,
+        ...found,
+      });
+    }
     if (found !== null && (found.to === null || !first)) {
       pair.remove();
       continue;
@@ -139,7 +168,7 @@ function removeIfEmptied(set: Element): void {
 
 /** `requires` belongs to the resource now; options among the parameters become meta-attributes. */
 function upgradeOperation(op: Element, requires: Element[], sets: Element[]): void {
-  const starts = op.get("name") === "start" || op.get("name") === "promote";
+  const starts = isStart(op);
   const written = op.get("requires");
   if (written !== null) {
     op.unset("requires");
@@ -166,5 +195,28 @@ function upgradeOperation(op: Element, requires: Element[], sets: Element[]): vo
   }
   if (meta.length > 0) {
     op.append(new Element("meta_attributes", { id: `${NEW_ID}${op.id}-meta` }, meta));
+  }
+}
+
+function isStart(op: Element): boolean {
+  return op.get("name") === "start" || op.get("name") === "promote";
+}
+
+function tellOfOperation(op: Element, resource: string, { tell }: Step): void {
+  const where = "meta_attributes";
+  const requires: Change = isStart(op)
+    ? { name: "requires", to: "requires", where, value: "start|promote" }
+    : { name: "requires", to: null };
+  if (op.has("requires")) tell("Resources-operation", `${op.id} (rsc=${resource})`, requires);
+  for (const pair of op.descendants("nvpair")) {
+    const name = pair.get("name") ?? "";
+    const set = pair.parent!;
+    const place = `${op.id} (rsc=${resource}, meta=${set.id})`;
+    const section = "Resources-operation instance_attributes";
+    if (set.name === where) {
+      if (name === "requires") tell("Resources-operation", place, requires);
+    } else if (name === "requires")
+      tell(section, place, { ...requires, where: `per-resource-${where}` });
+    else if (OPERATION_META.has(name)) tell(section, place, { name, to: name, where });
   }
 }

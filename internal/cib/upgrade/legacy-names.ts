@@ -2,7 +2,7 @@
 export interface Replacement {
   /** New name; null: dropped. */
   to: string | null;
-  /** Only for this value. */
+  /** Only for this value, or for these with `|` between them. */
   value?: string;
   /** New value. */
   as?: string;
@@ -59,7 +59,7 @@ const failureStickiness = (where?: Replacement["where"]): Replacement[] => [
 export const PROPERTIES = new Map<string, Replacement[]>([
   ...HYPHENATED.map((name): [string, Replacement[]] => [name, [{ to: name.replaceAll("_", "-") }]]),
   ...DROPPED_PROPERTIES.map((name): [string, Replacement[]] => [name, [{ to: null }]]),
-  ["cluster-infrastructure", OLD_INFRASTRUCTURE.map((value) => ({ to: null, value }))],
+  ["cluster-infrastructure", [{ to: null, value: OLD_INFRASTRUCTURE.join("|") }]],
   ["transition_idle_timeout", [{ to: "cluster-delay" }]],
   ["default-action-timeout", toDefaults("timeout", "op_defaults")],
   ["default_action_timeout", toDefaults("timeout", "op_defaults")],
@@ -100,11 +100,29 @@ export const OPERATION_META = new Set([
   "timeout",
 ]);
 
+/** What the tools add when a name has no equal any more. */
+export const ADVICE: readonly (readonly [RegExp, string])[] = [
+  [
+    /^cluster-infrastructure/,
+    "corosync (2+) infrastructure can be used instead, though the value is not of significance",
+  ],
+  [/^expected-quorum-votes/, "corosync (2+) infrastructure tracks quorum on its own"],
+  [/^default/, "migration-threshold in rsc_defaults can be configured instead"],
+  [/^resource.failure/, "migration-threshold can be configured instead"],
+  [/^notification/, "standalone alerts can be configured instead"],
+  [
+    /^isolation/,
+    "i.e. resource at hand disabled; isolation wrappers obsoleted with bundle resources",
+  ],
+  [/^requires/, "only start/promote operation taken into account"],
+  [/^score-attribute/, "was actually never in effect"],
+];
+
 export function replacementFor(
   table: Map<string, Replacement[]>,
   name: string,
   value: string,
 ): Replacement | null {
   const all = table.get(name) ?? [];
-  return all.find((one) => one.value === undefined || one.value === value) ?? null;
+  return all.find((one) => one.value === undefined || one.value.split("|").includes(value)) ?? null;
 }

@@ -4,6 +4,7 @@ import { fits2, fits3, fits4 } from "./fits.ts";
 import { upgradeFrom1 } from "./from-1.ts";
 import { upgradeFrom2 } from "./from-2.ts";
 import { upgradeFrom3 } from "./from-3.ts";
+import { teller } from "./remarks.ts";
 import { compareSchemas, LATEST_SCHEMA, parseSchema } from "./schema-name.ts";
 import { withOwnSets } from "./shared-sets.ts";
 
@@ -22,12 +23,12 @@ export interface UpgradeFailure {
  * (references, duplicate names, lifetimes, several rules, what is no longer supported). The input
  * is not changed; a CIB that is already there, or has validate-with="none", is returned itself. A
  * step whose outcome would already be valid without it is skipped, as the original does.
- * Validation before and after is the caller's. `sharedSets` off upgrades as version 0.1.0 did.
+ * Validation before and after is the caller's. `firstEdition` upgrades as version 0.1.0 did.
  */
 export function upgradeCib(
   cib: Element,
   onRemark: (remark: UpgradeRemark) => void = () => {},
-  { sharedSets = true }: { sharedSets?: boolean } = {},
+  { firstEdition = false }: { firstEdition?: boolean } = {},
 ): Result<Element, UpgradeFailure> {
   const name = cib.get("validate-with");
   if (name === "none") return ok(cib);
@@ -37,9 +38,9 @@ export function upgradeCib(
   const upgraded = cib.clone();
   if (version.major === 1 && !fits2(upgraded)) upgradeFrom1(upgraded);
   if (version.major <= 2 && !fits3(upgraded)) {
-    const step = (): void => upgradeFrom2(upgraded, onRemark);
-    if (sharedSets) withOwnSets(upgraded, step);
-    else step();
+    const step = (): void => upgradeFrom2(upgraded, { tell: teller(onRemark), firstEdition });
+    if (firstEdition) step();
+    else withOwnSets(upgraded, step);
   }
   if (!fits4(upgraded)) upgradeFrom3(upgraded, onRemark);
   upgraded.set("validate-with", "pacemaker-4.0");

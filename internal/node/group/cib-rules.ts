@@ -29,7 +29,7 @@ export const firstEdition: ApplyOptions = {
   believesScope: true,
   validate: (cib) =>
     validateShared(cib) === null && !hasNormalNode(cib) ? null : CibFailures.schemaValidation,
-  upgrade: (cib) => upgradeCib(cib, undefined, { sharedSets: false }),
+  upgrade: (cib) => upgradeCib(cib, undefined, { firstEdition: true }),
   movesAside: false,
   select: (cib, xpath) => findXPath(cib, xpath, { unbounded: true }) ?? [],
   authorize: (before, after, user) =>

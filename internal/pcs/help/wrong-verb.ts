@@ -71,6 +71,6 @@ function likelyVerb(
 
 /** What was likely meant by a command line that does not begin with a noun. */
 export function wrongNounHint([word = "", next = ""]: readonly string[]): string | null {
-  if (Object.hasOwn(nouns, next)) return `did you mean 'pcs ${next} ${word}'?`;
-  return didYouMean(word, Object.keys(nouns));
+  const swapped = Object.hasOwn(nouns, next) ? `did you mean 'pcs ${next} ${word}'?` : null;
+  return didYouMean(word, Object.keys(nouns)) ?? swapped;
 }

@@ -287,9 +287,16 @@ export const cluster: Noun = {
       complete: ["add", "delete", "remove"],
       usage: [
         {
-          synopsis: "uidgid", about: "Shows who may talk to Corosync." },
-{ synopsis: "uidgid add [uid=<uid>] [gid=<gid>]", about: "Lets a user or group talk to Corosync." },
-{ synopsis: "uidgid delete | remove [uid=<uid>] [gid=<gid>]", about: "Takes that right from a user or group.",
+          synopsis: "uidgid",
+          about: "Shows who may talk to Corosync.",
+        },
+        {
+          synopsis: "uidgid add [uid=<uid>] [gid=<gid>]",
+          about: "Lets a user or group talk to Corosync.",
+        },
+        {
+          synopsis: "uidgid delete | remove [uid=<uid>] [gid=<gid>]",
+          about: "Takes that right from a user or group.",
         },
       ],
     },

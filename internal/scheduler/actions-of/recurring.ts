@@ -40,8 +40,12 @@ export function createRecurring(ws: WorkingSet, resource: Resource): void {
     const same = (o: ConfiguredOp) => o.name === op.name && o.intervalMs === op.intervalMs;
     const twin = ops.find((other) => other !== op && same(other));
     if (twin !== undefined) {
-      const text = `Operation ${id} of ${resource.configId} has the name and interval of ${twin.xml.id}: neither is scheduled`;
-      ws.problem("error", text);
+      if (ops.indexOf(twin) < ops.indexOf(op)) {
+        ws.problem(
+          "error",
+          `Operation ${id} is duplicate of ${twin.xml.id} (do not use same name and interval combination more than once per resource)`,
+        );
+      }
       continue;
     }
     if (!op.enabled) continue;

@@ -104,8 +104,12 @@ function isKnown(ws: WorkingSet, id: string): boolean {
 }
 
 function sayUnknown(ws: WorkingSet, constraint: Element, id: string): void {
-  const text = `No resource, template, or tag named '${id}', as constraint '${constraint.id}' has it`;
-  ws.messages.push({ level: "error", text });
+  const sets = constraint.first("resource_set") === null ? "" : "resource sets for ";
+  ws.problem(
+    "error",
+    `Ignoring ${sets}constraint '${constraint.id}' because '${id}' is not a valid resource or tag`,
+  );
+  ws.problem("warning", `No resource, template, or tag named '${id}'`);
 }
 
 function expand(ws: WorkingSet, id: string): string[] {

@@ -1,4 +1,4 @@
-import { addScores, timeoutSeconds } from "../../base/mod.ts";
+import { addScores, readableInterval, timeoutSeconds } from "../../base/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Action } from "../action.ts";
 import { action } from "../actions.ts";
@@ -76,6 +76,11 @@ export function failCount(
     : failures.stripped.get(name.replace(/:\d+$/, ""));
   const out = { count: found?.count ?? 0, lastFailure: found?.lastFailure ?? 0 };
   if (out.count > 0 && resource.failureTimeoutMs > 0 && blocksForGood(ws, node, resource, op)) {
+    const timeout = readableInterval(resource.failureTimeoutMs);
+    ws.problem(
+      "warning",
+      `Ignoring failure timeout (${timeout}) for ${resource.id} because it conflicts with on-fail=block`,
+    );
     resource.failureTimeoutMs = 0;
   }
   if (how.effective && out.count > 0 && out.lastFailure > 0 && resource.failureTimeoutMs > 0) {

@@ -102,7 +102,7 @@ export function unpackResource(
     ws.problem("error", `Ignoring 'target-role' for ${id} because '${role}' is not valid`);
   }
   if (!unpackVariant(ws, resource)) {
-    const text = `Ignoring ${source.name} '${id}' because configuration is invalid`;
+    const text = `Ignoring <${source.name}> resource '${id}' because configuration is invalid`;
     ws.messages.push({ level: "error", text });
     return null;
   }

@@ -14,8 +14,16 @@ export function expandTemplate(ws: WorkingSet, xml: Element): Expanded | null {
   if (reference === null) return { xml, ops: operations(xml) };
   const template = reference === xml.id ? undefined : ws.templateXml.get(reference);
   if (template === undefined) {
-    const text = `Ignoring resource '${xml.id}' because template '${reference}' is not usable`;
-    ws.messages.push({ level: "error", text });
+    ws.problem(
+      "error",
+      reference === xml.id
+        ? `The resource object '${xml.id}' should not reference itself`
+        : `No template named '${reference}'`,
+    );
+    ws.problem(
+      "error",
+      `Ignoring <${xml.name}> resource '${xml.id}' because configuration is invalid`,
+    );
     return null;
   }
   const names = ws.templates.get(reference) ?? [];

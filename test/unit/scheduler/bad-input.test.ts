@@ -162,7 +162,7 @@ const NAMED: [string, Parts, RegExp][] = [
           '<op id="y" name="monitor" interval="10000ms"/></operations>',
       ),
     },
-    /Operation y of a has the name and interval of x/,
+    /Operation y is duplicate of x/,
   ],
   [
     "a pattern that is none",
