@@ -10,12 +10,14 @@ import {
   refuseLongParameters,
   upgradeCib,
   validateCib,
+  whyInvalid,
 } from "../../internal/cib/mod.ts";
 import { namedCaller } from "../../internal/host/caller.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { fileErrorText } from "../file-errors.ts";
 import { changeFile, readCibText } from "./cib-file.ts";
 import type { CibResult, CibSource, CibTextResult } from "./cib-source.ts";
+import { hint } from "./hint.ts";
 
 const EIO = 5;
 
@@ -30,7 +32,13 @@ export function openFile(path: string): Result<CibSource, CibFailure> {
 /** A valid CIB from text, or null. */
 export function readCib(text: string): Element | null {
   const parsed = parseXml(text, { dropText: true });
-  if (!parsed.ok || validateCib(parsed.value) !== null) return null;
+  const fault = parsed.ok
+    ? whyInvalid(parsed.value)
+    : `line ${parsed.error.line}: ${parsed.error.message}`;
+  hint(fault);
+  if (!parsed.ok || fault !== null) return null;
+  // The file that a cluster stores has none.
+  parsed.value.ensure("status");
   return parsed.value;
 }
 

@@ -5,6 +5,7 @@ import { isSection } from "../../internal/cib/sections.ts";
 import { Element, escapeAttribute, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { errOut, out } from "../io.ts";
 import { type CibRefusal, type CibSource, openCib } from "./cib-source.ts";
+import { hint } from "./hint.ts";
 import { isGiven, lastValue, type OptionSpec, type ParsedOptions } from "./options.ts";
 import { runTool, ToolError } from "./tool.ts";
 import { readXmlFile, readXmlStdin, textOrNull } from "./xml-input.ts";
@@ -154,6 +155,8 @@ function readInput(options: ParsedOptions, command: string, byPath: boolean): El
   const [text, name] = inputText(source.name, source.value ?? "");
   const parsed = text === null ? null : parseXml(text, { dropText: source.name !== "xml-text" });
   if (parsed?.ok === true) return parsed.value;
+  if (parsed !== null)
+    hint(`line ${parsed.error.line}: ${parsed.error.message}`, isGiven(options, "verbose"));
   throw new ToolError(ExitCode.CONFIG, `Couldn't parse input from ${name}.`);
 }
 
@@ -211,12 +214,13 @@ async function perform(
   }
   if (access === null && request.nodePath !== true) {
     const result = await opened.value.requestText(request);
-    if (!result.ok) return refused(opened.value, request, result.error);
+    if (!result.ok) return refused(opened.value, request, result.error, options);
     if (result.value !== null) out(result.value);
+    await warnOfMistakes(opened.value, request);
     return ExitCode.OK;
   }
   const result = await opened.value.request(request);
-  if (!result.ok) return refused(opened.value, request, result.error);
+  if (!result.ok) return refused(opened.value, request, result.error, options);
   const { output } = result.value;
   if (output === null) return ExitCode.OK;
   if (access !== null) return printAccess(output, lastValue(options, "user")!, access);
@@ -224,10 +228,17 @@ async function perform(
   return ExitCode.OK;
 }
 
+async function warnOfMistakes(source: CibSource, { input, operation }: CibRequest): Promise<void> {
+  if (input === undefined || operation.startsWith("delete")) return;
+  const { mistakesIn } = await import("./change-advice.ts");
+  for (const text of await mistakesIn(source, input)) errOut(`Warning: ${text}\n`);
+}
+
 async function refused(
   source: CibSource,
   request: CibRequest,
   refusal: CibRefusal,
+  options: ParsedOptions,
 ): Promise<number> {
   const { message, code } = refusal;
   if (message === CibFailures.schemaUnchanged.message) {
@@ -237,9 +248,12 @@ async function refused(
   const live = source.kind === "live";
   const operation = CALL_NAMES[request.operation] ?? request.operation;
   errOut(`Call ${live ? `cib_${operation} ` : ""}failed: ${message}\n`);
-  if (code === ExitCode.CONFIG && request.operation === "upgrade") return code;
   const output = live ? await refusedXml(source, request, code) : refusal.output;
-  if (output !== null) out(printXml(output, { pretty: true }));
+  if (output !== null && request.operation !== "upgrade") out(printXml(output, { pretty: true }));
+  if (code === ExitCode.CONFIG) {
+    const { whyRefused } = await import("./change-advice.ts");
+    hint(await whyRefused(source, request), isGiven(options, "verbose"));
+  }
   return code;
 }
 

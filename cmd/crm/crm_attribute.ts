@@ -12,6 +12,7 @@ import {
 import { type CibSource, openCib } from "./cib-source.ts";
 import { localNodeName, requireNode } from "./node-names.ts";
 import { isGiven, lastValue, type OptionSpec, OUTPUT_OPTIONS, textOption } from "./options.ts";
+import { warnOfSetting } from "./setting-warning.ts";
 import { runTool, ToolError, type ToolRun } from "./tool.ts";
 
 const OPTIONS: OptionSpec[] = [
@@ -127,6 +128,8 @@ async function run(tool: ToolRun): Promise<number> {
     case "query":
       return query(tool, source, wanted);
     case "update":
+      if (wanted.place.node === null)
+        await warnOfSetting(wanted.place.type, wanted.name ?? "", wanted.value);
       return update(tool, source, wanted);
     case "delete":
       return remove(tool, source, wanted);

@@ -1,12 +1,20 @@
 import { writeFileSync } from "node:fs";
 import { ExitCode } from "../../internal/base/mod.ts";
-import { longParameters, schemaNumber, upgradeCib, validateCib } from "../../internal/cib/mod.ts";
+import {
+  likelyMistakes,
+  longParameters,
+  schemaNumber,
+  upgradeCib,
+  validateCib,
+  whyInvalid,
+} from "../../internal/cib/mod.ts";
 import { localOffset } from "../../internal/host/time-zone.ts";
 import { QuorumPolicy, type Resource, schedule } from "../../internal/scheduler/mod.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { errOut } from "../io.ts";
 import { readCibText } from "./cib-file.ts";
 import { openCib } from "./cib-source.ts";
+import { hint } from "./hint.ts";
 import { isGiven, lastValue, OUTPUT_OPTIONS, type ToolInfo } from "./options.ts";
 import { runTool, ToolError, type ToolRun } from "./tool.ts";
 import { Unvalidated } from "./unvalidated.ts";
@@ -100,7 +108,12 @@ async function run(tool: ToolRun): Promise<number> {
     return ExitCode.CONFIG;
   }
   if (checkSchema(cib, findings)) await checkMeaning(cib, findings);
-  return findings.conclude();
+  const code = findings.conclude();
+  if (tool.output.isText && !findings.quiet) {
+    if (findings.errors) hint(whyInvalid(cib));
+    for (const text of likelyMistakes(cib)) errOut(`Hint: ${text}\n`);
+  }
+  return code;
 }
 
 function trySave(path: string, cib: Element): void {

@@ -1,4 +1,4 @@
-import { ExitCode, typesetOption } from "../../internal/base/mod.ts";
+import { ExitCode, nearest, typesetOption } from "../../internal/base/mod.ts";
 
 /** One option of a tool, as GLib's parser understands it. */
 export interface OptionSpec {
@@ -153,7 +153,12 @@ function takeLong(
   const equals = word.indexOf("=");
   const name = equals < 0 ? word.slice(2) : word.slice(2, equals);
   const spec = longs.get(name);
-  if (spec === undefined) return `Unknown option ${word}`;
+  if (spec === undefined) {
+    const meant = longs.get(nearest(name, [...longs.keys()]) ?? "");
+    const hint =
+      meant === undefined ? "" : `\nHint: did you mean --${meant.long}? ${meant.help ?? ""}`;
+    return `Unknown option ${word}${hint}`;
+  }
   const written = `--${name}`;
   const joined = equals < 0 ? undefined : word.slice(equals + 1);
   if (spec.value === undefined) {

@@ -1,4 +1,4 @@
-import { ExitCode } from "../../internal/base/mod.ts";
+import { didYouMean, ExitCode } from "../../internal/base/mod.ts";
 import { parseIntervalMs, upgradeCib } from "../../internal/cib/mod.ts";
 import { localNow } from "../../internal/host/time-zone.ts";
 import type { Node, Resource, WorkingSet } from "../../internal/scheduler/mod.ts";
@@ -68,8 +68,19 @@ export function resourceId({ options }: ToolRun): string {
 export function requireResource(call: ResourceCall): Resource {
   const id = resourceId(call.tool);
   const found = findResource(call.working, id) ?? instanceOf(call.working, id);
-  if (found === null) throw failure(ExitCode.NOSUCH, `Resource '${id}' not found`);
+  if (found === null)
+    throw notFound(
+      "Resource",
+      id,
+      [...call.working.resourcesById.values()].map(({ xml }) => xml.id),
+    );
   return found;
+}
+
+function notFound(kind: string, name: string, known: readonly string[]): ToolError {
+  const error = failure(ExitCode.NOSUCH, `${kind} '${name}' not found`);
+  error.hint = didYouMean(name, known);
+  return error;
 }
 
 function instanceOf(working: WorkingSet, id: string): Resource | null {
@@ -86,7 +97,12 @@ export function namedNode(call: ResourceCall): Node | null {
   if (typeof name !== "string") return null;
   const lower = name.toLowerCase();
   const node = call.working.nodes.find((each) => each.name.toLowerCase() === lower);
-  if (node === undefined) throw failure(ExitCode.NOSUCH, `Node '${name}' not found`);
+  if (node === undefined)
+    throw notFound(
+      "Node",
+      name,
+      call.working.nodes.map((each) => each.name),
+    );
   return node;
 }
 

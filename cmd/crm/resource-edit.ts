@@ -15,6 +15,7 @@ import {
   resourceId,
 } from "./resource-context.ts";
 import { addList } from "./resource-query.ts";
+import { warnOfSetting } from "./setting-warning.ts";
 import { ToolError } from "./tool.ts";
 
 type SetTag = "instance_attributes" | "meta_attributes" | "utilization";
@@ -131,6 +132,7 @@ export async function setParameter(call: ResourceCall, name: string): Promise<nu
     throw failure(ExitCode.USAGE, "You need to supply a value with the -v option");
   }
   await setOn(call, requireResource(call), name, value, new Set());
+  if (setTag(call) === "meta_attributes") await warnOfSetting("primitive", name, value);
   return ExitCode.OK;
 }
 

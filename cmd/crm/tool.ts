@@ -29,6 +29,8 @@ export class ToolError extends Error {
   readonly code: number;
   /** Print the usage after the message. */
   readonly usage: boolean;
+  /** What may have been meant. */
+  hint: string | null = null;
   constructor(code: number, message: string, usage = false) {
     super(message);
     this.code = code;
@@ -80,6 +82,7 @@ export async function runTool(
   } catch (error) {
     if (!(error instanceof ToolError)) throw error;
     if (error.message !== "") opened.err(`${tool.name}: ${error.message}`);
+    if (error.hint !== null && opened.isText) errOut(`Hint: ${error.hint}\n`);
     if (error.usage && opened.isText) {
       errOut((error.message === "" ? "" : "\n") + usageText({ ...tool, options: specs }));
     }

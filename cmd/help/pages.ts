@@ -7,6 +7,7 @@ import filesAndEnvironment from "../../packaging/docs/files-and-environment.md" 
 import install from "../../packaging/docs/install.md" with { type: "text" };
 import machine from "../../packaging/docs/machine.md" with { type: "text" };
 import missing from "../../packaging/docs/missing.md" with { type: "text" };
+import mistakes from "../../packaging/docs/mistakes.md" with { type: "text" };
 import operate from "../../packaging/docs/operate.md" with { type: "text" };
 import operationsAndFencing from "../../packaging/docs/operations-and-fencing.md" with {
   type: "text",
@@ -35,6 +36,7 @@ export const PAGES: Record<string, string> = {
   "files-and-environment": filesAndEnvironment,
   machine,
   missing,
+  mistakes,
   ring,
   security,
 };

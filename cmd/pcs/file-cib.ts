@@ -13,8 +13,9 @@ import {
 import { namedCaller } from "../../internal/host/caller.ts";
 import { FileLockedError } from "../../internal/host/file-lock.ts";
 import type { CibStore } from "../../internal/pcs/mod.ts";
-import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
+import { type Element, printXml } from "../../internal/xml/mod.ts";
 import { changeFile } from "../crm/cib-file.ts";
+import { readCib } from "../crm/cib-on-file.ts";
 import { xmlText } from "../crm/xml-input.ts";
 import { numberedFileError } from "../file-errors.ts";
 import { errOut } from "../io.ts";
@@ -133,8 +134,6 @@ function readText(path: string): Result<string, string> {
 }
 
 function parseCib(text: string): Result<Element, string> {
-  const parsed = parseXml(text, { dropText: true });
-  if (!parsed.ok || parsed.value.name !== "cib") return err("unable to get cib");
-  if (validateCib(parsed.value) !== null) return err("unable to get cib");
-  return ok(parsed.value);
+  const cib = readCib(text);
+  return cib?.name === "cib" ? ok(cib) : err("unable to get cib");
 }

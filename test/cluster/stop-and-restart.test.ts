@@ -66,6 +66,15 @@ function tellsOfFailedRestart(admin: Administrator): void {
   expect(admin.type("pcs resource restart db")).toMatchObject(refused("complete restart of db"));
 }
 
+function takesBackFailedMove(admin: Administrator): void {
+  admin.prepare("pcs resource create mail ocf:test:svc meta resource-stickiness=100");
+  admin.prepare("pcs constraint location mail prefers node1=1; pcs resource relocate run mail");
+  admin.touch("fail-start-mail");
+  const why = "start of 'mail' failed on 'node2' (fail count INFINITY)";
+  expect(admin.type("pcs resource move mail node2")).toMatchObject(refused(why));
+  expect(admin.type("pcs constraint --full").output).not.toContain("cli-prefer-mail");
+}
+
 function keepsWhatCannotStop(admin: Administrator): void {
   admin.prepare("pcs resource create app ocf:test:svc op stop on-fail=block --group g");
   admin.touch("fail-stop-app");
@@ -82,6 +91,7 @@ test("restart, delete, disable and ban", async () => {
     admin.prepare("pcs property set stonith-enabled=false");
     restartsOneInstance(admin);
     tellsOfFailedRestart(admin);
+    takesBackFailedMove(admin);
     keepsWhatCannotStop(admin);
   });
 }, 600_000);

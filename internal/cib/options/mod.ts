@@ -6,5 +6,6 @@ export {
   propertiesOf,
   type TimedCib,
 } from "./properties.ts";
+export { PRIMITIVE_META } from "./resource-meta.ts";
 export { CLUSTER_OPTIONS } from "./table.ts";
 export { type KnownOption, OptionTypes } from "./types.ts";

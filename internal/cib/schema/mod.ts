@@ -1,3 +1,4 @@
+export { whyInvalid } from "./describe.ts";
 export {
   fittingSchema,
   type SchemaFault,

@@ -11,6 +11,8 @@ export interface SchemaFault {
   element: Element;
   /** The attribute does not belong there at all: another form of the element may have it. */
   foreign?: true;
+  /** The word that does not fit, and those that would. */
+  choice?: { word: string; allowed: readonly string[] };
 }
 
 /** What a check notes of the elements that it finds valid. */
@@ -191,7 +193,8 @@ export class SchemaValidator {
       }
       const rule = form.children[slot];
       if (rule === undefined || rule.part < part || ++counts[slot]! > rule.most) {
-        return unexpected(child);
+        const allowed = form.children.flatMap(({ types }) => [...types.keys()]);
+        return { ...unexpected(child), choice: { word: child.name, allowed } };
       }
       part = rule.part;
       const fault = this.#element(child, rule.types.get(child.name)!);
@@ -222,13 +225,18 @@ function checkAttributes(element: Element, form: Form, marks: Marks): SchemaFaul
     const rule = form.attributes.get(name);
     if (rule === undefined) {
       const message = `Invalid attribute ${name} for element ${element.name}`;
-      return { message, element, foreign: true };
+      return {
+        message,
+        element,
+        foreign: true,
+        choice: { word: name, allowed: [...form.attributes.keys()] },
+      };
     }
     if (!rule.optional) required += 1;
     const allowed = rule.words === null ? isOfType(rule.type, value) : rule.words.includes(value);
     if (!allowed || form.except[name]?.includes(value) === true) {
       const message = `Element ${element.name} failed to validate attributes (${name})`;
-      return { message, element };
+      return { message, element, choice: { word: value, allowed: rule.words ?? [] } };
     }
     if (rule.type === "ID") marks.ids.push(value);
     else if (rule.type === "IDREF") marks.references.push(value);
@@ -244,20 +252,20 @@ function unexpected(element: Element): SchemaFault {
 
 const REFERRING = ["rsc", "with-rsc", "first", "then", "template", "reference", "ref", "id-ref"];
 
-function referringAttribute(cib: Element, id: string): string {
+function referrer(cib: Element, id: string): { element: Element; name: string } | null {
   for (const element of cib.first("configuration")?.walk() ?? []) {
     const name = REFERRING.find((each) => element.get(each) === id);
-    if (name !== undefined) return name;
+    if (name !== undefined) return { element, name };
   }
-  return "id";
+  return null;
 }
 
 function idFault(cib: Element, { kind, id }: IdFault): SchemaFault {
   const message =
     kind === "duplicate"
       ? `ID ${id} already defined`
-      : `IDREF attribute ${referringAttribute(cib, id)} references an unknown ID "${id}"`;
-  return { message, element: cib.byId(id) ?? cib };
+      : `IDREF attribute ${referrer(cib, id)?.name ?? "id"} references an unknown ID "${id}"`;
+  return { message, element: cib.byId(id) ?? referrer(cib, id)?.element ?? cib };
 }
 
 /** Number of the schema a `validate-with` names, null for one we do not know (or none). */

@@ -1,6 +1,7 @@
 import { declaringUtf8, decodeXml, type Element, printXml } from "../../xml/mod.ts";
 import { upgradeCib } from "../cib/upgrade.ts";
 import type { PcsContext } from "../frame/context.ts";
+import type { ToolResult } from "../frame/environment.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, Exit } from "../frame/report.ts";
 import { expatError } from "./expat-error.ts";
@@ -148,17 +149,29 @@ async function pushDifference(context: PcsContext, file: string, against: string
     context.writeError("The new CIB is the same as the original CIB, nothing to push.\n");
     throw new Exit(0);
   }
-  const patched = await tool(["cibadmin", "--patch", "--xml-pipe"], diff.stdout);
+  const patched = await cibadmin(context, ["--patch"], diff.stdout);
   if (patched.code !== 0) context.die(`unable to push cib\n${patched.stderr}${patched.stdout}`);
+}
+
+/** Passes on the warnings about a change that was accepted. */
+async function cibadmin(
+  context: PcsContext,
+  words: readonly string[],
+  xml: string,
+): Promise<ToolResult> {
+  const verbose = context.explainsRefusals ? ["--verbose"] : [];
+  const run = await context.env.tool(["cibadmin", ...words, "--xml-pipe", ...verbose], xml);
+  if (run.code === 0) context.writeError(run.stderr);
+  return run;
 }
 
 /** The exit code that says the pushed CIB is older than the one in use. */
 const TOO_OLD = 103;
 
 async function pushWhole(context: PcsContext, text: string, scope: string | null): Promise<void> {
-  const argv = ["cibadmin", "--replace", "--xml-pipe"];
+  const argv = ["--replace"];
   if (scope !== null) argv.push(`--scope=${scope}`);
-  const replaced = await context.env.tool(argv, declaringUtf8(text));
+  const replaced = await cibadmin(context, argv, declaringUtf8(text));
   if (replaced.code === 0) return;
   if (replaced.code === TOO_OLD) {
     context.die(

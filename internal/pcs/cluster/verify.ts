@@ -1,6 +1,7 @@
+import { likelyMistakes } from "../../cib/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
-import { CommandLineError, LibraryError } from "../frame/report.ts";
+import { CommandLineError, LibraryError, warning } from "../frame/report.ts";
 import { fencingDelayWarnings } from "../stonith/delay-warning.ts";
 
 /** Lines in which crm_verify asks for more `-V`. */
@@ -29,6 +30,8 @@ export async function clusterVerify(
   }
   const cib = await context.env.cib.read();
   if (!cib.ok) throw new LibraryError();
+  // Otherwise they are among what crm_verify said.
+  if (verified.code === 0) context.report.all(likelyMistakes(cib.value).map(warning));
   for (const text of await fencingDelayWarnings(context, cib.value)) context.report.warning(text);
   context.report.stopOnErrors();
 }

@@ -1,3 +1,4 @@
+import { newMistakes, whyInvalid } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { parseSchemaVersion } from "../cib/version.ts";
 import type { PcsEnvironment, Simulation } from "./environment.ts";
@@ -116,8 +117,12 @@ export class PcsContext {
     if (before === null || after === null) throw new Error("no CIB was read that could be stored");
     this.requireWaitable(waitSeconds);
     const written = await this.env.cib.write(before, after);
-    if (!written.ok)
-      throw new LibraryError(error(`Unable to update cib\n${written.error}${lastLine}`));
+    if (!written.ok) {
+      const fault = this.explainsRefusals && whyInvalid(before) === null ? whyInvalid(after) : null;
+      const hint = fault === null ? "" : `Hint: ${fault}`;
+      throw new LibraryError(error(`Unable to update cib\n${written.error}${hint}${lastLine}`));
+    }
+    for (const text of newMistakes(before, after)) this.report.warning(text);
     this.forgetCib();
     this.upgradeReported = false;
     if (this.env.cib.live) await this.waitForIdle(waitSeconds);
@@ -137,6 +142,11 @@ export class PcsContext {
   /** Whether a cluster acts on this CIB: only then do resources stop, and machines are changed to fit. */
   get cibIsInEffect(): boolean {
     return this.env.cib.live && this.env.cib.standIn !== true;
+  }
+
+  /** Programs that edit a file get the original's text of a refusal and nothing more. */
+  get explainsRefusals(): boolean {
+    return this.env.cib.live || this.env.user.atTerminal;
   }
 
   /** Refuses `-f`. */

@@ -101,7 +101,7 @@ function printNode(context: PcsContext, node: string, failures: Failure[], full:
   }
 }
 
-function total(failures: readonly Failure[]): string {
+export function total(failures: readonly Failure[]): string {
   const sum = failures.reduce((all, { count }) => all + count, 0);
   return sum === Number.POSITIVE_INFINITY ? "INFINITY" : String(sum);
 }
@@ -121,7 +121,7 @@ function headline(begin: string, resource: string | null, filter: Filter): strin
 }
 
 /** Fail counts that the nodes hold as transient attributes. */
-function failuresIn(cib: Element): Failure[] {
+export function failuresIn(cib: Element): Failure[] {
   const failures: Failure[] = [];
   for (const state of cib.first("status")?.elements("node_state") ?? []) {
     const counts = new Map<string, string>();

@@ -1,7 +1,9 @@
 import type { Element } from "../../xml/mod.ts";
 import { checkAddRemove } from "../checks/mod.ts";
 import { typeNames, unexpectedType } from "../cib/find.ts";
+import { referencesTo } from "../cib/references.ts";
 import { error, type Report } from "../frame/report.ts";
+import { formatList, plural } from "../frame/text.ts";
 import { isGroup, isResource, isStonithElement, isWrapper, parentResource } from "./tree.ts";
 
 /** What keeps these elements from going into the group, next to another if asked. */
@@ -47,4 +49,20 @@ function checkMember(element: Element): Report[] {
         `${typeNames([parent.name], true)} resource`,
     ),
   ];
+}
+
+/** A group that loses all its members goes, with its clone; nothing may still refer to them. */
+export function checkGroupsLeft(target: Element, members: readonly Element[]): Report[] {
+  const left = Map.groupBy(members, (member) => member.parent!);
+  return [...left].flatMap(([group, leaving]) => {
+    if (group === target || !isGroup(group) || leaving.length < group.elements("primitive").length)
+      return [];
+    const going = [group, parentResource(group) ?? group];
+    if (going.every(({ id }) => referencesTo(group.root, id).length === 0)) return [];
+    const ids = leaving.map(({ id }) => id);
+    return error(
+      `Unable to move ${plural(ids, "resource")} ${formatList(ids)} as it would leave group '${group.id}' ` +
+        `empty. Please, use the 'pcs resource ungroup ${group.id}' command first.`,
+    );
+  });
 }

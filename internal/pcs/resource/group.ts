@@ -11,7 +11,7 @@ import { findSection, resourcesOf } from "../cib/sections.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, LibraryError } from "../frame/report.ts";
-import { checkIntoGroup } from "./group-checks.ts";
+import { checkGroupsLeft, checkIntoGroup } from "./group-checks.ts";
 import { finishWait, legacyWait } from "./legacy.ts";
 import { isAnyClone, moveIntoGroup } from "./tree.ts";
 import { deprecateWait, reportState } from "./wait.ts";
@@ -67,6 +67,8 @@ export async function groupAddVerb(
     else elements.push(element);
   }
   report.all(checkIntoGroup(group, elements, adjacent));
+  report.stopOnErrors();
+  report.all(checkGroupsLeft(group, elements));
   report.stopOnErrors();
   moveIntoGroup(group, elements, adjacent, !options.has("--before"));
   await context.pushCib(wait);

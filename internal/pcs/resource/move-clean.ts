@@ -5,6 +5,7 @@ import { localNow } from "../frame/local-time.ts";
 import { type Options, timeoutSeconds } from "../frame/options.ts";
 import { CommandLineError, error, LibraryError } from "../frame/report.ts";
 import { formatList, formatOptional, plural } from "../frame/text.ts";
+import { explainingFailure } from "./failed-move.ts";
 import { checkMovable, moveCommand, refusal, wasMoved } from "./move.ts";
 import { touchedResources } from "./simulation.ts";
 import { type RunningState, runningState, stateOf } from "./state.ts";
@@ -57,13 +58,34 @@ export async function moveCleanVerb(
     return;
   }
   const move: Move = { id, node, strict: options.has("--strict"), before };
+  await explainingFailure(context, id, () =>
+    carryOut(context, move, [original, moved, cleared], wait),
+  );
+}
+
+async function carryOut(
+  context: PcsContext,
+  move: Move,
+  [original, moved, cleared]: [Element, Element, Element],
+  wait: number,
+): Promise<void> {
+  const { id, node, before } = move;
+  const removed = `Location constraint created to move resource '${id}' has been removed`;
   await tryOut(context, move, moved, cleared);
   await store(context, original, moved);
   context.report.info(`Location constraint to move resource '${id}' has been created`);
   await context.waitForIdle(wait);
-  await checkSettled(context, move, moved, cleared);
+  const now = await context.env.cib.read();
+  if (!now.ok) throw new LibraryError(error(now.error));
+  if (!(await hasMoved(context, move, now.value))) {
+    // Left in place, it would keep the service down or move it at some later cleanup.
+    await store(context, moved, original);
+    context.report.info(removed);
+    throw notMoved(id);
+  }
+  await ensureStays(context, move, now.value, [moved, cleared], true);
   await store(context, moved, cleared);
-  context.report.info(`Location constraint created to move resource '${id}' has been removed`);
+  context.report.info(removed);
   await context.waitForIdle(wait);
   const after = await runningState(context);
   const good = wasMoved(id, node, before, after);
@@ -135,18 +157,22 @@ async function tryOut(
       );
     }
   }
-  await ensureStays(context, move, parsed(simulation.cib), [moved, cleared], false);
+  const outcome = parsed(simulation.cib);
+  if (!(await hasMoved(context, move, outcome))) throw notMoved(move.id);
+  await ensureStays(context, move, outcome, [moved, cleared], false);
 }
 
-async function checkSettled(
-  context: PcsContext,
-  move: Move,
-  moved: Element,
-  cleared: Element,
-): Promise<void> {
-  const now = await context.env.cib.read();
-  if (!now.ok) throw new LibraryError(error(now.error));
-  await ensureStays(context, move, now.value, [moved, cleared], true);
+async function hasMoved(context: PcsContext, move: Move, cib: Element): Promise<boolean> {
+  return wasMoved(move.id, move.node, move.before, await stateOf(cib, localNow(context.env)));
+}
+
+function notMoved(id: string): LibraryError {
+  return new LibraryError(
+    error(
+      `Unable to move resource '${id}' using a location constraint. Current location of the ` +
+        "resource may be affected by some other constraint.",
+    ),
+  );
 }
 
 async function ensureStays(
@@ -156,15 +182,6 @@ async function ensureStays(
   [moved, cleared]: [Element, Element],
   constraintIsThere: boolean,
 ): Promise<void> {
-  const state = await stateOf(cib, localNow(context.env));
-  if (!wasMoved(move.id, move.node, move.before, state)) {
-    throw new LibraryError(
-      error(
-        `Unable to move resource '${move.id}' using a location constraint. Current location of the ` +
-          "resource may be affected by some other constraint.",
-      ),
-    );
-  }
   const { graph } = await simulate(context, takeBack(cib, moved, cleared));
   const touched = touchedResources(graph);
   if (move.strict ? touched.length === 0 : !touched.includes(move.id)) return;

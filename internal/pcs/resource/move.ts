@@ -6,6 +6,7 @@ import type { ToolResult } from "../frame/environment.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, info, LibraryError, type Report } from "../frame/report.ts";
 import { formatOptional } from "../frame/text.ts";
+import { explainingFailure } from "./failed-move.ts";
 import { nodesInCib } from "./remote-nodes.ts";
 import { type RunningState, runningState } from "./state.ts";
 import {
@@ -77,13 +78,15 @@ async function moveOrBan(
   }
   context.report.add(info(success(run)));
   if (before === null) return;
-  await context.waitForIdle(wait);
-  const after = await runningState(context);
-  const bad =
-    action === "move" ? !wasMoved(id, node, before, after) : stillThere(id, node, before, after);
-  const text = after.describe(id);
-  context.report.add(bad ? error(text) : info(text));
-  if (bad) throw new LibraryError();
+  await explainingFailure(context, id, async () => {
+    await context.waitForIdle(wait);
+    const after = await runningState(context);
+    const bad =
+      action === "move" ? !wasMoved(id, node, before, after) : stillThere(id, node, before, after);
+    const text = after.describe(id);
+    context.report.add(bad ? error(text) : info(text));
+    if (bad) throw new LibraryError();
+  });
 }
 
 /** Refuses what cannot be moved, banned or cleared. */

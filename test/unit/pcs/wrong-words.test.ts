@@ -1,5 +1,6 @@
 import { expect, test } from "bun:test";
 import { nearest } from "../../../internal/base/mod.ts";
+import { printXml } from "../../../internal/xml/mod.ts";
 import { cibOf, type Outcome, pcs, pcsIn, primitive } from "./memory.ts";
 
 const CIB = cibOf(
@@ -72,4 +73,52 @@ test("several remote nodes of one address are removed in one go", async () => {
   expect(stderr).toContain("found: 'r', 's'\nRemoving resources: 'r', 's'\n");
   expect(stderr).toContain("stop' on 'r', 's' was skipped");
   expect(cib.descendants("primitive")).toEqual([]);
+});
+
+test.each([
+  ["resource meta web resource-stickyness=1", "did you mean 'resource-stickiness'?"],
+  ["resource defaults update migration_threshold=1", "did you mean 'migration-threshold'?"],
+  ["resource meta web target-role=Stoped", "did you mean 'Stopped'?"],
+  ["resource meta web is-managed=flase", "did you mean 'false'?"],
+  ["resource meta web failure-timeout=1d", "is not understood"],
+  ["resource op add web start timeout=30sec", "is read as 30s;"],
+  ["resource op defaults update timeout=1m30s", "is read as 1m;"],
+])("pcs %s is done, with one warning", async (line, warning) => {
+  const { code, stderr, cib } = await run(line);
+  expect(stderr).toContain(warning);
+  expect(code).toBe(0);
+  expect(
+    (await run("resource meta database owner=me target-role=stopped", printXml(cib))).stderr,
+  ).toBe("");
+});
+
+const GROUPED = cibOf(
+  `<group id="g">${primitive("x")}${primitive("y")}</group>${primitive("z")}`,
+  '<tags><tag id="t"><obj_ref id="g"/></tag></tags>',
+);
+
+test.each([
+  ["y x", true],
+  ["y z x", true],
+  ["y set x", true],
+  ["x y action=stop", true],
+  ["x y", false],
+  ["y x action=stop", false],
+  ["y x sequential=false", false],
+])("order set %s contradicts the group: %p", async (sets, told) => {
+  const { stderr } = await run(`constraint order set ${sets}`, GROUPED);
+  expect(stderr.includes("group 'g' has the opposite order")).toBe(told);
+});
+
+test("a new member that contradicts an order is told", async () => {
+  const { cib } = await run("constraint order z then x", GROUPED);
+  expect((await run("resource group add g z", printXml(cib))).stderr).toContain(
+    "'z' is to start before 'x'",
+  );
+});
+
+test("a group that something refers to is not emptied", async () => {
+  expect((await run("resource group add h x y", GROUPED)).stderr).toContain(
+    "'pcs resource ungroup g'",
+  );
 });

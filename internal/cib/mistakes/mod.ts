@@ -1,0 +1,20 @@
+/** What the schema lets pass although it can hardly be meant. None of it changes an exit code. */
+import type { Element } from "../../xml/mod.ts";
+import { ordersAgainstGroups } from "./group-order.ts";
+import { settingMistakes } from "./settings.ts";
+
+export { settingMistake } from "./settings.ts";
+export { ordersAgainstGroups };
+
+/** One sentence for each likely mistake in a CIB, or in a part of one. */
+export function likelyMistakes(xml: Element): string[] {
+  const part = xml.first("configuration") ?? xml;
+  return [...settingMistakes(part), ...ordersAgainstGroups(part)];
+}
+
+/** Those that a change has brought in. */
+export function newMistakes(before: Element, after: Element): string[] {
+  const all = likelyMistakes(after);
+  const old = new Set(all.length === 0 ? [] : likelyMistakes(before));
+  return all.filter((text) => !old.has(text));
+}

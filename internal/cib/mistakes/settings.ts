@@ -1,0 +1,99 @@
+import { nearest, parseBoolean, parseScore, readableInterval } from "../../base/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+import { parseTimeMs } from "../interval.ts";
+import { CLUSTER_OPTIONS, type KnownOption, PRIMITIVE_META } from "../options/mod.ts";
+
+type Setting = Pick<KnownOption, "name" | "type" | "values">;
+
+function ofType(type: string, names: string): Setting[] {
+  return names.split(" ").map((name) => ({ name, type }));
+}
+
+/** Meta-attributes are inherited, so each may stand on a resource of any kind. */
+const RESOURCE_META: readonly Setting[] = [
+  ...PRIMITIVE_META,
+  ...ofType("boolean", "promotable notify interleave ordered collocated globally-unique"),
+  ...ofType("score", "clone-max clone-min clone-node-max promoted-max promoted-node-max"),
+  ...ofType("score", "master-max master-node-max"),
+  ...ofType("string", "container provides"),
+];
+
+const OPERATION_META: readonly Setting[] = [
+  ...ofType("duration", "timeout interval start-delay"),
+  ...ofType("boolean", "enabled record-pending"),
+  ...ofType("string", "on-fail role interval-origin"),
+];
+
+/** By the element that holds the set. */
+const SETTINGS = new Map<string, readonly Setting[]>([
+  ["crm_config", CLUSTER_OPTIONS],
+  ["op", OPERATION_META],
+  ["op_defaults", OPERATION_META],
+  ...["rsc_defaults", "primitive", "template", "group", "clone", "master", "bundle"].map(
+    (holder) => [holder, RESOURCE_META] as const,
+  ),
+]);
+
+/** Deprecated, but understood. */
+const OLD_VALUES = /^(#?default|master|slave|poweroff)$/i;
+
+export function settingMistakes(xml: Element): string[] {
+  const mistakes: string[] = [];
+  for (const holder of xml.walk()) {
+    if (!SETTINGS.has(holder.name)) continue;
+    for (const [name, value] of settingsOf(holder)) {
+      const mistake = settingMistake(holder.name, name, value);
+      if (mistake !== null) mistakes.push(`${holder.id || holder.name}: ${mistake}`);
+    }
+  }
+  return mistakes;
+}
+
+function* settingsOf(holder: Element): Generator<readonly [string, string]> {
+  if (holder.name === "op") yield* holder.entries();
+  const kind = holder.name === "crm_config" ? "cluster_property_set" : "meta_attributes";
+  for (const set of holder.elements(kind)) {
+    for (const pair of set.elements("nvpair"))
+      yield [pair.get("name") ?? "", pair.get("value") ?? ""];
+  }
+}
+
+/** Names of the user's own are allowed, so only one that is nearly a known name counts as a mistake. */
+export function settingMistake(holder: string, name: string, value: string): string | null {
+  const settings = SETTINGS.get(holder) ?? [];
+  const setting = settings.find((known) => known.name === name);
+  if (setting === undefined) {
+    const meant = nearest(
+      name,
+      settings.map((known) => known.name),
+    );
+    return meant === null ? null : `the cluster ignores '${name}', did you mean '${meant}'?`;
+  }
+  const mistake = value === "" || OLD_VALUES.test(value) ? null : valueMistake(setting, value);
+  return mistake === null ? null : `${name}=${value} ${mistake}`;
+}
+
+function valueMistake({ type, values }: Setting, value: string): string | null {
+  if (type === "duration" || type === "timeout") return timeMistake(value);
+  if (type === "boolean" && parseBoolean(value) === null) return slipOf(value, ["true", "false"]);
+  if (type === "score" && parseScore(value) === null)
+    return slipOf(value, ["INFINITY", "-INFINITY"]);
+  if (values === undefined || values.some((word) => word.toLowerCase() === value.toLowerCase()))
+    return null;
+  return slipOf(value, values);
+}
+
+function slipOf(value: string, words: readonly string[]): string | null {
+  const meant =
+    nearest(value, words) ??
+    words.find((word) => word.toLowerCase().startsWith(value.toLowerCase()));
+  return meant === undefined ? null : `is not understood, did you mean '${meant}'?`;
+}
+
+/** A unit counts by its first letters: `1m30s` and `1month` are both a minute. */
+function timeMistake(value: string): string | null {
+  if (!/^\d/.test(value) || /^\d+(ms|s|m|min|h)?$/i.test(value)) return null;
+  const ms = parseTimeMs(value);
+  const outcome = ms === null ? "is not understood" : `is read as ${readableInterval(ms)}`;
+  return `${outcome}; write a whole number with ms, s, min or h`;
+}

@@ -1,0 +1,118 @@
+import { type KnownOption, OptionTypes } from "./types.ts";
+
+const { yes, no, score, duration } = OptionTypes;
+
+export const PRIMITIVE_META: readonly KnownOption[] = [
+  {
+    name: "priority",
+    ...score("0"),
+    short: "Which resources give way first",
+    long: "Where not all can run, those of lower priority are stopped.",
+  },
+  {
+    name: "critical",
+    ...yes,
+    short: "Default of influence in colocations of this resource",
+    long: "Also for the place of a resource in its group.",
+  },
+  {
+    name: "target-role",
+    type: "select",
+    default: "Started",
+    values: ["Stopped", "Started", "Unpromoted", "Promoted"],
+    short: "State to keep the resource in",
+    long: '"Unpromoted" lets it run without being promoted; "Promoted" is the same as "Started".',
+  },
+  {
+    name: "is-managed",
+    ...yes,
+    short: "The cluster may start and stop the resource",
+    long: "Recurring monitors go on either way; maintenance stands above it.",
+  },
+  {
+    name: "maintenance",
+    ...no,
+    short: "Leave the resource alone",
+    long: "Neither starts, stops nor recurring monitors, but those of role Stopped.",
+  },
+  {
+    name: "resource-stickiness",
+    type: "score",
+    short: "How much a running resource prefers to stay",
+    long: "1 for clone instances and 0 for everything else unless it is set.",
+  },
+  {
+    name: "requires",
+    type: "select",
+    values: ["nothing", "quorum", "fencing", "unfencing"],
+    short: "What must hold before the resource may start",
+    long:
+      "Nothing; quorum; quorum and lost nodes fenced; or that and an unfenced node. Fence devices " +
+      "need quorum; other resources unfencing or fencing where that is in use.",
+  },
+  {
+    name: "migration-threshold",
+    ...score("INFINITY"),
+    short: "Failures after which a node may no longer run the resource",
+    long: "0 switches this off. A failed start counts at once if start-failure-is-fatal is true.",
+  },
+  {
+    name: "failure-timeout",
+    ...duration("0"),
+    short: "Time after which a failure is forgotten",
+    long: "0 never forgets.",
+  },
+  {
+    name: "multiple-active",
+    type: "select",
+    default: "stop_start",
+    values: ["block", "stop_only", "stop_start", "stop_unexpected"],
+    short: "What to do when the resource runs in more places than it should",
+    long:
+      "Leave it alone; stop it everywhere; stop it everywhere and start it once; or stop it only " +
+      "where it should not be.",
+  },
+  {
+    name: "allow-migrate",
+    type: "boolean",
+    short: "Move by live migration",
+    long: "True for ocf:pacemaker:remote, else false, unless it is set.",
+  },
+  {
+    name: "allow-unhealthy-nodes",
+    ...no,
+    short: "May run on a node whose health would forbid it",
+  },
+  {
+    name: "container-attribute-target",
+    type: "string",
+    short: "Whose node attributes count in a container",
+    long: '"host" means those of the machine the container runs on.',
+  },
+  {
+    name: "remote-node",
+    type: "string",
+    short: "Name of the guest node that the resource is",
+    long: "Must differ from the id of every resource and node.",
+  },
+  {
+    name: "remote-addr",
+    type: "string",
+    short: "Address of the guest node",
+    long: "The value of remote-node unless it is set.",
+  },
+  {
+    name: "remote-port",
+    type: "port",
+    default: "3121",
+    short: "Port of the guest node",
+    long: "Where its Pacemaker Remote daemon listens.",
+  },
+  {
+    name: "remote-connect-timeout",
+    type: "timeout",
+    default: "60s",
+    short: "Time to connect to the guest node",
+  },
+  { name: "remote-allow-migrate", ...yes, short: "The guest's connection may migrate with it" },
+];
