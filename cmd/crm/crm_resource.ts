@@ -15,6 +15,8 @@ import {
 } from "./resource-context.ts";
 import { runTool, ToolError, type ToolRun } from "./tool.ts";
 
+const CHECK_LEVEL = { value: "optional", numeric: true, valueName: "LEVEL" } as const;
+
 const option = (group: string, long: string, short: string, help: string): OptionSpec => ({
   long,
   ...(short === "" ? {} : { short }),
@@ -55,7 +57,7 @@ const COMMAND_OPTIONS: OptionSpec[] = [
   option(QUERIES, "stack", "A", "Print the constraints of all it depends on, too"),
   option(QUERIES, "why", "Y", "Print whether resources run, and why not"),
   option(QUERIES, "explain", "", "Explain why a resource runs where it runs, and not elsewhere"),
-  option(COMMANDS, "validate", "", "Have the agent check the parameters"),
+  { ...option(COMMANDS, "validate", "", "Have the agent check the parameters"), ...CHECK_LEVEL },
   option(COMMANDS, "cleanup", "C", "Forget failures"),
   option(COMMANDS, "refresh", "R", "Forget all operations and look again"),
   valued(COMMANDS, "set-parameter", "p", "PARAM", "Set a parameter"),
@@ -72,7 +74,10 @@ const COMMAND_OPTIONS: OptionSpec[] = [
   option(ADVANCED, "force-stop", "", "Stop a resource here, past the cluster"),
   option(ADVANCED, "force-start", "", "Start a resource here, past the cluster"),
   option(ADVANCED, "force-promote", "", "Promote a resource here, past the cluster"),
-  option(ADVANCED, "force-check", "", "Monitor a resource here, past the cluster"),
+  {
+    ...option(ADVANCED, "force-check", "", "Monitor a resource here, past the cluster"),
+    ...CHECK_LEVEL,
+  },
 ];
 
 const OPTIONS: OptionSpec[] = [

@@ -6,6 +6,8 @@ export interface OptionSpec {
   short?: string;
   /** Left out: a switch. `optional` takes a value after `=` or a next word that is no option. */
   value?: "text" | "integer" | "optional";
+  /** An optional value is taken from the next word only when that is a number. */
+  numeric?: boolean;
   /** What the value is called in the help. */
   valueName?: string;
   /** One line for the help; an option without one is not listed. */
@@ -166,7 +168,8 @@ function takeLong(
     return 0;
   }
   if (spec.value === "optional") {
-    const value = joined ?? plainWord(next);
+    const follows = spec.numeric !== true || /^\d+$/.test(next ?? "");
+    const value = joined ?? (follows ? plainWord(next) : null);
     parsed.given.push({ name, value, written });
     return joined === undefined && value !== null ? 1 : 0;
   }

@@ -30,6 +30,13 @@ function tracing({ options }: ToolRun): Record<string, string> {
   return { OCF_TRACE_RA: "1", OCF_TRACE_FILE: "/dev/stderr" };
 }
 
+function checkLevel({ options }: ToolRun, command: string): Record<string, string> {
+  const level = lastValue(options, command) ?? null;
+  if (level === null) return {};
+  if (!/^\d+$/.test(level)) throw failure(ExitCode.USAGE, `Invalid check level setting: ${level}`);
+  return { OCF_CHECK_LEVEL: level };
+}
+
 const DEFAULT_TIMEOUT_MS = 20_000;
 
 const AGENT_ACTIONS: Record<string, string> = {
@@ -150,7 +157,11 @@ async function perform(tool: ToolRun, command: string, job: Job): Promise<number
   }
   const limitMs = timeoutMs(tool) ?? job.limitMs;
   parameters.set("CRM_meta_timeout", String(limitMs)).set("crm_feature_set", CRM_FEATURE_SET);
-  const env: Record<string, string> = { OCF_RESOURCE_INSTANCE: id ?? "test", ...tracing(tool) };
+  const env: Record<string, string> = {
+    OCF_RESOURCE_INSTANCE: id ?? "test",
+    ...tracing(tool),
+    ...checkLevel(tool, command),
+  };
   for (const [name, value] of parameters) env[`OCF_RESKEY_${name}`] = value;
   const run = await runAgent(agent, [AGENT_ACTIONS[command]!], env, limitMs);
   if (run === null) throw plainFailure(ExitCode.NOT_INSTALLED);

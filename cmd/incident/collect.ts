@@ -8,12 +8,12 @@ import {
   parseConf,
   sectionsNamed,
 } from "../../internal/corosync-conf/mod.ts";
+import { decompressed } from "../../internal/host/compression.ts";
 import { readDefaults } from "../../internal/host/defaults-file.ts";
 import { Paths, rootPrefix, underRoot } from "../../internal/host/paths.ts";
 import { readRegular } from "../../internal/host/regular-file.ts";
 import { localOffset } from "../../internal/host/time-zone.ts";
 import type { NodeClock, Saved } from "../../internal/timeline/mod.ts";
-import { decompressed } from "../../internal/host/compression.ts";
 import { logFile } from "../engine/environment.ts";
 import type { Part } from "./file.ts";
 import { logLines, namesIn } from "./logs.ts";

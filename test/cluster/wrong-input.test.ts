@@ -95,3 +95,16 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "a check by hand passes its level on",
+  () => {
+    const output = toolShell(
+      `install -D agent usr/lib/ocf/resource.d/test/level
+    for level in 10 deep; do crm_resource --force-check=$level --class ocf --provider test --agent level; done`,
+      { agent: '#!/bin/sh\necho "level $OCF_CHECK_LEVEL"; exit 1' },
+    );
+    expect(output).toMatch(/level 10.*Invalid check level setting: deep/s);
+  },
+  LIMIT_MS,
+);
