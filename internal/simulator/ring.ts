@@ -101,6 +101,9 @@ export class SimulatedRing implements Ring {
   #neededVotes: number;
   /** Undelivered messages by side, in order. */
   #inFlight = new Map<number, InFlight[]>();
+  /** Events that have their place in the order and wait for their engines. */
+  readonly #posted: (() => void)[] = [];
+  #handingOver = false;
   #sequence = 0n;
   /** Grows with every change of what {@link view} tells. */
   changes = 0;
@@ -285,12 +288,28 @@ export class SimulatedRing implements Ring {
     return [...this.#stations.values()].filter((s) => s.side === side && s.engine !== null);
   }
 
+  #post(station: Station, event: RingEvent): void {
+    const { engine } = station;
+    this.#posted.push(() => {
+      if (station.engine === engine) engine?.onEvent(event);
+    });
+  }
+
+  /** What an engine brings about on an event, such as its own exit, comes after that event for all. */
+  #handOver(): void {
+    if (this.#handingOver) return;
+    this.#handingOver = true;
+    while (this.#posted.length > 0) this.#posted.shift()!();
+    this.#handingOver = false;
+  }
+
   #deliverFirst(side: number, list: InFlight[]): void {
     const message = list.shift();
     if (message === undefined) return;
     for (const station of this.#engines(side)) {
-      station.engine?.onEvent({ type: "message", ...message });
+      this.#post(station, { type: "message", ...message });
     }
+    this.#handOver();
   }
 
   #flush(side: number): void {
@@ -319,7 +338,8 @@ export class SimulatedRing implements Ring {
     this.#changed();
     for (const side of new Set([...this.#stations.values()].map((s) => s.side))) {
       this.#flush(side);
-      for (const station of this.#engines(side)) station.engine?.onEvent(this.#quorum(side));
+      for (const station of this.#engines(side)) this.#post(station, this.#quorum(side));
+      this.#handOver();
     }
   }
 
@@ -336,12 +356,13 @@ export class SimulatedRing implements Ring {
       const left = was
         .filter((id) => !now.includes(id))
         .map((id) => ({ ...member(id), reason: "nodedown" as const }));
-      station.engine.onEvent(this.#quorum(station.side));
+      this.#post(station, this.#quorum(station.side));
       if (joined.length > 0 || left.length > 0) {
         station.epoch += 1;
-        station.engine?.onEvent({ type: "membership", members: now.map(member), joined, left });
+        this.#post(station, { type: "membership", members: now.map(member), joined, left });
       }
     }
+    this.#handOver();
     for (const { from, payload } of undelivered) this.multicast(from, payload);
   }
 
@@ -353,8 +374,9 @@ export class SimulatedRing implements Ring {
     const engines = this.#engines(side);
     const members = engines.map((s) => ({ nodeId: s.nodeId, pid: s.engine!.pid }));
     for (const station of engines) {
-      station.engine?.onEvent({ type: "membership", members, joined, left });
+      this.#post(station, { type: "membership", members, joined, left });
     }
+    this.#handOver();
   }
 
   #quorum(side: number): RingEvent {
