@@ -1,13 +1,17 @@
-/** Runs ring simulations: `bun test/sim/totem.ts [FIRST [COUNT [faults [--first]]]]`. Prints what fails. */
+/**
+ * Runs of the ring alone: `bun test/sim/totem.ts [FIRST [COUNT [faults|changes [--first]]]]`.
+ * Prints what fails, of a single seed with its story; the exit code is then 3.
+ */
+import { runChanges } from "../../internal/simulator/ring/change-scenario.ts";
 import { runRing } from "../../internal/simulator/ring/scenario.ts";
 
-const [first = "1", count = "500", , flag] = process.argv.slice(2);
+const [first = "1", count = "500", kind, flag] = process.argv.slice(2);
 const begun = performance.now();
 let bad = 0;
 let messages = 0;
 let rings = 0;
 for (let seed = Number(first); seed < Number(first) + Number(count); seed += 1) {
-  const result = runRing(seed);
+  const result = kind === "changes" ? runChanges(seed) : runRing(seed);
   messages += result.messages;
   rings += result.rings;
   if (result.violations.length === 0) continue;

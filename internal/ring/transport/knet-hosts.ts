@@ -1,4 +1,4 @@
-import { isIPv6 } from "node:net";
+import { familyOf } from "../../member/mod.ts";
 import { type Assemblies, BulkReceiver, KnetReceiver, LinkState } from "../../wire/mod.ts";
 import { canonical } from "../address.ts";
 import { linkTimers } from "./knet-config.ts";
@@ -24,9 +24,9 @@ export function arrangeHosts(state: KnetState, assemblies: Assemblies): void {
   for (const nodeId of state.hosts.keys()) if (!listed.has(nodeId)) state.hosts.delete(nodeId);
 }
 
-function pathsTo({ config, hosts, links }: KnetState, nodeId: number): Path[] {
+function pathsTo({ config, hosts, links, ports }: KnetState, nodeId: number): Path[] {
   const { settings, addresses } = config;
-  const now = performance.now();
+  const now = ports.now();
   const before = hosts.get(nodeId)?.paths ?? [];
   const paths: Path[] = [];
   for (const link of settings.links) {
@@ -37,7 +37,7 @@ function pathsTo({ config, hosts, links }: KnetState, nodeId: number): Path[] {
     const timers = linkTimers(link, settings);
     old?.state.retime(timers);
     const state = old?.state ?? new LinkState(timers, now);
-    const ipVersion = isIPv6(address.split("%")[0]!) ? 6 : 4;
+    const ipVersion = familyOf(address);
     const { port, priority } = link;
     paths.push({ link: link.link, text, address, ipVersion, port, priority, state });
   }

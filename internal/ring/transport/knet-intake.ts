@@ -73,7 +73,7 @@ export class KnetIntake {
     if (type === null) state.count("dropped.malformed");
     else if (host === undefined || path === undefined || !this.#mayCome(path, from)) {
       state.count("dropped.unlisted");
-    } else if (state.cut.has(host.nodeId, path.address)) state.count("dropped.cut");
+    } else if (state.ports.isCut(host.nodeId, path.address)) state.count("dropped.cut");
     else this.#take(type, plain, host, path);
   }
 
@@ -98,12 +98,12 @@ export class KnetIntake {
       case KnetType.pong: {
         const pong = decodeKnetPing(plain);
         if (pong === null) break;
-        const latency = Number(monotonicNs() - pong.time) / NS_PER_MS;
+        const latency = Number(monotonicNs(state) - pong.time) / NS_PER_MS;
         if (latency < 0 || latency > OLDEST_PONG_MS) {
           state.count("dropped.replayed");
           return;
         }
-        this.#watch.apply(host, path, path.state.pong(latency, performance.now()));
+        this.#watch.apply(host, path, path.state.pong(latency, state.ports.now()));
         return;
       }
       case KnetType.pmtud:
@@ -113,7 +113,7 @@ export class KnetIntake {
       case KnetType.pmtudReply: {
         const reply = decodePmtud(plain);
         if (reply === null) break;
-        this.#watch.apply(host, path, path.state.pmtudReply(reply.mtu, performance.now()));
+        this.#watch.apply(host, path, path.state.pmtudReply(reply.mtu, state.ports.now()));
         return;
       }
     }

@@ -1,6 +1,4 @@
-import type { RingConfig } from "../../member/mod.ts";
 import type { KnetCrypto } from "../../wire/mod.ts";
-import { loadCrypto } from "./knet-config.ts";
 
 const ACTIVATE = 1;
 const CLEAN_UP = 2;
@@ -30,8 +28,7 @@ export class KnetKeys {
   }
 
   /** See Transport.prepare. */
-  prepare(config: RingConfig): boolean {
-    const crypto = loadCrypto(config.settings);
+  prepare(crypto: KnetCrypto): boolean {
     if (crypto.sameAs(this.sealing)) return false;
     this.#crypto = [this.sealing, crypto];
     this.#next = crypto;

@@ -33,7 +33,7 @@ export class KnetSender {
       const list = host.kin ? kin : others;
       for (const path of this.#choose(host, copies)) {
         // Chosen and lost, as on a wire that is cut: nobody knows before the pongs are missed.
-        if (!state.cut.has(host.nodeId, path.address)) list.push(path);
+        if (!state.ports.isCut(host.nodeId, path.address)) list.push(path);
       }
     }
     if (kin.length + others.length === 0) {

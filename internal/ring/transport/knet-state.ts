@@ -7,8 +7,8 @@ import {
   type LinkState,
   plaintextRoom,
 } from "../../wire/mod.ts";
-import type { CutList } from "./cut.ts";
-import type { KnetKeys } from "./knet-keys.ts";
+import { KnetKeys } from "./knet-keys.ts";
+import type { KnetPorts } from "./knet-ports.ts";
 import type { LinkOut } from "./link-out.ts";
 import type { TransportEvents } from "./transport.ts";
 
@@ -47,13 +47,13 @@ export interface OwnLink {
 /** What the parts of the knet transport share: nodes, links, keys and counts. */
 export class KnetState {
   config: RingConfig;
-  readonly cut: CutList;
+  readonly ports: KnetPorts;
   readonly events: TransportEvents;
   readonly keys: KnetKeys;
   readonly hosts = new Map<number, Host>();
   readonly links = new Map<number, OwnLink>();
   /** Number of the packet that was sent last. */
-  seq = Math.floor(Math.random() * 65536);
+  seq: number;
   readonly counts: Record<string, number> = {
     arrived: 0,
     received: 0,
@@ -70,10 +70,11 @@ export class KnetState {
     errors: 0,
   };
 
-  constructor(config: RingConfig, keys: KnetKeys, cut: CutList, events: TransportEvents) {
+  constructor(config: RingConfig, ports: KnetPorts, events: TransportEvents) {
     this.config = config;
-    this.keys = keys;
-    this.cut = cut;
+    this.keys = new KnetKeys(ports.loadKey(config.settings));
+    this.ports = ports;
+    this.seq = ports.firstSeq;
     this.events = events;
   }
 
@@ -87,7 +88,7 @@ export class KnetState {
 
   /** Sends what keeps a link: at once, past everything that waits. */
   control(path: Path, plain: Uint8Array): void {
-    if (this.cut.has(0, path.address)) return;
+    if (this.ports.isCut(0, path.address)) return;
     const socket = this.links.get(path.link)?.socket;
     socket?.trySend(this.keys.sealing.seal(plain), path.port, path.address);
   }
@@ -120,6 +121,6 @@ export function reachable(host: Host): boolean {
 
 export const NS_PER_MS = 1e6;
 
-export function monotonicNs(): bigint {
-  return BigInt(Math.round(performance.now() * NS_PER_MS));
+export function monotonicNs({ ports }: KnetState): bigint {
+  return BigInt(Math.round(ports.now() * NS_PER_MS));
 }

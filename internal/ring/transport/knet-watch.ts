@@ -7,7 +7,6 @@ const TICK_MS = 20;
 /** Watches the links: pings, probes of their size, and word of what comes up and goes down. */
 export class KnetWatch {
   readonly #state: KnetState;
-  #timer: ReturnType<typeof setTimeout> | null = null;
   #tickDue = Infinity;
   #closed = false;
 
@@ -17,12 +16,11 @@ export class KnetWatch {
 
   close(): void {
     this.#closed = true;
-    if (this.#timer !== null) clearTimeout(this.#timer);
   }
 
   tick(): void {
-    this.#timer = null;
-    const now = performance.now();
+    if (this.#closed) return;
+    const now = this.#state.ports.now();
     const late = now - this.#tickDue;
     for (const host of this.#state.hosts.values()) {
       for (const path of host.paths) {
@@ -30,13 +28,8 @@ export class KnetWatch {
         if (path.state.nextTick <= now) this.apply(host, path, path.state.tick(now));
       }
     }
-    this.#arm();
-  }
-
-  #arm(): void {
-    if (this.#closed || this.#timer !== null) return;
-    this.#tickDue = performance.now() + TICK_MS;
-    this.#timer = setTimeout(() => this.tick(), TICK_MS);
+    this.#tickDue = this.#state.ports.now() + TICK_MS;
+    this.#state.ports.after(TICK_MS, () => this.tick());
   }
 
   /** Does what a link's state asks for. */
@@ -67,14 +60,19 @@ export class KnetWatch {
           events.sized();
       }
     }
-    if (effects.length > 0) this.#arm();
   }
 
   /** `timed`: an answer is wanted; else it only tells where our numbering stands. */
   ping(path: Path, timed: boolean): void {
     const { config, seq } = this.#state;
     const node = config.me.nodeId;
-    const ping = encodeKnetPing({ node, link: path.link, time: monotonicNs(), seq, timed });
+    const ping = encodeKnetPing({
+      node,
+      link: path.link,
+      time: monotonicNs(this.#state),
+      seq,
+      timed,
+    });
     this.#state.control(path, ping);
   }
 
@@ -86,8 +84,8 @@ export class KnetWatch {
     const socket = links.get(path.link)?.socket;
     if (socket?.trySend(packet, path.port, path.address) === true) return;
     // Asked again only after this turn: a refusal chain must not recurse over the whole search.
-    setTimeout(() => {
-      this.apply(host, path, path.state.probeRefused(mtu, performance.now()));
-    }, 0);
+    this.#state.ports.after(0, () => {
+      this.apply(host, path, path.state.probeRefused(mtu, this.#state.ports.now()));
+    });
   }
 }

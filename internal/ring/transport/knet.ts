@@ -1,27 +1,22 @@
 import type { LinkSettings } from "../../corosync-conf/mod.ts";
-import { LateUdpSocket } from "../../host/udp-late.ts";
 import type { RingConfig } from "../../member/mod.ts";
 import {
   Assemblies,
   BULK_HEADER,
   BULK_PIECES_MAX,
   KNET_DATA_HEADER,
-  type KnetCrypto,
   setTarget,
 } from "../../wire/mod.ts";
 import { canonical } from "../address.ts";
-import type { CutList } from "./cut.ts";
 import { checkSupported } from "./knet-compression.ts";
 import { arrangeHosts } from "./knet-hosts.ts";
 import { KnetIntake } from "./knet-intake.ts";
-import { KnetKeys } from "./knet-keys.ts";
+import type { KnetPorts } from "./knet-ports.ts";
 import { KnetSender } from "./knet-sender.ts";
 import { KnetState, type OwnLink, type Path, pathOf } from "./knet-state.ts";
 import { KnetWatch } from "./knet-watch.ts";
 import { LinkOut, runPieces } from "./link-out.ts";
 import type { HostTransport, LinkStatus, TransportEvents, TransportStatus } from "./transport.ts";
-
-const BUFFER_BYTES = 16 * 1024 * 1024;
 
 /** The knet transport: several links to each node, measured and watched, encrypted. */
 export class KnetTransport implements HostTransport {
@@ -31,50 +26,34 @@ export class KnetTransport implements HostTransport {
   readonly #sender: KnetSender;
   readonly #assemblies = new Assemblies();
 
-  private constructor(state: KnetState) {
+  constructor(config: RingConfig, ports: KnetPorts, events: TransportEvents) {
+    checkSupported(config.settings);
+    const state = new KnetState(config, ports, events);
     this.#state = state;
     this.#watch = new KnetWatch(state);
     this.#intake = new KnetIntake(state, this.#watch);
     this.#sender = new KnetSender(state, this.#watch);
+    this.reconfigure(config);
   }
 
-  /** Rejects with the bind error of the operating system. */
-  static async open(options: {
-    config: RingConfig;
-    crypto: KnetCrypto;
-    cut: CutList;
-    events: TransportEvents;
-  }): Promise<KnetTransport> {
-    const { config, crypto, cut, events } = options;
-    checkSupported(config.settings);
-    const state = new KnetState(config, new KnetKeys(crypto), cut, events);
-    const transport = new KnetTransport(state);
-    for (const link of config.settings.links) {
-      const fault = await transport.#openLink(link)?.fault;
-      if (fault) throw fault;
-    }
-    arrangeHosts(state, transport.#assemblies);
-    transport.#watch.tick();
-    return transport;
+  /** Begins to ping; no node is heard before it has answered. */
+  start(): void {
+    this.#watch.tick();
   }
 
-  #openLink({ link, port }: LinkSettings): LateUdpSocket | null {
+  #openLink({ link, port }: LinkSettings): void {
     const { me, addresses } = this.#state.config;
     const address = addresses.get(me.nodeId)?.get(link);
-    if (address === undefined) return null;
-    const socket = new LateUdpSocket({
-      log: this.#state.events.log,
+    if (address === undefined) return;
+    const socket = this.#state.ports.openSocket({
       address,
       port,
-      bufferBytes: BUFFER_BYTES,
-      dontFragment: true,
       onData: (data, _, from) => this.#intake.received(link, data, from),
       onError: () => this.#state.count("errors"),
     });
     const out = new LinkOut(socket);
     this.#state.links.set(link, { link, address: canonical(address), port, socket, out });
     socket.joinRuns(this.#anyKin());
-    return socket;
   }
 
   #anyKin(): boolean {
@@ -120,7 +99,7 @@ export class KnetTransport implements HostTransport {
 
   prepare(config: RingConfig): boolean {
     checkSupported(config.settings);
-    return this.#state.keys.prepare(config);
+    return this.#state.keys.prepare(this.#state.ports.loadKey(config.settings));
   }
 
   keyPhase(phase: number): void {

@@ -38,11 +38,9 @@ export class SimNode {
       services: [{ id: LOAD_SERVICE, deliver: (_, __, message) => this.#delivered(message) }],
       ports: {
         ...options.ports,
-        ringChanged: (change) => {
-          const { ring, members, joined } = change;
+        ringChanged: ({ ring, members, joined }) => {
           const came = members.filter((node) => !joined.includes(node));
           this.seen.push({ type: "ring", ring: `${ring.rep}.${ring.seq}`, members, came });
-          options.ports.ringChanged?.(change);
         },
         transitional: () => this.seen.push({ type: "transitional" }),
       },

@@ -37,9 +37,13 @@ export function runRing(seed: number): RunResult {
     violations.unshift({ rule: "endless", text: `${world.agenda.events} events` });
   }
   if (settled !== null) violations.unshift({ rule: "stabilisation", text: settled });
+  return resultOf(seed, world, violations);
+}
+
+export function resultOf(seed: number, world: World, violations: Violation[]): RunResult {
   return {
     seed,
-    nodes,
+    nodes: world.ids.length,
     violations,
     story: world.story,
     messages: world.lives.reduce(
@@ -140,7 +144,7 @@ function strike(world: World): void {
 }
 
 /** Why the ring is not one whole ring now; null when it is. */
-function whole(world: World): string | null {
+export function whole(world: World): string | null {
   const nodes = [...world.up.values()];
   const describe = nodes
     .map(

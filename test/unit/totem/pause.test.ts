@@ -5,7 +5,7 @@ import { totemSettings } from "../../../internal/member/settings.ts";
 import { World } from "../../../internal/simulator/ring/world.ts";
 import type { TotemSettings } from "../../../internal/totem/mod.ts";
 
-function settingsOf(totem: string, nodes: number[]): TotemSettings {
+function settingsOf(totem: string, nodes: readonly number[]): TotemSettings {
   const list = nodes.map((id) => `node {\nnodeid: ${id}\nring0_addr: 10.0.0.${id}\n}\n`).join("");
   const tree = parseConf(`totem {\nversion: 2\n${totem}\n}\nnodelist {\n${list}}\n`);
   const config = tree.ok ? readConf(tree.value) : tree;
