@@ -10,6 +10,7 @@ import {
 } from "../totem/mod.ts";
 import { encodeShutdown, MCAST_HEADER_SIZE } from "../wire/mod.ts";
 import type { RingConfig } from "./config.ts";
+import { KeyChange } from "./key-change.ts";
 import type { MemberPorts } from "./ports.ts";
 import { Reconfiguration } from "./reconfiguration.ts";
 import { CfgService, ConfigVersions, QuorumPlace } from "./services.ts";
@@ -41,6 +42,7 @@ export class Member {
   readonly quorum: VoteQuorum;
   readonly versions: ConfigVersions;
   readonly reconfiguration: Reconfiguration;
+  readonly keyChange: KeyChange;
   readonly joinCounts = new Map<number, number>();
   readonly #ports: MemberPorts;
   #settings: TotemSettings;
@@ -68,6 +70,7 @@ export class Member {
       (newest) => this.#outdated(newest),
     );
     this.reconfiguration = new Reconfiguration(this, ports);
+    this.keyChange = new KeyChange(this, ports.log);
     this.stack = this.#makeStack(options);
   }
 
@@ -76,7 +79,7 @@ export class Member {
     const cfg = new CfgService(this.nodeId, {
       killed: (reason) => this.#killed(reason),
       reload: (from) => this.reconfiguration.reload(from),
-      cryptoPhase: (phase, from) => this.reconfiguration.keyPhase(phase, from),
+      cryptoPhase: (phase, from) => this.keyChange.take(phase, from),
       leaving: (from) => ports.log("notice", "CFG", `Node ${from} was shut down by sysadmin`),
     });
     const quorum = this.#countsVotes ? [this.quorum] : [];
@@ -210,6 +213,9 @@ export class Member {
       "Completed service synchronization, ready to provide service.",
     );
     if (!this.#countsVotes) this.#quorumChanged(this.#alwaysQuorate());
+    this.keyChange.forgetOffers();
+    // A node that is cut off must not take a key that it alone was given.
+    if (this.quorumStatus.quorate) this.keyChange.offer();
   }
 
   #alwaysQuorate(): QuorumStatus {

@@ -1,5 +1,5 @@
 import { err, Limits, ok, type Result } from "../base/mod.ts";
-import { encodeCryptoReconfig, encodeReload } from "../wire/mod.ts";
+import { encodeReload } from "../wire/mod.ts";
 import type { ConfFile } from "./config.ts";
 import type { Member } from "./member.ts";
 import type { MemberPorts } from "./ports.ts";
@@ -8,7 +8,7 @@ import { reloaded } from "./reload.ts";
 /** Notices of what was left as it is, or why nothing was changed. */
 export type ReloadOutcome = Result<string[]>;
 
-/** Reloads and changes of the key, one after the other in the order of their messages. */
+/** Reloads, one after the other in the order of their messages. */
 export class Reconfiguration {
   readonly #member: Member;
   readonly #ports: MemberPorts;
@@ -32,12 +32,13 @@ export class Reconfiguration {
   reload(from: number): void {
     const { log, readFile } = this.#ports;
     const asker = from === this.#member.nodeId ? this.#askers.shift() : undefined;
+    this.#member.keyChange.forgetOffers();
     // Those that wait will read the same file.
     if (asker === undefined && this.#steps.length >= Limits.ringReloads) return;
     this.#enqueue(() => {
       log("notice", "CFG", `Config reload requested by node ${from}`);
       readFile((file) => {
-        const outcome = file.ok ? this.#take(file.value, from) : file;
+        const outcome = file.ok ? this.#take(file.value) : file;
         if (outcome.ok) for (const notice of outcome.value) log("warning", "CFG", notice);
         else log("error", "CFG", `Unable to reload config file: ${outcome.error}`);
         asker?.(outcome);
@@ -46,27 +47,16 @@ export class Reconfiguration {
     });
   }
 
-  /** A new key in three steps: all can read it, all use it, all forget the old one. */
-  keyPhase(phase: number, from: number): void {
-    const { transport, stack, nodeId } = this.#member;
-    this.#enqueue(() => {
-      transport?.keyPhase(phase);
-      this.#ports.log("notice", "TOTEM", `Crypto reconfiguration phase ${phase}`);
-      if (phase === 1 && from === nodeId) stack.send(encodeCryptoReconfig(2));
-      this.#next();
-    });
-  }
-
   /** Whatever can fail comes before the first change. */
-  #take(file: ConfFile, from: number): ReloadOutcome {
+  #take(file: ConfFile): ReloadOutcome {
     const member = this.#member;
     try {
       const read = reloaded(member.config, file);
       if (!read.ok) return read;
       const { config, notices } = read.value;
-      const newKey = member.transport?.prepare(config) === true;
+      member.transport?.prepare(config);
       member.apply(config);
-      if (newKey && from === member.nodeId) member.stack.send(encodeCryptoReconfig(1));
+      member.keyChange.offer();
       return ok(notices);
     } catch (error) {
       return err((error as Error).message);

@@ -1,6 +1,7 @@
 import type { PlainService } from "../totem/mod.ts";
 import {
   CfgFn,
+  type CryptoReconfig,
   decodeConfigVersion,
   decodeCryptoReconfig,
   decodeKillNode,
@@ -70,7 +71,7 @@ export class QuorumPlace implements SyncService {
 export interface CfgEvents {
   killed(reason: string): void;
   reload(from: number): void;
-  cryptoPhase(phase: number, from: number): void;
+  cryptoPhase(message: CryptoReconfig, from: number): void;
   leaving(from: number): void;
 }
 
@@ -95,9 +96,11 @@ export class CfgService implements PlainService {
       case CfgFn.reload:
         this.#events.reload(from);
         return;
-      case CfgFn.cryptoReconfig:
-        this.#events.cryptoPhase(decodeCryptoReconfig(message) ?? 0, from);
+      case CfgFn.cryptoReconfig: {
+        const phase = decodeCryptoReconfig(message);
+        if (phase !== null) this.#events.cryptoPhase(phase, from);
         return;
+      }
       case CfgFn.shutdown:
         this.#events.leaving(from);
     }

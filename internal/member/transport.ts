@@ -14,11 +14,17 @@ export interface Transport {
   readonly datagramRoom: number;
   /** Nodes and links of a reloaded configuration. */
   reconfigure(config: RingConfig): void;
-  /**
-   * Throws when it could not run on a reloaded file. Opens packets of that file's key too, from now
-   * on; false when it is the one in use.
-   */
-  prepare(config: RingConfig): boolean;
-  /** 1: the prepared key seals; 2: the old one is forgotten. */
-  keyPhase(phase: number): void;
+  /** Throws when it could not run on a reloaded file. Else opens packets of that file's key too. */
+  prepare(config: RingConfig): void;
+  /** Absent where nothing is sealed. */
+  readonly keys?: RingKeys;
+}
+
+export interface RingKeys {
+  /** Fingerprint of the key that is prepared and does not seal yet. */
+  readonly next: number | null;
+  /** Called when another node seals with that one already. */
+  onNextHeard(from: number): void;
+  useNext(): void;
+  forgetOld(): void;
 }

@@ -132,7 +132,11 @@ export class SimulatedRing implements Ring {
     this.#clusterName = clusterName;
     for (const { nodeId } of nodes) {
       this.#stations.set(nodeId, {
-        nodeId, up: false, engine: null, side: 0, epoch: 0,
+        nodeId,
+        up: false,
+        engine: null,
+        side: 0,
+        epoch: 0,
         paused: null,
       });
     }

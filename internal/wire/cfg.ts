@@ -34,13 +34,20 @@ export function encodeShutdown(): Uint8Array {
   return newServiceMessage(ServiceId.cfg, CfgFn.shutdown, 16);
 }
 
-/** Phase 1 starts to use the new key, phase 2 forgets the old one. */
-export function encodeCryptoReconfig(phase: 1 | 2): Uint8Array {
+/** Phase 1: the sender has a new key. Phase 2: it seals with it. */
+export interface CryptoReconfig {
+  phase: number;
+  /** Of that key. Ours, in what is padding to Corosync. */
+  fingerprint: number;
+}
+
+export function encodeCryptoReconfig(phase: 1 | 2, fingerprint = 0): Uint8Array {
   const b = newServiceMessage(ServiceId.cfg, CfgFn.cryptoReconfig, 24);
   putU32(b, 16, phase);
+  putU32(b, 20, fingerprint);
   return b;
 }
 
-export function decodeCryptoReconfig(b: Uint8Array): number | null {
-  return b.length < 24 ? null : getU32(b, 16);
+export function decodeCryptoReconfig(b: Uint8Array): CryptoReconfig | null {
+  return b.length < 24 ? null : { phase: getU32(b, 16), fingerprint: getU32(b, 20) };
 }

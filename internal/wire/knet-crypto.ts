@@ -52,6 +52,12 @@ export class KnetCrypto {
     return same && Buffer.compare(a.secret, b.secret) === 0;
   }
 
+  /** 32 bits that tell this key from others, and are never 0. */
+  get fingerprint(): number {
+    const { cipher, hash, secret } = this.#key;
+    return createHmac("sha256", secret).update(`${cipher} ${hash}`).digest().readUInt32LE() || 1;
+  }
+
   seal(plain: Uint8Array): Uint8Array {
     if (this.#mac === null) return plain;
     const sealed = new Uint8Array(this.sealedSize(plain.length));

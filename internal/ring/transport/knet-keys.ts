@@ -1,46 +1,57 @@
-import type { KnetCrypto } from "../../wire/mod.ts";
-
-const ACTIVATE = 1;
-const CLEAN_UP = 2;
+import type { RingKeys } from "../../member/mod.ts";
+import { type KnetCrypto, knetNode, knetType } from "../../wire/mod.ts";
 
 /** The ring's keys: one seals, all open, so that a key can be changed while running. */
-export class KnetKeys {
-  /** The first one seals. */
-  #crypto: KnetCrypto[];
-  /** Read from a reloaded file, not used for sealing yet. */
+export class KnetKeys implements RingKeys {
+  sealing: KnetCrypto;
+  onNextHeard = (_from: number): void => {};
+  #opening: KnetCrypto[];
   #next: KnetCrypto | null = null;
+  #old: KnetCrypto | null = null;
 
   constructor(crypto: KnetCrypto) {
-    this.#crypto = [crypto];
-  }
-
-  get sealing(): KnetCrypto {
-    return this.#crypto[0]!;
+    this.sealing = crypto;
+    this.#opening = [crypto];
   }
 
   /** Null when no key opens it. */
   open(data: Uint8Array): Uint8Array | null {
-    for (const crypto of this.#crypto) {
+    for (const crypto of this.#opening) {
       const plain = crypto.open(data);
-      if (plain !== null) return plain;
+      if (plain === null) continue;
+      if (crypto === this.#next && knetType(plain) !== null) this.onNextHeard(knetNode(plain));
+      return plain;
     }
     return null;
   }
 
-  /** See Transport.prepare. */
-  prepare(crypto: KnetCrypto): boolean {
-    if (crypto.sameAs(this.sealing)) return false;
-    this.#crypto = [this.sealing, crypto];
-    this.#next = crypto;
-    return true;
+  /** The key of a reloaded file. */
+  prepare(crypto: KnetCrypto): void {
+    this.#next = crypto.sameAs(this.sealing) ? null : crypto;
+    this.#arrange();
   }
 
-  /** See Transport.keyPhase. In a mixed ring more than one node says each: the first time counts. */
-  phase(phase: number): void {
-    if (phase === ACTIVATE && this.#next !== null) {
-      this.#crypto = [this.#next, this.sealing];
-      this.#next = null;
-    }
-    if (phase === CLEAN_UP && this.#next === null) this.#crypto = [this.sealing];
+  get next(): number | null {
+    return this.#next?.fingerprint ?? null;
+  }
+
+  useNext(): void {
+    if (this.#next === null) return;
+    [this.#old, this.sealing, this.#next] = [this.sealing, this.#next, null];
+    this.#arrange();
+  }
+
+  forgetOld(): void {
+    this.#old = null;
+    this.#arrange();
+  }
+
+  /** The strictest first: one without a cipher or a hash would pass the others' packets unopened. */
+  #arrange(): void {
+    const strictness = ({ overhead }: KnetCrypto): number =>
+      overhead === null ? 0 : 1 + overhead.block;
+    this.#opening = [this.sealing, this.#next, this.#old]
+      .filter((crypto) => crypto !== null)
+      .sort((a, b) => strictness(b) - strictness(a));
   }
 }

@@ -1,5 +1,5 @@
 import type { LinkSettings } from "../../corosync-conf/mod.ts";
-import type { RingConfig } from "../../member/mod.ts";
+import type { RingConfig, RingKeys } from "../../member/mod.ts";
 import {
   Assemblies,
   BULK_HEADER,
@@ -97,13 +97,13 @@ export class KnetTransport implements HostTransport {
     arrangeHosts(this.#state, this.#assemblies);
   }
 
-  prepare(config: RingConfig): boolean {
+  prepare(config: RingConfig): void {
     checkSupported(config.settings);
-    return this.#state.keys.prepare(this.#state.ports.loadKey(config.settings));
+    this.#state.keys.prepare(this.#state.ports.loadKey(config.settings));
   }
 
-  keyPhase(phase: number): void {
-    this.#state.keys.phase(phase);
+  get keys(): RingKeys {
+    return this.#state.keys;
   }
 
   unicast(node: number, packet: Uint8Array, copies: number): void {

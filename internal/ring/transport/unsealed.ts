@@ -47,12 +47,7 @@ export abstract class UnsealedTransport implements HostTransport {
 
   setKin(): void {}
 
-  /** There is no key to change. */
-  prepare(): boolean {
-    return false;
-  }
-
-  keyPhase(): void {}
+  prepare(): void {}
 
   counters(): Record<string, number> {
     return { ...this.peers.counts, receiveBuffer: this.receiveBuffer };

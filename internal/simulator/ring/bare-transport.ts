@@ -15,7 +15,6 @@ export function bareTransport(
     flush: () => {},
     setKin: () => {},
     reconfigure: () => {},
-    prepare: () => false,
-    keyPhase: () => {},
+    prepare: () => {},
   };
 }
