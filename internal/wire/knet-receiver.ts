@@ -11,6 +11,7 @@ export class KnetReceiver {
   readonly #assemblies: Assemblies;
   #newest = 0;
   readonly #done = new Uint8Array(WINDOW);
+  #newSincePing = false;
   duplicates = 0;
 
   constructor(node: number, assemblies: Assemblies) {
@@ -25,12 +26,23 @@ export class KnetReceiver {
     this.#assemblies.forgetNode(this.#node);
   }
 
+  /**
+   * A ping tells where the sender's numbering stands. One that was restarted before its link was
+   * missed may count from just behind its last life, and all it sends would be taken for copies.
+   */
+  pinged(seq: number): void {
+    const behind = (this.#newest - seq + SEQ_SPACE) % SEQ_SPACE;
+    if (behind > 0 && behind <= WINDOW && !this.#newSincePing) this.restart(seq);
+    this.#newSincePing = false;
+  }
+
   /** The user's packet once its last piece is here, else null. */
   take(data: KnetData): Uint8Array | null {
     if (!this.#isNew(data.seq)) {
       this.duplicates += 1;
       return null;
     }
+    this.#newSincePing = true;
     const packet = data.fragments === 1 ? data.payload : this.#assemblies.take(data);
     if (packet !== null) this.#done[data.seq % WINDOW] = 1;
     return packet;

@@ -91,7 +91,8 @@ export class KnetIntake {
       case KnetType.ping: {
         const ping = decodeKnetPing(plain);
         if (ping === null) break;
-        if (!reachable(host)) host.receiver.restart(ping.seq);
+        if (reachable(host)) host.receiver.pinged(ping.seq);
+        else host.receiver.restart(ping.seq);
         state.control(path, knetAnswer(plain, state.config.me.nodeId));
         return;
       }

@@ -57,3 +57,14 @@ test("pieces of a number that came round again are not added to the old ones", (
   for (let seq = 12; seq < 65536 + 11; seq += 7) one.take({ ...single, seq: seq % 65536 });
   expect(one.take(fragment({ node: 1, seq: 11, packet: packet(3) }, 1))).toBeNull();
 });
+
+test("a sender that restarts just behind its old numbers is heard again after two pings", () => {
+  const receiver = new KnetReceiver(1, new Assemblies());
+  const whole = { node: 1, compressed: 0, broadcast: false, fragments: 1, fragment: 0 };
+  const taken = (seq: number) => receiver.take({ ...whole, seq, payload: Uint8Array.of(1) }) !== null;
+  for (let seq = 1; seq < 3000; seq += 1) taken(seq);
+  receiver.pinged(100);
+  expect(taken(101)).toBe(false);
+  receiver.pinged(101);
+  expect([taken(102), taken(102)]).toEqual([true, false]);
+});
