@@ -41,5 +41,6 @@ function pathsTo({ config, hosts, links, ports }: KnetState, nodeId: number): Pa
     const { port, priority } = link;
     paths.push({ link: link.link, text, address, ipVersion, port, priority, state });
   }
-  return paths;
+  const retired = before.filter((path) => links.get(path.link)?.retired);
+  return [...paths, ...retired.map((path) => ({ ...path, priority: -1 }))];
 }

@@ -42,6 +42,8 @@ export interface OwnLink {
   port: number;
   socket: UdpSocket;
   out: LinkOut;
+  /** See knet-retiring.ts. */
+  retired: boolean;
 }
 
 /** What the parts of the knet transport share: nodes, links, keys and counts. */

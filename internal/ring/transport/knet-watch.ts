@@ -1,4 +1,5 @@
 import { encodeKnetPing, encodePmtud, type LinkEffect, plaintextRoom } from "../../wire/mod.ts";
+import { closeUnneededLinks } from "./knet-retiring.ts";
 import { type Host, type KnetState, monotonicNs, type Path, reachable } from "./knet-state.ts";
 
 /** Links are looked at no more often than this. */
@@ -28,6 +29,7 @@ export class KnetWatch {
         if (path.state.nextTick <= now) this.apply(host, path, path.state.tick(now));
       }
     }
+    closeUnneededLinks(this.#state);
     this.#tickDue = this.#state.ports.now() + TICK_MS;
     this.#state.ports.after(TICK_MS, () => this.tick());
   }

@@ -12,6 +12,7 @@ import { checkSupported } from "./knet-compression.ts";
 import { arrangeHosts } from "./knet-hosts.ts";
 import { KnetIntake } from "./knet-intake.ts";
 import type { KnetPorts } from "./knet-ports.ts";
+import { closeUnneededLinks, retireLinks } from "./knet-retiring.ts";
 import { KnetSender } from "./knet-sender.ts";
 import { KnetState, type OwnLink, type Path, pathOf } from "./knet-state.ts";
 import { KnetWatch } from "./knet-watch.ts";
@@ -52,7 +53,14 @@ export class KnetTransport implements HostTransport {
       onError: () => this.#state.count("errors"),
     });
     const out = new LinkOut(socket);
-    this.#state.links.set(link, { link, address: canonical(address), port, socket, out });
+    this.#state.links.set(link, {
+      link,
+      address: canonical(address),
+      port,
+      socket,
+      out,
+      retired: false,
+    });
     socket.joinRuns(this.#anyKin());
   }
 
@@ -87,14 +95,10 @@ export class KnetTransport implements HostTransport {
     const { links } = this.#state;
     this.flush();
     this.#state.config = config;
-    for (const [number, own] of links) {
-      if (config.settings.links.some((link) => link.link === number)) continue;
-      own.socket.close();
-      links.delete(number);
-    }
+    retireLinks(this.#state);
     for (const link of config.settings.links) if (!links.has(link.link)) this.#openLink(link);
-    // In the same step: no packet may choose a path whose link is gone.
     arrangeHosts(this.#state, this.#assemblies);
+    closeUnneededLinks(this.#state);
   }
 
   prepare(config: RingConfig): void {
@@ -151,7 +155,9 @@ export class KnetTransport implements HostTransport {
 
   status(): TransportStatus {
     const { config, hosts } = this.#state;
-    const ascending = [...this.#state.links.values()].sort((a, b) => a.link - b.link);
+    const ascending = [...this.#state.links.values()]
+      .filter((own) => !own.retired)
+      .sort((a, b) => a.link - b.link);
     const links: LinkStatus[] = ascending.map((own) => ({
       link: own.link,
       protocol: "udp",

@@ -92,7 +92,6 @@ class ChangeRun {
     const [name, text] = this.#random.pick(Object.entries(MISHAPS));
     this.world.tell(`file of ${id}: ${name}`);
     this.#strayFiles.set(id, text(before, this.#plan));
-    if (!before.links.some((link) => this.#plan.links.includes(link))) this.#ailing.add(id);
   }
 
   #strike(id: number): void {

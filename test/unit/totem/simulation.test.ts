@@ -1,6 +1,7 @@
 /** Rings under faults, in simulated time. `bun test/sim/totem.ts FIRST COUNT` runs many more. */
 
 import { describe, expect, test } from "bun:test";
+import { runChanges } from "../../../internal/simulator/ring/change-scenario.ts";
 import { runMalformed, runRing } from "../../../internal/simulator/ring/scenario.ts";
 import { hunt } from "../../sim/hunt.ts";
 import { RING_BUGS } from "../../sim/ring-bugs.ts";
@@ -25,6 +26,12 @@ describe("simulated rings", () => {
       expect({ seed, violations: runMalformed(seed) }).toEqual({ seed, violations: [] });
     }
   }, 300_000);
+
+  test("corosync.conf changes under faults, and no healthy node leaves", () => {
+    for (let seed = 1; seed <= CLEAN_SEEDS; seed += 1) {
+      expect({ seed, violations: runChanges(seed).violations }).toEqual({ seed, violations: [] });
+    }
+  }, 600_000);
 
   test("the same seed gives the same run", () => {
     expect(runRing(7)).toEqual(runRing(7));

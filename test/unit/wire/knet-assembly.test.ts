@@ -61,7 +61,8 @@ test("pieces of a number that came round again are not added to the old ones", (
 test("a sender that restarts just behind its old numbers is heard again after two pings", () => {
   const receiver = new KnetReceiver(1, new Assemblies());
   const whole = { node: 1, compressed: 0, broadcast: false, fragments: 1, fragment: 0 };
-  const taken = (seq: number) => receiver.take({ ...whole, seq, payload: Uint8Array.of(1) }) !== null;
+  const taken = (seq: number) =>
+    receiver.take({ ...whole, seq, payload: Uint8Array.of(1) }) !== null;
   for (let seq = 1; seq < 3000; seq += 1) taken(seq);
   receiver.pinged(100);
   expect(taken(101)).toBe(false);
