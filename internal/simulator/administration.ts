@@ -29,6 +29,14 @@ function property({ admin }: Stage, [name = "", value = ""]: readonly string[]) 
   return () => admin.delete(`//nvpair[@id="option-${name}"]`);
 }
 
+function parameter({ admin }: Stage, [id = "", name = "", value = ""]: readonly string[]) {
+  const pair = `<nvpair id="${id}-${name}" name="${name}" value="${value}"/>`;
+  const set = `<instance_attributes id="${id}-parameters">${pair}</instance_attributes>`;
+  const place = `//nvpair[@id="${id}-${name}"]`;
+  admin.modify("resources", `<primitive id="${id}">${set}</primitive>`, place);
+  return () => admin.delete(place);
+}
+
 function services({ admin }: Stage, [count, node = ""]: readonly string[]): () => void {
   const place = '/cib/configuration/*/*[starts-with(@id, "w")]';
   admin.modify(
@@ -113,6 +121,7 @@ export const ADMINISTRATION: Readonly<Record<string, Command>> = {
   ban,
   meta: metaAttribute,
   option: property,
+  parameter,
   "set-property": ({ admin }) => {
     admin.setProperty();
     return nothing;

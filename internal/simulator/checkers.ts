@@ -10,8 +10,10 @@ import { FencingWatch } from "./fencing-watch.ts";
 import { HistoryTruth } from "./history-truth.ts";
 import { HistoryWatch } from "./history-watch.ts";
 import { Limits } from "./limits.ts";
+import { watchLosses } from "./loss-watch.ts";
 import type { Machine } from "./machine.ts";
 import { OperationWatch } from "./operation-watch.ts";
+import { FORGETTING_MS, watchParameters } from "./parameter-watch.ts";
 import { QuorumWatch } from "./quorum-watch.ts";
 import { sameText } from "./same-text.ts";
 import { type Deed, effectOf, TIMED_OUT } from "./world.ts";
@@ -19,8 +21,6 @@ import { timeZone } from "./zones.ts";
 
 /** How long two partitions that meet may both have a DC: until the members agree. */
 const TWO_DCS_MS = 5_000;
-/** A cleanup is asked for again and again, for so long. */
-const FORGETTING_MS = 150_000;
 const NOT_RUNNING = 7;
 /** A run that goes wrong says the same thing again and again. */
 const VIOLATION_LIMIT = 20;
@@ -68,6 +68,8 @@ export class Checkers {
     this.#quorum = new QuorumWatch(cluster, fail);
     this.#fencing = new FencingWatch(cluster, fail);
     this.#operations = new OperationWatch(cluster, fail);
+    watchLosses(cluster, fail);
+    watchParameters(cluster, fail);
     cluster.onCleanup = (resource, node) => this.#failCounts.cleared(resource, node);
     cluster.world.listeners.push((deed) => this.#deed(deed));
     cluster.onLeft = (machine) => this.#left(machine);

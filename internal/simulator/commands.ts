@@ -2,6 +2,7 @@ import { ADMINISTRATION } from "./administration.ts";
 import { FENCE_MS, type FencingMode } from "./cluster.ts";
 import type { Machine } from "./machine.ts";
 import { malformedRequest } from "./malformed.ts";
+import { MANAGER_MODES } from "./service-manager.ts";
 import { type Command, each, machines, nothing, type Stage, setting } from "./stage.ts";
 import type { AgentScript, Deed } from "./world.ts";
 
@@ -37,7 +38,9 @@ function fencing({ cluster }: Stage, words: readonly string[]) {
   cluster.fencing = FENCING.find((mode) => words.includes(mode)) ?? cluster.fencing;
   cluster.fencingMs = setting(words, "takes") ?? cluster.fencingMs;
   cluster.devices.lagMs = setting(words, "lag") ?? cluster.devices.lagMs;
+  cluster.world.devicesBabble = words.includes("babbles");
   return () => {
+    cluster.world.devicesBabble = false;
     cluster.fencing = "works";
     cluster.fencingMs = FENCE_MS;
   };
@@ -68,6 +71,26 @@ function clock(stage: Stage, [name = "", ...words]: readonly string[]) {
   };
 }
 
+const systemd: Command = (stage, [name = "", word]) =>
+  each(
+    (machine) => {
+      machine.systemd.mode = MANAGER_MODES.find((mode) => mode === word) ?? "works";
+    },
+    (machine) => {
+      machine.systemd.mode = "works";
+    },
+  )(stage, [name]);
+
+const scheduler: Command = (stage, [name = "", ...words]) =>
+  each(
+    (machine) => {
+      machine.schedulerLagMs = setting(words, "takes") ?? 0;
+    },
+    (machine) => {
+      machine.schedulerLagMs = 0;
+    },
+  )(stage, [name]);
+
 function garbling(on: boolean): (machine: Machine) => void {
   return ({ engine }) => {
     if (engine !== null) engine.garbles = on;
@@ -92,8 +115,12 @@ function malformedRequests(stage: Stage, [name = "", count]: readonly string[]):
   return nothing;
 }
 
-/** Another command, in the midst of the next `RESOURCE/ACTION`; `there` is that operation's node. */
-function during(stage: Stage, [key, command = "", ...words]: readonly string[]): () => void {
+/** Another command, so many milliseconds into the next `RESOURCE/ACTION[+MS]`; `there` is its node. */
+function during(
+  stage: Stage,
+  [moment = "", command = "", ...words]: readonly string[],
+): () => void {
+  const [key, afterMs = MIDST_MS] = moment.split("+");
   const { cluster } = stage;
   let waiting = true;
   let undo = nothing;
@@ -101,7 +128,7 @@ function during(stage: Stage, [key, command = "", ...words]: readonly string[]):
     if (!waiting || rc !== null || `${resource}/${action}` !== key) return;
     waiting = false;
     const here = words.map((word) => (word === "there" ? node : word));
-    undo = cluster.queue.after(MIDST_MS, () => {
+    undo = cluster.queue.after(Number(afterMs), () => {
       cluster.note("-", "fault", [command, ...here].join(" "));
       undo = COMMANDS[command]!(stage, here);
     });
@@ -164,9 +191,14 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   },
   clock,
   disk,
+  systemd,
+  scheduler,
   agent,
   "kill-resource": ({ cluster }, [resource = ""]) => {
-    for (const node of cluster.world.where(resource)) cluster.world.kill(node, resource);
+    for (const node of cluster.world.where(resource)) {
+      cluster.world.kill(node, resource);
+      cluster.machine(node).systemd.announce(`${resource}.service`);
+    }
     return nothing;
   },
   fencing,

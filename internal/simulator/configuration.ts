@@ -16,8 +16,13 @@ const primitive = (id: string, operations: string, inside = "", type = "Dummy"):
   `<primitive id="${id}" class="ocf" provider="pacemaker" type="${type}">${inside}` +
   `<operations>${operations}</operations></primitive>`;
 
+const unit = (id: string): string =>
+  `<primitive id="${id}" class="systemd" type="${id}"><operations>${monitor(id, "14s")}</operations></primitive>`;
+
+/** Those that systemd runs. */
+export const UNITS = ["u1", "u2"] as const;
 /** Resources that run on one node each when all is well. */
-export const SINGLE = ["d1", "d2", "d3", "g1", "g2"] as const;
+export const SINGLE = ["d1", "d2", "d3", "g1", "g2", ...UNITS] as const;
 export const CLONES = ["c", "p"] as const;
 /** What takes part in faults and cleanups. */
 export const RESOURCES: readonly string[] = [...SINGLE, ...CLONES];
@@ -103,7 +108,7 @@ export function randomConfiguration(random: SeededRandom, nodes: string[]): Conf
       `${primitive("d2", monitor("d2", "13s"), migrates)}${primitive("d3", "", meta("d3", patient))}` +
       `<group id="g">${primitive("g1", monitor("g1"))}${primitive("g2", monitor("g2", "17s"))}` +
       `</group><clone id="c-clone">${primitive("c", monitor("c", "10s"))}</clone>${promotable}` +
-      `${primitive(NIGHTLY, "")}${primitive(BLOCKING, BLOCK)}</resources>`,
+      `${primitive(NIGHTLY, "")}${primitive(BLOCKING, BLOCK)}${UNITS.map(unit).join("")}</resources>`,
     constraints: `<constraints>${rules.join("")}</constraints>`,
     options,
   };

@@ -14,6 +14,7 @@ import type { Element } from "../xml/mod.ts";
 import type { HeldCib } from "./disk.ts";
 import type { Machine, MachineContext } from "./machine.ts";
 import { malformedMessage } from "./malformed.ts";
+import { BABBLE, SILENT } from "./world.ts";
 import { timeZone } from "./zones.ts";
 
 /** Time of a scheduler run. */
@@ -174,6 +175,9 @@ export class Engine {
       case "run-fence":
         this.#run(effect);
         return;
+      case "run-unit":
+        this.#runUnit(effect);
+        return;
       case "set-timer":
       case "clear-timer":
         this.#timers.do(effect);
@@ -203,7 +207,6 @@ export class Engine {
       case "remote-connect":
       case "remote-send":
       case "remote-close":
-      case "run-unit":
       case "run-alert":
         return;
     }
@@ -228,7 +231,7 @@ export class Engine {
     this.#context.scheduled(this.#machine);
     const graph = this.#graphOf(cib);
     const error = graph === null ? "the scheduler failed" : null;
-    this.#context.queue.after(SCHEDULE_MS, () =>
+    this.#context.queue.after(SCHEDULE_MS + this.#machine.schedulerLagMs, () =>
       this.step({ type: "scheduled", run, graph, error }),
     );
   }
@@ -245,6 +248,14 @@ export class Engine {
     }
   }
 
+  #runUnit(effect: Extract<NodeEffect, { type: "run-unit" }>): void {
+    const kill = this.#machine.systemd.run(effect, (outcome) => {
+      this.#kills.delete(effect.run);
+      this.step({ type: "run-done", run: effect.run, outcome });
+    });
+    this.#kills.set(effect.run, kill);
+  }
+
   #run(effect: Extract<NodeEffect, { type: "run" | "run-fence" }>): void {
     const { queue, world } = this.#context;
     const { name } = this.#machine;
@@ -253,7 +264,8 @@ export class Engine {
       this.#context.fence(name, effect, (code) => {
         const runMs = Math.round(queue.nowMs - begunMs);
         const outcome = code === null ? "timeout" : "exited";
-        const done = { outcome, code: code ?? 0, stdout: "", stderr: "", runMs } as const;
+        const printed = world.devicesBabble ? BABBLE : SILENT;
+        const done = { outcome, code: code ?? 0, ...printed, runMs } as const;
         this.step({ type: "run-done", run: effect.run, outcome: done });
       });
       return;

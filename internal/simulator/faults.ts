@@ -1,4 +1,5 @@
 import { RESOURCES } from "./configuration.ts";
+import { MOMENTS } from "./moments.ts";
 import type { SeededRandom } from "./random.ts";
 import type { Step } from "./script.ts";
 import { type Drawn, type Fault, TROUBLES } from "./troubles.ts";
@@ -39,6 +40,7 @@ const ALL = ["start", "stop", "monitor", "promote", "demote"];
 const SIMPLE: readonly Simple[] = [
   { name: "engine-dies", draw: on("kill-engine", 50, 9_000) },
   { name: "power-loss", draw: on("power-off", 500, 15_000) },
+  { name: "long-power-loss", draw: on("power-off", 30_000, 60_000) },
   { name: "power-loss-of-all", draw: (r) => ["power-off all", r.between(500, 15_000)] },
   { name: "partition", draw: cut },
   { name: "orderly-stop", draw: on("shut-down", 3_000, 20_000) },
@@ -140,6 +142,7 @@ const SIMPLE: readonly Simple[] = [
 export const FAULTS: readonly Fault[] = [
   ...SIMPLE.map((fault): Fault => ({ ...fault, draw: (r, nodes) => [fault.draw(r, nodes)] })),
   ...TROUBLES,
+  ...MOMENTS,
 ];
 
 export interface Pace {

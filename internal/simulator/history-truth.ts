@@ -46,7 +46,7 @@ export class HistoryTruth {
       this.#read.set(node, history);
       for (const resource of history.descendants("lrm_resource")) {
         // Devices are no agents of the simulated machines.
-        if (resource.get("class") === "ocf") this.#compare(node, resource);
+        if (resource.get("class") !== "stonith") this.#compare(node, resource);
       }
     }
   }

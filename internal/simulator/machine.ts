@@ -6,6 +6,7 @@ import { Engine } from "./engine.ts";
 import type { EventQueue } from "./event-queue.ts";
 import type { SeededRandom } from "./random.ts";
 import type { Ring } from "./ring.ts";
+import { ServiceManager } from "./service-manager.ts";
 import type { World } from "./world.ts";
 import type { Zone } from "./zones.ts";
 
@@ -55,6 +56,7 @@ export class Machine {
   readonly nodeId: number;
   readonly name: string;
   readonly disk: SimulatedDisk;
+  readonly systemd: ServiceManager;
   #context: MachineContext;
   #pid = 1000;
   #bootMs = 0;
@@ -79,6 +81,8 @@ export class Machine {
   clockOffsetMs = 0;
   /** How long its timers take, compared with true time. */
   clockRate = 1;
+  /** How much longer than usual its scheduler takes. */
+  schedulerLagMs = 0;
   /** When it, or its engine, last stood still. */
   resumedMs = 0;
   /** Nothing on it runs, until it is resumed: what its agents had to do then. */
@@ -94,6 +98,7 @@ export class Machine {
     this.nodeId = nodeId;
     this.name = name;
     this.#context = context;
+    this.systemd = new ServiceManager(this, context);
     const { queue, zone } = context;
     if (zone.changeMs !== null) queue.after(zone.changeMs - queue.nowMs, () => this.stepClock(0));
   }
@@ -158,6 +163,7 @@ export class Machine {
     for (const cancel of this.agents) cancel();
     this.agents.clear();
     this.disk.powerOff();
+    this.systemd.powerOff();
     this.#context.world.powerOff(this.name);
     this.stopRing();
   }

@@ -1,6 +1,6 @@
 import type { Element } from "../xml/mod.ts";
 import type { SimulatedCluster } from "./cluster.ts";
-import { type Deed, KILLED } from "./world.ts";
+import { type Deed, KILLED, PROMOTED } from "./world.ts";
 
 /** A result is in the CIB within this; a notification may wait its turn behind slow operations. */
 const RECORD_MS = 5_000;
@@ -17,6 +17,8 @@ export class OperationWatch {
   readonly #fail: (text: string) => void;
   /** The members when each operation under way began, by `NODE/RESOURCE`. */
   readonly #began = new Map<string, string | null>();
+  /** Those whose last recurring monitor found all well. */
+  readonly #healthy = new Set<string>();
   readonly #unrecorded = new Set<Deed>();
   readonly #unannounced = new Set<Deed>();
 
@@ -37,6 +39,7 @@ export class OperationWatch {
   #deed(deed: Deed): void {
     const { node, resource, action, rc, meta } = deed;
     if (action === "notify" && meta("notify_type") === "post") this.#announced(deed);
+    if (action === "monitor" && Number(meta("interval")) > 0) this.#monitored(deed);
     if (!CHANGING.has(action) || rc === 0) return;
     const what = `${action} of ${resource} on ${node}`;
     if (rc === null) this.#began.set(`${node}/${resource}`, this.#members());
@@ -45,6 +48,19 @@ export class OperationWatch {
       this.#owe(this.#unrecorded, deed, RECORD_MS, `the failed ${what} was never recorded`);
       if (meta("notify") !== "true" || (action !== "promote" && action !== "demote")) return;
       this.#owe(this.#unannounced, deed, NOTIFY_MS, `nobody was notified after the failed ${what}`);
+    }
+  }
+
+  /** Only a change of its result is reported. */
+  #monitored(deed: Deed): void {
+    const { node, resource, rc } = deed;
+    const key = `${node}/${resource}`;
+    if (rc === null || rc === KILLED) return;
+    if (rc === 0 || rc === PROMOTED) this.#healthy.add(key);
+    else if (this.#healthy.delete(key)) {
+      this.#began.set(key, this.#members());
+      const complaint = `the failed monitor of ${resource} on ${node} was never recorded`;
+      this.#owe(this.#unrecorded, deed, RECORD_MS, complaint);
     }
   }
 

@@ -1,5 +1,5 @@
 /** Faults of several steps: one alone would seldom meet the moment in which it does harm. */
-import { BLOCKING, RESOURCES } from "./configuration.ts";
+import { RESOURCES, UNITS } from "./configuration.ts";
 import type { SeededRandom } from "./random.ts";
 import { tokenMs } from "./totem-ring.ts";
 
@@ -13,7 +13,7 @@ export interface Fault {
   packets?: boolean;
 }
 
-type Draw = Fault["draw"];
+export type Draw = Fault["draw"];
 
 function cutOff(node: string, nodes: string[]): string {
   return `cut ${node} | ${nodes.filter((other) => other !== node).join(" ")}`;
@@ -90,62 +90,6 @@ const roleFails: Draw = (r) => [
   ["meta p-clone target-role Unpromoted", 2_000],
 ];
 
-/** A node is stopped, a stop fails and blocks; the administrator repairs it and cleans up. */
-const blockedStop: Draw = (r) => {
-  const forMs = r.between(2_000, 10_000);
-  return [
-    [`agent */${BLOCKING}/stop rc=1`, forMs],
-    [`shut-down holder:${BLOCKING}`, forMs + 15_000],
-    [`cleanup ${BLOCKING} all`, null, forMs + 1_000],
-  ];
-};
-
-/** `top`: the group or clone that the resource is in, else itself. */
-function nextThing(r: SeededRandom, resource: string, top: string): string {
-  return r.pick([
-    ...[`cleanup ${resource} there`, "refresh there", `remove ${top}`, "erase"],
-    ...[`meta ${top} target-role Stopped`, `meta ${top} is-managed false`],
-    ...["standby there", "shut-down there", "stop-cluster all"],
-  ]);
-}
-
-const troubledMigration: Draw = (r) => {
-  const key = `d2/${r.pick(["migrate_to", "migrate_from"])}`;
-  const deed =
-    r.between(0, 3) === 0 ? r.pick(["power-off there", "power-off dc"]) : nextThing(r, "d2", "d2");
-  const forMs = r.between(15_000, 40_000);
-  return [
-    [`agent */${key} takes=${r.between(50, 8_000)}${r.pick(["", "", " rc=1"])}`, forMs],
-    [`during ${key} ${deed}`, forMs],
-    ["standby holder:d2", forMs],
-  ];
-};
-
-/** The ordinary next thing, in the midst of an operation. */
-const worstMoment: Draw = (r) => {
-  const [resource, top] = r.pick<[string, string]>([
-    ["d1", "d1"],
-    ["d2", "d2"],
-    ["g1", "g"],
-    ["c", "c-clone"],
-    ["p", "p-clone"],
-  ]);
-  const action = r.pick([
-    "start",
-    "stop",
-    ...(resource === "p" ? ["promote", "demote"] : ["monitor"]),
-  ]);
-  const forMs = r.between(15_000, 40_000);
-  return [
-    [`agent */${resource}/${action} takes=${r.between(50, 8_000)}`, forMs],
-    [`during ${resource}/${action} ${nextThing(r, resource, top)}`, forMs],
-    r.pick<Drawn>([
-      [`kill-resource ${resource}`, null],
-      [`meta ${resource} target-role Stopped`, 2_000],
-    ]),
-  ];
-};
-
 /** A node is fenced; long after, when clocks were set back, a recent fencing of it would do. */
 const fencedByHand: Draw = (r, nodes) => {
   const node = r.pick(nodes);
@@ -164,6 +108,65 @@ const malformedMessages: Draw = (r, nodes) => [
   ],
 ];
 
+const restartFails: Draw = (r) => {
+  const resource = r.pick(RESOURCES);
+  return [
+    [
+      `agent */${resource}/${r.pick(["start", "stop"])} ${r.pick(["rc=1", "takes=3600000"])}`,
+      25_000,
+    ],
+    [`meta ${resource} target-role Stopped`, 2_000],
+  ];
+};
+
+const troubledSystemd: Draw = (r) => {
+  const unit = r.pick(UNITS);
+  const where = r.pick([`holder:${unit}`, "all"]);
+  const work = r.pick([`kill-resource ${unit}`, `standby holder:${unit}`, "refresh all"]);
+  return [
+    [
+      `systemd ${where} ${r.pick(["away", "refuses", "shuffles"])}`,
+      r.between(500, 25_000),
+      r.between(0, 200),
+    ],
+    [work, 5_000, 100],
+  ];
+};
+
+const engineDiesDuringJob: Draw = (r) => {
+  const unit = r.pick(UNITS);
+  const key = `${unit}/${r.pick(["start", "stop"])}`;
+  return [
+    [`agent */${key} takes=${r.between(6_000, 18_000)}`, 25_000],
+    [`during ${key} kill-engine there`, 1_000],
+    [`kill-resource ${unit}`, null],
+  ];
+};
+
+const babblingDevice: Draw = (r, nodes) => [
+  [`fencing ${r.pick(["works", "fails"])} babbles`, r.between(8_000, 15_000)],
+  [`power-off ${r.pick(nodes)}`, 20_000],
+];
+
+const slowScheduler: Draw = () => [
+  ["scheduler dc takes=60000", 1_000],
+  ["set-property", null],
+];
+
+/** An engine comes back while another stands still, so that the members are slow to agree. */
+const changeDuringJoin: Draw = (r, nodes) => [
+  [`pause-engine ${r.pick(nodes)}`, r.between(1_000, 3_000)],
+  [`kill-engine ${r.pick(nodes)}`, 200],
+  ["set-property", null, r.between(190, 900)],
+];
+
+/** A node misses a change; then all boot, each with what its disk holds. */
+const outdatedDisk: Draw = (r, nodes) => [
+  [`stop-cluster ${r.pick(nodes)}`, 20_000],
+  ["set-property", null, 12_000],
+  ["power-off all", 3_000, 15_000],
+];
+
 export const TROUBLES: readonly Fault[] = [
   { name: "short-pause", packets: true, draw: shortPause },
   { name: "long-queue", draw: longQueue },
@@ -173,9 +176,13 @@ export const TROUBLES: readonly Fault[] = [
   { name: "unstartable-agent", draw: unstartable },
   { name: "babbling-agent", draw: babbling },
   { name: "role-change-fails", draw: roleFails },
-  { name: "blocked-stop", draw: blockedStop },
-  { name: "worst-moment", draw: worstMoment },
-  { name: "troubled-migration", draw: troubledMigration },
+  { name: "restart-fails", draw: restartFails },
+  { name: "troubled-systemd", draw: troubledSystemd },
+  { name: "engine-dies-during-job", draw: engineDiesDuringJob },
+  { name: "babbling-device", draw: babblingDevice },
+  { name: "slow-scheduler", draw: slowScheduler },
+  { name: "change-during-join", draw: changeDuringJoin },
+  { name: "outdated-disk", draw: outdatedDisk },
   { name: "fenced-by-hand", draw: fencedByHand },
   { name: "malformed-messages", draw: malformedMessages },
 ];

@@ -36,19 +36,19 @@ export interface Deed extends Omit<Trace, "rc"> {
 /** How long an agent takes that nothing ails. */
 const AGENT_MS = 50;
 
-type AgentRun = Extract<NodeEffect, { type: "run" }>;
+export type AgentRun = Pick<Extract<NodeEffect, { type: "run" }>, "action" | "env" | "timeoutMs">;
 
 const RUNNING = 0;
 const NOT_RUNNING = 7;
-const PROMOTED = 8;
+export const PROMOTED = 8;
 /** Reported to listeners for an operation that outlived its timeout; no agent's exit code. */
 export const TIMED_OUT = -1;
 /** The same for one that its engine killed, and for one whose parameters fit into no process. */
 export const KILLED = -2;
 export const NOT_STARTED = -3;
 const SIGKILL = 9;
-const SILENT = { stdout: "", stderr: "" };
-const BABBLE = {
+export const SILENT = { stdout: "", stderr: "" };
+export const BABBLE = {
   stdout: "<&\u0001".repeat(350_000),
   stderr: "ocf-exit-reason:\u001b[31m<failed> &\u0000\uffff\ud800\u001b[0m\n",
 };
@@ -76,6 +76,8 @@ export class World {
   readonly violations: string[] = [];
   /** Resources that may be active on many nodes, without instance numbers. */
   readonly clones = new Set<string>();
+  /** Fence agents print what {@link AgentScript.babbles} does. */
+  devicesBabble = false;
   /** Told of every operation. */
   readonly listeners: ((deed: Deed) => void)[] = [];
 
@@ -108,7 +110,7 @@ export class World {
   powerOff(node: string): void {
     this.undead.delete(node);
     this.condemned.delete(node);
-    for (const key of [...this.#active.keys()]) {
+    for (const key of this.#active.keys()) {
       if (key.startsWith(`${node}/`)) this.#active.delete(key);
     }
   }
@@ -133,10 +135,7 @@ export class World {
       this.#tell(node, run, nowMs, script.errno === "E2BIG" ? NOT_STARTED : 1);
       return { outcome: "failed", code: 0, ...text, errno: script.errno, error: script.errno };
     }
-    if (takes > run.timeoutMs) {
-      this.#tell(node, run, nowMs, TIMED_OUT);
-      return { outcome: "timeout", code: 0, ...text };
-    }
+    if (takes > run.timeoutMs) return { ...this.timeOut(node, run, nowMs), ...text };
     if (run.action === "meta-data") {
       return { outcome: "exited", code: 0, ...text, stdout: "<resource-agent/>" };
     }
@@ -147,6 +146,17 @@ export class World {
     }
     this.#tell(node, run, nowMs, code);
     return { outcome: "exited", code, ...text };
+  }
+
+  timeOut(node: string, run: AgentRun, nowMs: number): RunOutcome {
+    this.#tell(node, run, nowMs, TIMED_OUT);
+    return { outcome: "timeout", code: 0, ...SILENT, runMs: run.timeoutMs };
+  }
+
+  /** The service manager answers with an error, and does nothing. */
+  refuse(node: string, run: AgentRun, nowMs: number): RunOutcome {
+    this.#tell(node, run, nowMs, 1);
+    return { outcome: "failed", code: 0, ...SILENT, runMs: 0, errno: "EIO", error: "refused" };
   }
 
   /** The agent is killed before it has done anything. */

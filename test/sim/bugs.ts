@@ -6,10 +6,6 @@
 import { type Bug, hunt } from "./hunt.ts";
 import { RING_BUGS } from "./ring-bugs.ts";
 
-/** Services are stopped and moved. */
-const MOVES = ["standby", "orderly-stop"];
-const CHANGES = ["configuration-change", "configuration-push", "standby", "resource-disabled"];
-
 export const BUGS: readonly Bug[] = [
   ...RING_BUGS,
   {
@@ -41,7 +37,15 @@ export const BUGS: readonly Bug[] = [
     file: "controller/transition.ts",
     from: "(ok ? this.#done : this.#failed).add(actionId);",
     to: "this.#done.add(actionId);",
-    kinds: ["failing-agent", ...MOVES],
+    also: [
+      {
+        file: "controller/dc-actions.ts",
+        from: "if (pending) this.#abortAfterFailure(transition, key.action);",
+        to: "",
+      },
+    ],
+    kinds: ["blocked-stop"],
+    faults: 2,
   },
   {
     name: "dc-does-not-give-way",
@@ -56,7 +60,9 @@ export const BUGS: readonly Bug[] = [
     file: "controller/dc.ts",
     from: '    this.#change(planned ? "state" : "membership", changes);',
     to: "",
-    kinds: ["power-loss", "engine-dies", "partition"],
+    kinds: ["long-power-loss"],
+    faults: 1,
+    says: "still counts on it",
   },
   {
     name: "fencing-believed-when-asked",
@@ -82,14 +88,16 @@ export const BUGS: readonly Bug[] = [
     file: "executor/outcome.ts",
     from: "      return { status: OpStatus.TIMEOUT, rc: OCF_ERROR, exitReason };",
     to: "      return { status: OpStatus.DONE, rc: 0, exitReason: exitReason.slice(99) };",
-    kinds: ["hanging-agent", ...MOVES],
+    kinds: ["restart-fails"],
+    faults: 2,
   },
   {
     name: "failed-stop-counts-as-success",
     file: "executor/outcome.ts",
     from: "return done(OCF_CODES.has(code) ? code : OCF_ERROR);",
     to: 'return done(request.action === "stop" ? 0 : OCF_CODES.has(code) ? code : OCF_ERROR);',
-    kinds: ["failing-agent", ...MOVES],
+    kinds: ["restart-fails"],
+    faults: 2,
   },
   {
     name: "side-without-quorum-wins",
@@ -113,14 +121,17 @@ export const BUGS: readonly Bug[] = [
     file: "node/group/outbox.ts",
     from: "if (OUTLASTS.has(sent.message.reason)) this.#held.push(sent);",
     to: "if (OUTLASTS.has(sent.message.reason)) return;",
-    kinds: ["engine-stands-still", "engine-dies", "resource-dies", ...CHANGES],
+    kinds: ["change-during-join"],
+    faults: 2,
+    says: "requests wait",
   },
   {
     name: "changes-applied-before-agreement",
     file: "node/group/group.ts",
     from: "    if (!this.synced) {\n      if (own)",
     to: "    if (!this.synced && own) {\n      if (own)",
-    kinds: ["partition", "engine-dies", "engine-stands-still", ...CHANGES],
+    kinds: ["change-during-join"],
+    faults: 3,
   },
   {
     name: "leaves-with-resources-running",
@@ -135,7 +146,9 @@ export const BUGS: readonly Bug[] = [
     file: "cib/operation.ts",
     from: 'root.set("epoch", String(now.epoch + 1)).set("num_updates", "0");',
     to: 'root.set("epoch", String(now.epoch)).set("num_updates", "0");',
-    kinds: ["partition", "power-loss", "power-loss-of-all", ...CHANGES],
+    kinds: ["outdated-disk"],
+    faults: 1,
+    says: "is lost",
   },
   {
     name: "failures-forgotten",
@@ -159,7 +172,8 @@ export const BUGS: readonly Bug[] = [
     from: "token.rtr.push({ ring: c.ring, seq });",
     to: "continue;",
     packets: true,
-    kinds: ["bad-network", "resource-dies", ...CHANGES],
+    kinds: ["bad-network", "resource-dies", "configuration-change"],
+    faults: 4,
   },
   {
     name: "messages-delivered-over-holes",
@@ -367,6 +381,67 @@ export const BUGS: readonly Bug[] = [
     faults: 1,
     packets: true,
   },
+  {
+    name: "deleted-block-fences",
+    file: "scheduler/unpack/operation.ts",
+    from: "recorded || meta.get",
+    to: "meta.get",
+    kinds: ["blocked-deleted"],
+    faults: 1,
+    says: "a healthy node was fenced",
+  },
+  {
+    name: "stopped-with-new-parameters",
+    file: "node/running-parameters.ts",
+    from: "if (running === undefined) return sent;",
+    to: "return sent;",
+    kinds: ["new-address"],
+    faults: 1,
+    says: "stopped with",
+  },
+  {
+    name: "refusal-counts-as-success",
+    file: "executor/outcome.ts",
+    from: '    case "ENOSECRETS":',
+    to: '    case "EIO":\n return { status: OpStatus.DONE, rc: 0, exitReason: "" };\n case "ENOSECRETS":',
+    kinds: ["troubled-systemd"],
+    faults: 2,
+  },
+  {
+    name: "systemd-not-waited-for",
+    file: "executor/executor.ts",
+    from: "this.#running.set(job.run, job);",
+    to: 'this.#running.set(job.run, job); const late = job.run; if (job.request.agent.class === "systemd") this.#setTimer(job, 4_000, () => this.#runDone(late, { outcome: "timeout", code: 0, stdout: "", stderr: "", runMs: 4_000 }));',
+    kinds: ["troubled-systemd"],
+    faults: 2,
+    says: "given up before",
+  },
+  {
+    name: "answers-taken-in-order",
+    file: "executor/executor.ts",
+    from: "    const job = this.#running.get(run);\n    if (job === undefined) return;\n    this.#running.delete(run);",
+    to: '    const job = [...this.#running.values()].find((each) => each.request.agent.class === "systemd" && this.#running.get(run)?.request.agent.class === "systemd") ?? this.#running.get(run);\n    if (job === undefined) return;\n    this.#running.delete(job.run);',
+    kinds: ["troubled-systemd"],
+    faults: 2,
+  },
+  {
+    name: "failed-monitor-not-reported",
+    file: "executor/executor.ts",
+    from: "if (last?.rc !== verdict.rc || last.status !== verdict.status) {",
+    to: "if (last === null) {",
+    kinds: ["resource-dies"],
+    faults: 2,
+    says: "never recorded",
+  },
+  {
+    name: "watchdog-waits-for-the-scheduler",
+    file: "node/node.ts",
+    from: "return watchdog?.due();",
+    to: 'return this.dcState === "S_POLICY_ENGINE" ? this.#parts.effects.setTimer("node:watchdog", 100) : watchdog?.due();',
+    kinds: ["slow-scheduler"],
+    faults: 1,
+    says: "by its watchdog",
+  },
 ];
 
 if (import.meta.main) {
@@ -374,6 +449,7 @@ if (import.meta.main) {
   for (const bug of BUGS.filter(({ name }) => names.length === 0 || names.includes(name))) {
     const { found, output } = hunt(bug);
     const first = /^seed .*/m.exec(output)?.[0] ?? output.slice(-300);
-    console.log(`${found ? "found " : "MISSED"} ${bug.name} (${bug.file}): ${first}`);
+    console.log(`${found ? "found " : "MISSED"} ${bug.name} (${bug.file}): ${first.slice(0, 200)}`);
+    if (!found) process.exitCode = 1;
   }
 }
