@@ -5,7 +5,7 @@ import { hashOfLog } from "../../sim/hash.ts";
 const ROOT = resolve(import.meta.dir, "../../..");
 const SEED = 7;
 /** What every machine must get. A change of behaviour changes it: `bun test/sim/hash.ts` prints the new one. */
-const HASH = "7ee029a45c6b6641e488d79540613148afe6d588d5057fa0a95d41ad8b01c9a3";
+const HASH = "7c9c88df0896409abbd1ecb517bfeb8d1210d6b4981c59ae32e6143aa4dc5270";
 
 test("the same seed gives the same log to the byte, here as everywhere", () => {
   expect(hashOfLog(SEED)).toBe(HASH);
