@@ -13,12 +13,21 @@ interface Locked {
   dev?: boolean;
 }
 
+/** For a library that only names its licence. MIT's terms are the same for all, so zod's text serves. */
+function declaredLicence(folder: string, license: string): string {
+  const { author } = JSON.parse(read(folder, "package.json"));
+  if (license !== "MIT" || author === undefined)
+    throw new Error(`${folder} has no licence file, so it cannot be shipped`);
+  const terms = /Permission is hereby.*/s.exec(read("node_modules/zod/LICENSE"))![0];
+  return `By ${author.name ?? author}. It has no licence file; its package.json names this licence:\n\n${terms}`;
+}
+
 function library([folder, { version, license }]: [string, Locked]): string {
   const files = readdirSync(join(root, folder)).filter((name) =>
     /^(licen[cs]e|notice|copy)/i.test(name),
   );
-  if (files.length === 0) throw new Error(`${folder} has no licence file, so it cannot be shipped`);
   const texts = files.sort().map((name) => read(folder, name));
+  if (texts.length === 0) texts.push(declaredLicence(folder, license));
   return section(
     `${folder.split("node_modules/").at(-1)} ${version} (${license})`,
     texts.join("\n\n"),
