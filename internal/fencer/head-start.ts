@@ -8,7 +8,6 @@ import type { FenceDevice, FenceRequest } from "./types.ts";
 
 /** What fence agents allow a change of power by default. */
 const SHORTEST_MS = 20_000;
-/** Some clusters have timeouts of many minutes. */
 const LONGEST_MS = 120_000;
 /** The two sides do not notice a split at the same moment. */
 const SKEW_MS = 5_000;
@@ -62,7 +61,7 @@ export class HeadStart {
     this.#context.log(
       "notice",
       `No fencing delay decides this split, so ${target} goes first: waiting ` +
-        `${Math.round(this.#lengthMs(request) / 1000)}s to ${action} it, unless it has no power`,
+        `${Math.round(this.#lengthMs() / 1000)}s to ${action} it, unless it has no power`,
     );
     this.#waitOn(wait);
     this.#devices.find(target, action, (devices) => {
@@ -81,20 +80,15 @@ export class HeadStart {
     return waits.map(({ request }) => request);
   }
 
-  /** A quick `status` says nothing of how long power takes to go: only the peer's timeout bounds that. */
-  #lengthMs({ target, timeoutMs }: FenceRequest): number {
-    const { clusterDevices } = this.#devices.configuration;
-    const devices = [this.#context.self, target].flatMap((node) => devicesOf(clusterDevices, node));
-    const allowed = devices.map((device) => declaredMs(device) || timeoutMs);
-    const deviceMs = Math.max(EXCHANGES * this.#bench.slowestMs, ...allowed);
+  #lengthMs(): number {
+    const declared = this.#devices.configuration.clusterDevices.map(declaredMs);
+    const deviceMs = Math.max(EXCHANGES * this.#bench.slowestMs, ...declared);
     return Math.min(LONGEST_MS, Math.max(SHORTEST_MS, deviceMs + SKEW_MS));
   }
 
   /** The length is taken anew at its end: the device may have shown itself slower meanwhile. */
   #waitOn(wait: Wait): void {
-    const leftMs = Math.round(
-      wait.sinceMs + this.#lengthMs(wait.request) - this.#context.now.monotonicMs,
-    );
+    const leftMs = Math.round(wait.sinceMs + this.#lengthMs() - this.#context.now.monotonicMs);
     if (leftMs > 0) this.#context.setTimer(wait.id, leftMs, () => this.#waitOn(wait));
     else if (this.#end(wait)) this.#fence(wait.request);
   }
@@ -161,8 +155,7 @@ function delayRange(device: FenceDevice, node: string): [number, number] {
 
 /** How long a device's configuration says that it may take; 0 when it does not say. */
 function declaredMs(device: FenceDevice): number {
-  const powerMs = parameterMs(device, "power_timeout");
-  const agentMs = powerMs === 0 ? 0 : parameterMs(device, "delay") + powerMs;
+  const agentMs = parameterMs(device, "delay") + parameterMs(device, "power_timeout");
   return Math.max(agentMs, actionTimeoutMs(device, "reboot", 0), actionTimeoutMs(device, "off", 0));
 }
 

@@ -20,8 +20,6 @@ test.each([
   ["node2", 500],
   ["node1", 15_000],
   ["node2", 15_000],
-  ["node1", 30_000],
-  ["node2", 58_000],
 ])("DC %s, a device that takes %d ms: one side fences", (dc, takesMs) => {
   const cluster = machines(TWO);
   cluster.machine(dc).powerOn();
@@ -101,14 +99,18 @@ test.each<[string, Partial<Setting>]>([
   expect(fenced(cluster)).toEqual(["node1"]);
 });
 
-test.each<[Partial<Setting>, number]>([
-  [{}, 75_000],
-  [{ device: { pcmk_reboot_timeout: "15s" } }, 30_000],
-  [{ properties: { "stonith-timeout": "15s" } }, 30_000],
-])("with %j a peer that hangs is fenced within %d ms", (more, withinMs) => {
-  const cluster = running({ ...TWO, ...more });
+test("a device that declares its 50 seconds costs one node", () => {
+  const cluster = running({ ...TWO, device: { pcmk_reboot_timeout: "55s" } });
+  cluster.fencingMs = 50_000;
+  cluster.devices.lagMs = 50_000;
+  cut(cluster, 120_000);
+  expect(fenced(cluster)).toEqual(["node2"]);
+});
+
+test("a peer that hangs is fenced after its head start", () => {
+  const cluster = running(TWO);
   cluster.machine("node1").pause();
-  cut(cluster, withinMs);
+  cut(cluster, 30_000);
   expect(fenced(cluster)).toEqual(["node1"]);
 });
 

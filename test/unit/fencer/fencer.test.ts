@@ -670,9 +670,8 @@ describe("a head start for the other side of a split", () => {
   });
 
   test.each([
-    [{}, 0, 65_000],
-    [{ pcmk_reboot_timeout: "10s" }, 0, 20_000],
-    [{ pcmk_reboot_timeout: "15s" }, 12_000, 41_000],
+    [{}, 0, 20_000],
+    [{}, 12_000, 41_000],
     [{ pcmk_reboot_timeout: "40s" }, 0, 45_000],
     [{ power_timeout: "900" }, 0, 120_000],
   ])("with %j and a status of %d ms it lasts %d ms", (more, runMs, lastsMs) => {
