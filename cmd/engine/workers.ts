@@ -5,7 +5,7 @@ import type { DiskJob } from "./disk-worker.ts";
 const FOLDER = import.meta.url.includes("$bunfs") ? "./engine" : ".";
 
 export function openWorker(name: "agent" | "disk" | "scheduler" | "search"): Worker {
-  return new Worker(new URL(`${FOLDER}/${name}-worker.ts`, import.meta.url).href);
+  return new Worker(new URL(`${FOLDER}/${name}-worker.ts`, import.meta.url).href, { name });
 }
 
 export type DiskThread<Result = void> = Thread<DiskJob, Result>;

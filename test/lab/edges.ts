@@ -5,10 +5,12 @@ import { clockChecks } from "./edges/clocks.ts";
 import { installAgents } from "./edges/common.ts";
 import { diskChecks } from "./edges/disk.ts";
 import { systemdChecks } from "./edges/systemd.ts";
+import { watchdogChecks } from "./edges/watchdog.ts";
 
 await runChecks({ nodes: 2, prepare: installAgents }, [
   ...agentChecks,
   ...systemdChecks,
   ...diskChecks,
+  ...watchdogChecks,
   ...clockChecks,
 ]);

@@ -1,20 +1,13 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { $ } from "bun";
 import { type Check, type Cluster, ensure } from "../checks.ts";
-import { install, leaderOf, must, on, peek, until } from "../machines.ts";
+import { leaderOf, must, on, peek, until } from "../machines.ts";
 import { rest } from "../services.ts";
-import { linesOf, restartWith, runsOn } from "./common.ts";
+import { restartWith, runsOn } from "./common.ts";
+import { addWatchdog, longestHunger, standStill, WATCHDOG_S } from "./watchdog.ts";
 
 const STALL_S = 30;
-const WATCHDOG_S = 5;
 const FOLDERS = "/var/lib/pacemaker /var/log/pacemaker /var/lib/corosync /var/log/corosync";
-
-/** In place of a watchdog device: writes down when it is fed. */
-const WATCHDOG = `#!/usr/bin/python3
-import os, time
-fifo, fed = os.open("/run/watchdog", os.O_RDWR), open("/run/fed", "w", buffering=1)
-while os.read(fifo, 64): print(time.monotonic(), file=fed)
-`;
 
 /** A file system of this check's own, mounted at `folder`: no other is ever frozen. */
 async function withOwnDisk<T>(work: (folder: string, device: string) => Promise<T>): Promise<T> {
@@ -45,20 +38,6 @@ function moveOnto(device: string, node: string): void {
     node,
     `set -e; for f in ${FOLDERS}; do d=/disk/${node}$f; mkdir -p $d; cp -a $f/. $d; mount --bind $d $f; done`,
   );
-}
-
-function addWatchdog(node: string): void {
-  install([node], "/opt/watchdog", WATCHDOG);
-  must(
-    node,
-    "mkfifo /run/watchdog; systemd-run /opt/watchdog; echo SBD_WATCHDOG_DEV=/run/watchdog >/etc/default/sbd",
-  );
-}
-
-function longestHunger(node: string): number {
-  const fed = linesOf(node, "/run/fed").map(Number);
-  ensure(fed.length > 1, `${node} feeds no watchdog`);
-  return Math.max(...fed.slice(1).map((time, i) => time - fed[i]!));
 }
 
 /** Seconds that the slower of two recoveries takes, while two changes wait for the disk. */
@@ -98,14 +77,6 @@ async function stall(cluster: Cluster, folder: string, device: string): Promise<
   await until("the changes are on disk", () => cluster.nodes.every(stored), 20);
   if (watched.length > 0) standStill("node2");
   return `recovered in ${recovery.toFixed(1)} s, unfed for ${hunger.toFixed(1)} s at most`;
-}
-
-function standStill(node: string): void {
-  must(
-    node,
-    `p=$(systemctl show -P MainPID pacemaker); kill -STOP $p; sleep ${WATCHDOG_S}; kill -CONT $p; sleep 2`,
-  );
-  ensure(longestHunger(node) >= WATCHDOG_S, "the watchdog is fed while the engine stands still");
 }
 
 async function linkedLog(cluster: Cluster): Promise<void> {
