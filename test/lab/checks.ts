@@ -40,6 +40,8 @@ export async function runChecks(plan: Plan, checks: readonly Check[]): Promise<v
   const chosen = choose(checks, wanted);
   const why = unusable();
   if (why !== null) return console.log(`SKIPPED: ${why}`);
+  // The lab would install it over the originals.
+  if (stack === "reference") delete process.env["LAB_DEB"];
   takeDownAtExit();
   let nodes: string[] | null = null;
   for (const check of chosen) {

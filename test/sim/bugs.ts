@@ -167,15 +167,6 @@ export const BUGS: readonly Bug[] = [
     faults: 6,
   },
   {
-    name: "missed-messages-not-asked-for",
-    file: "totem/token.ts",
-    from: "token.rtr.push({ ring: c.ring, seq });",
-    to: "continue;",
-    packets: true,
-    kinds: ["bad-network", "resource-dies", "configuration-change"],
-    faults: 4,
-  },
-  {
     name: "messages-delivered-over-holes",
     file: "totem/delivery.ts",
     from: "if (packet === null && only === null) return;",

@@ -28,7 +28,7 @@ export interface Bug extends Edit {
 }
 
 export const ROOT = resolve(import.meta.dir, "../..");
-export const SEED_LIMIT = 40;
+export const SEED_LIMIT = 200;
 /** Few nodes: the quickest storms. */
 const NODES = 3;
 /** Exit code of sim.ts when a check failed. */

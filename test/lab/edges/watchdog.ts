@@ -60,4 +60,6 @@ async function slowScheduler(cluster: Cluster): Promise<string> {
   return `unfed for ${unfed.toFixed(1)} s at most`;
 }
 
-export const watchdogChecks: Check[] = [{ name: "slow-scheduler", run: slowScheduler, spoils: true }];
+export const watchdogChecks: Check[] = [
+  { name: "slow-scheduler", run: slowScheduler, spoils: true },
+];

@@ -1,5 +1,5 @@
 /** An agent that writes down all it does in the folder that the machines share, and what that shows. */
-import { install, must } from "../machines.ts";
+import { install, must, peek } from "../machines.ts";
 
 /** An operation waits while /lab/hold-NODE-ACTION is there, and fails once for /lab/fail-NODE-ACTION. */
 const TRACED_AGENT = `#!/bin/sh
@@ -56,7 +56,7 @@ export function installTracing(nodes: string[]): void {
 
 /** `NODE ACTION begin` and `NODE ACTION end CODE`, in order. */
 export function trace(): string[] {
-  return must("node1", "cat /lab/trace").split("\n");
+  return (peek("node1", "root/lab/trace") ?? "").split("\n");
 }
 
 export function activeOn(lines = trace()): string[] {

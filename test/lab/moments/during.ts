@@ -1,5 +1,5 @@
 /** Each ordinary command in the midst of each operation. */
-import { on, until } from "../machines.ts";
+import { peek, until } from "../machines.ts";
 import {
   admin,
   create,
@@ -82,7 +82,7 @@ async function interfere(
   if (fails) admin(`touch /lab/fail-node2-${action}`);
   const hold = `/lab/hold-node2-${action}`;
   admin(`touch ${hold}; ${cause ?? create(resource)}`);
-  await until(`the ${action} begins`, () => on("node1", `test -s ${hold}`).ok, 60);
+  await until(`the ${action} begins`, () => Boolean(peek("node1", `root${hold}`)), 60);
   // Some commands return only when the operation has ended.
   admin(`(${line}) & timeout 10 tail -s 0.2 --pid=$! -f /dev/null; sleep 1; rm ${hold}; wait $!`);
 }

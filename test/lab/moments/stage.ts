@@ -55,8 +55,11 @@ export function create(resource: string): string {
 
 /** Not `crm_resource --wait`: the original's also waits for actions that are blocked for good. */
 export async function idle(): Promise<void> {
-  const line = `dc=$(crmadmin -D | awk '{print $NF}')
-    for i in 1 2; do sleep 0.5; crmadmin -S $dc 2>&1 | grep -q S_IDLE || exit 1; done`;
+  const line = `dc=$(crmadmin -D) seen=
+    for i in $(seq 15); do
+      sleep 0.7
+      case $(crmadmin -S \${dc##* } 2>&1) in *S_IDLE*) [ "$seen" ] && exit 0; seen=yes;; *) seen=;; esac
+    done; exit 1`;
   await until("the DC is idle", () => on("node1", line).ok, 150);
 }
 
@@ -104,7 +107,6 @@ async function clear({ nodes }: Cluster): Promise<void> {
   await idle();
   for (const node of activeOn()) must(node, "systemctl stop haproxy; rm -f /run/traced");
   admin("crm_resource --refresh");
-  await idle();
 }
 
 /** The original is only observed: what it does is compared in the table. */
