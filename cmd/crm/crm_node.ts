@@ -115,7 +115,7 @@ function list({ output }: ToolRun, info: ClusterInfo): number {
 
 function partition({ output }: ToolRun, info: ClusterInfo): number {
   const members = info.peers.filter((peer) => peer.member);
-  output.info(`${members.map((peer) => peer.name).join(" ")} `);
+  output.info(members.map((peer) => peer.name).join(" "));
   const nodes = output.add(new Element("nodes"));
   for (const { nodeId, name } of members) {
     nodes.append(new Element("node", { id: String(nodeId), name, state: "member" }));

@@ -69,9 +69,7 @@ async function runEngine({ settings, log, agents }: Daemon): Promise<number> {
       restartAtStandstill();
     },
     agents,
-    remotes: new RemoteConnections(
-      underRoot(settings["PCMK_authkey_location"] ?? Paths.pacemakerAuthkey),
-    ),
+    remotes: new RemoteConnections(settings),
     watchdog: () => openWatchdog(log),
     panic: async () => {
       log.write("error", "Resetting this machine: fence-reaction is panic");

@@ -1,15 +1,19 @@
 import { mkdirSync } from "node:fs";
 import { availableParallelism } from "node:os";
+import { parseArgs } from "node:util";
 import { anyAddress } from "../../internal/host/any-address.ts";
 import { notifySupervisor } from "../../internal/host/notify.ts";
 import { Paths, underRoot } from "../../internal/host/paths.ts";
+import { readCredentials } from "../../internal/host/remote/credentials.ts";
 import { RemotedHost } from "../../internal/host/remoted-host.ts";
 import { asDaemon, type Daemon, stopOnSignals } from "../engine/daemon.ts";
 import { agentVariables } from "../engine/environment.ts";
 import { daemonOptions } from "../engine/options.ts";
 import { errOut } from "../io.ts";
+import { firstProcessDuty, runAsInit, takeContainerVariables } from "./first-process.ts";
 
 const DEFAULT_PORT = 3121;
+const KEY_POLL_MS = 250;
 
 const USAGE = `Usage: pacemaker-remoted [options]
 
@@ -19,15 +23,49 @@ the key in /etc/pacemaker/authkey, the same on all nodes. Runs in the foreground
 asks the cluster to move the resources away first.
 
 Options:
-  -?, --help        Show this text
-  -$, --version     Show version
+  -p, --port=PORT       Listen on this port
+  -l, --logfile=FILE    Log to this file
+  -?, --help            Show this text
+  -$, --version         Show version
 `;
 
 /** `muster remoted`, also under the name pacemaker-remoted. */
 export async function main(argv: string[]): Promise<number> {
-  const code = daemonOptions("pacemaker-remoted", argv, USAGE, ["-V", "--verbose"]);
+  const code = daemonOptions("pacemaker-remoted", takeSettings(argv), USAGE, ["-V", "--verbose"]);
   if (code !== null) return code;
-  return asDaemon("muster-remoted", runRemoted);
+  const duty = firstProcessDuty();
+  if (duty === "full" || duty === "vars") takeContainerVariables();
+  return duty === "full" ? runAsInit(argv) : asDaemon("muster-remoted", runRemoted);
+}
+
+/** Options that stand for variables set those; gives the other words. */
+function takeSettings(args: string[]): string[] {
+  const options = {
+    port: { type: "string", short: "p" },
+    logfile: { type: "string", short: "l" },
+  } as const;
+  return parseArgs({ args, options, strict: false, tokens: true }).tokens.flatMap((token) => {
+    if (token.kind !== "option") return args[token.index]!;
+    if (!Object.hasOwn(options, token.name) || token.value === undefined) return token.rawName;
+    process.env[token.name === "port" ? "PCMK_remote_port" : "PCMK_logfile"] = token.value;
+    return [];
+  });
+}
+
+/** Pacemaker tries a closed port again, but never a handshake that was refused. */
+async function awaitCredentials({ settings, log }: Omit<Daemon, "agents">): Promise<void> {
+  for (let told = false; ; told = true) {
+    try {
+      readCredentials(settings);
+      return;
+    } catch (error) {
+      if (!told) {
+        log.write("warning", `Not listening yet: ${(error as Error).message}`);
+        notifySupervisor("READY=1");
+      }
+      await Bun.sleep(KEY_POLL_MS);
+    }
+  }
 }
 
 async function runRemoted({ settings, log, agents }: Daemon): Promise<number> {
@@ -36,6 +74,7 @@ async function runRemoted({ settings, log, agents }: Daemon): Promise<number> {
     errOut(`pacemaker-remoted: PCMK_remote_port is no port number\n`);
     return 78;
   }
+  await awaitCredentials({ settings, log });
   mkdirSync(underRoot(Paths.runFolder), { recursive: true });
   const address = settings["PCMK_remote_address"] ?? anyAddress();
   let host: RemotedHost;
@@ -43,7 +82,7 @@ async function runRemoted({ settings, log, agents }: Daemon): Promise<number> {
     host = new RemotedHost({
       host: address,
       port,
-      authkey: underRoot(settings["PCMK_authkey_location"] ?? "/etc/pacemaker/authkey"),
+      credentials: () => readCredentials(settings),
       engineSocket: underRoot(Paths.engineSocket),
       log,
       agents,

@@ -22,6 +22,7 @@ export function agentEnvironment(
   }
   return {
     ...env,
+    ...quickStop(request.parameters),
     ...OCF_VERSION,
     OCF_ROOT: options.ocfRoot,
     OCF_EXIT_REASON_PREFIX: EXIT_REASON_PREFIX,
@@ -30,6 +31,15 @@ export function agentEnvironment(
     OCF_RESOURCE_PROVIDER: request.agent.provider ?? "",
     HA_RSCTMP: `${options.runFolder}/resource-agents`,
   };
+}
+
+/**
+ * As a container's first process Pacemaker's daemon heeds only SIGINT: a bundle's stop would take its
+ * whole grace time. Not among the bundle's parameters, whose digests have to stay as they are.
+ */
+function quickStop({ run_cmd = "", run_opts }: Record<string, string>): Record<string, string> {
+  if (run_opts === undefined || !/^\S*pacemaker[-_]remoted$/.test(run_cmd)) return {};
+  return { OCF_RESKEY_run_opts: `--stop-signal=SIGINT ${run_opts}` };
 }
 
 /** What an agent writes before an explanation, on a line of standard error. */

@@ -1,44 +1,65 @@
-import { readFileSync } from "node:fs";
 import type { NodeEvent } from "../node/mod.ts";
-import { SealedSocket } from "./sealed-socket.ts";
+import { type Credentials, readCredentials } from "./remote/credentials.ts";
+import { NoGnuTls } from "./remote/gnutls.ts";
+import { SealedStream } from "./remote/sealed-stream.ts";
+import { HUNG_UP, RemoteSocket } from "./remote/socket.ts";
+import type { Stream } from "./remote/stream.ts";
+import { TlsStream } from "./remote/tls-stream.ts";
 
 type RemoteEvent = Extract<NodeEvent, { type: "remote" }>["event"];
 
-/** The cluster's key, which remote nodes have too. Throws when it cannot be read. */
-export function readAuthkey(path: string): Uint8Array {
-  const key = readFileSync(path);
-  if (key.length === 0) throw new Error(`${path} is empty`);
-  return key;
+interface Attempt {
+  link: string;
+  to: { host: string; port: number };
+  tell(event: RemoteEvent): void;
 }
 
 /** Connections of this node to the daemons of remote nodes, by link. */
 export class RemoteConnections {
-  readonly #authkey: string;
-  readonly #sockets = new Map<string, SealedSocket>();
+  readonly #settings: Record<string, string | undefined>;
+  readonly #sockets = new Map<string, RemoteSocket>();
 
-  constructor(authkey: string) {
-    this.#authkey = authkey;
+  constructor(settings: Record<string, string | undefined>) {
+    this.#settings = settings;
   }
 
-  connect(
-    link: string,
-    to: { host: string; port: number },
-    tell: (event: RemoteEvent) => void,
-  ): void {
-    let secret: Uint8Array;
+  connect(link: string, to: Attempt["to"], tell: Attempt["tell"]): void {
     try {
-      secret = readAuthkey(this.#authkey);
+      this.#try({ link, to, tell }, readCredentials(this.#settings));
     } catch (error) {
-      const reason = `the cluster's key cannot be read: ${(error as Error).message}`;
-      queueMicrotask(() => tell({ type: "closed", reason }));
-      return;
+      queueMicrotask(() => tell({ type: "closed", reason: (error as Error).message }));
     }
-    const socket = SealedSocket.connect(to, secret, {
-      opened: () => tell({ type: "opened" }),
+  }
+
+  /** A daemon of version 0.1.0 hangs up on TLS: it is then greeted in its own way, with the same key. */
+  #try(attempt: Attempt, credentials: Credentials): void {
+    const fail = (reason: string): void => attempt.tell({ type: "closed", reason });
+    const fallBack = (reason: string): void => {
+      if (!("key" in credentials)) return queueMicrotask(() => fail(reason));
+      this.#open(attempt, new SealedStream("client", credentials.key), () => fail(reason));
+    };
+    try {
+      this.#open(attempt, new TlsStream("client", credentials), (reason) =>
+        reason === HUNG_UP ? fallBack(`${reason} (compare the keys of both sides)`) : fail(reason),
+      );
+    } catch (error) {
+      if (!(error instanceof NoGnuTls)) throw error;
+      fallBack(error.message);
+    }
+  }
+
+  #open({ link, to, tell }: Attempt, stream: Stream, refused: (reason: string) => void): void {
+    let opened = false;
+    const socket = RemoteSocket.connect(to, stream, {
+      opened(protocol) {
+        opened = true;
+        tell({ type: "opened", protocol });
+      },
       frame: (content) => tell({ type: "message", payload: content.toString("utf8") }),
       closed: (reason) => {
         this.#sockets.delete(link);
-        tell({ type: "closed", reason });
+        if (opened) tell({ type: "closed", reason });
+        else refused(reason);
       },
     });
     this.#sockets.set(link, socket);

@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { Limits } from "../base/mod.ts";
 import type { ExecutorOptions } from "../executor/mod.ts";
 import { Complaints, Remoted, type RemotedEffect, type RemotedEvent } from "../node/mod.ts";
@@ -6,8 +7,11 @@ import type { AgentHost } from "./agent-host.ts";
 import { clock, now } from "./clock.ts";
 import { LocalEffects } from "./local-effects.ts";
 import { listenLocal } from "./local-server.ts";
-import { readAuthkey } from "./remote-connections.ts";
-import { SealedSocket } from "./sealed-socket.ts";
+import type { Credentials } from "./remote/credentials.ts";
+import { greetsSealed, SealedStream } from "./remote/sealed-stream.ts";
+import { type RemoteHandler, RemoteSocket } from "./remote/socket.ts";
+import type { Stream } from "./remote/stream.ts";
+import { TlsStream } from "./remote/tls-stream.ts";
 
 /** Time for the last frames to leave before the process ends. */
 const LEAVE_MS = 100;
@@ -15,7 +19,8 @@ const LEAVE_MS = 100;
 export interface RemotedHostOptions {
   host: string;
   port: number;
-  authkey: string;
+  /** Read for each connection: a new key needs no restart. */
+  credentials: () => Credentials;
   engineSocket: string;
   log: Log;
   agents: AgentHost;
@@ -28,7 +33,7 @@ export class RemotedHost {
   readonly exited: Promise<number>;
   readonly #options: RemotedHostOptions;
   readonly #remoted: Remoted;
-  readonly #peers = new Map<number, SealedSocket>();
+  readonly #peers = new Map<number, RemoteSocket>();
   readonly #local: LocalEffects;
   readonly #listener: { stop(): void };
   #resolve: (code: number) => void = () => {};
@@ -41,14 +46,14 @@ export class RemotedHost {
     this.exited = new Promise((resolve) => {
       this.#resolve = resolve;
     });
-    this.#remoted = new Remoted(options.executor);
+    this.#remoted = new Remoted({ ...options.executor, startedAt: now(), uuid: randomUUID });
     this.#local = new LocalEffects(options.log, options.agents, (event) => this.#step(event));
     options.agents.watchUnits?.((unit) => this.#step({ type: "unit-changed", unit }));
-    const { host, port, authkey } = options;
-    this.#listener = SealedSocket.listen(
+    const { host, port, credentials } = options;
+    this.#listener = RemoteSocket.listen(
       { host, port },
-      () => readAuthkey(authkey),
-      (socket) => this.#connected(socket),
+      (first) => serverStream(first, credentials()),
+      (socket, from) => this.#connected(socket, from),
     );
     this.#local.server = listenLocal(options.engineSocket, {
       request: (id, command, body, peer) =>
@@ -67,22 +72,23 @@ export class RemotedHost {
     this.#step({ type: "stop" });
   }
 
-  #connected(socket: () => SealedSocket) {
-    if (this.#peers.size >= Limits.remotePeers) throw new Error("too many connections");
+  #connected(socket: () => RemoteSocket, from: string): RemoteHandler {
     this.#counter += 1;
     const peer = this.#counter;
     return {
-      opened: () => {
-        // Others may have shown the key since this one connected.
-        if (this.#peers.size >= Limits.remotePeers) return socket().close();
+      opened: (protocol) => {
+        if (this.#peers.size >= Limits.remotePeers) {
+          this.#endings.tell(`Refused ${from}: too many connections`, clock.monotonicMs());
+          return socket().close();
+        }
         this.#peers.set(peer, socket());
-        this.#step({ type: "opened", peer });
+        this.#step({ type: "opened", peer, protocol });
       },
       frame: (content: Buffer) =>
         this.#step({ type: "message", peer, payload: content.toString("utf8") }),
       closed: (reason: string) => {
         const known = this.#peers.delete(peer);
-        this.#endings.tell(`A connection ended: ${reason}`, clock.monotonicMs());
+        this.#endings.tell(`A connection from ${from} ended: ${reason}`, clock.monotonicMs());
         if (known) this.#step({ type: "closed", peer });
       },
     };
@@ -118,4 +124,11 @@ export class RemotedHost {
     for (const socket of this.#peers.values()) socket.close();
     clock.timer(LEAVE_MS, () => this.#resolve(code));
   }
+}
+
+function serverStream(first: Uint8Array, credentials: Credentials): Stream {
+  const sealed = greetsSealed(first) && "key" in credentials;
+  return sealed
+    ? new SealedStream("server", credentials.key)
+    : new TlsStream("server", credentials);
 }

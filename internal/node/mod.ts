@@ -4,6 +4,7 @@ export type { Ground } from "./group/ground.ts";
 export { ownName } from "./names.ts";
 export { Node } from "./node.ts";
 export { Remoted, type RemotedEffect, type RemotedEvent } from "./remote/remoted.ts";
+export type { RemoteProtocol } from "./remote/session.ts";
 export { Timers } from "./timers.ts";
 export { admit } from "./tools/admit.ts";
 export { needsRing } from "./tools/calls.ts";

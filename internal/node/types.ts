@@ -4,6 +4,7 @@ import type { FenceAgentInfo } from "../fencer/mod.ts";
 import type { LogLevel, RingEvent } from "../ports/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Ground } from "./group/ground.ts";
+import type { RemoteProtocol } from "./remote/session.ts";
 import type { LocalAnswer, LocalCommand, WatchLine } from "./tools/local.ts";
 import type { Found, Search } from "./tools/search.ts";
 import type { WatchdogOptions } from "./watchdog.ts";
@@ -39,7 +40,7 @@ export type NodeEvent =
       type: "remote";
       link: string;
       event:
-        | { type: "opened" }
+        | { type: "opened"; protocol: RemoteProtocol }
         | { type: "message"; payload: string }
         | { type: "closed"; reason: string };
     }

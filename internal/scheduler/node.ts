@@ -31,6 +31,8 @@ export class Node {
   historyUnpacked = false;
   probesAllowed = true;
   fencedRemote = false;
+  /** Its connection was stopped in order. */
+  leftRemote = false;
   remoteReset = false;
   remoteMaintenance = false;
 

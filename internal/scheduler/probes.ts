@@ -17,6 +17,8 @@ export function scheduleProbes(ws: WorkingSet): void {
   if (!ws.config.startupProbes) return;
   for (const node of ws.nodes) {
     if (!node.online) {
+      // The original fences even these, in the middle of their reboot or maintenance.
+      if (ws.options.forController && (node.fencedRemote || node.leftRemote)) continue;
       if (node.isBareRemote && node.connection !== null && remoteState(node) === "failed") {
         fenceNode(ws, node, { kind: "connection-lost", resources: "unprobed" }, false);
       }

@@ -66,6 +66,8 @@ export class SimulatedCluster {
   onLeft: ((machine: Machine) => void) | null = null;
   /** Told when somebody has the failures of a resource on a node forgotten. */
   onCleanup: ((resource: string, node: string) => void) | null = null;
+  /** Carries what engines send to remote nodes, where there are any. */
+  onRemote: MachineContext["remote"] | null = null;
   #options: ClusterOptions;
 
   constructor(options: ClusterOptions) {
@@ -97,6 +99,7 @@ export class SimulatedCluster {
       expel: (nodeId) => this.queue.after(EXPEL_MS, () => this.machines[nodeId - 1]?.stopRing()),
       reset: (machine) => this.#reset(machine),
       left: (machine) => this.onLeft?.(machine),
+      remote: (machine, effect) => this.onRemote?.(machine, effect),
       gaveUp: (machine) => {
         for (const tell of this.onGaveUp) tell(machine);
       },

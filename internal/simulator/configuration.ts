@@ -1,18 +1,18 @@
 import type { SeededRandom } from "./random.ts";
 import { NIGHT } from "./zones.ts";
 
-const monitor = (id: string, interval = "5s", role = ""): string =>
+export const monitor = (id: string, interval = "5s", role = ""): string =>
   `<op id="${id}-mon${role}" name="monitor" interval="${interval}"` +
   `${role === "" ? "" : ` role="${role}"`}/>`;
-const nvpair = (owner: string, name: string, value: string): string =>
+export const nvpair = (owner: string, name: string, value: string): string =>
   `<nvpair id="${owner}-${name}" name="${name}" value="${value}"/>`;
-const meta = (owner: string, values: Record<string, string>): string => {
+export const meta = (owner: string, values: Record<string, string>): string => {
   const pairs = Object.entries(values).map(([name, value]) => nvpair(owner, name, value));
   return pairs.length === 0
     ? ""
     : `<meta_attributes id="${owner}-meta0">${pairs.join("")}</meta_attributes>`;
 };
-const primitive = (id: string, operations: string, inside = "", type = "Dummy"): string =>
+export const primitive = (id: string, operations: string, inside = "", type = "Dummy"): string =>
   `<primitive id="${id}" class="ocf" provider="pacemaker" type="${type}">${inside}` +
   `<operations>${operations}</operations></primitive>`;
 

@@ -22,6 +22,8 @@ export class Devices {
   readonly underWay = new Set<FenceOrder>();
   /** Told before a device acts; `orphaned`: whoever gave the order has lost power since. */
   readonly onActing: ((order: FenceOrder, orphaned: boolean) => void)[] = [];
+  /** What fences each target that is no member. */
+  readonly others = new Map<string, () => void>();
 
   constructor(cluster: SimulatedCluster) {
     this.#cluster = cluster;
@@ -55,6 +57,10 @@ export class Devices {
     const named = machines.find((each) => each.name === target);
     if (action === "status") return fencing === "fails" ? 1 : named?.powered === false ? IS_OFF : 0;
     if (!acts(order)) return 0;
+    if (this.others.has(target)) {
+      this.others.get(target)!();
+      return 0;
+    }
     if (named === undefined || fencing === "fails") return 1;
     for (const tell of this.onActing) tell(order, orphaned);
     if ((fencing === "lies" || fencing === "wrong") && named.powered && action !== "on") {

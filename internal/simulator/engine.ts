@@ -203,10 +203,12 @@ export class Engine {
       case "kill":
         this.#kills.get(effect.run)?.();
         return;
-      case "watch-line":
       case "remote-connect":
       case "remote-send":
       case "remote-close":
+        this.#context.remote(this.#machine, effect);
+        return;
+      case "watch-line":
       case "run-alert":
         return;
     }

@@ -1,5 +1,5 @@
 import { ExitCode, type Instant } from "../base/mod.ts";
-import type { LocalAnswer, LocalCommand, Node } from "../node/mod.ts";
+import type { LocalAnswer, LocalCommand, Node, NodeEffect } from "../node/mod.ts";
 import { type Element, parseXml } from "../xml/mod.ts";
 import { SimulatedDisk } from "./disk.ts";
 import { Engine } from "./engine.ts";
@@ -18,6 +18,8 @@ const EMPTY_CIB =
 /** How long a supervisor takes to start an engine that exited. */
 const RESPAWN_MS = 200;
 const NOTICE_MS = 2_000;
+
+export type RemoteEffect = Extract<NodeEffect, { link: string }>;
 
 export interface MachineContext {
   queue: EventQueue;
@@ -42,6 +44,8 @@ export interface MachineContext {
   gaveUp(machine: Machine): void;
   /** A line of the log: who says it, of what kind, and what. */
   log(who: string, kind: string, text: string): void;
+  /** A machine's engine uses a connection to a remote node. */
+  remote(machine: Machine, effect: RemoteEffect): void;
   /** A fence agent runs on some node; calls back with its exit code, null when it was timed out. */
   fence(by: string, run: FenceRun, done: (code: number | null) => void): void;
 }

@@ -9,7 +9,7 @@ import type { Target } from "./mutator.ts";
 const [node, resource] = ["node2", "web"];
 
 /** All but those that are meant to end an engine; fencing is asked for a node that is not there. */
-const REQUESTS = Object.entries({
+export const REQUESTS = Object.entries({
   cib: {
     operation: "modify",
     xpath: "//primitive",

@@ -2,8 +2,9 @@
 import assert from "node:assert";
 import { decodeMessage, encodeCall, Reader } from "../../internal/host/dbus-wire.ts";
 import { HttpReader } from "../../internal/host/http-reader.ts";
+import { SealedStream } from "../../internal/host/remote/sealed-stream.ts";
+import { StreamError } from "../../internal/host/remote/stream.ts";
 import { FrameKind, FrameReader, jsonFrame } from "../../internal/host/ring-frames.ts";
-import { SealError, SealedStream } from "../../internal/host/sealed-stream.ts";
 import { refusing, type Target } from "./mutator.ts";
 
 const ringFrames: Target = (change) => {
@@ -38,7 +39,7 @@ const localHttp: Target = (change) => {
 
 /** The keys of a connection are fresh each time; the seed repeats what is done to the bytes. */
 const remoteFrames: Target = (change) =>
-  refusing(SealError, () => {
+  refusing(StreamError, () => {
     const [secret, content] = [Buffer.from("key"), Buffer.from("content")];
     const [client, server] = [
       new SealedStream("client", secret),

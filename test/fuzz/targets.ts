@@ -3,6 +3,7 @@ import { frameTargets } from "./frames.ts";
 import type { Target } from "./mutator.ts";
 import { packetTargets } from "./packets.ts";
 import { pcsd } from "./pcsd.ts";
+import { remoteTargets } from "./remote.ts";
 import { textTargets } from "./texts.ts";
 
 export const targets: Record<string, Target> = {
@@ -10,5 +11,6 @@ export const targets: Record<string, Target> = {
   ...frameTargets,
   ...textTargets,
   ...engineTargets,
+  ...remoteTargets,
   pcsd,
 };

@@ -26,6 +26,9 @@ const NODE_HEADINGS: Record<string, string> = {
   group: "Between engines",
   "to-remote": "To a remote node",
   "from-remote": "From a remote node",
+  "lrmd-requests": "Pacemaker's requests to a remote node",
+  "lrmd-news": "Pacemaker's messages from a remote node",
+  proxy: "Pacemaker's tools on a remote node",
 };
 
 const requests: Record<string, string[][]> = {

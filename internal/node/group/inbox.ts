@@ -2,6 +2,7 @@ import type { AttributeMessage } from "../../attributes/mod.ts";
 import { ExitCode } from "../../base/mod.ts";
 import { parseXml } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
+import { remoteArrivals } from "../remote/state.ts";
 import { configurationLine, operationLine } from "./change-log.ts";
 import type { OuterMessage } from "./group.ts";
 import type { ChangeMessage, LocalOrder } from "./messages.ts";
@@ -27,6 +28,7 @@ export class Inbox {
     if (applied.configChanged) effects.log("info", configurationLine(applied.after));
     if (applied.changed) watchers.changed();
     if (applied.changed && NEWS.has(reason)) this.#noteDates(requests);
+    if (reason !== "history" && reason !== "client") this.#alertOfRemotes(applied);
     if (applied.configChanged) this.configurationChanged();
     if (applied.changed && reason === "client") {
       const whole = requests.some(
@@ -40,6 +42,11 @@ export class Inbox {
     if (applied.failure !== null && reason !== "client") {
       effects.log("error", `A ${reason} change of ${by} failed: ${applied.failure.message}`);
     }
+  }
+
+  #alertOfRemotes({ before, after }: Applied): void {
+    for (const [name, state] of remoteArrivals(before, after))
+      this.#parts.alerts.node({ name, uuid: "0" }, state);
   }
 
   #noteDates(requests: ChangeMessage["requests"]): void {

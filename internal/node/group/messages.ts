@@ -89,7 +89,11 @@ const localOrder = z.discriminatedUnion("order", [
     operation: text.nullable(),
     intervalMs: z.number().nullable(),
   }),
-  z.object({ order: z.literal("reprobe") }),
+  z.object({
+    order: z.literal("reprobe"),
+    node: text.optional(),
+    withRemotes: z.boolean().optional(),
+  }),
 ]);
 export type LocalOrder = z.output<typeof localOrder>;
 

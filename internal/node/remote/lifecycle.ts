@@ -12,8 +12,6 @@ const TAKE_OVER_MS = 15_000;
 export interface LifecycleOptions {
   nodeName: string;
   monotonicMs(): number;
-  /** A connection is up; `fresh`: the cluster knows nothing of what runs there. */
-  up(link: RemoteLink, fresh: boolean): void;
   /** Nothing comes over this connection any more: forget what waits for it. */
   dropped(link: RemoteLink): void;
   /** It was up and is no longer, or could not be had in time. */
@@ -57,18 +55,18 @@ export class RemoteLifecycle {
   welcome(link: RemoteLink): void {
     if (link.phase !== "connecting") return;
     link.phase = "up";
+    link.obstacle = "";
     link.heardMs = this.#options.monotonicMs();
     this.#output.clearTimer(`takeover:${link.name}`);
     this.#output.log("notice", `Connected to remote node ${link.name}`);
-    this.#options.up(link, link.fresh);
     link.fresh = false;
     this.#succeed(link, ({ operation }) => operation !== "monitor");
     this.ping(link);
   }
 
-  ping(link: RemoteLink): void {
+  ping(link: RemoteLink, monitor = false): void {
     link.asked += 1;
-    this.#output.tell(link, { kind: "ping", number: link.asked });
+    this.#output.tell(link, { kind: "ping", number: link.asked, monitor });
     this.#output.setTimer(`ping:${link.name}`, PING_MS);
   }
 
@@ -93,7 +91,9 @@ export class RemoteLifecycle {
     }
     if (link.phase === "lost") return;
     const text = `No connection to remote node ${name} at ${host} port ${port}: ${reason}`;
-    this.#output.log("info", text);
+    if (reason !== link.obstacle) this.#output.log("notice", text);
+    link.obstacle = reason;
+    link.session = null;
     link.phase = "waiting";
     this.#output.setTimer(`retry:${name}`, RETRY_MS);
   }
@@ -114,6 +114,7 @@ export class RemoteLifecycle {
     }
     this.#output.close(link);
     link.id = "";
+    link.session = null;
     this.#options.dropped(link);
   }
 
@@ -177,7 +178,8 @@ export class RemoteLifecycle {
       this.drop(link);
       this.#options.abandoned(link);
     }
-    const error = `Timed out connecting to ${link.address.host} port ${link.address.port}`;
+    const { host, port } = link.address;
+    const error = `Timed out connecting to ${host} port ${port}${link.obstacle && `: ${link.obstacle}`}`;
     waiting.done({ ...succeeded, outcome: "timeout", error });
   }
 }

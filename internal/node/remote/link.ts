@@ -1,5 +1,7 @@
 import type { RunOutcome } from "../../executor/mod.ts";
 import { LocalResources } from "../local-resources.ts";
+import type { ToRemote } from "./messages.ts";
+import type { Session } from "./session.ts";
 
 /** Where the connection to a remote node is. */
 export interface RemoteAddress {
@@ -23,6 +25,10 @@ export interface RemoteLink {
   phase: "connecting" | "waiting" | "up" | "lost";
   /** Of the current attempt; events of older ones are void. */
   id: string;
+  /** Null until the handshake is done. */
+  session: Session<ToRemote> | null;
+  /** Why the last attempt came to nothing. */
+  obstacle: string;
   /** The first word will be that the cluster knows nothing of what runs there. */
   fresh: boolean;
   /** By run id: what waits for the connection, or for an answer. */
@@ -47,6 +53,8 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     address,
     phase: "waiting",
     id: "",
+    session: null,
+    obstacle: "",
     fresh,
     runs: new Map(),
     handedOver: false,

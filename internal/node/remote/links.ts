@@ -13,16 +13,21 @@ import type { LocalOrder } from "../group/messages.ts";
 import type { LocalOutcome } from "../local-resources.ts";
 import type { LocalAnswer, WatchLine } from "../tools/local.ts";
 import type { NodeEffect, NodeEvent } from "../types.ts";
+import { AbsentNodes, type AbsentOptions } from "./absent.ts";
 import { RECEIPT } from "./flow.ts";
 import { RemoteLifecycle } from "./lifecycle.ts";
 import { connectionLost, ended, linkAddress, newLink, type RemoteLink, succeeded } from "./link.ts";
+import { DriverSession } from "./lrmd/driver-session.ts";
 import { type FromRemote, readFromRemote } from "./messages.ts";
 import { RemoteOutput } from "./output.ts";
+import { type RemoteProtocol, sealedSession } from "./session.ts";
 import { downChanges, upChanges } from "./state.ts";
 import {
-  configuredParameters,
   heldConnections,
   isRecorded,
+  lastParameters,
+  recordedMonitor,
+  renewalChanges,
   unfinishedChanges,
 } from "./takeover.ts";
 import { RemoteTools, type RemoteToolsOptions } from "./tools.ts";
@@ -32,14 +37,11 @@ const NOT_RUNNING = 7;
 type RemoteEffect = Extract<ExecutorEffect, { type: "remote" }>;
 type RemoteEvent = Extract<NodeEvent, { type: "remote" }>["event"];
 
-export interface RemoteLinksOptions extends RemoteToolsOptions {
+export interface RemoteLinksOptions extends RemoteToolsOptions, AbsentOptions {
   nodeName: string;
-  /** PCMK_remote_port: for connections that name none. */
-  port?: string | undefined;
   /** A remote node that joins wants to be in standby, or online. */
   startState?(node: string, state: string | undefined): void;
   now(): Instant;
-  cib(): Element;
   emit(effect: NodeEffect): void;
   execute(event: ExecutorEvent): void;
   /** Records an outcome; orders to the executor inside it were taken out before. */
@@ -64,6 +66,7 @@ export class RemoteLinks {
   readonly #output: RemoteOutput;
   readonly #lifecycle: RemoteLifecycle;
   readonly #tools: RemoteTools;
+  readonly #absent: AbsentNodes;
   readonly #drops = new Complaints((line) => this.#output.log("warning", line));
   readonly #links = new Map<string, RemoteLink>();
 
@@ -71,13 +74,10 @@ export class RemoteLinks {
     this.#options = options;
     this.#output = new RemoteOutput((effect) => options.emit(effect));
     this.#tools = new RemoteTools(options, (link, message) => this.#output.tell(link, message));
+    this.#absent = new AbsentNodes(options, this.#output);
     const lifecycle = {
       nodeName: options.nodeName,
       monotonicMs: () => options.now().monotonicMs,
-      up: (link: RemoteLink, fresh: boolean) => {
-        if (fresh) this.#appeared(link.name);
-        else this.#resumed(link);
-      },
       dropped: (link: RemoteLink) => this.#dropped(link),
       lost: (link: RemoteLink) => {
         if (this.#mayGo(link)) options.stop(link.name);
@@ -85,6 +85,7 @@ export class RemoteLinks {
       },
       abandoned: ({ name }: RemoteLink) => {
         this.#links.delete(name);
+        this.#absent.expect(name);
       },
     };
     this.#lifecycle = new RemoteLifecycle(lifecycle, this.#output);
@@ -140,7 +141,12 @@ export class RemoteLinks {
       operation === "start",
     );
     this.#links.set(resource, link);
-    this.#wait(link, run, operation === "start" ? "start" : "migrate_from", timeoutMs);
+    this.#wait(
+      link,
+      run,
+      operation === "start" ? "start" : "migrate_from",
+      this.#absent.patienceMs(resource, timeoutMs),
+    );
     this.#lifecycle.connect(link);
   }
 
@@ -151,7 +157,7 @@ export class RemoteLinks {
     }
     link.patienceMs = timeoutMs;
     this.#wait(link, run, "monitor", timeoutMs);
-    if (link.phase === "up") this.#lifecycle.ping(link);
+    if (link.phase === "up") this.#lifecycle.ping(link, true);
   }
 
   #wait(
@@ -167,24 +173,24 @@ export class RemoteLinks {
   #stop(name: string): void {
     const link = this.#links.get(name);
     if (link === undefined) return;
-    if (link.phase === "up" && !link.handedOver) this.#output.tell(link, { kind: "bye" });
+    const inOrder = link.phase === "up";
+    if (inOrder && !link.handedOver) this.#output.tell(link, { kind: "bye" });
     this.#lifecycle.drop(link);
     this.#links.delete(name);
     if (link.handedOver) return;
     this.#options.forgetAttributes(name);
-    this.#options.change(downChanges(name));
+    this.#options.change(downChanges(name, inOrder));
   }
 
-  #appeared(name: string): void {
-    this.#options.forgetAttributes(name);
-    this.#options.change(upChanges(this.#options.cib(), name));
+  #appeared(link: RemoteLink, keepsAttributes: boolean): void {
+    if (!keepsAttributes) this.#options.forgetAttributes(link.name);
+    this.#options.change(upChanges(this.#options.cib(), link, keepsAttributes));
   }
 
   #resumed(link: RemoteLink): void {
     const state = this.#stateOf(link);
-    // Its history stays, and the scheduler reads that in the order of the call ids.
-    link.resources.continueAfter(state);
     const changes = unfinishedChanges(link.name, state);
+    if (link.session?.stock === true) changes.push(...renewalChanges(link.name, state));
     if (changes.length > 0) this.#options.change(changes);
   }
 
@@ -208,28 +214,38 @@ export class RemoteLinks {
   /** The host tells of a connection. */
   event(id: string, event: RemoteEvent): void {
     const link = [...this.#links.values()].find((each) => each.id === id);
-    if (link === undefined) return;
-    switch (event.type) {
-      case "opened":
-        this.#lifecycle.opened(link);
-        return;
-      case "message": {
-        const read = readFromRemote(event.payload);
-        if (read.ok) return this.#message(link, read.value);
-        const { monotonicMs } = this.#options.now();
-        this.#drops.tell(`Dropped a message of ${link.name}: ${read.error}`, monotonicMs);
-        return;
-      }
-      case "closed":
-        this.#lifecycle.closed(link, event.reason);
-        return;
-    }
+    if (link === undefined) {
+      if (event.type === "opened") this.#absent.opened(id);
+    } else if (event.type === "opened") this.#opened(link, event.protocol);
+    else if (event.type === "message") link.session?.receive(event.payload);
+    else this.#lifecycle.closed(link, event.reason);
+  }
+
+  #opened(link: RemoteLink, protocol: RemoteProtocol): void {
+    const { now } = this.#options;
+    const ends = {
+      write: (payload: string) => this.#output.write(link, payload),
+      deliver: (message: FromRemote) => this.#message(link, message),
+      drop: (why: string) =>
+        this.#drops.tell(`Dropped a message of ${link.name}: ${why}`, now().monotonicMs),
+      wallMs: () => now().wallMs,
+      recorded: (key: string) =>
+        link.handedOver ? null : recordedMonitor(this.#stateOf(link), key),
+      refused: (why: string) => {
+        this.#output.close(link);
+        this.#lifecycle.closed(link, why);
+      },
+    };
+    const sealed = protocol === "sealed";
+    link.session = sealed ? sealedSession(readFromRemote, ends) : new DriverSession(ends);
+    this.#lifecycle.opened(link);
   }
 
   timer(id: string): void {
     const [what, name = "", run = ""] = id.split(":");
     const link = this.#links.get(name);
     if (link !== undefined) this.#lifecycle.timer(link, what, run);
+    else if (what === "knock") this.#absent.knock(name);
   }
 
   /** A node was fenced: whatever its connection looks like, nobody is there any more. */
@@ -243,16 +259,13 @@ export class RemoteLinks {
    * runs on those nodes goes on.
    */
   takeOver(cib: Element, uuid: string, adopt: (resource: Element) => void): void {
+    this.#absent.recall();
     for (const resource of heldConnections(cib, uuid)) {
       const { id } = resource;
       if (this.#links.has(id)) continue;
       adopt(resource);
       this.#output.log("notice", `Taking over the connection to remote node ${id}`);
-      const link = newLink(
-        id,
-        linkAddress(id, configuredParameters(cib, id), this.#options.port),
-        false,
-      );
+      const link = newLink(id, linkAddress(id, lastParameters(cib, id), this.#options.port), false);
       link.resources.continueAfter(findNodeState(cib, id));
       this.#links.set(id, link);
       this.#lifecycle.takeOver(link);
@@ -276,6 +289,11 @@ export class RemoteLinks {
     if (link === undefined) return false;
     this.#carryOut(link, link.resources.order(order, this.#options.now().wallMs), done);
     return true;
+  }
+
+  /** Everything on the nodes that are connected to here is probed again. */
+  reprobe(): void {
+    for (const name of this.#links.keys()) this.order(name, { order: "reprobe" }, () => {});
   }
 
   #carryOut(
@@ -324,8 +342,13 @@ export class RemoteLinks {
     if (link.phase !== "connecting") return;
     if (link.fresh) this.#options.startState?.(link.name, welcome.startState);
     const state = this.#stateOf(link);
+    // The scheduler reads what stays of its history in the order of the call ids.
+    link.resources.continueAfter(state);
+    // Only the node that drove it has died: what agents have set, promotion scores too, still holds.
+    const ranOn = welcome.restarted === false && state?.get("in_ccm") === "true";
+    if (link.fresh || welcome.restarted === true) this.#appeared(link, ranOn);
+    else this.#resumed(link);
     this.#lifecycle.welcome(link);
-    if (welcome.restarted === true) this.#appeared(link.name);
     for (const result of welcome.failing ?? []) {
       if (!isRecorded(state, result)) this.#result(link, result);
     }

@@ -1,4 +1,7 @@
-/** What a cluster node and a remote node say to each other: JSON in the frames of their connection. */
+/**
+ * What a cluster node and a remote node have to say to each other. A session (session.ts) puts it into
+ * Pacemaker's words; what those cannot hold travels between our own programs as JSON.
+ */
 import { z } from "zod";
 import { ExitCode, Limits } from "../../base/mod.ts";
 import {
@@ -90,7 +93,11 @@ export const TO_REMOTE = [
     fresh: z.boolean(),
   }),
   message("order", "driver", "Operations for the executor", { events: z.array(order) }),
-  message("ping", "driver", "Asks for a sign of life", { number: z.number() }),
+  message("ping", "driver", "Asks for a sign of life", {
+    number: z.number(),
+    /** The connection's monitor waits for it. */
+    monitor: z.boolean().optional(),
+  }),
   message("answer", "driver", "The answer to a tool", { id, answer: forTool<LocalAnswer>() }),
   message("watch-line", "driver", "News for a watching tool", { id, line: forTool<WatchLine>() }),
   message("bye", "driver", "The connection ends in order; nothing is left running", {}),
@@ -107,7 +114,7 @@ const command = text
 export const FROM_REMOTE = [
   message("welcome", "key", "The answer to hello", {
     startState: text.optional(),
-    /** The cluster counts on monitors that this daemon was never given. */
+    /** No cluster node has driven this daemon before: it has none of the monitors. */
     restarted: z.boolean().optional(),
     /** Last results of the monitors that fail: whoever was told may not have lived to record them. */
     failing: z.array(result).optional(),
@@ -124,8 +131,16 @@ export const FROM_REMOTE = [
   message("stopping", "key", "That node is to be emptied and shut down", {}),
 ];
 
+export const BESIDE_RESULT = [
+  message("origin", "key", "What Pacemaker's form of a result leaves out", {
+    ...request.pick({ agent: true, callId: true }).shape,
+    ...result.pick({ metadata: true, errno: true }).shape,
+  }),
+];
+
 export type ToRemote = MessageOf<typeof TO_REMOTE>;
 export type FromRemote = MessageOf<typeof FROM_REMOTE>;
+export type FromTool = Extract<FromRemote, { id: number }>;
 
 export const BEYOND_FRAME = failed({
   code: ExitCode.DATAERR,
@@ -133,7 +148,25 @@ export const BEYOND_FRAME = failed({
   legacy: -90,
 });
 
-export function fitsFrame(payload: string): boolean {
+export class BeyondFrame extends Error {}
+
+export function withinFrame(payload: string): string {
+  if (!fitsFrame(payload)) throw new BeyondFrame("a message is too large");
+  return payload;
+}
+
+/** False when what `send` wrote was too large. */
+export function fitted(send: () => void): boolean {
+  try {
+    send();
+    return true;
+  } catch (error) {
+    if (error instanceof BeyondFrame) return false;
+    throw error;
+  }
+}
+
+function fitsFrame(payload: string): boolean {
   const most = Limits.remoteFrameBytes;
   // A character takes one to three bytes.
   if (payload.length * 3 <= most) return true;
@@ -142,3 +175,4 @@ export function fitsFrame(payload: string): boolean {
 
 export const readToRemote = reader(TO_REMOTE);
 export const readFromRemote = reader(FROM_REMOTE);
+export const readOrigin = reader(BESIDE_RESULT);

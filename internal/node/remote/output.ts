@@ -1,7 +1,7 @@
 import type { LogLevel } from "../../ports/mod.ts";
 import type { NodeEffect } from "../types.ts";
 import type { RemoteLink } from "./link.ts";
-import { BEYOND_FRAME, fitsFrame, type ToRemote } from "./messages.ts";
+import { BEYOND_FRAME, fitted, type ToRemote, withinFrame } from "./messages.ts";
 
 /** What the connections to remote nodes have the host do. */
 export class RemoteOutput {
@@ -11,19 +11,21 @@ export class RemoteOutput {
     this.#emit = emit;
   }
 
-  connect(link: RemoteLink): void {
+  connect(link: Pick<RemoteLink, "id" | "address">): void {
     this.#emit({ type: "remote-connect", link: link.id, ...link.address });
   }
 
-  close(link: RemoteLink): void {
+  close(link: Pick<RemoteLink, "id">): void {
     if (link.id !== "") this.#emit({ type: "remote-close", link: link.id });
   }
 
+  write({ id }: RemoteLink, payload: string): void {
+    if (id !== "") this.#emit({ type: "remote-send", link: id, payload: withinFrame(payload) });
+  }
+
   tell(link: RemoteLink, message: ToRemote): void {
-    if (link.id === "") return;
-    const payload = JSON.stringify(message);
-    if (fitsFrame(payload)) this.#emit({ type: "remote-send", link: link.id, payload });
-    else if (message.kind === "answer") this.tell(link, { ...message, answer: BEYOND_FRAME });
+    if (fitted(() => link.session?.send(message))) return;
+    if (message.kind === "answer") this.tell(link, { ...message, answer: BEYOND_FRAME });
     else this.log("error", `Dropped a message (${message.kind}) to ${link.name}: it is too large`);
   }
 

@@ -1,5 +1,4 @@
-import { ExitCode, type Instant, Limits } from "../../base/mod.ts";
-import { isPrivileged } from "../../cib/mod.ts";
+import { ExitCode, type Instant } from "../../base/mod.ts";
 import {
   Executor,
   type ExecutorEffect,
@@ -13,61 +12,43 @@ import type { LogLevel } from "../../ports/mod.ts";
 import { Complaints } from "../complaints.ts";
 import { wentAsHoped } from "../local-resources.ts";
 import { START_STATE } from "../start-state.ts";
-import { admit } from "../tools/admit.ts";
-import { failed, NOT_CONNECTED, tooMany } from "../tools/asked.ts";
-import type { LocalAnswer, LocalCommand } from "../tools/local.ts";
-import type { NodeEffect, Peer } from "../types.ts";
-import {
-  BEYOND_FRAME,
-  type FromRemote,
-  fitsFrame,
-  readToRemote,
-  type ToRemote,
-} from "./messages.ts";
+import type { NodeEffect } from "../types.ts";
+import { DaemonPeers, type PeerEffect } from "./daemon-peers.ts";
+import { DaemonTools, type ToolEffect, type ToolEvent } from "./daemon-tools.ts";
+import { Registry } from "./lrmd/registry.ts";
+import type { ToRemote } from "./messages.ts";
+import type { RemoteProtocol } from "./session.ts";
 
 /** Results kept while no cluster node is connected. */
 const MOST_RESULTS = 1_000;
 /** How long a stop waits for the cluster to move the resources away. */
 const STOP_MS = 20 * 60_000;
-/** What has had no answer for this long waits for something else than the connection. */
-const UNDER_WAY_MS = 1_000;
-const TOO_LARGE = failed({
-  code: ExitCode.DATAERR,
-  message: `From a remote node only root may send more than ${Limits.restrictedInputCharacters} characters: use a cluster node`,
-  legacy: -22,
-});
+/** Pacemaker paces operations itself, and takes time spent in a queue for a failure. */
+const PACEMAKER_OPERATIONS = 256;
+const RENEW_WATCH_MS = 1_000;
+
+export interface RemotedOptions extends ExecutorOptions {
+  startedAt: Instant;
+  uuid(): string;
+}
 
 export type RemotedEvent =
   /** A cluster node greeted with the right key. */
-  | { type: "opened"; peer: number }
+  | { type: "opened"; peer: number; protocol: RemoteProtocol }
   | { type: "message"; peer: number; payload: string }
   | { type: "closed"; peer: number }
   | { type: "run-done"; run: string; outcome: RunOutcome }
   | { type: "unit-changed"; unit: string }
   | { type: "timer"; id: string }
-  | { type: "request"; id: number; command: LocalCommand; body: unknown; peer: Peer }
-  | { type: "request-gone"; id: number }
-  | { type: "watch"; id: number; what: unknown; peer: Peer }
-  | { type: "watch-gone"; id: number }
+  | ToolEvent
   | { type: "stop" };
 
 export type RemotedEffect =
-  | { type: "send"; peer: number; payload: string }
-  | { type: "close"; peer: number }
+  | PeerEffect
+  | ToolEffect
   | Extract<
       NodeEffect,
-      {
-        type:
-          | "run"
-          | "run-unit"
-          | "kill"
-          | "set-timer"
-          | "clear-timer"
-          | "log"
-          | "answer"
-          | "watch-line"
-          | "exit";
-      }
+      { type: "run" | "run-unit" | "kill" | "set-timer" | "clear-timer" | "log" | "exit" }
     >;
 
 /**
@@ -76,31 +57,37 @@ export type RemotedEffect =
  */
 export class Remoted {
   readonly #executor: Executor;
-  /** The cluster node that said hello last; only it is obeyed. */
-  #provider: number | null = null;
+  readonly #peers: DaemonPeers;
+  readonly #tools: DaemonTools;
   #results: OperationResult[] = [];
   readonly #lastResults = new WeakMap<OperationRequest, OperationResult>();
   /** A cluster node has heard this daemon's welcome. */
   #known = false;
-  /** Tools that wait for an answer, and those that watch. */
-  readonly #requests = new Set<number>();
-  readonly #watches = new Map<number, FromRemote>();
-  /** Watches that began before the present provider came. */
-  #earlierWatches: number[] = [];
   readonly #drops = new Complaints((line) => this.#log("warning", line));
-  /** When each was sent of which nothing has come back, whether or not its tool still waits. */
-  readonly #underWay = new Map<number, number>();
-  /** Sizes of the large requests of users other than root. Only the answer tells that one was read. */
-  readonly #large = new Map<number, number>();
+  readonly #timers = new Map<string, () => void>();
+  #counter = 0;
   #stopping = false;
   #out: RemotedEffect[] = [];
   #now: Instant = { monotonicMs: 0, wallMs: 0 };
 
   readonly #startState: string | undefined;
 
-  constructor(options: ExecutorOptions) {
+  constructor(options: RemotedOptions) {
     this.#startState = options.env[START_STATE];
     this.#executor = new Executor(options);
+    const emit = (effect: RemotedEffect): void => void this.#out.push(effect);
+    this.#peers = new DaemonPeers({
+      registry: new Registry(this.#executor),
+      uuid: options.uuid,
+      uptimeS: () => Math.floor((this.#now.monotonicMs - options.startedAt.monotonicMs) / 1000),
+      emit,
+      after: (delayMs, due) => this.#after(delayMs, due),
+      deliver: (peer, message) => this.#obey(peer, message),
+      drop: (why) =>
+        this.#drops.tell(`Dropped a message of the cluster: ${why}`, this.#now.monotonicMs),
+      watchdogExpected: (timeout) => this.#lackWatchdog(timeout),
+    });
+    this.#tools = new DaemonTools(this.#peers, emit);
   }
 
   step(event: RemotedEvent, now: Instant): RemotedEffect[] {
@@ -113,95 +100,37 @@ export class Remoted {
   #take(event: RemotedEvent): void {
     switch (event.type) {
       case "opened":
-        return;
+        return this.#peers.opened(event.peer, event.protocol);
       case "message":
-        this.#message(event.peer, event.payload);
-        return;
+        return this.#peers.receive(event.peer, event.payload);
       case "closed":
-        if (event.peer === this.#provider) this.#lost();
+        this.#peers.closed(event.peer);
+        if (event.peer === this.#peers.driver) this.#lost();
         return;
       case "run-done":
       case "unit-changed":
-        this.#execute(event);
-        return;
-      case "timer":
-        if (event.id === "stop") this.#exit("the cluster did not answer");
-        else this.#execute(event);
-        return;
-      case "request":
-      case "watch":
-        this.#forward(event);
-        return;
-      case "request-gone":
-        if (this.#requests.delete(event.id) && !this.#large.has(event.id))
-          this.#tell({ kind: "request-gone", id: event.id });
-        return;
-      case "watch-gone":
-        if (this.#watches.delete(event.id)) this.#tell({ kind: "watch-gone", id: event.id });
-        return;
+        return this.#execute(event);
+      case "timer": {
+        const due = this.#timers.get(event.id);
+        this.#timers.delete(event.id);
+        return due === undefined ? this.#execute(event) : due();
+      }
       case "stop":
-        this.#stop();
-        return;
+        return this.#stop();
+      default:
+        return this.#tools.take(event, this.#now.monotonicMs);
     }
   }
 
   /** Requests and watches that are on their way to the cluster and back. */
   backlog({ monotonicMs }: Instant): number {
-    for (const [id, sentMs] of this.#underWay) {
-      if (monotonicMs - sentMs >= UNDER_WAY_MS) this.#underWay.delete(id);
-    }
-    return this.#underWay.size;
+    return this.#tools.backlog(monotonicMs);
   }
 
-  /** Checked here already: a tool that breaks the connection would have this node fenced. */
-  #forward(event: Extract<RemotedEvent, { type: "request" | "watch" }>): void {
-    const { id } = event;
-    const refuse = (answer: LocalAnswer): void =>
-      void this.#out.push({ type: "answer", id, answer });
-    const admitted =
-      event.type === "watch"
-        ? admit("watch", event.what, event.peer)
-        : admit(event.command, event.body, event.peer);
-    if (!admitted.ok) return refuse(admitted);
-    const { call, peer } = admitted.value;
-    if (event.type === "watch") {
-      const watch = { kind: "watch", id, what: call, ...peer } as const;
-      this.#watches.set(id, watch);
-      this.#tell(watch);
-    } else {
-      if (this.#provider === null) return refuse(NOT_CONNECTED);
-      const request = { kind: "request", id, command: event.command, body: call, ...peer } as const;
-      if (!fitsFrame(JSON.stringify(request))) return refuse(BEYOND_FRAME);
-      const refusal = isPrivileged(peer.user)
-        ? null
-        : this.#reserve(id, JSON.stringify(call).length);
-      if (refusal !== null) return refuse(refusal);
-      this.#requests.add(id);
-      this.#tell(request);
-    }
-    this.#underWay.set(id, this.#now.monotonicMs);
-  }
-
-  /** Null when the connection has room for a member's request. */
-  #reserve(id: number, size: number): LocalAnswer | null {
-    if (size <= Limits.remoteSmallCharacters) return null;
-    if (size > Limits.restrictedInputCharacters) return TOO_LARGE;
-    const held = [...this.#large.values()].reduce((sum, each) => sum + each, 0);
-    if (held >= Limits.remoteHeldCharacters.requests) return tooMany("large requests");
-    this.#large.set(id, size);
-    return null;
-  }
-
-  #message(peer: number, payload: string): void {
-    const drop = (why: unknown): void =>
-      this.#drops.tell(`Dropped a message of the cluster: ${why}`, this.#now.monotonicMs);
-    const read = readToRemote(payload);
-    if (!read.ok) return drop(read.error);
-    try {
-      this.#obey(peer, read.value);
-    } catch (error) {
-      drop(error);
-    }
+  #after(delayMs: number, due: () => void): void {
+    const id = `daemon${++this.#counter}`;
+    this.#timers.set(id, due);
+    this.#out.push({ type: "set-timer", id, delayMs });
   }
 
   #obey(peer: number, message: ToRemote): void {
@@ -210,25 +139,20 @@ export class Remoted {
       return;
     }
     // One that was replaced has no more to say.
-    if (peer !== this.#provider) return;
+    if (peer !== this.#peers.driver) return;
     this.#known = true;
     switch (message.kind) {
       case "order":
         for (const event of message.events) this.#execute(event);
         return;
       case "ping":
-        this.#tell({ kind: "pong", number: message.number });
-        this.#renewWatch();
+        this.#peers.tell({ kind: "pong", number: message.number });
+        this.#tools.renewWatch();
         return;
       case "answer":
-        this.#large.delete(message.id);
-        this.#underWay.delete(message.id);
-        if (this.#requests.delete(message.id)) this.#out.push({ ...message, type: "answer" });
-        return;
+        return this.#tools.answer(message.id, message.answer);
       case "watch-line":
-        this.#underWay.delete(message.id);
-        if (this.#watches.has(message.id)) this.#out.push({ ...message, type: "watch-line" });
-        return;
+        return this.#tools.line(message.id, message.line);
       case "bye":
         this.#log("notice", "The cluster ends its connection");
         this.#lost();
@@ -237,27 +161,27 @@ export class Remoted {
   }
 
   #greet(peer: number, hello: Extract<ToRemote, { kind: "hello" }>): void {
-    const before = this.#provider;
-    if (before !== null && before !== peer) {
-      this.#failRequests();
-      this.#out.push({ type: "close", peer: before });
+    if (peer !== this.#peers.driver) {
+      this.#tools.driverChanged();
+      this.#peers.handTo(peer);
     }
-    if (before !== peer) this.#earlierWatches = [...this.#watches.keys()];
-    this.#provider = peer;
-    this.#log("notice", `Node ${hello.from} drives this node as ${hello.remote}`);
+    this.#log("notice", `${hello.from} drives this node as ${hello.remote}`);
     if (hello.fresh) {
       this.#results = [];
       this.#execute({ type: "forget-all" });
     }
-    this.#tell({
+    this.#peers.tell({
       kind: "welcome",
       startState: this.#startState,
-      restarted: !hello.fresh && !this.#known,
+      restarted: !this.#known,
       failing: this.#failing(),
     });
-    for (const result of this.#results) this.#tell({ kind: "result", result });
+    for (const result of this.#results) this.#peers.tell({ kind: "result", result });
     this.#results = [];
-    if (this.#stopping) this.#tell({ kind: "stopping" });
+    if (this.#stopping) this.#peers.tell({ kind: "stopping" });
+    const { drivenByPacemaker } = this.#peers;
+    this.#execute({ type: "limit", operations: drivenByPacemaker ? PACEMAKER_OPERATIONS : 0 });
+    if (drivenByPacemaker) this.#renewWatches();
   }
 
   /** Without those that have yet to be sent. */
@@ -268,36 +192,38 @@ export class Remoted {
       .filter((result) => !wentAsHoped(result) && !this.#results.includes(result));
   }
 
-  /** One at a time: each costs the provider a whole CIB. */
-  #renewWatch(): void {
-    this.#earlierWatches = this.#earlierWatches.filter((id) => this.#watches.has(id));
-    const id = this.#earlierWatches.shift();
-    if (id !== undefined) this.#tell(this.#watches.get(id)!);
+  /** By the clock: Pacemaker's pings are a minute apart. */
+  #renewWatches(): void {
+    if (this.#tools.renewWatch()) this.#after(RENEW_WATCH_MS, () => this.#renewWatches());
+  }
+
+  /** The cluster would start this node's services elsewhere while they still run here. */
+  #lackWatchdog(timeout: string): void {
+    this.#log(
+      "error",
+      `Shutting down: stonith-watchdog-timeout is ${timeout}, but this node feeds no watchdog ` +
+        "(leave it out of the pcmk_host_list of a fence_watchdog device)",
+    );
+    this.#out.push({ type: "exit", code: ExitCode.FATAL, clean: false });
   }
 
   #lost(): void {
-    this.#provider = null;
-    this.#failRequests();
+    this.#peers.driver = null;
+    this.#tools.driverChanged();
     this.#log("warning", "No cluster node is connected");
     if (this.#stopping) this.#exit("the cluster has let this node go");
-  }
-
-  #failRequests(): void {
-    for (const id of this.#requests) this.#out.push({ type: "answer", id, answer: NOT_CONNECTED });
-    this.#requests.clear();
-    this.#large.clear();
   }
 
   #stop(): void {
     if (this.#stopping) return;
     this.#stopping = true;
-    if (this.#provider === null) {
+    if (this.#peers.driver === null) {
       this.#exit("no cluster node is connected");
       return;
     }
     this.#log("notice", "Asking the cluster to move the resources away");
-    this.#tell({ kind: "stopping" });
-    this.#out.push({ type: "set-timer", id: "stop", delayMs: STOP_MS });
+    this.#peers.tell({ kind: "stopping" });
+    this.#after(STOP_MS, () => this.#exit("the cluster did not answer"));
   }
 
   #exit(why: string): void {
@@ -316,11 +242,12 @@ export class Remoted {
         return;
       case "result":
         this.#lastResults.set(effect.result.request, effect.result);
-        if (this.#provider !== null) this.#tell({ kind: "result", result: effect.result });
+        if (this.#peers.driver !== null)
+          this.#peers.tell({ kind: "result", result: effect.result });
         else if (this.#results.length < MOST_RESULTS) this.#results.push(effect.result);
         return;
       case "queued":
-        this.#tell({ kind: "queued", transitionKeys: effect.transitionKeys });
+        this.#peers.tell({ kind: "queued", transitionKeys: effect.transitionKeys });
         return;
       case "device":
       case "remote": {
@@ -333,12 +260,6 @@ export class Remoted {
       default:
         this.#out.push(effect);
     }
-  }
-
-  #tell(message: FromRemote): void {
-    if (this.#provider === null) return;
-    const payload = JSON.stringify(message);
-    this.#out.push({ type: "send", peer: this.#provider, payload });
   }
 
   #log(level: LogLevel, message: string): void {

@@ -1,41 +1,67 @@
 import {
   type CibChange,
   forgetUnlocked,
-  nodeStatePath,
   nodeStateUpdate,
   transientAttributesPath,
 } from "../../controller/mod.ts";
 import type { Element } from "../../xml/mod.ts";
+import type { RemoteLink } from "./link.ts";
 
-function stateChange(name: string, up: boolean, origin: string): CibChange {
+function stateChange(name: string, up: boolean, more: Record<string, string> = {}): CibChange {
   const node = { uuid: name, name, remote: true };
-  const input = nodeStateUpdate(node, { inCcm: up }, origin);
-  for (const flag of up ? ["node_fenced", "node_in_maintenance"] : [])
-    input.first("node_state")!.set(flag, "0");
+  const input = nodeStateUpdate(node, { inCcm: up }, up ? "remote_node_up" : "remote_node_down");
+  for (const [key, value] of Object.entries(more)) input.first("node_state")!.set(key, value);
   return { operation: "modify", scope: "status", input, allowCreate: true };
 }
 
-/** A remote node is connected: what was known of it is void, it will be probed. */
-export function upChanges(cib: Element, name: string): CibChange[] {
+/** A remote node is connected: its history is void, it will be probed. */
+export function upChanges(
+  cib: Element,
+  { name, address }: RemoteLink,
+  keepsAttributes: boolean,
+): CibChange[] {
+  // For the next engine: a bundle's addresses stand nowhere in the configuration.
+  const where = { connection_addr: address.host, connection_port: String(address.port) };
   return [
     ...forgetUnlocked(cib, { uuid: name, name, remote: true }),
-    { operation: "delete", scope: "status", xpath: transientAttributesPath({ name }) },
-    stateChange(name, true, "remote_node_up"),
+    ...(keepsAttributes ? [] : [forgetAttributes(name)]),
+    stateChange(name, true, {
+      node_fenced: "0",
+      node_left: "0",
+      node_in_maintenance: "0",
+      ...where,
+    }),
   ];
 }
 
-/** A remote node's connection was ended in order. */
-export function downChanges(name: string): CibChange[] {
-  return [
-    { operation: "delete", scope: "status", xpath: transientAttributesPath({ name }) },
-    stateChange(name, false, "remote_node_down"),
-  ];
+/** It was fenced or let go in order, and has not been connected since. */
+export function isKnownDown(state: Element | null): boolean {
+  if (state?.get("in_ccm") !== "false") return false;
+  return state.get("node_left") === "1" || state.get("node_fenced") === "1";
 }
 
-/** A guest node's container was stopped or fenced: nothing on it is left. */
-export function goneChanges(name: string): CibChange[] {
-  return [
-    { operation: "delete", scope: "status", xpath: `${nodeStatePath({ name })}/lrm` },
-    ...downChanges(name),
-  ];
+/** A remote node's connection was stopped; `inOrder`: it had not been lost before. */
+export function downChanges(name: string, inOrder: boolean): CibChange[] {
+  return [forgetAttributes(name), stateChange(name, false, { node_left: inOrder ? "1" : "0" })];
+}
+
+function forgetAttributes(name: string): CibChange {
+  return { operation: "delete", scope: "status", xpath: transientAttributesPath({ name }) };
+}
+
+/** The remote nodes that came or went between two CIBs. */
+export function remoteArrivals(before: Element, after: Element): [string, "member" | "lost"][] {
+  const [were, are] = [connected(before), connected(after)];
+  return [...were.symmetricDifference(are)].map((name) => [
+    name,
+    are.has(name) ? "member" : "lost",
+  ]);
+}
+
+function connected(cib: Element): Set<string> {
+  const states = cib.first("status")?.elements("node_state") ?? [];
+  const up = states.filter(
+    (each) => each.get("remote_node") === "true" && each.get("in_ccm") === "true",
+  );
+  return new Set(up.map(({ id }) => id));
 }

@@ -1,7 +1,13 @@
 import { usualNvpairs } from "../../cib/mod.ts";
-import { type CibChange, findNodeState, nodeStatePath } from "../../controller/mod.ts";
-import { isConnection, type OperationResult, OpStatus } from "../../executor/mod.ts";
+import {
+  type CibChange,
+  findNodeState,
+  nodeStatePath,
+  parseTransitionKey,
+} from "../../controller/mod.ts";
+import { type AgentId, isConnection, type OperationResult, OpStatus } from "../../executor/mod.ts";
 import type { Element } from "../../xml/mod.ts";
+import type { Origin } from "./lrmd/operation.ts";
 
 /**
  * Connections that an engine of this node (`uuid`) held, as the CIB has it: their entries in its
@@ -9,16 +15,33 @@ import type { Element } from "../../xml/mod.ts";
  */
 export function heldConnections(cib: Element, uuid: string): Element[] {
   const lrm = findNodeState(cib, uuid)?.first("lrm");
-  return [...(lrm?.descendants("lrm_resource") ?? [])].filter((resource) => {
-    const provider = resource.get("provider");
-    const agent = { class: resource.get("class") ?? "", provider, type: resource.get("type")! };
-    return isConnection(agent) && wasStarted(resource);
-  });
+  const resources = lrm?.descendants("lrm_resource") ?? [];
+  return resources.filter((resource) => isConnection(agentOf(resource)) && wasStarted(resource));
+}
+
+/** The cluster node that drives a remote node; undefined for any other node. */
+export function routerOf(cib: Element, node: string): string | undefined {
+  if (findNodeState(cib, node)?.get("remote_node") !== "true") return undefined;
+  const states = cib.first("status")?.elements("node_state") ?? [];
+  const holds = (state: Element): boolean =>
+    !/^(0|offline)$/.test(state.get("crmd") ?? "0") &&
+    heldConnections(cib, state.id).some(({ id }) => id === node);
+  return states.find(holds)?.get("uname") ?? undefined;
+}
+
+function agentOf(resource: Element): AgentId {
+  const provider = resource.get("provider");
+  return { class: resource.get("class") ?? "", provider, type: resource.get("type") ?? "" };
 }
 
 /** Whether the last that was recorded of a connection left it up. */
 function wasStarted(resource: Element): boolean {
-  const last = resource.elements("lrm_rsc_op").find((op) => op.id === `${resource.id}_last_0`);
+  // Pacemaker gives migrations entries of their own.
+  const last = resource
+    .elements("lrm_rsc_op")
+    .filter(({ id }) => /_(last|migrate_from)_0$/.test(id))
+    .toSorted((a, b) => Number(a.get("call-id")) - Number(b.get("call-id")))
+    .at(-1);
   if (last == null || last.get("rc-code") !== "0") return false;
   return ["start", "monitor", "migrate_from"].includes(last.get("operation") ?? "");
 }
@@ -35,6 +58,36 @@ export function unfinishedChanges(name: string, state: Element | null): CibChang
     }));
 }
 
+/**
+ * Pacemaker's daemon tells a monitor's failure once, even if nobody listens. So the monitors that
+ * were well are struck from the history: the DC asks for them again, and they tell how things are.
+ */
+export function renewalChanges(name: string, state: Element | null): CibChange[] {
+  const wasWell = (op: Element): boolean =>
+    Number(op.get("rc-code")) === parseTransitionKey(op.get("transition-key") ?? "")?.targetRc;
+  return monitorsOf(state)
+    .filter(wasWell)
+    .map(({ id }) => ({
+      operation: "delete",
+      scope: "status",
+      xpath: `${nodeStatePath({ name })}//lrm_rsc_op[@id='${id}']`,
+    }));
+}
+
+/** Agent and call id of a monitor in a node's history. */
+export function recordedMonitor(state: Element | null, transitionKey: string): Origin | null {
+  for (const resource of state?.descendants("lrm_resource") ?? []) {
+    const op = monitorsOf(resource).find((each) => each.get("transition-key") === transitionKey);
+    if (op !== undefined) return { agent: agentOf(resource), callId: Number(op.get("call-id")) };
+  }
+  return null;
+}
+
+function monitorsOf(history: Element | null): Element[] {
+  const operations = history?.descendants("lrm_rsc_op") ?? [];
+  return operations.filter((op) => Number(op.get("interval")) > 0 && Number(op.get("call-id")) > 0);
+}
+
 /** Whether a node's history has this result. */
 export function isRecorded(
   state: Element | null,
@@ -44,6 +97,13 @@ export function isRecorded(
   return (
     state?.descendants("lrm_rsc_op").some((op) => op.get("transition-magic") === magic) ?? false
   );
+}
+
+/** A connection's parameters as configured, else where the last engine found its node. */
+export function lastParameters(cib: Element, name: string): Record<string, string> {
+  const state = findNodeState(cib, name);
+  const [addr, port] = [state?.get("connection_addr"), state?.get("connection_port")];
+  return { ...(addr && port && { addr, port }), ...configuredParameters(cib, name) };
 }
 
 /** Parameters of a connection as configured; a guest node's stand with its container. */

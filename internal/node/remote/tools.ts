@@ -4,7 +4,7 @@ import type { LocalAnswer, LocalCommand, WatchLine } from "../tools/local.ts";
 import type { Peer } from "../types.ts";
 import { ToolFlow } from "./flow.ts";
 import type { RemoteLink } from "./link.ts";
-import type { FromRemote, ToRemote } from "./messages.ts";
+import type { FromTool, ToRemote } from "./messages.ts";
 
 /** Ids of what remote tools ask, apart from those of this node's own. */
 const FIRST_ID = 2 ** 40;
@@ -15,8 +15,6 @@ export interface RemoteToolsOptions {
   watch(id: number, what: unknown, peer: Peer): void;
   watchGone(id: number): void;
 }
-
-type FromTool = Extract<FromRemote, { kind: "request" | "watch" | "request-gone" | "watch-gone" }>;
 
 /** Tools on remote nodes: they are answered by this node, over their connection. */
 export class RemoteTools {

@@ -87,6 +87,7 @@ export class ExecutorRoom {
   order(order: LocalOrder, done: OrderDone): void {
     const { nowMs, options, remotes } = this.#parts;
     const node = "node" in order ? order.node : undefined;
+    if (order.order === "reprobe" && order.withRemotes === true) remotes.reprobe();
     if (node === undefined || node === options.nodeName) {
       // What the DC orders is part of its own transition.
       const reason = order.order === "failure-clear" ? "state" : "client";

@@ -8,10 +8,18 @@ export function remoteLinks(parts: Parts): RemoteLinks {
   const of = (node: string) => ({ nodes: [node], remote: true });
   return new RemoteLinks({
     nodeName: parts.options.nodeName,
+    uuid: String(parts.options.nodeId),
     port: parts.options.agentEnv["PCMK_remote_port"],
     startState(name, state) {
       const wanted = startStateChanges(parts.cib, { uuid: name, name, remote: true }, state);
       if (wanted.length > 0) changes.own("client", wanted, null, null);
+    },
+    clearFailedStart(resource) {
+      const { nodeName: node } = parts.options;
+      const start = { resource, operation: "start", intervalMs: 0 };
+      // The whole history: its last entry, too, may be the failure.
+      executor.order({ order: "history-delete", node, resource }, () => {});
+      attributes.request({ task: "clear-failure", nodes: [node], ...start });
     },
     cib: () => parts.cib,
     now: () => parts.now,

@@ -3,6 +3,7 @@ import { ExitCode } from "../../base/mod.ts";
 import { propertyChange, unlockChange } from "../../controller/mod.ts";
 import { type LocalOrder, toWire } from "../group/messages.ts";
 import type { Parts } from "../parts.ts";
+import { routerOf } from "../remote/takeover.ts";
 import type { Peer } from "../types.ts";
 import { type Asked, failed, type Handler } from "./asked.ts";
 
@@ -23,17 +24,18 @@ export const resourceFail: Handler<"resourceFail"> = (parts, { router, ...call }
 };
 
 export const reprobe: Handler<"reprobe"> = (parts, { node }, asked) => {
-  send(parts, asked, node ?? null, { order: "reprobe" });
+  send(parts, asked, node ?? null, { order: "reprobe", node, withRemotes: node === undefined });
 };
 
-/** To one node, or with null to all. */
+/** To one node or the one that drives it, or with null to all. */
 function send(
-  { effects, membership, waiting }: Parts,
+  { cib, effects, membership, waiting }: Parts,
   asked: Asked,
-  to: string | null,
+  node: string | null,
   order: LocalOrder,
   succeeded = (): void => {},
 ): void {
+  const to = node && (routerOf(cib, node) ?? node);
   const running = membership.nodes().map(({ name }) => name);
   if (to !== null && !running.includes(to)) {
     const message = `Node ${to} is not a member of the cluster`;

@@ -1,12 +1,13 @@
 /** The limits of a remote node's port, on loopback. */
 import { afterEach, expect, mock, spyOn, test } from "bun:test";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Limits } from "../../../internal/base/mod.ts";
 import type { AgentHost } from "../../../internal/host/agent-host.ts";
+import { RemoteSocket } from "../../../internal/host/remote/socket.ts";
+import { TlsStream } from "../../../internal/host/remote/tls-stream.ts";
 import { RemotedHost } from "../../../internal/host/remoted-host.ts";
-import { SealedSocket } from "../../../internal/host/sealed-socket.ts";
 
 const [host, key] = ["127.0.0.1", Buffer.alloc(32, 1)];
 let cleanUp: () => Promise<void>;
@@ -17,13 +18,12 @@ afterEach(() => {
 
 function start(): { port: number; logged: string[] } {
   const folder = mkdtempSync(join(tmpdir(), "remoted-limits-"));
-  writeFileSync(join(folder, "key"), key);
-  const listening = spyOn(SealedSocket, "listen");
+  const listening = spyOn(RemoteSocket, "listen");
   const logged: string[] = [];
   const remoted = new RemotedHost({
     host,
     port: 0,
-    authkey: join(folder, "key"),
+    credentials: () => ({ key }),
     engineSocket: join(folder, "engine.sock"),
     log: { write: (_level, line) => void logged.push(line) },
     agents: {} as AgentHost,
@@ -42,7 +42,11 @@ test("remotePeers, also when they come all at once", async () => {
   const { port } = start();
   let closed = 0;
   const peers = Array.from({ length: Limits.remotePeers * 3 }, () =>
-    SealedSocket.connect({ host, port }, key, { opened() {}, frame() {}, closed: () => closed++ }),
+    RemoteSocket.connect({ host, port }, new TlsStream("client", { key }), {
+      opened() {},
+      frame() {},
+      closed: () => closed++,
+    }),
   );
   const open = (): number => peers.filter((peer) => peer.open).length;
   while (closed < Limits.remotePeers * 2 || closed + open() < peers.length) await Bun.sleep(1);
@@ -58,5 +62,5 @@ test("remoteGreetingMs", async () => {
   while (deadline() === undefined) await Bun.sleep(1);
   (deadline() as () => void)();
   await closed;
-  expect(logged).toEqual(["A connection ended: the greeting took too long"]);
+  expect(logged).toEqual(["A connection from 127.0.0.1 ended: the greeting took too long"]);
 });

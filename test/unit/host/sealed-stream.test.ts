@@ -1,5 +1,6 @@
 import { describe, expect, test } from "bun:test";
-import { SealError, SealedStream } from "../../../internal/host/sealed-stream.ts";
+import { SealedStream } from "../../../internal/host/remote/sealed-stream.ts";
+import { StreamError } from "../../../internal/host/remote/stream.ts";
 
 const secret = Buffer.from("the cluster's key");
 
@@ -27,7 +28,7 @@ describe("a sealed stream", () => {
   });
 
   test("nobody with another key, or none, gets an answer", () => {
-    expect(pair(Buffer.from("another key")).greet).toThrow(SealError);
+    expect(pair(Buffer.from("another key")).greet).toThrow(StreamError);
     expect(() => pair().server.take(Buffer.from("GET / HTTP/1.1\r\n"))).toThrow(
       "not a peer of ours",
     );
@@ -48,7 +49,7 @@ describe("a sealed stream", () => {
       const { client, server, greet } = pair();
       client.take(greet().reply!);
       const frame = spoil(client.seal(Buffer.from("start")));
-      expect(() => server.take(frame)).toThrow(SealError);
+      expect(() => server.take(frame)).toThrow(StreamError);
     }
   });
 });

@@ -8,8 +8,12 @@ test("a defaults file may have spaces around its equals signs", () => {
 });
 
 test("a variable without effect is named", () => {
-  const lines = unheededVariables({ PCMK_ca_file: "/ca", PCMK_key_file: "", PCMK_debug: "yes" });
-  expect(lines).toEqual([expect.stringContaining("PCMK_ca_file")]);
+  const lines = unheededVariables({
+    PCMK_schema_directory: "/ca",
+    SBD_DEVICE: "",
+    PCMK_debug: "yes",
+  });
+  expect(lines).toEqual([expect.stringContaining("PCMK_schema_directory")]);
 });
 
 test("settings sent to pcsd in Latin-1 are refused", () => {

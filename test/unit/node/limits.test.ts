@@ -4,9 +4,10 @@ import { expect, test } from "bun:test";
 import { Limits } from "../../../internal/base/mod.ts";
 import { Remoted } from "../../../internal/node/mod.ts";
 import { newLink } from "../../../internal/node/remote/link.ts";
-import { RemoteOutput } from "../../../internal/node/remote/output.ts";
+import { extension, tag } from "../../../internal/node/remote/lrmd/xml.ts";
 import { RemoteTools } from "../../../internal/node/remote/tools.ts";
 import { GuardedCluster } from "../../harness/guarded-cluster.ts";
+import { OPTIONS, Wire } from "../../harness/remote-wire.ts";
 
 const long = (length: number): string => "x".repeat(length);
 
@@ -74,40 +75,46 @@ test("remoteRequests", () => {
   expect([passed, refused]).toEqual([Limits.remoteRequests, Limits.remoteRequests * 3]);
 });
 
-test("remoteFrameBytes", () => {
-  const sent: string[] = [];
-  const out = new RemoteOutput(
-    (effect) => effect.type === "remote-send" && sent.push(effect.payload),
-  );
-  const link = { ...newLink("r1", { host: "r1", port: 3121 }, true), id: "1" };
+test("remoteFrameBytes", async () => {
+  const wire = new Wire();
+  await wire.start();
   const most = Limits.remoteFrameBytes;
-  for (const output of [long(most - 200), "ä".repeat(most * 0.75)]) {
+  for (const [id, output] of [long(most - 400), "ä".repeat(most * 0.75)].entries()) {
+    wire.toRemote({
+      type: "request",
+      id,
+      command: "info",
+      body: {},
+      peer: { user: "root", pid: 1 },
+    });
+    await wire.settle();
     const value = { output, changed: false, version: "0.1.0" };
-    out.tell(link, { kind: "answer", id: 1, answer: { ok: true, value } });
+    wire.links.answer(wire.asked[id]![0] as number, { ok: true, value });
+    await wire.settle();
   }
-  expect(sent.map((payload) => payload.slice(0, 99).includes('"ok":true'))).toEqual([true, false]);
-  expect(sent[1]).toContain("use a cluster node");
+  expect(wire.answers.map(({ ok }) => ok)).toEqual([true, false]);
+  expect(JSON.stringify(wire.answers[1])).toContain("use a cluster node");
 }, 60_000);
 
 test("a remote node forwards only what is checked and small, and counts what is under way", () => {
-  const remoted = new Remoted({
-    nodeName: "r1",
-    ocfRoot: "/",
-    runFolder: "/",
-    operationLimit: 1,
-    env: {},
-  });
+  const remoted = new Remoted(OPTIONS);
   const now = { monotonicMs: 0, wallMs: 0 };
-  const hear = (message: object) =>
-    remoted.step({ type: "message", peer: 1, payload: JSON.stringify(message) }, now);
+  remoted.step({ type: "opened", peer: 1, protocol: "lrmd" }, now);
+  const hear = (message: object, lrmd_op = "muster") => {
+    const head = { lrmd_op, lrmd_protocol_version: "1.2", lrmd_is_ipc_provider: true };
+    return remoted.step(
+      { type: "message", peer: 1, payload: tag("a", head, extension(message)) },
+      now,
+    );
+  };
   const ask = (id: number, xpath: unknown, user = "reader") => {
     const [body, peer] = [
       { operation: "query", xpath },
       { user, pid: 1 },
     ];
-    return remoted.step({ type: "request", id, command: "cib", body, peer }, now)[0]?.type;
+    return remoted.step({ type: "request", id, command: "cib", body, peer }, now).at(-1)?.type;
   };
-  hear({ kind: "hello", remote: "r1", from: "node1", fresh: true });
+  hear({ kind: "hello", remote: "r1", from: "node1", fresh: true }, "register");
   expect(JSON.stringify(hear({ kind: "order", events: [null] }))).toContain("Dropped");
   const most = Limits.restrictedInputCharacters;
   expect([ask(1, long(most - 100)), ask(2, long(most * 8)), ask(3, [[]])]).toEqual([

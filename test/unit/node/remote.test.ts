@@ -1,175 +1,8 @@
 import { describe, expect, test } from "bun:test";
 import { Limits } from "../../../internal/base/mod.ts";
-import type { CibChange } from "../../../internal/controller/mod.ts";
-import { Executor, type ExecutorEvent, type RunOutcome } from "../../../internal/executor/mod.ts";
-import type { LocalOutcome } from "../../../internal/node/local-resources.ts";
-import type { LocalAnswer, NodeEffect } from "../../../internal/node/mod.ts";
-import { Remoted } from "../../../internal/node/mod.ts";
-import { RemoteLinks, type RemoteLinksOptions } from "../../../internal/node/remote/links.ts";
+import { type LocalAnswer, Remoted } from "../../../internal/node/mod.ts";
 import { Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
-
-const OPTIONS = {
-  nodeName: "node1",
-  ocfRoot: "/usr/lib/ocf",
-  runFolder: "/run",
-  operationLimit: 4,
-  env: {},
-};
-const done = (code: number): RunOutcome => ({
-  outcome: "exited",
-  code,
-  stdout: "",
-  stderr: "",
-  runMs: 1,
-});
-
-/** A cluster node's side and a remote node, with the wire between them in this object's hands. */
-class Wire {
-  readonly effects: NodeEffect[] = [];
-  readonly outcomes: LocalOutcome[] = [];
-  readonly changes: CibChange[] = [];
-  readonly asked: unknown[][] = [];
-  readonly attributes: string[][] = [];
-  readonly answers: LocalAnswer[] = [];
-  readonly runs: string[] = [];
-  /** Results of operations on the connection, as the executor would tell them to the DC. */
-  readonly told: string[] = [];
-  exited = false;
-  /** What agents on the remote node end with. */
-  code = 0;
-  connected: string | null = null;
-  reachable = true;
-  nowMs = 1_000_000;
-  /** By how much the wall clock was set. */
-  steppedMs = 0;
-  readonly #executor = new Executor(OPTIONS);
-  readonly links: RemoteLinks;
-  remoted = new Remoted(OPTIONS);
-  #callId = 0;
-
-  constructor(options: Partial<RemoteLinksOptions> = {}) {
-    this.links = new RemoteLinks({
-      cib: () => new Element("cib"),
-      watch: () => {},
-      ...options,
-      nodeName: "node1",
-      now: () => this.now,
-      emit: (effect) => this.#emit(effect),
-      execute: (event) => this.execute(event),
-      record: (outcome, told) => {
-        this.outcomes.push(outcome);
-        told?.(null);
-      },
-      stop: () => this.operate("stop"),
-      result: () => {},
-      queued: () => {},
-      change: (changes) => this.changes.push(...changes),
-      forgetAttributes: (node) => this.attributes.push(["forget", node]),
-      setAttribute: (...words) => this.attributes.push(["set", ...words]),
-      request: (...words) => this.asked.push(words),
-      requestGone: () => {},
-      watchGone: () => {},
-    });
-  }
-
-  get now() {
-    return { monotonicMs: this.nowMs, wallMs: this.nowMs + this.steppedMs };
-  }
-
-  /** An operation on the connection, ordered by the cluster. */
-  operate(action: string, intervalMs = 0): void {
-    this.#callId += 1;
-    const request = {
-      callId: this.#callId,
-      resource: "r1",
-      agent: { class: "ocf", provider: "pacemaker", type: "remote" },
-      action,
-      intervalMs,
-      timeoutMs: 20_000,
-      startDelayMs: 0,
-      parameters: { server: "10.0.0.9" },
-      userData: "",
-    };
-    this.execute({ type: "execute", request });
-  }
-
-  execute(event: ExecutorEvent): void {
-    for (const effect of this.#executor.step(event, this.now)) {
-      if (effect.type === "remote") this.links.operate(effect);
-      // Meta-data of the connection's agent.
-      if (effect.type === "run") {
-        const { run } = effect;
-        queueMicrotask(() => this.execute({ type: "run-done", run, outcome: done(1) }));
-      }
-      if (effect.type === "result") {
-        const { request, rc, status } = effect.result;
-        this.told.push(`${request.action} ${request.intervalMs}: ${rc}/${status}`);
-      }
-    }
-  }
-
-  #emit(effect: NodeEffect): void {
-    this.effects.push(effect);
-    if (effect.type === "remote-connect") {
-      const { link } = effect;
-      queueMicrotask(() => {
-        if (!this.reachable) {
-          this.links.event(link, { type: "closed", reason: "no route" });
-          return;
-        }
-        this.connected = link;
-        this.links.event(link, { type: "opened" });
-      });
-    }
-    if (effect.type === "remote-send" && this.reachable) {
-      const { payload } = effect;
-      queueMicrotask(() => this.toRemote({ type: "message", peer: 1, payload }));
-    }
-  }
-
-  toRemote(event: Parameters<Remoted["step"]>[0]): void {
-    for (const effect of this.remoted.step(event, this.now)) {
-      if (effect.type === "send" && this.reachable) {
-        const { payload } = effect;
-        const link = this.connected!;
-        queueMicrotask(() => this.links.event(link, { type: "message", payload }));
-      }
-      if (effect.type === "answer") this.answers.push(effect.answer);
-      if (effect.type === "exit") this.exited = true;
-      if (effect.type === "run" && effect.action !== "meta-data") {
-        this.runs.push(`${effect.action} ${effect.env["OCF_RESOURCE_INSTANCE"]}`);
-      }
-      if (effect.type === "run") {
-        const { run } = effect;
-        queueMicrotask(() => this.toRemote({ type: "run-done", run, outcome: done(this.code) }));
-      }
-    }
-  }
-
-  async settle(): Promise<void> {
-    for (let i = 0; i < 50; i++) await Promise.resolve();
-  }
-
-  async start(): Promise<void> {
-    this.operate("start");
-    await this.settle();
-  }
-
-  order(operation: string, transitionKey: string, intervalMs = 0): boolean {
-    const xml =
-      `<rsc_op id="7" operation="${operation}" operation_key="d_${operation}_0" on_node="r1" ` +
-      'on_node_uuid="r1" router_node="node1"><primitive id="d" class="ocf" provider="pacemaker" ' +
-      `type="Dummy"/><attributes CRM_meta_interval="${intervalMs}" ` +
-      'CRM_meta_timeout="20000" CRM_meta_on_node="r1"/></rsc_op>';
-    return this.links.execute("r1", xml, transitionKey);
-  }
-
-  /** All that was recorded, as text. */
-  recorded(): string {
-    const inputs = this.outcomes.flatMap(({ changes }) => changes.map((change) => change.input));
-    return inputs.map((input) => (input === undefined ? "" : printXml(input))).join("\n");
-  }
-}
+import { OPTIONS, Wire } from "../../harness/remote-wire.ts";
 
 const KEY = "7:1:0:uuid";
 
@@ -417,8 +250,10 @@ test("an answer that comes after the next ping is an answer", async () => {
   await wire.start();
   wire.reachable = false;
   wire.operate("monitor", 60_000);
+  const poke = wire.sent().at(-1)!;
   wire.links.timer("ping:r1");
-  wire.links.event(wire.connected!, { type: "message", payload: '{"kind":"pong","number":2}' });
+  wire.reachable = true;
+  wire.toRemote({ type: "message", peer: wire.peer, payload: poke });
   await wire.settle();
   expect(wire.told.at(-1)).toBe("monitor 60000: 0/0");
 });

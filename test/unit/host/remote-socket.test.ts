@@ -1,13 +1,14 @@
 import { expect, test } from "bun:test";
 import { Limits } from "../../../internal/base/mod.ts";
-import { SealedSocket } from "../../../internal/host/sealed-socket.ts";
+import { RemoteSocket } from "../../../internal/host/remote/socket.ts";
+import { TlsStream } from "../../../internal/host/remote/tls-stream.ts";
 
 test("silent strangers are bounded and keep nobody out; a peer that does not read is cut off", async () => {
   const [host, key] = ["127.0.0.1", Buffer.alloc(32, 1)];
   let open = 0;
-  const listener = SealedSocket.listen(
+  const listener = RemoteSocket.listen(
     { host, port: 0 },
-    () => key,
+    () => new TlsStream("server", { key }),
     () => {
       open += 1;
       return { opened() {}, frame() {}, closed: () => open-- };
@@ -19,8 +20,8 @@ test("silent strangers are bounded and keep nobody out; a peer that does not rea
     silent.push(await Bun.connect({ hostname: host, port, socket: { data() {} } }));
   }
   const { promise, resolve, reject } = Promise.withResolvers<void>();
-  const peer = SealedSocket.connect({ host, port }, key, {
-    opened: resolve,
+  const peer = RemoteSocket.connect({ host, port }, new TlsStream("client", { key }), {
+    opened: () => resolve(),
     frame() {},
     closed: reject,
   });

@@ -10,10 +10,13 @@ import {
   type KeyObject,
   timingSafeEqual,
 } from "node:crypto";
-import { Limits } from "../base/mod.ts";
+import { Limits } from "../../base/mod.ts";
+import { type Stream, StreamError } from "./stream.ts";
 
 /**
- * The bytes between a cluster node and a remote node. Both know the cluster's key. Each side sends a
+ * The connection to or from muster 0.1.0, kept so that a cluster can be upgraded while it runs.
+ *
+ * Both know the cluster's key. Each side sends a
  * fresh X25519 key signed with it; from both follow the keys of the two directions (HKDF-SHA256),
  * under which every frame travels (AES-256-GCM, the frame's number as nonce). So nobody without the
  * key is heard at all, a recording cannot be played back, and a key that leaks later opens nothing
@@ -32,12 +35,14 @@ export const SEALED_FRAME_MAX = Limits.remoteFrameBytes;
 /** What precedes a raw X25519 key in its DER form. */
 const X25519_PREFIX = Buffer.from("302a300506032b656e032100", "hex");
 
-export class SealError extends Error {
-  override name = "SealError";
+/** By a peer's first bytes, however few. */
+export function greetsSealed(first: Uint8Array): boolean {
+  return first[0] === MAGIC[0];
 }
 
 /** One end of a connection. Bytes in and out; no socket of its own. */
-export class SealedStream {
+export class SealedStream implements Stream {
+  readonly protocol = "sealed";
   readonly #side: "client" | "server";
   readonly #secret: Buffer;
   readonly #own: { publicKey: Buffer; privateKey: KeyObject };
@@ -53,7 +58,7 @@ export class SealedStream {
   #wanted = 0;
 
   constructor(side: "client" | "server", secret: Uint8Array) {
-    if (secret.length === 0) throw new SealError("the cluster's key is empty");
+    if (secret.length === 0) throw new StreamError("the cluster's key is empty");
     this.#side = side;
     this.#secret = Buffer.from(secret);
     const { publicKey, privateKey } = generateKeyPairSync("x25519");
@@ -72,7 +77,7 @@ export class SealedStream {
 
   /**
    * Takes bytes of the peer. Gives what is to be sent in answer and the frames that are complete.
-   * Throws {@link SealError} when the peer is not one of ours or says what it cannot say.
+   * Throws {@link StreamError} when the peer is not one of ours or says what it cannot say.
    */
   take(bytes: Uint8Array): { reply: Buffer | null; frames: Buffer[] } {
     this.#chunks.push(Buffer.from(bytes));
@@ -84,7 +89,8 @@ export class SealedStream {
     let reply: Buffer | null = null;
     if (!this.open) {
       const early = this.#buffer.subarray(0, MAGIC.length);
-      if (!early.equals(MAGIC.subarray(0, early.length))) throw new SealError("not a peer of ours");
+      if (!early.equals(MAGIC.subarray(0, early.length)))
+        throw new StreamError("not a peer of ours");
       if (this.#buffer.length < HELLO_BYTES) return { reply, frames: [] };
       const hello = this.#buffer.subarray(0, HELLO_BYTES);
       this.#buffer = this.#buffer.subarray(HELLO_BYTES);
@@ -104,8 +110,8 @@ export class SealedStream {
   }
 
   seal(content: Uint8Array): Buffer {
-    if (this.#send === null) throw new SealError("nothing may be sent before the greeting");
-    if (content.length > SEALED_FRAME_MAX) throw new SealError("the frame is too large");
+    if (this.#send === null) throw new StreamError("nothing may be sent before the greeting");
+    if (content.length > SEALED_FRAME_MAX) throw new StreamError("the frame is too large");
     const head = Buffer.alloc(4);
     head.writeUInt32BE(content.length);
     const cipher = createCipheriv("aes-256-gcm", this.#send, nonce(this.#sent));
@@ -134,7 +140,7 @@ export class SealedStream {
     const isClient = this.#side === "client";
     const asked = isClient ? this.#own.publicKey : Buffer.alloc(0);
     const due = this.#sign(isClient ? "server" : "client", asked, key);
-    if (!timingSafeEqual(due, tag)) throw new SealError("the peer has another key");
+    if (!timingSafeEqual(due, tag)) throw new StreamError("the peer has another key");
     const publicKey = createPublicKey({
       key: Buffer.concat([X25519_PREFIX, key]),
       format: "der",
@@ -156,7 +162,8 @@ export class SealedStream {
   #next(): Buffer | null {
     if (this.#buffer.length < 4) return null;
     const length = this.#buffer.readUInt32BE(0);
-    if (length > SEALED_FRAME_MAX) throw new SealError("the peer sends a frame that is too large");
+    if (length > SEALED_FRAME_MAX)
+      throw new StreamError("the peer sends a frame that is too large");
     const end = 4 + length + GCM_TAG_BYTES;
     if (this.#buffer.length < end) return null;
     const decipher = createDecipheriv("aes-256-gcm", this.#receive!, nonce(this.#received));
@@ -169,7 +176,7 @@ export class SealedStream {
       this.#buffer = this.#buffer.subarray(end);
       return content;
     } catch {
-      throw new SealError("a frame was changed on its way");
+      throw new StreamError("a frame was changed on its way");
     }
   }
 }

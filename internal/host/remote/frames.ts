@@ -1,0 +1,62 @@
+/** Pacemaker's frames: a header of 40 bytes in the sender's byte order, the text, a zero byte. */
+import { Limits } from "../../base/mod.ts";
+import { StreamError } from "./stream.ts";
+
+const MAGIC = 0xbadadbbd;
+const HEADER_BYTES = 40;
+const At = { version: 4, total: 24, offset: 28, compressed: 32, size: 36 } as const;
+
+/** Header and payload apart: Pacemaker's reader stalls unless each has TLS records of its own. */
+export function frameParts(content: Uint8Array): [Buffer, Buffer] {
+  const payload = Buffer.concat([content], content.length + 1);
+  const header = Buffer.alloc(HEADER_BYTES);
+  header.writeUInt32LE(MAGIC);
+  header.writeUInt32LE(1, At.version);
+  header.writeUInt32LE(HEADER_BYTES + payload.length, At.total);
+  header.writeUInt32LE(HEADER_BYTES, At.offset);
+  header.writeUInt32LE(payload.length, At.size);
+  return [header, payload];
+}
+
+function payloadBytes(header: Buffer): number {
+  const little = header.readUInt32LE() === MAGIC;
+  const field = (at: number) => (little ? header.readUInt32LE(at) : header.readUInt32BE(at));
+  if (field(0) !== MAGIC) throw new StreamError("the peer does not speak Pacemaker's protocol");
+  if (field(At.compressed) !== 0) throw new StreamError("a frame is compressed");
+  const size = field(At.size);
+  if (size === 0 || field(At.offset) !== HEADER_BYTES || field(At.total) !== HEADER_BYTES + size)
+    throw new StreamError("the sizes in a frame's header do not agree");
+  return size;
+}
+
+/**
+ * Finds the frames in a stream. One that is too large comes out empty: a tool on the other side can
+ * cause it, and must not end the connection.
+ */
+export class RemoteFrameReader {
+  #reading: "header" | "payload" | "excess" = "header";
+  #missing = HEADER_BYTES;
+  #pieces: Buffer[] = [];
+
+  /** Keeps `bytes`. */
+  take(bytes: Buffer): Buffer[] {
+    const frames: Buffer[] = [];
+    for (let at = 0; at < bytes.length; ) {
+      const piece = bytes.subarray(at, at + this.#missing);
+      at += piece.length;
+      this.#missing -= piece.length;
+      if (this.#reading !== "excess") this.#pieces.push(piece);
+      if (this.#missing > 0) break;
+      const whole = Buffer.concat(this.#pieces.splice(0));
+      if (this.#reading === "header") {
+        this.#missing = payloadBytes(whole);
+        this.#reading = this.#missing - 1 > Limits.remoteFrameBytes ? "excess" : "payload";
+      } else {
+        frames.push(whole.subarray(0, -1));
+        this.#missing = HEADER_BYTES;
+        this.#reading = "header";
+      }
+    }
+    return frames;
+  }
+}

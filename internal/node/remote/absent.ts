@@ -1,0 +1,81 @@
+import { findNodeState } from "../../controller/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+import { linkAddress } from "./link.ts";
+import type { RemoteOutput } from "./output.ts";
+import { isKnownDown } from "./state.ts";
+import { configuredParameters } from "./takeover.ts";
+
+const KNOCK_MS = 10_000;
+const BRIEF_START_MS = 6_000;
+const KNOCK = "knock:";
+
+export interface AbsentOptions {
+  /** Of this node. */
+  uuid: string;
+  /** PCMK_remote_port: for connections that name none. */
+  port?: string | undefined;
+  cib(): Element;
+  /** Forgets that a connection failed to start here: the cluster tries it again. */
+  clearFailedStart(node: string): void;
+}
+
+/**
+ * Remote nodes whose connection failed to start here, which bars it from this node. Each is knocked
+ * at, with a handshake and no more, until its daemon is back.
+ */
+export class AbsentNodes {
+  readonly #options: AbsentOptions;
+  readonly #output: RemoteOutput;
+
+  constructor(options: AbsentOptions, output: RemoteOutput) {
+    this.#options = options;
+    this.#output = output;
+  }
+
+  /** How long a start tries. The cluster waits for it, so for a node that is down it is brief. */
+  patienceMs(name: string, timeoutMs: number): number {
+    const brief = isKnownDown(findNodeState(this.#options.cib(), name)) && this.#isKnockedAt(name);
+    return brief ? Math.min(timeoutMs, BRIEF_START_MS) : timeoutMs;
+  }
+
+  expect(name: string): void {
+    this.#output.setTimer(KNOCK + name, KNOCK_MS);
+  }
+
+  /** Those that an engine before this one has missed. */
+  recall(): void {
+    for (const name of this.#barred()) this.expect(name);
+  }
+
+  knock(name: string): void {
+    if (!this.#isKnockedAt(name) || !this.#barred().includes(name)) return;
+    const parameters = configuredParameters(this.#options.cib(), name);
+    const address = linkAddress(name, parameters, this.#options.port);
+    this.#output.close({ id: KNOCK + name });
+    this.#output.connect({ id: KNOCK + name, address });
+    this.expect(name);
+  }
+
+  /** A connection that belongs to no link came about. */
+  opened(id: string): void {
+    this.#output.close({ id });
+    if (!id.startsWith(KNOCK)) return;
+    const name = id.slice(KNOCK.length);
+    this.#output.log("notice", `Remote node ${name} answers again: its failed start is forgotten`);
+    this.#options.clearFailedStart(name);
+  }
+
+  /** A guest comes back with its container, and an interval is the administrator's own rule. */
+  #isKnockedAt(name: string): boolean {
+    const cib = this.#options.cib();
+    if (cib.first("configuration")?.byId(name, "primitive") == null) return false;
+    return !/[1-9]/.test(configuredParameters(cib, name)["reconnect_interval"] ?? "");
+  }
+
+  #barred(): string[] {
+    const state = findNodeState(this.#options.cib(), this.#options.uuid);
+    return (state?.first("transient_attributes")?.descendants("nvpair") ?? [])
+      .flatMap((pair) => /^fail-count-(.+)#start_0$/.exec(pair.get("name") ?? "")?.[1] ?? [])
+      .filter((name) => state?.byId(name, "lrm_resource")?.get("type") === "remote");
+  }
+}

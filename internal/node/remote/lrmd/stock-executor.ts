@@ -1,0 +1,126 @@
+import {
+  type AgentId,
+  type AgentMetadata,
+  agentName,
+  changesState,
+  needsMetadata,
+  type OperationRequest,
+  type OperationResult,
+  OpStatus,
+  parseAgentMetadata,
+} from "../../../executor/mod.ts";
+import type { Element } from "../../../xml/mod.ts";
+import type { ExecutorOrder } from "../messages.ts";
+import type { Recurring } from "./operation.ts";
+
+const METADATA_TIMEOUT_MS = 30_000;
+
+interface Daemon {
+  execute(request: OperationRequest): void;
+  cancel(operation: Recurring): void;
+}
+
+/**
+ * Makes Pacemaker's daemon behave as our executor does: monitors end before a resource changes its
+ * state, and results come with their request and the agent's meta-data.
+ */
+export class StockExecutor {
+  readonly #daemon: Daemon;
+  readonly #report: (result: OperationResult) => void;
+  /** What may still give a result, by transition key. */
+  readonly #asked = new Map<string, OperationRequest>();
+  /** Those of earlier drivers too. */
+  #recurring: (Recurring & { userData?: string })[] = [];
+  readonly #metadata = new Map<string, AgentMetadata | null>();
+  /** Results that wait for meta-data, by agent. */
+  readonly #held = new Map<string, OperationResult[]>();
+
+  constructor(daemon: Daemon, report: (result: OperationResult) => void) {
+    this.#daemon = daemon;
+    this.#report = report;
+  }
+
+  /** Takes the reply to `lrmd_get_recurring`. */
+  inherit(reply: Element): void {
+    this.#recurring = reply.descendants("lrmd_rsc_op").map((op) => ({
+      resource: op.parent?.get("lrmd_rsc_id") ?? "",
+      action: op.get("lrmd_rsc_action") ?? "",
+      intervalMs: Number(op.get("lrmd_rsc_interval")),
+    }));
+  }
+
+  /** Nothing is unregistered: a probe would then overtake an operation that still runs. */
+  order(order: ExecutorOrder): void {
+    if (order.type === "execute") this.#execute(order.request);
+    else if (order.type === "cancel") this.cancel((each) => same(each, order));
+    else this.cancel(({ resource }) => resource === order.resource);
+  }
+
+  cancel(which: (operation: Recurring) => boolean): void {
+    for (const operation of this.#takeRecurring(which)) this.#daemon.cancel(operation);
+  }
+
+  requestOf(transitionKey: string): OperationRequest | undefined {
+    return this.#asked.get(transitionKey);
+  }
+
+  ended(result: OperationResult): void {
+    const { action, agent, intervalMs, userData } = result.request;
+    const cancelled = result.status === OpStatus.CANCELLED;
+    if (intervalMs === 0 || cancelled) this.#asked.delete(userData);
+    // It ran a last time while its cancellation was on the way.
+    else if (!this.#recurring.some((each) => same(each, result.request))) return;
+    const name = agentName(agent);
+    if (action === "meta-data") this.#learn(name, result.output);
+    else if (this.#held.has(name)) this.#held.get(name)!.push(result);
+    else this.#reportWithMetadata(result);
+  }
+
+  #execute(request: OperationRequest): void {
+    const { action, agent } = request;
+    if (changesState(request)) this.cancel(({ resource }) => resource === request.resource);
+    if (request.intervalMs > 0) {
+      const [replaced] = this.#takeRecurring((each) => same(each, request));
+      this.#asked.delete(replaced?.userData ?? "");
+      this.#recurring.push(request);
+    }
+    this.#asked.set(request.userData, request);
+    this.#daemon.execute(request);
+    // Anew at a start, as the agent may have been upgraded.
+    const due = action === "start" || !this.#metadata.has(agentName(agent));
+    if (due && needsMetadata(agent.class, action)) this.#askMetadata(agent);
+  }
+
+  #takeRecurring(which: (operation: Recurring) => boolean) {
+    const taken = this.#recurring.filter(which);
+    this.#recurring = this.#recurring.filter((each) => !which(each));
+    return taken;
+  }
+
+  /** Of the agent that is installed there, under a name that no resource can have. */
+  #askMetadata(agent: AgentId): void {
+    const name = agentName(agent);
+    if (this.#held.has(name)) return;
+    this.#held.set(name, []);
+    const times = { intervalMs: 0, timeoutMs: METADATA_TIMEOUT_MS, startDelayMs: 0 };
+    const names = { resource: name, userData: name, callId: 0 };
+    this.#execute({ ...names, ...times, agent, action: "meta-data", parameters: {} });
+  }
+
+  #learn(agent: string, output: string): void {
+    this.#metadata.set(agent, parseAgentMetadata(output) ?? this.#metadata.get(agent) ?? null);
+    const held = this.#held.get(agent) ?? [];
+    this.#held.delete(agent);
+    for (const result of held) this.#reportWithMetadata(result);
+  }
+
+  #reportWithMetadata(result: OperationResult): void {
+    const { action, agent } = result.request;
+    const known = this.#metadata.get(agentName(agent)) ?? null;
+    this.#report({ ...result, metadata: needsMetadata(agent.class, action) ? known : null });
+  }
+}
+
+function same(a: Recurring, b: Recurring): boolean {
+  return a.resource === b.resource && a.action === b.action && a.intervalMs === b.intervalMs;
+}

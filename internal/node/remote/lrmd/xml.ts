@@ -1,0 +1,63 @@
+/** Writing and reading the XML of Pacemaker's messages. */
+import { z } from "zod";
+import { err, Limits, type Result } from "../../../base/mod.ts";
+import { type Element, escapeAttribute, parseXml, xmlSafe } from "../../../xml/mod.ts";
+import { checked, type Description, type MessageOf } from "../../door.ts";
+
+export type Attributes = Record<string, string | number | boolean | null | undefined>;
+
+/** Schemas of attributes. */
+export const word = z.string().max(Limits.nameCharacters);
+export const integer = z
+  .string()
+  .regex(/^-?\d{1,15}$/)
+  .transform(Number);
+export const orZero = integer.default(0);
+
+/** An element as text, without the attributes that have no value. `inner` is XML already. */
+export function tag(name: string, attributes: Attributes = {}, inner = ""): string {
+  let start = name;
+  for (const [key, value] of Object.entries(attributes)) {
+    if (value != null) start += ` ${key}="${escapeAttribute(xmlSafe(String(value)))}"`;
+  }
+  return inner === "" ? `<${start}/>` : `<${start}>${inner}</${name}>`;
+}
+
+const CONTROL_REFERENCE = /&#x0*(?:[0-8BCEF]|1[0-9A-F]);/gi;
+
+/** Pacemaker passes on whatever an agent prints, also what XML cannot hold. */
+export function parseMessage(payload: string): Result<Element> {
+  if (payload === "") return err("it is empty or too large");
+  const parsed = parseXml(xmlSafe(payload).replace(CONTROL_REFERENCE, "\ufffd"));
+  return parsed.ok ? parsed : err(parsed.error.message);
+}
+
+/** The attributes of several elements together; a later one's win. */
+export function attributesOf(...elements: (Element | null | undefined)[]): Record<string, string> {
+  return Object.fromEntries(elements.flatMap((element) => [...(element?.entries() ?? [])]));
+}
+
+/** The attributes as the table describes them for that kind of message. */
+export function readAs<Table extends readonly Description[]>(
+  table: Table,
+  kind: string | null,
+  attributes: Record<string, string>,
+): Result<MessageOf<Table>> {
+  const described = table.find(({ name }) => name === kind);
+  if (described === undefined) return err("its kind is unknown to this version");
+  const read = checked(described.schema, { ...attributes, kind }) as Result<MessageOf<Table>>;
+  return read.ok ? read : err(`${kind}: ${read.error}`);
+}
+
+/** What only muster reads: JSON in an element that Pacemaker passes over. */
+export function extension(value: object): string {
+  const json = JSON.stringify(value)
+    .replaceAll("]]>", "]]\\u003e")
+    .replaceAll("&#", "&\\u0023")
+    .replace(/[\ufffe\uffff]/g, (odd) => `\\u${odd.charCodeAt(0).toString(16)}`);
+  return `<muster><![CDATA[${json}]]></muster>`;
+}
+
+export function extensionOf(message: Element): string | undefined {
+  return message.first("muster")?.text;
+}

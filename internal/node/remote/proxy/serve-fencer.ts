@@ -1,0 +1,114 @@
+/** Stands in for pacemaker-fenced. */
+import { ExitCode } from "../../../base/mod.ts";
+import { OpStatus } from "../../../executor/mod.ts";
+import type { FenceHistoryEntry, LocalCommand, LocalReply } from "../../tools/local.ts";
+import { type Attributes, orZero, tag, word } from "../lrmd/xml.ts";
+import { formality, type Service, served, type Tool } from "./service.ts";
+import { FenceOption, FenceState } from "./words.ts";
+
+const SUCCESS = { "rc-code": ExitCode.OK, "op-status": OpStatus.DONE };
+const STATUS_BY_CODE: Record<number, OpStatus> = {
+  [ExitCode.NOSUCH]: OpStatus.NO_FENCE_DEVICE,
+  [ExitCode.TIMEOUT]: OpStatus.TIMEOUT,
+  [ExitCode.INSUFFICIENT_PRIV]: OpStatus.INVALID,
+  [ExitCode.UNIMPLEMENT_FEATURE]: OpStatus.NOT_SUPPORTED,
+};
+
+function outcome(code: number, reason: string | null): Attributes {
+  if (code === ExitCode.OK) return SUCCESS;
+  const status = STATUS_BY_CODE[code] ?? OpStatus.ERROR;
+  return { "rc-code": code, "op-status": status, "exit-reason": reason };
+}
+
+function reply(tool: Tool, result: Attributes = SUCCESS, data = ""): void {
+  const [st_op, st_callid] = [tool.request.get("st_op"), tool.request.get("st_callid")];
+  const head = { t: "stonith-ng", st_op, st_callid, st_clientid: tool.session };
+  tool.reply(tag("st-reply", { ...head, ...result }, tag("st_calldata", {}, data)));
+}
+
+function ask<K extends LocalCommand>(
+  tool: Tool,
+  command: K,
+  body: object,
+  then: (value: LocalReply<K>) => void = () => reply(tool),
+): void {
+  tool.ask(command, body, (answer) =>
+    answer.ok ? then(answer.value) : reply(tool, outcome(answer.error.code, answer.error.message)),
+  );
+}
+
+function historyEntry(entry: FenceHistoryEntry): string {
+  const completedMs = Math.floor(entry.completedMs ?? 0);
+  return tag("st_execute", {
+    st_target: entry.target,
+    st_device_action: entry.action,
+    st_origin: entry.origin,
+    st_delegate: entry.delegate,
+    st_clientname: entry.client,
+    st_date: Math.floor(completedMs / 1000),
+    st_date_nsec: (completedMs % 1000) * 1_000_000,
+    st_state: FenceState[entry.state],
+    "exit-reason": entry.exitReason,
+  });
+}
+
+const target = { st_target: word.optional(), st_callopt: orZero };
+const action = { ...target, st_device_action: word, st_timeout: orZero };
+
+export const fencerService: Service = {
+  kindIn: "st_op",
+  dataIn: "st_calldata",
+  refuse: (tool) => reply(tool, outcome(ExitCode.UNIMPLEMENT_FEATURE, "Not from a remote node")),
+  requests: [
+    formality("register", "A tool says who it is", (tool) => reply(tool)),
+    served(
+      "st_notify",
+      "Follows fencing",
+      { st_notify_activate: word.optional() },
+      (tool, what) => {
+        const subt = "st_notify_history";
+        const news = tag("notify", { t: "st_notify", subt, st_op: subt, ...SUCCESS });
+        if (what.st_notify_activate === subt) tool.watch({ fencing: true }, () => tool.event(news));
+        tool.acknowledge(tag("ack", { status: 0 }));
+      },
+    ),
+    served("st_query", "Fence devices", target, (tool, { st_target }) =>
+      ask(tool, "fenceDevices", { target: st_target }, ({ devices }) =>
+        reply(tool, SUCCESS, devices.map((id) => tag("st_device_id", { id, agent: "" })).join("")),
+      ),
+    ),
+    served("st_fence_history", "Shows or forgets fencing history", target, (tool, fields) => {
+      const call = { node: fields.st_target };
+      if (fields.st_callopt & FenceOption.cleanUp) return ask(tool, "fenceHistoryCleanup", call);
+      ask(tool, "fenceHistory", call, ({ entries }) =>
+        reply(tool, SUCCESS, tag("st_history", {}, entries.map(historyEntry).join(""))),
+      );
+    }),
+    served(
+      "st_execute",
+      "Asks a fence device",
+      { ...action, st_device_id: word },
+      (tool, asked) => {
+        const call = { device: asked.st_device_id, action: asked.st_device_action };
+        ask(tool, "fenceDeviceAction", { ...call, timeoutS: asked.st_timeout || null }, (done) =>
+          reply(tool, { ...outcome(done.code, done.exitReason), st_output: done.output }),
+        );
+      },
+    ),
+    served(
+      "st_fence",
+      "Fences a node, or confirms that it is down",
+      { ...action, st_tolerance: orZero, st_delay: orZero },
+      (tool, { st_target: node, ...asked }) => {
+        if (asked.st_callopt & FenceOption.confirm) return ask(tool, "fenceConfirm", { node });
+        ask(tool, "fence", {
+          node,
+          action: asked.st_device_action,
+          timeoutS: asked.st_timeout || null,
+          toleranceS: asked.st_tolerance,
+          delayS: asked.st_delay,
+        });
+      },
+    ),
+  ],
+};

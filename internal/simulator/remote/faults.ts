@@ -1,0 +1,70 @@
+import type { LocalCommand } from "../../node/mod.ts";
+import type { Machine } from "../machine.ts";
+import { place, REMOTES, SERVICES } from "./configuration.ts";
+import type { RemoteMachine } from "./machine.ts";
+import type { Site } from "./site.ts";
+
+/** Whom a burst of faults is aimed at. One member, so that quorum stays. */
+export interface Victims {
+  member: Machine;
+  outpost: RemoteMachine;
+}
+
+type Fault = (site: Site, victims: Victims) => void;
+
+function ask(site: Site, command: LocalCommand, body: object): void {
+  const up = site.machines.filter(({ engine }) => engine !== null);
+  if (up.length > 0) site.random.pick(up).request(command, body, () => {});
+}
+
+function cutFor(site: Site, outpost: RemoteMachine, ms: number): void {
+  outpost.cut = true;
+  site.queue.after(ms, () => {
+    outpost.cut = false;
+  });
+}
+
+function restartDaemon(site: Site, outpost: RemoteMachine, afterMs: number): void {
+  site.queue.after(afterMs, () => outpost.powered && outpost.powerOn());
+}
+
+/** None of these is a reason to fence a remote node. */
+export const HARMLESS: Record<string, Fault> = {
+  "kill-engine"(_, { member }) {
+    member.killEngine();
+    member.respawn();
+  },
+  "kill-member": (_, { member }) => member.powerOff(),
+  "stop-member": (_, { member }) => member.shutDown(),
+  "freeze-member"(site, { member }) {
+    member.pause();
+    site.queue.after(site.random.between(500, 10_000), () => member.resume());
+  },
+  "move-connection"(site) {
+    const input = place(site.random.pick(REMOTES), site.random.pick(site.machines).name);
+    ask(site, "cib", { operation: "modify", scope: "constraints", input });
+  },
+  hiccup: (site, { outpost }) => cutFor(site, outpost, site.random.between(500, 4_000)),
+  "kill-service"({ world, random }, { outpost }) {
+    world.kill(outpost.name, random.pick(["", ...world.activeOn(outpost.name)]));
+  },
+  "slow-agents"({ world, random }) {
+    for (const { id } of SERVICES)
+      world.script(`*/${id}/${random.pick(["start", "stop"])}`, { takesMs: 4_000 });
+  },
+  refresh: (site, { outpost }) => ask(site, "reprobe", { node: outpost.name }),
+  "refresh-all": (site) => ask(site, "reprobe", {}),
+};
+
+export const HARMFUL: Record<string, Fault> = {
+  "kill-daemon"(site, { outpost }) {
+    outpost.killDaemon();
+    restartDaemon(site, outpost, 200);
+  },
+  "stop-daemon"(site, { outpost }) {
+    outpost.step({ type: "stop" });
+    restartDaemon(site, outpost, site.random.between(20_000, 90_000));
+  },
+  "power-off": (_, { outpost }) => outpost.powerOff(),
+  cut: (site, { outpost }) => cutFor(site, outpost, site.random.between(15_000, 60_000)),
+};

@@ -1,0 +1,77 @@
+/** Bursts of random faults on a {@link Site}; after each, all has to come right. */
+import { GUESTS, PROMOTABLE, SERVICES } from "./configuration.ts";
+import { HARMFUL, HARMLESS } from "./faults.ts";
+import { Site } from "./site.ts";
+
+const FAULTS = Object.entries({ ...HARMLESS, ...HARMFUL });
+const GAPS_MS = [10, 60, 300, 2_000, 10_000];
+/** Longer than any fault lasts. */
+const AFTERMATH_MS = 100_000;
+const RECOVERY_MS = 400_000;
+/** Every monitor runs within this time. */
+const ROUND_MS = 12_000;
+
+/** What went wrong stands in `world.violations`. */
+export function simulateRemotes(seed: number, bursts: number): Site {
+  const site = new Site(seed);
+  recovers(site, "the start");
+  for (let i = 0; i < bursts && site.world.violations.length === 0; i++) {
+    burst(site);
+    repair(site);
+    if (!recovers(site, "the faults")) break;
+    for (const outpost of site.outposts) outpost.hurt = false;
+    // Shows whether the monitors have outlived it all.
+    for (const { id, home } of SERVICES) site.world.kill(home, id);
+    recovers(site, "the death of all services");
+  }
+  const dropped = site.log.find((line) => line.includes("Dropped a message"));
+  if (dropped !== undefined) site.wrong(dropped);
+  return site;
+}
+
+function burst(site: Site): void {
+  const { random } = site;
+  const victims = { member: random.pick(site.machines), outpost: random.pick(site.outposts) };
+  for (let left = random.between(1, 3); left > 0; left--) {
+    const [name, fault] = random.pick(FAULTS);
+    const { member, outpost } = victims;
+    site.note("-", "FAULT", `${name}: ${member.name}, ${outpost.name} (${outpost.dialect})`);
+    outpost.hurt ||= name in HARMFUL;
+    fault(site, victims);
+    site.run(random.between(0, random.pick(GAPS_MS)));
+  }
+  site.run(AFTERMATH_MS);
+}
+
+/** As an administrator would. Remote nodes need no cleanup; a guest that failed to start does. */
+function repair(site: Site): void {
+  site.world.clearScripts();
+  for (const machine of [...site.machines, ...site.remotes]) machine.powerOn();
+  for (const machine of site.machines) machine.startAgain();
+  site.runUntil(() => site.settled(), RECOVERY_MS, 1_000);
+  for (const resource of GUESTS.flatMap(({ name, container }) => [name, container]))
+    site.call("node1", "attributeClearFailures", { resource });
+}
+
+function recovers(site: Site, after: string): boolean {
+  let wrong = "";
+  const isWell = (): boolean => {
+    site.promoted.clear();
+    site.run(ROUND_MS);
+    wrong = amiss(site).join(", ");
+    return wrong === "";
+  };
+  for (let waitedMs = 0; waitedMs < RECOVERY_MS; waitedMs += ROUND_MS) if (isWell()) return true;
+  site.wrong(`after ${after}: ${wrong}`);
+  return false;
+}
+
+function amiss(site: Site): string[] {
+  const { world, promoted } = site;
+  const astray = SERVICES.filter(({ id, home }) => world.where(id).join() !== home);
+  const found = astray.map(({ id }) => `${id} runs on [${world.where(id)}]`);
+  if (world.where(PROMOTABLE).length !== 2) found.push("a replica is missing");
+  if (promoted.size !== 1) found.push(`${promoted.size} are promoted`);
+  if (!site.settled()) found.push("the cluster does not rest");
+  return found;
+}

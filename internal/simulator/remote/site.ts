@@ -1,0 +1,90 @@
+import { SimulatedCluster } from "../cluster.ts";
+import type { Engine } from "../engine.ts";
+import type { Machine, RemoteEffect } from "../machine.ts";
+import type { Deed } from "../world.ts";
+import { GUESTS, PROMOTABLE, REMOTES, remoteCib } from "./configuration.ts";
+import { Connection, DIALECTS, type Tell } from "./connection.ts";
+import { RemoteMachine } from "./machine.ts";
+
+const MEMBERS = ["node1", "node2", "node3"];
+const REBOOT_MS = 20_000;
+const REFUSAL_MS = 100;
+
+/** Three members with the remote nodes, guests and containers around them. */
+export class Site extends SimulatedCluster {
+  readonly remotes = REMOTES.map((name) => this.#build(name));
+  readonly guests = GUESTS.map((guest) => ({ ...guest, machine: this.#build(guest.name) }));
+  /** The node of each promoted instance. */
+  readonly promoted = new Set<string>();
+  readonly #hosts = new Map<RemoteMachine, Machine>();
+  readonly #links = new Map<Engine, { member: Machine; byId: Map<string, Connection> }>();
+
+  constructor(seed: number) {
+    const cib = remoteCib(MEMBERS, seed % 4 === 0 ? "30s" : "0");
+    super({ nodes: MEMBERS.length, seed, rebootMs: REBOOT_MS, cib });
+    this.world.clones.add(PROMOTABLE);
+    this.world.listeners.push((deed) => this.#done(deed));
+    this.queue.afterEach = () => this.#followMembers();
+    this.onRemote = (member, effect) => this.#carry(member, effect);
+    for (const remote of this.remotes) {
+      this.devices.others.set(remote.name, () => this.#fence(remote));
+      remote.powerOn();
+    }
+    this.powerOn();
+  }
+
+  get outposts(): RemoteMachine[] {
+    return [...this.remotes, ...this.guests.map(({ machine }) => machine)];
+  }
+
+  #build(name: string): RemoteMachine {
+    return new RemoteMachine(this, name, this.random.pick(DIALECTS));
+  }
+
+  #fence(remote: RemoteMachine): void {
+    if (!remote.hurt) this.wrong(`${remote.name} was fenced although it was well`);
+    remote.powerOff();
+    this.queue.after(REBOOT_MS, () => remote.powerOn());
+  }
+
+  #done({ node, resource, action, rc }: Deed): void {
+    if (rc === null) return;
+    if (resource === PROMOTABLE && action !== "stop" && (rc === 0 || rc === 8)) {
+      const replica = this.outposts.find(({ name }) => name === node);
+      replica?.setAttribute(`master-${PROMOTABLE}`, "10");
+      if (rc === 8) this.promoted.add(node);
+    }
+    const guest = this.guests.find(({ container }) => container === resource)?.machine;
+    if (guest === undefined || rc !== 0) return;
+    if (action === "start") {
+      this.#hosts.set(guest, this.machine(node));
+      guest.powerOn();
+    } else if (action === "stop" && this.#hosts.get(guest)?.name === node) guest.powerOff();
+  }
+
+  /** Guests go with their host's power, and connections with their engine. */
+  #followMembers(): void {
+    for (const [guest, host] of this.#hosts) if (guest.powered && !host.powered) guest.powerOff();
+    for (const [engine, { member, byId }] of this.#links) {
+      if (member.engine === engine) continue;
+      this.#links.delete(engine);
+      if (member.powered) for (const connection of byId.values()) connection.engineCloses();
+    }
+  }
+
+  #carry(member: Machine, effect: RemoteEffect): void {
+    const engine = member.engine!;
+    if (!this.#links.has(engine)) this.#links.set(engine, { member, byId: new Map() });
+    const { byId } = this.#links.get(engine)!;
+    const { link } = effect;
+    if (effect.type === "remote-send") return byId.get(link)?.toDaemon(effect.payload);
+    byId.get(link)?.engineCloses();
+    byId.delete(link);
+    if (effect.type === "remote-close") return;
+    const name = GUESTS.find(({ address }) => address === effect.host)?.name ?? effect.host;
+    const remote = this.outposts.find((each) => each.name === name);
+    const tell: Tell = (event) => engine.step({ type: "remote", link, event });
+    if (remote?.listens === true) byId.set(link, new Connection(this.queue, remote, tell));
+    else this.queue.after(REFUSAL_MS, () => tell({ type: "closed", reason: "no answer" }));
+  }
+}

@@ -1,0 +1,42 @@
+/** podman on the lab's machines, with images made of the lab's own roots: no registry is asked. */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { install, lab, must } from "../machines.ts";
+import { AGENT, AGENT_PATH } from "./service.ts";
+import { packStockTools, SHARED } from "./stock-tools.ts";
+
+export const PACKAGES =
+  "resource-agents fence-agents-common iproute2 iptables curl netcat-openbsd python3 podman crun " +
+  "netavark libgnutls30t64";
+export const IMAGE = "localhost/stock";
+
+const UNUSED = [
+  "var/cache",
+  "var/lib/apt",
+  "usr/share/[dlmr]*",
+  "*/python3*",
+  "*/ruby*",
+  "*/perl/*",
+];
+
+/** The machines' own disks are overlays, which cannot carry another; nor have they cgroup controllers. */
+const SETTINGS = `
+printf '[storage]\\ndriver="overlay"\\nrunroot="/run/containers/storage"\\ngraphroot="/lab/store-%s"\\n' $(hostname) >/etc/containers/storage.conf
+printf '[storage.options]\\nadditionalimagestores=["/lab/images"]\\n' >>/etc/containers/storage.conf
+printf '[containers]\\ncgroups="disabled"\\nkeyring=false\\ndefault_sysctls=[]\\ndefault_ulimits=[]\\n' >/etc/containers/containers.conf
+`;
+
+export function installImage(nodes: string[]): void {
+  const root = lab("rootfs", "remote").out.trim();
+  const own = join(SHARED, "agent");
+  mkdirSync(join(own, AGENT_PATH, ".."), { recursive: true });
+  writeFileSync(join(own, AGENT_PATH), AGENT, { mode: 0o755 });
+  const excluded = UNUSED.map((path) => `--exclude=${path}`);
+  packStockTools("image.tar", [...excluded, "-C", root, ".", "-C", own, `.${AGENT_PATH}`]);
+  must(
+    "node1",
+    `podman --root /lab/images --runroot /run/import --tmpdir /run/import import /lab/image.tar ${IMAGE}`,
+  );
+  for (const node of nodes) must(node, SETTINGS);
+  install(nodes, AGENT_PATH, AGENT);
+}

@@ -1,0 +1,94 @@
+/** Our daemon as a Pacemaker cluster sees it. */
+import { expect, test } from "bun:test";
+import { Remoted, type RemotedEffect, type RemotedEvent } from "../../../internal/node/mod.ts";
+import { type Attributes, tag } from "../../../internal/node/remote/lrmd/xml.ts";
+import { OPTIONS } from "../../harness/remote-wire.ts";
+
+const PROVIDER = { lrmd_protocol_version: "1.2", lrmd_is_ipc_provider: true };
+const AGENT = { lrmd_rsc_id: "d", lrmd_class: "lsb", lrmd_type: "d" };
+const START = { lrmd_rsc_id: "d", lrmd_rsc_action: "start" };
+
+/** Driven over connection 1. */
+class Daemon {
+  readonly #remoted = new Remoted(OPTIONS);
+  effects: RemotedEffect[] = [];
+
+  constructor() {
+    this.step({ type: "opened", peer: 1, protocol: "lrmd" });
+    this.ask("register", PROVIDER);
+    this.ask("lrmd_rsc_register", AGENT);
+  }
+
+  /** Gives what is sent, a line each, behind the connection's number. */
+  step(event: RemotedEvent): string {
+    this.effects = this.#remoted.step(event, { monotonicMs: 57_000, wallMs: 0 });
+    const sent = this.effects.filter((each) => each.type === "send");
+    return sent.map(({ peer, payload }) => `${peer} ${payload}`).join("\n");
+  }
+
+  ask(lrmd_op: string, data: Attributes = {}, inner = "", peer = 1): string {
+    const callData = tag("lrmd_calldata", {}, tag("lrmd_rsc", data, inner));
+    return this.step({
+      type: "message",
+      peer,
+      payload: tag("lrmd_command", { lrmd_op }, callData),
+    });
+  }
+}
+
+test("an operation is accepted at once, and its result has the parameters as they came", () => {
+  const daemon = new Daemon();
+  const parameters = '<attributes a="&lt;&#x0A;ä"><param name="1st" value=""/></attributes>';
+  expect(daemon.ask("lrmd_rsc_exec", START, parameters)).toContain('lrmd_rc="3"');
+  const { run } = daemon.effects.find((each) => each.type === "run")!;
+  expect(daemon.ask("lrmd_rsc_unregister", START)).toContain('lrmd_rc="-115"');
+  const outcome = { outcome: "exited", code: 0, stdout: "\x1b", stderr: "", runMs: 1.5 } as const;
+  const result = daemon.step({ type: "run-done", run, outcome });
+  for (const part of [parameters, 'lrmd_callid="3"', 'deleted="1"', 'output="\ufffd"'])
+    expect(result).toContain(part);
+});
+
+test.each([
+  ["lrmd_rsc_exec", { ...START, lrmd_rsc_id: "unknown" }, -19],
+  ["lrmd_rsc_exec", {}, -22],
+  ["lrmd_rsc_cancel", START, -95],
+  ["register", { lrmd_protocol_version: "0.9" }, -71],
+  ["unheard-of", {}, -95],
+])("%s of %j gets %d", (op, data, rc) => {
+  expect(new Daemon().ask(op, data)).toContain(`lrmd_rc="${rc}"`);
+});
+
+test("the driver hears of another connection only when that takes over", () => {
+  const daemon = new Daemon();
+  expect(daemon.step({ type: "opened", peer: 2, protocol: "lrmd" })).toBe("");
+  expect(daemon.ask("lrmd_rsc_exec", START, "", 2)).toMatch(/^2 .*lrmd_rc="-13".*$/);
+  expect(daemon.ask("register", PROVIDER, "", 2)).toMatch(/^1 .*new_client.*\n2 .*uptime="57"/);
+  expect(daemon.effects.map(({ type }) => type)).not.toContain("close");
+  expect(daemon.ask("lrmd_rsc_exec", START)).toContain('lrmd_rc="-13"');
+});
+
+test("a connection that never takes over is closed", () => {
+  const daemon = new Daemon();
+  daemon.step({ type: "opened", peer: 2, protocol: "lrmd" });
+  const { id } = daemon.effects.find((each) => each.type === "set-timer")!;
+  daemon.step({ type: "timer", id });
+  expect(daemon.effects).toEqual([{ type: "close", peer: 2 }]);
+});
+
+test.each([
+  [undefined, undefined],
+  ["0s", undefined],
+  ["10s", 100],
+  ["-1", 100],
+])("told of the watchdog timeout %p, it ends with %p", (lrmd_watchdog, code) => {
+  const daemon = new Daemon();
+  expect(daemon.ask("lrmd_check", { lrmd_watchdog })).toBe("");
+  expect<unknown>(daemon.effects.find((each) => each.type === "exit")?.code).toBe(code);
+});
+
+test("it ends at once when the cluster will not empty it", () => {
+  const daemon = new Daemon();
+  expect(daemon.step({ type: "stop" })).toContain("shutdown_req");
+  daemon.ask("ipc_fwd", { lrmd_ipc_op: "shutdown_nack" });
+  expect(daemon.effects.at(-1)).toMatchObject({ type: "exit", code: 0 });
+});

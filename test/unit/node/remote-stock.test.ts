@@ -1,0 +1,114 @@
+/** A cluster node that takes the daemon for Pacemaker's. The real one is met in test/lab/remotes.ts. */
+import { expect, test } from "bun:test";
+import { Limits } from "../../../internal/base/mod.ts";
+import { agentEnvironment } from "../../../internal/executor/mod.ts";
+import type { LocalCommand } from "../../../internal/node/mod.ts";
+import { type Attributes, tag } from "../../../internal/node/remote/lrmd/xml.ts";
+import { SECRET } from "../../harness/guarded-cib.ts";
+import { GuardedCluster } from "../../harness/guarded-cluster.ts";
+import { OPTIONS, Wire } from "../../harness/remote-wire.ts";
+
+const KEY = "7:1:0:uuid";
+
+async function connected(...options: ConstructorParameters<typeof Wire>): Promise<Wire> {
+  const wire = new Wire(...options);
+  wire.stock = true;
+  await wire.start();
+  return wire;
+}
+
+/** Gives what is sent in answer. */
+function hear(wire: Wire, message: Attributes | string): string[] {
+  const before = wire.sent().length;
+  const payload = typeof message === "string" ? message : tag("lrmd_notify", message);
+  wire.links.event(wire.connected!, { type: "message", payload });
+  return wire.sent().slice(before);
+}
+
+test("monitors are cancelled before a resource changes its role", async () => {
+  const wire = await connected();
+  wire.order("monitor", KEY, 10_000);
+  await wire.settle();
+  wire.order("promote", "8:2:0:uuid");
+  expect(wire.sent().slice(-2).join()).toMatch(/lrmd_rsc_cancel.*"10000".*"promote"/);
+});
+
+test("a result counts whatever the agent has printed", async () => {
+  const wire = await connected();
+  wire.reachable = false;
+  wire.order("stop", KEY);
+  hear(
+    wire,
+    `<n lrmd_op="lrmd_rsc_exec" lrmd_rsc_id="d" lrmd_rsc_action="stop" lrmd_rsc_userdata_str="${KEY}"
+      lrmd_exec_rc="0" lrmd_exec_op_status="0" lrmd_rsc_output="\x1b[1m &#x1B; &#x07;"/>`,
+  );
+  expect(wire.outcomes.at(-1)?.result).toMatchObject({ task: "stop", rc: 0 });
+});
+
+test("another client of the daemon does not end the connection, and destroy is not answered", async () => {
+  const wire = await connected();
+  hear(wire, { lrmd_op: "lrmd_rsc_new_client" });
+  expect(hear(wire, { lrmd_ipc_op: "destroy", lrmd_ipc_session: "s" })).toEqual([]);
+  expect(wire.order("start", KEY)).toBe(true);
+});
+
+test("only the connection's monitor pokes", async () => {
+  const wire = await connected();
+  wire.links.timer("ping:r1");
+  wire.operate("monitor", 60_000);
+  expect(wire.sent().filter((each) => each.includes("poke")).length).toBe(1);
+});
+
+test("the sessions of tools are bounded", async () => {
+  const wire = await connected();
+  const refusals = Array.from({ length: Limits.remoteRequests + 3 }, (_, lrmd_ipc_session) =>
+    hear(wire, { lrmd_ipc_op: "new", lrmd_ipc_server: "attrd", lrmd_ipc_session }),
+  );
+  expect(refusals.flat().length).toBe(3);
+});
+
+test("through Pacemaker's words and back, a tool gets the answer and the rights that it has here", async () => {
+  const cluster = new GuardedCluster();
+  const direct = (...asked: Parameters<GuardedCluster["send"]>) => {
+    const id = cluster.send(...asked);
+    cluster.run(2_000);
+    return cluster.answerTo(id)!;
+  };
+  const wire: Wire = await connected({
+    request: (id, command, body, peer) => wire.links.answer(id, direct(peer, command, body)),
+  });
+  const ask = async (command: LocalCommand, body: object, user = "root") => {
+    wire.toRemote({ type: "request", id: 1, command, body, peer: { user, pid: 1 } });
+    await wire.settle();
+    return wire.answers.pop();
+  };
+  const calls: [LocalCommand, object][] = [
+    ["attributeUpdate", { name: "a", value: "<ä>", node: "node2", wait: "cluster" }],
+    ["attributeQuery", { name: "a", allNodes: true }],
+    ["attributeQuery", { name: "none", node: "node2" }],
+    ["attributeClearFailures", { resource: "web" }],
+    ["cib", { operation: "query", xpath: "//none" }],
+    ["cib", { operation: "create", scope: "resources", input: "<odd/>" }],
+    ["controllerStatus", { node: "node2" }],
+    ["reprobe", { node: "node2" }],
+    ["fenceDevices", {}],
+    ["fenceHistory", {}],
+  ];
+  for (const call of calls) expect(await ask(...call)).toEqual(direct("root", ...call));
+  const sees = async (user: string) =>
+    JSON.stringify(await ask("cib", { operation: "query" }, user));
+  expect(await sees("root")).toContain(SECRET);
+  expect(await sees("reader")).not.toContain(SECRET);
+  expect(await ask("fenceConfirm", { node: "node2" }, "reader")).toMatchObject({
+    error: { message: "Permission denied" },
+  });
+});
+
+test.each([
+  ["/usr/sbin/pacemaker-remoted", "--stop-signal=SIGINT -h a"],
+  ["/usr/bin/postgres", "-h a"],
+])("a container that runs %s gets the options %p", (run_cmd, options) => {
+  const agent = { class: "ocf", provider: "heartbeat", type: "podman" };
+  const request = { resource: "a", agent, parameters: { run_cmd, run_opts: "-h a" } };
+  expect(agentEnvironment(request, OPTIONS)["OCF_RESKEY_run_opts"]).toBe(options);
+});

@@ -1,0 +1,32 @@
+import { expect, spyOn, test } from "bun:test";
+import { Alerts } from "../../../internal/node/alerts.ts";
+import { simulateRemotes } from "../../../internal/simulator/remote/run.ts";
+
+const LIMIT_MS = 300_000;
+
+test(
+  "remote nodes, a guest and a bundle come through faults",
+  () => {
+    expect(simulateRemotes(1, 1).world.violations).toEqual([]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a remote node that was away for long comes back by itself, and each member alerts",
+  () => {
+    const site = simulateRemotes(2, 0);
+    const far = site.remotes[0]!;
+    using alerts = spyOn(Alerts.prototype, "node");
+    far.step({ type: "stop" });
+    site.run(100_000);
+    const { output } = site.cib("node1", { operation: "query" });
+    expect(output?.match(/name="fail-count-far1#start_0"/g)?.length).toBe(3);
+    far.powerOn();
+    site.run(15_000);
+    expect([site.world.where("far1-a"), site.world.violations]).toEqual([["far1"], []]);
+    const told = alerts.mock.calls.flatMap(([{ name }, state]) => (name === "far1" ? state : []));
+    expect(told).toEqual(["lost", "lost", "lost", "member", "member", "member"]);
+  },
+  LIMIT_MS,
+);
