@@ -90,6 +90,12 @@ const attributeClearFailures: Handler<"attributeClearFailures"> = (copy, call) =
   return DONE;
 };
 
+const attributeUpdate: Handler<"attributeUpdate"> = (copy, { node, name, value = null }) => {
+  if (node === undefined) return refused(ExitCode.USAGE, "A dry run needs the name of the node");
+  copy.setAttribute(node, name, value);
+  return DONE;
+};
+
 const HANDLERS: { [K in LocalCommand]?: Handler<K> } = {
   cib,
   waitIdle,
@@ -99,6 +105,7 @@ const HANDLERS: { [K in LocalCommand]?: Handler<K> } = {
   fenceConfirm,
   removeNode,
   attributeClearFailures,
+  attributeUpdate,
   fenceHistoryCleanup: () => DONE,
 };
 

@@ -3,7 +3,7 @@ import { formatScore } from "../../base/mod.ts";
 import type { Node, Resource, Ticket } from "../../scheduler/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import type { ClusterCopy } from "../forecast/cluster-copy.ts";
-import { setTransient, statesOf, transientPair } from "../forecast/node-states.ts";
+import { statesOf, transientPair } from "../forecast/node-states.ts";
 import { pairsOf, setNodePair, setPair } from "../forecast/pairs.ts";
 import { lineage, primitivesOf, serviceName } from "../forecast/placement.ts";
 
@@ -168,7 +168,7 @@ export function unsetAttribute(
 ): Remedy {
   const remove = `crm_attribute --node ${node} --name=${name} --delete`;
   if (statesOf(cib, node).some((state) => transientPair(state, name) !== undefined)) {
-    return { command: `${remove} --lifetime reboot`, apply: transientChange(node, name, null) };
+    return { command: `${remove} --lifetime reboot`, apply: (copy) => copy.setAttribute(node, name, null) };
   }
   return {
     command: lasting ?? remove,
@@ -181,13 +181,7 @@ export function setPromotionScore(resource: Resource, { name }: Node): Remedy {
   return {
     first: `the agent sets the score; by hand, only if you know that ${name} has the newest data`,
     command: `crm_attribute --promotion=${id} --node ${name} --update 1000`,
-    apply: transientChange(name, `master-${id}`, "1000"),
-  };
-}
-
-function transientChange(node: string, name: string, value: string | null): Remedy["apply"] {
-  return ({ cib }) => {
-    for (const state of statesOf(cib, node)) setTransient(state, name, value);
+    apply: (copy) => copy.setAttribute(name, `master-${id}`, "1000"),
   };
 }
 

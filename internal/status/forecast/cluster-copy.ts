@@ -3,7 +3,6 @@ import type { GraphAction } from "../../controller/mod.ts";
 import {
   type Node,
   type Resource,
-  Role,
   type ScheduleOptions,
   schedule,
   unpackStatus,
@@ -11,6 +10,7 @@ import {
 } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { AmbiguousNode, StatusWriter } from "../simulate/status-writer.ts";
+import { healthyCode, recordDeath, wasFoundDead } from "./monitors.ts";
 import { Journal } from "./journal.ts";
 import {
   clearFailures,
@@ -25,7 +25,6 @@ import { handOverScore, recordResult, recordUnfencing, timesTaken } from "./resu
 import { type OrderedAction, taskOf, walkGraph } from "./walk.ts";
 
 const TRANSITIONS_MAX = 12;
-const OCF = { running: 0, notRunning: 7, promoted: 8 };
 
 /** What a copy is told beside the CIB. */
 export interface CopyOptions extends ScheduleOptions {
@@ -98,9 +97,12 @@ export class ClusterCopy {
 
   /** A node asks to leave in good order. */
   stopNode(name: string): void {
-    if (!this.isOnline(name)) return;
-    for (const state of statesOf(this.cib, name))
-      setTransient(state, "shutdown", String(this.original.nowSeconds));
+    if (this.isOnline(name)) this.setAttribute(name, "shutdown", String(this.original.nowSeconds));
+  }
+
+  /** Sets a transient attribute; null removes it. */
+  setAttribute(node: string, name: string, value: string | null): void {
+    for (const state of statesOf(this.cib, node)) setTransient(state, name, value);
   }
 
   /** A node falls silent. */
@@ -127,26 +129,9 @@ export class ClusterCopy {
   failResource(resource: Resource): void {
     const writer = this.#writer();
     for (const { name, id } of resource.activeOn) {
-      const state = writer.nodeState(name, id);
-      const [history] = historiesOf(state, resource.nameInHistory);
-      if (history === undefined) continue;
-      const intervals = history.elements().map((operation) => Number(operation.get("interval")));
-      const intervalMs = intervals.findLast((ms) => ms > 0);
       this.journal.lose(resource, name);
-      if (intervalMs === undefined) {
-        this.warnings.add(`No monitor watches ${history.id}: the cluster would not notice.`);
-        continue;
-      }
-      const monitor = { resource: history.id, task: "monitor", intervalMs };
-      const rc = OCF.notRunning;
-      writer.countFailure(state, monitor, rc, false);
-      writer.addResult(history, name, {
-        ...monitor,
-        rc,
-        targetRc: healthyCode(resource),
-        exitReason: "",
-        parameters: null,
-      });
+      if (recordDeath(writer, writer.nodeState(name, id), resource)) continue;
+      this.warnings.add(`No monitor watches ${resource.id}: the cluster would not notice.`);
     }
   }
 
@@ -267,15 +252,4 @@ function upgraded(cib: Element): Element {
 
 function placeOf({ resource, node }: GraphAction): string {
   return `${resource?.id} ${node}`;
-}
-
-function healthyCode(resource: Resource): number {
-  return resource.currentRole === Role.promoted ? OCF.promoted : OCF.running;
-}
-
-function wasFoundDead(history: Element): boolean {
-  const failure = history.child("lrm_rsc_op", `${history.id}_last_failure_0`);
-  return (
-    failure?.get("operation") === "start" || Number(failure?.get("rc-code")) === OCF.notRunning
-  );
 }

@@ -1,0 +1,36 @@
+/** What monitors and probes find. */
+import { type Resource, Role } from "../../scheduler/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+import type { StatusWriter } from "../simulate/status-writer.ts";
+import { historiesOf } from "./node-states.ts";
+
+const OCF = { running: 0, notRunning: 7, promoted: 8 };
+
+export function healthyCode(resource: Resource): number {
+  return resource.currentRole === Role.promoted ? OCF.promoted : OCF.running;
+}
+
+export function wasFoundDead(history: Element): boolean {
+  const failure = lastFailure(history);
+  return (
+    failure?.get("operation") === "start" || Number(failure?.get("rc-code")) === OCF.notRunning
+  );
+}
+
+/** Has a resource's monitor on a node find it dead; false when none runs there. */
+export function recordDeath(writer: StatusWriter, state: Element, resource: Resource): boolean {
+  const [history] = historiesOf(state, resource.nameInHistory);
+  const entry = history?.elements().findLast((each) => Number(each.get("interval")) > 0);
+  if (history === undefined || entry === undefined) return false;
+  const monitor = { resource: history.id, task: "monitor", intervalMs: Number(entry.get("interval")) };
+  const result = { rc: OCF.notRunning, targetRc: healthyCode(resource), exitReason: "", parameters: null };
+  writer.countFailure(state, monitor, result.rc, false);
+  writer.addResult(history, state.get("uname") ?? "", { ...monitor, ...result });
+  // With another digest the scheduler would take the resource for reconfigured, and forgive it.
+  lastFailure(history)?.set("op-digest", entry.get("op-digest") ?? "");
+  return true;
+}
+
+function lastFailure(history: Element): Element | null {
+  return history.child("lrm_rsc_op", `${history.id}_last_failure_0`);
+}

@@ -1,0 +1,21 @@
+import { expect, test } from "bun:test";
+import { pair } from "../foretell/live.ts";
+import { Stage } from "../foretell/stage.ts";
+import { withCluster } from "../harness/sandbox-fixture.ts";
+
+test("commands of several steps do what their dry run told, and end as it did", async () => {
+  await withCluster({ net: 142 }, async (cluster) => {
+    const stage = new Stage(cluster);
+    stage.act("pcs resource unmanage solo");
+    for (const line of [
+      "resource restart db-clone",
+      "resource delete ip",
+      "resource delete solo",
+      "resource cleanup nope",
+      "stonith fence node9",
+      "stonith fence node3 --off",
+    ]) {
+      expect({ line, fault: pair(stage, line).fault }).toEqual({ line, fault: null });
+    }
+  });
+}, 600_000);

@@ -1,0 +1,49 @@
+import { expect, test } from "bun:test";
+import { type Supposition, whatIf } from "../../../internal/pcs/mod.ts";
+import { type Paper, pairs, paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
+
+const DIES: Supposition = { kind: "node-dies", node: "node1" };
+
+async function supposing(supposed: Supposition, hosts = "node1", more: Partial<Paper> = {}) {
+  const device = `<primitive id="f" class="stonith" type="fence_test">${pairs("instance_attributes", `pcmk_host_list=${hosts}`)}</primitive>`;
+  const resources = `<group id="g">${service("ip")}${service("web")}</group>${device}`;
+  const cib = paperCluster({ resources, properties: "", defaults: "resource-stickiness=1", ...more });
+  const forecast = await whatIf(cib, supposed, TIME);
+  if (!forecast.ok) throw new Error(forecast.error);
+  const steps = forecast.value.steps.map(({ action, resource, node }) => `${action} ${resource ?? "-"} ${node}`);
+  return { ...forecast.value, steps: steps.join(", ") };
+}
+
+test("standby: a group stops from its end, and its last member is away longest", async () => {
+  const { steps, outages } = await supposing({ kind: "standby", node: "node1" });
+  expect(steps).toBe("stop web node1, stop ip node1, start ip node2, start web node2");
+  expect(outages.map(({ resource, duration }) => [resource, duration?.longestMs])).toEqual([["web", 80_000], ["ip", 40_000]]);
+});
+
+test("a node dies: it is fenced, and what ran there is away until it has started elsewhere", async () => {
+  const { steps, outages } = await supposing(DIES);
+  expect(steps).toBe("fence - node1, start ip node2, start web node2");
+  expect(outages.map(({ from, to }) => `${from} ${to}`)).toEqual(["node1 node2", "node1 node2"]);
+});
+
+test("a node that no device can fence is not recovered", async () => {
+  const { steps, outages, warnings } = await supposing(DIES, "node2");
+  expect([steps, ...outages.map(({ to }) => to)]).toEqual(["", null, null]);
+  expect(warnings.join()).toContain("No fence device can switch off node1");
+});
+
+test("the second node to go takes the quorum along", async () => {
+  const { steps, warnings } = await supposing({ kind: "node-dies", node: "node2" }, "node2", { event: (copy) => copy.confirmDown("node3") });
+  expect(steps).toContain("stop web node1, stop ip node1");
+  expect(warnings.join()).toContain("no quorum");
+});
+
+test("a service fails: what comes after it restarts too", async () => {
+  const { steps } = await supposing({ kind: "resource-fails", resource: "ip" });
+  expect(steps).toBe("stop web node1, stop ip node1, start ip node1, start web node1");
+});
+
+test("names that do not exist are refused", async () => {
+  await expect(supposing({ kind: "standby", node: "node9" })).rejects.toThrow("'node9'");
+  await expect(supposing({ kind: "resource-fails", resource: "nope" })).rejects.toThrow("'nope'");
+});
