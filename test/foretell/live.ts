@@ -17,7 +17,8 @@ const WORDS: Record<string, string[]> = {
   NODE: [...NODES, ...NODES, "node9"],
 };
 
-const LINES = `resource delete ANY|resource delete ONE --force|resource restart ANY|resource restart ANY
+const LINES =
+  `resource delete ANY|resource delete ONE --force|resource restart ANY|resource restart ANY
 resource restart cache-clone NODE|resource disable ANY|resource disable ANY --wait|resource disable ONE --safe
 resource enable ANY --wait|resource move ANY|resource move ONE NODE|resource move db-clone NODE --promoted
 resource move-with-constraint ONE NODE|resource ban ANY NODE|resource ban ONE|resource clear ANY
@@ -30,9 +31,12 @@ constraint colocation add solo with ANY|constraint colocation add shop with Prom
 constraint ticket add T ANY|node standby NODE|node unstandby --all|node maintenance NODE
 node unmaintenance --all|node attribute NODE master-db=9|property set stop-all-resources=true
 property set maintenance-mode=false|property set symmetric-cluster=false|stonith disable fence
-stonith fence node3 --off|stonith fence node9|cluster node clear NODE|quorum expected-votes 9`.split(/[|\n]/);
+stonith fence node3 --off|stonith fence node9|cluster node clear NODE|quorum expected-votes 9`.split(
+    /[|\n]/,
+  );
 
-const textOf = ({ action, resource, node }: ForecastStep): string => `${action} ${resource} ${node}`;
+const textOf = ({ action, resource, node }: ForecastStep): string =>
+  `${action} ${resource} ${node}`;
 
 /** Null when the agents were asked for just the steps, each after those that it waits for. */
 function difference(steps: readonly ForecastStep[], actions: readonly string[]): string | null {
@@ -42,7 +46,9 @@ function difference(steps: readonly ForecastStep[], actions: readonly string[]):
   for (const action of actions) {
     const step = [...left].find((each) => textOf(each) === action);
     if (step === undefined) return both;
-    const early = step.after.some((at) => left.has(steps[at]!)) || [...left].some((each) => each.transition < step.transition);
+    const early =
+      step.after.some((at) => left.has(steps[at]!)) ||
+      [...left].some((each) => each.transition < step.transition);
     if (early) return `${action} came too early; ${both}`;
     left.delete(step);
   }
@@ -55,11 +61,18 @@ export function pair(stage: Stage, line: string): { fault: string | null; excuse
   const { forecast, unknowns } = JSON.parse(tried.output) as Prediction;
   const { code, actions, output } = stage.act(`pcs ${line}`);
   if (code === 0 && line.startsWith("stonith fence")) stage.isOff(line.split(" ")[2]!);
-  if (code !== tried.code) return { fault: `exit code ${tried.code}, really ${code}: ${output}`, excused: false };
-  return { fault: difference(forecast?.steps ?? [], actions), excused: unknowns.some((text) => text.startsWith("On which node")) };
+  if (code !== tried.code)
+    return { fault: `exit code ${tried.code}, really ${code}: ${output}`, excused: false };
+  return {
+    fault: difference(forecast?.steps ?? [], actions),
+    excused: unknowns.some((text) => text.startsWith("On which node")),
+  };
 }
 
-async function explained(stage: Stage, random: SeededRandom): Promise<{ what: string; fault: string | null }> {
+async function explained(
+  stage: Stage,
+  random: SeededRandom,
+): Promise<{ what: string; fault: string | null }> {
   const ask = (id: string): Explanation[] => {
     const { code, output } = stage.shell(`pcs resource explain ${id} --output-format json`);
     if (code !== 0 && !output.includes("does not exist")) throw new Error(output);
@@ -80,7 +93,10 @@ async function explained(stage: Stage, random: SeededRandom): Promise<{ what: st
     if (argv[1] === "cluster") await stage.boot(argv[3]!);
     else if (stage.act(argv.join(" ")).code !== 0) return { what: followed, fault: "refused" };
   }
-  return { what: followed, fault: standing(ask(id), node) === standing(all, node) ? "nothing changed" : null };
+  return {
+    what: followed,
+    fault: standing(ask(id), node) === standing(all, node) ? "nothing changed" : null,
+  };
 }
 
 async function play(stage: Stage, pairs: number, seed: number): Promise<number> {

@@ -44,7 +44,9 @@ export class Stage {
       mkdirSync(folder, { recursive: true });
       writeFileSync(join(folder, "svc"), agent(cluster.dir), { mode: 0o755 });
     }
-    const { code, output } = this.shell(`pcs ${SETUP.join(" && pcs ")} && pcs cluster cib ${this.#file("base.xml")}`);
+    const { code, output } = this.shell(
+      `pcs ${SETUP.join(" && pcs ")} && pcs cluster cib ${this.#file("base.xml")}`,
+    );
     if (code !== 0) throw new Error(output);
   }
 
@@ -56,12 +58,17 @@ export class Stage {
   act(line: string): Outcome & { actions: string[] } {
     writeFileSync(this.#file("actions"), "");
     const outcome = this.shell(`${line}; code=$?; crm_resource --wait --timeout 60; exit $code`);
-    return { ...outcome, actions: readFileSync(this.#file("actions"), "utf8").split("\n").slice(0, -1) };
+    return {
+      ...outcome,
+      actions: readFileSync(this.#file("actions"), "utf8").split("\n").slice(0, -1),
+    };
   }
 
   /** Where the agent itself says that a resource runs. */
   nodesOf(resource: string): string[] {
-    const states = readdirSync(this.#cluster.dir).filter((name) => name.startsWith(`runs-${resource}-`));
+    const states = readdirSync(this.#cluster.dir).filter((name) =>
+      name.startsWith(`runs-${resource}-`),
+    );
     const active = states.filter((name) => readFileSync(this.#file(name), "utf8") !== "7\n");
     return active.map((name) => name.split("-").at(-1)!).sort();
   }
@@ -81,7 +88,9 @@ export class Stage {
   /** What ran on a node that is off runs no more. */
   isOff(node: string): void {
     this.#down.add(node);
-    const states = readdirSync(this.#cluster.dir).filter((name) => name.startsWith("runs-") && name.endsWith(node));
+    const states = readdirSync(this.#cluster.dir).filter(
+      (name) => name.startsWith("runs-") && name.endsWith(node),
+    );
     for (const name of states) rmSync(this.#file(name));
   }
 

@@ -9,7 +9,9 @@ let sets = 0;
 /** A set of pairs, written as `a=1 b=2`. */
 export function pairs(kind: string, text: string): string {
   const id = `set${sets++}`;
-  const each = [...text.matchAll(/(\S+)=(\S+)/g)].map(([, name, value], i) => `<nvpair id="${id}-${i}" name="${name}" value="${value}"/>`);
+  const each = [...text.matchAll(/(\S+)=(\S+)/g)].map(
+    ([, name, value], i) => `<nvpair id="${id}-${i}" name="${name}" value="${value}"/>`,
+  );
   return `<${kind} id="${id}">${each.join("")}</${kind}>`;
 }
 
@@ -32,9 +34,15 @@ export interface Paper {
 }
 
 export function paperCluster(paper: Paper): Element {
-  const { resources, constraints = "", properties = "stonith-enabled=false", defaults = "" } = paper;
+  const {
+    resources,
+    constraints = "",
+    properties = "stonith-enabled=false",
+    defaults = "",
+  } = paper;
   const each = (text: (n: number) => string) => [1, 2, 3].map(text).join("");
-  const parsed = parseXml(`<cib validate-with="pacemaker-4.0" have-quorum="1" dc-uuid="1"><configuration>
+  const parsed =
+    parseXml(`<cib validate-with="pacemaker-4.0" have-quorum="1" dc-uuid="1"><configuration>
     <crm_config>${pairs("cluster_property_set", properties)}</crm_config>
     <nodes>${each((n) => `<node id="${n}" uname="node${n}">${paper.node?.() ?? ""}</node>`)}</nodes>
     <resources>${resources}</resources><constraints>${constraints}</constraints>

@@ -168,7 +168,10 @@ export function unsetAttribute(
 ): Remedy {
   const remove = `crm_attribute --node ${node} --name=${name} --delete`;
   if (statesOf(cib, node).some((state) => transientPair(state, name) !== undefined)) {
-    return { command: `${remove} --lifetime reboot`, apply: (copy) => copy.setAttribute(node, name, null) };
+    return {
+      command: `${remove} --lifetime reboot`,
+      apply: (copy) => copy.setAttribute(node, name, null),
+    };
   }
   return {
     command: lasting ?? remove,

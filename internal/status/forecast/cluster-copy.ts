@@ -10,8 +10,8 @@ import {
 } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { AmbiguousNode, StatusWriter } from "../simulate/status-writer.ts";
-import { healthyCode, recordDeath, wasFoundDead } from "./monitors.ts";
 import { Journal } from "./journal.ts";
+import { healthyCode, recordDeath, wasFoundDead } from "./monitors.ts";
 import {
   clearFailures,
   type FailureFilter,

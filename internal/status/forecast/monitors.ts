@@ -22,8 +22,17 @@ export function recordDeath(writer: StatusWriter, state: Element, resource: Reso
   const [history] = historiesOf(state, resource.nameInHistory);
   const entry = history?.elements().findLast((each) => Number(each.get("interval")) > 0);
   if (history === undefined || entry === undefined) return false;
-  const monitor = { resource: history.id, task: "monitor", intervalMs: Number(entry.get("interval")) };
-  const result = { rc: OCF.notRunning, targetRc: healthyCode(resource), exitReason: "", parameters: null };
+  const monitor = {
+    resource: history.id,
+    task: "monitor",
+    intervalMs: Number(entry.get("interval")),
+  };
+  const result = {
+    rc: OCF.notRunning,
+    targetRc: healthyCode(resource),
+    exitReason: "",
+    parameters: null,
+  };
   writer.countFailure(state, monitor, result.rc, false);
   writer.addResult(history, state.get("uname") ?? "", { ...monitor, ...result });
   // With another digest the scheduler would take the resource for reconfigured, and forgive it.

@@ -7,17 +7,27 @@ const DIES: Supposition = { kind: "node-dies", node: "node1" };
 async function supposing(supposed: Supposition, hosts = "node1", more: Partial<Paper> = {}) {
   const device = `<primitive id="f" class="stonith" type="fence_test">${pairs("instance_attributes", `pcmk_host_list=${hosts}`)}</primitive>`;
   const resources = `<group id="g">${service("ip")}${service("web")}</group>${device}`;
-  const cib = paperCluster({ resources, properties: "", defaults: "resource-stickiness=1", ...more });
+  const cib = paperCluster({
+    resources,
+    properties: "",
+    defaults: "resource-stickiness=1",
+    ...more,
+  });
   const forecast = await whatIf(cib, supposed, TIME);
   if (!forecast.ok) throw new Error(forecast.error);
-  const steps = forecast.value.steps.map(({ action, resource, node }) => `${action} ${resource ?? "-"} ${node}`);
+  const steps = forecast.value.steps.map(
+    ({ action, resource, node }) => `${action} ${resource ?? "-"} ${node}`,
+  );
   return { ...forecast.value, steps: steps.join(", ") };
 }
 
 test("standby: a group stops from its end, and its last member is away longest", async () => {
   const { steps, outages } = await supposing({ kind: "standby", node: "node1" });
   expect(steps).toBe("stop web node1, stop ip node1, start ip node2, start web node2");
-  expect(outages.map(({ resource, duration }) => [resource, duration?.longestMs])).toEqual([["web", 80_000], ["ip", 40_000]]);
+  expect(outages.map(({ resource, duration }) => [resource, duration?.longestMs])).toEqual([
+    ["web", 80_000],
+    ["ip", 40_000],
+  ]);
 });
 
 test("a node dies: it is fenced, and what ran there is away until it has started elsewhere", async () => {
@@ -33,7 +43,9 @@ test("a node that no device can fence is not recovered", async () => {
 });
 
 test("the second node to go takes the quorum along", async () => {
-  const { steps, warnings } = await supposing({ kind: "node-dies", node: "node2" }, "node2", { event: (copy) => copy.confirmDown("node3") });
+  const { steps, warnings } = await supposing({ kind: "node-dies", node: "node2" }, "node2", {
+    event: (copy) => copy.confirmDown("node3"),
+  });
   expect(steps).toContain("stop web node1, stop ip node1");
   expect(warnings.join()).toContain("no quorum");
 });

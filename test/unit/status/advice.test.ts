@@ -1,7 +1,18 @@
 import { expect, test } from "bun:test";
 import { schedule } from "../../../internal/scheduler/mod.ts";
-import { type ClusterCopy, explainResource, explanationText } from "../../../internal/status/mod.ts";
-import { meta, type Paper, pairs, paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
+import {
+  type ClusterCopy,
+  explainResource,
+  explanationText,
+} from "../../../internal/status/mod.ts";
+import {
+  meta,
+  type Paper,
+  pairs,
+  paperCluster,
+  service,
+  TIME,
+} from "../../harness/paper-cluster.ts";
 
 const a = service("a");
 const group = (inner = "") => `<group id="g">${inner}${a}${service("b")}</group>`;
@@ -12,33 +23,128 @@ const fails = (id: string) => (copy: ClusterCopy) => {
 const ban = `<rsc_location id="cli-ban-g-on-node1" rsc="g"><rule id="r" score="-INFINITY">
   <expression id="e" attribute="#uname" operation="eq" value="node1"/>
   <date_expression id="d" operation="lt" end="2030-01-01"/></rule></rsc_location>`;
-const withK = '<rsc_colocation id="c" rsc="a" with-rsc="k" score="INFINITY"/><rsc_location id="l" rsc="k" node="node1" score="-INFINITY"/>';
+const withK =
+  '<rsc_colocation id="c" rsc="a" with-rsc="k" score="INFINITY"/><rsc_location id="l" rsc="k" node="node1" score="-INFINITY"/>';
 
 /** A state, what is said of resource a or of node1 for it, and all commands that are advised. */
 const STATES: [Paper, string, ...string[]][] = [
-  [{ resources: group(meta("target-role=Stopped")) }, "target-role is Stopped for 'g'", "pcs resource enable g"],
-  [{ resources: a, defaults: "target-role=Stopped" }, "in the resource defaults", "pcs resource meta a target-role=Started"],
-  [{ resources: group(), constraints: ban }, "which ends at 2030-01-01", "pcs resource clear g node1"],
-  [{ resources: a, constraints: '<rsc_ticket id="t" rsc="a" ticket="T"/>' }, "ticket 'T' is not granted", "crm_ticket --ticket T --grant --force"],
-  [{ resources: service("a", meta("maintenance=true")) }, "it is in maintenance", "pcs resource meta a maintenance=false"],
-  [{ resources: a, properties: "" }, "no fence device is defined", "pcs property set stonith-enabled=false"],
-  [{ resources: a, properties: "stonith-enabled=false stop-all-resources=true" }, "stop-all-resources is true", "pcs property set stop-all-resources=false"],
-  [{ resources: service("a", "", "standby"), event: fails("a") }, "on-fail=standby", "pcs resource cleanup a node=node1"],
-  [{ resources: service("a", "", "stop"), event: fails("a") }, "on-fail is stop", "pcs resource cleanup a node=node1"],
-  [{ resources: service("a", "", "block"), event: fails("a") }, "a has failed on node1", "pcs resource cleanup a node=node1"],
-  [{ resources: group(), defaults: "migration-threshold=1", event: fails("b") }, "'b', which is to be with it, may not run here: failed here once", "pcs resource cleanup b node=node1"],
-  [{ resources: `<clone id="k">${a}</clone>`, defaults: "migration-threshold=1", event: fails("a:0") }, "no node is left for it (node1: failed here once", "pcs resource cleanup a node=node1"],
-  [{ resources: service("a", pairs("utilization", "cpu=5")), node: () => pairs("utilization", "cpu=4"), properties: "stonith-enabled=false placement-strategy=utilization" }, "not large enough (4 in all), on every node", "pcs node utilization node1 cpu=5"],
-  [{ resources: a, node: () => pairs("instance_attributes", "#health-disk=red"), properties: "stonith-enabled=false node-health-strategy=migrate-on-red" }, "#health-disk is red", "crm_attribute --node node1 --name=#health-disk --delete"],
-  [{ resources: a + service("b", meta("target-role=Stopped")), constraints: '<rsc_order id="o" first="b" then="a"/>' }, "is not to: 'b' must start first (constraint 'o')", "pcs resource enable b"],
-  [{ resources: group(), constraints: '<rsc_order id="o" first="b" then="a"/>' }, "is not to: orders contradict each other", "pcs constraint delete o"],
-  [{ resources: a, event: (copy) => ["node2", "node3"].map((node) => copy.confirmDown(node)) }, "is to be stopped: this partition has no quorum", "pcs cluster start node2"],
-  [{ resources: `${a}<clone id="k">${service("b")}</clone>`, constraints: withK }, "which is to run on node2, node3", "pcs constraint delete l"],
-  [{ resources: a, defaults: "resource-stickiness=INFINITY", event: (copy) => {
-    copy.stopNode("node1");
-    copy.settle();
-    copy.startNode("node1");
-  } }, "worth less than node2 (INFINITY)"],
+  [
+    { resources: group(meta("target-role=Stopped")) },
+    "target-role is Stopped for 'g'",
+    "pcs resource enable g",
+  ],
+  [
+    { resources: a, defaults: "target-role=Stopped" },
+    "in the resource defaults",
+    "pcs resource meta a target-role=Started",
+  ],
+  [
+    { resources: group(), constraints: ban },
+    "which ends at 2030-01-01",
+    "pcs resource clear g node1",
+  ],
+  [
+    { resources: a, constraints: '<rsc_ticket id="t" rsc="a" ticket="T"/>' },
+    "ticket 'T' is not granted",
+    "crm_ticket --ticket T --grant --force",
+  ],
+  [
+    { resources: service("a", meta("maintenance=true")) },
+    "it is in maintenance",
+    "pcs resource meta a maintenance=false",
+  ],
+  [
+    { resources: a, properties: "" },
+    "no fence device is defined",
+    "pcs property set stonith-enabled=false",
+  ],
+  [
+    { resources: a, properties: "stonith-enabled=false stop-all-resources=true" },
+    "stop-all-resources is true",
+    "pcs property set stop-all-resources=false",
+  ],
+  [
+    { resources: service("a", "", "standby"), event: fails("a") },
+    "on-fail=standby",
+    "pcs resource cleanup a node=node1",
+  ],
+  [
+    { resources: service("a", "", "stop"), event: fails("a") },
+    "on-fail is stop",
+    "pcs resource cleanup a node=node1",
+  ],
+  [
+    { resources: service("a", "", "block"), event: fails("a") },
+    "a has failed on node1",
+    "pcs resource cleanup a node=node1",
+  ],
+  [
+    { resources: group(), defaults: "migration-threshold=1", event: fails("b") },
+    "'b', which is to be with it, may not run here: failed here once",
+    "pcs resource cleanup b node=node1",
+  ],
+  [
+    {
+      resources: `<clone id="k">${a}</clone>`,
+      defaults: "migration-threshold=1",
+      event: fails("a:0"),
+    },
+    "no node is left for it (node1: failed here once",
+    "pcs resource cleanup a node=node1",
+  ],
+  [
+    {
+      resources: service("a", pairs("utilization", "cpu=5")),
+      node: () => pairs("utilization", "cpu=4"),
+      properties: "stonith-enabled=false placement-strategy=utilization",
+    },
+    "not large enough (4 in all), on every node",
+    "pcs node utilization node1 cpu=5",
+  ],
+  [
+    {
+      resources: a,
+      node: () => pairs("instance_attributes", "#health-disk=red"),
+      properties: "stonith-enabled=false node-health-strategy=migrate-on-red",
+    },
+    "#health-disk is red",
+    "crm_attribute --node node1 --name=#health-disk --delete",
+  ],
+  [
+    {
+      resources: a + service("b", meta("target-role=Stopped")),
+      constraints: '<rsc_order id="o" first="b" then="a"/>',
+    },
+    "is not to: 'b' must start first (constraint 'o')",
+    "pcs resource enable b",
+  ],
+  [
+    { resources: group(), constraints: '<rsc_order id="o" first="b" then="a"/>' },
+    "is not to: orders contradict each other",
+    "pcs constraint delete o",
+  ],
+  [
+    { resources: a, event: (copy) => ["node2", "node3"].map((node) => copy.confirmDown(node)) },
+    "is to be stopped: this partition has no quorum",
+    "pcs cluster start node2",
+  ],
+  [
+    { resources: `${a}<clone id="k">${service("b")}</clone>`, constraints: withK },
+    "which is to run on node2, node3",
+    "pcs constraint delete l",
+  ],
+  [
+    {
+      resources: a,
+      defaults: "resource-stickiness=INFINITY",
+      event: (copy) => {
+        copy.stopNode("node1");
+        copy.settle();
+        copy.startNode("node1");
+      },
+    },
+    "worth less than node2 (INFINITY)",
+  ],
 ];
 
 for (const [paper, said, ...commands] of STATES) {
