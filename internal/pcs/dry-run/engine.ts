@@ -110,10 +110,11 @@ const HANDLERS: { [K in LocalCommand]?: Handler<K> } = {
 };
 
 /** `acted` is called when a request did something that the configuration does not show. */
-export function engineOf(trial: Trial, acted: () => void): EngineStandIn {
+export async function engineOf(trial: Trial, acted: () => void): Promise<EngineStandIn> {
+  // Before the tool runs: from then on, reading the real CIB would lead here too.
+  const copy = await trial.copy();
   return async (command, call) => {
     if (LOOKING.has(command)) return null;
-    const copy = await trial.copy();
     if (!copy.ok) return refused(ExitCode.DISCONNECT, "Transport endpoint is not connected");
     const handler = HANDLERS[command];
     if (handler === undefined)

@@ -39,7 +39,7 @@ export async function tryTool(
   if (onCib && !isOnCluster(env)) return onFileCopy(trial, argv, stdin);
   const onFencer = name === "stonith_admin" && !words.includes("--broadcast");
   if (onCib || onFencer || (name === "crm_node" && isOnCluster(env))) {
-    const run = await env.toolAgainst(engineOf(trial, tell), argv, stdin);
+    const run = await env.toolAgainst(await engineOf(trial, tell), argv, stdin);
     if (run.code === 0 && words.includes("--restart")) tell();
     return run;
   }
