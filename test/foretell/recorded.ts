@@ -38,6 +38,7 @@ export interface Tally {
   wrong: string[];
 }
 
+const ANY_AGENT = '<resource-agent name="any"><parameters/><actions/></resource-agent>';
 const SILENT = { out: () => {}, err: () => {} };
 const TASKS = /^(start|stop|promote|demote|reload.*|migrate_.*)$/;
 const plain = (id: string): string => id.replace(/:\d+$/, "");
@@ -75,13 +76,19 @@ async function machine(held: { cib: Element }, nowMs: number): Promise<PcsEnviro
   const known = new Map(
     names.map((addr) => [addr, { destinations: [{ addr, port: 0 }], token: "t" }]),
   );
-  const entries = names.map((name, i) => `node {\nname: ${name}\nring0_addr: ${name}\nnodeid: ${i + 1}\n}\n`);
+  const entries = names.map(
+    (name, i) => `node {\nname: ${name}\nring0_addr: ${name}\nnodeid: ${i + 1}\n}\n`,
+  );
   const absent = { ok: false, error: { code: 102, message: "no engine", legacy: -107 } } as const;
   return {
     ...env,
     nowMs,
     offsetAt: () => 0,
-    corosyncConf: { ...env.corosyncConf, read: async () => ok(`nodelist {\n${entries.join("")}}\n`) },
+    corosyncConf: {
+      ...env.corosyncConf,
+      read: async () => ok(`nodelist {\n${entries.join("")}}\n`),
+    },
+    agents: { ...env.agents, metadata: async () => ok(ANY_AGENT) },
     caller: () => null,
     user: { isRoot: true, atTerminal: true },
     cib: { live: true, read, write, upgrade: read },
