@@ -40,6 +40,24 @@ export const Limits = {
   pcsdLoginsOfAddress: { running: 3, waiting: 9 },
   /** Programs that pcsd runs at a time for one user, and that wait. */
   pcsdProgramsOfUser: { running: 4, waiting: 124 },
+  /** Wrong passwords in a minute from one address, at the page and the API. */
+  pcsdWrongPasswords: 10,
+  /** Sessions of the page for one user; one more ends the oldest. */
+  pcsdSessionsOfUser: 256,
+  /** How long a session lasts unused, and at most. */
+  pcsdSessionMinutes: { idle: 60, longest: 720 },
+  /** Open event streams; they count among the connections. */
+  pcsdStreams: { all: 320, user: 256 },
+  /** Users for whom pcsd follows the cluster, each with a process. */
+  pcsdWatchingUsers: 16,
+  /** Events kept for one user's clients to resume from. */
+  pcsdEventCharacters: 1024 * 1024,
+  /** Changes whose answers are kept for a retry. */
+  pcsdRetryKeys: 1_000,
+  /** Arguments of a command sent to the API. */
+  pcsdCommandWords: 2_000,
+  /** Events in one answer about the timeline. */
+  pcsdTimelineEvents: 1_000,
   /** Tokens that pcsd keeps; one more ends the oldest of the user who has the most. */
   pcsdTokens: 10_000,
   /** Tasks of API v2 kept for one user; one more forgets the oldest. */
