@@ -27,6 +27,11 @@ export const faces: Record<string, Face> = {
     load: () => import("./agent/announce-address.ts"),
     subcommand: true,
   },
+  look: {
+    summary: "reads the cluster for pcsd's page and API",
+    load: () => import("./look/main.ts"),
+    subcommand: true,
+  },
   "pam-check": {
     summary: "checks a password for pcsd",
     load: () => import("./pcsd/pam-check.ts"),
@@ -59,6 +64,11 @@ export const faces: Record<string, Face> = {
   sandbox: {
     summary: "a whole cluster on this machine, for trying and for tests",
     load: () => import("./sandbox/main.ts"),
+    subcommand: true,
+  },
+  top: {
+    summary: "shows whether all is well, and what runs where",
+    load: () => import("./top/main.ts"),
     subcommand: true,
   },
   // Fence agents.

@@ -1,3 +1,4 @@
+import api from "../../packaging/docs/api.md" with { type: "text" };
 import clusterOptions from "../../packaging/docs/cluster-options.md" with { type: "text" };
 import defaults from "../../packaging/docs/defaults.md" with { type: "text" };
 import differences from "../../packaging/docs/differences.md" with { type: "text" };
@@ -30,6 +31,7 @@ export const PAGES: Record<string, string> = {
   sandbox,
   "operations-and-fencing": operationsAndFencing,
   watchdog,
+  api,
   "cluster-options": clusterOptions,
   defaults,
   differences,

@@ -3,7 +3,7 @@ import { chmodSync, chownSync, mkdirSync, rmSync } from "node:fs";
 import { createServer, isIP, type ListenOptions, type Server, type Socket } from "node:net";
 import { dirname } from "node:path";
 import { type SecureContext, TLSSocket } from "node:tls";
-import { type PcsdWorld, PEER_HEADER, pcsdApp } from "../../internal/api/mod.ts";
+import { metricsApp, type PcsdWorld, PEER_HEADER, pcsdApp } from "../../internal/api/mod.ts";
 import { lookUpAccount } from "../../internal/host/accounts.ts";
 import { anyAddress } from "../../internal/host/any-address.ts";
 import { clusterOwner } from "../../internal/host/ownership.ts";
@@ -14,7 +14,7 @@ import type { Settings } from "./settings.ts";
 /** HTTPS on the addresses asked for. Each connection takes the certificate of its moment. */
 export async function listenOnNetwork(
   world: PcsdWorld,
-  { port, addresses }: Settings,
+  settings: Settings,
   certificate: () => SecureContext,
   opened: DisposableStack,
 ): Promise<void> {
@@ -25,6 +25,33 @@ export async function listenOnNetwork(
     const address = socket.remoteAddress ?? "";
     http.accept(new TLSSocket(socket, { isServer: true, secureContext: certificate() }), address);
   };
+  await listenOnAll(world, settings, accept, opened);
+}
+
+/** Plain HTTP for Prometheus. An exporter that still has the port must not cost the node its pcsd. */
+export async function listenForScrapes(
+  world: PcsdWorld,
+  { metrics }: Settings,
+  opened: DisposableStack,
+): Promise<void> {
+  const app = metricsApp(world);
+  const http = new HttpServer((request) => app.fetch(request));
+  opened.defer(() => http.close());
+  const accept = (socket: Socket): void => http.accept(socket, socket.remoteAddress ?? "");
+  await listenOnAll(world, metrics, accept, opened).catch((error: Error) =>
+    world.log.write(
+      "error",
+      `PCSD_METRICS_ADDR: no metrics on port ${metrics.port}: ${error.message}`,
+    ),
+  );
+}
+
+async function listenOnAll(
+  world: PcsdWorld,
+  { port, addresses }: Pick<Settings, "port" | "addresses">,
+  accept: (socket: Socket) => void,
+  opened: DisposableStack,
+): Promise<void> {
   const hosts = distinct(addresses);
   for (const host of hosts) {
     // Alone, `::` stands for IPv4 too; in a list it leaves IPv4 to the others.
@@ -69,7 +96,7 @@ export async function listenLocally(world: PcsdWorld, opened: DisposableStack): 
   chmodSync(path, 0o660);
 }
 
-async function listen(
+export async function listen(
   world: PcsdWorld,
   where: ListenOptions,
   accept: (socket: Socket) => void,

@@ -7,14 +7,16 @@ import { disk } from "../../internal/host/disk.ts";
 import { notifySupervisor } from "../../internal/host/notify.ts";
 import { underRoot } from "../../internal/host/paths.ts";
 import { errOut, out } from "../io.ts";
-import { listenLocally, listenOnNetwork } from "./listeners.ts";
+import { listenForScrapes, listenLocally, listenOnNetwork } from "./listeners.ts";
 import { readSettings } from "./settings.ts";
 import { FOLDER, makeWorld } from "./world.ts";
 
 const USAGE = `Usage: pcsd [--help | --version]
 
 The daemon through which pcs reaches other nodes; start it with 'systemctl start pcsd'.
-It reads PCSD_PORT, PCSD_BIND_ADDR, PCSD_SSL_OPTIONS and PCSD_SSL_CIPHERS from /etc/default/pcsd.
+It also serves a page, an API and metrics at https://NODE:2224/ (see 'muster help api').
+It reads PCSD_PORT, PCSD_BIND_ADDR, PCSD_SSL_OPTIONS, PCSD_SSL_CIPHERS, PCSD_METRICS_ADDR and
+PCSD_METRICS_PORT from /etc/default/pcsd.
 `;
 
 /** NAME=VALUE lines of /etc/default/pcsd, then the environment over them. */
@@ -87,6 +89,7 @@ async function start(opened: DisposableStack): Promise<void> {
   await load();
   await listenOnNetwork(world, settings, () => context, opened);
   await listenLocally(world, opened);
+  await listenForScrapes(world, settings, opened);
   notifySupervisor("READY=1");
   world.log.write("info", `pcsd listens on port ${settings.port}`);
 }

@@ -4,6 +4,8 @@ import { createSecureContext, type SecureContextOptions } from "node:tls";
 export interface Settings {
   port: number;
   addresses: string[];
+  /** Where the metrics are served without TLS or log-in; by default nowhere. */
+  metrics: { addresses: string[]; port: number };
   tls: SecureContextOptions;
   warnings: string[];
 }
@@ -16,10 +18,14 @@ const POLICY = /^(PROFILE|@SECLEVEL)=/;
 /** What the variables of /etc/default/pcsd mean. Throws, naming the variable, when one is wrong. */
 export function readSettings(variables: Record<string, string | undefined>): Settings {
   const words = (variables["PCSD_SSL_CIPHERS"] ?? "").split(/[:, ]+|(?=@)/).filter(Boolean);
-  const addresses = list(variables["PCSD_BIND_ADDR"]).map((each) => each.replace(/^\[|\]$/g, ""));
+  const addresses = addressList(variables["PCSD_BIND_ADDR"]);
   return {
-    port: port(variables["PCSD_PORT"] ?? "2224"),
-    addresses: addresses.length === 0 ? ["::"] : [...new Set(addresses)],
+    port: port("PCSD_PORT", variables["PCSD_PORT"] ?? "2224"),
+    addresses: addresses.length === 0 ? ["::"] : addresses,
+    metrics: {
+      addresses: addressList(variables["PCSD_METRICS_ADDR"]),
+      port: port("PCSD_METRICS_PORT", variables["PCSD_METRICS_PORT"] ?? "9664"),
+    },
     tls: {
       ...options(list(variables["PCSD_SSL_OPTIONS"])),
       ...ciphers(words.filter((word) => !POLICY.test(word)).join(":")),
@@ -34,9 +40,13 @@ function list(text = ""): string[] {
   return text.split(/[,\s]+/).filter(Boolean);
 }
 
-function port(text: string): number {
+function addressList(text = ""): string[] {
+  return [...new Set(list(text).map((each) => each.replace(/^\[|\]$/g, "")))];
+}
+
+function port(name: string, text: string): number {
   if (/^\s*\d+\s*$/.test(text) && Number(text) >= 1 && Number(text) <= 65_535) return Number(text);
-  throw new Error(`PCSD_PORT: Invalid port number '${text}', use 1..65535`);
+  throw new Error(`${name}: Invalid port number '${text}', use 1..65535`);
 }
 
 function options(names: string[]): SecureContextOptions {

@@ -27,7 +27,7 @@ const log: Log = {
     errOut(`${new Date().toISOString()} ${level}: ${printable(message, LONGEST_MESSAGE)}\n`),
 };
 
-async function run(
+export async function run(
   argv: string[],
   stdin: string,
   environment: Record<string, string>,
@@ -46,6 +46,23 @@ async function run(
     return { code: await child.exited, stdout, stderr };
   } catch (error) {
     return { code: 127, stdout: "", stderr: (error as Error).message };
+  }
+}
+
+export async function* follow(
+  environment: Record<string, string>,
+  signal: AbortSignal,
+): AsyncGenerator<string> {
+  await using child = Bun.spawn(["muster", "look", "follow"], {
+    env: { ...process.env, ...environment },
+    stdin: "pipe",
+    signal,
+  });
+  let rest = "";
+  for await (const text of child.stdout.pipeThrough(new TextDecoderStream())) {
+    const lines = (rest + text).split("\n");
+    rest = lines.pop()!;
+    yield* lines;
   }
 }
 
@@ -73,6 +90,7 @@ export function makeWorld(reloadCertificate: () => void): PcsdWorld {
     path,
     run: (argv, stdin, caller) =>
       run(caller["CIB_user"] === SUPERUSER ? argv : [...GIVING_WAY, ...argv], stdin, caller),
+    follow,
     login,
     giveToCluster,
     reloadCertificate,

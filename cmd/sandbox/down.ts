@@ -1,6 +1,7 @@
 import { existsSync, lstatSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { MAX_NODES, nodeName, requireTrust } from "./layout.ts";
+import { pagePath } from "./page.ts";
 import { killNodes } from "./process-table.ts";
 
 /**
@@ -10,7 +11,10 @@ import { killNodes } from "./process-table.ts";
 export function down(dir: string): boolean {
   requireTrust(dir, 0);
   // All at once: a node that dies may be booted again by a fence agent of another.
-  const killed = killNodes(...Array.from({ length: MAX_NODES }, (_, i) => join(dir, nodeName(i))));
+  const killed = killNodes(
+    pagePath(dir),
+    ...Array.from({ length: MAX_NODES }, (_, i) => join(dir, nodeName(i))),
+  );
   if (!isSandbox(dir, killed > 0)) return killed > 0;
   rmSync(dir, { recursive: true, force: true });
   return true;

@@ -25,6 +25,7 @@ import {
   pidFile,
   stopNode,
 } from "./node-control.ts";
+import { pageLink } from "./page.ts";
 import { readPidFile } from "./process-table.ts";
 import { supervise } from "./supervise.ts";
 import { up } from "./up.ts";
@@ -36,6 +37,7 @@ Usage: muster sandbox COMMAND
   up [--nodes N] [--net NET] [--port PORT]   make a cluster of N nodes (3) and start it, or start it again
   exec NODE -- COMMAND...                    run a command on a node: exec node1 -- pcs status
   status                                     the nodes, their processes and cuts
+  page                                       print a new one-time link to the cluster's page
   kill NODE [ring|engine]                    power off without warning, or kill one process
   boot NODE                                  power on
   stop NODE                                  orderly shutdown
@@ -103,6 +105,10 @@ const commands: Record<string, Command> = {
   status: command({
     args: dir,
     run: ({ args }) => printStatus(requireSandbox(folder(args))),
+  }),
+  page: command({
+    args: dir,
+    run: async ({ args }) => say(await pageLink(requireSandbox(folder(args)))),
   }),
   heal: command({
     args: dir,
@@ -222,6 +228,10 @@ export async function main(argv: string[]): Promise<number> {
   }
   try {
     if (verb === "exec") return await exec(rest);
+    if (verb === "serve-page") {
+      const { servePage } = await import("./page-server.ts");
+      return await servePage(requireSandbox(defaultDir(), PROGRAMS_DEPTH));
+    }
     if (verb === "supervise") {
       const sandbox = requireSandbox(defaultDir(), PROGRAMS_DEPTH);
       return await supervise(sandbox, requireNode(sandbox, rest[0] ?? ""));

@@ -12,6 +12,7 @@ import {
   writeSandbox,
 } from "./layout.ts";
 import { bootNode, cutPower, isUp } from "./node-control.ts";
+import { pageLink } from "./page.ts";
 import { waitUntilFormed } from "./wait.ts";
 
 /** The options of `up`; undefined where none was given. */
@@ -35,6 +36,7 @@ export async function up(dir: string, wishes: Wishes, say: (line: string) => voi
   say(`started ${plan.nodes.map((node) => node.name).join(", ")} in ${plan.dir}`);
   await waitUntilFormed(plan);
   say("the cluster has formed: all nodes are online");
+  say(`its page, by a link that works once: ${await pageLink(plan)}`);
 }
 
 function make(plan: Sandbox): void {

@@ -1,18 +1,19 @@
 import { type Context, Hono } from "hono";
-import { decodeText, Limits, printable } from "../base/mod.ts";
+import { Problem } from "../overview/mod.ts";
 import { callerWorlds } from "./callers.ts";
+import { type Env, pathOf, serve } from "./exchange.ts";
 import { identify, NOBODY } from "./identity.ts";
+import { SUPERUSER } from "./permissions.ts";
 import { form } from "./remote/form.ts";
-import { type CallerWorld, type Dialect, Refusal, type Route } from "./route.ts";
+import { metrics } from "./rest/metrics.ts";
+import { type Dialect, Refusal } from "./route.ts";
 import { pcsdRoutes } from "./routes.ts";
 import { unknownCommand, v1 } from "./v1.ts";
 import { v2, v2Failure } from "./v2.ts";
+import { bearerToken } from "./visits/access.ts";
+import { mountSite } from "./visits/mount.ts";
+import { makeSite } from "./visits/visit.ts";
 import type { PcsdWorld } from "./world.ts";
-
-/** What the server knows of a request's connection. */
-type Env = { Bindings: { address?: string } };
-
-const LONGEST_LOGGED_PATH = 100;
 
 const HEADERS: Record<string, string> = {
   "Strict-Transport-Security": "max-age=63072000",
@@ -25,22 +26,47 @@ const HEADERS: Record<string, string> = {
   "Referrer-Policy": "no-referrer",
 };
 
-/**
- * The whole HTTP face of pcsd. `local` says that requests come over the Unix socket, where peer
- * credentials stand in for a token.
- */
-export function pcsdApp(world: PcsdWorld, local: boolean): Hono<Env> {
+function emptyApp(world: PcsdWorld): Hono<Env> {
   const app = new Hono<Env>();
-  const worldOf = callerWorlds(world);
   app.use("*", async (context, next) => {
     await next();
-    for (const [name, value] of Object.entries(HEADERS)) context.header(name, value);
+    for (const [name, value] of Object.entries(HEADERS)) {
+      if (!context.res.headers.has(name)) context.res.headers.set(name, value);
+    }
   });
   app.onError((error, context) => {
     if (error instanceof Refusal) return context.text(error.message, error.status);
     world.log.write("error", `${context.req.method} ${pathOf(context)}: ${error.message}`);
     return context.text("Internal error", 500);
   });
+  return app;
+}
+
+/** The page, the API and the metrics alone, entered by one-time links. */
+export function sandboxApp(world: PcsdWorld, redeem: (ticket: string) => boolean): Hono<Env> {
+  const app = emptyApp(world);
+  mountSite(app, world, callerWorlds(world), makeSite(world, redeem), false);
+  return app.notFound(noSuchRoute);
+}
+
+/** The metrics alone and for anybody, as ha_cluster_exporter serves them. */
+export function metricsApp(world: PcsdWorld): Hono<Env> {
+  const scraper = {
+    ...callerWorlds(world)({ user: SUPERUSER, groups: [] }, ""),
+    ...makeSite(world),
+  };
+  return emptyApp(world).get("/metrics", (context) =>
+    serve(context, metrics, { ...scraper, context, stillValid: async () => true }),
+  );
+}
+
+/**
+ * The whole HTTP face of pcsd. `local` says that requests come over the Unix socket, where peer
+ * credentials stand in for a token.
+ */
+export function pcsdApp(world: PcsdWorld, local: boolean): Hono<Env> {
+  const app = emptyApp(world);
+  const worldOf = callerWorlds(world);
   const turnAway = (context: Context, dialect: Dialect): Response => {
     world.log.write("notice", `refused ${pathOf(context)}: not authenticated`);
     return dialect.unauthenticated();
@@ -52,16 +78,15 @@ export function pcsdApp(world: PcsdWorld, local: boolean): Hono<Env> {
       return serve(context, route, worldOf(who, context.env?.address ?? ""));
     });
   }
+  mountSite(app, world, worldOf, makeSite(world), local);
   app.notFound(async (context) => {
+    // pcs sends no bearer token, and is answered in its own way.
+    if (bearerToken(context) !== undefined) return noSuchRoute(context);
     const [dialect, answer] = unknown(context);
     const stranger = dialect !== null && (await identify(context, world, local)) === null;
     return stranger ? turnAway(context, dialect) : answer;
   });
   return app;
-}
-
-function pathOf(context: Context): string {
-  return printable(context.req.path, LONGEST_LOGGED_PATH);
 }
 
 /** The answer to a path that is no route. Within a family, a stranger is not told which there are. */
@@ -72,36 +97,10 @@ function unknown(context: Context): [Dialect | null, Response] {
   return [path.startsWith("/remote/") ? form : null, context.text("Unknown Request", 404)];
 }
 
-async function serve(context: Context, route: Route, world: CallerWorld): Promise<Response> {
-  const body = (): Promise<string> => readBody(context.req.raw, bodyLimit(world));
-  const answer = await route.serve(world, new URL(context.req.url), body);
-  if (answer instanceof Response) return answer;
-  return typeof answer === "string" ? context.text(answer) : context.json(answer);
-}
-
-function bodyLimit(world: CallerWorld): number {
-  if (world.who === NOBODY) return Limits.pcsdLoginBytes;
-  return world.may("full") ? Limits.pcsdBodyBytes : Limits.pcsdMemberBytes;
-}
-
-async function readBody(request: Request, limit: number): Promise<string> {
-  const check = (bytes: number): void => {
-    if (bytes > limit) throw new Refusal(`Payload Too Large: the limit is ${limit} bytes`, 413);
-  };
-  check(Number(request.headers.get("content-length")));
-  const chunks: Uint8Array[] = [];
-  let bytes = 0;
-  try {
-    for await (const chunk of request.body ?? []) {
-      bytes += chunk.length;
-      if (bytes > limit) break;
-      chunks.push(chunk);
-    }
-  } catch {
-    throw new Refusal("The request was not sent to its end");
-  }
-  check(bytes);
-  const text = decodeText(Buffer.concat(chunks), "utf-8");
-  if (!text.ok) throw new Refusal(`The request cannot be read: ${text.error}`);
-  return text.value;
+function noSuchRoute(context: Context): Response {
+  const cause = `There is no ${context.req.method} ${pathOf(context)}`;
+  return context.json(
+    new Problem(404, "request", cause, "See /api/docs for the routes.").body,
+    404,
+  );
 }

@@ -20,15 +20,18 @@ export function callerWorlds(world: PcsdWorld): (who: Identity, address: string)
     who,
     tasks,
     may: (right) => world.permissions.allows(who.user, who.groups, right),
-    run(argv, stdin = "") {
-      // Spaces separate the list: "domain admins" must not come out as "admins".
-      const groups = who.groups.filter((group) => !/\s/.test(group));
-      const caller = { CIB_user: who.user, CIB_user_groups: groups.join(" ") };
-      return programs.take(who.user, () => world.run(argv, stdin, caller));
-    },
+    run: (argv, stdin = "") =>
+      programs.take(who.user, () => world.run(argv, stdin, callerEnvironment(who))),
     login: (user, password) =>
       loginsOf.take(address, () => logins.take("", () => world.login(user, password))),
     onBehalfOf: (user, groups) => worldOf(who.user === SUPERUSER ? { user, groups } : who, address),
   });
   return worldOf;
+}
+
+/** The variables by which a program acts in somebody's name. */
+export function callerEnvironment(who: Identity): Record<string, string> {
+  // Spaces separate the list: "domain admins" must not come out as "admins".
+  const groups = who.groups.filter((group) => !/\s/.test(group));
+  return { CIB_user: who.user, CIB_user_groups: groups.join(" ") };
 }

@@ -34,7 +34,12 @@ export async function identify(
     const who = { user: onBehalf, groups: groups.split(" ").filter(Boolean) };
     return [who.user, ...who.groups].every((name) => Name.safeParse(name).success) ? who : null;
   }
-  // A token is worth nothing once its owner has left the group.
+  return member(world, login);
+}
+
+/** A token or session is worth nothing once its owner has left the group. */
+export async function member(world: PcsdWorld, login: string | null): Promise<Identity | null> {
+  if (login === null) return null;
   const groups = await world.groupsOf(login);
   return login === SUPERUSER || groups.includes(ADMIN_GROUP) ? { user: login, groups } : null;
 }

@@ -1,4 +1,4 @@
-export { pcsdApp } from "./app.ts";
+export { metricsApp, pcsdApp, sandboxApp } from "./app.ts";
 export { isPair } from "./certificate-pair.ts";
 export { PEER_HEADER } from "./identity.ts";
 export { type KnownHost, type KnownHosts, KnownHostsStore } from "./known-hosts.ts";
@@ -6,4 +6,6 @@ export { ADMIN_GROUP, PermissionStore, SUPERUSER } from "./permissions.ts";
 export { pcsdRoutes } from "./routes.ts";
 export { runPcsCommands } from "./run-pcs.ts";
 export { TokenStore } from "./tokens.ts";
+export { commandRights } from "./visits/command-rights.ts";
+export { siteRoutes } from "./visits/mount.ts";
 export type { CommandResult, PcsdWorld } from "./world.ts";

@@ -26,26 +26,26 @@ export interface Dialect {
 /** A Response goes out as it is, a string as text, anything else as JSON. */
 type Answer = Response | string | object;
 
-interface Description<T> {
+interface Description<T, World> {
   right: Right;
   input: z.ZodType<T>;
-  handle(world: CallerWorld, input: T): Answer | Promise<Answer>;
+  handle(world: World, input: T): Answer | Promise<Answer>;
 }
 
 /** One route of pcsd. Its handler is private: nothing reaches it but past the right and the schema. */
-export class Route<T = unknown> {
+export class Route<T = unknown, World extends CallerWorld = CallerWorld> {
   readonly dialect: Dialect;
   readonly right: Right;
-  readonly #description: Description<T>;
+  readonly #description: Description<T, World>;
 
-  constructor(dialect: Dialect, description: Description<T>) {
+  constructor(dialect: Dialect, description: Description<T, World>) {
     this.dialect = dialect;
     this.right = description.right;
     this.#description = description;
   }
 
   /** The body is read only for a caller who has the right. */
-  async serve(world: CallerWorld, url: URL, body: () => Promise<string>): Promise<Answer> {
+  async serve(world: World, url: URL, body: () => Promise<string>): Promise<Answer> {
     if (!world.may(this.right)) {
       const name = url.pathname.replace("/remote/", "");
       world.log.write(

@@ -35,7 +35,7 @@ export const runPcsCommands: Record<string, Right> = {
 };
 
 /** These name a file that root would read or make. */
-const FILE_OPTIONS = /^(-f|--corosync_conf|--booth-conf|--booth-key|--token)/;
+export const FILE_OPTIONS = /^(-f|--corosync_conf|--booth-conf|--booth-key|--token)/;
 
 function rightOf(command: string[]): Right | undefined {
   return Object.entries(runPcsCommands).find(([name]) => {
@@ -50,7 +50,7 @@ function rightOf(command: string[]): Right | undefined {
  * Options as pcs itself reads them, written anew as one word each; null when anything else stands
  * among them. `--debug` is dropped, since it may print tokens.
  */
-function onlyOptions(given: string[]): string[] | null {
+export function onlyOptions(given: string[]): string[] | null {
   try {
     // The second `--` must come out as the only word: an option without its value would eat one.
     const { options, words, waitValue } = parseLine([...given, "--", "--"]);

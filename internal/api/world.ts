@@ -26,6 +26,8 @@ export interface PcsdWorld {
   groupsOf(user: string): Promise<string[]>;
   /** Runs a program of this machine; argv[0] is looked up in PATH. `environment` is added to ours. */
   run(argv: string[], stdin: string, environment: Record<string, string>): Promise<CommandResult>;
+  /** The lines of `muster look follow`, until it ends or is aborted. */
+  follow(environment: Record<string, string>, signal: AbortSignal): AsyncIterable<string>;
   /** Gives a file to the user that owns the cluster's state. */
   giveToCluster(path: string): void;
   /** Reads certificate and key again. */

@@ -5,8 +5,10 @@
  *   const effects = fencer.step(event, now);
  */
 export { levelsFor, readConfiguration } from "./configuration.ts";
+export { hostCheck, inStaticList } from "./device-parameters.ts";
 export { Fencer, HUMAN } from "./fencer.ts";
 export { delaysDiffer } from "./head-start.ts";
 export { fenceMessage } from "./messages.ts";
 export { canBeFenced } from "./reach.ts";
 export * from "./types.ts";
+export { fencesItself, WATCHDOG_DEVICE } from "./watchdog.ts";

@@ -23,10 +23,12 @@ export {
   displayedRole,
   isActive,
   isDisabled,
+  isMaskedProbe,
   nodesOf,
   printableId,
 } from "./resource/state.ts";
 export { resourcesXml, resourceXml } from "./resource/xml.ts";
+export { attributesXml } from "./section/attributes.ts";
 export { failCount } from "./section/fail-count.ts";
 export { parseOperationKey } from "./section/failures.ts";
 export { fenceEventText, fenceEventXml } from "./section/fencing.ts";

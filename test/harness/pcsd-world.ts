@@ -47,6 +47,7 @@ export function madeUpMachine() {
       ran.push(argv);
       return { code: 0, stdout: "out\n", stderr: "" };
     },
+    async *follow() {},
     giveToCluster() {},
     reloadCertificate() {},
     version: "0.12.0",

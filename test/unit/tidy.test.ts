@@ -36,12 +36,14 @@ const allowed: Record<string, string[]> = {
   member,
   ring: [...member, "host"],
   simulator: [...node, "member", "ring", "status"],
-  api: [...node, "status", "pcs", "host", "web", "timeline"],
-  web: [...base, "status", "timeline"],
+  overview: [...node, "status"],
+  api: [...node, "overview", "status", "pcs", "host", "web", "timeline"],
+  web: [...base, "overview", "pcs"],
 };
 
 /** Rooms without clock, random, file, socket or process. */
 const pureRooms = new Set([
+  "overview",
   "base",
   "xml",
   "cib",

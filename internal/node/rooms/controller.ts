@@ -11,9 +11,9 @@ import type { Parts } from "../parts.ts";
 export class ControllerRoom {
   readonly #parts: Parts;
   readonly #dc: DesignatedController;
-/** The transitions with actions that this node has led, for the metrics. */
-readonly transitions = { count: 0, totalMs: 0 };
-#transitionBegunMs: number | null = null;
+  /** The transitions with actions that this node has led, for the metrics. */
+  readonly transitions = { count: 0, totalMs: 0 };
+  #transitionBegunMs: number | null = null;
 
   constructor(parts: Parts) {
     const { names, options } = parts;
@@ -37,19 +37,20 @@ readonly transitions = { count: 0, totalMs: 0 };
   step(event: DcEvent): void {
     const { cib, effects, nowMs, timeZone } = this.#parts;
     for (const effect of this.#dc.step(event, { cib, nowMs, timeZone })) {
-      effects.emit({ type: "from-controller", effect }); }
-this.#timeTransition();
-}
+      effects.emit({ type: "from-controller", effect });
+    }
+    this.#timeTransition();
+  }
 
-#timeTransition(): void {
- const { monotonicMs } = this.#parts.now;
- if (this.state === "S_TRANSITION_ENGINE") this.#transitionBegunMs ??= monotonicMs;
- else if (this.#transitionBegunMs !== null) {
-  this.transitions.count += 1;
-  this.transitions.totalMs += monotonicMs - this.#transitionBegunMs;
-  this.#transitionBegunMs = null;
- }
-}
+  #timeTransition(): void {
+    const { monotonicMs } = this.#parts.now;
+    if (this.state === "S_TRANSITION_ENGINE") this.#transitionBegunMs ??= monotonicMs;
+    else if (this.#transitionBegunMs !== null) {
+      this.transitions.count += 1;
+      this.transitions.totalMs += monotonicMs - this.#transitionBegunMs;
+      this.#transitionBegunMs = null;
+    }
+  }
 
   translate(effect: DcEffect): void {
     const { attributes, changes, cib, effects, now, statusDates } = this.#parts;

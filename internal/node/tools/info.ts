@@ -32,7 +32,7 @@ export function clusterInfo(parts: Parts): ClusterInfo {
     })),
     cibVersion: formatVersion(cibVersion(cib)),
     startedAt: Math.floor(options.startedAt.wallMs / 1000),
-transitions: { ...parts.controller.transitions },
+    transitions: { ...parts.controller.transitions },
   };
 }
 

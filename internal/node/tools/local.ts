@@ -92,8 +92,8 @@ export interface ClusterInfo {
   cibVersion: string;
   /** Seconds since 1970 when the engine started. */
   startedAt: number;
-/** Those that it has led since then. Older engines do not say. */
-transitions?: { count: number; totalMs: number };
+  /** Those that it has led since then. Older engines do not say. */
+  transitions?: { count: number; totalMs: number };
 }
 
 export interface ControllerStatus {

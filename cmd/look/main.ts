@@ -1,0 +1,52 @@
+import { Limits } from "../../internal/base/mod.ts";
+import { historyOf, Problem, type Questions } from "../../internal/overview/mod.ts";
+import { errOut, out, readStdin } from "../io.ts";
+import { readCib, readCibText, readOverview, required } from "./cluster.ts";
+import { overviews } from "./follow.ts";
+
+const USAGE = `Usage: muster look QUESTION
+
+pcsd starts this for its page and API, in its caller's name. It reads and prints JSON whose form
+may change: scripts use the API ('muster help api'), people 'muster top'.
+`;
+
+const ANSWERS: {
+  [Name in keyof Questions]: (input: Questions[Name][0]) => Promise<Questions[Name][1]>;
+} = {
+  overview: () => readOverview(),
+  cib: async () => (await import("./cib-json.ts")).cibJson(required(await readCibText())),
+  configuration: async (words) => (await import("./pcs.ts")).configuration(words),
+  history: async ({ resource, node }) =>
+    historyOf(required(await readCib())).filter(
+      (each) => each.resource === (resource ?? each.resource) && each.node === (node ?? each.node),
+    ),
+  explain: async (id) => (await import("./reasons.ts")).explain(id),
+  whatIf: async (supposition) => (await import("./reasons.ts")).suppose(supposition),
+  timeline: async ({ hours }) => (await import("./timeline.ts")).timeline(hours),
+  pcs: async (call) => (await import("./pcs.ts")).pcs(call),
+  metrics: async () => (await import("./metrics/collect.ts")).collectMetrics(),
+};
+
+/** A process of its own: it has the caller's rights, and pcsd's loop waits for no scheduler. */
+export async function main([name = ""]: string[]): Promise<number> {
+  if (name === "follow") return Promise.race([follow(), Bun.stdin.text().then(() => 0)]);
+  const input = Object.hasOwn(ANSWERS, name) ? readStdin(2 * Limits.pcsdBodyBytes) : null;
+  if (!input) {
+    (name === "--help" ? out : errOut)(USAGE);
+    return name === "--help" ? 0 : 1;
+  }
+  try {
+    out(JSON.stringify(await ANSWERS[name as keyof Questions](JSON.parse(input) as never)));
+    return 0;
+  } catch (error) {
+    if (!(error instanceof Problem)) throw error;
+    out(JSON.stringify(error.body));
+    return 1;
+  }
+}
+
+/** An overview a line. It ends with its standard input, and so with pcsd. */
+async function follow(): Promise<number> {
+  for await (const overview of overviews()) out(`${JSON.stringify(overview)}\n`);
+  return 0;
+}

@@ -1,0 +1,42 @@
+import { absent, metric, type Sample } from "../../../internal/overview/mod.ts";
+import { unpackStatus } from "../../../internal/scheduler/mod.ts";
+import { now, readCib, required } from "../cluster.ts";
+import { readRing } from "../ring.ts";
+import { engineMetrics } from "./engine.ts";
+import { pacemakerMetrics } from "./pacemaker.ts";
+import { ringMetrics } from "./ring.ts";
+import { drbdMetrics, sbdMetrics } from "./storage.ts";
+
+async function pacemaker(): Promise<string> {
+  const working = unpackStatus(required(await readCib()), now());
+  return pacemakerMetrics(working) + (await engineMetrics(working));
+}
+
+async function corosync(): Promise<string> {
+  const ring = await readRing();
+  if (ring === null) throw absent("stopped");
+  return ringMetrics(ring);
+}
+
+/** A collector that fails is told in `ha_cluster_scrape_success`, and costs the others nothing. */
+export async function collectMetrics(): Promise<string> {
+  const collectors: Record<string, () => Promise<string>> = { pacemaker, corosync };
+  if (Bun.which("sbd") !== null) collectors["sbd"] = sbdMetrics;
+  if (Bun.which("drbdsetup") !== null) collectors["drbd"] = drbdMetrics;
+  const successes: Sample[] = [];
+  const durations: Sample[] = [];
+  const texts = await Promise.all(
+    Object.entries(collectors).map(async ([collector, collect]) => {
+      const begun = performance.now();
+      const text = await collect().catch(() => null);
+      successes.push([{ collector }, text !== null]);
+      durations.push([{ collector }, (performance.now() - begun) / 1000]);
+      return text ?? "";
+    }),
+  );
+  return (
+    texts.join("") +
+    metric("ha_cluster_scrape_success", "1 if the collector had an answer", successes) +
+    metric("ha_cluster_scrape_duration_seconds", "The time that the collector took", durations)
+  );
+}

@@ -1,0 +1,78 @@
+import {
+  type Explanation,
+  type Forecast,
+  factsOf,
+  Problem,
+  type Supposition,
+  unknownName,
+} from "../../internal/overview/mod.ts";
+import { whatIf } from "../../internal/pcs/mod.ts";
+import { schedule, unpackStatus } from "../../internal/scheduler/mod.ts";
+import { explainResource } from "../../internal/status/mod.ts";
+import type { Element } from "../../internal/xml/mod.ts";
+import { runTool } from "../pcs/tools.ts";
+import { now, readCib, required } from "./cluster.ts";
+import { readRing } from "./ring.ts";
+
+export async function explain(id: string): Promise<Explanation[]> {
+  const { working } = schedule(required(await readCib()), { ...now(), explain: true });
+  const explanations = explainResource(working, id, null);
+  if (explanations.length === 0) throw unknownName("resource", id);
+  return explanations;
+}
+
+export async function suppose({ event, subject, link }: Supposition): Promise<Forecast> {
+  const cib = required(await readCib());
+  if (event === "link-cut") return linkCut(cib, subject, link);
+  return foresee(
+    cib,
+    event === "resource-fails"
+      ? { kind: event, resource: subject }
+      : { kind: event, node: subject },
+  );
+}
+
+async function foresee(cib: Element, event: Parameters<typeof whatIf>[1]): Promise<Forecast> {
+  const quorum = await runTool(["corosync-quorumtool", "-p", "-s"], "", null);
+  const forecast = await whatIf(cib, event, now(), quorum.stdout);
+  if (!forecast.ok) throw cannotHappen(forecast.error);
+  return forecast.value;
+}
+
+function cannotHappen(cause: string): Problem {
+  return new Problem(422, "request", cause, "Choose something that is running now.");
+}
+
+/** To the others, a node that loses its last link has died. */
+async function linkCut(cib: Element, node: string, cut: number): Promise<Forecast> {
+  const ring = await readRing();
+  const member = ring?.members.find(({ name }) => name === node);
+  if (ring === null || member === undefined)
+    throw cannotHappen(`'${node}' is no member of the ring`);
+  if (!ring.links.some(({ link }) => link === cut)) throw cannotHappen(`There is no link ${cut}`);
+  const ends = member.nodeId === ring.nodeId ? ring.members : [member];
+  const spare = ring.links.find(
+    ({ link, peers }) =>
+      link !== cut &&
+      peers.every((peer) => peer.connected || !ends.some(({ name }) => name === peer.node)),
+  );
+  if (spare !== undefined) return unchanged(cib, `${node} stays connected by link ${spare.link}.`);
+  if (ring.members.length === 1) return unchanged(cib, `${node} is alone already.`);
+  const forecast = await foresee(cib, { kind: "node-dies", node });
+  forecast.warnings.unshift(
+    `This is the last link of ${node}. It is cut off, and may run its services until it is fenced or stops them.`,
+  );
+  if (ring.members.filter(({ nodeId }) => nodeId !== 0).length === 2) {
+    forecast.unknowns.push(`Which of the two nodes wins. Here ${node} loses.`);
+  }
+  return forecast;
+}
+
+function unchanged(cib: Element, why: string): Forecast {
+  const placement = factsOf(unpackStatus(cib, now()), "").resources.map(({ id, instances }) => ({
+    resource: id,
+    nodes: instances.map(({ node }) => node),
+    promoted: instances.filter(({ state }) => state === "promoted").map(({ node }) => node),
+  }));
+  return { steps: [], outages: [], placement, warnings: [why], unknowns: [] };
+}

@@ -1,0 +1,40 @@
+import { Limits } from "../../internal/base/mod.ts";
+import { Problem, type Timeline } from "../../internal/overview/mod.ts";
+import type { Timeline as Recorded } from "../../internal/timeline/mod.ts";
+import { runTool } from "../pcs/tools.ts";
+import { readCib, required } from "./cluster.ts";
+import { callersSight } from "./sight.ts";
+
+export async function timeline(hours: number): Promise<Timeline> {
+  const done = await runTool(
+    ["incident", "timeline", "--json", "--hours", String(hours)],
+    "",
+    null,
+  );
+  if (done.code !== 0) throw new Problem(503, "pcsd", done.stderr.trim(), "Ask another node.");
+  const recorded = JSON.parse(done.stdout) as Recorded;
+  const { outages, events, remarks } =
+    (await callersSight()) === "partial" ? await visiblePart(recorded) : recorded;
+  const most = Limits.pcsdTimelineEvents;
+  if (events.length > most)
+    remarks.push(`Only the last ${most} events are shown; 'muster incident timeline' has all.`);
+  return { outages: outages.slice(0, most), events: events.slice(-most), remarks };
+}
+
+/** Sentences may tell of anything in the CIB, so only those about nodes and fencing stay. */
+async function visiblePart({ outages, events }: Recorded): Promise<Timeline> {
+  const resources = required(await readCib())
+    .first("configuration")
+    ?.first("resources");
+  const visible = new Set([...(resources?.walk() ?? [])].map(({ id }) => id));
+  return {
+    outages: outages.flatMap((outage) => {
+      const absences = outage.absences.filter(({ service }) => visible.has(service.split(" ")[0]!));
+      return absences.length === 0
+        ? []
+        : { atMs: outage.atMs, absences, cause: "", response: [], remedy: [] };
+    }),
+    events: events.filter(({ kind }) => kind === "node" || kind === "fencing"),
+    remarks: ["Causes and changes are left out, because the ACLs hide a part of the CIB from you."],
+  };
+}

@@ -1,0 +1,69 @@
+import { ExitCode } from "../../internal/base/mod.ts";
+import type { Overview } from "../../internal/overview/mod.ts";
+import { terminalLines } from "../../internal/web/mod.ts";
+import { errOut, out } from "../io.ts";
+import { readOverview } from "../look/cluster.ts";
+import { overviews } from "../look/follow.ts";
+
+const USAGE = `Usage: muster top [--once]
+
+Shows whether all is well, what to do if not, and what runs where. It follows the cluster until
+you press q.
+
+  --once     print everything once and end; the default without a terminal
+`;
+
+/** The second screen, without cursor or wrapping; and back. */
+const ENTER = "\x1b[?1049h\x1b[?25l\x1b[?7l";
+const LEAVE = "\x1b[?7h\x1b[?25h\x1b[?1049l";
+
+/** With Ctrl-C and Ctrl-D. */
+const QUIT_KEYS = ["q", "Q", "\x03", "\x04"];
+
+export async function main(argv: string[]): Promise<number> {
+  if (argv.includes("--help") || argv.includes("-h")) {
+    out(USAGE);
+    return 0;
+  }
+  const unknown = argv.find((word) => word !== "--once");
+  if (unknown !== undefined) {
+    errOut(`muster top: unknown argument '${unknown}'; see --help\n`);
+    return ExitCode.USAGE;
+  }
+  const { stdin, stdout, env } = process;
+  if (argv.length === 0 && stdin.isTTY && stdout.isTTY && env["TERM"] !== "dumb") return live();
+  const overview = await readOverview();
+  out(`${lines(overview, Infinity).join("\n")}\n`);
+  return overview.engine === "running" ? 0 : ExitCode.DISCONNECT;
+}
+
+function lines(overview: Overview, rows: number): string[] {
+  const { columns, isTTY } = process.stdout;
+  return terminalLines(overview, {
+    rows,
+    columns: columns || 120,
+    color: isTTY && Bun.enableANSIColors,
+  });
+}
+
+async function live(): Promise<number> {
+  const quit = Promise.withResolvers<void>();
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => quit.resolve());
+  process.stdin
+    .setRawMode(true)
+    .on("data", (keys) => QUIT_KEYS.some((key) => keys.includes(key)) && quit.resolve());
+  out(ENTER);
+  try {
+    await Promise.race([quit.promise, draw()]);
+    return 0;
+  } finally {
+    out(LEAVE);
+    process.stdin.setRawMode(false);
+  }
+}
+
+async function draw(): Promise<void> {
+  for await (const overview of overviews()) {
+    out(`\x1b[H${lines(overview, process.stdout.rows || 24).join("\x1b[K\r\n")}\x1b[J`);
+  }
+}

@@ -1,0 +1,56 @@
+import {
+  type FenceDevice,
+  fencesItself,
+  hostCheck,
+  inStaticList,
+  levelsFor,
+  readConfiguration,
+  WATCHDOG_DEVICE,
+} from "../fencer/mod.ts";
+import type { WorkingSet } from "../scheduler/mod.ts";
+import type { Fencing, ResourceState } from "./model.ts";
+
+type Target = Fencing["targets"][number];
+type Configuration = ReturnType<typeof readConfiguration>;
+
+/** Only whether nodes fence themselves matters here, not how soon. */
+const WATCHDOG = { watchdogTimeoutMs: 1 };
+
+/** Whether another node could switch each node off, as far as the CIB tells. No device is asked. */
+export function fenceTargets(working: WorkingSet, resources: ResourceState[]): Target[] {
+  const broken = resources.filter(
+    (each) => !each.serving && Object.keys(each.failCounts).length > 0,
+  );
+  const members = working.nodes.filter((node) => !node.isRemote);
+  const views = new Map(
+    members.map((node) => [node, readConfiguration(working.cib, node.name, working.now, WATCHDOG)]),
+  );
+  const [configuration] = views.values();
+  if (configuration === undefined) return [];
+  return working.nodes
+    .filter((node) => !node.isGuest)
+    .map((node) => {
+      const usable = [...views]
+        .flatMap(([other, { devices }]) => (other === node && views.size > 1 ? [] : devices))
+        .filter((device) => !broken.some(({ id }) => id === device.id));
+      return target(configuration, node.name, usable);
+    });
+}
+
+function target(configuration: Configuration, node: string, usable: FenceDevice[]): Target {
+  const answers = new Map(usable.map((device) => [device.id, canFence(device, node)]));
+  if (fencesItself(configuration.watchdog, node)) answers.set(WATCHDOG_DEVICE, "yes");
+  // All devices of a level must work; without levels any one will do.
+  const levels = levelsFor(configuration, node).map(({ devices }) => devices);
+  const ways = levels.length > 0 ? levels : [...answers.keys()].map((id) => [id]);
+  const open = ways.filter((ids) => ids.every((id) => (answers.get(id) ?? "no") !== "no"));
+  if (open.length === 0) return { node, fenceable: "no", devices: [] };
+  const certain = open.some((ids) => ids.every((id) => answers.get(id) === "yes"));
+  return { node, fenceable: certain ? "yes" : "unknown", devices: [...new Set(open.flat())] };
+}
+
+function canFence(device: FenceDevice, node: string): Target["fenceable"] {
+  const check = hostCheck(device, null);
+  if (check === "static-list") return inStaticList(device, node) ? "yes" : "no";
+  return check === "none" ? "yes" : "unknown";
+}

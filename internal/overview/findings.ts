@@ -1,0 +1,110 @@
+import type { Facts, Finding, NodeState, Overview, ResourceState, Ring } from "./model.ts";
+import { FINDINGS, type FindingKind, fillIn } from "./sentences.ts";
+
+const ORDER = Object.keys(FINDINGS);
+
+/** Whether all is well, and if not, what to do next. */
+export function judge(facts: Facts): Overview {
+  const findings = [...ofCluster(facts)].sort(
+    (a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind),
+  );
+  const worst = findings[0]?.severity ?? "notice";
+  return { ...facts, health: worst === "notice" ? "ok" : worst, findings };
+}
+
+function finding(kind: FindingKind, subject = "", command: string[] = [], detail = ""): Finding {
+  const [severity, , text, next] = FINDINGS[kind];
+  return { kind, severity, subject, text: fillIn(text, subject), detail, next, command };
+}
+
+function* ofCluster(facts: Facts): Generator<Finding> {
+  const { engine, seenFrom } = facts;
+  if (engine !== "running") {
+    yield finding(engine, seenFrom, engine === "stopped" ? ["cluster", "start"] : []);
+    return;
+  }
+  if (!facts.quorate) yield finding("no-quorum", seenFrom);
+  if (facts.dc === null) yield finding("no-dc");
+  if (facts.maintenance)
+    yield finding("maintenance-mode", "", ["property", "set", "maintenance-mode=false"]);
+  yield* ofFencing(facts);
+  for (const node of facts.nodes) yield* ofNode(facts, node);
+  for (const resource of facts.resources) yield* ofResource(facts, resource);
+  for (const { node, address } of brokenLinks(facts.ring))
+    yield finding("link-down", node, [], address);
+}
+
+/** Links that are down although their peer is a member. */
+export function brokenLinks(ring: Ring | null): { link: number; node: string; address: string }[] {
+  const members = new Set(ring?.members.map(({ name }) => name));
+  return (ring?.links ?? []).flatMap(({ link, peers }) =>
+    peers
+      .filter((peer) => !peer.connected && members.has(peer.node))
+      .map((peer) => ({ link, ...peer })),
+  );
+}
+
+function ofFencing({ fencing, resources }: Facts): Finding[] {
+  if (!fencing.enabled) return [finding("fencing-off")];
+  const bare = fencing.targets.filter(({ fenceable }) => fenceable === "no");
+  const hasDevice = resources.some(({ agent }) => agent.startsWith("stonith:"));
+  if (!hasDevice && bare.length === fencing.targets.length) return [finding("no-device")];
+  return bare.map(({ node }) => finding("unfenceable", node));
+}
+
+function ofNode(facts: Facts, { name, state, type }: NodeState): Finding[] {
+  if (state === "online" || type === "bundle") return [];
+  if (state === "standby" || state === "maintenance")
+    return [finding(state, name, ["node", `un${state}`, name])];
+  if (state === "offline" && type === "member")
+    return [finding(state, name, ["cluster", "start", name])];
+  const last = facts.fencing.history.find(
+    (each) => each.target === name && each.state !== "pending",
+  );
+  if (state === "unclean" && last?.state === "failed") {
+    return [
+      finding("fencing-failed", name, ["stonith", "confirm", name, "--yes"], last.exitReason ?? ""),
+    ];
+  }
+  return [finding(state, name)];
+}
+
+function* ofResource(facts: Facts, resource: ResourceState): Generator<Finding> {
+  const { id, instances } = resource;
+  const failure = facts.failures.find((each) => each.resource === id);
+  const hasFailed = failure !== undefined || Object.keys(resource.failCounts).length > 0;
+  // While nothing may start, an old failure is not why it is down, and a cleanup would not help.
+  const heldUp =
+    instances.length === 0 &&
+    (!facts.quorate || facts.nodes.some(({ state }) => state === "unclean"));
+  const blamed = hasFailed && !heldUp;
+  const kind = troubleOf(resource, blamed);
+  const detail =
+    failure && `${failure.node}, ${failure.action}: ${failure.reason || failure.result}`;
+  if (kind !== null)
+    yield finding(kind, id, blamed ? [nounOf(resource), "cleanup", id] : [], detail);
+  if (resource.managed || facts.maintenance || kind === "blocked") return;
+  const byNode = facts.nodes.some(
+    (node) => node.maintenance && instances.some((each) => each.node === node.name),
+  );
+  if (!byNode) yield finding("unmanaged", id);
+}
+
+function troubleOf(
+  { instances, serving, disabled }: ResourceState,
+  hasFailed: boolean,
+): FindingKind | null {
+  const states = new Set(instances.map(({ state }) => state));
+  if (states.has("blocked")) return "blocked";
+  if (states.has("failed")) return "failed";
+  if (serving || disabled) return hasFailed ? "failed-before" : null;
+  // The finding about its node says it.
+  if (states.has("lost")) return null;
+  if (states.size === 0) return hasFailed ? "given-up" : "not-running";
+  return states.size === 1 && states.has("unpromoted") ? "not-promoted" : "under-way";
+}
+
+/** The word of pcs under which a resource is managed. */
+export function nounOf({ agent }: ResourceState): "stonith" | "resource" {
+  return agent.startsWith("stonith:") ? "stonith" : "resource";
+}

@@ -1,0 +1,10 @@
+export { Change, changeBetween } from "./events.ts";
+export { factsOf, noFacts } from "./facts.ts";
+export { brokenLinks, judge, nounOf } from "./findings.ts";
+export { metric, type Sample } from "./metric-text.ts";
+export * from "./model.ts";
+export { historyOf } from "./operations.ts";
+export { Outages } from "./outages.ts";
+export * from "./problem.ts";
+export * from "./questions.ts";
+export { FINDINGS, fillIn } from "./sentences.ts";

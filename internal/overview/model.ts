@@ -1,0 +1,161 @@
+/** The cluster's state as plain data. These schemas are also the API's documentation. */
+import { z } from "zod";
+import { FINDINGS, type FindingKind } from "./sentences.ts";
+
+const names = z.array(z.string());
+export const Moment = z.number().describe("Milliseconds since 1970");
+
+export const NodeState = z
+  .object({
+    name: z.string(),
+    type: z.enum(["member", "remote", "guest", "bundle"]),
+    state: z.enum(["online", "standby", "maintenance", "joining", "leaving", "offline", "unclean"]),
+    standby: z.boolean(),
+    maintenance: z.boolean(),
+    attributes: z.record(z.string(), z.string()),
+  })
+  .meta({ id: "Node" });
+export type NodeState = z.infer<typeof NodeState>;
+
+const ACTIVE_STATES = [
+  "started",
+  "promoted",
+  "unpromoted",
+  "starting",
+  "stopping",
+  "promoting",
+  "demoting",
+  "migrating",
+  "failed",
+  "blocked",
+  "lost",
+] as const;
+
+const Instance = z.object({
+  node: z.string(),
+  state: z.enum(ACTIVE_STATES).describe("lost: its node is unclean"),
+});
+export type Instance = z.infer<typeof Instance>;
+
+export const ResourceState = z
+  .object({
+    id: z.string(),
+    agent: z.string(),
+    description: z.string(),
+    parents: names.describe("Its group, clone or bundle, outermost first"),
+    cloned: z.boolean(),
+    promotable: z.boolean(),
+    managed: z.boolean(),
+    disabled: z.boolean(),
+    serving: z.boolean().describe("An instance is started; of a promotable clone, promoted"),
+    instances: z.array(Instance),
+    failCounts: z.record(z.string(), z.number()).describe("By node; 1000000 is INFINITY"),
+  })
+  .meta({ id: "Resource" });
+export type ResourceState = z.infer<typeof ResourceState>;
+
+export const Operation = z
+  .object({
+    resource: z.string(),
+    node: z.string(),
+    action: z.string(),
+    intervalMs: z.number(),
+    at: Moment,
+    durationMs: z.number(),
+    result: z.string(),
+    reason: z.string().describe("The agent's own words"),
+  })
+  .meta({ id: "Operation" });
+export type Operation = z.infer<typeof Operation>;
+
+export const Fencing = z
+  .object({
+    enabled: z.boolean(),
+    targets: z.array(
+      z.object({
+        node: z.string(),
+        fenceable: z.enum(["yes", "no", "unknown"]).describe("unknown: only the device can tell"),
+        devices: names,
+      }),
+    ),
+    history: z
+      .array(
+        z.object({
+          id: z.string(),
+          target: z.string(),
+          action: z.string(),
+          state: z.enum(["pending", "success", "failed"]),
+          client: z.string(),
+          origin: z.string(),
+          delegate: z.string().nullable(),
+          completedMs: Moment.nullable(),
+          exitReason: z.string().nullable(),
+        }),
+      )
+      .describe("Newest first"),
+  })
+  .meta({ id: "Fencing" });
+export type Fencing = z.infer<typeof Fencing>;
+
+const Spread = z.object({ medianMs: z.number(), p99Ms: z.number(), maxMs: z.number() });
+
+export const Ring = z
+  .object({
+    id: z.string(),
+    nodeId: z.number(),
+    quorate: z.boolean(),
+    votes: z.object({
+      expected: z.number(),
+      highestExpected: z.number(),
+      total: z.number(),
+      needed: z.number(),
+    }),
+    flags: names,
+    members: z.array(z.object({ nodeId: z.number(), name: z.string(), votes: z.number() })),
+    links: z.array(
+      z.object({
+        link: z.number(),
+        address: z.string(),
+        peers: z.array(z.object({ node: z.string(), address: z.string(), connected: z.boolean() })),
+      }),
+    ),
+    timing: z.object({ tokenRotation: Spread, lateness: Spread }),
+  })
+  .meta({ id: "Ring" });
+export type Ring = z.infer<typeof Ring>;
+
+export const Finding = z
+  .object({
+    kind: z.enum(Object.keys(FINDINGS) as FindingKind[]),
+    severity: z.enum(["critical", "warning", "notice"]),
+    subject: z.string().describe("A node, a resource, or empty"),
+    text: z.string(),
+    detail: z.string(),
+    next: z.string(),
+    command: names.describe("Words after `pcs`; empty where no command helps"),
+  })
+  .meta({ id: "Finding" });
+export type Finding = z.infer<typeof Finding>;
+
+export const Overview = z
+  .object({
+    name: z.string(),
+    seenFrom: z.string().describe("The node that answers"),
+    engine: z.enum(["running", "stopped", "silent", "hidden"]).describe("hidden: by the ACLs"),
+    cibVersion: z.string(),
+    dc: z.string().nullable(),
+    quorate: z.boolean(),
+    maintenance: z.boolean(),
+    health: z.enum(["ok", "warning", "critical"]),
+    findings: z.array(Finding).describe("The gravest first"),
+    nodes: z.array(NodeState),
+    resources: z.array(ResourceState),
+    failures: z.array(Operation),
+    fencing: Fencing,
+    ring: z.union([Ring, z.null()]),
+  })
+  .meta({ id: "Cluster" });
+export type Overview = z.infer<typeof Overview>;
+
+/** An overview before it is judged. */
+export type Facts = Omit<Overview, "health" | "findings">;

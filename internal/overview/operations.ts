@@ -1,0 +1,40 @@
+import { execStatusText, exitText } from "../base/mod.ts";
+import type { WorkingSet } from "../scheduler/mod.ts";
+import { isMaskedProbe } from "../status/mod.ts";
+import type { Element } from "../xml/mod.ts";
+import type { Operation } from "./model.ts";
+import { configuredId } from "./resources.ts";
+
+const newestFirst = (a: Operation, b: Operation): number => b.at - a.at;
+
+/** Failures that nobody has cleaned up. */
+export function failuresOf(working: WorkingSet): Operation[] {
+  return working.failedOps
+    .filter(({ xml }) => !isMaskedProbe(xml))
+    .map(({ xml, node, resource }) => operation(xml, node, resource))
+    .sort(newestFirst);
+}
+
+/** The CIB keeps the last run of each operation, and the last failure. */
+export function historyOf(cib: Element): Operation[] {
+  return (cib.first("status")?.descendants("lrm_rsc_op") ?? [])
+    .sort((a, b) => Number(b.get("call-id")) - Number(a.get("call-id")))
+    .map((xml) => operation(xml, xml.ancestor("node_state")?.get("uname") ?? "", xml.parent!.id))
+    .sort(newestFirst);
+}
+
+function operation(xml: Element, node: string, resource: string): Operation {
+  const number = (name: string): number => Number.parseInt(xml.get(name) ?? "", 10) || 0;
+  const action = xml.get("operation") ?? "";
+  const status = number("op-status");
+  return {
+    resource: configuredId(resource),
+    node,
+    action: action === "monitor" && number("interval") === 0 ? "probe" : action,
+    intervalMs: number("interval"),
+    at: number("last-rc-change") * 1000,
+    durationMs: number("exec-time"),
+    result: status === 0 ? exitText(number("rc-code")) : execStatusText(status),
+    reason: xml.get("exit-reason") ?? "",
+  };
+}

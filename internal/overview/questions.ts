@@ -1,0 +1,133 @@
+/** What pcsd asks `muster look`, and the answers. */
+import { z } from "zod";
+import { Limits } from "../base/mod.ts";
+import { Moment, type Operation, type Overview } from "./model.ts";
+
+const texts = z.array(z.string());
+export const Id = z.string().min(1).max(Limits.nameCharacters);
+
+export const Explanation = z
+  .object({
+    resource: z.string(),
+    role: z.string(),
+    runs_on: texts,
+    goes_to: z.string().nullable(),
+    why: z.string(),
+    summary: z.string(),
+    to_change: texts.describe("Commands that end what holds it back, in this order"),
+    remarks: texts,
+    nodes: z.array(
+      z.object({
+        node: z.string(),
+        score: z.string(),
+        verdict: z.enum(["chosen", "possible", "forbidden", "unavailable"]),
+        why_not: z.string().nullable(),
+        to_change: texts,
+        reasons: z.array(z.object({ score: z.string(), because: z.string() })),
+      }),
+    ),
+  })
+  .meta({ id: "Explanation" });
+export type Explanation = z.infer<typeof Explanation>;
+
+export const Supposition = z.object({
+  event: z.enum(["node-dies", "node-stops", "standby", "link-cut", "resource-fails"]),
+  subject: Id.describe("The node; for resource-fails, the resource"),
+  link: z.coerce.number().int().min(0).max(7).default(0).describe("For link-cut"),
+});
+export type Supposition = z.infer<typeof Supposition>;
+
+export const Forecast = z
+  .object({
+    steps: z.array(
+      z.object({
+        action: z.string(),
+        resource: z.string().nullable(),
+        node: z.string(),
+        anyway: z.boolean().describe("The cluster is about to do it in any case"),
+      }),
+    ),
+    outages: z.array(
+      z.object({
+        resource: z.string(),
+        part: z.enum(["service", "instance", "promoted"]),
+        from: z.string(),
+        to: z.string().nullable().describe("Null: it does not come back"),
+        duration: z.object({ expectedMs: z.number(), longestMs: z.number() }).nullable(),
+      }),
+    ),
+    placement: z.array(z.object({ resource: z.string(), nodes: texts, promoted: texts })),
+    warnings: texts,
+    unknowns: texts,
+  })
+  .meta({ id: "Forecast" });
+export type Forecast = z.infer<typeof Forecast>;
+
+export const Outcome = z
+  .object({
+    output: z.string().describe("What pcs printed"),
+    messages: z.string().describe("Its warnings and remarks"),
+    prediction: z
+      .object({
+        configuration: texts,
+        files: z.array(z.object({ path: z.string(), lines: texts })),
+        effects: texts,
+        forecast: z.union([Forecast, z.null()]),
+        unknowns: texts,
+      })
+      .nullable()
+      .describe("Of a dry run"),
+  })
+  .meta({ id: "Outcome" });
+export type Outcome = z.infer<typeof Outcome>;
+
+export const Period = z.object({ hours: z.coerce.number().int().min(1).max(168).default(24) });
+
+export const Timeline = z
+  .object({
+    outages: z.array(
+      z.object({
+        atMs: Moment,
+        cause: z.string(),
+        absences: z.array(
+          z.object({
+            service: z.string(),
+            fromMs: Moment,
+            toMs: Moment.nullable(),
+            before: z.string(),
+            after: z.string().nullable(),
+          }),
+        ),
+        response: texts,
+        remedy: texts,
+      }),
+    ),
+    events: z
+      .array(z.object({ atMs: Moment, node: z.string(), kind: z.string(), text: z.string() }))
+      .describe("Oldest first"),
+    remarks: texts,
+  })
+  .meta({ id: "Timeline" });
+export type Timeline = z.infer<typeof Timeline>;
+
+export interface PcsCall {
+  argv: string[];
+  dryRun: boolean;
+  /** All the files that the command can read, by name. */
+  files: Record<string, string>;
+}
+
+export interface Questions {
+  overview: [input: null, answer: Overview];
+  cib: [input: null, answer: object];
+  configuration: [input: string[], answer: object];
+  history: [
+    input: { resource?: string | undefined; node?: string | undefined },
+    answer: Operation[],
+  ];
+  explain: [input: string, answer: Explanation[]];
+  whatIf: [input: Supposition, answer: Forecast];
+  timeline: [input: { hours: number }, answer: Timeline];
+  pcs: [input: PcsCall, answer: Outcome];
+  metrics: [input: null, answer: string];
+}

@@ -1,0 +1,76 @@
+import { type Node, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
+import { agentName, displayedRole, failCount, isDisabled } from "../status/mod.ts";
+import type { Instance, ResourceState } from "./model.ts";
+
+const PENDING: Record<string, Instance["state"]> = {
+  start: "starting",
+  stop: "stopping",
+  promote: "promoting",
+  demote: "demoting",
+  migrate_to: "migrating",
+  migrate_from: "migrating",
+};
+
+/** One entry for each configured primitive; the instances of a clone share one. */
+export function resourcesOf(working: WorkingSet): ResourceState[] {
+  const shown = working.resources
+    .flatMap(primitivesOf)
+    .filter((each) => !each.orphan || each.activeOn.length > 0);
+  return [...Map.groupBy(shown, (each) => configuredId(each.id))].map(([id, copies]) =>
+    resourceState(working, id, copies),
+  );
+}
+
+/** Without the number of a clone's instance. */
+export function configuredId(id: string): string {
+  return id.replace(/:\d+$/, "");
+}
+
+function primitivesOf(resource: Resource): Resource[] {
+  return resource.isPrimitive ? [resource] : resource.children.flatMap(primitivesOf);
+}
+
+function parentsOf({ parent }: Resource): Resource[] {
+  return parent === null ? [] : [...parentsOf(parent), parent];
+}
+
+function resourceState(working: WorkingSet, id: string, copies: Resource[]): ResourceState {
+  const first = copies[0]!;
+  const parents = parentsOf(first);
+  const instances = copies.flatMap((copy) =>
+    copy.activeOn.map((node) => ({ node: hostOf(node).name, state: stateOn(copy, node) })),
+  );
+  const counts = working.nodes.map((node) => [node.name, failCount(first, node).count] as const);
+  return {
+    id,
+    agent: agentName(first),
+    description: first.xml.get("description") ?? "",
+    parents: parents.map((parent) => configuredId(parent.id)),
+    cloned: parents.some((parent) => parent.clone !== null || parent.isBundle),
+    promotable: first.top().promotable,
+    managed: copies.every((copy) => copy.managed),
+    disabled: [first, ...parents].some(isDisabled),
+    serving: instances.some(serves),
+    instances,
+    failCounts: Object.fromEntries(counts.filter(([, count]) => count > 0)),
+  };
+}
+
+export function serves({ state }: Instance): boolean {
+  return state === "started" || state === "promoted" || state === "migrating";
+}
+
+/** What runs in a bundle is shown where its container runs. */
+function hostOf(node: Node): Node {
+  return (node.isBundle && node.connection?.launcher?.activeOn[0]) || node;
+}
+
+function stateOn(resource: Resource, node: Node): Instance["state"] {
+  if (resource.failed && resource.blocked) return "blocked";
+  if (node.unclean || !node.online) return "lost";
+  if (resource.failed) return "failed";
+  const role = displayedRole(resource);
+  const resting =
+    role === Role.promoted ? "promoted" : role === Role.unpromoted ? "unpromoted" : "started";
+  return PENDING[resource.pendingTask ?? ""] ?? resting;
+}

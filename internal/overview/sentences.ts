@@ -1,0 +1,120 @@
+/** All that the first screen can say: severity, what it is about, what is wrong, what to do. Causes come first. */
+export const FINDINGS = {
+  stopped: [
+    "critical",
+    "cluster",
+    "The cluster is not running on {0}",
+    "The other nodes may be fine. Look there, or start this one.",
+  ],
+  silent: [
+    "critical",
+    "cluster",
+    "The engine on {0} does not answer",
+    "Look from another node, and read this node's log.",
+  ],
+  "no-quorum": [
+    "critical",
+    "cluster",
+    "{0} has no quorum",
+    "Bring the missing nodes or their network back. They may still run the services.",
+  ],
+  "fencing-failed": [
+    "critical",
+    "fencing",
+    "{0} could not be fenced",
+    "Its services wait. Repair the fence device, or switch the node off by hand and only then confirm it.",
+  ],
+  unclean: ["critical", "node", "{0} is unclean", "Its services move as soon as it is fenced."],
+  "no-device": [
+    "critical",
+    "fencing",
+    "Fencing is on, but there is no fence device",
+    "Nothing starts until you create one with pcs stonith create.",
+  ],
+  blocked: [
+    "critical",
+    "resource",
+    "{0} is blocked",
+    "Make sure that it has stopped, repair the cause, then clean up.",
+  ],
+  failed: [
+    "critical",
+    "resource",
+    "{0} has failed",
+    "If it does not come back, repair the cause and clean up.",
+  ],
+  "given-up": [
+    "critical",
+    "resource",
+    "{0} is not running after a failure",
+    "Repair the cause, then clean up.",
+  ],
+  "not-running": ["critical", "resource", "{0} is not running", "Its page says why."],
+  "not-promoted": ["critical", "resource", "{0} is promoted nowhere", "Its page says why."],
+  hidden: [
+    "warning",
+    "cluster",
+    "The ACLs hide the cluster's state from you",
+    "Ask for a role that may read the nodes and the status.",
+  ],
+  "no-dc": [
+    "warning",
+    "cluster",
+    "The nodes are choosing a coordinator",
+    "This usually passes by itself.",
+  ],
+  offline: ["warning", "node", "{0} is offline", "Switch it on, and start the cluster on it."],
+  "link-down": [
+    "warning",
+    "node",
+    "A link to {0} is down",
+    "Check its cable, switch and firewall.",
+  ],
+  unfenceable: [
+    "warning",
+    "fencing",
+    "Nobody could switch off {0}",
+    "If it fails, its services will not move. Give it a working fence device.",
+  ],
+  "fencing-off": [
+    "warning",
+    "fencing",
+    "Fencing is off",
+    "A node that hangs can damage shared data. Create a fence device and turn fencing on.",
+  ],
+  "maintenance-mode": [
+    "warning",
+    "cluster",
+    "The cluster is in maintenance mode",
+    "Nothing is recovered until you end it.",
+  ],
+  "under-way": [
+    "warning",
+    "resource",
+    "{0} is changing its state",
+    "This usually passes by itself.",
+  ],
+  "failed-before": [
+    "warning",
+    "resource",
+    "{0} failed earlier",
+    "Repair the cause, then clean up.",
+  ],
+  joining: ["warning", "node", "{0} is joining", "This usually passes by itself."],
+  leaving: ["notice", "node", "{0} is shutting down", "Its services move first."],
+  standby: ["notice", "node", "{0} is on standby", "It runs nothing until you end it."],
+  maintenance: [
+    "notice",
+    "node",
+    "{0} is in maintenance",
+    "Nothing is recovered until you end it.",
+  ],
+  unmanaged: ["notice", "resource", "{0} is unmanaged", "Nothing is recovered until you end it."],
+} as const;
+
+export type FindingKind = keyof typeof FINDINGS;
+
+/** Puts values in the places `{0}`, `{1}` … */
+export function fillIn(sentence: string, ...values: (string | number)[]): string {
+  return sentence.replace(/\{(\d)\}/g, (_, place) => String(values[Number(place)]));
+}

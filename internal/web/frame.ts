@@ -1,0 +1,35 @@
+import { createContext, useContext } from "hono/jsx";
+import { fillIn, type Overview } from "../overview/mod.ts";
+import { CHINESE } from "./chinese.ts";
+
+/** What every page knows of its reader. */
+export interface Frame {
+  language: "en" | "zh";
+  theme: "auto" | "dark" | "light";
+  user: string | null;
+  mayChange: boolean;
+  inSandbox: boolean;
+  /** Path and query of this page. */
+  address: string;
+  /** Of a page that follows the cluster: what it shows, and the last event in that. */
+  live: { overview: Overview; eventId: string } | null;
+}
+
+export const FrameContext = createContext<Frame | null>(null);
+
+export function useFrame(): Frame {
+  return useContext(FrameContext)!;
+}
+
+/** A phrase without a translation does not compile. */
+export type Phrase = keyof typeof CHINESE;
+
+/** A phrase in the reader's language; outside a page, in English. */
+export function t(phrase: Phrase, ...values: (string | number)[]): string {
+  return fillIn(useContext(FrameContext)?.language === "zh" ? CHINESE[phrase] : phrase, ...values);
+}
+
+/** For text from elsewhere, which may or may not be a phrase. */
+export function translated(text: string): string {
+  return Object.hasOwn(CHINESE, text) ? t(text as Phrase) : text;
+}

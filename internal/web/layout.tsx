@@ -1,0 +1,103 @@
+import type { Child, FC, PropsWithChildren } from "hono/jsx";
+import { assetAddress } from "./assets.ts";
+import { type Frame, FrameContext, t, useFrame } from "./frame.ts";
+
+const TABS = [
+  ["/", "Overview"],
+  ["/ui/timeline", "Timeline"],
+  ["/ui/what-if", "What if"],
+  ["/ui/fencing", "Fencing"],
+  ["/ui/change", "Change"],
+] as const;
+const HEALTH = { ok: "All is well", warning: "Needs a look", critical: "Needs attention" } as const;
+
+export function render(frame: Frame, view: Child): string {
+  return `<!doctype html>${<FrameContext.Provider value={frame}>{view}</FrameContext.Provider>}`;
+}
+
+export const Page: FC<PropsWithChildren<{ title: string }>> = ({ title, children }) => {
+  const { language, theme, live } = useFrame();
+  return (
+    <html lang={language === "zh" ? "zh-Hans" : "en"} data-theme={theme}>
+      <head>
+        <meta charset="utf-8" />
+        <meta name="viewport" content="width=device-width, initial-scale=1" />
+        <title>{`${title} · ${live?.overview.name || "muster"}`}</title>
+        <link rel="icon" href={assetAddress("icon.svg")} />
+        <link rel="stylesheet" href={assetAddress("page.css")} />
+        <script type="module" src={assetAddress("live.js")} />
+      </head>
+      <body data-event={live?.eventId}>
+        <a class="skip" href="#main">
+          {t("Skip to the content")}
+        </a>
+        {live && (
+          <p id="stale" class="warning" role="alert" hidden>
+            {t(
+              "No contact with this node. What you see is out of date: open the page of another node.",
+            )}
+          </p>
+        )}
+        <Header />
+        <main id="main" class="stack">
+          {children}
+        </main>
+        <Footer />
+      </body>
+    </html>
+  );
+};
+
+const Header: FC = () => {
+  const { user, address, live } = useFrame();
+  return (
+    <header>
+      <a class="brand row" href="/">
+        <img src={assetAddress("icon.svg")} alt="" width="22" height="22" />
+        {live?.overview.name || "muster"}
+      </a>
+      {user && (
+        <nav>
+          {TABS.map(([path, name]) => (
+            <a href={path} aria-current={address.split("?")[0] === path ? "page" : undefined}>
+              {t(name)}
+            </a>
+          ))}
+        </nav>
+      )}
+      {live && (
+        <a class={`chip ${live.overview.health}`} href="/">
+          {t(HEALTH[live.overview.health])}
+        </a>
+      )}
+    </header>
+  );
+};
+
+const Footer: FC = () => {
+  const { user, address, language, theme } = useFrame();
+  const prefer = (choice: Record<string, string>): string =>
+    `/ui/prefer?${new URLSearchParams({ ...choice, back: address })}`;
+  const [other, otherName] = language === "zh" ? ["en", "English"] : ["zh", "中文"];
+  return (
+    <footer class="row spread">
+      <p class="row">
+        <a href={prefer({ language: other })} lang={other}>
+          {otherName}
+        </a>
+        {(["light", "dark", "auto"] as const).map((each) => (
+          <a href={prefer({ theme: each })} aria-current={each === theme ? "true" : undefined}>
+            {t(each)}
+          </a>
+        ))}
+      </p>
+      {user && (
+        <form class="row" method="post" action="/ui/logout">
+          <a href="/api/docs">API</a>
+          {user}
+          <button type="submit">{t("Log out")}</button>
+        </form>
+      )}
+    </footer>
+  );
+};

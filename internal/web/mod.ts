@@ -1,0 +1,15 @@
+export { ASSETS } from "./assets.ts";
+export { commandWords } from "./command-line.ts";
+export type { Frame } from "./frame.ts";
+export { render } from "./layout.tsx";
+export { terminalLines } from "./terminal.ts";
+export { ChangeView, DoneView, DryRunView } from "./views/change.tsx";
+export { DocsView } from "./views/docs.tsx";
+export { FencingView } from "./views/fencing.tsx";
+export { HomeView } from "./views/home.tsx";
+export { LoginView } from "./views/login.tsx";
+export { NodeView } from "./views/node.tsx";
+export { ProblemView } from "./views/problem.tsx";
+export { ResourceView } from "./views/resource.tsx";
+export { TimelineView } from "./views/timeline.tsx";
+export { WhatIfView } from "./views/what-if.tsx";

@@ -1,0 +1,134 @@
+import type { Child, FC, PropsWithChildren } from "hono/jsx";
+import { printable } from "../base/mod.ts";
+import type { ProblemBody, Supposition } from "../overview/mod.ts";
+import { commandLine } from "./command-line.ts";
+import { type Phrase, t, translated, useFrame } from "./frame.ts";
+import { type State, TONES, type Tone } from "./summary.ts";
+
+const LONGEST_TEXT = 2_000;
+
+export const Card: FC<PropsWithChildren<{ title: string }>> = ({ title, children }) => (
+  <section class="card stack">
+    <h2>{title}</h2>
+    {children}
+  </section>
+);
+
+export const Verdict: FC<PropsWithChildren<{ tone: Tone }>> = ({ tone, children }) => (
+  <section class={`verdict ${tone}`} aria-live="polite">
+    <div class="stack">{children}</div>
+  </section>
+);
+
+export const Chip: FC<PropsWithChildren<{ tone: Tone }>> = ({ tone, children }) => (
+  <span class={`chip ${tone}`}>{children}</span>
+);
+
+export const StateChip: FC<{ state: State }> = ({ state }) => (
+  <Chip tone={TONES[state]}>{t(state)}</Chip>
+);
+
+/** The words of the scheduler, an agent or a user: never translated, and never more than a line of text. */
+export const Said: FC<{ text: string }> = ({ text }) => (
+  <bdi lang="en">{printable(text, LONGEST_TEXT)}</bdi>
+);
+
+export const Sentences: FC<{ texts: string[] }> = ({ texts }) => (
+  <>
+    {texts.map((text) => (
+      <p>
+        <Said text={text} />
+      </p>
+    ))}
+  </>
+);
+
+export const Table: FC<{ heads: Phrase[]; rows: Child[][] }> = ({ heads, rows }) =>
+  rows.length === 0 ? (
+    <p class="faint">{t("None")}</p>
+  ) : (
+    <div class="scroll">
+      <table>
+        <thead>
+          <tr>
+            {heads.map((head) => (
+              <th scope="col">{t(head)}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((cells) => (
+            <tr>
+              {cells.map((cell) => (
+                <td>{cell}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+
+export function addressOf(kind: "node" | "resource", name: string): string {
+  return `/ui/${kind}s/${encodeURIComponent(name)}`;
+}
+
+export const NodeLink: FC<{ name: string }> = ({ name }) => (
+  <a href={addressOf("node", name)}>{printable(name)}</a>
+);
+
+export const ResourceLink: FC<{ id: string }> = ({ id }) => (
+  <a href={addressOf("resource", id)}>{id}</a>
+);
+
+export const WhatIfLink: FC<Omit<Supposition, "link"> & { label: Phrase }> = ({
+  event,
+  subject,
+  label,
+}) => (
+  <a class="button" href={`/ui/what-if?${new URLSearchParams({ event, subject })}`}>
+    {t(label)}
+  </a>
+);
+
+/** Leads to the command's dry run. No button changes anything at once. */
+export const Action: FC<{ label: Phrase; command: string[] }> = ({ label, command }) =>
+  useFrame().mayChange ? (
+    <form method="post" action="/ui/dry-run">
+      <button
+        type="submit"
+        name="command"
+        value={commandLine(command)}
+        title={commandLine(command)}
+      >
+        {t(label)}…
+      </button>
+    </form>
+  ) : null;
+
+/** The script turns it into the reader's own time. */
+export const Time: FC<{ ms: number | null }> = ({ ms }) => {
+  const iso = ms ? new Date(ms).toJSON() : null;
+  return iso ? (
+    <time datetime={iso} title={iso}>
+      {iso.slice(0, 19).replace("T", " ")} UTC
+    </time>
+  ) : null;
+};
+
+export function duration(ms: number): string {
+  if (ms < 1_000) return t("{0} ms", Number(ms.toPrecision(2)));
+  if (ms < 120_000) return t("{0} s", Math.round(ms / 100) / 10);
+  return ms < 7_200_000
+    ? t("{0} min", Math.round(ms / 60_000))
+    : t("{0} h", Math.round(ms / 360_000) / 10);
+}
+
+export const Refused: FC<{ problem: ProblemBody }> = ({ problem: { cause, next } }) => (
+  <div class="finding critical" role="alert">
+    <div>
+      {cause.includes("\n") ? <pre>{cause}</pre> : <strong>{translated(cause)}</strong>}
+      <p class="faint">{translated(next)}</p>
+    </div>
+  </div>
+);

@@ -1,0 +1,83 @@
+/** The first screen's words and order, for the page and the terminal alike. */
+import {
+  FINDINGS,
+  type Finding,
+  type Instance,
+  type NodeState,
+  type Overview,
+  type ResourceState,
+} from "../overview/mod.ts";
+import { t } from "./frame.ts";
+
+export type Tone = "ok" | "busy" | "warning" | "critical" | "notice";
+export type State = NodeState["state"] | Instance["state"] | "stopped" | "disabled";
+
+export const TONES: Record<State, Tone> = {
+  online: "ok",
+  started: "ok",
+  promoted: "ok",
+  unpromoted: "notice",
+  standby: "notice",
+  maintenance: "notice",
+  disabled: "notice",
+  joining: "busy",
+  leaving: "busy",
+  starting: "busy",
+  stopping: "busy",
+  promoting: "busy",
+  demoting: "busy",
+  migrating: "busy",
+  offline: "warning",
+  unclean: "critical",
+  failed: "critical",
+  blocked: "critical",
+  lost: "critical",
+  stopped: "critical",
+};
+
+export function findingText({ kind, subject }: Finding): string {
+  return t(FINDINGS[kind][2], subject);
+}
+
+export function headline({ health, findings }: Overview): string {
+  return health === "ok" ? t("All is well") : findingText(findings[0]!);
+}
+
+export function counts(overview: Overview): string[] {
+  if (overview.engine !== "running") return [];
+  const nodes = machines(overview);
+  const online = nodes.filter(({ state }) => !["offline", "unclean", "joining"].includes(state));
+  const wanted = overview.resources.filter(({ disabled }) => !disabled);
+  return [
+    t(
+      "{0} of {1} resources in service",
+      wanted.filter(({ serving }) => serving).length,
+      wanted.length,
+    ),
+    t("{0} of {1} nodes online", online.length, nodes.length),
+    t(overview.quorate ? "has quorum" : "no quorum"),
+  ];
+}
+
+export function machines({ nodes }: Overview): NodeState[] {
+  return nodes.filter(({ type }) => type !== "bundle");
+}
+
+/** As configured, so that rows stay in place. Where not all fit, those in trouble come first. */
+export function inOrder(
+  resources: ResourceState[],
+  { findings }: Overview,
+  room: number,
+): ResourceState[] {
+  if (resources.length <= room) return resources;
+  const troubled = new Set(findings.map(({ subject }) => subject));
+  const rank = ({ id, serving, disabled }: ResourceState): number =>
+    Number(serving || disabled) + Number(!troubled.has(id));
+  return resources.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** Null for a resource that is active somewhere. */
+export function idleState({ instances, disabled }: ResourceState): State | null {
+  if (instances.length > 0) return null;
+  return disabled ? "disabled" : "stopped";
+}

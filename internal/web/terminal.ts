@@ -1,0 +1,104 @@
+import { styleText } from "node:util";
+import { printable } from "../base/mod.ts";
+import type { Finding, Overview, ResourceState } from "../overview/mod.ts";
+import { commandLine } from "./command-line.ts";
+import {
+  counts,
+  headline,
+  idleState,
+  inOrder,
+  machines,
+  type State,
+  TONES,
+  type Tone,
+} from "./summary.ts";
+
+const COLORS = {
+  ok: "green",
+  busy: "cyan",
+  warning: "yellow",
+  critical: "red",
+  notice: "dim",
+} as const;
+const GAP = 2;
+
+type Cell = { text: string; tone?: Tone };
+export interface Screen {
+  columns: number;
+  rows: number;
+  color: boolean;
+}
+
+/** The page's first screen as lines. */
+export function terminalLines(overview: Overview, screen: Screen): string[] {
+  const { name, seenFrom, health, findings, resources } = overview;
+  const shown = findings.slice(0, Math.max(1, screen.rows / 8));
+  const lines: Cell[][] = [
+    [{ text: `${name || "muster"}, seen from ${seenFrom}`, tone: "notice" }],
+    [{ text: headline(overview), tone: health }],
+    [{ text: counts(overview).join(", ") }],
+    [],
+    ...shown.flatMap(findingLines),
+    ...more(findings.length - shown.length),
+  ];
+  if (overview.engine === "running") {
+    if (findings.length > 0) lines.push([]);
+    const room = Math.max(1, screen.rows - lines.length - 3);
+    lines.push(
+      ...placement(overview, inOrder(resources, overview, room).slice(0, room), screen.columns),
+      ...more(resources.length - room),
+    );
+  }
+  const paint = ({ text, tone }: Cell): string =>
+    screen.color && tone
+      ? styleText(COLORS[tone], printable(text), { validateStream: false })
+      : printable(text);
+  return lines.slice(0, screen.rows).map((cells) => cells.map(paint).join("").trimEnd());
+}
+
+function more(count: number): Cell[][] {
+  return count > 0
+    ? [[{ text: `and ${count} more ('muster top --once' prints all)`, tone: "notice" }]]
+    : [];
+}
+
+function findingLines({ severity, text, detail, next, command }: Finding): Cell[][] {
+  return [
+    [{ text: `* ${text}`, tone: severity }, { text: detail && ` (${detail})` }],
+    [{ text: `  ${next}` }],
+    ...(command.length > 0 ? [[{ text: `  ${commandLine(command)}` }]] : []),
+  ];
+}
+
+function stateCell(state: State | null | undefined, node?: string): Cell {
+  return state ? { text: node ? `${node} ${state}  ` : state, tone: TONES[state] } : { text: "" };
+}
+
+/** A column for each node; a list where the screen is too narrow for that. */
+function placement(overview: Overview, resources: ResourceState[], columns: number): Cell[][] {
+  const nodes = machines(overview);
+  const table: Cell[][] = [
+    [{ text: "" }, ...nodes.map(({ name }) => ({ text: name })), { text: "" }],
+    [{ text: "" }, ...nodes.map(({ state }) => stateCell(state))],
+    ...resources.map((each) => [
+      { text: each.id },
+      ...nodes.map(({ name }) =>
+        stateCell(each.instances.find(({ node }) => node === name)?.state),
+      ),
+      stateCell(idleState(each)),
+    ]),
+  ];
+  const widths = table[0]!.map(
+    (_, i) => GAP + Math.max(...table.map((row) => row[i]?.text.length ?? 0)),
+  );
+  if (widths.reduce((a, b) => a + b) <= columns) {
+    return table.map((row) =>
+      row.map((cell, i) => ({ ...cell, text: cell.text.padEnd(widths[i]!) })),
+    );
+  }
+  return resources.map((each) => [
+    { text: each.id.padEnd(widths[0]!) },
+    stateCell(idleState(each)),
+    ...each.instances.map(({ node, state }) => stateCell(state, node)),
+  ]);
+}

@@ -1,0 +1,68 @@
+import type { Child, FC } from "hono/jsx";
+import { absent, type Fencing, FINDINGS, type Overview } from "../../overview/mod.ts";
+import { t, translated } from "../frame.ts";
+import { Page } from "../layout.tsx";
+import { Card, Chip, NodeLink, Said, Table, Time, Verdict } from "../parts.tsx";
+import { findingText } from "../summary.ts";
+import { Findings } from "./findings.tsx";
+import { ProblemView } from "./problem.tsx";
+
+const ANSWERS = {
+  yes: ["ok", "yes"],
+  no: ["critical", "no"],
+  unknown: ["notice", "only the device knows"],
+} as const;
+const RESULTS = { success: "ok", pending: "busy", failed: "critical" } as const;
+const MOST_ROWS = 50;
+
+export const FencingView: FC<{ overview: Overview }> = ({ overview }) => {
+  if (overview.engine !== "running") return <ProblemView problem={absent(overview.engine).body} />;
+  const { targets, history } = overview.fencing;
+  const findings = overview.findings.filter(({ kind }) => FINDINGS[kind][1] === "fencing");
+  const certain = targets.every(({ fenceable }) => fenceable === "yes");
+  const calm = t(
+    certain
+      ? "Every node can be switched off"
+      : "Only the devices know which nodes they can switch off",
+  );
+  return (
+    <Page title={t("Fencing")}>
+      <Verdict tone={findings[0]?.severity ?? (certain ? "ok" : "notice")}>
+        <h1>{findings[0] ? findingText(findings[0]) : calm}</h1>
+        <p class="faint">
+          {t(
+            "Judged by the configuration and the devices' failures. Only a real fencing proves it.",
+          )}
+        </p>
+      </Verdict>
+      <Findings findings={findings} />
+      <div class="card">
+        <Table heads={["Node", "Can be switched off", "Devices"]} rows={targets.map(targetRow)} />
+      </div>
+      <Card title={t("History")}>
+        <Table
+          heads={["Time", "Node", "Operation", "By", "Result"]}
+          rows={history.slice(0, MOST_ROWS).map(historyRow)}
+        />
+      </Card>
+    </Page>
+  );
+};
+
+function targetRow({ node, fenceable, devices }: Fencing["targets"][number]): Child[] {
+  const [tone, answer] = ANSWERS[fenceable];
+  return [<NodeLink name={node} />, <Chip tone={tone}>{t(answer)}</Chip>, devices.join(", ")];
+}
+
+function historyRow(entry: Fencing["history"][number]): Child[] {
+  return [
+    <Time ms={entry.completedMs} />,
+    <NodeLink name={entry.target} />,
+    translated(entry.action),
+    entry.delegate ?? entry.origin,
+    <>
+      <Chip tone={RESULTS[entry.state]}>{t(entry.state)}</Chip>{" "}
+      <Said text={entry.exitReason ?? ""} />
+    </>,
+  ];
+}

@@ -1,0 +1,96 @@
+import type { Child, FC } from "hono/jsx";
+import type { Forecast } from "../../overview/mod.ts";
+import { t, translated } from "../frame.ts";
+import { Card, Chip, duration, Said, Sentences, Table, Verdict } from "../parts.tsx";
+import type { Tone } from "../summary.ts";
+
+type Outage = Forecast["outages"][number];
+
+export const Foreseen: FC<{ forecast: Forecast }> = ({ forecast }) => {
+  const { steps, outages, warnings, unknowns } = forecast;
+  const [tone, text] = gist(forecast);
+  return (
+    <>
+      <Verdict tone={tone}>
+        <h2>{text}</h2>
+        <Sentences texts={warnings} />
+        <Unknowns texts={unknowns} />
+      </Verdict>
+      {steps.length + outages.length > 0 && (
+        <div class="columns">
+          <Card title={t("Outages")}>
+            <Table heads={["Resource", "Node", "Duration"]} rows={outages.map(outageRow)} />
+            {outages.length > 0 && (
+              <small>
+                {t(
+                  "From the operations' last runs to their timeouts. Noticing a failure takes time too.",
+                )}
+              </small>
+            )}
+          </Card>
+          <Card title={t("What the cluster would do")}>
+            {steps.length === 0 ? (
+              <p class="faint">{t("None")}</p>
+            ) : (
+              <ol class="steps">{steps.map(step)}</ol>
+            )}
+          </Card>
+        </div>
+      )}
+    </>
+  );
+};
+
+export const Unknowns: FC<{ texts: string[] }> = ({ texts }) => (
+  <>
+    {texts.map((text) => (
+      <small>
+        {t("Not foretold:")} <Said text={text} />
+      </small>
+    ))}
+  </>
+);
+
+function gist({ outages, steps, warnings }: Forecast): [Tone, string] {
+  const whole = outages.filter(({ part }) => part !== "instance");
+  const lost = whole.filter(({ to }) => to === null);
+  if (lost.length > 0) return ["critical", t("{0} would stay down", named(lost))];
+  if (whole.length > 0)
+    return ["warning", t("{0} would be interrupted and come back", named(whole))];
+  if (outages.length > 0) return ["warning", t("Instances of {0} would stop", named(outages))];
+  return [
+    warnings.length > 0 ? "notice" : "ok",
+    t(steps.length > 0 ? "No service would be interrupted" : "Nothing would start or stop"),
+  ];
+}
+
+function named(outages: Outage[]): string {
+  const ids = [...new Set(outages.map(({ resource }) => resource))];
+  return ids.length > 3 ? t("{0} resources", ids.length) : ids.join(", ");
+}
+
+function outageRow({ resource, part, from, to, duration: away }: Outage): Child[] {
+  return [
+    <>
+      {resource}
+      {part !== "service" && <small>{t(part)}</small>}
+    </>,
+    to === null || to === from ? from : `${from} → ${to}`,
+    away === null ? (
+      <Chip tone={part === "instance" ? "notice" : "critical"}>{t("stays down")}</Chip>
+    ) : (
+      t("{0} to {1}", duration(away.expectedMs), duration(away.longestMs))
+    ),
+  ];
+}
+
+function step({ action, resource, node, anyway }: Forecast["steps"][number]): Child {
+  return (
+    <li>
+      {resource === null
+        ? `${translated(action)} ${node}`
+        : t("{0} {1} on {2}", translated(action), resource, node)}
+      {anyway && <span class="faint"> {t("(in any case)")}</span>}
+    </li>
+  );
+}

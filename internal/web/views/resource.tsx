@@ -1,0 +1,156 @@
+import type { FC } from "hono/jsx";
+import {
+  type Explanation,
+  nounOf,
+  type Operation,
+  type Overview,
+  Problem,
+  type ResourceState,
+} from "../../overview/mod.ts";
+import { t } from "../frame.ts";
+import { Page } from "../layout.tsx";
+import {
+  Action,
+  Card,
+  Chip,
+  NodeLink,
+  Refused,
+  ResourceLink,
+  Said,
+  Sentences,
+  WhatIfLink,
+} from "../parts.tsx";
+import { machines } from "../summary.ts";
+import { Findings } from "./findings.tsx";
+import { Matrix } from "./matrix.tsx";
+import { Failures, History } from "./operations.tsx";
+import { MissingView } from "./problem.tsx";
+
+const VERDICT_TONES = {
+  chosen: "ok",
+  possible: "notice",
+  forbidden: "notice",
+  unavailable: "warning",
+} as const;
+const MOST_INSTANCES = 16;
+
+type Props = {
+  overview: Overview;
+  id: string;
+  why: Explanation[] | Problem;
+  history: Operation[] | Problem;
+};
+
+export const ResourceView: FC<Props> = ({ overview, id, why, history }) => {
+  const members = overview.resources.filter((each) => each.id === id || each.parents.includes(id));
+  const [first] = members;
+  if (first === undefined) return <MissingView overview={overview} kind="resource" name={id} />;
+  const ids = new Set(members.map((each) => each.id));
+  return (
+    <Page title={id}>
+      <div>
+        <h1>{id}</h1>
+        {first.id === id && (
+          <p class="faint row">
+            {first.parents.map((parent) => (
+              <ResourceLink id={parent} />
+            ))}
+            <span>{first.agent}</span>
+            <Said text={first.description} />
+          </p>
+        )}
+      </div>
+      <Actions id={id} first={first} />
+      <Findings findings={overview.findings.filter(({ subject }) => ids.has(subject))} />
+      <div class="card">
+        <Matrix nodes={machines(overview)} resources={members} />
+      </div>
+      {why instanceof Problem ? (
+        <Refused problem={why.body} />
+      ) : (
+        why.slice(0, MOST_INSTANCES).map((each) => <Why explanation={each} resource={first} />)
+      )}
+      <Failures failures={overview.failures.filter(({ resource }) => ids.has(resource))} />
+      {Array.isArray(history) && history.length > 0 && <History history={history} />}
+    </Page>
+  );
+};
+
+const Actions: FC<{ id: string; first: ResourceState }> = ({ id, first }) => {
+  const noun = nounOf(first);
+  return (
+    <div class="row">
+      {first.serving && (
+        <WhatIfLink event="resource-fails" subject={first.id} label="What if it fails?" />
+      )}
+      {first.serving && noun === "resource" && (
+        <Action label="Restart" command={[noun, "restart", id]} />
+      )}
+      {first.disabled ? (
+        <Action label="Enable" command={[noun, "enable", id]} />
+      ) : (
+        <Action label="Disable" command={[noun, "disable", id]} />
+      )}
+      {!first.managed && noun === "resource" && (
+        <Action label="Manage" command={[noun, "manage", id]} />
+      )}
+      <Action label="Clean up" command={[noun, "cleanup", id]} />
+    </div>
+  );
+};
+
+const Why: FC<{ explanation: Explanation; resource: ResourceState }> = ({
+  explanation,
+  resource,
+}) => {
+  const { resource: id, goes_to: target, summary, to_change, remarks, nodes } = explanation;
+  const movable = resource.serving && !resource.cloned && nounOf(resource) === "resource";
+  return (
+    <Card
+      title={
+        target === null ? t("Why {0} runs nowhere", id) : t("Why {0} belongs on {1}", id, target)
+      }
+    >
+      <Sentences texts={[summary, ...remarks]} />
+      {to_change.length > 0 && <pre>{[t("To change that:"), ...to_change].join("\n")}</pre>}
+      <ul class="list">
+        {nodes.map((each) => (
+          <li class="entry">
+            <p class="row">
+              <NodeLink name={each.node} />
+              <Chip tone={VERDICT_TONES[each.verdict]}>{t(each.verdict)}</Chip>
+            </p>
+            <div class="row spread">
+              <Reasons {...each} />
+              {movable && each.verdict !== "unavailable" && each.node !== target && (
+                <Action
+                  label="Move here"
+                  command={["resource", "move", resource.parents[0] ?? resource.id, each.node]}
+                />
+              )}
+            </div>
+          </li>
+        ))}
+      </ul>
+    </Card>
+  );
+};
+
+const Reasons: FC<Explanation["nodes"][number]> = ({ why_not, to_change, score, reasons }) => (
+  <div>
+    <Said text={why_not ?? ""} />
+    {to_change.map((way) => (
+      <small>
+        {t("To change that:")} <Said text={way} />
+      </small>
+    ))}
+    {reasons.length === 0 ? (
+      <p class="faint">{t("score {0}", score)}</p>
+    ) : (
+      <details class="faint">
+        <summary>{t("score {0}", score)}</summary>
+        <Sentences texts={reasons.map((each) => `${each.score}: ${each.because}`)} />
+      </details>
+    )}
+  </div>
+);

@@ -1,0 +1,120 @@
+import type { Child, FC } from "hono/jsx";
+import { Problem, type Timeline } from "../../overview/mod.ts";
+import { t, translated } from "../frame.ts";
+import { Page } from "../layout.tsx";
+import { Card, Chip, duration, Refused, Said, Sentences, Time } from "../parts.tsx";
+
+const PERIODS = [
+  [1, "Last hour"],
+  [24, "Last day"],
+  [168, "Last week"],
+] as const;
+const MOST_OUTAGES = 20;
+const SHOWN_EVENTS = 12;
+
+export const TimelineView: FC<{ hours: number; timeline: Timeline | Problem }> = ({
+  hours,
+  timeline,
+}) => (
+  <Page title={t("Timeline")}>
+    <div class="row spread">
+      <h1>{t("What happened, and why")}</h1>
+      <p class="row">
+        {PERIODS.map(([each, name]) => (
+          <a
+            class="button"
+            href={`?hours=${each}`}
+            aria-current={each === hours ? "true" : undefined}
+          >
+            {t(name)}
+          </a>
+        ))}
+      </p>
+    </div>
+    {timeline instanceof Problem ? (
+      <Refused problem={timeline.body} />
+    ) : (
+      <Happenings {...timeline} events={timeline.events.filter(({ kind }) => kind !== "log")} />
+    )}
+  </Page>
+);
+
+const Happenings: FC<Timeline> = ({ outages, events, remarks }) => (
+  <>
+    <Card title={t("Outages")}>
+      {outages.length === 0 ? (
+        <p class="faint">{t("This node's files tell of none.")}</p>
+      ) : (
+        <ul class="list">{outages.slice(0, MOST_OUTAGES).map(outage)}</ul>
+      )}
+      {outages.length > MOST_OUTAGES && (
+        <small>{t("{0} more", outages.length - MOST_OUTAGES)}</small>
+      )}
+      {remarks.map((text) => (
+        <small>
+          <Said text={text} />
+        </small>
+      ))}
+    </Card>
+    <Card title={t("Events, newest first")}>
+      {eventList(events.slice(-SHOWN_EVENTS))}
+      {events.length > SHOWN_EVENTS && (
+        <details>
+          <summary class="faint">{t("{0} more", events.length - SHOWN_EVENTS)}</summary>
+          {eventList(events.slice(0, -SHOWN_EVENTS))}
+        </details>
+      )}
+    </Card>
+  </>
+);
+
+function outage({ atMs, cause, absences, response, remedy }: Timeline["outages"][number]): Child {
+  return (
+    <li class="entry">
+      <span class="faint">
+        <Time ms={atMs} />
+      </span>
+      <div class="stack">
+        {cause && (
+          <h3>
+            <Said text={cause} />
+          </h3>
+        )}
+        {absences.map(({ service, fromMs, toMs, before, after }) => (
+          <p class="row">
+            {toMs === null ? (
+              <Chip tone="critical">{t("still away")}</Chip>
+            ) : (
+              <Chip tone="warning">{t("away for {0}", duration(toMs - fromMs))}</Chip>
+            )}
+            {service}
+            <span class="faint">
+              {before}
+              {after && ` → ${after}`}
+            </span>
+          </p>
+        ))}
+        <div class="faint">
+          <Sentences texts={response} />
+        </div>
+        <Sentences texts={remedy} />
+      </div>
+    </li>
+  );
+}
+
+function eventList(events: Timeline["events"]): Child {
+  return (
+    <ol class="list events">
+      {events.toReversed().map(({ atMs, kind, text }) => (
+        <li class="entry" data-kind={kind}>
+          <p class="faint row">
+            <Time ms={atMs} />
+            {translated(kind)}
+          </p>
+          <Said text={text} />
+        </li>
+      ))}
+    </ol>
+  );
+}
