@@ -44,16 +44,17 @@ async function watch(): Promise<void> {
     pageMs.push(await view());
     await Bun.sleep(600);
   }
-  }
+}
 
 /** Browsers come one after another, and try again when they lose contact. */
 async function browse(place: number): Promise<void> {
-await Bun.sleep(place * 50);
-while (!ending.signal.aborted) {
-await watch().catch(() => {});
-lostContacts += 1;
-await Bun.sleep(3_000);
-}}
+  await Bun.sleep(place * 50);
+  while (!ending.signal.aborted) {
+    await watch().catch(() => {});
+    lostContacts += 1;
+    await Bun.sleep(3_000);
+  }
+}
 
 function spread(ms: number[]): string {
   const at = (share: number): string =>
@@ -125,8 +126,10 @@ await withCluster({ net: NET }, async (cluster) => {
     measure(cluster, { ...pids, follower }, seconds),
     ...Array.from({ length: browsers }, (_, place) => browse(place)),
   ]);
-  console.log(`  ${pageMs.length} pages: ${spread(pageMs)}; contact was lost ${lostContacts} times`);
-if (lostContacts > 0) process.exitCode = 1;
+  console.log(
+    `  ${pageMs.length} pages: ${spread(pageMs)}; contact was lost ${lostContacts} times`,
+  );
+  if (lostContacts > 0) process.exitCode = 1;
   if ((await ring()).id !== id) throw new Error("a new ring has formed");
   ending.abort();
 });
