@@ -15,6 +15,7 @@ export * from "./printable.ts";
 export * from "./result.ts";
 export * from "./runtime-variables.ts";
 export * from "./score.ts";
+export * from "./syslog.ts";
 export * from "./text.ts";
 export * from "./time.ts";
 export * from "./typeset-option.ts";

@@ -63,6 +63,15 @@ const INTEGERS: Record<string, IntegerRange> = {
   "nodelist.node.quorum_votes": U32,
 };
 
+/** Corosync wants integers here too; our ring reads none of them. */
+export const UNUSED_INTEGERS: Record<string, IntegerRange> = {
+  ...table("totem.rrp_", "token_expired_timeout autorecovery_check_timeout", U32),
+  ...table("totem.rrp_problem_count_", "timeout threshold mcast_threshold", U32),
+  ...table("pload.", "count size", U32),
+  ...table("resources.system.", "memory_used.poll_period load_15min.poll_period", U64),
+  "resources.watchdog_timeout": U32,
+};
+
 function table(prefix: string, names: string, range: IntegerRange): Record<string, IntegerRange> {
   return Object.fromEntries(names.split(" ").map((name) => [prefix + name, range]));
 }
@@ -74,12 +83,15 @@ export interface ConfValueError {
 }
 
 /** The first option that must be an integer and is not, in file order. */
-export function checkIntegers(root: ConfSection): ConfValueError | null {
+export function checkIntegers(
+  root: ConfSection,
+  ranges: Record<string, IntegerRange> = INTEGERS,
+): ConfValueError | null {
   let first: ConfValueError | null = null;
   let nodes = 0;
   const visit = (section: ConfSection, plain: string, path: string) => {
     for (const option of section.options) {
-      const range = INTEGERS[plain + option.name];
+      const range = ranges[plain + option.name];
       if (range === undefined || integerIn(option.value, range) !== null) continue;
       if (first !== null && first.line <= option.line) continue;
       first = {

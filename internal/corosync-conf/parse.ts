@@ -30,7 +30,7 @@ const MESSAGES: Record<ConfSyntaxErrorKind, string> = {
   "too-deep": "Start of section makes total cmap path too long",
 };
 
-/** Corosync reads lines into a buffer of this size. */
+/** More than Corosync takes: see objections.ts. */
 const LONGEST_LINE_BYTES = 2046;
 /** Corosync bounds the whole path of a key; nothing sensible nests deeper. */
 const DEEPEST = 32;

@@ -3,8 +3,12 @@ import { linkNumberOf } from "./keys.ts";
 import type { ConfNode, LinkSettings, Transport } from "./model.ts";
 import { type ConfSection, optionValue, sectionsNamed } from "./tree.ts";
 
-const MOST_LINKS = 8;
+export const MOST_LINKS = 8;
 const DEFAULT_PORT = 5405;
+
+export function interfaceSections(root: ConfSection): ConfSection[] {
+  return sectionsNamed(root, "totem").flatMap((totem) => sectionsNamed(totem, "interface"));
+}
 
 /** Every link in use: those of the node list and those with an `interface` section, ascending. */
 export function readLinks(
@@ -14,13 +18,11 @@ export function readLinks(
   tokenMs: number,
 ): Result<LinkSettings[]> {
   const sections = new Map<number, ConfSection>();
-  for (const totem of sectionsNamed(root, "totem")) {
-    for (const section of sectionsNamed(totem, "interface")) {
-      const link = linkNumberOf(section);
-      // Several sections of one link add up; the later value wins.
-      const options = [...(sections.get(link)?.options ?? []), ...section.options];
-      if (link < MOST_LINKS) sections.set(link, { ...section, options });
-    }
+  for (const section of interfaceSections(root)) {
+    const link = linkNumberOf(section);
+    // Several sections of one link add up; the later value wins.
+    const options = [...(sections.get(link)?.options ?? []), ...section.options];
+    if (link < MOST_LINKS) sections.set(link, { ...section, options });
   }
   const numbers = new Set<number>(nodes.flatMap((node) => [...node.addresses.keys()]));
   if (nodes.length === 0) for (const link of sections.keys()) numbers.add(link);

@@ -1,9 +1,8 @@
+import { DAEMON_FACILITY, syslogFacility } from "../base/mod.ts";
 import type { LoggingSettings, LogTargets } from "./model.ts";
 import { type ConfSection, lastValue, optionValue, sectionsNamed } from "./tree.ts";
 
 const PRIORITIES = ["emerg", "alert", "crit", "err", "warning", "notice", "info", "debug"];
-const FACILITIES = "kern user mail daemon auth syslog lpr news uucp cron authpriv ftp".split(" ");
-const LOCAL0 = 16;
 
 const SWITCHES: Record<string, string[]> = {
   to_stderr: ["yes", "no", "on", "off"],
@@ -27,13 +26,48 @@ export function checkLogging(root: ConfSection): string | null {
   return null;
 }
 
+/** The same for syslog's words and for the switches of subsystems, which the ring can do without. */
+export function checkLoggers(root: ConfSection): string | null {
+  for (const { name, value } of logSections(root).flatMap((section) => section.options)) {
+    if (
+      Object.hasOwn(SWITCHES, name) &&
+      /^(to_|debug)/.test(name) &&
+      !SWITCHES[name]!.includes(value)
+    ) {
+      return `parse error in config: unknown value for ${name}.`;
+    }
+    const unknown = /^(syslog_level|(syslog|logfile)_priority)$/.test(name)
+      ? severityOf(value) === null
+      : name === "syslog_facility" && syslogFacility(value) === null;
+    if (unknown) return `parse error in config: unknown ${name.replace("_", " ")} specified.`;
+  }
+  return null;
+}
+
+/** `logging`, and those of its subsections that are for the ring. */
+function logSections(root: ConfSection): ConfSection[] {
+  return sectionsNamed(root, "logging").flatMap((logging) => [
+    logging,
+    ...sectionsNamed(logging, "logger_subsys"),
+    ...sectionsNamed(logging, "logging_daemon").filter(
+      (one) => optionValue(one, "name") === "corosync",
+    ),
+  ]);
+}
+
 export function readLogging(root: ConfSection): LoggingSettings {
-  const value = (name: string): string | null => lastValue(root, "logging", name);
+  const { general = [], loggers = [] } = Object.groupBy(logSections(root), (section) =>
+    section.name === "logger_subsys" || optionValue(section, "subsys") !== null
+      ? "loggers"
+      : "general",
+  );
+  const value = (name: string): string | null =>
+    general.map((section) => optionValue(section, name)).findLast((found) => found !== null) ??
+    null;
   const timestamp = value("timestamp");
-  const loggers = sectionsNamed(root, "logging").flatMap((s) => sectionsNamed(s, "logger_subsys"));
   return {
     ...readTargets(value),
-    syslogFacility: facilityOf(value("syslog_facility") ?? ""),
+    syslogFacility: syslogFacility(value("syslog_facility") ?? "") ?? DAEMON_FACILITY,
     timestamp: timestamp === "off" || timestamp === "on" ? timestamp : "hires",
     subsystems: new Map(
       loggers.map((logger) => [
@@ -47,20 +81,18 @@ export function readLogging(root: ConfSection): LoggingSettings {
 function readTargets(value: (name: string) => string | null): LogTargets {
   const on = (name: string, fallback: string): boolean =>
     ["yes", "on", "trace"].includes(value(name) ?? fallback);
-  const priority = (name: string): number => {
-    const word = on("debug", "off") ? "debug" : (value(name) ?? "").replace("error", "err");
-    return PRIORITIES.indexOf(PRIORITIES.includes(word) ? word : "info");
-  };
+  const priority = (word: string | null): number =>
+    severityOf(on("debug", "off") ? "debug" : (word ?? "")) ?? PRIORITIES.indexOf("info");
   return {
     toStderr: on("to_stderr", "yes"),
     toSyslog: on("to_syslog", "yes"),
-    logfile: on("to_logfile", "no") ? value("logfile") : null,
-    logfilePriority: priority("logfile_priority"),
-    syslogPriority: priority("syslog_priority"),
+    logfile: on("to_logfile", value("to_file") ?? "no") ? value("logfile") : null,
+    logfilePriority: priority(value("logfile_priority")),
+    syslogPriority: priority(value("syslog_priority") ?? value("syslog_level")),
   };
 }
 
-function facilityOf(word: string): number {
-  if (/^local[0-7]$/.test(word)) return LOCAL0 + Number(word.at(-1));
-  return FACILITIES.indexOf(FACILITIES.includes(word) ? word : "daemon");
+function severityOf(word: string): number | null {
+  const found = PRIORITIES.indexOf(word.toLowerCase().replace("error", "err"));
+  return found < 0 ? null : found;
 }

@@ -1,14 +1,14 @@
 import { err, ok, type Result } from "../base/mod.ts";
 import { checkWords } from "./check-words.ts";
-import { type ConfValueError, checkIntegers, linkNumberOf } from "./keys.ts";
+import { type ConfValueError, checkIntegers } from "./keys.ts";
 import type { CorosyncConfig, CryptoCipher, CryptoHash, IpVersion, Transport } from "./model.ts";
 import { notInEffect } from "./not-in-effect.ts";
-import { readLinks } from "./read-links.ts";
+import { interfaceSections, readLinks } from "./read-links.ts";
 import { checkLogging, readLogging } from "./read-logging.ts";
 import { type Resolved, readNodes } from "./read-nodes.ts";
 import { readQuorum } from "./read-quorum.ts";
 import { readTimers } from "./read-timers.ts";
-import { type ConfSection, lastValue, sectionsNamed } from "./tree.ts";
+import { type ConfSection, lastValue } from "./tree.ts";
 
 export interface ConfMeaningError {
   /** Set when Corosync finds the fault while it reads the line, null when afterwards. */
@@ -46,7 +46,7 @@ export function readConf(
   }
   const nodes = readNodes(root, transport as Transport, resolved);
   if (!nodes.ok) return refuse(nodes.error);
-  if (nodes.value.length === 0 && interfaces(root).length === 0) {
+  if (nodes.value.length === 0 && interfaceSections(root).length === 0) {
     return refuse("parse error in config: No interfaces defined");
   }
   if ((totem("version") ?? "2") !== "2") {
@@ -86,12 +86,6 @@ export function readConf(
     stateDir: lastValue(root, "system", "state_dir") ?? "/var/lib/corosync",
     warnings: [...quorum.value.warnings, ...notInEffect(root)],
   });
-}
-
-function interfaces(root: ConfSection): ConfSection[] {
-  return sectionsNamed(root, "totem")
-    .flatMap((totem) => sectionsNamed(totem, "interface"))
-    .filter((section) => linkNumberOf(section) >= 0);
 }
 
 function readCrypto(

@@ -25,7 +25,7 @@ export interface RingConfig extends ConfFile {
   addresses: Map<number, Map<number, string>>;
 }
 
-const FAMILIES: Record<IpVersion, number[]> = {
+export const FAMILIES: Record<IpVersion, number[]> = {
   ipv4: [4],
   ipv6: [6],
   "ipv4-6": [4, 6],

@@ -1,6 +1,7 @@
 /** One member of the ring: totem, groups, votes and reloads composed. Pure. */
 export * from "./config.ts";
 export * from "./member.ts";
+export * from "./objections.ts";
 export * from "./ports.ts";
 export * from "./reconfiguration.ts";
 export * from "./settings.ts";

@@ -55,7 +55,7 @@ export async function readTree(path: string): Promise<Result<ConfSection, Config
   return tree.ok ? tree : refusal(path, tree.error);
 }
 
-function refusal(path: string, error: ConfMeaningError): { ok: false; error: ConfigError } {
+export function refusal(path: string, error: ConfMeaningError): { ok: false; error: ConfigError } {
   const message = complaintText(path, error);
   if (error.logging === true) return err({ message, logged: false, exitCode: RingExit.logging });
   return error.line === null ? logged(message) : plain(message);

@@ -7,6 +7,7 @@ import { writeKey } from "./cmap-write.ts";
 import type { RingDaemon } from "./daemon.ts";
 import { Refusal, RING_REQUESTS, type RingOp, type RingRequest } from "./requests.ts";
 import { covers, ENGINE_GROUP } from "./rights.ts";
+import { objectionWarnings } from "./verdict.ts";
 
 type Handler<Op extends RingOp> = (
   daemon: RingDaemon,
@@ -86,7 +87,7 @@ const HANDLERS: { [Op in RingOp]: Handler<Op> } = {
     );
     await daemon.admitting;
     if (!outcome.ok) throw new Refusal(outcome.error);
-    return outcome.value;
+    return [...outcome.value, ...(await objectionWarnings(daemon.config))];
   },
   "reopen-logs": (daemon) => {
     daemon.log.reopen();

@@ -18,6 +18,7 @@ import { RingSeqFile } from "./ring-seq.ts";
 import { CutList } from "./transport/cut.ts";
 import { openTransport } from "./transport/open-transport.ts";
 import type { HostTransport, LinkStatus } from "./transport/transport.ts";
+import { objectionWarnings } from "./verdict.ts";
 
 /** Clients are not read while more than this waits for the token. */
 const SEND_HIGH_BYTES = 2 * 1024 * 1024;
@@ -126,6 +127,7 @@ export class RingDaemon {
     });
     this.run((now) => this.member.start(transport, now));
     notifySupervisor("READY=1");
+    void this.#warnOfObjections();
     return finished;
   }
 
@@ -277,9 +279,15 @@ export class RingDaemon {
     this.log.configure(logging);
     for (const warning of warnings) this.log.write("warning", "CFG", warning);
     this.#toAllGroups(jsonFrame(FrameKind.hello, this.member.hello));
+    void this.#warnOfObjections();
     this.admitting = this.admitting
       .then(async () => this.clients.admit(await this.#readAdmitted()))
       .catch((error) => this.log.write("error", "CFG", `Unable to read uidgid: ${error}`));
+  }
+
+  async #warnOfObjections(): Promise<void> {
+    for (const warning of await objectionWarnings(this.config))
+      this.log.write("warning", "CFG", warning);
   }
 
   get links(): LinkStatus[] {

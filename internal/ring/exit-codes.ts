@@ -5,6 +5,8 @@ export const RingExit = {
   logging: 7,
   config: 8,
   socket: 15,
+  stateDir: 16,
+  alreadyRunning: 18,
   services: 20,
   defect: 70,
 } as const;

@@ -1,35 +1,45 @@
+/** Packets that stock nodes compress. We send uncompressed ones, which every node takes. */
 import { inflateSync, zstdDecompressSync } from "node:zlib";
-import type { CorosyncConfig } from "../../corosync-conf/mod.ts";
+import { bzip2, type Decompressor, lz4, lzma, lzo2 } from "../../host/decompressors.ts";
 
-/** libknet's numbers in the header of a data packet. */
-const ZLIB = 1;
-const ZSTD = 7;
-const READABLE: Record<string, number> = { none: 0, zlib: ZLIB, zstd: ZSTD };
 /** A totem packet is no longer, whatever the sender claims. */
 const UNPACKED_MAX = 128 * 1024;
 
-/**
- * Throws when corosync.conf asks for what this program cannot read: stock nodes would compress, and
- * every large packet would be lost here. We send uncompressed packets, which every node takes.
- */
-export function checkSupported(settings: CorosyncConfig): void {
-  if (settings.transport !== "knet") return;
-  const model = settings.compressionModel;
-  if (!(model in READABLE)) {
-    throw new Error(`knet_compression_model ${model} is not supported; use none, zlib or zstd`);
-  }
-  const sctp = settings.links.find((link) => link.transport === "sctp");
-  if (sctp !== undefined) {
-    throw new Error(`knet_transport sctp (link ${sctp.link}) is not supported; use udp`);
+/** In the order of libknet's numbers, from 1. */
+const LOADERS: Record<string, () => Decompressor> = {
+  zlib: () => (packed, maxOutputLength) => inflateSync(packed, { maxOutputLength }),
+  lz4,
+  lz4hc: lz4,
+  lzo2,
+  lzma,
+  bzip2,
+  zstd: () => (packed, maxOutputLength) => zstdDecompressSync(packed, { maxOutputLength }),
+};
+export const COMPRESSION_MODELS: readonly string[] = Object.keys(LOADERS);
+
+const loaded = new Map<string, Decompressor>();
+
+function decompressor(model: string): Decompressor {
+  if (!COMPRESSION_MODELS.includes(model)) throw new Error("there is no such model");
+  if (!loaded.has(model)) loaded.set(model, LOADERS[model]!());
+  return loaded.get(model)!;
+}
+
+/** Throws when packets of this model could not be read: every large one would be lost here. */
+export function checkCompression(model: string): void {
+  try {
+    if (model !== "none") decompressor(model);
+  } catch (error) {
+    throw new Error(
+      `knet_compression_model ${model} is not supported (${(error as Error).message}); install its library, use zlib or zstd, or remove the option`,
+    );
   }
 }
 
 /** The packet as it was before compression; null when it cannot be had. */
 export function unpack(model: number, payload: Uint8Array): Uint8Array | null {
-  const limit = { maxOutputLength: UNPACKED_MAX };
   try {
-    if (model === ZLIB) return inflateSync(payload, limit);
-    return model === ZSTD ? zstdDecompressSync(payload, limit) : null;
+    return decompressor(COMPRESSION_MODELS[model - 1] ?? "")(payload, UNPACKED_MAX);
   } catch {
     return null;
   }

@@ -8,7 +8,6 @@ import {
   setTarget,
 } from "../../wire/mod.ts";
 import { canonical } from "../address.ts";
-import { checkSupported } from "./knet-compression.ts";
 import { arrangeHosts } from "./knet-hosts.ts";
 import { KnetIntake } from "./knet-intake.ts";
 import type { KnetPorts } from "./knet-ports.ts";
@@ -17,6 +16,7 @@ import { KnetSender } from "./knet-sender.ts";
 import { KnetState, type OwnLink, type Path, pathOf } from "./knet-state.ts";
 import { KnetWatch } from "./knet-watch.ts";
 import { LinkOut, runPieces } from "./link-out.ts";
+import { checkSupported } from "./supported.ts";
 import type { HostTransport, LinkStatus, TransportEvents, TransportStatus } from "./transport.ts";
 
 /** The knet transport: several links to each node, measured and watched, encrypted. */
@@ -28,7 +28,6 @@ export class KnetTransport implements HostTransport {
   readonly #assemblies = new Assemblies();
 
   constructor(config: RingConfig, ports: KnetPorts, events: TransportEvents) {
-    checkSupported(config.settings);
     const state = new KnetState(config, ports, events);
     this.#state = state;
     this.#watch = new KnetWatch(state);

@@ -4,6 +4,7 @@ import type { CutList } from "./cut.ts";
 import { KnetTransport } from "./knet.ts";
 import { loadCrypto } from "./knet-config.ts";
 import type { KnetPorts } from "./knet-ports.ts";
+import { checkSupported } from "./supported.ts";
 import type { HostTransport, TransportEvents } from "./transport.ts";
 import { UdpTransport } from "./udp-multicast.ts";
 import { UDP_BUFFER_BYTES } from "./udp-peers.ts";
@@ -16,6 +17,7 @@ export async function openTransport(
   events: TransportEvents,
 ): Promise<HostTransport> {
   const { settings } = config;
+  checkSupported(settings);
   switch (settings.transport) {
     case "udpu":
       return UdpuTransport.open(config, cut, events);

@@ -30,9 +30,6 @@ export class UdpTransport extends UnsealedTransport {
     events: TransportEvents,
   ): Promise<UdpTransport> {
     const link = config.settings.links[0]!;
-    if (link.broadcast) {
-      throw new Error("broadcast: yes is not supported; use a multicast address, knet or udpu");
-    }
     const transport = new UdpTransport(config, cut, events);
     await transport.#open(link.ttl);
     return transport;
