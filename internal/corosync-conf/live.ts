@@ -29,7 +29,7 @@ const FIXED_OF_LINK: Record<string, keyof LinkSettings> = {
 const WRITABLE: Record<string, string> = {
   totem:
     "token token_coefficient token_warning token_retransmit token_retransmits_before_loss_const " +
-    "hold join consensus merge downcheck fail_recv_const seqno_unchanged_const " +
+    "hold join send_join consensus merge downcheck fail_recv_const seqno_unchanged_const " +
     "max_network_delay window_size max_messages miss_count_const " +
     "knet_pmtud_interval knet_mtu knet_compression_model knet_compression_level " +
     "knet_compression_threshold block_unlisted_ips cancel_token_hold_on_retransmit link_mode " +

@@ -10,11 +10,6 @@ export function notInEffect(root: ConfSection): string[] {
   const secauth = on("totem", "secauth") && lastValue(root, "totem", "secauth") !== "on";
   const all: [boolean, string, string][] = [
     [has("quorum", "device", "model"), "quorum.device", "its votes are expected but never cast"],
-    [
-      on("quorum", "expected_votes_tracking"),
-      "quorum.expected_votes_tracking",
-      "expected votes are not stored",
-    ],
     [on("resources", "watchdog_device"), "resources.watchdog_device", "the ring feeds no watchdog"],
     [
       sectionsNamed(root, "resources").some((one) => one.sections.length > 0),
@@ -27,7 +22,6 @@ export function notInEffect(root: ConfSection): string[] {
       "totem.heartbeat_failures_allowed",
       "only the token timeout detects a lost node",
     ],
-    [on("totem", "send_join"), "totem.send_join", "joins are sent without a random delay"],
     [
       secauth && !on("totem", "crypto_hash"),
       "totem.secauth",

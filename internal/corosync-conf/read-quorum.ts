@@ -57,6 +57,14 @@ function resolve(s: QuorumSettings, nodes: ConfNode[], warnings: string[]): stri
     return `${CONFLICT}nodelist or quorum.expected_votes must be configured!`;
   }
   const sum = nodes.reduce((total, node) => total + node.votes, 0);
+  // Each of three would have quorum alone.
+  if (s.twoNode && nodes.filter((node) => node.votes > 0).length > 2) {
+    warnings.push(
+      "two_node: 1 is only allowed with two voting nodes; it has been disabled. Remove it, and expected_votes",
+    );
+    s.twoNode = false;
+    if ((s.expectedVotes ?? sum) < sum) s.expectedVotes = null;
+  }
   const expected = s.expectedVotes ?? sum + (s.device?.votes ?? 0);
   if (s.device !== null) {
     if (s.lastManStanding) {

@@ -15,6 +15,7 @@ export function totemSettings(config: CorosyncConfig): TotemSettings {
     hold: t.hold,
     consensus: t.consensus,
     join: t.join,
+    sendJoin: t.sendJoin,
     merge: t.merge,
     failRecv: t.failRecv,
     seqnoUnchanged: t.seqnoUnchanged,

@@ -52,6 +52,12 @@ export class VoteQuorum implements SyncService {
     this.#recalculate(true, false);
   }
 
+  /** Before the first ring: the expected votes of this node's last life. */
+  expectAtLeast(votes: number): void {
+    this.#us.expectedVotes = Math.max(this.#us.expectedVotes, votes);
+    this.#recalculate(false, false);
+  }
+
   #ownNode(): QuorumNode {
     const { votes, expectedVotes } = this.#options;
     return { nodeId: this.#me, votes, expectedVotes, flags: 0, state: "member" };

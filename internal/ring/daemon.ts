@@ -15,6 +15,7 @@ import { Lateness } from "./lateness.ts";
 import type { RingLog } from "./log.ts";
 import { quorumFrame } from "./quorum-frame.ts";
 import { RingSeqFile } from "./ring-seq.ts";
+import { TrackedVotes } from "./tracked-votes.ts";
 import { CutList } from "./transport/cut.ts";
 import { openTransport } from "./transport/open-transport.ts";
 import type { HostTransport, LinkStatus } from "./transport/transport.ts";
@@ -51,6 +52,7 @@ export class RingDaemon {
   admitting: Promise<void> = Promise.resolve();
   readonly #cut = new CutList();
   readonly #seqFile: RingSeqFile;
+  readonly #tracked: TrackedVotes;
   #timer: ReturnType<typeof setTimeout> | null = null;
   #timerDue = Infinity;
   #loop: Uint8Array[] = [];
@@ -67,6 +69,11 @@ export class RingDaemon {
       log.write("error", "TOTEM", text),
     );
     this.member = new Member({ config, ringSeq: this.#seqFile.next() }, this.#ports());
+    this.#tracked = new TrackedVotes(underRoot(config.settings.stateDir), (text) =>
+      log.write("warning", "VOTEQ", text),
+    );
+    if (config.settings.quorum.expectedVotesTracking)
+      this.member.quorum.expectAtLeast(this.#tracked.votes);
     this.clients = this.#makeClients();
   }
 
@@ -246,6 +253,8 @@ export class RingDaemon {
   }
 
   #quorumChanged(status: QuorumStatus): void {
+    if (this.config.settings.quorum.expectedVotesTracking)
+      this.#tracked.store(status.expectedVotes);
     this.#toAllGroups(quorumFrame(status));
     for (const watcher of this.quorumWatchers.values()) watcher();
   }
@@ -329,7 +338,10 @@ export class RingDaemon {
     this.clients.close();
     this.transport?.close();
     this.#cut.close();
-    const stored = Promise.race([this.#seqFile.written, Bun.sleep(LEAVE_WAIT_MS)]);
+    const stored = Promise.race([
+      Promise.all([this.#seqFile.file.written, this.#tracked.file.written]),
+      Bun.sleep(LEAVE_WAIT_MS),
+    ]);
     void stored.then(() => this.#finished(code));
   }
 }

@@ -13,11 +13,21 @@ export function enterGather(c: Context, why: string): void {
   c.state = "gather";
   c.originatedToken = false;
   c.procs = union(c.procs, [c.me]);
-  sendJoin(c);
-  c.timers.join = c.now + c.settings.join;
+  const waitMs = joinWaitMs(c);
+  if (waitMs === 0) {
+    sendJoin(c);
+    c.timers.join = c.now + c.settings.join;
+  } else c.timers.join = Math.min(c.timers.join, c.now + waitMs);
   c.timers.consensus = c.now + c.settings.consensus;
   stopTokenTimers(c);
   c.consensus = [c.me];
+}
+
+const GOLDEN_RATIO = 1.618033988749895;
+
+/** Spread evenly over `sendJoin` by node id, and short enough for several joins within consensus. */
+function joinWaitMs({ settings, me }: Context): number {
+  return Math.min(settings.sendJoin ?? 0, settings.consensus / 4) * ((me * GOLDEN_RATIO) % 1);
 }
 
 export function stopTokenTimers(c: Context): void {

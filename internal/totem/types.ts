@@ -8,6 +8,8 @@ export interface TotemSettings {
   hold: number;
   consensus: number;
   join: number;
+  /** Joins wait for up to so long, so that those of a large ring do not come all at once. */
+  sendJoin?: number;
   merge: number;
   failRecv: number;
   seqnoUnchanged: number;

@@ -43,6 +43,7 @@ describe("meaning of corosync.conf", () => {
     [2, 1, true],
     [2, 4, true],
     [3, 1, false],
+    [3, 2, false],
     [3, 3, false],
   ])("two_node with %d nodes and %d expected votes", (count, votes, twoNode) => {
     const quorum = `provider: corosync_votequorum\n two_node: 1\n expected_votes: ${votes}`;
