@@ -171,6 +171,10 @@ export const faces: Record<string, Face> = {
     summary: "the ring daemon under Corosync's name",
     load: () => import("./ring/main.ts"),
   },
+  "corosync-blackbox": {
+    summary: "the ring's last log lines, debug included",
+    load: () => import("./corosync/corosync-blackbox.ts"),
+  },
   "corosync-cfgtool": {
     summary: "links of the ring; reload, kill, shut down",
     load: () => import("./corosync/corosync-cfgtool.ts"),
@@ -186,6 +190,10 @@ export const faces: Record<string, Face> = {
   "corosync-keygen": {
     summary: "makes the ring's key",
     load: () => import("./corosync/corosync-keygen.ts"),
+  },
+  "corosync-notifyd": {
+    summary: "tells of changes of members, quorum and links",
+    load: () => import("./corosync/corosync-notifyd.ts"),
   },
   "corosync-quorumtool": {
     summary: "votes and quorum",

@@ -1,12 +1,13 @@
+import type { CmapEntry, MapName } from "../../internal/host/ring-calls.ts";
 import { out } from "../io.ts";
-import { ask, type CmapEntry } from "./ask.ts";
+import { ask } from "./ask.ts";
 
 /** The map is looked at this often. What comes and goes in between is not seen. */
 const LOOK_EVERY_MS = 100;
 
 /** corosync-cmapctl -t and -T: tells of changes until "q" or the end of the input. */
 export async function track(
-  map: string,
+  map: MapName,
   words: string[],
   prefixes: boolean,
   text: (entry: CmapEntry) => string,
@@ -14,7 +15,7 @@ export async function track(
   const wanted = (key: string) =>
     words.some((word) => (prefixes ? key.startsWith(word) : key === word));
   const look = async () => {
-    const answer = await ask<CmapEntry[]>("cmap", { map });
+    const answer = await ask("cmap", { map });
     if (!answer.ok) return null;
     return new Map(answer.value.filter((e) => wanted(e.key)).map((e) => [e.key, e] as const));
   };

@@ -1,5 +1,5 @@
 import { errOut, out } from "../io.ts";
-import { ask, type QuorumAnswer, type StatusAnswer } from "./ask.ts";
+import { ask } from "./ask.ts";
 import { getopt } from "./getopt.ts";
 
 const USAGE = `corosync-cfgtool [[-i <interface ip>] [-b] -s] [-R] [-L] [-k nodeid] [-a nodeid] [-h] [-H]
@@ -72,7 +72,7 @@ export async function main(argv: string[], name: string): Promise<number> {
     case "R":
       return reload();
     case "L":
-      return tell("reopen-logs", {}, "CS_ERR_LIBRARY");
+      return reopenLogs();
     case "k":
       out(`Killing node ${node}\n`);
       return kill(node);
@@ -90,16 +90,16 @@ function away(error: string): number {
   return 1;
 }
 
-async function tell(op: string, parameters: Record<string, unknown>, error: string) {
-  const answer = await ask<null>(op, parameters);
+async function reopenLogs(): Promise<number> {
+  const answer = await ask("reopen-logs", {});
   if (answer.ok) return 0;
-  if (answer.reason === "not-running") return away(error);
+  if (answer.reason === "not-running") return away("CS_ERR_LIBRARY");
   errOut(`${answer.message}\n`);
   return 1;
 }
 
 async function shutDown(force: boolean): Promise<number> {
-  const answer = await ask<null>("shutdown", { force });
+  const answer = await ask("shutdown", { force });
   if (answer.ok) return 0;
   if (answer.reason === "not-running") return away("2");
   if (answer.message !== "CS_ERR_BUSY") {
@@ -113,7 +113,7 @@ async function shutDown(force: boolean): Promise<number> {
 }
 
 async function kill(nodeId: number): Promise<number> {
-  const answer = await ask<null>("kill", { nodeId, reason: "killed by administrator" });
+  const answer = await ask("kill", { nodeId, reason: "killed by administrator" });
   if (answer.ok) return 0;
   if (answer.reason === "not-running") return away("2");
   errOut(`Could not kill node (error = ${answer.message})\n`);
@@ -122,7 +122,7 @@ async function kill(nodeId: number): Promise<number> {
 
 async function reload(): Promise<number> {
   out("Reloading corosync.conf...\n");
-  const answer = await ask<string[] | null>("reload");
+  const answer = await ask("reload", {});
   if (answer.ok) {
     for (const notice of answer.value ?? []) errOut(`${notice}\n`);
     out("Done\n");
@@ -134,7 +134,7 @@ async function reload(): Promise<number> {
 }
 
 async function links(brief: boolean): Promise<number> {
-  const answer = await ask<StatusAnswer>("status");
+  const answer = await ask("status", {});
   if (!answer.ok) return away("2");
   const { nodeId, transport } = answer.value;
   out(`Local node ID ${nodeId}, transport ${transport}\n`);
@@ -161,7 +161,7 @@ function briefStatus(node: { nodeId: number; enabled: boolean; connected: boolea
 }
 
 async function nodes(): Promise<number> {
-  const answer = await ask<StatusAnswer>("status");
+  const answer = await ask("status", {});
   if (!answer.ok) return away("2");
   const { nodeId: me, transport, links: all } = answer.value;
   out(`Local node ID ${me}, transport ${transport}\n`);
@@ -187,7 +187,7 @@ async function nodes(): Promise<number> {
 }
 
 async function addresses(node: number): Promise<number> {
-  const answer = await ask<QuorumAnswer>("quorum");
+  const answer = await ask("quorum", {});
   if (!answer.ok) return away("2");
   const known = answer.value.names[node];
   if (known === undefined) {

@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
 import { decodeSettings, type Result } from "../../internal/base/mod.ts";
+import type { CmapEntry as Entry, MapName } from "../../internal/host/ring-calls.ts";
 import { errOut, out } from "../io.ts";
 import { readUserFile } from "../user-file.ts";
-import { ask, type CmapEntry as Entry } from "./ask.ts";
+import { ask } from "./ask.ts";
 import { track } from "./cmapctl-track.ts";
 import { CMAPCTL_USAGE } from "./cmapctl-usage.ts";
 import { getopt } from "./getopt.ts";
@@ -20,7 +21,7 @@ export async function main(argv: string[], name: string): Promise<number> {
     return 1;
   }
   let action: Action = "print";
-  let map = "icmap";
+  let map: MapName = "icmap";
   let file = "";
   let quiet = false;
   let binary = false;
@@ -67,7 +68,7 @@ export async function main(argv: string[], name: string): Promise<number> {
     errOut("Expected key after options\n");
     return 1;
   }
-  const answer = await ask<Entry[]>("cmap", { map });
+  const answer = await ask("cmap", { map });
   if (!answer.ok) return fail("Failed to initialize the cmap API. Error CS_ERR_LIBRARY");
   const entries = answer.value;
   switch (action) {
@@ -161,7 +162,7 @@ async function set(key: string, type: string, text: string): Promise<number> {
       return fail(`Can't open file ${text}`);
     }
   }
-  const answer = await ask<null>("cmap-set", { key, type, value });
+  const answer = await ask("cmap-set", { key, type: type as Entry["type"], value });
   return answer.ok ? 0 : fail(`Failed to set key ${key}. Error ${answer.message}`);
 }
 
@@ -175,7 +176,7 @@ async function remove(words: string[], entries: Entry[], prefix: boolean): Promi
       status = fail(`Can't delete key ${word}. Error CS_ERR_NOT_EXIST`);
     }
     for (const key of keys) {
-      const answer = await ask<null>("cmap-delete", { key });
+      const answer = await ask("cmap-delete", { key });
       if (!answer.ok) status = fail(`Can't delete key ${key}. Error ${answer.message}`);
     }
   }

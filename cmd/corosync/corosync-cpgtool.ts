@@ -1,5 +1,5 @@
 import { errOut, out } from "../io.ts";
-import { ask, type QuorumAnswer } from "./ask.ts";
+import { ask } from "./ask.ts";
 import { getopt } from "./getopt.ts";
 
 const USAGE = (name: string) => `${name} [-d delimiter] [-e] [-n] [-h]
@@ -11,12 +11,6 @@ options:
 	-n	Display only all existing group names.
 	-h	Display this help.
 `;
-
-interface Member {
-  nodeId: number;
-  pid: number;
-  group: string;
-}
 
 export async function main(argv: string[], name: string): Promise<number> {
   const parsed = getopt(name, argv, "hd:ne");
@@ -36,8 +30,8 @@ export async function main(argv: string[], name: string): Promise<number> {
     if (letter === "n") namesOnly = true;
     if (letter === "e") escaping = false;
   }
-  const groups = await ask<Member[]>("groups");
-  const quorum = await ask<QuorumAnswer>("quorum");
+  const groups = await ask("groups", {});
+  const quorum = await ask("quorum", {});
   if (!groups.ok || !quorum.ok) {
     errOut("Could not initialize corosync cpg API error 2\n");
     return 1;

@@ -1,9 +1,10 @@
 import { lookupService } from "node:dns/promises";
 import { COROSYNC_VERSION } from "../../internal/base/mod.ts";
 import { Paths, underRoot } from "../../internal/host/paths.ts";
-import { watchRing } from "../../internal/host/ring-control.ts";
+import type { QuorumAnswer, RingRequest } from "../../internal/host/ring-calls.ts";
+import { watchQuorum } from "../../internal/host/ring-control.ts";
 import { errOut, out } from "../io.ts";
-import { ask, type QuorumAnswer } from "./ask.ts";
+import { ask } from "./ask.ts";
 import { getopt } from "./getopt.ts";
 import { machineText, type Show, statusText } from "./quorum-text.ts";
 
@@ -137,7 +138,7 @@ function refuse(message: string): number {
 }
 
 async function run(command: Command): Promise<number> {
-  const answer = await ask<QuorumAnswer>("quorum");
+  const answer = await ask("quorum", {});
   if (!answer.ok) return refuse("Cannot initialize CMAP service");
   const quorum = answer.value;
   if (command.show.all && !command.show.addresses) await resolveNames(quorum);
@@ -181,26 +182,25 @@ async function resolveNames(quorum: QuorumAnswer): Promise<void> {
   }
 }
 
-async function change(
+async function change<Op extends "votes" | "expected-votes">(
   quorum: QuorumAnswer,
-  op: string,
-  parameters: Record<string, unknown>,
+  op: Op,
+  parameters: RingRequest<Op>,
   failed: (why: string) => number,
 ): Promise<number> {
   if (quorum.provider === null) {
     const what = op === "votes" ? "node votes" : "expected votes";
     return refuse(`You cannot change ${what}, corosync is not using votequorum`);
   }
-  const answer = await ask<null>(op, parameters);
+  const answer = await ask(op, parameters);
   return answer.ok ? 0 : failed(answer.message);
 }
 
 /** Prints the status at once and after each change, until the ring goes away. */
 async function monitor(quorum: QuorumAnswer, show: Show): Promise<number> {
   if (quorum.provider === null) return refuse("Quorum is not configured - cannot monitor");
-  await watchRing(underRoot(Paths.ringSocket), "quorum-watch", {}, (value) => {
-    const { ok, value: now } = value as { ok: boolean; value: Partial<QuorumAnswer> };
-    if (ok) out(`${statusText({ ...quorum, ...now }, show, "status")}\n`);
+  await watchQuorum(underRoot(Paths.ringSocket), (now) => {
+    if (now.ok) out(`${statusText({ ...quorum, ...now.value }, show, "status")}\n`);
   });
   return 0;
 }

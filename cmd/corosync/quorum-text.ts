@@ -1,6 +1,6 @@
+import type { QuorumAnswer } from "../../internal/host/ring-calls.ts";
 import { localOffset } from "../../internal/host/time-zone.ts";
 import { timeTexts } from "../../internal/status/times.ts";
-import type { QuorumAnswer } from "./ask.ts";
 
 export interface Show {
   hex: boolean;

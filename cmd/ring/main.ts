@@ -51,7 +51,7 @@ export async function main(argv: string[], name: string): Promise<number> {
     if (given.has("t")) return await test(path, log);
     const loaded = await loadConfig(path);
     if (!loaded.ok) return refuse(loaded.error, log);
-    if ((await ask("status")).ok) {
+    if ((await ask("status", {})).ok) {
       const message = "Another Corosync instance is already running.";
       return refuse({ message, logged: true, exitCode: RingExit.alreadyRunning }, log);
     }
@@ -88,7 +88,7 @@ async function detach(name: string, argv: string[]): Promise<number> {
   const child = startInBackground(name, argv);
   const deadline = performance.now() + START_LIMIT_MS;
   while (child.exitCode === null && child.signalCode === null && performance.now() < deadline) {
-    if ((await ask("status")).ok) return 0;
+    if ((await ask("status", {})).ok) return 0;
     await Bun.sleep(LOOK_MS);
   }
   errOut(`${name}: the ring has not started; see its log, or run '${name} -f'\n`);

@@ -94,6 +94,7 @@ export interface LogTargets {
 }
 
 export interface LoggingSettings extends LogTargets {
+  blackbox: boolean;
   syslogFacility: number;
   timestamp: "off" | "on" | "hires";
   /** From `logger_subsys`, by name. */

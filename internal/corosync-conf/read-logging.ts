@@ -69,6 +69,7 @@ export function readLogging(root: ConfSection): LoggingSettings {
     ...readTargets(value),
     syslogFacility: syslogFacility(value("syslog_facility") ?? "") ?? DAEMON_FACILITY,
     timestamp: timestamp === "off" || timestamp === "on" ? timestamp : "hires",
+    blackbox: value("blackbox") !== "off",
     subsystems: new Map(
       loggers.map((logger) => [
         optionValue(logger, "subsys") ?? "",

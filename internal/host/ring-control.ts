@@ -1,3 +1,5 @@
+import type { QuorumStatus } from "../quorum/mod.ts";
+import type { RingOp, RingReply, RingRequest } from "./ring-calls.ts";
 import { FrameKind, FrameReader, jsonBody, jsonFrame } from "./ring-frames.ts";
 
 /** What the ring answered, or why there is no answer. */
@@ -6,17 +8,17 @@ export type RingAnswer<T> =
   | { ok: false; reason: "not-running" | "refused" | "timeout"; message: string };
 
 /** One request to the local ring process (see ring/requests.ts), for tools that run and end. */
-export function askRing<T>(
+export function askRing<Op extends RingOp>(
   socketPath: string,
-  op: string,
-  parameters: Record<string, unknown> = {},
+  op: Op,
+  parameters: RingRequest<Op>,
   timeoutMs = 10_000,
-): Promise<RingAnswer<T>> {
+): Promise<RingAnswer<RingReply<Op>>> {
   return new Promise((resolve) => {
     const reader = new FrameReader();
     let settled = false;
     let close: (() => void) | null = null;
-    const settle = (answer: RingAnswer<T>) => {
+    const settle = (answer: RingAnswer<RingReply<Op>>) => {
       if (settled) return;
       settled = true;
       clearTimeout(timer);
@@ -39,7 +41,7 @@ export function askRing<T>(
         },
         data: (_, chunk) => {
           reader.feed(chunk, (kind, body) => {
-            if (kind === FrameKind.reply) settle(jsonBody(body) as RingAnswer<T>);
+            if (kind === FrameKind.reply) settle(jsonBody(body) as RingAnswer<RingReply<Op>>);
             if (kind === FrameKind.refused) {
               const { reason } = jsonBody(body) as { reason: string };
               settle({ ok: false, reason: "refused", message: reason });
@@ -55,12 +57,10 @@ export function askRing<T>(
   });
 }
 
-/** Asks again and again: `onValue` gets each value the ring sends until the caller ends it. */
-export function watchRing(
+/** `onValue` gets the quorum at once and after each change, until the ring ends. */
+export function watchQuorum(
   socketPath: string,
-  op: string,
-  parameters: Record<string, unknown>,
-  onValue: (value: unknown) => void,
+  onValue: (answer: RingAnswer<QuorumStatus>) => void,
 ): Promise<"not-running" | "closed"> {
   return new Promise((resolve) => {
     const reader = new FrameReader();
@@ -71,11 +71,11 @@ export function watchRing(
         binaryType: "uint8array",
         open: (socket) => {
           opened = true;
-          socket.write(jsonFrame(FrameKind.request, { op, ...parameters }));
+          socket.write(jsonFrame(FrameKind.request, { op: "quorum-watch" }));
         },
         data: (_, chunk) => {
           reader.feed(chunk, (kind, body) => {
-            if (kind === FrameKind.reply) onValue(jsonBody(body));
+            if (kind === FrameKind.reply) onValue(jsonBody(body) as RingAnswer<QuorumStatus>);
             return true;
           });
         },

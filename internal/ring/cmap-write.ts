@@ -2,6 +2,7 @@
 
 import { Limits } from "../base/mod.ts";
 import { type CmapValue, copySection, isLiveKey, readConf, setKey } from "../corosync-conf/mod.ts";
+import { clearStats } from "./cmap.ts";
 import type { RingDaemon } from "./daemon.ts";
 import { Refusal } from "./requests.ts";
 
@@ -17,7 +18,9 @@ export function writeKey(daemon: RingDaemon, key: string, entry: CmapValue | nul
   } else if (key === "runtime.force_gather") {
     if (entry === null || entry.value === "no") return;
     daemon.run((now) => daemon.member.stack.totem.forceGather(now, "asked for by a user"));
-  } else if (isLiveKey(key)) changeOption(daemon, key, entry && String(entry.value));
+  } else if (key.startsWith("runtime.blackbox.dump_")) void daemon.log.blackbox.save();
+  else if (/^stats\.clear\.(all|knet)$/.test(key)) clearStats(daemon, key.split(".")[2]!);
+  else if (isLiveKey(key)) changeOption(daemon, key, entry && String(entry.value));
   else if (RING_OWN.test(key)) throw new Refusal("CS_ERR_ACCESS");
   else keep(daemon, key, entry);
 }

@@ -1,11 +1,13 @@
 import { type CmapValue, confToCmap } from "../corosync-conf/mod.ts";
+import { ServiceId } from "../wire/mod.ts";
 import type { RingDaemon } from "./daemon.ts";
 import type { Histogram } from "./lateness.ts";
 import { tokenAdviceMs } from "./token-advice.ts";
 
 type Map_ = Map<string, CmapValue>;
 
-const SERVICES = ["cmap", "cfg", "cpg", "quorum", "pload", "votequorum", "mon", "wd"];
+/** How many kinds of messages each service has. */
+const FUNCTIONS = { cmap: 1, cfg: 5, cpg: 7, quorum: 0, votequorum: 4 };
 
 /** The keys of corosync-cmapctl's two maps, made when they are asked for. */
 export function icmap(daemon: RingDaemon): Map_ {
@@ -14,11 +16,7 @@ export function icmap(daemon: RingDaemon): Map_ {
   const { settings, me } = daemon.config;
   const u32 = (key: string, value: number) => map.set(key, { type: "u32", value });
   const str = (key: string, value: string) => map.set(key, { type: "str", value });
-  SERVICES.forEach((name, id) => {
-    if (name === "pload" || name === "mon" || name === "wd") return;
-    str(`internal_configuration.service.${id}.name`, `corosync_${name}`);
-    u32(`internal_configuration.service.${id}.ver`, 0);
-  });
+  services(daemon, map);
   u32("nodelist.local_node_pos", me.position);
   for (const kind of ["uid", "gid"] as const) {
     for (const id of daemon.clients.admitted[kind])
@@ -35,9 +33,27 @@ export function icmap(daemon: RingDaemon): Map_ {
   }
   const flag = (name: string, on: boolean) =>
     map.set(`runtime.votequorum.${name}`, { type: "u8", value: on ? 1 : 0 });
+  const { awaited } = daemon.member.keyChange;
+  if (awaited.length > 0) str("runtime.muster.key_awaits", awaited.join(" "));
   flag("two_node", settings.quorum.twoNode);
   flag("wait_for_all_status", daemon.member.quorum.waitingForAll);
   return map;
+}
+
+function services({ member: { stack } }: RingDaemon, map: Map_): void {
+  for (const [name, id] of Object.entries(ServiceId)) {
+    map.set(`internal_configuration.service.${id}.name`, {
+      type: "str",
+      value: `corosync_${name}`,
+    });
+    map.set(`internal_configuration.service.${id}.ver`, { type: "u32", value: 0 });
+    const prefix = `runtime.services.${name}`;
+    map.set(`${prefix}.service_id`, { type: "u16", value: id });
+    for (let fn = 0; fn < FUNCTIONS[name as keyof typeof ServiceId]; fn += 1) {
+      map.set(`${prefix}.${fn}.tx`, { type: "u64", value: stack.sent.of(id, fn) });
+      map.set(`${prefix}.${fn}.rx`, { type: "u64", value: stack.delivered.of(id, fn) });
+    }
+  }
 }
 
 function runtimeConfig(
@@ -134,8 +150,14 @@ export function statsMap(daemon: RingDaemon): Map_ {
   return map;
 }
 
+export function clearStats(daemon: RingDaemon, what: string): void {
+  daemon.lateness.clear();
+  if (what === "knet" || what === "all") daemon.transport?.clearStats?.();
+}
+
 function linkStats(daemon: RingDaemon, map: Map_): void {
   if (daemon.config.settings.transport !== "knet") return;
+  for (const [key, value] of daemon.transport?.stats?.() ?? []) map.set(`stats.knet.${key}`, value);
   for (const link of daemon.links) {
     for (const node of link.nodes) {
       const prefix = `stats.knet.node${node.nodeId}.link${link.link}`;

@@ -1,11 +1,12 @@
+import type { QuorumAnswer, RingOp, RingReply, RingRequest } from "../host/ring-calls.ts";
 import { FrameKind, jsonFrame } from "../host/ring-frames.ts";
 import type { ReloadOutcome } from "../member/mod.ts";
 import { encodeKillNode } from "../wire/mod.ts";
 import type { Client } from "./clients.ts";
-import { icmap, statsMap } from "./cmap.ts";
+import { clearStats, icmap, statsMap } from "./cmap.ts";
 import { writeKey } from "./cmap-write.ts";
 import type { RingDaemon } from "./daemon.ts";
-import { Refusal, RING_REQUESTS, type RingOp, type RingRequest } from "./requests.ts";
+import { Refusal, RING_REQUESTS } from "./requests.ts";
 import { covers, ENGINE_GROUP } from "./rights.ts";
 import { objectionWarnings } from "./verdict.ts";
 
@@ -13,7 +14,7 @@ type Handler<Op extends RingOp> = (
   daemon: RingDaemon,
   request: RingRequest<Op>,
   client: Client,
-) => unknown;
+) => RingReply<Op> | Promise<RingReply<Op>>;
 
 /** What each request does. Answers are JSON. */
 const HANDLERS: { [Op in RingOp]: Handler<Op> } = {
@@ -74,12 +75,19 @@ const HANDLERS: { [Op in RingOp]: Handler<Op> } = {
         value: typeof value === "bigint" ? String(value) : value,
       }));
   },
-  "cmap-set": (daemon, { key, type, value }) => writeKey(daemon, key, { type, value }),
-  "cmap-delete": (daemon, { key }) => writeKey(daemon, key, null),
-  "cmap-clear": (daemon) => {
-    daemon.lateness.clear();
+  "cmap-set": (daemon, { key, type, value }) => {
+    writeKey(daemon, key, { type, value });
     return null;
   },
+  "cmap-delete": (daemon, { key }) => {
+    writeKey(daemon, key, null);
+    return null;
+  },
+  "cmap-clear": (daemon, { what = "all" }) => {
+    clearStats(daemon, what);
+    return null;
+  },
+  blackbox: (daemon) => daemon.log.blackbox.text(),
   groups: (daemon) => daemon.member.groups.all,
   reload: async (daemon) => {
     const outcome = await new Promise<ReloadOutcome>((resolve) =>
@@ -112,7 +120,7 @@ export function answer(daemon: RingDaemon, client: Client, request: unknown): vo
     daemon.clients.send(client, reply(body));
     daemon.clients.flush();
   };
-  const done = (value: unknown): void => send({ ok: true, value: value ?? null });
+  const done = (value: unknown): void => send({ ok: true, value });
   const failed = (error: unknown): void => {
     if (!(error instanceof Refusal)) daemon.log.write("error", "CFG", `A request failed: ${error}`);
     send({ ok: false, reason: "refused", message: (error as Error).message });
@@ -141,7 +149,7 @@ function reply(value: unknown): Uint8Array {
   return jsonFrame(FrameKind.reply, value);
 }
 
-function nodeNames(daemon: RingDaemon) {
+function nodeNames(daemon: RingDaemon): QuorumAnswer["names"] {
   return Object.fromEntries(
     daemon.config.settings.nodes.map((node) => {
       const addresses = [...(daemon.config.addresses.get(node.nodeId)?.values() ?? [])];

@@ -1,6 +1,7 @@
 import type { CmapValue } from "../corosync-conf/mod.ts";
 import { notifySupervisor } from "../host/notify.ts";
 import { Paths, underRoot } from "../host/paths.ts";
+import type { LinkStatus } from "../host/ring-calls.ts";
 import { FrameKind, jsonFrame } from "../host/ring-frames.ts";
 import { Member, type MemberPorts, type RingConfig, type Subsystem } from "../member/mod.ts";
 import type { QuorumStatus } from "../quorum/mod.ts";
@@ -18,7 +19,7 @@ import { RingSeqFile } from "./ring-seq.ts";
 import { TrackedVotes } from "./tracked-votes.ts";
 import { CutList } from "./transport/cut.ts";
 import { openTransport } from "./transport/open-transport.ts";
-import type { HostTransport, LinkStatus } from "./transport/transport.ts";
+import type { HostTransport } from "./transport/transport.ts";
 import { objectionWarnings } from "./verdict.ts";
 
 /** Clients are not read while more than this waits for the token. */

@@ -11,6 +11,7 @@ import { underRoot } from "../host/paths.ts";
 import { APPEND, NotRegularError, openToAppend, withDescriptor } from "../host/regular-file.ts";
 import { stderrIsJournal, syslog } from "../host/syslog.ts";
 import type { RingLogLevel, Subsystem } from "../member/mod.ts";
+import { Blackbox } from "./blackbox.ts";
 
 const SEVERITY: Record<RingLogLevel, number> = {
   error: 3,
@@ -28,6 +29,7 @@ const AT_START: LoggingSettings = {
   syslogPriority: SEVERITY.info,
   syslogFacility: 0,
   timestamp: "hires",
+  blackbox: true,
   subsystems: new Map(),
 };
 const FLUSH_MS = 2_000;
@@ -38,6 +40,7 @@ export class RingLog {
   readonly #files = new Map<string, LineQueue>();
   readonly #stderrIsJournal = stderrIsJournal();
   #settings = AT_START;
+  readonly blackbox = new Blackbox();
   nodeName = "";
 
   configure(settings: LoggingSettings): void {
@@ -57,6 +60,8 @@ export class RingLog {
   }
 
   write(level: RingLogLevel, subsystem: Subsystem, text: string): void {
+    if (this.#settings.blackbox)
+      this.blackbox.add(`${level.padEnd(7)} [${subsystem.padEnd(6)}] ${text}`);
     const to = this.#targets(subsystem);
     const inJournal = this.#syslog(level, subsystem, text) && this.#stderrIsJournal;
     if (SEVERITY[level] > Math.max(to.logfilePriority, SEVERITY.error)) return;
@@ -74,6 +79,8 @@ export class RingLog {
       if (toStderr && !inJournal) writeSync(2, plain);
       if (logfile !== null)
         withDescriptor(openToAppend(underRoot(logfile), 0o644), (fd) => writeSync(fd, full));
+      this.blackbox.add(text);
+      this.blackbox.saveNow();
     } catch {
       // It ends all the same.
     }

@@ -1,7 +1,9 @@
 /** Every request of the ring's socket: who may send it, and what it must look like. */
+
 import * as z from "zod/mini";
 import { Limits } from "../base/mod.ts";
 import { CMAP_TYPES } from "../corosync-conf/mod.ts";
+import type { RingOp, RingRequest } from "../host/ring-calls.ts";
 import type { RingRight } from "./rights.ts";
 
 function request<Shape extends z.core.$ZodShape>(
@@ -28,18 +30,16 @@ export const RING_REQUESTS = {
     value: z.union([z.number(), text]),
   }),
   "cmap-delete": request("manage", { key }),
-  "cmap-clear": request("manage", {}),
+  "cmap-clear": request("manage", { what: z.optional(text) }),
   "expected-votes": request("manage", { votes: z.uint32() }),
   votes: request("manage", { nodeId: z.uint32(), votes: z.uint32() }),
   "cancel-wait-for-all": request("manage", {}),
+  blackbox: request("manage", {}),
   reload: request("manage", {}),
   "reopen-logs": request("manage", {}),
   kill: request("manage", { nodeId: z.uint32(), reason: z.optional(text) }),
   shutdown: request("manage", { force: z.optional(z.boolean()) }),
-} as const;
-
-export type RingOp = keyof typeof RING_REQUESTS;
-export type RingRequest<Op extends RingOp> = z.infer<(typeof RING_REQUESTS)[Op]["schema"]>;
+} satisfies { [Op in RingOp]: { right: RingRight; schema: z.ZodMiniType<RingRequest<Op>> } };
 
 /**
  * The frame that joins a process group; see rightToJoin. The name must come off the wire as it went

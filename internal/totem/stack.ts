@@ -1,6 +1,7 @@
 import { decodeServiceHeader, type SyncService, splitGroup } from "../wire/mod.ts";
 import { Assembler } from "./assembler.ts";
 import { Packer, type SendOptions } from "./packer.ts";
+import { ServiceCounts } from "./service-counts.ts";
 import type { NodeSet } from "./sets.ts";
 import { SyncEngine } from "./sync.ts";
 import { Totem } from "./totem.ts";
@@ -46,6 +47,8 @@ export class RingStack {
   readonly #sync: SyncEngine;
   readonly #services: Map<number, SyncService | PlainService>;
   readonly #fx: StackEffects;
+  readonly sent = new ServiceCounts();
+  readonly delivered = new ServiceCounts();
   unknownMessages = 0;
 
   constructor(options: {
@@ -62,7 +65,10 @@ export class RingStack {
     );
     this.#sync = new SyncEngine(options.synchronized, {
       sendSync: (message) => this.#syncing.push("sync", message),
-      sendService: (message) => this.#syncing.push("a", message),
+      sendService: (message) => {
+        this.sent.add(message);
+        this.#syncing.push("a", message);
+      },
       completed: (allMuster) => this.#completed(allMuster),
     });
     const fx = options.effects;
@@ -121,6 +127,7 @@ export class RingStack {
    * they are copied when the token comes.
    */
   send(message: Uint8Array, options?: SendOptions): void {
+    this.sent.add(message);
     this.#ordinary.push("a", message, options);
   }
 
@@ -190,6 +197,7 @@ export class RingStack {
       this.unknownMessages += 1;
       return;
     }
+    this.delivered.add(split.body);
     service.deliver(header.fn, from, split.body);
   }
 }

@@ -1,20 +1,21 @@
 /** Changes to a running ring: by a reload of corosync.conf, and by writes to the map. */
+
 import { afterAll, beforeAll, describe, expect, setDefaultTimeout, test } from "bun:test";
-import type { CmapEntry, StatusAnswer } from "../../cmd/corosync/ask.ts";
+import type { RingReply } from "../../internal/host/ring-calls.ts";
 import { askRing } from "../../internal/host/ring-control.ts";
 import { type RecordingClient, Rings } from "./rings.ts";
 
 const LIMIT_MS = 120_000;
 setDefaultTimeout(2 * LIMIT_MS);
 
-async function ask<T>(rings: Rings, op: string): Promise<T> {
-  const answer = await askRing<T>(rings.socket(1), op, {}, LIMIT_MS);
+async function ask<Op extends "cmap" | "status">(rings: Rings, op: Op): Promise<RingReply<Op>> {
+  const answer = await askRing(rings.socket(1), op, {}, LIMIT_MS);
   if (!answer.ok) throw new Error(answer.message);
   return answer.value;
 }
 
 async function keyOf(rings: Rings, key: string): Promise<unknown> {
-  return (await ask<CmapEntry[]>(rings, "cmap")).find((entry) => entry.key === key)?.value;
+  return (await ask(rings, "cmap")).find((entry) => entry.key === key)?.value;
 }
 
 describe("a reload", () => {
@@ -48,7 +49,7 @@ describe("a reload", () => {
       [2, [0, 1]],
     ] as const) {
       expect(await reload(new RegExp(`ring${gone}_addr.*`, "g"), "")).toContain("Done");
-      const status = await ask<StatusAnswer>(rings, "status");
+      const status = await ask(rings, "status");
       expect(status.links.map((one) => one.link)).toEqual([...links]);
     }
   });

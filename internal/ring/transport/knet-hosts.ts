@@ -3,6 +3,7 @@ import { type Assemblies, BulkReceiver, KnetReceiver, LinkState } from "../../wi
 import { canonical } from "../address.ts";
 import { linkTimers } from "./knet-config.ts";
 import type { KnetState, Path } from "./knet-state.ts";
+import { PathStats } from "./knet-stats.ts";
 
 /** Brings the nodes and the ways to them into line with the configuration; what is known stays. */
 export function arrangeHosts(state: KnetState, assemblies: Assemblies): void {
@@ -39,7 +40,16 @@ function pathsTo({ config, hosts, links, ports }: KnetState, nodeId: number): Pa
     const state = old?.state ?? new LinkState(timers, now);
     const ipVersion = familyOf(address);
     const { port, priority } = link;
-    paths.push({ link: link.link, text, address, ipVersion, port, priority, state });
+    paths.push({
+      link: link.link,
+      text,
+      address,
+      ipVersion,
+      port,
+      priority,
+      state,
+      stats: old?.stats ?? new PathStats(),
+    });
   }
   const retired = before.filter((path) => links.get(path.link)?.retired);
   return [...paths, ...retired.map((path) => ({ ...path, priority: -1 }))];

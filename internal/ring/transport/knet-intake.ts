@@ -74,7 +74,11 @@ export class KnetIntake {
     else if (host === undefined || path === undefined || !this.#mayCome(path, from)) {
       state.count("dropped.unlisted");
     } else if (state.ports.isCut(host.nodeId, path.address)) state.count("dropped.cut");
-    else this.#take(type, plain, host, path);
+    else {
+      path.stats.received(type, data.length);
+      if (plain !== data) state.stats.rx_crypt_packets += 1;
+      this.#take(type, plain, host, path);
+    }
   }
 
   #mayCome(path: Path, from: string): boolean {
@@ -104,6 +108,7 @@ export class KnetIntake {
           state.count("dropped.replayed");
           return;
         }
+        path.stats.measured(latency);
         this.#watch.apply(host, path, path.state.pong(latency, state.ports.now()));
         return;
       }
@@ -139,6 +144,11 @@ export class KnetIntake {
     if (packet === null) {
       state.count("dropped.compressed");
       return;
+    }
+    if (packet !== whole) {
+      state.stats.rx_compressed_packets += 1;
+      state.stats.rx_compressed_size_bytes += whole.length;
+      state.stats.rx_compressed_original_bytes += packet.length;
     }
     state.count("received");
     state.events.packet(packet);

@@ -4,6 +4,7 @@ import {
   cutBulk,
   encodeKnetDataHeader,
   KNET_DATA_HEADER,
+  KnetType,
 } from "../../wire/mod.ts";
 import type { Host, KnetState, Path } from "./knet-state.ts";
 import type { KnetWatch } from "./knet-watch.ts";
@@ -32,6 +33,7 @@ export class KnetSender {
     for (const host of hosts) {
       const list = host.kin ? kin : others;
       for (const path of this.#choose(host, copies)) {
+        path.stats.sent(KnetType.data, packet.length);
         // Chosen and lost, as on a wire that is cut: nobody knows before the pongs are missed.
         if (!state.ports.isCut(host.nodeId, path.address)) list.push(path);
       }
@@ -40,6 +42,8 @@ export class KnetSender {
       state.count("dropped.unreachable");
       return;
     }
+    state.stats.tx_uncompressed_packets += 1;
+    if (state.keys.sealing.overhead !== null) state.stats.tx_crypt_packets += 1;
     state.seq = state.seq === 65535 ? 1 : state.seq + 1;
     if (kin.length > 0) this.#sendWhole(kin, packet, broadcast);
     if (others.length > 0) this.#sendFragments(others, packet, broadcast);

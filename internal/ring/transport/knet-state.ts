@@ -4,11 +4,13 @@ import {
   type BulkReceiver,
   type KnetReceiver,
   knetDataMtu,
+  knetType,
   type LinkState,
   plaintextRoom,
 } from "../../wire/mod.ts";
 import { KnetKeys } from "./knet-keys.ts";
 import type { KnetPorts } from "./knet-ports.ts";
+import { HandleStats, type PathStats } from "./knet-stats.ts";
 import type { LinkOut } from "./link-out.ts";
 import type { TransportEvents } from "./transport.ts";
 
@@ -22,6 +24,7 @@ export interface Path {
   port: number;
   priority: number;
   state: LinkState;
+  stats: PathStats;
 }
 
 /** Another node of the ring. */
@@ -56,6 +59,7 @@ export class KnetState {
   readonly links = new Map<number, OwnLink>();
   /** Number of the packet that was sent last. */
   seq: number;
+  stats = new HandleStats();
   readonly counts: Record<string, number> = {
     arrived: 0,
     received: 0,
@@ -92,7 +96,9 @@ export class KnetState {
   control(path: Path, plain: Uint8Array): void {
     if (this.ports.isCut(0, path.address)) return;
     const socket = this.links.get(path.link)?.socket;
-    socket?.trySend(this.keys.sealing.seal(plain), path.port, path.address);
+    const sealed = this.keys.sealing.seal(plain);
+    const taken = socket?.trySend(sealed, path.port, path.address) === true;
+    path.stats.sent(knetType(plain), sealed.length, taken);
   }
 
   #mtu(path: Path): number {

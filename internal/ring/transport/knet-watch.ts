@@ -1,4 +1,10 @@
-import { encodeKnetPing, encodePmtud, type LinkEffect, plaintextRoom } from "../../wire/mod.ts";
+import {
+  encodeKnetPing,
+  encodePmtud,
+  KnetType,
+  type LinkEffect,
+  plaintextRoom,
+} from "../../wire/mod.ts";
 import { closeUnneededLinks } from "./knet-retiring.ts";
 import { type Host, type KnetState, monotonicNs, type Path, reachable } from "./knet-state.ts";
 
@@ -84,7 +90,10 @@ export class KnetWatch {
     const size = plaintextRoom(mtu, path.ipVersion, crypto.overhead);
     const packet = crypto.seal(encodePmtud(config.me.nodeId, path.link, mtu, size));
     const socket = links.get(path.link)?.socket;
-    if (socket?.trySend(packet, path.port, path.address) === true) return;
+    if (socket?.trySend(packet, path.port, path.address) === true) {
+      path.stats.sent(KnetType.pmtud, packet.length);
+      return;
+    }
     // Asked again only after this turn: a refusal chain must not recurse over the whole search.
     this.#state.ports.after(0, () => {
       this.apply(host, path, path.state.probeRefused(mtu, this.#state.ports.now()));

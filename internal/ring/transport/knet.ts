@@ -1,4 +1,5 @@
-import type { LinkSettings } from "../../corosync-conf/mod.ts";
+import type { CmapValue, LinkSettings } from "../../corosync-conf/mod.ts";
+import type { LinkStatus } from "../../host/ring-calls.ts";
 import type { RingConfig, RingKeys } from "../../member/mod.ts";
 import {
   Assemblies,
@@ -14,10 +15,11 @@ import type { KnetPorts } from "./knet-ports.ts";
 import { closeUnneededLinks, retireLinks } from "./knet-retiring.ts";
 import { KnetSender } from "./knet-sender.ts";
 import { KnetState, type OwnLink, type Path, pathOf } from "./knet-state.ts";
+import { HandleStats, PathStats, typed } from "./knet-stats.ts";
 import { KnetWatch } from "./knet-watch.ts";
 import { LinkOut, runPieces } from "./link-out.ts";
 import { checkSupported } from "./supported.ts";
-import type { HostTransport, LinkStatus, TransportEvents, TransportStatus } from "./transport.ts";
+import type { HostTransport, TransportEvents, TransportStatus } from "./transport.ts";
 
 /** The knet transport: several links to each node, measured and watched, encrypted. */
 export class KnetTransport implements HostTransport {
@@ -150,6 +152,26 @@ export class KnetTransport implements HostTransport {
       ),
       receiveBuffer: Math.min(...links.map((own) => own.socket.receiveBuffer)),
     };
+  }
+
+  *stats(): Generator<[string, CmapValue]> {
+    for (const [key, value] of typed("u64", { ...this.#state.stats }))
+      yield [`handle.${key}`, value];
+    for (const { nodeId, paths } of this.#state.hosts.values()) {
+      for (const { link, stats, state } of paths) {
+        for (const [key, value] of [
+          ...stats.entries(),
+          ...typed("u32", { up_count: state.upCount }),
+        ]) {
+          yield [`node${nodeId}.link${link}.${key}`, value];
+        }
+      }
+    }
+  }
+
+  clearStats(): void {
+    this.#state.stats = new HandleStats();
+    for (const path of this.#state.paths()) path.stats = new PathStats();
   }
 
   status(): TransportStatus {

@@ -1,3 +1,5 @@
+import type { CmapValue } from "../../corosync-conf/mod.ts";
+import type { LinkStatus } from "../../host/ring-calls.ts";
 import type { Transport } from "../../member/mod.ts";
 
 /** A transport as the process that owns it sees it. */
@@ -5,28 +7,14 @@ export interface HostTransport extends Transport {
   close(): void;
   /** What corosync-cfgtool shows. `members` count as connected where links are not watched. */
   status(members: readonly number[]): TransportStatus;
+  /** The keys below `stats.knet`. */
+  stats?(): Iterable<[string, CmapValue]>;
+  clearStats?(): void;
   counters(): Record<string, number>;
 }
 
 export interface TransportStatus {
   links: LinkStatus[];
-}
-
-export interface LinkStatus {
-  link: number;
-  protocol: "udp" | "sctp";
-  address: string;
-  nodes: LinkNodeStatus[];
-}
-
-export interface LinkNodeStatus {
-  nodeId: number;
-  address: string;
-  enabled: boolean;
-  connected: boolean;
-  mtu: number;
-  latencyMs: number | null;
-  downCount: number;
 }
 
 export interface TransportEvents {

@@ -1,0 +1,29 @@
+import { readFile } from "node:fs/promises";
+import { blackboxFile } from "../../internal/ring/blackbox.ts";
+import { errOut, out } from "../io.ts";
+import { ask } from "./ask.ts";
+
+const USAGE = `usage: corosync-blackbox
+
+Prints the ring's last log lines, debug included; when no ring runs, those saved at its last crash.
+`;
+
+export async function main(argv: string[], name: string): Promise<number> {
+  if (argv.length > 0) {
+    const asked = argv[0] === "-h" || argv[0] === "--help";
+    (asked ? out : errOut)(USAGE);
+    return asked ? 0 : 1;
+  }
+  const answer = await ask("blackbox", {});
+  if (!answer.ok && answer.reason === "refused") {
+    errOut(`${name}: ${answer.message}; it needs root, and a ring of this version\n`);
+    return 1;
+  }
+  const text = answer.ok ? answer.value : await readFile(blackboxFile(), "utf8").catch(() => null);
+  if (text === null) {
+    errOut(`${name}: the ring does not answer, and ${blackboxFile()} cannot be read\n`);
+    return 1;
+  }
+  out(text);
+  return 0;
+}

@@ -1,0 +1,97 @@
+import { DAEMON_FACILITY } from "../../internal/base/mod.ts";
+import { notifySupervisor } from "../../internal/host/notify.ts";
+import { Paths, underRoot } from "../../internal/host/paths.ts";
+import type { LinkStatus, QuorumAnswer } from "../../internal/host/ring-calls.ts";
+import { watchQuorum } from "../../internal/host/ring-control.ts";
+import { syslog } from "../../internal/host/syslog.ts";
+import { errOut, out } from "../io.ts";
+import { ask } from "./ask.ts";
+import { startInBackground } from "./background.ts";
+import { getopt } from "./getopt.ts";
+import { linkNews, quorumNews, type RingNews } from "./notify-events.ts";
+
+const USAGE = `usage: corosync-notifyd [-f] [-l] [-o] [-d] [-n] [-h]
+
+Tells of nodes that join and leave, of quorum and of links.
+        -f     : Stay in the foreground.
+        -l     : Write events to syslog.
+        -o     : Print them too.
+        -d     : Send them as signals on the system bus (needs dbus-send).
+        -n     : Accepted; names always come from corosync.conf.
+        -h     : Print this help.
+`;
+
+const NOTICE = 5;
+const LOOK_EVERY_MS = 500;
+const SIGNAL_LIMIT_MS = 5_000;
+
+export async function main(argv: string[], name: string): Promise<number> {
+  const parsed = getopt(name, argv, "c:floshdnm:", { help: "h" });
+  const has = (letters: string): boolean => parsed.options.some((o) => letters.includes(o.letter));
+  const fail = (text: string): number => {
+    errOut(text);
+    return 1;
+  };
+  if (!parsed.ok) return fail(parsed.message + USAGE);
+  if (has("h")) {
+    out(USAGE);
+    return 0;
+  }
+  if (has("sm")) return fail(`${name}: SNMP traps are not supported; use an alert (pcs alert)\n`);
+  if (!has("lod")) return fail(`${name}: no event type enabled, see ${name} -h\n`);
+  if (has("d") && Bun.which("dbus-send") === null) return fail(`${name}: -d needs dbus-send\n`);
+  const [quorum, status] = [await ask("quorum", {}), await ask("status", {})];
+  if (!quorum.ok || !status.ok) return fail(`${name}: the ring does not answer; start corosync\n`);
+  if (!has("f")) {
+    startInBackground(name, argv);
+    return 0;
+  }
+  notifySupervisor("READY=1");
+  await follow(quorum.value, status.value.links, (news) => {
+    if (has("lo")) syslog("notifyd", DAEMON_FACILITY, NOTICE, news.text);
+    if (has("o")) out(`${news.text}\n`);
+    if (has("d")) signal(news);
+  });
+  return fail(`${name}: the ring has ended\n`);
+}
+
+/** Until the ring ends. Members and quorum are told by it; links and names are asked for. */
+async function follow(
+  first: QuorumAnswer,
+  firstLinks: LinkStatus[],
+  tell: (news: RingNews) => void,
+): Promise<void> {
+  let quorum = { ...first, quorate: !first.quorate };
+  let links = firstLinks;
+  const ended = watchQuorum(underRoot(Paths.ringSocket), (answer) => {
+    if (!answer.ok) return;
+    const now = { ...quorum, ...answer.value };
+    quorumNews(quorum, now).forEach(tell);
+    quorum = now;
+  });
+  while (Bun.peek.status(ended) === "pending") {
+    await Bun.sleep(LOOK_EVERY_MS);
+    const [named, status] = [await ask("quorum", {}), await ask("status", {})];
+    if (named.ok) Object.assign(quorum.names, named.value.names);
+    if (!status.ok || status.value.transport !== "knet") continue;
+    linkNews(quorum, links, status.value.links).forEach(tell);
+    links = status.value.links;
+  }
+}
+
+function signal(news: RingNews): void {
+  const values = news.arguments.map(
+    (one) => `${typeof one === "number" ? "uint32" : "string"}:${one}`,
+  );
+  Bun.spawnSync(
+    [
+      "dbus-send",
+      "--system",
+      "--type=signal",
+      "/org/corosync",
+      `org.corosync.${news.member}`,
+      ...values,
+    ],
+    { timeout: SIGNAL_LIMIT_MS, stderr: "inherit" },
+  );
+}
