@@ -1,4 +1,4 @@
-import { parseBoolean } from "../../internal/base/mod.ts";
+import { parseBoolean, syslogFacility } from "../../internal/base/mod.ts";
 import { type DaemonLog, openLog } from "../../internal/host/log.ts";
 import { isDevice } from "../../internal/host/log-file.ts";
 import type { LogLevel } from "../../internal/ports/mod.ts";
@@ -45,6 +45,7 @@ export function openLogging(program: string, settings: Settings): Logging {
       program,
       file: path === null ? null : (bytes) => append(path, bytes),
       fileLevel: parseBoolean(settings["PCMK_debug"] || "no") === false ? "info" : "debug",
+      syslogFacility: syslogFacility(settings["PCMK_logfacility"] ?? ""),
       errorLevel:
         facility === "none" ? null : (PRIORITIES.get(settings["PCMK_logpriority"]) ?? "warning"),
     }),

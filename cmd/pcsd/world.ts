@@ -7,8 +7,10 @@ import {
   TokenStore,
 } from "../../internal/api/mod.ts";
 import { Limits, PCS_VERSION, printable } from "../../internal/base/mod.ts";
+import { DAEMON_FACILITY } from "../../internal/base/syslog.ts";
 import { lookUpAccount } from "../../internal/host/accounts.ts";
 import { disk } from "../../internal/host/disk.ts";
+import { toSyslog } from "../../internal/host/log.ts";
 import { giveToCluster } from "../../internal/host/ownership.ts";
 import { underRoot } from "../../internal/host/paths.ts";
 import type { Log } from "../../internal/ports/mod.ts";
@@ -23,8 +25,11 @@ const LONGEST_MESSAGE = 1_000;
 const GIVING_WAY = ["nice", "-n", "10"];
 
 const log: Log = {
-  write: (level, message) =>
-    errOut(`${new Date().toISOString()} ${level}: ${printable(message, LONGEST_MESSAGE)}\n`),
+  write: (level, message) => {
+    const text = printable(message, LONGEST_MESSAGE);
+    if (toSyslog({ program: "pcsd", syslogFacility: DAEMON_FACILITY }, level, text)) return;
+    errOut(`${new Date().toISOString()} ${level}: ${text}\n`);
+  },
 };
 
 export async function run(

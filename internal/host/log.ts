@@ -1,8 +1,9 @@
 import { hostname } from "node:os";
-import { printable } from "../base/mod.ts";
+import { DAEMON_FACILITY, printable } from "../base/mod.ts";
 import type { Log, LogLevel } from "../ports/mod.ts";
 import { localZone } from "./libc-zone.ts";
 import { descriptorSink, LineQueue, type Sink } from "./line-queue.ts";
+import { stderrIsJournal, syslog } from "./syslog.ts";
 
 const LONGEST_MESSAGE = 8192;
 
@@ -19,6 +20,8 @@ export interface LogOptions {
   fileLevel: LogLevel;
   /** The least important level that goes to standard error (the journal); null for none. */
   errorLevel: LogLevel | null;
+  /** Those lines also go to syslog; where standard error is the journal, instead. */
+  syslogFacility?: number | null;
   nodeName?: string;
 }
 
@@ -53,10 +56,29 @@ export function openLog(options: LogOptions): DaemonLog {
     write(level, message) {
       const rank = ORDER.indexOf(level);
       if (rank <= fileRank) file?.add(fileLine(level, oneLine(message)));
-      if (rank <= errorRank) journal.add(journalLine(level, oneLine(message)));
+      if (rank > errorRank) return;
+      if (!toSyslog(options, level, oneLine(message)))
+        journal.add(journalLine(level, oneLine(message)));
     },
     flush: () => Promise.all([file?.flush(), journal.flush()]),
   };
+}
+
+/**
+ * True when the journal has the line now. Without a facility of its own, a line for the journal is
+ * left to standard error, which the unit's settings govern.
+ */
+export function toSyslog(
+  { program, syslogFacility }: Pick<LogOptions, "program" | "syslogFacility">,
+  level: LogLevel,
+  text: string,
+): boolean {
+  const inJournal = stderrIsJournal();
+  if (inJournal && syslogFacility == null) return false;
+  return (
+    syslog(program, syslogFacility ?? DAEMON_FACILITY, SYSLOG[level], `${level}: ${text}`) &&
+    inJournal
+  );
 }
 
 function journalLine(level: LogLevel, text: string): string {
