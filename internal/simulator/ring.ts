@@ -1,6 +1,7 @@
 import type { RingEvent, RingMember } from "../ports/mod.ts";
 import type { EventQueue } from "./event-queue.ts";
 import type { SeededRandom } from "./random.ts";
+import { ConfFiles } from "./ring/files.ts";
 
 interface Station {
   nodeId: number;
@@ -30,11 +31,14 @@ export interface Ring {
   readonly rough: boolean;
   /** Some node's ring does not yet consist of those that it reaches. */
   readonly forming: boolean;
+  readonly files: ConfFiles;
+  /** Every ring that runs reads its file again. */
+  reload(): void;
   /** Whether both rings run and the network between them is whole, whatever they believe. */
   reaches(from: number, to: number): boolean;
   /** So many of each hundred packets are followed by a malformed one. */
   garble(percent: number): void;
-  /** A node's ring starts; its engine may then join. */
+  /** A node's ring starts, added to the files if it was removed; its engine may then join. */
   powerOn(nodeId: number): void;
   /** Ring and engine of a node end without a word. */
   powerOff(nodeId: number): void;
@@ -97,6 +101,7 @@ export class SimulatedRing implements Ring {
   #random: SeededRandom;
   #stations = new Map<number, Station>();
   #names: { nodeId: number; name: string }[];
+  readonly files: ConfFiles;
   #clusterName: string;
   #neededVotes: number;
   /** Undelivered messages by side, in order. */
@@ -129,6 +134,11 @@ export class SimulatedRing implements Ring {
     this.#queue = queue;
     this.#random = random;
     this.#names = nodes;
+    this.files = new ConfFiles(
+      nodes.map((node) => node.nodeId),
+      clusterName,
+      twoNode,
+    );
     this.#clusterName = clusterName;
     for (const { nodeId } of nodes) {
       this.#stations.set(nodeId, {
@@ -144,6 +154,7 @@ export class SimulatedRing implements Ring {
 
   /** A node's ring starts; its engine may then join. */
   powerOn(nodeId: number): void {
+    if (this.files.add(nodeId)) this.reload();
     this.#station(nodeId).up = true;
     if (this.#twoNode) this.#waiting.add(nodeId);
     this.#reform();
@@ -166,12 +177,7 @@ export class SimulatedRing implements Ring {
 
   join(nodeId: number, pid: number, onEvent: (event: RingEvent) => void): void {
     const station = this.#station(nodeId);
-    onEvent({
-      type: "hello",
-      nodeId,
-      clusterName: this.#clusterName,
-      nodes: this.#names,
-    });
+    onEvent(this.#hello(nodeId));
     this.#flush(station.side);
     station.engine = { pid, onEvent };
     station.epoch += 1;
@@ -265,6 +271,17 @@ export class SimulatedRing implements Ring {
     let count = 0;
     for (const list of this.#inFlight.values()) count += list.length;
     return count;
+  }
+
+  /** Of a reload, engines see the list of nodes and the votes. */
+  reload(): void {
+    for (const station of this.#stations.values()) this.#post(station, this.#hello(station.nodeId));
+    this.#reform();
+  }
+
+  #hello(nodeId: number): RingEvent {
+    const nodes = this.#names.filter((node) => this.files.plan.nodes.includes(node.nodeId));
+    return { type: "hello", nodeId, clusterName: this.#clusterName, nodes };
   }
 
   /** How packets fare: this model has none (see {@link TotemRing}). */
@@ -387,7 +404,7 @@ export class SimulatedRing implements Ring {
     const members = [...this.#stations.values()]
       .filter((s) => s.up && s.side === side)
       .map((s) => s.nodeId);
-    const expectedVotes = this.#stations.size;
+    const expectedVotes = this.files.plan.nodes.length;
     const neededVotes = this.#neededVotes;
     this.#sequence += 1n;
     const quorum = {

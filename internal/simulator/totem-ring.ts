@@ -6,7 +6,7 @@ import type { EventQueue } from "./event-queue.ts";
 import { malformedPacket } from "./malformed.ts";
 import type { SeededRandom } from "./random.ts";
 import { bareTransport } from "./ring/bare-transport.ts";
-import { confText, type Plan } from "./ring/conf.ts";
+import { ConfFiles, TOKEN_MS } from "./ring/files.ts";
 import { type Clock, RingProcess } from "./ring/process.ts";
 import type { Ring, View, Weather } from "./ring.ts";
 
@@ -15,7 +15,6 @@ const GROUP = "muster";
 const WIRE_MS = { least: 0.15, spread: 0.2 };
 const LOCAL_MS = 0.05;
 const READ_MS = 2;
-const TOKEN_MS = 1_000;
 /** CPG's reasons for a member that left. */
 const LEFT: Record<number, "leave" | "nodedown" | "procdown"> = {
   2: "leave",
@@ -48,7 +47,7 @@ export class TotemRing implements Ring {
   readonly #random: SeededRandom;
   readonly #stations = new Map<number, Station>();
   readonly #clock: Clock;
-  readonly #plan: Plan;
+  readonly files: ConfFiles;
   #cuts = new Set<string>();
   #weather: Weather | null = null;
   #garbledPercent = 0;
@@ -73,8 +72,11 @@ export class TotemRing implements Ring {
       },
       after: (delayMs, run) => queue.after(delayMs, run),
     };
-    const totem = { cluster_name: clusterName, token: TOKEN_MS, netmtu: 1_300 };
-    this.#plan = { nodes: nodes.map((node) => node.nodeId), links: [0], twoNode, totem };
+    this.files = new ConfFiles(
+      nodes.map((node) => node.nodeId),
+      clusterName,
+      twoNode,
+    );
     for (const { nodeId } of nodes) {
       this.#stations.set(nodeId, {
         nodeId,
@@ -114,6 +116,12 @@ export class TotemRing implements Ring {
     return runs(here) && runs(there) && here.side === there.side;
   }
 
+  reload(): void {
+    for (const { life } of this.#stations.values()) {
+      life?.run(() => life.member.reconfiguration.everywhere(() => {}));
+    }
+  }
+
   garble(percent: number): void {
     this.#garbledPercent = percent;
   }
@@ -122,11 +130,13 @@ export class TotemRing implements Ring {
     const station = this.#station(nodeId);
     if (station.life !== null) return;
     this.changes += 1;
+    this.files.mend(nodeId);
+    if (this.files.add(nodeId)) this.reload();
     station.life = new RingProcess({
       nodeId,
       clock: this.#clock,
       ringSeq: station.ringSeq,
-      file: () => ({ text: confText(this.#plan), takesMs: READ_MS }),
+      file: () => ({ text: this.files.textOf(nodeId), takesMs: READ_MS }),
       ports: this.#ports(station),
     });
     station.life.start(bareTransport(nodeId, (to, packet) => this.#send(nodeId, to, packet)));
@@ -289,7 +299,7 @@ function runs(station: Station): boolean {
   return station.life?.paused === false;
 }
 
-/** The token timeout of so many nodes. */
+/** The least token timeout of so many nodes. */
 export function tokenMs(nodes: number): number {
   return TOKEN_MS + Math.max(0, nodes - 2) * 650;
 }

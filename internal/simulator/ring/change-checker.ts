@@ -4,14 +4,17 @@ import type { SimNode } from "./node.ts";
 import { whole } from "./scenario.ts";
 import type { World } from "./world.ts";
 
-/** Healthy nodes came along into every ring that one of them has seen since its mark. */
+/**
+ * Healthy nodes are members of every ring that one of them has seen since its mark. One that misses a
+ * ring's last token may be told as left and joined in the next: that is Totem's way, and not judged.
+ */
 export function healthyLeft(marks: ReadonlyMap<SimNode, number>): Violation[] {
   const healthy = [...marks.keys()].map((node) => node.id);
   return [...marks].flatMap(([node, mark]) =>
     node.seen.slice(mark).flatMap((seen) => {
       if (seen.type !== "ring") return [];
       return healthy
-        .filter((id) => !seen.came.includes(id))
+        .filter((id) => !seen.members.includes(id))
         .map((id) => ({
           rule: "healthy-left",
           text: `node ${node.id} lost ${id} in ${seen.ring}`,
