@@ -2,6 +2,7 @@ import { ADMINISTRATION } from "./administration.ts";
 import { FENCE_MS, type FencingMode } from "./cluster.ts";
 import type { Machine } from "./machine.ts";
 import { malformedRequest } from "./malformed.ts";
+import { RING_COMMANDS } from "./ring/commands.ts";
 import { MANAGER_MODES } from "./service-manager.ts";
 import { type Command, each, machines, nothing, type Stage, setting } from "./stage.ts";
 import type { AgentScript, Deed } from "./world.ts";
@@ -219,6 +220,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "malformed-requests": malformedRequests,
   during,
   ...ADMINISTRATION,
+  ...RING_COMMANDS,
 };
 
 export const COMMAND_NAMES: ReadonlySet<string> = new Set(Object.keys(COMMANDS));

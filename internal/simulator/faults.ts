@@ -1,6 +1,7 @@
 import { RESOURCES } from "./configuration.ts";
 import { MOMENTS } from "./moments.ts";
 import type { SeededRandom } from "./random.ts";
+import { RING_FAULTS } from "./ring/commands.ts";
 import type { Step } from "./script.ts";
 import { type Drawn, type Fault, TROUBLES } from "./troubles.ts";
 
@@ -142,6 +143,7 @@ const SIMPLE: readonly Simple[] = [
 export const FAULTS: readonly Fault[] = [
   ...SIMPLE.map((fault): Fault => ({ ...fault, draw: (r, nodes) => [fault.draw(r, nodes)] })),
   ...TROUBLES,
+  ...RING_FAULTS,
   ...MOMENTS,
 ];
 

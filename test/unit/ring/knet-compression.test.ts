@@ -1,6 +1,6 @@
 import { describe, expect, test } from "bun:test";
 import { deflateSync, zstdCompressSync } from "node:zlib";
-import { unpack } from "../../../internal/ring/transport/knet-compression.ts";
+import { checkCompression, unpack } from "../../../internal/ring/transport/knet-compression.ts";
 
 const ZLIB = 1;
 const ZSTD = 7;
@@ -22,4 +22,24 @@ describe("packets that stock nodes compress", () => {
     expect(unpack(ZLIB, deflateSync(bomb))).toBeNull();
     expect(unpack(ZSTD, zstdCompressSync(bomb))).toBeNull();
   });
+});
+
+test.each([
+  ["lz4", 2, "T3JpbmcEAP91UGdyaW5n"],
+  ["lzo2", 4, "BXJpbmdyaW5nIABUHAAAAnJpbmdyaW5ncmluZ3JpbmdyaW5nEQAA"],
+  [
+    "lzma",
+    5,
+    "/Td6WFoAAATm1rRGAgAhARAAAACocI6G4AGPAAxdADkaSh9Cpo8buHcAAADcVHS8mdd3vwABKJADAAAAeNsZ67HEZ/sCAAAAAARZWg==",
+  ],
+  ["bzip2", 6, "QlpoOTFBWSZTWY50az0AAMeBgAChEAAgADDNNApUenyLEWIsRcLuSKcKEhHOjWeg"],
+])("%s is read by the system's library", (model, number, base64) => {
+  try {
+    checkCompression(model);
+  } catch (error) {
+    return console.log(`SKIPPED: ${error}`);
+  }
+  const packed = Buffer.from(base64, "base64");
+  expect(Buffer.from(unpack(number, packed)!).toString()).toBe("ring".repeat(100));
+  expect(unpack(number, packed.subarray(0, -3))).toBeNull();
 });

@@ -1,0 +1,47 @@
+/** Each daemon reaches /dev/log by itself, where no systemd collects its standard error. */
+import { afterAll, expect, test } from "bun:test";
+import { existsSync, mkdirSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { until } from "../lab/machines.ts";
+import { Rings } from "./rings.ts";
+
+const LIMIT_S = 240;
+/** The runtime has no datagram sockets in the file system. */
+const LISTENER = `use IO::Socket::UNIX; $| = 1;
+my $s = IO::Socket::UNIX->new(Type => SOCK_DGRAM, Local => $ARGV[0]);
+while (defined $s->recv(my $line, 9999)) { print "$line\\n" }`;
+
+const rings = new Rings({ net: 172, count: 1 });
+afterAll(() => rings.stopAll());
+
+test.skipIf(Bun.which("perl") === null)(
+  "ring, engine and pcsd write to syslog, each with its facility",
+  async () => {
+    const [socket, file] = [join(rings.root(1), "dev/log"), join(rings.dir, "syslog")];
+    mkdirSync(join(rings.root(1), "dev"));
+    await using _ = Bun.spawn(["perl", "-e", LISTENER, socket], { stdout: Bun.file(file) });
+    await until("the socket", () => existsSync(socket), LIMIT_S);
+    rings.edit((text) => `${text}logging {\nsyslog_facility: local4\n}\n`);
+    await rings.form();
+    const env = {
+      ...process.env,
+      MUSTER_ROOT: rings.root(1),
+      PCMK_logfacility: "local5",
+      PCMK_logpriority: "info",
+      PCSD_BIND_ADDR: rings.address(1),
+    };
+    for (const face of ["engine", "pcsd"]) {
+      const argv = [process.execPath, resolve(import.meta.dir, "../../cmd/main.ts"), face];
+      rings.processes.set(rings.processes.size + 1, Bun.spawn(argv, { env, stderr: "ignore" }));
+    }
+    const facilities = (): Record<string, number> =>
+      Object.fromEntries(
+        readFileSync(file, "utf8")
+          .matchAll(/^<(\d+)>([\w-]+)/gm)
+          .map(([, code, name]) => [name, Number(code) >> 3]),
+      );
+    await until("lines of all three", () => Object.keys(facilities()).length === 3, LIMIT_S);
+    expect(facilities()).toEqual({ corosync: 20, "muster-engine": 21, pcsd: 3 });
+  },
+  600_000,
+);
