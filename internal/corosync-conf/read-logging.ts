@@ -29,11 +29,8 @@ export function checkLogging(root: ConfSection): string | null {
 /** The same for syslog's words and for the switches of subsystems, which the ring can do without. */
 export function checkLoggers(root: ConfSection): string | null {
   for (const { name, value } of logSections(root).flatMap((section) => section.options)) {
-    if (
-      Object.hasOwn(SWITCHES, name) &&
-      /^(to_|debug)/.test(name) &&
-      !SWITCHES[name]!.includes(value)
-    ) {
+    const like = name === "to_file" ? "to_logfile" : name;
+    if (/^(to_|debug)/.test(like) && SWITCHES[like]?.includes(value) === false) {
       return `parse error in config: unknown value for ${name}.`;
     }
     const unknown = /^(syslog_level|(syslog|logfile)_priority)$/.test(name)

@@ -45,7 +45,7 @@ function* ofAddresses({ settings, addresses }: RingConfig, link: number): Genera
 }
 
 function* ofInterface({ settings }: RingConfig, section: ConfSection): Generator<string> {
-  const { transport, links, ipVersion } = settings;
+  const { transport, links } = settings;
   const link = linkNumberOf(section);
   const number = (name: string): number => Number(optionValue(section, name) ?? 1);
   if (!links.some((one) => one.link === link)) {
@@ -56,14 +56,10 @@ function* ofInterface({ settings }: RingConfig, section: ConfSection): Generator
       ? tooBig(link)
       : `Not all nodes have the same number of links: none has ring${link}_addr`;
   }
-  if (number("mcastport") === 0) yield `No multicast port specified for interface ${link}`;
   if (transport !== "udp" && number("ttl") !== 1)
     yield `Can only set ttl on multicast transport types for interface ${link}`;
   if (transport !== "knet" && number("knet_link_priority") !== 1)
     yield `Can only set link priority on knet transport type for interface ${link}`;
-  const group = optionValue(section, "mcastaddr");
-  if (group !== null && isAddress(group) && !FAMILIES[ipVersion].includes(familyOf(group)))
-    yield `failed to parse mcast address '${group}'`;
 }
 
 function* ofMulticast({ settings, addresses, me, tree }: RingConfig): Generator<string> {

@@ -1,3 +1,4 @@
+import { err } from "../base/mod.ts";
 import type { CmapValue } from "../corosync-conf/mod.ts";
 import { notifySupervisor } from "../host/notify.ts";
 import { Paths, underRoot } from "../host/paths.ts";
@@ -88,7 +89,7 @@ export class RingDaemon {
       storeRingSeq: (seq) => this.#seqFile.store(seq),
       log: (level, subsystem, text) => this.log.write(level, subsystem, text),
       readFile: async (done) => {
-        const file = await rereadFile(this.config.path);
+        const file = await rereadFile(this.config.path).catch((error) => err(String(error)));
         if (!this.#stopping) this.run(() => done(file));
       },
       // Not within the step that delivers it: the token and our clients' messages go out first.

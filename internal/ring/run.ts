@@ -1,6 +1,5 @@
-import { rmSync } from "node:fs";
+import { lstatSync, rmSync, writeFileSync } from "node:fs";
 import { COROSYNC_VERSION } from "../base/mod.ts";
-import { disk } from "../host/disk.ts";
 import type { RingConfig } from "../member/mod.ts";
 import { RingDaemon } from "./daemon.ts";
 import { RingExit } from "./exit-codes.ts";
@@ -50,8 +49,8 @@ function crash(log: RingLog, error: unknown): never {
 /** Init scripts read it; the ring runs without it too. */
 function writePidFile(path: string, log: RingLog): void {
   try {
-    disk.writeAtomic(path, `${process.pid}\n`, 0o644);
-    process.on("exit", () => rmSync(path, { force: true }));
+    writeFileSync(path, `${process.pid}\n`, { mode: 0o644 });
+    if (lstatSync(path).isFile()) process.on("exit", () => rmSync(path, { force: true }));
   } catch (error) {
     log.write("warning", "MAIN", `Unable to write ${path}: ${(error as Error).message}`);
   }

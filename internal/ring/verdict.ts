@@ -1,13 +1,15 @@
 /** What `corosync -t` says of a file. */
+
 import { access, constants, readFile, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { type CorosyncConfig, lastValue, lineObjections } from "../corosync-conf/mod.ts";
 import { errnoOf, errnoText } from "../host/errno-text.ts";
 import { underRoot } from "../host/paths.ts";
-import { type RingConfig, ringObjections } from "../member/mod.ts";
+import { FAMILIES, familyOf, type RingConfig, ringObjections } from "../member/mod.ts";
 import { readAdmitted } from "./admitted.ts";
 import { type ConfigError, loadConfig, refusal } from "./config.ts";
 import { RingExit } from "./exit-codes.ts";
+import { resolveAll } from "./resolve.ts";
 import { loadCrypto } from "./transport/knet-config.ts";
 import { checkSupported } from "./transport/supported.ts";
 
@@ -32,7 +34,9 @@ export async function judgeFile(path: string): Promise<Verdict | null> {
 
 /** For the log, at the start and at each reload. */
 export async function objectionWarnings(config: RingConfig): Promise<string[]> {
-  return (await objections(config)).map(
+  // Advice must never end a ring.
+  const found = await objections(config).catch(() => []);
+  return found.map(
     ({ message }) => `Corosync would refuse this file, please correct it: ${message}`,
   );
 }
@@ -45,6 +49,7 @@ async function objections(config: RingConfig): Promise<ConfigError[]> {
     ...lineObjections(text, tree).map((found) => refusal(path, found).error),
     ...(await ofLogFiles(settings)),
     ...(await ofStateDir(lastValue(tree, "system", "state_dir"))),
+    ...(await ofMulticastAddresses(settings)),
     ...ringObjections(config).map((found) => objection(`parse error in config: ${found}`)),
   ];
 }
@@ -77,6 +82,13 @@ async function ofStateDir(folder: string | null): Promise<ConfigError[]> {
   return why === null
     ? []
     : [objection(`Cannot chdir to state directory ${folder}. ${why}`, RingExit.stateDir)];
+}
+
+async function ofMulticastAddresses({ links, ipVersion }: CorosyncConfig): Promise<ConfigError[]> {
+  const resolved = await resolveAll(links.flatMap((link) => link.mcastAddress ?? []));
+  return [...resolved]
+    .filter(([, all]) => !all.some((one) => FAMILIES[ipVersion].includes(familyOf(one))))
+    .map(([name]) => objection(`failed to parse mcast address '${name}'`));
 }
 
 function whyNot(path: string, mode: number): Promise<string | null> {
