@@ -91,7 +91,7 @@ export function checkIntegers(
   let nodes = 0;
   const visit = (section: ConfSection, plain: string, path: string) => {
     for (const option of section.options) {
-      const range = ranges[plain + option.name];
+      const range = plain === "" ? undefined : ranges[plain + option.name];
       if (range === undefined || integerIn(option.value, range) !== null) continue;
       if (first !== null && first.line <= option.line) continue;
       first = {

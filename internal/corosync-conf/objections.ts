@@ -36,10 +36,14 @@ const REQUIRED = new Map([
 
 /** Those against single lines and sections. */
 export function lineObjections(text: string, root: ConfSection): ConfMeaningError[] {
-  const long = text.split("\n").findIndex((line) => Buffer.byteLength(line) > LONGEST_LINE_BYTES);
+  const lines = text.split("\n");
+  // As pasted from a web page.
+  const pasted = lines.findIndex((line) => /^[^#:]*\u00a0/.test(line));
+  const long = lines.findIndex((line) => Buffer.byteLength(line) > LONGEST_LINE_BYTES);
   const logging = checkLoggers(root);
   return [
     long < 0 ? null : { line: long + 1, message: "Line too long" },
+    pasted < 0 ? null : { line: pasted + 1, message: "No-break space where a space belongs" },
     checkIntegers(root, UNUSED_INTEGERS),
     ...ofSection(root, ""),
     logging === null ? null : { line: null, message: logging, logging: true },

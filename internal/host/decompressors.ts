@@ -5,8 +5,18 @@ import { dlopen, FFIType } from "bun:ffi";
 export type Decompressor = (packed: Uint8Array, limit: number) => Uint8Array | null;
 
 const { i32, ptr, u32, u64 } = FFIType;
+const RTLD_LAZY = 1;
 /** The highest preset needs 65 MiB. */
 const LZMA_MEMORY_BYTES = 80n << 20n;
+
+/** The runtime looks in the working directory for a library that the system lacks; the loader does not. */
+function installed(library: string): string {
+  const loader = dlopen("libdl.so.2", { dlopen: { args: [ptr, i32], returns: ptr } });
+  const handle = loader.symbols.dlopen(Buffer.from(`${library}\0`), RTLD_LAZY);
+  loader.close();
+  if (handle === null) throw new Error(`${library} is not installed`);
+  return library;
+}
 
 /** `fill` returns the bytes that it wrote, or less than 0. */
 function decompressor(fill: (packed: Uint8Array, room: Uint8Array) => number): Decompressor {
@@ -19,14 +29,14 @@ function decompressor(fill: (packed: Uint8Array, room: Uint8Array) => number): D
 }
 
 export function lz4(): Decompressor {
-  const { LZ4_decompress_safe: run } = dlopen("liblz4.so.1", {
+  const { LZ4_decompress_safe: run } = dlopen(installed("liblz4.so.1"), {
     LZ4_decompress_safe: { args: [ptr, ptr, i32, i32], returns: i32 },
   }).symbols;
   return decompressor((packed, room) => run(packed, room, packed.length, room.length));
 }
 
 export function lzo2(): Decompressor {
-  const { lzo1x_decompress_safe: run } = dlopen("liblzo2.so.2", {
+  const { lzo1x_decompress_safe: run } = dlopen(installed("liblzo2.so.2"), {
     lzo1x_decompress_safe: { args: [ptr, u64, ptr, ptr, ptr], returns: i32 },
   }).symbols;
   return decompressor((packed, room) => {
@@ -36,7 +46,7 @@ export function lzo2(): Decompressor {
 }
 
 export function lzma(): Decompressor {
-  const { lzma_stream_buffer_decode: run } = dlopen("liblzma.so.5", {
+  const { lzma_stream_buffer_decode: run } = dlopen(installed("liblzma.so.5"), {
     lzma_stream_buffer_decode: {
       args: [ptr, u32, ptr, ptr, ptr, u64, ptr, ptr, u64],
       returns: i32,
@@ -51,7 +61,7 @@ export function lzma(): Decompressor {
 }
 
 export function bzip2(): Decompressor {
-  const { BZ2_bzBuffToBuffDecompress: run } = dlopen("libbz2.so.1", {
+  const { BZ2_bzBuffToBuffDecompress: run } = dlopen(installed("libbz2.so.1"), {
     BZ2_bzBuffToBuffDecompress: { args: [ptr, ptr, ptr, u32, i32, i32], returns: i32 },
   }).symbols;
   return decompressor((packed, room) => {

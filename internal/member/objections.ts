@@ -22,6 +22,7 @@ export function* ringObjections(config: RingConfig): Generator<string> {
   if (settings.transport === "knet" && settings.nodes.some((node) => node.nodeId === 0)) {
     yield "Knet requires an explicit nodeid to be specified, and 0 is none.";
   }
+  if (config.me.addresses.size === 0) yield "No interfaces defined: this node has no ring0_addr";
   for (const { link } of settings.links) yield* ofAddresses(config, link);
   for (const section of interfaceSections(tree)) yield* ofInterface(config, section);
   if (settings.transport === "udp") yield* ofMulticast(config);

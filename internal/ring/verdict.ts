@@ -47,7 +47,7 @@ async function objections(config: RingConfig): Promise<ConfigError[]> {
   const text = await readFile(path, "utf8").catch(() => "");
   return [
     ...lineObjections(text, tree).map((found) => refusal(path, found).error),
-    ...(await ofLogFiles(settings)),
+    ...(await ofLogFiles(config)),
     ...(await ofStateDir(lastValue(tree, "system", "state_dir"))),
     ...(await ofMulticastAddresses(settings)),
     ...ringObjections(config).map((found) => objection(`parse error in config: ${found}`)),
@@ -58,9 +58,11 @@ function objection(message: string, exitCode: number = RingExit.config): ConfigE
   return { message, exitCode, logged: exitCode !== RingExit.logging };
 }
 
-async function ofLogFiles({ logging }: CorosyncConfig): Promise<ConfigError[]> {
-  const files = [logging, ...logging.subsystems.values()].flatMap((to) => to.logfile ?? []);
-  for (const file of files) {
+async function ofLogFiles({ tree, settings }: RingConfig): Promise<ConfigError[]> {
+  const ofSubsystems = settings.logging.subsystems.values().map((to) => to.logfile);
+  // Corosync opens it without to_logfile too.
+  for (const file of [lastValue(tree, "logging", "logfile"), ...ofSubsystems]) {
+    if (file === null) continue;
     const path = underRoot(file);
     const there = await stat(path).catch(() => null);
     const why = there?.isDirectory()

@@ -7,7 +7,7 @@ import { Rings } from "./rings.ts";
 
 const LIMIT_S = 120;
 const rings = new Rings({
-  net: 171,
+  net: 90,
   count: 2,
   transport: "knet",
   totem: "knet_compression_model: none\ntoken: 5000",

@@ -11,7 +11,7 @@ const LISTENER = `use IO::Socket::UNIX; $| = 1;
 my $s = IO::Socket::UNIX->new(Type => SOCK_DGRAM, Local => $ARGV[0]);
 while (defined $s->recv(my $line, 9999)) { print "$line\\n" }`;
 
-const rings = new Rings({ net: 172, count: 1 });
+const rings = new Rings({ net: 91, count: 1 });
 afterAll(() => rings.stopAll());
 
 test.skipIf(Bun.which("perl") === null)(
