@@ -74,7 +74,7 @@ try {
   ensure(up.ok, up.out);
   const muster = process.env["MUSTER_BIN"] ?? resolve(import.meta.dir, "../../dist/muster");
   for (const id of [1, 2, 3, 4])
-    on(`node${id}`, "systemctl stop pcsd pcsd-ruby pacemaker corosync");
+    on(`node${id}`, "systemctl stop --no-block pcsd pcsd-ruby; systemctl stop corosync");
   for (const id of [2, 3, 4]) lab("put", `node${id}`, muster, "/usr/local/bin/muster");
   await ring.form();
   for (const { name, change } of chosen) {

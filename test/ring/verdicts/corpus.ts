@@ -15,7 +15,7 @@ export const GENERATIONS: Record<string, string> = {
     ${nodes(2, "ring0_addr: 127.0.0.N; name: hostN; nodeid: N")} quorum { ${VOTES}; two_node: 1 }
     logging { to_logfile: yes; logfile: DIR/log; timestamp: on }`,
   "two links, as hypervisors write it": `logging { debug: off }
-    ${nodes(3, "name: hostN; nodeid: N; quorum_votes: 1; ring0_addr: 127.0.0.N; ring1_addr: fd00::N")} quorum { ${VOTES} }
+    ${nodes(3, "name: hostN; nodeid: N; quorum_votes: 1; ring0_addr: 127.0.0.N; ring1_addr: 2001:db8::N")} quorum { ${VOTES} }
     totem { cluster_name: c; config_version: 7; interface { linknumber: 0 } interface { linknumber: 1 } ip_version: ipv4-6; link_mode: passive; secauth: on; keyfile: DIR/key; version: 2 }`,
   "udpu without ids, as cloud guides write it": `totem { version: 2; cluster_name: c; token: 30000; consensus: 36000; join: 60; max_messages: 20; token_retransmits_before_loss_const: 10; clear_node_high_bit: yes; secauth: off; transport: udpu; interface { ringnumber: 0; mcastport: 5405; ttl: 1 } }
     ${nodes(2, "ring0_addr: 127.0.0.N; name: hostN")} quorum { ${VOTES}; expected_votes: 2; two_node: 1 }

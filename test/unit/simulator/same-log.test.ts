@@ -5,7 +5,7 @@ import { hashOfLog } from "../../sim/hash.ts";
 const ROOT = resolve(import.meta.dir, "../../..");
 const SEED = 7;
 /** What every machine must get. A change of behaviour changes it: `bun test/sim/hash.ts` prints the new one. */
-const HASH = "7c9c88df0896409abbd1ecb517bfeb8d1210d6b4981c59ae32e6143aa4dc5270";
+const HASH = "6a7a36c6bd3c623545b2103b6748cfbcb831d51b95e5563bbba3e33cad5deaea";
 
 test("the same seed gives the same log to the byte, here as everywhere", () => {
   expect(hashOfLog(SEED)).toBe(HASH);
