@@ -1,7 +1,7 @@
 import { Paths, underRoot } from "../../internal/host/paths.ts";
+import type { CmapEntry, QuorumAnswer, StatusAnswer } from "../../internal/host/ring-calls.ts";
 import { askRing } from "../../internal/host/ring-control.ts";
 import type { Ring } from "../../internal/overview/mod.ts";
-import type { CmapEntry, QuorumAnswer, StatusAnswer } from "../corosync/ask.ts";
 
 /** Shorter than the 10 s after which Prometheus gives a scrape up. */
 export const PATIENCE_MS = 5_000;
@@ -10,9 +10,9 @@ export const PATIENCE_MS = 5_000;
 export async function readRing(): Promise<Ring | null> {
   const socket = underRoot(Paths.ringSocket);
   const [quorum, status, stats] = await Promise.all([
-    askRing<QuorumAnswer>(socket, "quorum", {}, PATIENCE_MS),
-    askRing<StatusAnswer>(socket, "status", {}, PATIENCE_MS),
-    askRing<CmapEntry[]>(socket, "cmap", { map: "stats" }, PATIENCE_MS),
+    askRing(socket, "quorum", {}, PATIENCE_MS),
+    askRing(socket, "status", {}, PATIENCE_MS),
+    askRing(socket, "cmap", { map: "stats" }, PATIENCE_MS),
   ]);
   if (!quorum.ok || !status.ok || !stats.ok) return null;
   const { ring, nodeId, quorate, flags, expectedVotes, highestExpected, totalVotes, neededVotes } =

@@ -58,7 +58,7 @@ describe("a reload", () => {
     ["127.62.0.12", "127.62.0.99", "addr changed from 127.62.0.12 to 127.62.0.99"],
     ["token: 5000", "token: soon", '"totem.token" is expected to be integer'],
     ["token: 5000", "crypto_hash: sha1\nkeyfile: /none", "Could not open /none"],
-    ["token: 5000", "knet_compression_model: lzma", "lzma is not supported"],
+    ["token: 5000", "knet_compression_model: gzip", "gzip is not supported"],
     [/nodeid: /g, "nodeid: 1", "this node (1) is not in the new nodelist"],
   ])("is refused whole: %p to %p", async (from, to, complaint) => {
     const said = await reload(from, to);

@@ -6,15 +6,15 @@ import type { World } from "./world.ts";
 
 /**
  * Healthy nodes are members of every ring that one of them has seen since its mark. One that misses a
- * ring's last token may be told as left and joined in the next: that is Totem's way, and not judged.
+ * ring's last token may be told as left and joined in the next: that is excused only under faults.
  */
-export function healthyLeft(marks: ReadonlyMap<SimNode, number>): Violation[] {
+export function healthyLeft(marks: ReadonlyMap<SimNode, number>, faults: boolean): Violation[] {
   const healthy = [...marks.keys()].map((node) => node.id);
   return [...marks].flatMap(([node, mark]) =>
     node.seen.slice(mark).flatMap((seen) => {
       if (seen.type !== "ring") return [];
       return healthy
-        .filter((id) => !seen.members.includes(id))
+        .filter((id) => !(faults ? seen.members : seen.came).includes(id))
         .map((id) => ({
           rule: "healthy-left",
           text: `node ${node.id} lost ${id} in ${seen.ring}`,

@@ -85,7 +85,8 @@ class ChangeRun {
     this.#pass(WATCH_MS);
     if (strays || strikes) this.#mend();
     const wrong = this.#settle();
-    return [...healthyLeft(new Map(marks.filter(([{ id }]) => !this.#ailing.has(id)))), ...wrong];
+    const healthy = new Map(marks.filter(([{ id }]) => !this.#ailing.has(id)));
+    return [...healthyLeft(healthy, strikes || this.world.weather.loss > 0), ...wrong];
   }
 
   #stray(id: number, before: Plan): void {
