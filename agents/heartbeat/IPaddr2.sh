@@ -8,7 +8,7 @@ meta_data() {
 <longdesc lang="en">
 Adds an address to a network interface and takes it away again. After a start the neighbours are
 told by gratuitous ARP, or for IPv6 by neighbour advertisements, where the address is now.
-The built-in agent does not share one address among several nodes (unique_clone_address).
+The built-in agent does not share one address among several nodes.
 </longdesc>
 <shortdesc lang="en">Manages virtual IPv4 and IPv6 addresses (Linux specific version)</shortdesc>
 <parameters>
@@ -70,7 +70,7 @@ The interface. Without it the one with the route to the address's network is tak
 <content type="string" default="sourceip-sourceport"/>
 </parameter>
 <parameter name="unique_clone_address">
-<longdesc lang="en">Not supported by the built-in agent.</longdesc>
+<longdesc lang="en">Each instance of a globally unique clone adds its number to the IPv4 address.</longdesc>
 <shortdesc lang="en">Create a unique address for cloned instances</shortdesc>
 <content type="boolean" default="false"/>
 </parameter>
@@ -278,6 +278,11 @@ ip_monitor() {
     return $OCF_SUCCESS
 }
 
+numbered() {
+    is_true "$OCF_RESKEY_unique_clone_address" && is_true "$OCF_RESKEY_CRM_meta_globally_unique" &&
+        [ "$family" = inet ] && is_number "${address##*.}"
+}
+
 ip_validate() {
     command -v ip >/dev/null || fail $OCF_ERR_INSTALLED "the program ip (iproute2) is not installed"
     [ -n "$OCF_RESKEY_ip" ] || fail $OCF_ERR_CONFIGURED "the parameter ip is missing"
@@ -288,8 +293,9 @@ ip_validate() {
         fail $OCF_ERR_CONFIGURED "cidr_netmask is no number: $OCF_RESKEY_cidr_netmask"
     [ "${OCF_RESKEY_cidr_netmask:-0}" -le "$whole" ] ||
         fail $OCF_ERR_CONFIGURED "cidr_netmask is more than $whole"
-    is_true "$OCF_RESKEY_unique_clone_address" &&
-        fail $OCF_ERR_CONFIGURED "the built-in agent has no unique_clone_address"
+    if is_true "$OCF_RESKEY_unique_clone_address" && ! numbered; then
+        fail $OCF_ERR_CONFIGURED "unique_clone_address needs an IPv4 address and a globally unique clone"
+    fi
     return $OCF_SUCCESS
 }
 
@@ -302,6 +308,7 @@ case $OCF_RESKEY_ip in
     *) family=inet whole=32 ;;
 esac
 address=$OCF_RESKEY_ip
+numbered && address=${address%.*}.$((${address##*.} + ${OCF_RESKEY_CRM_meta_clone:-0}))
 OCF_RESKEY_cidr_netmask=$(prefix_length "${OCF_RESKEY_cidr_netmask:-$OCF_RESKEY_netmask}")
 # eth0:3 is eth0 with a label.
 case $OCF_RESKEY_nic in

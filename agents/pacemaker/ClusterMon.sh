@@ -48,17 +48,17 @@ extra_options such as -E it calls a program at each event.
 END
 }
 
+# Anybody could plant a file in /tmp: only the user's own crm_mon counts, started for this very file.
 alive() {
     [ -s "$pidfile" ] || return 1
     read -r pid _ <"$pidfile"
-    is_number "$pid" && kill -0 "$pid" 2>/dev/null &&
+    is_number "$pid" && [ "$(stat -c %u "/proc/$pid" 2>/dev/null)" = "$(id -u "$user")" ] &&
         tr '\0' ' ' <"/proc/$pid/cmdline" 2>/dev/null | grep crm_mon | grep -qF -- "$pidfile"
 }
 
-# The original keeps its file in /tmp, where anybody could put one: it counts only as the user's own.
 started_by_original() {
     pidfile=/tmp/ClusterMon_$OCF_RESOURCE_INSTANCE.pid
-    [ -n "$(find "$pidfile" -maxdepth 0 -type f -user "$user" 2>/dev/null)" ] && alive
+    alive
 }
 
 monitor_start() {

@@ -99,9 +99,9 @@ export type NodeEffect =
   /** `defect`: an exception of ours that the node has outlived. */
   | { type: "log"; level: LogLevel; message: string; defect?: true }
   /** The engine is done; nothing but waiting alerts comes out of this node. */
-  /** `clean`: nothing that the cluster runs is left active on this node. */
   /** The machine is to be reset at once; an exit follows, in case it cannot be. */
   | { type: "panic" }
+  /** `clean`: nothing that the cluster runs is left active on this node. */
   | { type: "exit"; code: number; clean: boolean };
 
 export interface NodeOptions {
