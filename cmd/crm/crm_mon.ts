@@ -191,8 +191,8 @@ function emit({ options }: ToolRun, page: string): void {
 async function watch(tool: ToolRun, request: MonitorRequest): Promise<number> {
   const { ChangeFeed } = await import("./mon/watch.ts");
   const feed = new ChangeFeed(request.intervalMs);
-  feed.listen();
   const agent = await externalAgent(tool);
+  feed.listen((xml) => agent?.patched(xml));
   const { isatty } = await import("node:tty");
   const file = lastValue(tool.options, "output-to") ?? "-";
   const screen = file === "-" && isatty(1);

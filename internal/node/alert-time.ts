@@ -1,3 +1,5 @@
+import { fromEpoch, isoWeek } from "../cib/mod.ts";
+
 const DAYS = ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"];
 const MONTHS = [
   "January",
@@ -30,8 +32,16 @@ export function formatTime(
   return format.replace(/%(?:0?(\d?)N|[EO_0^#-]*([A-Za-z%+]))/g, (all, digits, letter) => {
     if (letter === undefined) return fraction(nowMs, digits === "" ? 6 : Number(digits ?? 6));
     if (letter === "Z") return zoneName;
-    return piece(letter as string, local, ms, offsetMinutes) ?? all;
+    const text = piece(letter as string, local, ms, offsetMinutes);
+    return text === null ? all : withFlags(text, all);
   });
+}
+
+/** `%-d` has no padding, `%_d` spaces and `%0e` zeros; `%^a` is in capitals. */
+function withFlags(text: string, conversion: string): string {
+  if (!/^ *\d+$/.test(text)) return conversion.includes("^") ? text.toUpperCase() : text;
+  const padding = { "-": "", _: " ", "0": "0" }[conversion.charAt(1)];
+  return padding === undefined ? text : String(Number(text)).padStart(text.length, padding);
 }
 
 function fraction(nowMs: number, digits: number): string {
@@ -42,6 +52,7 @@ function fraction(nowMs: number, digits: number): string {
 function piece(letter: string, local: Date, ms: number, offset: number): string | null {
   const expand = (format: string): string => formatTime(format, ms, offset);
   const day = dayOfYear(local);
+  const iso = isoWeek(fromEpoch(Math.floor(local.getTime() / 1000)));
   switch (letter) {
     case "a":
       return DAYS[local.getUTCDay()]!.slice(0, 3);
@@ -65,6 +76,10 @@ function piece(letter: string, local: Date, ms: number, offset: number): string 
       return String(local.getUTCDate()).padStart(2, " ");
     case "F":
       return expand("%Y-%m-%d");
+    case "g":
+      return two(iso.year % 100);
+    case "G":
+      return String(iso.year);
     case "H":
       return two(local.getUTCHours());
     case "I":
@@ -102,6 +117,8 @@ function piece(letter: string, local: Date, ms: number, offset: number): string 
       return String(local.getUTCDay() || 7);
     case "U":
       return two(Math.floor((day + 7 - local.getUTCDay()) / 7));
+    case "V":
+      return two(iso.week);
     case "w":
       return String(local.getUTCDay());
     case "W":

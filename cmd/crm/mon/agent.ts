@@ -1,8 +1,12 @@
 import { spawn } from "node:child_process";
-import { exitText, unhidden } from "../../../internal/base/mod.ts";
+import { execStatusText, exitText, unhidden } from "../../../internal/base/mod.ts";
 import type { FenceEvent } from "../../../internal/status/mod.ts";
-import type { Element } from "../../../internal/xml/mod.ts";
+import { type Element, parseXml } from "../../../internal/xml/mod.ts";
+import { cibPath } from "../cib-choice.ts";
 import type { Snapshot } from "./source.ts";
+
+const DONE = "0";
+const NOT_RUNNING = "7";
 
 /** What an external agent is told of. */
 export interface Notice {
@@ -15,7 +19,7 @@ export interface Notice {
   status: string;
 }
 
-/** Runs a program for each operation (and fencing, if asked) that happened since the last look. */
+/** Runs a program for each operation (and fencing, if asked). */
 export class ExternalAgent {
   readonly #program: string;
   readonly #recipient: string | null;
@@ -31,10 +35,18 @@ export class ExternalAgent {
 
   /** The first look only remembers what there is. */
   look(snapshot: Snapshot): void {
+    if (this.#watchFencing) this.#lookAtFencing(snapshot.fencing ?? []);
+    if (cibPath() === null) return;
     const { notices, seen } = newOperations(snapshot.cib, this.#seen);
     this.#seen = seen;
     for (const notice of notices) this.#run(notice);
-    if (this.#watchFencing) this.#lookAtFencing(snapshot.fencing ?? []);
+  }
+
+  /** A running cluster tells each change: between two looks a start would hide the stop before it. */
+  patched(xml: string): void {
+    const patch = parseXml(xml);
+    if (!patch.ok) return;
+    for (const notice of noticesOf(patch.value.descendants("lrm_rsc_op"))) this.#run(notice);
   }
 
   #lookAtFencing(events: readonly FenceEvent[]): void {
@@ -77,39 +89,44 @@ export class ExternalAgent {
   }
 }
 
-/** Completed operations that `before` does not have; all operations by place and content. */
+/** Operations that `before` does not have; all operations by place and content. */
 export function newOperations(
   cib: Element,
   before: ReadonlyMap<string, string> | null,
 ): { notices: Notice[]; seen: Map<string, string> } {
   const seen = new Map<string, string>();
-  const notices: Notice[] = [];
-  for (const state of cib.first("status")?.elements("node_state") ?? []) {
-    for (const op of state.descendants("lrm_rsc_op")) {
-      const resource = op.parent?.id ?? "";
-      const place = [state.id, resource, op.id].join("\0");
-      const content = `${op.get("call-id")} ${op.get("transition-magic")}`;
-      seen.set(place, content);
-      if (before === null || before.get(place) === content || op.get("op-status") === "-1")
-        continue;
-      // A failure stands twice: as the last failure and as the last operation.
-      if (op.id.endsWith("_last_failure_0")) continue;
-      notices.push(noticeOf(op, state.get("uname") ?? state.id, resource));
-    }
+  const changed: Element[] = [];
+  for (const op of cib.first("status")?.descendants("lrm_rsc_op") ?? []) {
+    const place = `${op.ancestor("node_state")?.id} ${op.id}`;
+    const content = `${op.get("call-id")} ${op.get("transition-magic")}`;
+    seen.set(place, content);
+    if (before !== null && before.get(place) !== content) changed.push(op);
   }
-  return { notices, seen };
+  return { notices: noticesOf(changed), seen };
 }
 
-function noticeOf(op: Element, node: string, resource: string): Notice {
+/** A probe that finds nothing is no news. A failure may stand twice, and is told once. */
+export function noticesOf(entries: Element[]): Notice[] {
+  const news = entries
+    .map(noticeOf)
+    .filter(({ description, rc }) => description !== "OK" || rc !== NOT_RUNNING);
+  return [...new Map(news.map((notice) => [JSON.stringify(notice), notice])).values()];
+}
+
+function noticeOf(op: Element): Notice {
+  const task = op.get("operation") ?? "";
+  const key = op.get("operation_key") ?? op.id;
   const rc = op.get("rc-code") ?? "0";
-  const target = op.get("transition-key")?.split(":")[2] ?? rc;
+  const targetRc = op.get("transition-key")?.split(":")[2] ?? rc;
+  const status = op.get("op-status") ?? DONE;
+  const outcome = rc === targetRc ? "OK" : exitText(Number(rc));
   return {
-    node,
-    resource,
-    task: op.get("operation") ?? "",
-    description: rc === target ? "ok" : exitText(Number(rc)),
+    node: op.get("on_node") ?? op.ancestor("node_state")?.get("uname") ?? "",
+    resource: op.ancestor("lrm_resource")?.id ?? key.slice(0, key.lastIndexOf(`_${task}_`)),
+    task,
+    description: status === DONE ? outcome : execStatusText(Number(status)),
     rc,
-    targetRc: target,
-    status: op.get("op-status") ?? "0",
+    targetRc,
+    status,
   };
 }

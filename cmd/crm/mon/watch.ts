@@ -14,15 +14,16 @@ export class ChangeFeed {
   }
 
   /** Starts listening to the engine, where there is one to listen to. */
-  listen(): void {
+  listen(onPatch?: (xml: string) => void): void {
     if (cibPath() !== null) return;
-    void this.#follow();
+    void this.#follow(onPatch);
   }
 
-  async #follow(): Promise<void> {
+  async #follow(onPatch?: (xml: string) => void): Promise<void> {
     for (;;) {
       const reached = await watchEngine({ cib: true, fencing: true, cluster: true }, (line) => {
         this.#live = true;
+        if (line.type === "patch") onPatch?.(line.xml);
         if (line.type !== "alive") this.#note();
       });
       this.#live = false;

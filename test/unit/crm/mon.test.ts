@@ -1,6 +1,7 @@
 import { describe, expect, test } from "bun:test";
-import { newOperations } from "../../../cmd/crm/mon/agent.ts";
+import { newOperations, noticesOf } from "../../../cmd/crm/mon/agent.ts";
 import { SectionChoice } from "../../../cmd/crm/mon/sections.ts";
+import { Element } from "../../../internal/xml/mod.ts";
 import { cibOf, history, nodeState } from "../status/fixture.ts";
 
 describe("sections of crm_mon", () => {
@@ -39,6 +40,21 @@ describe("sections of crm_mon", () => {
 });
 
 describe("external agent", () => {
+  test.each([
+    ["a start", ["last_0"], "0", "0", "0", ["OK"]],
+    ["what has begun", ["last_0"], "-1", "193", "0", ["Pending"]],
+    ["a failed monitor", ["last_failure_0"], "0", "7", "0", ["Not running"]],
+    ["a timeout", ["last_failure_0", "last_0"], "2", "1", "0", ["Timed out"]],
+    ["a probe that finds nothing", ["last_0"], "0", "7", "7", []],
+  ])("the words for %s", (_what, ids, status, rc, wanted, words) => {
+    const result = { "op-status": status, "rc-code": rc, "transition-key": `1:1:${wanted}:x` };
+    const entries = ids.map(
+      (id) =>
+        new Element("lrm_rsc_op", { id: `web_${id}`, operation_key: "web_start_0", ...result }),
+    );
+    expect(noticesOf(entries).map(({ description }) => description)).toEqual(words);
+  });
+
   test("is told of what is new, once, and not of what was there", () => {
     const agent = "ocf:pacemaker:Dummy";
     const resource = '<primitive id="web" class="ocf" provider="pacemaker" type="Dummy"/>';

@@ -166,6 +166,12 @@ describe("alerts", () => {
 });
 
 describe("formatTime", () => {
+  test("ISO weeks and flags", () => {
+    expect(formatTime("%G-W%V %g|%-d|%_m|%0e|%^a", Date.UTC(2027, 0, 2), 0)).toBe(
+      "2026-W53 26|2| 1|02|SAT",
+    );
+  });
+
   test("knows what date(1) knows", () => {
     const format = "%Y-%m-%d %H:%M:%S.%3N %N %j %a %b %e %I %p %z %% %u %D %q";
     expect(formatTime(format, NOW_MS, -90)).toBe(
