@@ -84,10 +84,8 @@ state=${OCF_RESKEY_state:-$state}
 
 case $ACTION in
     start) health_validate && mark_started "$state" ;;
-    stop)
-        "$HA_SBIN_DIR/attrd_updater" -D -n "#health-cpu" -d "${OCF_RESKEY_dampening:-30s}"
-        rm -f "$state"
-        ;;
+    # The attribute stays: red stops this agent too, and the services must not come back for that.
+    stop) rm -f "$state" ;;
     monitor) health_monitor ;;
     reload-agent) ;;
     validate-all) health_validate ;;

@@ -1,10 +1,12 @@
 import { expect, test } from "bun:test";
-import { SMALL_CIB, toolShell } from "../harness/tool-shell.ts";
+import { withCluster } from "../harness/sandbox-fixture.ts";
 
-test("pcs stores an option without effect, and says why it has none", () => {
-  const lines =
-    "pcs -f cib.xml property set election-timeout=1min transition-delay=2s && grep -c election cib.xml";
-  expect(toolShell(lines, { "cib.xml": SMALL_CIB })).toMatch(
-    /^Warning: Cluster property 'election-timeout' has no effect in muster: .+\n1\n$/,
-  );
+test("pcs stores an option without effect, and says why it has none", async () => {
+  await withCluster({ nodes: 1, net: 188 }, async (cluster) => {
+    const run = (line: string): string => cluster.exec("node1", ...line.split(" ")).output;
+    expect(run("pcs property set election-timeout=1min batch-limit=2")).toMatch(
+      /^Warning: Cluster property 'election-timeout' has no effect in muster: .+\n$/,
+    );
+    expect(run("crm_attribute -Gq -n election-timeout")).toBe("1min\n");
+  });
 }, 120_000);

@@ -1,4 +1,4 @@
-import { type KnownOption, type OptionType, OptionTypes } from "./types.ts";
+import { type KnownOption, type OptionType, OptionTypes, positive } from "./types.ts";
 
 export interface ClusterOption extends KnownOption, OptionType<unknown> {
   /** A spelling that still counts when the name is absent. */
@@ -170,7 +170,7 @@ export const CLUSTER_OPTIONS = [
   },
   {
     name: "stonith-max-attempts",
-    ...score("10"),
+    ...positive(score("10")),
     short: "Failures after which fencing a node is not tried again at once",
   },
   { name: "concurrent-fencing", ...yes, deprecated: true, short: "Fence several nodes at a time" },
@@ -227,7 +227,7 @@ export const CLUSTER_OPTIONS = [
   {
     name: "cluster-ipc-limit",
     noEffect: "the daemons that it protects are one process here",
-    ...integer("500"),
+    ...positive(integer("500")),
     type: "nonnegative_integer",
     short: "Messages that may wait for a daemon before it is cut off",
     long: "Resources times nodes is a good value for a large cluster.",

@@ -41,6 +41,11 @@ function readScore(text: string): number | null {
 
 const boolean = typeOf("boolean", parseBoolean);
 
+/** The same type without zero and what is below. */
+export function positive(type: OptionType<number>): OptionType<number> {
+  return { ...type, read: (text) => ((type.read(text) ?? 0) > 0 ? type.read(text) : null) };
+}
+
 export const OptionTypes = {
   yes: boolean("true"),
   no: boolean("false"),

@@ -80,7 +80,8 @@ export async function setProperties(
     context.report.all(await checkWatchdogTimeout(context, watchdog, { forced, fed }));
   }
   context.report.stopOnErrors();
-  context.report.all(withoutEffect(wanted));
+  // A file may be meant for a cluster of the original.
+  if (context.env.cib.live) context.report.all(withoutEffect(wanted));
   setPairsInOrder(set, wanted, ids);
   await context.pushCib();
 }

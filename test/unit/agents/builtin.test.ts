@@ -147,6 +147,7 @@ describe("agents that set node attributes", () => {
     const seen = await calls(name, ["monitor", "start", "monitor", "stop"], parameters);
     expect(seen.codes).toEqual([7, 0, 0, 0]);
     expect(seen.calls).toContain("-n #health-cpu -B yellow -d 30s");
+    expect(seen.calls).not.toContain("-D");
     expect((await codes(name, ["validate-all"], { red_limit: "60" }))[0]).toBe(6);
   });
 

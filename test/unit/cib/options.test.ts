@@ -53,3 +53,10 @@ test("a set with a rule counts during its local hours", () => {
     );
   expect([0, 8 * 3600].map(delayAt)).toEqual([0, 5_000]);
 });
+
+test.each([
+  ["stonith-max-attempts", "0"],
+  ["cluster-ipc-limit", "-1"],
+])("%s=%s is invalid", (name, value) => {
+  expect(new ClusterProperties(new Map([[name, value]])).faults()).toHaveLength(1);
+});
