@@ -29,7 +29,7 @@ export function didYouMean(word: string, names: readonly string[]): string | nul
 
 function slipsAllowed({ length }: string): number {
   if (length < 3) return 0;
-  return length < 8 ? 1 : 2;
+  return length < 10 ? 1 : 2;
 }
 
 function folded(word: string): string {

@@ -11,8 +11,9 @@ export interface SchemaFault {
   element: Element;
   /** The attribute does not belong there at all: another form of the element may have it. */
   foreign?: true;
-  /** The word that does not fit, and those that would. */
-  choice?: { word: string; allowed: readonly string[] };
+/** The forms that the element may have or, when it has no place at all, those of its parent. */
+forms?: readonly Form[];
+misplaced?: true;
 }
 
 /** What a check notes of the elements that it finds valid. */
@@ -155,6 +156,7 @@ export class SchemaValidator {
       // What is wrong further down says more than that another form does not fit here.
       if (first === null || fault.element !== element || isCloser(fault, first)) first = fault;
     }
+if (first !== null) first.forms ??= this.#formsOf(type);
     return first;
   }
 
@@ -193,8 +195,7 @@ export class SchemaValidator {
       }
       const rule = form.children[slot];
       if (rule === undefined || rule.part < part || ++counts[slot]! > rule.most) {
-        const allowed = form.children.flatMap(({ types }) => [...types.keys()]);
-        return { ...unexpected(child), choice: { word: child.name, allowed } };
+        return unexpected(child);
       }
       part = rule.part;
       const fault = this.#element(child, rule.types.get(child.name)!);
@@ -225,18 +226,13 @@ function checkAttributes(element: Element, form: Form, marks: Marks): SchemaFaul
     const rule = form.attributes.get(name);
     if (rule === undefined) {
       const message = `Invalid attribute ${name} for element ${element.name}`;
-      return {
-        message,
-        element,
-        foreign: true,
-        choice: { word: name, allowed: [...form.attributes.keys()] },
-      };
+      return { message, element, foreign: true };
     }
     if (!rule.optional) required += 1;
     const allowed = rule.words === null ? isOfType(rule.type, value) : rule.words.includes(value);
     if (!allowed || form.except[name]?.includes(value) === true) {
       const message = `Element ${element.name} failed to validate attributes (${name})`;
-      return { message, element, choice: { word: value, allowed: rule.words ?? [] } };
+      return { message, element };
     }
     if (rule.type === "ID") marks.ids.push(value);
     else if (rule.type === "IDREF") marks.references.push(value);
@@ -247,7 +243,7 @@ function checkAttributes(element: Element, form: Form, marks: Marks): SchemaFaul
 }
 
 function unexpected(element: Element): SchemaFault {
-  return { message: `Did not expect element ${element.name} there`, element };
+  return { message: `Did not expect element ${element.name} there`, element, misplaced: true };
 }
 
 const REFERRING = ["rsc", "with-rsc", "first", "then", "template", "reference", "ref", "id-ref"];

@@ -106,7 +106,7 @@ function upgradePrimitive(primitive: Element, step: Step): void {
   const sets: Element[] = [];
   for (const op of primitive.first("operations")?.elements("op") ?? []) {
     tellOfOperation(op, primitive.id, step);
-    upgradeOperation(op, requires, sets);
+    upgradeOperation(op, requires, sets, step);
   }
   if (!step.firstEdition && definesMeta(primitive, "requires")) return;
   // Of several operations the last one says what the resource requires.
@@ -167,7 +167,7 @@ function removeIfEmptied(set: Element): void {
 }
 
 /** `requires` belongs to the resource now; options among the parameters become meta-attributes. */
-function upgradeOperation(op: Element, requires: Element[], sets: Element[]): void {
+function upgradeOperation(op: Element, requires: Element[], sets: Element[], step: Step): void {
   const starts = isStart(op);
   const written = op.get("requires");
   if (written !== null) {
@@ -193,7 +193,10 @@ function upgradeOperation(op: Element, requires: Element[], sets: Element[]): vo
     }
     removeIfEmptied(set);
   }
-  if (meta.length > 0) {
+const own = op.elements("meta_attributes").find((set) => set.has("id") && set.first("rule") === null);
+if (own !== undefined && !step.firstEdition) {
+for (const pair of meta) own.append(pair);
+} else if (meta.length > 0) {
     op.append(new Element("meta_attributes", { id: `${NEW_ID}${op.id}-meta` }, meta));
   }
 }

@@ -1,3 +1,4 @@
+import { constraintsOf } from "../cib/sections.ts";
 import { diffCib } from "../../cib/mod.ts";
 import { type Element, parseXml, printXml } from "../../xml/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
@@ -79,7 +80,9 @@ async function carryOut(
   if (!now.ok) throw new LibraryError(error(now.error));
   if (!(await hasMoved(context, move, now.value))) {
     // Left in place, it would keep the service down or move it at some later cleanup.
-    await store(context, moved, original);
+    const restored = moved.clone();
+constraintsOf(restored).replaceWith(constraintsOf(original).clone());
+await store(context, moved, restored);
     context.report.info(removed);
     throw notMoved(id);
   }
