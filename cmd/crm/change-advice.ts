@@ -6,7 +6,6 @@ import {
   ordersAgainstGroups,
   upgradeCib,
   validateCib,
-  whyInvalid,
 } from "../../internal/cib/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 import type { CibSource } from "./cib-source.ts";
@@ -23,12 +22,12 @@ export async function mistakesIn(source: CibSource, input: Element): Promise<Set
   ]);
 }
 
-/** The element for which a request was refused; null when this user may read too little to tell. */
-export async function whyRefused(source: CibSource, request: CibRequest): Promise<string | null> {
+/** The invalid CIB that a request would make; null when this user may read too little to tell. */
+export async function refusedCib(source: CibSource, request: CibRequest): Promise<Element | null> {
   const cib = await query(source);
   if (cib === null || validateCib(cib) !== null) return null;
   const tried = applyCibRequest(cib, request, { upgrade: upgradeCib });
-  return tried.ok ? whyInvalid(tried.value.cib.clone()) : null;
+  return tried.ok && validateCib(tried.value.cib) !== null ? tried.value.cib.clone() : null;
 }
 
 async function query(

@@ -249,11 +249,13 @@ async function refused(
   const operation = CALL_NAMES[request.operation] ?? request.operation;
   errOut(`Call ${live ? `cib_${operation} ` : ""}failed: ${message}\n`);
   const output = live ? await refusedXml(source, request, code) : refusal.output;
-  if (output !== null && request.operation !== "upgrade") out(printXml(output, { pretty: true }));
-  if (code === ExitCode.CONFIG) {
-    const { whyRefused } = await import("./change-advice.ts");
-    hint(await whyRefused(source, request), isGiven(options, "verbose"));
-  }
+  if (output !== null) out(printXml(output, { pretty: true }));
+  if (code !== ExitCode.CONFIG) return code;
+  const invalid = await (await import("./change-advice.ts")).refusedCib(source, request);
+  if (invalid === null) return code;
+  if (live && request.operation !== "upgrade") out(printXml(invalid, { pretty: true }));
+  const { whyInvalid } = await import("../../internal/cib/mod.ts");
+  hint(whyInvalid(invalid), isGiven(options, "verbose"));
   return code;
 }
 
@@ -265,7 +267,7 @@ async function refusedXml(
   request: CibRequest,
   code: number,
 ): Promise<Element | null> {
-  if (code !== ExitCode.EXISTS && code !== ExitCode.CONFIG) return null;
+  if (code !== ExitCode.EXISTS) return null;
   const whole = await source.request({ operation: "query" });
   if (!whole.ok || whole.value.output === null) return null;
   const again = (await import("./cib-on-file.ts")).tryOn(whole.value.output, request);

@@ -62,6 +62,7 @@ function tellsOfFailedRestart(admin: Administrator): void {
   expect(admin.type(`cibadmin -C -o resources -X '<primitive id="db"/>'`).output).toMatch(
     /<failed_update id="db".*Call cib_create failed/s,
   );
+  expect(admin.type(`cibadmin -M -X '<primitive id="db" class="x"/>'`).output).toContain("<cib ");
   admin.touch("fail-start-db");
   expect(admin.type("pcs resource restart db")).toMatchObject(refused("complete restart of db"));
 }

@@ -1,8 +1,8 @@
-import { PROPERTIES } from "../upgrade/legacy-names.ts";
 import { nearest, parseBoolean, parseScore, readableInterval } from "../../base/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { parseTimeMs } from "../interval.ts";
 import { CLUSTER_OPTIONS, type KnownOption, PRIMITIVE_META } from "../options/mod.ts";
+import { PROPERTIES } from "../upgrade/legacy-names.ts";
 
 type Setting = Pick<KnownOption, "name" | "type" | "values">;
 
@@ -43,8 +43,8 @@ export function settingMistakes(xml: Element): string[] {
   for (const holder of xml.walk()) {
     if (!SETTINGS.has(holder.name)) continue;
     for (const [name, value] of settingsOf(holder)) {
-// Only old schemas allow these names, and there they count.
-if (PROPERTIES.has(name)) continue;
+      // Only old schemas allow these names, and there they count.
+      if (PROPERTIES.has(name)) continue;
       const mistake = settingMistake(holder.name, name, value);
       if (mistake !== null) mistakes.push(`${holder.id || holder.name}: ${mistake}`);
     }

@@ -11,9 +11,9 @@ export interface SchemaFault {
   element: Element;
   /** The attribute does not belong there at all: another form of the element may have it. */
   foreign?: true;
-/** The forms that the element may have or, when it has no place at all, those of its parent. */
-forms?: readonly Form[];
-misplaced?: true;
+  /** The forms that the element may have or, when it has no place at all, those of its parent. */
+  forms?: readonly Form[];
+  misplaced?: true;
 }
 
 /** What a check notes of the elements that it finds valid. */
@@ -156,7 +156,7 @@ export class SchemaValidator {
       // What is wrong further down says more than that another form does not fit here.
       if (first === null || fault.element !== element || isCloser(fault, first)) first = fault;
     }
-if (first !== null) first.forms ??= this.#formsOf(type);
+    if (first !== null) first.forms ??= this.#formsOf(type);
     return first;
   }
 

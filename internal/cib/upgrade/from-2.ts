@@ -193,10 +193,12 @@ function upgradeOperation(op: Element, requires: Element[], sets: Element[], ste
     }
     removeIfEmptied(set);
   }
-const own = op.elements("meta_attributes").find((set) => set.has("id") && set.first("rule") === null);
-if (own !== undefined && !step.firstEdition) {
-for (const pair of meta) own.append(pair);
-} else if (meta.length > 0) {
+  const own = op
+    .elements("meta_attributes")
+    .find((set) => set.has("id") && set.first("rule") === null);
+  if (own !== undefined && !step.firstEdition) {
+    for (const pair of meta) own.append(pair);
+  } else if (meta.length > 0) {
     op.append(new Element("meta_attributes", { id: `${NEW_ID}${op.id}-meta` }, meta));
   }
 }

@@ -150,7 +150,7 @@ async function pushDifference(context: PcsContext, file: string, against: string
     throw new Exit(0);
   }
   const patched = await cibadmin(context, ["--patch"], diff.stdout);
-  if (patched.code !== 0) context.die(`unable to push cib\n${patched.stderr}${patched.stdout}`);
+  if (patched.code !== 0) context.die(`unable to push cib\n${patched.stderr}`);
 }
 
 /** Passes on the warnings about a change that was accepted. */
@@ -181,7 +181,7 @@ async function pushWhole(context: PcsContext, text: string, scope: string | null
         "command 'pcs cluster cib' and update that.",
     );
   }
-  context.die(`unable to push cib\n${replaced.stdout}${replaced.stderr}`);
+  context.die(`unable to push cib\n${replaced.stderr}`);
 }
 
 /** `cluster cib-upgrade`. */

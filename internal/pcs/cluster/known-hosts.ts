@@ -17,7 +17,9 @@ export async function readKnownHosts(context: PcsContext): Promise<KnownHosts> {
   const parsed = parseJson(text.value);
   const known = member(parsed, "known_hosts");
   if (typeof known !== "object" || known === null) {
-    context.report.warning(`Unable to parse the known-hosts file '${PATH}', it must be JSON in UTF-8`);
+    context.report.warning(
+      `Unable to parse the known-hosts file '${PATH}', it must be JSON in UTF-8`,
+    );
     return hosts;
   }
   for (const [name, host] of Object.entries(known)) {

@@ -1,6 +1,6 @@
-import { constraintsOf } from "../cib/sections.ts";
 import { diffCib } from "../../cib/mod.ts";
 import { type Element, parseXml, printXml } from "../../xml/mod.ts";
+import { constraintsOf } from "../cib/sections.ts";
 import type { PcsContext } from "../frame/context.ts";
 import { localNow } from "../frame/local-time.ts";
 import { type Options, timeoutSeconds } from "../frame/options.ts";
@@ -81,8 +81,8 @@ async function carryOut(
   if (!(await hasMoved(context, move, now.value))) {
     // Left in place, it would keep the service down or move it at some later cleanup.
     const restored = moved.clone();
-constraintsOf(restored).replaceWith(constraintsOf(original).clone());
-await store(context, moved, restored);
+    constraintsOf(restored).replaceWith(constraintsOf(original).clone());
+    await store(context, moved, restored);
     context.report.info(removed);
     throw notMoved(id);
   }
