@@ -1,6 +1,7 @@
 /** Gets the parts of this node and of all others of its cluster. */
 import { hostname } from "node:os";
 import { callEngine } from "../../internal/host/local-client.ts";
+import { explainFailure } from "../../internal/pcs/nodes/access.ts";
 import { parseXml } from "../../internal/xml/mod.ts";
 import { collectPart, configuredNodes } from "./collect.ts";
 import type { Missing, Part } from "./file.ts";
@@ -38,7 +39,10 @@ export async function* allParts(own: Part): AsyncGenerator<Part | Missing> {
       continue;
     }
     const answer = await access.call(host, "remote/incident");
-    yield answer.ok ? partFrom(node, answer.body) : { node, why: "it does not answer, or refuses" };
+    // Without the advice of an option that only pcs has.
+    yield answer.ok
+      ? partFrom(node, answer.body)
+      : { node, why: explainFailure(node, answer).replace(/,? (or )?try setting .* option/, "") };
   }
 }
 

@@ -37,7 +37,8 @@ export class Causes {
   of(gap: Gap): Cause {
     const { ending } = gap;
     if (ending.how === "loss") return ofLoss(ending.loss);
-    if (ending.how === "unseen") return this.#ofUnseen(gap);
+    if (ending.how === "unseen") return ofUnseen(gap);
+    if (ending.how === "boot") return ofBoot(gap);
     return ending.operation.phase === "failed" ? ofFailure(ending.operation) : this.#ofStop(gap);
   }
 
@@ -73,23 +74,16 @@ export class Causes {
     };
     return causes.toSorted((a, b) => weight(a) - weight(b)).at(-1);
   }
+}
 
-  #ofUnseen({ node, fromMs, resource }: Gap): Cause {
-    const own = this.#facts.lines.filter((line) => line.node === node && line.atMs <= fromMs);
-    const start = own.findLastIndex(({ text }) => /^Engine of node .* started/.test(text));
-    const startMs = own[start]?.atMs ?? -Infinity;
-    const knownMs = this.#facts.operations.findLast(
-      (each) => each.resource === resource && each.atMs < fromMs,
-    )?.atMs;
-    if (knownMs === undefined || knownMs > startMs) {
-      const text = `a probe found it stopped on ${node}; it ended earlier, unobserved`;
-      return { atMs: fromMs, text, remedy: ["look into the service's own log"], isFault: true };
-    }
-    const text =
-      `${node} went down with no other node to see it (a power cut?). The outage began earlier ` +
-      `than shown, at most by ${durationText(fromMs - knownMs)}`;
-    return { atMs: startMs, text, remedy: [askJournal(node)], isFault: true };
-  }
+function ofUnseen({ node, fromMs }: Gap): Cause {
+  const text = `a probe found it stopped on ${node}; it ended earlier, unobserved`;
+  return { atMs: fromMs, text, remedy: ["look into the service's own log"], isFault: true };
+}
+
+function ofBoot({ node, fromMs }: Gap): Cause {
+  const text = `${node} went down with no other node to see it (a power cut?); the time until its boot is NOT counted below`;
+  return { atMs: fromMs, text, remedy: [askJournal(node)], isFault: true };
 }
 
 function askJournal(node: string): string {
@@ -97,8 +91,8 @@ function askJournal(node: string): string {
 }
 
 export function ofFailure(operation: Operation): Cause {
-  const { atMs, resource, node } = operation;
-  const remedy = [`repair ${resource} on ${node}, then 'pcs resource cleanup ${resource}'`];
+  const { atMs, resource } = operation;
+  const remedy = [`repair what made ${resource} fail, then 'pcs resource cleanup ${resource}'`];
   return { atMs, text: `the ${operationText(operation)}`, remedy, isFault: true };
 }
 
@@ -121,6 +115,14 @@ function ofChange(change: Change, { settings }: Facts): Cause {
 }
 
 function ofNews(atMs: number, text: string): Cause {
+  const stopped = /told to stop on (.*)/.exec(text)?.[1];
+  if (stopped !== undefined)
+    return {
+      atMs,
+      text,
+      remedy: [`if ${stopped} is still out: 'pcs cluster start ${stopped}'`],
+      isFault: false,
+    };
   const remedy = text.endsWith(" joined the cluster")
     ? [
         "if services should stay where they are, set resource-stickiness and lower their preferences",

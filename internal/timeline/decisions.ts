@@ -15,6 +15,8 @@ interface Logged {
   outcome: string | null;
   /** Actions that the DC started, each as `OPERATION KEY on NODE`. */
   started: string[];
+  /** Its scheduler passed over changed private parameters. */
+  byFirstRelease: boolean;
 }
 
 /** A run as it comes out now. */
@@ -53,8 +55,13 @@ export function decisionsOf(
   return inputs.flatMap((input): Decision[] => {
     const { file } = input;
     try {
-      const logged = runs.get(file) ?? { run: null, outcome: null, started: [] };
-      const replayed = replay(input);
+      const logged = runs.get(file) ?? {
+        run: null,
+        outcome: null,
+        started: [],
+        byFirstRelease: false,
+      };
+      const replayed = replay(input, logged.byFirstRelease);
       const [started, decided] = [new Set(logged.started), new Set(replayed.decided)];
       const strange = [...started.difference(decided)];
       const absent = logged.outcome === "Complete" ? [...decided.difference(started)] : [];
@@ -71,10 +78,14 @@ export function decisionsOf(
 function loggedRuns(lines: Line[]): Map<string, Logged> {
   const runs = new Map<string, Logged>();
   let current: Logged | null = null;
+  let byFirstRelease = true;
   for (const { text } of lines) {
+    if (/^(Operation|Configuration) \S+ (on|by) /.test(text)) byFirstRelease = false;
+    if (current !== null && !byFirstRelease) current.byFirstRelease = false;
+    if (text.startsWith("Engine of node ")) [current, byFirstRelease] = [null, true];
     const [, run, file = ""] = CALCULATED.exec(text) ?? [];
     if (run !== undefined) {
-      current = { run: Number(run), outcome: null, started: [] };
+      current = { run: Number(run), outcome: null, started: [], byFirstRelease };
       runs.set(file, current);
     }
     const [, operation, key = "", node = ""] = INITIATING.exec(text) ?? [];
@@ -95,12 +106,11 @@ function actionText(operation: string, key: string, node: string): string {
   return `${operation} ${key.replace(/:\d+_/, "_")} on ${node}`;
 }
 
-function replay({ xml, savedMs, localOffset = 0 }: Saved): Replayed {
+function replay({ xml, savedMs, localOffset = 0 }: Saved, sanitized: boolean): Replayed {
   const parsed = parseXml(xml);
   const cib = parsed.ok ? upgradeCib(parsed.value) : parsed;
   if (!cib.ok) throw new Error(cib.error.message);
-  // Not "sanitized": digests were made anew when secrets were removed.
-  const { graph, working } = schedule(cib.value, { nowMs: savedMs, localOffset, sanitized: false });
+  const { graph, working } = schedule(cib.value, { nowMs: savedMs, localOffset, sanitized });
   const disturbed = working.resources
     .flatMap(plannedChanges)
     .filter(({ change }) => !["Start", "Promote", "Reload"].includes(change))

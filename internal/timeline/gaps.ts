@@ -1,15 +1,17 @@
 /** Follows where each resource runs, and notes the times in which it ran nowhere. */
 import type { Decision } from "./decisions.ts";
+import type { Facts } from "./facts.ts";
 import { byTime } from "./log-lines.ts";
 import type { Loss } from "./losses.ts";
 import type { Operation } from "./operations.ts";
 import type { Instance } from "./snapshot.ts";
 
-/** How the last instance ended. `unseen`: a probe found it stopped. */
+/** How the last instance ended. `unseen`: a probe found it stopped; `boot`: it was gone when its node came back. */
 export type Ending =
   | { how: "operation"; operation: Operation }
   | { how: "loss"; loss: Loss }
-  | { how: "unseen" };
+  | { how: "unseen" }
+  | { how: "boot" };
 
 /** `node` is where it ran; with `promoted`, that role alone is meant. */
 export interface Gap extends Instance {
@@ -26,13 +28,15 @@ const SETTLED_MS = 1_000;
 const GOING_DOWN = new Set(["stop", "demote"]);
 const COMING_UP = new Set(["start", "promote", "migrate_from", "monitor"]);
 
-export function gapsOf(operations: Operation[], losses: Loss[], decisions: Decision[]): Gap[] {
+export function gapsOf({ operations, losses, decisions, lines }: Facts): Gap[] {
+  const engineStarts = lines.filter(({ text }) => /^Engine of node .* started/.test(text));
   const tracker = new Tracker();
   for (const instance of runningAtFirst(operations, decisions[0])) tracker.up(instance, -Infinity);
-  for (const step of [...operations, ...losses, ...decisions].sort(byTime)) {
+  for (const step of [...operations, ...losses, ...decisions, ...engineStarts].sort(byTime)) {
     if ("task" in step) tracker.operation(step);
     else if ("snapshot" in step) tracker.decision(step);
-    else tracker.loss(step);
+    else if ("fenced" in step) tracker.loss(step);
+    else tracker.engineStarted(step.node, step.atMs);
   }
   return tracker.gaps.sort((a, b) => a.fromMs - b.fromMs);
 }
@@ -56,6 +60,8 @@ interface Service {
   promoted: boolean;
   /** Since when it runs on which nodes. */
   nodes: Map<string, number>;
+  /** Those of them whose engine has started since, and when, until a probe finds it there. */
+  unconfirmed: Map<string, number>;
   gap: Gap | null;
 }
 
@@ -69,12 +75,27 @@ class Tracker {
   operation(operation: Operation): void {
     const { atMs, resource, node, task, phase, outcome } = operation;
     this.#touchedMs.set(resource, atMs);
+    // All probes come before a start.
+    if (task === "start") this.#dropUnconfirmed(resource);
     if (GOING_DOWN.has(task) || phase === "failed") {
       const ending = { how: "operation", operation } as const;
       this.#down(this.#service(resource, true), node, atMs, ending);
       if (task !== "demote") this.#down(this.#service(resource, false), node, atMs, ending);
     } else if (phase === "ended" && COMING_UP.has(task) && outcome !== "Not running") {
       this.up({ resource, node, promoted: task === "promote" || outcome === "Promoted" }, atMs);
+    }
+  }
+
+  engineStarted(node: string, atMs: number): void {
+    this.#lostMs.delete(node);
+    for (const { nodes, unconfirmed } of this.#services.values())
+      if (nodes.has(node)) unconfirmed.set(node, atMs);
+  }
+
+  #dropUnconfirmed(resource: string): void {
+    for (const service of [this.#service(resource, true), this.#service(resource, false)]) {
+      for (const [node, atMs] of service.unconfirmed)
+        this.#down(service, node, atMs, { how: "boot" });
     }
   }
 
@@ -96,6 +117,7 @@ class Tracker {
       if (trusted && settled(this.#touchedMs.get(instance.resource))) this.up(instance, atMs);
     }
     for (const resource of snapshot.stopped.filter((id) => settled(this.#touchedMs.get(id)))) {
+      this.#dropUnconfirmed(resource);
       for (const service of [this.#service(resource, true), this.#service(resource, false)]) {
         for (const node of snapshot.online) this.#down(service, node, atMs, { how: "unseen" });
       }
@@ -105,6 +127,7 @@ class Tracker {
   up({ resource, node, promoted }: Instance, atMs: number): void {
     for (const role of promoted ? [false, true] : [false]) {
       const service = this.#service(resource, role);
+      service.unconfirmed.delete(node);
       if (!service.nodes.has(node)) service.nodes.set(node, atMs);
       if (service.gap !== null) Object.assign(service.gap, { toMs: atMs, after: node });
       service.gap = null;
@@ -122,7 +145,13 @@ class Tracker {
 
   #service(resource: string, promoted: boolean): Service {
     const key = `${resource} ${promoted}`;
-    const service = this.#services.get(key) ?? { resource, promoted, nodes: new Map(), gap: null };
+    const service = this.#services.get(key) ?? {
+      resource,
+      promoted,
+      nodes: new Map(),
+      unconfirmed: new Map(),
+      gap: null,
+    };
     this.#services.set(key, service);
     return service;
   }

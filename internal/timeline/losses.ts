@@ -35,6 +35,9 @@ export function lossesOf(all: Line[]): Loss[] {
   for (const line of lines) {
     const returned = latest(nodeIn(BACK, line));
     if (returned !== undefined) returned.backMs = line.atMs;
+    // On a remote node that is reached again without fencing, all has kept running.
+    if (returned?.fenced === false && line.text.startsWith("Connected "))
+      losses.splice(losses.indexOf(returned), 1);
     const fenced = nodeIn(FENCED, line);
     const node = fenced ?? nodeIn(LOST, line);
     if (node === undefined) continue;
@@ -42,10 +45,18 @@ export function lossesOf(all: Line[]): Loss[] {
     const recent = known !== undefined && line.atMs - known.atMs < SAME_SPLIT_MS;
     if (fenced === undefined) {
       if (!recent && !isOfLosingSide(line, node, lines)) losses.push(silence(line, node, lines));
-    } else if (known !== undefined && !known.fenced) known.fenced = true;
+    } else if (known?.fenced === false && !workedBetween(all, known, line)) known.fenced = true;
     else losses.push(fencing(line, node, lines));
   }
   return losses;
+}
+
+/** After a cut that healed, a node is back without a new start of its engine. */
+function workedBetween(all: Line[], { node, atMs: lostMs }: Loss, fencing: Line): boolean {
+  return all.some(
+    ({ atMs, text }) =>
+      atMs > lostMs && atMs < fencing.atMs && text.includes(`_start_0 on ${node} [`),
+  );
 }
 
 function around(lines: Line[], { atMs }: Line): Line[] {

@@ -27,6 +27,8 @@ export function operationOf({ atMs, text }: Line): Operation | null {
 
 export function operationText(operation: Operation): string {
   const { resource, task, intervalMs, node, phase, outcome } = operation;
+  if (task === "asyncmon")
+    return `resource ${resource} on ${node} was reported as failed: ${outcome}`;
   const name = task === "monitor" && intervalMs === 0 ? "probe" : task;
   const every = intervalMs > 0 ? ` (every ${readableInterval(intervalMs)})` : "";
   return `${name} of ${resource} on ${node}${every} ${phase}${outcome ? `: ${outcome}` : ""}`;

@@ -18,10 +18,13 @@ interface Episode {
 const RELAPSE_MS = 60_000;
 const MOST_OUTAGES = 200;
 
-export function outagesOf(facts: Facts): Outage[] {
+export function outagesOf(facts: Facts, sinceMs: number): Outage[] {
   const urgency = ({ cause, endMs }: Episode): number =>
     Number(cause.isFault && endMs === Infinity);
+  // A resource that was deleted is not missed for ever.
+  const lastMs = (gap: Gap): number => gap.toMs ?? (isDeleted(gap, facts) ? gap.fromMs : Infinity);
   return episodesOf(facts)
+    .filter(({ gaps }) => gaps.some((gap) => lastMs(gap) >= sinceMs))
     .reverse()
     .sort((a, b) => urgency(b) - urgency(a))
     .slice(0, MOST_OUTAGES)
@@ -31,7 +34,7 @@ export function outagesOf(facts: Facts): Outage[] {
 function episodesOf(facts: Facts): Episode[] {
   const causes = new Causes(facts);
   const episodes: Episode[] = [];
-  for (const gap of gapsOf(facts.operations, facts.losses, facts.decisions)) {
+  for (const gap of gapsOf(facts)) {
     if (facts.places.get(gap.resource)?.isFenceDevice) continue;
     const cause = causes.of(gap);
     const endMs = gap.toMs ?? Infinity;
@@ -103,11 +106,18 @@ function fencingRemedy(episode: Episode, { lines }: Facts): string[] {
   return tried ? [`repair the fence device, or ${confirm}`] : [];
 }
 
-function openRemedy({ gaps }: Episode, { settings }: Facts): string[] {
-  const open = gaps.findLast(
-    ({ toMs, resource }) => toMs === null && settings.has(`primitive ${resource}`),
-  );
-  return open ? [`'pcs resource explain ${open.resource}' tells what keeps it away now`] : [];
+function isDeleted({ resource }: Gap, { settings }: Facts): boolean {
+  return settings.size > 0 && !settings.has(`primitive ${resource}`);
+}
+
+function openRemedy({ gaps }: Episode, facts: Facts): string[] {
+  const open = gaps.findLast(({ toMs }) => toMs === null);
+  if (open === undefined) return [];
+  return isDeleted(open, facts)
+    ? [
+        `${open.resource} is not configured any more; 'pcs config checkpoint' lists earlier configurations`,
+      ]
+    : [`'pcs resource explain ${open.resource}' tells what keeps it away now`];
 }
 
 /** A group stands for its members when all of them were away. */

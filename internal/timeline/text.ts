@@ -21,9 +21,7 @@ export function outageLines(
     `Times are by the clock of ${clock.node} (${zone}); the records begin ${since}.`,
     ...remarks,
     "",
-    outages.length === 0
-      ? "These records show no outage."
-      : `Outages: ${outages.length}, the latest first`,
+    outages.length === 0 ? "These records show no outage." : `Outages: ${outages.length}`,
     ...outages.flatMap((outage) => ["", ...told(outage, clock, nowMs)]),
   ];
 }

@@ -7,9 +7,7 @@ import type { Timeline } from "./types.ts";
 export function timelineOf(facts: Facts, sinceMs: number = -Infinity): Timeline {
   return {
     clock: facts.clock,
-    outages: outagesOf(facts).filter(({ absences }) =>
-      absences.some(({ toMs }) => (toMs ?? Infinity) >= sinceMs),
-    ),
+    outages: outagesOf(facts, sinceMs),
     events: eventsOf(facts).filter(({ atMs }) => atMs >= sinceMs),
     remarks: facts.remarks,
   };

@@ -22,6 +22,15 @@ test("a node is killed; the incident file tells why what was done, and replays t
     const device = ["fence_sandbox", "pcmk_host_list=node1 node2 node3"];
     cluster.exec("node1", "pcs", "stonith", "create", "fence", ...device);
     cluster.exec("node1", "pcs", "resource", "create", "hello", "ocf:pacemaker:Dummy");
+    cluster.exec(
+      "node1",
+      "pcs",
+      "resource",
+      "create",
+      "db",
+      "ocf:pacemaker:Stateful",
+      "promotable",
+    );
     await until("hello runs", 60_000, () => holder(cluster, "node1") !== null);
     const victim = holder(cluster, "node1")!;
     const witness = victim === "node1" ? "node2" : "node1";
@@ -42,9 +51,14 @@ test("a node is killed; the incident file tells why what was done, and replays t
     expect(text).toMatch(/\d+ scheduler runs replayed: the same transitions/);
     expect(text).not.toContain("DIFFERS");
     expect(code).toBe(0);
+    expect(text).toMatch(
+      new RegExp(`Cause: ${victim} stopped answering.*\n(.*\n)?.* hello for \\d`),
+    );
 
     const alone = join(cluster.dir, "alone.incident");
-    expect(cluster.exec(witness, "muster", "incident", "save", alone).output).toContain("saved");
+    const { output } = cluster.exec(witness, "muster", "incident", "save", alone);
+    expect(output).toContain("saved");
+    expect(output).toContain(victim);
     expect(muster(cluster, "incident", "replay", join(cluster.dir, "sandbox.json")).text).toContain(
       "no incident file",
     );

@@ -9,8 +9,10 @@ import { OpStatus } from "../../executor/mod.ts";
 import { type Element, parseXml } from "../../xml/mod.ts";
 import type { WireRequest } from "./messages.ts";
 
-/** What a probe may find without being a failure: running, promoted, and either of them degraded. */
-const FOUND_ACTIVE = [0, 8, 190, 191];
+/** Running, and promoted: no failure if a probe finds it. */
+const ACTIVE = [0, 8];
+/** The same with a warning: no failure in any monitor. */
+const DEGRADED = [190, 191];
 
 export function configurationLine(cib: Element): string {
   const who = `${cib.get("update-user") ?? "somebody"} on ${cib.get("update-origin") ?? "some node"}`;
@@ -25,7 +27,7 @@ export function operationLine(result: HistoryResult, requests: WireRequest[]): s
   const done = status === OpStatus.DONE;
   const expected = done && rc === (parseTransitionKey(transitionKey)?.targetRc ?? 0);
   const probe = task === "monitor" && intervalMs === 0;
-  const found = probe && done && FOUND_ACTIVE.includes(rc);
+  const found = done && ((probe && ACTIVE.includes(rc)) || DEGRADED.includes(rc));
   if (probe && expected && !found) return null;
   const outcome = done ? exitText(rc) : execStatusText(status);
   if (expected || found) return `${what} ended: ${outcome}`;

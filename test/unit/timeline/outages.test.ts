@@ -1,0 +1,106 @@
+import { expect, test } from "bun:test";
+import { absences, BEGIN_MS, operation, records, type Said, timeline } from "./records.ts";
+
+const started = [operation(1, "db_start_0", "b"), operation(2, "web_start_0", "a")];
+const lost: Said[] = [
+  [13, "[TOTEM ] Token has not been received in 2500 ms"],
+  [19, "[TOTEM ] A new membership (1.9) was formed. Members left: 2"],
+  [19.1, "Lost b: node is gone"],
+];
+const recovered: Said[] = [
+  [20, "reboot of b by a for pacemaker-controld.9 succeeded"],
+  operation(22, "db_start_0", "a"),
+];
+
+test("a service is away from when its node fell silent", () => {
+  const told = timeline(records("a", [...started, ...lost, ...recovered]));
+  expect(absences(told)).toEqual(["db 11-22"]);
+  expect(told.outages[0]?.cause).toStartWith("b stopped answering");
+  expect(told.outages[0]?.response).toEqual(["fencing (reboot) of b succeeded"]);
+});
+
+test.each(["Quorum lost (1 members)", "Designated Controller is b"])(
+  "what the losing side of a split misses is no outage: %s",
+  (more) => {
+    const b = records("b", [...started, [19, "Lost a: node is gone"], [19, more]]);
+    const told = timeline(b, records("a", [...started, ...lost, ...recovered]));
+    expect(absences(told)).toEqual(["db 11-22"]);
+    expect(told.outages[0]?.cause).toStartWith("b was cut off");
+  },
+);
+
+test("a fencing that fails leaves the outage open, and says what to do", () => {
+  const told = timeline(
+    records("a", [...started, ...lost, [20, "reboot of b for c.9 failed: no device"]]),
+  );
+  expect(absences(told)).toEqual(["db 11-"]);
+  expect(told.outages[0]?.remedy[0]).toContain("pcs stonith confirm b");
+});
+
+test("a clone is away only without any instance, its promoted role apart", () => {
+  const promoted = [operation(3, "db_start_0", "a"), operation(4, "db_promote_0", "b")];
+  const said = [...started, ...promoted, ...lost, operation(21, "db_promote_0", "a")];
+  expect(absences(timeline(records("a", said)))).toEqual(["db (promoted) 11-21"]);
+});
+
+test("a live migration and a restart of the engine are no outage", () => {
+  const moved = [operation(5, "db_migrate_from_0", "a"), operation(6, "db_stop_0", "b")];
+  expect(
+    absences(timeline(records("b", [...started, ...moved, [7, "Lost a: engine is gone"]]))),
+  ).toEqual([]);
+});
+
+test("failures in a row are one outage with the agent's reason, though the log lacks the first start", () => {
+  const said = [10, 20].flatMap((s) => [
+    operation(s, "my_db_monitor_5000", "b", "failed: Error occurred, reason: disk full"),
+    operation(s + 1, "my_db_start_0", "b"),
+  ]);
+  expect(timeline(records("a", said)).outages).toMatchObject([
+    { cause: expect.stringContaining("disk full"), absences: [{ service: "my_db", times: 2 }] },
+  ]);
+});
+
+test("all nodes lose power: what no probe finds after the boot was away", () => {
+  const booted: Said[] = [
+    operation(3, "ip_start_0", "a"),
+    [50, "Engine of node a (1) started"],
+    operation(51, "ip_monitor_0", "a"),
+    operation(52, "ip_start_0", "b"),
+    operation(55, "web_start_0", "b"),
+  ];
+  const told = timeline(records("a", [...started, ...booted]));
+  expect(absences(told)).toEqual(["web 50-55"]);
+  expect(told.outages[0]?.cause).toContain("a power cut?");
+});
+
+test("the log of the first release", () => {
+  const said: Said[] = [
+    [4, "db_monitor_5000 error output [ ocf-exit-reason:disk full ]"],
+    [5, "Result of db_monitor_5000 on a: 1 (expected 0), not awaited"],
+    [6, "Initiating start operation db_start_0 on a"],
+    [8, "Initiating monitor operation db_monitor_5000 on a"],
+  ];
+  const told = timeline(records("a", said));
+  expect(absences(told)).toEqual(["db 5-8"]);
+  expect(told.outages[0]?.cause).toContain("disk full");
+});
+
+test("who banned a group, and how to take it back; a damaged input costs only itself", () => {
+  const cib = (epoch: number, constraint: string): string =>
+    `<cib admin_epoch="0" epoch="${epoch}"><configuration><resources><group id="shop"><primitive id="db"/></group>
+    </resources><constraints>${constraint}</constraints></configuration></cib>`;
+  const told = timeline({
+    ...records("a", [
+      ...started,
+      [5, "Configuration 0.2.0 by night on b"],
+      operation(6, "db_stop_0", "b", "began"),
+    ]),
+    history: [{ file: "cib-1.raw", savedMs: BEGIN_MS, xml: cib(1, "") }],
+    cib: cib(2, '<rsc_location id="cli-ban-shop-on-b" rsc="shop" node="b" score="-INFINITY"/>'),
+    inputs: [{ file: "pe-input-3.zst", savedMs: BEGIN_MS, xml: "<cib" }],
+  });
+  expect(absences(told)).toEqual(["shop 6-"]);
+  expect(told.outages[0]?.cause).toContain("night on b added constraint cli-ban-shop-on-b");
+  expect(told.outages[0]?.remedy[0]).toContain("pcs resource clear shop");
+  expect(told.remarks.join()).toContain("pe-input-3.zst of a is damaged");
+});
