@@ -5,7 +5,7 @@
 import { mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { rewordCrashTexts } from "./build/crash-text.ts";
-import { hideRuntimeVariables } from "./build/entry.ts";
+import { replaceEntry } from "./build/entry.ts";
 import { faces } from "./faces.ts";
 
 const root = resolve(import.meta.dir, "..");
@@ -45,7 +45,7 @@ const built = Bun.spawnSync(
 );
 if (built.exitCode !== 0) process.exit(built.exitCode);
 const executable = readFileSync(aside);
-hideRuntimeVariables(executable);
+replaceEntry(executable);
 rewordCrashTexts(executable);
 writeFileSync(aside, executable);
 renameSync(aside, target);

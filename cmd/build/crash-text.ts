@@ -10,7 +10,7 @@ const TEXTS = [
   {
     from: "Bun has crashed. This",
     to: "link below:",
-    ours: `muster has crashed (if at its start: is /proc mounted?).\n${REPORT}`,
+    ours: `muster has crashed.\n${REPORT}`,
   },
   {
     from: "Bun has run out of memory.\n",

@@ -8,6 +8,14 @@ const SECTION_BYTES = 64;
 const SYMBOL_BYTES = 24;
 const SHT_DYNSYM = 11;
 
+export const Machine = { x86_64: 62, aarch64: 183 };
+
+/** The first column of a listing, as objdump prints it. */
+export function machineCode(machine: number, listing: string): Buffer {
+  const bytes = Buffer.from(listing.replace(/\n +(\w+).*/g, "$1"), "hex");
+  return machine === Machine.aarch64 ? bytes.swap32() : bytes;
+}
+
 /** Bytes of the executable: where they are in memory, and where in the file. */
 export interface Span {
   address: number;

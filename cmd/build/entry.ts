@@ -8,7 +8,8 @@
  * text; a length of 0 ends them. The code stands here assembled, so that building needs no assembler.
  */
 import { entryRules } from "../../internal/base/mod.ts";
-import { entryOf, exportedSymbol, machineOf, setEntry } from "./elf.ts";
+import { entryOf, exportedSymbol, Machine, machineCode, machineOf, setEntry } from "./elf.ts";
+import { procCheck } from "./proc-check.ts";
 
 /** Its place is taken: only native add-ons call this function, and we load none. */
 const UNUSED_FUNCTION = "napi_get_all_property_names";
@@ -61,19 +62,15 @@ const AARCH64 = `
   17fffff0            b variable
   14000000  done:     b (the runtime)`;
 
-function bytesOf(listing: string): Buffer {
-  return Buffer.from(listing.replace(/\n +(\w+).*/g, "$1"), "hex");
-}
-
 /** By ELF machine: the code, ending in a jump to `distance` bytes from its beginning. */
 const CODE: Record<number, (distance: number) => Buffer> = {
-  62: (distance) => {
-    const code = bytesOf(X86_64);
+  [Machine.x86_64]: (distance) => {
+    const code = machineCode(Machine.x86_64, X86_64);
     code.writeInt32LE(distance - code.length, code.length - 4);
     return code;
   },
-  183: (distance) => {
-    const code = bytesOf(AARCH64).swap32();
+  [Machine.aarch64]: (distance) => {
+    const code = machineCode(Machine.aarch64, AARCH64);
     const last = code.length - 4;
     const words = (distance - last) / 4;
     if (Math.abs(words) >= 2 ** 25) throw new Error("the runtime's entry is too far for a branch");
@@ -90,12 +87,17 @@ function ruleTable(): Buffer {
 }
 
 /** Changes `file` in place; throws where a new runtime does not fit. */
-export function hideRuntimeVariables(file: Buffer): void {
+export function replaceEntry(file: Buffer): void {
   const code = CODE[machineOf(file)];
   if (code === undefined) throw new Error("muster is built for Linux on x86-64 and arm64 only");
   const place = exportedSymbol(file, UNUSED_FUNCTION);
   if (place === null) throw new Error(`the runtime has no ${UNUSED_FUNCTION}: name another`);
-  const entry = Buffer.concat([code(entryOf(file) - place.address), ruleTable()]);
+  const check = procCheck(machineOf(file));
+  const entry = Buffer.concat([
+    check,
+    code(entryOf(file) - place.address - check.length),
+    ruleTable(),
+  ]);
   if (entry.length > place.size) throw new Error(`${UNUSED_FUNCTION} is too short: name another`);
   entry.copy(file, place.offset);
   setEntry(file, place.address);

@@ -38,3 +38,20 @@ test("an abort does not send the reader to the runtime's makers", async () => {
   expect(said).toContain("muster has crashed");
   expect(said).not.toMatch(/GitHub|bun\.report|Bun's team/);
 });
+
+const WITHOUT_PROC = [
+  "unshare",
+  "-rm",
+  "sh",
+  "-c",
+  'mount -t tmpfs none /proc && exec "$0" --version',
+];
+const canHideProc =
+  Bun.which("unshare") !== null && Bun.spawnSync([...WITHOUT_PROC, "true"]).success;
+if (!canHideProc) console.log("SKIPPED: the start without /proc needs user namespaces");
+
+test.skipIf(!canHideProc)("without /proc it says so, and does not crash", () => {
+  const done = Bun.spawnSync([...WITHOUT_PROC, musterBinary]);
+  expect(`${done.stderr}`).toMatch(/^muster: \/proc is not mounted\. Run 'mount .*\n$/);
+  expect(done.exitCode).toBe(72);
+});
