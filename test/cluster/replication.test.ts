@@ -68,7 +68,7 @@ test("power loss of all nodes at once: every acknowledged change is there after 
         acknowledged.push(...(await write(cluster, node, [name])));
       }
     });
-    await Bun.sleep(3_000);
+    await until("some changes are acknowledged", 120_000, () => acknowledged.length > 30);
     // All supervisors first, so that nothing is started again between two kills.
     for (const node of NODES) cluster.sandbox("kill", node);
     off = true;

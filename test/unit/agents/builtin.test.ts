@@ -205,7 +205,9 @@ describe("agents that set node attributes", () => {
     expect(seen.calls).toContain("-n #health_disk -B red");
   });
 
-  test.if(Bun.which("ping") !== null)("ping counts who answers", async () => {
+  const mayPing = Bun.spawnSync(["sh", "-c", "ping -c 1 127.0.0.1"]).success;
+  if (!mayPing) console.log("SKIPPED: the agent ping needs a ping that this user may run");
+  test.if(mayPing)("ping counts who answers", async () => {
     const parameters = { host_list: "127.0.0.1 127.0.0.2", multiplier: "100", attempts: "1" };
     const name = "ocf:pacemaker:ping";
     const seen = await calls(name, ["monitor", "start", "monitor", "stop"], parameters);

@@ -90,9 +90,9 @@ describe("processes", () => {
   });
 
   test("a daemon that keeps the pipe does not hold up the result", async () => {
-    const result = await sh("sleep 5 & echo $!; exit 0");
+    const result = await sh("sleep 50 & echo $!; exit 0");
     expect(result).toMatchObject({ outcome: "exited", code: 0 });
-    expect(result.runMs).toBeLessThan(3000);
+    expect(alive(Number(result.stdout))).toBe(true);
     process.kill(Number(result.stdout), "SIGKILL");
   });
 
