@@ -3,17 +3,13 @@ import { decodeSettings } from "../base/mod.ts";
 import { Paths, underRoot } from "./paths.ts";
 
 /**
- * The variables of the first of `paths` that exists: shell assignments, quotes taken off, comments
- * ignored; as for systemd, spaces may stand around the equals sign.
+ * The variables of `paths`: shell assignments, quotes taken off, comments ignored. As for systemd,
+ * a later file wins, and spaces may stand around the equals sign.
  */
 export function readDefaults(
   paths: readonly string[] = Paths.pacemakerDefaults,
 ): Record<string, string> {
-  for (const path of paths) {
-    const text = readIfThere(underRoot(path));
-    if (text !== null) return parseDefaults(text);
-  }
-  return {};
+  return parseDefaults(paths.map((path) => readIfThere(underRoot(path)) ?? "").join("\n"));
 }
 
 export function parseDefaults(text: string): Record<string, string> {

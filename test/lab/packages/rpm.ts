@@ -53,6 +53,7 @@ function first(title: string, file: string, prepare: string): Step {
     root.write("/tmp/stand-in.spec", STAND_IN);
     root.must(`apt-get install rpm; rpmbuild -bb /tmp/stand-in.spec; ${prepare}`);
     rpm(root, `-i ${file}`);
+    if (file === "/tmp/new.rpm") root.must(`cd /etc/sysconfig; ls ${UNITS.join(" ")}`);
     root.configure(UNITS.map((unit) => `/etc/sysconfig/${unit}`));
     root.must("echo hacluster:right | chpasswd -c SHA512");
   };
