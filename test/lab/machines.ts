@@ -29,7 +29,8 @@ export function lab(...words: string[]): Ran {
     stdin: "ignore",
     stdout: "pipe",
     stderr: "pipe",
-    timeout: 180_000,
+    // These two install packages.
+    timeout: words[0] === "up" || words[0] === "rootfs" ? 1_200_000 : 180_000,
   });
   return { ok: child.exitCode === 0, out: `${child.stdout}${child.stderr}` };
 }
@@ -121,6 +122,8 @@ export function fencings(): string[] {
 
 /** Asks an address every 20 ms from outside the cluster. */
 export class Probe {
+  /** Questions without an answer; known after `end`. */
+  missed = 0;
   readonly #child: Bun.Subprocess<"ignore", "pipe", "inherit">;
   readonly #begun = Date.now() / 1000;
 
@@ -153,6 +156,7 @@ export class Probe {
     const text = await new Response(this.#child.stdout).text();
     const gaps = [...text.matchAll(/^gap ([\d.]+) from/gm)].map((m) => Number(m[1]));
     const answered = Number(/answered (\d+)/.exec(text)?.[1] ?? 0);
+    this.missed = Number(/sent (\d+)/.exec(text)?.[1]) - answered;
     if (answered === 0) return Date.now() / 1000 - this.#begun;
     return Math.max(0, ...gaps);
   }

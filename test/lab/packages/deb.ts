@@ -51,7 +51,16 @@ function order(name: string, base: string, ...steps: Step[]): Order {
   return { name, base, needs: ["new.deb"], steps };
 }
 
+const mainJob: Step = [
+  "ours, and its demo as an ordinary user",
+  (root) => {
+    root.must(`${install("new.deb")}; runuser -u nobody -- muster demo; exit`);
+    root.configure(SETTINGS);
+  },
+];
+
 export const DEB_ORDERS: Order[] = [
+  order("bare", "base", mainJob, lastPurge),
   order("there-and-back", "reference", originals, ours, tidy, upgrade, back, purge),
   order(
     "back-untidied",

@@ -69,9 +69,9 @@ export class Root {
     if (Bun.spawnSync(["umount", this.path]).success) rmSync(this.#scratch, { recursive: true });
   }
 
-  run(line: string): Ran {
+  run(line: string, timeout = 900_000): Ran {
     const words = ["unshare", "--mount", "--pid", "--fork", "sh", "-c", ENTER, this.path, line];
-    const done = Bun.spawnSync(words, { env: ENVIRONMENT, stdin: "ignore", timeout: 900_000 });
+    const done = Bun.spawnSync(words, { env: ENVIRONMENT, stdin: "ignore", timeout });
     return { ok: done.success, out: `${done.stdout}${done.stderr}` };
   }
 

@@ -1,0 +1,34 @@
+/** The two packages of an upgrade, built unless they are given. */
+import { existsSync, mkdirSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { $ } from "bun";
+import { LAB_DIR } from "../lab/machines.ts";
+
+/** The last release: all that it stored must open in this one. */
+const RELEASED = "ece788b";
+const ROOT = join(import.meta.dir, "../..");
+
+function debIn(dist: string): string | undefined {
+  const folder = join(dist, "packages");
+  const names = existsSync(folder) ? readdirSync(folder) : [];
+  const name = names.sort().findLast((each) => each.endsWith(".deb"));
+  return name && join(folder, name);
+}
+
+/** Built once, and kept beside the lab's roots. */
+export async function releasedPackage(): Promise<string> {
+  const folder = join(LAB_DIR, `release-${RELEASED}`);
+  const dist = join(folder, "dist");
+  if (debIn(dist) === undefined) {
+    mkdirSync(folder, { recursive: true });
+    await $`git -C ${ROOT} archive ${RELEASED} | tar -x -C ${folder}`;
+    await $`npm run setup && MUSTER_DIST=${dist} npm run package`.cwd(folder).quiet();
+  }
+  return debIn(dist)!;
+}
+
+export async function newPackage(): Promise<string> {
+  const dist = join(ROOT, "dist/upgrade");
+  await $`MUSTER_DIST=${dist} ${ROOT}/packaging/build --quick`.quiet();
+  return debIn(dist)!;
+}
