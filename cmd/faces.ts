@@ -41,6 +41,16 @@ export const faces: Record<string, Face> = {
     summary: "administration between nodes over HTTPS",
     load: () => import("./pcsd/main.ts"),
   },
+  demo: {
+    summary: "shows a cluster that keeps a web server running through three faults",
+    load: () => import("./demo/main.ts"),
+    subcommand: true,
+  },
+  links: {
+    summary: "gives the programs their own names, after an installation by npm",
+    load: () => import("./links.ts"),
+    subcommand: true,
+  },
   engine: {
     summary: "the engine: configuration, controller, scheduler, resources, fencing",
     load: () => import("./engine/main.ts"),

@@ -1,5 +1,6 @@
 /** The state of the cluster that one input of the scheduler holds, small enough to keep. */
 import { type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
+import { primitivesOf } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 export interface Instance {
@@ -46,10 +47,6 @@ export function idOf(resource: Resource): string {
 
 function isChanging({ startPending, pendingTask }: Resource): boolean {
   return startPending || (pendingTask !== null && pendingTask !== "monitor");
-}
-
-function primitivesOf(resource: Resource): Resource[] {
-  return resource.isPrimitive ? [resource] : resource.children.flatMap(primitivesOf);
 }
 
 function conditionsOf(cib: Element): Map<string, string> {

@@ -84,15 +84,6 @@ export class Cluster {
     if (code !== 0) throw new ClusterError(`'${words.join(" ")}' ended with ${code}`);
   }
 
-  /** The pid of a process of a node whose command line holds `word`. */
-  serverPid(node: string, word: string): number {
-    for (const pid of this.#processes(node)) {
-      const line = read(`/proc/${pid}/cmdline`).split("\0");
-      if (line.some((argument) => argument.endsWith(word))) return pid;
-    }
-    throw new ClusterError(`no process with '${word}' runs on ${node}`);
-  }
-
   /** Waits until some node sees `count` members online and settled. */
   async untilOnline(count: number, timeoutMs: number): Promise<void> {
     const deadline = performance.now() + timeoutMs;

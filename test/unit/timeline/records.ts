@@ -22,7 +22,10 @@ export function logLine(localMs: number, text: string): string {
 
 export function records(node: string, said: Said[], { offset = 0, aheadS = 0 } = {}): NodeRecords {
   return {
-    node, cib: null, history: [], inputs: [],
+    node,
+    cib: null,
+    history: [],
+    inputs: [],
     log: said.map(([s, text]) => logLine(BEGIN_MS + (s + offset + aheadS) * 1000, text)),
     clock: { nowMs: NOW_MS + aheadS * 1000, zone: [{ sinceMs: 0, offset }] },
   };

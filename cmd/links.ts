@@ -1,0 +1,53 @@
+/** `muster links`: the executable's other names, where no package has made them. */
+import { lstatSync, mkdirSync, readlinkSync, symlinkSync, unlinkSync } from "node:fs";
+import { basename, join } from "node:path";
+import { faces } from "./faces.ts";
+import { errOut, out } from "./io.ts";
+
+const USAGE = `muster links: pcs, crm_mon and the other programs under their own names
+
+Usage: muster links [--remove] FOLDER
+
+Makes a link to this executable for each program in FOLDER, or removes those links.
+Other files of these names are left alone.
+`;
+
+export function main(argv: string[]): number {
+  const [folder, ...more] = argv.filter((word) => word !== "--remove");
+  if (folder === undefined || folder.startsWith("-") || more.length > 0) {
+    const asked = folder === "--help" || folder === "-h";
+    (asked ? out : errOut)(USAGE);
+    return asked ? 0 : 1;
+  }
+  const paths = Object.keys(faces)
+    .filter((name) => faces[name]?.subcommand !== true)
+    .map((name) => join(folder, name));
+  try {
+    const ours = paths.filter(isOurs);
+    for (const path of ours) unlinkSync(path);
+    if (!argv.includes("--remove")) return link(folder, paths);
+    out(`removed ${ours.length} links from ${folder}\n`);
+    return 0;
+  } catch (error) {
+    errOut(
+      `muster links: cannot change ${folder} (${(error as Error).message}): name a folder of yours\n`,
+    );
+    return 1;
+  }
+}
+
+function isOurs(path: string): boolean {
+  const entry = lstatSync(path, { throwIfNoEntry: false });
+  return (
+    entry?.isSymbolicLink() === true && basename(readlinkSync(path)) === basename(process.execPath)
+  );
+}
+
+function link(folder: string, paths: string[]): number {
+  mkdirSync(folder, { recursive: true });
+  const taken = paths.filter((path) => lstatSync(path, { throwIfNoEntry: false }));
+  for (const path of paths) if (!taken.includes(path)) symlinkSync(process.execPath, path);
+  out(`made ${paths.length - taken.length} links in ${folder}\n`);
+  for (const path of taken) errOut(`muster links: ${path} is another program and was left alone\n`);
+  return taken.length === 0 ? 0 : 1;
+}
