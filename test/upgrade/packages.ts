@@ -27,6 +27,16 @@ export async function releasedPackage(): Promise<string> {
   return debIn(dist)!;
 }
 
+/** The same package without compression: it is unpacked many times. */
+export async function unpacked(deb: string): Promise<string> {
+  const tree = join(LAB_DIR, `unpacked-${Bun.hash(await Bun.file(deb).bytes())}`);
+  if (!existsSync(`${tree}.deb`)) {
+    await $`rm -rf ${tree} && dpkg-deb -R ${deb} ${tree} && dpkg-deb -Znone -b ${tree} ${tree}.new`.quiet();
+    await $`mv ${tree}.new ${tree}.deb && rm -r ${tree}`;
+  }
+  return `${tree}.deb`;
+}
+
 export async function newPackage(): Promise<string> {
   const dist = join(ROOT, "dist/upgrade");
   await $`MUSTER_DIST=${dist} ${ROOT}/packaging/build --quick`.quiet();

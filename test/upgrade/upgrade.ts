@@ -8,7 +8,7 @@ import { type Cluster, ensure, runChecks } from "../lab/checks.ts";
 import { lab, must, on, Probe, until, unusable } from "../lab/machines.ts";
 import { withPackages } from "../lab/more-packages.ts";
 import { allOnline, holderOf, rest, VIP } from "../lab/services.ts";
-import { newPackage, releasedPackage } from "./packages.ts";
+import { newPackage, releasedPackage, unpacked } from "./packages.ts";
 import { ensureAllOpens, ensureGroundsHold, store } from "./stored.ts";
 
 type Age = "old" | "new";
@@ -17,7 +17,7 @@ type Age = "old" | "new";
 const IN_FLIGHT = 2;
 
 if (unusable() === null) {
-  process.env["LAB_DEB"] ??= await releasedPackage();
+  process.env["LAB_DEB"] = await unpacked(process.env["LAB_DEB"] ?? (await releasedPackage()));
   process.env["NEW_DEB"] ??= await newPackage();
   withPackages("needrestart");
 }
