@@ -5,6 +5,7 @@ import differences from "../../packaging/docs/differences.md" with { type: "text
 import filesAndEnvironment from "../../packaging/docs/files-and-environment.md" with {
   type: "text",
 };
+import foresee from "../../packaging/docs/foresee.md" with { type: "text" };
 import install from "../../packaging/docs/install.md" with { type: "text" };
 import machine from "../../packaging/docs/machine.md" with { type: "text" };
 import missing from "../../packaging/docs/missing.md" with { type: "text" };
@@ -36,6 +37,7 @@ export const PAGES: Record<string, string> = {
   defaults,
   differences,
   "files-and-environment": filesAndEnvironment,
+  foresee,
   machine,
   missing,
   mistakes,
