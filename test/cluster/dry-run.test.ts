@@ -4,7 +4,7 @@ import { Stage } from "../foretell/stage.ts";
 import { withCluster } from "../harness/sandbox-fixture.ts";
 
 test("commands of several steps do what their dry run told, and end as it did", async () => {
-  await withCluster({ net: 142 }, async (cluster) => {
+  await withCluster({ net: 157 }, async (cluster) => {
     const stage = new Stage(cluster);
     stage.act("pcs resource unmanage solo");
     for (const line of [
