@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { pcsdRoutes, runPcsCommands } from "../../internal/api/mod.ts";
+import { commandRights, pcsdRoutes, runPcsCommands, siteRoutes } from "../../internal/api/mod.ts";
 import { Limits } from "../../internal/base/mod.ts";
 import { nodeDoors } from "../../internal/node/mod.ts";
 import { RING_REQUESTS } from "../../internal/ring/requests.ts";
@@ -33,6 +33,8 @@ const NODE_HEADINGS: Record<string, string> = {
 
 const requests: Record<string, string[][]> = {
   pcsd: [...pcsdRoutes].map(([path, { right }]) => [path, right]),
+  "The page and the API": [...siteRoutes].map(([path, { right }]) => [path, right]),
+  "Commands of the page and the API": [...commandRights],
   "Commands of run_pcs": Object.entries(runPcsCommands),
   "The ring's socket": Object.entries(RING_REQUESTS).map(([op, { right }]) => [op, right]),
   ...Object.fromEntries(nodeDoors().map(({ door }) => [NODE_HEADINGS[door] ?? door, ofNode(door)])),

@@ -29,15 +29,15 @@ export const FencingView: FC<{ overview: Overview }> = ({ overview }) => {
     <Page title={t("Fencing")}>
       <Verdict tone={findings[0]?.severity ?? (certain ? "ok" : "notice")}>
         <h1>{findings[0] ? findingText(findings[0]) : calm}</h1>
-        <p class="faint">
+      </Verdict>
+      <Findings findings={findings} />
+      <div class="card stack">
+        <Table heads={["Node", "Can be switched off", "Devices"]} rows={targets.map(targetRow)} />
+        <small>
           {t(
             "Judged by the configuration and the devices' failures. Only a real fencing proves it.",
           )}
-        </p>
-      </Verdict>
-      <Findings findings={findings} />
-      <div class="card">
-        <Table heads={["Node", "Can be switched off", "Devices"]} rows={targets.map(targetRow)} />
+        </small>
       </div>
       <Card title={t("History")}>
         <Table

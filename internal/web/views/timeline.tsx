@@ -90,7 +90,7 @@ function outage({ atMs, cause, absences, response, remedy }: Timeline["outages"]
             {service}
             <span class="faint">
               {before}
-              {after && ` → ${after}`}
+              {after && after !== before && ` → ${after}`}
             </span>
           </p>
         ))}

@@ -273,6 +273,28 @@ describe("events", () => {
   });
 });
 
+test("only so many users are followed; one who no longer watches makes room", async () => {
+  const users = Array.from({ length: Limits.pcsdWatchingUsers }, (_, i) => `user${i}`);
+  for (const user of users) {
+    machine.groups[user] = ["haclient"];
+    machine.world.tokens.add(user, user, 0);
+  }
+  const all = await Promise.all(users.map((user) => stream(as(user))));
+  expect((await get("/", as("ann"))).status).toBe(503);
+  await all[0]!.cancel();
+  expect((await get("/", as("ann"))).status).toBe(200);
+});
+
+test("a key for retries belongs to one user and one command, until too many follow", async () => {
+  const send = async (user: string, key: number, verb: string): Promise<number> =>
+    (await post(`/api/v1/pcs/node/${verb}`, { ...as(user), "idempotency-key": String(key) }))
+      .status;
+  for (let key = 0; key < Limits.pcsdRetryKeys; key++) await send("ann", key, "standby");
+  expect(await send("ann", 0, "unstandby")).toBe(409);
+  expect(await send("hacluster", 0, "unstandby")).toBe(200);
+  expect(await send("ann", 0, "unstandby")).toBe(200);
+});
+
 describe("the page", () => {
   test("shows names and agent output full of markup as text", async () => {
     const text = `"'></title></pre><script>x()</script><img src=x onerror=x()>`;
