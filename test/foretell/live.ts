@@ -129,7 +129,7 @@ async function play(stage: Stage, pairs: number, seed: number): Promise<number> 
 
 if (import.meta.main) {
   const [pairs = 300, seed = 0] = process.argv.slice(2).map(Number);
-  await withCluster({ net: 141 }, async (cluster) => {
+  await withCluster({ net: 158 }, async (cluster) => {
     process.exitCode = Math.min(1, await play(new Stage(cluster), pairs, seed));
   });
 }

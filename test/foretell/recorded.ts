@@ -214,7 +214,8 @@ async function checkCase(
       if (followed.has(advice.commands.join())) continue;
       followed.add(advice.commands.join());
       tally.advice += 1;
-      note(one.resource, await follow(working, plain(one.resource), advice));
+      const id = working.resourcesById.get(one.resource)?.xml.id ?? one.resource;
+      note(one.resource, await follow(working, id, advice));
     }
   }
   const lines = [
