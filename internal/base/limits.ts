@@ -95,6 +95,10 @@ export const Limits = {
   remoteGreetingMs: 5_000,
   /** Connections to a remote node that have shown it. */
   remotePeers: 32,
+  /** Time for which one of them may stay without driving the node. */
+  remoteBystanderMs: 120_000,
+  /** Resources that are registered with a remote node. */
+  remoteResources: 65_536,
   /** One message to or from a remote node. */
   remoteFrameBytes: 64 * 1024 * 1024,
   /** A request or answer of a remote node's tool that never waits for the connection. */

@@ -1,22 +1,14 @@
 /** Formats that the runtime lacks, by the system's libraries. Each function throws when its one is missing. */
+
 import { dlopen, FFIType } from "bun:ffi";
+import { installed } from "./libraries.ts";
 
 /** Null when the input is damaged or holds more than `limit` bytes. */
 export type Decompressor = (packed: Uint8Array, limit: number) => Uint8Array | null;
 
 const { i32, ptr, u32, u64 } = FFIType;
-const RTLD_LAZY = 1;
 /** The highest preset needs 65 MiB. */
 const LZMA_MEMORY_BYTES = 80n << 20n;
-
-/** The runtime looks in the working directory for a library that the system lacks; the loader does not. */
-function installed(library: string): string {
-  const loader = dlopen("libdl.so.2", { dlopen: { args: [ptr, i32], returns: ptr } });
-  const handle = loader.symbols.dlopen(Buffer.from(`${library}\0`), RTLD_LAZY);
-  loader.close();
-  if (handle === null) throw new Error(`${library} is not installed`);
-  return library;
-}
 
 /** `fill` returns the bytes that it wrote, or less than 0. */
 function decompressor(fill: (packed: Uint8Array, room: Uint8Array) => number): Decompressor {

@@ -1,4 +1,5 @@
 import { dlopen, FFIType, JSCallback, type Pointer, ptr, toArrayBuffer } from "bun:ffi";
+import { installed } from "./libraries.ts";
 
 const PAM_SUCCESS = 0;
 const PAM_BUF_ERR = 5;
@@ -15,7 +16,7 @@ const PAM_DISALLOW_NULL_AUTHTOK = 1;
  */
 export function checkPassword(service: string, user: string, password: string): boolean {
   const { i32, ptr: pointer, u64 } = FFIType;
-  const pam = dlopen("libpam.so.0", {
+  const pam = dlopen(installed("libpam.so.0"), {
     pam_start: { args: [pointer, pointer, pointer, pointer], returns: i32 },
     pam_authenticate: { args: [pointer, i32], returns: i32 },
     pam_acct_mgmt: { args: [pointer, i32], returns: i32 },

@@ -47,9 +47,9 @@ async function prepare({ nodes }: Cluster): Promise<void> {
 
 async function promoteOn(node: string): Promise<void> {
   if (master() === node) return;
-  must("node1", `crm_resource -r box --move --promoted -N ${node}`);
+  const replica = new RegExp(`(box-\\d).* ${node}`).exec(status())![1];
+  must(node, `podman exec ${BOX} crm_attribute -N ${replica} -p db -v 100`);
   await until("the master has moved", () => master() === node, 180);
-  must("node1", "crm_resource -r box --clear");
   await whole();
 }
 

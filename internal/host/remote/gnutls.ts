@@ -1,5 +1,7 @@
 /** The system's GnuTLS: the runtime's own TLS has no pre-shared keys. Loaded at its first use. */
+
 import { dlopen, type Pointer } from "bun:ffi";
+import { installed } from "../libraries.ts";
 import { StreamError } from "./stream.ts";
 
 const LIBRARY = "libgnutls.so.30";
@@ -44,7 +46,7 @@ export class NoGnuTls extends StreamError {}
 
 export function gnutls(): GnuTls {
   try {
-    loaded ??= dlopen(LIBRARY, CALLS).symbols;
+    loaded ??= dlopen(installed(LIBRARY), CALLS).symbols;
     return loaded;
   } catch {
     throw new NoGnuTls(`${LIBRARY} cannot be loaded: install GnuTLS`);

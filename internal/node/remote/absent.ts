@@ -72,10 +72,17 @@ export class AbsentNodes {
     return !/[1-9]/.test(configuredParameters(cib, name)["reconnect_interval"] ?? "");
   }
 
+  /** The history has a failure sooner than its count; the count outlives an engine. */
   #barred(): string[] {
     const state = findNodeState(this.#options.cib(), this.#options.uuid);
-    return (state?.first("transient_attributes")?.descendants("nvpair") ?? [])
-      .flatMap((pair) => /^fail-count-(.+)#start_0$/.exec(pair.get("name") ?? "")?.[1] ?? [])
+    const counted = (state?.descendants("nvpair") ?? []).map((pair) =>
+      /^fail-count-(.+)#start_0$/.exec(pair.get("name") ?? ""),
+    );
+    const recorded = (state?.descendants("lrm_rsc_op") ?? [])
+      .filter((op) => op.get("operation") === "start")
+      .map(({ id }) => /^(.+)_last_failure_0$/.exec(id));
+    return [...counted, ...recorded]
+      .flatMap((match) => match?.[1] ?? [])
       .filter((name) => state?.byId(name, "lrm_resource")?.get("type") === "remote");
   }
 }

@@ -1,10 +1,8 @@
+import { Limits } from "../../base/mod.ts";
 import { DaemonSession } from "./lrmd/daemon-session.ts";
 import type { Registry } from "./lrmd/registry.ts";
 import { type FromRemote, readToRemote, type ToRemote, withinFrame } from "./messages.ts";
 import { type RemoteProtocol, type Session, sealedSession } from "./session.ts";
-
-/** How long a connection may stay that does not drive the node. */
-const BYSTANDER_MS = 120_000;
 
 export type PeerEffect =
   | { type: "send"; peer: number; payload: string }
@@ -87,7 +85,7 @@ export class DaemonPeers {
   }
 
   #closeLater(peer: number): void {
-    this.#options.after(BYSTANDER_MS, () => {
+    this.#options.after(Limits.remoteBystanderMs, () => {
       if (peer !== this.driver) this.#close(peer);
     });
   }

@@ -7,6 +7,9 @@ import {
 import type { Element } from "../../xml/mod.ts";
 import type { RemoteLink } from "./link.ts";
 
+/** Exit codes of a probe: not installed, not running. */
+const INACTIVE = new Set<string | null>(["5", "7"]);
+
 function stateChange(name: string, up: boolean, more: Record<string, string> = {}): CibChange {
   const node = { uuid: name, name, remote: true };
   const input = nodeStateUpdate(node, { inCcm: up }, up ? "remote_node_up" : "remote_node_down");
@@ -34,10 +37,14 @@ export function upChanges(
   ];
 }
 
-/** It was fenced or let go in order, and has not been connected since. */
+/** It was fenced or let go without services, and has not been connected since. */
 export function isKnownDown(state: Element | null): boolean {
   if (state?.get("in_ccm") !== "false") return false;
-  return state.get("node_left") === "1" || state.get("node_fenced") === "1";
+  const lastOperations = state.descendants("lrm_rsc_op").filter(({ id }) => id.endsWith("_last_0"));
+  const empty = lastOperations.every(
+    (op) => op.get("operation") === "stop" || INACTIVE.has(op.get("rc-code")),
+  );
+  return empty && (state.get("node_left") === "1" || state.get("node_fenced") === "1");
 }
 
 /** A remote node's connection was stopped; `inOrder`: it had not been lost before. */

@@ -23,7 +23,7 @@ case $1 in
   meta-data) echo '<resource-agent name="sole"><version>1.1</version><parameters>
     <parameter name="note" reloadable="1"><content type="string"/></parameter></parameters><actions>
     <action name="reload-agent" timeout="60s"/><action name="promote" timeout="60s"/>
-    <action name="demote" timeout="60s"/></actions></resource-agent>';;
+    <action name="demote" timeout="60s"/><action name="monitor" timeout="60s" interval="10s"/></actions></resource-agent>';;
   start) if [ "$promotable" ]; then touch $state; crm_attribute -p -v 10
     else take; attrd_updater -n ran-$name -U yes; fi;;
   promote) take;;

@@ -5,7 +5,7 @@ import { ensure } from "../checks.ts";
 import { LAB_DIR, lab } from "../machines.ts";
 
 const PACKAGES =
-  "{pacemaker-cli-utils,libpacemaker,libpe-,libcrmcluster,libc{fg,map,pg,orosync},libquorum}";
+  "{pacemaker-cli-utils,libpacemaker,libpe-status,libcrmcluster,libc{fg,map,pg,orosync},libquorum}";
 
 /** Where the host has what the machines see as /lab. */
 export const SHARED = join(LAB_DIR, "run", process.env["LAB_ID"]!, "fence");

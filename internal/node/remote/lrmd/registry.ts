@@ -1,9 +1,9 @@
+import { Limits } from "../../../base/mod.ts";
 import type { AgentId, Executor, OperationRequest } from "../../../executor/mod.ts";
 import { type LrmdRequest, Rc } from "./messages.ts";
 import { recurringFields } from "./operation.ts";
 import { tag } from "./xml.ts";
 
-const MOST_RESOURCES = 65_536;
 const LAST_CALL_ID = 2 ** 31 - 1;
 
 /** What a daemon keeps beyond a connection: the agents of the resources, and the count of calls. */
@@ -27,7 +27,7 @@ export class Registry {
 
   add(request: LrmdRequest<"lrmd_rsc_register">): number {
     const { lrmd_rsc_id: resource, lrmd_provider: provider = null, lrmd_type: type } = request;
-    if (!this.#agents.has(resource) && this.#agents.size >= MOST_RESOURCES) return Rc.full;
+    if (!this.#agents.has(resource) && this.#agents.size >= Limits.remoteResources) return Rc.full;
     this.#agents.set(resource, { class: request.lrmd_class, provider, type });
     return Rc.ok;
   }
