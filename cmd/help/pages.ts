@@ -6,6 +6,7 @@ import filesAndEnvironment from "../../packaging/docs/files-and-environment.md" 
   type: "text",
 };
 import foresee from "../../packaging/docs/foresee.md" with { type: "text" };
+import incident from "../../packaging/docs/incident.md" with { type: "text" };
 import install from "../../packaging/docs/install.md" with { type: "text" };
 import machine from "../../packaging/docs/machine.md" with { type: "text" };
 import missing from "../../packaging/docs/missing.md" with { type: "text" };
@@ -38,6 +39,7 @@ export const PAGES: Record<string, string> = {
   differences,
   "files-and-environment": filesAndEnvironment,
   foresee,
+  incident,
   machine,
   missing,
   mistakes,
