@@ -1,5 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { Readable } from "node:stream";
 import { ensure } from "../checks.ts";
 import { LAB_DIR } from "../machines.ts";
 import type { Service } from "./recipes.ts";
@@ -27,9 +29,9 @@ export async function whileWriting(
   const program = readFileSync(join(import.meta.dir, "client.py"), "utf8");
   const targets = services.map(({ name, address }) => `${name}=${address}`);
   const child = Bun.spawn([...inLab, "python3", "-Bc", program, ...targets], { stdin: "pipe" });
-  const reader = child.stdout.getReader();
+  const lines = createInterface(Readable.from(child.stdout))[Symbol.asyncIterator]();
   const said = async (start: string): Promise<string> => {
-    const text = new TextDecoder().decode((await reader.read()).value);
+    const text = (await lines.next()).value ?? "nothing";
     ensure(text.startsWith(start), `the client says: ${text}`);
     return text;
   };
