@@ -17,6 +17,7 @@ import operationsAndFencing from "../../packaging/docs/operations-and-fencing.md
 };
 import overview from "../../packaging/docs/overview.md" with { type: "text" };
 import packages from "../../packaging/docs/packages.md" with { type: "text" };
+import remoteNodes from "../../packaging/docs/remote-nodes.md" with { type: "text" };
 import ring from "../../packaging/docs/ring.md" with { type: "text" };
 import sandbox from "../../packaging/docs/sandbox.md" with { type: "text" };
 import security from "../../packaging/docs/security.md" with { type: "text" };
@@ -33,6 +34,7 @@ export const PAGES: Record<string, string> = {
   sandbox,
   "operations-and-fencing": operationsAndFencing,
   watchdog,
+  "remote-nodes": remoteNodes,
   api,
   "cluster-options": clusterOptions,
   defaults,
