@@ -51,7 +51,7 @@ test.each(Object.entries(requests))(
 );
 
 test("every file that opens a socket to others is listed", () => {
-  const closedAtOnce = ["cmd/sandbox/up.ts", "internal/host/any-address.ts"];
+  const closedAtOnce = ["cmd/demo/story.ts", "cmd/sandbox/up.ts", "internal/host/any-address.ts"];
   const files = [...new Bun.Glob("{cmd,internal,agents}/**/*.ts").scanSync(root)];
   const opening = files.filter((file) =>
     /\b(Bun\.(listen|serve|udpSocket)|server\.listen|createSocket)[<(]/.test(read(file)),
