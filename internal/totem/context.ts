@@ -74,8 +74,8 @@ export class Context {
   newMembers: NodeSet = [];
   transitional: NodeSet = [];
   failedToReceive = false;
-  /** Who took part in this gather, and who is not merged with for now (see merge-pause.ts). */
-  readonly joinsHeard = new Set<number>();
+  /** Whose joins came when in this gather, and who is not merged with for now (see merge-pause.ts). */
+  readonly joinsHeard = new Map<number, { first: number; last: number }>();
   readonly mergePauses = new Map<number, { until: number; joins: boolean }>();
 
   /** When the ring that stands, or stood last, was installed. */

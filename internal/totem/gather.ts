@@ -113,7 +113,11 @@ function isOvertaken(c: Context, join: Join): boolean {
 function processJoin(c: Context, join: Join): boolean {
   const leaves = join.nodeId === LEAVE_NODE_ID;
   if (leaves) c.joinsHeard.delete(join.from);
-  else c.joinsHeard.add(join.from);
+  else
+    c.joinsHeard.set(join.from, {
+      first: c.joinsHeard.get(join.from)?.first ?? c.now,
+      last: c.now,
+    });
   if (sameSet(join.procs, c.procs) && sameSet(join.failed, c.failed)) {
     if (!leaves) c.consensus = union(c.consensus, [join.from]);
     return tryCommit(c);

@@ -13,7 +13,7 @@ export function noteFailedMerges(c: Context): void {
   }
   const until = c.now + c.settings.token + c.settings.consensus;
   for (const node of minus(minus(c.procs, c.newMembers), c.members)) {
-    c.mergePauses.set(node, { until, joins: c.joinsHeard.has(node) });
+    c.mergePauses.set(node, { until, joins: tookPart(c, node) });
     c.out.log(
       "warning",
       `Node ${node} could not join: not all members reach it in both directions`,
@@ -22,9 +22,15 @@ export function noteFailedMerges(c: Context): void {
   c.joinsHeard.clear();
 }
 
+/** Joins at the very start or end of our attempt belong to another one, which only touched ours. */
+function tookPart(c: Context, node: number): boolean {
+  const heard = c.joinsHeard.get(node);
+  return heard !== undefined && heard.last - heard.first >= c.settings.consensus / 4;
+}
+
 /**
- * A join still counts from a node that sent none in the failed attempt: it hears us now, or its own
- * pause is over. Else two rings could take turns at ignoring each other for ever.
+ * A join still counts from a node that took no part in the failed attempt: it hears us now, or its own
+ * pause is over. Else rings could take turns at ignoring each other for ever.
  */
 export function mergePaused(c: Context, node: number, packet: "join" | "other"): boolean {
   const pause = c.mergePauses.get(node);

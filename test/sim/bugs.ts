@@ -348,7 +348,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "requests-not-checked",
     file: "node/door.ts",
-    from: "schema.safeParse(value)",
+    from: "(compiled.get(schema) as z.ZodType<T>).safeParse(value)",
     to: "{ success: true, data: value }",
     kinds: ["malformed-requests"],
     faults: 3,

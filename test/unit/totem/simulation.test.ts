@@ -21,6 +21,10 @@ describe("simulated rings", () => {
     expect(runRing(464).violations).toEqual([]);
   }, 600_000);
 
+  test("three rings on a whole network do not take turns at ignoring each other", () => {
+    expect(runRing(24).violations).toEqual([]);
+  }, 600_000);
+
   test("after malformed packets the ring is whole again, delivers and rests", () => {
     for (let seed = 1; seed <= CLEAN_SEEDS; seed += 1) {
       expect({ seed, violations: runMalformed(seed) }).toEqual({ seed, violations: [] });
