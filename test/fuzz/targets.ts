@@ -4,6 +4,7 @@ import type { Target } from "./mutator.ts";
 import { packetTargets } from "./packets.ts";
 import { pcsd } from "./pcsd.ts";
 import { remoteTargets } from "./remote.ts";
+import { siteTargets } from "./site.ts";
 import { textTargets } from "./texts.ts";
 
 export const targets: Record<string, Target> = {
@@ -12,5 +13,6 @@ export const targets: Record<string, Target> = {
   ...textTargets,
   ...engineTargets,
   ...remoteTargets,
+  ...siteTargets,
   pcsd,
 };
