@@ -28,6 +28,12 @@ export const commandRights: ReadonlyMap<string, Right | "nobody"> = new Map(
   ),
 );
 
+/** Changes that can do what `pcs acl` does, and so take `grant` as well. */
+export function reachesAcls([noun, verb, ...rest]: string[]): boolean {
+  if (noun === "property") return rest.some((word) => word.split("=")[0] === "enable-acl");
+  return noun === "cluster" && verb === "cib-push";
+}
+
 export function rightOfCommand(words: string[]): Right | "nobody" {
   const matches = [...commandRights].filter(([name]) =>
     name.split(" ").every((word, i) => words[i] === word),

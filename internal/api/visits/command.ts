@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { type PcsCall, Problem } from "../../overview/mod.ts";
 import { GetoptError, parseLine } from "../../pcs/mod.ts";
 import { FILE_OPTIONS } from "../run-pcs.ts";
-import { rightOfCommand } from "./command-rights.ts";
+import { reachesAcls, rightOfCommand } from "./command-rights.ts";
 import { look } from "./look.ts";
 import { notGranted, type Visit } from "./visit.ts";
 
@@ -17,6 +17,7 @@ export function runCommand(visit: Visit, call: PcsCall): Promise<string> {
   const right = rightOfCommand(words);
   if (right === "nobody") throw onlyInShell("This command works on files of the node");
   if (!visit.may(right)) throw notGranted();
+  if (right === "write" && reachesAcls(words) && !visit.may("grant")) throw notGranted();
   if (right !== "read" && !call.dryRun) {
     // Not the values: they may be passwords.
     const shown = words.slice(0, 3).map((word) => word.split("=")[0]);

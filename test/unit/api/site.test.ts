@@ -378,3 +378,16 @@ describe("the page", () => {
     ]);
   });
 });
+
+test.each([
+  ["property/set", "enable-acl=false", 403],
+  ["property/unset", "enable-acl", 403],
+  ["cluster/cib-push", "new.xml", 403],
+  ["property/set", "maintenance-mode=true", 200],
+  ["property/config", "enable-acl", 200],
+])("without the right grant, %s %s gets %d", async (verb, word, status) => {
+  const send = () => post(`/api/v1/pcs/${verb}`, as("ann"), { arguments: [word] });
+  expect((await send()).status).toBe(200);
+  grant("write");
+  expect((await send()).status).toBe(status);
+});
