@@ -17,19 +17,39 @@ function command<T>(
   return { right, input: schema.transform((input) => ["pcs", "--", ...words(input)]) };
 }
 
+function roleCommand(verb: string): LibraryCommand {
+  const input = Resources.extend({ wait: Wait }).transform(({ wait, resource_or_tag_ids: ids }) => [
+    "pcs",
+    ...wait,
+    "--",
+    "resource",
+    verb,
+    ...ids,
+  ]);
+  return { right: "write", input };
+}
+
 /** No names mean no node. To pcs they would mean this one, so a program that does nothing is run. */
-function nodeCommand<T extends { node_names: string[] }>(
+function nodeCommand<T extends z.output<typeof Nodes>>(
   schema: z.ZodType<T>,
   verb: (input: T) => string,
 ): LibraryCommand {
   const argv = (input: T): string[] =>
     input.node_names.length === 0
       ? ["true"]
-      : ["pcs", "--", "node", verb(input), ...input.node_names];
+      : ["pcs", ...input.wait, "--", "node", verb(input), ...input.node_names];
   return { right: "write", input: schema.transform(argv) };
 }
 
-const Nodes = z.object({ node_names: z.array(Word) });
+/** As options of pcs. Null waits without a timeout. */
+const Wait = z
+  .union([z.boolean(), z.null(), z.number(), Word])
+  .default(false)
+  .transform((wait) => {
+    if (wait === false) return [];
+    return [wait === null || wait === true ? "--wait" : `--wait=${wait}`];
+  });
+const Nodes = z.object({ node_names: z.array(Word), wait: Wait });
 const Standby = Nodes.extend({ standby: z.boolean() });
 const Maintenance = Nodes.extend({ maintenance: z.boolean() });
 const Resources = z.object({ resource_or_tag_ids: z.array(Word).min(1) });
@@ -42,16 +62,8 @@ export const libraryCommands: Record<string, LibraryCommand> = {
   "node-maintenance-unmaintenance/v1": nodeCommand(Maintenance, (input) =>
     input.maintenance ? "maintenance" : "unmaintenance",
   ),
-  "resource-enable/v1": command("write", Resources, (input) => [
-    "resource",
-    "enable",
-    ...input.resource_or_tag_ids,
-  ]),
-  "resource-disable/v1": command("write", Resources, (input) => [
-    "resource",
-    "disable",
-    ...input.resource_or_tag_ids,
-  ]),
+  "resource-enable/v1": roleCommand("enable"),
+  "resource-disable/v1": roleCommand("disable"),
   "resource-manage/v1": command("write", Resources, (input) => [
     "resource",
     "manage",
