@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { Disk } from "../ports/mod.ts";
+import { json } from "./input.ts";
 
 /** What a route asks of its caller: nothing, a log-in, a permission of pcs_settings.conf, or to be hacluster. */
 export type Right = "anybody" | "member" | "read" | "write" | "grant" | "full" | "superuser";
@@ -13,6 +14,7 @@ const Entry = z.object({
   allow: z.array(z.enum(["read", "write", "grant", "full"])),
 });
 const Settings = z.looseObject({
+  data_version: z.number().catch(0),
   permissions: z.object({ local_cluster: z.array(Entry) }),
 });
 
@@ -45,6 +47,19 @@ export class PermissionStore {
     );
     if (held.has("full") || held.has(wanted)) return true;
     return wanted === "read" && held.has("write");
+  }
+
+  /** Takes over another node's file when it is newer, or by force. */
+  offer(text: string, force: boolean): "accepted" | "rejected" | "error" {
+    const offered = json(Settings).safeParse(text).data;
+    if (offered === undefined) return "error";
+    const own = json(Settings).safeParse(
+      new TextDecoder().decode(this.#disk.read(this.#file) ?? undefined),
+    ).data;
+    if (!force && own !== undefined && offered.data_version <= own.data_version)
+      return Bun.deepEquals(offered, own) ? "accepted" : "rejected";
+    this.#disk.writeAtomic(this.#file, text, 0o644);
+    return "accepted";
   }
 
   #entries(): z.infer<typeof Entry>[] {

@@ -52,6 +52,7 @@ const getConfigs = new Route(form, {
 
 const Configs = z.object({
   cluster_name: z.string(),
+  force: z.boolean().catch(false),
   configs: z.record(z.string(), z.object({ type: z.string(), text: z.string() })),
 });
 
@@ -65,10 +66,10 @@ const setConfigs = new Route(form, {
     }
     const result: Record<string, string> = {};
     for (const [name, config] of Object.entries(given.configs)) {
-      result[name] =
-        name === "known-hosts"
-          ? world.knownHosts.offer(config.text, world.nowMs())
-          : "not_supported";
+      if (name === "known-hosts") result[name] = world.knownHosts.offer(config.text, world.nowMs());
+      else if (name === "pcs_settings.conf")
+        result[name] = world.permissions.offer(config.text, given.force);
+      else result[name] = "not_supported";
     }
     return { status: "ok", result };
   },

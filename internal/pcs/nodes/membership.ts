@@ -85,8 +85,8 @@ export async function nodeAdd(
     () => ({}),
     (target) => context.report.info(`${target.name}: sbd disabled`),
   );
-  const keys = await sharedKeys(context);
-  if (keys.length > 0) await sendFiles(context, node, keys);
+  const files = await sharedFiles(context);
+  if (files.length > 0) await sendFiles(context, node, files);
   addNodes(conf, [{ name, addresses }]);
   await writeCorosyncConf(context, conf, options.has("--skip-offline"));
   await afterwards(context, node, options, wait);
@@ -121,12 +121,16 @@ function checkNewMember(
   }
 }
 
-async function sharedKeys(context: PcsContext): Promise<NodeFile[]> {
+async function sharedFiles(context: PcsContext): Promise<NodeFile[]> {
   const files: NodeFile[] = [];
   for (const { id, type, path } of KEYS) {
     const content = await context.env.systemBytes(path);
     if (content !== null) files.push({ id, type, content });
   }
+  // Without them the new node would let all of haclient change the cluster.
+  const permissions = await context.env.systemFile("/var/lib/pcsd/pcs_settings.conf");
+  if (permissions.ok)
+    files.push({ id: "pcs_settings.conf", type: "pcs_settings_conf", content: permissions.value });
   return files;
 }
 

@@ -266,3 +266,32 @@ test.each(["standby", "maintenance"])(
     expect(machine.ran.flat()).not.toContain("pcs");
   },
 );
+
+test("permissions from another node count, unless they are older or damaged", async () => {
+  const offer = async (data_version: number, allow: string[], force = false): Promise<string> => {
+    const permissions = { local_cluster: [{ type: "user", name: "ann", allow }] };
+    const file = { type: "file", text: JSON.stringify({ data_version, permissions }) };
+    const configs = { cluster_name: "c", force, configs: { "pcs_settings.conf": file } };
+    const answer = await ask("hacluster", "/remote/set_configs", { configs });
+    const { status } = await ask("ann", "/remote/cluster_stop");
+    return `${Object(await answer.json()).result["pcs_settings.conf"]} ${status}`;
+  };
+  expect(await offer(5, ["read"])).toBe("accepted 403");
+  expect(await offer(5, ["read"])).toBe("accepted 403");
+  expect(await offer(5, ["write"])).toBe("rejected 403");
+  expect(await offer(4, ["write"])).toBe("rejected 403");
+  expect(await offer(6, ["odd"])).toBe("error 403");
+  expect(await offer(4, ["write"], true)).toBe("accepted 200");
+});
+
+test.each([
+  [60, "--wait=60"],
+  ["2min", "--wait=2min"],
+  [null, "--wait"],
+  [false, "--"],
+])("a command with wait=%p runs pcs %s", async (wait, word) => {
+  const input = { resource_or_tag_ids: ["a"], node_names: ["a"], standby: true, wait };
+  for (const name of ["resource-disable", "resource-enable", "node-standby-unstandby"])
+    await ask("ann", `/api/v1/${name}/v1`, input);
+  expect(machine.ran.map((argv) => argv[1])).toEqual([word, word, word]);
+});
