@@ -15,6 +15,7 @@ import { readGraph } from "./graph.ts";
 import { HAND_OVER_MS, stopsByItself } from "./hand-over.ts";
 import { findNodeState } from "./node-state.ts";
 import { arrivedChange, isZero, lostChanges, neverJoined, unseenChange } from "./presence.ts";
+import { renumberChanges } from "./renumber.ts";
 import { endsLock } from "./shutdown-lock.ts";
 import { Transition } from "./transition.ts";
 
@@ -228,6 +229,11 @@ export class DesignatedController {
   }
 
   #bootstrap(view: DcView): void {
+    const renumbered = renumberChanges(view.cib, [...this.#members, ...this.#options.configured]);
+    if (renumbered.length > 0) {
+      this.#log("notice", "The CIB has nodes under other ids than corosync.conf: correcting it");
+      this.#change("bootstrap", renumbered);
+    }
     const self = this.#members.find((node) => node.name === this.#options.nodeName);
     const changes = bootstrapChanges(view.cib, this.#options, self?.uuid ?? "", this.#quorate);
     if (changes.length > 0) this.#change("bootstrap", changes);

@@ -11,8 +11,8 @@ export function overwrittenMembers(
   members: ClusterNode[],
   anyDifference: boolean,
 ): string[] {
-  const overwritten = ({ uuid }: ClusterNode): boolean => {
-    if (isListed(before, uuid) && !isListed(after, uuid)) return true;
+  const overwritten = ({ uuid, name }: ClusterNode): boolean => {
+    if (listedName(before, uuid) === name && listedName(after, uuid) !== name) return true;
     const [was, is] = [findNodeState(before, uuid), findNodeState(after, uuid)];
     if (was === null || was === is) return false;
     return is === null || (anyDifference && !sameElement(was, is));
@@ -20,8 +20,8 @@ export function overwrittenMembers(
   return members.filter(overwritten).map(({ name }) => name);
 }
 
-function isListed(cib: Element, uuid: string): boolean {
-  return cib.first("configuration")?.first("nodes")?.child("node", uuid) != null;
+function listedName(cib: Element, uuid: string): string | null {
+  return cib.first("configuration")?.first("nodes")?.child("node", uuid)?.get("uname") ?? null;
 }
 
 /** Puts back the states of those that cannot join and say them: remote nodes, and who is down. */

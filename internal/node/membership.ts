@@ -4,6 +4,7 @@ import {
   type ClusterNode,
   keepLocks,
   overwrittenMembers,
+  renumberChanges,
   restoredStates,
 } from "../controller/mod.ts";
 import type { RingEvent, RingQuorum } from "../ports/mod.ts";
@@ -171,11 +172,12 @@ export class Membership {
    * status which differs is an old one, not an edit.
    */
   changedByTool(before: Element, whole: boolean): void {
-    const { attributes, changes, cib, effects, leadership, options } = this.#parts;
+    const { attributes, changes, cib, effects, leadership, names, options } = this.#parts;
     const nodes = overwrittenMembers(before, cib, this.nodes(), whole);
-    if (nodes.length === 0 && !whole) return;
+    const misnumbered = renumberChanges(cib, [...this.nodes(), ...names.configured]).length > 0;
+    if (nodes.length === 0 && !whole && !misnumbered) return;
     const restored = restoredStates(before, cib, this.nodes());
-    if (nodes.length + restored.length === 0) return;
+    if (nodes.length + restored.length === 0 && !misnumbered) return;
     if (leadership.isDc) {
       if (restored.length > 0) changes.own("state", restored, null, null);
       effects.toController({ type: "overwritten", nodes });

@@ -113,6 +113,31 @@ describe("a tool takes away what the cluster knows of its members", () => {
     expectUnharmed(cluster);
   });
 
+  test.each([
+    ["names as ids", "node1=node1 node2=node2 node3=node3"],
+    ["ids in another order", "2=node1 3=node2 1=node3"],
+    ["other machines' names", "1=old1 2=node2 3=old3"],
+    ["a node twice", "1=node1 2=node2 3=node3 7=NODE3"],
+  ])("nodes of another cluster, with %s, become ours and keep their attributes", (_, list) => {
+    const cluster = running({ resources });
+    const entries = list.split(" ").map((entry) => {
+      const [id, name] = entry.split("=");
+      const set = `<instance_attributes id="nodes-${id}">
+        <nvpair id="nodes-${id}-site" name="site" value="b"/></instance_attributes>`;
+      return `<node id="${id}" uname="${name}">${name === "node2" ? set : ""}</node>`;
+    });
+    const input = `<nodes>${entries.join("")}</nodes>`;
+    cluster.cib("node1", { operation: "replace", scope: "nodes", input });
+    cluster.run(10_000);
+    expectUnharmed(cluster);
+    const query = (xpath: string) => cluster.cib("node1", { operation: "query", xpath }).output!;
+    const listed = [...query("//nodes").matchAll(/id="(\w+)" uname="(\w+)"/g)];
+    const pairs = listed.map(([, id, name]) => `${id}=${name}`);
+    expect(pairs.sort()).toEqual(["1=node1", "2=node2", "3=node3"]);
+    expect(query("//node[@id='2']")).toContain('id="nodes-2-site" name="site" value="b"');
+    expect(cluster.world.where("s")).toEqual(["node2"]);
+  });
+
   test("an old state of a node that is no member does not count", () => {
     const cluster = running({ resources });
     const xpath = "//node_state[@uname='node3']";
