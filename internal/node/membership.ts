@@ -17,6 +17,9 @@ import { START_STATE, startStateChanges } from "./start-state.ts";
 /** How long members that brought quorum may take to agree, by which all join anew. */
 const QUORUM_SEEN_MS = 1_000;
 
+/** Attributes of the CIB's root that a pushed file cannot know. */
+const SAID_BY_DC = ["have-quorum", "dc-uuid"];
+
 /** Who is in the ring and in the group, and what the rest of the node has to know of it. */
 export class Membership {
   readonly #parts: Parts;
@@ -175,9 +178,10 @@ export class Membership {
     const { attributes, changes, cib, effects, leadership, names, options } = this.#parts;
     const nodes = overwrittenMembers(before, cib, this.nodes(), whole);
     const misnumbered = renumberChanges(cib, [...this.nodes(), ...names.configured]).length > 0;
+    const misheaded = whole && SAID_BY_DC.some((name) => cib.get(name) !== before.get(name));
     if (nodes.length === 0 && !whole && !misnumbered) return;
     const restored = restoredStates(before, cib, this.nodes());
-    if (nodes.length + restored.length === 0 && !misnumbered) return;
+    if (nodes.length + restored.length === 0 && !misnumbered && !misheaded) return;
     if (leadership.isDc) {
       if (restored.length > 0) changes.own("state", restored, null, null);
       effects.toController({ type: "overwritten", nodes });

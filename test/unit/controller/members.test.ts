@@ -138,6 +138,16 @@ describe("a tool takes away what the cluster knows of its members", () => {
     expect(cluster.world.where("s")).toEqual(["node2"]);
   });
 
+  test.each(["have-quorum", "dc-uuid"])("a pushed CIB without %s gets it back", (name) => {
+    const cluster = running({ resources });
+    const whole = () => cluster.cib("node1", { operation: "query" }).output!;
+    const [said] = new RegExp(` ${name}="\\d"`).exec(whole())!;
+    cluster.cib("node1", { operation: "replace", input: whole().replace(said, "") });
+    cluster.run(5_000);
+    expect(whole()).toContain(said);
+    expect(cluster.world.where("s")).toEqual(["node2"]);
+  });
+
   test("an old state of a node that is no member does not count", () => {
     const cluster = running({ resources });
     const xpath = "//node_state[@uname='node3']";
