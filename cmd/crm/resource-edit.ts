@@ -54,11 +54,15 @@ function parametersOf(call: ResourceCall, resource: Resource): ReadonlyMap<strin
   return resourceParameters(call.working, resource, nodes.length === 1 ? nodes[0]! : null);
 }
 
+export function configured({ cib }: ResourceCall, id: string): Element | null {
+  return cib.first("configuration")?.first("resources")?.byId(id) ?? null;
+}
+
 /** A parameter as it stands in the CIB: sets with rules may each hold a value. */
 function findPairs(call: ResourceCall, owner: string, tag: SetTag, name: string): Element[] {
   const { options } = call.tool;
   const [setName, id] = [lastValue(options, "set-name"), lastValue(options, "nvpair")];
-  const element = call.cib.first("configuration")?.first("resources")?.byId(owner) ?? null;
+  const element = configured(call, owner);
   return (element?.elements(tag) ?? [])
     .filter((set) => set.id === (setName ?? set.id))
     .flatMap((set) => set.elements("nvpair"))
@@ -150,7 +154,7 @@ async function setOn(
     done.add(resource);
     const { xml } = resource;
     if (tag === "instance_attributes" && !isForced(call.tool)) refuseMeta(call, xml.id, name);
-    await setPair(call, xml.id, xml.name, tag, name, value);
+    await setPair(call, xml, tag, name, value);
     if (tag !== "meta_attributes" || !isGiven(call.tool.options, "recursive")) continue;
     for (const { dependent, explicit, score } of resource.withThis) {
       if (explicit && score > 0 && !done.has(dependent))
@@ -178,8 +182,7 @@ function refuseMeta(call: ResourceCall, owner: string, name: string): void {
 /** Sets one pair of a resource's set, which is made where it is not there. */
 export async function setPair(
   call: ResourceCall,
-  owner: string,
-  element: string,
+  { id: owner, name: kind }: Element,
   tag: SetTag,
   name: string,
   value: string,
@@ -197,6 +200,8 @@ export async function setPair(
   const id = given ?? sanitizeId(`${set}-${name}`);
   const pair = new Element("nvpair", { id, name, value });
   const inner = new Element(tag, { id: set }, [pair]);
+  // As it is configured: what the scheduler takes for a clone may be a master there.
+  const element = configured(call, owner)?.name ?? kind;
   const input = new Element(element, { id: owner }, [inner]);
   await change(call, { operation: "modify", scope: "resources", input, allowCreate: true });
   const shown = typeof given === "string" ? "(null)" : id;

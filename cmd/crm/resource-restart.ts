@@ -9,7 +9,7 @@ import {
   requireResource,
   resourceId,
 } from "./resource-context.ts";
-import { deletePair, setPair } from "./resource-edit.ts";
+import { configured, deletePair, setPair } from "./resource-edit.ts";
 import { settle } from "./resource-live.ts";
 import { banForNow, onlyPromoted } from "./resource-move.ts";
 import { ToolError } from "./tool.ts";
@@ -132,21 +132,16 @@ async function disableForNow(call: ResourceCall, id: string): Promise<() => Prom
   const owners = [...top.walk()]
     .map((owner) => ({ owner, role: targetRole(owner)?.get("value") ?? null }))
     .filter(({ owner, role }) => owner === top || role !== null);
-  for (const { owner } of owners)
-    await setPair(call, owner.id, owner.name, META, TARGET_ROLE, "stopped");
+  for (const { owner } of owners) await setPair(call, owner, META, TARGET_ROLE, "stopped");
   return async () => {
     const now = await openResourceCall(call.tool);
     for (const { owner, role } of owners) {
       const pair = targetRole(configured(now, owner.id));
       if (pair === undefined) continue;
       if (role === null) await deletePair(now, owner.id, pair);
-      else await setPair(now, owner.id, owner.name, META, TARGET_ROLE, role);
+      else await setPair(now, owner, META, TARGET_ROLE, role);
     }
   };
-}
-
-function configured({ cib }: ResourceCall, id: string): Element | null {
-  return cib.first("configuration")?.first("resources")?.byId(id) ?? null;
 }
 
 function targetRole(owner: Element | null): Element | undefined {

@@ -42,15 +42,20 @@ function values(text: string): Map<string, string | null> {
 }
 
 /** `changed` has the values that became others, by id; null for one that is gone. */
-async function run(tool: typeof resource, line: string, env: Record<string, string> = {}) {
+async function run(
+  tool: typeof resource,
+  line: string,
+  env: Record<string, string> = {},
+  cib = CIB,
+) {
   const file = join(folder, "cib.xml");
-  writeFileSync(file, CIB);
+  writeFileSync(file, cib);
   const said = { stdout: "", stderr: "" };
   Object.assign(process.env, env, { CIB_file: file });
   const code = await capturing(said, () => tool(line.split(" "))).finally(() => {
     for (const name of ["CIB_file", ...Object.keys(env)]) delete process.env[name];
   });
-  const [before, after] = [values(CIB), values(readFileSync(file, "utf8"))];
+  const [before, after] = [values(cib), values(readFileSync(file, "utf8"))];
   const ids = [...before.keys(), ...after.keys()].filter((id) => before.get(id) !== after.get(id));
   const changed = Object.fromEntries(ids.map((id) => [id, after.get(id) ?? null]));
   return { code, changed, shown: said.stdout };
@@ -103,4 +108,11 @@ test.each(["", " -N auto"])("an agent in a container sets its host's attribute%s
     OCF_RESKEY_CRM_meta_physical_host: "n2",
   });
   expect(done.changed).toEqual({ "status-2-master-ip": "5" });
+});
+
+test("a master of an old schema takes a new meta attribute", async () => {
+  const master = `<resources><master id="ms">${dummy("db")}</master>`;
+  const old = CIB.replace("pacemaker-4.0", "pacemaker-2.10").replace("<resources>", master);
+  const done = await run(resource, "-r ms --meta -p is-managed -v false", {}, old);
+  expect(done).toMatchObject({ code: 0, changed: { "ms-meta_attributes-is-managed": "false" } });
 });
