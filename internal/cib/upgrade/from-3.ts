@@ -9,6 +9,10 @@ import type { UpgradeRemark } from "./upgrade.ts";
 /** Prefix of every id that the upgrade makes up. */
 export const NEW_ID = "pcmk__3_10_upgrade-";
 
+const CHECK_ACLS =
+  'CIB syntax changes may invalidate ACLs that use "xpath". It is strongly recommended to run ' +
+  '"cibadmin --upgrade" and then examine the updated CIB carefully to ensure ACLs still match the desired intent.';
+
 /** Turns a 3.x CIB into a 4.0 one, in place. The order of the steps is observable in the result. */
 export function upgradeFrom3(cib: Element, onRemark: (remark: UpgradeRemark) => void): void {
   const warn = (text: string) => onRemark({ level: "warning", text });
@@ -20,4 +24,5 @@ export function upgradeFrom3(cib: Element, onRemark: (remark: UpgradeRemark) => 
   mergeLifetimes(cib, copies, warn);
   dropUnsupported(cib, onRemark);
   restoreReferences(cib, copies);
+  if (cib.descendants("acl_permission").some((each) => each.has("xpath"))) warn(CHECK_ACLS);
 }

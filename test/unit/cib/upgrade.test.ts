@@ -155,3 +155,13 @@ describe("upgrade to pacemaker-4.0", () => {
     expect(twice.ok && printXml(twice.value)).toBe(printXml(once.value));
   });
 });
+
+test("an upgrade that changes elements warns of permissions by XPath", () => {
+  const acls =
+    '<acls><acl_role id="r"><acl_permission id="p" kind="deny" xpath="//master"/></acl_role></acls>';
+  const remarks: UpgradeRemark[] = [];
+  upgrade("pacemaker-3.9", resources(dummy("A")) + acls, remarks);
+  expect(remarks).toEqual([]);
+  upgrade("pacemaker-3.9", resources(`<master id="m">${dummy("A")}</master>`) + acls, remarks);
+  expect(remarks).toEqual([{ level: "warning", text: expect.stringContaining("invalidate ACLs") }]);
+});
