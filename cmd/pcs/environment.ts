@@ -35,7 +35,8 @@ export function makeEnvironment(invocation: Invocation): PcsEnvironment {
     nowMs: Date.now(),
     offsetAt: localOffset,
     user: {
-      isRoot: process.getuid?.() === 0,
+      // A sandbox's owner stands for root there.
+      isRoot: process.getuid?.() === 0 || rootPrefix() !== "",
       get atTerminal(): boolean {
         return atTerminal();
       },

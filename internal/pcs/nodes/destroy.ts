@@ -71,7 +71,12 @@ export async function destroyClusters(
   context.report.stopOnErrors();
 }
 
+function needRoot(context: PcsContext, verb: string): void {
+  if (!context.env.user.isRoot) context.die(`only root can ${verb} the cluster on this node`);
+}
+
 async function destroyHere(context: PcsContext): Promise<void> {
+  needRoot(context, "destroy");
   context.writeError("Shutting down pacemaker/corosync services...\n");
   for (const service of ["pacemaker", "pacemaker_remote", "corosync", "corosync-qdevice"]) {
     if (!(await context.env.service(service)).running) continue;
@@ -100,6 +105,7 @@ export async function clusterKill(
 ): Promise<void> {
   options.allowOnly([]);
   if (argv.length > 0) throw new CommandLineError();
+  needRoot(context, "kill");
   for (const service of ["pacemaker", "corosync"])
     await context.env.serviceControl("kill", service);
 }

@@ -101,6 +101,12 @@ test("destroy asks who is at a terminal", async () => {
   expect(run.changes).toEqual([]);
 });
 
+test.each(["destroy", "kill"])("%s says that it needs root", async (verb) => {
+  const user = { isRoot: false, atTerminal: false };
+  const run = await pcsInWorld(`cluster ${verb}`, false, (env) => ({ ...env, user }));
+  expect(run).toMatchObject({ code: 1, changes: [], stderr: expect.stringContaining("root") });
+});
+
 describe("quorum unblock", () => {
   test("names the nodes that must be off, and wants --yes", async () => {
     const stderr = expect.stringMatching(/'node2' are not powered off.*use --yes/);
