@@ -20,6 +20,15 @@ export const FOLLOW_CIB: Question = {
   }),
 };
 
+/**
+ * When nodes or status are changed by any other client than its tools for attributes, tickets and
+ * resources, Pacemaker elects a DC and has all nodes join anew. Only a change of history needs that.
+ */
+function clientName({ operation, input = "", xpath = "" }: CibCall): string {
+  const whole = !["create", "modify", "delete"].includes(operation);
+  return whole || /node_state|lrm/.test(input + xpath) ? "cibadmin" : "crm_attribute";
+}
+
 function question({ operation, ...call }: CibCall, input?: Element): Question {
   let options: number = CibOption.synchronous;
   for (const flag of CIB_FLAGS) if (call[flag] === true) options |= CibOption[flag];
@@ -28,6 +37,7 @@ function question({ operation, ...call }: CibCall, input?: Element): Question {
   const head = {
     ...CLIENT,
     cib_op: CIB_OPERATIONS[operation === "delete_all" ? "delete" : operation],
+    cib_clientname: clientName({ operation, ...call }),
     cib_section: call.xpath ?? call.scope,
     cib_callopt: options,
   };
