@@ -108,3 +108,26 @@ test(
   },
   LIMIT_MS,
 );
+
+test.each([
+  [
+    "<constraints/>",
+    '<fencing-topology><fencing-level id="l" index="1" target="node9" devices="pdu"/></fencing-topology>',
+    /Error: .*'pdu' do not exist.*Error: Node 'node9' does not appear/s,
+  ],
+  [
+    "</primitive>",
+    '<bundle id="b"><rkt image="i"/></bundle>',
+    /Error: Bundle 'b' uses unsupported container type/,
+  ],
+])(
+  "pcs cluster verify finds what crm_verify passes: %#",
+  (after, added, said) => {
+    const output = toolShell("pcs -f cib.xml cluster verify; echo $?", {
+      "cib.xml": SMALL_CIB.replace("4.0", "3.9").replace(after, after + added),
+    });
+    expect(output).toMatch(said);
+    expect(output).toEndWith("\n1\n");
+  },
+  LIMIT_MS,
+);

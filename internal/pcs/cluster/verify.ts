@@ -2,7 +2,9 @@ import { likelyMistakes } from "../../cib/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, LibraryError, warning } from "../frame/report.ts";
+import { unsupportedBundles } from "../resource/config.ts";
 import { fencingDelayWarnings } from "../stonith/delay-warning.ts";
+import { levelFaults } from "../stonith/levels.ts";
 
 /** Lines in which crm_verify asks for more `-V`. */
 const MORE_VERBOSE = /.*-V( -V)* .*more detail.*/;
@@ -30,6 +32,8 @@ export async function clusterVerify(
   }
   const cib = await context.env.cib.read();
   if (!cib.ok) throw new LibraryError();
+  context.report.all(levelFaults(cib.value));
+  for (const text of unsupportedBundles(cib.value)) context.report.error(text);
   // Otherwise they are among what crm_verify said.
   if (verified.code === 0) context.report.all(likelyMistakes(cib.value).map(warning));
   for (const text of await fencingDelayWarnings(context, cib.value)) context.report.warning(text);

@@ -46,13 +46,17 @@ async function readResources(context: PcsContext): Promise<ResourcesData> {
   return exportResources(resourcesOf(cib));
 }
 
-/** Bundles of technologies that we cannot configure. */
 export function warnUnsupportedBundles(context: PcsContext, cib: Element): void {
-  for (const bundle of resourcesOf(cib).elements("bundle")) {
-    if (bundleContainer(bundle) !== null) continue;
-    context.report.warning(
-      `Bundle '${bundle.id}' uses unsupported container type. Supported container types are: ` +
-        "'docker', 'podman'",
+  for (const text of unsupportedBundles(cib)) context.report.warning(text);
+}
+
+/** A sentence for each bundle of a technology that we cannot configure. */
+export function unsupportedBundles(cib: Element): string[] {
+  return resourcesOf(cib)
+    .elements("bundle")
+    .filter((bundle) => bundleContainer(bundle) === null)
+    .map(
+      ({ id }) =>
+        `Bundle '${id}' uses unsupported container type. Supported container types are: 'docker', 'podman'`,
     );
-  }
 }

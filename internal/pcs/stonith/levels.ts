@@ -223,17 +223,21 @@ export async function levelVerifyVerb(
 ): Promise<void> {
   options.allowOnly(["-f"]);
   if (argv.length > 0) throw new CommandLineError();
-  const cib = await context.cib();
+  context.report.all(levelFaults(await context.cib()));
+  context.report.stopOnErrors();
+}
+
+/** The devices and nodes that levels name and that do not exist. */
+export function levelFaults(cib: Element): Report[] {
   const levels = findSection(cib, "fencing-topology")?.elements("fencing-level") ?? [];
   const devices = new Set(levels.flatMap((level) => (level.get("devices") ?? "").split(",")));
   const nodes = new Set(levels.flatMap((level) => level.get("target") ?? []));
-  if (devices.size > 0) {
-    context.report.all(checkDevices(cib, [...devices].sort(byCodePoint), "error"));
-  }
-  for (const value of [...nodes].sort(byCodePoint)) {
-    context.report.all(checkTarget(cib, { type: "node", value }, "error"));
-  }
-  context.report.stopOnErrors();
+  return [
+    ...(devices.size > 0 ? checkDevices(cib, [...devices].sort(byCodePoint), "error") : []),
+    ...[...nodes]
+      .sort(byCodePoint)
+      .flatMap((value) => checkTarget(cib, { type: "node", value }, "error")),
+  ];
 }
 
 /** `stonith level [config]`. */
