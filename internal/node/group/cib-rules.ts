@@ -28,13 +28,22 @@ export const firstEdition: ApplyOptions = {
   ...cibRules,
   believesScope: true,
   validate: (cib) =>
-    validateShared(cib) === null && !hasNormalNode(cib) ? null : CibFailures.schemaValidation,
+    validateShared(cib) === null && !hasNormalNode(cib) && !hasDefaultRequires(cib)
+      ? null
+      : CibFailures.schemaValidation,
   upgrade: (cib) => upgradeCib(cib, undefined, { firstEdition: true }),
   movesAside: false,
   select: (cib, xpath) => findXPath(cib, xpath, { unbounded: true }) ?? [],
   authorize: (before, after, user) =>
     firstEditionAllows(before, after, user) ? null : CibFailures.accessDenied,
 };
+
+/** Version 0.1.0 refuses that default of operations in the schemas 3.x. */
+function hasDefaultRequires(cib: Element): boolean {
+  if (!cib.get("validate-with")?.startsWith("pacemaker-3.")) return false;
+  const pairs = cib.first("configuration")?.first("op_defaults")?.descendants("nvpair") ?? [];
+  return pairs.some((pair) => pair.has("id") && pair.get("name") === "requires");
+}
 
 /** Version 0.1.0 knows that type of node in the oldest schema only. */
 function hasNormalNode(cib: Element): boolean {

@@ -5,6 +5,7 @@ import {
   SchemaValidator,
   validateCib,
 } from "../../../internal/cib/mod.ts";
+import { firstEdition } from "../../../internal/node/group/cib-rules.ts";
 import { Element, parseXml } from "../../../internal/xml/mod.ts";
 
 function cib(parts: { resources?: string; constraints?: string; rest?: string; schema?: string }) {
@@ -107,4 +108,12 @@ describe("CIB schema", () => {
     expect(add(new Element("primitive", { ...attributes, id: "f", bogus: "1" })).ok).toBe(false);
     expect(add(new Element("template", attributes)).ok).toBe(false);
   });
+});
+
+test("schemas 3.x allow requires among the defaults of operations, except beside version 0.1.0", () => {
+  const rest =
+    '<op_defaults><meta_attributes id="m"><nvpair id="p" name="requires" value="nothing"/></meta_attributes></op_defaults>';
+  expect(fault({ schema: "3.5", rest })).toBeNull();
+  expect(firstEdition.validate!(cib({ schema: "3.5", rest }), cib({}))).not.toBeNull();
+  expect(firstEdition.validate!(cib({ schema: "2.5", rest }), cib({}))).toBeNull();
 });

@@ -24,7 +24,7 @@ export function nvsets(version: SchemaNumber): SchemaSource {
     "rsc-meta": set("rsc-pair", "rule"),
     "op-meta": set("op-pair", "rule-node"),
     "rsc-defaults": set("rsc-pair", "rule-rsc"),
-    "op-defaults": set("op-pair", "rule-op"),
+    "op-defaults": set(old ? "pair" : "op-pair", "rule-op"),
     pair: pair(),
     "rsc-pair": pair(["restart-type"]),
     "op-pair": third ? pair(["requires"], true) : pair(["can_fail", "role_after_failure"]),
