@@ -12,7 +12,7 @@ const NEW_ID = "_2TO3_";
 
 interface Step {
   tell: Tell;
-  /** Version 0.1.0 moved a setting even where another set defined it already. */
+  /** Version 0.1.0 moved a setting even where another set defined it already, and without its rule. */
   firstEdition: boolean;
 }
 
@@ -65,15 +65,16 @@ function upgradeProperties(configuration: Element, step: Step): void {
     if (set.elements("nvpair").length === 0) set.remove();
   }
   for (const name of ["op_defaults", "rsc_defaults"] as const) {
+    const sets = configuration.first(name)?.elements("meta_attributes") ?? [];
     const wanted = moved[name].filter(
-      (pair) => step.firstEdition || !definesMeta(configuration.first(name), pair.get("name")!),
+      (pair) => step.firstEdition || !defines(sets, pair.get("name")!),
     );
     if (wanted.length > 0) addDefaults(configuration, name, wanted);
   }
 }
 
-function definesMeta(holder: Element | null, name: string): boolean {
-  const pairs = holder?.elements("meta_attributes").flatMap((set) => set.elements("nvpair")) ?? [];
+function defines(sets: Element[], name: string): boolean {
+  const pairs = sets.flatMap((set) => set.elements("nvpair"));
   return pairs.some((pair) => pair.get("name") === name);
 }
 
@@ -108,7 +109,8 @@ function upgradePrimitive(primitive: Element, step: Step): void {
     tellOfOperation(op, primitive.id, step);
     upgradeOperation(op, requires, sets, step);
   }
-  if (!step.firstEdition && definesMeta(primitive, "requires")) return;
+  const always = primitive.elements("meta_attributes").filter((set) => set.first("rule") === null);
+  if (!step.firstEdition && defines(always, "requires")) return;
   // Of several operations the last one says what the resource requires.
   const added = requires.slice(-1);
   if (added.length > 0) {
@@ -177,22 +179,45 @@ function upgradeOperation(op: Element, requires: Element[], sets: Element[], ste
       requires.push(new Element("nvpair", { id, name: "requires", value: written }));
     }
   }
-  const meta: Element[] = [];
+  const bySet: Element[][] = [];
+  const ruled: Element[] = [];
   for (const set of op.elements()) {
     if (set.name !== "instance_attributes" && set.name !== "meta_attributes") continue;
+    const meta: Element[] = [];
+    bySet.push(meta);
+    const rule = step.firstEdition ? null : set.first("rule");
     for (const pair of set.elements("nvpair")) {
       const name = pair.get("name") ?? "";
       if (name === "requires") {
         pair.remove();
         if (starts && written === null && !sets.some((one) => one.id === `${NEW_ID}${set.id}`)) {
-          sets.push(new Element("meta_attributes", { id: `${NEW_ID}${set.id}` }, [pair]));
+          sets.push(metaSet(`${NEW_ID}${set.id}`, rule, pair));
         }
       } else if (set.name === "instance_attributes" && OPERATION_META.has(name)) {
-        meta.push(pair.remove());
+        if (rule === null) meta.push(pair.remove());
+        else ruled.push(metaSet(`${NEW_ID}${pair.id}`, rule, pair.remove()));
       }
     }
     removeIfEmptied(set);
   }
+  addOptions(op, step.firstEdition ? bySet.flat() : fromLastSet(bySet), step);
+  for (const set of ruled) op.append(set);
+}
+
+/** A set for one pair, with a copy of the rule under which it stood. */
+function metaSet(id: string, rule: Element | null, pair: Element): Element {
+  const copy = rule?.clone();
+  for (const part of copy?.walk() ?? []) if (part.has("id")) part.set("id", `${id}-${part.id}`);
+  return new Element("meta_attributes", { id }, copy === undefined ? [pair] : [copy, pair]);
+}
+
+/** Of several sets that have a name, the last one counts. */
+function fromLastSet(sets: Element[][]): Element[] {
+  const last = new Map(sets.flatMap((set) => set.map((pair) => [pair.get("name"), set] as const)));
+  return sets.flatMap((set) => set.filter((pair) => last.get(pair.get("name")) === set));
+}
+
+function addOptions(op: Element, meta: Element[], step: Step): void {
   const own = op
     .elements("meta_attributes")
     .find((set) => set.has("id") && set.first("rule") === null);
