@@ -63,6 +63,8 @@ export function canFence(ws: WorkingSet, node: Node | null): boolean {
   }
   if (!ws.config.fencingEnabled || !ws.haveFencing) return false;
   if (ws.haveQuorum || ws.config.noQuorumPolicy === QuorumPolicy.ignore) return true;
+  // A remote node looks online to each side of a split, and the side with quorum may be using it.
+  if (ws.options.forController && node?.isRemote) return false;
   return node?.online === true;
 }
 

@@ -5,9 +5,11 @@ import { simulateRemotes } from "../../../internal/simulator/remote/run.ts";
 const LIMIT_MS = 300_000;
 
 test(
-  "remote nodes, a guest and a bundle come through faults",
+  "remote nodes, a guest and a bundle outlast a member that wakes up without quorum",
   () => {
-    expect(simulateRemotes(1, 1).world.violations).toEqual([]);
+    const { log, world } = simulateRemotes(109, 1);
+    expect(log.join()).toContain("Quorum lost");
+    expect(world.violations).toEqual([]);
   },
   LIMIT_MS,
 );
