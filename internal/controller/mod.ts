@@ -19,6 +19,7 @@ export {
   transientAttributesPath,
 } from "./node-state.ts";
 export { overwrittenMembers, restoredStates } from "./overwritten.ts";
+export { isZero } from "./presence.ts";
 export { renumberChanges } from "./renumber.ts";
 export { forgetUnlocked, keepLocks, ShutdownLocks, unlockChange } from "./shutdown-lock.ts";
 export { goesFirst } from "./split.ts";

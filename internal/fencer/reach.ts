@@ -9,16 +9,22 @@ import { fencesItself } from "./watchdog.ts";
 const SOME_WATCHDOG = { watchdogTimeoutMs: 1 };
 
 /**
- * Whether the configuration has a way to switch a node off. A device without a list of hosts, which
- * would have to be asked, is taken to know the cluster's nodes and no others.
+ * Whether the configuration gives one of `helpers` a way to switch a node off. A device without a
+ * list of hosts, which would have to be asked, is taken to know the cluster's nodes and no others.
  */
-export function canBeFenced(cib: Element, target: string, now: RuleInput["now"]): boolean {
+export function canBeFenced(
+  cib: Element,
+  target: string,
+  helpers: readonly string[],
+  now: RuleInput["now"],
+): boolean {
   const configuration = readConfiguration(cib, target, now, SOME_WATCHDOG);
   const states = cib.first("status")?.elements("node_state") ?? [];
   const isNode =
     configuration.nodeAttributes.has(target) ||
     states.some((state) => state.get("uname") === target);
-  const offers = configuration.clusterDevices
+  const offers = helpers
+    .flatMap((node) => readConfiguration(cib, node, now, SOME_WATCHDOG).devices)
     .filter((device) =>
       hostCheck(device, null) === "static-list" ? inStaticList(device, target) : isNode,
     )

@@ -17,5 +17,9 @@ test("commands of several steps do what their dry run told, and end as it did", 
     ]) {
       expect({ line, fault: pair(stage, line).fault }).toEqual({ line, fault: null });
     }
+    await stage.boot("node3");
+    stage.act("pcs property set shutdown-lock=true; pcs constraint location app prefers node3");
+    stage.stop("node3");
+    expect(pair(stage, "resource refresh app node=node3").fault).toBeNull();
   });
 }, 600_000);

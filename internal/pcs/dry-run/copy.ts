@@ -1,5 +1,6 @@
 import type { LocalTime } from "../../base/mod.ts";
 import { fromEpoch } from "../../cib/mod.ts";
+import { isZero } from "../../controller/mod.ts";
 import { canBeFenced } from "../../fencer/mod.ts";
 import { ClusterCopy } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
@@ -11,6 +12,12 @@ export function copyCluster(cib: Element, time: LocalTime, quorumText: string): 
   return new ClusterCopy(cib, {
     ...time,
     votes: parseVotes(quorumText),
-    canFence: (current, node) => canBeFenced(current, node, now),
+    canFence: (current, node) => canBeFenced(current, node, runningMembers(current), now),
   });
+}
+
+function runningMembers(cib: Element): string[] {
+  return (cib.first("status")?.elements("node_state") ?? [])
+    .filter((state) => !isZero(state.get("crmd")))
+    .flatMap((state) => state.get("uname") ?? []);
 }

@@ -1,6 +1,7 @@
 /** Answers the tools as the engine does, from the copy. */
 import { ExitCode, err, ok } from "../../base/mod.ts";
 import { CibFailures, cibVersion, formatVersion } from "../../cib/mod.ts";
+import { unlockChange } from "../../controller/mod.ts";
 import type { LocalAnswer, LocalCommand, LocalRequest } from "../../node/mod.ts";
 import type { ClusterCopy } from "../../status/mod.ts";
 import { parseXml, printXml } from "../../xml/mod.ts";
@@ -47,7 +48,8 @@ const waitIdle: Handler<"waitIdle"> = (copy, { timeoutMs = Infinity }) => {
 };
 
 const historyDelete: Handler<"historyDelete"> = (copy, { node, resource }) => {
-  if (copy.original.nodesByName.get(node)?.online !== true) return noMember(node);
+  const isOnline = copy.original.nodesByName.get(node)?.online === true;
+  if (!isOnline && unlockChange(copy.cib, node, resource) === null) return noMember(node);
   copy.forgetHistory(node, resource);
   return DONE;
 };
@@ -122,6 +124,7 @@ export async function engineOf(trial: Trial, acted: () => void): Promise<EngineS
     const answer = handler(copy.value, call, trial);
     if (answer.ok && command !== "cib" && command !== "waitIdle") {
       trial.changed = copy.value;
+      trial.doubtRights();
       acted();
     }
     return answer;

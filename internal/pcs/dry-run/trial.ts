@@ -58,7 +58,15 @@ export class Trial {
       return;
     }
     this.changed = copy.value;
+    this.doubtRights();
     event(copy.value);
+  }
+
+  /** For what is done beside the configuration, of which only the daemons judge the rights. */
+  doubtRights(): void {
+    const user = this.env.caller()?.user;
+    if (user !== undefined && !isPrivileged(user))
+      this.unknowns.add(`Whether ${user} has the right to do this.`);
   }
 
   /** A request to the copy's CIB, judged as the cluster judges it. */

@@ -5,6 +5,8 @@ export interface Votes {
   quorate: boolean;
   total: number;
   needed: number;
+  /** The total at which auto_tie_breaker decides, if it is on. */
+  tie?: number;
   members: { id: string; name: string; votes: number; local: boolean }[];
 }
 
@@ -20,7 +22,9 @@ export function parseVotes(text: string): Votes | null {
     local: local !== undefined,
   }));
   if (Number.isNaN(total + needed) || members.length === 0) return null;
-  return { quorate: /^Quorate:\s+Yes/m.test(text), total, needed, members };
+  const votes = { quorate: /^Quorate:\s+Yes/m.test(text), total, needed, members };
+  const breaksTies = /^Flags:.*AutoTieBreaker/m.test(text);
+  return breaksTies ? { ...votes, tie: Math.floor(number("Expected votes") / 2) } : votes;
 }
 
 /** The votes of this machine's partition. */

@@ -1,5 +1,5 @@
 import { upgradeCib } from "../../cib/mod.ts";
-import type { GraphAction } from "../../controller/mod.ts";
+import { type GraphAction, keepLocks } from "../../controller/mod.ts";
 import {
   type Node,
   type Resource,
@@ -8,7 +8,7 @@ import {
   unpackStatus,
   type WorkingSet,
 } from "../../scheduler/mod.ts";
-import type { Element } from "../../xml/mod.ts";
+import { Element } from "../../xml/mod.ts";
 import { AmbiguousNode, StatusWriter } from "../simulate/status-writer.ts";
 import { Journal } from "./journal.ts";
 import { healthyCode, recordDeath, wasFoundDead } from "./monitors.ts";
@@ -91,7 +91,11 @@ export class ClusterCopy {
     if (node === undefined || node.online) return;
     const writer = this.#writer();
     writer.nodeState(name, node.id);
-    writer.forgetHistory(writer.setNodeState(name, true));
+    const locks = new Element("lrm", { id: node.id });
+    keepLocks(locks, this.cib);
+    const state = writer.setNodeState(name, true);
+    writer.forgetHistory(state);
+    state.append(locks);
     this.#setMember(node, true);
   }
 
@@ -159,7 +163,19 @@ export class ClusterCopy {
   /** The ring waits for absent nodes no longer, or expects another number of votes. */
   recount(expected?: number): void {
     if (expected !== undefined) this.#votes = { ...this.#votes, needed: majority(expected) };
-    this.cib.set("have-quorum", this.#votes.total >= this.#votes.needed ? "1" : "0");
+    const { total, needed, tie } = this.#votes;
+    const quorate = total >= needed || (total === tie && this.#winsTie());
+    this.cib.set("have-quorum", quorate ? "1" : "0");
+  }
+
+  #winsTie(): boolean {
+    const [lowest] = this.original.nodes
+      .filter(({ isRemote }) => !isRemote)
+      .sort((a, b) => Number(a.id) - Number(b.id));
+    this.unknowns.add(
+      "Which half keeps the quorum if auto_tie_breaker_node is set: here, that with the lowest id.",
+    );
+    return this.#votes.members.some(({ name }) => name === lowest?.name);
   }
 
   #node(name: string): Node | undefined {

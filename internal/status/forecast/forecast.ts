@@ -19,7 +19,7 @@ export function forecastOf(copy: ClusterCopy): Forecast {
     steps,
     outages: copy.journal.outages().filter((outage) => !dueOutages.delete(outageKey(outage))),
     placement: [...placementOf(atRest).values()],
-    warnings: [...copy.warnings, ...warnings(copy.original, atRest)],
+    warnings: [...copy.warnings, ...warnings(copy.original, atRest), ...fencingDoubts(copy)],
     unknowns: [...new Set([...copy.unknowns, ...unknowns(copy, atRest, steps)])],
   };
 }
@@ -40,6 +40,16 @@ function* warnings(before: WorkingSet, after: WorkingSet): Iterable<string> {
   if (after.config.fencingEnabled && !after.haveFencing) {
     yield "Nothing is started or stopped while stonith-enabled is true and no fence device is defined.";
   }
+}
+
+function fencingDoubts({ original, journal }: ClusterCopy): string[] {
+  if (!journal.steps.some(({ action }) => action === "fence")) return [];
+  const failed = original.failedOps.flatMap(({ xml: { parent } }) =>
+    parent?.get("class") === "stonith" ? parent.id : [],
+  );
+  return [...new Set(failed)].map(
+    (id) => `Fence device ${id} has failed. If fencing needs it and fails, nothing is recovered.`,
+  );
 }
 
 function* unknowns(

@@ -4,6 +4,8 @@ import type { WorkingSet } from "../../scheduler/mod.ts";
 export interface PartitionVotes {
   total: number;
   needed: number;
+  /** With auto_tie_breaker: half of the expected votes. */
+  tie?: number;
   members: { name: string; votes: number }[];
 }
 

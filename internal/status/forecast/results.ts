@@ -41,8 +41,8 @@ export function recordResult(writer: StatusWriter, action: GraphAction, rc: numb
   writer.addResult(history, node, { task, intervalMs, rc, targetRc, exitReason: "", parameters });
   setAgent(history, resource);
   if (intervalMs === 0) for (const name of AGENT_DIGESTS) entry("last")?.unset(name);
-  const lock = parameters["CRM_meta_shutdown_lock"];
-  if (lock !== undefined) history.set("shutdown-lock", lock);
+  const lock = action.element.get("shutdown-lock");
+  if (lock !== null) history.set("shutdown-lock", task === "start" ? "0" : lock);
   if (task === "start" && resource.provider === "pacemaker" && resource.type === "remote") {
     const remote = writer.nodeState(resource.id, resource.id);
     remote.set("remote_node", "true").set("in_ccm", "true").set("node_fenced", "0");

@@ -4,7 +4,12 @@ import { type Paper, pairs, paperCluster, service, TIME } from "../../harness/pa
 
 const DIES: Supposition = { kind: "node-dies", node: "node1" };
 
-async function supposing(supposed: Supposition, hosts = "node1", more: Partial<Paper> = {}) {
+async function supposing(
+  supposed: Supposition,
+  hosts = "node1",
+  more: Partial<Paper> = {},
+  votes = "",
+) {
   const device = `<primitive id="f" class="stonith" type="fence_test">${pairs("instance_attributes", `pcmk_host_list=${hosts}`)}</primitive>`;
   const resources = `<group id="g">${service("ip")}${service("web")}</group>${device}`;
   const cib = paperCluster({
@@ -13,7 +18,7 @@ async function supposing(supposed: Supposition, hosts = "node1", more: Partial<P
     defaults: "resource-stickiness=1",
     ...more,
   });
-  const forecast = await whatIf(cib, supposed, TIME);
+  const forecast = await whatIf(cib, supposed, TIME, votes);
   if (!forecast.ok) throw new Error(forecast.error);
   const steps = forecast.value.steps.map(
     ({ action, resource, node }) => `${action} ${resource ?? "-"} ${node}`,
@@ -58,4 +63,39 @@ test("a service fails: what comes after it restarts too", async () => {
 test("names that do not exist are refused", async () => {
   await expect(supposing({ kind: "standby", node: "node9" })).rejects.toThrow("'node9'");
   await expect(supposing({ kind: "resource-fails", resource: "nope" })).rejects.toThrow("'nope'");
+});
+
+test("a device that no survivor may use fences nobody", async () => {
+  const bans = [2, 3].map(
+    (n) => `<rsc_location id="l${n}" rsc="f" node="node${n}" score="-INFINITY"/>`,
+  );
+  const { warnings } = await supposing(DIES, "node1", { constraints: bans.join("") });
+  expect(warnings.join()).toContain("No fence device can switch off node1");
+});
+
+test("a fence device that has failed is named", async () => {
+  const { warnings } = await supposing(DIES, "node1", {
+    event: ({ cib }) => {
+      for (const entry of cib.descendants("lrm_rsc_op"))
+        if (entry.get("operation_key") === "f_start_0") entry.set("rc-code", "1");
+    },
+  });
+  expect(warnings.join()).toContain("Fence device f has failed");
+});
+
+test("with shutdown-lock, services wait for their node", async () => {
+  const { steps } = await supposing({ kind: "node-stops", node: "node1" }, "node1", {
+    properties: "shutdown-lock=true",
+  });
+  expect(steps).toBe("stop web node1, stop ip node1");
+});
+
+test.each([
+  ["node1", true],
+  ["node2", false],
+])("a tie breaker, and %s dies: quorum lost is %p", async (node, lost) => {
+  const votes =
+    "Expected votes: 2\nTotal votes: 2\nQuorum: 2\nFlags: Quorate AutoTieBreaker\n1 1 NR node1\n2 1 NR node2";
+  const { warnings } = await supposing({ kind: "node-dies", node }, node, {}, votes);
+  expect(warnings.join().includes("no quorum")).toBe(lost);
 });
