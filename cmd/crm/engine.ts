@@ -39,3 +39,9 @@ export const callEngine: typeof callLocal = async (command, request, options) =>
   if (refusesRemote()) return { ok: false, error: NOT_CONNECTED };
   return (await standIn.getStore()?.(command, request)) ?? callLocal(command, request, options);
 };
+
+/** Whether the scheduler could decide otherwise on what the ACLs let the caller read. */
+export async function hasPartialView(): Promise<boolean> {
+  const info = await callEngine("info", {});
+  return info.ok && info.value.partialView === true;
+}

@@ -1,14 +1,22 @@
 import { ExitCode } from "../../internal/base/mod.ts";
-import { type Explanation, explainResource, explanationText } from "../../internal/status/mod.ts";
+import {
+  type Explanation,
+  explainResource,
+  explanationText,
+  fromPartialView,
+} from "../../internal/status/mod.ts";
 import { Element, Text } from "../../internal/xml/mod.ts";
+import { hasPartialView } from "./engine.ts";
 import { namedNode, type ResourceCall, requireResource, resourceId } from "./resource-context.ts";
 
 /** `--explain`: where a resource runs, why there, why on no other node, what would change that. */
-export function explain(call: ResourceCall): number {
+export async function explain(call: ResourceCall): Promise<number> {
   const { output } = call.tool;
   const node = namedNode(call);
   requireResource(call);
-  const all = explainResource(call.working, resourceId(call.tool), node?.name ?? null);
+  const seen = explainResource(call.working, resourceId(call.tool), node?.name ?? null);
+  const isPartial = call.source.kind === "live" && (await hasPartialView());
+  const all = isPartial ? seen.map(fromPartialView) : seen;
   if (output.isText) {
     const texts = all.map((one) => explanationText(one).join("\n"));
     output.write(`${texts.join("\n\n")}\n`);

@@ -8,8 +8,9 @@ import {
 } from "../../internal/overview/mod.ts";
 import { whatIf } from "../../internal/pcs/mod.ts";
 import { schedule, unpackStatus } from "../../internal/scheduler/mod.ts";
-import { explainResource } from "../../internal/status/mod.ts";
+import { explainResource, fromPartialView } from "../../internal/status/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
+import { hasPartialView } from "../crm/engine.ts";
 import { runTool } from "../pcs/tools.ts";
 import { now, readCib, required } from "./cluster.ts";
 import { readRing } from "./ring.ts";
@@ -18,11 +19,15 @@ export async function explain(id: string): Promise<Explanation[]> {
   const { working } = schedule(required(await readCib()), { ...now(), explain: true });
   const explanations = explainResource(working, id, null);
   if (explanations.length === 0) throw unknownName("resource", id);
-  return explanations;
+  return (await hasPartialView()) ? explanations.map(fromPartialView) : explanations;
 }
 
 export async function suppose({ event, subject, link }: Supposition): Promise<Forecast> {
   const cib = required(await readCib());
+  if (await hasPartialView()) {
+    const cause = "Nothing can be foretold: the ACLs hide a part of the CIB from you";
+    throw new Problem(403, "access", cause, "Ask for a role that may read all of it.");
+  }
   if (event === "link-cut") return linkCut(cib, subject, link);
   return foresee(
     cib,

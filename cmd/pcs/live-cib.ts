@@ -2,7 +2,7 @@ import { err, ok, type Result } from "../../internal/base/mod.ts";
 import { diffCib } from "../../internal/cib/mod.ts";
 import type { CibStore } from "../../internal/pcs/mod.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
-import { callEngine } from "../crm/engine.ts";
+import { callEngine, hasPartialView } from "../crm/engine.ts";
 
 /**
  * The running cluster's CIB, through the engine of this node. Changes go there as a patch without
@@ -11,6 +11,7 @@ import { callEngine } from "../crm/engine.ts";
 export function liveCib(): CibStore {
   return {
     live: true,
+    isPartial: hasPartialView,
     read: () => readCib(),
     write: async (before, after) => {
       const patch = diffCib(before, after, { attributeOrder: true });

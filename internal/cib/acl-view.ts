@@ -10,6 +10,8 @@ export class View {
   /** Elements around readable ones are kept with their id alone. Null: nothing may be read. */
   readonly root: Element | null;
   readonly access: AccessMap;
+  /** Something is hidden that the scheduler's decisions may depend on. */
+  isPartial = false;
   readonly #originals = new Map<Element, Element>();
   /** `ELEMENT ID ATTRIBUTE` of each value that was left out. */
   readonly #hidden = new Set<string>();
@@ -42,7 +44,9 @@ export class View {
     return any ? copy : null;
   }
 
-  #hide({ name, id, parent }: Element, attribute: string): void {
+  #hide(element: Element, attribute: string): void {
+    const { name, id, parent } = element;
+    this.isPartial ||= (element.ancestor("acls") ?? element.ancestor("alerts")) === null;
     this.#hidden.add(`${name} ${id} ${attribute}`);
     for (const above of [parent?.id, ""]) this.#hiddenBelow.add(`${name} ${above} ${attribute}`);
   }

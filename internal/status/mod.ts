@@ -1,5 +1,5 @@
 export { clusterStatusXml, type StatusReport, writeClusterStatus } from "./cluster-status.ts";
-export { type Explanation, explainResource } from "./explain/explain.ts";
+export { type Explanation, explainResource, fromPartialView } from "./explain/explain.ts";
 export { explanationText } from "./explain/text.ts";
 export type { NodeExplanation } from "./explain/verdict.ts";
 export { ClusterCopy } from "./forecast/cluster-copy.ts";

@@ -94,6 +94,8 @@ export interface ClusterInfo {
   startedAt: number;
   /** Those that it has led since then. Older engines do not say. */
   transitions?: { count: number; totalMs: number };
+  /** The ACLs hide from the caller something that the scheduler reads. */
+  partialView?: true;
 }
 
 export interface ControllerStatus {

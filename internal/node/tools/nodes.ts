@@ -3,12 +3,15 @@ import { ExitCode } from "../../base/mod.ts";
 import type { WireRequest } from "../group/messages.ts";
 import { DONE, failed, type Handler } from "./asked.ts";
 import { clusterInfo } from "./info.ts";
+import { viewFor } from "./views.ts";
 import { PEER_TIMEOUT_MS } from "./waiting.ts";
 
 /** For a tool on a remote node, "this node" is that one. */
-export const info: Handler<"info"> = (parts, _call, { peer: { remote }, answer }) => {
+export const info: Handler<"info"> = (parts, _call, { peer, answer }) => {
+  const { remote } = peer;
+  const sight = viewFor(parts.cib, peer)?.isPartial ? ({ partialView: true } as const) : {};
   const there = remote === undefined ? {} : { nodeName: remote, uuid: remote, nodeId: 0 };
-  answer({ ok: true, value: { ...clusterInfo(parts), ...there } });
+  answer({ ok: true, value: { ...clusterInfo(parts), ...there, ...sight } });
 };
 
 export const waitIdle: Handler<"waitIdle"> = ({ effects, waiting }, call, asked) => {

@@ -13,7 +13,7 @@ export interface Prediction {
   files: { path: string; lines: string[] }[];
   /** What services, other programs and other nodes would be asked for. */
   effects: string[];
-  /** Null when the cluster would learn nothing of the command. */
+  /** Null when the cluster would learn nothing of the command, or ACLs hide a part of it. */
   forecast: Forecast | null;
   /** What cannot be foretold, the forecast's too. */
   unknowns: string[];
@@ -35,7 +35,7 @@ export async function predict(
     out: (text) => output.out(marked(text)),
     err: (text) => output.err(marked(text)),
   });
-  const forecast = trial.changed && forecastOf(trial.changed);
+  const forecast = await foresee(trial);
   const files = trial.files.map(({ path, before, after }) => ({
     path,
     lines: lineDiff(before, after),
@@ -48,6 +48,13 @@ export async function predict(
     forecast,
     unknowns: [...trial.unknowns, ...(forecast?.unknowns ?? [])],
   };
+}
+
+async function foresee({ changed, env, unknowns }: Trial): Promise<Forecast | null> {
+  if (changed === null) return null;
+  if (!(await env.cib.isPartial?.())) return forecastOf(changed);
+  unknowns.add("What would stop or start: the ACLs hide a part of the CIB from you.");
+  return null;
 }
 
 /** Empty for a command that is refused before it does anything: its error says all. */

@@ -9,6 +9,8 @@ export interface CibStore {
   readonly live: boolean;
   /** A file that counts as live: that of CIB_shadow or CIB_file. */
   readonly standIn?: boolean;
+  /** Whether ACLs hide something that the scheduler reads. */
+  isPartial?(): Promise<boolean>;
   /** The CIB, a fresh tree at each call. The error is complete, such as `unable to get cib`. */
   read(): Promise<Result<Element, string>>;
   /**

@@ -1,6 +1,6 @@
 import { upgradeCib } from "../../cib/mod.ts";
 import { schedule } from "../../scheduler/mod.ts";
-import { explainResource, explanationText } from "../../status/mod.ts";
+import { explainResource, explanationText, fromPartialView } from "../../status/mod.ts";
 import { findElement, RESOURCE_TAGS } from "../cib/find.ts";
 import { resourcesOf } from "../cib/sections.ts";
 import type { PcsContext } from "../frame/context.ts";
@@ -35,7 +35,8 @@ export async function explainVerb(
   if (node !== null && !working.nodesByName.has(node)) {
     throw new CommandLineError(`Node '${node}' does not appear to exist in configuration`);
   }
-  const explanations = explainResource(working, id, node);
+  const seen = explainResource(working, id, node);
+  const explanations = (await context.env.cib.isPartial?.()) ? seen.map(fromPartialView) : seen;
   if (format === "json") context.print(pythonJson({ resources: explanations }));
   else {
     const gap = (i: number) => (i > 0 ? [""] : []);

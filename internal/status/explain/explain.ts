@@ -66,6 +66,16 @@ export function explainResource(
   return primitivesNamed(working, id).map((resource) => explain(inquiry, resource, only));
 }
 
+/** For one who may read only a part of the CIB: advice that was tried on that part proves nothing. */
+export function fromPartialView(one: Explanation): Explanation {
+  return {
+    ...one,
+    summary: `The ACLs hide a part of the CIB from you, so this may be wrong: ${one.summary}`,
+    to_change: [],
+    nodes: one.nodes.map((node) => ({ ...node, to_change: [] })),
+  };
+}
+
 function explain(inquiry: Inquiry, resource: Resource, only: string | null): Explanation {
   const { working, outlook, adviser } = inquiry;
   const fate = fateOf(resource, outlook);

@@ -140,3 +140,11 @@ test.each([
   expect(ids.map((id) => cluster.answerTo(id)?.ok)).toEqual(made);
   for (const copy of cluster.copies()) expect(copy).toContain(`"target-role" value="${value}"`);
 });
+
+test("a caller learns whether the ACLs hide something that the scheduler reads", () => {
+  const cluster = new GuardedCluster();
+  const isPartial = (user: string) => cluster.ask(user, "info", {}).includes('"partialView":true');
+  expect(["reader", "root"].map(isPartial)).toEqual([true, false]);
+  cluster.ask("root", "cib", modify('<acl_permission id="ro-pw" xpath="//acls"/>'));
+  expect(isPartial("reader")).toBe(false);
+});

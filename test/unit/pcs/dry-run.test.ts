@@ -49,3 +49,13 @@ describe("--dry-run of every verb", () => {
     });
   }
 });
+
+test("nothing is foretold from a part of the CIB", async () => {
+  const { code, stdout } = await pcsInWorld("node standby --all --dry-run", false, (env) => ({
+    ...env,
+    cib: { ...env.cib, isPartial: async () => true },
+  }));
+  expect(code).toBe(0);
+  expect(stdout).toContain("the ACLs hide a part");
+  expect(stdout).not.toContain("The cluster would");
+});
