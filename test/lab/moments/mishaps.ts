@@ -121,7 +121,7 @@ export const MISHAPS: Moment[] = [
   {
     name: "notified-of-failed-promote",
     play: () => notified("promote", "Unpromoted", "Started"),
-    endsOn: "node2",
+    endsOn: "node3",
     clone: true,
   },
   {
