@@ -17,8 +17,8 @@ import type { Script } from "./script.ts";
 import { SETTLE_LIMIT_MS, Unrest } from "./unrest.ts";
 import { ZONES } from "./zones.ts";
 
-/** At rest means: nothing to do for this long. */
-const REST_MS = 15_000;
+/** At rest means: nothing to do for this long, in which the slowest monitor has run. */
+const REST_MS = 18_000;
 const STEP_MS = 1_000;
 /** How often a long quiet stretch is looked at. */
 const LOOK_MS = 10_000;

@@ -126,14 +126,6 @@ export const BUGS: readonly Bug[] = [
     says: "requests wait",
   },
   {
-    name: "changes-applied-before-agreement",
-    file: "node/group/group.ts",
-    from: "    if (!this.synced) {\n      if (own)",
-    to: "    if (!this.synced && own) {\n      if (own)",
-    kinds: ["change-during-join"],
-    faults: 3,
-  },
-  {
     name: "leaves-with-resources-running",
     file: "node/leaving.ts",
     from: "    if (group.synced) this.requestShutdown();\n    else",

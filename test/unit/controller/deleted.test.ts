@@ -25,7 +25,10 @@ describe.each([
     settle(cluster);
     remove(cluster);
     expect(fenced(cluster)).toEqual([]);
-    expect(cluster.world.where("s")).toEqual(["node2"]);
+    // A deleted clone is one resource, blocked everywhere until the cleanup.
+    cluster.call("node1", "historyDelete", { resource: "s", node: "node2" });
+    settle(cluster);
+    expect([fenced(cluster), cluster.world.where("s")]).toEqual([[], ["node2"]]);
   });
 });
 
