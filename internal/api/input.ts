@@ -5,8 +5,11 @@ import { Limits, printable } from "../base/mod.ts";
 /** Parameters that a route does not know are dropped: newer peers send more. */
 export const Nothing = z.object({});
 
+/** Python sends a byte that is no UTF-8 as half a surrogate pair, which would be stored as U+FFFD. */
+export const Text = z.string().refine((text) => text.isWellFormed(), "is not proper UTF-8");
+
 /** What a command line can hold. */
-export const Word = z.string().refine((text) => !text.includes("\0"), "must not hold a NUL");
+export const Word = Text.refine((text) => !text.includes("\0"), "must not hold a NUL");
 
 /** The name of a user or group. */
 export const Name = z

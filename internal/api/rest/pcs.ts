@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { Limits } from "../../base/mod.ts";
 import { Outcome, Problem } from "../../overview/mod.ts";
-import { Word } from "../input.ts";
+import { Text, Word } from "../input.ts";
 import { onlyOptions } from "../run-pcs.ts";
 import { once, runCommand } from "../visits/command.ts";
 import { Endpoint } from "./endpoint.ts";
@@ -23,7 +23,7 @@ const Command = z.strictObject({
     .default({})
     .describe('Without dashes: {"force": true, "wait": 60}'),
   files: z
-    .record(z.string(), z.string())
+    .record(z.string(), Text)
     .default({})
     .describe("The text of each file that an argument names"),
   dryRun: z.boolean().default(false).describe("Change nothing, and say what would happen"),

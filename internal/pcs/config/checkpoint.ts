@@ -1,4 +1,4 @@
-import { type Element, parseXml } from "../../xml/mod.ts";
+import { decodeXml, type Element, parseXml } from "../../xml/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
 import { lineEdits } from "../frame/line-edits.ts";
 import { localText } from "../frame/local-time.ts";
@@ -87,7 +87,10 @@ export async function checkpointRestore(...[context, argv, options]: Arguments):
 }
 
 async function readCheckpoint(context: PcsContext, number: string): Promise<Element | string> {
-  const text = await context.env.systemFile(`${FOLDER}/cib-${number}.raw`);
+  const path = `${FOLDER}/cib-${number}.raw`;
+  const bytes = await context.env.systemBytes(path);
+  // Only the reading as text tells why a file cannot be read.
+  const text = bytes === null ? await context.env.systemFile(path) : decodeXml(bytes);
   if (!text.ok) return text.error;
   const parsed = parseXml(text.value);
   return parsed.ok ? parsed.value : parsed.error.message;

@@ -164,6 +164,8 @@ describe("refused", () => {
     ["cluster/cib-push", { arguments: ["a", "diff-against=b"] }],
     ["config/backup", {}],
     ["node/standby", { dry_run: true }],
+    ["stonith/update", { arguments: ["ipmi", "password=gr\udcfcn"] }],
+    ["cluster/cib-push", { arguments: ["a"], files: { a: "gr\udcfcn" } }],
     ["node/standby?dryRun=true", {}],
     ["node/standby", { arguments: Array(Limits.pcsdCommandWords + 1).fill("a") }],
   ])("a file, or a command that is not as meant: %s", async (verb, input) => {
