@@ -7,7 +7,7 @@ export type Side = "client" | "server";
 
 const Kind = { certificate: 1, key: 4 } as const;
 const PEM = 1;
-const HEXADECIMAL = 1;
+const RAW = 0;
 const CERTIFICATE_REQUIRED = 2;
 const IDENTITY = "lrmd";
 
@@ -20,7 +20,7 @@ export function trust(session: Pointer, side: Side, by: Credentials, held: Dispo
   const priorities = `${by.priorities || "NORMAL"}${"key" in by ? ":+DHE-PSK:+PSK" : ""}`;
   checkTls("PCMK_tls_priorities", tls.gnutls_priority_set_direct(session, cText(priorities), null));
   if ("key" in by) {
-    const key = hexDatum(by.key);
+    const key = Buffer.from(by.key);
     const made = side === "client" ? clientKey(key, held) : serverKey(session, key, held);
     checkTls("the cluster's key", tls.gnutls_credentials_set(session, Kind.key, made));
     return;
@@ -33,12 +33,12 @@ export function trust(session: Pointer, side: Side, by: Credentials, held: Dispo
 }
 
 /** A gnutls_datum_t with its data behind it, so that neither is collected without the other. */
-function hexDatum(bytes: Uint8Array): Buffer {
+function datumOf(bytes: Uint8Array): Buffer {
   const head = 16;
-  const datum = Buffer.from(new ArrayBuffer(head + 2 * bytes.length));
+  const datum = Buffer.from(new ArrayBuffer(head + bytes.length));
   datum.writeBigUInt64LE(BigInt(ptr(datum) + head));
-  datum.writeUInt32LE(2 * bytes.length, 8);
-  datum.write(Buffer.from(bytes).toString("hex"), head);
+  datum.writeUInt32LE(bytes.length, 8);
+  datum.set(bytes, head);
   return datum;
 }
 
@@ -46,7 +46,7 @@ function clientKey(key: Buffer, held: DisposableStack): Pointer {
   const tls = gnutls();
   const made = allocate(tls.gnutls_psk_allocate_client_credentials);
   held.adopt(made, tls.gnutls_psk_free_client_credentials);
-  const code = tls.gnutls_psk_set_client_credentials(made, cText(IDENTITY), key, HEXADECIMAL);
+  const code = tls.gnutls_psk_set_client_credentials(made, cText(IDENTITY), datumOf(key), RAW);
   checkTls("the cluster's key", code);
   return made;
 }
@@ -55,7 +55,7 @@ function serverKey(session: Pointer, key: Buffer, held: DisposableStack): Pointe
   const tls = gnutls();
   const made = allocate(tls.gnutls_psk_allocate_server_credentials);
   held.adopt(made, tls.gnutls_psk_free_server_credentials);
-  serverKeys.set(session, key);
+  serverKeys.set(session, datumOf(Buffer.from(key.toString("hex"))));
   held.defer(() => serverKeys.delete(session));
   // GnuTLS frees the key that it is given, so it has to make the copy itself.
   findKey ??= new JSCallback(

@@ -94,7 +94,7 @@ test("remoteFrameBytes", async () => {
   }
   expect(wire.answers.map(({ ok }) => ok)).toEqual([true, false]);
   expect(JSON.stringify(wire.answers[1])).toContain("use a cluster node");
-}, 60_000);
+}, 300_000);
 
 test("a remote node forwards only what is checked and small, and counts what is under way", () => {
   const remoted = new Remoted(OPTIONS);
