@@ -413,7 +413,7 @@ export const BUGS: readonly Bug[] = [
     from: "if (last?.rc !== verdict.rc || last.status !== verdict.status) {",
     to: "if (last === null) {",
     kinds: ["resource-dies"],
-    faults: 2,
+    faults: 6,
     says: "never recorded",
   },
   {
