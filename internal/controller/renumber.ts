@@ -2,27 +2,24 @@
  * A CIB from an older or a rebuilt cluster knows our nodes under other ids. Each such entry would be
  * a node that was never seen, and fencing it would hit the healthy machine of that name.
  */
+import { validateShared } from "../cib/mod.ts";
 import { Element } from "../xml/mod.ts";
 import type { CibChange, ClusterNode } from "./dc-types.ts";
 
 /** Moves such entries to their nodes' ids, with their attributes, and drops such states. */
 export function renumberChanges(cib: Element, nodes: readonly ClusterNode[]): CibChange[] {
+  const isWrong = (record: Element): boolean => namesakeOf(record, nodes) !== undefined;
   const entries = cib.first("configuration")?.first("nodes")?.elements("node") ?? [];
   const states = cib.first("status")?.elements("node_state") ?? [];
-  const changes: CibChange[] = [];
-  const moved = new Map<string, Element>();
-  for (const record of [...entries, ...states]) {
-    const node = namesakeOf(record, nodes);
-    if (node === undefined) continue;
-    const scope = record.name === "node" ? "nodes" : "status";
-    const input = new Element(record.name, { id: record.id, uname: record.get("uname")! });
-    changes.push({ operation: "delete", scope, input });
-    const listed = entries.some((entry) => entry.id === node.uuid && hasName(entry, node));
-    if (scope === "nodes" && !listed) moved.set(node.uuid, renumbered(record, node));
-  }
-  if (moved.size === 0) return changes;
-  const input = new Element("nodes", {}, [...moved.values()]);
-  return [...changes, { operation: "modify", scope: "nodes", input, allowCreate: true }];
+  const changes = states.filter(isWrong).map((state): CibChange => {
+    const input = new Element("node_state", { id: state.id, uname: state.get("uname")! });
+    return { operation: "delete", scope: "status", input };
+  });
+  if (!entries.some(isWrong)) return changes;
+  // In one step: a reference to a node's set must not dangle in between.
+  const renamed = corrected(entries, nodes, true);
+  const input = fits(cib, renamed) ? renamed : corrected(entries, nodes, false);
+  return [{ operation: "replace", scope: "nodes", input }, ...changes];
 }
 
 /** The node whose name a record has, but not its id. */
@@ -36,14 +33,39 @@ function hasName(record: Element, { name }: ClusterNode): boolean {
   return record.get("uname")?.toLowerCase() === name.toLowerCase();
 }
 
+/** The section anew. Unless `tidy`, all sets stay, and under their ids. */
+function corrected(entries: Element[], nodes: readonly ClusterNode[], tidy: boolean): Element {
+  const right = entries.filter((entry) => namesakeOf(entry, nodes) === undefined);
+  const section = new Element(
+    "nodes",
+    {},
+    right.map((entry) => entry.clone()),
+  );
+  for (const entry of entries) {
+    const node = namesakeOf(entry, nodes);
+    if (node === undefined) continue;
+    const copy = entry.clone();
+    if (tidy) renameSets(copy, node);
+    copy.set("id", node.uuid);
+    copy.set("uname", node.name);
+    const holder = section.child("node", node.uuid);
+    if (holder === null) section.append(copy);
+    else if (!tidy) for (const set of copy.elements()) holder.append(set.clone());
+    else if (!hasName(holder, node)) holder.replaceWith(copy);
+  }
+  return section;
+}
+
 /** Tools make the ids of attributes from the node's: the old ones may be another node's now. */
-function renumbered(entry: Element, { uuid, name }: ClusterNode): Element {
-  const copy = entry.clone();
+function renameSets(entry: Element, { uuid }: ClusterNode): void {
   const old = `nodes-${entry.id}`;
-  for (const part of copy.walk()) {
+  for (const part of entry.walk()) {
     if (`${part.id}-`.startsWith(`${old}-`)) part.set("id", part.id.replace(old, `nodes-${uuid}`));
   }
-  copy.set("id", uuid);
-  copy.set("uname", name);
-  return copy;
+}
+
+function fits(cib: Element, section: Element): boolean {
+  const copy = cib.clone();
+  copy.first("configuration")!.first("nodes")!.replaceWith(section.clone());
+  return validateShared(copy) === null;
 }

@@ -138,6 +138,23 @@ describe("a tool takes away what the cluster knows of its members", () => {
     expect(cluster.world.where("s")).toEqual(["node2"]);
   });
 
+  test.each([
+    ["refers to its set", '<node id="b" uname="node2"><utilization id-ref="nodes-a"/></node>'],
+    ["has a set with its new id", '<node id="2" uname="node2"><utilization id="nodes-1"/></node>'],
+    [
+      "is its twin and refers to it",
+      '<node id="1" uname="node1"><utilization id-ref="nodes-a"/></node>',
+    ],
+  ])("a node gets its id although another %s", (_, other) => {
+    const cluster = running({ resources });
+    const input = `<nodes><node id="a" uname="node1"><utilization id="nodes-a"/></node>${other}</nodes>`;
+    cluster.cib("node1", { operation: "replace", scope: "nodes", input });
+    cluster.run(10_000);
+    expectUnharmed(cluster);
+    const { output } = cluster.cib("node1", { operation: "query", xpath: "//node[@id='1']" });
+    expect(output).toContain('id="nodes-a"');
+  });
+
   test.each(["have-quorum", "dc-uuid"])("a pushed CIB without %s gets it back", (name) => {
     const cluster = running({ resources });
     const whole = () => cluster.cib("node1", { operation: "query" }).output!;
