@@ -56,8 +56,8 @@ export class KnownHostsStore {
     this.#save(file);
   }
 
-  /** Takes over another node's file when it is newer; the old one is kept beside it. */
-  offer(text: string, nowMs: number): "accepted" | "rejected" | "error" {
+  /** Takes over another node's file when it is newer, or by force; the old one is kept beside it. */
+  offer(text: string, nowMs: number, force = false): "accepted" | "rejected" | "error" {
     let offered: z.infer<typeof File>;
     try {
       offered = File.parse(JSON.parse(text));
@@ -65,7 +65,7 @@ export class KnownHostsStore {
       return "error";
     }
     const own = this.#load();
-    if (offered.data_version < own.data_version) return "rejected";
+    if (!force && offered.data_version < own.data_version) return "rejected";
     const old = this.text();
     if (old !== null) {
       this.#disk.writeAtomic(`${this.#file}.${Math.trunc(nowMs / 1000)}`, old, 0o600);

@@ -8,13 +8,16 @@ export interface LibraryCommand {
   input: z.ZodType<string[]>;
 }
 
-function command<T>(
-  right: Right,
-  schema: z.ZodType<T>,
-  words: (input: T) => string[],
-): LibraryCommand {
-  // Behind `--` no name can pass for an option.
-  return { right, input: schema.transform((input) => ["pcs", "--", ...words(input)]) };
+/** Behind `--` no name can pass for an option. */
+function pcs(flags: Record<string, boolean>, words: string[]): string[] {
+  return ["pcs", ...Object.keys(flags).filter((name) => flags[name]), "--", ...words];
+}
+
+function manageCommand(verb: string): LibraryCommand {
+  const input = Resources.extend({ with_monitor: Flag }).transform((given) =>
+    pcs({ "--monitor": given.with_monitor }, ["resource", verb, ...given.resource_or_tag_ids]),
+  );
+  return { right: "write", input };
 }
 
 function roleCommand(verb: string): LibraryCommand {
@@ -49,6 +52,9 @@ const Wait = z
     if (wait === false) return [];
     return [wait === null || wait === true ? "--wait" : `--wait=${wait}`];
   });
+const Flag = z.boolean().default(false);
+const Status = z.object({ verbose: Flag, hide_inactive_resources: Flag });
+const Forced = z.object({ force_flags: z.array(z.string()).default([]) });
 const Nodes = z.object({ node_names: z.array(Word), wait: Wait });
 const Standby = Nodes.extend({ standby: z.boolean() });
 const Maintenance = Nodes.extend({ maintenance: z.boolean() });
@@ -64,21 +70,20 @@ export const libraryCommands: Record<string, LibraryCommand> = {
   ),
   "resource-enable/v1": roleCommand("enable"),
   "resource-disable/v1": roleCommand("disable"),
-  "resource-manage/v1": command("write", Resources, (input) => [
-    "resource",
-    "manage",
-    ...input.resource_or_tag_ids,
-  ]),
-  "resource-unmanage/v1": command("write", Resources, (input) => [
-    "resource",
-    "unmanage",
-    ...input.resource_or_tag_ids,
-  ]),
-  "status-full-cluster-status-plaintext/v1": command("read", z.looseObject({}), () => ["status"]),
-  "cluster-generate-cluster-uuid/v1": command("superuser", z.looseObject({}), () => [
-    "cluster",
-    "config",
-    "uuid",
-    "generate",
-  ]),
+  "resource-manage/v1": manageCommand("manage"),
+  "resource-unmanage/v1": manageCommand("unmanage"),
+  "status-full-cluster-status-plaintext/v1": {
+    right: "read",
+    input: Status.transform((given) =>
+      pcs({ "--full": given.verbose, "--hide-inactive": given.hide_inactive_resources }, [
+        "status",
+      ]),
+    ),
+  },
+  "cluster-generate-cluster-uuid/v1": {
+    right: "superuser",
+    input: Forced.transform(({ force_flags }) =>
+      pcs({ "--force": force_flags.includes("FORCE") }, ["cluster", "config", "uuid", "generate"]),
+    ),
+  },
 };

@@ -6,7 +6,7 @@ export interface Task {
   command: { command_name: string; params: unknown };
   reports: object[];
   state: "EXECUTED" | "FINISHED";
-  task_finish_type: "UNFINISHED" | "FAIL" | "SUCCESS" | "KILL";
+  task_finish_type: "UNFINISHED" | "FAIL" | "SUCCESS";
   kill_reason: string | null;
   result: unknown;
 }

@@ -64,7 +64,7 @@ const failed = (why: string): CommandResult => ({ code: 1, stdout: "", stderr: `
 async function execute(caller: CallerWorld, input: z.infer<typeof Create>): Promise<CommandResult> {
   const { effective_username: user, effective_groups: groups } = input.options ?? {};
   const world = user ? caller.onBehalfOf(user, groups ?? caller.who.groups) : caller;
-  const name = `${input.command_name.replace(".", "-").replaceAll("_", "-")}/v1`;
+  const name = `${input.command_name.replace(/_list$/, "").replace(/[._]/g, "-")}/v1`;
   const command = Object.hasOwn(libraryCommands, name) ? libraryCommands[name] : undefined;
   const argv = command?.input.safeParse(input.params).data;
   if (command === undefined || argv === undefined) {
@@ -123,8 +123,7 @@ export const v2Routes: Record<string, Route> = {
     handle({ tasks, who }, { task_ident }) {
       const task = tasks.find(who.user, task_ident);
       if (task === undefined) return missing();
-      task.state = "FINISHED";
-      task.task_finish_type = "KILL";
+      // Its command began at once and runs to its end: the result tells what it did.
       task.kill_reason = "USER";
       return { task_ident };
     },

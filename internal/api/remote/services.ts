@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { dataJson, Nothing } from "../input.ts";
+import { dataJson, NodeName, Nothing } from "../input.ts";
 import type { Right } from "../permissions.ts";
 import { type CallerWorld, Refusal, Route } from "../route.ts";
 import { form } from "./form.ts";
@@ -74,17 +74,22 @@ const ClusterVerb = z.object({
     .transform((list) => list.toLowerCase().split(",").filter(Boolean))
     .pipe(z.array(z.enum(["pacemaker", "corosync"]))),
   force: z.string().optional(),
+  all: z.string().optional(),
+  name: NodeName.optional(),
 });
 
-/** `cluster_start` and its kin are the pcs commands, run on this node. */
+/** `cluster_start` and its kin are the pcs commands, for this node, the named one or all. */
 function clusterVerb(verb: string, right: Right): Route {
   return new Route(form, {
     right,
     input: ClusterVerb,
-    async handle(world, { component, force }) {
-      const options = component.map((name) => `--${name}`);
+    async handle(world, { component, force, all, name }) {
+      const nodes = [...(all === "1" ? ["--all"] : []), ...(name === undefined ? [] : [name])];
+      if (name !== undefined && (verb === "destroy" || component.length > 0))
+        throw new Refusal(`This cannot be passed on: send it to ${name} itself, without 'name'`);
+      const options = component.map((each) => `--${each}`);
       if (force !== undefined) options.push("--force");
-      const done = await world.run(["pcs", "cluster", verb, ...options]);
+      const done = await world.run(["pcs", "cluster", verb, ...options, ...nodes]);
       if (done.code !== 0) throw new Refusal(done.stdout + done.stderr);
       return done.stdout + done.stderr;
     },

@@ -66,7 +66,8 @@ const setConfigs = new Route(form, {
     }
     const result: Record<string, string> = {};
     for (const [name, config] of Object.entries(given.configs)) {
-      if (name === "known-hosts") result[name] = world.knownHosts.offer(config.text, world.nowMs());
+      if (name === "known-hosts")
+        result[name] = world.knownHosts.offer(config.text, world.nowMs(), given.force);
       else if (name === "pcs_settings.conf")
         result[name] = world.permissions.offer(config.text, given.force);
       else result[name] = "not_supported";

@@ -295,3 +295,78 @@ test.each([
     await ask("ann", `/api/v1/${name}/v1`, input);
   expect(machine.ran.map((argv) => argv[1])).toEqual([word, word, word]);
 });
+
+describe("the original's parameters", () => {
+  let ran: string[];
+  beforeEach(() => {
+    ran = [];
+    machine.world.run = async (argv) => {
+      ran.push(argv.join(" "));
+      return { code: 0, stdout: "", stderr: "" };
+    };
+  });
+  const monitored = { resource_or_tag_ids: ["web"], with_monitor: true };
+
+  test.each<[string, object, string]>([
+    ["/remote/cluster_stop", { name: "b", force: "1" }, "cluster stop --force b"],
+    ["/remote/cluster_start", { name: "b" }, "cluster start b"],
+    ["/remote/cluster_disable", { name: "b" }, "cluster disable b"],
+    ["/remote/cluster_stop", { all: "1" }, "cluster stop --all"],
+    ["/remote/cluster_stop", { all: "0" }, "cluster stop"],
+    ["/remote/cluster_destroy", { all: "1" }, "cluster destroy --all"],
+    ["/api/v1/resource-manage/v1", monitored, "--monitor -- resource manage web"],
+    ["/api/v1/resource-unmanage/v1", monitored, "--monitor -- resource unmanage web"],
+    [
+      "/api/v1/status-full-cluster-status-plaintext/v1",
+      { verbose: true, hide_inactive_resources: true },
+      "--full --hide-inactive -- status",
+    ],
+    [
+      "/api/v1/cluster-generate-cluster-uuid/v1",
+      { force_flags: ["FORCE"] },
+      "--force -- cluster config uuid generate",
+    ],
+    [
+      "/api/v2/task/run",
+      { command_name: "node.standby_unstandby_list", params: { standby: true, node_names: ["b"] } },
+      "-- node standby b",
+    ],
+  ])("%s with %j runs pcs %s", async (path, input, line) => {
+    await ask("hacluster", path, input);
+    expect(ran).toEqual([`pcs ${line}`]);
+  });
+
+  test.each<[string, object]>([
+    ["stop", { name: "--all" }],
+    ["stop", { name: "" }],
+    ["stop", { name: "b", component: "pacemaker" }],
+    ["destroy", { name: "b" }],
+  ])("cluster_%s refuses %j", async (verb, input) => {
+    expect([(await ask("hacluster", `/remote/cluster_${verb}`, input)).status, ran]).toEqual([
+      400,
+      [],
+    ]);
+  });
+
+  test("a task that has made its change is not reported as killed", async () => {
+    const task = (await (await ask("ann", "/api/v2/task/create")).json()) as { task_ident: string };
+    await Bun.sleep(0);
+    await ask("ann", "/api/v2/task/kill", task);
+    const result = await ask("ann", `/api/v2/task/result?task_ident=${task.task_ident}`);
+    expect(await result.json()).toMatchObject({ task_finish_type: "SUCCESS" });
+  });
+
+  test("older known hosts are taken by force only", async () => {
+    machine.world.knownHosts.change({}, []);
+    const text = JSON.stringify({ format_version: 1, data_version: 0, known_hosts: {} });
+    for (const force of [false, true]) {
+      const configs = {
+        cluster_name: "c",
+        force,
+        configs: { "known-hosts": { type: "file", text } },
+      };
+      await ask("hacluster", "/remote/set_configs", { configs });
+      expect(machine.world.knownHosts.version()).toBe(force ? 0 : 1);
+    }
+  });
+});
