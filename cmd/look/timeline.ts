@@ -18,6 +18,8 @@ export async function timeline(hours: number): Promise<Timeline> {
   const most = Limits.pcsdTimelineEvents;
   if (events.length > most)
     remarks.push(`Only the last ${most} events are shown; 'muster incident timeline' has all.`);
+  if (outages.length > most)
+    remarks.push(`Only ${most} outages are shown; 'muster incident timeline' has all.`);
   return { outages: outages.slice(0, most), events: events.slice(-most), remarks };
 }
 

@@ -12,7 +12,8 @@ const COMMANDS: Partial<Record<Right | "nobody", string>> = {
     resource group list, resource list, resource providers, resource relations, resource standards,
     resource status, status, stonith config, stonith describe, stonith history show,
     stonith level config, stonith list, stonith sbd config, stonith sbd status, stonith status,
-    tag config`,
+    tag config, constraint colocation config, constraint location config, constraint order config,
+    constraint ticket config, resource defaults config, resource op defaults config`,
   write: `alert, cluster cib-push, cluster cib-upgrade, cluster disable, cluster enable, cluster start,
     cluster stop, constraint, node, property, resource, stonith, tag`,
   grant: "acl",
@@ -28,6 +29,11 @@ export const commandRights: ReadonlyMap<string, Right | "nobody"> = new Map(
   ),
 );
 
+/** With no further word, these only show. */
+const SHOWING = `acl, alert, config, constraint, constraint colocation, constraint location,
+  constraint order, constraint ticket, node attribute, node utilization, property, resource,
+  resource defaults, resource op defaults, stonith, stonith level, tag`.split(/,\s+/);
+
 /** Changes that can do what `pcs acl` does, and so take `grant` as well. */
 export function reachesAcls([noun, verb, ...rest]: string[]): boolean {
   if (noun === "property") return rest.some((word) => word.split("=")[0] === "enable-acl");
@@ -35,6 +41,7 @@ export function reachesAcls([noun, verb, ...rest]: string[]): boolean {
 }
 
 export function rightOfCommand(words: string[]): Right | "nobody" {
+  if (SHOWING.includes(words.join(" "))) return "read";
   const matches = [...commandRights].filter(([name]) =>
     name.split(" ").every((word, i) => words[i] === word),
   );

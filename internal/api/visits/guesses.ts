@@ -24,7 +24,10 @@ export class Guesses {
     if (this.#counts.size > MOST_ADDRESSES) this.#counts.delete(this.#counts.keys().next().value!);
     // Counted beforehand, or many at once would all pass.
     count.wrong += 1;
-    const right = await check();
+    const right = await check().catch((error) => {
+      count.wrong -= 1;
+      throw error;
+    });
     if (right) count.wrong -= 1;
     return right;
   }

@@ -393,3 +393,24 @@ test.each([
   grant("write");
   expect((await send()).status).toBe(status);
 });
+
+test.each([
+  ["constraint/location", ["config"], 200],
+  ["constraint/location", [], 200],
+  ["resource/op", ["defaults", "config"], 200],
+  ["node/attribute", [], 200],
+  ["node/attribute", ["a", "b=c"], 403],
+  ["node/standby", [], 403],
+  ["constraint/location", ["web", "prefers", "a"], 403],
+])("with the right read, %s %j gets %d", async (verb, words, status) => {
+  grant("read");
+  expect((await post(`/api/v1/pcs/${verb}`, as("ann"), { arguments: words })).status).toBe(status);
+});
+
+test("a password that could not be checked does not count as wrong", async () => {
+  const { login } = machine.world;
+  machine.world.login = () => Promise.reject(new Error("busy"));
+  for (let i = 0; i < Limits.pcsdWrongPasswords; i++) await logIn();
+  machine.world.login = login;
+  expect((await logIn()).status).toBe(303);
+});
