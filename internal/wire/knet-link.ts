@@ -49,7 +49,10 @@ export class LinkState {
     this.#backoffAt = nowMs;
   }
 
-  retime(timers: LinkTimers): void {
+  /** A shorter timeout counts from now: the last pong is as old as the former pace of pings allowed. */
+  retime(timers: LinkTimers, nowMs: number): void {
+    if (timers.pingTimeoutMs < this.#timers.pingTimeoutMs) this.#lastPong = nowMs;
+    if (timers.pingIntervalMs < this.#timers.pingIntervalMs) this.#nextPing = nowMs;
     this.#timers = timers;
   }
 

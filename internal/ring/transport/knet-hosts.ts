@@ -36,7 +36,7 @@ function pathsTo({ config, hosts, links, ports }: KnetState, nodeId: number): Pa
     const address = canonical(text);
     const old = before.find((path) => path.link === link.link && path.address === address);
     const timers = linkTimers(link, settings);
-    old?.state.retime(timers);
+    old?.state.retime(timers, now);
     const state = old?.state ?? new LinkState(timers, now);
     const ipVersion = familyOf(address);
     const { port, priority } = link;
