@@ -33,6 +33,7 @@ export class Reconfiguration {
     const { log, readFile } = this.#ports;
     const asker = from === this.#member.nodeId ? this.#askers.shift() : undefined;
     this.#member.keyChange.forgetOffers();
+    this.#member.quorum.reloadBegins();
     // Those that wait will read the same file.
     if (asker === undefined && this.#steps.length >= Limits.ringReloads) return;
     this.#enqueue(() => {

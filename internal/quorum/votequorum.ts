@@ -13,6 +13,9 @@ import {
 } from "../wire/mod.ts";
 import type { QuorumFlag, QuorumNode, QuorumOptions, QuorumOutput, QuorumStatus } from "./types.ts";
 
+/** For all members to read their files and tell their new votes. */
+const RELOAD_MS = 3_000;
+
 /** Vote counting: says whether this side may act. Pure; {@link now} is set by the caller. */
 export class VoteQuorum implements SyncService {
   readonly id = ServiceId.votequorum;
@@ -37,8 +40,10 @@ export class VoteQuorum implements SyncService {
   /** A node that was taken off the list is still a member: its vote counts until it is gone. */
   #removing = false;
   #device: { name: string; alive: boolean; casts: boolean } | null = null;
-  /** When {@link tick} is due for the last-man-standing window; Infinity when it does not run. */
-  nextTick = Infinity;
+  /** The end of the last-man-standing window; Infinity when it does not run. */
+  #lastManDue = Infinity;
+  /** The same for the time in which the votes of a reload come in. */
+  #reloadDue = Infinity;
   /** Monotonic milliseconds, set by the caller before each call. */
   now = 0;
 
@@ -67,6 +72,21 @@ export class VoteQuorum implements SyncService {
     return this.#nodes.get(this.#me)!;
   }
 
+  /**
+   * The members tell their new votes one by one, and a sum of old and new ones means nothing. So
+   * quorum is kept for a moment, but never beyond a change of the ring.
+   */
+  reloadBegins(): void {
+    if (this.#quorate && !this.#syncing)
+      this.#reloadDue = Math.min(this.#reloadDue, this.now + RELOAD_MS);
+  }
+
+  #reloadEnds(): void {
+    this.#reloadDue = Infinity;
+    this.#recalculate(false, false);
+    if (!this.#quorate) this.#report();
+  }
+
   /** Takes changed options of a reloaded file; the running votes follow on all nodes. */
   reconfigure(options: QuorumOptions): void {
     const before = this.#options;
@@ -91,6 +111,7 @@ export class VoteQuorum implements SyncService {
   syncInit(change: { ring: RingId; members: number[]; transitional: number[] }): void {
     this.#ring = change.ring;
     this.#syncing = true;
+    this.#reloadDue = Infinity;
     this.#previousMembers = this.#members;
     this.#members = change.members;
     const left = this.#previousMembers.filter((id) => !change.members.includes(id));
@@ -107,13 +128,19 @@ export class VoteQuorum implements SyncService {
     const enough = this.#members.length >= this.#quorum && left > 0;
     const tie =
       this.#members.length <= this.#quorum && o.autoTieBreaker !== null && this.#tieIsOurs();
-    if (enough || tie) this.nextTick = this.now + o.lastManStandingWindowMs;
+    if (enough || tie) this.#lastManDue = this.now + o.lastManStandingWindowMs;
+  }
+
+  /** When {@link tick} is due; Infinity for never. */
+  get nextTick(): number {
+    return Math.min(this.#lastManDue, this.#reloadDue);
   }
 
   tick(nowMs: number): void {
     this.now = nowMs;
-    if (nowMs < this.nextTick) return;
-    this.nextTick = Infinity;
+    if (nowMs >= this.#reloadDue) this.#reloadEnds();
+    if (nowMs < this.#lastManDue) return;
+    this.#lastManDue = Infinity;
     if (!this.#quorate) return;
     this.#recalculate(true, true);
     this.#report();
@@ -352,7 +379,7 @@ export class VoteQuorum implements SyncService {
       }
       this.#waitForAll = false;
     }
-    if (total >= this.#quorum) return true;
+    if (total >= this.#quorum || this.#reloadDue !== Infinity) return true;
     const lost = this.#previousMembers.length - this.#members.length;
     return (
       this.#options.autoTieBreaker !== null &&
