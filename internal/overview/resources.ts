@@ -1,5 +1,5 @@
 import { type Node, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
-import { agentName, displayedRole, failCount, isDisabled } from "../status/mod.ts";
+import { agentName, displayedRole, failCount, isDisabled, primitivesOf } from "../status/mod.ts";
 import type { Instance, ResourceState } from "./model.ts";
 
 const PENDING: Record<string, Instance["state"]> = {
@@ -24,10 +24,6 @@ export function resourcesOf(working: WorkingSet): ResourceState[] {
 /** Without the number of a clone's instance. */
 export function configuredId(id: string): string {
   return id.replace(/:\d+$/, "");
-}
-
-function primitivesOf(resource: Resource): Resource[] {
-  return resource.isPrimitive ? [resource] : resource.children.flatMap(primitivesOf);
 }
 
 function parentsOf({ parent }: Resource): Resource[] {

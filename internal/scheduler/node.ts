@@ -14,6 +14,8 @@ export class Node {
   discovery = 0;
 
   online = false;
+  /** A remote node that counts as online only because its connection has been given a node. */
+  awaitsConnection = false;
   unclean = false;
   /** Another node that has this id and comes first: score tables, which go by id, have only that one. */
   sharesIdOf: Node | null = null;

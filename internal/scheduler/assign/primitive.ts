@@ -97,6 +97,7 @@ function connectionAssigned(connection: Resource): void {
   const node = connection.connectionOf;
   if (node === null) return;
   if (connection.assignedTo !== null && connection.nextRole !== Role.stopped) {
+    node.awaitsConnection ||= !node.online;
     node.online = true;
     if (node.unseen) node.unclean = false;
   } else {

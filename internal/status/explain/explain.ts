@@ -146,17 +146,10 @@ function nodeAdvice(
 /** A sentence, if the transitions after the next one lead elsewhere. */
 function laterText({ working, outlook, atRest }: Inquiry, resource: Resource): string[] {
   const name = serviceName(resource);
-  const next = primitivesNamed(working, name).flatMap((each) => fateOf(each, outlook).nodes);
+  const next = primitivesNamed(working, name).flatMap((each) => fateOf(each, outlook).reached);
   const last = nodesIn(atRest, resource).join(", ");
-  if (
-    last ===
-    next
-      .filter((node) => node.online)
-      .map((node) => node.name)
-      .sort()
-      .join(", ")
-  )
-    return [];
+  const names = next.map((node) => node.name).sort();
+  if (last === names.join(", ")) return [];
   return [
     `The cluster decides again after its next steps; then ${name} runs ${last === "" ? "nowhere" : `on ${last}`}.`,
   ];

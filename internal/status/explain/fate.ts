@@ -7,6 +7,7 @@ import {
   schedule,
   type WorkingSet,
 } from "../../scheduler/mod.ts";
+import { liveNodes } from "../forecast/placement.ts";
 import { taskOf, walkGraph } from "../forecast/walk.ts";
 import { nodeList } from "./cause.ts";
 
@@ -22,6 +23,8 @@ export interface Outlook {
 export interface Fate {
   /** Where it is active afterwards. */
   nodes: Node[];
+  /** Those of them that the cluster reaches then. */
+  reached: Node[];
   /** What is done to it. */
   tasks: Set<string>;
   /** It does not get where the scheduler wants it. */
@@ -61,9 +64,15 @@ export function fateOf(resource: Resource, { done, fenced }: Outlook): Fate {
   const wanted = resource.assignedTo;
   return {
     nodes,
+    reached: nodes.filter((node) => isReached(node, done)),
     tasks: new Set(actions.filter(({ pseudo }) => !pseudo).map(({ task }) => task)),
     thwarted: wanted === null ? nodes.length > 0 : !nodes.includes(wanted),
   };
+}
+
+function isReached({ online, awaitsConnection, connection }: Node, done: Set<number>): boolean {
+  if (!awaitsConnection || connection === null) return online;
+  return connection.actions.some(({ id, task }) => task === "start" && done.has(id));
 }
 
 /** Such as "runs on node1 (Started) and is to move to node2". */
@@ -75,14 +84,14 @@ function presentText(resource: Resource): string {
   const { activeOn, startPending, pendingTask } = resource;
   if (activeOn.length === 0) return "does not run";
   const where = nodeList(activeOn);
-  if (activeOn.every((node) => !node.online)) return `was last seen on ${where}`;
+  if (liveNodes(resource).length === 0) return `was last seen on ${where}`;
   const underWay = UNDER_WAY[startPending ? "start" : (pendingTask ?? "")];
   if (underWay !== undefined) return `is being ${underWay} on ${where}`;
   if (resource.failed && !resource.managed) return `has failed on ${where}`;
   return `runs on ${where} (${roleName(resource.currentRole)})`;
 }
 
-function futureText({ activeOn, startPending }: Resource, { nodes, tasks }: Fate): string {
+function futureText({ activeOn, startPending }: Resource, { nodes, reached, tasks }: Fate): string {
   const where = nodeList(nodes);
   if (activeOn.length === 0) return nodes.length === 0 ? "is not to" : `is to start on ${where}`;
   if (nodes.length === 0) return "is to be stopped";
@@ -91,7 +100,7 @@ function futureText({ activeOn, startPending }: Resource, { nodes, tasks }: Fate
       ? `is to run on ${where} only`
       : `is to move to ${where}`;
   }
-  if (nodes.every((node) => !node.online)) return "is not recovered";
+  if (reached.length === 0) return "is not recovered";
   return tasks.has("start") && (tasks.has("stop") || !startPending)
     ? "is to be restarted there"
     : "stays there";

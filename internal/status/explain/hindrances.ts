@@ -134,7 +134,8 @@ export function targetRole({ cib }: WorkingSet, resource: Resource): Cause {
 
 function* quorum(working: WorkingSet, resource: Resource): Iterable<Cause> {
   const policy = working.properties.get("no-quorum-policy")?.toLowerCase() ?? "stop";
-  if (working.haveQuorum || policy === "ignore" || !resource.needsQuorum) return;
+  const needsIt = resource.needsQuorum || resource.needsFencing;
+  if (working.haveQuorum || policy === "ignore" || !needsIt) return;
   const absent = working.nodes.filter((node) => !node.isRemote && !node.online);
   yield {
     why: `this partition has no quorum (no-quorum-policy is ${policy})`,

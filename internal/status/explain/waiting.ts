@@ -15,7 +15,9 @@ export function* waiting(
     .flatMap(({ actions }) => actions)
     .filter(({ task, runnable }) => !runnable && tasks.includes(task));
   for (const action of stuck) {
-    for (const { resource: other, task } of unrunnableBefore(action)) {
+    for (const { resource: other, task, node } of unrunnableBefore(action)) {
+      if (task === "monitor" && node?.pending)
+        yield { why: `${node.name} is joining, and has to be probed first` };
       if (other === null || family.includes(other)) continue;
       const must = FIRST_TASKS[task];
       if (must === undefined) continue;
@@ -49,7 +51,7 @@ const FIRST_TASKS: Record<string, string> = {
 
 /** Looks through the actions of no resource, which stand for "some of these". */
 function unrunnableBefore(action: Action): Action[] {
-  const binding = O.unrunnableFirstBlocks | O.minRunnable;
+  const binding = O.unrunnableFirstBlocks | O.minRunnable | O.asymmetric;
   const firsts = (then: Action) =>
     then.before
       .filter(

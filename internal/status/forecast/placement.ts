@@ -3,9 +3,7 @@ import type { Placement } from "./types.ts";
 
 /** The primitives that a resource consists of. */
 export function primitivesOf(resource: Resource): Resource[] {
-  if (resource.isPrimitive) return [resource];
-  const bundled = resource.bundleData?.child ?? [];
-  return [...new Set(resource.children.concat(bundled))].flatMap(primitivesOf);
+  return resource.isPrimitive ? [resource] : resource.children.flatMap(primitivesOf);
 }
 
 /** The resource and what it is part of, from the inside out. */
@@ -20,7 +18,7 @@ export function serviceName(resource: Resource): string {
 
 /** Where it is known to be active; of a lost node nothing is known. */
 export function liveNodes(resource: Resource): Node[] {
-  return resource.activeOn.filter((node) => node.online);
+  return resource.activeOn.filter((node) => node.online && !node.awaitsConnection);
 }
 
 /** Where each primitive is active, by its name. */

@@ -119,6 +119,14 @@ const STATES: [Paper, string, ...string[]][] = [
     "pcs resource enable b",
   ],
   [
+    {
+      resources: a + service("b", meta("target-role=Stopped")),
+      constraints: '<rsc_order id="one-way" first="b" then="a" symmetrical="false"/>',
+    },
+    "is not to: 'b' must start first (constraint 'one-way')",
+    "pcs resource enable b",
+  ],
+  [
     { resources: group(), constraints: '<rsc_order id="o" first="b" then="a"/>' },
     "is not to: orders contradict each other",
     "pcs constraint delete o",
@@ -126,6 +134,18 @@ const STATES: [Paper, string, ...string[]][] = [
   [
     { resources: a, event: (copy) => ["node2", "node3"].map((node) => copy.confirmDown(node)) },
     "is to be stopped: this partition has no quorum",
+    "pcs cluster start node2",
+  ],
+  [
+    {
+      resources: `${a}<primitive id="f" class="stonith" type="fence_test"/>`,
+      properties: "stonith-enabled=true",
+      event: (copy) => {
+        for (const node of ["node2", "node3"]) copy.confirmDown(node);
+        copy.settle();
+      },
+    },
+    "is not to: this partition has no quorum",
     "pcs cluster start node2",
   ],
   [
@@ -155,3 +175,15 @@ for (const [paper, said, ...commands] of STATES) {
     expect([...new Set(text.match(/(?<=')(pcs|crm_\w+) [^']*/g))]).toEqual(commands);
   });
 }
+
+test("what ran on a lost remote node is not said to run", () => {
+  const cib = paperCluster({
+    resources: `${a}<primitive id="f" class="stonith" type="fence_test"/>
+      ${service("far").replace('"test" type="svc"', '"pacemaker" type="remote"')}`,
+    constraints: '<rsc_location id="l" rsc="a" node="far" score="100"/>',
+    properties: "stonith-enabled=true",
+    event: (copy) => copy.loseNode("far"),
+  });
+  const [one] = explainResource(schedule(cib, { ...TIME, explain: true }).working, "a", "far");
+  expect(one?.summary).toStartWith("a was last seen on far and is to ");
+});
