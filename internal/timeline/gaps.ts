@@ -4,7 +4,7 @@ import type { Facts } from "./facts.ts";
 import { byTime } from "./log-lines.ts";
 import type { Loss } from "./losses.ts";
 import type { Operation } from "./operations.ts";
-import type { Instance } from "./snapshot.ts";
+import type { Instance, Snapshot } from "./snapshot.ts";
 
 /** How the last instance ended. `unseen`: a probe found it stopped; `boot`: it was gone when its node came back. */
 export type Ending =
@@ -30,7 +30,7 @@ const COMING_UP = new Set(["start", "promote", "migrate_from", "monitor"]);
 
 export function gapsOf({ operations, losses, decisions, lines }: Facts): Gap[] {
   const engineStarts = lines.filter(({ text }) => /^Engine of node .* started/.test(text));
-  const tracker = new Tracker();
+  const tracker = new Tracker(new Map(decisions.flatMap(({ snapshot }) => [...snapshot.guests])));
   for (const instance of runningAtFirst(operations, decisions[0])) tracker.up(instance, -Infinity);
   for (const step of [...operations, ...losses, ...decisions, ...engineStarts].sort(byTime)) {
     if ("task" in step) tracker.operation(step);
@@ -71,6 +71,11 @@ class Tracker {
   readonly #touchedMs = new Map<string, number>();
   /** Their own view of what runs on them counts again when they are online in another's. */
   readonly #lostMs = new Map<string, number>();
+  readonly #guests: Snapshot["guests"];
+
+  constructor(guests: Snapshot["guests"]) {
+    this.#guests = guests;
+  }
 
   operation(operation: Operation): void {
     const { atMs, resource, node, task, phase, outcome } = operation;
@@ -101,8 +106,7 @@ class Tracker {
 
   loss(loss: Loss): void {
     this.#lostMs.set(loss.node, loss.atMs);
-    for (const service of this.#services.values())
-      this.#down(service, loss.node, loss.silentMs, { how: "loss", loss });
+    this.#allDown(loss.node, loss.silentMs, { how: "loss", loss });
   }
 
   /** Makes up for what the logs lack. */
@@ -141,6 +145,13 @@ class Tracker {
     if (!nodes.delete(node) || nodes.size > 0) return;
     service.gap = { resource, promoted, node, upMs, fromMs, toMs: null, after: null, ending };
     this.gaps.push(service.gap);
+    // What ran inside ends with it, and no log says so.
+    const guest = this.#guests.get(resource);
+    if (guest !== undefined) this.#allDown(guest, atMs, ending);
+  }
+
+  #allDown(node: string, atMs: number, ending: Ending): void {
+    for (const service of this.#services.values()) this.#down(service, node, atMs, ending);
   }
 
   #service(resource: string, promoted: boolean): Service {

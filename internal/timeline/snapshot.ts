@@ -1,5 +1,5 @@
 /** The state of the cluster that one input of the scheduler holds, small enough to keep. */
-import { type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
+import { type Node, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
 import { primitivesOf } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
@@ -16,12 +16,14 @@ export interface Snapshot {
   online: string[];
   /** Resources that are known to be stopped on all of those. */
   stopped: string[];
+  /** Guest and bundle nodes, by the resource that is their machine or container. */
+  guests: Map<string, string>;
   /** What decisions depend on besides configuration and operations: attributes, tickets. */
   conditions: Map<string, string>;
 }
 
 export function snapshotOf(cib: Element, working: WorkingSet): Snapshot {
-  const online = working.nodes.filter((node) => node.online && !node.unclean);
+  const online = working.nodes.filter(isUp);
   const primitives = working.resources.flatMap(primitivesOf);
   const active = primitives.flatMap((resource) =>
     resource.activeOn.map((node) => ({
@@ -38,7 +40,27 @@ export function snapshotOf(cib: Element, working: WorkingSet): Snapshot {
     ),
   );
   const stopped = primitives.map(idOf).filter((id) => !running.has(id) && !unprobed.has(id));
-  return { active, online: online.map(({ name }) => name), stopped, conditions: conditionsOf(cib) };
+  return {
+    active,
+    online: online.map(({ name }) => name),
+    stopped,
+    guests: guestsOf(working),
+    conditions: conditionsOf(cib),
+  };
+}
+
+/** A guest is up only while its host is. */
+function isUp({ online, awaitsConnection, unclean, connection }: Node): boolean {
+  const hosts = connection?.launcher?.activeOn ?? [];
+  return online && !awaitsConnection && !unclean && hosts.every((host) => !host.unclean);
+}
+
+function guestsOf({ nodes }: WorkingSet): Map<string, string> {
+  const guests = new Map<string, string>();
+  for (const { name, connection } of nodes) {
+    if (connection?.launcher) guests.set(idOf(connection.launcher), name);
+  }
+  return guests;
 }
 
 export function idOf(resource: Resource): string {

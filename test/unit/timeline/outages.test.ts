@@ -1,4 +1,6 @@
 import { expect, test } from "bun:test";
+import { printXml } from "../../../internal/xml/mod.ts";
+import { meta, paperCluster, service } from "../../harness/paper-cluster.ts";
 import { absences, BEGIN_MS, operation, records, type Said, timeline } from "./records.ts";
 
 const started = [operation(1, "db_start_0", "b"), operation(2, "web_start_0", "a")];
@@ -41,6 +43,25 @@ test("a clone is away only without any instance, its promoted role apart", () =>
   const promoted = [operation(3, "db_start_0", "a"), operation(4, "db_promote_0", "b")];
   const said = [...started, ...promoted, ...lost, operation(21, "db_promote_0", "a")];
   expect(absences(timeline(records("a", said)))).toEqual(["db (promoted) 11-21"]);
+});
+
+test("what runs in a guest is away when the guest's host dies", () => {
+  const cib = paperCluster({
+    resources: service("vm", meta("remote-node=guest")) + service("db"),
+    constraints: `<rsc_location id="l" rsc="db" node="guest" score="100"/>
+      <rsc_location id="m" rsc="vm" node="node2" score="100"/>`,
+  });
+  const told = timeline({
+    ...records("node1", [
+      [10, "Lost node2: node is gone"],
+      operation(20, "vm_start_0", "node1"),
+      operation(21, "guest_start_0", "node1"),
+      operation(90, "db_start_0", "guest"),
+    ]),
+    inputs: [{ file: "pe-input-1.zst", savedMs: BEGIN_MS, xml: printXml(cib) }],
+  });
+  expect(absences(told).sort()).toEqual(["db 10-90", "guest 10-21", "vm 10-20"]);
+  expect(told.outages).toHaveLength(1);
 });
 
 test("a live migration and a restart of the engine are no outage", () => {
