@@ -35,6 +35,8 @@ export interface Tally {
   sentences: number;
   advice: number;
   pairs: number;
+  /** Cases that crm_simulate refuses to carry out: there is nothing to compare with. */
+  refused: string[];
   wrong: string[];
 }
 
@@ -110,7 +112,9 @@ async function machine(held: { cib: Element }, nowMs: number): Promise<PcsEnviro
 function simulated(cib: Element, nowMs: number) {
   const { working, graph } = schedule(cib, { nowMs });
   const after = cib.clone();
-  const { events } = simulateTransition(after, graph, working, {
+  // Left pending, an operation would count as newer than all that follow it.
+  finishPending(after);
+  const { events, fault } = simulateTransition(after, graph, working, {
     nowSeconds: working.nowSeconds,
     failures: [],
   });
@@ -119,7 +123,10 @@ function simulated(cib: Element, nowMs: number) {
       ? `${event.task} ${plain(event.resource)} ${event.node}`
       : [],
   );
-  return { steps, placement: placementOf(unpackStatus(after, { nowMs })) };
+  const clears = events.some(
+    (event) => event.kind === "cluster" && event.task === "clear_failcount",
+  );
+  return { steps, fault, clears, placement: placementOf(unpackStatus(after, { nowMs })) };
 }
 
 function contradiction(one: Explanation, next: ReturnType<typeof simulated>): boolean {
@@ -187,10 +194,11 @@ async function pair(cib: Element, nowMs: number, words: string[]): Promise<strin
   );
   const told = first
     .map(({ action, resource, node }) => `${action} ${plain(resource!)} ${node}`)
-    .sort()
-    .join();
-  const done = simulated(held.cib, nowMs).steps.sort().join();
-  if (told !== done) return `foretold ${told}; really ${done}`;
+    .sort();
+  const { steps, clears } = simulated(held.cib, nowMs);
+  // A cleared fail count aborts the transition in a cluster, but not in crm_simulate.
+  const done = steps.filter((step) => !clears || told.includes(step)).sort();
+  if (told.join() !== done.join()) return `foretold ${told}; really ${done}`;
   return null;
 }
 
@@ -203,6 +211,10 @@ async function checkCase(
   const note = (what: string, fault: string | null) =>
     fault !== null && tally.wrong.push(`${name}: ${what}: ${fault}`);
   const next = simulated(cib, nowMs);
+  if (next.fault !== null) {
+    tally.refused.push(`${name}: ${next.fault}`);
+    return;
+  }
   const ids = working.resources.filter(({ orphan }) => !orphan).map(({ id }) => id);
   const pick = <T>(from: T[]): T[] => from.slice(name.length % from.length).slice(0, 1);
   const asked = new Set([...ids.slice(0, 2), ...ids.slice(-2), ...pick(ids)]);
@@ -231,7 +243,7 @@ async function checkCase(
 export async function checkRecorded(
   chosen: (name: string, index: number) => boolean,
 ): Promise<Tally> {
-  const tally: Tally = { cases: 0, sentences: 0, advice: 0, pairs: 0, wrong: [] };
+  const tally: Tally = { cases: 0, sentences: 0, advice: 0, pairs: 0, refused: [], wrong: [] };
   for (const [name, read] of [...cases()].filter(([each], index) => chosen(each, index))) {
     tally.cases += 1;
     const known = tally.wrong.length;

@@ -22,7 +22,7 @@ import {
 } from "./node-states.ts";
 import { majority, type PartitionVotes, usualVotes, withMember } from "./quorum.ts";
 import { handOverScore, recordResult, recordUnfencing, timesTaken } from "./results.ts";
-import { type OrderedAction, taskOf, walkGraph } from "./walk.ts";
+import { type OrderedAction, taskOf, upToClearing, walkGraph } from "./walk.ts";
 
 const TRANSITIONS_MAX = 12;
 
@@ -66,7 +66,8 @@ export class ClusterCopy {
       const { working, graph } = schedule(upgraded(this.cib), this.options);
       this.#atRest = working;
       if (!working.nodes.some((node) => node.online)) return working;
-      const actions = this.#upToSurprise(walkGraph(graph, (action) => this.#succeeds(action)));
+      const planned = walkGraph(graph, (action) => this.#succeeds(action));
+      const actions = this.#upToSurprise(upToClearing(planned));
       const real = actions.filter(
         ({ action }) => action.kind !== "pseudo_event" && action.operation !== "cancel",
       );

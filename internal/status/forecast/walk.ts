@@ -34,6 +34,23 @@ export function walkGraph(
   return done;
 }
 
+/**
+ * A fail count that is cleared at the start of a transition aborts it before any agent has answered:
+ * what waits for an agent is left to the next decision.
+ */
+export function upToClearing(actions: OrderedAction[]): OrderedAction[] {
+  const endedAtOnce = new Set<number>();
+  const begun: OrderedAction[] = [];
+  for (const each of actions) {
+    if (!each.inputs.every((id) => endedAtOnce.has(id))) continue;
+    begun.push(each);
+    if (each.action.kind === "pseudo_event") endedAtOnce.add(each.action.id);
+  }
+  const begins = (task: string) => begun.some(({ action }) => action.operation === task);
+  // A copy cannot record half a migration.
+  return begins("clear_failcount") && !begins("migrate_to") ? begun : actions;
+}
+
 /** The task of an action, with fencing told apart from unfencing. */
 export function taskOf({ operation, parameters }: GraphAction): string {
   if (operation !== "stonith") return operation;
