@@ -87,7 +87,10 @@ function valueMistake({ type, values }: Setting, value: string): string | null {
 }
 
 function slipOf(value: string, words: readonly string[]): string | null {
+  // A shell does not take off the quotation marks of a web page.
+  const unquoted = value.replace(/[“”„‘’″]/g, "").toLowerCase();
   const meant =
+    words.find((word) => word.toLowerCase() === unquoted) ??
     nearest(value, words) ??
     words.find((word) => word.toLowerCase().startsWith(value.toLowerCase()));
   return meant === undefined ? null : `is not understood, did you mean '${meant}'?`;

@@ -79,6 +79,7 @@ test.each([
   ["resource meta web resource-stickyness=1", "did you mean 'resource-stickiness'?"],
   ["resource defaults update migration_threshold=1", "did you mean 'migration-threshold'?"],
   ["resource meta web target-role=Stoped", "did you mean 'Stopped'?"],
+  ["resource meta web target-role=“Stopped”", "did you mean 'Stopped'?"],
   ["resource meta web is-managed=flase", "did you mean 'false'?"],
   ["resource meta web failure-timeout=1d", "is not understood"],
   ["resource op add web start timeout=30sec", "is read as 30s;"],
