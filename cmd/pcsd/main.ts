@@ -2,6 +2,7 @@ import { mkdirSync, readFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { createSecureContext, type SecureContext } from "node:tls";
 import { isPair } from "../../internal/api/mod.ts";
+import { settingsText } from "../../internal/base/mod.ts";
 import { PCS_VERSION } from "../../internal/base/version.ts";
 import { disk } from "../../internal/host/disk.ts";
 import { notifySupervisor } from "../../internal/host/notify.ts";
@@ -24,7 +25,7 @@ function variables(): Record<string, string> {
   const found: Record<string, string> = {};
   for (const file of ["/etc/default/pcsd", "/etc/sysconfig/pcsd"]) {
     const bytes = disk.read(underRoot(file));
-    for (const line of new TextDecoder().decode(bytes ?? undefined).split("\n")) {
+    for (const line of settingsText(bytes ?? new Uint8Array()).split("\n")) {
       const match = /^\s*(\w+)=(.*?)\s*$/.exec(line);
       if (match !== null) found[match[1]!] = match[2]!.replace(/^(["'])(.*)\1$/, "$2");
     }

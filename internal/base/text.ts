@@ -43,6 +43,12 @@ export function decodeSettings(bytes: Uint8Array): Result<string> {
   return text.ok ? ok(text.value.replace(/\r\n?/g, "\n")) : text;
 }
 
+/** A daemon's file of settings. One odd character must not keep it from starting: that is Latin-1. */
+export function settingsText(bytes: Uint8Array): string {
+  const text = decodeSettings(bytes);
+  return text.ok ? text.value : Buffer.from(bytes).toString("latin1");
+}
+
 function withCommentsInUtf8(bytes: Uint8Array): Uint8Array {
   const recode = (comment: string): string => Buffer.from(comment).toString("latin1");
   return Buffer.from(

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { decodeSettings } from "../base/mod.ts";
+import { settingsText } from "../base/mod.ts";
 import { Paths, underRoot } from "./paths.ts";
 
 /**
@@ -30,10 +30,4 @@ function readIfThere(path: string): string | null {
   } catch {
     return null;
   }
-}
-
-/** A daemon's file of settings. One odd character must not keep it from starting: that is Latin-1. */
-export function settingsText(bytes: Buffer): string {
-  const text = decodeSettings(bytes);
-  return text.ok ? text.value : bytes.toString("latin1");
 }

@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { hostname } from "node:os";
-import { err, ok, type Result } from "../base/mod.ts";
+import { err, ok, type Result, settingsText } from "../base/mod.ts";
 import {
   addressNames,
   type ConfMeaningError,
@@ -9,7 +9,6 @@ import {
   findLocalNode,
   parseConf,
 } from "../corosync-conf/mod.ts";
-import { settingsText } from "../host/defaults-file.ts";
 import { errnoOf, errnoText } from "../host/errno-text.ts";
 import { givenMachineName } from "../host/machine-name.ts";
 import { ownAddresses } from "../host/own-addresses.ts";

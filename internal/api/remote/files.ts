@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { settingsText } from "../../base/mod.ts";
 import { dataJson, Nothing } from "../input.ts";
 import { type CallerWorld, Refusal, Route } from "../route.ts";
 import { form } from "./form.ts";
@@ -105,7 +106,7 @@ const getCorosyncConf = new Route(form, {
   handle(world) {
     const bytes = world.disk.read(world.path(COROSYNC_CONF));
     if (bytes === null) throw new Refusal(`Unable to read ${COROSYNC_CONF}: it does not exist`);
-    return new TextDecoder().decode(bytes);
+    return settingsText(bytes);
   },
 });
 

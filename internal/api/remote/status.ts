@@ -1,3 +1,4 @@
+import { settingsText } from "../../base/mod.ts";
 import { Nothing } from "../input.ts";
 import { type CallerWorld, Refusal, Route } from "../route.ts";
 import { form } from "./form.ts";
@@ -23,9 +24,7 @@ const nodeStatus = new Route(form, {
       Promise.all(units.map((unit) => systemctl("is-enabled", unit))),
     ]);
     const conf = world.disk.read(world.path("/etc/corosync/corosync.conf"));
-    const name = /^\s*cluster_name\s*:\s*(.+?)\s*$/m.exec(
-      new TextDecoder().decode(conf ?? undefined),
-    );
+    const name = /^\s*cluster_name\s*:\s*(.+?)\s*$/m.exec(settingsText(conf ?? new Uint8Array()));
     const nodes = [...mon.stdout.matchAll(/<node name="([^"]*)"[^>]*\bonline="(true|false)"/g)];
     return {
       cluster_name: name?.[1] ?? "",

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { settingsText } from "../../base/mod.ts";
 import { isPair } from "../certificate-pair.ts";
 import { dataJson, json, Nothing } from "../input.ts";
 import { KnownHostSchema } from "../known-hosts.ts";
@@ -22,7 +23,7 @@ const knownHostsChange = new Route(form, {
 function clusterName(world: CallerWorld): string | null {
   const bytes = world.disk.read(world.path("/etc/corosync/corosync.conf"));
   if (bytes === null) return null;
-  return /^\s*cluster_name\s*:\s*(.+?)\s*$/m.exec(new TextDecoder().decode(bytes))?.[1] ?? "";
+  return /^\s*cluster_name\s*:\s*(.+?)\s*$/m.exec(settingsText(bytes))?.[1] ?? "";
 }
 
 function configText(world: CallerWorld, name: string): string | null {

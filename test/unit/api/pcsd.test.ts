@@ -119,3 +119,16 @@ test("known hosts: a newer file wins, an older one is rejected, the loser is kep
   expect(world.knownHosts.offer("{", 5_000)).toBe("error");
   expect([...disk.files.keys()]).toContain("/known-hosts.5");
 });
+
+test.each(["latin1", "utf16le"] as const)(
+  "a corosync.conf in %s is handed out whole",
+  async (encoding) => {
+    const text = "# für den Shop\ntotem {\n cluster_name: shop\n}\n";
+    disk.files.set("/etc/corosync/corosync.conf", Buffer.from(text, encoding));
+    const headers = { cookie: `token=${await token("hacluster")}` };
+    expect(await (await post("/remote/get_corosync_conf", {}, headers)).text()).toBe(text);
+    expect(await (await post("/remote/status", {}, headers)).json()).toMatchObject({
+      cluster_name: "shop",
+    });
+  },
+);
