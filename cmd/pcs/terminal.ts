@@ -1,4 +1,5 @@
 import { readSync } from "node:fs";
+import { decodeText, type Result } from "../../internal/base/mod.ts";
 import { out } from "../io.ts";
 
 /** The longest line that a terminal takes. */
@@ -12,7 +13,28 @@ export function atTerminal(): boolean {
 /** Asks for a line; null when there is nobody to ask. */
 export function ask(prompt: string): string | null {
   if (!atTerminal()) return null;
+  return typedLine(prompt).toString();
+}
+
+/** Asks for a name or, `hidden`, a password; null when standard input is no terminal. */
+export function askLogin(prompt: string, hidden: boolean): Result<string> | null {
+  if (process.stdin.isTTY !== true) return null;
+  return decodeText(hidden ? hiddenLine(prompt) : typedLine(prompt));
+}
+
+function hiddenLine(prompt: string): Buffer {
+  Bun.spawnSync(["stty", "-echo"], { stdin: "inherit" });
+  try {
+    return typedLine(prompt);
+  } finally {
+    Bun.spawnSync(["stty", "echo"], { stdin: "inherit" });
+    out("\n");
+  }
+}
+
+function typedLine(prompt: string): Buffer {
   out(prompt);
   const line = Buffer.alloc(LINE_BYTES);
-  return line.toString("utf8", 0, readSync(0, line)).replace(/\n$/, "");
+  const count = readSync(0, line);
+  return line.subarray(0, line.includes("\n") ? count - 1 : count);
 }

@@ -322,6 +322,7 @@ function environment(changes: string[], file: boolean, withDevice: boolean): Pcs
     edit: async (_editor, before) =>
       ok(Buffer.from(before.replace('value="stop"', 'value="freeze"'))),
     ask: () => null,
+    askLogin: () => null,
     tool: async (argv, stdin) => {
       const words = argv.join(" ");
       if (!LOOKS.test(words)) changes.push(words);

@@ -145,6 +145,8 @@ export interface PcsEnvironment {
   edit(editor: string, text: string): Promise<Result<Uint8Array, string>>;
   /** Asks the user for a line; null when nobody answers. */
   ask(prompt: string): string | null;
+  /** Asks for a name or, `hidden`, a password; null when standard input is no terminal. */
+  askLogin(prompt: string, hidden: boolean): Result<string, string> | null;
   /**
    * Runs a tool against the same CIB as the verb: `["crm_mon", "--one-shot", ...]`. The tools are
    * ours, so what they print is what the verb would have printed with the originals.

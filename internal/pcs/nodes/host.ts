@@ -1,3 +1,4 @@
+import type { Result } from "../../base/mod.ts";
 import { KeyValues, splitByAnyKeyword } from "../frame/arguments.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
@@ -49,19 +50,21 @@ export async function credentials(
   context: PcsContext,
   options: Options,
 ): Promise<{ username: string; password: string }> {
-  // As a script gives them: lines on standard input.
-  const lines = (): string[] => {
-    const text = context.env.stdin();
-    if (!text.ok) context.die(`Unable to read standard input: ${text.error}`);
-    return text.value.split(/\r?\n/);
+  let piped: string[] | null = null;
+  const textOf = (input: Result<string, string>): string =>
+    input.ok ? input.value : context.die(`Unable to read standard input: ${input.error}`);
+  const answer = (prompt: string, hidden: boolean): string => {
+    const typed = context.env.askLogin(prompt, hidden);
+    if (typed !== null) return textOf(typed);
+    // As a script gives them: lines on standard input.
+    piped ??= textOf(context.env.stdin()).split(/\r?\n/);
+    context.write(prompt);
+    return piped.shift() ?? "";
   };
-  const [asked, known] = [options.value("-u"), options.value("-p")];
-  const typed = asked !== null && known !== null ? [] : lines();
-  if (asked === null) context.write("Username: ");
-  const username = asked ?? (typed.shift() || DEFAULT_USER);
+  const username = options.value("-u") ?? (answer("Username: ", false) || DEFAULT_USER);
+  const known = options.value("-p");
   if (known !== null) return { username, password: known };
-  context.write("Password: ");
-  const password = typed[0] ?? "";
+  const password = answer("Password: ", true);
   if (password === "") throw new CommandLineError("no password given: use -p or standard input");
   return { username, password };
 }

@@ -108,6 +108,7 @@ export async function pcsIn(world: World, ...argv: string[]): Promise<Outcome> {
     columns: null,
     tool: world.tool ?? nobody,
     ask: () => null,
+    askLogin: () => null,
     variable: () => null,
     caller: () => null,
   } as unknown as PcsEnvironment;
