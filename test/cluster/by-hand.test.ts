@@ -29,7 +29,10 @@ const meta = (name: string, value: string): string =>
   `<meta_attributes id="m"><nvpair id="m-1" name="${name}" value="${value}"/></meta_attributes>`;
 const monitor = (id: string, more: string, inner = ""): string =>
   `<op id="op${id}" name="monitor" interval="${id}" ${more}>${inner}</op>`;
-const withInside = (xml: string): string => SMALL_CIB.replace("</primitive>", `${xml}$&`);
+/** As the original, crm_verify finds fault with a monitor only where a node could run it. */
+const ONLINE = '<node_state id="1" uname="node1" in_ccm="true" crmd="online" join="member"/>';
+const withInside = (xml: string): string =>
+  SMALL_CIB.replace("</primitive>", `${xml}$&`).replace("<status/>", `<status>${ONLINE}</status>`);
 
 test.each([
   ["only makes sense for promotable clones", meta("target-role", "Promoted")],
