@@ -62,10 +62,11 @@ function more(count: number): Cell[][] {
     : [];
 }
 
-function findingLines({ severity, text, detail, next, command }: Finding): Cell[][] {
+function findingLines({ kind, subject, severity, text, detail, next, command }: Finding): Cell[][] {
+  const pointsToPage = kind === "not-running" || kind === "not-promoted";
   return [
     [{ text: `* ${text}`, tone: severity }, { text: detail && ` (${detail})` }],
-    [{ text: `  ${next}` }],
+    [{ text: `  ${pointsToPage ? commandLine(["resource", "explain", subject]) : next}` }],
     ...(command.length > 0 ? [[{ text: `  ${commandLine(command)}` }]] : []),
   ];
 }

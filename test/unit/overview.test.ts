@@ -112,3 +112,8 @@ test("the terminal's view fits the screen, and a name cannot command it", () => 
   expect(lines.join("\n")).toMatch(/^last +stopped$/m);
   expect(lines.join()).not.toContain("\x1b");
 });
+
+test("the terminal has no page to point to, and names the command", () => {
+  const lines = terminalLines(judge(having(DOWN)), { columns: 80, rows: 24, color: false });
+  expect(lines).toContain("  pcs resource explain web");
+});

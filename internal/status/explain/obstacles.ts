@@ -1,4 +1,5 @@
 /** What keeps a resource off one node. */
+import type { Element } from "../../xml/mod.ts";
 import { INFINITY_SCORE } from "../../base/mod.ts";
 import {
   type Node,
@@ -89,7 +90,7 @@ function causeOf(spot: Spot, reason: ScoreReason, depth: number): Cause {
   const why = because(reason);
   switch (reason.kind) {
     case "location":
-      return isHealth(reason.constraint) ? health(spot) : location(working, reason.constraint, why);
+      return isHealth(reason.constraint) ? health(spot) : location(spot, reason.constraint, why);
     case "colocation":
       return colocationCause(spot, reason, (other) =>
         ownCauses({ ...spot, resource: other }, depth + 1),
@@ -135,18 +136,27 @@ function causeOf(spot: Spot, reason: ScoreReason, depth: number): Cause {
   }
 }
 
-function location({ cib }: WorkingSet, id: string, why: string): Cause {
+function location({ working: { cib }, node }: Spot, id: string, why: string): Cause {
   const constraint = constraintOf(cib, id);
   const rule = constraint?.first("rule");
   const limit =
     rule?.get("boolean-op") === "or"
       ? undefined
       : rule?.elements("date_expression").find((each) => each.get("operation") === "lt");
-  const named = why.replace(`'${id}'`, `'${constraint?.id ?? id}'`);
+  const named = why.replace(`'${id}'`, `'${constraint?.id ?? id}'`) + attributesOf(rule ?? null, node);
   return {
     why: limit === undefined ? named : `${named}, which ends at ${limit.get("end")}`,
     remedies: removeConstraint(cib, id),
   };
+}
+
+/** What a rule goes by: a lost gateway shows nowhere else. */
+function attributesOf(rule: Element | null, node: Node): string {
+  const names = new Set(rule?.descendants("expression").flatMap((each) => each.get("attribute") ?? []));
+  const facts = [...names]
+    .filter((name) => !/^#|%/.test(name))
+    .map((name) => `${name} is ${node.attribute(name) ?? "not set"}`);
+  return facts.length === 0 ? "" : ` (node attribute ${facts.join(", ")})`;
 }
 
 function health({ working, node }: Spot): Cause {

@@ -108,7 +108,8 @@ export function prefer(cib: Element, resource: Resource, node: Node, more: numbe
   return {
     command: `pcs constraint location ${rsc} prefers ${node.name}=${score}`,
     apply: (copy) => {
-      for (const old of replaced(copy.cib)) old.remove();
+      // A ban stays, so that its removal is advised apart and with a warning.
+      for (const old of replaced(copy.cib)) if (old.get("score") !== "-INFINITY") old.remove();
       const id = `location-${rsc}-${node.name}-${score}`;
       section(copy.cib, "constraints").append(
         new Element("rsc_location", { id, rsc, node: node.name, score }),

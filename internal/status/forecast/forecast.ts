@@ -60,6 +60,8 @@ function* unknowns(
   const promotable = atRest.resources.flatMap(primitivesOf).filter((each) => each.top().promotable);
   const scored = new Set(promotable.map(serviceName));
   const failed = new Set(copy.original.failedOps.map(({ xml }) => xml.parent?.id));
+  for (const { node } of steps.filter(({ action, anyway }) => anyway && action === "fence"))
+    yield `Whether ${node} can be fenced: until it is, what depends on it waits.`;
   for (const { action, resource, node } of steps.filter(({ anyway }) => !anyway)) {
     if (action === "fence") yield `Whether and when ${node} comes back, and what then moves to it.`;
     if (resource === null) continue;

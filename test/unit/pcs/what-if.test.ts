@@ -99,3 +99,10 @@ test.each([
   const { warnings } = await supposing({ kind: "node-dies", node }, node, {}, votes);
   expect(warnings.join().includes("no quorum")).toBe(lost);
 });
+
+test("fencing that is overdue is not taken for granted", async () => {
+  const { unknowns } = await supposing({ kind: "standby", node: "node3" }, "node1", {
+    event: (copy) => copy.loseNode("node1"),
+  });
+  expect(unknowns.join()).toContain("Whether node1 can be fenced");
+});
