@@ -1,7 +1,8 @@
 /** Follows where each resource runs, and notes the times in which it ran nowhere. */
+import { engineStartsOf, isFoundDown, returnsOf } from "./blind-spells.ts";
 import type { Decision } from "./decisions.ts";
 import type { Facts } from "./facts.ts";
-import { byTime } from "./log-lines.ts";
+import { byTime, type Line } from "./log-lines.ts";
 import type { Loss } from "./losses.ts";
 import type { Operation } from "./operations.ts";
 import type { Instance, Snapshot } from "./snapshot.ts";
@@ -28,15 +29,29 @@ const SETTLED_MS = 1_000;
 const GOING_DOWN = new Set(["stop", "demote"]);
 const COMING_UP = new Set(["start", "promote", "migrate_from", "monitor"]);
 
-export function gapsOf({ operations, losses, decisions, lines }: Facts): Gap[] {
-  const engineStarts = lines.filter(({ text }) => /^Engine of node .* started/.test(text));
+export function gapsOf(facts: Facts): Gap[] {
+  const { operations, losses, decisions } = facts;
+  const [engineStarts, returns] = [engineStartsOf(facts), returnsOf(facts)];
   const tracker = new Tracker(new Map(decisions.flatMap(({ snapshot }) => [...snapshot.guests])));
-  for (const instance of runningAtFirst(operations, decisions[0])) tracker.up(instance, -Infinity);
+  const watchFrom = (sinceMs: number): void => {
+    const untilMs = returns.find(({ atMs }) => atMs > sinceMs)?.atMs ?? Infinity;
+    const within = ({ atMs }: { atMs: number }): boolean => atMs >= sinceMs && atMs < untilMs;
+    for (const instance of runningAtFirst(operations.filter(within), decisions.find(within)))
+      tracker.up(instance, sinceMs);
+  };
+  const engineStarted = (start: Line): void => {
+    const { node, atMs } = start;
+    tracker.engineStarted(node, atMs);
+    if (!returns.includes(start)) return;
+    tracker.forget(node, ({ resource, promoted }) => !isFoundDown(facts, resource, promoted, atMs));
+    watchFrom(atMs);
+  };
+  watchFrom(-Infinity);
   for (const step of [...operations, ...losses, ...decisions, ...engineStarts].sort(byTime)) {
     if ("task" in step) tracker.operation(step);
     else if ("snapshot" in step) tracker.decision(step);
     else if ("fenced" in step) tracker.loss(step);
-    else tracker.engineStarted(step.node, step.atMs);
+    else engineStarted(step);
   }
   return tracker.gaps.sort((a, b) => a.fromMs - b.fromMs);
 }
@@ -95,6 +110,17 @@ class Tracker {
     this.#lostMs.delete(node);
     for (const { nodes, unconfirmed } of this.#services.values())
       if (nodes.has(node)) unconfirmed.set(node, atMs);
+  }
+
+  /** Of what ran on this node or was away, drops what others may have started unseen. */
+  forget(node: string, mayRun: (service: Service) => boolean): void {
+    for (const service of this.#services.values()) {
+      const { nodes, gap } = service;
+      if ((gap === null && !nodes.has(node)) || !mayRun(service)) continue;
+      nodes.delete(node);
+      if (gap !== null) this.gaps.splice(this.gaps.indexOf(gap), 1);
+      service.gap = null;
+    }
   }
 
   #dropUnconfirmed(resource: string): void {

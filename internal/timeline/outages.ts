@@ -19,10 +19,10 @@ const RELAPSE_MS = 60_000;
 const MOST_OUTAGES = 200;
 
 export function outagesOf(facts: Facts, sinceMs: number): Outage[] {
-  const urgency = ({ cause, endMs }: Episode): number =>
-    Number(cause.isFault && endMs === Infinity);
   // A resource that was deleted is not missed for ever.
   const lastMs = (gap: Gap): number => gap.toMs ?? (isDeleted(gap, facts) ? gap.fromMs : Infinity);
+  const urgency = ({ cause, gaps }: Episode): number =>
+    Number(cause.isFault && gaps.some((gap) => lastMs(gap) === Infinity));
   return episodesOf(facts)
     .filter(({ gaps }) => gaps.some((gap) => lastMs(gap) >= sinceMs))
     .reverse()

@@ -6,7 +6,7 @@ import { durationText } from "./words.ts";
 const MOST_LINES = 5;
 
 /** `2026-12-31 23:59:58.120`. */
-function stamp(ms: number, { offset }: Timeline["clock"]): string {
+export function stamp(ms: number, { offset }: Timeline["clock"]): string {
   return new Date(ms + offset * 1000).toISOString().slice(0, -1).replace("T", " ");
 }
 

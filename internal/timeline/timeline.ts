@@ -1,3 +1,4 @@
+import { blindRemarks } from "./blind-spells.ts";
 import { eventsOf } from "./events.ts";
 import type { Facts } from "./facts.ts";
 import { outagesOf } from "./outages.ts";
@@ -9,6 +10,6 @@ export function timelineOf(facts: Facts, sinceMs: number = -Infinity): Timeline 
     clock: facts.clock,
     outages: outagesOf(facts, sinceMs),
     events: eventsOf(facts).filter(({ atMs }) => atMs >= sinceMs),
-    remarks: facts.remarks,
+    remarks: [...facts.remarks, ...blindRemarks(facts, sinceMs)],
   };
 }

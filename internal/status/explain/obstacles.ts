@@ -1,5 +1,5 @@
 /** What keeps a resource off one node. */
-import type { Element } from "../../xml/mod.ts";
+
 import { INFINITY_SCORE } from "../../base/mod.ts";
 import {
   type Node,
@@ -8,6 +8,7 @@ import {
   scoreOf,
   type WorkingSet,
 } from "../../scheduler/mod.ts";
+import type { Element } from "../../xml/mod.ts";
 import { lineage, primitivesNamed, primitivesOf, serviceName } from "../forecast/placement.ts";
 import type { Cause, Spot } from "./cause.ts";
 import { colocationCause } from "./colocations.ts";
@@ -143,7 +144,8 @@ function location({ working: { cib }, node }: Spot, id: string, why: string): Ca
     rule?.get("boolean-op") === "or"
       ? undefined
       : rule?.elements("date_expression").find((each) => each.get("operation") === "lt");
-  const named = why.replace(`'${id}'`, `'${constraint?.id ?? id}'`) + attributesOf(rule ?? null, node);
+  const named =
+    why.replace(`'${id}'`, `'${constraint?.id ?? id}'`) + attributesOf(rule ?? null, node);
   return {
     why: limit === undefined ? named : `${named}, which ends at ${limit.get("end")}`,
     remedies: removeConstraint(cib, id),
@@ -152,7 +154,9 @@ function location({ working: { cib }, node }: Spot, id: string, why: string): Ca
 
 /** What a rule goes by: a lost gateway shows nowhere else. */
 function attributesOf(rule: Element | null, node: Node): string {
-  const names = new Set(rule?.descendants("expression").flatMap((each) => each.get("attribute") ?? []));
+  const names = new Set(
+    rule?.descendants("expression").flatMap((each) => each.get("attribute") ?? []),
+  );
   const facts = [...names]
     .filter((name) => !/^#|%/.test(name))
     .map((name) => `${name} is ${node.attribute(name) ?? "not set"}`);

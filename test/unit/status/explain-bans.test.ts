@@ -4,17 +4,23 @@ import { explainResource, explanationText } from "../../../internal/status/mod.t
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 function explained(constraints: string): string {
-  const cib = paperCluster({ resources: service("a"), constraints, defaults: "resource-stickiness=5" });
+  const cib = paperCluster({
+    resources: `<group id="g">${service("b")}${service("a")}</group>`,
+    constraints,
+  });
   const { working } = schedule(cib, { ...TIME, explain: true });
   return explainResource(working, "a", "node2").flatMap(explanationText).join("\n");
 }
 
 test("a rule's ban comes with the node attribute that it goes by", () => {
-  const rule = '<rule id="r" score="-INFINITY"><expression id="e" attribute="pingd" operation="not_defined"/></rule>';
-  expect(explained(`<rsc_location id="l" rsc="a">${rule}</rsc_location>`)).toContain("node attribute pingd is not set");
+  const rule =
+    '<rule id="r" score="-INFINITY"><expression id="e" attribute="pingd" operation="not_defined"/></rule>';
+  expect(explained(`<rsc_location id="l" rsc="a">${rule}</rsc_location>`)).toContain(
+    "node attribute pingd is not set",
+  );
 });
 
 test("a preference does not replace a ban unannounced", () => {
-  const text = explained('<rsc_location id="l" rsc="a" node="node2" score="-INFINITY"/>');
+  const text = explained('<rsc_location id="l" rsc="g" node="node2" score="-INFINITY"/>');
   expect(text).toContain("if the constraint is not needed: 'pcs constraint delete l'");
 });
