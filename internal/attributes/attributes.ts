@@ -120,6 +120,7 @@ export class Attributes {
       // A change that was ordered before this statement arrived is not in it: say it again.
       const now = this.#table.entries({ node: this.#self });
       if (!sameEntries(now, entries)) this.#sayOwn();
+      if (rewrite) this.#rewrite(now);
       return;
     }
     if (fresh && this.#kept.delete(from)) {
@@ -130,8 +131,12 @@ export class Attributes {
       return;
     }
     this.#changed(this.#table.replace(entries, (node, held) => node === from && !held.remote));
-    if (!rewrite || !this.#isWriter()) return;
-    // Its joining took them out of the CIB.
+    if (rewrite) this.#rewrite(entries);
+  }
+
+  /** The joining of a new engine took its node's values out of the CIB. */
+  #rewrite(entries: Entry[]): void {
+    if (!this.#isWriter()) return;
     for (const { name, node } of entries) this.#note(name, node);
     const found = entries.map(({ name }) => this.#table.attributes.get(name)!);
     this.#write([...new Set(found)].filter((attribute) => !attribute.private));
