@@ -1,5 +1,5 @@
 import { INFINITY_SCORE, parseScore } from "../base/mod.ts";
-import type { Element } from "../xml/mod.ts";
+import { type Element, printXml } from "../xml/mod.ts";
 import type { SimulatedCluster } from "./cluster.ts";
 import type { Machine } from "./machine.ts";
 
@@ -28,7 +28,8 @@ interface Known {
 
 /**
  * Fail counts, as the quorate DC's CIB holds them, only grow: they outlive the node's engine as long
- * as a peer's lives, and go with the node. An administrator or a failure timeout may clear them.
+ * as a peer's lives, and go with the node. A cleanup, a failure timeout or a change of the resource's
+ * parameters may clear them.
  */
 export class FailCounts {
   readonly #cluster: SimulatedCluster;
@@ -36,6 +37,8 @@ export class FailCounts {
   readonly #known = new Map<string, Known>();
   /** `NODE/RESOURCE`: until when its failures may be forgotten. */
   readonly #cleared = new Map<string, number>();
+  /** The parameters of each resource at the last look, as text. */
+  readonly #parameters = new Map<string, string>();
 
   constructor(cluster: SimulatedCluster, fail: (text: string) => void) {
     this.#cluster = cluster;
@@ -78,11 +81,24 @@ export class FailCounts {
   look(dc: string, cib: Element): void {
     const { ring, machines } = this.#cluster;
     const { side } = ring.view(this.#cluster.machine(dc).nodeId);
+    this.#noteParameters(cib);
     for (const machine of machines) {
       const known = this.#of(machine);
       if (ring.view(machine.nodeId).side !== side || known.steadySinceMs === null) continue;
       const state = cib.first("status")?.child("node_state", String(machine.nodeId)) ?? null;
       this.#compare(machine.name, known, state?.first("transient_attributes") ?? null, cib);
+    }
+  }
+
+  #noteParameters(cib: Element): void {
+    const resources = cib.first("configuration")?.first("resources");
+    for (const primitive of resources?.descendants("primitive") ?? []) {
+      const pairs = primitive.elements("instance_attributes").flatMap((set) => set.elements());
+      const now = pairs.map((pair) => printXml(pair)).join("");
+      const before = this.#parameters.get(primitive.id) ?? now;
+      this.#parameters.set(primitive.id, now);
+      if (before === now) continue;
+      for (const { name } of this.#cluster.machines) this.cleared(primitive.id, name);
     }
   }
 
