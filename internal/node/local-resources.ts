@@ -182,7 +182,7 @@ export class LocalResources {
       startDelayMs: Number(action.parameters["CRM_meta_start_delay"] ?? 0),
       parameters:
         action.operation === "stop"
-          ? this.#running.forStop(id, action.parameters)
+          ? this.#running.asRunning(id, action.parameters)
           : action.parameters,
       userData: transitionKey,
     };
@@ -230,7 +230,7 @@ export class LocalResources {
       return nothing();
     }
     this.#toForget.delete(resource);
-    this.#running.forget(resource);
+    this.#running.doubt(resource);
     if (this.#known.delete(resource)) this.#forgotten.set(resource, null);
     const xpath = `${nodeStatePath(this.#node)}//lrm_resource[@id='${resource}']`;
     return {
@@ -305,12 +305,23 @@ export class LocalResources {
     });
   }
 
-  /** An operation ended; a refresh that waited for it is done now. */
+  /** An operation ended. */
   result(result: OperationResult): LocalOutcome {
-    const { resource, action, userData } = result.request;
     const awaited = this.#awaited.end(result.request);
     // On a remote node another engine may have asked for it: what follows has to sort behind it.
     this.#callId = Math.max(this.#callId, result.request.callId);
+    if (!awaited) return this.#settle(result, false);
+    const request = this.#running.repeat(result, this.#callId + 1);
+    if (request === null) return this.#settle(this.#running.counting(result), true);
+    this.#callId = request.callId;
+    this.#awaited.add(request);
+    return { ...nothing(), executor: [{ type: "execute", request }] };
+  }
+
+  /** A refresh that waited for the operation is done now. */
+  #settle(result: OperationResult, awaited: boolean): LocalOutcome {
+    const { resource, action, userData } = result.request;
+    this.#running.note(result);
     // Only the record of migrate_to tells that the resource is on its target: it stays until the stop.
     const due =
       this.#toForget.has(resource) && !this.#awaited.on(resource) && action !== "migrate_to";
@@ -329,7 +340,6 @@ export class LocalResources {
     }
     // They cannot fail: their result decides nothing.
     if (request.action === "notify") return acknowledged(request.userData, true);
-    this.#running.note(result);
     return this.#record({
       resource: request.resource,
       agent: request.agent,

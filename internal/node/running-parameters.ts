@@ -1,4 +1,4 @@
-import { type OperationResult, OpStatus } from "../executor/mod.ts";
+import { type OperationRequest, type OperationResult, OpStatus } from "../executor/mod.ts";
 
 type Parameters = Record<string, string>;
 
@@ -6,26 +6,52 @@ const STARTS = new Set(["start", "migrate_from"]);
 const RELOADS = new Set(["reload", "reload-agent"]);
 /** Exit codes of a monitor: running or promoted, each also degraded. */
 const ACTIVE = new Set([0, 8, 190, 191]);
+const NOT_RUNNING = 7;
 
 /** A stop must take away the address or the mount that is there, not the one that is wanted now. */
 export class RunningParameters {
   readonly #byResource = new Map<string, Parameters>();
+  /** Their history was forgotten: the next result tells anew how they run. */
+  readonly #doubted = new Set<string>();
+  /** Probes that found nothing, by the call id of their repetition with the former parameters. */
+  readonly #repeated = new Map<number, OperationResult>();
 
   note({ request, status, rc, errno }: OperationResult): void {
-    if (errno !== undefined || status === OpStatus.CANCELLED) return;
+    if (errno !== undefined || status === OpStatus.CANCELLED || request.action === "notify") return;
     const { resource, action, parameters } = request;
+    if (this.#doubted.delete(resource)) this.#byResource.delete(resource);
     const found = action === "monitor" && ACTIVE.has(rc) && !this.#byResource.has(resource);
     if (found || STARTS.has(action) || (RELOADS.has(action) && rc === 0)) {
       this.#byResource.set(resource, parameters);
-    } else if (action === "stop" && rc === 0) this.forget(resource);
+    } else if (action === "stop" && rc === 0) this.#byResource.delete(resource);
   }
 
-  forget(resource: string): void {
-    this.#byResource.delete(resource);
+  doubt(resource: string): void {
+    if (this.#byResource.has(resource)) this.#doubted.add(resource);
+  }
+
+  /** A probe with changed parameters overlooks what still runs with the former: the probe for that. */
+  repeat(probe: OperationResult, callId: number): OperationRequest | null {
+    const { request } = probe;
+    const { resource, action, intervalMs } = request;
+    const nothing = action === "monitor" && intervalMs === 0 && probe.rc === NOT_RUNNING;
+    if (!nothing || !this.#doubted.has(resource)) return null;
+    const parameters = this.asRunning(resource, request.parameters);
+    const names = Object.keys({ ...parameters, ...request.parameters });
+    if (names.every((name) => parameters[name] === request.parameters[name])) return null;
+    this.#repeated.set(callId, probe);
+    return { ...request, callId, parameters };
+  }
+
+  /** A repeated probe counts only if it has found the resource; else the first one does. */
+  counting(result: OperationResult): OperationResult {
+    const first = this.#repeated.get(result.request.callId);
+    this.#repeated.delete(result.request.callId);
+    return first === undefined || ACTIVE.has(result.rc) ? result : first;
   }
 
   /** The resource's own parameters as it runs, and the meta-attributes that the DC sent. */
-  forStop(resource: string, sent: Parameters): Parameters {
+  asRunning(resource: string, sent: Parameters): Parameters {
     const running = this.#byResource.get(resource);
     if (running === undefined) return sent;
     const isMeta = ([name]: [string, string]): boolean => name.startsWith("CRM_meta_");

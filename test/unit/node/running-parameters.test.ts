@@ -1,0 +1,66 @@
+/** An address is changed, and the history forgotten before the old one is stopped. */
+import { expect, test } from "bun:test";
+import { OpStatus } from "../../../internal/executor/mod.ts";
+import { type LocalOutcome, LocalResources } from "../../../internal/node/local-resources.ts";
+
+const TIMES = { queueTimeMs: 0, execTimeMs: 0, lastRunMs: 0, lastRcChangeMs: 0 };
+const DONE = { ...TIMES, status: OpStatus.DONE, exitReason: "", output: "", metadata: null };
+
+class Machine {
+  readonly local = new LocalResources({ uuid: "1", name: "node1" });
+  readonly calls: string[] = [];
+  /** What a monitor of each address says. */
+  monitors: Record<string, number> = { old: 0, new: 7 };
+
+  begin(operation: string, ip: string): LocalOutcome {
+    const xml = `<rsc_op id="7" operation="${operation}" operation_key="s_${operation}_0">
+      <primitive id="s" class="lsb" type="s"/><attributes ip="${ip}"/></rsc_op>`;
+    return this.local.execute(xml, "7:1:0:00000000-0000-0000-0000-000000000001", 0);
+  }
+
+  /** Gives the exit code that is recorded. */
+  end({ executor: [order], result }: LocalOutcome): number | undefined {
+    if (order?.type !== "execute") return result?.rc;
+    const { request } = order;
+    const ip = request.parameters["ip"]!;
+    this.calls.push(`${request.action} ${ip}`);
+    const rc = request.action === "monitor" ? this.monitors[ip]! : 0;
+    return this.end(this.local.result({ ...DONE, request, rc }));
+  }
+
+  run(operation: string, ip: string): number | undefined {
+    return this.end(this.begin(operation, ip));
+  }
+}
+
+test.each([
+  ["the old one is there", { old: 0, new: 7 }, 0, ["monitor old", "stop old"]],
+  ["it was changed by hand", { old: 7, new: 0 }, 0, ["stop new"]],
+  ["neither is there", { old: 7, new: 7 }, 7, ["monitor old", "stop new"]],
+  ["the old one is invalid", { old: 6, new: 7 }, 7, ["monitor old", "stop new"]],
+])("%s", (_, monitors, found, calls) => {
+  const machine = new Machine();
+  machine.monitors = monitors;
+  machine.run("start", "old");
+  machine.local.forget("s");
+  expect(machine.run("monitor", "new")).toBe(found);
+  machine.run("stop", "new");
+  expect(machine.calls).toEqual(["start old", "monitor new", ...calls]);
+});
+
+test("a refresh during the start, and a stop that is on its way already", () => {
+  const machine = new Machine();
+  const start = machine.begin("start", "old");
+  machine.local.forget("s");
+  machine.end(start);
+  machine.run("stop", "new");
+  expect(machine.calls).toEqual(["start old", "stop old"]);
+});
+
+test("what was not changed is probed once", () => {
+  const machine = new Machine();
+  machine.run("start", "new");
+  machine.local.forget("s");
+  machine.run("monitor", "new");
+  expect(machine.calls).toEqual(["start new", "monitor new"]);
+});
