@@ -18,7 +18,7 @@ export {
   nodeStateUpdate,
   transientAttributesPath,
 } from "./node-state.ts";
-export { overwrittenMembers, restoredStates } from "./overwritten.ts";
+export { overwrittenMembers, restoredStates, staleAttributes } from "./overwritten.ts";
 export { isZero } from "./presence.ts";
 export { renumberChanges } from "./renumber.ts";
 export { forgetUnlocked, keepLocks, ShutdownLocks, unlockChange } from "./shutdown-lock.ts";

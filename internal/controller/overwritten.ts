@@ -40,3 +40,20 @@ export function restoredStates(
     return [{ operation: "modify", scope: "status", input, allowCreate: true }];
   });
 }
+
+/** Drops the attributes that a saved status brought: their manager could not clear what it never had. */
+export function staleAttributes(
+  before: Element,
+  after: Element,
+  members: ClusterNode[],
+): CibChange[] {
+  const pairsOf = (cib: Element, uuid: string): Element[] =>
+    findNodeState(cib, uuid)?.first("transient_attributes")?.descendants("nvpair") ?? [];
+  return members.flatMap(({ uuid }) => {
+    const known = new Set(pairsOf(before, uuid).map(({ id }) => id));
+    const stale = pairsOf(after, uuid).filter(({ id }) => !known.has(id));
+    return stale.map(
+      (pair): CibChange => ({ operation: "delete", scope: "status", input: pair.clone() }),
+    );
+  });
+}

@@ -6,6 +6,7 @@ import {
   overwrittenMembers,
   renumberChanges,
   restoredStates,
+  staleAttributes,
 } from "../controller/mod.ts";
 import type { RingEvent, RingQuorum } from "../ports/mod.ts";
 import type { Element } from "../xml/mod.ts";
@@ -180,7 +181,10 @@ export class Membership {
     const misnumbered = renumberChanges(cib, [...this.nodes(), ...names.configured]).length > 0;
     const misheaded = whole && SAID_BY_DC.some((name) => cib.get(name) !== before.get(name));
     if (nodes.length === 0 && !whole && !misnumbered) return;
-    const restored = restoredStates(before, cib, this.nodes());
+    const restored = [
+      ...restoredStates(before, cib, this.nodes()),
+      ...staleAttributes(before, cib, this.nodes()),
+    ];
     if (nodes.length + restored.length === 0 && !misnumbered && !misheaded) return;
     if (leadership.isDc) {
       if (restored.length > 0) changes.own("state", restored, null, null);

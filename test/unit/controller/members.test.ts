@@ -155,6 +155,17 @@ describe("a tool takes away what the cluster knows of its members", () => {
     expect(output).toContain('id="nodes-a"');
   });
 
+  test("a fail count that comes with a saved status does not count", () => {
+    const cluster = running({ resources });
+    const pair = '<nvpair id="old" name="fail-count-s#start_0" value="INFINITY"/>';
+    const input = status(cluster).replace('<instance_attributes id="status-2">', `$&${pair}`);
+    expect(input).toContain(pair);
+    cluster.cib("node1", { operation: "replace", scope: "status", input });
+    settle(cluster, 2_000);
+    expect(cluster.world.where("s")).toEqual(["node2"]);
+    expectUnharmed(cluster);
+  });
+
   test.each(["have-quorum", "dc-uuid"])("a pushed CIB without %s gets it back", (name) => {
     const cluster = running({ resources });
     const whole = () => cluster.cib("node1", { operation: "query" }).output!;
