@@ -22,7 +22,7 @@ import {
 } from "./node-states.ts";
 import { majority, type PartitionVotes, usualVotes, withMember } from "./quorum.ts";
 import { handOverScore, recordResult, recordUnfencing, timesTaken } from "./results.ts";
-import { type OrderedAction, taskOf, upToClearing, walkGraph } from "./walk.ts";
+import { type OrderedAction, taskOf, upToAbort, walkGraph } from "./walk.ts";
 
 const TRANSITIONS_MAX = 12;
 
@@ -61,19 +61,20 @@ export class ClusterCopy {
   /** Runs one transition after the other until none is left; the scheduler's last decision. */
   settle(): WorkingSet {
     finishPending(this.cib);
+    const most = TRANSITIONS_MAX + this.#unrecorded.size;
     const met = new Set<string>();
     for (;;) {
       const { working, graph } = schedule(upgraded(this.cib), this.options);
       this.#atRest = working;
       if (!working.nodes.some((node) => node.online)) return working;
       const planned = walkGraph(graph, (action) => this.#succeeds(action));
-      const actions = this.#upToSurprise(upToClearing(planned));
+      const actions = upToAbort(planned, (action) => this.#aborts(action));
       const real = actions.filter(
         ({ action }) => action.kind !== "pseudo_event" && action.operation !== "cancel",
       );
       if (real.length === 0) return working;
       const key = real.map(({ action }) => `${action.operationKey} ${action.node}`).join();
-      if (met.has(key) || met.size >= TRANSITIONS_MAX || !this.#carryOut(actions, working)) {
+      if (met.has(key) || met.size >= most || !this.#carryOut(actions, working)) {
         this.unknowns.add("What follows these steps: the simulated cluster does not come to rest.");
         return working;
       }
@@ -196,12 +197,11 @@ export class ClusterCopy {
     return false;
   }
 
-  /** A probe that finds a resource running ends the transition. */
-  #upToSurprise(actions: OrderedAction[]): OrderedAction[] {
-    const probes = actions.filter(
-      ({ action }) => action.operation === "monitor" && action.intervalMs === 0,
-    );
-    return probes.some(({ action }) => this.#unrecorded.has(placeOf(action))) ? probes : actions;
+  /** A cleared fail count ends the transition, and so does a probe that finds a resource running. */
+  #aborts(action: GraphAction): boolean {
+    if (action.operation === "clear_failcount") return true;
+    const isProbe = action.operation === "monitor" && action.intervalMs === 0;
+    return isProbe && this.#unrecorded.has(placeOf(action));
   }
 
   /** False when the status section is too damaged to take the results. */

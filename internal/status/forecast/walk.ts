@@ -35,20 +35,23 @@ export function walkGraph(
 }
 
 /**
- * A fail count that is cleared at the start of a transition aborts it before any agent has answered:
- * what waits for an agent is left to the next decision.
+ * What has begun when the first action that `aborts` the transition ends, if all operations take
+ * equally long. The rest is left to the next decision.
  */
-export function upToClearing(actions: OrderedAction[]): OrderedAction[] {
-  const endedAtOnce = new Set<number>();
-  const begun: OrderedAction[] = [];
+export function upToAbort(
+  actions: OrderedAction[],
+  aborts: (action: GraphAction) => boolean,
+): OrderedAction[] {
+  const ends = new Map<number, number>();
+  const beginOf = ({ inputs }: OrderedAction) => Math.max(0, ...inputs.map((id) => ends.get(id)!));
   for (const each of actions) {
-    if (!each.inputs.every((id) => endedAtOnce.has(id))) continue;
-    begun.push(each);
-    if (each.action.kind === "pseudo_event") endedAtOnce.add(each.action.id);
+    const { id, kind, operation } = each.action;
+    // A copy cannot record half a migration.
+    const instant = kind === "pseudo_event" || operation.startsWith("migrate_");
+    ends.set(id, beginOf(each) + (instant ? 0 : 1));
   }
-  const begins = (task: string) => begun.some(({ action }) => action.operation === task);
-  // A copy cannot record half a migration.
-  return begins("clear_failcount") && !begins("migrate_to") ? begun : actions;
+  const last = Math.min(...actions.filter(({ action }) => aborts(action)).map(beginOf));
+  return actions.filter((each) => beginOf(each) <= last);
 }
 
 /** The task of an action, with fencing told apart from unfencing. */

@@ -18,3 +18,24 @@ test("a new parameter clears a failure, and the cluster decides again before it 
   const starts = copy.journal.steps.filter(({ action }) => action === "start");
   expect(starts.map(({ transition }) => transition)).toEqual([2, 2, 2]);
 });
+
+test("a refreshed group is found member by member, and what is ordered after it restarts", () => {
+  const cib = paperCluster({
+    resources: `<group id="g">${service("ip")}${service("web")}</group>${service("app")}`,
+    constraints: '<rsc_order id="o" first="g" then="app"/>',
+    defaults: "resource-stickiness=1",
+    // With the group where it would not be placed afresh.
+    event: (copy) => {
+      copy.stopNode("node1");
+      copy.settle();
+      copy.startNode("node1");
+      copy.settle();
+    },
+  });
+  const copy = new ClusterCopy(cib, TIME);
+  for (const node of ["node1", "node2", "node3"])
+    for (const id of ["ip", "web"]) copy.forgetHistory(node, id);
+  copy.settle();
+  const steps = copy.journal.steps.map(({ action, resource }) => `${action} ${resource}`);
+  expect(steps).toEqual(["stop app", "start app"]);
+});
