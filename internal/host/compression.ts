@@ -1,16 +1,18 @@
-/** Saved scheduler inputs are compressed: ours by zstd, the original's by bzip2. */
+/** Saved scheduler inputs are compressed: ours by zstd, the original's by bzip2. People use gzip too. */
 import { Limits } from "../base/mod.ts";
 
+const GZIP_MAGIC = "\x1f\x8b";
 const ZSTD_MAGIC = "\x28\xb5\x2f\xfd";
 
 /** The content of compressed bytes; others as they are. Throws when they are damaged or hold too much. */
 export function decompressed(bytes: Buffer): Buffer {
   const magic = bytes.toString("latin1", 0, 4);
   if (magic.startsWith("BZh")) return bzip2("-d", bytes);
-  if (magic !== ZSTD_MAGIC) return bytes;
+  if (magic !== ZSTD_MAGIC && !magic.startsWith(GZIP_MAGIC)) return bytes;
   // Loaded late: it would slow the start of every tool.
   const zlib = process.getBuiltinModule("node:zlib");
-  return zlib.zstdDecompressSync(bytes, { maxOutputLength: Limits.xmlBytes });
+  const unpack = magic === ZSTD_MAGIC ? zlib.zstdDecompressSync : zlib.gunzipSync;
+  return unpack(bytes, { maxOutputLength: Limits.xmlBytes });
 }
 
 /** The bytes for a file, compressed where its name says so. */

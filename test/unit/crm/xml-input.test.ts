@@ -21,3 +21,9 @@ test("and from standard input", () => {
   const run = Bun.spawnSync([process.execPath, "-e", script], { stdin: BYTES });
   expect(JSON.parse(run.stdout.toString())).toEqual({ ok: true, value: TEXT });
 });
+
+test("and from a file that gzip has packed", () => {
+  const path = join(mkdtempSync(join(tmpdir(), "muster-xml-")), "a.xml.gz");
+  writeFileSync(path, Bun.gzipSync(BYTES));
+  expect(readXmlFile(path)).toEqual({ ok: true, value: TEXT });
+});
