@@ -50,10 +50,13 @@ export function propertyChange(cib: Element, wanted: Record<string, string>) {
   return { operation: "modify", scope: "crm_config", input, allowCreate: true } as const;
 }
 
-/** The change of `have-quorum`, or null when the CIB already says so. */
-export function quorumChange(cib: Element, quorate: boolean): CibChange | null {
+/**
+ * The change of `have-quorum`, or null when the CIB already says so. When quorum has just `turned`
+ * there is always one: the opposite may still be on its way into the CIB.
+ */
+export function quorumChange(cib: Element, quorate: boolean, turned: boolean): CibChange | null {
   const value = quorate ? "1" : "0";
-  if (cib.get("have-quorum") === value) return null;
+  if (!turned && cib.get("have-quorum") === value) return null;
   return { operation: "modify", input: new Element("cib", { "have-quorum": value }) };
 }
 

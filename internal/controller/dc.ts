@@ -365,7 +365,7 @@ export class DesignatedController {
     // Now it is our stops that the others wait for.
     if (!quorate)
       for (const { name } of this.#options.configured) this.#release(`hand-over:${name}`);
-    const change = quorumChange(view.cib, quorate);
+    const change = quorumChange(view.cib, quorate, had !== quorate);
     if (change !== null) this.#change("membership", [change]);
     for (const nodeId of before) if (!this.#ring.has(nodeId)) this.#onRingLoss(nodeId, view);
     if (had === quorate) return;
