@@ -44,6 +44,8 @@ export class Group {
   #live = false;
   /** The CIB was agreed on, and changed since, with quorum only. */
   #quorate: boolean;
+  /** See {@link Offer.asStored}. */
+  #asStored: boolean;
   /** Of our last message that was sent, and of the last that came back. */
   #number = 0;
   #returned = 0;
@@ -56,8 +58,9 @@ export class Group {
     this.#self = memberKey({ nodeId, pid });
     this.#nodeId = nodeId;
     this.replica = new Replica(cib, ground);
+    this.#asStored = cib.get("have-quorum") !== "0";
     // A node that was fenced while it was cut off finds on its disk what it changed there.
-    this.#quorate = ground === null && cib.get("have-quorum") !== "0";
+    this.#quorate = ground === null && this.#asStored;
   }
 
   get members(): readonly RingMember[] {
@@ -175,6 +178,7 @@ export class Group {
       ageS: Math.floor(uptimeMs / 1000),
       live: this.#live,
       quorate: this.#quorate,
+      asStored: this.#asStored,
     };
     this.send({ kind: "offer", offer });
   }
@@ -191,6 +195,7 @@ export class Group {
     this.#live = true;
     this.#quorate = this.#parts.membership.quorum?.quorate ?? false;
     if (this.#quorate) this.replica.confirmed();
+    if (this.#quorate || replaced) this.#asStored = false;
     if (replaced) this.outbox.replaced();
     this.#parts.membership.agreed(fresh, replaced);
     for (const message of this.outbox.release()) this.#parts.effects.send(message);
@@ -205,6 +210,7 @@ export class Group {
     const quorate = this.#parts.membership.quorum?.quorate ?? false;
     const applied = this.replica.apply(message.requests, quorate);
     if (applied.changed && !quorate) this.#quorate = false;
+    if (applied.configChanged) this.#asStored = false;
     this.outbox.applied(own ? message.serial : null, applied);
     this.#parts.inbox.changed(from.nodeId, message, applied);
   }

@@ -23,6 +23,11 @@ const offer = z.object({
   live: z.boolean(),
   /** All that was changed since it last agreed was changed with quorum (or its disk says so). */
   quorate: z.boolean(),
+  /**
+   * Its configuration is as it was stored with quorum, and it has only waited for quorum since it
+   * started; absent from a member of an older version.
+   */
+  asStored: z.boolean().exactOptional(),
   /** What the copy stands on; absent from a member of an older version. */
   ground: z.tuple([amount, amount]).readonly().exactOptional(),
   isDc: z.boolean(),

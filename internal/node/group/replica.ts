@@ -231,10 +231,26 @@ function newest(offers: ReadonlyMap<MemberKey, Offer>): MemberKey {
   let best: [MemberKey, Offer] | null = null;
   for (const entry of offers) {
     const [, offer] = entry;
-    if (quorate && !offer.quorate) continue;
+    if (quorate && !offer.quorate && !storedAhead(offer, all)) continue;
     if (best === null || newer(entry, best, grounds)) best = entry;
   }
   return best![0];
+}
+
+/**
+ * A node that booted has all that the running side has, and more that it stored with quorum. Rings vote,
+ * not engines: it may have been the only engine of its majority.
+ */
+function storedAhead(offer: Offer, all: Offer[]): boolean {
+  const { asStored, ground } = offer;
+  if (!asStored || ground === undefined) return false;
+  // Members of an older version would come to another end.
+  if (all.some((other) => other.asStored === undefined)) return false;
+  const epochs = ({ version }: Offer): Ground => [version[0], version[1]];
+  return all
+    .filter((other) => other.quorate)
+    .map(epochs)
+    .every((held) => compareGrounds(ground, held) >= 0 && compareGrounds(epochs(offer), held) > 0);
 }
 
 function newer(
