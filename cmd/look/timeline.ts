@@ -1,6 +1,7 @@
 import { Limits } from "../../internal/base/mod.ts";
 import { Problem, type Timeline } from "../../internal/overview/mod.ts";
 import type { Timeline as Recorded } from "../../internal/timeline/mod.ts";
+import type { Element } from "../../internal/xml/mod.ts";
 import { runTool } from "../pcs/tools.ts";
 import { readCib, required } from "./cluster.ts";
 import { callersSight } from "./sight.ts";
@@ -13,8 +14,11 @@ export async function timeline(hours: number): Promise<Timeline> {
   );
   if (done.code !== 0) throw new Problem(503, "pcsd", done.stderr.trim(), "Ask another node.");
   const recorded = JSON.parse(done.stdout) as Recorded;
-  const { outages, events, remarks } =
-    (await callersSight()) === "partial" ? await visiblePart(recorded) : recorded;
+  const partial = (await callersSight()) === "partial";
+  return withinLimit(partial ? visiblePart(recorded, required(await readCib())) : recorded);
+}
+
+export function withinLimit({ outages, events, remarks: [...remarks] }: Timeline): Timeline {
   const most = Limits.pcsdTimelineEvents;
   if (events.length > most)
     remarks.push(`Only the last ${most} events are shown; 'muster incident timeline' has all.`);
@@ -24,10 +28,8 @@ export async function timeline(hours: number): Promise<Timeline> {
 }
 
 /** Sentences may tell of anything in the CIB, so only those about nodes and fencing stay. */
-async function visiblePart({ outages, events }: Recorded): Promise<Timeline> {
-  const resources = required(await readCib())
-    .first("configuration")
-    ?.first("resources");
+export function visiblePart({ outages, events }: Timeline, cib: Element): Timeline {
+  const resources = cib.first("configuration")?.first("resources");
   const visible = new Set([...(resources?.walk() ?? [])].map(({ id }) => id));
   return {
     outages: outages.flatMap((outage) => {
@@ -36,7 +38,11 @@ async function visiblePart({ outages, events }: Recorded): Promise<Timeline> {
         ? []
         : { atMs: outage.atMs, absences, cause: "", response: [], remedy: [] };
     }),
-    events: events.filter(({ kind }) => kind === "node" || kind === "fencing"),
+    // An agent may print its parameters, and one word such as "fencing" gives its line that kind.
+    events: events.filter(
+      ({ kind, text }) =>
+        (kind === "node" || kind === "fencing") && !text.includes(" error output "),
+    ),
     remarks: ["Causes and changes are left out, because the ACLs hide a part of the CIB from you."],
   };
 }
