@@ -20,6 +20,7 @@ export { freeId, idIndex, sanitizeId } from "./ids.ts";
 export { parseIntervalMs, parseTimeMs } from "./interval.ts";
 export { longParameters, mayBeTooLong, refuseLongParameters } from "./long-parameters.ts";
 export * from "./mistakes/mod.ts";
+export { recordedNodeName } from "./node-name.ts";
 export { type ApplyOptions, applyCibRequest, type CibCheck } from "./operation.ts";
 export * from "./options/mod.ts";
 export { patchCib } from "./patch.ts";

@@ -1,5 +1,5 @@
 import { ExitCode, Limits } from "../../base/mod.ts";
-import { CibFailures } from "../../cib/mod.ts";
+import { CibFailures, recordedNodeName } from "../../cib/mod.ts";
 import { XPathLimitError } from "../../xml/mod.ts";
 import { Complaints } from "../complaints.ts";
 import type { Parts } from "../parts.ts";
@@ -87,12 +87,20 @@ export class Requests {
     }
   }
 
+  /** As in Pacemaker, a node's name counts in any case of letters. */
+  #spelled(node: string): string {
+    if (this.#parts.names.configured.some(({ name }) => name === node)) return node;
+    return recordedNodeName(this.#parts.cib, node) ?? node;
+  }
+
   #dispatch<K extends LocalCommand>(command: K, body: unknown, asked: Asked<K>): void {
     const { group, now } = this.#parts;
     const admitted = admit(command, body, aclPeer(this.#parts.cib, asked.peer));
     if (!admitted.ok) return asked.answer(failed(admitted.error));
     const { call, peer } = admitted.value;
     asked.peer = peer;
+    // What is removed may be the former spelling of a node that stays.
+    if ("node" in call && command !== "removeNode") call.node = this.#spelled(call.node as string);
     if (!permitted(this.#parts, command, call, peer)) {
       this.#refusals.tell(`Refused ${command} of ${peer.user}: permission denied`, now.monotonicMs);
       return asked.answer(failed(CibFailures.accessDenied));

@@ -1,6 +1,13 @@
 /** Holds requests to the rights that calls.ts gives them. */
 import { statusChange } from "../../attributes/mod.ts";
-import { type Access, accessTo, applyCibRequest, isPrivileged, type View } from "../../cib/mod.ts";
+import {
+  type Access,
+  accessTo,
+  applyCibRequest,
+  isPrivileged,
+  recordedNodeName,
+  type View,
+} from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { cibRules } from "../group/cib-rules.ts";
 import type { Parts } from "../parts.ts";
@@ -32,8 +39,8 @@ const MAY_WRITE: { [K in Writing]: (who: Restricted, call: Call<K>) => boolean }
     const entries = nodes.filter((entry) => entry.get("uname") === node);
     return writesOn(who, node) && entries.every((entry) => writes(who, entry));
   },
-  fence: (who, { node }) => writesOn(who, node),
-  fenceConfirm: (who, { node }) => writesOn(who, node),
+  fence: mayFence,
+  fenceConfirm: mayFence,
   fenceHistoryCleanup: (who, { node }) => writesOn(who, node),
 };
 
@@ -68,6 +75,12 @@ function writesOn(
   part: (state: Element) => Element | null = () => null,
 ): boolean {
   return statesOf(who.parts.cib, node).every((state) => writes(who, part(state) ?? state));
+}
+
+/** To a fence device, a name that is no node's may be the plug of any of them. */
+function mayFence(who: Restricted, { node }: { node: string }): boolean {
+  const name = recordedNodeName(who.parts.cib, node);
+  return name === null ? writesOn(who, node) && writesOn(who, undefined) : writesOn(who, name);
 }
 
 function transient(state: Element): Element {

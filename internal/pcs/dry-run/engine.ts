@@ -1,6 +1,7 @@
 /** Answers the tools as the engine does, from the copy. */
+
 import { ExitCode, err, ok } from "../../base/mod.ts";
-import { CibFailures, cibVersion, formatVersion } from "../../cib/mod.ts";
+import { CibFailures, cibVersion, formatVersion, recordedNodeName } from "../../cib/mod.ts";
 import { unlockChange } from "../../controller/mod.ts";
 import type { LocalAnswer, LocalCommand, LocalRequest } from "../../node/mod.ts";
 import type { ClusterCopy } from "../../status/mod.ts";
@@ -62,7 +63,8 @@ const reprobe: Handler<"reprobe"> = (copy, { node }) => {
   return DONE;
 };
 
-const fence: Handler<"fence"> = (copy, { node, action, timeoutS = 0 }) => {
+const fence: Handler<"fence"> = (copy, { node: given, action, timeoutS = 0 }) => {
+  const node = recordedNodeName(copy.cib, given) ?? given;
   if (copy.options.canFence?.(copy.cib, node) === false)
     return refused(ExitCode.NOSUCH, "No such device");
   copy.confirmDown(node);
@@ -70,7 +72,8 @@ const fence: Handler<"fence"> = (copy, { node, action, timeoutS = 0 }) => {
   return ok({ delegate: null, action });
 };
 
-const fenceConfirm: Handler<"fenceConfirm"> = (copy, { node }) => {
+const fenceConfirm: Handler<"fenceConfirm"> = (copy, { node: given }) => {
+  const node = recordedNodeName(copy.cib, given) ?? given;
   if (copy.isOnline(node))
     copy.warnings.add(`${node} is up: its services could come to run twice.`);
   copy.confirmDown(node);

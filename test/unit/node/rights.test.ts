@@ -148,3 +148,33 @@ test("a caller learns whether the ACLs hide something that the scheduler reads",
   cluster.ask("root", "cib", modify('<acl_permission id="ro-pw" xpath="//acls"/>'));
   expect(isPartial("reader")).toBe(false);
 });
+
+test("a node that the ACLs protect is not fenced under another name", () => {
+  const cluster = new GuardedCluster();
+  const role = `<acl_role id="op">
+    <acl_permission id="all" kind="write" xpath="/cib/status"/>
+    <acl_permission id="but" kind="read" xpath="//node_state[@uname='node2']"/></acl_role>`;
+  cluster.ask("root", "cib", modify(role));
+  const fence = (node: string) => cluster.ask("operator", "fence", { node, action: "off" });
+  expect(["node2", "NODE2", "plug2"].map(fence)).toEqual([DENIED, DENIED, DENIED]);
+  expect(cluster.ask("operator", "fenceConfirm", { node: "NODE2" })).toBe(DENIED);
+  expect(fence("NODE1")).not.toBe(DENIED);
+});
+
+test("a confirmation means its node in any case of letters", () => {
+  const cluster = new GuardedCluster();
+  expect(cluster.ask("root", "fenceConfirm", { node: "NODE2" })).toStartWith("0 ");
+  cluster.run(2_000);
+  expect(cluster.ask("root", "cib", QUERY).match(/<node_state[^>]*NODE2[^>]*/)).toBeNull();
+  expect(cluster.machine("node2").node === null).toBe(true);
+});
+
+test.each([false, true])(
+  "an attribute for NODE2 is node2's (said to be remote: %p)",
+  (isRemote) => {
+    const cluster = new GuardedCluster();
+    cluster.ask("operator", "attributeUpdate", set("site", { node: "NODE2", isRemote }));
+    for (const copy of cluster.copies())
+      expect([copy.includes("status-2-site"), copy.includes("NODE2")]).toEqual([true, false]);
+  },
+);
