@@ -56,7 +56,6 @@ export class RemoteLifecycle {
     if (link.phase !== "connecting") return;
     link.phase = "up";
     link.obstacle = "";
-    link.heardMs = this.#options.monotonicMs();
     this.#output.clearTimer(`takeover:${link.name}`);
     this.#output.log("notice", `Connected to remote node ${link.name}`);
     link.fresh = false;
@@ -66,6 +65,7 @@ export class RemoteLifecycle {
 
   ping(link: RemoteLink, monitor = false): void {
     link.asked += 1;
+    link.silentSinceMs ??= this.#options.monotonicMs();
     this.#output.tell(link, { kind: "ping", number: link.asked, monitor });
     this.#output.setTimer(`ping:${link.name}`, PING_MS);
   }
@@ -80,7 +80,7 @@ export class RemoteLifecycle {
 
   /** Something came over the connection. */
   heard(link: RemoteLink): void {
-    link.heardMs = this.#options.monotonicMs();
+    link.silentSinceMs = null;
   }
 
   closed(link: RemoteLink, reason: string): void {
@@ -156,7 +156,8 @@ export class RemoteLifecycle {
         this.connect(link);
         return;
       case "ping": {
-        const silentMs = this.#options.monotonicMs() - link.heardMs;
+        const nowMs = this.#options.monotonicMs();
+        const silentMs = nowMs - (link.silentSinceMs ?? nowMs);
         if (silentMs < Math.max(SILENCE_MS, link.patienceMs)) this.ping(link);
         else this.lost(link, `it kept silent for ${Math.round(silentMs / 1000)} s`);
         return;

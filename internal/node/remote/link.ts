@@ -38,7 +38,8 @@ export interface RemoteLink {
   resources: LocalResources;
   /** Last pings sent and answered. */
   asked: number;
-  heardMs: number;
+  /** When the first ping since its last word was sent: a pause of ours is no silence of its. */
+  silentSinceMs: number | null;
   /** How long it may be silent: the timeout of its monitor. */
   patienceMs: number;
 }
@@ -60,7 +61,7 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     handedOver: false,
     resources: new LocalResources({ uuid: name, name, remote: true }),
     asked: 0,
-    heardMs: 0,
+    silentSinceMs: null,
     patienceMs: PATIENCE_MS,
   };
 }

@@ -62,6 +62,16 @@ describe("remote nodes", () => {
     expect([wire.told.at(-1), wire.order("start", KEY)]).toEqual(["monitor 60000: 0/0", true]);
   });
 
+  test("a pause of the engine itself is no silence of the node", async () => {
+    const wire = new Wire();
+    await wire.start();
+    wire.operate("monitor", 60_000);
+    await wire.settle();
+    wire.nowMs += 40_000;
+    wire.links.timer("ping:r1");
+    expect(wire.told.at(-1)).toBe("monitor 60000: 0/0");
+  });
+
   test("after the connection has moved, a stop is newer than the last monitor", async () => {
     const monitor = new Element("lrm_rsc_op", { id: "d_monitor_10000", "call-id": "41" });
     const state = new Element("node_state", { id: "r1", uname: "r1" }, [monitor]);
