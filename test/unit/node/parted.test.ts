@@ -1,6 +1,7 @@
 import { expect, test } from "bun:test";
 import type { RingEvent, RingMember } from "../../../internal/ports/mod.ts";
 import { SimulatedCluster } from "../../../internal/simulator/mod.ts";
+import { simulateRemotes } from "../../../internal/simulator/remote/run.ts";
 
 function member(cluster: SimulatedCluster, name: string): RingMember {
   const machine = cluster.machine(name);
@@ -48,3 +49,18 @@ test("a node that sees its peers go and come at once tells them its attributes a
   cluster.run(5_000);
   expect(recorded()).toBe(true);
 });
+
+test("a node that has left and joined in one membership, DC or not, costs no fencing and no restart", () => {
+  const site = simulateRemotes(2, 0);
+  const actions = new Set<string>();
+  site.world.listeners.push(({ action }) => actions.add(action));
+  const all = site.machines.map(({ name }) => name);
+  for (const parted of all) {
+    const rest = all.filter((name) => name !== parted);
+    for (const name of rest) tell(site, name, all, [parted], [parted]);
+    tell(site, parted, all, rest, rest);
+    site.run(10_000);
+    expect(site.settled()).toBe(true);
+  }
+  expect([site.fenced, site.world.violations, [...actions]]).toEqual([[], [], ["monitor"]]);
+}, 300_000);
