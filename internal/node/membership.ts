@@ -224,6 +224,7 @@ export class Membership {
     const { cib } = group.replica;
     const self = names.byId(options.nodeId);
     if (first) remotes.takeOver(cib, self.uuid, (resource) => executor.local.adopt(resource));
+    else remotes.giveWay(cib, (resource) => this.#forget(resource));
     const history = executor.local.history();
     if (propertiesOf(this.#parts).get("shutdown-lock")) keepLocks(history, cib);
     const changes = joinChanges(cib, self, this.#joinedAt, history, first, this.#quorumSeen);
@@ -231,6 +232,12 @@ export class Membership {
     this.#parts.changes.own("join", changes, null, null);
     attributes.set("#feature-set", CRM_FEATURE_SET);
     if (!leaving.stopping) attributes.set("shutdown", null);
+  }
+
+  #forget(resource: string): void {
+    const { attributes, executor, options } = this.#parts;
+    executor.apply(executor.local.forget(resource));
+    attributes.request({ task: "clear-failure", nodes: [options.nodeName], resource });
   }
 
   /** At each join until it was done with quorum: what is changed without may be given up. */

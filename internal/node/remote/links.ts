@@ -23,11 +23,12 @@ import { RemoteOutput } from "./output.ts";
 import { type RemoteProtocol, sealedSession } from "./session.ts";
 import { downChanges, upChanges } from "./state.ts";
 import {
-  heldConnections,
+  connectionsToResume,
   isRecorded,
   lastParameters,
   recordedMonitor,
   renewalChanges,
+  supersededConnections,
   unfinishedChanges,
 } from "./takeover.ts";
 import { RemoteTools, type RemoteToolsOptions } from "./tools.ts";
@@ -260,7 +261,7 @@ export class RemoteLinks {
    */
   takeOver(cib: Element, uuid: string, adopt: (resource: Element) => void): void {
     this.#absent.recall();
-    for (const resource of heldConnections(cib, uuid)) {
+    for (const resource of connectionsToResume(cib, uuid)) {
       const { id } = resource;
       if (this.#links.has(id)) continue;
       adopt(resource);
@@ -269,6 +270,18 @@ export class RemoteLinks {
       link.resources.continueAfter(findNodeState(cib, id));
       this.#links.set(id, link);
       this.#lifecycle.takeOver(link);
+    }
+  }
+
+  /** Back from a split: to have lost a connection to its next driver is no failure of that node. */
+  giveWay(cib: Element, forget: (resource: string) => void): void {
+    for (const name of supersededConnections(cib, this.#options.uuid)) {
+      this.#output.log("notice", `Another node drives remote node ${name} now`);
+      // First, to call off the monitor that would fail.
+      forget(name);
+      const link = this.#links.get(name);
+      if (link !== undefined) this.#lifecycle.drop(link);
+      this.#links.delete(name);
     }
   }
 

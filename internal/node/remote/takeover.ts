@@ -10,23 +10,61 @@ import type { Element } from "../../xml/mod.ts";
 import type { Origin } from "./lrmd/operation.ts";
 
 /**
- * Connections that an engine of this node (`uuid`) held, as the CIB has it: their entries in its
- * history.
+ * The history of the connections that an earlier engine of this node (`uuid`) held. Without those that
+ * were ended or made elsewhere since: a driver that is thrown out has its healthy node fenced.
  */
-export function heldConnections(cib: Element, uuid: string): Element[] {
-  const lrm = findNodeState(cib, uuid)?.first("lrm");
-  const resources = lrm?.descendants("lrm_resource") ?? [];
-  return resources.filter((resource) => isConnection(agentOf(resource)) && wasStarted(resource));
+export function connectionsToResume(cib: Element, uuid: string): Element[] {
+  const taken = heldByOthers(cib, uuid);
+  return connectionsOf(findNodeState(cib, uuid))
+    .filter(wasStarted)
+    .filter(({ id }) => findNodeState(cib, id)?.get("in_ccm") !== "false")
+    .filter(({ id }) => !taken.has(id));
+}
+
+/** Connections of this node that others have made anew while they took it for lost. */
+export function supersededConnections(cib: Element, uuid: string): string[] {
+  if (runningMembers(cib).some(({ id }) => id === uuid)) return [];
+  const taken = heldByOthers(cib, uuid);
+  return heldBy(findNodeState(cib, uuid)).filter((id) => taken.has(id));
+}
+
+function heldByOthers(cib: Element, uuid: string): Set<string> {
+  const others = runningMembers(cib).filter(({ id }) => id !== uuid);
+  return new Set(others.flatMap(heldBy));
+}
+
+function heldBy(state: Element | null): string[] {
+  return connectionsOf(state)
+    .filter((each) => wasStarted(each) || isStarting(each))
+    .map(({ id }) => id);
 }
 
 /** The cluster node that drives a remote node; undefined for any other node. */
 export function routerOf(cib: Element, node: string): string | undefined {
   if (findNodeState(cib, node)?.get("remote_node") !== "true") return undefined;
-  const states = cib.first("status")?.elements("node_state") ?? [];
   const holds = (state: Element): boolean =>
-    !/^(0|offline)$/.test(state.get("crmd") ?? "0") &&
-    heldConnections(cib, state.id).some(({ id }) => id === node);
-  return states.find(holds)?.get("uname") ?? undefined;
+    connectionsOf(state).some((each) => each.id === node && wasStarted(each));
+  return runningMembers(cib).find(holds)?.get("uname") ?? undefined;
+}
+
+function runningMembers(cib: Element): Element[] {
+  const states = cib.first("status")?.elements("node_state") ?? [];
+  return states.filter((state) => !/^(0|offline)$/.test(state.get("crmd") ?? "0"));
+}
+
+function connectionsOf(state: Element | null): Element[] {
+  const resources = state?.first("lrm")?.descendants("lrm_resource") ?? [];
+  return resources.filter((resource) => isConnection(agentOf(resource)));
+}
+
+function isPending(op: Element): boolean {
+  return op.get("op-status") === String(OpStatus.PENDING);
+}
+
+function isStarting(resource: Element): boolean {
+  return resource
+    .elements("lrm_rsc_op")
+    .some((op) => isPending(op) && /^(start|migrate_from)$/.test(op.get("operation") ?? ""));
 }
 
 function agentOf(resource: Element): AgentId {
@@ -48,9 +86,8 @@ function wasStarted(resource: Element): boolean {
 
 /** Of what was under way on a remote node the order or the result may be lost: it is probed. */
 export function unfinishedChanges(name: string, state: Element | null): CibChange[] {
-  const pending = (op: Element): boolean => op.get("op-status") === String(OpStatus.PENDING);
   return [...(state?.descendants("lrm_resource") ?? [])]
-    .filter((resource) => resource.elements("lrm_rsc_op").some(pending))
+    .filter((resource) => resource.elements("lrm_rsc_op").some(isPending))
     .map(({ id }) => ({
       operation: "delete",
       scope: "status",

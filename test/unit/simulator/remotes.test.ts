@@ -32,3 +32,33 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "a driver that boots before it could be fenced leaves the connections to its successors",
+  () => {
+    const site = simulateRemotes(2, 0);
+    site.fencing = "fails";
+    site.machine("node1").powerOff();
+    site.run(10_000);
+    site.machine("node1").powerOn();
+    site.run(25_000);
+    const { world } = site;
+    expect([world.violations, world.where("far1-a")]).toEqual([[], ["far1"]]);
+    expect(world.where("db")).toHaveLength(2);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a driver that is back from a split before its fencing ends has no remote node fenced",
+  () => {
+    const site = simulateRemotes(2, 0);
+    site.fencingMs = 8_000;
+    site.ring.partition([[1], [2, 3]]);
+    site.run(3_000);
+    site.ring.heal();
+    site.run(35_000);
+    expect([site.world.violations, site.world.where("far1-a")]).toEqual([[], ["far1"]]);
+  },
+  LIMIT_MS,
+);
