@@ -1,4 +1,5 @@
 import type { Facts, Finding, NodeState, Overview, ResourceState, Ring } from "./model.ts";
+import { serves } from "./resources.ts";
 import { FINDINGS, type FindingKind, fillIn } from "./sentences.ts";
 
 const ORDER = Object.keys(FINDINGS);
@@ -71,6 +72,9 @@ function ofNode(facts: Facts, { name, state, type }: NodeState): Finding[] {
 
 function* ofResource(facts: Facts, resource: ResourceState): Generator<Finding> {
   const { id, instances } = resource;
+  // One that is managed is being migrated, or the cluster ends this by itself.
+  if (!resource.managed && !resource.cloned && instances.filter(serves).length > 1)
+    yield finding("multiply-active", id, [nounOf(resource), "refresh", id]);
   const failure = facts.failures.find((each) => each.resource === id);
   const hasFailed = failure !== undefined || Object.keys(resource.failCounts).length > 0;
   // While nothing may start, an old failure is not why it is down, and a cleanup would not help.

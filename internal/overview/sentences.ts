@@ -31,6 +31,12 @@ export const FINDINGS = {
     "Fencing is on, but there is no fence device",
     "Nothing starts until you create one with pcs stonith create.",
   ],
+  "multiply-active": [
+    "critical",
+    "resource",
+    "{0} runs on several nodes at once",
+    "Stop it by hand on all but one, then refresh it.",
+  ],
   blocked: [
     "critical",
     "resource",

@@ -91,6 +91,9 @@ export const CHINESE = {
   "Fencing is on, but there is no fence device": "已启用隔离，但没有隔离设备",
   "Nothing starts until you create one with pcs stonith create.":
     "用 pcs stonith create 创建设备之前，资源不会启动。",
+  "{0} runs on several nodes at once": "{0} 同时在多个节点上运行",
+  "Stop it by hand on all but one, then refresh it.":
+    "请手动停止多余的实例，只保留一个，然后刷新该资源。",
   "{0} is blocked": "{0} 受阻",
   "Make sure that it has stopped, repair the cause, then clean up.":
     "请确认它已停止，排除故障，然后清理。",

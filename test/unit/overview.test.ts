@@ -14,6 +14,10 @@ import { parseXml } from "../../internal/xml/mod.ts";
 import { madeUpFacts, resource } from "../harness/overview.ts";
 
 const DOWN = { serving: false, instances: [] };
+const TWICE = {
+  managed: false,
+  instances: ["node1", "node2"].map((node) => ({ node, state: "started" as const })),
+};
 const having = (web: Partial<ResourceState>): Facts => ({
   ...madeUpFacts(),
   resources: [resource(web)],
@@ -23,6 +27,8 @@ test.each<[string, string, Facts]>([
   ["ok", "", having({})],
   ["ok", "", having({ ...DOWN, disabled: true })],
   ["ok", "unmanaged", having({ managed: false })],
+  ["critical", "multiply-active unmanaged", having(TWICE)],
+  ["ok", "unmanaged", having({ ...TWICE, cloned: true })],
   ["warning", "failed-before", having({ failCounts: { node1: 1 } })],
   ["warning", "under-way", having({ ...DOWN, instances: [{ node: "node1", state: "starting" }] })],
   ["critical", "given-up", having({ ...DOWN, failCounts: { node1: 1 } })],
