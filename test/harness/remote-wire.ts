@@ -63,6 +63,7 @@ export class Wire {
     this.links = new RemoteLinks({
       cib: () => new Element("cib"),
       watch: () => {},
+      fail: () => {},
       clearFailedStart: () => {},
       request: (...words) => this.asked.push(words),
       ...options,

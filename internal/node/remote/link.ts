@@ -35,6 +35,8 @@ export interface RemoteLink {
   runs: Map<string, LinkRun>;
   /** Another node takes the connection over. */
   handedOver: boolean;
+  /** The cluster hears of its loss, or has heard of it. */
+  watched: boolean;
   resources: LocalResources;
   /** Last pings sent and answered. */
   asked: number;
@@ -59,6 +61,7 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     fresh,
     runs: new Map(),
     handedOver: false,
+    watched: false,
     resources: new LocalResources({ uuid: name, name, remote: true }),
     asked: 0,
     silentSinceMs: null,

@@ -49,6 +49,8 @@ export interface RemoteLinksOptions extends RemoteToolsOptions, AbsentOptions {
   record(outcome: LocalOutcome, done: ((error: string | null) => void) | null): void;
   /** Stops a connection, and records that, without the DC having asked. */
   stop(node: string): void;
+  /** Records a connection as failed. */
+  fail(node: string): void;
   result(node: string, result: OperationResult): void;
   /** These operations wait for their turn on a remote node. */
   queued(transitionKeys: string[]): void;
@@ -152,6 +154,7 @@ export class RemoteLinks {
   }
 
   #monitor(link: RemoteLink, run: string, timeoutMs: number): void {
+    link.watched = true;
     if (link.phase === "lost") {
       this.#finish(run, connectionLost);
       return;
@@ -290,6 +293,11 @@ export class RemoteLinks {
   /** Carries out an action for a remote node; false when it is not connected to here. */
   execute(node: string, xml: string, transitionKey: string): boolean {
     const link = this.#links.get(node);
+    // A connection that is due to stop gets no monitor: the DC would send this action for ever.
+    if (link?.phase === "lost" && !link.watched && !link.handedOver) {
+      link.watched = true;
+      this.#options.fail(node);
+    }
     if (link?.phase !== "up") return false;
     const outcome = link.resources.execute(xml, transitionKey, this.#options.now().wallMs);
     this.#carryOut(link, outcome, null);

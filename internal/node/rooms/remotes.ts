@@ -14,6 +14,10 @@ export function remoteLinks(parts: Parts): RemoteLinks {
       const wanted = startStateChanges(parts.cib, { uuid: name, name, remote: true }, state);
       if (wanted.length > 0) changes.own("client", wanted, null, null);
     },
+    fail(resource) {
+      const agent = { class: "ocf", provider: "pacemaker", type: "remote" };
+      executor.order({ order: "fail", node: parts.options.nodeName, resource, ...agent }, () => {});
+    },
     clearFailedStart(resource) {
       const { nodeName: node } = parts.options;
       const start = { resource, operation: "start", intervalMs: 0 };

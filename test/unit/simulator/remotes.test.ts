@@ -62,3 +62,21 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "services come back when a remote node is lost before its connection has a monitor",
+  () => {
+    const site = simulateRemotes(2, 0);
+    const far = site.remotes[0]!;
+    site.world.script("far1/far1-a/stop", { takesMs: 8_000 });
+    far.step({ type: "stop" });
+    site.run(2_000);
+    site.machine("node1").killEngine();
+    site.machine("node1").respawn();
+    far.hurt = true;
+    far.powerOff();
+    site.run(60_000);
+    expect([site.world.violations, site.world.where("far1-a").length]).toEqual([[], 1]);
+  },
+  LIMIT_MS,
+);
