@@ -17,6 +17,8 @@ interface Episode {
 /** The same fault again within this time belongs to the same outage. */
 const RELAPSE_MS = 60_000;
 const MOST_OUTAGES = 200;
+/** What follows a bundle's id in those of its containers, connections and addresses. */
+const BUNDLE_PART = /-(?:(?:docker-|podman-)?\d+|ip-[^-]+)$/;
 
 export function outagesOf(facts: Facts, sinceMs: number): Outage[] {
   // A resource that was deleted is not missed for ever.
@@ -47,8 +49,10 @@ function episodesOf(facts: Facts): Episode[] {
   return episodes;
 }
 
-function continues({ cause, endMs }: Episode, next: Cause): boolean {
-  return cause.atMs === next.atMs || (next.isFault && next.atMs - endMs < RELAPSE_MS);
+function continues({ cause, gaps }: Episode, next: Cause): boolean {
+  const isRecent = ({ fromMs, toMs }: Gap): boolean =>
+    [fromMs, toMs ?? fromMs].some((ms) => Math.abs(next.atMs - ms) < RELAPSE_MS);
+  return cause.atMs === next.atMs || (next.isFault && gaps.findLast(isRecent) !== undefined);
 }
 
 function outageOf(episode: Episode, facts: Facts): Outage {
@@ -107,7 +111,11 @@ function fencingRemedy(episode: Episode, { lines }: Facts): string[] {
 }
 
 function isDeleted({ resource }: Gap, { settings }: Facts): boolean {
-  return settings.size > 0 && !settings.has(`primitive ${resource}`);
+  if (settings.size === 0 || settings.has(`primitive ${resource}`)) return false;
+  if (settings.has(`bundle ${resource.replace(BUNDLE_PART, "")}`)) return false;
+  return !settings
+    .values()
+    .some(({ name, value }) => name.startsWith("remote-node of ") && value === resource);
 }
 
 function openRemedy({ gaps }: Episode, facts: Facts): string[] {

@@ -77,7 +77,7 @@ function conditionsOf(cib: Element): Map<string, string> {
   for (const state of status?.elements("node_state") ?? []) {
     for (const pair of state.first("transient_attributes")?.descendants("nvpair") ?? []) {
       const name = pair.get("name") ?? "";
-      if (/^(#|last-failure-)/.test(name)) continue;
+      if (/^(#(?!health)|last-failure-)/.test(name)) continue;
       conditions.set(`${name} on ${state.get("uname")}`, pair.get("value") ?? "");
     }
   }

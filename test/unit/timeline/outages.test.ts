@@ -125,3 +125,46 @@ test("who banned a group, and how to take it back; a damaged input costs only it
   expect(told.outages[0]?.remedy[0]).toContain("pcs resource clear shop");
   expect(told.remarks.join()).toContain("pe-input-3.zst of a is damaged");
 });
+
+test("a node's health is named as the cause", () => {
+  const input = (s: number, color: string) => {
+    const cib = paperCluster({
+      resources: service("db"),
+      properties: "stonith-enabled=false node-health-strategy=migrate-on-red",
+      event: (copy) => copy.setAttribute("node1", "#health-cpu", color),
+    });
+    return { file: `pe-input-${s}.zst`, savedMs: BEGIN_MS + s * 1000, xml: printXml(cib) };
+  };
+  const told = timeline({
+    ...records("node1", [operation(101, "db_stop_0", "node1", "began")]),
+    inputs: [input(1, "green"), input(100, "red")],
+  });
+  expect(told.outages[0]?.cause).toBe("#health-cpu on node1 went from green to red");
+});
+
+test.each(["box-podman-0", "box-0", "box-ip-10.0.0.1", "guest"])(
+  "what the cluster adds to the configured resources is not taken for deleted: %s",
+  (id) => {
+    const told = timeline({
+      ...records("a", [operation(5, `${id}_monitor_5000`, "a", "failed: Error occurred")]),
+      cib: `<cib epoch="1"><configuration><resources><bundle id="box"/>
+        ${service("vm", meta("remote-node=guest"))}</resources></configuration></cib>`,
+    });
+    expect(told.outages[0]?.remedy.at(-1)).toContain(`pcs resource explain ${id}`);
+  },
+);
+
+test("the same fault much later is another outage, though a service has stayed away", () => {
+  const dies = (s: number): Said[] => [
+    operation(s, "db_start_0", "b"),
+    operation(s + 1, "db_stop_0", "a"),
+    [s + 10, "Lost b: node is gone"],
+    operation(s + 12, "db_start_0", "a"),
+  ];
+  const said = [operation(1, "pinned_start_0", "b"), ...dies(10), ...dies(400)];
+  expect(absences(timeline(records("a", said))).sort()).toEqual([
+    "db 20-22",
+    "db 410-412",
+    "pinned 20-",
+  ]);
+});
