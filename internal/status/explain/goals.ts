@@ -74,7 +74,10 @@ export function promoted(resource: Resource): Goal {
       twins(state, resource)
         .filter(isSame)
         .flatMap((twin) => [...unpromoted(state, twin)])
-        .flatMap(({ remedies = [] }) => remedies),
+        .flatMap(({ remedies = [], behind = [] }) => [
+          ...remedies,
+          ...behind.flatMap((other) => [...candidatesFor(state, other.resource, other.node)]),
+        ]),
   };
 }
 

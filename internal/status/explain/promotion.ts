@@ -1,3 +1,4 @@
+import { INFINITY_SCORE } from "../../base/mod.ts";
 import { type Resource, Role, type WorkingSet } from "../../scheduler/mod.ts";
 import { primitivesOf, serviceName } from "../forecast/placement.ts";
 import { type Cause, nodeList } from "./cause.ts";
@@ -19,6 +20,7 @@ export function* unpromoted(working: WorkingSet, resource: Resource): Iterable<C
     if (!ticket.granted || ticket.standby)
       yield { why: `ticket '${ticket.id}' is missing`, remedies: [obtainTicket(ticket)] };
   }
+  yield* absentPartners(clone);
   const names = new Set(
     parts.flatMap((part) => [`master-${serviceName(part)}`, `master-${part.nameInHistory}`]),
   );
@@ -38,6 +40,18 @@ export function* unpromoted(working: WorkingSet, resource: Resource): Iterable<C
     yield {
       why: `on ${node.name}, ${because(reason)}`,
       remedies: reason.kind === "location" ? removeConstraint(working.cib, reason.constraint) : [],
+    };
+  }
+}
+
+function* absentPartners({ thisWith }: Resource): Iterable<Cause> {
+  for (const { id, score, dependentRole, primary } of thisWith) {
+    if (dependentRole !== Role.promoted || score < INFINITY_SCORE) continue;
+    const parts = primitivesOf(primary);
+    if (parts.some(({ assignedTo }) => assignedTo !== null)) continue;
+    yield {
+      why: `the promoted one must be with '${primary.id}' (constraint '${id}'), which is to run nowhere`,
+      behind: parts.map((resource) => ({ resource, node: null })),
     };
   }
 }

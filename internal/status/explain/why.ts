@@ -1,4 +1,4 @@
-import type { Node, Resource, WorkingSet } from "../../scheduler/mod.ts";
+import { type Node, type Resource, reasonText, type WorkingSet } from "../../scheduler/mod.ts";
 import { whyOf } from "./cause.ts";
 import type { Fate } from "./fate.ts";
 import { hindrancesOf, leftAlone, unwanted } from "./hindrances.ts";
@@ -63,10 +63,21 @@ function whyThere(
     (one) => one.verdict !== "possible" && resource.activeOn.some(({ name }) => name === one.node),
   );
   if (left.length > 0) return `it cannot stay (${eachReason(left)})`;
+  const stays = resource.activeOn.includes(chosen);
+  const restart = stays ? whyRestarted(resource) : null;
+  if (restart !== null) return restart;
   const [heaviest] = working.reasons?.of(resource, chosen).sort((a, b) => b.delta - a.delta) ?? [];
   if (heaviest !== undefined && heaviest.delta > 0) return because(heaviest.reason);
-  if (resource.activeOn.includes(chosen)) return "it is there already, and nothing calls it away";
+  if (stays) return "it is there already, and nothing calls it away";
   return "no node is preferred, and that one has least to run";
+}
+
+function whyRestarted({ actions, failed }: Resource): string | null {
+  const due = (name: string) => actions.find(({ task, optional }) => task === name && !optional);
+  const [stop, start] = [due("stop"), due("start")];
+  if (!stop?.runnable || !start?.runnable) return null;
+  if (failed) return "it has failed";
+  return start.reason === null ? null : reasonText(start.reason);
 }
 
 function commonReason(nodes: readonly NodeExplanation[]): string | null {

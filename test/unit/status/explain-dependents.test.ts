@@ -1,0 +1,38 @@
+import { expect, test } from "bun:test";
+import { schedule } from "../../../internal/scheduler/mod.ts";
+import { type Explanation, explainResource } from "../../../internal/status/mod.ts";
+import { meta, type Paper, paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
+
+function explained(paper: Paper): Explanation {
+  const { working } = schedule(paperCluster(paper), { ...TIME, explain: true });
+  return explainResource(working, "db", "node1")[0]!;
+}
+
+test.each([
+  '<rsc_order id="c" first="ip" then="k" then-action="promote"/>',
+  '<rsc_colocation id="c" rsc="k" rsc-role="Promoted" with-rsc="ip" score="INFINITY"/>',
+])("a promotion that needs a disabled resource: %s", (constraints) => {
+  const { remarks, to_change } = explained({
+    resources: `<clone id="k">${meta("promotable=true")}${service("db")}</clone>
+      ${service("ip", meta("target-role=Stopped"))}`,
+    constraints,
+    event: (copy) => {
+      for (const n of [1, 2, 3]) copy.setAttribute(`node${n}`, "master-db", "5");
+      copy.settle();
+    },
+  });
+  expect(remarks.join()).toMatch(/No instance is to be promoted: .*'ip'.*constraint 'c'/);
+  expect(to_change).toEqual(["'pcs resource enable ip'"]);
+});
+
+test.each([
+  ["db", "it has failed"],
+  ["ip", "required ip start"],
+])("a restart after a failure of %s has its own reason", (id, why) => {
+  const { summary } = explained({
+    resources: service("ip") + service("db"),
+    constraints: '<rsc_order id="c" first="ip" then="db"/>',
+    event: (copy) => copy.failResource(copy.settle().resourcesById.get(id)!),
+  });
+  expect(summary).toEndWith(`is to be restarted there: ${why}.`);
+});
