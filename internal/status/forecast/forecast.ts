@@ -1,4 +1,5 @@
 import type { WorkingSet } from "../../scheduler/mod.ts";
+import { attributeDoubts } from "./agent-attributes.ts";
 import { ClusterCopy } from "./cluster-copy.ts";
 import { findOrderLoop } from "./order-loop.ts";
 import { placementOf, primitivesOf, serviceName } from "./placement.ts";
@@ -57,6 +58,7 @@ function* unknowns(
   atRest: WorkingSet,
   steps: readonly ForecastStep[],
 ): Iterable<string> {
+  yield* attributeDoubts(copy.original, atRest, steps);
   const promotable = atRest.resources.flatMap(primitivesOf).filter((each) => each.top().promotable);
   const scored = new Set(promotable.map(serviceName));
   const failed = new Set(copy.original.failedOps.map(({ xml }) => xml.parent?.id));

@@ -28,7 +28,7 @@ function expectedScore(node: Node, attribute: string): number | null {
   return null;
 }
 
-function parametersOn(resource: Resource, node: Node): ReadonlyMap<string, string> {
+export function parametersOn(resource: Resource, node: Node): ReadonlyMap<string, string> {
   const { plainParameters: plain, parameters } = resource;
   const cached = plain ?? parameters.get(node.name) ?? parameters.get("");
   if (cached !== undefined) return cached;

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
 import { setPair } from "../../../internal/status/forecast/pairs.ts";
-import { ClusterCopy } from "../../../internal/status/mod.ts";
+import { ClusterCopy, forecastOf } from "../../../internal/status/mod.ts";
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 test("a new parameter clears a failure, and the cluster decides again before it starts anything", () => {
@@ -38,4 +38,22 @@ test("a refreshed group is found member by member, and what is ordered after it 
   copy.settle();
   const steps = copy.journal.steps.map(({ action, resource }) => `${action} ${resource}`);
   expect(steps).toEqual(["stop app", "start app"]);
+});
+
+test("who stops ping is told which services go by its attribute", () => {
+  const cib = paperCluster({
+    resources: `<clone id="k"><primitive id="gate" class="ocf" provider="pacemaker" type="ping"/></clone>${service("web")}`,
+    constraints: `<rsc_location id="l" rsc="web"><rule id="r" score="-INFINITY">
+      <expression id="e" attribute="pingd" operation="not_defined"/></rule></rsc_location>`,
+    event: (copy) => {
+      copy.setAttribute("node1", "pingd", "1");
+      copy.settle();
+    },
+  });
+  const disabled = new ClusterCopy(cib, TIME);
+  setPair(disabled.cib.descendants("clone")[0]!, "meta_attributes", "target-role", "Stopped");
+  expect(forecastOf(disabled).unknowns).toEqual([expect.stringMatching(/web stops.*pingd.*gate/)]);
+  const leaving = new ClusterCopy(cib, TIME);
+  leaving.stopNode("node3");
+  expect(forecastOf(leaving).unknowns).toEqual([]);
 });

@@ -1,0 +1,50 @@
+/** Node attributes that agents keep, and that a copy therefore cannot follow. */
+import type { Node, Resource, WorkingSet } from "../../scheduler/mod.ts";
+import { parametersOn } from "../section/attributes.ts";
+import { primitivesOf, serviceName } from "./placement.ts";
+import type { ForecastStep } from "./types.ts";
+
+/** A sentence for each service with a location rule that goes by an agent which these steps touch. */
+export function* attributeDoubts(
+  before: WorkingSet,
+  after: WorkingSet,
+  steps: readonly ForecastStep[],
+): Iterable<string> {
+  const primitives = [...before.resources, ...after.resources].flatMap(primitivesOf);
+  const byName = new Map(primitives.map((each) => [serviceName(each), each]));
+  for (const step of steps) {
+    const [resource, node] = [byName.get(step.resource ?? ""), after.nodesByName.get(step.node)];
+    if (step.anyway || resource === undefined || !node?.online || node.standby) continue;
+    const attribute = attributeOf(resource, node);
+    if (attribute === null) continue;
+    for (const service of goingBy(after, attribute))
+      yield `Whether ${service} stops, starts or moves: its location rule goes by node attribute ${attribute}, which ${step.resource} sets only while it runs.`;
+  }
+}
+
+function attributeOf(resource: Resource, node: Node): string | null {
+  const parameter = (name: string) => parametersOn(resource, node).get(name);
+  switch (resource.type) {
+    case "ping":
+      return parameter("name") ?? "pingd";
+    case "ifspeed":
+      return parameter("name") ?? "ifspeed";
+    case "ethmonitor":
+      return parameter("name") ?? `ethmonitor-${parameter("interface")}`;
+    case "attribute":
+      return parameter("name") ?? `opa-${serviceName(resource)}`;
+    default:
+      return null;
+  }
+}
+
+function goingBy({ cib }: WorkingSet, attribute: string): string[] {
+  const locations = cib.first("configuration")?.first("constraints")?.elements("rsc_location");
+  return (locations ?? [])
+    .filter((location) =>
+      [...location.walk()].some(
+        (part) => (part.get("attribute") ?? part.get("score-attribute")) === attribute,
+      ),
+    )
+    .map((location) => location.get("rsc") ?? `what constraint '${location.id}' names`);
+}
