@@ -4,6 +4,7 @@ import { err, ok, type Result } from "./result.ts";
 export function evidentEncoding(bytes: Uint8Array): string | null {
   const [a, b, c, d] = bytes;
   if (a === 0xef && b === 0xbb && c === 0xbf) return "utf-8";
+  if (a === 0xff && b === 0xfe && c === 0 && d === 0) return "utf-32";
   if ((a === 0xff && b === 0xfe) || (a !== 0 && b === 0 && d === 0)) return "utf-16le";
   if ((a === 0xfe && b === 0xff) || (a === 0 && b !== 0 && c === 0)) return "utf-16be";
   return null;
@@ -17,6 +18,11 @@ export function decodeText(
   // TextDecoder takes these names for windows-1252.
   if (/^(iso[-_]?8859-1|latin-?1)$/.test(encoding))
     return ok(Buffer.from(bytes).toString("latin1"));
+  if (/^((us-)?ascii|ansi_x3\.4-1968)$/.test(encoding)) {
+    const text = Buffer.from(bytes).toString("latin1");
+    const at = bytes.findIndex((byte) => byte > 0x7f);
+    return at < 0 ? ok(text) : improper(encoding, text.slice(0, at));
+  }
   const label = encoding as ConstructorParameters<typeof TextDecoder>[0];
   let decoder: TextDecoder;
   try {
@@ -28,9 +34,13 @@ export function decodeText(
     return ok(decoder.decode(bytes));
   } catch {
     const lenient = new TextDecoder(label).decode(bytes);
-    const line = lenient.slice(0, lenient.indexOf("\ufffd")).split("\n").length;
-    return err(`it is not proper ${encoding.toUpperCase()} (line ${line}), convert it with iconv`);
+    return improper(encoding, lenient.slice(0, lenient.indexOf("\ufffd")));
   }
+}
+
+function improper(encoding: string, textBefore: string): Result<string> {
+  const line = textBefore.split("\n").length;
+  return err(`it is not proper ${encoding.toUpperCase()} (line ${line}), convert it with iconv`);
 }
 
 /**

@@ -2,7 +2,7 @@ import { expect, test } from "bun:test";
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { readXmlFile } from "../../../cmd/crm/xml-input.ts";
+import { readXmlFile, xmlText } from "../../../cmd/crm/xml-input.ts";
 
 const MODULE = join(import.meta.dir, "../../../cmd/crm/xml-input.ts");
 const TEXT = '<?xml version="1.0" encoding="ISO-8859-1"?><node uname="köln"/>';
@@ -26,4 +26,18 @@ test("and from a file that gzip has packed", () => {
   const path = join(mkdtempSync(join(tmpdir(), "muster-xml-")), "a.xml.gz");
   writeFileSync(path, Bun.gzipSync(BYTES));
   expect(readXmlFile(path)).toEqual({ ok: true, value: TEXT });
+});
+
+test.each(["US-ASCII", "ascii", "ANSI_X3.4-1968"])("%s has no umlauts", (name) => {
+  const text = TEXT.replace("ISO-8859-1", name);
+  expect(xmlText(Buffer.from(text))).toEqual({
+    ok: false,
+    error: expect.stringContaining("line 1"),
+  });
+  expect(xmlText(Buffer.from(text.replace("ö", "oe"))).ok).toBe(true);
+});
+
+test("UTF-32 is refused by name", () => {
+  const bytes = Buffer.from([0xff, 0xfe, 0, 0, 0x3c, 0, 0, 0]);
+  expect(xmlText(bytes)).toEqual({ ok: false, error: "encoding 'utf-32' is not known" });
 });
