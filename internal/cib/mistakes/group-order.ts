@@ -1,5 +1,6 @@
 import { parseBoolean } from "../../base/mod.ts";
 import type { Element } from "../../xml/mod.ts";
+import { resolveReference } from "../rules/reference.ts";
 
 /** Resources whose actions come at one point of an order. */
 interface Step {
@@ -13,7 +14,9 @@ export function ordersAgainstGroups(configuration: Element): string[] {
   if (orders.length === 0) return [];
   const groups = configuration.first("resources")?.descendants("group").filter(isOrdered) ?? [];
   const members = new Map(
-    groups.flatMap((group) => group.elements("primitive")).map((member) => [member.id, member]),
+    groups
+      .flatMap((group) => [group, ...group.elements("primitive")])
+      .map((member) => [member.id, member]),
   );
   const tags = new Map(
     configuration
@@ -32,13 +35,17 @@ function contradiction(order: Element, membersOf: (id: string) => Element[]): st
     const members = ids.flatMap(membersOf);
     for (const then of members) {
       const first = earlier.find(
-        (each) => each.action === action && goesBefore(then, each.member, action),
+        (each) =>
+          each.action === action &&
+          (areNested(then, each.member) || goesBefore(then, each.member, action)),
       );
       if (first === undefined) continue;
+      const [conflict, remedy] = areNested(then, first.member)
+        ? ["one is a member of the other", ""]
+        : [`their group '${then.parent!.id}' has the opposite order`, "reorder the group or "];
       return (
-        `${order.id}: '${first.member.id}' is to ${action} before '${then.id}', but their group '${then.parent!.id}' ` +
-        "has the opposite order, so the cluster may be unable to start or move them; reorder the " +
-        `group or run 'pcs constraint delete ${order.id}'`
+        `${order.id}: '${first.member.id}' is to ${action} before '${then.id}', but ${conflict}, ` +
+        `so the cluster may be unable to start or move them; ${remedy}run 'pcs constraint delete ${order.id}'`
       );
     }
     for (const member of members) earlier.push({ member, action });
@@ -46,9 +53,14 @@ function contradiction(order: Element, membersOf: (id: string) => Element[]): st
   return null;
 }
 
+/** A group begins before its members and ends after them, so neither can wait for the other. */
+function areNested(one: Element, other: Element): boolean {
+  return one.parent === other || other.parent === one;
+}
+
 /** Whether a group does the action for `one` before `other`. */
 function goesBefore(one: Element, other: Element, action: string): boolean {
-  if (one.parent !== other.parent) return false;
+  if (one.name === "group" || one.parent !== other.parent) return false;
   const { children } = one.parent!;
   const distance = children.indexOf(other) - children.indexOf(one);
   return action === "stop" || action === "demote" ? distance < 0 : distance > 0;
@@ -63,7 +75,8 @@ function stepsOf(order: Element): Step[] {
       { ids: [order.get("then") ?? ""], action: order.get("then-action") ?? action },
     ];
   }
-  return order.elements("resource_set").flatMap((set) => {
+  return order.elements("resource_set").flatMap((written) => {
+    const set = resolveReference(written) ?? written;
     const action = set.get("action") ?? "start";
     if (parseBoolean(set.get("sequential")) === false) return [{ ids: idsIn(set), action }];
     return idsIn(set).map((id) => ({ ids: [id], action }));

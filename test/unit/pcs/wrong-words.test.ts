@@ -123,3 +123,20 @@ test("a group that something refers to is not emptied", async () => {
     "'pcs resource ungroup g'",
   );
 });
+
+test.each([
+  ["g then x", true],
+  ["y then g", true],
+  ["set y g", true],
+  ["stop g then stop x", true],
+  ["g then z", false],
+  ["stop g then start x", false],
+])("order %s sets a group against its own member: %p", async (order, told) => {
+  const { stderr } = await run(`constraint order ${order}`, GROUPED);
+  expect(stderr.includes("one is a member of the other")).toBe(told);
+});
+
+test("a role's former name leads to today's", async () => {
+  const { stderr } = await run("constraint colocation add master x with z", GROUPED);
+  expect(stderr).toContain("Hint: 'master': the role is called Promoted now");
+});
