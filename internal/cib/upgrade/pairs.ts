@@ -33,8 +33,7 @@ export function tidyNames(cib: Element, warn: (text: string) => void): void {
 
 function tidyProperty(pair: Element, warn: (text: string) => void): void {
   const name = pair.get("name") ?? "";
-  const renamed = RENAMED[name];
-  if (renamed !== undefined) pair.set("name", renamed);
+  if (Object.hasOwn(RENAMED, name)) pair.set("name", RENAMED[name]!);
   if (name === "stonith-action" && pair.get("value") === "poweroff") pair.set("value", "off");
   if (name === "remove-after-stop") {
     warn(`Dropping nvpair ${pair.id} because the remove-after-stop property is unsupported`);
