@@ -66,7 +66,7 @@ export async function main(argv: string[], name: string): Promise<number> {
 function refuse({ message, logged, exitCode }: ConfigError, log: RingLog): number {
   if (logged) {
     log.write("error", "MAIN", message);
-    log.write("error", "MAIN", `Corosync Cluster Engine exiting with status ${exitCode}.`);
+    log.write("error", "MAIN", `Corosync Cluster Engine exiting with status ${exitCode}`);
   } else errOut(`${message}\n`);
   return exitCode;
 }
