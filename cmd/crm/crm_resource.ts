@@ -69,7 +69,7 @@ const COMMAND_OPTIONS: OptionSpec[] = [
   option(ADVANCED, "fail", "F", "Have the cluster believe that a resource failed"),
   option(ADVANCED, "restart", "", "Stop a resource and start it again"),
   option(ADVANCED, "wait", "", "Wait until nothing is left to do"),
-  option(ADVANCED, "digests", "", "Print the digests of a resource's parameters"),
+  option(ADVANCED, "digests", "", "Print the digests of parameters; NAME=VALUE overrides one"),
   option(ADVANCED, "force-demote", "", "Demote a resource here, past the cluster"),
   option(ADVANCED, "force-stop", "", "Stop a resource here, past the cluster"),
   option(ADVANCED, "force-start", "", "Start a resource here, past the cluster"),
@@ -132,8 +132,8 @@ const NEED_RESOURCE = new Set([
 
 async function run(tool: ToolRun): Promise<number> {
   const { options } = tool;
-  const runsAgent = options.given.some(({ name }) => /^(validate|force-)/.test(name));
-  if (options.rest.some((word) => !runsAgent || word.indexOf("=") < 1)) {
+  const takesPairs = options.given.some(({ name }) => /^(validate|force-|digests)/.test(name));
+  if (options.rest.some((word) => !takesPairs || word.indexOf("=") < 1)) {
     const all = options.rest.length;
     const lines = options.rest.map((word, i) => `[${i + 1} of ${all}] ${word}`);
     throw new ToolError(ExitCode.USAGE, `non-option ARGV-elements:\n${lines.join("\n")}\n`);
@@ -239,7 +239,6 @@ async function change(
 ): Promise<number> {
   const edit = await import("./resource-edit.ts");
   const moving = await import("./resource-move.ts");
-  const live = await import("./resource-live.ts");
   switch (command) {
     case "get-parameter":
       return edit.getParameter(call, value);
@@ -263,7 +262,7 @@ async function change(
     case "restart":
       return (await import("./resource-restart.ts")).restart(call);
     case "digests":
-      return live.digests(call);
+      return (await import("./resource-digests.ts")).digests(call);
     default:
       throw failure(ExitCode.SOFTWARE, `Unimplemented command: ${command}`);
   }

@@ -1,6 +1,5 @@
-import { ExitCode, md5 } from "../../internal/base/mod.ts";
+import { ExitCode } from "../../internal/base/mod.ts";
 import type { LocalAnswer } from "../../internal/node/mod.ts";
-import { Element, escapeAttribute } from "../../internal/xml/mod.ts";
 import { cibPath } from "./cib-choice.ts";
 import { callEngine, NOT_CONNECTED } from "./engine.ts";
 import { lastValue } from "./options.ts";
@@ -10,7 +9,6 @@ import {
   namedNode,
   openResourceCall,
   plainFailure,
-  type ResourceCall,
   requireResource,
   resourceId,
   timeoutMs,
@@ -76,34 +74,4 @@ async function tellPending(tool: ToolRun): Promise<void> {
       continue;
     tool.output.info(`\tAction ${id}: ${key}${node === null ? "" : `\ton ${node.name}`}`);
   }
-}
-
-/** `--digests`: what the cluster compares to see that a resource's parameters changed. */
-export async function digests(call: ResourceCall): Promise<number> {
-  const { resourceParameters } = await import("../../internal/scheduler/mod.ts");
-  const { output } = call.tool;
-  const resource = requireResource(call);
-  const node = namedNode(call);
-  if (node === null) throw failure(ExitCode.USAGE, "Must supply a node name with -N");
-  const parameters = [...resourceParameters(call.working, resource, node)].sort(([a], [b]) =>
-    a < b ? -1 : 1,
-  );
-  const text = parameters.map(([name, value]) => ` ${name}="${escapeAttribute(value)}"`).join("");
-  const hash = md5(` <parameters${text}/>\n`);
-  const list = new Element("digests", {
-    resource: resource.id,
-    node: node.name,
-    task: "start",
-    interval: "0ms",
-  });
-  for (const [type, meaning] of [
-    ["all", "all parameters"],
-    ["nonprivate", "non-private parameters"],
-  ] as const) {
-    output.info(`${hash} (${meaning})`);
-    const element = new Element("parameters", Object.fromEntries(parameters));
-    list.append(new Element("digest", { type, hash }, [element]));
-  }
-  output.add(list);
-  return ExitCode.OK;
 }

@@ -37,6 +37,8 @@ const FILTERED = new Set([
   "pcmk_external_ip",
 ]);
 
+const NO_OVERRIDES: ReadonlyMap<string, string> = new Map();
+
 /** In the place of a digest: differs from every one. */
 export const EXPIRED = "calculated-failure-timeout";
 export const RESTART_DIGEST = "op-restart-digest";
@@ -87,6 +89,7 @@ function computeDigest(
   task: string,
   intervalMs: number,
   xml: Element | null,
+  overrides = NO_OVERRIDES,
 ): OpDigest {
   const parameters = new Map<string, string>();
   const add = (name: string, value: string) => {
@@ -94,6 +97,7 @@ function computeDigest(
   };
   const host = remoteHostName(ws, resource);
   if (host !== null) add("addr", host);
+  for (const [name, value] of overrides) add(name, value);
   for (const [name, value] of resourceParameters(ws, resource, node)) add(name, value);
   const op = configuredOp(resource, task, intervalMs, true);
   const own = op === null ? new Map<string, string>() : pairsOfOperation(ws, op, node.attributes);
@@ -103,14 +107,14 @@ function computeDigest(
   }
   if (intervalMs > 0) {
     const meta = actionMeta(ws, resource, node, task, intervalMs, op);
-    parameters.set("CRM_meta_timeout", meta.get("timeout")!);
+    parameters.set("CRM_meta_timeout", overrides.get("CRM_meta_timeout") ?? meta.get("timeout")!);
   }
   let secure: string | null = null;
   return {
     parameters,
     all: digestOf(parameters),
     secure: () => {
-      secure ??= secureDigest(ws, resource, node, xml, parameters);
+      secure ??= digestOf(nonPrivate(ws, resource, node, xml, parameters));
       return secure;
     },
     restart: xml === null ? null : restartDigest(ws, xml, parameters),
@@ -130,18 +134,38 @@ export function digestsNow(
   return { "op-digest": all, "op-secure-digest": secure(), "op-restart-digest": restart };
 }
 
-/** Digest of what was given to an operation, less the private parameters. */
-function secureDigest(
+/** The parameters behind each digest of an operation, were some of them overridden. */
+export function digestParameters(
+  ws: WorkingSet,
+  resource: Resource,
+  node: Node,
+  { task, intervalMs, xml }: { task: string; intervalMs: number; xml: Element | null },
+  overrides: ReadonlyMap<string, string>,
+): Record<"all" | "nonprivate" | "nonreloadable", ReadonlyMap<string, string> | null> {
+  const all = computeDigest(ws, resource, node, task, intervalMs, xml, overrides).parameters;
+  const nonprivate = nonPrivate(ws, resource, node, xml, all, overrides);
+  // The original's crm_resource never counts it here.
+  nonprivate.delete("CRM_meta_timeout");
+  return {
+    all,
+    nonprivate,
+    nonreloadable: xml?.has(RESTART_DIGEST) ? nonReloadable(xml, all) : null,
+  };
+}
+
+/** What was given to an operation, less the private parameters. */
+function nonPrivate(
   ws: WorkingSet,
   resource: Resource,
   node: Node,
   xml: Element | null,
   parameters: ReadonlyMap<string, string>,
-): string {
+  overrides = NO_OVERRIDES,
+): Map<string, string> {
   const featureSet = xml?.get("crm_feature_set") ?? ws.cib.get("crm_feature_set");
   const old = featureSet !== null && olderThan316(featureSet);
   const listed = xml === null ? " passwd password user " : xml.get("op-secure-params");
-  const source = old ? resourceParameters(ws, resource, node) : parameters;
+  const source = old ? [...resourceParameters(ws, resource, node), ...overrides] : parameters;
   const out = new Map<string, string>();
   for (const [name, value] of source) {
     if (listed?.includes(` ${name} `)) continue;
@@ -149,7 +173,7 @@ function secureDigest(
     if (old && (FILTERED.has(name) || name.startsWith("CRM_meta_"))) continue;
     out.set(name, value);
   }
-  return digestOf(out);
+  return out;
 }
 
 const FENCE_PARAMETERS = new Set([
@@ -208,14 +232,20 @@ function restartDigest(
   xml: Element,
   parameters: ReadonlyMap<string, string>,
 ): string | null {
-  if (recordedRestartDigest(ws, xml) === null) return null;
+  return recordedRestartDigest(ws, xml) === null ? null : digestOf(nonReloadable(xml, parameters));
+}
+
+function nonReloadable(
+  xml: Element,
+  parameters: ReadonlyMap<string, string>,
+): ReadonlyMap<string, string> {
   const listed = xml.get("op-force-restart");
-  if (listed === null) return digestOf(parameters);
+  if (listed === null) return parameters;
   const out = new Map<string, string>();
   for (const [name, value] of parameters) {
     if (listed.includes(` ${name} `)) out.set(name, value);
   }
-  return digestOf(out);
+  return out;
 }
 
 /** Whether only private parameters, absent from a sanitised input, make the difference. */

@@ -1,5 +1,5 @@
 import { parseBoolean } from "../../../internal/base/mod.ts";
-import type { Resource, WorkingSet } from "../../../internal/scheduler/mod.ts";
+import type { Node, Resource, WorkingSet } from "../../../internal/scheduler/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
 
 const ROLE_ATTRIBUTES = ["role", "rsc-role", "with-rsc-role"];
@@ -9,6 +9,7 @@ const WITH_DEFAULT = ["is-managed", "resource-stickiness", "migration-threshold"
 export function deprecations(working: WorkingSet, resources: readonly Resource[]): string[] {
   const elements = [...(working.cib.first("configuration")?.walk() ?? [])];
   const all = [
+    ...working.nodes.flatMap((node) => [...ofNode(node)]),
     ...resources.flatMap((resource) => [...ofResource(resource)]),
     ...elements.flatMap((element) => [...ofElement(working, element)]),
   ];
@@ -20,6 +21,12 @@ export function deprecations(working: WorkingSet, resources: readonly Resource[]
 
 function deprecated(what: string, advice = ""): string {
   return `Support for ${what} is deprecated and will be removed in a future release${advice}`;
+}
+
+function* ofNode({ isRemote, online, attributes }: Node): Generator<string> {
+  if (isRemote && online && parseBoolean(attributes.get("resource-discovery-enabled")) === false) {
+    yield "Support for the resource-discovery-enabled node attribute is deprecated and will be removed (and behave as 'true') in a future release.";
+  }
 }
 
 function* ofRole(role: string | null | undefined): Generator<string> {

@@ -44,11 +44,17 @@ function* ofCluster({ cib, config, nodes }: WorkingSet): Generator<Finding> {
     yield error("Resetting no-quorum-policy to 'stop' because fencing is disabled");
   }
   for (const node of nodes) {
-    if (node.isRemote || parseBoolean(node.attributes.get("resource-discovery-enabled")) !== false)
-      continue;
-    yield warning(
-      `Ignoring resource-discovery-enabled attribute for ${node.name} because disabling resource discovery is not allowed for cluster nodes`,
-    );
+    if (parseBoolean(node.attributes.get("resource-discovery-enabled")) !== false) continue;
+    const ignoring = "Ignoring resource-discovery-enabled attribute";
+    if (!node.isRemote) {
+      yield warning(
+        `${ignoring} for ${node.name} because disabling resource discovery is not allowed for cluster nodes`,
+      );
+    } else if (node.online && !node.isGuest && !config.fencingEnabled) {
+      yield warning(
+        `${ignoring} on Pacemaker Remote node ${node.name} because fencing is disabled`,
+      );
+    }
   }
 }
 

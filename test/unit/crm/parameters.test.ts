@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { main as attribute } from "../../../cmd/crm/crm_attribute.ts";
 import { main as resource } from "../../../cmd/crm/crm_resource.ts";
+import { main as verify } from "../../../cmd/crm/crm_verify.ts";
 import { capturing } from "../../../cmd/io.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 
@@ -115,4 +116,51 @@ test("a master of an old schema takes a new meta attribute", async () => {
   const old = CIB.replace("pacemaker-4.0", "pacemaker-2.10").replace("<resources>", master);
   const done = await run(resource, "-r ms --meta -p is-managed -v false", {}, old);
   expect(done).toMatchObject({ code: 0, changed: { "ms-meta_attributes-is-managed": "false" } });
+});
+
+const NO_PARAMETERS = "f2317cad3d54cec5d7d7aa7d0bf35cf8";
+
+test.each([
+  ["fake=x password=s", "3e92e306c3ec35eb1c4f5b73267c9c56", "2f3053c186c302267ea73444a8af3d19"],
+  [
+    "CRM_meta_interval=10000 CRM_meta_timeout=5000",
+    "79643b49fcd2a15282788271c56eddb4",
+    NO_PARAMETERS,
+  ],
+])("digests with %s", async (overrides, all, open) => {
+  const { shown } = await run(resource, `-r apart --digests -N n1 ${overrides}`);
+  expect(shown).toBe(`${all} (all parameters)\n${open} (non-private parameters)\n`);
+});
+
+/** The CIB with a resource started on n1; `recorded` are further attributes of that start. */
+function started(id: string, type: string, recorded = ""): string {
+  return CIB.replace(
+    '<node_state id="1" uname="n1"/>',
+    `<node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member">
+<lrm id="1"><lrm_resources><lrm_resource id="${id}" class="ocf" provider="pacemaker" type="${type}">
+<lrm_rsc_op id="${id}_last_0" operation="start" interval="0" call-id="1" rc-code="0" op-status="0" transition-key="1:1:0:x" ${recorded}/>
+</lrm_resource></lrm_resources></lrm></node_state>`,
+  );
+}
+
+test("the history says what is private and what can be reloaded; groups have no digests", async () => {
+  const cib = started(
+    "ip",
+    "Dummy",
+    'op-secure-params=" nic " op-force-restart=" state " op-restart-digest="x"',
+  );
+  expect((await run(resource, "-r ip --digests -N n1", {}, cib)).shown).toEndWith(
+    `${NO_PARAMETERS} (non-private parameters)\n${NO_PARAMETERS} (non-reloadable parameters)\n`,
+  );
+  expect((await run(resource, "-r g --digests -N n1")).code).toBe(3);
+});
+
+test("crm_verify tells of discovery that is disabled on a remote node", async () => {
+  const disabled = set("instance", "off", "resource-discovery-enabled", "false");
+  const cib = started("r", "remote")
+    .replace("<resources>", `$&${dummy("r").replace("Dummy", "remote")}`)
+    .replace("<nodes>", `$&<node id="r" uname="r" type="remote">${disabled}</node>`)
+    .replace("<status>", '$&<node_state id="r" uname="r" remote_node="true"/>');
+  const { shown } = await run(verify, "-L --output-as=xml", {}, cib);
+  expect(shown).toContain("resource-discovery-enabled node attribute is deprecated");
 });
