@@ -30,20 +30,17 @@ export async function hintsAfter(
   for (const line of said.match(/^(Error|Warning): .*/gm) ?? []) {
     const named = typed.filter((word) => wordsIn(line).includes(word));
     const right = named.length === 0 ? [] : await rightWords(line, env, keywords);
-    const suggest = right.includes("Promoted") ? successorOrNearest : didYouMean;
-    for (const word of named) hints.add(suggest(word, right));
+    for (const word of named) hints.add(didYouMean(word, right));
   }
   const usageShown = said.includes("\nUsage: pcs ");
-  for (const word of usageShown ? typed : []) hints.add(successorOrNearest(word, keywords));
+  for (const word of usageShown ? typed : []) {
+    const former = FORMER_WORDS.get(word.toLowerCase());
+    hints.add(former === undefined ? didYouMean(word, keywords) : `'${word}': ${former}`);
+  }
   hints.delete(null);
   const lines = [...hints].map((hint) => `Hint: ${hint}`);
   if (lines.length === 0 || usageShown) return lines;
   return [...lines, ...synopses.map((synopsis) => `    pcs ${name} ${synopsis}`)];
-}
-
-function successorOrNearest(word: string, right: readonly string[]): string | null {
-  const former = FORMER_WORDS.get(word.toLowerCase());
-  return former === undefined ? didYouMean(word, right) : `'${word}': ${former}`;
 }
 
 /** The words that an error names: those in quotes or, in the older texts, what follows the last colon. */

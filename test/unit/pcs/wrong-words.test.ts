@@ -135,8 +135,3 @@ test.each([
   const { stderr } = await run(`constraint order ${order}`, GROUPED);
   expect(stderr.includes("one is a member of the other")).toBe(told);
 });
-
-test("a role's former name leads to today's", async () => {
-  const { stderr } = await run("constraint colocation add master x with z", GROUPED);
-  expect(stderr).toContain("Hint: 'master': the role is called Promoted now");
-});
