@@ -29,6 +29,8 @@ export async function callEngine<K extends LocalCommand>(
       body: signed(request, options.user),
       headers: { "content-type": "application/json" },
       signal: AbortSignal.timeout(options.timeoutMs ?? 120_000),
+      // Else the runtime gives up after five minutes of silence, and a service may take longer.
+      timeout: false,
     });
     return (await response.json()) as LocalAnswer<K>;
   } catch (error) {
