@@ -1,4 +1,4 @@
-import { ExitCode } from "../../internal/base/mod.ts";
+import { ExitCode, Limits } from "../../internal/base/mod.ts";
 import { localOffset } from "../../internal/host/time-zone.ts";
 import type { FenceHistoryEntry, LocalFailure } from "../../internal/node/mod.ts";
 import { fenceEventText, fenceEventXml, htmlPage, timeTexts } from "../../internal/status/mod.ts";
@@ -233,7 +233,7 @@ async function fence(
       ...(delayS === undefined ? {} : { delayS }),
       ...(toleranceS === undefined ? {} : { toleranceS }),
     },
-    { timeoutMs: (timeoutS + 30) * 1000 },
+    { timeoutMs: timeoutS * 1000 + Limits.fenceOvertimeMs },
   );
   if (answer.ok) return ExitCode.OK;
   const { code, message } = answer.error;

@@ -125,6 +125,8 @@ export const Limits = {
   restrictedInputCharacters: 4 * 1024 * 1024,
   /** Time for which such a user's monitor may occupy a fence device: fencing waits behind it. */
   restrictedDeviceMs: 60_000,
+  /** A tool's wait for fencing beyond its own timeout: devices and levels have theirs, and delays. */
+  fenceOvertimeMs: 3_600_000,
   /** Costly XPath searches of one process that wait for the engine's second thread. */
   waitingSearches: 64,
   /** Lines a minute that the engine logs of refused requests, and as many of dropped messages. */

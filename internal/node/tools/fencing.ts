@@ -21,7 +21,7 @@ export const fence: Handler<"fence"> = ({ effects, waiting }, call, asked) => {
     // `TOOL.PID` for the history; tools may have put their number there themselves.
     client: /\.\d+$/.test(client) ? client : `${client}.${asked.peer.pid}`,
   };
-  waiting.add(asked, { timeoutMs: fencing.timeoutMs + PEER_TIMEOUT_MS }, (requestId) =>
+  waiting.add(asked, { timeoutMs: fencing.timeoutMs + Limits.fenceOvertimeMs }, (requestId) =>
     effects.toFencer({ type: "fence", request: { requestId, ...fencing } }),
   );
 };

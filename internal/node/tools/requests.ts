@@ -93,6 +93,11 @@ export class Requests {
     return recordedNodeName(this.#parts.cib, node) ?? node;
   }
 
+  #numbered(nodeId: unknown): string | null {
+    const nodes = this.#parts.cib.first("configuration")?.first("nodes");
+    return nodes?.child("node", String(nodeId))?.get("uname") ?? null;
+  }
+
   #dispatch<K extends LocalCommand>(command: K, body: unknown, asked: Asked<K>): void {
     const { group, now } = this.#parts;
     const admitted = admit(command, body, aclPeer(this.#parts.cib, asked.peer));
@@ -101,6 +106,7 @@ export class Requests {
     asked.peer = peer;
     // What is removed may be the former spelling of a node that stays.
     if ("node" in call && command !== "removeNode") call.node = this.#spelled(call.node as string);
+    if ("nodeId" in call && "node" in call) call.node = this.#numbered(call.nodeId) ?? call.node;
     if (!permitted(this.#parts, command, call, peer)) {
       this.#refusals.tell(`Refused ${command} of ${peer.user}: permission denied`, now.monotonicMs);
       return asked.answer(failed(CibFailures.accessDenied));
