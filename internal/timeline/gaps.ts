@@ -146,10 +146,25 @@ class Tracker {
       const trusted = instance.healthy && !this.#lostMs.has(instance.node);
       if (trusted && settled(this.#touchedMs.get(instance.resource))) this.up(instance, atMs);
     }
+    this.#dropVanished(snapshot, atMs);
     for (const resource of snapshot.stopped.filter((id) => settled(this.#touchedMs.get(id)))) {
       this.#dropUnconfirmed(resource);
       for (const service of [this.#service(resource, true), this.#service(resource, false)]) {
         for (const node of snapshot.online) this.#down(service, node, atMs, { how: "unseen" });
+      }
+    }
+  }
+
+  /** No log tells of an instance that was stopped by hand. Kept, it would hide all later outages. */
+  #dropVanished({ active, online }: Snapshot, atMs: number): void {
+    for (const [resource, instances] of Map.groupBy(active, (each) => each.resource)) {
+      for (const promoted of [false, true]) {
+        const { nodes } = this.#service(resource, promoted);
+        const seen = instances.filter((each) => each.promoted || !promoted).map(({ node }) => node);
+        if (!seen.some((node) => nodes.has(node))) continue;
+        for (const [node, upMs] of nodes)
+          if (online.includes(node) && !seen.includes(node) && atMs - upMs > SETTLED_MS)
+            nodes.delete(node);
       }
     }
   }
