@@ -172,7 +172,7 @@ export class LocalResources {
       return acknowledged(transitionKey, true);
     const agent = { class: agentClass, provider, type };
     this.#callId += 1;
-    const request: OperationRequest = {
+    const request = this.#running.adapt({
       callId: this.#callId,
       resource: id,
       agent,
@@ -180,12 +180,9 @@ export class LocalResources {
       intervalMs: action.intervalMs,
       timeoutMs: action.timeoutMs,
       startDelayMs: Number(action.parameters["CRM_meta_start_delay"] ?? 0),
-      parameters:
-        action.operation === "stop"
-          ? this.#running.asRunning(id, action.parameters)
-          : action.parameters,
+      parameters: action.parameters,
       userData: transitionKey,
-    };
+    });
     this.#awaited.add(request);
     this.#locks.note(id, action);
     const executor: ExecutorOrder[] = [{ type: "execute", request }];
@@ -371,6 +368,8 @@ export class LocalResources {
       known = { agent, entries: new Map(), before: new Map(), latest: 0 };
       this.#known.set(told.resource, known);
     }
+    // The probe may have been repeated with the former agent.
+    if (told.task === "monitor" && told.intervalMs === 0) known.agent = told.agent;
     // The scheduler takes a failure from before the last start for old news: a clock that was set
     // back must not hide one.
     const { latest } = known;

@@ -1,6 +1,9 @@
-import { type OperationRequest, type OperationResult, OpStatus } from "../executor/mod.ts";
-
-type Parameters = Record<string, string>;
+import {
+  agentName,
+  type OperationRequest,
+  type OperationResult,
+  OpStatus,
+} from "../executor/mod.ts";
 
 const STARTS = new Set(["start", "migrate_from"]);
 const RELOADS = new Set(["reload", "reload-agent"]);
@@ -10,7 +13,7 @@ const NOT_RUNNING = 7;
 
 /** A stop must take away the address or the mount that is there, not the one that is wanted now. */
 export class RunningParameters {
-  readonly #byResource = new Map<string, Parameters>();
+  readonly #byResource = new Map<string, OperationRequest>();
   /** Their history was forgotten: the next result tells anew how they run. */
   readonly #doubted = new Set<string>();
   /** Probes that found nothing, by the call id of their repetition with the former parameters. */
@@ -18,11 +21,11 @@ export class RunningParameters {
 
   note({ request, status, rc, errno }: OperationResult): void {
     if (errno !== undefined || status === OpStatus.CANCELLED || request.action === "notify") return;
-    const { resource, action, parameters } = request;
+    const { resource, action } = request;
     if (this.#doubted.delete(resource)) this.#byResource.delete(resource);
     const found = action === "monitor" && ACTIVE.has(rc) && !this.#byResource.has(resource);
     if (found || STARTS.has(action) || (RELOADS.has(action) && rc === 0)) {
-      this.#byResource.set(resource, parameters);
+      this.#byResource.set(resource, request);
     } else if (action === "stop" && rc === 0) this.#byResource.delete(resource);
   }
 
@@ -36,11 +39,10 @@ export class RunningParameters {
     const { resource, action, intervalMs } = request;
     const nothing = action === "monitor" && intervalMs === 0 && probe.rc === NOT_RUNNING;
     if (!nothing || !this.#doubted.has(resource)) return null;
-    const parameters = this.asRunning(resource, request.parameters);
-    const names = Object.keys({ ...parameters, ...request.parameters });
-    if (names.every((name) => parameters[name] === request.parameters[name])) return null;
+    const former = this.#asRunning(request);
+    if (sameAgent(former, request) && sameParameters(former, request)) return null;
     this.#repeated.set(callId, probe);
-    return { ...request, callId, parameters };
+    return { ...former, callId };
   }
 
   /** A repeated probe counts only if it has found the resource; else the first one does. */
@@ -50,14 +52,31 @@ export class RunningParameters {
     return first === undefined || ACTIVE.has(result.rc) ? result : first;
   }
 
-  /** The resource's own parameters as it runs, and the meta-attributes that the DC sent. */
-  asRunning(resource: string, sent: Parameters): Parameters {
-    const running = this.#byResource.get(resource);
+  /** What the DC asks for, as it is to be carried out. A new agent knows nothing of the old one's service. */
+  adapt(sent: OperationRequest): OperationRequest {
+    if (sent.action !== "stop" && sent.action !== "demote") return sent;
+    const running = this.#asRunning(sent);
+    return sent.action === "stop" || !sameAgent(running, sent) ? running : sent;
+  }
+
+  /** The resource's agent and own parameters as it runs, and the meta-attributes that the DC sent. */
+  #asRunning(sent: OperationRequest): OperationRequest {
+    const running = this.#byResource.get(sent.resource);
     if (running === undefined) return sent;
     const isMeta = ([name]: [string, string]): boolean => name.startsWith("CRM_meta_");
-    return Object.fromEntries([
-      ...Object.entries(running).filter((entry) => !isMeta(entry)),
-      ...Object.entries(sent).filter(isMeta),
+    const parameters = Object.fromEntries([
+      ...Object.entries(running.parameters).filter((entry) => !isMeta(entry)),
+      ...Object.entries(sent.parameters).filter(isMeta),
     ]);
+    return { ...sent, agent: running.agent, parameters };
   }
+}
+
+function sameAgent(a: OperationRequest, b: OperationRequest): boolean {
+  return agentName(a.agent) === agentName(b.agent);
+}
+
+function sameParameters(a: OperationRequest, b: OperationRequest): boolean {
+  const names = Object.keys({ ...a.parameters, ...b.parameters });
+  return names.every((name) => a.parameters[name] === b.parameters[name]);
 }

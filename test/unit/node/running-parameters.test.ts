@@ -1,4 +1,4 @@
-/** An address is changed, and the history forgotten before the old one is stopped. */
+/** An address or an agent is changed while the resource runs. */
 import { expect, test } from "bun:test";
 import { OpStatus } from "../../../internal/executor/mod.ts";
 import { type LocalOutcome, LocalResources } from "../../../internal/node/local-resources.ts";
@@ -9,12 +9,15 @@ const DONE = { ...TIMES, status: OpStatus.DONE, exitReason: "", output: "", meta
 class Machine {
   readonly local = new LocalResources({ uuid: "1", name: "node1" });
   readonly calls: string[] = [];
+  readonly agents: string[] = [];
+  /** The one that is configured. */
+  agent = "first";
   /** What a monitor of each address says. */
   monitors: Record<string, number> = { old: 0, new: 7 };
 
   begin(operation: string, ip: string): LocalOutcome {
     const xml = `<rsc_op id="7" operation="${operation}" operation_key="s_${operation}_0">
-      <primitive id="s" class="lsb" type="s"/><attributes ip="${ip}"/></rsc_op>`;
+      <primitive id="s" class="lsb" type="${this.agent}"/><attributes ip="${ip}"/></rsc_op>`;
     return this.local.execute(xml, "7:1:0:00000000-0000-0000-0000-000000000001", 0);
   }
 
@@ -24,6 +27,7 @@ class Machine {
     const { request } = order;
     const ip = request.parameters["ip"]!;
     this.calls.push(`${request.action} ${ip}`);
+    this.agents.push(request.agent.type);
     const rc = request.action === "monitor" ? this.monitors[ip]! : 0;
     return this.end(this.local.result({ ...DONE, request, rc }));
   }
@@ -63,4 +67,24 @@ test("what was not changed is probed once", () => {
   machine.local.forget("s");
   machine.run("monitor", "new");
   expect(machine.calls).toEqual(["start new", "monitor new"]);
+});
+
+test("the agent that started it demotes and stops it", () => {
+  const machine = new Machine();
+  machine.run("start", "old");
+  machine.agent = "second";
+  for (const action of ["demote", "stop", "start"]) machine.run(action, "new");
+  expect(machine.agents).toEqual(["first", "first", "first", "second"]);
+  expect(machine.calls).toEqual(["start old", "demote old", "stop old", "start new"]);
+});
+
+test("what the former agent finds after a refresh is recorded under its name", () => {
+  const machine = new Machine();
+  machine.run("start", "old");
+  machine.agent = "second";
+  machine.local.forget("s");
+  machine.run("monitor", "new");
+  expect(machine.agents).toEqual(["first", "second", "first"]);
+  const [recorded] = machine.local.history().descendants("lrm_resource");
+  expect(recorded?.get("type")).toBe("first");
 });
