@@ -10,7 +10,7 @@ import {
   statSync,
   writeFileSync,
 } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, normalize } from "node:path";
 import type { AgentId } from "../executor/mod.ts";
 import { Paths, rootPrefix, underRoot } from "./paths.ts";
 
@@ -41,12 +41,22 @@ export function findAgent(agent: AgentId, builtins: BuiltinAgents): FoundAgent |
       return findFence(agent.type, builtins);
     case "lsb":
     case "service": {
-      const path = join(underRoot(Paths.lsbFolder), agent.type);
-      return isSafe(agent.type) && isFile(path) ? { argv: [path], ocfRoot: "" } : null;
+      const path = findInitScript(agent.type);
+      return path === null ? null : { argv: [path], ocfRoot: "" };
     }
     default:
       return null;
   }
+}
+
+/** An init script is given by its name in /etc/init.d, or by its full path. */
+export function findInitScript(type: string): string | null {
+  if (type.startsWith("/")) {
+    const path = underRoot(normalize(type));
+    return isExecutable(path) ? path : null;
+  }
+  const path = join(underRoot(Paths.lsbFolder), type);
+  return isSafe(type) && isFile(path) ? path : null;
 }
 
 function findOcf(provider: string, type: string, builtins: BuiltinAgents): FoundAgent | null {

@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { Paths, underRoot } from "./paths.ts";
+import { findInitScript } from "./agents.ts";
 import { unitInfo } from "./unit-info.ts";
 
 /** Timeouts that the originals give for agents that say nothing themselves. */
@@ -31,7 +30,7 @@ const LSB_HEADERS = [
  * there is no such service here.
  */
 export async function serviceMetadata(standard: string, type: string): Promise<string | null> {
-  if (!/^[\w@.:\\-]+$/.test(type) || type.startsWith(".")) return null;
+  if (!/^[\w@.:/\\-]+$/.test(type) || type.startsWith(".")) return null;
   if (standard === "lsb") return lsbMetadata(type);
   if (standard === "systemd") return systemdMetadata(type);
   if (standard === "service") return lsbMetadata(type) ?? systemdMetadata(type);
@@ -39,6 +38,7 @@ export async function serviceMetadata(standard: string, type: string): Promise<s
 }
 
 async function systemdMetadata(type: string): Promise<string | null> {
+  if (type.includes("/")) return null;
   const unit = /\.(service|socket|mount|timer|path)$/.test(type) ? type : `${type}.service`;
   const shown = await unitInfo(unit);
   if (shown?.load !== "loaded") return null;
@@ -59,9 +59,11 @@ ${SYSTEMD_ACTIONS}  </actions>
 }
 
 function lsbMetadata(type: string): string | null {
+  const path = findInitScript(type);
+  if (path === null) return null;
   let script: string;
   try {
-    script = readFileSync(join(underRoot(Paths.lsbFolder), type), "utf8");
+    script = readFileSync(path, "utf8");
   } catch {
     return null;
   }
