@@ -63,7 +63,8 @@ function* ofElement(working: WorkingSet, element: Element): Generator<string> {
       `setting meta-attributes (such as ${element.get("name")}) to the explicit value '#default'`,
     );
   }
-  if (name === "rsc_order" && element.has("score")) {
+  const inOrder = name === "rsc_order" || element.parent?.name === "rsc_order";
+  if (inOrder && element.has("score") && !element.has("kind")) {
     yield deprecated("'score' in rsc_order", " (use 'kind' instead)");
   }
   if (

@@ -67,7 +67,10 @@ function* ofMeta({ config }: WorkingSet, resource: Resource): Generator<Finding>
       `Ignoring 'target-role' for ${id} because '${role}' only makes sense for promotable clones`,
     );
   }
-  if (meta.get("requires") === "unfencing" && (resource.fenceDevice || !config.fencingEnabled)) {
+  if (
+    meta.get("requires")?.toLowerCase() === "unfencing" &&
+    (resource.fenceDevice || !config.fencingEnabled)
+  ) {
     const why = resource.fenceDevice
       ? "fencing devices cannot require unfencing"
       : "fencing is disabled";
