@@ -1,5 +1,6 @@
 import { builtinAgents } from "../../agents/mod.ts";
 import { CRM_FEATURE_SET, ExitCode } from "../../internal/base/mod.ts";
+import { lsbResult, nativeAction } from "../../internal/executor/mod.ts";
 import { findAgent } from "../../internal/host/agents.ts";
 import type { SpawnResult } from "../../internal/ports/mod.ts";
 import {
@@ -10,7 +11,7 @@ import {
 } from "../../internal/scheduler/mod.ts";
 import { nodesOf } from "../../internal/status/mod.ts";
 import { Element, Text } from "../../internal/xml/mod.ts";
-import { isGiven, lastValue } from "./options.ts";
+import { lastValue } from "./options.ts";
 import { exitCodeText } from "./output.ts";
 import { type Agent, runAgent } from "./resource-agents.ts";
 import {
@@ -24,10 +25,12 @@ import {
 } from "./resource-context.ts";
 import type { ToolRun } from "./tool.ts";
 
-/** With `-V` an agent that is run by hand shows what it does, line by line. */
+/** With `-VV` an agent that is run by hand shows what it does, line by line. */
 function tracing({ options }: ToolRun): Record<string, string> {
-  if (!isGiven(options, "verbose")) return {};
-  return { OCF_TRACE_RA: "1", OCF_TRACE_FILE: "/dev/stderr" };
+  const verbosity = options.given.filter(({ name }) => name === "verbose").length;
+  if (verbosity === 0) return {};
+  const debug = { HA_debug: "1", PCMK_debug: "1", OCF_TRACE_FILE: "/dev/stderr" };
+  return verbosity === 1 ? debug : { ...debug, OCF_TRACE_RA: "1" };
 }
 
 function checkLevel({ options }: ToolRun, command: string): Record<string, string> {
@@ -97,6 +100,12 @@ function primitiveOf(tool: ToolRun, command: string, named: Resource): Resource 
   if (resource?.isPrimitive !== true) {
     throw failure(ExitCode.UNIMPLEMENT_FEATURE, `Cannot perform ${command} on this resource type`);
   }
+  if (resource.bundle() !== null) {
+    throw failure(
+      ExitCode.UNIMPLEMENT_FEATURE,
+      `Cannot perform ${command} on ${resource.xml.id}: it runs in a bundle`,
+    );
+  }
   const activates = ["force-start", "force-promote", "force-demote"].includes(command);
   if (named.isClone && activates && nodesOf(named).length > 0 && !isForced(tool)) {
     throw failure(
@@ -114,8 +123,8 @@ async function runOnResource(tool: ToolRun, command: string): Promise<number> {
   // Agents name attributes after it; the cluster numbers only the instances of unique clones.
   const id = resource.unique ? resource.id : resource.xml.id;
   const agent = { class: resource.cls, provider: resource.provider, type: resource.type };
-  if (agent.class === "stonith") {
-    const reason = "Manual execution of the stonith standard is unsupported";
+  if (agent.class === "stonith" || agent.class === "systemd") {
+    const reason = `Manual execution of the ${agent.class} standard is unsupported`;
     tool.output.info(
       `Operation ${command} for ${id} (${nameOf(agent)}) could not be executed (Error: ${reason})`,
     );
@@ -163,9 +172,12 @@ async function perform(tool: ToolRun, command: string, job: Job): Promise<number
     ...checkLevel(tool, command),
   };
   for (const [name, value] of parameters) env[`OCF_RESKEY_${name}`] = value;
-  const run = await runAgent(agent, [AGENT_ACTIONS[command]!], env, limitMs);
+  const action = AGENT_ACTIONS[command]!;
+  const run = await runAgent(agent, [nativeAction(agent, action)], env, limitMs);
   if (run === null) throw plainFailure(ExitCode.NOT_INSTALLED);
-  return report(tool, command, agent, id, run);
+  const isInitScript = agent.class === "lsb" || agent.class === "service";
+  const code = isInitScript ? lsbResult(action, run.code) : run.code;
+  return report(tool, command, agent, id, { ...run, code });
 }
 
 function nameOf({ class: standard, provider, type }: Agent): string {

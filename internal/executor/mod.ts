@@ -8,5 +8,5 @@ export { agentEnvironment, agentName, exitReasonOf, nativeAction } from "./envir
 export { Executor } from "./executor.ts";
 export { changesState, isConnection, unitName } from "./job.ts";
 export { agentMetadata, needsMetadata, parseAgentMetadata } from "./metadata.ts";
-export { judge, readableMs } from "./outcome.ts";
+export { judge, lsbResult, readableMs } from "./outcome.ts";
 export * from "./types.ts";

@@ -47,11 +47,16 @@ function judgeExit(request: OperationRequest, outcome: RunOutcome): Verdict {
       return done(OCF_CODES.has(code) ? code : OCF_ERROR);
     case "lsb":
     case "service":
-      return done(request.action === "monitor" ? lsbStatus(code) : lsbAction(code));
+      return done(lsbResult(request.action, code));
     default:
       // Units and devices report in OCF codes already.
       return done(code);
   }
+}
+
+/** The OCF code for an init script's exit code. */
+export function lsbResult(action: string, code: number): number {
+  return action === "monitor" ? lsbStatus(code) : lsbAction(code);
 }
 
 /** LSB's status codes: dead with a pid file or a lock is simply not running to a cluster. */

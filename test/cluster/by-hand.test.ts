@@ -36,6 +36,7 @@ const withInside = (xml: string): string =>
 
 test.each([
   ["only makes sense for promotable clones", meta("target-role", "Promoted")],
+  ["because fencing is disabled", meta("requires", "Unfencing")],
   ["explicit value '#default' is deprecated", meta("priority", "#default")],
   ["Slave role is deprecated", `<operations>${monitor("5", 'role="Slave"')}</operations>`],
   ["'demote' is not allowed", `<operations>${monitor("5", 'on-fail="demote"')}</operations>`],
@@ -61,4 +62,35 @@ test("an old CIB is upgraded, and operations keep the timeout that they shared",
 test("attrd_updater takes the line that the original's SysInfo gives it", () => {
   const said = toolShell("attrd_updater -d -d 0 -S status -n '#health_disk' -v red");
   expect(said).toContain("Could not update #health_disk=red: Connection refused");
+});
+
+const withResource = (xml: string): string => SMALL_CIB.replace(/<primitive.*<\/primitive>/s, xml);
+const INIT_SCRIPT = '#!/bin/sh\necho "ran $1 trace=$OCF_TRACE_RA"; exit 3\n';
+
+test.each(["app", "/opt/app"])("the init script %s is asked for its status by hand", (type) => {
+  const cib = withResource(`<primitive id="a" class="lsb" type="${type}"/>`);
+  const lines = `install -D script etc/init.d/app; install -D script opt/app
+    pcs -f cib resource create b lsb:${type} && CIB_file=cib crm_resource -r b --force-check -V; echo $?`;
+  expect(toolShell(lines, { cib, script: INIT_SCRIPT })).toMatch(/ran status trace=\n.*7\n$/s);
+});
+
+test.each([
+  ["systemd standard is unsupported", '<primitive id="a" class="systemd" type="app"/>'],
+  [
+    "runs in a bundle",
+    '<bundle id="b"><podman image="i"/><network control-port="3121"/><primitive id="a" class="lsb" type="app"/></bundle>',
+  ],
+])("nothing is started by hand: %s", (words, xml) => {
+  const lines =
+    "install -D script etc/init.d/app; CIB_file=cib crm_resource -r a --force-start; echo $?";
+  const said = toolShell(lines, { cib: withResource(xml), script: INIT_SCRIPT });
+  expect(said).toContain(words);
+  expect(said).toEndWith("\n3\n");
+});
+
+test("crm_verify tells of a score on an order's set", () => {
+  const order =
+    '<rsc_order id="order"><resource_set id="set" score="0"><resource_ref id="a"/></resource_set></rsc_order>';
+  const cib = SMALL_CIB.replace("<constraints/>", `<constraints>${order}</constraints>`);
+  expect(toolShell("crm_verify -V -x cib", { cib })).toContain("'score' in rsc_order");
 });
