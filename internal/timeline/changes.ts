@@ -74,25 +74,55 @@ export function changeText({ who, edits }: Change, most: number): string {
 
 function versionsOf(parts: NodeRecords[], log: MergedLog, nowMs: number): Version[] {
   const versions = new Map<string, Version>();
+  const restores = restoresOf(log);
+  const keyOf = (number: string, atMs: number): string =>
+    `${restores.filter((ms) => ms <= atMs).length}.${number}`;
   for (const { node, cib, history, inputs, clock } of parts) {
     const present = { file: "cib.xml", savedMs: clock?.nowMs ?? nowMs, xml: cib ?? "" };
     for (const saved of [...history, present, ...inputs]) {
       const head = headOf(saved);
       if (head === null) continue;
       const atMs = log.commonTime(node, Math.floor(saved.savedMs));
-      const version = versions.get(head.number) ?? { atMs, node, who: head.who, copies: [] };
+      const key = keyOf(head.number, atMs);
+      const version = versions.get(key) ?? { atMs, node, who: head.who, copies: [] };
       version.atMs = Math.min(version.atMs, atMs);
       version.copies.push(saved);
-      versions.set(head.number, version);
+      versions.set(key, version);
     }
+  }
+  for (const atMs of restores) {
+    const [first] = [...versions.keys()]
+      .filter((key) => key.startsWith(keyOf("", atMs)))
+      .sort(byNumber);
+    if (first !== undefined)
+      versions.get(first)!.who = "somebody brought back an older configuration, which";
   }
   for (const { atMs, node, text } of log.lines) {
     const [, number, who = ""] = LOGGED.exec(text) ?? [];
     if (number === undefined) continue;
-    versions.set(number, { atMs, node, who, copies: versions.get(number)?.copies ?? [] });
+    const key = keyOf(number, atMs);
+    versions.set(key, { atMs, node, who, copies: versions.get(key)?.copies ?? [] });
   }
-  const numbers = [...versions.keys()].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
-  return numbers.map((number) => versions.get(number)!);
+  return [...versions.keys()].sort(byNumber).map((key) => versions.get(key)!);
+}
+
+function byNumber(a: string, b: string): number {
+  return a.localeCompare(b, "en", { numeric: true });
+}
+
+/** When the cluster started with an older configuration: from then on, numbers come again. */
+function restoresOf({ lines }: MergedLog): number[] {
+  const restores: number[] = [];
+  let last = "0.0";
+  let startedMs: number | null = null;
+  for (const { atMs, text } of lines) {
+    if (text.startsWith("Engine of node ")) startedMs ??= atMs;
+    const number = LOGGED.exec(text)?.[1];
+    if (number === undefined) continue;
+    if (startedMs !== null && byNumber(number, last) < 0) restores.push(startedMs);
+    [last, startedMs] = [number, null];
+  }
+  return restores;
 }
 
 /** Most documents repeat a version: only their first tag is parsed. */

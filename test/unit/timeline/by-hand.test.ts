@@ -14,3 +14,33 @@ test("a service that was moved by hand has outages afterwards too", () => {
   const inputs = [{ file: "pe-input-1.zst", savedMs: BEGIN_MS + 10_100, xml }];
   expect(absences(timeline({ ...records("node1", said), inputs }))).toEqual(["db 30-35"]);
 });
+
+test("after a restore, a version's number stands for two changes", () => {
+  const saved = (s: number, epoch: number, id: string) => ({
+    file: `cib-${s}.raw`,
+    savedMs: BEGIN_MS + s * 1000,
+    xml: `<cib epoch="${epoch}"><configuration><resources><primitive id="${id}"/></resources></configuration></cib>`,
+  });
+  const { events } = timeline({
+    ...records("a", [
+      [10, "Configuration 0.2.0 by ann on a"],
+      [20, "Configuration 0.3.0 by ann on a"],
+      [30, "Engine of node a (1) started"],
+      [40, "Configuration 0.2.0 by bob on a"],
+    ]),
+    history: [
+      saved(0, 1, "w"),
+      saved(10, 2, "x"),
+      saved(20, 3, "y"),
+      saved(31, 1, "w"),
+      saved(40, 2, "z"),
+    ],
+  });
+  const told = events.filter(({ kind }) => kind === "change").map(({ text }) => text);
+  expect(told.map((text) => text.replace(/ .*added resource (\w).*/, " $1"))).toEqual([
+    "ann x",
+    "ann y",
+    "somebody w",
+    "bob z",
+  ]);
+});
