@@ -10,7 +10,7 @@ import { resourceLocation } from "../score-tables.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { createInstance } from "./clones.ts";
 import { createNode } from "./nodes.ts";
-import { compareAge } from "./op-age.ts";
+import { compareAge, compareAgeFailureLast } from "./op-age.ts";
 import { intervalOf } from "./op-interval.ts";
 import { applyOperation, type HistoryState } from "./operation.ts";
 import { determineRemoteStatus, unpackRemoteAttributes } from "./remote-status.ts";
@@ -107,7 +107,7 @@ function unpackEntry(ws: WorkingSet, node: Node, entry: Element): Resource | nul
   resource.currentRole = Role.unknown;
   if (ops.length > 1) {
     warnOfDuplicates(ws, ops);
-    mergeSort(ops.reverse(), compareAge);
+    mergeSort(ops.reverse(), ws.options.forController ? compareAgeFailureLast : compareAge);
   }
   const state: HistoryState = { lastFailure: null, onFail: OnFail.ignore };
   for (const op of ops) applyOperation(ws, resource, node, op, state);

@@ -42,6 +42,18 @@ export function compareAge(a: Element, b: Element): number {
   return comparePending(a, b, callA, callB);
 }
 
+/**
+ * A monitor that succeeds and fails within one second leaves two entries of the same age. If the
+ * success counted as the later one, the failure would seem healed, and it is never reported again.
+ */
+export function compareAgeFailureLast(a: Element, b: Element): number {
+  return compareAge(a, b) || Number(isRecurringFailure(a)) - Number(isRecurringFailure(b));
+}
+
+function isRecurringFailure(op: Element): boolean {
+  return op.id.endsWith("_last_failure_0") && integer(op.get("interval"), 0) > 0;
+}
+
 /** One of the two is pending: the transition that asked for it tells its age. */
 function comparePending(a: Element, b: Element, callA: number, callB: number): number {
   const magicA = magicOf(a);

@@ -80,3 +80,20 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "a connection that is lost in the second of its first monitor is recovered",
+  () => {
+    const site = simulateRemotes(30, 0);
+    const box = site.outposts.find(({ name }) => name === "box-0")!;
+    box.hurt = true;
+    // The second time, the history has an entry for failures already.
+    for (const ms of [800, 5_000]) {
+      box.killDaemon();
+      site.run(ms);
+    }
+    const stops = site.log.filter((line) => line.includes("stop operation box-podman-0"));
+    expect([site.world.violations, stops.length]).toEqual([[], 2]);
+  },
+  LIMIT_MS,
+);
