@@ -89,7 +89,8 @@ export type DcEvent =
 export type DcEffect =
   | { type: "change"; reason: ChangeReason; changes: CibChange[] }
   /** Answer with `scheduled` of the same run. */
-  | { type: "schedule"; run: number }
+  /** `quorumLost`: this engine has had quorum, and has none now. */
+  | { type: "schedule"; run: number; quorumLost: boolean }
   /** For the executor of `node`; the key comes back with the result. */
   | { type: "execute"; node: string; action: GraphAction; transitionKey: string }
   | {

@@ -73,6 +73,7 @@ export class DesignatedController {
   #members: ClusterNode[] = [];
   #ring = new Set<number>();
   #quorate = false;
+  #hadQuorum = false;
   /** We have quorum, and so no other side has. */
   #soleQuorum = false;
   #joined = new Set<string>();
@@ -357,6 +358,7 @@ export class DesignatedController {
     const had = this.#quorate;
     const before = this.#ring;
     this.#quorate = quorate;
+    this.#hadQuorum ||= quorate;
     this.#ring = new Set(ring);
     if (this.#state === "S_NOT_DC") return;
     const arrived = this.#withoutEngine().filter(({ nodeId }) => !before.has(nodeId));
@@ -425,7 +427,8 @@ export class DesignatedController {
     this.#run += 1;
     this.#state = "S_POLICY_ENGINE";
     this.#out.push({ type: "clear-timer", id: "recheck" });
-    this.#out.push({ type: "schedule", run: this.#run });
+    const quorumLost = this.#hadQuorum && !this.#quorate;
+    this.#out.push({ type: "schedule", run: this.#run, quorumLost });
   }
 
   #onScheduled(event: Extract<DcEvent, { type: "scheduled" }>, view: DcView): void {

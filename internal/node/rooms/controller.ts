@@ -57,12 +57,14 @@ export class ControllerRoom {
     switch (effect.type) {
       case "change":
         return changes.own(effect.reason, effect.changes, null, null);
-      case "schedule":
+      case "schedule": {
+        const input = statusDates.inOwnTime(cib, now);
         return effects.emit({
           type: "schedule",
           run: effect.run,
-          cib: statusDates.inOwnTime(cib, now),
+          cib: effect.quorumLost ? input.clone().set("no-quorum-panic", "1") : input,
         });
+      }
       case "execute": {
         const { node: to, transitionKey } = effect;
         const action = printXml(effect.action.element);

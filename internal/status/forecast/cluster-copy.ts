@@ -1,3 +1,4 @@
+import { isTrue } from "../../base/mod.ts";
 import { upgradeCib } from "../../cib/mod.ts";
 import { type GraphAction, keepLocks } from "../../controller/mod.ts";
 import {
@@ -49,6 +50,7 @@ export class ClusterCopy {
   readonly #demotedOn = new Map<string, string>();
   #atRest: WorkingSet | null = null;
   #votes: PartitionVotes;
+  readonly #hadQuorum: boolean;
 
   constructor(cib: Element, options: CopyOptions) {
     this.cib = cib.clone();
@@ -56,6 +58,7 @@ export class ClusterCopy {
     this.journal = new Journal(timesTaken(cib));
     this.original = unpackStatus(upgraded(cib), options);
     this.#votes = options.votes ?? usualVotes(this.original);
+    this.#hadQuorum = hadQuorum(this.original);
   }
 
   /** Runs one transition after the other until none is left; the scheduler's last decision. */
@@ -64,7 +67,7 @@ export class ClusterCopy {
     const most = TRANSITIONS_MAX + this.#unrecorded.size;
     const met = new Set<string>();
     for (;;) {
-      const { working, graph } = schedule(upgraded(this.cib), this.options);
+      const { working, graph } = schedule(this.#schedulerInput(), this.options);
       this.#atRest = working;
       if (!working.nodes.some((node) => node.online)) return working;
       const planned = walkGraph(graph, (action) => this.#succeeds(action));
@@ -170,6 +173,12 @@ export class ClusterCopy {
     this.cib.set("have-quorum", quorate ? "1" : "0");
   }
 
+  #schedulerInput(): Element {
+    const input = upgraded(this.cib);
+    const quorumLost = this.#hadQuorum && !isTrue(input.get("have-quorum"));
+    return quorumLost ? input.clone().set("no-quorum-panic", "1") : input;
+  }
+
   #winsTie(): boolean {
     const [lowest] = this.original.nodes
       .filter(({ isRemote }) => !isRemote)
@@ -260,6 +269,11 @@ export class ClusterCopy {
     if (!present && heir !== undefined && this.cib.get("dc-uuid") === node.id)
       this.cib.set("dc-uuid", heir.id);
   }
+}
+
+function hadQuorum({ cib, dcNode, haveQuorum }: WorkingSet): boolean {
+  if (haveQuorum || dcNode?.online !== true) return haveQuorum;
+  return statesOf(cib, dcNode.name).some((state) => state.get("quorum_seen") !== "0");
 }
 
 function upgraded(cib: Element): Element {

@@ -57,3 +57,18 @@ test("who stops ping is told which services go by its attribute", () => {
   leaving.stopNode("node3");
   expect(forecastOf(leaving).unknowns).toEqual([]);
 });
+
+test.each([
+  [["node2", "node3"], ["node1"]],
+  [["node1", "node2", "node3"], []],
+])("no-quorum-policy=fence: when %j stop, %j is fenced", (stopped, fenced) => {
+  const cib = paperCluster({
+    resources: `<primitive id="f" class="stonith" type="fence_sim"/>${service("a")}`,
+    properties: "no-quorum-policy=fence",
+  });
+  const copy = new ClusterCopy(cib, TIME);
+  for (const node of stopped) copy.stopNode(node);
+  copy.settle();
+  const fencings = copy.journal.steps.filter(({ action }) => action === "fence");
+  expect(fencings.map(({ node }) => node)).toEqual([...fenced]);
+});
