@@ -70,6 +70,11 @@ export class SealedStream implements Stream {
     return this.#send !== null;
   }
 
+  /** A client's greeting answers nothing: only its first frame shows that it has the key. */
+  get unproven(): boolean {
+    return this.#side === "server" && this.#received === 0n;
+  }
+
   /** What a client sends first. */
   hello(): Buffer {
     return this.#helloOf(Buffer.alloc(0));

@@ -6,6 +6,8 @@ import { type Stream, StreamError } from "./stream.ts";
 
 /** The kernel gives up ten seconds after this; how long silence is borne is for the monitor to say. */
 const KEEP_ALIVE_MS = 600_000;
+/** Far more than a handshake with a chain of certificates takes. */
+const GREETING_BYTES = 256 * 1024;
 const CLOSED = "the connection was closed";
 export const HUNG_UP = "the peer hung up without a word";
 
@@ -30,6 +32,8 @@ export class RemoteSocket {
   readonly #queue = new SocketQueue();
   readonly #greeting: ReturnType<typeof setTimeout>;
   #socket: Socket<RemoteSocket> | null = null;
+  #address = "";
+  #heardBytes = 0;
   #phase: "silent" | "greeting" | "open" | "over" = "silent";
 
   private constructor(stream: Stream | ((first: Buffer) => Stream), handler: RemoteHandler) {
@@ -74,8 +78,10 @@ export class RemoteSocket {
       socket.data = new RemoteSocket(stream, handler);
       socket.data.#began(socket);
       strangers = strangers.filter((each) => each.#phase !== "over" && !each.open);
-      if (strangers.push(socket.data) > Limits.remoteStrangers)
-        strangers[0]!.#end("too many have not greeted");
+      if (strangers.push(socket.data) <= Limits.remoteStrangers) return;
+      const byAddress = Map.groupBy(strangers, (each) => each.#address);
+      const [oldest] = byAddress.values().reduce((a, b) => (b.length > a.length ? b : a));
+      oldest!.#end("too many have not greeted");
     };
     const socket = { ...RemoteSocket.#events, open };
     return Bun.listen({ hostname: at.host, port: at.port, socket });
@@ -96,6 +102,7 @@ export class RemoteSocket {
 
   #began(socket: Socket<RemoteSocket>): void {
     this.#socket = socket;
+    this.#address = socket.remoteAddress;
     socket.setNoDelay(true);
     socket.setKeepAlive(true, KEEP_ALIVE_MS);
   }
@@ -112,11 +119,13 @@ export class RemoteSocket {
     if (typeof this.#stream === "function") this.#stream = this.#stream(bytes);
     const { reply, frames, ended } = this.#stream.take(bytes);
     if (reply !== null) this.#write(reply);
-    if (this.#phase === "greeting" && this.#stream.open) {
+    if (this.#phase === "greeting" && this.#stream.open && !this.#stream.unproven) {
       this.#phase = "open";
       clearTimeout(this.#greeting);
       this.#handler.opened(this.#stream.protocol);
     }
+    this.#heardBytes += bytes.length;
+    if (!this.open && this.#heardBytes > GREETING_BYTES) this.#end("the greeting is too large");
     for (const frame of frames) if (this.open) this.#handler.frame(frame);
     if (ended === true) this.#end(CLOSED);
   }

@@ -10,6 +10,8 @@ export interface Stream {
   readonly protocol: RemoteProtocol;
   /** The handshake is done. */
   readonly open: boolean;
+  /** All that the peer has said so far could be a recording. */
+  readonly unproven?: boolean;
   /** What a client sends first. */
   hello(): Buffer;
   /** What is to be sent in answer, and the frames that are complete. Throws {@link StreamError}. */

@@ -1,4 +1,5 @@
 import { expect, test } from "bun:test";
+import { connect } from "node:net";
 import { Limits } from "../../../internal/base/mod.ts";
 import { RemoteSocket } from "../../../internal/host/remote/socket.ts";
 import { TlsStream } from "../../../internal/host/remote/tls-stream.ts";
@@ -35,4 +36,27 @@ test("silent strangers are bounded and keep nobody out; a peer that does not rea
   expect(peer.open).toBe(false);
   for (const socket of silent) socket.terminate();
   listener.stop();
+});
+
+test("a crowd from one address ends no handshake from another", async () => {
+  const [host, ended] = ["127.0.0.1", [] as string[]];
+  let arrived = 0;
+  const listener = RemoteSocket.listen(
+    { host, port: 0 },
+    () => new TlsStream("server", { key: Buffer.alloc(32, 1) }),
+    (_, from) => {
+      arrived += 1;
+      const closed = (why: string) => why.includes("too many") && ended.push(from);
+      return { opened() {}, frame() {}, closed };
+    },
+  );
+  const dial = (localAddress: string) =>
+    connect({ host, port: listener.port, localAddress }).on("error", () => {});
+  const sockets = [dial("127.0.0.2")];
+  while (arrived < sockets.length) await Bun.sleep(1);
+  for (let i = 0; i < Limits.remoteStrangers * 2; i++) sockets.push(dial(host));
+  while (arrived < sockets.length) await Bun.sleep(1);
+  for (const socket of sockets) socket.destroy();
+  listener.stop();
+  expect([...new Set(ended)]).toEqual([host]);
 });

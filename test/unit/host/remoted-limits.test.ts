@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Limits } from "../../../internal/base/mod.ts";
 import type { AgentHost } from "../../../internal/host/agent-host.ts";
+import { SealedStream } from "../../../internal/host/remote/sealed-stream.ts";
 import { RemoteSocket } from "../../../internal/host/remote/socket.ts";
 import { TlsStream } from "../../../internal/host/remote/tls-stream.ts";
 import { RemotedHost } from "../../../internal/host/remoted-host.ts";
@@ -63,4 +64,30 @@ test("remoteGreetingMs", async () => {
   (deadline() as () => void)();
   await closed;
   expect(logged).toEqual(["A connection from 127.0.0.1 ended: the greeting took too long"]);
+});
+
+test.each([
+  ["TLS", () => new TlsStream("client", { key }), '<lrmd_command lrmd_op="lrmd_rsc_poke"/>'],
+  [
+    "the greeting of 0.1.0",
+    () => new SealedStream("client", key),
+    JSON.stringify({ kind: "hello", remote: "r1", from: "node1", fresh: true }),
+  ],
+])("a greeting that is played back keeps nobody out who comes with %s", async (_, stream, text) => {
+  const { port, logged } = start();
+  const recorded = new SealedStream("client", key).hello();
+  for (let i = 0; i < Limits.remotePeers; i++) {
+    const { promise: answered, resolve } = Promise.withResolvers<void>();
+    const copy = await Bun.connect({ hostname: host, port, socket: { data: () => resolve() } });
+    copy.write(recorded);
+    await answered;
+  }
+  const { promise: outcome, resolve } = Promise.withResolvers<string>();
+  const peer = RemoteSocket.connect({ host, port }, stream(), {
+    opened: () => peer.send(Buffer.from(text)),
+    frame: () => resolve("answered"),
+    closed: () => resolve(logged.join()),
+  });
+  expect(await outcome).toBe("answered");
+  peer.close();
 });
