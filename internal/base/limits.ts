@@ -88,9 +88,9 @@ export const Limits = {
   waitingRequests: 1024,
   /** Requests that a busy DC keeps for when it is idle; it does not hear of tools that gave up. */
   idleWaiters: 65_536,
-  /** Open requests and watches of the tools of one remote node. */
+  /** Open requests and watches of the tools of one remote node: root's, and as many of members. */
   remoteRequests: 512,
-  /** Connections to a remote node that have not shown the key; one more closes the oldest. */
+  /** Connections to a remote node that have not shown the key; the address with most loses one. */
   remoteStrangers: 128,
   remoteGreetingMs: 5_000,
   /** Connections to a remote node that have shown it. */

@@ -1,4 +1,5 @@
 import { Limits } from "../../base/mod.ts";
+import { isPrivileged } from "../../cib/mod.ts";
 import { tooMany } from "../tools/asked.ts";
 import type { LocalAnswer, LocalCommand, WatchLine } from "../tools/local.ts";
 import type { Peer } from "../types.ts";
@@ -21,7 +22,10 @@ export class RemoteTools {
   readonly #options: RemoteToolsOptions;
   readonly #tell: (link: RemoteLink, message: ToRemote) => void;
   /** Open requests and watches by our id. */
-  readonly #asked = new Map<number, { link: RemoteLink; id: number; begin(): void }>();
+  readonly #asked = new Map<
+    number,
+    { link: RemoteLink; id: number; privileged: boolean; begin(): void }
+  >();
   readonly #flows = new Map<RemoteLink, ToolFlow>();
   #counter = 0;
 
@@ -48,7 +52,11 @@ export class RemoteTools {
 
   #ask(link: RemoteLink, message: Extract<FromTool, { user: string }>): void {
     const { id, user, groups, pid } = message;
-    const open = [...this.#asked.values()].filter((asked) => asked.link === link);
+    // Counted apart, or a member could make the agents there fail.
+    const privileged = isPrivileged(user);
+    const open = [...this.#asked.values()].filter(
+      (asked) => asked.link === link && asked.privileged === privileged,
+    );
     if (open.length >= Limits.remoteRequests) {
       return this.#tell(link, { kind: "answer", id, answer: tooMany("requests") });
     }
@@ -59,7 +67,7 @@ export class RemoteTools {
       message.kind === "watch"
         ? this.#options.watch(ours, message.what, peer)
         : this.#options.request(ours, message.command, message.body, peer);
-    this.#asked.set(ours, { link, id, begin });
+    this.#asked.set(ours, { link, id, privileged, begin });
     begin();
   }
 

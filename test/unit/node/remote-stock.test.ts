@@ -112,3 +112,23 @@ test.each([
   const request = { resource: "a", agent, parameters: { run_cmd, run_opts: "-h a" } };
   expect(agentEnvironment(request, OPTIONS)["OCF_RESKEY_run_opts"]).toBe(options);
 });
+
+test.each(["keeps its sessions", "leaves its requests behind"])(
+  "a member who %s does not lock the agents' tools out",
+  async (habit) => {
+    const users: string[] = [];
+    const wire = await connected({
+      request: (_id, _command, _body, { user }) => void users.push(user),
+    });
+    const ping = tag("message", { crm_task: "ping", crm_sys_to: "crmd", crm_host_to: "absent" });
+    const ask = (lrmd_ipc_session: number, lrmd_ipc_user: string) => {
+      hear(wire, { lrmd_ipc_op: "new", lrmd_ipc_server: "crmd", lrmd_ipc_session });
+      const head = { lrmd_ipc_op: "request", lrmd_ipc_session, lrmd_ipc_user };
+      hear(wire, tag("lrmd_notify", head, tag("lrmd_ipc_msg", {}, ping)));
+      if (habit !== "keeps its sessions") hear(wire, { lrmd_ipc_op: "destroy", lrmd_ipc_session });
+    };
+    for (let session = 1; session <= Limits.remoteRequests; session++) ask(session, "reader");
+    ask(0, "root");
+    expect(users.at(-1)).toBe("root");
+  },
+);

@@ -21,6 +21,8 @@ export const SERVICES = new Map<string, Service>([
 
 interface ToolSession {
   service: Service;
+  /** Known from its first request on. */
+  user?: string;
   watch?: number;
 }
 
@@ -45,8 +47,15 @@ export class ProxyServer {
     if (news.kind === "request") return this.#request(news, xml.first("lrmd_ipc_msg")?.first());
     const service = SERVICES.get(news.lrmd_ipc_server.replace(/_(rw|ro|shm)$/, ""));
     this.#forget(id);
-    if (service === undefined || this.#sessions.size >= Limits.remoteRequests) this.#hangUp(id);
-    else this.#sessions.set(id, { service });
+    if (service === undefined) return this.#hangUp(id);
+    if (this.#sessions.size >= Limits.remoteRequests) this.#makeRoom();
+    this.#sessions.set(id, { service });
+  }
+
+  /** The user with the most loses the oldest: the newcomer may be an agent's tool. */
+  #makeRoom(): void {
+    const byUser = Map.groupBy(this.#sessions.keys(), (id) => this.#sessions.get(id)?.user);
+    this.#hangUp(byUser.values().reduce((a, b) => (b.length > a.length ? b : a))[0]!);
   }
 
   tell(message: Extract<ToRemote, { kind: "answer" | "watch-line" }>): void {
@@ -59,6 +68,7 @@ export class ProxyServer {
   #request(news: LrmdNews<"request">, request: Element | null | undefined): void {
     const session = this.#sessions.get(news.lrmd_ipc_session);
     if (session === undefined || request == null) return this.#hangUp(news.lrmd_ipc_session);
+    session.user = news.lrmd_ipc_user;
     const { kindIn, dataIn = "", requests, refuse } = session.service;
     const tool = this.#tool(news, session, request);
     const kind = request.get(kindIn);
