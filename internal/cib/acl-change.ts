@@ -34,6 +34,7 @@ export function authorizeChange(
     if (bearsOnRights && accessTo(coming, twin.parent!) !== "write")
       return CibFailures.accessDenied;
   }
+  if (repeatsFixedSetting(before, twins, map)) return CibFailures.accessDenied;
   const id = movedInPart(judging);
   if (id === null) return null;
   const message = `Permission denied: moving '${id}' would lose parts of it that you may not read`;
@@ -88,6 +89,22 @@ function remarks(element: Element): string {
       node instanceof Comment ? `<!--${node.text}` : "name" in node ? "" : node.text.trim(),
     )
     .join("");
+}
+
+/** A tool that cannot see a setting adds it again, and the second value could win. */
+function repeatsFixedSetting(before: Element, created: Element[], map: AccessMap): boolean {
+  const pairs = created.flatMap((top) => [...top.walk()]).filter(({ name }) => name === "nvpair");
+  const coming = new Set(pairs.map(settingOf));
+  if (coming.size === 0) return false;
+  return before
+    .descendants("nvpair")
+    .some((pair) => coming.has(settingOf(pair)) && accessTo(map, pair) !== "write");
+}
+
+/** Its owner, the kind of its set and its name. */
+function settingOf(pair: Element): string {
+  const set = pair.parent!;
+  return `${key(set.parent ?? set)} ${set.name} ${pair.get("name") ?? pair.get("id-ref")}`;
 }
 
 /** Tools move a resource by deleting it and creating what they saw of it: that one's id, or null. */

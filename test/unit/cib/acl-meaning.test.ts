@@ -203,3 +203,19 @@ test("the right to a pair's id reaches only the setting that the id is named aft
     );
   expect([sets("batch-limit"), sets("stop-all-resources")]).toEqual([true, false]);
 });
+
+describe.each(["deny", "read"])("a setting that is kept from writing by its id (%s)", (kind) => {
+  const cib = granting(WRITE, `kind="${kind}" reference="pw"`);
+  const adding = (resource: string, set: string, name: string) =>
+    `<primitive id="${resource}"><instance_attributes id="${set}"><nvpair id="new" name="${name}" value="x"/></instance_attributes></primitive>`;
+
+  test("gets no second value beside it", () => {
+    expect(may(cib, "modify", adding("db", "db-set", "passwd"))).toBe(false);
+    expect(may(cib, "modify", adding("db", "second", "passwd"))).toBe(false);
+  });
+
+  test("leaves other names and resources free", () => {
+    expect(may(cib, "modify", adding("db", "db-set", "user"))).toBe(true);
+    expect(may(cib, "modify", adding("web", "second", "passwd"))).toBe(true);
+  });
+});
