@@ -52,7 +52,7 @@ const OPTIONS: OptionSpec[] = [
     help: "Show what a user may see and change",
     group: "Additional",
   },
-  { long: "score", help: "Let values like score++ count up", group: "Additional" },
+  { long: "score", help: "Count values like score++ up (the default)", group: "Additional" },
   { long: "allow-create", short: "c", help: "Create what is not there", group: "Additional" },
   { long: "no-children", short: "n", help: "Leave out what is inside", group: "Additional" },
   { long: "node", short: "N", value: "text", help: "Node to ask", group: "Additional" },
@@ -193,7 +193,7 @@ function buildRequest(
   }
   if (input !== undefined) request.input = input;
   if (isGiven(options, "allow-create")) request.allowCreate = true;
-  if (isGiven(options, "score")) request.scoreUpdate = true;
+  if (request.operation === "modify") request.scoreUpdate = true;
   if (isGiven(options, "no-children")) request.noChildren = true;
   if (isGiven(options, "node-path")) request.nodePath = true;
   const user = lastValue(options, "user");
