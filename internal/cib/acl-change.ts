@@ -20,6 +20,11 @@ export function authorizeChange(
   const created = new Set<Element>();
   const judging: Judging = { map, created, removed: [] };
   if (!allowed(before, after, judging, "deny")) return CibFailures.accessDenied;
+  const holder = judging.removed.find((gone) => takesFixedAlong(gone, map));
+  if (holder !== undefined) {
+    const message = `Permission denied: '${holder.id || holder.name}' holds parts that you may not delete`;
+    return { ...CibFailures.accessDenied, message };
+  }
   if (created.size === 0) return null;
   // Elements that `after` shares with `before` still name their old parents, which XPath follows.
   const copy = after.clone();
@@ -89,6 +94,12 @@ function remarks(element: Element): string {
       node instanceof Comment ? `<!--${node.text}` : "name" in node ? "" : node.text.trim(),
     )
     .join("");
+}
+
+/** Tools remove a group or a set that looks empty to them. A setting may go with its resource. */
+function takesFixedAlong(gone: Element, map: AccessMap): boolean {
+  const parts = [...gone.descendants("primitive"), ...gone.elements("nvpair")];
+  return parts.some((part) => accessTo(map, part) !== "write");
 }
 
 /** A tool that cannot see a setting adds it again, and the second value could win. */

@@ -1,4 +1,4 @@
-import { Comment, Element, findXPath } from "../xml/mod.ts";
+import { Comment, Element, findXPath, type Node } from "../xml/mod.ts";
 import { type Access, type AccessMap, accessOf } from "./acl.ts";
 import { splitPath } from "./patch.ts";
 
@@ -12,6 +12,8 @@ export class View {
   readonly access: AccessMap;
   /** Something is hidden that the scheduler's decisions may depend on. */
   isPartial = false;
+  /** Elements of the CIB that the view lacks. */
+  readonly unseen = new Set<Node>();
   readonly #originals = new Map<Element, Element>();
   /** `ELEMENT ID ATTRIBUTE` of each value that was left out. */
   readonly #hidden = new Set<string>();
@@ -41,6 +43,7 @@ export class View {
       } else if (child instanceof Comment && readable) copy.append(new Comment(child.text));
     }
     if (any) this.#originals.set(copy, element);
+    else this.unseen.add(element);
     return any ? copy : null;
   }
 

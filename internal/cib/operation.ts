@@ -216,7 +216,7 @@ function change(editor: Editor, asked: CibRequest, options: ApplyOptions, sight:
       return raise(editor, "epoch");
     case "apply_patch": {
       if (request.input === undefined) return { failure: CibFailures.invalid };
-      return { failure: applyPatch(editor, request.input, options) };
+      return { failure: applyPatch(editor, request.input, options, sight.view?.unseen) };
     }
     case "upgrade":
       return upgrade(editor, options);

@@ -25,6 +25,7 @@ export function applyPatch(
   editor: Editor,
   patch: Element,
   { anyVersion = false, movesAside = true }: { anyVersion?: boolean; movesAside?: boolean },
+  unseen?: ReadonlySet<Node>,
 ): CibFailure | null {
   if (patch.name !== "diff" || patch.get("format") !== "2") return CibFailures.invalid;
   const outdated = anyVersion ? null : checkVersion(editor.root, patch);
@@ -36,7 +37,10 @@ export function applyPatch(
   }
   if (movesAside) for (const each of placed) setAside(editor, each);
   placed.sort((a, b) => a.position - b.position);
-  for (const each of placed) if (!place(editor, each)) failed = true;
+  for (const each of placed) {
+    if (unseen !== undefined) each.position = positionAmongAll(editor, each, unseen);
+    if (!place(editor, each)) failed = true;
+  }
   if (failed) return CibFailures.diffFailed;
   const digest = patch.get("digest");
   if (digest !== null && digest !== cibDigest(editor.root)) return CibFailures.diffFailed;
@@ -92,6 +96,18 @@ function isThere(editor: Editor, node: Node): boolean {
 function setAside(editor: Editor, { kind, node }: Placing): void {
   if (kind !== "move" || !isThere(editor, node)) return;
   editor.move(node, editor.current(node.parent!).children.length - 1);
+}
+
+/** Whoever made the patch has not counted the siblings that ACLs hide. */
+function positionAmongAll(editor: Editor, placing: Placing, unseen: ReadonlySet<Node>): number {
+  const { kind, node } = placing;
+  const parent = kind === "move" ? node.parent : node;
+  let { position } = placing;
+  if (!(parent instanceof Element) || !isThere(editor, node)) return position;
+  for (const [index, sibling] of editor.current(parent).children.entries()) {
+    if (index <= position && unseen.has(sibling)) position += 1;
+  }
+  return position;
 }
 
 function place(editor: Editor, { kind, position, node, change }: Placing): boolean {
