@@ -6,13 +6,13 @@ const MOST_DELETED = 10_000;
 /** Keeps the `on-fail` of stops beyond a deletion: what was to block must not fence instead. */
 export class DeletedResources {
   #configured = new Map<string, string | null>();
-  readonly #onFail = new Map<string, string>();
+  readonly #onFail = new Map<string, string | null>();
 
   configure(cib: Element): void {
     const before = this.#configured;
     this.#configured = stopHandlings(cib.first("configuration")?.first("resources") ?? null);
     for (const [id, onFail] of before) {
-      if (onFail !== null && !this.#configured.has(id)) this.#onFail.set(id, onFail);
+      if (!this.#configured.has(id)) this.#onFail.set(id, onFail);
     }
     for (const id of this.#onFail.keys()) {
       const superfluous = this.#onFail.size > MOST_DELETED || this.#configured.has(id);
@@ -20,13 +20,21 @@ export class DeletedResources {
     }
   }
 
+  has(resource: string): boolean {
+    return this.#onFail.has(withoutInstance(resource));
+  }
+
   /** Gives the stop of a deleted resource its `on-fail` back; false for any other action. */
   restoreOnFail(action: Element): boolean {
-    const onFail = this.#onFail.get(action.first("primitive")?.id.replace(/:\d+$/, "") ?? "");
-    if (onFail === undefined || action.get("operation") !== "stop") return false;
+    const onFail = this.#onFail.get(withoutInstance(action.first("primitive")?.id ?? "")) ?? null;
+    if (onFail === null || action.get("operation") !== "stop") return false;
     action.first("attributes")?.set("CRM_meta_on_fail", onFail);
     return true;
   }
+}
+
+function withoutInstance(id: string): string {
+  return id.replace(/:\d+$/, "");
 }
 
 function stopHandlings(resources: Element | null): Map<string, string | null> {

@@ -302,8 +302,10 @@ export class LocalResources {
     });
   }
 
-  /** An operation ended. */
-  result(result: OperationResult): LocalOutcome {
+  /** An operation ended. `deleted`: its resource is configured no more. */
+  result(result: OperationResult, deleted: boolean): LocalOutcome {
+    // No probe would find it again: only its history gets it stopped.
+    if (deleted && result.request.action !== "stop") this.#toForget.delete(result.request.resource);
     const awaited = this.#awaited.end(result.request);
     // On a remote node another engine may have asked for it: what follows has to sort behind it.
     this.#callId = Math.max(this.#callId, result.request.callId);

@@ -78,6 +78,7 @@ export class Wire {
       },
       stop: () => this.operate("stop"),
       result: () => {},
+      isDeleted: () => false,
       queued: () => {},
       change: (changes) => this.changes.push(...changes),
       forgetAttributes: (node) => this.attributes.push(["forget", node]),

@@ -52,6 +52,7 @@ export interface RemoteLinksOptions extends RemoteToolsOptions, AbsentOptions {
   /** Records a connection as failed. */
   fail(node: string): void;
   result(node: string, result: OperationResult): void;
+  isDeleted(resource: string): boolean;
   /** These operations wait for their turn on a remote node. */
   queued(transitionKeys: string[]): void;
   change(changes: CibChange[]): void;
@@ -376,7 +377,8 @@ export class RemoteLinks {
   }
 
   #result(link: RemoteLink, result: OperationResult): void {
-    this.#carryOut(link, link.resources.result(result), null);
+    const deleted = this.#options.isDeleted(result.request.resource);
+    this.#carryOut(link, link.resources.result(result, deleted), null);
     if (result.status !== OpStatus.CANCELLED) this.#options.result(link.name, result);
   }
 

@@ -58,7 +58,7 @@ export class ExecutorRoom {
 
   #result(result: OperationResult): void {
     // A change without a result is a refresh that had to wait.
-    this.apply(this.local.result(result), "client");
+    this.apply(this.local.result(result, this.deleted.has(result.request.resource)), "client");
     this.#parts.leaving.operationEnded();
     if (result.status !== OpStatus.CANCELLED) this.alert(this.#parts.options.nodeName, result);
   }

@@ -32,6 +32,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     record: (outcome, done) => executor.apply(outcome, "client", done),
     stop: (node) => executor.apply(executor.local.disconnect(node, parts.nowMs)),
     result: (node, result) => executor.alert(node, result),
+    isDeleted: (resource) => executor.deleted.has(resource),
     queued: (transitionKeys) => effects.send({ kind: "queued", transitionKeys }),
     change: (wanted) => changes.own("membership", wanted, null, null),
     forgetAttributes: (node) => attributes.request({ task: "peer-remove", ...of(node) }),

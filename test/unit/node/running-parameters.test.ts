@@ -12,6 +12,7 @@ class Machine {
   readonly agents: string[] = [];
   /** The one that is configured. */
   agent = "first";
+  deleted = false;
   /** What a monitor of each address says. */
   monitors: Record<string, number> = { old: 0, new: 7 };
 
@@ -29,7 +30,7 @@ class Machine {
     this.calls.push(`${request.action} ${ip}`);
     this.agents.push(request.agent.type);
     const rc = request.action === "monitor" ? this.monitors[ip]! : 0;
-    return this.end(this.local.result({ ...DONE, request, rc }));
+    return this.end(this.local.result({ ...DONE, request, rc }, this.deleted));
   }
 
   run(operation: string, ip: string): number | undefined {
@@ -87,4 +88,16 @@ test("what the former agent finds after a refresh is recorded under its name", (
   expect(machine.agents).toEqual(["first", "second", "first"]);
   const [recorded] = machine.local.history().descendants("lrm_resource");
   expect(recorded?.get("type")).toBe("first");
+});
+
+test.each([
+  ["start", 1],
+  ["stop", 0],
+])("deleted and refreshed during its %s, it has %d histories", (action, count) => {
+  const machine = new Machine();
+  const begun = machine.begin(action, "old");
+  machine.local.forget("s");
+  machine.deleted = true;
+  machine.end(begun);
+  expect(machine.local.history().descendants("lrm_resource")).toHaveLength(count);
 });
