@@ -67,6 +67,17 @@ function tellsOfFailedRestart(admin: Administrator): void {
   expect(admin.type("pcs resource restart db")).toMatchObject(refused("complete restart of db"));
 }
 
+function movesWhileOthersChange(admin: Administrator, folder: string): void {
+  admin.prepare("pcs resource create news ocf:test:svc meta resource-stickiness=100");
+  admin.touch("hold-stop-news");
+  const moved = admin.type(`pcs resource move news &
+    until grep -q news ${folder}/actions; do kill -0 $!; sleep 0.2; done
+    for value in 1 2 3; do crm_attribute -N node1 -n other -v $value; done
+    rm ${folder}/hold-stop-news; wait $!`);
+  expect(moved).toMatchObject({ code: 0 });
+  expect(admin.type("pcs constraint --full").output).not.toContain("cli-ban-news");
+}
+
 function takesBackFailedMove(admin: Administrator): void {
   admin.prepare("pcs resource create mail ocf:test:svc meta resource-stickiness=100");
   admin.prepare("pcs constraint location mail prefers node1=1; pcs resource relocate run mail");
@@ -92,6 +103,7 @@ test("restart, delete, disable and ban", async () => {
     admin.prepare("pcs property set stonith-enabled=false");
     restartsOneInstance(admin);
     tellsOfFailedRestart(admin);
+    movesWhileOthersChange(admin, cluster.dir);
     takesBackFailedMove(admin);
     keepsWhatCannotStop(admin);
   });

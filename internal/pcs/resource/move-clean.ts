@@ -80,9 +80,7 @@ async function carryOut(
   if (!now.ok) throw new LibraryError(error(now.error));
   if (!(await hasMoved(context, move, now.value))) {
     // Left in place, it would keep the service down or move it at some later cleanup.
-    const restored = moved.clone();
-    constraintsOf(restored).replaceWith(constraintsOf(original).clone());
-    await store(context, moved, restored);
+    await store(context, moved, original);
     context.report.info(removed);
     throw notMoved(id);
   }
@@ -129,8 +127,11 @@ async function withoutConstraint(
   throw new LibraryError(error([`cannot clear resource '${id}'`, ...said].join("\n")));
 }
 
+/** Only the constraints: a copy's epoch is outdated by any other change, and ACLs guard it. */
 async function store(context: PcsContext, from: Element, to: Element): Promise<void> {
-  const written = await context.env.cib.write(from, to);
+  const changed = from.clone();
+  constraintsOf(changed).replaceWith(constraintsOf(to).clone());
+  const written = await context.env.cib.write(from, changed);
   if (!written.ok) throw new LibraryError(error(`Unable to update cib\n${written.error}\n`));
 }
 
