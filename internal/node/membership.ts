@@ -172,7 +172,7 @@ export class Membership {
   }
 
   /**
-   * Members whose records a tool took away join again. `whole`: it erased or replaced, so that a
+   * Members whose records a tool took away join again. `whole`: it changed wholesale, so that a
    * status which differs is an old one, not an edit.
    */
   changedByTool(before: Element, whole: boolean): void {

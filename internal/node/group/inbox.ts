@@ -31,10 +31,7 @@ export class Inbox {
     if (reason !== "history" && reason !== "client") this.#alertOfRemotes(applied);
     if (applied.configChanged) this.configurationChanged();
     if (applied.changed && reason === "client") {
-      const whole = requests.some(
-        ({ operation }) => operation === "erase" || operation === "replace",
-      );
-      this.#parts.membership.changedByTool(applied.before, whole);
+      this.#parts.membership.changedByTool(applied.before, requests.some(isWholesale));
     }
     if (result !== undefined) effects.toController({ type: "result", result });
     else if (reason === "join") effects.toController({ type: "joined", node: by });
@@ -153,4 +150,9 @@ export class Inbox {
     const failure = { code: ExitCode.ERROR, message: error, legacy: -1 };
     waiting.arrived(token, { ok: false, error: failure });
   }
+}
+
+/** It may bring a saved CIB's status along. A patch holds all that two CIBs differ in. */
+function isWholesale({ operation, input }: ChangeMessage["requests"][number]): boolean {
+  return ["erase", "replace", "apply_patch"].includes(operation) || /^<cib[\s>]/.test(input ?? "");
 }
