@@ -4,7 +4,9 @@ import { Element } from "../xml/mod.ts";
 import type { CibChange, ClusterNode } from "./dc-types.ts";
 import { findNodeState } from "./node-state.ts";
 
-/** Names of members that lost their entry or state; with `anyDifference`, whose state is another. */
+const MEMBERSHIP = ["in_ccm", "crmd", "join"];
+
+/** Members that lost their entry, state or membership; with `anyDifference`, whose state is another. */
 export function overwrittenMembers(
   before: Element,
   after: Element,
@@ -15,7 +17,8 @@ export function overwrittenMembers(
     if (listedName(before, uuid) === name && listedName(after, uuid) !== name) return true;
     const [was, is] = [findNodeState(before, uuid), findNodeState(after, uuid)];
     if (was === null || was === is) return false;
-    return is === null || (anyDifference && !sameElement(was, is));
+    if (is === null || MEMBERSHIP.some((each) => was.get(each) !== is.get(each))) return true;
+    return anyDifference && !sameElement(was, is);
   };
   return members.filter(overwritten).map(({ name }) => name);
 }

@@ -14,3 +14,13 @@ test.each(["apply_patch", "modify"])("a saved status that comes by %s is mended"
   cluster.run(5_000);
   expect(node.cib.first("status")!.child("node_state", "2")!.get("join")).toBe("member");
 });
+
+test("a member that a tool marks as down joins again", () => {
+  const cluster = new GuardedCluster();
+  const input = '<status><node_state id="2" crmd="0" join="down" expected="down"/></status>';
+  cluster.ask("root", "cib", { operation: "modify", scope: "status", input });
+  cluster.run(5_000);
+  const state = cluster.machine("node1").node!.cib.first("status")!.child("node_state", "2")!;
+  expect(state.get("join")).toBe("member");
+  expect(state.get("crmd")).not.toBe("0");
+});
