@@ -9,6 +9,7 @@ const STARTS = new Set(["start", "migrate_from"]);
 const RELOADS = new Set(["reload", "reload-agent"]);
 /** Exit codes of a monitor: running or promoted, each also degraded. */
 const ACTIVE = new Set([0, 8, 190, 191]);
+const NOT_INSTALLED = 5;
 const NOT_RUNNING = 7;
 
 /** A stop must take away the address or the mount that is there, not the one that is wanted now. */
@@ -18,6 +19,8 @@ export class RunningParameters {
   readonly #doubted = new Set<string>();
   /** Probes that found nothing, by the call id of their repetition with the former parameters. */
   readonly #repeated = new Map<number, OperationResult>();
+  /** What the DC sent, by the call id of the operation that the former agent was given instead. */
+  readonly #replaced = new Map<number, OperationRequest>();
 
   note({ request, status, rc, errno }: OperationResult): void {
     if (errno !== undefined || status === OpStatus.CANCELLED || request.action === "notify") return;
@@ -33,8 +36,17 @@ export class RunningParameters {
     if (this.#byResource.has(resource)) this.#doubted.add(resource);
   }
 
+  /** The operation that must follow before there is a result to record; mostly none. */
+  repeat(result: OperationResult, callId: number): OperationRequest | null {
+    const sent = this.#replaced.get(result.request.callId);
+    this.#replaced.delete(result.request.callId);
+    // The former agent, or its program, was uninstalled: that must not get the node fenced.
+    if (sent !== undefined && result.rc === NOT_INSTALLED) return { ...sent, callId };
+    return this.#repeatProbe(result, callId);
+  }
+
   /** A probe with changed parameters overlooks what still runs with the former: the probe for that. */
-  repeat(probe: OperationResult, callId: number): OperationRequest | null {
+  #repeatProbe(probe: OperationResult, callId: number): OperationRequest | null {
     const { request } = probe;
     const { resource, action, intervalMs } = request;
     const nothing = action === "monitor" && intervalMs === 0 && probe.rc === NOT_RUNNING;
@@ -56,7 +68,9 @@ export class RunningParameters {
   adapt(sent: OperationRequest): OperationRequest {
     if (sent.action !== "stop" && sent.action !== "demote") return sent;
     const running = this.#asRunning(sent);
-    return sent.action === "stop" || !sameAgent(running, sent) ? running : sent;
+    if (sameAgent(running, sent)) return sent.action === "stop" ? running : sent;
+    this.#replaced.set(sent.callId, sent);
+    return running;
   }
 
   /** The resource's agent and own parameters as it runs, and the meta-attributes that the DC sent. */

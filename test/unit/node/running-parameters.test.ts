@@ -5,6 +5,7 @@ import { type LocalOutcome, LocalResources } from "../../../internal/node/local-
 
 const TIMES = { queueTimeMs: 0, execTimeMs: 0, lastRunMs: 0, lastRcChangeMs: 0 };
 const DONE = { ...TIMES, status: OpStatus.DONE, exitReason: "", output: "", metadata: null };
+const MISSING = { status: OpStatus.NOT_INSTALLED, rc: 5 };
 
 class Machine {
   readonly local = new LocalResources({ uuid: "1", name: "node1" });
@@ -13,6 +14,7 @@ class Machine {
   /** The one that is configured. */
   agent = "first";
   deleted = false;
+  uninstalled: string[] = [];
   /** What a monitor of each address says. */
   monitors: Record<string, number> = { old: 0, new: 7 };
 
@@ -30,7 +32,8 @@ class Machine {
     this.calls.push(`${request.action} ${ip}`);
     this.agents.push(request.agent.type);
     const rc = request.action === "monitor" ? this.monitors[ip]! : 0;
-    return this.end(this.local.result({ ...DONE, request, rc }, this.deleted));
+    const verdict = this.uninstalled.includes(request.agent.type) ? MISSING : { rc };
+    return this.end(this.local.result({ ...DONE, request, ...verdict }, this.deleted));
   }
 
   run(operation: string, ip: string): number | undefined {
@@ -100,4 +103,15 @@ test.each([
   machine.deleted = true;
   machine.end(begun);
   expect(machine.local.history().descendants("lrm_resource")).toHaveLength(count);
+});
+
+test.each([
+  [["first"], 0],
+  [["first", "second"], 5],
+])("without the agents %j, the new one is asked once to stop it", (uninstalled, rc) => {
+  const machine = new Machine();
+  machine.run("start", "old");
+  Object.assign(machine, { agent: "second", uninstalled });
+  expect(machine.run("stop", "new")).toBe(rc);
+  expect(machine.agents).toEqual(["first", "first", "second"]);
 });
