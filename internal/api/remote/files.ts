@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { settingsText } from "../../base/mod.ts";
+import { parseConf } from "../../corosync-conf/mod.ts";
 import { dataJson, Nothing } from "../input.ts";
 import { type CallerWorld, Refusal, Route } from "../route.ts";
 import { form } from "./form.ts";
@@ -115,6 +116,11 @@ const setCorosyncConf = new Route(form, {
   input: z.object({ corosync_conf: z.string().default("") }),
   handle(world, { corosync_conf: text }) {
     if (text.trim() === "") throw new Refusal("Invalid corosync.conf: it is empty");
+    const parsed = parseConf(text);
+    if (!parsed.ok)
+      throw new Refusal(
+        `Invalid corosync.conf: line ${parsed.error.line}: ${parsed.error.message}`,
+      );
     world.disk.writeAtomic(world.path(COROSYNC_CONF), text, 0o644);
     return "Succeeded";
   },

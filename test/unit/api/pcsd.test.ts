@@ -132,3 +132,11 @@ test.each(["latin1", "utf16le"] as const)(
     });
   },
 );
+
+test.each(["@corosync.conf", "totem {\n"])("%j does not replace corosync.conf", async (text) => {
+  const headers = { cookie: `token=${await token("hacluster")}` };
+  const before = disk.files.get("/etc/corosync/corosync.conf");
+  const answer = await post("/remote/set_corosync_conf", { corosync_conf: text }, headers);
+  expect(await answer.text()).toStartWith("Invalid corosync.conf: line 1");
+  expect(disk.files.get("/etc/corosync/corosync.conf")).toBe(before);
+});
