@@ -197,6 +197,10 @@ export class Replica {
       configChanged ||= result.value.configChanged;
     }
     const after = this.#cib;
+    // These must outlast a restart too, also when nothing else has changed.
+    configChanged ||= ["admin_epoch", "epoch", "validate-with"].some(
+      (name) => before.get(name) !== after.get(name),
+    );
     // Quorum may come back a moment before the members do: only their agreement confirms the copy.
     if (before !== after && !quorate) this.#ground ??= ownGround(before);
     return { before, after, changed: before !== after, configChanged, output, failure };
