@@ -90,7 +90,8 @@ const groupMessages: Target = (change) => {
   overheard ??= overhear();
   const cluster = new GuardedCluster();
   let logged = 0;
-  for (let i = 0; i < 20; i++) {
+  // An engine ends on purpose when a member that has the key claims its name.
+  for (let i = 0; i < 20 && cluster.machine("node2").engine !== null; i++) {
     logged = cluster.log.length;
     cluster.say(change.json(change.pick(overheard)));
   }
