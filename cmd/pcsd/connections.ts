@@ -1,5 +1,5 @@
 import type { Socket } from "node:net";
-import { Limits } from "../../internal/base/mod.ts";
+import { Limits, largestGroup } from "../../internal/base/mod.ts";
 
 /** One client's connection, which is closed when the client keeps us waiting. */
 export class Connection {
@@ -43,8 +43,7 @@ export class Connections {
     connection.socket.on("close", () => this.#all.delete(connection.socket));
     if (this.#all.size <= Limits.pcsdConnections) return;
     const idle = [...this.#all.values()].filter((each) => each.waitsForClient);
-    const bySource = [...Map.groupBy(idle, (each) => each.source).values()];
-    const [oldest = connection] = bySource.reduce((a, b) => (b.length > a.length ? b : a), []);
+    const [oldest = connection] = largestGroup(idle, (each) => each.source);
     this.#all.delete(oldest.socket);
     oldest.socket.destroy();
   }

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { Limits } from "../base/mod.ts";
+import { Limits, largestGroup } from "../base/mod.ts";
 import type { Disk } from "../ports/mod.ts";
 import { json } from "./input.ts";
 
@@ -32,8 +32,7 @@ export class TokenStore {
     const entries = [...this.#entries(), { creation_date: rubyDate(nowMs), token, username }];
     if (entries.length > Limits.pcsdTokens) {
       // So that one user's log-ins do not end the tokens by which the nodes know each other.
-      const byUser = [...Map.groupBy(entries, (entry) => entry.username).values()];
-      const most = byUser.reduce((a, b) => (b.length > a.length ? b : a));
+      const most = largestGroup(entries, (entry) => entry.username);
       entries.splice(entries.indexOf(most[0]!), 1);
     }
     this.#save(entries);

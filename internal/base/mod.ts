@@ -6,6 +6,8 @@ export * from "./exit-code.ts";
 export * from "./exit-text.ts";
 export * from "./fair-queue.ts";
 export * from "./hash-order.ts";
+export * from "./instance.ts";
+export * from "./largest-group.ts";
 export * from "./limits.ts";
 export * from "./md5.ts";
 export * from "./nearest.ts";

@@ -1,6 +1,6 @@
 import { chmodSync, chownSync, mkdirSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
-import { Limits } from "../base/mod.ts";
+import { Limits, largestGroup } from "../base/mod.ts";
 import type { LocalAnswer, WatchLine } from "../node/mod.ts";
 import { idOf, lookUpAccount } from "./accounts.ts";
 import { Connection, type Door, type LocalHandler } from "./local-connection.ts";
@@ -98,16 +98,12 @@ class Clients implements Door {
     this.close(own.reduce((a, b) => (b.heldBytes > a.heldBytes ? b : a)));
   }
 
+  /** Of equals the newest, so that what has long been watching or waiting stays. */
   #makeRoom(): void {
-    const ofUser = largestGroup([...this.byId.values()], (each) => each.uid);
+    const ofUser = largestGroup([...this.byId.values()].reverse(), (each) => each.uid);
     const ofProcess = largestGroup(ofUser, (each) => each.peer.pid);
-    this.close(ofProcess.find((each) => each.state === "idle") ?? ofProcess.at(-1)!);
+    this.close(ofProcess.findLast((each) => each.state === "idle") ?? ofProcess[0]!);
   }
-}
-
-/** Of equals the newest, so that what has long been watching or waiting stays. */
-function largestGroup(all: Connection[], key: (each: Connection) => number): Connection[] {
-  return [...Map.groupBy(all, key).values()].reduce((a, b) => (b.length >= a.length ? b : a));
 }
 
 /** Members of group haclient may use the tools; only root can give the socket to them. */

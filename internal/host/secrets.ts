@@ -1,6 +1,7 @@
 import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { join } from "node:path";
+import { withoutInstance } from "../base/mod.ts";
 import type { SpawnResult } from "../ports/mod.ts";
 import { underRoot } from "./paths.ts";
 import { readRegular } from "./regular-file.ts";
@@ -60,7 +61,7 @@ export function inputWithSecrets(device: string, input: string): WithSecrets<Buf
 
 function secret(resource: string, name: string, faults: string[]): Buffer {
   // The instances of a clone share the secrets of their primitive, unless they have their own.
-  const owners = new Set([resource, resource.replace(/:\d+$/, "")]);
+  const owners = new Set([resource, withoutInstance(resource)]);
   let why = "";
   for (const owner of owners) {
     try {

@@ -1,3 +1,4 @@
+import { withoutInstance } from "../base/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /** Beyond so many, those that were deleted first are forgotten. */
@@ -31,10 +32,6 @@ export class DeletedResources {
     action.first("attributes")?.set("CRM_meta_on_fail", onFail);
     return true;
   }
-}
-
-function withoutInstance(id: string): string {
-  return id.replace(/:\d+$/, "");
 }
 
 function stopHandlings(resources: Element | null): Map<string, string | null> {

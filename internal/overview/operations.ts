@@ -1,9 +1,8 @@
-import { execStatusText, exitText } from "../base/mod.ts";
+import { execStatusText, exitText, withoutInstance } from "../base/mod.ts";
 import type { WorkingSet } from "../scheduler/mod.ts";
 import { isMaskedProbe } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Operation } from "./model.ts";
-import { configuredId } from "./resources.ts";
 
 const newestFirst = (a: Operation, b: Operation): number => b.at - a.at;
 
@@ -28,7 +27,7 @@ function operation(xml: Element, node: string, resource: string): Operation {
   const action = xml.get("operation") ?? "";
   const status = number("op-status");
   return {
-    resource: configuredId(resource),
+    resource: withoutInstance(resource),
     node,
     action: action === "monitor" && number("interval") === 0 ? "probe" : action,
     intervalMs: number("interval"),

@@ -1,3 +1,4 @@
+import { withoutInstance } from "../base/mod.ts";
 import { type Node, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
 import { agentName, displayedRole, failCount, isDisabled, primitivesOf } from "../status/mod.ts";
 import type { Instance, ResourceState } from "./model.ts";
@@ -16,14 +17,9 @@ export function resourcesOf(working: WorkingSet): ResourceState[] {
   const shown = working.resources
     .flatMap(primitivesOf)
     .filter((each) => !each.orphan || each.activeOn.length > 0);
-  return [...Map.groupBy(shown, (each) => configuredId(each.id))].map(([id, copies]) =>
+  return [...Map.groupBy(shown, (each) => withoutInstance(each.id))].map(([id, copies]) =>
     resourceState(working, id, copies),
   );
-}
-
-/** Without the number of a clone's instance. */
-export function configuredId(id: string): string {
-  return id.replace(/:\d+$/, "");
 }
 
 function parentsOf({ parent }: Resource): Resource[] {
@@ -41,7 +37,7 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     id,
     agent: agentName(first),
     description: first.xml.get("description") ?? "",
-    parents: parents.map((parent) => configuredId(parent.id)),
+    parents: parents.map((parent) => withoutInstance(parent.id)),
     cloned: parents.some((parent) => parent.clone !== null || parent.isBundle),
     promotable: first.top().promotable,
     managed: copies.every((copy) => copy.managed),

@@ -1,4 +1,4 @@
-import { localTime } from "../base/mod.ts";
+import { localTime, withoutInstance } from "../base/mod.ts";
 import { cibVersion } from "../cib/mod.ts";
 import { schedule } from "../scheduler/mod.ts";
 import type { Element } from "../xml/mod.ts";
@@ -150,7 +150,7 @@ export class Checkers {
   #start(node: string, resource: string, atMs: number): void {
     this.#quorum.started(node, resource, atMs);
     const { world } = this.#cluster;
-    if (world.clones.has(resource.replace(/:\d+$/, ""))) return;
+    if (world.clones.has(withoutInstance(resource))) return;
     for (const active of world.where(resource)) {
       if (active === node || this.#excused(resource, active, node)) continue;
       this.fail(`${resource} starts on ${node}, is active on ${active}`);

@@ -1,3 +1,4 @@
+import { withoutInstance } from "../base/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { SimulatedCluster } from "./cluster.ts";
 import { type Deed, TIMED_OUT } from "./world.ts";
@@ -76,7 +77,7 @@ export class HistoryTruth {
   #of(node: string, resource: string, action: string): Account {
     const ofNode = this.#accounts.get(node) ?? new Map<string, Account>();
     this.#accounts.set(node, ofNode);
-    const key = `${resource.replace(/:\d+$/, "")} ${action}`;
+    const key = `${withoutInstance(resource)} ${action}`;
     const account = ofNode.get(key) ?? {
       successes: 0,
       timedOut: false,

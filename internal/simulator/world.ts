@@ -1,3 +1,4 @@
+import { withoutInstance } from "../base/mod.ts";
 import type { RunOutcome } from "../executor/mod.ts";
 import type { NodeEffect } from "../node/mod.ts";
 
@@ -234,7 +235,7 @@ export class World {
 
   #check(resource: string, nowMs: number): void {
     if (this.deceived.has(resource)) return;
-    if (this.clones.has(resource.replace(/:\d+$/, ""))) return;
+    if (this.clones.has(withoutInstance(resource))) return;
     const nodes = this.where(resource).filter((node) => !this.undead.has(node));
     if (nodes.length > 1) {
       this.violations.push(`${nowMs}: ${resource} is active on ${nodes.join(" and ")}`);

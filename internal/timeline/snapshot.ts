@@ -1,4 +1,5 @@
 /** The state of the cluster that one input of the scheduler holds, small enough to keep. */
+import { withoutInstance } from "../base/mod.ts";
 import { type Node, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
 import { primitivesOf } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
@@ -64,7 +65,7 @@ function guestsOf({ nodes }: WorkingSet): Map<string, string> {
 }
 
 export function idOf(resource: Resource): string {
-  return resource.id.replace(/:\d+$/, "");
+  return withoutInstance(resource.id);
 }
 
 function isChanging({ startPending, pendingTask }: Resource): boolean {

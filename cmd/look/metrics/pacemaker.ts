@@ -1,5 +1,5 @@
 /** ha_cluster_exporter's `pacemaker` metrics, from the XML that crm_mon would give it. */
-import { INFINITY_SCORE, parseScore } from "../../../internal/base/mod.ts";
+import { INFINITY_SCORE, parseScore, withoutInstance } from "../../../internal/base/mod.ts";
 import { localOffset } from "../../../internal/host/time-zone.ts";
 import { metric, type Sample } from "../../../internal/overview/mod.ts";
 import type { WorkingSet } from "../../../internal/scheduler/mod.ts";
@@ -108,7 +108,7 @@ function ofResource(resource: Element): Sample[] {
     role: text(resource, "role").toLowerCase(),
     managed: text(resource, "managed"),
     agent: text(resource, "resource_agent"),
-    group: text(resource.ancestor("group"), "id").replace(/:\d+$/, ""),
+    group: withoutInstance(text(resource.ancestor("group"), "id")),
     clone: text(resource.ancestor("clone") ?? resource.ancestor("bundle"), "id"),
   };
   return RESOURCE_FLAGS.map((status) => [{ ...labels, status }, resource.get(status) === "true"]);

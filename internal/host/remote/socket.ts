@@ -1,5 +1,5 @@
 import type { Socket, SocketHandler } from "bun";
-import { Limits } from "../../base/mod.ts";
+import { Limits, largestGroup } from "../../base/mod.ts";
 import type { RemoteProtocol } from "../../node/mod.ts";
 import { SocketQueue } from "../socket-queue.ts";
 import { type Stream, StreamError } from "./stream.ts";
@@ -79,8 +79,7 @@ export class RemoteSocket {
       socket.data.#began(socket);
       strangers = strangers.filter((each) => each.#phase !== "over" && !each.open);
       if (strangers.push(socket.data) <= Limits.remoteStrangers) return;
-      const byAddress = Map.groupBy(strangers, (each) => each.#address);
-      const [oldest] = byAddress.values().reduce((a, b) => (b.length > a.length ? b : a));
+      const [oldest] = largestGroup(strangers, (each) => each.#address);
       oldest!.#end("too many have not greeted");
     };
     const socket = { ...RemoteSocket.#events, open };

@@ -1,3 +1,4 @@
+import { withoutInstance } from "../../base/mod.ts";
 import { upgradeCib } from "../../cib/mod.ts";
 import { schedule } from "../../scheduler/mod.ts";
 import { explainResource, explanationText, fromPartialView } from "../../status/mod.ts";
@@ -25,7 +26,7 @@ export async function explainVerb(
   const node = options.value("--node") ?? word;
   const cib = await context.cib();
   // An instance of a clone (ID:NUMBER) stands in the configuration by its plain id.
-  const found = findElement(resourcesOf(cib), RESOURCE_TAGS, id.replace(/:\d+$/, ""));
+  const found = findElement(resourcesOf(cib), RESOURCE_TAGS, withoutInstance(id));
   if (found.element === null) throw new LibraryError(found.reports);
   const upgraded = upgradeCib(cib);
   const { working } = schedule(upgraded.ok ? upgraded.value : cib, {

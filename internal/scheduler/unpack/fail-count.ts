@@ -1,4 +1,4 @@
-import { addScores, readableInterval, timeoutSeconds } from "../../base/mod.ts";
+import { addScores, readableInterval, timeoutSeconds, withoutInstance } from "../../base/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Action } from "../action.ts";
 import { action } from "../actions.ts";
@@ -36,7 +36,7 @@ function failuresOf(ws: WorkingSet, node: Node): NodeFailures {
     if (match === null) continue;
     const name = match[1]!;
     note(index.exact, name, failure, ws, value);
-    note(index.stripped, name.replace(/:\d+$/, ""), failure, ws, value);
+    note(index.stripped, withoutInstance(name), failure, ws, value);
   }
   indexes.set(node, index);
   return index;
@@ -73,7 +73,7 @@ export function failCount(
   const name = resource.nameInHistory;
   const found = resource.unique
     ? failures.exact.get(name)
-    : failures.stripped.get(name.replace(/:\d+$/, ""));
+    : failures.stripped.get(withoutInstance(name));
   const out = { count: found?.count ?? 0, lastFailure: found?.lastFailure ?? 0 };
   if (out.count > 0 && resource.failureTimeoutMs > 0 && blocksForGood(ws, node, resource, op)) {
     const timeout = readableInterval(resource.failureTimeoutMs);

@@ -1,4 +1,4 @@
-import { INFINITY_SCORE, timeoutSeconds } from "../../base/mod.ts";
+import { INFINITY_SCORE, timeoutSeconds, withoutInstance } from "../../base/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { action, opKey, resourceAction } from "../actions.ts";
 import { OnFail, Role } from "../constants.ts";
@@ -156,7 +156,7 @@ function findResource(ws: WorkingSet, node: Node, id: string): Resource | null {
   }
   let parent: Resource;
   if (resource === null) {
-    const zero = ws.resourcesById.get(`${id.replace(/:\d+$/, "")}:0`);
+    const zero = ws.resourcesById.get(`${withoutInstance(id)}:0`);
     if (zero === undefined || zero.unique) return null;
     resource = zero;
     parent = zero.top();
@@ -170,7 +170,7 @@ function findResource(ws: WorkingSet, node: Node, id: string): Resource | null {
       const replica = bundle.bundleData!.replicas.find((r) => r.node === node);
       resource = replica?.child ?? null;
     } else {
-      resource = findAnonymous(ws, node, parent, id.replace(/:\d+$/, ""));
+      resource = findAnonymous(ws, node, parent, withoutInstance(id));
     }
   }
   if (resource !== null && id !== resource.id && id !== resource.historyId) {

@@ -1,4 +1,5 @@
 /** Changes of the status section that the daemons make beside the results of operations. */
+import { withoutInstance } from "../../base/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { pairsOf, setPair } from "./pairs.ts";
 
@@ -38,7 +39,7 @@ export function clearFailures(state: Element, filter: FailureFilter): Set<string
     const [, resource, operation] =
       /^(?:fail-count|last-failure)-([^#]+)(?:#(.+))?$/.exec(pair.get("name") ?? "") ?? [];
     if (resource === undefined) continue;
-    const names = [undefined, resource, resource.replace(/:\d+$/, "")];
+    const names = [undefined, resource, withoutInstance(resource)];
     if (!names.includes(filter.resource)) continue;
     if (filter.operation && operation !== `${filter.operation}_${filter.intervalMs ?? 0}`) continue;
     pair.remove();

@@ -1,3 +1,4 @@
+import { withoutInstance } from "../../base/mod.ts";
 import { type Node, type Resource, Role, type WorkingSet } from "../../scheduler/mod.ts";
 import type { Placement } from "./types.ts";
 
@@ -13,7 +14,7 @@ export function lineage(resource: Resource): Resource[] {
 
 /** The name that lasts: the numbers of anonymous instances change from one decision to the next. */
 export function serviceName(resource: Resource): string {
-  return resource.unique ? resource.id : resource.id.replace(/:\d+$/, "");
+  return resource.unique ? resource.id : withoutInstance(resource.id);
 }
 
 /** Where it is known to be active; of a lost node nothing is known. */

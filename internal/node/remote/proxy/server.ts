@@ -1,4 +1,4 @@
-import { Limits } from "../../../base/mod.ts";
+import { Limits, largestGroup } from "../../../base/mod.ts";
 import type { Element } from "../../../xml/mod.ts";
 import type { LocalAnswer, WatchLine } from "../../tools/local.ts";
 import type { LrmdNews } from "../lrmd/messages.ts";
@@ -54,8 +54,8 @@ export class ProxyServer {
 
   /** The user with the most loses the oldest: the newcomer may be an agent's tool. */
   #makeRoom(): void {
-    const byUser = Map.groupBy(this.#sessions.keys(), (id) => this.#sessions.get(id)?.user);
-    this.#hangUp(byUser.values().reduce((a, b) => (b.length > a.length ? b : a))[0]!);
+    const [oldest] = largestGroup(this.#sessions.keys(), (id) => this.#sessions.get(id)?.user);
+    this.#hangUp(oldest!);
   }
 
   tell(message: Extract<ToRemote, { kind: "answer" | "watch-line" }>): void {
