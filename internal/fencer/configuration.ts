@@ -149,16 +149,19 @@ function concerns(constraint: Element, ids: string[], names: string[]): boolean 
   return sets.some((set) => set.elements("resource_ref").some((ref) => names.includes(ref.id)));
 }
 
+/** Entries with the same target and index are one level, which needs the devices of all. */
 function readLevels(configuration: Element | null): FenceLevel[] {
-  const levels: FenceLevel[] = [];
+  const levels = new Map<string, FenceLevel>();
   for (const level of configuration?.first("fencing-topology")?.elements("fencing-level") ?? []) {
     const index = Number.parseInt(level.get("index") ?? "", 10);
     const target = levelTarget(level);
     if (target === null || !(index >= 1 && index <= 9)) continue;
     const devices = (level.get("devices") ?? "").split(",").map((name) => name.trim());
-    levels.push({ target, index, devices: devices.filter((name) => name !== "") });
+    const key = JSON.stringify([target, index]);
+    const all = new Set([...(levels.get(key)?.devices ?? []), ...devices]);
+    levels.set(key, { target, index, devices: [...all].filter((name) => name !== "") });
   }
-  return levels;
+  return [...levels.values()];
 }
 
 function levelTarget(level: Element): FenceLevel["target"] | null {

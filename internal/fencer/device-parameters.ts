@@ -12,7 +12,7 @@ export function agentAction(device: FenceDevice, action: string): string {
 /** The timeout configured for an action, else `fallbackMs`. */
 export function actionTimeoutMs(device: FenceDevice, action: string, fallbackMs: number): number {
   const text = device.parameters[`pcmk_${parameterWord(action)}_timeout`];
-  return (text === undefined ? null : parseIntervalMs(text)) ?? fallbackMs;
+  return (text === undefined ? null : parseIntervalMs(text)) || fallbackMs;
 }
 
 export function actionTries(device: FenceDevice, action: string): number {
@@ -21,10 +21,10 @@ export function actionTries(device: FenceDevice, action: string): number {
   return Number.isFinite(count) ? Math.max(1, count) : TRIES;
 }
 
-/** How many actions may run on a device at once; Infinity for -1. */
+/** How many actions may run on a device at once; Infinity for a negative number. */
 export function actionLimit(device: FenceDevice): number {
   const count = Number.parseInt(device.parameters["pcmk_action_limit"] ?? "1", 10);
-  if (count === -1) return Number.POSITIVE_INFINITY;
+  if (count < 0) return Number.POSITIVE_INFINITY;
   return Number.isFinite(count) && count > 0 ? count : 1;
 }
 
@@ -152,5 +152,6 @@ export function supports(
   action: string,
   info: FenceAgentInfo | null,
 ): boolean {
-  return info === null || info.actions.includes(agentAction(device, action));
+  const words = [action, agentAction(device, action)];
+  return info === null || words.some((word) => info.actions.includes(word));
 }

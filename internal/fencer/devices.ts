@@ -12,11 +12,11 @@ import {
   supports,
 } from "./device-parameters.ts";
 import { because } from "./reason-text.ts";
-import type { FenceAction, FenceDevice } from "./types.ts";
+import type { FenceAction, FenceDevice, Fencing } from "./types.ts";
 
 /** How long what a device said of its ports is believed. */
 const LIST_MS = 60_000;
-/** For the agent actions that find out what a device can fence. */
+/** The least time for the agent actions that find out what a device can fence. */
 const ASK_MS = 20_000;
 /** How long, and how often, the meta-data of an agent is waited for that decides on unfencing. */
 const INFO_MS = 200;
@@ -116,17 +116,13 @@ export class Devices {
     return this.all().filter((device) => this.#knownFor(device, target) === true);
   }
 
-  /** Finds the devices that can do `action` to a target; asks those that have to be asked. */
-  find(
-    target: string,
-    action: FenceAction,
-    done: (devices: FenceDevice[]) => void,
-    tries = INFO_TRIES,
-  ): void {
+  /** Finds the devices that can carry out a request; asks those that have to be asked. */
+  find(request: Fencing, done: (devices: FenceDevice[]) => void, tries = INFO_TRIES): void {
+    const { target, action } = request;
     // Whether a device has to unfence, and where, its agent alone says.
     if (action === "on" && tries > 0 && this.#unknownAgents()) {
       const timer = this.#context.newId("f:info:");
-      this.#context.setTimer(timer, INFO_MS, () => this.find(target, action, done, tries - 1));
+      this.#context.setTimer(timer, INFO_MS, () => this.find(request, done, tries - 1));
       return;
     }
     const able: FenceDevice[] = [];
@@ -137,7 +133,7 @@ export class Devices {
       return;
     }
     for (const device of candidates) {
-      this.#canFence(device, target, (can) => {
+      this.#canFence(device, request, (can) => {
         if (can) able.push(device);
         open -= 1;
         // In the order of the configuration, not of the answers.
@@ -153,9 +149,8 @@ export class Devices {
   #allowed(device: FenceDevice, target: string, action: FenceAction): boolean {
     const info = this.#context.options.agentInfo(device.agent);
     if (runsOnTarget(action, info) && target !== this.#context.self) return false;
-    if (supports(device, action, info)) return true;
-    // A reboot is also off and on.
-    return action === "reboot" && supports(device, "off", info);
+    // Every agent has to know `off`, which stands in for a reboot too.
+    return action !== "on" || supports(device, action, info);
   }
 
   /** Null when the device has to be asked. */
@@ -169,21 +164,25 @@ export class Devices {
     return hasHost(listed.ports, portOf(device, target));
   }
 
-  #canFence(device: FenceDevice, target: string, done: (can: boolean) => void): void {
+  #canFence(
+    device: FenceDevice,
+    { target, timeoutMs }: Fencing,
+    done: (can: boolean) => void,
+  ): void {
     const known = this.#knownFor(device, target);
     if (known !== null) {
       done(known);
       return;
     }
-    const check = this.#check(device);
-    if (check === "status") {
+    const askMs = Math.max(ASK_MS, timeoutMs);
+    if (this.#check(device) === "status") {
       // On or off, the device knows the target.
-      this.#bench.perform(device, "status", target, ASK_MS, (work) =>
+      this.#bench.perform(device, "status", target, askMs, (work) =>
         done(work.ok || saysOff(work)),
       );
       return;
     }
-    this.#bench.perform(device, "list", null, ASK_MS, (work) => {
+    this.#bench.perform(device, "list", null, askMs, (work) => {
       this.#listed(device, work);
       const listed = this.#lists.get(device.id);
       done(listed !== undefined && hasHost(listed.ports, portOf(device, target)));

@@ -4,10 +4,11 @@ import type { Element } from "../xml/mod.ts";
 import { Bench, type Work } from "./bench.ts";
 import { levelsFor, readConfiguration } from "./configuration.ts";
 import { Context } from "./context.ts";
-import { actionTimeoutMs, delays, supports } from "./device-parameters.ts";
+import { delays } from "./device-parameters.ts";
 import { Devices } from "./devices.ts";
 import { HeadStart } from "./head-start.ts";
 import { History, isPending } from "./history.ts";
+import { offerTerms } from "./offer.ts";
 import { Operation, type Outcome } from "./operation.ts";
 import type { Offer } from "./plan.ts";
 import { because } from "./reason-text.ts";
@@ -272,7 +273,7 @@ export class Fencer {
     }
     this.#history.put(this.#newRecord(query.id, leader, query));
     if (leader === this.#context.self) this.#lead(query.id, query);
-    this.#devices.find(target, action, (devices) => {
+    this.#devices.find(query, (devices) => {
       const offers = devices.map((device) => this.#offer(device, query));
       this.#send({ kind: "offers", id: query.id, offers }, leader);
     });
@@ -316,17 +317,11 @@ export class Fencer {
   }
 
   #offer(device: FenceDevice, query: Query): Offer {
-    const { action, timeoutMs, target } = query;
-    const info = this.#context.options.agentInfo(device.agent);
-    const remapped = action === "reboot" && !supports(device, action, info);
-    const total = actionTimeoutMs(device, remapped ? "off" : action, timeoutMs);
-    const { maxMs } = delays(device, target);
     return {
       node: this.#context.self,
       device: device.id,
       verified: this.#devices.isVerified(device.id),
-      timeoutMs: total + maxMs,
-      required: action === "on" && (device.unfences ?? info?.automaticUnfence) === true,
+      ...offerTerms(device, this.#context.options.agentInfo(device.agent), query),
     };
   }
 

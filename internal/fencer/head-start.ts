@@ -64,7 +64,7 @@ export class HeadStart {
         `${Math.round(this.#lengthMs() / 1000)}s to ${action} it, unless it has no power`,
     );
     this.#waitOn(wait);
-    this.#devices.find(target, action, (devices) => {
+    this.#devices.find({ ...request, timeoutMs: SHORTEST_MS }, (devices) => {
       const { agentInfo } = this.#context.options;
       this.#askPower(
         wait,

@@ -17,6 +17,7 @@ const offer = z.object({
   verified: z.boolean(),
   timeoutMs: ms,
   required: z.boolean(),
+  cycle: z.object({ off: ms, on: z.number().nullable() }).optional(),
 });
 
 const record = z.object({

@@ -11,6 +11,8 @@ export interface Offer {
   timeoutMs: number;
   /** Turning a node on needs this device, whichever others there are (automatic unfencing). */
   required: boolean;
+  /** `timeoutMs` for each half of a reboot; null: the device stays off. Older nodes do not say. */
+  cycle?: { off: number; on: number | null } | undefined;
 }
 
 /** One thing to do: this action with this device, or with any one of a node's devices. */
@@ -48,29 +50,37 @@ export function makePlans(
   const ranked = rank(offers, target, self, action);
   const required = requiredSteps(action, ranked);
   if (levels.length === 0 && required.length > 0) return [{ level: null, steps: required }];
-  if (levels.length === 0) {
-    if (ranked.length === 0) return fencing ? [{ level: null, steps: [itself] }] : [];
-    return [{ level: null, steps: [{ action, attempts: ranked, optional: false }] }];
-  }
   const plans: Plan[] = [];
+  if (levels.length === 0 && ranked.length > 0) {
+    plans.push({ level: null, steps: [{ action, attempts: ranked, optional: false }] });
+  }
   for (const level of levels) {
     const names = level.devices.filter((name) => name !== WATCHDOG_DEVICE);
     const counted = names.length < level.devices.length;
     if (counted && !fencing) continue;
     const attempts = names.map((device) => ranked.filter((o) => o.device === device));
     if (attempts.some((list) => list.length === 0)) continue;
-    const step = (kind: FenceAction, optional: boolean): Step[] => {
-      const steps: Step[] = attempts.map((list) => ({ action: kind, attempts: list, optional }));
-      return counted && kind !== "on" ? [...steps, itself] : steps;
-    };
-    const remap = action === "reboot" && level.devices.length > 1;
-    const steps = remap ? [...step("off", false), ...step("on", true)] : step(action, false);
+    const wait = counted ? [itself] : [];
+    const steps =
+      action === "reboot" && level.devices.length > 1
+        ? [...halfOfReboot("off", attempts), ...wait, ...halfOfReboot("on", attempts)]
+        : [...attempts.map((list) => ({ action, attempts: list, optional: false })), ...wait];
     const more = required.filter((step) => !names.includes(step.attempts[0]!.device));
     plans.push({ level: level.index, steps: [...steps, ...more] });
   }
-  // Whatever the levels say, a node that fences itself is down after that time.
+  // Whatever the devices do, a node that fences itself is down after that time.
   if (fencing) plans.push({ level: null, steps: [itself] });
   return plans;
+}
+
+function halfOfReboot(action: "off" | "on", offersByDevice: Offer[][]): Step[] {
+  const timed = (offer: Offer): Offer => ({
+    ...offer,
+    timeoutMs: offer.cycle?.[action] ?? offer.timeoutMs,
+  });
+  return offersByDevice
+    .filter((offers) => offers.every(({ cycle }) => cycle?.[action] !== null))
+    .map((offers) => ({ action, attempts: offers.map(timed), optional: action === "on" }));
 }
 
 /** A step for each device without which a node must not be turned on. */

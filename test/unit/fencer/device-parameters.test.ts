@@ -1,0 +1,30 @@
+import { expect, test } from "bun:test";
+import type { FenceAction, FenceAgentInfo } from "../../../internal/fencer/mod.ts";
+import { Cluster, cib, device, HOSTS, INFO } from "./stage.ts";
+
+function firstRun(
+  parameters: Record<string, string>,
+  action: FenceAction = "reboot",
+  traits: Partial<FenceAgentInfo> = {},
+) {
+  const cluster = new Cluster(cib(device("a", { ...HOSTS, ...parameters })), ["n1"]);
+  cluster.info = { ...INFO, ...traits };
+  cluster.fence("n1", { action, timeoutMs: 90_000 });
+  return cluster.runs[0];
+}
+
+test.each(["dynamic-list", "status"])("the check %s has the fencing's time", (pcmk_host_check) => {
+  expect(firstRun({ pcmk_host_check })?.timeoutMs).toBe(90_000);
+});
+
+test("a timeout of 0 is the default", () => {
+  expect(firstRun({ pcmk_reboot_timeout: "0" })?.timeoutMs).toBe(90_000);
+});
+
+test.each(["reboot", "off", "on"] as const)("pcmk_%s_action need not be advertised", (action) => {
+  expect(firstRun({ [`pcmk_${action}_action`]: "own" }, action)?.stdin).toStartWith("action=own\n");
+});
+
+test("nor need off", () => {
+  expect(firstRun({}, "reboot", { actions: [] })?.stdin).toStartWith("action=off\n");
+});
