@@ -63,6 +63,7 @@ export function lsbResult(action: string, code: number): number {
 function lsbStatus(code: number): number {
   if (code === 0) return 0;
   if (code === 150) return OCF_NOT_INSTALLED;
+  if (code === 151) return OCF_INSUFFICIENT_PRIV;
   return code >= 1 && code <= 3 ? OCF_NOT_RUNNING : OCF_ERROR;
 }
 

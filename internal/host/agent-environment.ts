@@ -22,7 +22,8 @@ export function makeAgentFolders(): void {
 export function baseEnvironment(): Record<string, string> {
   const env: Record<string, string> = {};
   for (const [name, value] of Object.entries(unhidden(process.env))) {
-    if (value !== undefined) env[name] = value;
+    // With that socket a service would take itself for a unit of systemd.
+    if (value !== undefined && name !== "NOTIFY_SOCKET") env[name] = value;
   }
   env["PATH"] ??= "/usr/sbin:/usr/bin:/sbin:/bin";
   env["MUSTER_COMMAND"] = ownCommand().join(" ");

@@ -110,7 +110,8 @@ function runFence(
   }
   const request = {
     argv: found.argv,
-    env: environment,
+    // By this name the fence-agents turn off their own timeouts, which are shorter than ours.
+    env: { ...environment, PCMK_service: "pacemaker-fenced" },
     cwd: workingFolder(),
     stdin,
     timeoutMs: run.timeoutMs,

@@ -2,7 +2,7 @@ import { fchownSync } from "node:fs";
 import { constants } from "node:os";
 import type { Cancel, Spawn, SpawnRequest, SpawnResult } from "../ports/mod.ts";
 import { withAgentLimits } from "./child-limits.ts";
-import { within } from "./clock.ts";
+import { clock, within } from "./clock.ts";
 import { OutputPipe } from "./output-pipe.ts";
 
 /**
@@ -38,17 +38,17 @@ function run(request: SpawnRequest, done: (result: SpawnResult) => void): Cancel
   }
   request.onStart?.(child.pid);
   let timedOut = false;
-  const timer = setTimeout(() => {
+  const clearTimer = clock.timer(request.timeoutMs, () => {
     timedOut = true;
     killGroup(child);
-  }, request.timeoutMs);
+  });
   settle(child, pipes, begun, () => timedOut)
     .then((result) => {
-      clearTimeout(timer);
+      clearTimer();
       done(result);
     })
     .catch((error: unknown) => {
-      clearTimeout(timer);
+      clearTimer();
       fail(error);
     });
   return () => killGroup(child);

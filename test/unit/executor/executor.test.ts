@@ -211,7 +211,7 @@ describe("classes", () => {
   };
 
   test("LSB exit codes", () => {
-    expect([0, 1, 2, 3, 4, 150].map((code) => status(code))).toEqual([0, 7, 7, 7, 1, 5]);
+    expect([0, 1, 2, 3, 4, 150, 151].map((code) => status(code))).toEqual([0, 7, 7, 7, 1, 5, 4]);
     expect([0, 1, 5, 7, 8].map((code) => status(code, "stop"))).toEqual([0, 1, 5, 7, 1]);
   });
 
