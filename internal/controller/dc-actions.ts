@@ -1,7 +1,7 @@
 import { INFINITY_SCORE } from "../base/mod.ts";
 import { parseIntervalMs, propertiesOf } from "../cib/mod.ts";
 import type { CibChange, DcEffect, DcOptions, DcView, HistoryResult } from "./dc-types.ts";
-import { failCountChange, failureAttribute } from "./fail-count.ts";
+import { effectiveRc, failCountChange, failureAttribute } from "./fail-count.ts";
 import type { GraphAction } from "./graph.ts";
 import { historyEntries, operationKey } from "./history.ts";
 import {
@@ -91,8 +91,7 @@ export class ActionRunner {
     const targetRc = key?.targetRc ?? 0;
     const ours = key?.uuid === this.#options.uuid && key.transition === transition?.id;
     const pending = ours && transition?.isPending(key.action) === true;
-    // A notification only tells; many agents do not even implement it. Its result decides nothing.
-    const ok = result.rc === targetRc && result.status <= 0;
+    const ok = effectiveRc(result.rc) === targetRc && result.status <= 0;
     if (pending) {
       this.#emit({ type: "clear-timer", id: timerId(transition.id, key.action) });
       transition.end(key.action, ok);
@@ -104,7 +103,8 @@ export class ActionRunner {
         `${result.node}: ${result.rc} (expected ${targetRc})${pending ? "" : ", not awaited"}`,
     );
     if (ok) return "unexpected";
-    const counted = this.#countFailure(result, targetRc, transition, view);
+    const action = pending ? transition.action(key.action) : null;
+    const counted = this.#countFailure(result, action ?? { targetRc }, transition, view);
     if (pending) this.#abortAfterFailure(transition, key.action);
     return counted ? "failed" : "unexpected";
   }
@@ -337,7 +337,7 @@ export class ActionRunner {
 
   #countFailure(
     result: HistoryResult,
-    targetRc: number,
+    { targetRc, parameters }: { targetRc: number; parameters?: Record<string, string> },
     transition: Transition | null,
     view: DcView,
   ): boolean {
@@ -348,12 +348,15 @@ export class ActionRunner {
     if (value === null) return false;
     const remote = isRemote(view, result.node);
     const when = String(Math.floor(view.nowMs / 1000));
-    const name = failureAttribute("fail-count", result);
-    this.#log("info", `Updating failcount for ${result.resource} on ${result.node}: ${value}`);
-    this.#emit({ type: "set-attribute", node: result.node, name, value, remote });
+    const counts = parameters?.["CRM_meta_on_fail"]?.toLowerCase() !== "ignore";
+    if (counts) {
+      const name = failureAttribute("fail-count", result);
+      this.#log("info", `Updating failcount for ${result.resource} on ${result.node}: ${value}`);
+      this.#emit({ type: "set-attribute", node: result.node, name, value, remote });
+    }
     const last = failureAttribute("last-failure", result);
     this.#emit({ type: "set-attribute", node: result.node, name: last, value: when, remote });
-    return true;
+    return counts;
   }
 
   /** Puts a result into the history for an operation whose node kept silent. */
@@ -395,7 +398,7 @@ export class ActionRunner {
     );
     const change = { operation: "modify" as const, scope: "status", input, allowCreate: true };
     this.#emit({ type: "change", reason: "state", changes: [change] });
-    this.#countFailure({ ...record, node }, action.targetRc, transition, view);
+    this.#countFailure({ ...record, node }, action, transition, view);
   }
 
   #uuidOf(name: string, view: DcView): string {

@@ -1,6 +1,14 @@
+import { ExitCode } from "../base/mod.ts";
 import type { HistoryResult } from "./dc-types.ts";
 
+const OCF_PROMOTED = 8;
 const OCF_UNKNOWN = 193;
+
+/** A degraded service is shown among the failures, but it runs. */
+export function effectiveRc(rc: number): number {
+  if (rc === ExitCode.DEGRADED_PROMOTED) return OCF_PROMOTED;
+  return rc === ExitCode.DEGRADED ? ExitCode.OK : rc;
+}
 
 /**
  * The value by which a failed operation changes its fail count (`value++`, or INFINITY where the
@@ -15,6 +23,7 @@ export function failCountChange(
   if (result.rc === targetRc || result.rc === OCF_UNKNOWN) return null;
   if (result.intervalMs > 0) return "value++";
   switch (result.task) {
+    case "asyncmon":
     case "promote":
     case "demote":
       return "value++";

@@ -33,7 +33,7 @@ export interface LocalOutcome {
   changes: CibChange[];
   /** With `changes`: the result that they record. */
   result: HistoryResult | null;
-  /** The action of this key leaves no history; the DC is told that it is done. */
+  /** No result is to be awaited for the action of this key; the DC is told that it is done. */
   acknowledge: { transitionKey: string; ok: boolean } | null;
 }
 
@@ -44,6 +44,9 @@ const UNASKED = "0:0:0:00000000-0000-0000-0000-000000000000";
 const NO_RC = 193;
 /** Under way, these tell that the resource is active; anything else under way tells nothing of it. */
 const TELLING = new Set(["start", "promote", "migrate_to", "migrate_from"]);
+
+/** While a transition waits, nothing is recovered: a monitor that begins later is not waited for. */
+const LONGEST_AWAITED_DELAY_MS = 300_000;
 
 /** Attributes that only some failed operations have. */
 const FAILURE_MARKS = ["errno", "on-fail"];
@@ -187,10 +190,15 @@ export class LocalResources {
     this.#locks.note(id, action);
     const executor: ExecutorOrder[] = [{ type: "execute", request }];
     const unrecorded = parseBoolean(action.parameters["CRM_meta_record_pending"]) === false;
-    if (action.operation === "notify" || unrecorded) {
-      return { ...nothing(), executor };
+    const outcome =
+      action.operation === "notify" || unrecorded
+        ? nothing()
+        : this.#record(pendingRecord(request, nowMs));
+    if (request.intervalMs > 0 && request.startDelayMs > LONGEST_AWAITED_DELAY_MS) {
+      this.#awaited.end(request);
+      outcome.acknowledge = { transitionKey, ok: true };
     }
-    return { ...this.#record(pendingRecord(request, nowMs)), executor };
+    return { ...outcome, executor };
   }
 
   /** Only one transition can be: where probes are turned off, the next begins with a monitor too. */
