@@ -39,7 +39,7 @@ export function authorizeChange(
     if (bearsOnRights && accessTo(coming, twin.parent!) !== "write")
       return CibFailures.accessDenied;
   }
-  if (repeatsFixedSetting(before, twins, map)) return CibFailures.accessDenied;
+  if (repeatsFixedSetting(before, copy, map)) return CibFailures.accessDenied;
   const id = movedInPart(judging);
   if (id === null) return null;
   const message = `Permission denied: moving '${id}' would lose parts of it that you may not read`;
@@ -63,8 +63,9 @@ function allowed(a: Element, b: Element, judging: Judging, inherited: Access): b
   const { map, created } = judging;
   const access = map.get(a) ?? inherited;
   if (access !== "write" && (!sameAttributes(a, b) || remarks(a) !== remarks(b))) return false;
-  // Under another name it is another setting.
-  if (a.name === "nvpair" && a.get("name") !== b.get("name")) created.add(b);
+  // Under another name, or with another reference, it is another setting.
+  const renamed = a.name === "nvpair" && a.get("name") !== b.get("name");
+  if (renamed || a.get("id-ref") !== b.get("id-ref")) created.add(b);
   const left = Map.groupBy(a.elements().reverse(), key);
   const kept: Element[] = [];
   for (const child of b.elements()) {
@@ -103,19 +104,33 @@ function takesFixedAlong(gone: Element, map: AccessMap): boolean {
 }
 
 /** A tool that cannot see a setting adds it again, and the second value could win. */
-function repeatsFixedSetting(before: Element, created: Element[], map: AccessMap): boolean {
-  const pairs = created.flatMap((top) => [...top.walk()]).filter(({ name }) => name === "nvpair");
-  const coming = new Set(pairs.map(settingOf));
-  if (coming.size === 0) return false;
-  return before
-    .descendants("nvpair")
-    .some((pair) => coming.has(settingOf(pair)) && accessTo(map, pair) !== "write");
+function repeatsFixedSetting(before: Element, after: Element, map: AccessMap): boolean {
+  const known = settingsOf(before);
+  return settingsOf(after)
+    .entries()
+    .some(([setting, pairs]) => {
+      const old = known.get(setting) ?? [];
+      const ids = new Set(old.map(({ id }) => id));
+      const added = pairs.some(({ id }) => !ids.has(id)) || pairs.length > old.length;
+      return added && old.some((pair) => accessTo(map, pair) !== "write");
+    });
 }
 
-/** Its owner, the kind of its set and its name. */
-function settingOf(pair: Element): string {
-  const set = pair.parent!;
-  return `${key(set.parent ?? set)} ${set.name} ${pair.get("name") ?? pair.get("id-ref")}`;
+/** The pairs, given in place or by reference, for each owner, kind of set and name. */
+function settingsOf(cib: Element): Map<string, Element[]> {
+  const all = [...cib.walk()];
+  const byKey = new Map(all.map((element) => [key(element), element]));
+  const meant = (element: Element): Element =>
+    (element.has("id-ref") && byKey.get(`${element.name} ${element.get("id-ref")}`)) || element;
+  const settings = new Map<string, Element[]>();
+  for (const set of all) {
+    for (const pair of meant(set).elements("nvpair").map(meant)) {
+      const setting = `${key(set.parent ?? set)} ${set.name} ${pair.get("name")}`;
+      if (!settings.has(setting)) settings.set(setting, []);
+      settings.get(setting)!.push(pair);
+    }
+  }
+  return settings;
 }
 
 /** Tools move a resource by deleting it and creating what they saw of it: that one's id, or null. */
