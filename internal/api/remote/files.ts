@@ -39,6 +39,12 @@ const REMOVABLE: Record<string, string> = {
   pcs_disaster_recovery_conf: "/var/lib/pcsd/disaster-recovery",
 };
 
+/** A key or a corosync.conf that is none would keep the node out after its next start. */
+function isUsable(type: string, data: string): boolean {
+  if (TYPES[type]?.binary) return /^[\w+/-]{2,}=*$/.test(data.replace(/\s/g, ""));
+  return type !== "corosync_conf" || (data.trim() !== "" && parseConf(data).ok);
+}
+
 const Files = z.record(
   z.string(),
   z
@@ -51,7 +57,11 @@ const Files = z.record(
     .refine(
       ({ type, name = "" }) => !type.startsWith("booth") || /^[\w.-]+\.(conf|key)$/.test(name),
       { path: ["name"], error: "is not allowed" },
-    ),
+    )
+    .refine(({ type, data }) => isUsable(type, data), {
+      path: ["data"],
+      error: "is empty or damaged",
+    }),
 );
 
 type Outcome = { code: string; message: string };

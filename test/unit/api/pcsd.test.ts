@@ -75,6 +75,17 @@ describe("files", () => {
     expect(Buffer.from(disk.files.get("/etc/corosync/authkey")!).toString()).toBe("x");
   });
 
+  test.each([
+    { ...key, data: "" },
+    { ...key, data: "@/tmp/key" },
+    { type: "corosync_conf", data: "totem {" },
+  ])("%j replaces nothing", async (file) => {
+    const ringFiles = () => [...disk.files].filter(([path]) => path.startsWith("/etc/corosync"));
+    const before = ringFiles();
+    expect((await put({ ...file, rewrite_existing: true })).status).toBe(400);
+    expect(ringFiles()).toEqual(before);
+  });
+
   test("no name leads out of its folder", async () => {
     for (const name of ["../../etc/passwd", "/etc/passwd", "a/b.conf", ".."]) {
       const answer = await put({ type: "booth_config", data: "x", name });
