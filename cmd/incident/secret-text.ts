@@ -3,7 +3,7 @@ export const HIDDEN = "**removed**";
 
 /** Part of a name that says its value is a password or the like. */
 const WORD =
-  "(?:(?<!by|com)pass(?!ive|ed|ing|thr)|pwd|secret|token|credential|community|psk|" +
+  "(?:(?<!by|com)pass(?!ive|ed|ing|thr)|pwd|secret|token|cookie|credential|community|psk|" +
   "(?:api|access|auth|app|application|account|private|crypt|encryption|licen[cs]e|shared).?key|" +
   "(?:bind|root|admin|[_-])pw(?![a-z])|(?<=[_-])key(?![a-z]))";
 export const PASSWORD_NAME = new RegExp(WORD, "i");
@@ -16,6 +16,12 @@ export const VALUE = String.raw`(?:\\"[^"]*"|"(?:\\.|[^"\\])*"|'[^']*'|\\.|\S)+`
 const FORMS = (
   [
     ["passwords in addresses", String.raw`://[^\s/:@]*:`, String.raw`\S{1,256}(?=@)`],
+    // Oracle's USER/PASSWORD@DATABASE; not an image with its digest.
+    [
+      "passwords in addresses",
+      String.raw`(?<![^\s="'])\w{1,64}/`,
+      String.raw`[^\s/]{1,256}(?=@(?!sha256:))`,
+    ],
     // Web hooks have theirs in the path or the query.
     [
       "tokens in addresses",

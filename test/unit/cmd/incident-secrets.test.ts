@@ -100,6 +100,7 @@ describe("kinds of secrets", () => {
     "accessKey",
     "client_cert",
     "psk",
+    "erlang_cookie",
   ])("the parameter %s", async (name) => {
     expect(await withoutSecrets(cib({ [name]: SECRET }), NOW_MS)).not.toContain(SECRET);
   });
@@ -110,6 +111,7 @@ describe("kinds of secrets", () => {
     "prog --passphrase 'a b @@'",
     "PGPASSWORD=@@ psql",
     "mysql -p@@",
+    "scott/@@@db",
     "ipmitool -P @@",
     "redis-cli -a @@",
     "curl -u me:@@",
