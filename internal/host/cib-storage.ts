@@ -12,6 +12,7 @@ import {
   type PathIn,
   readCounter,
   readRegular,
+  removeQuickly,
   writeCounter,
 } from "./regular-file.ts";
 
@@ -204,7 +205,7 @@ function backUp(at: PathIn): void {
   if (inode(FILE) === undefined || inode(FILE) === inode(`cib-${previous}.raw`)) return;
   const name = `cib-${number}.raw`;
   try {
-    for (const old of [name, `${name}.sig`]) rmSync(at(old), { force: true });
+    for (const old of [name, `${name}.sig`]) removeQuickly(at(old));
     linkSync(at(FILE), at(name));
     writeCounter(at(LAST), (number + 1) % Limits.cibBackups);
     linkSync(at(SIGNATURE), at(`${name}.sig`));

@@ -3,6 +3,7 @@
  * somebody else's file) must neither lead root elsewhere nor make it wait.
  */
 import {
+  close,
   closeSync,
   constants,
   fchmodSync,
@@ -74,6 +75,17 @@ export function openToAppend(path: string, mode: number): number {
   } catch (error) {
     closeSync(fd);
     throw error;
+  }
+}
+
+/** The name is gone at once. Freeing the blocks, which waits for the disk, is left to another thread. */
+export function removeQuickly(path: string): void {
+  const isFile = lstatSync(path, { throwIfNoEntry: false })?.isFile() === true;
+  const held = isFile ? openRegular(path, O_RDONLY | O_NOFOLLOW) : null;
+  try {
+    rmSync(path, { force: true });
+  } finally {
+    if (held !== null) close(held, () => {});
   }
 }
 
