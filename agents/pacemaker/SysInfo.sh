@@ -80,10 +80,12 @@ disk_free() {
 
 record_disks() {
     health=green
-    least=${OCF_RESKEY_min_disk_free%%[!0-9]*}
+    least=${OCF_RESKEY_min_disk_free%%[!0-9.]*}
     suffix=${OCF_RESKEY_min_disk_free#"$least"}
-    if [ -n "$least" ] && [ -n "$suffix" ]; then
-        least=$((least * $(unit_bytes "$(echo "$suffix" | cut -c1)") / unit))
+    if [ -n "$least" ]; then
+        bytes=$(unit_bytes "$(echo "${suffix:-${OCF_RESKEY_disk_unit:-G}}" | cut -c1)")
+        [ -n "$bytes" ] || fail $OCF_ERR_CONFIGURED "min_disk_free has an unknown unit: $suffix"
+        least=$(echo "$least $bytes $unit" | LC_ALL=C awk '{ printf "%.0f", int($1 * $2 / $3) }')
     fi
     for disk in / $OCF_RESKEY_disks; do
         free=$(disk_free "$disk")

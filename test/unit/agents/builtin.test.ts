@@ -205,6 +205,12 @@ describe("agents that set node attributes", () => {
     expect(seen.calls).toContain("-n #health_disk -B red");
   });
 
+  test("SysInfo takes a limit with a fraction", async () => {
+    const seen = await calls("ocf:pacemaker:SysInfo", ["start", "stop"], { min_disk_free: "1.5P" });
+    expect(seen.codes).toEqual([0, 0]);
+    expect(seen.calls).toContain("-n #health_disk -B red");
+  });
+
   const mayPing = Bun.spawnSync(["sh", "-c", "ping -c 1 127.0.0.1"]).success;
   if (!mayPing) console.log("SKIPPED: the agent ping needs a ping that this user may run");
   test.if(mayPing)("ping counts who answers", async () => {
