@@ -1,6 +1,6 @@
 import { builtinAgents } from "../../agents/mod.ts";
 import { CRM_FEATURE_SET, ExitCode } from "../../internal/base/mod.ts";
-import { lsbResult, nativeAction } from "../../internal/executor/mod.ts";
+import { lsbResult, nativeAction, parameterVariables } from "../../internal/executor/mod.ts";
 import { findAgent } from "../../internal/host/agents.ts";
 import type { SpawnResult } from "../../internal/ports/mod.ts";
 import {
@@ -168,10 +168,10 @@ async function perform(tool: ToolRun, command: string, job: Job): Promise<number
   parameters.set("CRM_meta_timeout", String(limitMs)).set("crm_feature_set", CRM_FEATURE_SET);
   const env: Record<string, string> = {
     OCF_RESOURCE_INSTANCE: id ?? "test",
+    ...parameterVariables(Object.fromEntries(parameters)),
     ...tracing(tool),
     ...checkLevel(tool, command),
   };
-  for (const [name, value] of parameters) env[`OCF_RESKEY_${name}`] = value;
   const action = AGENT_ACTIONS[command]!;
   const run = await runAgent(agent, [nativeAction(agent, action)], env, limitMs);
   if (run === null) throw plainFailure(ExitCode.NOT_INSTALLED);

@@ -4,24 +4,16 @@ import type { AgentId, ExecutorOptions, OperationRequest } from "./types.ts";
 /** The version of the OCF standard that agents are told; pcs and agents look at it. */
 const OCF_VERSION = { OCF_RA_VERSION_MAJOR: "1", OCF_RA_VERSION_MINOR: "1" };
 
-/**
- * Environment of an agent for one operation, without PATH and the host's own variables.
- * Every parameter becomes OCF_RESKEY_name; OCF_CHECK_LEVEL is also given as it is.
- */
+/** Environment of an agent for one operation, without PATH and the host's own variables. */
 export function agentEnvironment(
   request: Pick<OperationRequest, "resource" | "agent" | "parameters">,
   options: ExecutorOptions,
 ): Record<string, string> {
   const env: Record<string, string> = { ...options.env };
   if (request.agent.class !== "ocf") return env;
-  for (const [name, value] of Object.entries(request.parameters)) {
-    env[name === "OCF_CHECK_LEVEL" ? name : `OCF_RESKEY_${name}`] = value;
-    // A shell cannot read a name with a hyphen. A secret is found only by its own name.
-    if (name.includes("-") && value !== "lrm://")
-      env[`OCF_RESKEY_${name.replaceAll("-", "_")}`] ??= value;
-  }
   return {
     ...env,
+    ...parameterVariables(request.parameters),
     ...quickStop(request.parameters),
     ...OCF_VERSION,
     OCF_ROOT: options.ocfRoot,
@@ -31,6 +23,18 @@ export function agentEnvironment(
     OCF_RESOURCE_PROVIDER: request.agent.provider ?? "",
     HA_RSCTMP: `${options.runFolder}/resource-agents`,
   };
+}
+
+/** Every parameter becomes OCF_RESKEY_name, but for OCF_CHECK_LEVEL. */
+export function parameterVariables(parameters: Record<string, string>): Record<string, string> {
+  const env: Record<string, string> = {};
+  for (const [name, value] of Object.entries(parameters)) {
+    env[name === "OCF_CHECK_LEVEL" ? name : `OCF_RESKEY_${name}`] = value;
+    // A shell cannot read a name with a hyphen. A secret is found only by its own name.
+    if (name.includes("-") && value !== "lrm://")
+      env[`OCF_RESKEY_${name.replaceAll("-", "_")}`] ??= value;
+  }
+  return env;
 }
 
 /**

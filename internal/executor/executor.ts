@@ -243,7 +243,7 @@ export class Executor {
     this.#active[poolOf(job)] += 1;
     const what = `${request.action} of ${request.resource} (${agentName(request.agent)})`;
     this.#log("debug", `executing ${what}, call ${request.callId}`);
-    const effect = effectOf(job, this.#options);
+    const effect = effectOf(job, this.#options, this.#metadata.known(request));
     if (effect !== null) {
       this.#effects.push(effect);
       return;

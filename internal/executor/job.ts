@@ -1,7 +1,14 @@
 import type { Instant } from "../base/mod.ts";
 import { agentEnvironment, nativeAction } from "./environment.ts";
+import { declaredAction } from "./metadata.ts";
 import type { Verdict } from "./outcome.ts";
-import type { AgentId, ExecutorEffect, ExecutorOptions, OperationRequest } from "./types.ts";
+import type {
+  AgentId,
+  AgentMetadata,
+  ExecutorEffect,
+  ExecutorOptions,
+  OperationRequest,
+} from "./types.ts";
 
 /** One operation on its way. */
 export interface Job {
@@ -80,7 +87,11 @@ export function changesState(request: OperationRequest): boolean {
 }
 
 /** The effect that does a job's work; null for a fence device's probe, which needs no work. */
-export function effectOf(job: Job, options: ExecutorOptions): ExecutorEffect | null {
+export function effectOf(
+  job: Job,
+  options: ExecutorOptions,
+  metadata: AgentMetadata | null,
+): ExecutorEffect | null {
   const { request, run } = job;
   const { agent, timeoutMs } = request;
   if (agent.class === "systemd" || job.asUnit) {
@@ -99,7 +110,7 @@ export function effectOf(job: Job, options: ExecutorOptions): ExecutorEffect | n
     const operation = connectionOperation(request);
     return { type: "remote", run, resource, operation, parameters, timeoutMs };
   }
-  const action = nativeAction(agent, request.action);
+  const action = nativeAction(agent, declaredAction(request.action, metadata));
   const env = agentEnvironment(request, options);
   return { type: "run", run, agent, action, env, timeoutMs };
 }

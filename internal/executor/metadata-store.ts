@@ -43,6 +43,10 @@ export class MetadataStore {
     return [{ type: "run", run, agent, action: "meta-data", env, timeoutMs: TIMEOUT_MS }];
   }
 
+  known({ agent }: Need): AgentMetadata | null {
+    return this.#slots.get(agentName(agent))?.value ?? null;
+  }
+
   owns(run: string): boolean {
     return this.#runs.has(run);
   }

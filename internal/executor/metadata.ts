@@ -23,6 +23,13 @@ export function needsMetadata(agentClass: string, action: string): boolean {
   return (agentClass === "ocf" || agentClass === "stonith") && METADATA_ACTIONS.has(action);
 }
 
+/** The scheduler asks for `reload-agent`, which older agents know as `reload`. */
+export function declaredAction(wanted: string, metadata: AgentMetadata | null): string {
+  const declares = (word: string): boolean =>
+    metadata?.actions.some(({ name }) => name === word) === true;
+  return wanted === "reload-agent" && !declares(wanted) && declares("reload") ? "reload" : wanted;
+}
+
 /** Reads an agent's meta-data; null when it is no XML or describes no agent. */
 export function parseAgentMetadata(text: string): AgentMetadata | null {
   const parsed = parseXml(withoutDoctype(text));
@@ -36,7 +43,7 @@ export function agentMetadata(root: Element): AgentMetadata {
   const version = root.first("version")?.text.trim() ?? "";
   // `reload-agent` came with OCF 1.1; before it, `reload` and unique="0" meant the same thing.
   const modern = atLeast11(version) && actions.some((a) => a.name === "reload-agent");
-  const legacy = !modern && actions.some((a) => a.name === "reload");
+  const legacy = !atLeast11(version) && actions.some((a) => a.name === "reload");
   const elements = root.first("parameters")?.elements("parameter") ?? [];
   return {
     version,

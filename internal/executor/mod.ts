@@ -4,9 +4,15 @@
  *   const executor = new Executor(options);
  *   const effects = executor.step(event, now);
  */
-export { agentEnvironment, agentName, exitReasonOf, nativeAction } from "./environment.ts";
+export {
+  agentEnvironment,
+  agentName,
+  exitReasonOf,
+  nativeAction,
+  parameterVariables,
+} from "./environment.ts";
 export { Executor } from "./executor.ts";
 export { changesState, isConnection, unitName } from "./job.ts";
-export { agentMetadata, needsMetadata, parseAgentMetadata } from "./metadata.ts";
+export { agentMetadata, declaredAction, needsMetadata, parseAgentMetadata } from "./metadata.ts";
 export { judge, lsbResult, readableMs } from "./outcome.ts";
 export * from "./types.ts";

@@ -94,3 +94,11 @@ test("crm_verify tells of a score on an order's set", () => {
   const cib = SMALL_CIB.replace("<constraints/>", `<constraints>${order}</constraints>`);
   expect(toolShell("crm_verify -V -x cib", { cib })).toContain("'score' in rsc_order");
 });
+
+test("an agent run by hand can read a parameter with a hyphen, as in the cluster", () => {
+  const cib = SMALL_CIB.replace('"pacemaker"', '"t"');
+  const agent = "#!/bin/sh\necho got $OCF_RESKEY_my_port\n";
+  const lines = `install -D agent usr/lib/ocf/resource.d/t/Dummy
+    CIB_file=cib crm_resource -r a --force-check my-port=7`;
+  expect(toolShell(lines, { cib, agent })).toContain("got 7\n");
+});

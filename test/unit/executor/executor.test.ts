@@ -325,3 +325,15 @@ test("a stop under way is not killed when its resource is forgotten", () => {
   bench.finish();
   expect([bench.kills, bench.results.length]).toEqual([[], 1]);
 });
+
+test.each([
+  ["1.0", "reload"],
+  ["1.1", "reload-agent"],
+])("an agent of OCF %s takes new parameters by %s", (version, action) => {
+  const bench = new Bench();
+  bench.metadata = METADATA.replace("1.1", version).replace("reload-agent", action);
+  bench.execute({});
+  bench.finish();
+  bench.execute({ action: "reload-agent" });
+  expect(bench.runs).toMatchObject([{ action }]);
+});

@@ -44,3 +44,9 @@ test("required on an action is the older word for automatic", () => {
     '<resource-agent><actions><action name="on" required="1"/></actions></resource-agent>';
   expect(parseAgentMetadata(text)?.actions[0]?.automatic).toBe(true);
 });
+
+test("since OCF 1.1, reload is about the service's own files and takes no new parameters", () => {
+  const text = `<resource-agent><version>1.1</version>
+    <actions><action name="reload"/></actions></resource-agent>`;
+  expect(parseAgentMetadata(text)?.reloads).toBe(false);
+});

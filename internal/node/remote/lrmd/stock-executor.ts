@@ -3,6 +3,7 @@ import {
   type AgentMetadata,
   agentName,
   changesState,
+  declaredAction,
   needsMetadata,
   type OperationRequest,
   type OperationResult,
@@ -32,8 +33,8 @@ export class StockExecutor {
   /** Those of earlier drivers too. */
   #recurring: (Recurring & { userData?: string })[] = [];
   readonly #metadata = new Map<string, AgentMetadata | null>();
-  /** Results that wait for meta-data, by agent. */
-  readonly #held = new Map<string, OperationResult[]>();
+  /** What waits for meta-data, by agent. */
+  readonly #held = new Map<string, (() => void)[]>();
 
   constructor(daemon: Daemon, report: (result: OperationResult) => void) {
     this.#daemon = daemon;
@@ -72,11 +73,21 @@ export class StockExecutor {
     else if (!this.#recurring.some((each) => same(each, result.request))) return;
     const name = agentName(agent);
     if (action === "meta-data") this.#learn(name, result.output);
-    else if (this.#held.has(name)) this.#held.get(name)!.push(result);
+    else if (this.#held.has(name))
+      this.#held.get(name)!.push(() => this.#reportWithMetadata(result));
     else this.#reportWithMetadata(result);
   }
 
   #execute(request: OperationRequest): void {
+    const { action, agent } = request;
+    const metadata = this.#metadata.get(agentName(agent));
+    if (action === "reload-agent" && metadata === undefined) {
+      this.#askMetadata(agent);
+      this.#held.get(agentName(agent))!.push(() => this.#execute(request));
+    } else this.#send({ ...request, action: declaredAction(action, metadata ?? null) });
+  }
+
+  #send(request: OperationRequest): void {
     const { action, agent } = request;
     if (changesState(request)) this.cancel(({ resource }) => resource === request.resource);
     if (request.intervalMs > 0) {
@@ -111,7 +122,7 @@ export class StockExecutor {
     this.#metadata.set(agent, parseAgentMetadata(output) ?? this.#metadata.get(agent) ?? null);
     const held = this.#held.get(agent) ?? [];
     this.#held.delete(agent);
-    for (const result of held) this.#reportWithMetadata(result);
+    for (const resume of held) resume();
   }
 
   #reportWithMetadata(result: OperationResult): void {
