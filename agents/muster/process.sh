@@ -69,6 +69,15 @@ alive() {
     [ -n "$since" ] && [ "$(started_at "$pid")" = "$since" ]
 }
 
+# The program, or workers that have outlived it in its process group.
+anything_left() {
+    alive && return 0
+    [ -f "$pidfile" ] && is_number "$pid" || return 1
+    # Another process has its number now, so the group has ended too.
+    started_at "$pid" >/dev/null && return 1
+    grep -qs ") [^ZX] [0-9]* $pid $pid " /proc/[0-9]*/stat
+}
+
 # The kernel's list of listening sockets: no connection is made, nothing is written in logs.
 listens() {
     [ -n "$OCF_RESKEY_port" ] || return 0
@@ -103,14 +112,14 @@ process_start() {
         listens && return $OCF_SUCCESS
         sleep 0.05
     done
-    rm -f "$pidfile"
+    anything_left || rm -f "$pidfile"
     fail $OCF_ERR_GENERIC "the program ended while it was starting: $OCF_RESKEY_command"
 }
 
 # Waits at most $1 tenths of a second.
 wait_for_end() {
     tenths=$1
-    while alive; do
+    while anything_left; do
         [ "$tenths" -gt 0 ] || return 1
         tenths=$((tenths - 1))
         sleep 0.1
@@ -118,7 +127,7 @@ wait_for_end() {
 }
 
 process_stop() {
-    if alive; then
+    if anything_left; then
         # A quarter of the time allowed is kept for the kill.
         patience=$((${OCF_RESKEY_CRM_meta_timeout:-20000} * 3 / 400))
         kill -s "${OCF_RESKEY_stop_signal:-TERM}" -- "-$pid"

@@ -253,6 +253,17 @@ describe("process", () => {
     expect(await codes(name, ["start", "stop", "monitor"], parameters)).toEqual([0, 0, 7]);
   });
 
+  test("a stop ends the workers of a program that has died", async () => {
+    const lock = join(root, "worker.lock");
+    const isHeld = () => !Bun.spawnSync(["flock", "-n", lock, "true"]).success;
+    const parameters = { command: `sh -c 'flock ${lock} sleep 60 & wait'` };
+    expect(await codes(name, ["start"], parameters)).toEqual([0]);
+    while (!isHeld()) await Bun.sleep(20);
+    process.kill(pid(), "SIGKILL");
+    expect(await codes(name, ["stop"], parameters)).toEqual([0]);
+    expect(isHeld()).toBe(false);
+  });
+
   test("the port decides too", async () => {
     const server = createServer().listen(0, "127.0.0.1");
     await new Promise((resolve) => server.once("listening", resolve));
