@@ -14,7 +14,7 @@ import {
 const FIXED: Record<string, string[]> = {
   totem: ["transport", "cluster_name", "ip_version", "netmtu", "clear_node_high_bit"],
   quorum: ["provider"],
-  system: ["sched_rr", "move_to_root_cgroup", "state_dir"],
+  system: ["sched_rr", "priority", "move_to_root_cgroup", "state_dir"],
 };
 
 /** Those that are read once for each link, when it is made. */

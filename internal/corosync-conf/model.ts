@@ -66,7 +66,7 @@ export interface QuorumSettings {
   twoNode: boolean;
   waitForAll: boolean;
   autoTieBreaker: boolean;
-  autoTieBreakerNode: string | null;
+  autoTieBreakerNode: "lowest" | "highest" | number[];
   lastManStanding: boolean;
   lastManStandingWindowMs: number;
   allowDownscale: boolean;
@@ -121,6 +121,8 @@ export interface CorosyncConfig {
   quorum: QuorumSettings;
   logging: LoggingSettings;
   schedRr: boolean;
+  /** The nice value without `schedRr`; 0 leaves it as it is. */
+  nice: number;
   moveToRootCgroup: "yes" | "no" | "auto";
   /** `totem.muster_quick_detection`, ours: off unless asked for. */
   quickDetection: boolean;

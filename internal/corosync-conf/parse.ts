@@ -60,7 +60,7 @@ function readLine(line: string, number: number, open: ConfSection[]): Refusal | 
   const brace = line.indexOf("{");
   if (brace >= 0) {
     if (line.slice(brace + 1).trim() !== "") return refuse("extra-after-opening-brace", number);
-    const name = line.slice(0, brace).trim();
+    const name = line.slice(0, brace).replace(/[\s:]+$/, "");
     if (name === "") return refuse("missing-section-name", number);
     if (open.length > DEEPEST) return refuse("too-deep", number);
     const section = newSection(name);

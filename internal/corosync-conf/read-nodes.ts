@@ -36,8 +36,8 @@ export function readNodes(
     }
     const first = addresses.get(0) ?? [...addresses.values()][0] ?? "";
     const text = optionValue(section, "nodeid");
-    const nodeId =
-      text === null ? derivedNodeId(root, resolved.get(first) ?? [first]) : Number(text);
+    const derived = text === null || (Number(text) === 0 && transport !== "knet");
+    const nodeId = derived ? derivedNodeId(root, resolved.get(first) ?? [first]) : Number(text);
     if (text === null && transport === "knet") {
       return err("Knet requires an explicit nodeid for the local node");
     }

@@ -20,17 +20,34 @@ export function readQuorum(
     twoNode: flag("two_node"),
     waitForAll: value("wait_for_all") === null ? flag("two_node") : flag("wait_for_all"),
     autoTieBreaker: flag("auto_tie_breaker"),
-    autoTieBreakerNode: value("auto_tie_breaker_node"),
+    autoTieBreakerNode: readTieBreaker(value("auto_tie_breaker_node") ?? "lowest"),
     lastManStanding: flag("last_man_standing"),
     lastManStandingWindowMs: Number(value("last_man_standing_window") ?? "10000"),
     allowDownscale: flag("allow_downscale"),
-    expectedVotesTracking: flag("expected_votes_tracking"),
+    expectedVotesTracking: flag("expected_votes_tracking") || flag("allow_downscale"),
     leavingTimeoutMs: Number(value("leaving_timeout") ?? "10000"),
     device: readDevice(root, nodes),
   };
   if (!settings.enabled) return ok({ settings, warnings });
+  if (settings.autoTieBreaker && settings.autoTieBreakerNode.length === 0) {
+    warnings.push(
+      "auto_tie_breaker has been disabled: set auto_tie_breaker_node to lowest, highest or node ids",
+    );
+    settings.autoTieBreaker = false;
+  }
   const conflict = resolve(settings, nodes, warnings);
   return conflict === null ? ok({ settings, warnings }) : err(conflict);
+}
+
+/** A list of node ids ends at the first character that is neither digit nor space. */
+function readTieBreaker(text: string): QuorumSettings["autoTieBreakerNode"] {
+  if (text === "lowest" || text === "highest") return text;
+  return (
+    text
+      .replace(/[^\d\s].*/, "")
+      .match(/\d+/g)
+      ?.map(Number) ?? []
+  );
 }
 
 function readDevice(root: ConfSection, nodes: ConfNode[]): QuorumDevice | null {
@@ -89,8 +106,9 @@ function resolve(s: QuorumSettings, nodes: ConfNode[], warnings: string[]): stri
     warnings.push("two_node has been disabled, please fix your corosync.conf");
     s.twoNode = false;
   }
-  const odd = expected % 2 === 1;
-  if (s.autoTieBreaker && odd && !s.waitForAll && s.lastManStanding) {
+  // Expected votes grow to those of the list. With even ones a file has been running, and still starts.
+  const odd = sum % 2 === 1;
+  if (s.autoTieBreaker && odd && expected % 2 === 1 && !s.waitForAll && s.lastManStanding) {
     return `${CONFLICT}auto_tie_breaker & last_man_standing not available in odd sized cluster`;
   }
   if (s.autoTieBreaker && odd && !s.waitForAll) {

@@ -81,11 +81,18 @@ export function readConf(
     quorum: quorum.value.settings,
     logging: readLogging(root),
     schedRr: lastValue(root, "system", "sched_rr") !== "no",
+    nice: niceOf(lastValue(root, "system", "priority")),
     moveToRootCgroup: move === "yes" || move === "no" ? move : "auto",
     quickDetection: ["yes", "on", "1"].includes(totem("muster_quick_detection") ?? "no"),
     stateDir: lastValue(root, "system", "state_dir") ?? "/var/lib/corosync",
     warnings: [...quorum.value.warnings, ...notInEffect(root)],
   });
+}
+
+function niceOf(priority: string | null): number {
+  if (priority === "max") return -20;
+  if (priority === "min") return 19;
+  return Math.trunc(Number(priority)) || 0;
 }
 
 function readCrypto(

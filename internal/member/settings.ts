@@ -43,14 +43,8 @@ export function quorumOptions(config: RingConfig): QuorumOptions {
     waitForAll: q.waitForAll,
     lastManStanding: q.lastManStanding,
     lastManStandingWindowMs: q.lastManStandingWindowMs,
-    autoTieBreaker: q.autoTieBreaker ? tieBreaker(q.autoTieBreakerNode) : null,
+    autoTieBreaker: q.autoTieBreaker ? q.autoTieBreakerNode : null,
     allowDownscale: q.allowDownscale,
     device: q.device === null ? null : { votes: q.device.votes, masterWins: q.device.masterWins },
   };
-}
-
-function tieBreaker(text: string | null): QuorumOptions["autoTieBreaker"] {
-  if (text === null || text === "lowest") return "lowest";
-  if (text === "highest") return "highest";
-  return text.split(/\s+/).map(Number);
 }

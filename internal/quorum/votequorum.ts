@@ -46,6 +46,8 @@ export class VoteQuorum implements SyncService {
   #reloadDue = Infinity;
   /** Monotonic milliseconds, set by the caller before each call. */
   now = 0;
+  /** The highest expected votes since a user last set them: what a restart must not forget. */
+  mostExpected = 0;
 
   constructor(me: number, options: QuorumOptions, out: QuorumOutput) {
     this.#me = me;
@@ -57,7 +59,7 @@ export class VoteQuorum implements SyncService {
     this.#recalculate(true, false);
   }
 
-  /** Before the first ring: the expected votes of this node's last life. */
+  /** Before the first ring: {@link mostExpected} of this node's last life. */
   expectAtLeast(votes: number): void {
     this.#us.expectedVotes = Math.max(this.#us.expectedVotes, votes);
     this.#recalculate(false, false);
@@ -227,7 +229,7 @@ export class VoteQuorum implements SyncService {
     if (!this.#quorate && quorateThere) {
       // A quorate partition knows better how many votes there are.
       decrease = true;
-      this.#us.expectedVotes = info.expectedVotes;
+      this.#adoptExpected(info.expectedVotes);
     }
     node.expectedVotes = quorateThere ? info.expectedVotes : this.#us.expectedVotes;
     const changed =
@@ -245,9 +247,17 @@ export class VoteQuorum implements SyncService {
     if (changed && !this.#syncing) this.#report();
   }
 
+  /** Members without quorum are counted with our own expected votes, so theirs follow. */
+  #adoptExpected(votes: number): void {
+    this.#us.expectedVotes = votes;
+    for (const node of this.#nodes.values())
+      if ((node.flags & NodeFlag.quorate) === 0) node.expectedVotes = votes;
+  }
+
   #takeReconfigure(change: { nodeId: number; value: number; param: number }): void {
     if (change.param === ReconfigureParam.expectedVotes) {
       this.#barrier = change.value;
+      this.mostExpected = change.value;
       for (const node of this.#nodes.values()) node.expectedVotes = change.value;
       this.#recalculate(true, false);
     } else if (change.param === ReconfigureParam.nodeVotes) {
@@ -262,9 +272,9 @@ export class VoteQuorum implements SyncService {
     this.#report();
   }
 
-  /** Corosync's bounds: not below the votes present, and the present ones still make a quorum. */
+  /** Corosync's bounds: not below the votes present, and no quorum is lost by it. */
   mayExpect(votes: number): boolean {
-    return votes >= this.#totalVotes && neededOf(votes) <= this.#totalVotes;
+    return votes >= this.#totalVotes && (!this.#quorate || neededOf(votes) <= this.#totalVotes);
   }
 
   /** "unknown": there is no such node; false: its partition would be without quorum. */
@@ -329,6 +339,7 @@ export class VoteQuorum implements SyncService {
       for (const node of members) node.expectedVotes = votes;
     }
     if (total > us.expectedVotes) us.expectedVotes = total;
+    this.mostExpected = Math.max(this.mostExpected, us.expectedVotes);
     const highest = Math.max(...members.map((node) => node.expectedVotes), us.expectedVotes);
     const needed = Math.max(neededOf(highest), neededOf(total));
     this.#quorum = decrease ? needed : Math.max(this.#quorum, needed);

@@ -2,7 +2,7 @@
 
 import { readdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { sectionsNamed } from "../corosync-conf/mod.ts";
+import { type CmapValue, sectionsNamed } from "../corosync-conf/mod.ts";
 import { lookUpId } from "../host/accounts.ts";
 import type { RingConfig } from "../member/mod.ts";
 import { readTree } from "./config.ts";
@@ -37,6 +37,19 @@ export async function readAdmitted(
     const id = name === "uid" || name === "gid" ? await idOf(name, value) : null;
     if (id === null) warn(`uidgid: '${name}: ${value}' names no user or group`);
     else admitted[name as "uid" | "gid"].push(id);
+  }
+  return admitted;
+}
+
+/** A key of the map that admits a user or a group while its value is 1. */
+export const ADMITTING_KEY = /^uidgid\.(uid|gid)\.(\d+)$/;
+
+export function withAdmittingKeys(byFiles: Admitted, keys: Map<string, CmapValue>): Admitted {
+  const admitted = structuredClone(byFiles);
+  for (const [key, { value }] of keys) {
+    const match = ADMITTING_KEY.exec(key);
+    if (match !== null && Number(value) === 1)
+      admitted[match[1] as "uid" | "gid"].push(Number(match[2]));
   }
   return admitted;
 }

@@ -2,6 +2,7 @@
 
 import { Limits } from "../base/mod.ts";
 import { type CmapValue, copySection, isLiveKey, readConf, setKey } from "../corosync-conf/mod.ts";
+import { ADMITTING_KEY } from "./admitted.ts";
 import { clearStats } from "./cmap.ts";
 import type { RingDaemon } from "./daemon.ts";
 import { Refusal } from "./requests.ts";
@@ -18,6 +19,9 @@ export function writeKey(daemon: RingDaemon, key: string, entry: CmapValue | nul
   } else if (key === "runtime.force_gather") {
     if (entry === null || entry.value === "no") return;
     daemon.run((now) => daemon.member.stack.totem.forceGather(now, "asked for by a user"));
+  } else if (ADMITTING_KEY.test(key)) {
+    keep(daemon, key, entry);
+    daemon.admit();
   } else if (key.startsWith("runtime.blackbox.dump_")) void daemon.log.blackbox.save();
   else if (/^stats\.clear\.(all|knet)$/.test(key)) clearStats(daemon, key.split(".")[2]!);
   else if (isLiveKey(key)) changeOption(daemon, key, entry && String(entry.value));

@@ -18,8 +18,10 @@ export function icmap(daemon: RingDaemon): Map_ {
   const str = (key: string, value: string) => map.set(key, { type: "str", value });
   services(daemon, map);
   u32("nodelist.local_node_pos", me.position);
+  for (const node of settings.nodes) u32(`nodelist.node.${node.position}.nodeid`, node.nodeId);
+  for (const [link, address] of me.addresses) str(`totem.interface.${link}.bindnetaddr`, address);
   for (const kind of ["uid", "gid"] as const) {
-    for (const id of daemon.clients.admitted[kind])
+    for (const id of daemon.admittedByFiles[kind])
       map.set(`uidgid.config.${kind}.${id}`, { type: "u8", value: 1 });
   }
   runtimeConfig(daemon, u32, str);

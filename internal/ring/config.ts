@@ -70,7 +70,7 @@ function logged(message: string): { ok: false; error: ConfigError } {
 
 /**
  * MUSTER_NODE or MUSTER_ROOT/etc/hostname name the node where several live on one machine; then
- * `bindnetaddr`, when it is exactly a node's address; then as Corosync does it.
+ * `bindnetaddr`, when it is exactly a node's address and this machine's; then as Corosync does it.
  */
 async function localNode({
   settings,
@@ -82,17 +82,19 @@ async function localNode({
     const named = findLocalNode(settings.nodes, given);
     if (named !== null) return named;
   }
-  const bind = settings.links[0]?.bindAddress ?? null;
-  const bound = settings.nodes.find((node) =>
-    bind !== null
-      ? [...(addresses.get(node.nodeId)?.values() ?? [])].includes(canonical(bind))
-      : false,
-  );
-  if (bound !== undefined) return bound;
   const { nodes } = settings;
   const own = ownAddresses().map(canonical);
   const isOwn = (all: string[] = []): boolean =>
     all.some((one) => own.includes(one.split("%")[0]!));
+  const bind = canonical(settings.links[0]?.bindAddress ?? "");
+  const bound = nodes.find((node) =>
+    addresses
+      .get(node.nodeId)
+      ?.values()
+      .some((one) => one === bind),
+  );
+  // A file is often copied with the first node's address in it.
+  if (bound !== undefined && (bind.startsWith("127.") || isOwn([bind]))) return bound;
   const found =
     findLocalNode(nodes, hostname()) ??
     nodes.find((node) => [...node.addresses.values()].some((name) => isOwn(resolved.get(name))));

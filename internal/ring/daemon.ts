@@ -7,7 +7,7 @@ import { FrameKind, jsonFrame } from "../host/ring-frames.ts";
 import { Member, type MemberPorts, type RingConfig, type Subsystem } from "../member/mod.ts";
 import type { QuorumStatus } from "../quorum/mod.ts";
 import { PacketType } from "../wire/mod.ts";
-import { type Admitted, readAdmitted } from "./admitted.ts";
+import { type Admitted, readAdmitted, withAdmittingKeys } from "./admitted.ts";
 import { type Client, ClientServer, membershipFrame, messageHead } from "./clients.ts";
 import { rereadFile } from "./config.ts";
 import { answer } from "./control.ts";
@@ -45,13 +45,14 @@ export class RingDaemon {
   readonly lateness = new Lateness();
   readonly clients: ClientServer;
   readonly startedAt = Date.now();
-  /** Keys of the map that mean nothing to the ring. */
+  /** Keys of the map that users have set, and that a reload leaves alone. */
   readonly userKeys = new Map<string, CmapValue>();
   /** Watchers of quorum changes (corosync-quorumtool -m). */
   readonly quorumWatchers = new Map<Client, () => void>();
   transport: HostTransport | null = null;
   /** Resolves when the users of the latest configuration are let in. */
   admitting: Promise<void> = Promise.resolve();
+  admittedByFiles: Admitted;
   readonly #cut = new CutList();
   readonly #seqFile: RingSeqFile;
   readonly #tracked: TrackedVotes;
@@ -77,6 +78,7 @@ export class RingDaemon {
     if (config.settings.quorum.expectedVotesTracking)
       this.member.quorum.expectAtLeast(this.#tracked.votes);
     this.clients = this.#makeClients();
+    this.admittedByFiles = this.clients.admitted;
   }
 
   get config(): RingConfig {
@@ -122,14 +124,14 @@ export class RingDaemon {
   /** Resolves to the exit code when the ring has stopped. */
   async start(): Promise<number> {
     const { settings, me } = this.config;
-    const admitted = await this.#readAdmitted();
+    this.admittedByFiles = await this.#readAdmitted();
     const transport = await openTransport(this.config, this.#cut, {
       packet: (packet) => this.#received(packet),
       log: (level, text) => this.log.write(level, "KNET", text),
       sized: () => this.member.tune(),
     });
     this.transport = transport;
-    this.clients.listen(underRoot(Paths.ringSocket), admitted);
+    this.clients.listen(underRoot(Paths.ringSocket), this.admittedByFiles);
     this.#say("TOTEM", `Initializing transport (${settings.transport}) as node ${me.nodeId}`);
     const finished = new Promise<number>((resolve) => {
       this.#finished = resolve;
@@ -142,6 +144,11 @@ export class RingDaemon {
 
   #readAdmitted(): Promise<Admitted> {
     return readAdmitted(this.config, (text) => this.log.write("warning", "CFG", text));
+  }
+
+  admit(byFiles: Admitted = this.admittedByFiles): void {
+    this.admittedByFiles = byFiles;
+    this.clients.admit(withAdmittingKeys(byFiles, this.userKeys));
   }
 
   get work(): Work {
@@ -256,7 +263,7 @@ export class RingDaemon {
 
   #quorumChanged(status: QuorumStatus): void {
     if (this.config.settings.quorum.expectedVotesTracking)
-      this.#tracked.store(status.expectedVotes);
+      this.#tracked.store(this.member.quorum.mostExpected);
     this.#toAllGroups(quorumFrame(status));
     for (const watcher of this.quorumWatchers.values()) watcher();
   }
@@ -292,7 +299,7 @@ export class RingDaemon {
     this.#toAllGroups(jsonFrame(FrameKind.hello, this.member.hello));
     void this.#warnOfObjections();
     this.admitting = this.admitting
-      .then(async () => this.clients.admit(await this.#readAdmitted()))
+      .then(async () => this.admit(await this.#readAdmitted()))
       .catch((error) => this.log.write("error", "CFG", `Unable to read uidgid: ${error}`));
   }
 

@@ -44,12 +44,17 @@ export class PriorityGuard {
 
   #raise(): void {
     this.#state = "raised";
-    const { schedRr, moveToRootCgroup: move } = this.#settings;
+    const { schedRr, nice, moveToRootCgroup: move } = this.#settings;
     if (move === "yes" && !moveToRootCgroup()) this.#warn("Could not move to the root cgroup");
+    if (!schedRr && nice !== 0) this.#setNice(nice);
     if (!schedRr || enterRealTime()) return;
     if (move === "auto" && moveToRootCgroup(enterRealTime)) return;
     this.#warn("Could not set SCHED_RR at priority 99: not permitted");
-    if (!leaveRealTime(Nice.highest)) this.#warn("Could not set priority -20: not permitted");
+    this.#setNice(Nice.highest);
+  }
+
+  #setNice(nice: number): void {
+    if (!leaveRealTime(nice)) this.#warn(`Could not set priority ${nice}: not permitted`);
   }
 
   #look(use: CpuUse, sample: CpuSample): void {

@@ -95,6 +95,18 @@ test.skipIf(!isRoot)("a reader looks and changes nothing; a stranger does neithe
   expect(answer).toMatch(/not permitted|ECONNRESET/);
 });
 
+test.skipIf(!isRoot)("a uidgid key admits a user, over a reload, until it is deleted", async () => {
+  const key = `uidgid.uid.${STRANGER}`;
+  const look = (): Promise<string> =>
+    answerTo([request({ op: "quorum" })], STRANGER).catch((error) => error.code);
+  await answerTo([request({ op: "cmap-set", key, type: "u8", value: "1" })]);
+  expect(await look()).toContain('"quorate":true');
+  await answerTo([request({ op: "reload" })]);
+  expect(await look()).toContain('"quorate":true');
+  await answerTo([request({ op: "cmap-delete", key })]);
+  expect(await look()).toMatch(/not permitted|ECONNRESET/);
+});
+
 test.skipIf(!isRoot)(
   "a reader joins any group but the engine's, however that is spelt",
   async () => {

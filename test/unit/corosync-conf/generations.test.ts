@@ -1,6 +1,6 @@
 /** Files as older guides and vendors write them. */
 import { expect, test } from "bun:test";
-import { addressNames, parseConf } from "../../../internal/corosync-conf/mod.ts";
+import { addressNames, findLocalNode, parseConf } from "../../../internal/corosync-conf/mod.ts";
 import { interpret, type RingConfig } from "../../../internal/member/mod.ts";
 import { Lateness } from "../../../internal/ring/lateness.ts";
 import { resolveAll } from "../../../internal/ring/resolve.ts";
@@ -97,4 +97,35 @@ test("a logger_subsys inherits what it does not set", async () => {
   const { logging } = (await read("", text)).settings;
   expect(logging).toMatchObject({ toSyslog: true, syslogFacility: 20, syslogPriority: 4 });
   expect(logging.subsystems.get("QUORUM")).toMatchObject({ toStderr: false, syslogPriority: 7 });
+});
+
+test("a colon may follow the name of a section", async () => {
+  const { settings } = await read("", "quorum: {\nprovider: corosync_votequorum\n}");
+  expect(settings.quorum.enabled).toBe(true);
+});
+
+test("over udpu a nodeid of 0 is made from the address", async () => {
+  const { settings } = await read("transport: udpu", "", ["nodeid: 0\nring0_addr: 10.0.0.1"]);
+  expect(settings.nodes[0]!.nodeId).toBe(0x0a000001);
+});
+
+test.each([
+  ["db.site2.example.org", 2],
+  ["db", undefined],
+])("of db.site1 and db.site2, the host %s is node %p", async (host, nodeId) => {
+  const nodes = [1, 2].map((id) => node(id).replace("name: n", "name: db.site"));
+  expect(findLocalNode((await read("", "", nodes)).settings.nodes, host)?.nodeId).toBe(nodeId);
+});
+
+test.each([
+  [3, "expected_votes: 2", { autoTieBreaker: false }],
+  [4, "expected_votes: 3\nlast_man_standing: 1", { autoTieBreaker: true }],
+  [4, "auto_tie_breaker_node: 3 1 # the main site", { autoTieBreakerNode: [3, 1] }],
+  [4, "auto_tie_breaker_node: 3, 1", { autoTieBreakerNode: [3] }],
+  [4, "auto_tie_breaker_node: n3", { autoTieBreaker: false }],
+  [4, "allow_downscale: 1", { expectedVotesTracking: true }],
+])("auto_tie_breaker on %d nodes with %p", async (count, line, meaning) => {
+  const quorum = `quorum {\nprovider: corosync_votequorum\nauto_tie_breaker: 1\n${line}\n}`;
+  const { settings } = await read("", quorum, [1, 2, 3, 4].slice(0, count).map(node));
+  expect(settings.quorum).toMatchObject(meaning);
 });

@@ -187,6 +187,10 @@ describe("what a user may ask for", () => {
     ]);
   });
 
+  test("expected votes: a side without quorum has none to lose", () => {
+    expect(started({ expectedVotes: 5 }, 1).nodes.get(1)!.mayExpect(3)).toBe(true);
+  });
+
   test("votes of a node: its partition must keep its quorum", () => {
     const cluster = started({}, 1, 2, 3);
     cluster.ring([1, 2], [3]);
@@ -228,6 +232,24 @@ describe("a cluster that changes", () => {
     expect(cluster.quorate(1, 2)).toEqual([false, false]);
     cluster.nodes.get(1)!.cancelWaitForAll();
     expect(cluster.quorate(1, 2)).toEqual([true, true]);
+  });
+
+  test("the most votes ever expected are remembered until a user lowers them", () => {
+    const cluster = started({ allowDownscale: true, expectedVotes: 3 }, 1, 2, 3, 4);
+    cluster.nodes.get(4)!.announceLeaving();
+    cluster.ring([1, 2, 3]);
+    cluster.nodes.get(1)!.setExpectedVotes(3);
+    expect([2, 4].map((id) => cluster.nodes.get(id)!.mostExpected)).toEqual([3, 4]);
+  });
+
+  test("nodes that expect more votes share the quorum of those that they join together", () => {
+    const cluster = started({}, 3, 4, 5);
+    for (const id of [1, 2]) {
+      cluster.boot(id);
+      cluster.nodes.get(id)!.expectAtLeast(13);
+    }
+    cluster.ring([1, 2, 3, 4, 5]);
+    expect(cluster.quorate(1, 2, 3)).toEqual([true, true, true]);
   });
 
   test("allow_downscale shrinks a cluster to the configured votes and no further", () => {

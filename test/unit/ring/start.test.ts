@@ -15,15 +15,46 @@ const TEXT = confText({ nodes: [71, 72], links: [0], twoNode: false, totem: {} }
 
 afterEach(() => mock.restore());
 
-test("a node is found by any address that its name has", async () => {
+/** Which node a machine with this address takes itself for. */
+async function nodeAt(address: string, text: string): Promise<number | null> {
   using cleanup = new DisposableStack();
   const folder = mkdtempSync(join(tmpdir(), "ring-start-"));
   cleanup.defer(() => rmSync(folder, { recursive: true }));
-  writeFileSync(join(folder, "conf"), TEXT.replaceAll("10.0.0.", "ring"));
+  writeFileSync(join(folder, "conf"), text);
+  spyOn(own, "ownAddresses").mockReturnValue([address]);
+  const loaded = await loadConfig(join(folder, "conf"));
+  return loaded.ok ? loaded.value.me.nodeId : null;
+}
+
+test("a node is found by any address that its name has", async () => {
   const hosts = { ring71: ["192.0.2.1"], ring72: ["fe80::9%4", "127.0.1.1", "192.0.2.2"] };
   spyOn(resolver, "resolveAll").mockResolvedValue(new Map(Object.entries(hosts)));
-  spyOn(own, "ownAddresses").mockReturnValue(["192.0.2.2"]);
-  expect(await loadConfig(join(folder, "conf"))).toMatchObject({ value: { me: { nodeId: 72 } } });
+  expect(await nodeAt("192.0.2.2", TEXT.replaceAll("10.0.0.", "ring"))).toBe(72);
+});
+
+test("bindnetaddr names the node only on the machine that has this address", async () => {
+  const text = `${TEXT}\ntotem {\ninterface {\nbindnetaddr: 10.0.0.71\n}\n}`;
+  expect(await nodeAt("10.0.0.72", text)).toBe(72);
+  expect(await nodeAt("127.0.0.1", text.replaceAll("10.0.0.", "127.9.0."))).toBe(71);
+});
+
+function startGuard(system: string): void {
+  spyOn(globalThis, "setInterval").mockReturnValue(0 as never);
+  spyOn(deadline, "cpuDeadline").mockReturnValue(null);
+  spyOn(realtime, "lockMemory").mockReturnValue(true);
+  const { settings } = configOf(`${TEXT}\nsystem {\n${system}\n}`, 71);
+  const idle = { frames: 0, orderingMs: 0, datagrams: 0, clientMs: 0 };
+  new PriorityGuard(settings, { write: () => {} } as never).start(() => idle);
+}
+
+test.each([
+  ["max", -20],
+  ["min", 19],
+  ["-5", -5],
+])("without sched_rr, priority: %s sets the nice value", (word, nice) => {
+  const setNice = spyOn(realtime, "leaveRealTime").mockReturnValue(true);
+  startGuard(`sched_rr: no\npriority: ${word}`);
+  expect(setNice).toHaveBeenCalledWith(nice);
 });
 
 test.each([
@@ -32,9 +63,6 @@ test.each([
   ["no", "refused"],
 ])("move_to_root_cgroup: %s, where only the root cgroup grants real time", (word, expected) => {
   const seen: string[] = [];
-  spyOn(globalThis, "setInterval").mockReturnValue(0 as never);
-  spyOn(deadline, "cpuDeadline").mockReturnValue(null);
-  spyOn(realtime, "lockMemory").mockReturnValue(true);
   spyOn(realtime, "leaveRealTime").mockReturnValue(true);
   spyOn(realtime, "enterRealTime").mockImplementation(() => {
     seen.push(seen.includes("moved") ? "granted" : "refused");
@@ -44,8 +72,6 @@ test.each([
     seen.push("moved");
     return helps();
   });
-  const { settings } = configOf(`${TEXT}\nsystem {\nmove_to_root_cgroup: ${word}\n}`, 71);
-  const idle = { frames: 0, orderingMs: 0, datagrams: 0, clientMs: 0 };
-  new PriorityGuard(settings, { write: () => {} } as never).start(() => idle);
+  startGuard(`move_to_root_cgroup: ${word}`);
   expect(seen.join(" ")).toBe(expected);
 });
