@@ -1,10 +1,11 @@
 /** pcsd's server and client over real sockets, on loopback. */
 import { afterEach, describe, expect, spyOn, test } from "bun:test";
 import { once } from "node:events";
-import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { type AddressInfo, connect, createServer, Server, type Socket } from "node:net";
 import { connect as connectTls, createSecureContext, TLSSocket } from "node:tls";
 import { Connection } from "../../../cmd/pcsd/connections.ts";
 import { HttpServer } from "../../../cmd/pcsd/http-server.ts";
+import { listenOnNetwork } from "../../../cmd/pcsd/listeners.ts";
 import { readSettings } from "../../../cmd/pcsd/settings.ts";
 import { pcsdApp } from "../../../internal/api/mod.ts";
 import { Limits } from "../../../internal/base/mod.ts";
@@ -204,6 +205,24 @@ describe("settings", () => {
       readSettings({ PCSD_SSL_OPTIONS, PCSD_SSL_CIPHERS: "DEFAULT:!RC4:!3DES:@STRENGTH" }).warnings,
     ).toEqual([]);
     expect(readSettings({ PCSD_SSL_CIPHERS: "PROFILE=SYSTEM" }).warnings).toHaveLength(1);
+  });
+
+  test.each([
+    ["", ["0.0.0.0"]],
+    ["0.0.0.0,::", ["0.0.0.0"]],
+    ["127.0.0.1, 127.0.0.2", ["127.0.0.1", "127.0.0.2"]],
+  ])("without IPv6, PCSD_BIND_ADDR=%p listens on %p", async (PCSD_BIND_ADDR, hosts) => {
+    using _ = spyOn(Bun, "listen").mockImplementation(() => {
+      throw new Error("EAFNOSUPPORT");
+    });
+    using bind = spyOn(Server.prototype, "listen").mockImplementation(function (this: Server) {
+      queueMicrotask(() => this.emit("listening"));
+      return this;
+    });
+    using opened = new DisposableStack();
+    const settings = readSettings({ PCSD_BIND_ADDR });
+    await listenOnNetwork(madeUpMachine().world, settings, createSecureContext, opened);
+    expect(bind.mock.calls.map(([where]) => where.host)).toEqual([...hosts]);
   });
 
   test("ciphers and versions are heeded", async () => {
