@@ -59,7 +59,14 @@ const mainJob: Step = [
   },
 ];
 
+const oursAfterMask = step(
+  "ours, after an original that masks its unit",
+  `sed -i '1a deb-systemd-helper mask corosync.service' /var/lib/dpkg/info/corosync.postrm
+  ${install("new.deb")}; test ! -L /etc/systemd/system/corosync.service`,
+);
+
 export const DEB_ORDERS: Order[] = [
+  order("masked", "reference", originals, oursAfterMask),
   order("bare", "base", mainJob, lastPurge),
   order("there-and-back", "reference", originals, ours, tidy, upgrade, back, purge),
   order(
