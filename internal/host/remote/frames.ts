@@ -1,5 +1,6 @@
 /** Pacemaker's frames: a header of 40 bytes in the sender's byte order, the text, a zero byte. */
 import { Limits } from "../../base/mod.ts";
+import { bzip2, type Decompressor } from "../decompressors.ts";
 import { StreamError } from "./stream.ts";
 
 const MAGIC = 0xbadadbbd;
@@ -18,23 +19,47 @@ export function frameParts(content: Uint8Array): [Buffer, Buffer] {
   return [header, payload];
 }
 
-function payloadBytes(header: Buffer): number {
+interface Payload {
+  sentBytes: number;
+  plainBytes: number;
+  compressed: boolean;
+}
+
+function readHeader(header: Buffer): Payload {
   const little = header.readUInt32LE() === MAGIC;
   const field = (at: number) => (little ? header.readUInt32LE(at) : header.readUInt32BE(at));
   if (field(0) !== MAGIC) throw new StreamError("the peer does not speak Pacemaker's protocol");
-  if (field(At.compressed) !== 0) throw new StreamError("a frame is compressed");
-  const size = field(At.size);
-  if (size === 0 || field(At.offset) !== HEADER_BYTES || field(At.total) !== HEADER_BYTES + size)
+  const plainBytes = field(At.size);
+  const sentBytes = field(At.compressed) || plainBytes;
+  const fits = field(At.offset) === HEADER_BYTES && field(At.total) === HEADER_BYTES + sentBytes;
+  if (plainBytes === 0 || !fits)
     throw new StreamError("the sizes in a frame's header do not agree");
-  return size;
+  return { sentBytes, plainBytes, compressed: field(At.compressed) !== 0 };
+}
+
+function isTooLarge({ sentBytes, plainBytes }: Payload): boolean {
+  return Math.max(sentBytes, plainBytes) - 1 > Limits.remoteFrameBytes;
+}
+
+let decompress: Decompressor | undefined;
+
+function unpack(sent: Buffer, { compressed, plainBytes }: Payload): Buffer {
+  if (!compressed || sent.length === 0) return sent;
+  try {
+    decompress ??= bzip2();
+  } catch {
+    throw new StreamError("a frame is compressed: install libbz2");
+  }
+  return Buffer.from(decompress(sent, plainBytes) ?? []);
 }
 
 /**
- * Finds the frames in a stream. One that is too large comes out empty: a tool on the other side can
- * cause it, and must not end the connection.
+ * Finds the frames in a stream. One that is too large or cannot be unpacked comes out empty: a tool
+ * on the other side can cause it, and must not end the connection.
  */
 export class RemoteFrameReader {
-  #reading: "header" | "payload" | "excess" = "header";
+  /** Null while a header is read. */
+  #payload: Payload | null = null;
   #missing = HEADER_BYTES;
   #pieces: Buffer[] = [];
 
@@ -45,16 +70,16 @@ export class RemoteFrameReader {
       const piece = bytes.subarray(at, at + this.#missing);
       at += piece.length;
       this.#missing -= piece.length;
-      if (this.#reading !== "excess") this.#pieces.push(piece);
+      if (this.#payload === null || !isTooLarge(this.#payload)) this.#pieces.push(piece);
       if (this.#missing > 0) break;
       const whole = Buffer.concat(this.#pieces.splice(0));
-      if (this.#reading === "header") {
-        this.#missing = payloadBytes(whole);
-        this.#reading = this.#missing - 1 > Limits.remoteFrameBytes ? "excess" : "payload";
+      if (this.#payload === null) {
+        this.#payload = readHeader(whole);
+        this.#missing = this.#payload.sentBytes;
       } else {
-        frames.push(whole.subarray(0, -1));
+        frames.push(unpack(whole, this.#payload).subarray(0, -1));
         this.#missing = HEADER_BYTES;
-        this.#reading = "header";
+        this.#payload = null;
       }
     }
     return frames;

@@ -67,6 +67,29 @@ test("a frame of the other byte order is read, and one that is too large is pass
   expect(parts.flatMap((part) => reader.take(part)).map(String)).toEqual(["", "<a/>"]);
 });
 
+/** `<a/>` and a zero byte. */
+const BZIP2 = Buffer.from(
+  "QlpoOTFBWSZTWdFlYdoAAAFZAEAAAACABSAAIAAhhoGaA1NxdyRThQkNFlYdoA==",
+  "base64",
+);
+
+function compressedFrame(packed: Buffer, size: number): Buffer {
+  const [header] = frameParts(packed.subarray(1));
+  header.writeUInt32LE(packed.length, 32);
+  header.writeUInt32LE(size, 36);
+  return Buffer.concat([header, packed]);
+}
+
+test("a compressed frame is read, up to the size that it claims and the limit", () => {
+  const reader = new RemoteFrameReader();
+  const read = (packed: Buffer, size: number) =>
+    reader.take(compressedFrame(packed, size)).map(String);
+  expect(read(BZIP2, Limits.remoteFrameBytes + 2)).toEqual([""]);
+  expect(read(BZIP2, 3)).toEqual([""]);
+  expect(read(BZIP2.subarray(0, 20), 5)).toEqual([""]);
+  expect(read(BZIP2, 5)).toEqual(["<a/>"]);
+});
+
 test.each([
   ["lrmd", () => new TlsStream("server", { key })],
   ["sealed", () => new SealedStream("server", key)],

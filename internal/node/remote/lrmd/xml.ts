@@ -27,7 +27,7 @@ const CONTROL_REFERENCE = /&#x0*(?:[0-8BCEF]|1[0-9A-F]);/gi;
 
 /** Pacemaker passes on whatever an agent prints, also what XML cannot hold. */
 export function parseMessage(payload: string): Result<Element> {
-  if (payload === "") return err("it is empty or too large");
+  if (payload === "") return err("it is empty, damaged or too large");
   const parsed = parseXml(xmlSafe(payload).replace(CONTROL_REFERENCE, "\ufffd"));
   return parsed.ok ? parsed : err(parsed.error.message);
 }
