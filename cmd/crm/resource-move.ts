@@ -38,13 +38,16 @@ interface Placing {
 export async function move(call: ResourceCall): Promise<number> {
   const resource = requireResource(call);
   const placing = placingOf(call);
-  const node = namedNode(call);
-  if (node === null) return banCurrent(call, resource, placing);
+  const named = namedNode(call);
+  if (named === null) return banCurrent(call, resource, placing);
+  if (placing.promoted && !promotedIn(resource).promotable) {
+    if (!isQuiet(call.tool))
+      call.tool.output.info(`Ignoring --promoted option: ${placing.id} is not promotable`);
+    placing.promoted = false;
+  }
+  const node = placing.promoted && resource.isBundle ? replicaOn(resource, named) : named;
   const forced = isForced(call.tool);
   const now = whereIs(resource, placing.promoted);
-  if (placing.promoted && !resource.promotable) {
-    throw failure(ExitCode.INVALID_PARAM, `${placing.id} is not a promotable resource`);
-  }
   if (now.length === 1 && now[0] === node && !forced) throw plainFailure(ExitCode.EXISTS);
   // Bans from other nodes stay.
   await removeLocation(call, `cli-prefer-${placing.id}`);
@@ -107,10 +110,27 @@ function endOf(call: ResourceCall, lifetime: string | null): string | null {
   return end;
 }
 
+/** What has the roles: of a bundle, the clone inside it. */
+function promotedIn(resource: Resource): Resource {
+  return resource.bundleData?.child ?? resource;
+}
+
+/** A bundle's service is promoted on a replica's own node: a constraint on its host would do nothing. */
+function replicaOn({ id, bundleData }: Resource, host: Node): Node {
+  const replica = bundleData?.replicas.find(
+    ({ node, container }) => node?.name === host.name || nodesOf(container).includes(host),
+  );
+  if (replica?.node != null) return replica.node;
+  throw failure(
+    ExitCode.NOSUCH,
+    `No replica of ${id} runs on ${host.name}: name a node that has one`,
+  );
+}
+
 /** Where it runs, or where it is promoted. */
 function whereIs(resource: Resource, promoted: boolean): Node[] {
   if (!promoted) return nodesOf(resource);
-  const parts = resource.isPrimitive ? [resource] : resource.children;
+  const parts = resource.isPrimitive ? [resource] : promotedIn(resource).children;
   return parts.filter((part) => part.currentRole === Role.promoted).flatMap(nodesOf);
 }
 
@@ -121,7 +141,8 @@ async function banCurrent(
   placing: Placing,
 ): Promise<number> {
   const active = nodesOf(resource);
-  const promoted = resource.promotable ? whereIs(resource, true) : [];
+  const ofReplicas = placing.promoted && resource.isBundle;
+  const promoted = resource.promotable || ofReplicas ? whereIs(resource, true) : [];
   const only = active.length === 1 ? active[0] : promoted.length === 1 ? promoted[0] : undefined;
   if (only !== undefined) {
     await ban(call, placing, only);
