@@ -90,6 +90,8 @@ export const Limits = {
   idleWaiters: 65_536,
   /** Open requests and watches of the tools of one remote node: root's, and as many of members. */
   remoteRequests: 512,
+  /** Changes in one transaction of Pacemaker's tools on a remote node. */
+  transactionSteps: 32,
   /** Connections to a remote node that have not shown the key; the address with most loses one. */
   remoteStrangers: 128,
   remoteGreetingMs: 5_000,

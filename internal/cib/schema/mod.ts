@@ -1,4 +1,5 @@
 export { whyInvalid } from "./describe.ts";
+export { grammarsBetween } from "./relax-ng.ts";
 export {
   fittingSchema,
   type SchemaFault,

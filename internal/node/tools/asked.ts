@@ -37,3 +37,8 @@ export const NOT_CONNECTED = failed({
   message: "Transport endpoint is not connected",
   legacy: -107,
 });
+
+export function stillMember(node: string) {
+  const message = `Node ${node} is a member of the cluster`;
+  return failed({ code: ExitCode.UNSAFE, message, legacy: -1 });
+}

@@ -1,7 +1,7 @@
 /** Requests about nodes and their controllers. */
 import { ExitCode } from "../../base/mod.ts";
 import type { WireRequest } from "../group/messages.ts";
-import { DONE, failed, type Handler } from "./asked.ts";
+import { DONE, failed, type Handler, stillMember } from "./asked.ts";
 import { clusterInfo } from "./info.ts";
 import { viewFor } from "./views.ts";
 import { PEER_TIMEOUT_MS } from "./waiting.ts";
@@ -29,10 +29,7 @@ export const controllerStatus: Handler<"controllerStatus"> = (parts, { node }, a
 
 export const removeNode: Handler<"removeNode"> = (parts, { node }, { peer, answer }) => {
   const { attributes, changes, membership } = parts;
-  if (membership.nodes().some(({ name }) => name === node)) {
-    const message = `Node ${node} is a member of the cluster`;
-    return answer(failed({ code: ExitCode.UNSAFE, message, legacy: -1 }));
-  }
+  if (membership.nodes().some(({ name }) => name === node)) return answer(stillMember(node));
   attributes.request({ task: "peer-remove", nodes: [node], user: peer.user });
   const requests: WireRequest[] = [
     { operation: "delete", xpath: `/cib/configuration/nodes/node[@uname='${node}']` },

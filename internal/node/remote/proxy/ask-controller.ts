@@ -14,7 +14,7 @@ const IDLE_POLL_MS = 500;
 /** The form of a transition key, for what belongs to no transition. */
 const NO_TRANSITION = "0:0:0:00000000-0000-0000-0000-000000000000";
 
-function question(task: string, fields: Attributes = {}, data = ""): Question {
+export function question(task: string, fields: Attributes = {}, data = ""): Question {
   const head = { t: "crmd", subt: "request", version: CRM_FEATURE_SET, reference: task };
   const route = { crm_sys_from: "muster", crm_sys_to: "crmd", crm_task: task };
   const inner = data === "" ? "" : tag("crm_xml", {}, data);

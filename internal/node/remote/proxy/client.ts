@@ -9,6 +9,7 @@ import * as attributes from "./ask-attributes.ts";
 import { cib, FOLLOW_CIB, findInCib } from "./ask-cib.ts";
 import { controllerStatus, historyDelete, info, reprobe, waitIdle } from "./ask-controller.ts";
 import * as fencer from "./ask-fencer.ts";
+import { removeNode } from "./ask-removal.ts";
 import type { Asker, Conversation, Question } from "./conversation.ts";
 import { IpcFlag } from "./words.ts";
 
@@ -22,6 +23,7 @@ const ASKERS: { [K in LocalCommand]?: Asker<K> } = {
   controllerStatus,
   historyDelete,
   info,
+  removeNode,
   reprobe,
   waitIdle,
 };
@@ -86,6 +88,10 @@ export class ProxyClient {
       if (step.done) return done(step.value);
       if (typeof step.value === "number")
         return this.#ends.after(step.value, () => proceed(talk.next()));
+      if (step.value.oneWay) {
+        this.#put(tool, step.value, () => {});
+        return proceed(talk.next());
+      }
       const session = this.#put(tool, step.value, (answer) => {
         this.#close(session);
         if (answer === null) done(null);
@@ -115,7 +121,7 @@ export class ProxyClient {
     if (what.fencing === true) this.#put(tool, fencer.FOLLOW_FENCING, changed);
   }
 
-  #put(tool: Asking, { server, xml }: Question, listener: Listener): string {
+  #put(tool: Asking, { server, xml, oneWay }: Question, listener: Listener): string {
     const session = this.#open(server);
     this.#sessions.set(session, { tool: tool.id, listener });
     const head = {
@@ -125,7 +131,7 @@ export class ProxyClient {
       lrmd_ipc_user: tool.user,
       lrmd_ipc_msg_id: 1,
       // The controller's response would be a bare acknowledgement beside the answer.
-      lrmd_ipc_msg_flags: IpcFlag.proxied | (server === "crmd" ? 0 : IpcFlag.response),
+      lrmd_ipc_msg_flags: IpcFlag.proxied | (server === "crmd" || oneWay ? 0 : IpcFlag.response),
     };
     this.#notify(head, tag("lrmd_ipc_msg", {}, xml));
     return session;

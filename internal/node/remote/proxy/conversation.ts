@@ -5,6 +5,8 @@ import type { LocalAnswer, LocalCommand, LocalRequest } from "../../tools/local.
 export interface Question {
   server: "attrd" | "cib_rw" | "crmd" | "stonith-ng";
   xml: string;
+  /** The daemon sends no answer to it. */
+  oneWay?: true;
 }
 
 /** Yields questions and gets their answers; or it yields a pause, in milliseconds. */

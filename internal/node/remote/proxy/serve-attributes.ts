@@ -3,7 +3,7 @@ import { z } from "zod";
 import { ExitCode, isTrue } from "../../../base/mod.ts";
 import { parseIntervalMs, parseTimeMs } from "../../../cib/mod.ts";
 import type { LocalAnswer } from "../../tools/local.ts";
-import { tag, word } from "../lrmd/xml.ts";
+import { integer, tag, word } from "../lrmd/xml.ts";
 import { type Service, served, type Tool } from "./service.ts";
 import { ATTRIBUTE_TASKS } from "./words.ts";
 
@@ -75,6 +75,13 @@ export const attributeService: Service = {
       "Values of an attribute",
       { attr_name: word, attr_host: optional },
       (tool, of) => query(tool, of.attr_name, of.attr_host),
+    ),
+    served(
+      "peer-remove",
+      "Forgets a node that is not a member",
+      { attr_host: optional, attr_host_id: integer.optional() },
+      (tool, { attr_host: name, attr_host_id: nodeId }) =>
+        tool.ask("removeNode", { node: name ?? nodeId?.toString(), nodeId }, confirm(tool)),
     ),
     served(
       "clear-failure",

@@ -2,7 +2,7 @@
 import { CRM_FEATURE_SET, ExitCode } from "../../../base/mod.ts";
 import type { ClusterInfo, LocalCommand, LocalReply } from "../../tools/local.ts";
 import { type Attributes, orZero, tag, word } from "../lrmd/xml.ts";
-import { formality, type Service, served, type Tool } from "./service.ts";
+import { FORGET_NODE, formality, type Service, served, type Tool } from "./service.ts";
 
 const ACK = tag("ack");
 const optional = word.optional();
@@ -64,6 +64,7 @@ export const controllerService: Service = {
   refuse: (tool) => tool.hangUp(),
   requests: [
     formality("hello", "A tool says who it is", (tool) => tool.acknowledge(ACK)),
+    FORGET_NODE,
     served("node-info", "A node's name and state", { id: orZero, uname: optional }, (tool, of) =>
       ask(tool, "info", {}, (info) => respond(tool, nodeInfo(info, of.id, of.uname))),
     ),

@@ -1,9 +1,9 @@
 /** Stands in for pacemaker-fenced. */
 import { ExitCode } from "../../../base/mod.ts";
 import { OpStatus } from "../../../executor/mod.ts";
-import type { FenceHistoryEntry, LocalCommand, LocalReply } from "../../tools/local.ts";
+import type { FenceHistoryEntry, LocalCommand, LocalReply, WatchLine } from "../../tools/local.ts";
 import { type Attributes, orZero, tag, word } from "../lrmd/xml.ts";
-import { formality, type Service, served, type Tool } from "./service.ts";
+import { FORGET_NODE, formality, type Service, served, type Tool } from "./service.ts";
 import { FenceOption, FenceState } from "./words.ts";
 
 const SUCCESS = { "rc-code": ExitCode.OK, "op-status": OpStatus.DONE };
@@ -37,18 +37,47 @@ function ask<K extends LocalCommand>(
   );
 }
 
-function historyEntry(entry: FenceHistoryEntry): string {
-  const completedMs = Math.floor(entry.completedMs ?? 0);
-  return tag("st_execute", {
+function whoFencedWhom(entry: FenceHistoryEntry): Attributes {
+  return {
     st_target: entry.target,
     st_device_action: entry.action,
     st_origin: entry.origin,
     st_delegate: entry.delegate,
     st_clientname: entry.client,
+  };
+}
+
+function historyEntry(entry: FenceHistoryEntry): string {
+  const completedMs = Math.floor(entry.completedMs ?? 0);
+  return tag("st_execute", {
+    ...whoFencedWhom(entry),
     st_date: Math.floor(completedMs / 1000),
     st_date_nsec: (completedMs % 1000) * 1_000_000,
     st_state: FenceState[entry.state],
     "exit-reason": entry.exitReason,
+  });
+}
+
+function notify(tool: Tool, topic: string, result: Attributes = SUCCESS, data = ""): void {
+  const head = { t: "st_notify", subt: topic, st_op: topic, ...result };
+  tool.event(tag("notify", head, tag("st_calldata", {}, data)));
+}
+
+function endedIn(line: WatchLine): FenceHistoryEntry[] {
+  return line.type === "fencing" ? line.entries.filter(({ state }) => state !== "pending") : [];
+}
+
+function follow(tool: Tool, topic: string): void {
+  if (topic === "st_notify_history")
+    tool.watch(topic, { fencing: true }, () => notify(tool, topic));
+  if (topic !== "st_notify_fence") return;
+  tool.watch(topic, { fencing: true }, (line, last) => {
+    const told = new Set(endedIn(last).map(({ id }) => id));
+    for (const entry of endedIn(line).filter(({ id }) => !told.has(id))) {
+      const result =
+        entry.state === "success" ? SUCCESS : outcome(ExitCode.ERROR, entry.exitReason);
+      notify(tool, topic, result, tag(topic, { ...whoFencedWhom(entry), st_remote_op: entry.id }));
+    }
   });
 }
 
@@ -61,14 +90,14 @@ export const fencerService: Service = {
   refuse: (tool) => reply(tool, outcome(ExitCode.UNIMPLEMENT_FEATURE, "Not from a remote node")),
   requests: [
     formality("register", "A tool says who it is", (tool) => reply(tool)),
+    FORGET_NODE,
     served(
       "st_notify",
       "Follows fencing",
-      { st_notify_activate: word.optional() },
-      (tool, what) => {
-        const subt = "st_notify_history";
-        const news = tag("notify", { t: "st_notify", subt, st_op: subt, ...SUCCESS });
-        if (what.st_notify_activate === subt) tool.watch({ fencing: true }, () => tool.event(news));
+      { st_notify_activate: word.default(""), st_notify_deactivate: word.default("") },
+      (tool, topics) => {
+        follow(tool, topics.st_notify_activate);
+        tool.unwatch(topics.st_notify_deactivate);
         tool.acknowledge(tag("ack", { status: 0 }));
       },
     ),

@@ -23,7 +23,8 @@ interface ToolSession {
   service: Service;
   /** Known from its first request on. */
   user?: string;
-  watch?: number;
+  /** Ids by topic. */
+  watches: Map<string, number>;
 }
 
 /** Answers Pacemaker's tools on a remote node: their requests become those that our tools make. */
@@ -49,7 +50,7 @@ export class ProxyServer {
     this.#forget(id);
     if (service === undefined) return this.#hangUp(id);
     if (this.#sessions.size >= Limits.remoteRequests) this.#makeRoom();
-    this.#sessions.set(id, { service });
+    this.#sessions.set(id, { service, watches: new Map() });
   }
 
   /** The user with the most loses the oldest: the newcomer may be an agent's tool. */
@@ -71,7 +72,7 @@ export class ProxyServer {
     session.user = news.lrmd_ipc_user;
     const { kindIn, dataIn = "", requests, refuse } = session.service;
     const tool = this.#tool(news, session, request);
-    const kind = request.get(kindIn);
+    const kind = request.get(kindIn) ?? request.get("crm_task");
     const read = readAs(requests, kind, attributesOf(request, request.first(dataIn)?.first()));
     if (read.ok) return requests.find(({ name }) => name === kind)!.serve(tool, read.value);
     this.#ends.drop(`a tool's request: ${read.error}`);
@@ -102,14 +103,15 @@ export class ProxyServer {
         this.#answers.set(id, then as (answer: LocalAnswer) => void);
         this.#ends.deliver({ kind: "request", id, ...peer, command, body });
       },
-      watch: (what, onLine) => {
-        if (session.watch !== undefined) return;
+      watch: (topic, what, onLine) => {
+        if (session.watches.has(topic)) return;
         const id = ++this.#counter;
-        session.watch = id;
+        session.watches.set(topic, id);
         this.#answers.set(id, hangUp);
-        this.#watches.set(id, () => this.#watches.set(id, onLine));
+        this.#watches.set(id, pairwise(onLine));
         this.#ends.deliver({ kind: "watch", id, ...peer, what });
       },
+      unwatch: (topic) => this.#unwatch(session, topic),
     };
   }
 
@@ -119,12 +121,27 @@ export class ProxyServer {
   }
 
   /** Its requests go on: not every tool waits for its answer. */
-  #forget(session: string): void {
-    const id = this.#sessions.get(session)?.watch;
-    this.#sessions.delete(session);
+  #forget(id: string): void {
+    const session = this.#sessions.get(id);
+    if (session === undefined) return;
+    this.#sessions.delete(id);
+    for (const topic of session.watches.keys()) this.#unwatch(session, topic);
+  }
+
+  #unwatch({ watches }: ToolSession, topic: string): void {
+    const id = watches.get(topic);
+    watches.delete(topic);
     if (id === undefined) return;
     this.#watches.delete(id);
     this.#answers.delete(id);
     this.#ends.deliver({ kind: "watch-gone", id });
   }
+}
+
+function pairwise(onLine: (line: WatchLine, last: WatchLine) => void): (line: WatchLine) => void {
+  let last: WatchLine | undefined;
+  return (line) => {
+    if (last !== undefined) onLine(line, last);
+    last = line;
+  };
 }

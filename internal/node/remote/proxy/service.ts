@@ -2,6 +2,7 @@ import { z } from "zod";
 import type { Element } from "../../../xml/mod.ts";
 import type { Description } from "../../door.ts";
 import type { LocalAnswer, LocalCommand, WatchCall, WatchLine } from "../../tools/local.ts";
+import { tag } from "../lrmd/xml.ts";
 
 /** One of Pacemaker's tools on a remote node, with the request that it has made. */
 export interface Tool {
@@ -9,8 +10,9 @@ export interface Tool {
   session: string;
   /** A request of the local socket in the tool's name: checked there, and held to its right. */
   ask<K extends LocalCommand>(command: K, body: object, then: (got: LocalAnswer<K>) => void): void;
-  /** One for each session; the lines after the first. */
-  watch(what: WatchCall, onLine: (line: WatchLine) => void): void;
+  /** One for each session and topic. Gives the lines after the first, each with the one before it. */
+  watch(topic: string, what: WatchCall, onLine: (line: WatchLine, last: WatchLine) => void): void;
+  unwatch(topic: string): void;
   reply(xml: string): void;
   /** Only a tool that waits gets it. */
   acknowledge(xml: string): void;
@@ -46,3 +48,8 @@ export function served<Shape extends z.ZodRawShape>(
 export function formality(name: string, about: string, serve: (tool: Tool) => void): Served {
   return { ...served(name, about, {}, serve), right: "member" };
 }
+
+/** `crm_node --remove` tells each daemon. Our engine acts on its word to the attribute manager. */
+export const FORGET_NODE = formality("rm_node_cache", "A node is being removed", (tool) =>
+  tool.acknowledge(tag("ack")),
+);
