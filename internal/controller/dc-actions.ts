@@ -90,7 +90,11 @@ export class ActionRunner {
     const key = parseTransitionKey(result.transitionKey);
     const targetRc = key?.targetRc ?? 0;
     const ours = key?.uuid === this.#options.uuid && key.transition === transition?.id;
-    const pending = ours && transition?.isPending(key.action) === true;
+    // A remote node's daemon may name any key; the node's name comes from the member that drives it.
+    const pending =
+      ours &&
+      transition.isPending(key.action) &&
+      transition.action(key.action)?.node === result.node;
     const ok = effectiveRc(result.rc) === targetRc && result.status <= 0;
     if (pending) {
       this.#emit({ type: "clear-timer", id: timerId(transition.id, key.action) });

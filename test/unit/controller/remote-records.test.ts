@@ -6,6 +6,7 @@ import { Executor } from "../../../internal/executor/mod.ts";
 import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
 import { running, service, settle, status } from "./stage.ts";
 
+const UUID = "00000000-0000-0000-0000-000000000001";
 const STATE = '<node_state id="r1" uname="r1" remote_node="true" in_ccm="true" node_fenced="0"/>';
 
 function xml(text: string): Element {
@@ -17,7 +18,7 @@ function xml(text: string): Element {
 function started(action: string) {
   const effects: DcEffect[] = [];
   const runner = new ActionRunner(
-    {} as DcOptions,
+    { uuid: UUID, configured: [] as DcOptions["configured"] } as DcOptions,
     () => true,
     (effect) => effects.push(effect),
   );
@@ -25,7 +26,7 @@ function started(action: string) {
   const graph = `<transition_graph><synapse id="0"><action_set>${action}</action_set></synapse></transition_graph>`;
   const transition = new Transition(1, readGraph(xml(graph)));
   runner.start(transition.next()[0]!, transition, view);
-  return { effects, runner, view };
+  return { effects, runner, view, transition };
 }
 
 test("the maintenance of a remote node is recorded", () => {
@@ -94,4 +95,13 @@ test("waiting for one that is off keeps no service from starting", () => {
     return executor.step({ type: "execute", request }, { monotonicMs: 0, wallMs: 0 });
   });
   expect(effects.at(-1)).toMatchObject({ type: "run", action: "start", agent: { type: "Dummy" } });
+});
+
+test("only the result of its own node ends an action", () => {
+  const { runner, view, transition } = started(`<rsc_op id="1" operation="stop" on_node="node2">
+    <primitive id="db" class="lsb" type="db"/><attributes/></rsc_op>`);
+  const stop = { resource: "db", task: "stop", intervalMs: 0, callId: 1, status: 0, rc: 0 };
+  const from = (node: string) =>
+    runner.onResult({ ...stop, node, transitionKey: `1:1:0:${UUID}` }, transition, view);
+  expect([from("r1"), from("node2")]).toEqual(["unexpected", "matched"]);
 });
