@@ -7,6 +7,7 @@ import { CibStorage, cibText } from "../../internal/host/cib-storage.ts";
 import { now, within } from "../../internal/host/clock.ts";
 import { disk } from "../../internal/host/disk.ts";
 import { EngineHost } from "../../internal/host/engine-host.ts";
+import { EngineJournal } from "../../internal/host/engine-journal.ts";
 import { fenceAgentInfo } from "../../internal/host/fence-info.ts";
 import { localZone } from "../../internal/host/libc-zone.ts";
 import { notifySupervisor, restartAtStandstill } from "../../internal/host/notify.ts";
@@ -54,6 +55,8 @@ async function runEngine({ settings, log, agents }: Daemon): Promise<number> {
   // In /run, which is empty after a boot: whoever finds it follows an engine that did not leave.
   const marker = underRoot(join(Paths.runFolder, "engine.running"));
   const leftovers = existsSync(marker);
+  const journal = new EngineJournal(underRoot(join(Paths.runFolder, "journal")), log);
+  if (!leftovers) journal.clear();
   mkdirSync(underRoot(Paths.runFolder), { recursive: true });
   // Empty, so that it needs no room.
   writeFileSync(marker, "");
@@ -64,6 +67,7 @@ async function runEngine({ settings, log, agents }: Daemon): Promise<number> {
     log,
     saveCib: (...what) => cibDisk.run({ type: "cib", folder, cib: cibText(...what) }),
     marker: { clear: () => disk.remove(marker) },
+    journal,
     ready: () => {
       notifySupervisor("READY=1");
       restartAtStandstill();
@@ -87,6 +91,7 @@ async function runEngine({ settings, log, agents }: Daemon): Promise<number> {
       ground,
       startedAt: now(),
       leftovers,
+      journal: journal.read(),
       dcVersion: `${PACEMAKER_VERSION}-muster`,
       ocfRoot: underRoot(Paths.ocfRoot),
       runFolder: underRoot("/run"),

@@ -216,7 +216,7 @@ export class DesignatedController {
   /** All members join (again): their state and history go into the CIB that was agreed on. */
   #integrate(view: DcView): void {
     this.#state = "S_INTEGRATION";
-    // After a crash here, a ring without an engine is no machine that boots: services may run there.
+    // After a crash here, another engine may have crashed too: only the journal excuses a peer.
     if (!this.#options.leftovers) this.#markPending(this.#withoutEngine(), view);
     this.#bootstrap(view);
     this.#markAbsent(view);

@@ -45,6 +45,31 @@ export function lostChanges(
   ];
 }
 
+/** It was let go, was fenced or is pending, and is not about to join: to lack an engine is no failure. */
+export function isExcused(state: Element, hasEngine: boolean): boolean {
+  const joining = hasEngine && isZero(state.get("crmd"));
+  return state.has("in_ccm") && state.get("expected") !== "member" && !joining;
+}
+
+/**
+ * Puts back the `state` of an excused node, as it was before a crash here. While the ring stays the same,
+ * an engine there takes this node for pending and starts nothing, so its history still holds. After
+ * another ring anything may run there: it is pending, or unseen.
+ */
+export function recalledChanges(
+  node: ClusterNode,
+  state: Element,
+  { sameRing, inRing, nowMs }: { sameRing: boolean; inRing: boolean; nowMs: number },
+): CibChange[] {
+  if (!sameRing || neverJoined(state)) return inRing ? [arrivedChange(node, nowMs)] : [];
+  // The crash may have come before its leaving was recorded.
+  const input = state.clone().set("crmd", "0").set("join", "down");
+  if (!inRing || leftRunning(state)) input.set("in_ccm", "0");
+  input.first("transient_attributes")?.remove();
+  // Fails, as it should, when the node's own join overtakes it.
+  return [{ operation: "create", scope: "status", input }];
+}
+
 /** Of `in_ccm` and `crmd`: not there. */
 export function isZero(value: string | null): boolean {
   return value === null || value === "0" || value === "false" || value === "offline";

@@ -248,6 +248,7 @@ export class Fencer {
         this.#ended(message.record);
         break;
       case "history":
+        this.#headStart.durations.merge(message.tookMs ?? {});
         // What nobody leads any more would never end, and later requests would join it.
         this.#history.merge(
           message.records.filter((each) => !isPending(each) || this.#members.includes(each.origin)),
@@ -271,7 +272,12 @@ export class Fencer {
       this.#context.log("info", `${action} of ${target} for ${query.client} joins ${first.id}`);
       return;
     }
-    this.#history.put(this.#newRecord(query.id, leader, query));
+    const record = this.#newRecord(query.id, leader, query);
+    this.#history.put(record);
+    this.#headStart.durations.begin(
+      record,
+      this.#context.now.monotonicMs + Math.max(0, query.delayMs),
+    );
     if (leader === this.#context.self) this.#lead(query.id, query);
     this.#devices.find(query, (devices) => {
       const offers = devices.map((device) => this.#offer(device, query));
@@ -370,6 +376,8 @@ export class Fencer {
   #ended(told: FenceRecord): void {
     const { monotonicMs, wallMs } = this.#context.now;
     const record = { ...told, completedMs: wallMs };
+    const pending = this.#history.get(record.id);
+    if (pending !== undefined && record.state === "done") this.#headStart.measure(pending);
     this.#history.witness(record, monotonicMs);
     const byUs = record.origin === this.#context.self;
     this.#context.emit({ type: "notify", record, byUs });
@@ -410,7 +418,8 @@ export class Fencer {
     }
     const stayed = before.filter((name) => names.includes(name)).sort();
     if (come.length > 0 && stayed[0] === this.#context.self) {
-      this.#send({ kind: "history", records: this.#history.list(null).reverse() });
+      const records = this.#history.list(null).reverse();
+      this.#send({ kind: "history", records, tookMs: this.#headStart.durations.all() });
     }
   }
 

@@ -4,7 +4,8 @@ import { type FenceConfiguration, levelsFor } from "./configuration.ts";
 import type { Context } from "./context.ts";
 import { actionTimeoutMs, delays, hostCheck, inStaticList, supports } from "./device-parameters.ts";
 import type { Devices } from "./devices.ts";
-import type { FenceDevice, FenceRequest } from "./types.ts";
+import { Durations } from "./durations.ts";
+import type { FenceDevice, FenceRecord, FenceRequest } from "./types.ts";
 
 /** What fence agents allow a change of power by default. */
 const SHORTEST_MS = 20_000;
@@ -13,6 +14,8 @@ const LONGEST_MS = 120_000;
 const SKEW_MS = 5_000;
 /** Fencing is several exchanges with a device, where a monitor is one. */
 const EXCHANGES = 3;
+/** A fencing may take longer than the last one did. */
+const MARGIN = 1.5;
 const ASK_AGAIN_MS = 3_000;
 
 interface Wait {
@@ -26,6 +29,7 @@ interface Wait {
  * that one of the two survives. A node that has no power fences nobody and is not waited for.
  */
 export class HeadStart {
+  readonly durations = new Durations();
   readonly #context: Context;
   readonly #bench: Bench;
   readonly #devices: Devices;
@@ -61,7 +65,7 @@ export class HeadStart {
     this.#context.log(
       "notice",
       `No fencing delay decides this split, so ${target} goes first: waiting ` +
-        `${Math.round(this.#lengthMs() / 1000)}s to ${action} it, unless it has no power`,
+        `${Math.round(this.#lengthMs(target) / 1000)}s to ${action} it, unless it has no power`,
     );
     this.#waitOn(wait);
     this.#devices.find({ ...request, timeoutMs: SHORTEST_MS }, (devices) => {
@@ -80,15 +84,32 @@ export class HeadStart {
     return waits.map(({ request }) => request);
   }
 
-  #lengthMs(): number {
+  /** Learns from a fencing that has succeeded. */
+  measure(pending: FenceRecord): void {
+    const tookMs = this.durations.succeed(pending, this.#context.now.monotonicMs);
+    const { configuration } = this.#devices;
+    const devices = configuration.clusterDevices;
+    const coveredMs = Math.max(SHORTEST_MS - SKEW_MS, ...devices.map(declaredMs));
+    if (tookMs <= coveredMs || devices.length === 0) return;
+    if (delaysDiffer(configuration, [this.#context.self, pending.target])) return;
+    this.#context.log(
+      "warning",
+      `Fencing ${pending.target} took ${Math.round(tookMs / 1000)}s: if both sides of a split ` +
+        "may fence, set the device's pcmk_reboot_timeout above that, so that one side waits long enough",
+    );
+  }
+
+  #lengthMs(target: string): number {
+    const measuredMs = Math.max(this.durations.of(this.#context.self), this.durations.of(target));
     const declared = this.#devices.configuration.clusterDevices.map(declaredMs);
-    const deviceMs = Math.max(EXCHANGES * this.#bench.slowestMs, ...declared);
+    const deviceMs = Math.max(EXCHANGES * this.#bench.slowestMs, MARGIN * measuredMs, ...declared);
     return Math.min(LONGEST_MS, Math.max(SHORTEST_MS, deviceMs + SKEW_MS));
   }
 
   /** The length is taken anew at its end: the device may have shown itself slower meanwhile. */
   #waitOn(wait: Wait): void {
-    const leftMs = Math.round(wait.sinceMs + this.#lengthMs() - this.#context.now.monotonicMs);
+    const endMs = wait.sinceMs + this.#lengthMs(wait.request.target);
+    const leftMs = Math.round(endMs - this.#context.now.monotonicMs);
     if (leftMs > 0) this.#context.setTimer(wait.id, leftMs, () => this.#waitOn(wait));
     else if (this.#end(wait)) this.#fence(wait.request);
   }

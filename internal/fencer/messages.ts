@@ -53,7 +53,12 @@ export const fenceMessage = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("self-fence"), operation: text, target: text }),
   z.object({ kind: z.literal("result"), record }),
   // For nodes that joined.
-  z.object({ kind: z.literal("history"), records: z.array(record) }),
+  z.object({
+    kind: z.literal("history"),
+    records: z.array(record),
+    /** By target: how long its last fencing took. */
+    tookMs: z.record(text, z.number()).optional(),
+  }),
   z.object({ kind: z.literal("history-cleanup"), target: text.nullable() }),
 ]);
 

@@ -15,6 +15,7 @@ import type { Element } from "../xml/mod.ts";
 import type { AgentHost } from "./agent-host.ts";
 import { clock, now, within } from "./clock.ts";
 import { watchLocalTime } from "./clock-watch.ts";
+import type { EngineJournal } from "./engine-journal.ts";
 import { LocalEffects } from "./local-effects.ts";
 import { listenLocal } from "./local-server.ts";
 import { givenMachineName } from "./machine-name.ts";
@@ -54,6 +55,7 @@ export interface EngineOptions {
   /** Settles when the CIB survives a loss of power; waits for the disk in another thread. */
   saveCib: (cib: Element, ground: Ground | null) => Promise<void>;
   marker: RunMarker;
+  journal: EngineJournal;
   /** Called once, when the tools are listened to. */
   ready: () => void;
   agents: AgentHost;
@@ -188,6 +190,9 @@ export class EngineHost {
         return;
       case "persist":
         this.#writing = this.#persist(effect.sequence, effect.cib, effect.ground);
+        return;
+      case "note":
+        this.#options.journal.write(effect.key, effect.value);
         return;
       case "search":
         this.#options.search(effect.cib, effect.search, (found) =>

@@ -1,28 +1,44 @@
-import { withoutInstance } from "../base/mod.ts";
+import { z } from "zod";
+import { isTrue, parseBoolean, withoutInstance } from "../base/mod.ts";
+import { BOOTSTRAP_SET, resolveReference, usualNvpairs } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
+import type { Journal, Notes } from "./journal.ts";
 
 /** Beyond so many, those that were deleted first are forgotten. */
 const MOST_DELETED = 10_000;
+/** What a bundle appends to its id for its containers and addresses. */
+const BUNDLE_PART = /-(docker|podman|ip)-[\d.]+$/;
+
+type Handling = [id: string, onFail: string | null];
+const handlingList = z.array(z.tuple([z.string(), z.string().nullable()]));
 
 /** Keeps the `on-fail` of stops beyond a deletion: what was to block must not fence instead. */
 export class DeletedResources {
   #configured = new Map<string, string | null>();
-  readonly #onFail = new Map<string, string | null>();
+  readonly #onFail: Map<string, string | null>;
+  readonly #notes: Notes<Handling[]>;
+
+  constructor(journal: Journal) {
+    this.#notes = journal.topic("deleted", handlingList);
+    this.#onFail = new Map(this.#notes.inherited.get("all"));
+  }
 
   configure(cib: Element): void {
     const before = this.#configured;
     this.#configured = stopHandlings(cib.first("configuration")?.first("resources") ?? null);
-    for (const [id, onFail] of before) {
-      if (!this.#configured.has(id)) this.#onFail.set(id, onFail);
-    }
+    const deleted = [...before].filter(([id]) => !this.#configured.has(id));
+    for (const [id, onFail] of deleted) this.#onFail.set(id, onFail);
     for (const id of this.#onFail.keys()) {
       const superfluous = this.#onFail.size > MOST_DELETED || this.#configured.has(id);
       if (superfluous) this.#onFail.delete(id);
     }
+    if (deleted.length > 0) this.#notes.set("all", [...this.#onFail]);
   }
 
   has(resource: string): boolean {
-    return this.#onFail.has(withoutInstance(resource));
+    const id = withoutInstance(resource);
+    if (this.#configured.has(id)) return false;
+    return this.#onFail.has(id) || this.#onFail.has(id.replace(BUNDLE_PART, ""));
   }
 
   /** Gives the stop of a deleted resource its `on-fail` back; false for any other action. */
@@ -34,9 +50,30 @@ export class DeletedResources {
   }
 }
 
+/** False where the administrator has said that deleted resources are to run on. */
+export function stopsOrphans(cib: Element, node: string): boolean {
+  const configuration = cib.first("configuration");
+  const read = (holder: Element | null | undefined, set: string): Map<string, string> =>
+    holder ? usualNvpairs(holder, set, BOOTSTRAP_SET) : new Map();
+  const properties = read(configuration?.first("crm_config"), "cluster_property_set");
+  const defaults = read(configuration?.first("rsc_defaults"), "meta_attributes");
+  const nodes = configuration?.first("nodes")?.elements("node");
+  const attributes = read(
+    nodes?.find((each) => each.get("uname") === node),
+    "instance_attributes",
+  );
+  const maintenance = [
+    properties.get("maintenance-mode"),
+    defaults.get("maintenance"),
+    attributes.get("maintenance"),
+  ];
+  const managed = [properties.get("stop-orphan-resources"), defaults.get("is-managed")];
+  return !maintenance.some(isTrue) && managed.every((value) => parseBoolean(value) !== false);
+}
+
 function stopHandlings(resources: Element | null): Map<string, string | null> {
   const handlings = new Map<string, string | null>();
-  for (const kind of ["template", "primitive"]) {
+  for (const kind of ["template", "primitive", "bundle"]) {
     for (const resource of resources?.descendants(kind) ?? []) {
       const inherited = handlings.get(resource.get("template") ?? "") ?? null;
       handlings.set(resource.id, stopHandling(resource) ?? inherited);
@@ -46,8 +83,9 @@ function stopHandlings(resources: Element | null): Map<string, string | null> {
 }
 
 function stopHandling(resource: Element): string | null {
-  const operations = resource.first("operations")?.elements("op");
-  const stop = operations?.find((op) => op.get("name") === "stop");
-  const pair = stop?.descendants("nvpair").find((each) => each.get("name") === "on-fail");
-  return stop?.get("on-fail") ?? pair?.get("value") ?? null;
+  const written = resource.first("operations");
+  const operations = written && resolveReference(written);
+  const stop = operations?.elements("op").find((op) => op.get("name") === "stop");
+  if (stop === undefined) return null;
+  return stop.get("on-fail") ?? usualNvpairs(stop, "meta_attributes").get("on-fail") ?? null;
 }

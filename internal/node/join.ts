@@ -39,7 +39,8 @@ export function joinChanges(
     same ? [] : [history],
   );
   const changes: CibChange[] = [{ operation: "modify", scope: "status", input, allowCreate: true }];
-  if (!same && recorded !== null) {
+  // Also when none is recorded: a DC that has crashed may be putting an old one back.
+  if (!same) {
     changes.unshift({ operation: "delete", scope: "status", xpath: `${nodeStatePath(self)}/lrm` });
   }
   if (first) {

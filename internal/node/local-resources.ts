@@ -24,8 +24,9 @@ import {
 import { Element, parseXml } from "../xml/mod.ts";
 import { Awaited } from "./awaited.ts";
 import type { LocalOrder } from "./group/messages.ts";
+import type { Notes } from "./journal.ts";
 import type { ExecutorOrder } from "./remote/messages.ts";
-import { RunningParameters } from "./running-parameters.ts";
+import { isActive, RunningParameters } from "./running-parameters.ts";
 
 /** What is to be done after one of the calls below. */
 export interface LocalOutcome {
@@ -40,6 +41,8 @@ export interface LocalOutcome {
 const ORIGIN = "controld_update_resource_history";
 /** The transition key of what no DC asked for. */
 const UNASKED = "0:0:0:00000000-0000-0000-0000-000000000000";
+/** That of such a probe, behind its number. Like any probe it expects "not running". */
+const OWN_PROBE = ":0:7:00000000-0000-0000-0000-000000000000";
 /** No exit code yet. */
 const NO_RC = 193;
 /** Under way, these tell that the resource is active; anything else under way tells nothing of it. */
@@ -71,7 +74,7 @@ export class LocalResources {
   #known = new Map<string, KnownResource>();
   readonly #awaited = new Awaited();
   readonly #locks = new ShutdownLocks();
-  readonly #running = new RunningParameters();
+  readonly #running: RunningParameters;
   /** Resources whose history goes as soon as what is under way has ended. */
   readonly #toForget = new Set<string>();
   /**
@@ -80,8 +83,9 @@ export class LocalResources {
    */
   readonly #forgotten = new Map<string, string | null>();
 
-  constructor(node: NodeName) {
+  constructor(node: NodeName, notes?: Notes<OperationRequest>) {
     this.#node = node;
+    this.#running = new RunningParameters(notes);
   }
 
   /** An operation is under way that may change, or find out, what runs here. */
@@ -111,6 +115,34 @@ export class LocalResources {
     const latest = Number(last?.get("last-rc-change") ?? 0) || 0;
     this.#known.set(resource.id, { agent, entries, before: new Map(), latest });
     this.continueAfter(resource);
+  }
+
+  /** Takes over how a remote node's services were started. */
+  inherit(running: OperationRequest[]): void {
+    this.#running.inherit(running);
+  }
+
+  /**
+   * Probes deleted resources that ran here and have lost their history: no DC would look for them.
+   * With `letGo` they are forgotten for good instead.
+   */
+  probeDeleted(isDeleted: (resource: string) => boolean, letGo: boolean): LocalOutcome {
+    const outcome = nothing();
+    for (const running of this.#running.all) {
+      const { resource } = running;
+      if (this.#known.has(resource) || !isDeleted(resource) || this.#awaited.on(resource)) continue;
+      if (letGo) this.#running.drop(resource);
+      else outcome.executor.push(this.#ownProbe(running));
+    }
+    return outcome;
+  }
+
+  #ownProbe(running: OperationRequest): ExecutorOrder {
+    this.#callId += 1;
+    const probe = { action: "monitor", intervalMs: 0, startDelayMs: 0, callId: this.#callId };
+    const request = { ...running, ...probe, userData: this.#callId + OWN_PROBE };
+    this.#awaited.add(request);
+    return { type: "execute", request };
   }
 
   /** Call ids go on after those recorded in a part of the CIB. */
@@ -148,6 +180,8 @@ export class LocalResources {
         return this.#cancel(action, resource.id, transitionKey);
       case "delete":
       case "lrm_delete": {
+        // Also after a failed stop that is ignored: the DC is done with it.
+        if (!this.#awaited.on(resource.id)) this.#running.drop(resource.id);
         const outcome = this.forget(resource.id);
         return { ...outcome, acknowledge: { transitionKey, ok: true } };
       }
@@ -317,6 +351,11 @@ export class LocalResources {
     const awaited = this.#awaited.end(result.request);
     // On a remote node another engine may have asked for it: what follows has to sort behind it.
     this.#callId = Math.max(this.#callId, result.request.callId);
+    // A failure on record would get the node fenced, for a service that may be uninstalled by now.
+    if (deleted && result.request.userData.endsWith(OWN_PROBE) && !isActive(result)) {
+      this.#running.drop(result.request.resource);
+      return nothing();
+    }
     if (!awaited) return this.#settle(result, false);
     const request = this.#running.repeat(result, this.#callId + 1);
     if (request === null) return this.#settle(this.#running.counting(result), true);

@@ -165,6 +165,7 @@ export class Membership {
     this.#tellRooms();
     effects.afterwards(() => leadership.elect({ fresh, joining: true }));
     effects.afterwards(() => {
+      if (first) this.#parts.absentPeers.recall();
       this.#join(first);
       if (replaced && leadership.isDc) attributes.request({ task: "refresh" });
       if (leaving.stopping) leaving.requestShutdown();

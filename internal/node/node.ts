@@ -47,7 +47,7 @@ export class Node {
 
   /** Takes one event; gives what is to be done, in order. */
   step(event: NodeEvent, now: Instant): NodeEffect[] {
-    const { changes, effects, leaving } = this.#parts;
+    const { absentPeers, changes, effects, leaving } = this.#parts;
     const todo: NodeEffect[] = [];
     // The alerts about its last moments outlive the node.
     const ofAlert = event.type === "run-done" && event.run.startsWith("al/");
@@ -55,6 +55,7 @@ export class Node {
     this.#parts.now = now;
     effects.afterwards(() => this.#take(event));
     effects.afterwards(() => changes.persist());
+    if (event.type === "ring") effects.afterwards(() => absentPeers.note());
     for (let effect = effects.take(); effect !== undefined; effect = effects.take()) {
       try {
         this.#carryOut(effect, todo);
@@ -106,10 +107,10 @@ export class Node {
   }
 
   #take(event: NodeEvent): void {
-    const { changes, effects, leaving, remotes, requests, watchdog, watchers } = this.#parts;
+    const { changes, effects, leaving, remotes, requests, watchers } = this.#parts;
     switch (event.type) {
       case "start":
-        return watchdog?.start();
+        return this.#parts.fencer.startWatchdog();
       case "ring":
         return this.#onRing(event.event);
       case "request":

@@ -1,5 +1,6 @@
 import type { Instant, TimeZone } from "../base/mod.ts";
 import type { Element } from "../xml/mod.ts";
+import { AbsentPeers } from "./absent-peers.ts";
 import { Alerts } from "./alerts.ts";
 import { Complaints } from "./complaints.ts";
 import { Effects } from "./effects.ts";
@@ -7,6 +8,7 @@ import { Changes } from "./group/changes.ts";
 import { Group } from "./group/group.ts";
 import { Inbox } from "./group/inbox.ts";
 import { JobLimits } from "./job-limits.ts";
+import { Journal } from "./journal.ts";
 import { Leadership } from "./leadership.ts";
 import { Leaving } from "./leaving.ts";
 import { Membership } from "./membership.ts";
@@ -32,6 +34,7 @@ export class Parts {
   now: Instant;
   readonly effects = new Effects();
   readonly names: NodeNames;
+  readonly journal: Journal;
 
   readonly group: Group;
   readonly changes: Changes;
@@ -40,6 +43,7 @@ export class Parts {
 
   readonly membership = new Membership(this);
   readonly leadership = new Leadership(this);
+  readonly absentPeers: AbsentPeers;
   readonly leaving: Leaving;
   readonly jobLimits: JobLimits;
 
@@ -65,6 +69,9 @@ export class Parts {
     this.options = options;
     this.now = options.startedAt;
     this.names = new NodeNames(options.nodes);
+    const emit = (effect: NodeEffect): void => this.effects.emit(effect);
+    this.journal = new Journal(options.journal, emit);
+    this.absentPeers = new AbsentPeers(this);
     this.group = new Group(this);
     this.changes = new Changes(this);
     this.leaving = new Leaving(this);
@@ -74,7 +81,6 @@ export class Parts {
     this.fencer = new FencerRoom(this);
     this.attributes = new AttributesRoom(this);
     this.remotes = remoteLinks(this);
-    const emit = (effect: NodeEffect): void => this.effects.emit(effect);
     const { timeZone, watchdog, leftovers } = options;
     this.alerts = new Alerts({ timeZone, emit, nowMs: () => this.nowMs });
     this.alerts.configure(options.cib);

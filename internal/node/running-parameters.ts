@@ -1,14 +1,18 @@
 import {
   agentName,
+  isConnection,
   type OperationRequest,
   type OperationResult,
   OpStatus,
 } from "../executor/mod.ts";
+import type { Notes } from "./journal.ts";
 
 const STARTS = new Set(["start", "migrate_from"]);
 const RELOADS = new Set(["reload", "reload-agent"]);
 /** Exit codes of a monitor: running or promoted, each also degraded. */
 const ACTIVE = new Set([0, 8, 190, 191]);
+/** It may be there, broken: a generic error, or failed while promoted. */
+const FAILED = new Set([1, 9]);
 const NOT_INSTALLED = 5;
 const NOT_RUNNING = 7;
 
@@ -19,20 +23,66 @@ export class RunningParameters {
   readonly #doubted = new Set<string>();
   /** Probes that found nothing, by the call id of their repetition with the former parameters. */
   readonly #repeated = new Map<number, OperationResult>();
-  /** What the DC sent, by the call id of the operation that the former agent was given instead. */
+  /** What the DC sent, by the call id of the operation that was carried out instead. */
   readonly #replaced = new Map<number, OperationRequest>();
+  /** Known from another engine, and not operated on since. */
+  readonly #inherited = new Set<string>();
+  readonly #notes: Notes<OperationRequest> | undefined;
 
-  note({ request, status, rc, errno }: OperationResult): void {
-    if (errno !== undefined || status === OpStatus.CANCELLED || request.action === "notify") return;
+  constructor(notes?: Notes<OperationRequest>) {
+    this.#notes = notes;
+    this.inherit(notes?.inherited.values() ?? []);
+  }
+
+  /** For each resource that may run, the operation that started or found it. */
+  get all(): OperationRequest[] {
+    return [...this.#byResource.values()];
+  }
+
+  inherit(running: Iterable<OperationRequest>): void {
+    for (const request of running) {
+      this.#byResource.set(request.resource, request);
+      this.#inherited.add(request.resource);
+    }
+  }
+
+  note(result: OperationResult): void {
+    const { request, status, errno } = result;
     const { resource, action } = request;
-    if (this.#doubted.delete(resource)) this.#byResource.delete(resource);
+    const before = this.#byResource.get(resource);
+    if (errno === undefined && status !== OpStatus.CANCELLED && action !== "notify")
+      this.#learn(result);
+    const after = this.#byResource.get(resource);
+    const noted = STARTS.has(action) ? request : before;
+    if (after !== noted) this.#write(resource, after);
+  }
+
+  #learn(result: OperationResult): void {
+    const { request, rc } = result;
+    const { resource, action } = request;
+    const gone = this.#inherited.delete(resource) && isProbe(request) && !mayRun(result);
+    if (this.#doubted.delete(resource) || gone) this.#byResource.delete(resource);
     const found = action === "monitor" && ACTIVE.has(rc) && !this.#byResource.has(resource);
     if (found || STARTS.has(action) || (RELOADS.has(action) && rc === 0)) {
       this.#byResource.set(resource, request);
     } else if (action === "stop" && rc === 0) this.#byResource.delete(resource);
   }
 
+  #write(resource: string, request?: OperationRequest): void {
+    // Fence devices and connections end with their engine.
+    if (request && (request.agent.class === "stonith" || isConnection(request.agent))) return;
+    this.#notes?.set(resource, request ?? null);
+  }
+
+  /** It does not run, or is no longer the cluster's business. */
+  drop(resource: string): void {
+    this.#doubted.delete(resource);
+    this.#inherited.delete(resource);
+    if (this.#byResource.delete(resource)) this.#write(resource);
+  }
+
   doubt(resource: string): void {
+    this.#inherited.delete(resource);
     if (this.#byResource.has(resource)) this.#doubted.add(resource);
   }
 
@@ -40,6 +90,10 @@ export class RunningParameters {
   repeat(result: OperationResult, callId: number): OperationRequest | null {
     const sent = this.#replaced.get(result.request.callId);
     this.#replaced.delete(result.request.callId);
+    if (sent !== undefined && isProbe(sent) && !mayRun(result)) {
+      this.drop(sent.resource);
+      return { ...sent, callId };
+    }
     // The former agent, or its program, was uninstalled: that must not get the node fenced.
     if (sent !== undefined && result.rc === NOT_INSTALLED) return { ...sent, callId };
     return this.#repeatProbe(result, callId);
@@ -48,9 +102,8 @@ export class RunningParameters {
   /** A probe with changed parameters overlooks what still runs with the former: the probe for that. */
   #repeatProbe(probe: OperationResult, callId: number): OperationRequest | null {
     const { request } = probe;
-    const { resource, action, intervalMs } = request;
-    const nothing = action === "monitor" && intervalMs === 0 && probe.rc === NOT_RUNNING;
-    if (!nothing || !this.#doubted.has(resource)) return null;
+    const nothing = isProbe(request) && probe.rc === NOT_RUNNING;
+    if (!nothing || !this.#doubted.has(request.resource)) return null;
     const former = this.#asRunning(request);
     if (sameAgent(former, request) && sameParameters(former, request)) return null;
     this.#repeated.set(callId, probe);
@@ -66,11 +119,22 @@ export class RunningParameters {
 
   /** What the DC asks for, as it is to be carried out. A new agent knows nothing of the old one's service. */
   adapt(sent: OperationRequest): OperationRequest {
+    // A start that is cut short may have done its work.
+    if (STARTS.has(sent.action)) this.#write(sent.resource, sent);
+    if (isProbe(sent) && this.#inherited.has(sent.resource)) return this.#formerProbe(sent);
     if (sent.action !== "stop" && sent.action !== "demote") return sent;
     const running = this.#asRunning(sent);
     if (sameAgent(running, sent)) return sent.action === "stop" ? running : sent;
     this.#replaced.set(sent.callId, sent);
     return running;
+  }
+
+  /** What is found with the former parameters is recorded with them: the DC sees that a restart is due. */
+  #formerProbe(sent: OperationRequest): OperationRequest {
+    const former = this.#asRunning(sent);
+    if (sameAgent(former, sent) && sameParameters(former, sent)) return sent;
+    this.#replaced.set(sent.callId, sent);
+    return former;
   }
 
   /** The resource's agent and own parameters as it runs, and the meta-attributes that the DC sent. */
@@ -84,6 +148,19 @@ export class RunningParameters {
     ]);
     return { ...sent, agent: running.agent, parameters };
   }
+}
+
+/** Whether a monitor has found something that needs a stop. */
+function mayRun(result: OperationResult): boolean {
+  return isActive(result) || (result.errno === undefined && FAILED.has(result.rc));
+}
+
+export function isActive({ rc }: OperationResult): boolean {
+  return ACTIVE.has(rc);
+}
+
+function isProbe({ action, intervalMs }: OperationRequest): boolean {
+  return action === "monitor" && intervalMs === 0;
 }
 
 function sameAgent(a: OperationRequest, b: OperationRequest): boolean {

@@ -56,6 +56,8 @@ export type NodeEffect =
   | { type: "watch-line"; id: number; line: WatchLine }
   /** Put the configuration on disk durably, with the ground that it stands on, then say so. */
   | { type: "persist"; sequence: number; cib: Element; ground: Ground | null }
+  /** Put JSON into the journal before the next effect is carried out; null deletes the key. */
+  | { type: "note"; key: string; value: unknown }
   /** Call `runSearch` outside the loop; answer with `found`. The document is as for `schedule`. */
   | { type: "search"; cib: Element; search: Search }
   /** Run the scheduler. The document may be read until the next step. */
@@ -118,6 +120,8 @@ export interface NodeOptions {
   startedAt: Instant;
   /** An engine before this one ended without having stopped everything. */
   leftovers: boolean;
+  /** What that engine has noted; empty without one. */
+  journal: ReadonlyMap<string, unknown>;
   dcVersion: string;
   /** Null when this machine has none that is used. */
   watchdog: WatchdogOptions | null;

@@ -68,6 +68,7 @@ export class Engine {
       ...held,
       startedAt: machine.now,
       leftovers,
+      journal: new Map(machine.journal),
       dcVersion: "3.0.0-muster",
       watchdog: context.watchdogMs === null ? null : { timeoutMs: context.watchdogMs },
       ocfRoot: "/usr/lib/ocf",
@@ -162,6 +163,10 @@ export class Engine {
         return;
       case "persist":
         this.#persist(effect.sequence, effect);
+        return;
+      case "note":
+        if (effect.value === null) this.#machine.journal.delete(effect.key);
+        else this.#machine.journal.set(effect.key, effect.value);
         return;
       case "search": {
         const found = runSearch(effect.cib, effect.search);

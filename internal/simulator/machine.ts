@@ -67,6 +67,8 @@ export class Machine {
   #engine: Engine | null = null;
   /** Agents at work: processes of the machine, which outlive the engine that started them. */
   readonly agents = new Set<() => void>();
+  /** What its engine has noted for the next. */
+  readonly journal = new Map<string, unknown>();
   powered = false;
   ringRuns = false;
   /** Nobody starts its engine for now: after a boot it is in the ring without one. */
@@ -216,6 +218,7 @@ export class Machine {
     this.agents.clear();
     this.#pid += 1;
     const leftovers = this.#running;
+    if (!leftovers) this.journal.clear();
     if (this.#context.world.activeOn(this.name).length > 0)
       this.forgotMs = this.#context.queue.nowMs;
     this.#running = true;

@@ -57,7 +57,7 @@ export class Inbox {
   configurationChanged(): void {
     const { alerts, cib, effects, jobLimits } = this.#parts;
     this.#parts.names.recall(cib);
-    this.#parts.executor.deleted.configure(cib);
+    this.#parts.executor.configure();
     alerts.configure(cib);
     effects.toFencer({ type: "cib", cib });
     jobLimits.configure();

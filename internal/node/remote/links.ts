@@ -9,6 +9,7 @@ import {
 } from "../../executor/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { Complaints } from "../complaints.ts";
+import { stopsOrphans } from "../deleted-resources.ts";
 import type { LocalOrder } from "../group/messages.ts";
 import type { LocalOutcome } from "../local-resources.ts";
 import type { LocalAnswer, WatchLine } from "../tools/local.ts";
@@ -310,12 +311,24 @@ export class RemoteLinks {
     const link = this.#links.get(node);
     if (link === undefined) return false;
     this.#carryOut(link, link.resources.order(order, this.#options.now().wallMs), done);
+    this.#probeDeleted(link, !stopsOrphans(this.#options.cib(), node));
     return true;
   }
 
   /** Everything on the nodes that are connected to here is probed again. */
   reprobe(): void {
     for (const name of this.#links.keys()) this.order(name, { order: "reprobe" }, () => {});
+  }
+
+  /** Looks for deleted resources on the nodes that are connected to here. */
+  probeDeleted(): void {
+    for (const link of this.#links.values()) this.#probeDeleted(link);
+  }
+
+  #probeDeleted(link: RemoteLink, letGo = false): void {
+    if (link.phase !== "up" || link.handedOver) return;
+    const outcome = link.resources.probeDeleted(this.#options.isDeleted, letGo);
+    if (outcome.executor.length > 0) this.#carryOut(link, outcome, null);
   }
 
   #carryOut(
@@ -366,6 +379,7 @@ export class RemoteLinks {
     const state = this.#stateOf(link);
     // The scheduler reads what stays of its history in the order of the call ids.
     link.resources.continueAfter(state);
+    link.resources.inherit(welcome.running ?? []);
     // Only the node that drove it has died: what agents have set, promotion scores too, still holds.
     const ranOn = welcome.restarted === false && state?.get("in_ccm") === "true";
     if (link.fresh || welcome.restarted === true) this.#appeared(link, ranOn);
@@ -374,6 +388,7 @@ export class RemoteLinks {
     for (const result of welcome.failing ?? []) {
       if (!isRecorded(state, result)) this.#result(link, result);
     }
+    this.#probeDeleted(link);
   }
 
   #result(link: RemoteLink, result: OperationResult): void {

@@ -20,7 +20,7 @@ import type { LocalAnswer, LocalCommand, WatchLine } from "../tools/local.ts";
 const text = z.string();
 const id = z.number();
 
-const request = z.object({
+export const operationRequest = z.object({
   callId: z.number(),
   resource: text,
   agent: z.object({ class: text, provider: text.nullable(), type: text }),
@@ -58,7 +58,7 @@ const metadata = z.object({
 } satisfies Fields<AgentMetadata>);
 
 const result = z.object({
-  request,
+  request: operationRequest,
   status: z.enum(OpStatus),
   rc: z.number(),
   exitReason: text,
@@ -73,7 +73,7 @@ const result = z.object({
 
 /** Those events of an executor that the cluster orders. */
 const order = z.discriminatedUnion("type", [
-  z.object({ type: z.literal("execute"), request }),
+  z.object({ type: z.literal("execute"), request: operationRequest }),
   z.object({ type: z.literal("cancel"), resource: text, action: text, intervalMs: amount }),
   z.object({ type: z.literal("forget"), resource: text }),
 ]);
@@ -118,6 +118,8 @@ export const FROM_REMOTE = [
     restarted: z.boolean().optional(),
     /** Last results of the monitors that fail: whoever was told may not have lived to record them. */
     failing: z.array(result).optional(),
+    /** The operations that started what runs there: its stops need their parameters. */
+    running: z.array(operationRequest).optional(),
   }),
   message("result", "key", "An operation on that node ended", { result }),
   message("queued", "key", "Operations that still wait for their turn", {
@@ -133,7 +135,7 @@ export const FROM_REMOTE = [
 
 export const BESIDE_RESULT = [
   message("origin", "key", "What Pacemaker's form of a result leaves out", {
-    ...request.pick({ agent: true, callId: true }).shape,
+    ...operationRequest.pick({ agent: true, callId: true }).shape,
     ...result.pick({ metadata: true, errno: true }).shape,
   }),
 ];

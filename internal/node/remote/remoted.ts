@@ -11,6 +11,7 @@ import {
 import type { LogLevel } from "../../ports/mod.ts";
 import { Complaints } from "../complaints.ts";
 import { wentAsHoped } from "../local-resources.ts";
+import { RunningParameters } from "../running-parameters.ts";
 import { START_STATE } from "../start-state.ts";
 import type { NodeEffect } from "../types.ts";
 import { DaemonPeers, type PeerEffect } from "./daemon-peers.ts";
@@ -61,6 +62,8 @@ export class Remoted {
   readonly #tools: DaemonTools;
   #results: OperationResult[] = [];
   readonly #lastResults = new WeakMap<OperationRequest, OperationResult>();
+  /** For the next driver. */
+  readonly #running = new RunningParameters();
   /** A cluster node has heard this daemon's welcome. */
   #known = false;
   readonly #drops = new Complaints((line) => this.#log("warning", line));
@@ -143,7 +146,10 @@ export class Remoted {
     this.#known = true;
     switch (message.kind) {
       case "order":
-        for (const event of message.events) this.#execute(event);
+        for (const event of message.events) {
+          if (event.type === "forget") this.#running.drop(event.resource);
+          this.#execute(event);
+        }
         return;
       case "ping":
         this.#peers.tell({ kind: "pong", number: message.number });
@@ -155,6 +161,7 @@ export class Remoted {
         return this.#tools.line(message.id, message.line);
       case "bye":
         this.#log("notice", "The cluster ends its connection");
+        for (const { resource } of this.#running.all) this.#running.drop(resource);
         this.#lost();
         return;
     }
@@ -169,12 +176,14 @@ export class Remoted {
     if (hello.fresh) {
       this.#results = [];
       this.#execute({ type: "forget-all" });
+      for (const { resource } of this.#running.all) this.#running.doubt(resource);
     }
     this.#peers.tell({
       kind: "welcome",
       startState: this.#startState,
       restarted: !this.#known,
       failing: this.#failing(),
+      running: this.#running.all,
     });
     for (const result of this.#results) this.#peers.tell({ kind: "result", result });
     this.#results = [];
@@ -241,6 +250,7 @@ export class Remoted {
         this.#out.push({ ...effect, type: "run-unit" });
         return;
       case "result":
+        this.#running.note(effect.result);
         this.#lastResults.set(effect.result.request, effect.result);
         if (this.#peers.driver !== null)
           this.#peers.tell({ kind: "result", result: effect.result });

@@ -7,17 +7,18 @@ import {
   OpStatus,
 } from "../../executor/mod.ts";
 import { parseXml, printXml } from "../../xml/mod.ts";
-import { DeletedResources } from "../deleted-resources.ts";
+import { DeletedResources, stopsOrphans } from "../deleted-resources.ts";
 import type { LocalOrder } from "../group/messages.ts";
 import { type LocalOutcome, LocalResources } from "../local-resources.ts";
 import type { Parts } from "../parts.ts";
+import { operationRequest } from "../remote/messages.ts";
 
 type OrderDone = (error: string | null) => void;
 
 /** The executor within a node: actions go in, and results come out as history. */
 export class ExecutorRoom {
   readonly local: LocalResources;
-  readonly deleted = new DeletedResources();
+  readonly deleted: DeletedResources;
   readonly #parts: Parts;
   readonly #executor: Executor;
 
@@ -25,7 +26,21 @@ export class ExecutorRoom {
     const { nodeId, nodeName, ocfRoot, runFolder, operationLimit, agentEnv: env } = parts.options;
     this.#parts = parts;
     this.#executor = new Executor({ nodeName, ocfRoot, runFolder, operationLimit, env });
-    this.local = new LocalResources({ uuid: String(nodeId), name: nodeName });
+    const running = parts.journal.topic("running", operationRequest);
+    this.local = new LocalResources({ uuid: String(nodeId), name: nodeName }, running);
+    this.deleted = new DeletedResources(parts.journal);
+    // To notice what was deleted while no engine ran here.
+    if (parts.options.leftovers) this.deleted.configure(parts.options.cib);
+  }
+
+  configure(): void {
+    this.deleted.configure(this.#parts.cib);
+    this.#probeDeleted();
+    this.#parts.remotes.probeDeleted();
+  }
+
+  #probeDeleted(letGo = false): void {
+    this.apply(this.local.probeDeleted((resource) => this.deleted.has(resource), letGo));
   }
 
   step(event: ExecutorEvent): void {
@@ -92,6 +107,7 @@ export class ExecutorRoom {
       // What the DC orders is part of its own transition.
       const reason = order.order === "failure-clear" ? "state" : "client";
       this.apply(this.local.order(order, nowMs), reason, done);
+      this.#probeDeleted(!stopsOrphans(this.#parts.cib, options.nodeName));
     } else if (!remotes.order(node, order, done)) done(`${node} is not connected to here`);
   }
 

@@ -1,3 +1,4 @@
+import { z } from "zod";
 import { ExitCode } from "../../base/mod.ts";
 import { propertiesOf } from "../../cib/mod.ts";
 import { findNodeState } from "../../controller/mod.ts";
@@ -9,6 +10,7 @@ import {
   type FencerEvent,
   HUMAN,
 } from "../../fencer/mod.ts";
+import type { Notes } from "../journal.ts";
 import type { Parts } from "../parts.ts";
 import { deviceAnswer, fenceAnswer } from "../tools/fencing.ts";
 
@@ -18,10 +20,12 @@ export class FencerRoom {
   readonly #fencer: Fencer;
   /** Successful fencing that no DC may have recorded yet: target and action. */
   readonly #unrecorded = new Map<string, string>();
+  readonly #orders: Notes<boolean>;
 
   constructor(parts: Parts) {
     const { options } = parts;
     this.#parts = parts;
+    this.#orders = parts.journal.topic("fencer", z.boolean());
     this.#fencer = new Fencer({
       nodeName: options.nodeName,
       random: options.random,
@@ -31,6 +35,13 @@ export class FencerRoom {
       watchdogTimeoutMs: options.watchdog?.timeoutMs ?? null,
       watchdogAskedMs: options.watchdog?.askedMs,
     });
+  }
+
+  /** Peers count on the reset that they have ordered, whichever engine heard of it. */
+  startWatchdog(): void {
+    const { watchdog } = this.#parts;
+    if (this.#orders.inherited.has("self-fence")) watchdog?.fenced();
+    else watchdog?.start();
   }
 
   history(target: string | null): FenceRecord[] {
@@ -62,6 +73,7 @@ export class FencerRoom {
       case "notify":
         return this.#fenced(effect.record);
       case "self-fence":
+        this.#orders.set("self-fence", true);
         return watchdog?.fenced();
       case "unfit":
         effects.log("error", effect.reason);

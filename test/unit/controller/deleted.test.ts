@@ -14,6 +14,12 @@ describe.each([
   ["is ignored", service("s", stop("ignore"))],
   ["blocks, in a clone", `<clone id="all">${service("s", stop("block"))}</clone>`],
   [
+    "blocks by reference",
+    `${service("t", stop("block"))}${service("s")}`
+      .replace("<operations>", '<operations id="shared">')
+      .replace("<operations>", '<operations id-ref="shared">'),
+  ],
+  [
     "blocks by its template",
     `${service("t", stop("block")).replaceAll("primitive", "template")}<primitive id="s" template="t"/>`,
   ],

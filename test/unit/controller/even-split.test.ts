@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
 import type { SimulatedCluster } from "../../../internal/simulator/mod.ts";
-import { fenced, machines, pairs, running, type Setting, service, settle } from "./stage.ts";
+import { crash, fenced, machines, pairs, running, type Setting, service, settle } from "./stage.ts";
 
 const TWO: Setting = { resources: service("s"), nodes: 2, twoNode: true };
 
@@ -124,3 +124,24 @@ test("a peer that is back within its head start is not fenced", () => {
   cluster.run(60_000);
   expect([fenced(cluster), cluster.settled()]).toEqual([[], true]);
 });
+
+test.each(["node1", "node2"])(
+  "a device that took 40 seconds to fence %s costs one node",
+  (node) => {
+    const cluster = running(TWO);
+    const other = cluster.machines.find(({ name }) => name !== node)!;
+    const quickMs = cluster.fencingMs;
+    cluster.fencingMs = 40_000;
+    other.request("fence", { node, action: "reboot" }, () => {});
+    cluster.run(50_000);
+    cluster.fencingMs = quickMs;
+    cluster.powerOn();
+    settle(cluster);
+    crash(cluster, "node2");
+    cluster.fencingMs = 45_000;
+    cluster.devices.lagMs = 45_000;
+    cut(cluster, 150_000);
+    expect(fenced(cluster)).toEqual([node, "node2"]);
+    expect(cluster.log.join("\n")).toContain(`Fencing ${node} took 40s`);
+  },
+);

@@ -99,3 +99,18 @@ export function controllerOf(members: ClusterNode[]): DesignatedController {
     jobLimit: () => 4,
   });
 }
+
+/** Kills an engine and starts the next, which then has time for all that it may decide. */
+export function crash(cluster: SimulatedCluster, node: string, meanwhile = (): void => {}): void {
+  cluster.machine(node).killEngine();
+  cluster.run(200);
+  meanwhile();
+  cluster.machine(node).startEngine();
+  cluster.run(60_000);
+}
+
+export function setProperty(cluster: SimulatedCluster, name: string, value: string): void {
+  const input = pairs("cluster_property_set", "options", { [name]: value });
+  cluster.cib("node1", { operation: "modify", scope: "crm_config", input });
+  settle(cluster);
+}

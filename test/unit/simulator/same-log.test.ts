@@ -5,7 +5,7 @@ import { hashOfLog } from "../../sim/hash.ts";
 const ROOT = resolve(import.meta.dir, "../../..");
 const SEED = 7;
 /** What every machine must get. A change of behaviour changes it: `bun test/sim/hash.ts` prints the new one. */
-const HASH = "164060b0b553193b968fc8d90da9dabc1d8a7c923a9b646af2c78539c342a90a";
+const HASH = "b722ecf57f33d26f14063679a784ad4da494a674554ae54a61158e0962ae910f";
 
 test("the same seed gives the same log to the byte, here as everywhere", () => {
   expect(hashOfLog(SEED)).toBe(HASH);
