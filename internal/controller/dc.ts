@@ -21,6 +21,8 @@ import { Transition } from "./transition.ts";
 
 /** How long a node whose engine died may take to start it again before it counts as failed. */
 const RESPAWN_MS = 5_000;
+/** Time for a ring that was started again with its engine to find its peers. */
+const MERGE_MS = 3_000;
 /** How long members may take to join before the DC goes on without them, unless configured. */
 const INTEGRATION_MS = 30_000;
 /** The record of a lost node is awaited so long: a decision without it would count on the node. */
@@ -204,6 +206,14 @@ export class DesignatedController {
     const left = propertiesOf(view).get("dc-deadtime") - uptimeMs;
     if (left > 0) this.#hold("start-up", left);
     this.#releaseStartUpWhenComplete();
+    this.#shortenStartUpInSplit();
+  }
+
+  /** After a crash the missing side is not booting: it may have quorum too, and our head start runs. */
+  #shortenStartUpInSplit(): void {
+    const split = this.#quorate && !this.#soleQuorum && this.#withoutEngine().length === 0;
+    if (split && this.#options.leftovers && this.#holds.has("start-up"))
+      this.#hold("start-up", MERGE_MS);
   }
 
   #releaseStartUpWhenComplete(): void {
@@ -363,6 +373,7 @@ export class DesignatedController {
     if (this.#state === "S_NOT_DC") return;
     const arrived = this.#withoutEngine().filter(({ nodeId }) => !before.has(nodeId));
     this.#markPending(arrived, view);
+    this.#shortenStartUpInSplit();
     if (quorate && !had) this.#awaitReturn(this.#withoutEngine(), view);
     // Now it is our stops that the others wait for.
     if (!quorate)

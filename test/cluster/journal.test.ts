@@ -8,7 +8,8 @@ test("an engine that is killed between an update and its stop leaves nothing beh
   const folder = mkdtempSync(join(tmpdir(), "muster-state-"));
   const [former, wanted] = [join(folder, "former"), join(folder, "wanted")];
   await withCluster({ nodes: 1, net: 171 }, async (cluster) => {
-    const pcs = (line: string): boolean => cluster.exec("node1", "pcs", ...line.split(" ")).code === 0;
+    const pcs = (line: string): boolean =>
+      cluster.exec("node1", "pcs", ...line.split(" ")).code === 0;
     expect(pcs("property set stonith-enabled=false")).toBe(true);
     expect(pcs(`resource create s ocf:pacemaker:Dummy state=${former}`)).toBe(true);
     await until("it runs", 60_000, () => existsSync(former));

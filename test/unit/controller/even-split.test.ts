@@ -145,3 +145,15 @@ test.each(["node1", "node2"])(
     expect(cluster.log.join("\n")).toContain(`Fencing ${node} took 40s`);
   },
 );
+
+test.each(["node1", "node2"])(
+  "the engine of %s crashes as the split begins: one survives",
+  (node) => {
+    const cluster = running({ ...TWO, packets: true });
+    cluster.fencingMs = 4_000;
+    cluster.devices.lagMs = 4_000;
+    cut(cluster, 1_000);
+    crash(cluster, node);
+    expect(fenced(cluster)).toEqual(["node2"]);
+  },
+);
