@@ -2,6 +2,7 @@ import { isIPv6 } from "node:net";
 import type { UdpSocket } from "../../host/udp.ts";
 import { LateUdpSocket } from "../../host/udp-late.ts";
 import type { RingConfig } from "../../member/mod.ts";
+import { resolveAll } from "../resolve.ts";
 import type { CutList } from "./cut.ts";
 import type { TransportEvents } from "./transport.ts";
 import type { Batch } from "./udp-peers.ts";
@@ -12,16 +13,9 @@ import { UnsealedTransport } from "./unsealed.ts";
  * group, from the port below.
  */
 export class UdpTransport extends UnsealedTransport {
-  readonly #group: string;
+  #group = "";
   #sockets: { own: UdpSocket; group: UdpSocket; sender: UdpSocket } | null = null;
   #toGroup: Batch = [];
-
-  private constructor(config: RingConfig, cut: CutList, events: TransportEvents) {
-    super(config, cut, events);
-    const { mcastAddress } = config.settings.links[0]!;
-    const { clusterName } = config.settings;
-    this.#group = mcastAddress ?? multicastAddress(clusterName, isIPv6(this.peers.me.address));
-  }
 
   /** Rejects with the bind error of the operating system. */
   static async open(
@@ -31,6 +25,7 @@ export class UdpTransport extends UnsealedTransport {
   ): Promise<UdpTransport> {
     const link = config.settings.links[0]!;
     const transport = new UdpTransport(config, cut, events);
+    transport.#group = await groupOf(config, isIPv6(transport.peers.me.address));
     await transport.#open(link.ttl);
     return transport;
   }
@@ -78,6 +73,14 @@ export class UdpTransport extends UnsealedTransport {
     const { own, group } = this.#sockets ?? {};
     return Math.min(own?.receiveBuffer ?? 0, group?.receiveBuffer ?? 0);
   }
+}
+
+async function groupOf({ settings }: RingConfig, ipv6: boolean): Promise<string> {
+  const name = settings.links[0]!.mcastAddress ?? multicastAddress(settings.clusterName, ipv6);
+  const all = (await resolveAll([name])).get(name) ?? [];
+  const group = all.find((address) => isIPv6(address) === ipv6) ?? all[0];
+  if (group === undefined) throw new Error(`failed to parse mcast address '${name}'`);
+  return group;
 }
 
 /** The group that Corosync derives from the cluster's name when the file gives none. */

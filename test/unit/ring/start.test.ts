@@ -6,9 +6,11 @@ import { join } from "node:path";
 import * as deadline from "../../../internal/host/cpu-deadline.ts";
 import * as own from "../../../internal/host/own-addresses.ts";
 import * as realtime from "../../../internal/host/realtime.ts";
+import { LateUdpSocket } from "../../../internal/host/udp-late.ts";
 import { loadConfig } from "../../../internal/ring/config.ts";
 import { PriorityGuard } from "../../../internal/ring/priority.ts";
 import * as resolver from "../../../internal/ring/resolve.ts";
+import { UdpTransport } from "../../../internal/ring/transport/udp-multicast.ts";
 import { configOf, confText } from "../../../internal/simulator/ring/conf.ts";
 
 const TEXT = confText({ nodes: [71, 72], links: [0], twoNode: false, totem: {} });
@@ -36,6 +38,17 @@ test("bindnetaddr names the node only on the machine that has this address", asy
   const text = `${TEXT}\ntotem {\ninterface {\nbindnetaddr: 10.0.0.71\n}\n}`;
   expect(await nodeAt("10.0.0.72", text)).toBe(72);
   expect(await nodeAt("127.0.0.1", text.replaceAll("10.0.0.", "127.9.0."))).toBe(71);
+});
+
+test("mcastaddr may be a name", async () => {
+  spyOn(resolver, "resolveAll").mockResolvedValue(new Map([["group", ["ff15::1", "239.1.2.3"]]]));
+  const open = spyOn(LateUdpSocket, "open").mockResolvedValue({} as never);
+  const config = configOf(
+    `${TEXT}\ntotem {\ntransport: udp\ninterface {\nmcastaddr: group\n}\n}`,
+    71,
+  );
+  await UdpTransport.open(config, {} as never, {} as never);
+  expect(open.mock.calls.map(([{ address }]) => address)).toContain("239.1.2.3");
 });
 
 function startGuard(system: string): void {
