@@ -7,7 +7,7 @@ import { actionsOf, type PlannedAction } from "./actions.ts";
 import { Adviser, type Goal, planText } from "./advice.ts";
 import { whyOf } from "./cause.ts";
 import { type ChainLink, chainOf } from "./chain.ts";
-import { type Fate, fateOf, fateText, type Outlook, outlookOf } from "./fate.ts";
+import { type Fate, fateOf, fateText, type Outlook, outlookOf, stoppingOn } from "./fate.ts";
 import { managed, nodesIn, promoted, running, runningOn, WITHOUT_LOOP } from "./goals.ts";
 import { unfenced } from "./hindrances.ts";
 import { unpromoted } from "./promotion.ts";
@@ -55,15 +55,17 @@ export function explainResource(
   only: string | null,
 ): Explanation[] {
   const outlook = outlookOf(working);
+  const asked = primitivesNamed(working, id);
+  const rests = outlook.done.size === 0 && !asked.some(stoppingOn);
   const inquiry: Inquiry = {
     working,
     outlook,
     atRest:
-      outlook.done.size === 0 ? working : new ClusterCopy(working.cib, working.options).settle(),
+      rests ? working : new ClusterCopy(working.cib, working.options).settle(),
     loop: outlook.stuck ? findOrderLoop(working) : null,
     adviser: new Adviser(working),
   };
-  return primitivesNamed(working, id).map((resource) => explain(inquiry, resource, only));
+  return asked.map((resource) => explain(inquiry, resource, only));
 }
 
 /** For one who may read only a part of the CIB: advice that was tried on that part proves nothing. */

@@ -56,7 +56,7 @@ export function fateOf(resource: Resource, { done, fenced }: Outlook): Fate {
     actions.flatMap((action) =>
       action.task === task && !action.pseudo ? (action.node ?? []) : [],
     );
-  const stopped = on("stop");
+  const stopped = [...on("stop"), stoppingOn(resource)];
   const kept = resource.activeOn.filter(
     (node) => !stopped.includes(node) && !fenced.has(node.name),
   );
@@ -70,6 +70,11 @@ export function fateOf(resource: Resource, { done, fenced }: Outlook): Fate {
   };
 }
 
+/** Where a stop is under way. The scheduler plans as if the resource still ran there. */
+export function stoppingOn({ pendingTask, pendingNode }: Resource): Node | null {
+  return pendingTask === "stop" && pendingNode?.online === true ? pendingNode : null;
+}
+
 function isReached({ online, awaitsConnection, connection }: Node, done: Set<number>): boolean {
   if (!awaitsConnection || connection === null) return online;
   return connection.actions.some(({ id, task }) => task === "start" && done.has(id));
@@ -77,6 +82,7 @@ function isReached({ online, awaitsConnection, connection }: Node, done: Set<num
 
 /** Such as "runs on node1 (Started) and is to move to node2". */
 export function fateText(resource: Resource, fate: Fate): string {
+  if (fate.nodes.length === 0 && stoppingOn(resource) !== null) return presentText(resource);
   return `${presentText(resource)} and ${futureText(resource, fate)}${roleText(resource, fate)}`;
 }
 

@@ -1,6 +1,6 @@
 import { type Node, type Resource, reasonText, type WorkingSet } from "../../scheduler/mod.ts";
 import { whyOf } from "./cause.ts";
-import type { Fate } from "./fate.ts";
+import { type Fate, stoppingOn } from "./fate.ts";
 import { hindrancesOf, leftAlone, unwanted } from "./hindrances.ts";
 import type { NodeExplanation } from "./verdict.ts";
 import { because } from "./words.ts";
@@ -14,6 +14,8 @@ export function whySo(
   fate: Fate,
   nodes: readonly NodeExplanation[],
 ): string {
+  if (fate.nodes.length === 0 && fate.thwarted && resource.assignedTo === stoppingOn(resource))
+    return "a stop that has begun runs to its end";
   if (!resource.managed) return whyOf([...leftAlone(working, resource)]) || "it is unmanaged";
   const wishes = whyOf([...unwanted(working, resource)]);
   if (fate.thwarted) {
