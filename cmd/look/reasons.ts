@@ -16,7 +16,11 @@ import { now, readCib, required } from "./cluster.ts";
 import { readRing } from "./ring.ts";
 
 export async function explain(id: string): Promise<Explanation[]> {
-  const { working } = schedule(required(await readCib()), { ...now(), explain: true });
+  const { working } = schedule(required(await readCib()), {
+    ...now(),
+    explain: true,
+    forController: true,
+  });
   const explanations = explainResource(working, id, null);
   if (explanations.length === 0) throw unknownName("resource", id);
   return (await hasPartialView()) ? explanations.map(fromPartialView) : explanations;

@@ -110,7 +110,7 @@ async function machine(held: { cib: Element }, nowMs: number): Promise<PcsEnviro
 
 /** One transition as crm_simulate carries it out, which shares no code with the forecast's walk. */
 function simulated(cib: Element, nowMs: number) {
-  const { working, graph } = schedule(cib, { nowMs });
+  const { working, graph } = schedule(cib, { nowMs, forController: true });
   const after = cib.clone();
   // Left pending, an operation would count as newer than all that follow it.
   finishPending(after);
@@ -126,7 +126,8 @@ function simulated(cib: Element, nowMs: number) {
   const clears = events.some(
     (event) => event.kind === "cluster" && event.task === "clear_failcount",
   );
-  return { steps, fault, clears, placement: placementOf(unpackStatus(after, { nowMs })) };
+  const aborts = clears || working.nodes.some((node) => node.isBareRemote && node.unclean);
+  return { steps, fault, aborts, placement: placementOf(unpackStatus(after, { nowMs })) };
 }
 
 function contradiction(one: Explanation, next: ReturnType<typeof simulated>): boolean {
@@ -195,9 +196,9 @@ async function pair(cib: Element, nowMs: number, words: string[]): Promise<strin
   const told = first
     .map(({ action, resource, node }) => `${action} ${plain(resource!)} ${node}`)
     .sort();
-  const { steps, clears } = simulated(held.cib, nowMs);
-  // A cleared fail count aborts the transition in a cluster, but not in crm_simulate.
-  const done = steps.filter((step) => !clears || told.includes(step)).sort();
+  const { steps, aborts } = simulated(held.cib, nowMs);
+  // A cleared fail count or a fenced remote node aborts the transition in a cluster, but not in crm_simulate.
+  const done = steps.filter((step) => !aborts || told.includes(step)).sort();
   if (told.join() !== done.join()) return `foretold ${told}; really ${done}`;
   return null;
 }
@@ -207,7 +208,7 @@ async function checkCase(
   { cib, options: { nowMs } }: WorkingSet,
   tally: Tally,
 ): Promise<void> {
-  const { working } = schedule(cib, { nowMs, explain: true });
+  const { working } = schedule(cib, { nowMs, explain: true, forController: true });
   const note = (what: string, fault: string | null) =>
     fault !== null && tally.wrong.push(`${name}: ${what}: ${fault}`);
   const next = simulated(cib, nowMs);

@@ -55,3 +55,16 @@ export function paperCluster(paper: Paper): Element {
   paper.event?.(copy);
   return copy.cib;
 }
+
+/** The remote node `far` with the service `a` on it, which may run nowhere else if `bound`. */
+export function withRemote(bound = false): Paper {
+  const bans = [1, 2, 3].map(
+    (n) => `<rsc_location id="l${n}" rsc="a" node="node${n}" score="-INFINITY"/>`,
+  );
+  return {
+    resources: `${service("a")}<primitive id="f" class="stonith" type="fence_test"/>
+      ${service("far").replace('"test" type="svc"', '"pacemaker" type="remote"')}`,
+    constraints: bound ? bans.join("") : '<rsc_location id="l" rsc="a" node="far" score="100"/>',
+    properties: "stonith-enabled=true",
+  };
+}

@@ -32,6 +32,7 @@ export async function explainVerb(
   const { working } = schedule(upgraded.ok ? upgraded.value : cib, {
     ...localNow(context.env),
     explain: true,
+    forController: true,
   });
   if (node !== null && !working.nodesByName.has(node)) {
     throw new CommandLineError(`Node '${node}' does not appear to exist in configuration`);

@@ -60,8 +60,7 @@ export function explainResource(
   const inquiry: Inquiry = {
     working,
     outlook,
-    atRest:
-      rests ? working : new ClusterCopy(working.cib, working.options).settle(),
+    atRest: rests ? working : new ClusterCopy(working.cib, working.options).settle(),
     loop: outlook.stuck ? findOrderLoop(working) : null,
     adviser: new Adviser(working),
   };

@@ -40,9 +40,10 @@ function whyNowhere(
   if (failed.length > 0 && nodes.some((one) => one.full))
     return `no node is left for it (${eachReason(failed)})`;
   if (nodes.some((one) => one.full)) {
-    const { id, clone } = resource.top();
+    const { id, clone, unique } = resource.top();
+    const verdict = unique && clone !== null ? "no node is left for it" : "nobody needs it";
     const wanted = clone === null ? "" : `; clone-max asks for ${clone.max} in all`;
-    return `nobody needs it: each node that may run '${id}' has as many instances as it may${wanted}`;
+    return `${verdict}: each node that may run '${id}' has as many instances as it may${wanted}`;
   }
   const common = commonReason(nodes);
   return common === null

@@ -12,7 +12,7 @@ import {
 import { Element } from "../../xml/mod.ts";
 import { AmbiguousNode, StatusWriter } from "../simulate/status-writer.ts";
 import { Journal } from "./journal.ts";
-import { healthyCode, recordDeath, wasFoundDead } from "./monitors.ts";
+import { healthyCode, recordDeath, recordUnreachable, wasFoundDead } from "./monitors.ts";
 import {
   clearFailures,
   type FailureFilter,
@@ -67,7 +67,10 @@ export class ClusterCopy {
     const most = TRANSITIONS_MAX + this.#unrecorded.size;
     const met = new Set<string>();
     for (;;) {
-      const { working, graph } = schedule(this.#schedulerInput(), this.options);
+      const { working, graph } = schedule(this.#schedulerInput(), {
+        ...this.options,
+        forController: true,
+      });
       this.#atRest = working;
       if (!working.nodes.some((node) => node.online)) return working;
       const planned = walkGraph(graph, (action) => this.#succeeds(action));
@@ -119,6 +122,8 @@ export class ClusterCopy {
     const node = this.#node(name);
     if (node?.online !== true) return;
     this.#loseServices(node);
+    if (node.isBareRemote && !this.original.config.fencingEnabled)
+      recordUnreachable(this.#writer(), this.cib, name);
     if (node.connection !== null)
       return this.failResource(node.connection.launcher ?? node.connection);
     for (const state of statesOf(this.cib, name))
@@ -206,9 +211,11 @@ export class ClusterCopy {
     return false;
   }
 
-  /** A cleared fail count ends the transition, and so does a probe that finds a resource running. */
+  /** A transition ends at a cleared fail count, a fenced remote node, or a probe that finds a resource running. */
   #aborts(action: GraphAction): boolean {
     if (action.operation === "clear_failcount") return true;
+    if (taskOf(action) === "fence")
+      return this.#atRest?.nodesByName.get(action.node ?? "")?.isBareRemote === true;
     const isProbe = action.operation === "monitor" && action.intervalMs === 0;
     return isProbe && this.#unrecorded.has(placeOf(action));
   }
@@ -255,6 +262,7 @@ export class ClusterCopy {
     writer.setNodeState(node.name, false);
     state.first("transient_attributes")?.remove();
     if (fenced) state.first("lrm")?.remove();
+    if (fenced && node.isBareRemote) recordUnreachable(writer, this.cib, node.name);
     if (node.isRemote)
       state.set("remote_node", "true").set("node_fenced", String(this.original.nowSeconds));
     else this.#setMember(node, false);

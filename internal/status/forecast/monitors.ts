@@ -2,9 +2,9 @@
 import { type Resource, Role } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { StatusWriter } from "../simulate/status-writer.ts";
-import { historiesOf } from "./node-states.ts";
+import { historiesOf, statesOf } from "./node-states.ts";
 
-const OCF = { running: 0, notRunning: 7, promoted: 8 };
+const OCF = { running: 0, error: 1, notRunning: 7, promoted: 8 };
 
 export function healthyCode(resource: Resource): number {
   return resource.currentRole === Role.promoted ? OCF.promoted : OCF.running;
@@ -38,6 +38,13 @@ export function recordDeath(writer: StatusWriter, state: Element, resource: Reso
   // With another digest the scheduler would take the resource for reconfigured, and forgive it.
   lastFailure(history)?.set("op-digest", entry.get("op-digest") ?? "");
   return true;
+}
+
+/** Every member tries in vain to connect to a remote node that is off. */
+export function recordUnreachable(writer: StatusWriter, cib: Element, remote: string): void {
+  const start = { resource: remote, task: "start", intervalMs: 0 };
+  for (const state of statesOf(cib).filter((each) => each.get("remote_node") === null))
+    writer.countFailure(state, start, OCF.error, true);
 }
 
 function lastFailure(history: Element): Element | null {

@@ -1,6 +1,13 @@
 import { expect, test } from "bun:test";
 import { type Supposition, whatIf } from "../../../internal/pcs/mod.ts";
-import { type Paper, pairs, paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
+import {
+  type Paper,
+  pairs,
+  paperCluster,
+  service,
+  TIME,
+  withRemote,
+} from "../../harness/paper-cluster.ts";
 
 const DIES: Supposition = { kind: "node-dies", node: "node1" };
 
@@ -105,4 +112,22 @@ test("fencing that is overdue is not taken for granted", async () => {
     event: (copy) => copy.loseNode("node1"),
   });
   expect(unknowns.join()).toContain("Whether node1 can be fenced");
+});
+
+test.each<[Supposition, boolean]>([
+  [{ kind: "node-dies", node: "far" }, true],
+  [{ kind: "node-dies", node: "far" }, false],
+  [{ kind: "resource-fails", resource: "far" }, true],
+])("a dead remote node stays away: %j, fencing %p", async (supposed, fencing) => {
+  const paper = { ...withRemote(true), properties: `stonith-enabled=${fencing}` };
+  const { steps, outages } = await supposing(supposed, "", paper);
+  expect(steps).toMatch(fencing ? /^fence - far, stop far node\d$/ : /^stop far node\d$/);
+  expect(outages.map(({ to }) => to)).toEqual([null, null]);
+});
+
+test("the service of a dead remote node moves once", async () => {
+  const { outages } = await supposing({ kind: "node-dies", node: "far" }, "", withRemote());
+  expect(outages.filter(({ resource }) => resource === "a")).toMatchObject([
+    { from: "far", to: expect.stringMatching(/^node/) },
+  ]);
 });
