@@ -19,6 +19,11 @@ export function returnsOf(facts: Facts): Line[] {
 }
 
 export function blindRemarks(facts: Facts, sinceMs: number): string[] {
+  if (
+    facts.operations.length === 0 &&
+    facts.lines.some(({ text }) => / drives this node /.test(text))
+  )
+    return ["A remote node keeps no record of outages: ask on a cluster node."];
   const times = returnsOf(facts)
     .filter(({ atMs }) => atMs >= sinceMs)
     .map(({ atMs }) => stamp(atMs, facts.clock).slice(0, 19));

@@ -96,11 +96,12 @@ export function ofFailure(operation: Operation): Cause {
   return { atMs, text: `the ${operationText(operation)}`, remedy, isFault: true };
 }
 
-function ofLoss({ atMs, silentMs, node, text, backMs }: Loss): Cause {
+function ofLoss({ atMs, silentMs, node, text, backMs, remote }: Loss): Cause {
+  const start = remote ? "'systemctl start pacemaker_remote' there" : `'pcs cluster start ${node}'`;
   const noticed = atMs > silentMs ? `; given up after ${durationText(atMs - silentMs)}` : "";
   const state =
     backMs === null
-      ? `if ${node} is still out, check its power and network, then 'pcs cluster start ${node}'`
+      ? `if ${node} is still out, check its power and network, then ${start}`
       : `nothing urgent for ${node}: it was back ${durationText(backMs - silentMs)} later`;
   return { atMs, text: text + noticed, remedy: [state, askJournal(node)], isFault: true };
 }

@@ -15,7 +15,7 @@ interface Logged {
   outcome: string | null;
   /** Actions that the DC started, each as `OPERATION KEY on NODE`. */
   started: string[];
-  /** Its scheduler passed over changed private parameters. */
+  /** Its scheduler passed over changed private parameters, and had no rules for a live DC. */
   byFirstRelease: boolean;
 }
 
@@ -106,11 +106,16 @@ function actionText(operation: string, key: string, node: string): string {
   return `${operation} ${key.replace(/:\d+_/, "_")} on ${node}`;
 }
 
-function replay({ xml, savedMs, localOffset = 0 }: Saved, sanitized: boolean): Replayed {
+function replay({ xml, savedMs, localOffset = 0 }: Saved, byFirstRelease: boolean): Replayed {
   const parsed = parseXml(xml);
   const cib = parsed.ok ? upgradeCib(parsed.value) : parsed;
   if (!cib.ok) throw new Error(cib.error.message);
-  const { graph, working } = schedule(cib.value, { nowMs: savedMs, localOffset, sanitized });
+  const { graph, working } = schedule(cib.value, {
+    nowMs: savedMs,
+    localOffset,
+    sanitized: byFirstRelease,
+    forController: !byFirstRelease,
+  });
   const disturbed = working.resources
     .flatMap(plannedChanges)
     .filter(({ change }) => !["Start", "Promote", "Reload"].includes(change))
@@ -130,7 +135,8 @@ function actionsOf(graph: Element): string[] {
   const actions = graph.descendants("action_set").flatMap((set) => set.elements());
   return actions.flatMap((action) => {
     const operation = action.get("operation") ?? "";
-    const node = action.get("on_node") ?? "";
+    // The log names the node that is asked: for a remote node, its driver.
+    const node = action.get("router_node") ?? action.get("on_node") ?? "";
     if (operation === "stonith") {
       const how = action.first("attributes")?.get("CRM_meta_stonith_action") ?? "reboot";
       return [`${how} fencing of ${node}`];

@@ -132,7 +132,12 @@ class Tracker {
 
   loss(loss: Loss): void {
     this.#lostMs.set(loss.node, loss.atMs);
-    this.#allDown(loss.node, loss.silentMs, { how: "loss", loss });
+    const ending = { how: "loss", loss } as const;
+    this.#allDown(loss.node, loss.silentMs, ending);
+    if (!loss.remote) return;
+    const connection = this.#service(loss.node, false);
+    for (const driver of connection.nodes.keys())
+      this.#down(connection, driver, loss.silentMs, ending);
   }
 
   /** Makes up for what the logs lack. */

@@ -4,11 +4,13 @@ import type { Line } from "./log-lines.ts";
 export interface Loss {
   /** When the cluster knew. */
   atMs: number;
-  /** When the node fell silent, as near as the ring's log tells. */
+  /** When the node fell silent, as near as the logs tell. */
   silentMs: number;
   node: string;
   text: string;
   fenced: boolean;
+  /** A remote node, guest or replica. Its connection is a resource with its name. */
+  remote?: boolean;
   /** When its engine ran again. */
   backMs: number | null;
 }
@@ -17,6 +19,7 @@ const LOST = /^Lost (?:(\S+): node is gone|connection to remote node (\S+): )/;
 const FENCED = /^(?:reboot|off) of (\S+) (?:by \S+ )?for (\S+) succeeded/;
 const BACK = /^(?:Engine of node (\S+) .*started|Connected to remote node (\S+))/;
 const SILENCE = /^Token has not been received in (\d+) ms/;
+const REMOTE_SILENCE = /: it kept silent for (\d+) s$/;
 const WHY_FENCED = / node (\S+) will be fenced: (.*)/;
 const RELEVANT = [LOST, FENCED, BACK, SILENCE, WHY_FENCED, /^Quorum lost|^A new membership/];
 /** Nodes notice the same split within this time. */
@@ -48,7 +51,16 @@ export function lossesOf(all: Line[]): Loss[] {
     } else if (known?.fenced === false && !workedBetween(all, known, line)) known.fenced = true;
     else losses.push(fencing(line, node, lines));
   }
-  return losses;
+  return losses.map((loss) => ({ ...loss, remote: isRemote(loss.node, all) }));
+}
+
+/** Only its driver logs the loss, but every member logs the failed monitor. */
+function isRemote(node: string, all: Line[]): boolean {
+  return all.some(
+    ({ text }) =>
+      text.startsWith(`Lost connection to remote node ${node}: `) ||
+      (text.startsWith(`Operation ${node}_monitor_`) && text.endsWith(" to remote executor")),
+  );
 }
 
 /** After a cut that healed, a node is back without a new start of its engine. */
@@ -79,8 +91,10 @@ function isOfLosingSide(report: Line, node: string, lines: Line[]): boolean {
   return victims.find((victim) => victim === node || victim === report.node) === report.node;
 }
 
-function silence(report: Line, node: string, lines: Line[]): Loss {
+function silentSince(report: Line, lines: Line[]): number {
   const { atMs } = report;
+  const remoteS = REMOTE_SILENCE.exec(report.text)?.[1];
+  if (remoteS !== undefined) return atMs - Number(remoteS) * 1000;
   // The warning is of this loss only if no other membership has come since.
   const [warning] = lines
     .filter((line) => line.node === report.node && line.atMs <= atMs)
@@ -89,12 +103,16 @@ function silence(report: Line, node: string, lines: Line[]): Loss {
     .filter((line) => SILENCE.test(line.text));
   const waitedMs = Number(SILENCE.exec(warning?.text ?? "")?.[1]);
   const fits = warning !== undefined && atMs - warning.atMs < 4 * waitedMs + 1000;
+  return fits ? warning.atMs - waitedMs : atMs;
+}
+
+function silence(report: Line, node: string, lines: Line[]): Loss {
   const livedOn = around(lines, report).some((line) => line.node === node && LOST.test(line.text));
   const text = livedOn
     ? `${node} was cut off from the others (its own log goes on)`
     : `${node} stopped answering (power, crash or network)`;
-  const silentMs = fits ? warning.atMs - waitedMs : atMs;
-  return { atMs, silentMs, node, text, fenced: false, backMs: null };
+  const silentMs = silentSince(report, lines);
+  return { atMs: report.atMs, silentMs, node, text, fenced: false, backMs: null };
 }
 
 function fencing({ atMs, text: told }: Line, node: string, lines: Line[]): Loss {

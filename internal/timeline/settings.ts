@@ -19,6 +19,7 @@ export interface Edit {
 }
 
 const RESOURCES = new Set(["primitive", "group", "clone", "bundle", "template"]);
+const CLEANUP_MARK = "property last-lrm-refresh";
 const SETS = /_(attributes|set)$|^(utilization|operations)$/;
 
 export function settingsOf(cib: Element): Settings {
@@ -84,7 +85,10 @@ export function editsBetween(before: Settings, after: Settings): Edit[] {
       ? `set ${name} to ${value}`
       : `added ${name} (${value})`;
     const text = old === undefined ? added : `changed ${name} from '${old}' to '${value}'`;
-    edits.push({ text, setting });
+    edits.push({
+      text: name === CLEANUP_MARK ? "cleaned up or refreshed resources" : text,
+      setting,
+    });
   }
   for (const [key, { name }] of before) {
     if (!after.has(key)) edits.push({ text: `removed ${name}`, setting: null });
