@@ -34,7 +34,7 @@ const USAGE = `muster sandbox: a whole cluster on this machine, without root
 
 Usage: muster sandbox COMMAND
 
-  up [--nodes N] [--net NET] [--port PORT]   make a cluster of N nodes (3) and start it, or start it again
+  up [--nodes N] [--net 1-254] [--port PORT] make a cluster of N nodes (3) and start it, or start it again
   exec NODE -- COMMAND...                    run a command on a node: exec node1 -- pcs status
   status                                     the nodes, their processes and cuts
   page                                       print a new one-time link to the cluster's page
@@ -238,7 +238,8 @@ export async function main(argv: string[]): Promise<number> {
     }
     const chosen = Object.hasOwn(commands, verb) ? commands[verb] : undefined;
     if (chosen === undefined) throw new SandboxError(`'${verb}' is no command; see --help`);
-    await chosen(rest);
+    if (rest.includes("--help")) out(USAGE);
+    else await chosen(rest);
     return 0;
   } catch (error) {
     const message = refusal(error as NodeJS.ErrnoException);
