@@ -1,4 +1,6 @@
+import { isTrue } from "../base/mod.ts";
 import type { Node, WorkingSet } from "../scheduler/mod.ts";
+import { nodeHealth, statesOf, transientPair } from "../status/mod.ts";
 import { fenceTargets } from "./fence-targets.ts";
 import type { Facts, NodeState } from "./model.ts";
 import { failuresOf } from "./operations.ts";
@@ -30,7 +32,7 @@ export function factsOf(working: WorkingSet, seenFrom: string): Facts {
     dc: working.dcNode?.name ?? null,
     quorate: working.haveQuorum,
     maintenance: working.config.maintenanceMode,
-    nodes: working.nodes.map(nodeState),
+    nodes: working.nodes.map((node) => nodeState(working, node)),
     resources,
     failures: failuresOf(working),
     fencing: {
@@ -41,17 +43,30 @@ export function factsOf(working: WorkingSet, seenFrom: string): Facts {
   };
 }
 
-function nodeState(node: Node): NodeState {
+function nodeState(working: WorkingSet, node: Node): NodeState {
   const { name, standby, maintenance } = node;
-  const shown = [...node.attributes].filter(([key]) => !/^(#|fail-count-|last-failure-)/.test(key));
+  const shown = [...node.attributes].filter(
+    ([key]) => !/^(#(?!health)|fail-count-|last-failure-)/.test(key),
+  );
   return {
     name,
     type: typeOf(node),
     state: stateOf(node),
     standby,
+    standbyUntil: standbyUntil(working, node),
+    healthy: nodeHealth(working, node) > 0,
     maintenance,
     attributes: Object.fromEntries(shown),
   };
+}
+
+function standbyUntil({ cib }: WorkingSet, node: Node): NodeState["standbyUntil"] {
+  if (!node.standby) return undefined;
+  if (node.standbyOnFail) return "cleanup";
+  const values = statesOf(cib, node.name).map(
+    (state) => transientPair(state, "standby")?.get("value") ?? null,
+  );
+  return values.some(isTrue) ? "reboot" : undefined;
 }
 
 function typeOf(node: Node): NodeState["type"] {
@@ -61,7 +76,7 @@ function typeOf(node: Node): NodeState["type"] {
 
 function stateOf(node: Node): NodeState["state"] {
   if (node.unclean) return "unclean";
-  if (node.pending) return "joining";
+  if (node.pending || node.connection?.startPending) return "joining";
   if (!node.online) return "offline";
   if (node.shutdown) return "leaving";
   if (node.maintenance) return "maintenance";

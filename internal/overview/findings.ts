@@ -29,7 +29,7 @@ function* ofCluster(facts: Facts): Generator<Finding> {
   if (facts.maintenance)
     yield finding("maintenance-mode", "", ["property", "set", "maintenance-mode=false"]);
   yield* ofFencing(facts);
-  for (const node of facts.nodes) yield* ofNode(facts, node);
+  for (const node of facts.nodes) yield* [...ofNode(facts, node), ...ofHealth(node)];
   for (const resource of facts.resources) yield* ofResource(facts, resource);
   for (const { node, address } of brokenLinks(facts.ring))
     yield finding("link-down", node, [], address);
@@ -53,12 +53,26 @@ function ofFencing({ fencing, resources }: Facts): Finding[] {
   return bare.map(({ node }) => finding("unfenceable", node));
 }
 
-function ofNode(facts: Facts, { name, state, type }: NodeState): Finding[] {
+function ofHealth({ name, healthy, attributes }: NodeState): Finding[] {
+  if (healthy) return [];
+  const reports = Object.entries(attributes).filter(([key]) => key.startsWith("#health"));
+  return [finding("unhealthy", name, [], reports.map((pair) => pair.join("=")).join(", "))];
+}
+
+function ofStandby({ name, standbyUntil }: NodeState): Finding {
+  if (standbyUntil === undefined) return finding("standby", name, ["node", "unstandby", name]);
+  return standbyUntil === "cleanup"
+    ? finding("standby-until-cleanup", name, ["resource", "cleanup", `node=${name}`])
+    : finding("standby-until-reboot", name);
+}
+
+function ofNode(facts: Facts, node: NodeState): Finding[] {
+  const { name, state, type } = node;
   if (state === "online" || type === "bundle") return [];
-  if (state === "standby" || state === "maintenance")
-    return [finding(state, name, ["node", `un${state}`, name])];
-  if (state === "offline" && type === "member")
-    return [finding(state, name, ["cluster", "start", name])];
+  if (state === "standby") return [ofStandby(node)];
+  if (state === "maintenance") return [finding(state, name, ["node", "unmaintenance", name])];
+  if (state === "offline" && type !== "member") return [finding("disconnected", name)];
+  if (state === "offline") return [finding(state, name, ["cluster", "start", name])];
   const last = facts.fencing.history.find(
     (each) => each.target === name && each.state !== "pending",
   );
@@ -82,7 +96,9 @@ function* ofResource(facts: Facts, resource: ResourceState): Generator<Finding> 
     instances.length === 0 &&
     (!facts.quorate || facts.nodes.some(({ state }) => state === "unclean"));
   const blamed = hasFailed && !heldUp;
-  const kind = troubleOf(resource, blamed);
+  const trouble = troubleOf(resource, blamed);
+  const kind =
+    trouble === "not-running" && hasServingTwin(facts, resource) ? "idle-replica" : trouble;
   const detail =
     failure && `${failure.node}, ${failure.action}: ${failure.reason || failure.result}`;
   if (kind !== null)
@@ -92,6 +108,17 @@ function* ofResource(facts: Facts, resource: ResourceState): Generator<Finding> 
     (node) => node.maintenance && instances.some((each) => each.node === node.name),
   );
   if (!byNode) yield finding("unmanaged", id);
+}
+
+/** Whether the same part of another replica of its bundle is in service. */
+function hasServingTwin(
+  { resources }: Facts,
+  { ofReplica, parents, agent }: ResourceState,
+): boolean {
+  return (
+    ofReplica &&
+    resources.some((each) => each.serving && each.agent === agent && each.parents[0] === parents[0])
+  );
 }
 
 function troubleOf(

@@ -11,6 +11,11 @@ export const NodeState = z
     type: z.enum(["member", "remote", "guest", "bundle"]),
     state: z.enum(["online", "standby", "maintenance", "joining", "leaving", "offline", "unclean"]),
     standby: z.boolean(),
+    standbyUntil: z
+      .enum(["reboot", "cleanup"])
+      .optional()
+      .describe("For a standby that `pcs node unstandby` does not end"),
+    healthy: z.boolean().describe("False if node-health-strategy counts a yellow or red attribute"),
     maintenance: z.boolean(),
     attributes: z.record(z.string(), z.string()),
   })
@@ -47,6 +52,8 @@ export const ResourceState = z
     promotable: z.boolean(),
     managed: z.boolean(),
     disabled: z.boolean(),
+    disabledBy: z.string().optional().describe("Itself, or the parent that has to be enabled"),
+    ofReplica: z.boolean().describe("A container, address or connection that its bundle makes"),
     serving: z.boolean().describe("An instance is started; of a promotable clone, promoted"),
     instances: z.array(Instance),
     failCounts: z.record(z.string(), z.number()).describe("By node; 1000000 is INFINITY"),

@@ -33,6 +33,7 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     copy.activeOn.map((node) => ({ node: hostOf(node).name, state: stateOn(copy, node) })),
   );
   const counts = working.nodes.map((node) => [node.name, failCount(first, node).count] as const);
+  const disabled = [...parents, first].find(isDisabled);
   return {
     id,
     agent: agentName(first),
@@ -41,7 +42,9 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     cloned: parents.some((parent) => parent.clone !== null || parent.isBundle),
     promotable: first.top().promotable,
     managed: copies.every((copy) => copy.managed),
-    disabled: [first, ...parents].some(isDisabled),
+    disabled: disabled !== undefined,
+    disabledBy: disabled && withoutInstance(disabled.id),
+    ofReplica: first.parent?.isBundle === true,
     serving: instances.some(serves),
     instances,
     failCounts: Object.fromEntries(counts.filter(([, count]) => count > 0)),

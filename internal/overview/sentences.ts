@@ -70,6 +70,24 @@ export const FINDINGS = {
     "This usually passes by itself.",
   ],
   offline: ["warning", "node", "{0} is offline", "Switch it on, and start the cluster on it."],
+  disconnected: [
+    "warning",
+    "node",
+    "{0} is offline",
+    "It needs power, pacemaker_remote and an enabled connection.",
+  ],
+  unhealthy: [
+    "warning",
+    "node",
+    "{0} reports bad health",
+    "Services may keep away from it until you repair the cause.",
+  ],
+  "standby-until-cleanup": [
+    "warning",
+    "node",
+    "{0} is on standby after a failure",
+    "Repair the cause, then clean up.",
+  ],
   "link-down": [
     "warning",
     "node",
@@ -106,9 +124,21 @@ export const FINDINGS = {
     "{0} failed earlier",
     "Repair the cause, then clean up.",
   ],
+  "idle-replica": [
+    "warning",
+    "resource",
+    "{0} is not running",
+    "Another replica of its bundle is.",
+  ],
   joining: ["warning", "node", "{0} is joining", "This usually passes by itself."],
   leaving: ["notice", "node", "{0} is shutting down", "Its services move first."],
   standby: ["notice", "node", "{0} is on standby", "It runs nothing until you end it."],
+  "standby-until-reboot": [
+    "notice",
+    "node",
+    "{0} is on standby until it restarts",
+    "To end it sooner, run crm_standby --lifetime reboot --delete there.",
+  ],
   maintenance: [
     "notice",
     "node",

@@ -125,6 +125,16 @@ export const CHINESE = {
   "{0} is joining": "{0} 正在加入",
   "{0} is shutting down": "{0} 正在关闭",
   "Its services move first.": "其服务会先转移。",
+  "It needs power, pacemaker_remote and an enabled connection.":
+    "它需要通电、运行 pacemaker_remote，并启用其连接资源。",
+  "{0} reports bad health": "{0} 报告健康状况不佳",
+  "Services may keep away from it until you repair the cause.":
+    "排除原因之前，服务可能不会在该节点上运行。",
+  "Another replica of its bundle is.": "其 bundle 的另一个副本仍在运行。",
+  "{0} is on standby after a failure": "{0} 因故障而待机",
+  "{0} is on standby until it restarts": "{0} 在重启之前处于待机状态",
+  "To end it sooner, run crm_standby --lifetime reboot --delete there.":
+    "如需提前结束，请在该节点上运行 crm_standby --lifetime reboot --delete。",
   "{0} is on standby": "{0} 处于待机状态",
   "It runs nothing until you end it.": "结束待机之前，它不运行任何资源。",
   "{0} is in maintenance": "{0} 正在维护",

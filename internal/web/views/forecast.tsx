@@ -19,7 +19,10 @@ export const Foreseen: FC<{ forecast: Forecast }> = ({ forecast }) => {
       {steps.length + outages.length > 0 && (
         <div class="columns">
           <Card title={t("Outages")}>
-            <Table heads={["Resource", "Node", "Duration"]} rows={outages.map(outageRow)} />
+            <Table
+              heads={["Resource", "Node", "Duration"]}
+              rows={outages.map((outage) => outageRow(outage, forecast))}
+            />
             {outages.length > 0 && (
               <small>
                 {t(
@@ -51,8 +54,17 @@ export const Unknowns: FC<{ texts: string[] }> = ({ texts }) => (
   </>
 );
 
-function gist({ outages, steps, warnings }: Forecast): [Tone, string] {
-  const whole = outages.filter(({ part }) => part !== "instance");
+/** Whether the service itself is away: a clone is when no instance is left. */
+function isWhole({ resource, part }: Outage, { placement }: Forecast): boolean {
+  return (
+    part !== "instance" ||
+    !placement.some((each) => each.resource === resource && each.nodes.length > 0)
+  );
+}
+
+function gist(forecast: Forecast): [Tone, string] {
+  const { outages, steps, warnings } = forecast;
+  const whole = outages.filter((outage) => isWhole(outage, forecast));
   const lost = whole.filter(({ to }) => to === null);
   if (lost.length > 0) return ["critical", t("{0} would stay down", named(lost))];
   if (whole.length > 0)
@@ -69,7 +81,8 @@ function named(outages: Outage[]): string {
   return ids.length > 3 ? t("{0} resources", ids.length) : ids.join(", ");
 }
 
-function outageRow({ resource, part, from, to, duration: away }: Outage): Child[] {
+function outageRow(outage: Outage, forecast: Forecast): Child[] {
+  const { resource, part, from, to, duration: away } = outage;
   return [
     <>
       {resource}
@@ -77,7 +90,7 @@ function outageRow({ resource, part, from, to, duration: away }: Outage): Child[
     </>,
     to === null || to === from ? from : `${from} → ${to}`,
     away === null ? (
-      <Chip tone={part === "instance" ? "notice" : "critical"}>{t("stays down")}</Chip>
+      <Chip tone={isWhole(outage, forecast) ? "critical" : "notice"}>{t("stays down")}</Chip>
     ) : (
       t("{0} to {1}", duration(away.expectedMs), duration(away.longestMs))
     ),

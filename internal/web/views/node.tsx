@@ -56,15 +56,17 @@ export const NodeView: FC<{ overview: Overview; name: string }> = ({ overview, n
   );
 };
 
-const Actions: FC<NodeState> = ({ name, state, standby, maintenance }) => (
+const Actions: FC<NodeState> = ({ name, state, standby, standbyUntil, maintenance }) => (
   <div class="row">
     {state !== "offline" && state !== "unclean" && (
       <WhatIfLink event="node-dies" subject={name} label="What if it dies?" />
     )}
-    <Action
-      label={standby ? "End standby" : "Standby"}
-      command={["node", standby ? "unstandby" : "standby", name]}
-    />
+    {standbyUntil === undefined && (
+      <Action
+        label={standby ? "End standby" : "Standby"}
+        command={["node", standby ? "unstandby" : "standby", name]}
+      />
+    )}
     <Action
       label={maintenance ? "End maintenance" : "Maintenance"}
       command={["node", maintenance ? "unmaintenance" : "maintenance", name]}

@@ -78,21 +78,22 @@ export const ResourceView: FC<Props> = ({ overview, id, why, history }) => {
 
 const Actions: FC<{ id: string; first: ResourceState }> = ({ id, first }) => {
   const noun = nounOf(first);
+  const configured = first.ofReplica ? first.parents[0]! : id;
   return (
     <div class="row">
       {first.serving && (
         <WhatIfLink event="resource-fails" subject={first.id} label="What if it fails?" />
       )}
       {first.serving && noun === "resource" && (
-        <Action label="Restart" command={[noun, "restart", id]} />
+        <Action label="Restart" command={[noun, "restart", configured]} />
       )}
       {first.disabled ? (
-        <Action label="Enable" command={[noun, "enable", id]} />
+        <Action label="Enable" command={[noun, "enable", first.disabledBy ?? id]} />
       ) : (
-        <Action label="Disable" command={[noun, "disable", id]} />
+        <Action label="Disable" command={[noun, "disable", configured]} />
       )}
       {!first.managed && noun === "resource" && (
-        <Action label="Manage" command={[noun, "manage", id]} />
+        <Action label="Manage" command={[noun, "manage", configured]} />
       )}
       <Action label="Clean up" command={[noun, "cleanup", id]} />
     </div>

@@ -1,0 +1,97 @@
+/** What the page says of states that a scheduler has made. */
+import { expect, test } from "bun:test";
+import { jsx } from "hono/jsx";
+import { factsOf, judge, type Overview } from "../../internal/overview/mod.ts";
+import { whatIf } from "../../internal/pcs/mod.ts";
+import { unpackStatus } from "../../internal/scheduler/mod.ts";
+import { type Frame, ResourceView, render, WhatIfView } from "../../internal/web/mod.ts";
+import {
+  meta,
+  type Paper,
+  paperCluster,
+  service,
+  TIME,
+  withRemote,
+} from "../harness/paper-cluster.ts";
+
+const FRAME: Frame = {
+  language: "en",
+  theme: "auto",
+  user: "root",
+  mayChange: true,
+  inSandbox: false,
+  address: "/",
+  live: null,
+};
+
+function seen(paper: Paper): Overview {
+  const cib = paperCluster({
+    ...paper,
+    event: (copy) => {
+      paper.event?.(copy);
+      copy.settle();
+    },
+  });
+  return judge(factsOf(unpackStatus(cib, TIME), "node1"));
+}
+
+const about = (name: string, paper: Paper) =>
+  seen(paper).findings.filter(({ subject }) => subject === name);
+
+test.each([
+  ["migrate-on-red", "red", ["#health-disk=red"]],
+  ["only-green", "yellow", ["#health-disk=yellow"]],
+  ["only-green", "green", []],
+  ["none", "red", []],
+])("a node's health, with %s and %s", (strategy, colour, details) => {
+  const findings = about("node2", {
+    resources: service("a"),
+    properties: `stonith-enabled=false node-health-strategy=${strategy}`,
+    event: (copy) => copy.setAttribute("node2", "#health-disk", colour),
+  });
+  expect(findings.map(({ detail }) => detail)).toEqual(details);
+});
+
+test.each<[string, NonNullable<Paper["event"]>]>([
+  ["standby-until-reboot", (copy) => copy.setAttribute("node1", "standby", "on")],
+  ["standby-until-cleanup", (copy) => copy.failResource(copy.settle().resourcesById.get("a")!)],
+])("unstandby does not end a %s, and is not advised", (kind, event) => {
+  const [finding] = about("node1", { resources: service("a", "", "standby"), event });
+  expect(finding).toMatchObject({ kind });
+  expect(finding?.command).not.toContain("unstandby");
+});
+
+test("a remote node has no cluster to start", () => {
+  const findings = about("far", { ...withRemote(), event: (copy) => copy.stopNode("far") });
+  expect(findings.map(({ kind }) => kind)).toContain("disconnected");
+});
+
+test("a bundle's idle replica is not critical while another runs", () => {
+  const resources = '<bundle id="box"><podman image="i" replicas="4"/></bundle>';
+  expect(about("box-podman-3", { resources })).toMatchObject([{ severity: "warning" }]);
+});
+
+test("the button enables what has been disabled", () => {
+  const overview = seen({
+    resources: `<group id="g">${meta("target-role=Stopped")}${service("a")}</group>`,
+  });
+  const page = render(FRAME, jsx(ResourceView, { overview, id: "a", why: [], history: [] }));
+  expect(page).toContain("resource enable g");
+});
+
+test("a clone that loses its last instance would stay down", async () => {
+  const bans = [2, 3].map(
+    (n) => `<rsc_location id="l${n}" rsc="k" node="node${n}" score="-INFINITY"/>`,
+  );
+  const paper = {
+    resources: `<clone id="k">${service("www")}</clone><clone id="j">${service("ping")}</clone>`,
+    constraints: bans.join(""),
+  };
+  const foreseen = await whatIf(paperCluster(paper), { kind: "standby", node: "node1" }, TIME);
+  const props = {
+    overview: seen(paper),
+    supposition: null,
+    forecast: foreseen.ok && foreseen.value,
+  };
+  expect(render(FRAME, jsx(WhatIfView, props))).toContain(">www would stay down<");
+});
