@@ -30,7 +30,12 @@ const OPTIONS: OptionSpec[] = [
   textOption("list-targets", "s", "List the nodes that a device can fence", "Queries"),
   { long: "metadata", short: "M", help: "Show an agent's meta-data", group: "Queries" },
   textOption("query", "Q", "Check a device", "Queries"),
-  textOption("history", "H", "Show the fencing of a node, or of all ('*')", "Queries"),
+  textOption(
+    "history",
+    "H",
+    "Show the last fencing of a node or of any ('*'); with -V all",
+    "Queries",
+  ),
   textOption("last", "h", "Show when a node was last fenced", "Queries"),
   { long: "validate", short: "K", help: "Validate a device's configuration", group: "Queries" },
   textOption("fence", "F", "Fence a node", "Fencing"),
@@ -266,19 +271,26 @@ async function history(tool: ToolRun, node: string): Promise<number> {
     tool.output.info("gather fencing-history from all nodes");
   }
   const found = await entries(tool, node);
-  const detail = { labelled: isGiven(tool.options, "verbose"), full: true };
-  const lines = found.map((entry) => fenceEventText(entry, found, detail, times));
-  for (const line of lines) tool.output.info(line);
-  tool.output.htmlList("Fencing History", lines);
-  const count = found.length;
-  tool.output.info(`${count} event${count === 1 ? "" : "s"} found`);
-  const list = new Element(
-    "fence_history",
-    { count: String(count) },
-    found.map((entry) => fenceEventXml(entry, times)),
-  );
-  tool.output.add(list);
+  showHistory(tool, found);
   return ExitCode.OK;
+}
+
+/** All events with --verbose, else the last success; with --quiet only its time, uncounted. */
+function showHistory({ options, output }: ToolRun, all: FenceHistoryEntry[]): void {
+  const quiet = isGiven(options, "quiet");
+  const full = isGiven(options, "verbose") && !quiet;
+  const shown = full ? all : all.filter(({ state }) => state === "success").slice(0, 1);
+  const lines = shown.map((entry) =>
+    quiet
+      ? String(Math.floor((entry.completedMs ?? 0) / 1000))
+      : fenceEventText(entry, all, { labelled: true, full }, times),
+  );
+  for (const line of lines) output.info(line);
+  const count = quiet ? 0 : shown.length;
+  output.info(`${count} event${count === 1 ? "" : "s"} found`);
+  output.htmlList("Fencing History", lines);
+  const events = shown.map((entry) => fenceEventXml(entry, times));
+  output.add(new Element("fence_history", { count: String(shown.length) }, events));
 }
 
 const times = timeTexts(localOffset);

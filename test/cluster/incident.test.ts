@@ -41,6 +41,13 @@ test("a node is killed; the incident file tells why what was done, and replays t
     });
     await cluster.untilOnline(3, 60_000);
 
+    const history = (...more: string[]) =>
+      cluster.exec(witness, "stonith_admin", "-H", victim, ...more).output;
+    expect(history()).toMatch(
+      /^reboot of \w+ successful: delegate=.*, last-successful='.*'\n1 event/,
+    );
+    expect(history("--quiet")).toMatch(/^\d{10}\n0 events found\n$/);
+
     const file = join(cluster.dir, "kill.incident");
     expect(cluster.sandbox("incident", file)).toContain("node1, node2, node3");
     const packed = Bun.zstdDecompressSync(readFileSync(file)).toString();

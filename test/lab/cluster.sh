@@ -21,7 +21,7 @@ on node1 'pcs constraint location vip prefers node3=100'
 until_so 'crm_resource -r vip --locate 2>/dev/null | grep -q node3'
 "$lab" kill node3
 until_so 'crm_resource -r vip --locate 2>/dev/null | grep -Eq "node[12]"'
-until_so 'stonith_admin --history=node3 | grep -q "able to reboot"'
+until_so 'stonith_admin --history=node3 | grep -q "reboot of node3 successful"'
 until_so 'pcs status nodes | grep -q "Online: node1 node2 node3"'
 on node1 'timeout 60 pcs cluster stop --all --force'
 [[ $(on node2 'systemctl is-active haproxy' || true) == inactive ]] || fail "haproxy was not drained"
