@@ -84,6 +84,9 @@ export const fenceDeviceAction: Asker<"fenceDeviceAction"> = function* (call) {
     st_target: call.target,
     st_timeout: call.timeoutS,
   });
+  // Pacemaker monitors a device only where it is started; its own tool, too, then asks for the list.
+  if (call.action === "monitor" && failureOf(reply) !== null)
+    return yield* fenceDeviceAction({ ...call, action: "list" });
   const { code = ExitCode.OK, message = null } = failureOf(reply)?.error ?? {};
   return ok({ code, output: reply.get("st_output") ?? "", exitReason: message });
 };
