@@ -4,8 +4,8 @@
  * Usage: LAB_DEB=PACKAGE.deb bun test/lab/bundles.ts containers [CHECK …]
  */
 import { type Check, type Cluster, ensure, runChecks } from "./checks.ts";
-import { lab, must, on, until } from "./machines.ts";
-import { verdict } from "./remotes/cluster.ts";
+import { lab, must, on } from "./machines.ts";
+import { eventually, verdict } from "./remotes/cluster.ts";
 import { IMAGE, installImage, PACKAGES } from "./remotes/images.ts";
 import { startsSince } from "./remotes/service.ts";
 import { allOnline, holderOf, rest, VIP } from "./services.ts";
@@ -21,12 +21,16 @@ const pcs = (words: string): string => must("node1", `pcs ${words}`);
 const status = (): string => on("node1", "crm_mon -1r").out;
 const master = (): string | undefined => /box-\d.*\sPromoted (node\d)/.exec(status())?.[1];
 const shows = (pattern: RegExp) =>
-  until(`the status has ${pattern}`, () => pattern.test(status()), 300);
+  eventually(`the status has ${pattern}`, () => pattern.test(status()), 300);
 
 async function whole(): Promise<void> {
   const replicas = (): number => status().match(/box-\d.*\s(Unp|P)romoted node/g)?.length ?? 0;
-  await until("three replicas run", () => allOnline("node1", 3) && replicas() === 3, 400);
-  await until("the address is with the master", () => holderOf("vip", "node1") === master(), 120);
+  await eventually("three replicas run", () => allOnline("node1", 3) && replicas() === 3, 400);
+  await eventually(
+    "the address is with the master",
+    () => holderOf("vip", "node1") === master(),
+    120,
+  );
   await rest("node1");
 }
 
@@ -47,9 +51,12 @@ async function prepare({ nodes }: Cluster): Promise<void> {
 
 async function promoteOn(node: string): Promise<void> {
   if (master() === node) return;
+  must(node, `crm_resource --move --promoted -r box -N ${node}`);
+  await eventually("the master has moved", () => master() === node, 180);
   const replica = new RegExp(`(box-\\d).* ${node}`).exec(status())![1];
+  // The constraint would make a recovery wait for this replica; a score ends with it.
   must(node, `podman exec ${BOX} crm_attribute -N ${replica} -p db -v 100`);
-  await until("the master has moved", () => master() === node, 180);
+  must(node, "crm_resource --clear -r box");
   await whole();
 }
 
@@ -59,7 +66,7 @@ function fault(name: string, strike: () => unknown, fenced: string[] = [], moved
     await promoteOn("node3");
     const sinceMs = Date.now();
     strike();
-    await until("a replica is promoted", () => startsSince(sinceMs).size >= moved, 400);
+    await eventually("a replica is promoted", () => startsSince(sinceMs).size >= moved, 400);
     lab("heal", "node3");
     await whole();
     return verdict(cluster, sinceMs, fenced, moved);
@@ -112,7 +119,7 @@ async function guest(cluster: Cluster): Promise<string> {
   await rest("node1");
   const sinceMs = Date.now();
   must("node2", "podman kill vm");
-  await until("its service runs again", () => startsSince(sinceMs).size > 0, 300);
+  await eventually("its service runs again", () => startsSince(sinceMs).size > 0, 300);
   await shows(/lodger.*Started guest/);
   return verdict(cluster, sinceMs, [], 1);
 }

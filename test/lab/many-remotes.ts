@@ -4,8 +4,8 @@
  * ROOT says whose daemon they run: Pacemaker's or ours.
  */
 import { type Cluster, ensure, runChecks } from "./checks.ts";
-import { install, must, on, until } from "./machines.ts";
-import { addMachine } from "./remotes/cluster.ts";
+import { install, must, on } from "./machines.ts";
+import { addMachine, eventually } from "./remotes/cluster.ts";
 import { AGENT, AGENT_PATH, activeTwice, startsSince } from "./remotes/service.ts";
 import { rest } from "./services.ts";
 
@@ -21,6 +21,7 @@ ip -n far$1 address add ${addressOf("$1")}/24 dev far$1
 ip -n far$1 link set far$1 up
 systemd-run -q -u far$1 -E PCMK_dh_max_bits=1024 flock /lab/power.far$1 ip netns exec far$1 \\
   unshare -fpm --mount-proc sh -c 'mount -t tmpfs tmpfs /run; mount -t tmpfs tmpfs /dev/shm; exec pacemaker-remoted'
+until ss -N far$1 -ltn | grep -q 3121; do sleep 0.3; done
 `;
 
 /** Confirms that a node is off. */
@@ -51,10 +52,8 @@ async function prepare({ nodes }: Cluster): Promise<void> {
     must(node, `ip address add ${addressOf(251 + i)}/24 dev eth1`);
   must("node1", "cp /etc/pacemaker/authkey /lab; crm_attribute -t op_defaults -n timeout -v 120s");
   must(host, "systemctl stop pcsd; install -D /lab/authkey /etc/pacemaker/authkey");
-  for (const id of ids) {
-    must(host, `/root/start ${id}`);
-    await until("it listens", () => on(host, `ss -N far${id} -ltn | grep 3121`).ok, 120);
-  }
+  // Not all at once: Pacemaker's daemon computes Diffie-Hellman parameters before it listens.
+  for (const id of ids) must(host, `/root/start ${id}`);
 }
 
 async function online(): Promise<string> {
@@ -66,7 +65,7 @@ async function online(): Promise<string> {
   ]);
   const count = (): number =>
     Number(on("node1", "crm_mon -1 | grep RemoteOnline | grep -o far | wc -l").out);
-  return `${ids.length} nodes after ${(await until("all are online", () => count() === ids.length, 600)).toFixed(1)} s`;
+  return `${ids.length} nodes after ${(await eventually("all are online", () => count() === ids.length, 600)).toFixed(1)} s`;
 }
 
 /** One for each node, which the next node can take over. */
@@ -81,7 +80,7 @@ async function services(): Promise<string> {
     "resources",
     ids.map((id) => primitive(`s${id}`, 'class="ocf" provider="lab" type="sole"', "note", "")),
   );
-  const tookS = await until("all run", () => startsSince(0).size === ids.length, 900);
+  const tookS = await eventually("all run", () => startsSince(0).size === ids.length, 900);
   await rest("node1", 600);
   return `started after ${tookS.toFixed(1)} s`;
 }
@@ -112,7 +111,7 @@ async function resting({ nodes }: Cluster): Promise<string> {
 async function loss(): Promise<string> {
   const sinceMs = Date.now();
   must("node4", "systemctl kill -s KILL far1");
-  await until("its service runs elsewhere", () => startsSince(sinceMs).has("s1"), 300);
+  await eventually("its service runs elsewhere", () => startsSince(sinceMs).has("s1"), 300);
   ensure(activeTwice().length === 0, `active twice: ${activeTwice()}`);
   return `recovered after ${startsSince(sinceMs).get("s1")!.toFixed(1)} s`;
 }

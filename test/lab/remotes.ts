@@ -6,8 +6,8 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Check, type Cluster, ensure, runChecks } from "./checks.ts";
-import { LAB_DIR, lab, leaderOf, must, on, peek, until } from "./machines.ts";
-import { addRemotes, atHome, REMOTES, servicesOf, verdict } from "./remotes/cluster.ts";
+import { LAB_DIR, lab, leaderOf, must, on, peek } from "./machines.ts";
+import { addRemotes, atHome, eventually, REMOTES, servicesOf, verdict } from "./remotes/cluster.ts";
 import { startsSince } from "./remotes/service.ts";
 import { toolAnswers } from "./remotes/tools.ts";
 import { allOnline, holderOf, rest } from "./services.ts";
@@ -31,9 +31,9 @@ const FAULTS: Record<string, (node: string) => unknown> = {
 async function suffer(cluster: Cluster, fault: string, node: string): Promise<string> {
   const [sinceMs, count] = [Date.now(), servicesOf(node).length];
   FAULTS[fault]!(node);
-  await until("its services run elsewhere", () => startsSince(sinceMs).size >= count, 240);
+  await eventually("its services run elsewhere", () => startsSince(sinceMs).size >= count, 240);
   lab("heal", node);
-  await until("it is up", () => on(node, "systemctl start pacemaker_remote").ok, 90);
+  await eventually("it is up", () => on(node, "systemctl start pacemaker_remote").ok, 90);
   if (cluster.stack === "reference") must("node1", `sleep 10; crm_resource -R -r ${node}`);
   await atHome();
   return verdict(cluster, sinceMs, fault === "stop" ? [] : [node], count);
@@ -48,7 +48,7 @@ function harmless(
   const run = async (cluster: Cluster): Promise<string> => {
     const sinceMs = Date.now();
     await act(cluster);
-    await until("all members are online", () => allOnline("node1", 3), 180);
+    await eventually("all members are online", () => allOnline("node1", 3), 180);
     await atHome();
     for (const node of cluster.stack === "reference" ? [] : REMOTES)
       must(node, `attrd_updater -Q -N ${node} -n ran-${node}-s0 | grep yes`);
@@ -63,7 +63,7 @@ async function monitorsWork(): Promise<void> {
   const sinceMs = Date.now();
   for (const node of REMOTES)
     must(node, `kill $(cat /run/sole.${node}-s9); rm /run/sole.${node}-s9`);
-  await until("failed services are started again", () => startsSince(sinceMs).size === 2, 90);
+  await eventually("failed services are started again", () => startsSince(sinceMs).size === 2, 90);
   await atHome();
 }
 
@@ -71,7 +71,7 @@ async function monitorsWork(): Promise<void> {
 async function driveFrom(member: string): Promise<void> {
   for (const node of REMOTES) {
     on("node1", `crm_resource -r ${node} --move -N ${member}`);
-    await until("the connection has moved", () => holderOf(node, "node1") === member, 90);
+    await eventually("the connection has moved", () => holderOf(node, "node1") === member, 90);
     await rest("node1");
     must("node1", `crm_resource -r ${node} --clear`);
   }
@@ -79,9 +79,6 @@ async function driveFrom(member: string): Promise<void> {
 }
 
 async function tools({ stack }: Cluster): Promise<void> {
-  // What Pacemaker says of a fence device depends on the member that is asked.
-  must("node1", "pcs constraint location fence prefers node3");
-  await driveFrom("node3");
   const differences: string[] = [];
   for (const node of REMOTES) {
     const answers = toolAnswers(node);
@@ -112,6 +109,16 @@ async function strangers(): Promise<void> {
   }
 }
 
+/** Pacemaker's daemon loses the CIB's schema, and is sent ours when it connects again. */
+async function schemas(): Promise<void> {
+  for (const node of REMOTES.filter(isStock)) {
+    must(node, "rm /usr/share/pacemaker/pacemaker-4.0.rng; ! crm_verify -L");
+    must(node, "systemctl restart pacemaker_remote");
+    await eventually("its tools can read the CIB", () => on(node, "crm_verify -L").ok, 120);
+  }
+  await atHome();
+}
+
 /** Pacemaker would fence for the first, and needs a cleanup after the second. */
 const ONLY_OURS: Check[] = [
   harmless("kill-engine", async () => {
@@ -125,7 +132,7 @@ const ONLY_OURS: Check[] = [
       for (const node of REMOTES) FAULTS["stop"]!(node);
       const barred = (): number =>
         on("node1", "cibadmin -Q").out.split(/name="fail-count-node.#start/).length - 1;
-      await until("every member has given up", () => barred() === 6, 240);
+      await eventually("every member has given up", () => barred() === 6, 240);
       for (const node of REMOTES) must(node, "systemctl start pacemaker_remote");
       await atHome();
       return verdict(cluster, sinceMs, [], 20);
@@ -141,7 +148,7 @@ await runChecks({ nodes: 3, prepare: (cluster) => addRemotes(cluster, roots, deb
   harmless("rolling-restart", async ({ nodes }) => {
     for (const member of nodes) {
       must(member, "systemctl restart pacemaker");
-      await until("it is back", () => allOnline(member, 3), 120);
+      await eventually("it is back", () => allOnline(member, 3), 120);
       await rest(member);
     }
   }),
@@ -150,7 +157,7 @@ await runChecks({ nodes: 3, prepare: (cluster) => addRemotes(cluster, roots, deb
     async ({ fenced }) => {
       await driveFrom("node3");
       lab("kill", "node3");
-      await until("it is fenced", () => fenced().length > 0, 90);
+      await eventually("it is fenced", () => fenced().length > 0, 90);
     },
     ["node3"],
   ),
@@ -162,4 +169,5 @@ await runChecks({ nodes: 3, prepare: (cluster) => addRemotes(cluster, roots, deb
   ),
   ...(process.argv[2] === "reference" ? [] : ONLY_OURS),
   harmless("tools", tools),
+  { name: "schemas", run: schemas },
 ]);

@@ -9,6 +9,11 @@ import { packStockTools } from "./stock-tools.ts";
 export const REMOTES = ["node4", "node5"];
 const EACH = 10;
 
+/** Once a second: each look costs processes, and outages are timed by the services themselves. */
+export function eventually(what: string, test: () => boolean, limitS: number): Promise<number> {
+  return until(what, test, limitS, 1_000);
+}
+
 export function servicesOf(node: string): string[] {
   return Array.from({ length: EACH }, (_, i) => `${node}-s${i}`);
 }
@@ -29,7 +34,7 @@ export function addMachine(root: string, deb: string | undefined): string {
 }
 
 export async function authenticate(node: string): Promise<void> {
-  await until(
+  await eventually(
     "pcsd answers",
     () => on("node1", `pcs host auth ${node} -u hacluster -p lab`).ok,
     120,
@@ -40,7 +45,7 @@ export async function addRemotes({ nodes }: Cluster, roots: string[], deb?: stri
   const all = [...nodes, ...roots.map((root) => addMachine(root, deb))];
   install(all, AGENT_PATH, AGENT);
   must("node1", `crm_resource -r fence -p pcmk_host_list -v "${all.join(" ")}"`);
-  must("node1", "pcs resource op defaults update timeout=60s");
+  must("node1", "crm_attribute -t op_defaults -n timeout -v 60s");
   for (const node of REMOTES) {
     await authenticate(node);
     const options = "op monitor interval=10s timeout=15s meta resource-stickiness=1";
@@ -64,7 +69,7 @@ export async function addRemotes({ nodes }: Cluster, roots: string[], deb?: stri
 export async function atHome(): Promise<void> {
   const runsAll = (node: string): boolean =>
     servicesOf(node).every((name) => peek(node, `root/run/sole.${name}`) !== null);
-  await until("the services run on their remote nodes", () => REMOTES.every(runsAll), 240);
+  await eventually("the services run on their remote nodes", () => REMOTES.every(runsAll), 240);
   await rest("node1");
 }
 

@@ -2,6 +2,7 @@
 import { on } from "../machines.ts";
 
 const PROPERTY = `'<cluster_property_set id="t"><nvpair id="t1" name="t" value="1"/></cluster_property_set>'`;
+const ANY_CLIENT_AND_TIME = "sed -E 's/client=[^,]*/client=/; s/[0-9]/0/g'";
 
 /** HERE stands for the node. What differs from run to run is filtered out. */
 const LINES = [
@@ -47,7 +48,11 @@ const LINES = [
   "stonith_admin -Q fence",
   "stonith_admin -H '*' -c",
   "stonith_admin -F nobody",
-  "stonith_admin -U node2; stonith_admin -H node2 | grep -c 'unfencing of node2.*successful'",
+  `stonith_admin -U node2; stonith_admin -H node2 | ${ANY_CLIENT_AND_TIME}`,
+  `stonith_admin -H node2 -V 2>/dev/null | ${ANY_CLIENT_AND_TIME}`,
+  "stonith_admin -H node2 -q | tr 0-9 0",
+  "stonith_admin -H nobody",
+  `cibadmin -C -o nodes -X '<node id="9" uname="old"/>'; crm_node -R old --force; sleep 2; cibadmin -Q -o nodes | grep -c old`,
 ];
 
 export function toolAnswers(node: string): Record<string, string> {

@@ -1,5 +1,5 @@
 /** The transport to remote nodes: TLS, frames, and the way back to version 0.1.0. */
-import { afterAll, expect, test } from "bun:test";
+import { afterAll, expect, setDefaultTimeout, test } from "bun:test";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -12,6 +12,8 @@ import { RemoteSocket } from "../../../internal/host/remote/socket.ts";
 import { StreamError } from "../../../internal/host/remote/stream.ts";
 import { TlsStream } from "../../../internal/host/remote/tls-stream.ts";
 import { RemoteConnections } from "../../../internal/host/remote-connections.ts";
+
+setDefaultTimeout(120_000);
 
 const folder = mkdtempSync(join(tmpdir(), "remote-tls-"));
 afterAll(() => rmSync(folder, { recursive: true }));

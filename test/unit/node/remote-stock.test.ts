@@ -91,6 +91,8 @@ test("through Pacemaker's words and back, a tool gets the answer and the rights 
     ["cib", { operation: "create", scope: "resources", input: "<odd/>" }],
     ["controllerStatus", { node: "node2" }],
     ["reprobe", { node: "node2" }],
+    ["removeNode", { node: "gone" }],
+    ["removeNode", { node: "node2" }],
     ["fenceDevices", {}],
     ["fenceHistory", {}],
   ];
