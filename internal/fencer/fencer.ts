@@ -24,7 +24,7 @@ import type {
   FencerOptions,
   Fencing,
 } from "./types.ts";
-import { fencesItself, WATCHDOG_AGENT, WATCHDOG_DEVICE } from "./watchdog.ts";
+import { fencesItself, isMeantFor, WATCHDOG_AGENT, WATCHDOG_DEVICE } from "./watchdog.ts";
 
 /** Who fenced, when an administrator gave their word. */
 export const HUMAN = "a human";
@@ -77,6 +77,12 @@ export class Fencer {
     const { watchdog } = this.#devices.configuration;
     const itself = target === null ? watchdog !== null : fencesItself(watchdog, target);
     return itself ? [...ids, WATCHDOG_DEVICE] : ids;
+  }
+
+  /** Null when the configuration does not ask that node to fence itself. */
+  watchdogWaitMs(target: string): number | null {
+    const { watchdog } = this.#devices.configuration;
+    return watchdog !== null && isMeantFor(watchdog, target) ? watchdog.waitMs : null;
   }
 
   #configure(cib: Element): void {
@@ -243,6 +249,7 @@ export class Fencer {
       }
       case "self-fence":
         if (message.target === this.#context.self) this.#context.emit({ type: "self-fence" });
+        else this.#context.emit({ type: "cut-off", target: message.target });
         break;
       case "result":
         this.#ended(message.record);

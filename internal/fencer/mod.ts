@@ -11,4 +11,4 @@ export { delaysDiffer } from "./head-start.ts";
 export { fenceMessage } from "./messages.ts";
 export { canBeFenced } from "./reach.ts";
 export * from "./types.ts";
-export { fencesItself, WATCHDOG_DEVICE } from "./watchdog.ts";
+export { checkedWatchdogs, fencesItself, WATCHDOG_CHECKED, WATCHDOG_DEVICE } from "./watchdog.ts";

@@ -128,6 +128,8 @@ export type FencerEffect =
   | { type: "notify"; record: FenceRecord; byUs: boolean }
   /** Nobody feeds this node's watchdog any more: a peer counts on it to reset us. */
   | { type: "self-fence" }
+  /** The same of another node: if this one drives it, it has to let go. */
+  | { type: "cut-off"; target: string }
   /** Peers would count on a watchdog that this node does not have: it must not run resources. */
   | { type: "unfit"; reason: string }
   | { type: "set-timer"; id: string; delayMs: number }

@@ -8,6 +8,8 @@ import type { FencerOptions } from "./types.ts";
 export const WATCHDOG_DEVICE = "watchdog";
 /** Configured under that name it says which nodes fence themselves. */
 export const WATCHDOG_AGENT = "fence_watchdog";
+/** In a remote node's state: the wait, in ms, that its daemon has found long enough for its watchdog. */
+export const WATCHDOG_CHECKED = "watchdog_checked";
 
 export type OwnWatchdog = Pick<FencerOptions, "watchdogTimeoutMs" | "watchdogAskedMs">;
 
@@ -16,7 +18,7 @@ export interface WatchdogFencing {
   waitMs: number;
   /** Nodes that fence themselves; null: all. */
   targets: string[] | null;
-  /** Remote and guest nodes: nothing there feeds a watchdog, whatever `targets` says. */
+  /** Remote and guest nodes that are not known to feed a watchdog, whatever `targets` says. */
   remotes: string[];
   /** Why this node may not take part; null when it may. */
   unfit: string | null;
@@ -49,12 +51,25 @@ export function readWatchdog(
       `Shutting down: ${name} (${text}) is too short, this node's watchdog needs ${ownMs}ms ` +
       "(SBD_WATCHDOG_TIMEOUT)";
   }
+  const checked = checkedWatchdogs(configuration.root);
   return {
     waitMs,
     targets: readTargets(configuration, input),
-    remotes: readRemotes(configuration, input),
+    remotes: readRemotes(configuration, input).filter(
+      (name) => (checked.get(name) ?? Infinity) > waitMs,
+    ),
     unfit,
   };
+}
+
+/** {@link WATCHDOG_CHECKED} by node. */
+export function checkedWatchdogs(cib: Element): Map<string, number> {
+  const checked = new Map<string, number>();
+  for (const state of cib.first("status")?.elements("node_state") ?? []) {
+    const waitMs = Number(state.get(WATCHDOG_CHECKED));
+    if (waitMs > 0) checked.set(state.id, waitMs);
+  }
+  return checked;
 }
 
 function readRemotes(configuration: Element, input: RuleInput): string[] {
@@ -83,6 +98,9 @@ function readTargets(configuration: Element, input: RuleInput): string[] | null 
 }
 
 export function fencesItself(watchdog: WatchdogFencing | null, target: string): boolean {
-  if (watchdog === null || hasHost(watchdog.remotes, target)) return false;
+  return watchdog !== null && !hasHost(watchdog.remotes, target) && isMeantFor(watchdog, target);
+}
+
+export function isMeantFor(watchdog: WatchdogFencing, target: string): boolean {
   return watchdog.targets === null || hasHost(watchdog.targets, target);
 }

@@ -93,6 +93,11 @@ export class LocalResources {
     return this.#awaited.all.some((request) => request.intervalMs === 0);
   }
 
+  /** The transition keys of the operations that have yet to give a result. */
+  get awaitedKeys(): Set<string> {
+    return new Set(this.#awaited.all.map(({ userData }) => userData));
+  }
+
   /** The executor is out of reach: what was asked of it has failed. */
   abandon(): LocalOutcome[] {
     this.#toForget.clear();
@@ -356,7 +361,8 @@ export class LocalResources {
       this.#running.drop(result.request.resource);
       return nothing();
     }
-    if (!awaited) return this.#settle(result, false);
+    // Not acknowledged: the key may be that of another node's action.
+    if (!awaited) return { ...this.#settle(result, false), acknowledge: null };
     const request = this.#running.repeat(result, this.#callId + 1);
     if (request === null) return this.#settle(this.#running.counting(result), true);
     this.#callId = request.callId;

@@ -30,6 +30,7 @@ export class Inbox {
     if (applied.changed && NEWS.has(reason)) this.#noteDates(requests);
     if (reason !== "history" && reason !== "client") this.#alertOfRemotes(applied);
     if (applied.configChanged) this.configurationChanged();
+    else if (reason !== "history") this.#parts.fencer.statusChanged(applied.before, applied.after);
     if (applied.changed && reason === "client") {
       this.#parts.membership.changedByTool(applied.before, requests.some(isWholesale));
     }

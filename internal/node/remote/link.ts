@@ -44,6 +44,8 @@ export interface RemoteLink {
   silentSinceMs: number | null;
   /** How long it may be silent: the timeout of its monitor. */
   patienceMs: number;
+  /** What its watchdog was last checked against. */
+  watchdogWaitMs: number | null;
 }
 
 export const REMOTE_PORT = 3121;
@@ -66,6 +68,7 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     asked: 0,
     silentSinceMs: null,
     patienceMs: PATIENCE_MS,
+    watchdogWaitMs: null,
   };
 }
 

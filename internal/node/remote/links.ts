@@ -33,13 +33,17 @@ import {
   unfinishedChanges,
 } from "./takeover.ts";
 import { RemoteTools, type RemoteToolsOptions } from "./tools.ts";
+import { checkWatchdog, type WatchdogCheckOptions } from "./watchdog-check.ts";
 
 const NOT_RUNNING = 7;
 
 type RemoteEffect = Extract<ExecutorEffect, { type: "remote" }>;
 type RemoteEvent = Extract<NodeEvent, { type: "remote" }>["event"];
 
-export interface RemoteLinksOptions extends RemoteToolsOptions, AbsentOptions {
+export interface RemoteLinksOptions
+  extends RemoteToolsOptions,
+    AbsentOptions,
+    WatchdogCheckOptions {
   nodeName: string;
   /** A remote node that joins wants to be in standby, or online. */
   startState?(node: string, state: string | undefined): void;
@@ -260,6 +264,13 @@ export class RemoteLinks {
     if (link?.phase === "up") this.#lifecycle.lost(link, "it was fenced");
   }
 
+  /** The cluster waits for a node's watchdog, which sbd feeds for as long as it reaches the cluster. */
+  selfFence(name: string): void {
+    const link = this.#links.get(name);
+    if (link !== undefined && link.phase !== "lost")
+      this.#lifecycle.lost(link, "it is to fence itself");
+  }
+
   /**
    * An engine before this one held connections, as the CIB has it: they are made again, and what
    * runs on those nodes goes on.
@@ -350,12 +361,15 @@ export class RemoteLinks {
       case "pong":
         if (message.number === RECEIPT) this.#tools.receipt(link);
         else this.#lifecycle.pong(link, message.number);
+        checkWatchdog(link, this.#options);
         return;
       case "result":
         this.#result(link, message.result);
         return;
       case "queued":
-        this.#options.queued(message.transitionKeys);
+        this.#options.queued([
+          ...link.resources.awaitedKeys.intersection(new Set(message.transitionKeys)),
+        ]);
         return;
       case "stopping": {
         this.#output.log("notice", `Remote node ${link.name} asks to be shut down`);

@@ -9,6 +9,8 @@ export interface Session<Sent> {
   readonly stock: boolean;
   send(message: Sent): void;
   receive(payload: string): void;
+  /** Calls `passed` if a watchdog resets the peer within that time of losing the cluster. */
+  checkWatchdog?(waitMs: number, passed: () => void): void;
 }
 
 /** What a session stands between. */

@@ -4,6 +4,7 @@ import {
   nodeStateUpdate,
   transientAttributesPath,
 } from "../../controller/mod.ts";
+import { checkedWatchdogs, WATCHDOG_CHECKED } from "../../fencer/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { RemoteLink } from "./link.ts";
 
@@ -33,8 +34,13 @@ export function upChanges(
       node_left: "0",
       node_in_maintenance: "0",
       ...where,
+      ...(checkedWatchdogs(cib).has(name) && { [WATCHDOG_CHECKED]: "0" }),
     }),
   ];
+}
+
+export function watchdogChecked(name: string, waitMs: number): CibChange {
+  return stateChange(name, true, { [WATCHDOG_CHECKED]: String(waitMs) });
 }
 
 /** It was fenced or let go without services, and has not been connected since. */

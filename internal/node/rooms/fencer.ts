@@ -3,6 +3,7 @@ import { ExitCode } from "../../base/mod.ts";
 import { propertiesOf } from "../../cib/mod.ts";
 import { findNodeState } from "../../controller/mod.ts";
 import {
+  checkedWatchdogs,
   type FenceRecord,
   type FenceResult,
   Fencer,
@@ -10,6 +11,7 @@ import {
   type FencerEvent,
   HUMAN,
 } from "../../fencer/mod.ts";
+import type { Element } from "../../xml/mod.ts";
 import type { Notes } from "../journal.ts";
 import type { Parts } from "../parts.ts";
 import { deviceAnswer, fenceAnswer } from "../tools/fencing.ts";
@@ -52,6 +54,16 @@ export class FencerRoom {
     return this.#fencer.devices(target);
   }
 
+  watchdogWaitMs(target: string): number | null {
+    return this.#fencer.watchdogWaitMs(target);
+  }
+
+  /** Of the status, the fencer goes by which remote nodes have a watchdog. */
+  statusChanged(before: Element, cib: Element): void {
+    const [was, is] = [before, cib].map((each) => [...checkedWatchdogs(each)].join());
+    if (was !== is) this.#parts.effects.toFencer({ type: "cib", cib });
+  }
+
   step(event: FencerEvent): void {
     const { effects, now } = this.#parts;
     for (const effect of this.#fencer.step(event, now)) {
@@ -75,6 +87,8 @@ export class FencerRoom {
       case "self-fence":
         this.#orders.set("self-fence", true);
         return watchdog?.fenced();
+      case "cut-off":
+        return this.#parts.remotes.selfFence(effect.target);
       case "unfit":
         effects.log("error", effect.reason);
         return leaving.exit(ExitCode.FATAL);

@@ -26,6 +26,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
       attributes.request({ task: "clear-failure", nodes: [node], ...start });
     },
     cib: () => parts.cib,
+    watchdogWaitMs: (node) => parts.fencer.watchdogWaitMs(node),
     now: () => parts.now,
     emit: (effect) => effects.emit(effect),
     execute: (event) => effects.toExecutor(event),

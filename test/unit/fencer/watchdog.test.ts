@@ -20,3 +20,16 @@ test("a remote node feeds no watchdog, so waiting does not fence it", () => {
   const nodes = ["node1", "node2", "r1", "r2", "guest", "deleted"];
   expect(nodes.filter((node) => fencesItself(watchdog, node))).toEqual(["node1", "node2"]);
 });
+
+test.each([
+  ["10000", true],
+  ["20000", false],
+  ["0", false],
+])("of 10 s, a remote node that passed the check for %s ms fences itself: %p", (checked, does) => {
+  const cib = parseXml(`<cib><configuration><crm_config>
+    ${pairs("cluster_property_set", "o", { "stonith-watchdog-timeout": "10" })}</crm_config>
+    </configuration><status><node_state id="r1" remote_node="true" watchdog_checked="${checked}"/></status></cib>`);
+  if (!cib.ok) throw new Error(cib.error.message);
+  const { watchdog } = readConfiguration(cib.value, "n", fromEpoch(0), { watchdogTimeoutMs: 1 });
+  expect(fencesItself(watchdog, "r1")).toBe(does);
+});

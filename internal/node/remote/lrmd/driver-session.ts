@@ -13,7 +13,7 @@ import { LRMD_NEWS, type LrmdNews, PROTOCOL_VERSION } from "./messages.ts";
 import { type Origin, readOperation, readResult } from "./operation.ts";
 import { LrmdRequests } from "./requests.ts";
 import { StockExecutor } from "./stock-executor.ts";
-import { attributesOf, extension, extensionOf, parseMessage, readAs } from "./xml.ts";
+import { attributesOf, extension, extensionOf, parseMessage, readAs, tag } from "./xml.ts";
 
 /** Registered with Pacemaker's daemon and never run. A daemon that lacks it was started again. */
 const MARK = {
@@ -72,6 +72,17 @@ export class DriverSession implements Session<ToRemote> {
     const read = readAs(LRMD_NEWS, kind, attributesOf(xml));
     if (read.ok) this.#take(read.value, xml);
     else this.#ends.drop(read.error);
+  }
+
+  /**
+   * Pacemaker's daemon does not answer: it ends unless sbd runs there with a timeout that fits. So the
+   * answer to the next request is the proof. Our own daemon feeds no watchdog.
+   */
+  checkWatchdog(waitMs: number, passed: () => void): void {
+    if (!this.stock) return;
+    const check = tag("lrmd_op", { lrmd_watchdog: `${waitMs}ms` });
+    this.#requests.send("lrmd_check", {}, tag("lrmd_calldata", {}, check));
+    this.#requests.about("lrmd_rsc_info", { lrmd_rsc_id: MARK.resource }, passed);
   }
 
   #take(news: LrmdNews, xml: Element): void {

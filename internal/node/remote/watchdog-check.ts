@@ -1,0 +1,22 @@
+/** Finds out whether a remote node fences itself, before the cluster counts on that. */
+import type { CibChange } from "../../controller/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+import type { RemoteLink } from "./link.ts";
+import { watchdogChecked } from "./state.ts";
+
+export interface WatchdogCheckOptions {
+  cib(): Element;
+  change(changes: CibChange[]): void;
+  /** How long the cluster would wait for that node's watchdog; null when it is not to have one. */
+  watchdogWaitMs(node: string): number | null;
+}
+
+/** Asks once for each connection and timeout. A guest is fenced by its container instead. */
+export function checkWatchdog(link: RemoteLink, options: WatchdogCheckOptions): void {
+  const waitMs = options.watchdogWaitMs(link.name);
+  if (link.phase !== "up" || waitMs === link.watchdogWaitMs) return;
+  link.watchdogWaitMs = waitMs;
+  const isGuest = options.cib().first("configuration")?.byId(link.name, "primitive") == null;
+  if (waitMs === null || isGuest) return;
+  link.session?.checkWatchdog?.(waitMs, () => options.change([watchdogChecked(link.name, waitMs)]));
+}
