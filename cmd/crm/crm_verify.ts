@@ -8,8 +8,15 @@ import {
   validateCib,
   whyInvalid,
 } from "../../internal/cib/mod.ts";
-import { localOffset } from "../../internal/host/time-zone.ts";
-import { QuorumPolicy, type Resource, schedule } from "../../internal/scheduler/mod.ts";
+import { localNow } from "../../internal/host/time-zone.ts";
+import {
+  decide,
+  QuorumPolicy,
+  type Resource,
+  unpackConstraints,
+  unpackStatus,
+  type WorkingSet,
+} from "../../internal/scheduler/mod.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { errOut } from "../io.ts";
 import { readCibText } from "./cib-file.ts";
@@ -20,6 +27,7 @@ import { runTool, ToolError, type ToolRun } from "./tool.ts";
 import { Unvalidated } from "./unvalidated.ts";
 import { deprecations } from "./verify/deprecations.ts";
 import { ignoredSettings } from "./verify/ignored.ts";
+import { malformed } from "./verify/malformed.ts";
 import { readXmlStdin, textOrNull } from "./xml-input.ts";
 
 const TOOL: ToolInfo = {
@@ -78,6 +86,11 @@ class Findings {
 
   log(origin: string, text: string): void {
     if (this.#verbosity >= 2) this.#say(`(${origin}) \twarning: ${text}`);
+  }
+
+  /** A fault of the cluster's state, which leaves the configuration valid. */
+  logError(origin: string, text: string): void {
+    if (this.verbose && this.#tool.output.isText) this.#say(`(${origin}) \terror: ${text}`);
   }
 
   #say(text: string): void {
@@ -174,18 +187,23 @@ function checkSchema(cib: Element, findings: Findings): boolean {
   return fault === null;
 }
 
+/** Without a status nothing is known of the nodes, so nothing is planned. */
+function examine(cib: Element): WorkingSet {
+  const hasStatus = cib.first("status") !== null;
+  cib.ensure("status");
+  const working = unpackStatus(cib, localNow());
+  if (hasStatus) decide(working);
+  else unpackConstraints(working);
+  return working;
+}
+
 async function checkMeaning(cib: Element, findings: Findings): Promise<void> {
   const upgraded = upgradeCib(cib, ({ level, text }) =>
     errOut(`${level.toUpperCase()}: ${text}\n`),
   );
   if (!upgraded.ok) return findings.error(upgraded.error.message);
   for (const text of longParameters(upgraded.value)) findings.warning(text);
-  const nowMs = Date.now();
-  upgraded.value.ensure("status");
-  const { working } = schedule(upgraded.value, {
-    nowMs,
-    localOffset: localOffset(Math.floor(nowMs / 1000)),
-  });
+  const working = examine(upgraded.value);
   const { config } = working;
   if (!config.startupFencing)
     findings.log("unpack_config", "Blind faith: not fencing unseen nodes");
@@ -193,7 +211,7 @@ async function checkMeaning(cib: Element, findings: Findings): Promise<void> {
     const text = "Fencing and resource management disabled due to lack of quorum";
     findings.log("cluster_status", text);
   }
-  if (config.fencingEnabled && !working.haveFenceDevice) {
+  if (config.fencingEnabled && !working.haveFencing) {
     findings.error("Resource start-up disabled since no STONITH resources have been defined");
     findings.error("Either configure some or disable STONITH with the stonith-enabled option");
     findings.error("NOTE: Clusters with shared data need STONITH to ensure data integrity");
@@ -206,10 +224,12 @@ async function checkMeaning(cib: Element, findings: Findings): Promise<void> {
   for (const text of deprecations(working, resources)) findings.warning(text);
   for (const { level, text, origin } of [
     ...ignoredSettings(working, resources),
+    ...malformed(working.cib),
     ...working.messages,
   ]) {
     if (level === "error") findings.error(text);
     else if (level === "warning") findings.warning(text);
+    else if (level === "log-error") findings.logError(origin ?? "", text);
     else findings.log(origin ?? "", text);
   }
 }

@@ -120,6 +120,11 @@ function validateOnFail(
   meta: Map<string, string>,
 ): void {
   const value = meta.get("on-fail")?.toLowerCase();
+  if (task === "stop" && (value === "standby" || value === "stop" || value === "demote")) {
+    meta.delete("on-fail");
+    const text = `Resetting 'on-fail' for ${resource.id} stop action to default value because '${value}' is not allowed for stop`;
+    return ws.problem("error", text);
+  }
   if (task === "demote" && value === undefined) {
     for (const other of configuredOps(resource)) {
       if (other.name !== "monitor" || other.intervalMs === 0 || !other.enabled) continue;
@@ -145,10 +150,7 @@ function validateOnFail(
       "error",
       `Resetting 'on-fail' for ${resource.id} ${task} action to default value because 'demote' is not allowed for it`,
     );
-    return;
   }
-  if (task === "stop" && value === "standby") meta.delete("on-fail");
-  if (task === "stop" && value === "stop") meta.delete("on-fail");
 }
 
 /**

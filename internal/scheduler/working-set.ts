@@ -26,11 +26,11 @@ export interface ScheduleOptions {
   sanitized?: boolean;
 }
 
-/** Something to be told about the configuration. `log`: what no error or warning of it is. */
+/** Something to be told about the configuration. `log`, `log-error`: what no error or warning of it is. */
 export interface Message {
-  level: "error" | "warning" | "log";
+  level: "error" | "warning" | "log" | "log-error";
   text: string;
-  /** For `log`: where the original says it. */
+  /** For those two: where the original says it. */
   origin?: string;
 }
 
@@ -147,7 +147,6 @@ export class WorkingSet {
   haveGuests = false;
   /** Effects of colocations may be kept: nothing but tables changes them while assigning. */
   effectsKept = false;
-  haveFenceDevice = false;
   /** The effective time for rules. */
   readonly now: DateTime;
 

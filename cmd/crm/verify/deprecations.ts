@@ -1,4 +1,5 @@
 import { parseBoolean } from "../../../internal/base/mod.ts";
+import { parseIntervalMs } from "../../../internal/cib/mod.ts";
 import type { Node, Resource, WorkingSet } from "../../../internal/scheduler/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
 
@@ -11,12 +12,25 @@ export function deprecations(working: WorkingSet, resources: readonly Resource[]
   const all = [
     ...working.nodes.flatMap((node) => [...ofNode(node)]),
     ...resources.flatMap((resource) => [...ofResource(resource)]),
-    ...elements.flatMap((element) => [...ofElement(working, element)]),
+    ...elements
+      .filter((element) => !isUnread(working, element))
+      .flatMap((element) => [...ofElement(working, element)]),
   ];
   const byKind = Map.groupBy(all, (text) =>
     text.replace(/\(such as .*?\) (?!to the explicit)/, ""),
   );
   return [...byKind.values()].map((texts) => texts[0]!);
+}
+
+/** What the scheduler does not read makes no configuration invalid. */
+function isUnread({ templates }: WorkingSet, element: Element): boolean {
+  const { name, parent } = element;
+  const template = element.ancestor("template");
+  if (template !== null && !templates.has(template.id)) return true;
+  if (name === "op") return parseIntervalMs(element.get("interval") ?? "0") === 0;
+  if (parent?.name === "rsc_colocation")
+    return Number(element.get("score") ?? parent.get("score")) === 0;
+  return element.ancestor("alerts") !== null;
 }
 
 function deprecated(what: string, advice = ""): string {
@@ -57,20 +71,18 @@ function* ofResource({ id, meta, group, clone, promotable }: Resource): Generato
 
 function* ofElement(working: WorkingSet, element: Element): Generator<string> {
   const { name, id } = element;
-  for (const attribute of ROLE_ATTRIBUTES) yield* ofRole(element.get(attribute));
+  const inOrder = name === "rsc_order" || element.parent?.name === "rsc_order";
+  for (const attribute of inOrder ? [] : ROLE_ATTRIBUTES) yield* ofRole(element.get(attribute));
   if (name === "nvpair" && element.get("value")?.toLowerCase() === "#default") {
     yield deprecated(
       `setting meta-attributes (such as ${element.get("name")}) to the explicit value '#default'`,
     );
   }
-  const inOrder = name === "rsc_order" || element.parent?.name === "rsc_order";
   if (inOrder && element.has("score") && !element.has("kind")) {
     yield deprecated("'score' in rsc_order", " (use 'kind' instead)");
   }
-  if (
-    element.has("require-all") &&
-    working.resourcesById.get(element.get("first") ?? "")?.isClone === true
-  ) {
+  const first = working.resourcesById.get(element.get("first") ?? "");
+  if (element.has("require-all") && first?.isClone === true && !first.meta.has("clone-min")) {
     yield deprecated(
       "require-all in ordering constraints",
       " (use clone-min clone meta-attribute instead)",

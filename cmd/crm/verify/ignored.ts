@@ -1,18 +1,19 @@
-import { CRM_FEATURE_SET, isTrue, parseBoolean } from "../../../internal/base/mod.ts";
+import {
+  CRM_FEATURE_SET,
+  INFINITY_SCORE,
+  isTrue,
+  parseBoolean,
+} from "../../../internal/base/mod.ts";
 import { resolveReference } from "../../../internal/cib/mod.ts";
 import {
-  configuredOps,
+  type Colocation,
   parseRole,
   type Resource,
   Role,
   type WorkingSet,
 } from "../../../internal/scheduler/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
-
-type Finding = WorkingSet["messages"][number];
-
-const error = (text: string): Finding => ({ level: "error", text });
-const warning = (text: string): Finding => ({ level: "warning", text });
+import { error, type Finding, warning } from "./finding.ts";
 
 /** Settings that make no sense where they stand, and that the scheduler passes over without a word. */
 export function* ignoredSettings(
@@ -20,13 +21,9 @@ export function* ignoredSettings(
   resources: readonly Resource[],
 ): Generator<Finding> {
   yield* ofCluster(working);
-  for (const resource of resources) {
-    yield* ofMeta(working, resource);
-    yield* ofStop(resource);
-  }
+  for (const resource of resources) yield* ofMeta(resource);
   for (const xml of working.cib.first("configuration")?.walk() ?? []) yield* ofElement(xml);
-  const constraints = working.cib.first("configuration")?.first("constraints")?.elements() ?? [];
-  for (const constraint of constraints) yield* ofConstraint(working, constraint);
+  for (const colocation of working.colocations) yield* ofColocation(colocation);
 }
 
 function* ofCluster({ cib, config, nodes }: WorkingSet): Generator<Finding> {
@@ -58,52 +55,18 @@ function* ofCluster({ cib, config, nodes }: WorkingSet): Generator<Finding> {
   }
 }
 
-function* ofMeta({ config }: WorkingSet, resource: Resource): Generator<Finding> {
-  const { id, meta, cls } = resource;
+function* ofMeta(resource: Resource): Generator<Finding> {
+  const { id, meta } = resource;
   const top = resource.top();
   const role = meta.get("target-role");
-  if (parseRole(role) > Role.started && !top.promotable && !top.isBundle) {
+  if (parseRole(role) > Role.started && !top.promotable) {
     yield error(
       `Ignoring 'target-role' for ${id} because '${role}' only makes sense for promotable clones`,
     );
   }
-  if (
-    meta.get("requires")?.toLowerCase() === "unfencing" &&
-    (resource.fenceDevice || !config.fencingEnabled)
-  ) {
-    const why = resource.fenceDevice
-      ? "fencing devices cannot require unfencing"
-      : "fencing is disabled";
-    yield warning(`Resetting "requires" for ${id} to "quorum" because ${why}`);
-  }
   if (top.promotable && resource.group !== null && parseBoolean(meta.get("collocated")) === false) {
     const nodes = new Set(resource.children.map((member) => member.assignedTo));
     if (nodes.size > 1) yield error(`Cannot promote non-colocated child ${id}`);
-  }
-  if (!top.isClone || top.unique) return;
-  const uniqueWanted = isTrue(written(top.xml.elements("meta_attributes"), "globally-unique"));
-  if (uniqueWanted && resource.isPrimitive && cls !== "ocf" && cls !== "stonith") {
-    yield warning(
-      `Ignoring globally-unique for ${top.id} because ${cls} resources such as ${id} can be used only as anonymous clones`,
-    );
-  }
-  const nodeMax = Number(meta.get("clone-node-max"));
-  if (resource === top && !uniqueWanted && nodeMax > 1) {
-    yield error(
-      `Ignoring clone-node-max of ${nodeMax} for ${id} because anonymous clones support only one instance per node`,
-    );
-  }
-}
-
-/** As the original, this finds no fault with the stop of a resource that does not run. */
-function* ofStop(resource: Resource): Generator<Finding> {
-  if (resource.activeOn.length === 0) return;
-  for (const { xml, name, enabled } of configuredOps(resource)) {
-    const onFail = enabled && name === "stop" ? xml.get("on-fail") : null;
-    if (onFail !== "standby" && onFail !== "stop" && onFail !== "demote") continue;
-    yield error(
-      `Resetting 'on-fail' for ${resource.id} stop action to default value because '${onFail}' is not allowed for stop`,
-    );
   }
 }
 
@@ -115,6 +78,10 @@ function* ofElement(xml: Element): Generator<Finding> {
       `Ignoring invalid ${name} configuration: id-ref '${reference}' does not reference a valid object  xpath=//${name}[@id='${reference}']`,
     );
   }
+  const symmetrical = xml.get("symmetrical") ?? xml.parent?.get("symmetrical");
+  if (xml.get("kind") === "Serialize" && isTrue(symmetrical)) {
+    yield warning(`Ignoring symmetrical for '${id}' because not valid with kind of 'Serialize'`);
+  }
   const network =
     name === "bundle" && xml.first("primitive") !== null ? xml.first("network") : null;
   if (network === null || network.has("ip-range-start") || !network.has("control-port")) return;
@@ -123,23 +90,12 @@ function* ofElement(xml: Element): Generator<Finding> {
   }
 }
 
-function* ofConstraint({ resourcesById }: WorkingSet, xml: Element): Generator<Finding> {
-  if (xml.get("kind") === "Serialize" && isTrue(xml.get("symmetrical"))) {
-    yield warning(
-      `Ignoring symmetrical for '${xml.id}' because not valid with kind of 'Serialize'`,
+function* ofColocation({ dependent, primary, score }: Colocation): Generator<Finding> {
+  if (primary.group?.colocated === false && score >= INFINITY_SCORE) {
+    yield error(
+      `${dependent.id}: Cannot perform mandatory colocation with non-colocated group ${primary.id}`,
     );
   }
-  const [dependent, primary] = ["rsc", "with-rsc"].map((side) =>
-    resourcesById.get(xml.get(side) ?? ""),
-  );
-  if (dependent === undefined || primary === undefined) return;
-  const scattered = ({ group, meta }: Resource): boolean =>
-    group !== null &&
-    parseBoolean(meta.get("collocated")) === false &&
-    /^\+?INFINITY$/.test(xml.get("score") ?? "");
-  const cannot = `${dependent.id}: Cannot perform mandatory colocation`;
-  if (scattered(dependent)) yield error(`${cannot} between non-colocated group and ${primary.id}`);
-  else if (scattered(primary)) yield error(`${cannot} with non-colocated group ${primary.id}`);
   if (
     dependent.clone?.interleave === true &&
     primary.clone !== null &&

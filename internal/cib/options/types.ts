@@ -52,7 +52,9 @@ export const OptionTypes = {
   text: { type: "string", read: (text: string): string => text },
   integer: typeOf("integer", readInteger),
   score: typeOf("score", readScore),
-  percentage: typeOf("percentage", readInteger),
+  percentage: typeOf("percentage", (text) =>
+    /^\s*\+?[\d.]+%/.test(text) ? readInteger(text) : null,
+  ),
   /** In milliseconds. */
   duration: typeOf("duration", parseIntervalMs),
   /** In milliseconds; -1 for any negative time. */

@@ -11,10 +11,9 @@ export function attributePasses(expression: Element, input: RuleInput): boolean 
     input.onFault?.(`Treating expression ${expression.id} as not passing because ${why}`);
     return false;
   };
-  if (!expression.has("id")) return fault("it has no id");
-  if (attribute === null) return fault("it has no attribute");
+  if (attribute === null) return fault("attribute was not specified");
   if (operation === undefined) return fault("it has no operation");
-  if (!OPERATIONS.has(operation)) return fault(`'${operation}' is not a valid operation type`);
+  if (!OPERATIONS.has(operation)) return fault(`'${operation}' is not a valid operation`);
   const name = expand(attribute, input.submatches);
   const actual = input.nodeAttribute?.(name) ?? null;
   const value = expression.get("value");
@@ -24,8 +23,9 @@ export function attributePasses(expression: Element, input: RuleInput): boolean 
   if (!definition && value === null) input.onFault?.(missingValue(expression, operation));
   if (operation === "defined") return actual !== null;
   if (operation === "not_defined") return actual === null;
-  const reference = referenceValue(value, expression.get("value-source"), input);
-  if (reference === undefined) return false;
+  const source = expression.get("value-source");
+  const reference = referenceValue(value, source, input);
+  if (reference === undefined) return fault(`'${source}' is not a valid value-source`);
   return compares(actual, reference, operation, expression.get("type"));
 }
 

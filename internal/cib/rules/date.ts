@@ -45,8 +45,18 @@ function flawOf(expression: Element, input: DateInput): string {
     if (name !== "id" && rangeOutcome(range, 0) === "invalid")
       return `'${range}' is not a valid range for date_spec attribute ${name}`;
   }
-  return expression.first("duration") === null ? "it is invalid" : "duration is invalid";
+  if (expression.first("duration") !== null) return "duration is invalid";
+  if (expression.first("date_spec")?.has("id") === false) return "date_spec subelement has no id";
+  const operation = expression.get("operation") ?? "in_range";
+  return REQUIREMENTS.get(operation.toLowerCase()) ?? `'${operation}' is not a valid operation`;
 }
+
+const REQUIREMENTS = new Map([
+  ["in_range", "in_range requires at least one of start or end"],
+  ["date_spec", "date_spec operations require a date_spec subelement"],
+  ["gt", "gt requires start"],
+  ["lt", "lt requires end"],
+]);
 
 function outcomeOf(expression: Element, input: DateInput): DateOutcome {
   if (!expression.has("id")) return "invalid";

@@ -30,12 +30,14 @@ function referencePasses(reference: Element, input: RuleInput, followed: Followe
 function rulePasses(rule: Element, input: RuleInput, followed: Followed | null): boolean {
   if (rule.has("id-ref")) return referencePasses(rule, input, followed ?? new Map());
   if (!rule.has("id")) {
-    input.onFault?.("Ignoring rule without id");
+    input.onFault?.("Treating rule without id as not passing");
     return false;
   }
   const combined = rule.get("boolean-op")?.toLowerCase() ?? "and";
   if (combined !== "and" && combined !== "or") {
-    input.onFault?.(`Ignoring rule ${rule.id} because of invalid boolean-op '${combined}'`);
+    input.onFault?.(
+      `Treating rule ${rule.id} as not passing because '${combined}' is not a valid boolean-op`,
+    );
     return false;
   }
   const any = combined === "or";
@@ -59,6 +61,10 @@ export function evaluateRules(holder: Element, input: RuleInput): boolean {
 }
 
 function conditionPasses(condition: Element, input: RuleInput, followed: Followed | null): boolean {
+  if (condition.name !== "rule" && !condition.has("id")) {
+    input.onFault?.(`Treating ${condition.name} without id as not passing`);
+    return false;
+  }
   switch (condition.name) {
     case "rule":
       return rulePasses(condition, input, followed);
@@ -72,7 +78,7 @@ function conditionPasses(condition: Element, input: RuleInput, followed: Followe
       return operationPasses(condition, input);
     default:
       input.onFault?.(
-        `Treating ${condition.name} ${condition.id} as not passing: unknown condition`,
+        `Treating rule condition ${condition.id} as not passing because ${condition.name} is not a valid condition type`,
       );
       return false;
   }
@@ -80,7 +86,7 @@ function conditionPasses(condition: Element, input: RuleInput, followed: Followe
 
 function agentPasses(condition: Element, input: RuleInput): boolean {
   const agent = input.agent;
-  if (agent === undefined || !condition.has("id")) return false;
+  if (agent === undefined) return false;
   const matches = (name: string, actual: string | null) => {
     const wanted = condition.get(name);
     return wanted === null || wanted === actual;
@@ -94,7 +100,7 @@ function agentPasses(condition: Element, input: RuleInput): boolean {
 
 function operationPasses(condition: Element, input: RuleInput): boolean {
   const operation = input.operation;
-  if (operation === undefined || !condition.has("id")) return false;
+  if (operation === undefined) return false;
   const interval = condition.get("interval");
   const intervalMs = interval === null ? operation.intervalMs : parseIntervalMs(interval);
   if (intervalMs === null) {

@@ -51,7 +51,10 @@ export function createRecurring(ws: WorkingSet, resource: Resource): void {
     if (!op.enabled) continue;
     const roleText = op.xml.get("role");
     const role = parseRole(roleText);
-    if (roleText !== null && role === Role.unknown) continue;
+    if (roleText !== null && role === Role.unknown) {
+      ws.problem("error", `Ignoring ${id} role because ${roleText} is not a valid role`);
+      continue;
+    }
     if (role === Role.stopped) whileStopped(ws, resource, op, node);
     else if (start !== null) whileActive(ws, resource, op, role, start, node!);
   }

@@ -156,7 +156,7 @@ export function newColocation(ws: WorkingSet, spec: ColocationSpec): void {
   if (score === 0) return;
   for (const text of [spec.dependentRole, spec.primaryRole]) {
     if (text == null || parseRole(text) !== Role.unknown) continue;
-    const message = `Ignoring colocation '${spec.id}' because of invalid role '${text}'`;
+    const message = `Ignoring constraint ${spec.id}: Invalid role '${text}'`;
     ws.messages.push({ level: "error", text: message });
     return;
   }

@@ -78,6 +78,11 @@ function unpackRule(
   constraintRole: string | null,
   matches: Matches | null,
 ): void {
+  const role = rule.get("role") ?? constraintRole;
+  if (role !== null && parseRole(role) === Role.unknown) {
+    const text = `Ignoring location constraint '${xml.id}' because rule '${rule.id}' has invalid role '${role}'`;
+    return ws.problem("error", text);
+  }
   const attribute = rule.get("score-attribute");
   const score = rule.get("score");
   if (attribute === null && score === null) {
@@ -102,7 +107,7 @@ function unpackRule(
     const value = attributeScore(ws, node, name);
     if (value !== null) nodes.push({ node, score: value });
   }
-  addLocation(ws, xml, resource, rule.get("role") ?? constraintRole, nodes);
+  addLocation(ws, xml, resource, role, nodes);
 }
 
 function attributeScore(ws: WorkingSet, node: Node, name: string): number | null {
@@ -128,7 +133,7 @@ function addLocation(
   if (roleText !== null) {
     role = parseRole(roleText);
     if (role === Role.unknown) {
-      const text = `Ignoring constraint '${xml.id}' because of invalid role '${roleText}'`;
+      const text = `Ignoring location constraint ${xml.id} because '${roleText}' is not a valid role`;
       ws.messages.push({ level: "error", text });
       return;
     }

@@ -17,12 +17,12 @@ export function namedResource(ws: WorkingSet, constraint: Element, side: string)
   const id = constraint.get(side);
   const found = constraintResource(ws, id);
   if (found !== null) return found;
-  const why = id === null ? `it has no '${side}'` : `'${id}' is not a valid resource or tag`;
-  ws.problem("error", `Ignoring constraint '${constraint.id}' because ${why}`);
+  if (id === null) ws.problem("error", `Ignoring constraint '${constraint.id}' without ${side}`);
+  else sayUnknown(ws, constraint, id);
   return null;
 }
 
-/** Ids of what a tag or template stands for; null when it is neither. */
+/** Ids of what a tag or template stands for; null when it is neither, or an unused template. */
 export function membersOf(ws: WorkingSet, id: string | null): string[] | null {
   if (id === null) return null;
   return ws.templates.get(id) ?? ws.tags.get(id) ?? null;
@@ -104,12 +104,12 @@ function isKnown(ws: WorkingSet, id: string): boolean {
 }
 
 function sayUnknown(ws: WorkingSet, constraint: Element, id: string): void {
+  if (!ws.templateXml.has(id)) ws.problem("warning", `No resource, template, or tag named '${id}'`);
   const sets = constraint.first("resource_set") === null ? "" : "resource sets for ";
   ws.problem(
     "error",
     `Ignoring ${sets}constraint '${constraint.id}' because '${id}' is not a valid resource or tag`,
   );
-  ws.problem("warning", `No resource, template, or tag named '${id}'`);
 }
 
 function expand(ws: WorkingSet, id: string): string[] {

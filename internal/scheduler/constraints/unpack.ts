@@ -9,7 +9,7 @@ export function unpackConstraints(ws: WorkingSet): void {
   const section = ws.cib.first("configuration")?.first("constraints");
   for (const xml of section?.elements() ?? []) {
     if (xml.id === "") {
-      ws.messages.push({ level: "error", text: `Ignoring <${xml.name}> without id` });
+      ws.messages.push({ level: "error", text: `Ignoring <${xml.name}> constraint without id` });
       continue;
     }
     switch (xml.name) {

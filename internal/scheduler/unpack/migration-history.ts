@@ -64,14 +64,21 @@ function isNode(name: string | null, node: string): boolean {
 
 /** Where from and where to; null where that is missing, or the entry stands on another node. */
 function names(
+  ws: WorkingSet,
   op: HistoryOp,
   here: "source" | "target",
 ): { source: string; target: string } | null {
   const source = op.xml.get("migrate_source");
   const target = op.xml.get("migrate_target");
-  if (source === null || target === null) return null;
+  const ignore = (why: string): null => {
+    ws.problem("error", `Ignoring resource history entry ${op.xml.id} ${why}`);
+    return null;
+  };
+  if (source === null || target === null)
+    return ignore("without migrate_source and migrate_target");
   const found = { source, target };
-  return isNode(found[here], op.node.name) ? found : null;
+  if (isNode(found[here], op.node.name)) return found;
+  return ignore(`because migrate_${here}='${found[here]}' does not match ${op.node.name}`);
 }
 
 function recoverWithoutMigration(op: HistoryOp): void {
@@ -88,7 +95,7 @@ function beyondFrozenSide(ws: WorkingSet, target: string): boolean {
 
 /** A migrate_to that succeeded (read on the source). */
 export function migratedTo(ws: WorkingSet, op: HistoryOp): void {
-  const found = names(op, "source");
+  const found = names(ws, op, "source");
   if (found === null) return;
   const { source, target } = found;
   const resource = op.resource;
@@ -133,7 +140,7 @@ export function migratedTo(ws: WorkingSet, op: HistoryOp): void {
 
 /** A migrate_to that failed (read on the source). */
 export function failedMigrateTo(ws: WorkingSet, op: HistoryOp): void {
-  const found = names(op, "source");
+  const found = names(ws, op, "source");
   if (found === null) return;
   const { source, target } = found;
   const resource = op.resource;
@@ -152,7 +159,7 @@ export function failedMigrateTo(ws: WorkingSet, op: HistoryOp): void {
 
 /** A migrate_from that failed (read on the target). */
 export function failedMigrateFrom(ws: WorkingSet, op: HistoryOp): void {
-  const found = names(op, "target");
+  const found = names(ws, op, "target");
   if (found === null) return;
   const { source, target } = found;
   const resource = op.resource;

@@ -80,7 +80,10 @@ export function unpackNodes(ws: WorkingSet): void {
     }
     if (type !== null && type !== "member" && type !== "remote" && type !== "cluster") {
       // As the original: what comes after it is not read either.
-      ws.messages.push({ level: "error", text: `Ignoring node ${name} of unknown type ${type}` });
+      ws.messages.push({
+        level: "error",
+        text: `Ignoring node ${name} with unrecognized type '${type}'`,
+      });
       return;
     }
     const node = createNode(ws, id, name, type, scoreOf(ws, xml.get("score"), 0));

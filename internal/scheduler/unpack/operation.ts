@@ -356,7 +356,12 @@ function processFailure(ws: WorkingSet, op: HistoryOp, top: Resource, state: His
   }
   processError(ws, op, onFail, role, state);
   if (op.status === Status.errorHard) ban(op.node);
-  else if (op.status === Status.errorFatal) ban(null);
+  else if (op.status === Status.errorFatal) {
+    ban(null);
+    const why = ["Not configured", op.xml.get("exit-reason")].filter(Boolean).join(": ");
+    const text = `Preventing ${top.id} from restarting anywhere because of fatal failure (${why}) | ${op.xml.id}`;
+    ws.messages.push({ level: "log-error", origin: "unpack_rsc_op", text });
+  }
 }
 
 function processError(

@@ -27,10 +27,7 @@ export function unpackResources(ws: WorkingSet): void {
   const section = ws.cib.first("configuration")?.first("resources");
   const elements = [...(section?.elements() ?? []), ...ws.madeUpConnections];
   for (const xml of elements) {
-    if (xml.name === "template") {
-      if (!ws.templateXml.has(xml.id)) ws.templateXml.set(xml.id, xml);
-      if (!ws.templates.has(xml.id)) ws.templates.set(xml.id, []);
-    }
+    if (xml.name === "template" && !ws.templateXml.has(xml.id)) ws.templateXml.set(xml.id, xml);
   }
   for (const xml of elements) {
     if (VARIANTS[xml.name] === undefined) continue;
@@ -72,10 +69,8 @@ export function unpackResource(
   const variant = VARIANTS[source.name];
   if (variant === undefined) return null;
   if (source.id === "") {
-    ws.messages.push({
-      level: "error",
-      text: `Ignoring <${source.name}> configuration without id`,
-    });
+    const what = parent === null ? "resource without ID" : "configuration without id";
+    ws.problem("error", `Ignoring <${source.name}> ${what}`);
     return null;
   }
   const expanded = expandTemplate(ws, source);
@@ -103,7 +98,7 @@ export function unpackResource(
   }
   if (!unpackVariant(ws, resource)) {
     const text = `Ignoring <${source.name}> resource '${id}' because configuration is invalid`;
-    ws.messages.push({ level: "error", text });
+    if (parent === null) ws.problem("error", text);
     return null;
   }
   if (ws.config.symmetric) allowEverywhere(ws, resource, true);
@@ -133,6 +128,10 @@ function checkInstance(ws: WorkingSet, resource: Resource): boolean {
   const top = resource.top();
   if (top.variant !== Variant.clone) return true;
   if (resource.unique && resource.cls !== "ocf" && resource.cls !== "stonith") {
+    ws.problem(
+      "warning",
+      `Ignoring globally-unique for ${top.id} because ${resource.cls} resources such as ${resource.id} can be used only as anonymous clones`,
+    );
     top.clone!.nodeMax = 1;
     top.clone!.max = Math.min(top.clone!.max, ws.nodes.length);
     setUniqueRecursive(top, false);
@@ -160,6 +159,7 @@ function unpackGroup(ws: WorkingSet, group: Resource): boolean {
     const child = unpackResource(ws, xml, group, group.instance);
     if (child !== null) group.children.push(child);
   }
+  if (group.children.length === 0) ws.problem("error", `Group ${group.id} has no members`);
   return group.children.length > 0;
 }
 
@@ -203,17 +203,15 @@ function readFlags(ws: WorkingSet, resource: Resource): void {
       break;
     case undefined:
     case "stop_start":
-    case "default":
       break;
     default: {
-      const text = `${meta.get("multiple-active")} is not a valid value for multiple-active of ${resource.id}, using default of "stop_start"`;
+      const text = `${meta.get("multiple-active")} is not a valid value for multiple-active, using default of "stop_start"`;
       ws.problem("warning", text);
     }
   }
   if (resource.cls.toLowerCase() === "stonith") {
     resource.fenceDevice = true;
     ws.haveFencing ||= ws.config.fencingEnabled;
-    ws.haveFenceDevice = true;
   }
 }
 
@@ -241,9 +239,10 @@ function readNumbers(ws: WorkingSet, resource: Resource): void {
     const value = scoreOf(ws, text, Number.NaN);
     if (value >= least) return value;
     const used = fallback === INFINITY_SCORE ? "INFINITY" : fallback;
+    const what = name === "migration-threshold" ? `meta-attribute ${name}` : name;
     ws.problem(
       "warning",
-      `Using default (${used}) for resource ${resource.id} meta-attribute ${name} because '${text}' is not a valid value`,
+      `Using default (${used}) for resource ${resource.id} ${what} because '${text}' is not a valid value: Bad input value provided`,
     );
     return fallback;
   };
@@ -257,20 +256,26 @@ function readNumbers(ws: WorkingSet, resource: Resource): void {
 
 function readRequirements(ws: WorkingSet, resource: Resource): void {
   const config = ws.config;
-  let value = resource.meta.get("requires")?.toLowerCase();
+  const written = resource.meta.get("requires");
+  let value = written?.toLowerCase();
   const known = ["nothing", "quorum", "fencing", "unfencing"];
-  const written = value;
   if (value === undefined || !known.includes(value)) {
     if (resource.fenceDevice || resource.isConnection) value = "quorum";
     else if (ws.unfencingEnabled) value = "unfencing";
     else if (config.fencingEnabled) value = "fencing";
     else value = config.noQuorumPolicy === QuorumPolicy.ignore ? "nothing" : "quorum";
   }
-  if (written !== undefined && written !== "default" && !known.includes(written)) {
+  if (written !== undefined && written.toLowerCase() !== value) {
     const text = `Resetting 'requires' for ${resource.id} to '${value}' because '${written}' is not valid`;
     ws.problem("error", text);
   }
-  if (value === "unfencing" && (resource.fenceDevice || !config.fencingEnabled)) value = "quorum";
+  if (value === "unfencing" && (resource.fenceDevice || !config.fencingEnabled)) {
+    const why = resource.fenceDevice
+      ? "fencing devices cannot require unfencing"
+      : "fencing is disabled";
+    ws.problem("warning", `Resetting "requires" for ${resource.id} to "quorum" because ${why}`);
+    value = "quorum";
+  }
   if (value === "fencing" && !config.fencingEnabled) {
     ws.messages.push({
       level: "warning",

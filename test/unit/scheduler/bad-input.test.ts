@@ -56,7 +56,7 @@ function decide(parts: Parts) {
 }
 
 const NAMED: [string, Parts, RegExp][] = [
-  ["a resource without id", { resources: dummy("") }, /Ignoring <primitive> .*without id/],
+  ["a resource without id", { resources: dummy("") }, /Ignoring <primitive> resource without ID/],
   ["a node without name", { nodes: `<node id="3" uname=""/>${TWO}` }, /node '3'.*uname is empty/],
   [
     "an order after itself",
@@ -75,7 +75,7 @@ const NAMED: [string, Parts, RegExp][] = [
   [
     "a colocation of no role",
     { constraints: '<rsc_colocation id="c1" rsc="a" rsc-role="Moon" with-rsc="b" score="1"/>' },
-    /'c1' because of invalid role 'Moon'/,
+    /c1: Invalid role 'Moon'/,
   ],
   [
     "an influence that is none",
@@ -85,7 +85,7 @@ const NAMED: [string, Parts, RegExp][] = [
   [
     "a constraint without id",
     { constraints: '<rsc_order first="a" then="b"/>' },
-    /Ignoring <rsc_order> without id/,
+    /Ignoring <rsc_order> constraint without id/,
   ],
   [
     "a tag of nothing",
@@ -151,7 +151,7 @@ const NAMED: [string, Parts, RegExp][] = [
       constraints:
         '<rsc_location id="l1" rsc="a"><rule id="r1" score="5"><moon id="e1"/></rule></rsc_location>',
     },
-    /Treating moon e1 as not passing/,
+    /e1 as not passing because moon is not/,
   ],
   [
     "two operations of one interval",
