@@ -1,15 +1,25 @@
 import { Element } from "../../xml/mod.ts";
+import type { UpgradeRemark } from "./upgrade.ts";
 
 const PERMISSIONS = new Set(["read", "write", "deny"]);
 
 /** Turns a 1.x CIB into a 2.0 one, in place: only the ACL language changed. */
-export function upgradeFrom1(cib: Element): void {
+export function upgradeFrom1(cib: Element, onRemark: (remark: UpgradeRemark) => void): void {
   for (const acls of cib.descendants("acls")) {
     for (const user of acls.elements("acl_user")) upgradeUser(acls, user);
     for (const element of [...acls.walk()]) {
-      if (PERMISSIONS.has(element.name)) element.replaceWith(permission(element));
+      if (!PERMISSIONS.has(element.name)) continue;
+      if (element.has("attribute")) onRemark({ level: "warning", text: widening(element) });
+      element.replaceWith(permission(element));
     }
   }
+}
+
+/** A permission for one attribute comes to cover whole elements. */
+function widening(old: Element): string {
+  const why = "for upgrade-1.3.xsl purposes";
+  if (old.has("ref")) return `ACLs: @attribute cannot accompany @ref ${why}, ignoring`;
+  return `ACLs: @attribute (with @${old.has("tag") ? "tag" : "xpath"}) handling generalized a bit ${why}`;
 }
 
 function upgradeUser(acls: Element, user: Element): void {

@@ -100,7 +100,7 @@ function addDefaults(
 function upgradePrimitive(primitive: Element, step: Step): void {
   for (const set of primitive.elements("instance_attributes")) {
     for (const pair of set.elements("nvpair")) upgradeParameter(pair, step);
-    removeIfEmptied(set);
+    removeIfEmptied(set, step);
   }
   for (const set of primitive.elements("meta_attributes")) upgradeMeta(set, step);
   const requires: Element[] = [];
@@ -142,12 +142,12 @@ function upgradeParameter(pair: Element, { tell }: Step): void {
 }
 
 /** As the original has it, an old name is only put into new words where no pair stands before it. */
-function upgradeMeta(set: Element, { tell }: Step): void {
+function upgradeMeta(set: Element, step: Step): void {
   let first = true;
   for (const pair of set.elements("nvpair")) {
     const found = replacementFor(RESOURCE_META, pair.get("name") ?? "", pair.get("value") ?? "");
     if (found !== null) {
-      tell("Resource meta_attributes", `${set.parent!.id} (meta=${set.id})`, {
+      step.tell("Resource meta_attributes", `${set.parent!.id} (meta=${set.id})`, {
         name: pair.get("name")!,
         ...found,
       });
@@ -161,11 +161,15 @@ function upgradeMeta(set: Element, { tell }: Step): void {
     pair.set("name", found.to);
     if (found.as !== undefined) pair.set("value", found.as);
   }
-  removeIfEmptied(set);
+  removeIfEmptied(set, step);
 }
 
-function removeIfEmptied(set: Element): void {
-  if (!set.has("id-ref") && set.elements().length === 0) set.remove();
+/** A set that a permission names stays: without it the CIB would be invalid. */
+function removeIfEmptied(set: Element, { firstEdition }: Step): void {
+  if (set.has("id-ref") || set.elements().length > 0) return;
+  const permissions =
+    set.ancestor("configuration")?.first("acls")?.descendants("acl_permission") ?? [];
+  if (firstEdition || !permissions.some((each) => each.get("reference") === set.id)) set.remove();
 }
 
 /** `requires` belongs to the resource now; options among the parameters become meta-attributes. */
@@ -198,7 +202,7 @@ function upgradeOperation(op: Element, requires: Element[], sets: Element[], ste
         else ruled.push(metaSet(`${NEW_ID}${pair.id}`, rule, pair.remove()));
       }
     }
-    removeIfEmptied(set);
+    removeIfEmptied(set, step);
   }
   addOptions(op, step.firstEdition ? bySet.flat() : fromLastSet(bySet), step);
   for (const set of ruled) op.append(set);

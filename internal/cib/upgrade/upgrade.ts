@@ -36,7 +36,7 @@ export function upgradeCib(
   if (version === null) return err({ message: `Schema ${name ?? "(none)"} is not known` });
   if (compareSchemas(version, LATEST_SCHEMA) >= 0) return ok(cib);
   const upgraded = cib.clone();
-  if (version.major === 1 && !fits2(upgraded)) upgradeFrom1(upgraded);
+  if (version.major === 1 && !fits2(upgraded)) upgradeFrom1(upgraded, onRemark);
   if (version.major <= 2 && !fits3(upgraded)) {
     const step = (): void => upgradeFrom2(upgraded, { tell: teller(onRemark), firstEdition });
     if (firstEdition) step();
