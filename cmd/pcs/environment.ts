@@ -19,7 +19,7 @@ import { attempt, listFolder, readBytes, readText, textFile } from "./files.ts";
 import { liveCib } from "./live-cib.ts";
 import { nodeAccess } from "./nodes.ts";
 import { serviceControl } from "./services.ts";
-import { ask, askLogin, atTerminal } from "./terminal.ts";
+import { ask, askLogin, atTerminal, sayOnInterrupt } from "./terminal.ts";
 import { isInstalled, runTool, runToolAgainst, runToolOnCopy, simulateCib } from "./tools.ts";
 
 /** What the verbs may know and touch, on this machine. */
@@ -68,6 +68,7 @@ export function makeEnvironment(invocation: Invocation): PcsEnvironment {
     edit: editText,
     ask,
     askLogin,
+    sayOnInterrupt,
     tool: (argv, stdin = "") => runTool(argv, stdin, cibFile),
     toolOnCopy: runToolOnCopy,
     toolAgainst: runToolAgainst,

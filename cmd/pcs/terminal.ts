@@ -1,6 +1,6 @@
 import { readSync } from "node:fs";
 import { decodeText, type Result } from "../../internal/base/mod.ts";
-import { out } from "../io.ts";
+import { errOut, out } from "../io.ts";
 
 /** The longest line that a terminal takes. */
 const LINE_BYTES = 4096;
@@ -37,4 +37,14 @@ function typedLine(prompt: string): Buffer {
   const line = Buffer.alloc(LINE_BYTES);
   const count = readSync(0, line);
   return line.subarray(0, line.includes("\n") ? count - 1 : count);
+}
+
+export function sayOnInterrupt(line: string): () => void {
+  const interrupted = (): void => {
+    errOut(`${line}\n`);
+    // Ends by the signal, so that the calling script stops too.
+    process.kill(process.pid, "SIGINT");
+  };
+  process.once("SIGINT", interrupted);
+  return () => process.off("SIGINT", interrupted);
 }

@@ -4,7 +4,8 @@ import { err, ok, type Result } from "./result.ts";
 export function evidentEncoding(bytes: Uint8Array): string | null {
   const [a, b, c, d] = bytes;
   if (a === 0xef && b === 0xbb && c === 0xbf) return "utf-8";
-  if (a === 0xff && b === 0xfe && c === 0 && d === 0) return "utf-32";
+  const littleEndian = (a === 0xff && b === 0xfe) || (a !== 0 && b === 0);
+  if (littleEndian ? c === 0 && d === 0 : a === 0 && b === 0 && d !== 0) return "utf-32";
   if ((a === 0xff && b === 0xfe) || (a !== 0 && b === 0 && d === 0)) return "utf-16le";
   if ((a === 0xfe && b === 0xff) || (a === 0 && b !== 0 && c === 0)) return "utf-16be";
   return null;

@@ -25,22 +25,39 @@ const OPERATION_META: readonly Setting[] = [
   ...ofType("string", "on-fail role interval-origin"),
 ];
 
+const ACTIONS =
+  "start stop monitor promote demote notify reload reload-agent migrate_to migrate_from status meta-data validate-all";
+
 /** By the element that holds the set. */
 const SETTINGS = new Map<string, readonly Setting[]>([
   ["crm_config", CLUSTER_OPTIONS],
-  ["op", OPERATION_META],
+  ["node", ofType("boolean", "standby maintenance")],
+  ["op", [...OPERATION_META, { name: "name", type: "select", values: ACTIONS.split(" ") }]],
   ["op_defaults", OPERATION_META],
   ...["rsc_defaults", "primitive", "template", "group", "clone", "master", "bundle"].map(
     (holder) => [holder, RESOURCE_META] as const,
   ),
 ]);
 
+const SET_NAMES: Record<string, string> = {
+  crm_config: "cluster_property_set",
+  node: "instance_attributes",
+};
+
 /** Deprecated, but understood. */
 const OLD_VALUES = /^(#?default|master|slave|poweroff)$/i;
+
+/** A shell does not split words at the no-break space of a web page. */
+const JOINED_OPTION = /\u00a0([\w-]+)=/;
 
 export function settingMistakes(xml: Element): string[] {
   const mistakes: string[] = [];
   for (const holder of xml.walk()) {
+    const joined = JOINED_OPTION.exec(holder.get("value") ?? "")?.[1];
+    if (joined !== undefined)
+      mistakes.push(
+        `${holder.id}: a no-break space made '${joined}' a part of the value of ${holder.get("name")}`,
+      );
     if (!SETTINGS.has(holder.name)) continue;
     for (const [name, value] of settingsOf(holder)) {
       // Only old schemas allow these names, and there they count.
@@ -54,8 +71,7 @@ export function settingMistakes(xml: Element): string[] {
 
 function* settingsOf(holder: Element): Generator<readonly [string, string]> {
   if (holder.name === "op") yield* holder.entries();
-  const kind = holder.name === "crm_config" ? "cluster_property_set" : "meta_attributes";
-  for (const set of holder.elements(kind)) {
+  for (const set of holder.elements(SET_NAMES[holder.name] ?? "meta_attributes")) {
     for (const pair of set.elements("nvpair"))
       yield [pair.get("name") ?? "", pair.get("value") ?? ""];
   }
@@ -78,7 +94,8 @@ export function settingMistake(holder: string, name: string, value: string): str
 
 function valueMistake({ type, values }: Setting, value: string): string | null {
   if (type === "duration" || type === "timeout") return timeMistake(value);
-  if (type === "boolean" && parseBoolean(value) === null) return slipOf(value, ["true", "false"]);
+  if (type === "boolean" && parseBoolean(value) === null)
+    return slipOf(value, ["true", "false", "off"]);
   if (type === "score" && parseScore(value) === null)
     return slipOf(value, ["INFINITY", "-INFINITY"]);
   if (values === undefined || values.some((word) => word.toLowerCase() === value.toLowerCase()))

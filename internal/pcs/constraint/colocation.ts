@@ -99,7 +99,11 @@ export async function colocationAdd(
 function knownRole(context: PcsContext, cib: Element, word: string): string {
   const role = word.charAt(0).toUpperCase() + word.slice(1).toLowerCase();
   if (ROLES.includes(role)) return roleForCib(cib, role);
-  return context.die(`invalid role value '${word}', allowed values are: ${formatList(ROLES)}`);
+  const renamed = context.explainsRefusals && (role === "Master" || role === "Slave");
+  const hint = renamed ? "\nHint: Master is now called Promoted, and Slave Unpromoted" : "";
+  return context.die(
+    `invalid role value '${word}', allowed values are: ${formatList(ROLES)}${hint}`,
+  );
 }
 
 function isScoreOrOption(word: string): boolean {

@@ -143,6 +143,8 @@ export interface PcsEnvironment {
   readonly nodes: NodeAccess;
   /** Lets the user change a text in an editor; the error is that it could not be started. */
   edit(editor: string, text: string): Promise<Result<Uint8Array, string>>;
+  /** Has a line printed if the user interrupts pcs, until the function returned is called. */
+  sayOnInterrupt?(line: string): () => void;
   /** Asks the user for a line; null when nobody answers. */
   ask(prompt: string): string | null;
   /** Asks for a name or, `hidden`, a password; null when standard input is no terminal. */

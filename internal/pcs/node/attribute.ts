@@ -1,3 +1,4 @@
+import { settingMistake } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { keyValues } from "../frame/arguments.ts";
 import type { PcsContext } from "../frame/context.ts";
@@ -37,8 +38,9 @@ async function setAttribute(
     context.die(`attribute: '${name}' doesn't exist for node: '${node}'`, 2);
   }
   const done = await (value === "" ? run("--delete") : run("--update", value));
-  if (done.code === 0) return;
-  context.die(`unable to set attribute ${name}\n${done.stdout}${done.stderr}`);
+  if (done.code !== 0) context.die(`unable to set attribute ${name}\n${done.stdout}${done.stderr}`);
+  const mistake = settingMistake("node", name, value);
+  if (mistake !== null) context.report.warning(`${node}: ${mistake}`);
 }
 
 async function printAttributes(

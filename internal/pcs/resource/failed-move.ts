@@ -9,6 +9,9 @@ export async function explainingFailure(
   id: string,
   steps: () => Promise<void>,
 ): Promise<void> {
+  const finished = context.env.sayOnInterrupt?.(
+    `Hint: a constraint may still be in effect, 'pcs resource clear ${id}' removes it`,
+  );
   try {
     await steps();
   } catch (failure) {
@@ -17,6 +20,8 @@ export async function explainingFailure(
     if (failure.reports.length > 0) throw new LibraryError([...failure.reports, ...hints]);
     context.report.all(hints);
     throw failure;
+  } finally {
+    finished?.();
   }
 }
 
