@@ -2,11 +2,12 @@ import { CRM_FEATURE_SET, ExitCode } from "../../internal/base/mod.ts";
 import { CibFailures } from "../../internal/cib/failure.ts";
 import type { CibOperation, CibRequest } from "../../internal/cib/mod.ts";
 import { isSection } from "../../internal/cib/sections.ts";
-import { Element, escapeAttribute, parseXml, printXml } from "../../internal/xml/mod.ts";
+import { Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { errOut, out } from "../io.ts";
 import { type CibRefusal, type CibSource, openCib } from "./cib-source.ts";
 import { hint } from "./hint.ts";
 import { isGiven, lastValue, type OptionSpec, type ParsedOptions } from "./options.ts";
+import { type AccessStyle, printAccess, showAccess } from "./show-access.ts";
 import { runTool, ToolError } from "./tool.ts";
 import { readXmlFile, readXmlStdin, textOrNull } from "./xml-input.ts";
 
@@ -41,6 +42,7 @@ const OPTIONS: OptionSpec[] = [
   { long: "timeout", short: "t", value: "integer", help: "Seconds to wait", group: "Additional" },
   { long: "user", short: "U", value: "text", help: "Act as this user", group: "Additional" },
   { long: "sync-call", short: "s", help: "Wait for the call", group: "Additional" },
+  { long: "extended-version", short: "!" },
   { long: "local", short: "l", group: "Additional" },
   { long: "scope", short: "o", value: "text", help: "Section to work on", group: "Additional" },
   { long: "xpath", short: "A", value: "text", help: "XPath to work on", group: "Additional" },
@@ -90,7 +92,9 @@ const NEEDS_INPUT = new Set([
 
 /** Queries and changes the CIB. Exit codes and messages are those of Pacemaker 3.0. */
 export function main(argv: string[]): Promise<number> {
-  return runTool(TOOL, argv, ["text"], ({ options }) => run(options));
+  return runTool(TOOL, argv, ["text"], async ({ options, output }) =>
+    isGiven(options, "extended-version") ? output.version() : run(options),
+  );
 }
 
 async function run(options: ParsedOptions): Promise<number> {
@@ -144,16 +148,17 @@ function emptyCib(schema: string | null): Element {
 }
 
 function readInput(options: ParsedOptions, command: string, byPath: boolean): Element | undefined {
-  const source = options.given.findLast((option) => option.name.startsWith("xml-"));
+  const source = ["xml-file", "xml-text", "xml-pipe"].find((name) => isGiven(options, name));
   if (source === undefined) {
     if (NEEDS_INPUT.has(command) || (command === "delete" && !byPath)) {
       const message = "Please supply XML to process with -X, -x, or -p";
-      throw new ToolError(ExitCode.USAGE, message);
+      // The original sends such a change, and ends with the code of the CIB's refusal.
+      throw new ToolError(command.startsWith("md5") ? ExitCode.USAGE : ExitCode.SOFTWARE, message);
     }
     return undefined;
   }
-  const [text, name] = inputText(source.name, source.value ?? "");
-  const parsed = text === null ? null : parseXml(text, { dropText: source.name !== "xml-text" });
+  const [text, name] = inputText(source, lastValue(options, source) ?? "");
+  const parsed = text === null ? null : parseXml(text, { dropText: source !== "xml-text" });
   if (parsed?.ok === true) return parsed.value;
   if (parsed !== null)
     hint(`line ${parsed.error.line}: ${parsed.error.message}`, isGiven(options, "verbose"));
@@ -277,63 +282,4 @@ async function refusedXml(
 function paths(output: Element): string {
   const all = output.name === "xpath-query" ? output.elements() : [output];
   return all.map((element) => `${element.id}\n`).join("");
-}
-
-type AccessStyle = "text" | "color" | "namespace";
-
-function showAccess(options: ParsedOptions): AccessStyle | null {
-  const given = lastValue(options, "show-access");
-  if (given === undefined) return null;
-  const style = given ?? "auto";
-  const known: Record<string, AccessStyle> = {
-    auto: "text",
-    "ns-full": "namespace",
-    "ns-simple": "namespace",
-    namespace: "namespace",
-    color: "color",
-    text: "text",
-  };
-  if (!Object.hasOwn(known, style)) {
-    throw new ToolError(ExitCode.USAGE, `Invalid value '${style}' for option '--show-access'`);
-  }
-  if (lastValue(options, "user") === undefined) {
-    throw new ToolError(ExitCode.USAGE, "The supplied command requires -U user specified.");
-  }
-  return known[style]!;
-}
-
-const LABELS = { write: "WRITABLE", read: "READABLE", deny: "~DENIED~" } as const;
-const COLORS = { write: "\u001b[32m", read: "\u001b[34m", deny: "\u001b[31m" } as const;
-
-/** The CIB with a mark wherever a user's access becomes another. */
-async function printAccess(cib: Element, user: string, style: AccessStyle): Promise<number> {
-  const { accessOf, accessTo } = await import("../../internal/cib/acl.ts");
-  const { namedCaller } = await import("../../internal/host/caller.ts");
-  const map = accessOf(cib, user, { always: true, groups: namedCaller(user)?.groups ?? [] });
-  const lines = [`<!-- ACLs as evaluated for user ${user} -->`];
-  let last: string | null = null;
-  const mark = (element: Element): void => {
-    const access = map === null ? "write" : accessTo(map, element);
-    if (access === last) return;
-    last = access;
-    lines.push(style === "color" ? COLORS[access] : `vvv---[ ${LABELS[access]} ]---vvv`);
-  };
-  const walk = (element: Element, indent: string): void => {
-    mark(element);
-    const attributes = [...element.entries()].map(([n, v]) => ` ${n}="${escapeAttribute(v)}"`);
-    const head = `${indent}<${element.name}${attributes.join("")}`;
-    const children = element.elements();
-    if (children.length === 0) {
-      lines.push(`${head}/>`);
-      return;
-    }
-    lines.push(`${head}>`);
-    for (const child of children) walk(child, `${indent}  `);
-    mark(element);
-    lines.push(`${indent}</${element.name}>`);
-  };
-  walk(cib, "");
-  if (style === "color") lines.push("\u001b[0m");
-  out(`${lines.join("\n")}\n`);
-  return ExitCode.OK;
 }

@@ -88,6 +88,8 @@ async function run(tool: ToolRun): Promise<number> {
     }
     return null;
   };
+  if (!["no", "local", "cluster"].includes(first("wait") ?? "no"))
+    throw usage("--wait= must be one of 'no', 'local', 'cluster'");
   const command = commandOf(tool);
   let name = first("name", "attr-name");
   const pattern = first("pattern");
@@ -110,10 +112,9 @@ async function run(tool: ToolRun): Promise<number> {
   const utilization = isGiven(options, "utilization");
   let nodeName = first("node", "node-uname", "uname");
   type ??= nodeName !== null || utilization ? "nodes" : "crm_config";
-  if (type !== "crm_config" && type !== "tickets") {
-    nodeName = attributeNode(nodeName) ?? nodeName ?? (await localNodeName(source));
-  }
-  const node = nodeName === null || type === "tickets" ? null : await requireNode(source, nodeName);
+  if (type === "crm_config" || type === "tickets") nodeName = null;
+  else nodeName = attributeNode(nodeName) ?? nodeName ?? (await localNodeName(source));
+  const node = nodeName === null ? null : await requireNode(source, nodeName);
   if (!isKnownType(type)) throw performing(NO_MESSAGE);
   // Options and defaults are the whole cluster's, whichever node asks.
   const ofNode = type === "nodes" || type === "status";
@@ -128,8 +129,8 @@ async function run(tool: ToolRun): Promise<number> {
     case "query":
       return query(tool, source, wanted);
     case "update":
-      if (wanted.place.node === null)
-        await warnOfSetting(wanted.place.type, wanted.name ?? "", wanted.value);
+      if (type !== "status")
+        await warnOfSetting(type === "nodes" ? "node" : type, name ?? "", value);
       return update(tool, source, wanted);
     case "delete":
       return remove(tool, source, wanted);
@@ -162,7 +163,9 @@ function commandOf({ options }: ToolRun): Wanted["command"] {
 /** `--type` and `--lifetime` are two names of one option. */
 function typeOf({ options }: ToolRun): string | null {
   const named =
-    options.given.findLast(({ name }) => name === "type" || name === "lifetime")?.value ?? null;
+    options.given
+      .findLast(({ name }) => name === "type" || name === "lifetime")
+      ?.value?.toLowerCase() ?? null;
   if (named === "reboot") return "status";
   return named === "forever" ? "nodes" : named;
 }
@@ -194,8 +197,6 @@ async function find(source: CibSource, wanted: Wanted): Promise<Element[] | CibF
 async function query(tool: ToolRun, source: CibSource, wanted: Wanted): Promise<number> {
   const found = await find(source, wanted);
   if (Array.isArray(found)) {
-    const several = wanted.name !== null && found.length > 1;
-    if (several) return complainOfSeveral(tool, found, wanted.name!);
     for (const pair of found) {
       const id = wanted.id;
       print(tool, wanted.place.type, id, pair.get("name") ?? "", pair.get("value") ?? "");
@@ -223,14 +224,13 @@ function complainOfSeveral(tool: ToolRun, found: Element[], name: string): numbe
   );
 }
 
-function print(
-  { output, options }: ToolRun,
-  scope: string,
-  id: string | null,
-  name: string,
-  value: string,
-): void {
-  if (isGiven(options, "quiet") || isGiven(options, "old-quiet")) output.info(value);
+function isQuiet({ options }: ToolRun): boolean {
+  return isGiven(options, "quiet") || isGiven(options, "old-quiet");
+}
+
+function print(tool: ToolRun, scope: string, id: string | null, name: string, value: string): void {
+  const { output } = tool;
+  if (isQuiet(tool)) output.info(value);
   else {
     const identified = id === null ? "" : ` id=${id}`;
     output.info(`scope=${scope}${identified} name=${name} value=${value}`);
@@ -298,7 +298,8 @@ async function remove(tool: ToolRun, source: CibSource, wanted: Wanted): Promise
     const result = await source.request({ operation: "delete", scope, input });
     if (!result.ok) throw performing(result.error);
     const set = wanted.place.setName === null ? "" : ` set=${wanted.place.setName}`;
-    tool.output.info(`Deleted ${type} ${kind}: id=${pair.id} name=${name}${set}`);
+    if (!isQuiet(tool))
+      tool.output.info(`Deleted ${type} ${kind}: id=${pair.id}${set} name=${name}`);
   }
   return ExitCode.OK;
 }

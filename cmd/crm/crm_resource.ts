@@ -8,8 +8,10 @@ import {
 } from "./options.ts";
 import {
   failure,
+  namedNode,
   openResourceCall,
   refuseInstance,
+  requireResource,
   resourceId,
   timeoutMs,
 } from "./resource-context.ts";
@@ -88,13 +90,23 @@ const OPTIONS: OptionSpec[] = [
   option(LOCATION, "promoted", "", "Only for the promoted role"),
   option(LOCATION, "master", "", "Old name of --promoted"),
   valued(OTHER, "node", "N", "NAME", "Node"),
-  { long: "host", short: "H", value: "text" },
+  { long: "host-uname", short: "H", value: "text" },
+  { long: "host", value: "text" },
   option(OTHER, "recursive", "", "Follow colocations"),
   valued(OTHER, "resource-type", "t", "ELEMENT", "Kind of resource (primitive, group ...)"),
   valued(OTHER, "parameter-value", "v", "VALUE", "Value of the parameter"),
   option(OTHER, "meta", "m", "A meta-attribute"),
   option(OTHER, "utilization", "z", "A utilization attribute"),
-  valued(OTHER, "element", "", "ELEMENT", "Kind of set the parameter is in"),
+  {
+    ...valued(
+      OTHER,
+      "element",
+      "",
+      "SET",
+      "An attribute of the resource's own XML element, or of this kind of set",
+    ),
+    value: "optional",
+  },
   valued(OTHER, "operation", "n", "OPERATION", "Operation whose failures to forget"),
   valued(OTHER, "interval", "I", "N", "Interval of the operation"),
   valued(OTHER, "class", "", "CLASS", "Standard of the agent to validate"),
@@ -138,9 +150,10 @@ async function run(tool: ToolRun): Promise<number> {
     const lines = options.rest.map((word, i) => `[${i + 1} of ${all}] ${word}`);
     throw new ToolError(ExitCode.USAGE, `non-option ARGV-elements:\n${lines.join("\n")}\n`);
   }
-  for (const given of options.given) if (given.name === "host") given.name = "node";
+  for (const given of options.given) if (given.name.startsWith("host")) given.name = "node";
   const given = options.given.findLast((each) => KNOWN_COMMANDS.has(each.name));
   const command = given?.name ?? "list";
+  refuseStrayOptions(options, command);
   if (NEED_RESOURCE.has(command)) resourceId(tool);
   if (command === "digests" && !isGiven(options, "node")) {
     throw failure(ExitCode.USAGE, "Must supply a node name with -N");
@@ -149,6 +162,19 @@ async function run(tool: ToolRun): Promise<number> {
   timeoutMs(tool);
   const outside = await withoutCib(tool, command, given?.value ?? null);
   return outside ?? withCib(tool, command, given?.value ?? "", options);
+}
+
+function refuseStrayOptions(options: ParsedOptions, command: string): void {
+  if (isGiven(options, "expired") && command !== "clear")
+    throw failure(ExitCode.USAGE, "--expired requires --clear or -U");
+  if (/^(validate|force-)/.test(command)) return;
+  if (["class", "agent", "provider"].some((name) => isGiven(options, name)))
+    throw failure(
+      ExitCode.USAGE,
+      "--class, --agent, and --provider can only be used with --validate and --force-*",
+    );
+  if (isGiven(options, "option"))
+    throw failure(ExitCode.USAGE, "--option must be used with --validate and without -r");
 }
 
 /** Commands that look at agents, not at the CIB; null for all others. */
@@ -203,6 +229,9 @@ async function withCib(
   const follows = command === "set-parameter" && isGiven(options, "recursive");
   const call = await openResourceCall(tool, relations || follows || explained, explained);
   if (WHOLE_CLONES.has(command)) refuseInstance(call);
+  if (NEED_RESOURCE.has(command) && command !== "delete") requireResource(call);
+  // A wrong node is refused even by commands that have no use for one.
+  namedNode(call);
   if (relations) {
     const { constraints } = await import("./resource-relations.ts");
     const recursive = command === "stack" || isGiven(options, "recursive");

@@ -125,9 +125,7 @@ async function runOnResource(tool: ToolRun, command: string): Promise<number> {
   const agent = { class: resource.cls, provider: resource.provider, type: resource.type };
   if (agent.class === "stonith" || agent.class === "systemd") {
     const reason = `Manual execution of the ${agent.class} standard is unsupported`;
-    tool.output.info(
-      `Operation ${command} for ${id} (${nameOf(agent)}) could not be executed (Error: ${reason})`,
-    );
+    tool.output.info(notExecuted(command, { agent, id }, `Error: ${reason}`));
     throw plainFailure(ExitCode.UNIMPLEMENT_FEATURE);
   }
   const parameters = new Map(resourceParameters(call.working, resource, null));
@@ -174,10 +172,32 @@ async function perform(tool: ToolRun, command: string, job: Job): Promise<number
   };
   const action = AGENT_ACTIONS[command]!;
   const run = await runAgent(agent, [nativeAction(agent, action)], env, limitMs);
-  if (run === null) throw plainFailure(ExitCode.NOT_INSTALLED);
+  if (run === null) {
+    tool.output.err(
+      notExecuted(command, job, `Not installed: ${agent.type}: No such file or directory`),
+    );
+    throw plainFailure(ExitCode.NOT_INSTALLED);
+  }
   const isInitScript = agent.class === "lsb" || agent.class === "service";
   const code = isInitScript ? lsbResult(action, run.code) : run.code;
   return report(tool, command, agent, id, { ...run, code });
+}
+
+/** By how a run ended: Pacemaker's execution code, its text, and why there is no result. */
+const EXECUTIONS = {
+  exited: ["0", "Done", null],
+  timeout: ["2", "Timed out", "Resource agent did not exit within specified timeout"],
+  signalled: ["4", "Error", "Resource agent interrupted by a signal"],
+  failed: ["4", "Error", "Resource agent could not be started"],
+} as const;
+
+function notExecuted(
+  command: string,
+  { agent, id }: Pick<Job, "agent" | "id">,
+  why: string,
+): string {
+  const whose = id === null ? "" : ` for ${id}`;
+  return `Operation ${command}${whose} (${nameOf(agent)}) could not be executed (${why})`;
 }
 
 function nameOf({ class: standard, provider, type }: Agent): string {
@@ -192,11 +212,13 @@ function report(
   run: SpawnResult,
 ): number {
   const { output } = tool;
-  const code = run.outcome === "exited" ? run.code : ExitCode.TIMEOUT;
-  const reason = /ocf-exit-reason:(.*)/.exec(run.stderr)?.[1] ?? null;
+  const code = run.outcome === "exited" ? run.code : ExitCode.ERROR;
+  const [executionCode, execution, cutShort] = EXECUTIONS[run.outcome];
+  const reason = /ocf-exit-reason:(.*)/.exec(run.stderr)?.[1] ?? cutShort;
   const meaning = exitCodeText(code) + (reason === null ? "" : `: ${reason}`);
   const whose = id === null ? "" : ` for ${id}`;
-  output.info(`Operation ${command}${whose} (${nameOf(agent)}) returned ${code} (${meaning})`);
+  if (cutShort !== null) output.err(notExecuted(command, { agent, id }, `${execution}: ${reason}`));
+  else output.info(`Operation ${command}${whose} (${nameOf(agent)}) returned ${code} (${meaning})`);
   for (const text of [run.stdout, run.stderr])
     if (text !== "") output.info(text.replace(/\n$/, ""));
   const action = new Element("resource-agent-action", {
@@ -210,8 +232,8 @@ function report(
   const status = new Element("agent-status", {
     code: String(code),
     message: exitCodeText(code),
-    execution_code: "0",
-    execution_message: "Done",
+    execution_code: executionCode,
+    execution_message: execution,
   });
   if (reason !== null) status.set("reason", reason);
   action.append(status);

@@ -114,6 +114,11 @@ export function isQuiet({ options }: ToolRun): boolean {
   return isGiven(options, "quiet");
 }
 
+/** Says what was done, unless only values are wanted. */
+export function tell({ tool }: ResourceCall, text: string): void {
+  if (!isQuiet(tool)) tool.output.info(text);
+}
+
 /** The time named by `--timeout`; null for none, or zero. */
 export function timeoutMs({ options }: ToolRun): number | null {
   const given = lastValue(options, "timeout");

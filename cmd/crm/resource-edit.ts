@@ -13,6 +13,7 @@ import {
   type ResourceCall,
   requireResource,
   resourceId,
+  tell,
 } from "./resource-context.ts";
 import { addList } from "./resource-query.ts";
 import { warnOfSetting } from "./setting-warning.ts";
@@ -23,24 +24,27 @@ type SetTag = "instance_attributes" | "meta_attributes" | "utilization";
 /** Options that name one place in one resource. */
 const CHOOSING = ["set-name", "nvpair"];
 
-function setTag({ tool }: ResourceCall): SetTag {
-  const named = lastValue(tool.options, "element");
-  if (typeof named === "string") return named as SetTag;
-  if (isGiven(tool.options, "meta")) return "meta_attributes";
-  return isGiven(tool.options, "utilization") ? "utilization" : "instance_attributes";
+/** The kind of set that is meant; null for the resource's own element. */
+function setTag({ tool }: ResourceCall): SetTag | null {
+  const last = tool.options.given.findLast(({ name }) =>
+    ["element", "meta", "utilization"].includes(name),
+  );
+  if (last === undefined) return "instance_attributes";
+  if (last.name === "element") return last.value as SetTag | null;
+  return last.name === "meta" ? "meta_attributes" : "utilization";
 }
 
 /** `--get-parameter`. */
 export function getParameter(call: ResourceCall, name: string): number {
   const resource = requireResource(call);
   const { output } = call.tool;
-  const tag = setTag(call);
-  let values: ReadonlyMap<string, string> = resource.utilization;
-  if (tag === "meta_attributes") values = resource.meta;
-  if (tag === "instance_attributes") values = parametersOf(call, resource);
-  const value = values.get(name);
+  if (nodesOf(resource).length > 1)
+    output.err(
+      `${resource.id} is active on more than one node, returning the default value for ${name}`,
+    );
+  const value = valuesOf(call, resource).get(name);
   if (value === undefined) {
-    output.err(`Attribute '${name}' not found for '${resourceId(call.tool)}'`);
+    output.err(`Attribute '${name}' not found for '${resource.id}'`);
     return ExitCode.OK;
   }
   output.info(value);
@@ -48,8 +52,12 @@ export function getParameter(call: ResourceCall, name: string): number {
   return ExitCode.OK;
 }
 
-/** Instance parameters as on the node where the resource runs, if that is only one. */
-function parametersOf(call: ResourceCall, resource: Resource): ReadonlyMap<string, string> {
+function valuesOf(call: ResourceCall, resource: Resource): ReadonlyMap<string, string> {
+  const tag = setTag(call);
+  if (tag === null) return new Map(resource.xml.entries());
+  if (tag === "meta_attributes") return resource.meta;
+  if (tag === "utilization") return resource.utilization;
+  // As on the node where the resource runs, if that is only one.
   const nodes = nodesOf(resource);
   return resourceParameters(call.working, resource, nodes.length === 1 ? nodes[0]! : null);
 }
@@ -109,18 +117,19 @@ function targetOf(
   name: string,
   doing: string,
 ): Resource {
-  const { output } = call.tool;
-  if (isForced(call.tool) || tag !== "meta_attributes") return resource;
+  const looksAround = tag === "meta_attributes" || (tag === "utilization" && doing === "update");
+  if (isForced(call.tool) || !looksAround) return resource;
   const id = resource === requireResource(call) ? resourceId(call.tool) : resource.id;
   const { parent } = resource;
-  if (parent?.isClone === true) {
+  if (parent?.isClone === true && tag === "meta_attributes") {
     if (findPair(call, resource.xml.id, tag, name) !== null) return resource;
-    output.info(`Performing ${doing} of '${name}' on '${parent.id}', the parent of '${id}'`);
+    tell(call, `Performing ${doing} of '${name}' on '${parent.id}', the parent of '${id}'`);
     return parent;
   }
   const child = resource.isClone && resource.parent === null ? resource.children[0] : undefined;
   if (child?.isPrimitive === true && findPair(call, child.xml.id, tag, name) !== null) {
-    output.info(
+    tell(
+      call,
       `A value for '${name}' already exists in child '${child.xml.id}', performing ${doing} on ` +
         `that instead of '${id}'`,
     );
@@ -135,8 +144,30 @@ export async function setParameter(call: ResourceCall, name: string): Promise<nu
   if (typeof value !== "string" || value === "") {
     throw failure(ExitCode.USAGE, "You need to supply a value with the -v option");
   }
-  await setOn(call, requireResource(call), name, value, new Set());
-  if (setTag(call) === "meta_attributes") await warnOfSetting("primitive", name, value);
+  const tag = setTag(call);
+  if (tag === null) return changeElement(call, name, value);
+  const done = new Map<Resource, Element>();
+  await setOn(call, requireResource(call), { tag, name, value }, done);
+  call.tool.output.add(new Element("resource-settings", {}, [...done.values()]));
+  if (tag === "meta_attributes") await warnOfSetting("primitive", name, value);
+  return ExitCode.OK;
+}
+
+/** `--element`: sets an attribute of the resource's own element, or with null deletes it. */
+async function changeElement(
+  call: ResourceCall,
+  name: string,
+  value: string | null,
+): Promise<number> {
+  const input = configured(call, requireResource(call).xml.id)?.clone();
+  if (input === undefined) throw plainFailure(ExitCode.NOSUCH);
+  if (value === null) input.unset(name);
+  else input.set(name, value);
+  await change(call, { operation: "replace", scope: "resources", input });
+  tell(
+    call,
+    value === null ? `Deleted attribute: ${name}` : `Set attribute: name=${name} value=${value}`,
+  );
   return ExitCode.OK;
 }
 
@@ -144,21 +175,20 @@ export async function setParameter(call: ResourceCall, name: string): Promise<nu
 async function setOn(
   call: ResourceCall,
   named: Resource,
-  name: string,
-  value: string,
-  done: Set<Resource>,
+  setting: { tag: SetTag; name: string; value: string },
+  done: Map<Resource, Element>,
 ): Promise<void> {
-  const tag = setTag(call);
+  const { tag, name, value } = setting;
   for (const resource of targetsOf(call, named, tag, name, "update")) {
     if (done.has(resource)) continue;
-    done.add(resource);
     const { xml } = resource;
     if (tag === "instance_attributes" && !isForced(call.tool)) refuseMeta(call, xml.id, name);
-    await setPair(call, xml, tag, name, value);
+    const set = await setPair(call, xml, tag, name, value);
+    done.set(resource, new Element(xml.name, { id: xml.id }, [set]));
     if (tag !== "meta_attributes" || !isGiven(call.tool.options, "recursive")) continue;
     for (const { dependent, explicit, score } of resource.withThis) {
       if (explicit && score > 0 && !done.has(dependent))
-        await setOn(inAnySet(call), dependent, name, value, done);
+        await setOn(inAnySet(call), dependent, setting, done);
     }
   }
 }
@@ -172,6 +202,7 @@ function inAnySet(call: ResourceCall): ResourceCall {
 function refuseMeta(call: ResourceCall, owner: string, name: string): void {
   const meta = findPair(call, owner, "meta_attributes", name);
   if (meta === null) return;
+  if (isQuiet(call.tool)) throw plainFailure(ExitCode.MULTIPLE);
   const { output } = call.tool;
   const what = `'${owner}' called '${name}' (id=${meta.id})`;
   output.err(`WARNING: There is already a meta attribute for ${what}`);
@@ -179,21 +210,21 @@ function refuseMeta(call: ResourceCall, owner: string, name: string): void {
   throw plainFailure(ExitCode.MULTIPLE);
 }
 
-/** Sets one pair of a resource's set, which is made where it is not there. */
+/** Sets one pair of a resource's set, which is made where it is not there. Answers with what was set. */
 export async function setPair(
   call: ResourceCall,
   { id: owner, name: kind }: Element,
   tag: SetTag,
   name: string,
   value: string,
-): Promise<void> {
+): Promise<Element> {
   const { options } = call.tool;
   const found = findPair(call, owner, tag, name);
   if (found !== null) {
     const input = new Element("nvpair", { id: found.id, name, value });
     await change(call, { operation: "modify", scope: "resources", input });
     tell(call, `Set '${owner}' option: id=${found.id} name=${name} value=${value}`);
-    return;
+    return new Element(tag, { id: found.parent!.id }, [input.clone()]);
   }
   const given = lastValue(options, "nvpair");
   const set = lastValue(options, "set-name") ?? `${owner}-${tag}`;
@@ -206,16 +237,13 @@ export async function setPair(
   await change(call, { operation: "modify", scope: "resources", input, allowCreate: true });
   const shown = typeof given === "string" ? "(null)" : id;
   tell(call, `Set '${owner}' option: id=${shown} set=${set} name=${name} value=${value}`);
-}
-
-/** Says what was done, unless only values are wanted. */
-function tell({ tool }: ResourceCall, text: string): void {
-  if (!isQuiet(tool)) tool.output.info(text);
+  return inner.clone();
 }
 
 /** `--delete-parameter`. */
 export async function deleteParameter(call: ResourceCall, name: string): Promise<number> {
   const tag = setTag(call);
+  if (tag === null) return changeElement(call, name, null);
   for (const { xml } of targetsOf(call, requireResource(call), tag, name, "delete")) {
     const found = findPair(call, xml.id, tag, name);
     if (found === null) throw plainFailure(ExitCode.NOSUCH);

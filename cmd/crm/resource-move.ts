@@ -8,7 +8,7 @@ import {
   toEpoch,
 } from "../../internal/cib/mod.ts";
 import { localNow } from "../../internal/host/time-zone.ts";
-import { type Node, type Resource, Role } from "../../internal/scheduler/mod.ts";
+import { type Node, parseRole, type Resource, Role } from "../../internal/scheduler/mod.ts";
 import { nodesOf } from "../../internal/status/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { dateContext } from "./local-time.ts";
@@ -22,6 +22,7 @@ import {
   type ResourceCall,
   requireResource,
   resourceId,
+  tell,
 } from "./resource-context.ts";
 import { change } from "./resource-edit.ts";
 import { ToolError } from "./tool.ts";
@@ -47,6 +48,10 @@ export async function move(call: ResourceCall): Promise<number> {
   }
   const node = placing.promoted && resource.isBundle ? replicaOn(resource, named) : named;
   const forced = isForced(call.tool);
+  if (placing.promoted && !resource.promotable) {
+    tell(call, `Ignoring --promoted option: ${placing.id} is not promotable`);
+    placing.promoted = false;
+  }
   const now = whereIs(resource, placing.promoted);
   if (now.length === 1 && now[0] === node && !forced) throw plainFailure(ExitCode.EXISTS);
   // Bans from other nodes stay.
@@ -77,12 +82,8 @@ export async function clear(call: ResourceCall): Promise<number> {
   if (typeof id === "string" && !expired) requireResource(call);
   const node = namedNode(call);
   const removed = await clearConstraints(call, typeof id === "string" ? id : null, node, expired);
-  if (!isQuiet(call.tool)) for (const each of removed) call.tool.output.info(removing(each));
+  for (const each of removed) tell(call, `Removing constraint: ${each}`);
   return ExitCode.OK;
-}
-
-function removing(id: string): string {
-  return `Removing constraint: ${id}`;
 }
 
 export function onlyPromoted({ tool }: ResourceCall): boolean {
@@ -106,7 +107,7 @@ function endOf(call: ResourceCall, lifetime: string | null): string | null {
     throw new ToolError(ExitCode.USAGE, "");
   }
   const end = formatDate(addDuration(localDate(localNow()), duration), "calendar", true);
-  call.tool.output.info(`Migration will take effect until: ${end}`);
+  tell(call, `Migration will take effect until: ${end}`);
   return end;
 }
 
@@ -251,8 +252,10 @@ async function clearConstraints(
   if (!answer.ok || answer.value.output === null) return [];
   const removed: string[] = [];
   for (const each of answer.value.output.elements("rsc_location")) {
-    if (!isOurs(each, id, node)) continue;
-    if (onlyExpired && !isExpired(each)) continue;
+    const forced = !onlyExpired && isForced(call.tool) && each.id === `cli-prefer-${id}`;
+    if (!forced && !isOurs(each, id, node)) continue;
+    const otherRole = onlyPromoted(call) && parseRole(each.get("role")) !== Role.promoted;
+    if (onlyExpired && (otherRole || !isExpired(each))) continue;
     await removeLocation(call, each.id);
     removed.push(each.id);
   }
