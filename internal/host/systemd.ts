@@ -8,6 +8,7 @@ import { Paths, rootPrefix } from "./paths.ts";
 import { type Over, SYSTEMD, type SystemdPaths } from "./systemd-bus.ts";
 import { type DropInPaths, DropIns } from "./systemd-drop-ins.ts";
 import { isUp, SystemdManager } from "./systemd-manager.ts";
+import { EarlyDeaths, PROOF_MS } from "./systemd-starts.ts";
 
 /** What may be running us. */
 const OWN_UNITS = ["pacemaker.service", "pacemaker_remote.service"];
@@ -23,6 +24,7 @@ type Job = Parameters<UnitHost["run"]>[0];
 interface Systemd {
   manager: SystemdManager;
   dropIns: DropIns;
+  deaths: EarlyDeaths;
 }
 
 /** An operation under way. */
@@ -49,7 +51,11 @@ function machinePaths(): SystemdPaths & DropInPaths {
  */
 export function systemdUnits(log: Log, paths = machinePaths()): UnitHost {
   let listener: (unit: string) => void = () => undefined;
-  const manager = new SystemdManager(paths, (unit) => listener(unit));
+  const deaths = new EarlyDeaths(() => clock.monotonicMs());
+  const manager = new SystemdManager(paths, (unit) => {
+    deaths.changed(unit);
+    listener(unit);
+  });
   const dropIns = new DropIns(paths, () => manager.reload(), log);
   dropIns.parkAll();
   void dropIns.load();
@@ -57,7 +63,7 @@ export function systemdUnits(log: Log, paths = machinePaths()): UnitHost {
     watch(onChange) {
       listener = onChange;
     },
-    run: (job, done) => run({ manager, dropIns }, job, done),
+    run: (job, done) => run({ manager, dropIns, deaths }, job, done),
     async close() {
       dropIns.parkAll();
       await dropIns.load();
@@ -109,19 +115,23 @@ const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
   async status(task) {
     const up = (await restsUp(task)) || (await comesUp(task));
     task.dropIns.found(task.unit, up);
+    if (!up) task.deaths.foundDown(task.unit);
     return up ? OCF_RUNNING : OCF_NOT_RUNNING;
   },
   async start(task) {
     if (!(await exists(task))) throw new DbusError(`${SYSTEMD}.NoSuchUnit`, task.unit);
     task.dropIns.put(task.unit);
     await loadDropIns(task);
-    return (await runJob(task, "StartUnit")) && (await restsUp(task)) ? OCF_RUNNING : OCF_ERROR;
+    if (!(await runJob(task, "StartUnit")) || !(await staysUp(task))) return OCF_ERROR;
+    task.deaths.started(task.unit);
+    return OCF_RUNNING;
   },
   async reload(task) {
     if (!(await exists(task))) throw new DbusError(`${SYSTEMD}.NoSuchUnit`, task.unit);
     return (await runJob(task, "ReloadUnit")) && (await restsUp(task)) ? OCF_RUNNING : OCF_ERROR;
   },
   async stop(task) {
+    task.deaths.stopped(task.unit);
     try {
       if (await exists(task)) await runJob(task, "StopUnit");
     } catch (error) {
@@ -175,6 +185,14 @@ async function restsUp({ manager, unit, over }: Task): Promise<boolean> {
     if (state !== "activating" && state !== "deactivating") return isUp(state);
     await Bun.sleep(POLL_MS);
   }
+}
+
+/** Only a unit that died early the last time has to prove itself: other starts lose no time. */
+async function staysUp(task: Task): Promise<boolean> {
+  const up = await restsUp(task);
+  if (!up || !task.deaths.has(task.unit)) return up;
+  await Bun.sleep(Math.min(PROOF_MS, (task.dueMs - clock.monotonicMs()) / 2));
+  return restsUp(task);
 }
 
 /** A unit is down while its start, which an earlier engine may have ordered, waits for another unit. */

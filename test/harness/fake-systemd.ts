@@ -14,6 +14,8 @@ export class FakeSystemd {
   readonly calls: string[] = [];
   /** A start waits for another unit until it was asked about so many times. */
   startWaits = 0;
+  /** The unit fails as soon as it was seen active. */
+  dies = false;
   #jobWaits = false;
   readonly #server: { stop(now: boolean): void };
 
@@ -60,6 +62,8 @@ export class FakeSystemd {
     if (path === "/job/1" && !this.#jobWaits) return "org.freedesktop.DBus.Error.UnknownObject";
     if (body.includes("\0Job\0")) return this.#job();
     const state = path.includes("pacemaker") ? this.ownState : this.state;
+    if (this.dies && !path.includes("pacemaker") && body.includes("ActiveState"))
+      this.state = "failed";
     return Buffer.concat([
       Buffer.from("\x01s\0\0"),
       string(body.includes("LoadState") ? "loaded" : state),

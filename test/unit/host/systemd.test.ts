@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test } from "bun:test";
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import type { UnitHost } from "../../../internal/host/agent-runner.ts";
 import { systemdUnits } from "../../../internal/host/systemd.ts";
+import { EarlyDeaths } from "../../../internal/host/systemd-starts.ts";
 import { FakeSystemd, type Trouble } from "../../harness/fake-systemd.ts";
 import { scratch } from "../../harness/scratch.ts";
 
@@ -128,4 +129,25 @@ test.each(["active", "failed"])(
 test("a unit whose start waits for another is not taken for stopped", async () => {
   systemd.startWaits = 2;
   expect(await run("status")).toBe(0);
+});
+
+test("a unit that dies right after each start fails the second", async () => {
+  systemd.dies = true;
+  expect([await run("start"), await run("status"), await run("stop")]).toEqual([0, 7, 0]);
+  expect(await run("start")).toBe(1);
+  systemd.dies = false;
+  expect([await run("stop"), await run("start")]).toEqual([0, 0]);
+}, 60_000);
+
+test("only an early death makes a unit suspect", () => {
+  let nowMs = 0;
+  const deaths = new EarlyDeaths(() => nowMs);
+  const units = ["early", "late", "stopped"];
+  for (const unit of units) deaths.started(unit);
+  deaths.stopped("stopped");
+  deaths.changed("early");
+  nowMs = 10_000;
+  deaths.changed("late");
+  for (const unit of units) deaths.foundDown(unit);
+  expect(units.filter((unit) => deaths.has(unit))).toEqual(["early"]);
 });
