@@ -136,7 +136,10 @@ export function agentInput(
 function hostArgument(device: FenceDevice, info: FenceAgentInfo | null): string | null {
   const given = device.parameters["pcmk_host_argument"];
   if (given?.toLowerCase() === "none") return null;
-  const name = given ?? (info?.parameters.includes("plug") === true ? "plug" : "port");
+  const declares = (word: string): boolean => info?.parameters.includes(word) === true;
+  // `port` is the older name of `plug`: a device that sets it must not get both.
+  const setsPort = declares("port") && device.parameters["port"] !== undefined;
+  const name = given ?? (declares("plug") && !setsPort ? "plug" : "port");
   const fixed = device.parameters[name];
   return fixed === undefined || fixed.toLowerCase() === "dynamic" ? name : null;
 }

@@ -28,3 +28,11 @@ test.each(["reboot", "off", "on"] as const)("pcmk_%s_action need not be advertis
 test("nor need off", () => {
   expect(firstRun({}, "reboot", { actions: [] })?.stdin).toStartWith("action=off\n");
 });
+
+test.each([
+  ["vm3", "vm3"],
+  ["dynamic", "n3"],
+])("port=%s is not contradicted by a plug", (port, told) => {
+  const run = firstRun({ port }, "off", { parameters: ["plug", "port"] });
+  expect(run?.stdin.match(/^(port|plug)=.*/gm)).toEqual([`port=${told}`]);
+});
