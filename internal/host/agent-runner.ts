@@ -30,7 +30,8 @@ interface Runner {
 /** Runs agents as processes, and units by way of systemd. */
 export function createAgentHost(builtins: BuiltinAgents, units: UnitHost, log: Log): AgentHost {
   makeAgentFolders();
-  const environment = baseEnvironment();
+  // Agents compare what programs print with English words.
+  const environment = { ...baseEnvironment(), LC_ALL: "C" };
   const journal = new AgentJournal(underRoot("/run/muster/agents"));
   journal.killLeftovers();
   const runner = { builtins, environment, journal, log };

@@ -5,7 +5,11 @@ import { scratch } from "../../harness/scratch.ts";
 
 const at = scratch();
 const TELL = { script: 'sleep 0.05; printf %s "$PCMK_service,$NOTIFY_SOCKET"' };
-const AGENTS = { "ocf:test:tell": TELL, "stonith:fence_tell": TELL };
+const AGENTS = {
+  "ocf:test:tell": TELL,
+  "stonith:fence_tell": TELL,
+  "stonith:fence_locale": { script: 'printf %s "$LC_ALL"' },
+};
 const FENCE = { type: "run-fence", run: "", device: "d", agent: "fence_tell", stdin: "" } as const;
 
 beforeEach(() => Object.assign(process.env, { MUSTER_ROOT: at(), NOTIFY_SOCKET: at("notify") }));
@@ -27,4 +31,8 @@ test("agents do not get the engine's socket to systemd", async () => {
 
 test.each([60_000, 3_600_000_000])("fence agents leave the %d ms to us", async (timeoutMs) => {
   expect(await told({ ...FENCE, timeoutMs })).toBe("pacemaker-fenced,");
+});
+
+test("agents read untranslated output", async () => {
+  expect(await told({ ...FENCE, agent: "fence_locale", timeoutMs: 60_000 })).toBe("C");
 });
