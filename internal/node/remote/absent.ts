@@ -7,6 +7,8 @@ import { configuredParameters } from "./takeover.ts";
 
 const KNOCK_MS = 10_000;
 const BRIEF_START_MS = 6_000;
+/** The second finds a daemon that was only restarted. */
+const BRIEF_ATTEMPTS = 2;
 const KNOCK = "knock:";
 
 export interface AbsentOptions {
@@ -32,10 +34,11 @@ export class AbsentNodes {
     this.#output = output;
   }
 
-  /** How long a start tries. The cluster waits for it, so for a node that is down it is brief. */
-  patienceMs(name: string, timeoutMs: number): number {
+  /** How long and how often a start tries. Services wait for it, so it is brief for a node that is down. */
+  patience(name: string, timeoutMs: number): { ms: number; attempts: number } {
     const brief = isKnownDown(findNodeState(this.#options.cib(), name)) && this.#isKnockedAt(name);
-    return brief ? Math.min(timeoutMs, BRIEF_START_MS) : timeoutMs;
+    if (!brief) return { ms: timeoutMs, attempts: Infinity };
+    return { ms: Math.min(timeoutMs, BRIEF_START_MS), attempts: BRIEF_ATTEMPTS };
   }
 
   expect(name: string): void {

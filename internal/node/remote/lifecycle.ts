@@ -95,7 +95,9 @@ export class RemoteLifecycle {
     link.obstacle = reason;
     link.session = null;
     link.phase = "waiting";
-    this.#output.setTimer(`retry:${name}`, RETRY_MS);
+    link.attemptsLeft -= 1;
+    if (link.attemptsLeft > 0) this.#output.setTimer(`retry:${name}`, RETRY_MS);
+    else for (const run of link.runs.keys()) this.#timedOut(link, run);
   }
 
   /** The node may be dead or alive: its connection's monitor fails, and the cluster decides. */

@@ -29,6 +29,8 @@ export interface RemoteLink {
   session: Session<ToRemote> | null;
   /** Why the last attempt came to nothing. */
   obstacle: string;
+  /** After these its start fails, also before its time is up. */
+  attemptsLeft: number;
   /** The first word will be that the cluster knows nothing of what runs there. */
   fresh: boolean;
   /** By run id: what waits for the connection, or for an answer. */
@@ -60,6 +62,7 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     id: "",
     session: null,
     obstacle: "",
+    attemptsLeft: Infinity,
     fresh,
     runs: new Map(),
     handedOver: false,

@@ -149,13 +149,10 @@ export class RemoteLinks {
       linkAddress(resource, parameters, this.#options.port),
       operation === "start",
     );
+    const patience = this.#absent.patience(resource, timeoutMs);
+    link.attemptsLeft = patience.attempts;
     this.#links.set(resource, link);
-    this.#wait(
-      link,
-      run,
-      operation === "start" ? "start" : "migrate_from",
-      this.#absent.patienceMs(resource, timeoutMs),
-    );
+    this.#wait(link, run, operation === "start" ? "start" : "migrate_from", patience.ms);
     this.#lifecycle.connect(link);
   }
 

@@ -3,6 +3,8 @@ import { on } from "../machines.ts";
 
 const PROPERTY = `'<cluster_property_set id="t"><nvpair id="t1" name="t" value="1"/></cluster_property_set>'`;
 const ANY_CLIENT_AND_TIME = "sed -E 's/client=[^,]*/client=/; s/[0-9]/0/g'";
+/** Without --quiet, Pacemaker's tool warns under any DC that is not of its own build. */
+const WAIT = "crm_resource --wait --quiet";
 
 /** HERE stands for the node. What differs from run to run is filtered out. */
 const LINES = [
@@ -33,9 +35,9 @@ const LINES = [
   "crm_resource -r HERE-s1 -m -p colour -v red >/dev/null; crm_resource -r HERE-s1 -m -g colour",
   "crm_resource -r HERE-s1 -C -N HERE",
   "crm_resource -r HERE-s1 -R -N HERE",
-  "crm_resource --wait",
+  WAIT,
   "crm_resource -R -N HERE",
-  "sleep 2; crm_resource --wait",
+  `sleep 2; ${WAIT}`,
   "crm_failcount -r HERE-s1 -N HERE -G",
   "crm_ticket -t site -g --force; crm_ticket -t site -G granted; crm_ticket -t site --cleanup --force",
   "crm_mon -1 | grep -E 'Online|HERE-s1'",

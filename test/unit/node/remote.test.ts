@@ -343,3 +343,22 @@ describe("tools do not crowd a remote node's connection", () => {
     expect(watched.length).toBe(2);
   });
 });
+
+test.each([
+  ["1", ["start 0: 1/2"]],
+  ["0", []],
+])(
+  "services do not wait for a node that has left (%s) and refuses twice",
+  async (node_left, told) => {
+    const options = knowing({ in_ccm: "false", node_left });
+    options
+      .cib()
+      .append(new Element("configuration", {}, [new Element("primitive", { id: "r1" })]));
+    const wire = new Wire(options);
+    wire.reachable = false;
+    await wire.start();
+    wire.links.timer("retry:r1");
+    await wire.settle();
+    expect(wire.told).toEqual(told);
+  },
+);
