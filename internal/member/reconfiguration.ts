@@ -52,7 +52,7 @@ export class Reconfiguration {
   #take(file: ConfFile): ReloadOutcome {
     const member = this.#member;
     try {
-      const read = reloaded(member.config, file);
+      const read = reloaded(member.config, file, member.stack.totem.members);
       if (!read.ok) return read;
       const { config, notices } = read.value;
       member.transport?.prepare(config);

@@ -9,7 +9,11 @@ export interface Reloaded {
   notices: string[];
 }
 
-export function reloaded(running: RingConfig, { tree, resolved }: ConfFile): Result<Reloaded> {
+export function reloaded(
+  running: RingConfig,
+  { tree, resolved }: ConfFile,
+  members: readonly number[],
+): Result<Reloaded> {
   const kept = keepFixed(tree, running.tree);
   const meant = readConf(tree, resolved);
   if (meant.ok) kept.push(...keepFixedOfLinks(tree, meant.value, running.settings));
@@ -20,12 +24,28 @@ export function reloaded(running: RingConfig, { tree, resolved }: ConfFile): Res
   if (me === undefined)
     return err(`this node (${nodeId}) is not in the new nodelist; stop it instead`);
   const config = { ...read.value, me };
-  const moved = movedAddress(running, config);
+  const moved = movedAddress(running, config) ?? renumberedMember(running, config, members);
   if (moved !== null) return err(moved);
   const notices = kept.map(
     (key) => `Modified entry '${key}' in corosync.conf cannot be changed at run-time`,
   );
   return ok({ config, notices });
+}
+
+/** The member itself refuses such a file: the others would drop it, and have it fenced. */
+function renumberedMember(
+  running: RingConfig,
+  next: RingConfig,
+  members: readonly number[],
+): string | null {
+  for (const member of members.filter((id) => !next.addresses.has(id))) {
+    const own = running.addresses.get(member);
+    for (const [nodeId, addresses] of next.addresses) {
+      if ([...addresses].some(([link, address]) => own?.get(link) === address))
+        return `node ${member} is running and cannot become node ${nodeId}; stop it first`;
+    }
+  }
+  return null;
 }
 
 function movedAddress(running: RingConfig, next: RingConfig): string | null {

@@ -60,6 +60,7 @@ describe("a reload", () => {
     ["token: 5000", "crypto_hash: sha1\nkeyfile: /none", "Could not open /none"],
     ["token: 5000", "knet_compression_model: gzip", "gzip is not supported"],
     [/nodeid: /g, "nodeid: 1", "this node (1) is not in the new nodelist"],
+    ["nodeid: 2", "nodeid: 4", "node 2 is running and cannot become node 4"],
   ])("is refused whole: %p to %p", async (from, to, complaint) => {
     const said = await reload(from, to);
     expect(said).toContain(complaint);
