@@ -1,6 +1,9 @@
 # dpkg remembers the packages that this one replaced. Purging them would delete the configuration,
 # keys and enabled units of the cluster that now runs on muster.
 
+# From preinst to postinst, which cannot tell a return after a removal from an upgrade.
+ARRIVING=/run/muster-arriving
+
 is_known() {
     case $(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null) in "" | not-installed) return 1 ;; esac
 }

@@ -65,6 +65,14 @@ const oursAfterMask = step(
   ${install("new.deb")}; test ! -L /etc/systemd/system/corosync.service`,
 );
 
+/** What packages ask of services is written down, and refused. */
+function noteServiceRequests(root: Root): void {
+  root.write("/usr/sbin/policy-rc.d", '#!/bin/sh\necho "$@" >>/tmp/requests\nexit 101\n');
+  root.must("mkdir -p /run/systemd/system");
+}
+
+const REMOTE_STARTED = "grep 'pacemaker_remote.service start' /tmp/requests";
+
 export const DEB_ORDERS: Order[] = [
   order("masked", "reference", originals, oursAfterMask),
   order("bare", "base", mainJob, lastPurge),
@@ -137,8 +145,12 @@ export const DEB_ORDERS: Order[] = [
     step("pacemaker-remote", "apt-get install pacemaker-remote", (root) =>
       root.configure([], ["pacemaker_remote"]),
     ),
+    ["systemd seems to run", noteServiceRequests],
     ours,
+    ["its daemon is started", (root) => root.must(`${REMOTE_STARTED}; rm /tmp/requests`)],
     tidy,
+    upgrade,
+    ["but not by an upgrade", (root) => root.must(`! ${REMOTE_STARTED}`)],
   ),
   order(
     "sbd",
