@@ -77,6 +77,8 @@ async function run(tool: ToolRun): Promise<number> {
     throw new ToolError(ExitCode.USAGE, "Must specify a query or command option", true);
   }
   const name = command.value ?? activeName();
+  // An empty CIB_shadow means the cluster itself.
+  if (name === "") throw new ToolError(ExitCode.USAGE, "The name of the shadow instance is empty");
   checkForce(tool, command.name);
   switch (command.name) {
     case "which":

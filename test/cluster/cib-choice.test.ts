@@ -63,3 +63,9 @@ test("a reset makes the shadow copy that is not there yet, and enters it", () =>
     echo 'crm_shadow --which' | crm_shadow --reset test --force; echo $?`);
   expect(said).toEndWith("crm_shadow shell\ntest\n0\n");
 });
+
+test("no shell is opened for a copy without a name, where tools would change the cluster", () => {
+  const said = toolShell(`export SHELL=/bin/bash CIB_file=cib.xml; cp cib.xml before
+    echo 'cibadmin --erase --force' | crm_shadow --create ""; echo $?; cmp cib.xml before`);
+  expect(said).toBe("crm_shadow: The name of the shadow instance is empty\n64\n");
+});
