@@ -7,6 +7,7 @@ import process from "./muster/process.sh" with { type: "text" };
 import attribute from "./pacemaker/attribute.sh" with { type: "text" };
 import clusterMon from "./pacemaker/ClusterMon.sh" with { type: "text" };
 import dummy from "./pacemaker/Dummy.sh" with { type: "text" };
+import fenceWatchdog from "./pacemaker/fence_watchdog.sh" with { type: "text" };
 import healthCpu from "./pacemaker/HealthCPU.sh" with { type: "text" };
 import healthIoWait from "./pacemaker/HealthIOWait.sh" with { type: "text" };
 import healthSmart from "./pacemaker/HealthSMART.sh" with { type: "text" };
@@ -33,4 +34,5 @@ export const builtinAgents: BuiltinAgents = {
   "ocf:pacemaker:ping": script(ping),
   "ocf:pacemaker:remote": script(remote),
   "stonith:fence_sandbox": { face: "fence_sandbox" },
+  "stonith:fence_watchdog": { script: fenceWatchdog },
 };

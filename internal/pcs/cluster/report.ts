@@ -26,6 +26,9 @@ export async function clusterReport(
       );
     }
   }
+  if (!(await context.env.isInstalled("crm_report"))) {
+    context.die("crm_report is not installed: collect a report with 'muster incident save FILE'");
+  }
   const from = options.value("--from");
   const to = options.value("--to");
   const yesterday = localText(context.env, context.env.nowMs - DAY_MS);
