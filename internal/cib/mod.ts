@@ -16,6 +16,7 @@ export { type DiffOptions, diffCib } from "./diff.ts";
 export { cibDigest, diskDigest } from "./digest.ts";
 export { Editor } from "./editor.ts";
 export { type CibFailure, CibFailures } from "./failure.ts";
+export { holdsGuestConnection } from "./guest-connection.ts";
 export { freeId, idIndex, sanitizeId } from "./ids.ts";
 export { parseIntervalMs, parseTimeMs } from "./interval.ts";
 export { longParameters, mayBeTooLong, refuseLongParameters } from "./long-parameters.ts";

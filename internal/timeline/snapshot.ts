@@ -92,7 +92,9 @@ function conditionsOf(cib: Element): Map<string, string> {
 /** What is new in `after`, in words. Failures and losses are left to the log, which has their time. */
 export function newsBetween(before: Snapshot, after: Snapshot): string[] {
   const joined = after.online.filter((node) => !before.online.includes(node));
-  const gone = before.online.filter((node) => !after.online.includes(node));
+  const gone = [...before.online, ...after.guests.values()].filter(
+    (node) => !after.online.includes(node),
+  );
   const names = new Set([...before.conditions.keys(), ...after.conditions.keys()]);
   const changes = [...names].flatMap((name) => {
     const [old, now] = [before.conditions.get(name), after.conditions.get(name)];

@@ -1,5 +1,6 @@
 /** Requests that the executor of some node carries out. */
 import { ExitCode } from "../../base/mod.ts";
+import { holdsGuestConnection } from "../../cib/mod.ts";
 import { propertyChange, unlockChange } from "../../controller/mod.ts";
 import { type LocalOrder, toWire } from "../group/messages.ts";
 import type { Parts } from "../parts.ts";
@@ -15,7 +16,9 @@ export const historyDelete: Handler<"historyDelete"> = (parts, call, asked) => {
     parts.changes.own("membership", [unlock], null, null);
     return asked.answer({ ok: true, value: {} });
   }
-  const order = { order: "history-delete", resource, node } as const;
+  const order: LocalOrder = holdsGuestConnection(parts.cib, node, resource)
+    ? { order: "failure-clear", resource, node, operation: null, intervalMs: null }
+    : { order: "history-delete", resource, node };
   send(parts, asked, router ?? node, order, () => noteRefresh(parts, asked.peer));
 };
 

@@ -63,8 +63,8 @@ export function nodeObstacle(working: WorkingSet, node: Node): Cause | null {
 export function bansOf(spot: Spot): Cause[] {
   const { working, resource, node } = spot;
   if (!resource.allowed.has(node)) {
-    if (working.config.symmetric || resource.top().parent !== null)
-      return [{ why: "it is not meant for this node" }];
+    if (resource.top().parent !== null) return [{ why: "it belongs to its bundle's container" }];
+    if (working.config.symmetric) return [{ why: "it is not meant for this node" }];
     const why = "the cluster is opt-in, and no location constraint allows the node";
     return [{ why, remedies: [prefer(working.cib, resource, node, 1)] }];
   }

@@ -1,5 +1,5 @@
 import { isTrue } from "../../base/mod.ts";
-import { upgradeCib } from "../../cib/mod.ts";
+import { holdsGuestConnection, upgradeCib } from "../../cib/mod.ts";
 import { type GraphAction, keepLocks } from "../../controller/mod.ts";
 import {
   type Node,
@@ -12,7 +12,13 @@ import {
 import { Element } from "../../xml/mod.ts";
 import { AmbiguousNode, StatusWriter } from "../simulate/status-writer.ts";
 import { Journal } from "./journal.ts";
-import { healthyCode, recordDeath, recordUnreachable, wasFoundDead } from "./monitors.ts";
+import {
+  healthyCode,
+  lastFailure,
+  recordDeath,
+  recordUnreachable,
+  wasFoundDead,
+} from "./monitors.ts";
 import {
   clearFailures,
   type FailureFilter,
@@ -162,6 +168,10 @@ export class ClusterCopy {
     for (const history of statesOf(this.cib, node).flatMap((state) =>
       historiesOf(state, resource),
     )) {
+      if (resource !== undefined && holdsGuestConnection(this.cib, node, resource)) {
+        lastFailure(history)?.remove();
+        continue;
+      }
       const running = active.find((each) => each.nameInHistory === history.id);
       if (running !== undefined && !(running.failed && wasFoundDead(history))) {
         this.#unrecorded.set(`${history.id} ${node}`, healthyCode(running));

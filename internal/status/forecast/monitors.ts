@@ -47,6 +47,6 @@ export function recordUnreachable(writer: StatusWriter, cib: Element, remote: st
     writer.countFailure(state, start, OCF.error, true);
 }
 
-function lastFailure(history: Element): Element | null {
+export function lastFailure(history: Element): Element | null {
   return history.child("lrm_rsc_op", `${history.id}_last_failure_0`);
 }

@@ -36,9 +36,11 @@ export const NodeView: FC<{ overview: Overview; name: string }> = ({ overview, n
       <Actions {...node} />
       <Findings findings={overview.findings.filter(({ subject }) => subject === name)} />
       <div class="columns">
-        <Card title={t("Runs here")}>
-          <Table heads={["Resource", "State"]} rows={running} />
-        </Card>
+        {node.type !== "bundle" && (
+          <Card title={t("Runs here")}>
+            <Table heads={["Resource", "State"]} rows={running} />
+          </Card>
+        )}
         <Card title={t("Attributes")}>
           <Table
             heads={["Name", "Value"]}

@@ -1,6 +1,7 @@
 import { expect, test } from "bun:test";
 import { setPair } from "../../../internal/status/forecast/pairs.ts";
 import { factsOf } from "../../../internal/timeline/mod.ts";
+import { newsBetween, type Snapshot } from "../../../internal/timeline/snapshot.ts";
 import { type Element, printXml } from "../../../internal/xml/mod.ts";
 import { paperCluster, withRemote } from "../../harness/paper-cluster.ts";
 import { absences, BEGIN_MS, NOW_MS, operation, records, type Said, timeline } from "./records.ts";
@@ -50,4 +51,11 @@ test("a replay decides as the DC does: a fenced remote node is not fenced again"
 test("a remote node says that its own files cannot tell", () => {
   const { remarks } = timeline(records("far", [[1, "node1 drives this node as far"]]));
   expect(remarks.join()).toContain("ask on a cluster node");
+});
+
+test("the attributes that a dead guest loses are no cleanup", () => {
+  const guests = new Map([["vm", "guest"]]);
+  const after: Snapshot = { active: [], online: [], stopped: [], guests, conditions: new Map() };
+  const conditions = new Map([["fail-count-db#monitor_1000 on guest", "1"]]);
+  expect(newsBetween({ ...after, conditions }, after)).toEqual([]);
 });

@@ -1,0 +1,33 @@
+import { expect, test } from "bun:test";
+import { holdsGuestConnection } from "../../../internal/cib/mod.ts";
+import { ClusterCopy } from "../../../internal/status/mod.ts";
+import { paperCluster, service, TIME, withRemote } from "../../harness/paper-cluster.ts";
+
+function failedGuest(): ClusterCopy {
+  const cib = paperCluster({
+    resources: `<bundle id="box"><podman image="i"/><network control-port="3121"/>${service("db")}</bundle>
+      <primitive id="f" class="stonith" type="fence_test"/>`,
+    constraints: '<rsc_location id="m" rsc="box" node="node2" score="100"/>',
+    properties: "stonith-enabled=true",
+    event: (copy) => copy.failResource(copy.settle().resourcesById.get("box-0")!),
+  });
+  return new ClusterCopy(cib, TIME);
+}
+
+test("a cleanup of a recovered guest's connection ends the failure and restarts nothing", () => {
+  const recovered = failedGuest();
+  expect(recovered.settle().failedOps).toHaveLength(1);
+  const copy = new ClusterCopy(recovered.cib, TIME);
+  copy.forgetHistory("node2", "box-0");
+  expect(copy.settle().failedOps).toHaveLength(0);
+  expect(copy.journal.steps).toEqual([]);
+});
+
+test("a connection that is still failed, held elsewhere or of a remote node is probed anew", () => {
+  const copy = failedGuest();
+  expect(holdsGuestConnection(copy.cib, "node2", "box-0")).toBe(false);
+  copy.settle();
+  expect(holdsGuestConnection(copy.cib, "node1", "box-0")).toBe(false);
+  const cib = paperCluster(withRemote());
+  expect([1, 2, 3].some((n) => holdsGuestConnection(cib, `node${n}`, "far"))).toBe(false);
+});
