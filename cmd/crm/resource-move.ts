@@ -42,16 +42,11 @@ export async function move(call: ResourceCall): Promise<number> {
   const named = namedNode(call);
   if (named === null) return banCurrent(call, resource, placing);
   if (placing.promoted && !promotedIn(resource).promotable) {
-    if (!isQuiet(call.tool))
-      call.tool.output.info(`Ignoring --promoted option: ${placing.id} is not promotable`);
+    tell(call, `Ignoring --promoted option: ${placing.id} is not promotable`);
     placing.promoted = false;
   }
   const node = placing.promoted && resource.isBundle ? replicaOn(resource, named) : named;
   const forced = isForced(call.tool);
-  if (placing.promoted && !resource.promotable) {
-    tell(call, `Ignoring --promoted option: ${placing.id} is not promotable`);
-    placing.promoted = false;
-  }
   const now = whereIs(resource, placing.promoted);
   if (now.length === 1 && now[0] === node && !forced) throw plainFailure(ExitCode.EXISTS);
   // Bans from other nodes stay.
