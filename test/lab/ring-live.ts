@@ -70,6 +70,8 @@ if (unusable() !== null) {
 process.on("exit", () => lab("down"));
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
 try {
+  // The lab would install it in the place of the real Corosync.
+  delete process.env["LAB_DEB"];
   const up = lab("up", "reference", "4");
   ensure(up.ok, up.out);
   const muster = process.env["MUSTER_BIN"] ?? resolve(import.meta.dir, "../../dist/muster");
