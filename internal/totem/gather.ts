@@ -169,12 +169,16 @@ export function agreed(c: Context): boolean {
   return isSubset(waiting, c.consensus) && (waiting.length > 0 || c.failedToReceive);
 }
 
+const JOINS_AWAITED = 4;
+
 export function consensusTimeout(c: Context): void {
   c.timers.consensus = Infinity;
   if (agreed(c)) {
     // We agree, and wait for the representative's commit token.
     c.consensus = [c.me];
     armToken(c);
+    // Who has passed that token on is silent until it counts as lost, and must be heard after that.
+    c.timers.tokenLoss += JOINS_AWAITED * c.settings.join;
     return;
   }
   c.stats.consensusTimeouts += 1;

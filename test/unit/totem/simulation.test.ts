@@ -37,6 +37,10 @@ describe("simulated rings", () => {
     }
   }, 600_000);
 
+  test("members that wait for a lost commit token are not called failed", () => {
+    expect(runChanges(2475).violations).toEqual([]);
+  }, 60_000);
+
   test("the same seed gives the same run", () => {
     expect(runRing(7)).toEqual(runRing(7));
   }, 60_000);
