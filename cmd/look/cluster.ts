@@ -64,7 +64,7 @@ export async function readOverview(known?: Facts): Promise<Overview> {
     const facts = noFacts(absenceOf(info.error), self ?? known?.seenFrom ?? hostname());
     return judge({ ...facts, ring, quorate: ring?.quorate ?? false });
   }
-  const { nodeName, clusterName: name, cibVersion, dc, quorate } = info.value;
+  const { nodeName, clusterName: name, cibVersion, dc, quorate, partialView } = info.value;
   const facts =
     known?.engine === "running" && known.cibVersion === cibVersion
       ? known
@@ -77,6 +77,8 @@ export async function readOverview(known?: Facts): Promise<Overview> {
     dc,
     quorate,
     ring,
+    // What the ACLs hide from the configuration only looks deleted.
+    resources: facts.resources.map((each) => (partialView ? { ...each, orphaned: false } : each)),
     fencing: { ...facts.fencing, history },
   });
 }

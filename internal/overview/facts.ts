@@ -1,4 +1,5 @@
 import { isTrue } from "../base/mod.ts";
+import { evaluateDate } from "../cib/mod.ts";
 import type { Node, WorkingSet } from "../scheduler/mod.ts";
 import { nodeHealth, statesOf, transientPair } from "../status/mod.ts";
 import { fenceTargets } from "./fence-targets.ts";
@@ -18,6 +19,7 @@ export function noFacts(engine: Facts["engine"], seenFrom: string): Facts {
     maintenance: false,
     nodes: [],
     resources: [],
+    moved: [],
     failures: [],
     fencing: { enabled: false, targets: [], history: [] },
     ring: null,
@@ -34,6 +36,7 @@ export function factsOf(working: WorkingSet, seenFrom: string): Facts {
     maintenance: working.config.maintenanceMode,
     nodes: working.nodes.map((node) => nodeState(working, node)),
     resources,
+    moved: movedResources(working),
     failures: failuresOf(working),
     fencing: {
       enabled: working.config.fencingEnabled,
@@ -41,6 +44,17 @@ export function factsOf(working: WorkingSet, seenFrom: string): Facts {
       history: [],
     },
   };
+}
+
+function movedResources({ cib, now }: WorkingSet): string[] {
+  const locations =
+    cib.first("configuration")?.first("constraints")?.elements("rsc_location") ?? [];
+  const holding = locations
+    .filter(({ id }) => id.startsWith("cli-"))
+    .filter((each) =>
+      each.descendants("date_expression").every((date) => evaluateDate(date, { now }) !== "after"),
+    );
+  return [...new Set(holding.flatMap((each) => each.get("rsc") ?? []))];
 }
 
 function nodeState(working: WorkingSet, node: Node): NodeState {

@@ -29,8 +29,11 @@ function* ofCluster(facts: Facts): Generator<Finding> {
   if (facts.maintenance)
     yield finding("maintenance-mode", "", ["property", "set", "maintenance-mode=false"]);
   yield* ofFencing(facts);
-  for (const node of facts.nodes) yield* [...ofNode(facts, node), ...ofHealth(node)];
-  for (const resource of facts.resources) yield* ofResource(facts, resource);
+  for (const node of facts.nodes)
+    yield* [...ofNode(facts, node), ...ofHealth(node), ...ofFenceHistory(facts, node)];
+  for (const resource of facts.resources)
+    yield* [...ofResource(facts, resource), ...ofInstances(facts, resource)];
+  for (const id of facts.moved) yield finding("moved", id, ["resource", "clear", id]);
   for (const { node, address } of brokenLinks(facts.ring))
     yield finding("link-down", node, [], address);
 }
@@ -51,6 +54,19 @@ function ofFencing({ fencing, resources }: Facts): Finding[] {
   const hasDevice = resources.some(({ agent }) => agent.startsWith("stonith:"));
   if (!hasDevice && bare.length === fencing.targets.length) return [finding("no-device")];
   return bare.map(({ node }) => finding("unfenceable", node));
+}
+
+/** A device that passes its monitor may still be unable to switch a node. */
+function* ofFenceHistory({ fencing }: Facts, { name, state }: NodeState): Generator<Finding> {
+  if (state === "unclean") return;
+  const own = fencing.history.filter(({ target }) => target === name);
+  const off = own.find(({ action }) => action !== "on");
+  const on = own.find(({ action }) => action === "on");
+  if (off?.state === "pending") yield finding("being-fenced", name);
+  const failed = [off, on].find((last) => last?.state === "failed");
+  if (failed === undefined) return;
+  const detail = `${failed.action}: ${failed.exitReason ?? failed.state}`;
+  yield finding("fencing-failed-before", name, ["stonith", "history", "cleanup", name], detail);
 }
 
 function ofHealth({ name, healthy, attributes }: NodeState): Finding[] {
@@ -84,11 +100,24 @@ function ofNode(facts: Facts, node: NodeState): Finding[] {
   return [finding(state, name)];
 }
 
+/** More or fewer than there should be. */
+function* ofInstances({ nodes }: Facts, resource: ResourceState): Generator<Finding> {
+  const { id, instances, cloneMax = 0, promotedMax = Infinity } = resource;
+  const serving = instances.filter(serves).length;
+  // One that is managed is being migrated, or the cluster ends this by itself.
+  if (!resource.managed && !resource.cloned && serving > 1)
+    yield finding("multiply-active", id, [nounOf(resource), "refresh", id]);
+  if (serving > promotedMax) yield finding("multiply-promoted", id);
+  if (resource.orphaned) yield finding("orphaned", id);
+  const unwanted = resource.keptUnpromoted ? serving : instances.length;
+  if (resource.disabled && unwanted > 0) yield finding("still-active", id);
+  const hosts = nodes.filter(({ state, type }) => state === "online" && type === "member");
+  if (serving > 0 && instances.length < Math.min(cloneMax, hosts.length))
+    yield finding("instances-stopped", id);
+}
+
 function* ofResource(facts: Facts, resource: ResourceState): Generator<Finding> {
   const { id, instances } = resource;
-  // One that is managed is being migrated, or the cluster ends this by itself.
-  if (!resource.managed && !resource.cloned && instances.filter(serves).length > 1)
-    yield finding("multiply-active", id, [nounOf(resource), "refresh", id]);
   const failure = facts.failures.find((each) => each.resource === id);
   const hasFailed = failure !== undefined || Object.keys(resource.failCounts).length > 0;
   // While nothing may start, an old failure is not why it is down, and a cleanup would not help.
@@ -122,13 +151,14 @@ function hasServingTwin(
 }
 
 function troubleOf(
-  { instances, serving, disabled }: ResourceState,
+  { instances, serving, disabled, keptUnpromoted }: ResourceState,
   hasFailed: boolean,
 ): FindingKind | null {
   const states = new Set(instances.map(({ state }) => state));
   if (states.has("blocked")) return "blocked";
   if (states.has("failed")) return "failed";
-  if (serving || disabled) return hasFailed ? "failed-before" : null;
+  const resting = keptUnpromoted ? states.size > 0 : disabled;
+  if (serving || resting) return hasFailed ? "failed-before" : null;
   // The finding about its node says it.
   if (states.has("lost")) return null;
   if (states.size === 0) return hasFailed ? "given-up" : "not-running";

@@ -1,5 +1,5 @@
-import { withoutInstance } from "../base/mod.ts";
-import { type Node, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
+import { addScores, withoutInstance } from "../base/mod.ts";
+import { type Node, parseRole, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
 import { agentName, displayedRole, failCount, isDisabled, primitivesOf } from "../status/mod.ts";
 import type { Instance, ResourceState } from "./model.ts";
 
@@ -32,7 +32,7 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
   const instances = copies.flatMap((copy) =>
     copy.activeOn.map((node) => ({ node: hostOf(node).name, state: stateOn(copy, node) })),
   );
-  const counts = working.nodes.map((node) => [node.name, failCount(first, node).count] as const);
+  const { clone, promotable } = first.top();
   const disabled = [...parents, first].find(isDisabled);
   return {
     id,
@@ -40,15 +40,28 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     description: first.xml.get("description") ?? "",
     parents: parents.map((parent) => withoutInstance(parent.id)),
     cloned: parents.some((parent) => parent.clone !== null || parent.isBundle),
-    promotable: first.top().promotable,
+    promotable,
     managed: copies.every((copy) => copy.managed),
     disabled: disabled !== undefined,
     disabledBy: disabled && withoutInstance(disabled.id),
+    keptUnpromoted: promotable && parseRole(first.meta.get("target-role")) === Role.unpromoted,
+    orphaned: first.top().orphan,
+    cloneMax: clone?.max,
+    promotedMax: promotable ? clone?.promotedMax : undefined,
     ofReplica: first.parent?.isBundle === true,
     serving: instances.some(serves),
     instances,
-    failCounts: Object.fromEntries(counts.filter(([, count]) => count > 0)),
+    failCounts: failCounts(working, first.unique ? copies : [first]),
   };
+}
+
+/** The instances of a unique clone are counted apart, and added up here. */
+function failCounts({ nodes }: WorkingSet, counted: Resource[]): ResourceState["failCounts"] {
+  const counts = nodes.map((node): [string, number] => [
+    node.name,
+    counted.reduce((sum, each) => addScores(sum, failCount(each, node).count), 0),
+  ]);
+  return Object.fromEntries(counts.filter(([, count]) => count > 0));
 }
 
 export function serves({ state }: Instance): boolean {

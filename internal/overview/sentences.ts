@@ -37,6 +37,12 @@ export const FINDINGS = {
     "{0} runs on several nodes at once",
     "Stop it by hand on all but one, then refresh it.",
   ],
+  "multiply-promoted": [
+    "critical",
+    "resource",
+    "{0} is promoted on too many nodes",
+    "If this lasts, demote it by hand where it should not be, then refresh it.",
+  ],
   blocked: [
     "critical",
     "resource",
@@ -69,6 +75,12 @@ export const FINDINGS = {
     "The nodes are choosing a coordinator",
     "This usually passes by itself.",
   ],
+  "being-fenced": [
+    "warning",
+    "fencing",
+    "{0} is being fenced",
+    "Its services move as soon as it is fenced.",
+  ],
   offline: ["warning", "node", "{0} is offline", "Switch it on, and start the cluster on it."],
   disconnected: [
     "warning",
@@ -94,6 +106,12 @@ export const FINDINGS = {
     "A link to {0} is down",
     "Check its cable, switch and firewall.",
   ],
+  "fencing-failed-before": [
+    "warning",
+    "fencing",
+    "The last fencing of {0} failed",
+    "Repair the cause, then clean up.",
+  ],
   unfenceable: [
     "warning",
     "fencing",
@@ -111,6 +129,18 @@ export const FINDINGS = {
     "cluster",
     "The cluster is in maintenance mode",
     "Nothing is recovered until you end it.",
+  ],
+  orphaned: [
+    "warning",
+    "resource",
+    "{0} is not in the configuration, but still active",
+    "Leave its data alone until it has stopped.",
+  ],
+  "still-active": [
+    "warning",
+    "resource",
+    "{0} is disabled, but still active",
+    "Leave its data alone until it has stopped.",
   ],
   "under-way": [
     "warning",
@@ -144,6 +174,18 @@ export const FINDINGS = {
     "node",
     "{0} is in maintenance",
     "Nothing is recovered until you end it.",
+  ],
+  "instances-stopped": [
+    "notice",
+    "resource",
+    "Some instances of {0} are stopped",
+    "Its page says why.",
+  ],
+  moved: [
+    "notice",
+    "resource",
+    "A move or ban still holds {0}",
+    "It may be unable to fail over until you clear that.",
   ],
   unmanaged: ["notice", "resource", "{0} is unmanaged", "Nothing is recovered until you end it."],
 } as const;

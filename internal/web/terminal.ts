@@ -63,7 +63,7 @@ function more(count: number): Cell[][] {
 }
 
 function findingLines({ kind, subject, severity, text, detail, next, command }: Finding): Cell[][] {
-  const pointsToPage = kind === "not-running" || kind === "not-promoted";
+  const pointsToPage = ["not-running", "not-promoted", "instances-stopped"].includes(kind);
   return [
     [{ text: `* ${text}`, tone: severity }, { text: detail && ` (${detail})` }],
     [{ text: `  ${pointsToPage ? commandLine(["resource", "explain", subject]) : next}` }],

@@ -8,6 +8,7 @@ import { type Frame, ResourceView, render, WhatIfView } from "../../internal/web
 import {
   meta,
   type Paper,
+  pairs,
   paperCluster,
   service,
   TIME,
@@ -94,4 +95,94 @@ test("a clone that loses its last instance would stay down", async () => {
     forecast: foreseen.ok && foreseen.value,
   };
   expect(render(FRAME, jsx(WhatIfView, props))).toContain(">www would stay down<");
+});
+
+const clone = (settings: string): string =>
+  `<clone id="k">${meta(settings)}${service("a")}</clone>`;
+const ban = (id: string, node: string): string =>
+  `<rsc_location id="${id}" rsc="k" node="${node}" score="-INFINITY"/>`;
+const banUntil = (end: string): string =>
+  `<rsc_location id="cli-ban-a" rsc="a"><rule id="r" score="-INFINITY">
+  <expression id="e" attribute="#uname" operation="eq" value="node2"/>
+  <date_expression id="d" operation="lt" end="${end}"/></rule></rsc_location>`;
+
+/** Changes settings once the cluster is at rest. */
+const setting =
+  (values: Record<string, string>): NonNullable<Paper["event"]> =>
+  ({ cib }) => {
+    for (const pair of cib.descendants("nvpair"))
+      pair.set("value", values[pair.get("name")!] ?? pair.get("value")!);
+  };
+
+test.each<[string, string[], Paper]>([
+  ["a whole clone", [], { resources: clone("clone-max=2") }],
+  [
+    "a clone with a node away",
+    [],
+    { resources: clone(""), event: (copy) => copy.stopNode("node3") },
+  ],
+  [
+    "a clone that misses a node",
+    ["instances-stopped"],
+    { resources: clone(""), constraints: ban("l", "node2") },
+  ],
+  ["a clone kept unpromoted", [], { resources: clone("promotable=true target-role=Unpromoted") }],
+  [
+    "the same, running nowhere",
+    ["not-running"],
+    {
+      resources: clone("promotable=true target-role=Unpromoted"),
+      constraints: [1, 2, 3].map((n) => ban(`l${n}`, `node${n}`)).join(""),
+    },
+  ],
+  [
+    "a failure of a later unique instance",
+    ["failed-before"],
+    {
+      resources: clone("globally-unique=true"),
+      event: (copy) => copy.setAttribute("node2", "fail-count-a:1#monitor_10000", "1"),
+    },
+  ],
+  [
+    "two promoted, where one may be",
+    ["multiply-promoted", "unmanaged"],
+    {
+      resources: clone("promotable=true promoted-max=2 is-managed=true"),
+      node: () => pairs("instance_attributes", "master-a=5"),
+      event: setting({ "promoted-max": "1", "is-managed": "false" }),
+    },
+  ],
+  [
+    "two promoted, where two may be",
+    [],
+    {
+      resources: clone("promotable=true promoted-max=2"),
+      node: () => pairs("instance_attributes", "master-a=5"),
+    },
+  ],
+  [
+    "disabled, and not stopped",
+    ["still-active", "unmanaged"],
+    {
+      resources: service("a", meta("target-role=Started is-managed=true")),
+      event: setting({ "target-role": "Stopped", "is-managed": "false" }),
+    },
+  ],
+  [
+    "deleted, and not stopped",
+    ["orphaned", "unmanaged"],
+    {
+      resources: service("a"),
+      properties: "stonith-enabled=false stop-orphan-resources=false",
+      event: ({ cib }) => cib.descendants("primitive")[0]!.remove(),
+    },
+  ],
+  [
+    "a ban left by a move",
+    ["moved"],
+    { resources: service("a"), constraints: banUntil("2100-01-01") },
+  ],
+  ["one that has expired", [], { resources: service("a"), constraints: banUntil("2000-01-01") }],
+])("%s: %j", (_, kinds, paper) => {
+  expect<string[]>(about("a", paper).map(({ kind }) => kind)).toEqual(kinds);
 });

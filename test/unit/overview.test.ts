@@ -123,3 +123,46 @@ test("the terminal has no page to point to, and names the command", () => {
   const lines = terminalLines(judge(having(DOWN)), { columns: 80, rows: 24, color: false });
   expect(lines).toContain("  pcs resource explain web");
 });
+
+type Fenced = Facts["fencing"]["history"][number];
+
+test.each<[string, [string, Fenced["state"]][]]>([
+  ["fencing-failed-before", [["reboot", "failed"]]],
+  [
+    "fencing-failed-before",
+    [
+      ["on", "success"],
+      ["off", "failed"],
+    ],
+  ],
+  [
+    "fencing-failed-before",
+    [
+      ["on", "failed"],
+      ["off", "success"],
+    ],
+  ],
+  [
+    "",
+    [
+      ["off", "success"],
+      ["reboot", "failed"],
+    ],
+  ],
+  ["being-fenced", [["reboot", "pending"]]],
+  ["", [["on", "pending"]]],
+])("'%s' of a node that is online, after %j", (kinds, newestFirst) => {
+  const facts = madeUpFacts();
+  const rest = { id: "", client: "", origin: "", delegate: null, completedMs: 1, exitReason: null };
+  facts.fencing.history = newestFirst.map(([action, state]) => ({
+    ...rest,
+    target: "node1",
+    action,
+    state,
+  }));
+  expect(
+    judge(facts)
+      .findings.map(({ kind }) => kind)
+      .join(),
+  ).toBe(kinds);
+});
