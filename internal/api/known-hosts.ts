@@ -1,8 +1,17 @@
 import { z } from "zod";
 import { decodeText } from "../base/mod.ts";
 import type { Disk } from "../ports/mod.ts";
+import { keepBackup } from "./backups.ts";
 
-const Destination = z.object({ addr: z.string(), port: z.number().int() });
+/** The original stores a port as its web interface sent it, which may be as text. */
+const Port = z.union([
+  z.number().int(),
+  z
+    .string()
+    .regex(/^\d{1,5}$/)
+    .transform(Number),
+]);
+const Destination = z.object({ addr: z.string(), port: Port });
 const Host = z.object({ dest_list: z.array(Destination).min(1), token: z.string() });
 const File = z.object({
   format_version: z.number().int(),
@@ -66,10 +75,7 @@ export class KnownHostsStore {
     }
     const own = this.#load();
     if (!force && offered.data_version < own.data_version) return "rejected";
-    const old = this.text();
-    if (old !== null) {
-      this.#disk.writeAtomic(`${this.#file}.${Math.trunc(nowMs / 1000)}`, old, 0o600);
-    }
+    keepBackup(this.#disk, this.#file, nowMs);
     this.#save(offered);
     return "accepted";
   }

@@ -1,3 +1,4 @@
+import { basename, dirname } from "node:path";
 import {
   KnownHostsStore,
   type PcsdWorld,
@@ -18,7 +19,8 @@ function memoryDisk(): Disk & { files: Map<string, Uint8Array> } {
       files.set(to, files.get(from)!);
       files.delete(from);
     },
-    list: () => [...files.keys()],
+    list: (folder) =>
+      [...files.keys()].filter((path) => dirname(path) === folder).map((path) => basename(path)),
   };
 }
 

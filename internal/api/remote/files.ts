@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { settingsText } from "../../base/mod.ts";
 import { parseConf } from "../../corosync-conf/mod.ts";
+import { keepBackup } from "../backups.ts";
 import { dataJson, Nothing } from "../input.ts";
 import { type CallerWorld, Refusal, Route } from "../route.ts";
 import { form } from "./form.ts";
@@ -131,6 +132,7 @@ const setCorosyncConf = new Route(form, {
       throw new Refusal(
         `Invalid corosync.conf: line ${parsed.error.line}: ${parsed.error.message}`,
       );
+    keepBackup(world.disk, world.path(COROSYNC_CONF), world.nowMs());
     world.disk.writeAtomic(world.path(COROSYNC_CONF), text, 0o644);
     return "Succeeded";
   },

@@ -370,3 +370,24 @@ describe("the original's parameters", () => {
     }
   });
 });
+
+test("a port that the original's web interface stored as text costs no host its token", () => {
+  const known_hosts = { a: { token: "t", dest_list: [{ addr: "a", port: "2225" }] } };
+  machine.disk.writeAtomic(
+    "/known-hosts",
+    JSON.stringify({ format_version: 1, data_version: 3, known_hosts }),
+  );
+  expect(machine.world.knownHosts.hosts()["a"]?.dest_list).toEqual([{ addr: "a", port: 2225 }]);
+});
+
+test("the last 50 corosync.conf that other nodes replaced are kept", async () => {
+  const { world, disk } = machine;
+  const text = (second: number): string => `totem {\n token: ${second}\n}\n`;
+  for (let second = 1; second <= 53; second++) {
+    world.nowMs = () => second * 1000;
+    await ask("hacluster", "/remote/set_corosync_conf", { corosync_conf: text(second) });
+  }
+  const kept = (second: number) => disk.read(world.path(`/etc/corosync/corosync.conf.${second}`));
+  expect(kept(3)).toBeNull();
+  expect(Buffer.from(kept(4) ?? []).toString()).toBe(text(3));
+});
