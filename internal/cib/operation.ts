@@ -34,6 +34,8 @@ export interface ApplyOptions {
   dryRun?: boolean;
   /** False places what a patch moves as version 0.1.0 did. */
   movesAside?: boolean;
+  /** Deleting a `cib` without a scope deletes each whole section in it, as in version 0.1.0. */
+  deletesSections?: boolean;
   /** Hides what the user may not read. */
   readable?: (cib: Element, user: string, groups?: string[]) => Element | null;
   /** Finds what a change's XPath means, for one who does not want it held to the user's view. */
@@ -207,7 +209,7 @@ function change(editor: Editor, asked: CibRequest, options: ApplyOptions, sight:
       return modify(editor, request, sight);
     case "delete":
     case "delete_all":
-      return remove(editor, request, sight);
+      return remove(editor, request, options, sight);
     case "replace":
       return replace(editor, request, sight);
     case "erase":
@@ -303,7 +305,7 @@ function modify(editor: Editor, request: CibRequest, sight: Sight): Step {
   return DONE;
 }
 
-function remove(editor: Editor, request: CibRequest, sight: Sight): Step {
+function remove(editor: Editor, request: CibRequest, options: ApplyOptions, sight: Sight): Step {
   const { input } = request;
   if (request.xpath !== undefined) {
     const matches = sight.select(request.xpath);
@@ -317,7 +319,8 @@ function remove(editor: Editor, request: CibRequest, sight: Sight): Step {
   if (input === undefined) return { failure: CibFailures.invalid };
   const section = findSection(editor.root, scopeOf(request));
   if (section === null) return DONE;
-  const wanted = input.name === section.name ? input.elements() : [input];
+  const scoped = scopeOf(request) !== undefined || options.deletesSections === true;
+  const wanted = scoped && input.name === section.name ? input.elements() : [input];
   for (const each of wanted) {
     const hidden = (element: Element): boolean => sight.view?.hides(element, each) === true;
     const victim = findDeletable(editor.current(section), each, hidden);

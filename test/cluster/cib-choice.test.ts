@@ -69,3 +69,9 @@ test("no shell is opened for a copy without a name, where tools would change the
     echo 'cibadmin --erase --force' | crm_shadow --create ""; echo $?; cmp cib.xml before`);
   expect(said).toBe("crm_shadow: The name of the shadow instance is empty\n64\n");
 });
+
+test("an empty name opens no shell, whose commands would go to the cluster", () => {
+  const said = toolShell(`export SHELL=/bin/bash CIB_file=cib.xml
+    echo 'echo shell' | crm_shadow --create "" 2>log; echo $?`);
+  expect(said).toBe("64\n");
+});

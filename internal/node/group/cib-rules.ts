@@ -33,6 +33,7 @@ export const firstEdition: ApplyOptions = {
       : CibFailures.schemaValidation,
   upgrade: (cib) => upgradeCib(cib, undefined, { firstEdition: true }),
   movesAside: false,
+  deletesSections: true,
   select: (cib, xpath) => findXPath(cib, xpath, { unbounded: true }) ?? [],
   authorize: (before, after, user) =>
     firstEditionAllows(before, after, user) ? null : CibFailures.accessDenied,

@@ -42,6 +42,7 @@ describe("CIB requests", () => {
       { operation: "delete", input: '<node id="9"/>' },
       { operation: "delete", xpath: "//nosuch" },
       { operation: "delete", input: "<cib/>" },
+      { operation: "delete", input: `<cib><status><node_state id="9"/></status></cib>` },
     ] as const) {
       const result = apply(request);
       expect(result.text).toBe(TEXT);
