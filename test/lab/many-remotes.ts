@@ -116,5 +116,10 @@ async function loss(): Promise<string> {
   return `recovered after ${startsSince(sinceMs).get("s1")!.toFixed(1)} s`;
 }
 
-const checks = [online, services, resting, loss].map((run) => ({ name: run.name, run }));
-await runChecks({ nodes: 3, prepare }, checks);
+/** One check: each stage needs those before it, so the first failure ends the run. */
+async function run(cluster: Cluster): Promise<void> {
+  for (const stage of [online, services, resting, loss])
+    console.log(`        ${stage.name}: ${await stage(cluster)}`);
+}
+
+await runChecks({ nodes: 3, prepare }, [{ name: "many-remotes", run }]);
