@@ -53,10 +53,19 @@ export function findNodeState(cib: Element, uuid: string): Element | null {
   return cib.first("status")?.child("node_state", uuid) ?? null;
 }
 
+interface RecordedResource {
+  id: string;
+  class: string;
+  provider: string | null;
+  type: string;
+  /** Of a guest's connection: once both are deleted, nothing else orders their stops. */
+  container?: string | undefined;
+}
+
 /** A `<status>` fragment that adds history entries of one resource to a node. */
 export function historyUpdate(
   node: NodeName,
-  resource: { id: string; class: string; provider: string | null; type: string },
+  resource: RecordedResource,
   entries: Element[],
   origin: string,
 ): Element {
@@ -65,13 +74,11 @@ export function historyUpdate(
   return nodeStateUpdate(node, {}, origin, [lrm]);
 }
 
-export function lrmResource(
-  resource: { id: string; class: string; provider: string | null; type: string },
-  entries: Element[],
-): Element {
+export function lrmResource(resource: RecordedResource, entries: Element[]): Element {
   const element = new Element("lrm_resource", { id: resource.id, class: resource.class });
   if (resource.provider !== null) element.set("provider", resource.provider);
   element.set("type", resource.type);
+  if (resource.container !== undefined) element.set("container", resource.container);
   for (const entry of entries) element.append(entry);
   return element;
 }

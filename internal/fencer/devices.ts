@@ -90,15 +90,15 @@ export class Devices {
 
   /** What the CIB says of a device goes before what a start said of it. */
   get(id: string): FenceDevice | undefined {
-    return (
-      this.#configuration.devices.find((device) => device.id === id) ?? this.#registered.get(id)
-    );
+    return this.all().find((device) => device.id === id) ?? this.#registered.get(id);
   }
 
+  /** None that is disabled or deleted: after a refresh, no stop ends its registration. */
   all(): FenceDevice[] {
     const configured = this.#configuration.devices;
     const ids = new Set(configured.map((device) => device.id));
-    return [...configured, ...[...this.#registered.values()].filter((d) => !ids.has(d.id))];
+    const started = this.#configuration.clusterDevices.filter(({ id }) => this.#registered.has(id));
+    return [...configured, ...started.filter(({ id }) => !ids.has(id))];
   }
 
   isVerified(id: string): boolean {

@@ -56,6 +56,7 @@ const FAILURE_MARKS = ["errno", "on-fail"];
 
 interface KnownResource {
   agent: AgentId;
+  container?: string | undefined;
   entries: Map<string, Element>;
   /** What ended last, by the id of the entry of what is under way since. */
   before: Map<string, Element>;
@@ -118,7 +119,8 @@ export class LocalResources {
     const last = resource.elements("lrm_rsc_op").find((op) => op.id === `${resource.id}_last_0`);
     const entries = new Map(last === undefined ? [] : [[last.id, last.clone()]]);
     const latest = Number(last?.get("last-rc-change") ?? 0) || 0;
-    this.#known.set(resource.id, { agent, entries, before: new Map(), latest });
+    const container = resource.get("container") ?? undefined;
+    this.#known.set(resource.id, { agent, container, entries, before: new Map(), latest });
     this.continueAfter(resource);
   }
 
@@ -163,12 +165,12 @@ export class LocalResources {
    */
   history(): Element {
     const list = new Element("lrm_resources");
-    for (const [id, { agent, entries, before }] of this.#known) {
+    for (const [id, { agent, container, entries, before }] of this.#known) {
       const told = [...entries.values()].map((entry) => {
         const silent = isPending(entry) && !TELLING.has(entry.get("operation") ?? "");
         return ((silent ? before.get(entry.id) : undefined) ?? entry).clone();
       });
-      list.append(lrmResource({ id, ...agent }, told));
+      list.append(lrmResource({ id, ...agent, container }, told));
     }
     return new Element("lrm", { id: this.#node.uuid }, [list]);
   }
@@ -445,7 +447,8 @@ export class LocalResources {
       else if (last !== undefined && !isPending(last)) known.before.set(entry.id, last);
       known.entries.set(entry.id, entry.clone());
     }
-    const resource = { id: record.resource, ...known.agent };
+    known.container = record.parameters["CRM_meta_container"] ?? known.container;
+    const resource = { id: record.resource, ...known.agent, container: known.container };
     const input = historyUpdate(this.#node, resource, entries, record.origin);
     this.#locks.mark(input, record);
     const result = {

@@ -78,6 +78,18 @@ export function createPrimitiveActions(ws: WorkingSet, resource: Resource): void
   scheduleRoleChange(ws, resource);
   createRecurring(ws, resource);
   if (migrate) createMigration(ws, resource, current!);
+  if (ws.options.forController && !continues) stopTargetFirst(resource, source, partial);
+}
+
+/**
+ * A migration is given up half-way. Only the source's history tells that the target has the service,
+ * and its stop overwrites that: a transition that ended there would leave the service running.
+ */
+function stopTargetFirst(resource: Resource, source: Node | null, target: Node | null): void {
+  if (source === null || target === null) return;
+  const [first] = taskActions(resource, target, "stop", true);
+  const [then] = taskActions(resource, source, "stop", true);
+  if (first !== undefined && then !== undefined) linkActions(first, then, O.ordered);
 }
 
 function step(
