@@ -106,6 +106,9 @@ export function readAction(element: Element): GraphAction {
   for (const [name, value] of element.first("attributes")?.entries() ?? []) {
     parameters[name] = value;
   }
+  for (const odd of element.first("attributes")?.elements("param") ?? []) {
+    parameters[odd.get("name") ?? ""] ??= odd.get("value") ?? "";
+  }
   const primitive = element.first("primitive");
   const kind = element.name;
   assert(

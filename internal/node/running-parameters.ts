@@ -13,6 +13,7 @@ const RELOADS = new Set(["reload", "reload-agent"]);
 const ACTIVE = new Set([0, 8, 190, 191]);
 /** It may be there, broken: a generic error, or failed while promoted. */
 const FAILED = new Set([1, 9]);
+const INVALID_PARAMETER = 2;
 const NOT_INSTALLED = 5;
 const NOT_RUNNING = 7;
 
@@ -114,7 +115,15 @@ export class RunningParameters {
   counting(result: OperationResult): OperationResult {
     const first = this.#repeated.get(result.request.callId);
     this.#repeated.delete(result.request.callId);
-    return first === undefined || ACTIVE.has(result.rc) ? result : first;
+    return first === undefined || ACTIVE.has(result.rc) ? this.#excused(result) : first;
+  }
+
+  /** A node that lacks a secret cannot have started the service: it needs no stop, unless it is known to run. */
+  #excused(result: OperationResult): OperationResult {
+    const { request, status } = result;
+    const unable = isProbe(request) && status === OpStatus.NO_SECRETS;
+    if (!unable || this.#byResource.has(request.resource)) return result;
+    return { ...result, status: OpStatus.DONE, rc: INVALID_PARAMETER };
   }
 
   /** What the DC asks for, as it is to be carried out. A new agent knows nothing of the old one's service. */

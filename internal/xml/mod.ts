@@ -1,6 +1,6 @@
 export { xmlSafe } from "./characters.ts";
 export { declaringUtf8, decodeXml } from "./decode.ts";
-export { parseXml, type XmlError } from "./parse.ts";
+export { isXmlName, parseXml, type XmlError } from "./parse.ts";
 export { escapeAttribute, escapeText, type PrintOptions, printXml } from "./print.ts";
 export { Comment, cloneNode, Element, type Node, Text } from "./tree.ts";
 export { XPathLimitError } from "./xpath/budget.ts";

@@ -400,3 +400,9 @@ function checkCharacters(raw: string, at: number): void {
     throw new Malformed(`control character ${control[0].charCodeAt(0)} in text`, at);
   }
 }
+
+/** Whether an element or an attribute can be called so. */
+export function isXmlName(text: string): boolean {
+  NAME.lastIndex = 0;
+  return NAME.test(text) && NAME.lastIndex === text.length;
+}

@@ -1,4 +1,5 @@
 import { CRM_FEATURE_SET } from "../../base/mod.ts";
+import { isXmlName } from "../../xml/mod.ts";
 import type { Action } from "../action.ts";
 import type { ActionMeta } from "../action-meta.ts";
 import { remoteHostName } from "../digests.ts";
@@ -19,13 +20,13 @@ export interface Shape {
   /** What stands before and after the names of the node. */
   before: Fields;
   after: Fields;
-  numbered: readonly [string, string][];
+  oddlyNamed: readonly [string, string][];
 }
 
-/** What goes into an `attributes` element: fields by name, and parameters whose names are numbers. */
+/** What goes into an `attributes` element: fields by name, and parameters whose names XML forbids. */
 class Contents {
   readonly fields = new Map<string, string>();
-  readonly numbered: [string, string][] = [];
+  readonly oddlyNamed: [string, string][] = [];
   readonly #metaFields: Map<string, string | null>;
 
   constructor(metaFields: Map<string, string | null>) {
@@ -34,7 +35,7 @@ class Contents {
 
   /** What is there already stays. */
   add(name: string, value: string): void {
-    if (startsWithDigit(name)) this.numbered.push([name, value]);
+    if (!isXmlName(name)) this.oddlyNamed.push([name, value]);
     else if (!this.fields.has(name)) this.fields.set(name, value);
   }
 
@@ -60,14 +61,14 @@ const KEPT_SHAPES = 4;
 export function writeAttributes(ws: WorkingSet, writer: GraphWriter, action: Action): void {
   writer.open("attributes");
   const shape = shapeOf(ws, action);
-  let numbered: readonly [string, string][];
+  let oddlyNamed: readonly [string, string][];
   if (shape === null) {
     const contents = contentsOf(ws, action);
     if (isLocated(action) && action.node !== null) addNode(contents.fields, action.node);
     for (const name of sortedNames(contents.fields)) {
       writer.set(name, contents.fields.get(name)!);
     }
-    numbered = contents.numbered;
+    oddlyNamed = contents.oddlyNamed;
   } else {
     writer.setAll(shape.before);
     if (shape.located) {
@@ -75,9 +76,9 @@ export function writeAttributes(ws: WorkingSet, writer: GraphWriter, action: Act
       writer.set(ON_NODE_UUID, action.node!.id);
     }
     writer.setAll(shape.after);
-    numbered = shape.numbered;
+    oddlyNamed = shape.oddlyNamed;
   }
-  for (const [name, value] of numbered) {
+  for (const [name, value] of oddlyNamed) {
     writer.open("param");
     writer.set("name", name);
     writer.set("value", value);
@@ -119,7 +120,7 @@ function shapeOf(ws: WorkingSet, action: Action): Shape | null {
       return shape;
     }
   }
-  const { fields, numbered } = contentsOf(ws, action);
+  const { fields, oddlyNamed } = contentsOf(ws, action);
   if (fields.has(ON_NODE) || fields.has(ON_NODE_UUID)) return null;
   const before: string[] = [];
   const after: string[] = [];
@@ -134,7 +135,7 @@ function shapeOf(ws: WorkingSet, action: Action): Shape | null {
     located,
     before: new Fields(before),
     after: new Fields(after),
-    numbered,
+    oddlyNamed,
   };
   if (known.length >= KEPT_SHAPES) known.shift();
   known.push(shape);
@@ -161,15 +162,10 @@ function contentsOf(ws: WorkingSet, action: Action): Contents {
   return contents;
 }
 
-function startsWithDigit(name: string): boolean {
-  const code = name.charCodeAt(0);
-  return code >= 48 && code <= 57;
-}
-
 /** The environment's name for a meta attribute; null for one that is not handed on. */
 function metaField(name: string): string | null {
-  if (name.includes("#") || name.includes(":")) return null;
-  return `CRM_meta_${name.replaceAll("-", "_")}`;
+  const field = `CRM_meta_${name.replaceAll("-", "_")}`;
+  return isXmlName(field) && !name.includes(":") ? field : null;
 }
 
 function addResourceMeta(resource: Resource, contents: Contents): void {
