@@ -38,6 +38,21 @@ export function bootstrapChanges(
   return changes;
 }
 
+/**
+ * The scheduler's input on a DC that feeds a watchdog. A pushed configuration may not say so, and
+ * where there are no devices nobody would be fenced.
+ */
+export function withWatchdog(cib: Element): Element {
+  const name = "have-watchdog";
+  if (clusterProperty(cib, name) === "true") return cib;
+  const copy = cib.clone();
+  const config = copy.ensure("configuration").ensure("crm_config");
+  for (const pair of config.descendants("nvpair")) if (pair.get("name") === name) pair.remove();
+  const pair = new Element("nvpair", { id: `dc-facts-${name}`, name, value: "true" });
+  config.append(new Element("cluster_property_set", { id: "dc-facts" }, [pair]));
+  return copy;
+}
+
 /** Sets the cluster properties that differ from the CIB, or null. An empty value is not written. */
 export function propertyChange(cib: Element, wanted: Record<string, string>) {
   const set = new Element("cluster_property_set", { id: BOOTSTRAP_SET });

@@ -98,8 +98,10 @@ export class Fencer {
         const dates = event.cib.first("configuration")?.descendants("date_expression") ?? [];
         this.#dated = dates.length > 0 ? event.cib : null;
         this.#configure(event.cib);
-        const unfit = this.#devices.configuration.watchdog?.unfit ?? null;
-        if (unfit !== null) this.#context.emit({ type: "unfit", reason: unfit });
+        const { watchdog } = this.#devices.configuration;
+        const unfit = watchdog?.unfit ?? null;
+        if (unfit !== null && fencesItself(watchdog, this.#context.self))
+          this.#context.emit({ type: "unfit", reason: unfit });
         break;
       }
       case "members":

@@ -57,10 +57,10 @@ export function makePlans(
   for (const level of levels) {
     const names = level.devices.filter((name) => name !== WATCHDOG_DEVICE);
     const counted = names.length < level.devices.length;
-    if (counted && !fencing) continue;
+    if (counted && (action === "on" ? names.length === 0 : !fencing)) continue;
     const attempts = names.map((device) => ranked.filter((o) => o.device === device));
     if (attempts.some((list) => list.length === 0)) continue;
-    const wait = counted ? [itself] : [];
+    const wait = counted && fencing ? [itself] : [];
     const steps =
       action === "reboot" && level.devices.length > 1
         ? [...halfOfReboot("off", attempts), ...wait, ...halfOfReboot("on", attempts)]

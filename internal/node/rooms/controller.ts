@@ -3,6 +3,7 @@ import {
   type DcEvent,
   DesignatedController,
   goesFirst,
+  withWatchdog,
 } from "../../controller/mod.ts";
 import { printXml } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
@@ -53,12 +54,13 @@ export class ControllerRoom {
   }
 
   translate(effect: DcEffect): void {
-    const { attributes, changes, cib, effects, now, statusDates } = this.#parts;
+    const { attributes, changes, cib, effects, now, options, statusDates } = this.#parts;
     switch (effect.type) {
       case "change":
         return changes.own(effect.reason, effect.changes, null, null);
       case "schedule": {
-        const input = statusDates.inOwnTime(cib, now);
+        const dated = statusDates.inOwnTime(cib, now);
+        const input = options.watchdog === null ? dated : withWatchdog(dated);
         return effects.emit({
           type: "schedule",
           run: effect.run,

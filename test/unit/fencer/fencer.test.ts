@@ -228,6 +228,21 @@ describe("watchdogs", () => {
     expect(cluster.replies.at(-1)).toMatchObject([{ exitStatus: 0 }][0]!);
   });
 
+  test("a node that fence_watchdog leaves out needs no watchdog", () => {
+    const watchdog = device("watchdog", { pcmk_host_list: "n2" }, "fence_watchdog");
+    const cluster = new Cluster(withWatchdog("10s", watchdog), ["n1", "n2"]);
+    expect(cluster.out).toEqual([{ node: "n2", effect: "unfit" }]);
+  });
+
+  test("a level with the watchdog unfences by its other devices", () => {
+    const topology =
+      '<fencing-topology><fencing-level id="l1" target="n3" index="1" devices="disk,watchdog"/></fencing-topology>';
+    const cluster = new Cluster(withWatchdog("10s", device("disk", HOSTS), topology), ["n1"], 5000);
+    cluster.fence("n1", { action: "on" });
+    expect(cluster.answer(ok).stdin).toContain("action=on\n");
+    expect(cluster.replies).toMatchObject([{ exitStatus: 0 }]);
+  });
+
   test("nothing is waited for to turn a node on", () => {
     const cluster = new Cluster(withWatchdog("10s"), ["n1", "n2", "n3"], 5000);
     cluster.fence("n1", { action: "on" });
