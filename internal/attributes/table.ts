@@ -142,10 +142,12 @@ export class Table {
       attribute.dampenMs = request.dampenMs;
       urgent = known !== undefined;
     }
-    if (request.task === "update-delay") return [];
+    // What waits for the former delay is written now.
+    const unchanged = urgent ? [{ attribute, node, urgent }] : [];
+    if (request.task === "update-delay") return unchanged;
     const held = attribute.values.get(node);
     const value = expand(request.value, held?.value ?? null);
-    if (value === (held?.value ?? null)) return [];
+    if (value === (held?.value ?? null)) return unchanged;
     if (value === null) attribute.values.delete(node);
     else attribute.values.set(node, { value, remote: remote || held?.remote === true });
     return [{ attribute, node, urgent }];

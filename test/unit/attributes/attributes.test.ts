@@ -249,3 +249,11 @@ const base: AttributeRequest = {
   user: "root",
   remote: false,
 };
+
+test.each(["update-delay", "update-both"] as const)("%s writes the value that waits", (task) => {
+  const ring = new Ring();
+  ring.join("n1");
+  ring.update("n1", "load", "1", { dampenMs: 600_000 });
+  ring.update("n1", "load", "1", { task, dampenMs: 0 });
+  expect(ring.writes.flatMap(({ values }) => values)).toMatchObject([{ name: "load", value: "1" }]);
+});
