@@ -78,7 +78,7 @@ function runProgram(
   const words = byInput ? [] : [...(isFence ? ["-o"] : []), word];
   const child = Bun.spawn([...found.argv, ...words], {
     env,
-    stdin: byInput ? new Blob([`${[`action=${word}`, ...pairs].join("\n")}\n`]) : "inherit",
+    stdin: isFence ? new Blob([`${[`action=${word}`, ...pairs].join("\n")}\n`]) : "inherit",
     stdout: "inherit",
     stderr: "inherit",
   });

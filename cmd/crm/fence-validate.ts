@@ -1,7 +1,7 @@
 import { builtinAgents } from "../../agents/mod.ts";
 import { ExitCode } from "../../internal/base/mod.ts";
 import { baseEnvironment } from "../../internal/host/agent-environment.ts";
-import { findAgent } from "../../internal/host/agents.ts";
+import { findAgent, METADATA_INPUT } from "../../internal/host/agents.ts";
 import { canValidate, validationInput } from "../../internal/host/fence-validation.ts";
 import { spawn } from "../../internal/host/spawn.ts";
 import type { SpawnResult } from "../../internal/ports/mod.ts";
@@ -75,7 +75,7 @@ function givenParameters({ output, options }: ToolRun): Map<string, string> {
 
 /** Runs `validate-all`; an agent that knows no such action has nothing against any parameter. */
 async function check(argv: string[], parameters: Map<string, string>): Promise<Verdict> {
-  const metadata = await run([...argv, "-o", "metadata"], "");
+  const metadata = await run([...argv, "-o", "metadata"], METADATA_INPUT);
   if (metadata.outcome === "exited" && !canValidate(metadata.stdout)) {
     return { code: 0, stdout: "", stderr: "" };
   }

@@ -6,6 +6,7 @@ import {
   listAgents,
   listedBuiltins,
   listProviders,
+  METADATA_INPUT,
 } from "../../internal/host/agents.ts";
 import { fenceMetadata } from "../../internal/host/fence-metadata.ts";
 import { environmentWithSecrets, NO_SECRETS } from "../../internal/host/secrets.ts";
@@ -135,7 +136,8 @@ export async function runAgent(
     return { ...NO_SECRETS, stderr };
   }
   Object.assign(env, secrets.value);
-  const request = { argv: [...found.argv, ...words], env, timeoutMs };
+  const input = words.includes("metadata") ? { stdin: METADATA_INPUT } : {};
+  const request = { argv: [...found.argv, ...words], env, timeoutMs, ...input };
   return new Promise((resolve) => spawn.run(request, resolve));
 }
 

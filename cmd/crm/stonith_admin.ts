@@ -169,7 +169,8 @@ async function metadata({ output, options }: ToolRun): Promise<number> {
 
 async function readMetadata(argv: string[], env: Record<string, string>): Promise<string> {
   const { spawn } = await import("../../internal/host/spawn.ts");
-  const request = { argv: [...argv, "-o", "metadata"], env, timeoutMs: 30_000 };
+  const { METADATA_INPUT: stdin } = await import("../../internal/host/agents.ts");
+  const request = { argv: [...argv, "-o", "metadata"], stdin, env, timeoutMs: 30_000 };
   return new Promise((resolve) => {
     spawn.run(request, (result) => resolve(result.code === 0 ? result.stdout : ""));
   });

@@ -9,6 +9,7 @@ import {
   listAgents,
   listedBuiltins,
   listProviders,
+  METADATA_INPUT,
 } from "../../internal/host/agents.ts";
 import { fenceMetadata } from "../../internal/host/fence-metadata.ts";
 import { validationInput } from "../../internal/host/fence-validation.ts";
@@ -44,7 +45,7 @@ async function metadata(name: string): Promise<Result<string, string>> {
   const ask = async () => {
     const run =
       standard === "stonith"
-        ? await start([...found.argv, "-o", "metadata"])
+        ? await start([...found.argv, "-o", "metadata"], {}, METADATA_INPUT)
         : await start([...found.argv, "meta-data"], ocfVariables(name, found.ocfRoot));
     failure = run.output;
     if (run.code !== 0) return null;

@@ -112,7 +112,10 @@ export function effectOf(
   }
   const action = nativeAction(agent, declaredAction(request.action, metadata));
   const env = agentEnvironment(request, options);
-  return { type: "run", run, agent, action, env, timeoutMs };
+  const effect = { type: "run", run, agent, action, env, timeoutMs } as const;
+  // The administrator wants to find the service as it is, not killed in the middle of its work.
+  const blocks = request.parameters["CRM_meta_on_fail"]?.toLowerCase() === "block";
+  return blocks ? { ...effect, sparesChildren: true } : effect;
 }
 
 /** A name without one of systemd's suffixes means a service. */

@@ -56,7 +56,7 @@ function judgeExit(request: OperationRequest, outcome: RunOutcome): Verdict {
 
 /** The OCF code for an init script's exit code. */
 export function lsbResult(action: string, code: number): number {
-  return action === "monitor" ? lsbStatus(code) : lsbAction(code);
+  return action === "monitor" || action === "status" ? lsbStatus(code) : lsbAction(code);
 }
 
 /** LSB's status codes: dead with a pid file or a lock is simply not running to a cluster. */

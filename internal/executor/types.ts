@@ -110,6 +110,7 @@ export type ExecutorEffect =
       /** OCF variables and the like; the host adds PATH and its own. */
       env: Record<string, string>;
       timeoutMs: number;
+      sparesChildren?: boolean;
     }
   /** Kill the process group of a run; its `run-done` still comes. */
   | { type: "kill"; run: string }

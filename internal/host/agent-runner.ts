@@ -4,7 +4,7 @@ import { baseEnvironment, makeAgentFolders, workingFolder } from "./agent-enviro
 import type { AgentHost, AgentRun } from "./agent-host.ts";
 import { AgentJournal } from "./agent-journal.ts";
 import { logErrorOutput } from "./agent-log.ts";
-import { type BuiltinAgents, findAgent } from "./agents.ts";
+import { type BuiltinAgents, findAgent, METADATA_INPUT } from "./agents.ts";
 import { errnoText } from "./errno-text.ts";
 import { clusterOwner } from "./ownership.ts";
 import { rootPrefix, underRoot } from "./paths.ts";
@@ -75,13 +75,15 @@ function runAgent(
   // The installed tree and the built-in agents may be in different places.
   if (found.ocfRoot !== "") env["OCF_ROOT"] = found.ocfRoot;
   const argv = [...found.argv, ...agentWords(run.agent, run.action)];
+  const input = run.agent.class === "stonith" ? { stdin: METADATA_INPUT } : {};
+  const { timeoutMs, sparesChildren = false } = run;
   let started = 0;
   const onStart = (pid: number): void => {
     started = pid;
     journal.begin(pid);
   };
   return spawn.run(
-    { argv, env, cwd: workingFolder(), timeoutMs: run.timeoutMs, onStart },
+    { argv, env, cwd: workingFolder(), timeoutMs, sparesChildren, onStart, ...input },
     (result) => {
       journal.end(started);
       // Nobody reads what other actions print, and results travel between nodes.

@@ -26,6 +26,9 @@ export interface FoundAgent {
   ocfRoot: string;
 }
 
+/** Goes with `-o metadata`: some fence agents read only their input. */
+export const METADATA_INPUT = "action=metadata\n";
+
 /** Where fence agents are looked for, after PATH. */
 const FENCE_FOLDERS = ["/usr/sbin", "/usr/local/sbin", "/sbin"];
 

@@ -40,7 +40,8 @@ function run(request: SpawnRequest, done: (result: SpawnResult) => void): Cancel
   let timedOut = false;
   const clearTimer = clock.timer(request.timeoutMs, () => {
     timedOut = true;
-    killGroup(child);
+    if (request.sparesChildren === true) child.kill("SIGKILL");
+    else killGroup(child);
   });
   settle(child, pipes, begun, () => timedOut)
     .then((result) => {

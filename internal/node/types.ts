@@ -69,6 +69,7 @@ export type NodeEffect =
       action: string;
       env: Record<string, string>;
       timeoutMs: number;
+      sparesChildren?: boolean;
     }
   | {
       type: "run-fence";

@@ -50,6 +50,8 @@ export interface SpawnRequest {
   user?: { uid: number; gid: number };
   /** The whole process group gets SIGKILL when it is over. */
   timeoutMs: number;
+  /** At the timeout only the process itself is killed. */
+  sparesChildren?: boolean;
   /** Called with the process's number once it runs. */
   onStart?: (pid: number) => void;
 }
