@@ -157,7 +157,7 @@ async function loadDropIns({ dropIns, dueMs }: Task): Promise<boolean> {
 /** Waits for the end of a job; false when systemd says that it failed. */
 async function runJob(task: Task, member: string): Promise<boolean> {
   const { manager, unit, over } = task;
-  let job = await manager.enqueue(member, unit, "replace", over);
+  let job = await manager.enqueue(member, unit, "replace", over).catch(passOverCycle);
   let ordered = true;
   for (;;) {
     // systemd puts a job behind the stop of any unit that is ordered after it: our own, when the machine
@@ -168,9 +168,16 @@ async function runJob(task: Task, member: string): Promise<boolean> {
       if (!(await loadDropIns(task)))
         job = await manager.enqueue(member, unit, "ignore-dependencies", over);
     }
+    job ??= await manager.enqueue(member, unit, "replace", over);
     const result = await manager.result(job, POLL_MS, over);
     if (result !== null) return result === "done" || result === "unheard";
   }
+}
+
+/** With our drop-in, a unit that has `After=pacemaker.service` is refused any job during a shutdown. */
+function passOverCycle(error: unknown): null {
+  if (error instanceof DbusError && error.error.endsWith(".TransactionOrderIsCyclic")) return null;
+  throw error;
 }
 
 async function isDraining({ manager, over }: Task): Promise<boolean> {

@@ -151,3 +151,11 @@ test("only an early death makes a unit suspect", () => {
   for (const unit of units) deaths.foundDown(unit);
   expect(units.filter((unit) => deaths.has(unit))).toEqual(["early"]);
 });
+
+test("a unit that is ordered after the cluster is stopped when the machine shuts down", async () => {
+  await run("start");
+  systemd.ownState = "deactivating";
+  systemd.troubles["Reload"] = [...DISK_FULL];
+  systemd.troubles["StopUnit"] = ["org.freedesktop.systemd1.TransactionOrderIsCyclic"];
+  expect([await run("stop"), systemd.state]).toEqual([0, "inactive"]);
+});
