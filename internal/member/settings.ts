@@ -45,6 +45,7 @@ export function quorumOptions(config: RingConfig): QuorumOptions {
     lastManStandingWindowMs: q.lastManStandingWindowMs,
     autoTieBreaker: q.autoTieBreaker ? q.autoTieBreakerNode : null,
     allowDownscale: q.allowDownscale,
+    expectedVotesTracking: q.expectedVotesTracking,
     device: q.device === null ? null : { votes: q.device.votes, masterWins: q.device.masterWins },
   };
 }

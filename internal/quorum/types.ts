@@ -13,6 +13,7 @@ export interface QuorumOptions {
   /** null: off; else which side of an even split lives on. */
   autoTieBreaker: "lowest" | "highest" | number[] | null;
   allowDownscale: boolean;
+  expectedVotesTracking: boolean;
   device: { votes: number; masterWins: boolean } | null;
 }
 

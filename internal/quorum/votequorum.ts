@@ -35,6 +35,8 @@ export class VoteQuorum implements SyncService {
   #lowest: number | null = null;
   #highest: number | null = null;
   #syncing = false;
+  /** What each member last said of itself in this ring. */
+  readonly #told = new Map<number, NodeInfo>();
   /** With allow_downscale, nodes that leave never lower the expected votes below this. */
   #barrier: number;
   /** A node that was taken off the list is still a member: its vote counts until it is gone. */
@@ -113,6 +115,7 @@ export class VoteQuorum implements SyncService {
   syncInit(change: { ring: RingId; members: number[]; transitional: number[] }): void {
     this.#ring = change.ring;
     this.#syncing = true;
+    this.#told.clear();
     this.#reloadDue = Infinity;
     this.#previousMembers = this.#members;
     this.#members = change.members;
@@ -155,11 +158,21 @@ export class VoteQuorum implements SyncService {
   syncActivate(): void {
     this.#syncing = false;
     this.#first = false;
+    if (this.#options.expectedVotesTracking) this.#shareTrackedVotes();
     this.#recalculate(false, false);
     this.#report();
     if (!this.#removing || this.#hasUnlistedMember()) return;
     this.#removing = false;
     this.setExpectedVotes(this.#options.expectedVotes);
+  }
+
+  /** Unless a member brings quorum along, the one that remembers the largest cluster is right. */
+  #shareTrackedVotes(): void {
+    const told = [...this.#told.values()];
+    if (told.some(({ flags }) => (flags & NodeFlag.quorate) !== 0)) return;
+    this.#adoptExpected(
+      Math.max(this.#us.expectedVotes, ...told.map((info) => info.expectedVotes)),
+    );
   }
 
   syncAbort(): void {}
@@ -210,6 +223,7 @@ export class VoteQuorum implements SyncService {
   }
 
   #takeInfo(info: NodeInfo): void {
+    this.#told.set(info.nodeId, info);
     const known = this.#nodes.get(info.nodeId);
     const before = known === undefined ? null : { ...known };
     const node: QuorumNode = known ?? {

@@ -12,6 +12,7 @@ const BASE: QuorumOptions = {
   lastManStandingWindowMs: 10_000,
   autoTieBreaker: null,
   allowDownscale: false,
+  expectedVotesTracking: false,
   device: null,
 };
 
@@ -242,8 +243,18 @@ describe("a cluster that changes", () => {
     expect([2, 4].map((id) => cluster.nodes.get(id)!.mostExpected)).toEqual([3, 4]);
   });
 
+  test.each([1, 3])("tracked votes of node %i hold for all who start with it", (id) => {
+    const cluster = new Cluster({ expectedVotesTracking: true });
+    for (const each of [1, 2, 3, 4]) cluster.boot(each);
+    cluster.nodes.get(id)!.expectAtLeast(7);
+    cluster.ring([1, 2, 3]);
+    expect(cluster.quorate(1, 2, 3)).toEqual([false, false, false]);
+    cluster.ring([1, 2, 3, 4]);
+    expect(cluster.quorate(1, 2, 3, 4)).toEqual([true, true, true, true]);
+  });
+
   test("nodes that expect more votes share the quorum of those that they join together", () => {
-    const cluster = started({}, 3, 4, 5);
+    const cluster = started({ expectedVotesTracking: true }, 3, 4, 5);
     for (const id of [1, 2]) {
       cluster.boot(id);
       cluster.nodes.get(id)!.expectAtLeast(13);
