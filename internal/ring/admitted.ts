@@ -1,6 +1,6 @@
 /** The users and groups that the ring's socket is open to, by number. */
 
-import { readdir } from "node:fs/promises";
+import { readdir, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type CmapValue, sectionsNamed } from "../corosync-conf/mod.ts";
 import { lookUpId } from "../host/accounts.ts";
@@ -29,7 +29,9 @@ export async function readAdmitted(
   const folder = join(dirname(config.path), "uidgid.d");
   const sections = sectionsNamed(config.tree, "uidgid");
   for (const name of await readdir(folder).catch(() => [])) {
-    const tree = await readTree(join(folder, name));
+    const path = join(folder, name);
+    if (!(await stat(path).catch(() => null))?.isFile()) continue;
+    const tree = await readTree(path);
     if (tree.ok) sections.push(...sectionsNamed(tree.value, "uidgid"));
     else warn(tree.error.message);
   }

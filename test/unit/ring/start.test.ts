@@ -1,12 +1,13 @@
 /** What the ring makes of its machine at the start. */
 import { afterEach, expect, mock, spyOn, test } from "bun:test";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as deadline from "../../../internal/host/cpu-deadline.ts";
 import * as own from "../../../internal/host/own-addresses.ts";
 import * as realtime from "../../../internal/host/realtime.ts";
 import { LateUdpSocket } from "../../../internal/host/udp-late.ts";
+import { readAdmitted } from "../../../internal/ring/admitted.ts";
 import { loadConfig } from "../../../internal/ring/config.ts";
 import { PriorityGuard } from "../../../internal/ring/priority.ts";
 import * as resolver from "../../../internal/ring/resolve.ts";
@@ -38,6 +39,16 @@ test("bindnetaddr names the node only on the machine that has this address", asy
   const text = `${TEXT}\ntotem {\ninterface {\nbindnetaddr: 10.0.0.71\n}\n}`;
   expect(await nodeAt("10.0.0.72", text)).toBe(72);
   expect(await nodeAt("127.0.0.1", text.replaceAll("10.0.0.", "127.9.0."))).toBe(71);
+});
+
+test("a folder within uidgid.d is passed over", async () => {
+  using cleanup = new DisposableStack();
+  const folder = mkdtempSync(join(tmpdir(), "ring-start-"));
+  cleanup.defer(() => rmSync(folder, { recursive: true }));
+  mkdirSync(join(folder, "uidgid.d/old"), { recursive: true });
+  const warn = mock();
+  await readAdmitted({ ...configOf(TEXT, 71), path: join(folder, "conf") }, warn);
+  expect(warn).not.toHaveBeenCalled();
 });
 
 test("mcastaddr may be a name", async () => {
