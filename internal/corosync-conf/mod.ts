@@ -11,3 +11,4 @@ export * from "./read.ts";
 export { interfaceSections, MOST_LINKS } from "./read-links.ts";
 export { addressNames, type Resolved } from "./read-nodes.ts";
 export * from "./tree.ts";
+export * from "./unsupported.ts";

@@ -11,6 +11,9 @@ import type { Report } from "../frame/report.ts";
 import { CommandLineError, error } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
 
+/** A node that restarts with another value may not fit those that run on. */
+const READ_AT_START = ["ip_version", "netmtu"];
+
 /** `cluster config [show]`. */
 export async function configShow(
   context: PcsContext,
@@ -57,6 +60,14 @@ export async function configUpdate(
     context.report.all(checkTransportUdp(transport, compression, crypto, "update"));
   } else context.report.add(unsupportedTransport(kind));
   context.report.stopOnErrors();
+  const needsRestart = [...transport].some(
+    ([name, value]) =>
+      READ_AT_START.includes(name) && value !== (lastValue(conf, "totem", name) ?? ""),
+  );
+  if (needsRestart && context.env.corosyncConf.live) {
+    const { requireStopped } = await import("../nodes/stopped.ts");
+    await requireStopped(context, false);
+  }
   setTotem(conf, totem);
   setTransport(conf, transport, compression, crypto);
   await writeCorosyncConf(context, conf);

@@ -1,8 +1,7 @@
 import { printConf } from "../../corosync-conf/mod.ts";
 import type { Pairs } from "../checks/mod.ts";
 import {
-  type AddressType,
-  addressType,
+  addressTypes,
   checkClusterName,
   checkNewNodes,
   type NewNode,
@@ -148,7 +147,7 @@ async function buildConf(
           ["hash", "sha256"],
         ])
       : request.crypto;
-  const types = await addressTypes(context, nodes);
+  const types = await addressTypes(nodes, (name) => context.env.resolves(name));
   const report = context.report;
   report.all(checkClusterName(request.clusterName, transport, options.force));
   report.all(checkNewNodes(nodes, transport, ipVersion(request), types, options.force));
@@ -177,18 +176,6 @@ function ipVersion(request: SetupRequest): string {
   const asked = request.transportOptions.get("ip_version") ?? "";
   if (["ipv4", "ipv6", "ipv4-6", "ipv6-4"].includes(asked)) return asked;
   return request.transport === "udp" ? "ipv4" : "ipv6-4";
-}
-
-async function addressTypes(
-  context: PcsContext,
-  nodes: readonly NewNode[],
-): Promise<Map<string, AddressType>> {
-  const types = new Map<string, AddressType>();
-  for (const address of nodes.flatMap((node) => [...node.addresses])) {
-    if (address === "" || types.has(address)) continue;
-    types.set(address, await addressType(address, (name) => context.env.resolves(name)));
-  }
-  return types;
 }
 
 async function storeNew(context: PcsContext, options: Options, text: string): Promise<void> {

@@ -1,7 +1,9 @@
+import type { ConfSection } from "../../corosync-conf/mod.ts";
 import { isIpv4, isIpv6 } from "../checks/mod.ts";
 import { error, forceable, type Report } from "../frame/report.ts";
 import { formatList, plural } from "../frame/text.ts";
 import { checkFileValue } from "./check-options.ts";
+import { addressesOnLink, ipVersionOf, linksOf } from "./model.ts";
 import { LINKS_MAX, TRANSPORTS, UDP_TRANSPORTS } from "./tables.ts";
 
 /** A node as the user describes it. */
@@ -12,8 +14,19 @@ export interface NewNode {
 
 export type AddressType = "IPv4" | "IPv6" | "FQDN" | "unresolvable";
 
-/** What an address is; names are asked of `resolves`. */
-export async function addressType(
+/** What each address is; names are asked of `resolves`. */
+export async function addressTypes(
+  nodes: readonly NewNode[],
+  resolves: (name: string) => Promise<boolean>,
+): Promise<Map<string, AddressType>> {
+  const types = new Map<string, AddressType>();
+  for (const address of new Set(nodes.flatMap((node) => node.addresses))) {
+    if (address !== "") types.set(address, await addressType(address, resolves));
+  }
+  return types;
+}
+
+async function addressType(
   address: string,
   resolves: (name: string) => Promise<boolean>,
 ): Promise<AddressType> {
@@ -68,6 +81,45 @@ export function checkNewNodes(
   reports.push(...checkEmptyAndUnresolvable(nodes, types, forced));
   reports.push(...checkAmongNodes(nodes, transport));
   return [...reports, ...checkLinkFamilies(nodes, types)];
+}
+
+/** New addresses on one link, one for each of `nodes`; `conf` has them already. */
+export function checkLinkAddresses(
+  conf: ConfSection,
+  link: number,
+  nodes: readonly NewNode[],
+  types: ReadonlyMap<string, AddressType>,
+  forced: boolean,
+): Report[] {
+  const all = addressesOnLink(conf, link);
+  return [
+    ...[...types].flatMap(([address, type]) =>
+      checkAddressFamily(address, link, ipVersionOf(conf), type),
+    ),
+    ...checkEmptyAndUnresolvable(nodes, types, forced),
+    ...(all.some(isIpv4) && all.some(isIpv6) ? [mixedFamilies([String(link)])] : []),
+    ...checkUniqueAddresses(nodes),
+  ];
+}
+
+/** The addresses of a node that joins must be of the families that its links use. */
+export function checkJoiningFamilies(
+  conf: ConfSection,
+  addresses: readonly string[],
+  types: ReadonlyMap<string, AddressType>,
+): Report[] {
+  return linksOf(conf).flatMap((link, at) => {
+    const present = addressesOnLink(conf, link);
+    const used = present.some(isIpv4) ? "ipv4" : present.some(isIpv6) ? "ipv6" : ipVersionOf(conf);
+    const address = addresses[at];
+    return address ? checkAddressFamily(address, link, used, types.get(address)!) : [];
+  });
+}
+
+function checkUniqueAddresses(nodes: readonly NewNode[]): Report[] {
+  const same = repeated(nodes.flatMap((node) => node.addresses));
+  if (same.length === 0) return [];
+  return [error(`Node addresses must be unique, duplicate addresses: ${formatList(same)}`)];
 }
 
 function checkAddressCount(node: NewNode, transport: string): Report[] {
@@ -130,12 +182,7 @@ function checkAmongNodes(nodes: readonly NewNode[], transport: string): Report[]
   if (sameNames.length > 0) {
     reports.push(error(`Node names must be unique, duplicate names: ${formatList(sameNames)}`));
   }
-  const sameAddresses = repeated(nodes.flatMap((node) => [...node.addresses]));
-  if (sameAddresses.length > 0) {
-    reports.push(
-      error(`Node addresses must be unique, duplicate addresses: ${formatList(sameAddresses)}`),
-    );
-  }
+  reports.push(...checkUniqueAddresses(nodes));
   const usable = sameNames.length === 0 && nodes.every((node) => node.name !== "");
   const counts = new Map<number, string[]>();
   for (const node of nodes) {
@@ -166,13 +213,14 @@ function checkLinkFamilies(
     const families = perNode.map((list) => list[link]);
     if (families.includes("IPv4") && families.includes("IPv6")) mixed.push(String(link));
   }
-  if (mixed.length === 0) return [];
-  return [
-    error(
-      "Using both IPv4 and IPv6 on one link is not allowed; please, use either IPv4 or IPv6 on " +
-        `link(s): ${formatList(mixed)}`,
-    ),
-  ];
+  return mixed.length === 0 ? [] : [mixedFamilies(mixed)];
+}
+
+function mixedFamilies(links: readonly string[]): Report {
+  return error(
+    "Using both IPv4 and IPv6 on one link is not allowed; please, use either IPv4 or IPv6 on " +
+      `link(s): ${formatList(links)}`,
+  );
 }
 
 function repeated(items: readonly string[]): string[] {

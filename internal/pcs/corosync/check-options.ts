@@ -139,13 +139,16 @@ export function checkQuorum(
 export function checkLinksUdp(links: readonly Pairs[], addressesPerNode: number): Report[] {
   const options = links[0];
   if (options === undefined) return [];
-  const reports = checkTable(options, UDP_LINK, "link", "create");
-  if (options.get("broadcast") === "1" && options.has("mcastaddr")) {
-    reports.push(
-      error("If link option 'mcastaddr' is enabled, link option 'broadcast' must be disabled"),
-    );
-  }
-  return [...reports, ...checkLinkCount(links.length, addressesPerNode)];
+  return [
+    ...checkTable(options, UDP_LINK, "link", "create"),
+    ...checkBroadcast(options),
+    ...checkLinkCount(links.length, addressesPerNode),
+  ];
+}
+
+function checkBroadcast(options: Pairs): Report[] {
+  if (options.get("broadcast") !== "1" || !options.has("mcastaddr")) return [];
+  return [error("If link option 'mcastaddr' is enabled, link option 'broadcast' must be disabled")];
 }
 
 export function checkLinksKnet(links: readonly Pairs[], addressesPerNode: number): Report[] {
@@ -178,7 +181,26 @@ export function checkLinksKnet(links: readonly Pairs[], addressesPerNode: number
 
 /** Options of one new link. */
 export function checkLinkKnet(options: Pairs): Report[] {
-  const reports = checkTable(options, KNET_LINK, "link", "create");
+  return [...checkTable(options, KNET_LINK, "link", "create"), ...checkPingPair(options)];
+}
+
+/** Changes to the `current` options of a link. */
+export function checkLinkUpdate(
+  options: Pairs,
+  udp: boolean,
+  current: Pairs = new Map(),
+): Report[] {
+  if (options.size === 0) return [];
+  const { linknumber: _fixed, ...table } = udp ? UDP_LINK : KNET_LINK;
+  const after = new Map([...current, ...options].filter(([name]) => options.get(name) !== ""));
+  return [
+    ...checkTable(options, table, "link", "update"),
+    ...(udp ? checkBroadcast(after) : checkPingPair(after)),
+  ];
+}
+
+function checkPingPair(options: Pairs): Report[] {
+  const reports: Report[] = [];
   for (const [name, needed] of [
     ["ping_interval", "ping_timeout"],
     ["ping_timeout", "ping_interval"],

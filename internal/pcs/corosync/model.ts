@@ -46,6 +46,22 @@ export function transportOf(conf: ConfSection): string {
   return lastValue(conf, "totem", "transport") || "knet";
 }
 
+export function ipVersionOf(conf: ConfSection): string {
+  return (
+    lastValue(conf, "totem", "ip_version") || (transportOf(conf) === "udp" ? "ipv4" : "ipv6-4")
+  );
+}
+
+/** The numbers of the links in use, rising. */
+export function linksOf(conf: ConfSection): number[] {
+  const all = nodesOf(conf).flatMap((node) => node.addresses.map(({ link }) => link));
+  return [...new Set(all)].sort((a, b) => a - b);
+}
+
+export function addressesOnLink(conf: ConfSection, link: number): string[] {
+  return nodeSections(conf).flatMap((section) => optionValue(section, `ring${link}_addr`) ?? []);
+}
+
 export function usesUdp(conf: ConfSection): boolean {
   return UDP_TRANSPORTS.includes(transportOf(conf));
 }
@@ -283,14 +299,13 @@ export function createLinks(conf: ConfSection, links: readonly Pairs[]): void {
   for (const link of numbered) setLink(conf, link);
 }
 
-/** Gives nodes an address on a link; an empty address takes it away. */
+/** Gives nodes an address on a link. */
 export function setLinkAddresses(conf: ConfSection, link: number, addresses: Pairs): void {
   for (const section of nodeSections(conf)) {
     const address = addresses.get(optionValue(section, "name") ?? "");
     if (address === undefined) continue;
     const option = `ring${link}_addr`;
-    if (address === "") removeOption(section, option);
-    else if (optionValue(section, option) !== null) setOption(section, option, address);
+    if (optionValue(section, option) !== null) setOption(section, option, address);
     else {
       // Addresses stand before the name, as they are written at setup.
       const place = section.options.findIndex(({ name }) => !/^ring\d_addr$/.test(name));
@@ -321,7 +336,7 @@ export function addNodes(
   conf: ConfSection,
   nodes: readonly { name: string; addresses: readonly string[] }[],
 ): void {
-  const links = [...new Set(nodesOf(conf).flatMap((n) => n.addresses.map((a) => a.link)))].sort();
+  const links = linksOf(conf);
   const taken = new Set(nodesOf(conf).map((node) => node.nodeid));
   const list = ensure(conf, "nodelist").at(-1)!;
   let id = 1;

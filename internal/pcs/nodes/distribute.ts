@@ -3,6 +3,7 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
 import { explainFailure } from "./access.ts";
+import { requireStartable } from "./check-change.ts";
 import { askAll, onAll, reachable, reportOffline, type Target } from "./everywhere.ts";
 import { parse } from "./files.ts";
 import { memberNames, namesIn } from "./members.ts";
@@ -16,6 +17,7 @@ export async function distributeConf(
   conf: ConfSection,
   skipOffline = false,
 ): Promise<void> {
+  await requireStartable(context, conf);
   const nodes = await reachable(context, namesIn(context, conf), skipOffline);
   context.report.info("Sending updated corosync.conf to nodes...");
   const form = { corosync_conf: printConf(conf) };

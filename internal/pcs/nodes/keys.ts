@@ -1,3 +1,4 @@
+import { readCorosyncConf } from "../corosync/file.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
@@ -6,7 +7,7 @@ import { reloadOnOne } from "./distribute.ts";
 import { askAll, reachable, targets } from "./everywhere.ts";
 import { sendFiles } from "./files.ts";
 import { authenticate, credentials } from "./host.ts";
-import { memberNames } from "./members.ts";
+import { allNamesIn, memberNames } from "./members.ts";
 
 /** Length that Corosync's own tool gives a key, and all that is used of one. */
 const KEY_BYTES = 256;
@@ -33,7 +34,8 @@ export async function authkeyCorosync(
     }
     content = given;
   }
-  const nodes = await reachable(context, await memberNames(context), options.has("--skip-offline"));
+  const names = allNamesIn(context, await readCorosyncConf(context));
+  const nodes = await reachable(context, names, options.has("--skip-offline"));
   const id = "corosync authkey";
   await sendFiles(context, nodes, [{ id, type: "corosync_authkey", content }]);
   await reloadOnOne(context, nodes);

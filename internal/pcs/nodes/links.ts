@@ -1,9 +1,12 @@
 import type { ConfSection } from "../../corosync-conf/mod.ts";
 import type { Pairs } from "../checks/mod.ts";
-import { checkLinkKnet } from "../corosync/check-options.ts";
+import { addressTypes, checkLinkAddresses } from "../corosync/check-nodes.ts";
+import { checkLinkKnet, checkLinkUpdate } from "../corosync/check-options.ts";
 import { readCorosyncConf, writeCorosyncConf } from "../corosync/file.ts";
 import {
+  linkOptions,
   linkSections,
+  linksOf,
   nodesOf,
   removeLink,
   setLink,
@@ -16,24 +19,15 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
 import { formatList, plural } from "../frame/text.ts";
+import { remoteAndGuestNodes } from "./check-change.ts";
+import { allNamesIn } from "./members.ts";
 import { requireStopped } from "./stopped.ts";
 
 const SPREADING = ["--request-timeout", "--skip-offline"];
 
-function linksOf(conf: ConfSection): number[] {
-  const all = nodesOf(conf).flatMap((node) => node.addresses.map(({ link }) => link));
-  return [...new Set(all)].sort((a, b) => a - b);
-}
-
-/** Every node of the cluster has an address, no other has, and all resolve. */
-async function checkAddresses(
-  context: PcsContext,
-  conf: ConfSection,
-  addresses: Pairs,
-  options: Options,
-  all: boolean,
-): Promise<void> {
-  const names = nodesOf(conf).flatMap((node) => (node.name === null ? [] : [node.name]));
+/** Only nodes of the cluster are named; with `all`, each of them. */
+function checkNames(context: PcsContext, conf: ConfSection, addresses: Pairs, all: boolean): void {
+  const names = allNamesIn(context, conf);
   const missing = names.filter((name) => !addresses.has(name)).sort();
   if (all && missing.length > 0) {
     context.report.error(
@@ -45,7 +39,21 @@ async function checkAddresses(
   for (const name of unknown) {
     context.report.error(`Node '${name}' does not appear to exist in configuration`);
   }
-  const used = new Set(nodesOf(conf).flatMap((node) => node.addresses.map((a) => a.address)));
+}
+
+/** Puts the addresses into `conf`, and reports those that cannot be used. */
+async function takeAddresses(
+  context: PcsContext,
+  conf: ConfSection,
+  link: number,
+  addresses: Pairs,
+): Promise<void> {
+  if (addresses.size === 0) return;
+  const staying = nodesOf(conf).flatMap((node) =>
+    node.addresses.filter((one) => one.link !== link || !addresses.has(node.name ?? "")),
+  );
+  const remote = await remoteAndGuestNodes(context);
+  const used = new Set([...staying.map(({ address }) => address), ...remote.addresses]);
   const again = [...addresses.values()].filter((address) => used.has(address)).sort();
   if (again.length > 0) {
     context.report.error(
@@ -53,14 +61,10 @@ async function checkAddresses(
         "addresses",
     );
   }
-  const lost: string[] = [];
-  for (const address of addresses.values()) {
-    if (!(await context.env.resolves(address))) lost.push(address);
-  }
-  if (lost.length === 0) return;
-  const text = `Unable to resolve addresses: ${formatList(lost.sort())}`;
-  if (options.force) context.report.warning(text);
-  else context.report.error(text, "--force");
+  setLinkAddresses(conf, link, addresses);
+  const nodes = [...addresses].map(([name, address]) => ({ name, addresses: [address] }));
+  const types = await addressTypes(nodes, (name) => context.env.resolves(name));
+  context.report.all(checkLinkAddresses(conf, link, nodes, types, context.options.force));
 }
 
 /** `cluster link add NODE=ADDRESS... [options OPTION=VALUE...]`. */
@@ -87,16 +91,16 @@ export async function linkAdd(
       `Cannot add ${links.length + 1} links, at most ${LINKS_MAX} are supported`,
     );
   }
-  await checkAddresses(context, conf, addresses, options, true);
-  context.report.all(checkLinkKnet(settings));
   const asked = settings.get("linknumber");
+  let link = Number(asked) || 0;
+  while (links.includes(link)) link += 1;
+  checkNames(context, conf, addresses, true);
+  await takeAddresses(context, conf, link, addresses);
+  context.report.all(checkLinkKnet(settings));
   if (asked !== undefined && links.includes(Number(asked))) {
     context.report.error(`Cannot create link '${asked}', it already exists`);
   }
   context.report.stopOnErrors();
-  let link = asked === undefined ? 0 : Number(asked);
-  while (links.includes(link)) link += 1;
-  setLinkAddresses(conf, link, addresses);
   const rest = new Map(settings);
   rest.delete("linknumber");
   if (rest.size > 0) setLink(conf, rest, linkSections(conf, link), String(link));
@@ -161,10 +165,11 @@ export async function linkUpdate(
     );
     context.report.stopOnErrors();
   }
-  await checkAddresses(context, conf, addresses, options, false);
+  context.report.all(checkLinkUpdate(settings, usesUdp(conf), linkOptions(conf).get(number)));
+  checkNames(context, conf, addresses, false);
+  await takeAddresses(context, conf, Number(number), addresses);
   context.report.stopOnErrors();
   await requireStopped(context, options.has("--skip-offline"));
-  setLinkAddresses(conf, Number(number), addresses);
   setLink(conf, settings, linkSections(conf, Number(number)), number);
   await writeCorosyncConf(context, conf, options.has("--skip-offline"));
 }

@@ -1,8 +1,15 @@
 import type { ConfSection } from "../../corosync-conf/mod.ts";
 import { readKnownHosts } from "../cluster/known-hosts.ts";
-import { checkNewNodes } from "../corosync/check-nodes.ts";
+import { addressTypes, checkJoiningFamilies, checkNewNodes } from "../corosync/check-nodes.ts";
 import { readCorosyncConf, writeCorosyncConf } from "../corosync/file.ts";
-import { addNodes, nodesOf, quorumDevice, removeNodes, transportOf } from "../corosync/model.ts";
+import {
+  addNodes,
+  linksOf,
+  nodesOf,
+  quorumDevice,
+  removeNodes,
+  transportOf,
+} from "../corosync/model.ts";
 import { KeyValues } from "../frame/arguments.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
@@ -10,10 +17,11 @@ import { CommandLineError } from "../frame/report.ts";
 import { formatList, plural } from "../frame/text.ts";
 import { takeQuorumAlong } from "../quorum/votes.ts";
 import { explainFailure } from "./access.ts";
+import { remoteAndGuestNodes, requireStartable } from "./check-change.ts";
 import { destroyClusters } from "./destroy.ts";
 import { askAll, onAll, reachable, type Target, targets } from "./everywhere.ts";
 import { type NodeFile, parse, sendFiles } from "./files.ts";
-import { namesIn } from "./members.ts";
+import { allNamesIn } from "./members.ts";
 import { checkHosts, shareKnownHosts } from "./setup.ts";
 import { waitForStart } from "./wait-start.ts";
 
@@ -45,7 +53,7 @@ export async function nodeAdd(
   const given = new KeyValues(words, ["addr", "device"]);
   given.allowOnly(["addr", "device", "watchdog"]);
   const conf = await readCorosyncConf(context);
-  const members = nodesOf(conf);
+  const names = allNamesIn(context, conf);
   const known = await context.env.nodes.known();
   const addressesKnown = await readKnownHosts(context);
   let addresses: readonly string[] = given.repeated("addr");
@@ -60,19 +68,18 @@ export async function nodeAdd(
     context.report.info(`No addresses specified for host '${name}', using '${address}'`);
     addresses = [address];
   }
-  checkNewMember(context, members, name, addresses);
-  const types = new Map<string, "FQDN" | "unresolvable">();
-  for (const address of addresses) {
-    types.set(address, (await context.env.resolves(address)) ? "FQDN" : "unresolvable");
-  }
+  await checkNewMember(context, conf, name, addresses);
   if (addresses.length > 0) {
     const node = [{ name, addresses }];
+    const types = await addressTypes(node, (host) => context.env.resolves(host));
+    context.report.all(checkJoiningFamilies(conf, addresses, types));
     context.report.all(checkNewNodes(node, transportOf(conf), undefined, types, options.force));
   }
   context.report.stopOnErrors();
+  addNodes(conf, [{ name, addresses }]);
+  await requireStartable(context, conf);
 
   const node = await targets(context, [name]);
-  const names = namesIn(context, conf);
   const others = await reachable(context, names, options.has("--skip-offline"));
   await checkHosts(context, node, options.force);
   const everyone = await targets(context, [...names.filter((each) => known.has(each)), name]);
@@ -87,23 +94,24 @@ export async function nodeAdd(
   );
   const files = await sharedFiles(context);
   if (files.length > 0) await sendFiles(context, node, files);
-  addNodes(conf, [{ name, addresses }]);
   await writeCorosyncConf(context, conf, options.has("--skip-offline"));
   await afterwards(context, node, options, wait);
 }
 
-function checkNewMember(
+async function checkNewMember(
   context: PcsContext,
-  members: ReturnType<typeof nodesOf>,
+  conf: ConfSection,
   name: string,
   addresses: readonly string[],
-): void {
-  if (members.some((member) => member.name === name)) {
+): Promise<void> {
+  const members = nodesOf(conf);
+  const remote = await remoteAndGuestNodes(context);
+  if (members.some((member) => member.name === name) || remote.names.includes(name)) {
     context.report.error(
       `Node name '${name}' is already used by existing nodes; please, use other name`,
     );
   }
-  const links = new Set(members.flatMap((member) => member.addresses.map(({ link }) => link))).size;
+  const links = linksOf(conf).length;
   if (addresses.length !== links) {
     context.report.error(
       `${links} ${links === 1 ? "address" : "addresses"} must be specified for a node, ` +
@@ -112,7 +120,9 @@ function checkNewMember(
     );
   }
   const used = new Set(members.flatMap((member) => member.addresses.map((a) => a.address)));
-  const again = addresses.filter((address) => used.has(address));
+  const again = addresses.filter(
+    (address) => used.has(address) || remote.addresses.includes(address),
+  );
   if (again.length > 0) {
     context.report.error(
       `Node ${plural(again, "address")} ${formatList(again)} ${plural(again, "is")} already used ` +
@@ -163,7 +173,7 @@ export async function nodeRemove(
   options.allowOnly(["--force", ...SPREADING]);
   if (argv.length === 0) throw new CommandLineError();
   const conf = await readCorosyncConf(context);
-  const members = nodesOf(conf).flatMap((node) => (node.name === null ? [] : [node.name]));
+  const members = allNamesIn(context, conf);
   for (const name of argv) {
     if (members.includes(name)) continue;
     context.report.error(`Node '${name}' does not appear to exist in configuration`);
@@ -176,16 +186,18 @@ export async function nodeRemove(
   }
   refuseTieBreaker(context, conf, argv);
   context.report.stopOnErrors();
+  removeNodes(conf, argv);
+  await requireStartable(context, conf);
   const skip = options.has("--skip-offline");
   const online = await reachable(context, members, skip);
   const staying = members.filter((name) => !argv.includes(name));
+  const others = online.filter(({ name }) => staying.includes(name));
+  if (others.length === 0) context.die("Unable to connect to any remaining cluster node");
   await refuseQuorumLoss(context, argv, options.force);
   await destroyLeaving(context, argv, online);
-  removeNodes(conf, argv);
   await writeCorosyncConf(context, conf, skip);
   // A node that stays in the CIB is fenced when the cluster next starts.
   const here = (await context.env.tool(["crm_node", "-n"])).stdout.trim();
-  const others = online.filter(({ name }) => staying.includes(name));
   if (staying.includes(here)) await forget(context, argv);
   else await forgetElsewhere(context, argv, others);
 }

@@ -1,4 +1,4 @@
-import type { ConfSection } from "../../corosync-conf/mod.ts";
+import { type ConfSection, notInEffect } from "../../corosync-conf/mod.ts";
 import { checkDevice } from "../corosync/check-options.ts";
 import { readCorosyncConf, writeCorosyncConf } from "../corosync/file.ts";
 import {
@@ -64,8 +64,10 @@ export async function deviceAdd(
   );
   context.report.stopOnErrors();
   addDevice(conf, model, modelOptions, generic, heuristics);
+  if (context.env.corosyncConf.live)
+    for (const text of notInEffect(conf)) context.report.warning(text);
   warnOfIdleHeuristics(context, conf);
-  await writeCorosyncConf(context, conf);
+  await writeCorosyncConf(context, conf, options.has("--skip-offline"));
 }
 
 /** `quorum device update [k=v...] [model k=v...] [heuristics k=v...]`. */
@@ -93,7 +95,7 @@ export async function deviceUpdate(
   context.report.stopOnErrors();
   updateDevice(conf, model, modelOptions, generic, heuristics);
   warnOfIdleHeuristics(context, conf);
-  await writeCorosyncConf(context, conf);
+  await writeCorosyncConf(context, conf, options.has("--skip-offline"));
 }
 
 function notDefined(): LibraryError {
@@ -129,5 +131,5 @@ async function takeAway(
   const conf = await readCorosyncConf(context);
   if (quorumDevice(conf) === null) throw notDefined();
   remove(conf);
-  await writeCorosyncConf(context, conf);
+  await writeCorosyncConf(context, conf, options.has("--skip-offline"));
 }

@@ -49,6 +49,7 @@ describe("with a node off", () => {
     "cluster config update totem token=5000",
     "cluster authkey corosync",
     "cluster node remove node1 --force",
+    "cluster node remove node1 --skip-offline",
     "cluster node add node3 addr=192.0.2.3 addr=198.51.100.3",
   ])("%s changes no node", async (line) => {
     const run = await withNodeOff(line);
@@ -62,6 +63,11 @@ describe("with a node off", () => {
       code: 0,
       asked: ["remote/put_file", "remote/reload_corosync_conf"],
     });
+  });
+
+  test("--skip-offline holds for the quorum device too", async () => {
+    const line = "quorum device add model net host=q algorithm=lms --skip-offline";
+    expect((await withNodeOff(line)).code).toBe(0);
   });
 
   test("start --wait gives a node without quorum the time to find it", async () => {

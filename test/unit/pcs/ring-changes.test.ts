@@ -1,0 +1,77 @@
+/** Verbs that change the corosync.conf of a cluster. */
+import { expect, test } from "bun:test";
+import { ok } from "../../../internal/base/mod.ts";
+import { COROSYNC, pcsInWorld, type WorldRun } from "../../harness/pcs-world.ts";
+
+const IPV4 = COROSYNC.replace("ipv4-6", "ipv4");
+const UDPU = COROSYNC.replace(": knet", ": udpu").replace(/ring1_addr.*/g, "");
+const NAMELESS = COROSYNC.replace("name: node2", "");
+const TIED = COROSYNC.replace("quorum {", "quorum {\nauto_tie_breaker: 1\nlast_man_standing: 1");
+const PINGING = COROSYNC.replace(
+  "knet_transport: udp",
+  "knet_ping_interval: 500\nknet_ping_timeout: 900",
+);
+const ADD_NODE = "node add node3 addr=192.0.2.3 addr=203.0.113.3";
+const ADD_LINK = "link add node1=198.51.100.1 node2=198.51.100.2";
+
+function cluster(line: string, conf: string, running = false): Promise<WorldRun> {
+  const body = JSON.stringify({ services: { corosync: { running } } });
+  return pcsInWorld(`cluster ${line}`, false, (env) => ({
+    ...env,
+    corosyncConf: { ...env.corosyncConf, read: async () => ok(conf) },
+    nodes: {
+      ...env.nodes,
+      call: async (host, path, form) =>
+        running && path === "remote/check_host"
+          ? { ok: true, body }
+          : env.nodes.call(host, path, form),
+    },
+  }));
+}
+
+test.each([
+  ["link update 1 options mcastport=abc", "not a valid mcastport", COROSYNC],
+  ["link update 1 options linknumber=0 link_priority=2", "option 'linknumber'", COROSYNC],
+  ["link update 1 options ping_timeout=", "must be specified as well", PINGING],
+  ["link update 0 options link_priority=2", "option 'link_priority'", UDPU],
+  ["link update 0 node1= --force", "cannot be empty", COROSYNC],
+  ["link update 0 node1=2001:db8::1", "both IPv4 and IPv6", COROSYNC],
+  ["link update 0 node1=192.0.2.2", "already used", COROSYNC],
+  ["link update 0 node1=192.0.2.7", "already used", COROSYNC],
+  ["link add node1=198.51.100.1 node2=198.51.100.1", "must be unique", COROSYNC],
+  ["link add node1=2001:db8::1 node2=2001:db8::2", "uses IPv4", IPV4],
+  ["node add node3 addr=192.0.2.3 addr=2001:db8::3", "link '1' because", COROSYNC],
+  ["node add node3 addr=192.0.2.7 addr=203.0.113.3", "already used", COROSYNC],
+  [`${ADD_LINK} options transport=sctp`, "sctp", COROSYNC],
+  ["config update totem token=10", "token timeout", COROSYNC],
+  [ADD_NODE, "odd sized", TIED],
+  [ADD_NODE, "unable to continue", NAMELESS],
+  ["link add node1=198.51.100.1", "unable to continue", NAMELESS],
+  ["authkey corosync", "unable to continue", NAMELESS],
+])("%s changes nothing: %s", async (line, why, conf) => {
+  const stderr = expect.stringContaining(why);
+  expect(await cluster(line, conf)).toMatchObject({ code: 1, changes: [], stderr });
+});
+
+test.each([
+  ["link update 0 node1=192.0.2.1 node2=192.0.2.9", COROSYNC],
+  ["link update 0 node1=192.0.2.2 node2=192.0.2.1", COROSYNC],
+  ["link update 0 node1=2001:db8::1 node2=2001:db8::2", COROSYNC],
+  ["link update 1 options ping_timeout=2000 mcastport=", PINGING],
+  ["config update transport ip_version=ipv4", COROSYNC],
+])("%s is sent to a stopped cluster", async (line, conf) => {
+  expect((await cluster(line, conf)).changes.join()).toContain("set_corosync_conf");
+});
+
+test("what the ring reads only at its start is not changed while it runs", async () => {
+  const changes = async (option: string): Promise<string[]> =>
+    (await cluster(`config update transport ${option}`, UDPU, true)).changes;
+  expect(await changes("ip_version=ipv6-4")).toEqual([]);
+  expect(await changes("netmtu=1400")).toEqual([]);
+  expect(await changes("ip_version=ipv4-6")).not.toEqual([]);
+});
+
+test("who adds a quorum device is told that it will not vote", async () => {
+  const { stderr } = await pcsInWorld("quorum device add model net host=q algorithm=lms");
+  expect(stderr).toContain("never cast");
+});
