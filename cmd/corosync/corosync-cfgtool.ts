@@ -19,6 +19,19 @@ options:
 		--force will shut down corosync regardless of daemon vetos
 `;
 
+const LONG_OPTIONS = {
+  if: "i",
+  status: "s",
+  nodes: "n",
+  brief: "b",
+  reload: "R",
+  reopen: "L",
+  kill: "k",
+  address: "a",
+  shutdown: "H",
+  force: "F",
+};
+
 type Action = "s" | "n" | "R" | "L" | "k" | "a" | "H";
 
 export async function main(argv: string[], name: string): Promise<number> {
@@ -26,7 +39,7 @@ export async function main(argv: string[], name: string): Promise<number> {
     out(USAGE);
     return 0;
   }
-  const parsed = getopt(name, argv, "i:snbrRLk:a:hH", { force: "F" });
+  const parsed = getopt(name, argv, "i:snbrRLk:a:hH", LONG_OPTIONS);
   if (!parsed.ok) {
     errOut(parsed.message);
     return 1;

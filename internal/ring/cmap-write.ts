@@ -23,7 +23,8 @@ export function writeKey(daemon: RingDaemon, key: string, entry: CmapValue | nul
     keep(daemon, key, entry);
     daemon.admit();
   } else if (key.startsWith("runtime.blackbox.dump_")) void daemon.log.blackbox.save();
-  else if (/^stats\.clear\.(all|knet)$/.test(key)) clearStats(daemon, key.split(".")[2]!);
+  else if (/^stats\.clear\.(all|knet|totem|ipc|schedmiss)$/.test(key))
+    clearStats(daemon, key.split(".")[2]!);
   else if (isLiveKey(key)) changeOption(daemon, key, entry && String(entry.value));
   else if (RING_OWN.test(key)) throw new Refusal("CS_ERR_ACCESS");
   else keep(daemon, key, entry);

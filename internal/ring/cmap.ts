@@ -115,23 +115,28 @@ function members(daemon: RingDaemon, map: Map_): void {
   }
 }
 
+const SRP_COUNTERS = {
+  commit_entered: "commitEntered",
+  gather_entered: "gatherEntered",
+  operational_entered: "operationalEntered",
+  operational_token_lost: "tokenLosses",
+  consensus_timeouts: "consensusTimeouts",
+  recovery_entered: "recoveryEntered",
+  mcast_rx: "mcastReceived",
+  mcast_tx: "mcastSent",
+  mcast_retx: "mcastRetransmitted",
+  memb_join_tx: "joinsSent",
+  orf_token_rx: "tokensReceived",
+} as const;
+
 /** The statistics map. Keys under `stats.muster` are ours. */
 export function statsMap(daemon: RingDaemon): Map_ {
   const map: Map_ = new Map();
   const u64 = (key: string, value: number) => map.set(`stats.${key}`, { type: "u64", value });
   const totem = daemon.member.stack.totem.stats;
   u64("srp.continuous_gather", totem.continuousGather);
-  u64("srp.commit_entered", totem.commitEntered);
-  u64("srp.gather_entered", totem.gatherEntered);
-  u64("srp.operational_entered", totem.operationalEntered);
-  u64("srp.operational_token_lost", totem.tokenLosses);
-  u64("srp.consensus_timeouts", totem.consensusTimeouts);
-  u64("srp.recovery_entered", totem.recoveryEntered);
-  u64("srp.mcast_rx", totem.mcastReceived);
-  u64("srp.mcast_tx", totem.mcastSent);
-  u64("srp.mcast_retx", totem.mcastRetransmitted);
-  u64("srp.memb_join_tx", totem.joinsSent);
-  u64("srp.orf_token_rx", totem.tokensReceived);
+  for (const [key, field] of Object.entries(SRP_COUNTERS))
+    u64(`srp.${key}`, totem[field] - (daemon.clearedCounts.get(key) ?? 0));
   u64("muster.silenced", totem.silenced);
   for (const [cause, count] of Object.entries(totem.dropped)) {
     u64(`muster.dropped.${cause}`, count);
@@ -155,6 +160,9 @@ export function statsMap(daemon: RingDaemon): Map_ {
 export function clearStats(daemon: RingDaemon, what: string): void {
   daemon.lateness.clear();
   if (what === "knet" || what === "all") daemon.transport?.clearStats?.();
+  if (what !== "totem" && what !== "all") return;
+  for (const [key, field] of Object.entries(SRP_COUNTERS))
+    daemon.clearedCounts.set(key, daemon.member.stack.totem.stats[field]);
 }
 
 function linkStats(daemon: RingDaemon, map: Map_): void {

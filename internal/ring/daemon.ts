@@ -47,6 +47,8 @@ export class RingDaemon {
   readonly startedAt = Date.now();
   /** Keys of the map that users have set, and that a reload leaves alone. */
   readonly userKeys = new Map<string, CmapValue>();
+  /** Totem's counters when a user last cleared them. They run on: the priority guard reads them. */
+  readonly clearedCounts = new Map<string, number>();
   /** Watchers of quorum changes (corosync-quorumtool -m). */
   readonly quorumWatchers = new Map<Client, () => void>();
   transport: HostTransport | null = null;

@@ -63,6 +63,19 @@ test("links and services are counted, and the blackbox has what the log leaves o
   expect(rings.log(1)).not.toContain("entering GATHER");
 }, 600_000);
 
+test("totem's counters can be cleared", () => {
+  const stats = (...words: string[]): string =>
+    rings.tool(1, "corosync-cmapctl", "-m", "stats", ...words);
+  const formed = (): number => Number(stats("-qg", "stats.srp.operational_entered"));
+  const before = formed();
+  expect(stats("-s", "stats.clear.totem", "u32", "1")).toBe("");
+  expect(formed()).toBeLessThan(before);
+}, 600_000);
+
+test("corosync-cfgtool takes long options", () => {
+  expect(rings.tool(1, "corosync-cfgtool", "--status", "--brief")).toContain("status\t= n");
+}, 600_000);
+
 test("tracked expected votes outlast a restart", async () => {
   await rings.kill(2);
   process.kill(pid());
