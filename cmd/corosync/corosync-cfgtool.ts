@@ -154,17 +154,25 @@ async function links(brief: boolean): Promise<number> {
   for (const link of answer.value.links) {
     out(`LINK ID ${link.link} ${link.protocol}\n\taddr\t= ${link.address}\n`);
     if (brief) {
-      out(`\tstatus\t= ${link.nodes.map((node) => briefStatus(node, nodeId)).join("")}\n`);
+      out(
+        `\tstatus\t= ${byId(link.nodes)
+          .map((node) => briefStatus(node, nodeId))
+          .join("")}\n`,
+      );
       continue;
     }
     out("\tstatus:\n");
-    for (const node of link.nodes) {
+    for (const node of byId(link.nodes)) {
       const state =
         node.nodeId === nodeId ? "localhost" : node.connected ? "connected" : "disconnected";
       out(`\t\tnodeid: ${String(node.nodeId).padStart(10, " ")}:\t${state}\n`);
     }
   }
   return 0;
+}
+
+function byId<Node extends { nodeId: number }>(all: readonly Node[]): Node[] {
+  return all.toSorted((a, b) => a.nodeId - b.nodeId);
 }
 
 /** One digit per node: enabled 1, connected 2; "n" for this node. */
@@ -178,7 +186,7 @@ async function nodes(): Promise<number> {
   if (!answer.ok) return away("2");
   const { nodeId: me, transport, links: all } = answer.value;
   out(`Local node ID ${me}, transport ${transport}\n`);
-  for (const { nodeId } of answer.value.nodes) {
+  for (const { nodeId } of byId(answer.value.nodes)) {
     if (nodeId === me) continue;
     const own = all.flatMap((link) => {
       const node = link.nodes.find((entry) => entry.nodeId === nodeId);

@@ -1,7 +1,7 @@
 /** A reloaded corosync.conf, checked against the one that runs before anything is changed. */
 import { err, ok, type Result } from "../base/mod.ts";
 import { keepFixed, keepFixedOfLinks, readConf, runningLink } from "../corosync-conf/mod.ts";
-import { type ConfFile, complaintText, interpret, type RingConfig } from "./config.ts";
+import { type ConfFile, complaintText, familyOf, interpret, type RingConfig } from "./config.ts";
 
 export interface Reloaded {
   config: RingConfig;
@@ -24,8 +24,11 @@ export function reloaded(
   if (me === undefined)
     return err(`this node (${nodeId}) is not in the new nodelist; stop it instead`);
   const config = { ...read.value, me };
-  const moved = movedAddress(running, config) ?? renumberedMember(running, config, members);
-  if (moved !== null) return err(moved);
+  const refusal =
+    movedAddress(running, config) ??
+    newGap(running, config) ??
+    renumberedMember(running, config, members);
+  if (refusal !== null) return err(refusal);
   const notices = kept.map(
     (key) => `Modified entry '${key}' in corosync.conf cannot be changed at run-time`,
   );
@@ -61,4 +64,22 @@ function movedAddress(running: RingConfig, next: RingConfig): string | null {
     }
   }
   return null;
+}
+
+/** A gap that the ring has been running with stops no reload. */
+function newGap(running: RingConfig, next: RingConfig): string | null {
+  const old = new Set(gaps(running));
+  return gaps(next).find((gap) => !old.has(gap)) ?? null;
+}
+
+/** Where a link does not join all nodes. */
+function* gaps({ settings, addresses }: RingConfig): Generator<string> {
+  const links = settings.links.length > 0 ? settings.links.map(({ link }) => link) : [0];
+  for (const [nodeId, own] of addresses) {
+    for (const link of links) if (!own.has(link)) yield `node ${nodeId} has no ring${link}_addr`;
+  }
+  for (const link of links) {
+    const all = [...addresses.values()].flatMap((own) => own.get(link) ?? []);
+    if (new Set(all.map(familyOf)).size > 1) yield `link ${link} has both IPv4 and IPv6 addresses`;
+  }
 }

@@ -54,6 +54,12 @@ describe("a reload", () => {
     }
   });
 
+  test("nodes are shown by id, whatever their order in the file", async () => {
+    await reload(/(node \{[^}]*\})\s*(node \{[^}]*\})/, "$2\n$1");
+    expect(await keyOf(rings, "nodelist.local_node_pos")).toBe(1);
+    expect(rings.tool(1, "corosync-cfgtool", "-sb")).toContain("status\t= n");
+  });
+
   test.each([
     ["127.62.0.12", "127.62.0.99", "addr changed from 127.62.0.12 to 127.62.0.99"],
     ["token: 5000", "token: soon", '"totem.token" is expected to be integer'],
@@ -61,6 +67,14 @@ describe("a reload", () => {
     ["token: 5000", "knet_compression_model: gzip", "gzip is not supported"],
     [/nodeid: /g, "nodeid: 1", "this node (1) is not in the new nodelist"],
     ["nodeid: 2", "nodeid: 4", "node 2 is running and cannot become node 4"],
+    [/ring1(?=_addr: \S+12\b)/, "ring2", "node 1 has no ring2_addr"],
+    [/ring1_addr.*|ring0_addr: \S+12\b/g, "", "node 2 has no ring0_addr"],
+    [/_addr/g, "_adr", "node 1 has no ring0_addr"],
+    [
+      /nodeid: 1(.*)nodeid: 2/s,
+      "nodeid: 1\nring2_addr: ::1$1nodeid: 2\nring2_addr: 127.62.2.12",
+      "link 2 has both",
+    ],
   ])("is refused whole: %p to %p", async (from, to, complaint) => {
     const said = await reload(from, to);
     expect(said).toContain(complaint);
