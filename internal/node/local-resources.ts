@@ -286,8 +286,8 @@ export class LocalResources {
     };
   }
 
-  /** What a tool asked for, maybe from another node. */
-  order(order: LocalOrder, nowMs: number): LocalOutcome {
+  /** What a tool asked for, maybe from another node. Of the `spared`, a refresh forgets only failures. */
+  order(order: LocalOrder, nowMs: number, spared = (_id: string): boolean => false): LocalOutcome {
     switch (order.order) {
       case "history-delete":
         return this.forget(order.resource);
@@ -296,12 +296,16 @@ export class LocalResources {
       case "failure-clear":
         return this.#clearFailure(order);
       case "reprobe":
-        return this.#forgetAll();
+        return this.#forgetAll(spared);
     }
   }
 
-  #forgetAll(): LocalOutcome {
-    const executor = [...this.#known.keys()].flatMap((resource) => this.forget(resource).executor);
+  #forgetAll(spared: (id: string) => boolean): LocalOutcome {
+    const executor: ExecutorOrder[] = [];
+    for (const [id, { entries }] of this.#known) {
+      if (spared(id)) entries.delete(operationKey(id, "last_failure", 0));
+      else executor.push(...this.forget(id).executor);
+    }
     const xpath = `${nodeStatePath(this.#node)}/lrm`;
     const changes: CibChange[] = [{ operation: "delete", scope: "status", xpath }];
     if (this.#known.size > 0) {

@@ -38,7 +38,10 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     id,
     agent: agentName(first),
     description: first.xml.get("description") ?? "",
-    parents: parents.map((parent) => withoutInstance(parent.id)),
+    // A bundle wraps its service in a clone that no command knows.
+    parents: parents
+      .filter(({ parent }) => !parent?.isBundle)
+      .map((parent) => withoutInstance(parent.id)),
     cloned: parents.some((parent) => parent.clone !== null || parent.isBundle),
     promotable,
     managed: copies.every((copy) => copy.managed),

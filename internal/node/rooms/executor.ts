@@ -1,3 +1,4 @@
+import { holdsGuestConnection } from "../../cib/mod.ts";
 import { type ChangeReason, parseTransitionKey } from "../../controller/mod.ts";
 import {
   Executor,
@@ -106,7 +107,8 @@ export class ExecutorRoom {
     if (node === undefined || node === options.nodeName) {
       // What the DC orders is part of its own transition.
       const reason = order.order === "failure-clear" ? "state" : "client";
-      this.apply(this.local.order(order, nowMs), reason, done);
+      const spared = (id: string) => holdsGuestConnection(this.#parts.cib, options.nodeName, id);
+      this.apply(this.local.order(order, nowMs, spared), reason, done);
       this.#probeDeleted(!stopsOrphans(this.#parts.cib, options.nodeName));
     } else if (!remotes.order(node, order, done)) done(`${node} is not connected to here`);
   }

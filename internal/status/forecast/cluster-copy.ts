@@ -168,7 +168,7 @@ export class ClusterCopy {
     for (const history of statesOf(this.cib, node).flatMap((state) =>
       historiesOf(state, resource),
     )) {
-      if (resource !== undefined && holdsGuestConnection(this.cib, node, resource)) {
+      if (holdsGuestConnection(this.cib, node, history.id)) {
         lastFailure(history)?.remove();
         continue;
       }

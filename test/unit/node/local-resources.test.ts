@@ -16,3 +16,16 @@ test("no monitor of the transition that a refresh overtook stands in for the pro
   // Where probes are turned off, none comes first.
   expect(runs(10_000, `7:2:7:${dc}`)).toBe(true);
 });
+
+test("a refresh of the node keeps the history and the monitor of what is spared", () => {
+  const local = new LocalResources({ uuid: "1", name: "node1" });
+  for (const id of ["s", "box-0"]) local.adopt(new Element("lrm_resource", { id }));
+  const { executor } = local.order({ order: "reprobe" }, 0, (id) => id === "box-0");
+  expect(executor).toEqual([{ type: "forget", resource: "s" }]);
+  expect(
+    local
+      .history()
+      .descendants("lrm_resource")
+      .map(({ id }) => id),
+  ).toEqual(["box-0"]);
+});

@@ -14,14 +14,17 @@ function failedGuest(): ClusterCopy {
   return new ClusterCopy(cib, TIME);
 }
 
-test("a cleanup of a recovered guest's connection ends the failure and restarts nothing", () => {
-  const recovered = failedGuest();
-  expect(recovered.settle().failedOps).toHaveLength(1);
-  const copy = new ClusterCopy(recovered.cib, TIME);
-  copy.forgetHistory("node2", "box-0");
-  expect(copy.settle().failedOps).toHaveLength(0);
-  expect(copy.journal.steps).toEqual([]);
-});
+test.each([["box-0"], [undefined]])(
+  "forgetting %p on a recovered replica's host restarts nothing",
+  (id) => {
+    const recovered = failedGuest();
+    expect(recovered.settle().failedOps).toHaveLength(1);
+    const copy = new ClusterCopy(recovered.cib, TIME);
+    copy.forgetHistory("node2", id);
+    expect(copy.settle().failedOps).toHaveLength(0);
+    expect(copy.journal.outages()).toEqual([]);
+  },
+);
 
 test("a connection that is still failed, held elsewhere or of a remote node is probed anew", () => {
   const copy = failedGuest();
