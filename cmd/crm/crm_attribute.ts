@@ -166,8 +166,8 @@ function typeOf({ options }: ToolRun): string | null {
     options.given
       .findLast(({ name }) => name === "type" || name === "lifetime")
       ?.value?.toLowerCase() ?? null;
-  if (named?.toLowerCase() === "reboot") return "status";
-  return named?.toLowerCase() === "forever" ? "nodes" : named;
+  if (named === "reboot") return "status";
+  return named === "forever" ? "nodes" : named;
 }
 
 function promotionName(resource: string | null): string {

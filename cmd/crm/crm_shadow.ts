@@ -79,9 +79,6 @@ async function run(tool: ToolRun): Promise<number> {
   const name = command.value ?? activeName();
   // An empty CIB_shadow means the cluster itself.
   if (name === "") throw new ToolError(ExitCode.USAGE, "The name of the shadow instance is empty");
-  // An empty CIB_shadow means the live cluster.
-  if (name === "" && command.name !== "commit" && command.name !== "delete")
-    throw new ToolError(ExitCode.USAGE, "The name of a shadow instance must not be empty");
   checkForce(tool, command.name);
   switch (command.name) {
     case "which":
