@@ -9,6 +9,8 @@ const LASTING =
   /var/lib/pcsd/known-hosts /var/lib/pcsd/pcsd.key /var/lib/pcsd/pcsd.crt /var/lib/pacemaker/cib/cib-*.raw
   $(find /var/lib/pacemaker/pengine -name '*.zst')`.replaceAll("\n", " ");
 const CONFIGURATION = "cibadmin -Q -o configuration | grep -v 'dc-version\\|last-lrm-refresh'";
+/** That of 0.1.0 cannot read even its own saved inputs. */
+const SIMULATE = "/root/new/usr/sbin/crm_simulate";
 const RING_ID = "od -An -tu8 /var/lib/corosync/ringid_*";
 
 export async function store(nodes: string[]): Promise<void> {
@@ -38,7 +40,7 @@ export function ensureAllOpens(nodes: string[]): void {
       node,
       `set -e; sha256sum --quiet -c /root/sums; ${CONFIGURATION} | diff /root/configuration -
       test $(${RING_ID}) -gt $(cat /root/ring); pcs config checkpoint view 3
-      for input in $(grep -o '/.*zst' /root/sums | tail -n 3); do crm_simulate -Rx $input; done`,
+      for input in $(grep -o '/.*zst' /root/sums | tail -n 3); do ${SIMULATE} -Rx $input; done`,
     );
     const tokens = must(node, "pcs pcsd status");
     ensure(tokens.match(/: Online/g)?.length === nodes.length, `tokens of ${node}: ${tokens}`);
