@@ -1,6 +1,7 @@
 import { ClusterProperties, type DateTime, fromEpoch } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Action } from "./action.ts";
+import { CaselessMap } from "./caseless-map.ts";
 import type { QuorumPolicy } from "./constants.ts";
 import type { Colocation, LocationConstraint, Ordering, Ticket } from "./constraint.ts";
 import type { Node } from "./node.ts";
@@ -88,7 +89,7 @@ export class WorkingSet {
   /** Sorted by name (numeric runs compared as numbers). */
   nodes: Node[] = [];
   nodesById = new Map<string, Node>();
-  nodesByName = new Map<string, Node>();
+  nodesByName = new CaselessMap<Node>();
   /** Two nodes have one name: it does not say which of them comes first. */
   sharedNames = false;
   /** By creation; `node.index` points here. */

@@ -34,10 +34,11 @@ export async function explainVerb(
     explain: true,
     forController: true,
   });
-  if (node !== null && !working.nodesByName.has(node)) {
+  const only = node === null ? null : working.nodesByName.get(node)?.name;
+  if (only === undefined) {
     throw new CommandLineError(`Node '${node}' does not appear to exist in configuration`);
   }
-  const seen = explainResource(working, id, node);
+  const seen = explainResource(working, id, only);
   const explanations = (await context.env.cib.isPartial?.()) ? seen.map(fromPartialView) : seen;
   if (format === "json") context.print(pythonJson({ resources: explanations }));
   else {

@@ -20,12 +20,12 @@ export function createNode(
   node.attributes.set("#kind", kind);
   ws.nodesByIndex.push(node);
   enterId(ws, node);
-  if (ws.nodesByName.has(name.toLowerCase())) {
+  if (ws.nodesByName.has(name)) {
     ws.messages.push({ level: "warning", text: `More than one node entry has name '${name}'` });
     ws.sharedNames = true;
   }
   // Of those that share a name the newest stands first, and is found by it.
-  ws.nodesByName.set(name.toLowerCase(), node);
+  ws.nodesByName.set(name, node);
   insertSorted(ws.nodes, node);
   return node;
 }

@@ -60,7 +60,7 @@ export function nodeOf(ws: WorkingSet, xml: Element): Node | null {
 }
 
 function byName(ws: WorkingSet, name: string | null): Node | null {
-  return name === null ? null : (ws.nodesByName.get(name.toLowerCase()) ?? null);
+  return name === null ? null : (ws.nodesByName.get(name) ?? null);
 }
 
 function unpackNodeState(ws: WorkingSet, state: Element): void {

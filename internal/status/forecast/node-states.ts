@@ -6,7 +6,9 @@ import { pairsOf, setPair } from "./pairs.ts";
 /** The state of a node, or those of all. */
 export function statesOf(cib: Element, node?: string): Element[] {
   const states = cib.first("status")?.elements("node_state") ?? [];
-  return states.filter((state) => node === undefined || state.get("uname") === node);
+  return states.filter(
+    (state) => node === undefined || state.get("uname")?.toLowerCase() === node.toLowerCase(),
+  );
 }
 
 /** The history of a resource on a node, or those of all. */

@@ -9,13 +9,15 @@ export type Supposition =
 
 /** Lets it happen to a copy; null, or why it cannot happen. */
 export function suppose(copy: ClusterCopy, supposed: Supposition): string | null {
-  if (supposed.node !== undefined && !copy.original.nodesByName.has(supposed.node)) {
+  if (supposed.kind === "resource-fails" && supposed.node === undefined)
+    return fail(copy, supposed.resource);
+  const node = copy.original.nodesByName.get(supposed.node ?? "")?.name;
+  if (node === undefined)
     return `Node '${supposed.node}' does not appear to exist in configuration`;
-  }
-  if (supposed.kind === "resource-fails") return fail(copy, supposed.resource, supposed.node);
-  if (supposed.kind === "node-dies") copy.loseNode(supposed.node);
-  else if (supposed.kind === "node-stops") copy.stopNode(supposed.node);
-  else setNodePair(copy.cib, supposed.node, "instance_attributes", "standby", "on");
+  if (supposed.kind === "resource-fails") return fail(copy, supposed.resource, node);
+  if (supposed.kind === "node-dies") copy.loseNode(node);
+  else if (supposed.kind === "node-stops") copy.stopNode(node);
+  else setNodePair(copy.cib, node, "instance_attributes", "standby", "on");
   return null;
 }
 
