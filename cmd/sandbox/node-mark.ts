@@ -5,11 +5,22 @@
  */
 import { dlopen, FFIType } from "bun:ffi";
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { readFileSync, realpathSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
 
 /** Holds the node's folder. */
 export const NODE_VARIABLE = "MUSTER_SANDBOX_NODE";
 const RLIMIT_LOCKS = 10;
+
+/** One name for a folder, by whichever links it is reached; the folder itself may be gone. */
+function withoutLinks(path: string): string {
+  try {
+    return realpathSync(path);
+  } catch {
+    const parent = dirname(path);
+    return parent === path ? path : join(withoutLinks(parent), basename(path));
+  }
+}
 
 /** Far above any limit that somebody would set. */
 function numberOf(root: string): bigint {
@@ -22,19 +33,21 @@ export function markAsNode(root: string): void {
   const { symbols } = dlopen("libc.so.6", { getrlimit: call, setrlimit: call });
   const softAndHard = new BigUint64Array(2);
   if (symbols.getrlimit(RLIMIT_LOCKS, softAndHard) !== 0) return;
-  softAndHard[0] = numberOf(root);
+  softAndHard[0] = numberOf(withoutLinks(root));
   symbols.setrlimit(RLIMIT_LOCKS, softAndHard);
 }
 
 /** Whether a process is marked as of one of these nodes; null when it tells nothing. */
 export function markedAs(roots: string[]): (pid: number) => boolean | null {
-  const numbers = roots.map((root) => String(numberOf(root)));
+  const folders = roots.map(withoutLinks);
+  const numbers = folders.map((folder) => String(numberOf(folder)));
   return (pid) => {
     // The variable first: a node that a fence agent boots begins with that agent's number.
     const named = read(pid, "environ")
       .split("\0")
       .find((each) => each.startsWith(`${NODE_VARIABLE}=`));
-    if (named !== undefined) return roots.includes(named.slice(NODE_VARIABLE.length + 1));
+    if (named !== undefined)
+      return folders.includes(withoutLinks(named.slice(NODE_VARIABLE.length + 1)));
     return numbers.includes(/^Max file locks +(\d+)/m.exec(read(pid, "limits"))?.[1] ?? "") || null;
   };
 }
