@@ -144,7 +144,7 @@ function firstReadable(copies: Saved[]): Element | null {
 }
 
 function placeOf(primitive: Element): Place {
-  const holders = ["group", "clone", "bundle"].flatMap(
+  const holders = ["group", "clone", "master", "bundle"].flatMap(
     (name) => primitive.ancestor(name)?.id ?? [],
   );
   return {

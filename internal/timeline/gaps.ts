@@ -62,11 +62,17 @@ function runningAtFirst(operations: Operation[], first: Decision | undefined): I
   const earliest = new Map(operations.toReversed().map((each) => [place(each), each]));
   const implied = [...earliest.values()]
     .filter(({ task, intervalMs }) => GOING_DOWN.has(task) || intervalMs > 0)
+    .filter((operation) => !confirmsStopped(operation))
     .map(({ resource, node, task }) => ({ resource, node, promoted: task === "demote" }));
   const seen = first?.snapshot.active.filter(
     (instance) => (earliest.get(place(instance))?.atMs ?? Infinity) > first.atMs,
   );
   return [...implied, ...(seen ?? [])];
+}
+
+/** As a monitor of the stopped role does on every other node. */
+function confirmsStopped({ phase, outcome }: Operation): boolean {
+  return phase === "ended" && outcome === "Not running";
 }
 
 /** One role of one resource. */
@@ -101,8 +107,8 @@ class Tracker {
       const ending = { how: "operation", operation } as const;
       this.#down(this.#service(resource, true), node, atMs, ending);
       if (task !== "demote") this.#down(this.#service(resource, false), node, atMs, ending);
-    } else if (phase === "ended" && COMING_UP.has(task) && outcome !== "Not running") {
-      this.up({ resource, node, promoted: task === "promote" || outcome === "Promoted" }, atMs);
+    } else if (phase === "ended" && COMING_UP.has(task) && !confirmsStopped(operation)) {
+      this.up({ resource, node, promoted: task === "promote" || /promoted/i.test(outcome) }, atMs);
     }
   }
 

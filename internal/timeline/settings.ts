@@ -18,7 +18,7 @@ export interface Edit {
   setting: Setting | null;
 }
 
-const RESOURCES = new Set(["primitive", "group", "clone", "bundle", "template"]);
+const RESOURCES = new Set(["primitive", "group", "clone", "master", "bundle", "template"]);
 const CLEANUP_MARK = "property last-lrm-refresh";
 const SETS = /_(attributes|set)$|^(utilization|operations)$/;
 

@@ -168,3 +168,35 @@ test("the same fault much later is another outage, though a service has stayed a
     "pinned 20-",
   ]);
 });
+
+test("a monitor of the stopped role is no sign that the service runs there", () => {
+  const watched = operation(3, "db_monitor_11000", "c", "ended: Not running");
+  const said = [...started, watched, ...lost, ...recovered];
+  expect(absences(timeline(records("a", said)))).toEqual(["db 11-22"]);
+});
+
+test("a monitor that warns of the promoted instance has found it promoted", () => {
+  const said = [
+    ...started,
+    operation(3, "db_start_0", "a"),
+    operation(4, "db_monitor_0", "b", "ended: Service is promoted but might fail soon"),
+    ...lost,
+    operation(21, "db_promote_0", "a"),
+  ];
+  expect(absences(timeline(records("a", said)))).toEqual(["db (promoted) 11-21"]);
+});
+
+test("a disabled master of an old configuration has its remedy", () => {
+  const history = ["Started", "Stopped"].map((role, epoch) => ({
+    file: `cib-${epoch}.raw`,
+    savedMs: BEGIN_MS + epoch * 10_000,
+    xml: `<cib epoch="${epoch}"><configuration><resources><master id="ms"><primitive id="db"/>
+      ${meta(`target-role=${role}`)}</master></resources></configuration></cib>`,
+  }));
+  const disabled: Said[] = [
+    [10, "Configuration 0.1.0 by ann on a"],
+    operation(11, "db_stop_0", "b"),
+  ];
+  const { outages } = timeline({ ...records("a", [...started, ...disabled]), history });
+  expect(outages[0]?.remedy[0]).toContain("'pcs resource enable ms'");
+});
