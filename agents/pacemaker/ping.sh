@@ -86,7 +86,7 @@ count_answers() {
     for host in $OCF_RESKEY_host_list; do
         # shellcheck disable=SC2086
         ping -n -q -c "${OCF_RESKEY_attempts:-3}" -W "$patience" $OCF_RESKEY_options \
-            "$host" </dev/null >/dev/null 2>&1 &
+            "$host" </dev/null >/dev/null &
         pids="$pids $!"
     done
     answers=0

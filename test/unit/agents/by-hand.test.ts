@@ -48,3 +48,9 @@ test.each([
   const said = agent(programs, `ocf:pacemaker:ping start host_list=127.0.0.1 timeout=${timeout}`);
   expect(said).toEqual([0, `ping -n -q -c 3 -W ${seconds} 127.0.0.1\n`]);
 });
+
+test("what keeps ping from asking is not hidden", () => {
+  const programs = { ping: "echo bad option >&2; exit 2", attrd_updater: "", crm_attribute: "" };
+  const said = agent(programs, "ocf:pacemaker:ping start host_list=127.0.0.1");
+  expect(said).toEqual([0, "bad option\n"]);
+});
