@@ -23,11 +23,13 @@ export function deprecations(working: WorkingSet, resources: readonly Resource[]
 }
 
 /** What the scheduler does not read makes no configuration invalid. */
-function isUnread({ templates }: WorkingSet, element: Element): boolean {
+function isUnread({ templates, nodesByName }: WorkingSet, element: Element): boolean {
   const { name, parent } = element;
   const template = element.ancestor("template");
   if (template !== null && !templates.has(template.id)) return true;
   if (name === "op") return parseIntervalMs(element.get("interval") ?? "0") === 0;
+  const node = (element.ancestor("rsc_location") ?? element).get("node");
+  if (node !== null) return !nodesByName.has(node);
   if (parent?.name === "rsc_colocation")
     return Number(element.get("score") ?? parent.get("score")) === 0;
   return element.ancestor("alerts") !== null;

@@ -84,6 +84,10 @@ test.each([
     cib({ resources: dummy("b", ops('name="start" interval="0" role="Master"')) }),
   ],
   [
+    "an old role for a node that is gone",
+    cib({ constraints: '<rsc_location id="@" rsc="a" node="gone" role="Master" score="1"/>' }),
+  ],
+  [
     "operations without a status",
     cib({ resources: dummy("b", ops(MONITOR, MONITOR)) }).replace(/<status>.*<\/status>/s, ""),
   ],
