@@ -14,6 +14,8 @@ const FORMER_WORDS = new Map([
   ["slave", "the role is called Unpromoted now"],
 ]);
 
+const BAD_OP_OPTION = /\S+(?= is not a valid op option)/;
+
 /** Lines to print after `said`, the standard error of a command that failed. */
 export async function hintsAfter(
   said: string,
@@ -46,7 +48,7 @@ export async function hintsAfter(
 /** The words that an error names: those in quotes or, in the older texts, what follows the last colon. */
 function wordsIn(line: string): string[] {
   const quoted = [...line.matchAll(/'(?:stonith:)?([^']*)'/g)].map((match) => match[1]!);
-  return quoted.length > 0 ? quoted : line.split(": ").slice(-1);
+  return quoted.length > 0 ? quoted : (BAD_OP_OPTION.exec(line) ?? line.split(": ").slice(-1));
 }
 
 async function rightWords(
@@ -57,7 +59,8 @@ async function rightWords(
   const allowed = /(?:allowed (?:option|value)s? (?:is|are)|value, use) ?(.*)/.exec(line)?.[1];
   if (allowed !== undefined) return allowed.replace(/, use --.*/, "").match(/[\w.-]+/g) ?? [];
   if (/is not installed|find agent|agent name/.test(line)) return agentNames(env);
-  if (/Unknown option|missing value of/.test(line)) return keywords;
+  if (BAD_OP_OPTION.test(line)) return (await import("../resource/op.ts")).OP_OPTIONS;
+  if (/(Unknown|bad) option|missing value of/.test(line)) return keywords;
   const absent = /not (appear to )?exist|(unable to|not) find|not found|there is no/i;
   return absent.test(line) ? namesInCib(env) : [];
 }

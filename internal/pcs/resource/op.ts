@@ -10,7 +10,7 @@ import { defaultInterval, ROLES, roleForCib } from "./operations.ts";
 import { knowsNewRoles } from "./primitive.ts";
 import { refuseStonith, requireStonith } from "./sort.ts";
 
-const OPTIONS = [
+export const OP_OPTIONS = [
   "id",
   "name",
   "interval",
@@ -100,7 +100,7 @@ export function putOperation(
 
 function checkPairs(context: PcsContext, pairs: readonly [string, string][]): void {
   for (const [key, value] of pairs) {
-    if (!OPTIONS.includes(key)) {
+    if (!OP_OPTIONS.includes(key)) {
       context.die(`${key} is not a valid op option (use --force to override)`);
     }
     if (key === "role" && !ROLES.includes(value)) {

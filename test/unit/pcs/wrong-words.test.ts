@@ -23,6 +23,11 @@ test.each([
   ["resource create x Dumy", "did you mean 'Dummy'?"],
   ["resource create x Dummy neded=1", "did you mean 'needed'?"],
   ["resource create x Dummy needed=1 op monitor on-fail=restrat", "did you mean 'restart'?"],
+  ["resource op add web monitor timout=5", "did you mean 'timeout'?"],
+  [
+    "constraint location add l web a score=5 resource-discovry=never",
+    "did you mean 'resource-discovery'?",
+  ],
   ["constraint location web prefer a", "did you mean 'prefers'?"],
   ["tag update t remove web", "'pcs tag remove t'"],
 ])("pcs %s says how to go on", async (line, hint) => {
