@@ -4,8 +4,10 @@ import type { ClusterCopy } from "../../status/mod.ts";
 const READING = new Set([
   "remote/check_auth",
   "remote/check_host",
+  "remote/check_sbd",
   "remote/get_corosync_conf",
   "remote/get_quorum_info",
+  "remote/get_sbd_config",
   "remote/pacemaker_node_status",
 ]);
 

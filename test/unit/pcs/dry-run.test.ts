@@ -59,3 +59,10 @@ test("nothing is foretold from a part of the CIB", async () => {
   expect(stdout).toContain("the ACLs hide a part");
   expect(stdout).not.toContain("The cluster would");
 });
+
+test.each(["status", "config"])("sbd %s only looks, so the nodes are asked", async (verb) => {
+  const real = await pcsInWorld(`stonith sbd ${verb}`);
+  const tried = await pcsInWorld(`stonith sbd ${verb} --dry-run`);
+  expect(tried.stdout).not.toContain("This command would");
+  expect(tried.changes).toEqual(real.changes);
+});
