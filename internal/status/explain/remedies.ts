@@ -1,5 +1,7 @@
 /** Commands that may be advised, each with what it does to a copy of the cluster. */
+
 import { formatScore } from "../../base/mod.ts";
+import { UPGRADE_ID_PREFIX } from "../../cib/mod.ts";
 import type { Node, Resource, Ticket } from "../../scheduler/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import type { ClusterCopy } from "../forecast/cluster-copy.ts";
@@ -78,9 +80,12 @@ export function removeConstraint(cib: Element, id: string): Remedy[] {
       { command: `pcs resource clear ${resource} ${constraint.id.slice(ban.length)}`, apply },
     ];
   }
+  const upgrade = constraint.id.startsWith(UPGRADE_ID_PREFIX)
+    ? " (an old CIB has this id only after pcs cluster cib-upgrade)"
+    : "";
   return [
     {
-      first: "if the constraint is not needed",
+      first: `if the constraint is not needed${upgrade}`,
       command: `pcs constraint delete ${constraint.id}`,
       apply,
     },

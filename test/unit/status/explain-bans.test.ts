@@ -24,3 +24,8 @@ test("a preference does not replace a ban unannounced", () => {
   const text = explained('<rsc_location id="l" rsc="g" node="node2" score="-INFINITY"/>');
   expect(text).toContain("if the constraint is not needed: 'pcs constraint delete l'");
 });
+
+test("an id that the upgrade makes up comes with the command that stores it", () => {
+  const ban = '<rsc_location id="pcmk__3_10_upgrade-l-1" rsc="g" node="node2" score="-INFINITY"/>';
+  expect(explained(ban)).toContain("pcs cluster cib-upgrade");
+});
