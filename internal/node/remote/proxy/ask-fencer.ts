@@ -72,7 +72,9 @@ export const fenceHistoryCleanup: Asker<"fenceHistoryCleanup"> = function* ({ no
 };
 
 export const fenceDevices: Asker<"fenceDevices"> = function* ({ target }) {
-  const reply = yield question("st_query", { st_target: target, st_device_action: "off" });
+  const data = { st_target: target, st_device_action: "off" };
+  // Without the option, the member that drives this node lists no device for itself.
+  const reply = yield question("st_query", data, FenceOption.selfFencing);
   const devices = [...reply.walk()].filter((each) => each.has("agent")).map(({ id }) => id);
   return failureOf(reply) ?? ok({ devices });
 };
