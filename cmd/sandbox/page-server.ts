@@ -1,7 +1,6 @@
-import { existsSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import type { AddressInfo } from "node:net";
 import { type PcsdWorld, sandboxApp } from "../../internal/api/mod.ts";
-import { writeAtomic } from "../../internal/host/disk.ts";
 import { HttpServer } from "../pcsd/http-server.ts";
 import { listen } from "../pcsd/listeners.ts";
 import { follow, makeWorld, run } from "../pcsd/world.ts";
@@ -9,6 +8,7 @@ import { cutAddresses } from "./cut.ts";
 import type { Sandbox, SandboxNode } from "./layout.ts";
 import { isUp, nodeEnvironment } from "./node-control.ts";
 import { pagePath, redeemTicket } from "./page.ts";
+import { writePidFile } from "./process-table.ts";
 
 const CHECK_MS = 5_000;
 
@@ -21,8 +21,12 @@ export async function servePage(sandbox: Sandbox): Promise<number> {
   // Cookies know no ports: each sandbox has an address of its own.
   const host = `127.${nodes[0]!.address.split(".")[1]}.0.1`;
   const server = await listen(world, { host, port: 0 }, (socket) => http.accept(socket, ""));
-  writeAtomic(pagePath(dir, "address"), `http://${host}:${(server.address() as AddressInfo).port}`);
-  while (existsSync(pagePath(dir, "address"))) await Bun.sleep(CHECK_MS);
+  writeFileSync(
+    pagePath(dir, "address"),
+    `http://${host}:${(server.address() as AddressInfo).port}`,
+  );
+  writePidFile(pagePath(dir, "pid"), process.pid);
+  while (existsSync(pagePath(dir, "pid"))) await Bun.sleep(CHECK_MS);
   return 0;
 }
 

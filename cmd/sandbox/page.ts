@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { type Sandbox, SandboxError } from "./layout.ts";
 import { executable, nodeEnvironment } from "./node-control.ts";
 import { NODE_VARIABLE } from "./node-mark.ts";
-import { readPidFile, writePidFile } from "./process-table.ts";
+import { readPidFile } from "./process-table.ts";
 
 const START_MS = 60_000;
 
@@ -36,7 +36,6 @@ async function start(sandbox: Sandbox): Promise<void> {
   const { dir, nodes } = sandbox;
   const root = pagePath(dir);
   mkdirSync(root, { recursive: true, mode: 0o700 });
-  rmSync(pagePath(dir, "address"), { force: true });
   const log = openSync(pagePath(dir, "log"), "a", 0o600);
   const child = Bun.spawn([executable(sandbox), "sandbox", "serve-page"], {
     cwd: root,
@@ -46,11 +45,9 @@ async function start(sandbox: Sandbox): Promise<void> {
   });
   child.unref();
   const deadline = performance.now() + START_MS;
-  while (!existsSync(pagePath(dir, "address"))) {
+  while (readPidFile(pagePath(dir, "pid")) === null) {
     if (child.exitCode !== null || performance.now() > deadline)
       throw new SandboxError(`the page did not start: see ${pagePath(dir, "log")}`);
     await Bun.sleep(20);
   }
-  // From outside: under an emulator a process misreads its own start time.
-  writePidFile(pagePath(dir, "pid"), child.pid);
 }

@@ -11,7 +11,8 @@ export interface ProcessMark {
 /** Null when the process has ended. */
 function statOf(pid: number): { parent: number; start: string } | null {
   try {
-    const stat = readFileSync(`/proc/${pid}/stat`, "latin1");
+    // By its first thread: an emulator makes up the stat of the process that it runs.
+    const stat = readFileSync(`/proc/${pid}/task/${pid}/stat`, "latin1");
     // The command name stands in brackets and may hold anything; fields are counted after it.
     const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
     if (fields[0] === "Z" || fields[0] === "X") return null;
