@@ -123,3 +123,10 @@ test("a daemon gets the schemas that it lacks, up to that of the CIB", () => {
   expect(filesAfter("pacemaker-3.9")).toEqual(["pacemaker-3.10.rng", "pacemaker-4.0.rng"]);
   expect(["pacemaker-4.0", "pacemaker-4.7"].map(filesAfter)).toEqual([null, null]);
 });
+
+test("the news of a fencing that no device could do says so", () => {
+  const tool = new StockTool("stonith-ng");
+  tool.say(tag("n", { st_op: "st_notify", st_notify_activate: "st_notify_fence" }));
+  tool.cluster.ask("root", "fence", { node: "nobody", action: "off" });
+  expect(tool.hear()).toContain('op-status="10"');
+});

@@ -67,6 +67,11 @@ function endedIn(line: WatchLine): FenceHistoryEntry[] {
   return line.type === "fencing" ? line.entries.filter(({ state }) => state !== "pending") : [];
 }
 
+/** stonith_admin takes its exit code from this when it comes before the reply. */
+function failureOf({ delegate, exitReason }: FenceHistoryEntry): Attributes {
+  return outcome(delegate === null ? ExitCode.NOSUCH : ExitCode.ERROR, exitReason);
+}
+
 function follow(tool: Tool, topic: string): void {
   if (topic === "st_notify_history")
     tool.watch(topic, { fencing: true }, () => notify(tool, topic));
@@ -74,8 +79,7 @@ function follow(tool: Tool, topic: string): void {
   tool.watch(topic, { fencing: true }, (line, last) => {
     const told = new Set(endedIn(last).map(({ id }) => id));
     for (const entry of endedIn(line).filter(({ id }) => !told.has(id))) {
-      const result =
-        entry.state === "success" ? SUCCESS : outcome(ExitCode.ERROR, entry.exitReason);
+      const result = entry.state === "success" ? SUCCESS : failureOf(entry);
       notify(tool, topic, result, tag(topic, { ...whoFencedWhom(entry), st_remote_op: entry.id }));
     }
   });
