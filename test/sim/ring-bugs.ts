@@ -107,7 +107,7 @@ export const RING_BUGS: readonly Bug[] = [
   {
     name: "edited-address-is-taken",
     file: "member/reload.ts",
-    from: "if (moved !== null) return err(moved);",
+    from: "movedAddress(running, config) ??",
     to: "",
     ring: "changes",
     says: "healthy-left",
