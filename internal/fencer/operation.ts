@@ -40,7 +40,7 @@ export class Operation {
   readonly #conclude: (outcome: Outcome) => void;
   /** Peers that still owe an answer. */
   readonly #asked: Set<string>;
-  readonly #offers: Offer[] = [];
+  #offers: Offer[] = [];
   #plans: Plan[] = [];
   #steps: Step[] = [];
   #attempts: Offer[] = [];
@@ -94,11 +94,12 @@ export class Operation {
   /** A node left: it answers nothing, and finishes nothing. */
   left(node: string): void {
     if (this.#over) return;
+    this.#offers = this.#offers.filter((offer) => offer.node !== node);
     if (this.#asked.delete(node) && this.#asked.size === 0 && this.#awaits !== "nobody") {
       this.#choose();
       return;
     }
-    for (const step of this.#steps) {
+    for (const step of [...this.#steps, ...this.#plans.flatMap((plan) => plan.steps)]) {
       step.attempts = step.attempts.filter((offer) => offer.node !== node);
     }
     this.#attempts = this.#attempts.filter((offer) => offer.node !== node);
