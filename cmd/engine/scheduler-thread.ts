@@ -8,6 +8,12 @@ import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import type { ScheduleDone, ScheduleJob } from "./scheduler-worker.ts";
 import { diskThread, openWorker } from "./workers.ts";
 
+/**
+ * The least time from one run to the next. In a burst of changes each plan is outdated when it is
+ * ready: it only takes the processor from the clients, and pushes an older input out of the series.
+ */
+const SPACING_MS = 20;
+
 type Done = (run: number, graph: Element | null, error: string | null) => void;
 
 export interface ThreadOptions {
@@ -25,9 +31,13 @@ export function schedulerThread({ folder, log }: ThreadOptions, done: Done): Sch
       log.write("warning", `Scheduler input ${input.number} could not be saved: ${message}`);
     }),
   );
+  let begunMs = -Infinity;
   const decide = async (run: number, cib: Element, time: LocalTime): Promise<void> => {
     const job = { cib: printXml(cib), time };
     const properties = propertiesAt(cib, localDate(time));
+    const earlyMs = begunMs + SPACING_MS - performance.now();
+    if (earlyMs > 0) await Bun.sleep(earlyMs);
+    begunMs = performance.now();
     const decided = await scheduler.run(job).catch(died);
     const kind = decided.error === null ? "input" : "error";
     const path = inputs.save(kind, job.cib, time.nowMs, properties.get(`pe-${kind}-series-max`));
