@@ -118,8 +118,10 @@ export class Checkers {
     const key = `${node}/${resource}`;
     if (action === "start" && rc === null) this.#start(node, resource, atMs);
     if (action === "promote" && rc === null) this.#hold(node, resource, PROMOTED, "is promoted");
-    if (action === "start" && (rc === 0 || rc === TIMED_OUT)) this.#held.add(key);
-    if (action === "promote" && (rc === 0 || rc === TIMED_OUT)) this.#held.add(key + PROMOTED);
+    // A node that counts as fenced already is owed no second fencing.
+    const holds = (rc === 0 || rc === TIMED_OUT) && !this.#isExpelled(node);
+    if (action === "start" && holds) this.#held.add(key);
+    if (action === "promote" && holds) this.#held.add(key + PROMOTED);
     if (action === "stop" && rc === 0) this.#release(key);
     if (action === "demote" && rc === 0) this.#held.delete(key + PROMOTED);
     if (action === "monitor" && rc === NOT_RUNNING) this.#release(key);
@@ -140,6 +142,10 @@ export class Checkers {
     if (off("maintenance-mode", "true") || off("is-managed", "false")) return;
     const running = world.activeOn(name).filter((resource) => !world.deceived.has(resource));
     if (running.length > 0) this.fail(`${name} leaves with ${running.join(", ")} running`);
+  }
+
+  #isExpelled(node: string): boolean {
+    return this.#cluster.world.undead.has(node) && this.#cluster.machine(node).engine === null;
   }
 
   #release(key: string): void {

@@ -51,13 +51,13 @@ export class OperationWatch {
     }
   }
 
-  /** Only a change of its result is reported. */
+  /** Only a change of its result is reported, and only by an engine that lives. */
   #monitored(deed: Deed): void {
     const { node, resource, rc } = deed;
     const key = `${node}/${resource}`;
     if (rc === null || rc === KILLED) return;
     if (rc === 0 || rc === PROMOTED) this.#healthy.add(key);
-    else if (this.#healthy.delete(key)) {
+    else if (this.#healthy.delete(key) && this.#cluster.machine(node).engine !== null) {
       this.#began.set(key, this.#members());
       const complaint = `the failed monitor of ${resource} on ${node} was never recorded`;
       this.#owe(this.#unrecorded, deed, RECORD_MS, complaint);
