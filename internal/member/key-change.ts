@@ -54,7 +54,7 @@ export class KeyChange {
 
   /** A node that has started on the new key waits outside until all members have it. */
   #heard(from: number): void {
-    if (this.#member.stack.totem.members.includes(from)) this.#use();
+    if (this.#member.stack.totem.keeps(from)) this.#use();
     else if (!this.#offered) this.offer();
   }
 

@@ -50,6 +50,11 @@ export class Totem {
     return this.#c.ring;
   }
 
+  /** A member, and not given up for the ring that is being formed. */
+  keeps(nodeId: number): boolean {
+    return this.#c.members.includes(nodeId) && !this.#c.failed.includes(nodeId);
+  }
+
   get members(): readonly number[] {
     return this.#c.members;
   }

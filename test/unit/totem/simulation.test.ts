@@ -37,9 +37,16 @@ describe("simulated rings", () => {
     }
   }, 600_000);
 
-  test("members that wait for a lost commit token are not called failed", () => {
-    expect(runChanges(2475).violations).toEqual([]);
-  }, 60_000);
+  test.each([
+    ["members that wait for a lost commit token are not called failed", 2475],
+    ["a node that was given up does not make the others change their key", 9529],
+  ])(
+    "%s",
+    (_, seed) => {
+      expect(runChanges(seed).violations).toEqual([]);
+    },
+    60_000,
+  );
 
   test("the same seed gives the same run", () => {
     expect(runRing(7)).toEqual(runRing(7));
