@@ -101,6 +101,7 @@ export class SystemdBus {
 async function addMatches(connection: DbusConnection): Promise<void> {
   const matches = [
     `interface='${MANAGER.interface}',member='JobRemoved'`,
+    `interface='${MANAGER.interface}',member='Reloading'`,
     `interface='${PROPERTIES}',member='PropertiesChanged',path_namespace='${MANAGER.path}/unit'`,
   ];
   for (const match of matches) {

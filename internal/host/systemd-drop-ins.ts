@@ -15,7 +15,7 @@ import { makeOpenFolder } from "./umask.ts";
  * Stands between the cluster's units and ours, and stays up when the engine crashes. With a direct order
  * systemd would hold the engine's restart behind any start or stop under way.
  */
-const TARGET = "pacemaker-resources.target";
+export const TARGET = "pacemaker-resources.target";
 
 export interface DropInPaths {
   /** systemd's folder of units in /run. */
@@ -33,6 +33,7 @@ export class DropIns {
   readonly #paths: DropInPaths;
   readonly #reload: () => Promise<void>;
   readonly #log: Log;
+  readonly #unordered = new Set<string>();
   /** The files differ from what systemd has read. */
   #unread = false;
   #loading = Promise.resolve(true);
@@ -44,18 +45,30 @@ export class DropIns {
   }
 
   put(unit: string): void {
-    const file = this.#file(unit);
-    if (existsSync(file)) return;
-    this.#change(unit, () => {
-      makeOpenFolder(dirname(file));
-      writeFileSync(`${file}.new`, dropInText(unit));
-      // Everybody may read a unit.
-      chmodSync(`${file}.new`, 0o644);
-      renameSync(`${file}.new`, file);
-    });
+    if (!existsSync(this.#file(unit))) this.#write(unit);
+  }
+
+  /**
+   * For a unit that comes after the cluster by its own file. Our order would close a cycle, which systemd
+   * breaks at a shutdown by skipping any stop in it, the engine's too.
+   */
+  dropOrder(unit: string): void {
+    if (this.isUnordered(unit) || !existsSync(this.#file(unit))) return;
+    this.#unordered.add(unit);
+    this.#write(unit);
+    void this.load();
+    this.#log.write(
+      "warning",
+      `${unit} is ordered after the cluster, so a shutdown stops it without regard to constraints: remove After=pacemaker.service or After=multi-user.target`,
+    );
+  }
+
+  isUnordered(unit: string): boolean {
+    return this.#unordered.has(unit);
   }
 
   remove(unit: string): void {
+    this.#unordered.delete(unit);
     if (existsSync(this.#file(unit))) this.#change(unit, () => rmSync(this.#file(unit)));
   }
 
@@ -73,14 +86,15 @@ export class DropIns {
     }
   }
 
-  /** The cluster has looked at a unit: one that an earlier engine started is the cluster's again. */
-  found(unit: string, isUp: boolean): void {
+  /** The cluster has looked at a unit: true if an earlier engine started it, and it is the cluster's again. */
+  found(unit: string, isUp: boolean): boolean {
     const { parked } = this.#paths;
-    if (parked === null || !existsSync(join(parked, unit))) return;
+    if (parked === null || !existsSync(join(parked, unit))) return false;
     rmSync(join(parked, unit), { force: true });
-    if (!isUp) return;
+    if (!isUp) return false;
     this.put(unit);
     void this.load();
+    return true;
   }
 
   /**
@@ -107,6 +121,17 @@ export class DropIns {
     return join(this.#paths.units, `${unit}.d`, "50-pacemaker.conf");
   }
 
+  #write(unit: string): void {
+    const file = this.#file(unit);
+    this.#change(unit, () => {
+      makeOpenFolder(dirname(file));
+      writeFileSync(`${file}.new`, dropInText(unit, !this.isUnordered(unit)));
+      // Everybody may read a unit.
+      chmodSync(`${file}.new`, 0o644);
+      renameSync(`${file}.new`, file);
+    });
+  }
+
   #change(unit: string, work: () => void): void {
     try {
       work();
@@ -121,8 +146,9 @@ export class DropIns {
   }
 }
 
-function dropInText(unit: string): string {
+function dropInText(unit: string, ordered: boolean): string {
   const name = unit.replace(/\.[a-z]+$/, "");
   const service = unit.endsWith(".service") ? "\n[Service]\nRestart=no\n" : "";
-  return `[Unit]\nDescription=Cluster Controlled ${name}\nBefore=${TARGET}\n${service}`;
+  const order = ordered ? `Before=${TARGET}\n` : "";
+  return `[Unit]\nDescription=Cluster Controlled ${name}\n${order}${service}`;
 }

@@ -30,6 +30,7 @@ export class SystemdManager {
   readonly #ended = new Map<string, string>();
   readonly #awaited = new Map<string, () => void>();
   #resubscribing = false;
+  #reloaded = true;
   #closed = false;
 
   constructor(paths: SystemdPaths, onChange: (unit: string) => void) {
@@ -77,6 +78,23 @@ export class SystemdManager {
     job.signature();
     job.align(8);
     return job.uint32() !== 0;
+  }
+
+  /** The loaded units that are ordered directly after this one. */
+  async unitsAfter(unit: string, over: Over): Promise<string[]> {
+    const list = await this.#variant(await this.#load(unit, over), "Unit", "Before", over);
+    list.signature();
+    const end = list.uint32() + list.at;
+    const units: string[] = [];
+    while (list.at < end) units.push(list.string());
+    return units;
+  }
+
+  /** Whether systemd has read its units anew since this was last asked. */
+  takeReloaded(): boolean {
+    const reloaded = this.#reloaded;
+    this.#reloaded = false;
+    return reloaded;
   }
 
   async reload(): Promise<void> {
@@ -141,6 +159,8 @@ export class SystemdManager {
       this.#ended.set(job, reader.string());
       if (this.#ended.size > MOST_ENDED) this.#ended.delete(this.#ended.keys().next().value!);
       this.#awaited.get(job)?.();
+    } else if (message.member === "Reloading") {
+      this.#reloaded = true;
     } else if (message.member === "PropertiesChanged" && reader.string() === `${SYSTEMD}.Unit`) {
       this.#onChange(unitOfPath(message.path));
     }

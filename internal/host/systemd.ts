@@ -8,10 +8,9 @@ import { Paths, rootPrefix } from "./paths.ts";
 import { type Over, SYSTEMD, type SystemdPaths } from "./systemd-bus.ts";
 import { type DropInPaths, DropIns } from "./systemd-drop-ins.ts";
 import { isUp, SystemdManager } from "./systemd-manager.ts";
+import { isDraining, shutsDown, unitsAfterTarget } from "./systemd-order.ts";
 import { EarlyDeaths, PROOF_MS } from "./systemd-starts.ts";
 
-/** What may be running us. */
-const OWN_UNITS = ["pacemaker.service", "pacemaker_remote.service"];
 /** While a job goes on, or a unit is neither up nor down. */
 const POLL_MS = 200;
 
@@ -113,8 +112,12 @@ function failure(job: Job, error: unknown): Omit<RunOutcome, "runMs" | "stdout" 
 /** Each gives its OCF code. */
 const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
   async status(task) {
+    // It is no failure that systemd stops this one first: the cluster's own stop is about to follow.
+    if (task.dropIns.isUnordered(task.unit) && (await shutsDown(task.manager, task.over)))
+      return OCF_RUNNING;
     const up = (await restsUp(task)) || (await comesUp(task));
-    task.dropIns.found(task.unit, up);
+    const takenBack = task.dropIns.found(task.unit, up);
+    if (takenBack || (up && task.manager.takeReloaded())) await avoidCycles(task);
     if (!up) task.deaths.foundDown(task.unit);
     return up ? OCF_RUNNING : OCF_NOT_RUNNING;
   },
@@ -122,7 +125,9 @@ const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
     if (!(await exists(task))) throw new DbusError(`${SYSTEMD}.NoSuchUnit`, task.unit);
     task.dropIns.put(task.unit);
     await loadDropIns(task);
-    if (!(await runJob(task, "StartUnit")) || !(await staysUp(task))) return OCF_ERROR;
+    // systemd keeps a unit's order in mind only while the unit runs or has a job.
+    const [started] = await Promise.all([runJob(task, "StartUnit"), avoidCycles(task)]);
+    if (!started || !(await staysUp(task))) return OCF_ERROR;
     task.deaths.started(task.unit);
     return OCF_RUNNING;
   },
@@ -162,7 +167,7 @@ async function runJob(task: Task, member: string): Promise<boolean> {
   for (;;) {
     // systemd puts a job behind the stop of any unit that is ordered after it: our own, when the machine
     // shuts down, which in turn waits for this job. Then the order has to go.
-    if (ordered && (await isDraining(task))) {
+    if (ordered && (await isDraining(manager, over))) {
       ordered = false;
       task.dropIns.remove(unit);
       if (!(await loadDropIns(task)))
@@ -174,15 +179,15 @@ async function runJob(task: Task, member: string): Promise<boolean> {
   }
 }
 
-/** With our drop-in, a unit that has `After=pacemaker.service` is refused any job during a shutdown. */
+/** A unit in a cycle that we have not yet seen is refused any job during a shutdown. */
 function passOverCycle(error: unknown): null {
   if (error instanceof DbusError && error.error.endsWith(".TransactionOrderIsCyclic")) return null;
   throw error;
 }
 
-async function isDraining({ manager, over }: Task): Promise<boolean> {
-  const states = await Promise.all(OWN_UNITS.map((unit) => manager.state(unit, over)));
-  return states.includes("deactivating");
+/** Like the drop-ins themselves, this fails no operation. */
+async function avoidCycles({ manager, dropIns, over }: Task): Promise<void> {
+  for (const unit of await unitsAfterTarget(manager, over).catch(() => [])) dropIns.dropOrder(unit);
 }
 
 /** Whether the unit is up once it is not on its way between two states. */

@@ -16,6 +16,10 @@ export class FakeSystemd {
   startWaits = 0;
   /** The unit fails as soon as it was seen active. */
   dies = false;
+  /** The machine shuts down, and the stop of the cluster's own unit waits for its turn. */
+  shutsDown = false;
+  /** Each unit's `Before=`. */
+  before: Record<string, string[]> = {};
   #jobWaits = false;
   readonly #server: { stop(now: boolean): void };
 
@@ -54,13 +58,20 @@ export class FakeSystemd {
     const reader = new Reader(body);
     if (member === "LoadUnit") return string(`/unit/${reader.string()}`);
     if (member === "StartUnit" || member === "StopUnit") {
-      this.#jobWaits = this.ownState === "deactivating" && body.includes("replace");
+      this.#jobWaits =
+        (this.shutsDown || this.ownState === "deactivating") && body.includes("replace");
       if (!this.#jobWaits) this.state = member === "StartUnit" ? "active" : "inactive";
       return string("/job/1");
     }
     if (member !== "Get") return Buffer.alloc(0);
     if (path === "/job/1" && !this.#jobWaits) return "org.freedesktop.DBus.Error.UnknownObject";
-    if (body.includes("\0Job\0")) return this.#job();
+    return this.#property(path, body);
+  }
+
+  #property(path: string, body: Buffer): Buffer {
+    if (body.includes("\0Before\0")) return strings(this.before[path.replace("/unit/", "")] ?? []);
+    if (body.includes("\0Job\0"))
+      return path.includes("pacemaker") ? job(Number(this.shutsDown)) : this.#job();
     const state = path.includes("pacemaker") ? this.ownState : this.state;
     if (this.dies && !path.includes("pacemaker") && body.includes("ActiveState"))
       this.state = "failed";
@@ -73,8 +84,19 @@ export class FakeSystemd {
   #job(): Buffer {
     if (this.startWaits === 1) this.state = "active";
     this.startWaits = Math.max(0, this.startWaits - 1);
-    return Buffer.concat([Buffer.from("\x04(uo)\0\0\0"), numbers(this.startWaits), string("/")]);
+    return job(this.startWaits);
   }
+}
+
+function job(id: number): Buffer {
+  return Buffer.concat([Buffer.from("\x04(uo)\0\0\0"), numbers(id), string("/")]);
+}
+
+function strings(texts: string[]): Buffer {
+  let items = Buffer.alloc(0);
+  for (const text of texts)
+    items = Buffer.concat([items, Buffer.alloc(-items.length & 3), string(text)]);
+  return Buffer.concat([Buffer.from("\x02as\0"), numbers(items.length), items]);
 }
 
 function numbers(...values: number[]): Buffer {

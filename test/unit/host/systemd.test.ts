@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from "bun:test";
-import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import type { UnitHost } from "../../../internal/host/agent-runner.ts";
 import { systemdUnits } from "../../../internal/host/systemd.ts";
 import { EarlyDeaths } from "../../../internal/host/systemd-starts.ts";
@@ -157,5 +157,45 @@ test("a unit that is ordered after the cluster is stopped when the machine shuts
   systemd.ownState = "deactivating";
   systemd.troubles["Reload"] = [...DISK_FULL];
   systemd.troubles["StopUnit"] = ["org.freedesktop.systemd1.TransactionOrderIsCyclic"];
+  expect([await run("stop"), systemd.state]).toEqual([0, "inactive"]);
+});
+
+const isOrdered = (): boolean =>
+  readFileSync(at("units/a.service.d/50-pacemaker.conf"), "utf8").includes("Before=");
+
+function orderAfterCluster(unit: string): void {
+  systemd.before = {
+    "pacemaker-resources.target": ["shutdown.target", "pacemaker.service"],
+    "pacemaker.service": ["multi-user.target"],
+    "multi-user.target": ["graphical.target", unit],
+    [unit]: ["pacemaker-resources.target"],
+  };
+}
+
+test.each([
+  ["a.service", false],
+  ["other.service", true],
+])("the drop-in closes no cycle when %s comes after the cluster", async (unit, ordered) => {
+  orderAfterCluster(unit);
+  expect([await run("start"), isOrdered()]).toEqual([0, ordered]);
+  await units.close();
+  units = open();
+  expect([await run("status"), isOrdered()]).toEqual([0, ordered]);
+});
+
+test("a unit that a shutdown stops ahead of the cluster has not failed", async () => {
+  orderAfterCluster("a.service");
+  await run("start");
+  systemd.state = "inactive";
+  expect(await run("status")).toBe(7);
+  systemd.shutsDown = true;
+  systemd.troubles["Reload"] = [...DISK_FULL];
+  expect([await run("status"), await run("stop"), await run("status")]).toEqual([0, 0, 7]);
+});
+
+test("a stop does not wait for a shutdown to reach the cluster", async () => {
+  await run("start");
+  systemd.shutsDown = true;
+  systemd.troubles["Reload"] = [...DISK_FULL];
   expect([await run("stop"), systemd.state]).toEqual([0, "inactive"]);
 });

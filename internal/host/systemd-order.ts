@@ -1,0 +1,28 @@
+import type { Over } from "./systemd-bus.ts";
+import { TARGET } from "./systemd-drop-ins.ts";
+import type { SystemdManager } from "./systemd-manager.ts";
+
+/** What may be running us. */
+const OWN_UNITS = ["pacemaker.service", "pacemaker_remote.service"];
+
+/** The target's stop is queued from the first moment of a shutdown, and waits for ours. */
+export function shutsDown(manager: SystemdManager, over: Over): Promise<boolean> {
+  return manager.hasJob(TARGET, over);
+}
+
+/** Our own unit is stopping, or waits for its turn to. */
+export async function isDraining(manager: SystemdManager, over: Over): Promise<boolean> {
+  const states = await Promise.all(OWN_UNITS.map((unit) => manager.state(unit, over)));
+  return states.includes("deactivating") || shutsDown(manager, over);
+}
+
+/** The units that a shutdown stops ahead of the target. An idle unit passes no order on. */
+export async function unitsAfterTarget(manager: SystemdManager, over: Over): Promise<Set<string>> {
+  const found = new Set(await manager.unitsAfter(TARGET, over));
+  for (const unit of found) {
+    const down = ["inactive", "failed", "not-found"].includes(await manager.state(unit, over));
+    if (down && !(await manager.hasJob(unit, over))) continue;
+    for (const later of await manager.unitsAfter(unit, over)) found.add(later);
+  }
+  return found;
+}
