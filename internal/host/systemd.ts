@@ -164,6 +164,7 @@ async function runJob(task: Task, member: string): Promise<boolean> {
   const { manager, unit, over } = task;
   let job = await manager.enqueue(member, unit, "replace", over).catch(passOverCycle);
   let ordered = true;
+  let waitsUntil = clock.monotonicMs() + (task.dueMs - clock.monotonicMs()) / 4;
   for (;;) {
     // systemd puts a job behind the stop of any unit that is ordered after it: our own, when the machine
     // shuts down, which in turn waits for this job. Then the order has to go.
@@ -172,6 +173,11 @@ async function runJob(task: Task, member: string): Promise<boolean> {
       task.dropIns.remove(unit);
       if (!(await loadDropIns(task)))
         job = await manager.enqueue(member, unit, "ignore-dependencies", over);
+    }
+    // The stop ahead of this one may also be that of a unit which the cluster stops later.
+    if (!ordered && clock.monotonicMs() > waitsUntil && (await shutsDown(manager, over))) {
+      waitsUntil = Infinity;
+      job = await manager.enqueue(member, unit, "ignore-dependencies", over);
     }
     job ??= await manager.enqueue(member, unit, "replace", over);
     const result = await manager.result(job, POLL_MS, over);

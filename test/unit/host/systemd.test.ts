@@ -199,3 +199,9 @@ test("a stop does not wait for a shutdown to reach the cluster", async () => {
   systemd.troubles["Reload"] = [...DISK_FULL];
   expect([await run("stop"), systemd.state]).toEqual([0, "inactive"]);
 });
+
+test("nor for a unit that the shutdown stops first, and the cluster later", async () => {
+  await run("start");
+  systemd.shutsDown = true;
+  expect([await run("stop", 8000), systemd.state]).toEqual([0, "inactive"]);
+}, 30_000);
