@@ -19,7 +19,7 @@ export interface SummaryFacts {
 }
 
 function stack(working: WorkingSet): string {
-  return working.properties.get("cluster-infrastructure") ?? "unknown";
+  return working.properties.configured("cluster-infrastructure") ?? "unknown";
 }
 
 function mixedVersions(working: WorkingSet): boolean {
@@ -86,7 +86,7 @@ export function writeSummary(
 function dcLine(working: WorkingSet, nodeIds: boolean): Span[] {
   const dc = working.dcNode;
   if (dc === null) return [bold("Current DC: "), { text: "NONE", class: "warning" }];
-  const version = working.properties.get("dc-version") ?? "unknown";
+  const version = working.properties.configured("dc-version") ?? "unknown";
   const id = nodeIds && dc.name !== dc.id ? ` (${dc.id})` : "";
   const spans: Span[] = [bold("Current DC: "), { text: `${dc.name}${id} (version ${version}) -` }];
   if (mixedVersions(working)) spans.push({ text: " MIXED-VERSION", class: "warning" });
@@ -225,7 +225,7 @@ function dcXml(working: WorkingSet): Element {
   if (dc === null) return new Element("current_dc", { present: "false" });
   return new Element("current_dc", {
     present: "true",
-    version: working.properties.get("dc-version") ?? "",
+    version: working.properties.configured("dc-version") ?? "",
     name: dc.name,
     id: dc.id,
     with_quorum: flag(working.haveQuorum),

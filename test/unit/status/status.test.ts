@@ -252,3 +252,9 @@ test("fencing is told of with its reason, or not at all", () => {
   for (const action of working.actions) if (action.task === "stonith") action.reason = null;
   expect(nodeChanges(working)).toEqual([]);
 });
+
+test("what a CIB does not say of its cluster is unknown", () => {
+  const cib = running.clone();
+  cib.descendants("cluster_property_set")[0]!.remove();
+  expect(text(cib, ["stack", "dc"])).toMatch(/Stack: unknown.*version unknown/s);
+});
