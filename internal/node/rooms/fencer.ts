@@ -125,7 +125,8 @@ export class FencerRoom {
         effects.emit({ type: "panic" });
       leaving.exit(ExitCode.FATAL);
     } else if (leadership.isDc) effects.toController({ type: "fenced", target, action });
-    else this.#remember(target, action);
+    // An unfencing that was not recorded is done again; an old one may no longer hold.
+    else if (action !== "on") this.#remember(target, action);
   }
 
   /** Nobody here hears of a remote node's return: it would count as fenced while it runs services. */

@@ -1,0 +1,12 @@
+import { expect, test } from "bun:test";
+import { crash, running, service, settle, status } from "./stage.ts";
+
+test("a node that has left is not marked as unfenced by the next DC", () => {
+  const cluster = running({ resources: service("s") });
+  cluster.call("node1", "fence", { node: "node3", action: "on" });
+  settle(cluster);
+  cluster.call("node3", "shutdown", {});
+  cluster.run(10_000);
+  crash(cluster, "node1");
+  expect(status(cluster)).not.toContain("#node-unfenced");
+});
