@@ -6,12 +6,11 @@ export interface Peer {
   port: number;
 }
 
-/** Every node's address on the first link. */
+/** The nodes that have an address on the first link. */
 export function peersOf(config: RingConfig): Peer[] {
   const link = config.settings.links[0]!;
-  return config.settings.nodes.map((node) => ({
-    nodeId: node.nodeId,
-    address: config.addresses.get(node.nodeId)!.get(link.link)!,
-    port: link.port,
-  }));
+  return config.settings.nodes.flatMap(({ nodeId }) => {
+    const address = config.addresses.get(nodeId)?.get(link.link);
+    return address === undefined ? [] : [{ nodeId, address, port: link.port }];
+  });
 }

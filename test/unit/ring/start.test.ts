@@ -1,4 +1,5 @@
 /** What the ring makes of its machine at the start. */
+
 import { afterEach, expect, mock, spyOn, test } from "bun:test";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -11,6 +12,7 @@ import { readAdmitted } from "../../../internal/ring/admitted.ts";
 import { loadConfig } from "../../../internal/ring/config.ts";
 import { PriorityGuard } from "../../../internal/ring/priority.ts";
 import * as resolver from "../../../internal/ring/resolve.ts";
+import { peersOf } from "../../../internal/ring/transport/peers.ts";
 import { UdpTransport } from "../../../internal/ring/transport/udp-multicast.ts";
 import { configOf, confText } from "../../../internal/simulator/ring/conf.ts";
 
@@ -49,6 +51,13 @@ test("a folder within uidgid.d is passed over", async () => {
   const warn = mock();
   await readAdmitted({ ...configOf(TEXT, 71), path: join(folder, "conf") }, warn);
   expect(warn).not.toHaveBeenCalled();
+});
+
+test("over udpu, a listed node without an address is no peer", () => {
+  const more = "nodelist {\nnode {\nnodeid: 99\n}\n}\ntotem {\ntransport: udpu\n}";
+  const config = configOf(`${TEXT}\n${more}`, 71);
+  expect(config.settings.nodes).toHaveLength(3);
+  expect(peersOf(config).map(({ nodeId }) => nodeId)).toEqual([71, 72]);
 });
 
 test("mcastaddr may be a name", async () => {
