@@ -44,7 +44,7 @@ async function escapedMap(cluster: Cluster): Promise<void> {
 
 async function retryPause(cluster: Cluster): Promise<string> {
   const refuse = "*action=reboot*) cut -d' ' -f1 /proc/uptime >>/run/tries; exit 1;;";
-  await addDevice(cluster, "busy", "pcmk_host_list=board", refuse);
+  await addDevice(cluster, "refusing", "pcmk_host_list=board", refuse);
   on("node1", "stonith_admin --reboot board; stonith_admin --cleanup --history board");
   const [first = 0, second = 0] = cluster.nodes
     .flatMap((node) => linesOf(node, "/run/tries"))
