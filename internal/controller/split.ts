@@ -10,26 +10,34 @@ export interface Side {
   expectedVotes: number;
   totalVotes: number;
   neededVotes: number;
+  /** This node shuts down. */
+  stopping: boolean;
 }
 
 /**
- * Whether `target` may be on another side that fences ours right now, and is to go first: the larger
- * side, or of equal ones that with the lowest node id. Who was DC, or runs more, would not do: the
- * sides can differ on that, and then both would go first.
+ * How many turns we wait for a `target` on another side that may fence ours right now. The larger side
+ * goes first, or of equal ones that with the lowest node id. Who was DC, or runs more, would not do: the
+ * sides can differ on that, and then both would go first. A lone node that shuts down would leave nobody
+ * to run the services. Its peer may not know of that, so it lets both ordinary turns pass.
  */
-export function goesFirst(
+export function turnsToWait(
   target: string,
   ours: Side,
   configured: ClusterNode[],
   view: TimedCib,
-): boolean {
+): number {
   const mayHaveQuorum = ours.expectedVotes - ours.totalVotes >= ours.neededVotes;
   const policy = propertiesOf(view).get("no-quorum-policy");
-  if (!mayHaveQuorum && policy !== "ignore") return false;
+  if (!mayHaveQuorum && policy !== "ignore") return 0;
   const theirs = configured.filter(
     ({ nodeId, uuid }) => !ours.members.includes(nodeId) && !isDown(findNodeState(view.cib, uuid)),
   );
-  if (!theirs.some(({ name }) => name === target)) return false;
+  if (!theirs.some(({ name }) => name === target)) return 0;
+  const passed = ours.stopping && ours.members.length === 1 ? 2 : 0;
+  return passed + (goFirst(theirs, ours) ? 1 : 0);
+}
+
+function goFirst(theirs: ClusterNode[], ours: Side): boolean {
   if (theirs.length !== ours.members.length) return theirs.length > ours.members.length;
   return Math.min(...theirs.map(({ nodeId }) => nodeId)) < Math.min(...ours.members);
 }

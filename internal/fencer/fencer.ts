@@ -111,7 +111,7 @@ export class Fencer {
         this.#message(event.from, event.message);
         break;
       case "fence":
-        if (event.targetFirst === true) this.#headStart.grant(event.request);
+        if (event.turns) this.#headStart.grant(event.request, event.turns);
         else this.#fence(event.request);
         break;
       case "confirm":

@@ -21,6 +21,7 @@ const ASK_AGAIN_MS = 3_000;
 interface Wait {
   id: string;
   request: FenceRequest;
+  turns: number;
   sinceMs: number;
 }
 
@@ -48,7 +49,7 @@ export class HeadStart {
     this.#fence = fence;
   }
 
-  grant(request: FenceRequest): void {
+  grant(request: FenceRequest, turns: number): void {
     const { target, action } = request;
     const { configuration } = this.#devices;
     const nodes = [this.#context.self, target];
@@ -59,13 +60,14 @@ export class HeadStart {
     const wait = {
       id: this.#context.newId("f:head-start:"),
       request,
+      turns,
       sinceMs: this.#context.now.monotonicMs,
     };
     this.#waits.add(wait);
     this.#context.log(
       "notice",
       `No fencing delay decides this split, so ${target} goes first: waiting ` +
-        `${Math.round(this.#lengthMs(target) / 1000)}s to ${action} it, unless it has no power`,
+        `${Math.round((turns * this.#lengthMs(target)) / 1000)}s to ${action} it, unless it has no power`,
     );
     this.#waitOn(wait);
     this.#devices.find({ ...request, timeoutMs: SHORTEST_MS }, (devices) => {
@@ -108,7 +110,7 @@ export class HeadStart {
 
   /** The length is taken anew at its end: the device may have shown itself slower meanwhile. */
   #waitOn(wait: Wait): void {
-    const endMs = wait.sinceMs + this.#lengthMs(wait.request.target);
+    const endMs = wait.sinceMs + wait.turns * this.#lengthMs(wait.request.target);
     const leftMs = Math.round(endMs - this.#context.now.monotonicMs);
     if (leftMs > 0) this.#context.setTimer(wait.id, leftMs, () => this.#waitOn(wait));
     else if (this.#end(wait)) this.#fence(wait.request);

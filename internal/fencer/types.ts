@@ -90,8 +90,8 @@ export type FencerEvent =
   /** Cluster nodes that are members of the engine's group now, by name, self included. */
   | { type: "members"; names: string[] }
   | { type: "message"; from: string; message: FenceMessage }
-  /** `targetFirst`: the target may be fencing this node right now, and gets a head start. */
-  | { type: "fence"; request: FenceRequest; targetFirst?: boolean }
+  /** `turns`: the target may be fencing this node right now, and gets so many head starts. */
+  | { type: "fence"; request: FenceRequest; turns?: number }
   /** An administrator swears that the node is down (stonith_admin -C). Answered by `reply`. */
   | { type: "confirm"; requestId: string; target: string; client: string }
   /** Clear the history of one target or of all (stonith_admin --cleanup), on every node. */

@@ -2,7 +2,7 @@ import {
   type DcEffect,
   type DcEvent,
   DesignatedController,
-  goesFirst,
+  turnsToWait,
   withWatchdog,
 } from "../../controller/mod.ts";
 import { printXml } from "../../xml/mod.ts";
@@ -95,10 +95,13 @@ export class ControllerRoom {
     const action = effect.action === "off" || effect.action === "on" ? effect.action : "reboot";
     const client = `pacemaker-controld.${options.pid}`;
     const { quorum } = membership;
+    const { stopping } = this.#parts.leaving;
     const undecided = action !== "on" && !effect.byPriority && quorum !== null;
     effects.toFencer({
       type: "fence",
-      targetFirst: undecided && goesFirst(target, quorum, names.configured, this.#parts),
+      turns: undecided
+        ? turnsToWait(target, { ...quorum, stopping }, names.configured, this.#parts)
+        : 0,
       request: { requestId, target, action, timeoutMs, delayMs, toleranceMs: 0, client },
     });
   }

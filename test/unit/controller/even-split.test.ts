@@ -157,3 +157,19 @@ test.each(["node1", "node2"])(
     expect(fenced(cluster)).toEqual(["node2"]);
   },
 );
+
+test.each([
+  [["node1"], "node2"],
+  [["node2"], "node1"],
+  [["node1", "node2"], "node1"],
+])("a cut while %j shut down: %s alone fences", (leaving, survivor) => {
+  const slow = service("s", ['name="stop" interval="0" timeout="100s"']);
+  const cluster = running({ ...TWO, resources: `<clone id="c">${slow}</clone>` });
+  for (const node of leaving) {
+    cluster.world.script(`${node}/s/stop`, { takesMs: 15_000 });
+    cluster.machine(node).shutDown();
+  }
+  cluster.run(1_000);
+  cut(cluster);
+  expect(shooters(cluster)).toEqual([survivor]);
+});

@@ -129,7 +129,7 @@ export class Cluster {
       client: "test.1",
       ...part,
     };
-    this.send(node, { type: "fence", request, targetFirst });
+    this.send(node, { type: "fence", request, turns: Number(targetFirst) });
     this.deliver();
   }
 
