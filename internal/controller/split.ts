@@ -1,3 +1,4 @@
+import { isTrue } from "../base/mod.ts";
 import { propertiesOf, type TimedCib } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { ClusterNode } from "./dc-types.ts";
@@ -17,8 +18,8 @@ export interface Side {
 /**
  * How many turns we wait for a `target` on another side that may fence ours right now. The larger side
  * goes first, or of equal ones that with the lowest node id. Who was DC, or runs more, would not do: the
- * sides can differ on that, and then both would go first. A lone node that shuts down would leave nobody
- * to run the services. Its peer may not know of that, so it lets both ordinary turns pass.
+ * sides can differ on that, and then both would go first. A lone node that shuts down or is in standby
+ * would run no services. Its peer may not know of that, so it lets both ordinary turns pass.
  */
 export function turnsToWait(
   target: string,
@@ -33,13 +34,26 @@ export function turnsToWait(
     ({ nodeId, uuid }) => !ours.members.includes(nodeId) && !isDown(findNodeState(view.cib, uuid)),
   );
   if (!theirs.some(({ name }) => name === target)) return 0;
-  const passed = ours.stopping && ours.members.length === 1 ? 2 : 0;
+  const self = configured.find(({ nodeId }) => nodeId === ours.members[0]);
+  const idle = ours.stopping || (self !== undefined && inStandby(view.cib, self.uuid));
+  const passed = idle && ours.members.length === 1 ? 2 : 0;
   return passed + (goFirst(theirs, ours) ? 1 : 0);
 }
 
 function goFirst(theirs: ClusterNode[], ours: Side): boolean {
   if (theirs.length !== ours.members.length) return theirs.length > ours.members.length;
   return Math.min(...theirs.map(({ nodeId }) => nodeId)) < Math.min(...ours.members);
+}
+
+function inStandby(cib: Element, uuid: string): boolean {
+  const transient = findNodeState(cib, uuid)?.first("transient_attributes");
+  const permanent = cib.first("configuration")?.first("nodes")?.byId(uuid, "node");
+  const pair = [transient, permanent]
+    .flatMap((owner) => owner?.elements("instance_attributes") ?? [])
+    .filter((set) => set.first("rule") === null)
+    .flatMap((set) => set.elements("nvpair"))
+    .find((each) => each.get("name") === "standby");
+  return isTrue(pair?.get("value"));
 }
 
 function isDown(state: Element | null): boolean {

@@ -1,6 +1,16 @@
 import { expect, test } from "bun:test";
 import type { SimulatedCluster } from "../../../internal/simulator/mod.ts";
-import { crash, fenced, machines, pairs, running, type Setting, service, settle } from "./stage.ts";
+import {
+  crash,
+  fenced,
+  machines,
+  pairs,
+  running,
+  type Setting,
+  service,
+  settle,
+  standby,
+} from "./stage.ts";
 
 const TWO: Setting = { resources: service("s"), nodes: 2, twoNode: true };
 
@@ -170,6 +180,18 @@ test.each([
     cluster.machine(node).shutDown();
   }
   cluster.run(1_000);
+  cut(cluster);
+  expect(shooters(cluster)).toEqual([survivor]);
+});
+
+test.each([
+  [[1], "node2"],
+  [[2], "node1"],
+  [[1, 2], "node1"],
+])("a cut with %j in standby: %s alone fences", (idle, survivor) => {
+  const cluster = running(TWO);
+  for (const nodeId of idle) standby(cluster, nodeId);
+  settle(cluster);
   cut(cluster);
   expect(shooters(cluster)).toEqual([survivor]);
 });
