@@ -112,6 +112,11 @@ export class Administrator {
     return quorate && (members > 1 || !this.#cluster.twoNode);
   }
 
+  /** Of two nodes, one without its engine may hold a newer CIB, from when it was alone. */
+  #lacksPeer(): boolean {
+    return this.#cluster.twoNode && this.#cluster.machines.some(({ node }) => node === null);
+  }
+
   /** `place`: the XPath of what is written, by which {@link delete} takes it back. */
   modify(scope: string, input: string, place = `modify ${scope}`): void {
     const body = { operation: "modify", scope, input, allowCreate: true } as const;
@@ -194,7 +199,7 @@ export class Administrator {
       const word = answer.ok ? "done" : `refused: ${answer.error.message}`;
       this.#note(machine.name, `${what}: ${word}`);
       // What a side without quorum was told it may have to give up when it meets the others.
-      if (!answer.ok || !this.#binding(machine)) again();
+      if (!answer.ok || !this.#binding(machine) || this.#lacksPeer()) again();
     });
   }
 }
