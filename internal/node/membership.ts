@@ -1,4 +1,4 @@
-import { CRM_FEATURE_SET } from "../base/mod.ts";
+import { CRM_FEATURE_SET, isTrue } from "../base/mod.ts";
 import { propertiesOf } from "../cib/mod.ts";
 import {
   type ClusterNode,
@@ -77,18 +77,29 @@ export class Membership {
       const members = quorum.members.length;
       effects.log("notice", `Quorum ${quorum.quorate ? "acquired" : "lost"} (${members} members)`);
     }
-    effects.toController({
-      type: "quorum",
-      quorate: quorum.quorate,
-      exclusive: 2 * quorum.neededVotes > quorum.expectedVotes,
-      ring: quorum.members,
-    });
+    this.#tellQuorum(quorum);
     if (quorum.quorate && !this.#quorumSeen) {
       this.#quorumSeen = true;
       // Mostly quorum comes with new members, and all join anew with them.
       effects.setTimer("node:quorum-seen", QUORUM_SEEN_MS);
     }
     watchers.cluster();
+  }
+
+  /** An outdated record of quorum can arrive after its correction was dropped: the DC looks again. */
+  checkQuorumRecord(): void {
+    const { cib, group, leadership } = this.#parts;
+    if (this.#quorum === null || !leadership.isDc || group.outbox.sending) return;
+    if (isTrue(cib.get("have-quorum")) !== this.#quorum.quorate) this.#tellQuorum(this.#quorum);
+  }
+
+  #tellQuorum(quorum: RingQuorum): void {
+    this.#parts.effects.toController({
+      type: "quorum",
+      quorate: quorum.quorate,
+      exclusive: 2 * quorum.neededVotes > quorum.expectedVotes,
+      ring: quorum.members,
+    });
   }
 
   ringLost(reason: string): void {

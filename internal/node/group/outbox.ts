@@ -54,6 +54,10 @@ export class Outbox {
     return this.#sent.size + this.#held.length + this.#undurable.length;
   }
 
+  get sending(): boolean {
+    return this.#sent.size > 0;
+  }
+
   /** The message to multicast, or null when it waits for the members to agree. */
   add(
     message: Omit<ChangeMessage, "serial">,

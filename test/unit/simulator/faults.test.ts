@@ -223,6 +223,14 @@ describe("random faults", () => {
     });
   }
 
+  test("services start when quorum comes while its absence is still being recorded", () => {
+    const steps =
+      "at 10000: stop-cluster all for 9000\nat 11000: cut node1 | node2 for 9000\nat 30000: end";
+    const script = parseScript(`seed 56\ntwo-node\n${steps}`, COMMAND_NAMES);
+    for (let seed = 51; seed <= 56; seed++)
+      expect(simulate({ seed, nodes: 2, storm: "model", script }).violations).toEqual([]);
+  });
+
   test("what a node changed without quorum does not undo what was acknowledged with it", () => {
     // Nodes that are cut off are changed and so get a higher epoch; they are fenced and come back.
     expect(
