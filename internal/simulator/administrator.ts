@@ -39,8 +39,10 @@ export class Administrator {
     if (machine === null) return;
     const body = { operation: "modify", scope: "crm_config", input, allowCreate: true } as const;
     this.#note(machine.name, `sets ${name}`);
+    // A change that is made at once counts as of now, however long the disk holds up the answer.
+    const madeAlone = machine.node!.synced && !this.#binding(machine);
     machine.request("cib", body, (answer) => {
-      const quorate = this.#binding(machine);
+      const quorate = !madeAlone && this.#binding(machine);
       const word = answer.ok ? "acknowledged" : `refused: ${answer.error.message}`;
       this.#note(machine.name, `${name} ${word}${quorate ? "" : ", no quorum"}`);
       // A side without quorum may have to give up what it was told, as with the originals.
