@@ -95,7 +95,9 @@ export class Stage {
   }
 
   async boot(node: string): Promise<void> {
-    this.#cluster.sandbox("boot", node);
+    // The DC reboots a node that was switched off, if it misses it before the device has answered.
+    const isUp = new RegExp(`^${node}\\b.* up `, "m").test(this.#cluster.sandbox("status"));
+    if (!isUp) this.#cluster.sandbox("boot", node);
     this.#down.delete(node);
     const joined = `cibadmin -Q --xpath "//node_state[@uname='${node}'][@join='member']"`;
     await until(`${node} has joined`, 120_000, () => this.shell(joined).code === 0);
