@@ -9,6 +9,7 @@ import { CMAPCTL_USAGE } from "./cmapctl-usage.ts";
 import { getopt } from "./getopt.ts";
 
 const TYPES = new Set("i8 u8 i16 u16 i32 u32 i64 u64 flt dbl str bin".split(" "));
+const NO_RING = "Failed to initialize the cmap API. Error CS_ERR_LIBRARY";
 const CLEARABLE = ["knet", "ipc", "totem", "schedmiss", "all"];
 
 type Action = "print" | "set" | "delete" | "delete-prefix" | "get" | "load" | "clear" | "track";
@@ -69,7 +70,7 @@ export async function main(argv: string[], name: string): Promise<number> {
     return 1;
   }
   const answer = await ask("cmap", { map });
-  if (!answer.ok) return fail("Failed to initialize the cmap API. Error CS_ERR_LIBRARY");
+  if (!answer.ok) return fail(NO_RING);
   const entries = answer.value;
   switch (action) {
     case "print":
@@ -85,11 +86,11 @@ export async function main(argv: string[], name: string): Promise<number> {
       if (words.length < 3) return fail("At least 3 parameters are expected for set");
       return set(words[0]!, words[1]!, words[2]!);
     case "delete":
-      return remove(words, entries, false);
+      return remove(words, map, false);
     case "delete-prefix":
-      return remove(words, entries, true);
+      return remove(words, map, true);
     case "load":
-      return load(file, entries);
+      return load(file, map);
     case "clear":
       return (await ask("cmap-clear", { what: clear })).ok ? 0 : 1;
     case "track":
@@ -149,12 +150,13 @@ function fits(type: string, value: bigint): boolean {
 async function set(key: string, type: string, text: string): Promise<number> {
   if (!TYPES.has(type)) return fail(`Unknown type ${type}`);
   const integer = /^[iu](8|16|32|64)$/.test(type);
-  const number = integer ? /^-?\d+$/.test(text) : Number.isFinite(Number(text || "x"));
+  const number = integer ? /^[-+]?\d+$/.test(text) : Number.isFinite(Number(text || "x"));
   if (type !== "str" && type !== "bin" && !number) {
     return fail(`${text} is not valid ${type} type value`);
   }
   if (integer && !fits(type, BigInt(text))) return fail(`${text} is not valid ${type} integer`);
   let value: string | number = type === "str" ? text : Number(text);
+  if (integer && !Number.isSafeInteger(value)) value = String(BigInt(text));
   if (type === "bin") {
     try {
       value = readFileSync(text === "-" ? "/dev/stdin" : text, "latin1");
@@ -166,10 +168,12 @@ async function set(key: string, type: string, text: string): Promise<number> {
   return answer.ok ? 0 : fail(`Failed to set key ${key}. Error ${answer.message}`);
 }
 
-async function remove(words: string[], entries: Entry[], prefix: boolean): Promise<number> {
+async function remove(words: string[], map: MapName, prefix: boolean): Promise<number> {
+  const entries = await ask("cmap", { map });
+  if (!entries.ok) return fail(NO_RING);
   let status = 0;
   for (const word of words) {
-    const keys = entries
+    const keys = entries.value
       .map((entry) => entry.key)
       .filter((key) => (prefix ? key.startsWith(word) : key === word));
     if (keys.length === 0 && !prefix) {
@@ -183,7 +187,7 @@ async function remove(words: string[], entries: Entry[], prefix: boolean): Promi
   return status;
 }
 
-async function load(file: string, entries: Entry[]): Promise<number> {
+async function load(file: string, map: MapName): Promise<number> {
   let text: Result<string>;
   try {
     text = decodeSettings(readUserFile(file));
@@ -197,8 +201,8 @@ async function load(file: string, entries: Entry[]): Promise<number> {
     const line = raw.trim();
     if (line === "" || line.startsWith("#")) continue;
     const [key = "", type, ...value] = line.split(/\s+/);
-    if (key.startsWith("^^")) status |= await remove([key.slice(2)], entries, true);
-    else if (key.startsWith("^")) status |= await remove([key.slice(1)], entries, false);
+    if (key.startsWith("^^")) status |= await remove([key.slice(2)], map, true);
+    else if (key.startsWith("^")) status |= await remove([key.slice(1)], map, false);
     else if (type === undefined || value.length === 0) {
       status = fail(`Both type and value for key ${key} are required`);
     } else status |= await set(key, type, value.join(" "));
