@@ -129,11 +129,16 @@ export class Member {
 
   /** Goes on with a configuration that was checked against the running one. */
   apply(config: RingConfig): void {
+    this.applyExceptQuorum(config);
+    if (this.#countsVotes) this.quorum.reconfigure(quorumOptions(config));
+  }
+
+  /** Votes that a user has set at run time stay. */
+  applyExceptQuorum(config: RingConfig): void {
     this.config = config;
     this.transport?.reconfigure(config);
     this.tune(totemSettings(config.settings));
     this.#ports.reconfigured?.();
-    if (this.#countsVotes) this.quorum.reconfigure(quorumOptions(config));
   }
 
   /**

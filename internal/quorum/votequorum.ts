@@ -96,16 +96,20 @@ export class VoteQuorum implements SyncService {
     const before = this.#options;
     this.#options = options;
     this.#waitForAll &&= options.waitForAll;
+    // Votes that we give up may have raised the expected ones above the file's.
+    const expectAnew =
+      options.expectedVotes !== before.expectedVotes || options.votes < this.#us.votes;
+    const changed =
+      options.votes !== this.#us.votes || JSON.stringify(options) !== JSON.stringify(before);
     this.#us.votes = options.votes;
-    if (options.expectedVotes !== before.expectedVotes) {
+    if (expectAnew) {
       this.#us.expectedVotes = options.expectedVotes;
       this.#removing = this.#hasUnlistedMember();
     }
     this.#sendInfo();
     // A node's own word never lowers the votes that others need; these messages do.
-    if (options.expectedVotes !== before.expectedVotes)
-      this.setExpectedVotes(options.expectedVotes);
-    if (JSON.stringify(options) !== JSON.stringify(before)) this.setVotes(this.#me, options.votes);
+    if (expectAnew) this.setExpectedVotes(options.expectedVotes);
+    if (changed) this.setVotes(this.#me, options.votes);
   }
 
   #hasUnlistedMember(): boolean {

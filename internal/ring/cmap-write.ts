@@ -37,7 +37,9 @@ function changeOption(daemon: RingDaemon, key: string, value: string | null): vo
   setKey(tree, key, value);
   const settings = readConf(tree, config.resolved);
   if (!settings.ok) throw new Refusal(`CS_ERR_INVALID_PARAM (${settings.error.message})`);
-  daemon.run(() => daemon.member.apply({ ...config, tree, settings: settings.value }));
+  const changed = { ...config, tree, settings: settings.value };
+  if (key.startsWith("quorum.")) daemon.run(() => daemon.member.apply(changed));
+  else daemon.run(() => daemon.member.applyExceptQuorum(changed));
   // Also where the file says so already: corosync-quorumtool -e may have changed them since.
   const votes = settings.value.quorum.expectedVotes;
   if (key === "quorum.expected_votes" && votes !== null)

@@ -1,6 +1,7 @@
 /** Changes to a running ring: by a reload of corosync.conf, and by writes to the map. */
 
 import { afterAll, beforeAll, describe, expect, setDefaultTimeout, test } from "bun:test";
+import { writeFileSync } from "node:fs";
 import type { RingReply } from "../../internal/host/ring-calls.ts";
 import { askRing } from "../../internal/host/ring-control.ts";
 import { type RecordingClient, Rings } from "./rings.ts";
@@ -127,6 +128,20 @@ describe("corosync-cmapctl -s on a node that waits for the other", () => {
     expect(await keyOf(rings, "runtime.config.totem.consensus")).toBe(12_000);
     rings.tool(1, "corosync-cmapctl", "-d", "totem.token");
     expect(await keyOf(rings, "runtime.config.totem.token")).toBe(3000);
+  });
+
+  test("a key outside quorum leaves the votes that a user gave", async () => {
+    expect(rings.tool(1, "corosync-quorumtool", "-v", "5")).toBe("");
+    await client.until(() => client.quorum?.quorate === true, LIMIT_MS / 4);
+    expect(set("logging.debug", "str", "off")).toBe("");
+    expect(rings.tool(1, "corosync-quorumtool", "-l")).toMatch(/^ +1 +5 /m);
+  });
+
+  test("-p deletes what its earlier lines have set, and keeps all 64 bits", () => {
+    const file = `${rings.socket(1)}.keys`;
+    writeFileSync(file, "my.a u8 +1\n^my.a\nmy.b.c u8 1\n^^my.b\nmy.d u64 18446744073709551615\n");
+    expect(rings.tool(1, "corosync-cmapctl", "-p", file)).toBe("");
+    expect(rings.tool(1, "corosync-cmapctl", "my.")).toBe("my.d (u64) = 18446744073709551615\n");
   });
 
   test("refuses keys that could have no effect, and keeps a user's own", async () => {

@@ -210,6 +210,22 @@ describe("a cluster that changes", () => {
     for (const id of ids) cluster.nodes.get(id)!.reconfigure({ ...BASE, ...options });
   };
 
+  test("a node counts the vote that a reload gives back to it", () => {
+    const cluster = started({}, 1, 2, 3);
+    reload(cluster, {}, 1, 2, 3);
+    cluster.nodes.get(1)!.setVotes(3, 0);
+    reload(cluster, {}, 1, 2, 3);
+    for (const node of cluster.nodes.values()) expect(node.status().totalVotes).toBe(3);
+  });
+
+  test("votes that a reload takes back are no longer expected", () => {
+    const cluster = started({}, 1, 2, 3);
+    cluster.nodes.get(1)!.setVotes(2, 5);
+    reload(cluster, {}, 1, 2, 3);
+    for (const node of cluster.nodes.values())
+      expect(node.status()).toMatchObject({ quorate: true, expectedVotes: 3, neededVotes: 2 });
+  });
+
   test.each(["stopped", "still running"])("four less a node that is %s need two votes", (how) => {
     const cluster = started({}, 1, 2, 3, 4);
     if (how === "stopped") cluster.ring([1, 2, 3]);
