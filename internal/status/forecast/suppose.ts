@@ -1,3 +1,4 @@
+import { Role } from "../../scheduler/mod.ts";
 import type { ClusterCopy } from "./cluster-copy.ts";
 import { setNodePair } from "./pairs.ts";
 import { primitivesNamed } from "./placement.ts";
@@ -21,11 +22,12 @@ export function suppose(copy: ClusterCopy, supposed: Supposition): string | null
   return null;
 }
 
-/** Of a group or clone, the first part that runs fails. */
+/** Of a group or clone, the promoted part fails, or else the first that runs. */
 function fail(copy: ClusterCopy, id: string, node?: string): string | null {
   const parts = primitivesNamed(copy.original, id);
   if (parts.length === 0) return `Resource '${id}' does not exist`;
-  const running = parts.find(({ activeOn }) =>
+  const promoted = parts.filter(({ currentRole }) => currentRole === Role.promoted);
+  const running = [...promoted, ...parts].find(({ activeOn }) =>
     activeOn.some(({ name }) => name === (node ?? name)),
   );
   if (running === undefined) return `Resource '${id}' is not running on ${node ?? "any node"}`;

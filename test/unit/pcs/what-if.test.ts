@@ -1,6 +1,7 @@
 import { expect, test } from "bun:test";
 import { type Supposition, whatIf } from "../../../internal/pcs/mod.ts";
 import {
+  meta,
   type Paper,
   pairs,
   paperCluster,
@@ -131,3 +132,18 @@ test("the service of a dead remote node moves once", async () => {
     { from: "far", to: expect.stringMatching(/^node/) },
   ]);
 });
+
+test.each(["node1", "node2", "node3"])(
+  "the instance that fails is the one promoted on %s",
+  async (node) => {
+    const { outages } = await supposing({ kind: "resource-fails", resource: "db" }, "", {
+      resources: `<clone id="k">${meta("promotable=true")}${service("db")}</clone>`,
+      properties: "stonith-enabled=false",
+      event: (copy) => {
+        copy.setAttribute(node, "master-db", "5");
+        copy.settle();
+      },
+    });
+    expect(outages.filter(({ part }) => part === "promoted")).toMatchObject([{ from: node }]);
+  },
+);
