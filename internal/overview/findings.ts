@@ -33,7 +33,7 @@ function* ofCluster(facts: Facts): Generator<Finding> {
     yield* [...ofNode(facts, node), ...ofHealth(node), ...ofFenceHistory(facts, node)];
   for (const resource of facts.resources)
     yield* [...ofResource(facts, resource), ...ofInstances(facts, resource)];
-  for (const id of facts.moved) yield finding("moved", id, ["resource", "clear", id]);
+  for (const id of facts.moved) yield ofMove(facts, id);
   for (const { node, address } of brokenLinks(facts.ring))
     yield finding("link-down", node, [], address);
 }
@@ -73,6 +73,12 @@ function ofHealth({ name, healthy, attributes }: NodeState): Finding[] {
   if (healthy) return [];
   const reports = Object.entries(attributes).filter(([key]) => key.startsWith("#health"));
   return [finding("unhealthy", name, [], reports.map((pair) => pair.join("=")).join(", "))];
+}
+
+/** pcs has no `clear` for a fence device. */
+function ofMove({ resources }: Facts, id: string): Finding {
+  const isDevice = resources.some((each) => each.id === id && nounOf(each) === "stonith");
+  return finding("moved", id, isDevice ? [] : ["resource", "clear", id]);
 }
 
 function ofStandby({ name, standbyUntil }: NodeState): Finding {

@@ -26,6 +26,14 @@ function parentsOf({ parent }: Resource): Resource[] {
   return parent === null ? [] : [...parentsOf(parent), parent];
 }
 
+/** A primitive's own target-role overrides its group's or clone's, but starts no container. */
+function disablerOf(primitive: Resource, parents: Resource[]): Resource | undefined {
+  const deciding = isDisabled(primitive)
+    ? [...parents, primitive]
+    : parents.filter(({ isBundle }) => isBundle);
+  return deciding.find(isDisabled);
+}
+
 function resourceState(working: WorkingSet, id: string, copies: Resource[]): ResourceState {
   const first = copies[0]!;
   const parents = parentsOf(first);
@@ -33,7 +41,7 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     copy.activeOn.map((node) => ({ node: hostOf(node).name, state: stateOn(copy, node) })),
   );
   const { clone, promotable } = first.top();
-  const disabled = [...parents, first].find(isDisabled);
+  const disabled = disablerOf(first, parents);
   return {
     id,
     agent: agentName(first),

@@ -3,7 +3,8 @@ import { expect, test } from "bun:test";
 import { jsx } from "hono/jsx";
 import { factsOf, judge, type Overview } from "../../internal/overview/mod.ts";
 import { whatIf } from "../../internal/pcs/mod.ts";
-import { unpackStatus } from "../../internal/scheduler/mod.ts";
+import { schedule, unpackStatus } from "../../internal/scheduler/mod.ts";
+import { explainResource } from "../../internal/status/mod.ts";
 import { type Frame, ResourceView, render, WhatIfView } from "../../internal/web/mod.ts";
 import {
   meta,
@@ -185,4 +186,32 @@ test.each<[string, string[], Paper]>([
   ["one that has expired", [], { resources: service("a"), constraints: banUntil("2000-01-01") }],
 ])("%s: %j", (_, kinds, paper) => {
   expect<string[]>(about("a", paper).map(({ kind }) => kind)).toEqual(kinds);
+});
+
+const STARTED = service("a", meta("target-role=Started"));
+
+test.each(["group", "clone"])("a service's own target-role goes before its %s's", (tag) => {
+  const paper = {
+    resources: `<${tag} id="k">${STARTED}</${tag}>`,
+    defaults: "target-role=Stopped",
+  };
+  const constraints = [1, 2, 3].map((n) => ban(`l${n}`, `node${n}`)).join("");
+  expect(about("a", { ...paper, constraints })).toMatchObject([{ kind: "not-running" }]);
+  expect(about("a", paper)).toEqual([]);
+});
+
+test("a disabled bundle has no container for its service", () => {
+  const resources = `<bundle id="k"><podman image="i"/><network control-port="3122"/>${meta("target-role=Stopped")}${STARTED}</bundle>`;
+  expect(about("a", { resources })).toEqual([]);
+});
+
+test("resource clear refuses a fence device, and is not advised for one", () => {
+  const paper = {
+    resources: '<primitive id="k" class="stonith" type="fence_test"/>',
+    constraints: ban("cli-ban-k-on-node2", "node2"),
+  };
+  expect(about("k", paper)).toMatchObject([{ kind: "moved", command: [] }]);
+  const { working } = schedule(paperCluster(paper), { ...TIME, explain: true });
+  const advice = explainResource(working, "k", "node2")[0]?.nodes[0]?.to_change.join();
+  expect(advice).toContain("pcs constraint delete cli-ban-k-on-node2");
 });

@@ -71,11 +71,15 @@ export function removeConstraint(cib: Element, id: string): Remedy[] {
   const apply: Remedy["apply"] = (copy) => constraintOf(copy.cib, id)?.remove();
   const resource = constraint.get("rsc");
   const ban = `cli-ban-${resource}-on-`;
-  if (constraint.id === `cli-prefer-${resource}`) {
+  const clearable =
+    section(cib, "resources")
+      .byId(resource ?? "")
+      ?.get("class") !== "stonith";
+  if (clearable && constraint.id === `cli-prefer-${resource}`) {
     const node = constraint.get("node") ?? constraint.descendants("expression")[0]?.get("value");
     return [{ command: `pcs resource clear ${resource} ${node}`, apply }];
   }
-  if (constraint.id.startsWith(ban)) {
+  if (clearable && constraint.id.startsWith(ban)) {
     return [
       { command: `pcs resource clear ${resource} ${constraint.id.slice(ban.length)}`, apply },
     ];
