@@ -36,6 +36,8 @@ interface Task {
   triesLeft: number;
   fencing: boolean;
   run: string;
+  /** The fencing operation or the executor's run that may withdraw it. */
+  owner: string | null;
   done: (work: Work) => void;
 }
 
@@ -43,6 +45,7 @@ interface Task {
 const RETRY_PAUSE_MS = 1_000;
 
 const DONE = 0;
+const CANCELLED = 1;
 const TIMEOUT = 2;
 const ERROR = 4;
 const NOT_INSTALLED = 7;
@@ -73,6 +76,7 @@ export class Bench {
     target: string | null,
     timeoutMs: number,
     done: (work: Work) => void,
+    owner: string | null = null,
   ): void {
     const info = this.#context.options.agentInfo(device.agent);
     if (action === "reboot" && !supports(device, action, info)) {
@@ -81,7 +85,7 @@ export class Bench {
         `Remapping 'reboot' action targeting ${target} using ${device.id} to 'off' because agent ` +
           `'${device.agent}' does not support reboot`,
       );
-      this.perform(device, "off", target, timeoutMs, done);
+      this.perform(device, "off", target, timeoutMs, done, owner);
       return;
     }
     const fencing = action === "off" || action === "reboot" || action === "on";
@@ -95,6 +99,7 @@ export class Bench {
       triesLeft: actionTries(device, action),
       fencing,
       run: "",
+      owner,
       done,
     };
     this.#enqueue(task);
@@ -111,10 +116,32 @@ export class Bench {
 
   /** A lost node is back: fencing of it that fails is not tried again. */
   spare(target: string): void {
-    const waiting = [...this.#waiting.values()].flat();
-    for (const task of [...waiting, ...this.#running.values(), ...this.#failed.keys()]) {
+    for (const task of this.#tasks()) {
       if (task.target === target && task.fencing && task.action !== "on") task.triesLeft = 0;
     }
+  }
+
+  /** Ends work that nobody waits for any more. An agent that is switching power may finish. */
+  withdraw(owner: string): void {
+    for (const task of this.#tasks()) {
+      if (task.owner !== owner) continue;
+      task.triesLeft = 0;
+      if (!this.#running.has(task.run)) this.#drop(task);
+      else if (!task.fencing) this.#context.emit({ type: "kill", run: task.run });
+    }
+  }
+
+  #drop(task: Task): void {
+    const { id } = task.device;
+    this.#waiting.set(id, this.#waiting.get(id)?.filter((other) => other !== task) ?? []);
+    this.#failed.delete(task);
+    this.#context.clearTimer(`f:retry:${task.run}`);
+    task.done({ ok: false, code: 1, status: CANCELLED, reason: "", output: "", runMs: 0 });
+  }
+
+  #tasks(): Set<Task> {
+    const waiting = [...this.#waiting.values()].flat();
+    return new Set([...waiting, ...this.#running.values(), ...this.#failed.keys()]);
   }
 
   /** True when the run was one of ours. */
@@ -161,7 +188,8 @@ export class Bench {
       this.#running.set(task.run, task);
       this.#active.set(device.id, (this.#active.get(device.id) ?? 0) + 1);
       const info = this.#context.options.agentInfo(task.device.agent);
-      const stdin = agentInput(task.device, task.action, task.target, info);
+      const nodeId = task.target === null ? undefined : this.#context.options.nodeIdOf(task.target);
+      const stdin = agentInput(task.device, task.action, task.target, info, nodeId);
       const { run, timeoutMs } = task;
       this.#context.emit({
         type: "run",

@@ -114,10 +114,13 @@ export function agentInput(
   action: string,
   target: string | null,
   info: FenceAgentInfo | null,
+  nodeId?: number,
 ): string {
   const lines = [`action=${agentAction(device, action)}`];
   if (target !== null) {
     lines.push(`nodename=${target}`);
+    const wantsId = info?.parameters.includes("nodeid") && !("nodeid" in device.parameters);
+    if (wantsId && nodeId !== undefined) lines.push(`nodeid=${nodeId}`);
     const argument = hostArgument(device, info);
     if (argument !== null) lines.push(`${argument}=${portOf(device, target)}`);
   }

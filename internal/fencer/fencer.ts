@@ -123,6 +123,9 @@ export class Fencer {
       case "device":
         this.#device(event);
         break;
+      case "cancel":
+        this.#bench.withdraw(event.run);
+        break;
       case "list":
         this.#list(event.requestId, event.device);
         break;
@@ -353,8 +356,11 @@ export class Fencer {
       return;
     }
     const { action, target, timeoutMs } = order;
-    const start = (): void =>
-      this.#bench.perform(device, action, target, timeoutMs, (work) => answer(this.#outcome(work)));
+    const done = (work: Work): void => answer(this.#outcome(work));
+    // The second half of a reboot is better late than never.
+    const powersUp = action === "on" && this.#history.get(order.operation)?.action === "reboot";
+    const owner = powersUp ? null : order.operation;
+    const start = (): void => this.#bench.perform(device, action, target, timeoutMs, done, owner);
     const delayMs = this.#delayOf(device, order);
     if (delayMs <= 0) {
       start();
@@ -364,7 +370,7 @@ export class Fencer {
       "notice",
       `delaying ${action} of ${target} with ${device.id} by ${delayMs}ms`,
     );
-    this.#context.setTimer(this.#context.newId("f:delay:"), delayMs, start);
+    this.#context.setTimer(`f:delay:${order.operation}`, delayMs, start);
   }
 
   #outcome(work: Work): Outcome {
@@ -388,6 +394,9 @@ export class Fencer {
     const pending = this.#history.get(record.id);
     if (pending !== undefined && record.state === "done") this.#headStart.measure(pending);
     this.#history.witness(record, monotonicMs);
+    // What still waits for its turn would hit the target when it is back.
+    this.#context.clearTimer(`f:delay:${record.id}`);
+    this.#bench.withdraw(record.id);
     const byUs = record.origin === this.#context.self;
     this.#context.emit({ type: "notify", record, byUs });
     const { action, target, delegate, client } = record;
@@ -456,10 +465,11 @@ export class Fencer {
       finish({ ...missing, reason, errno: "ENODEVICE" });
       return;
     }
-    this.#bench.perform(device, "monitor", null, timeoutMs, (work) => {
+    const monitored = (work: Work): void => {
       this.#devices.verify(device.id, work.ok);
       finish(work);
-    });
+    };
+    this.#bench.perform(device, "monitor", null, timeoutMs, monitored, run);
   }
 
   /** Self-fencing needs no agent: it works where it is configured. */

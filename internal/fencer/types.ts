@@ -106,6 +106,8 @@ export type FencerEvent =
       parameters: Record<string, string>;
       timeoutMs: number;
     }
+  /** The executor has given up a run; if it is a device's, `device-done` follows soon. */
+  | { type: "cancel"; run: string }
   /** `stonith_admin --list`: what a device says it can fence; answered by `list-done`. */
   | { type: "list"; requestId: string; device: string }
   | { type: "run-done"; run: string; outcome: SpawnResult }
@@ -139,6 +141,8 @@ export type FencerEffect =
 export interface FencerOptions {
   timeZone: TimeZone;
   nodeName: string;
+  /** A node's id in the ring; remote nodes have none. */
+  nodeIdOf: (name: string) => number | undefined;
   /** Unsigned 32 bits, for pcmk_delay_max. */
   random: () => number;
   /** A fresh operation id. */

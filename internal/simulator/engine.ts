@@ -177,8 +177,10 @@ export class Engine {
         this.#schedule(effect.run, effect.cib);
         return;
       case "run":
-      case "run-fence":
         this.#run(effect);
+        return;
+      case "run-fence":
+        this.#runFence(effect);
         return;
       case "run-unit":
         this.#runUnit(effect);
@@ -263,20 +265,25 @@ export class Engine {
     this.#kills.set(effect.run, kill);
   }
 
-  #run(effect: Extract<NodeEffect, { type: "run" | "run-fence" }>): void {
+  #runFence(effect: Extract<NodeEffect, { type: "run-fence" }>): void {
+    const { queue, world } = this.#context;
+    const { run } = effect;
+    const begunMs = queue.nowMs;
+    const end = (outcome: "exited" | "timeout" | "signalled", code: number): void => {
+      if (!this.#kills.delete(run)) return;
+      const runMs = Math.round(queue.nowMs - begunMs);
+      const printed = world.devicesBabble ? BABBLE : SILENT;
+      this.step({ type: "run-done", run, outcome: { outcome, code, ...printed, runMs } });
+    };
+    this.#kills.set(run, () => queue.after(0, () => end("signalled", 9)));
+    this.#context.fence(this.#machine.name, effect, (code) =>
+      end(code === null ? "timeout" : "exited", code ?? 0),
+    );
+  }
+
+  #run(effect: Extract<NodeEffect, { type: "run" }>): void {
     const { queue, world } = this.#context;
     const { name } = this.#machine;
-    if (effect.type === "run-fence") {
-      const begunMs = queue.nowMs;
-      this.#context.fence(name, effect, (code) => {
-        const runMs = Math.round(queue.nowMs - begunMs);
-        const outcome = code === null ? "timeout" : "exited";
-        const printed = world.devicesBabble ? BABBLE : SILENT;
-        const done = { outcome, code: code ?? 0, ...printed, runMs } as const;
-        this.step({ type: "run-done", run: effect.run, outcome: done });
-      });
-      return;
-    }
     const takes = Math.min(world.begin(name, effect, queue.nowMs), effect.timeoutMs);
     const { agents } = this.#machine;
     const cancel = queue.after(takes, () => {

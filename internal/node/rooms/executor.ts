@@ -55,7 +55,10 @@ export class ExecutorRoom {
     const { effects, remotes } = this.#parts;
     switch (effect.type) {
       case "run":
+        return effects.emit({ ...effect, run: `x/${effect.run}` });
       case "kill":
+        // The agent of a device's monitor is run by the fencer.
+        effects.toFencer({ type: "cancel", run: effect.run });
         return effects.emit({ ...effect, run: `x/${effect.run}` });
       case "unit":
         return effects.emit({ ...effect, type: "run-unit", run: `x/${effect.run}` });

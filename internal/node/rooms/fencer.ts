@@ -30,6 +30,7 @@ export class FencerRoom {
     this.#orders = parts.journal.topic("fencer", z.boolean());
     this.#fencer = new Fencer({
       nodeName: options.nodeName,
+      nodeIdOf: (name) => parts.names.all().find((node) => node.name === name)?.nodeId,
       random: options.random,
       uuid: options.uuid,
       timeZone: options.timeZone,

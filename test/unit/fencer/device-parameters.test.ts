@@ -36,3 +36,11 @@ test.each([
   const run = firstRun({ port }, "off", { parameters: ["plug", "port"] });
   expect(run?.stdin.match(/^(port|plug)=.*/gm)).toEqual([`port=${told}`]);
 });
+
+test("an agent that declares nodeid gets the target's, unless the device sets one", () => {
+  const ids = (own: Record<string, string>, parameters: string[]) =>
+    firstRun(own, "off", { parameters })?.stdin.match(/^nodeid=.*/gm);
+  expect(ids({}, ["nodeid"])).toEqual(["nodeid=3"]);
+  expect(ids({ nodeid: "9" }, ["nodeid"])).toEqual(["nodeid=9"]);
+  expect(ids({}, ["plug"])).toBeNull();
+});

@@ -83,7 +83,8 @@ export class Cluster {
     const agentInfo = () => this.info;
     const common = { random: () => 2500, uuid, agentInfo, watchdogTimeoutMs: this.watchdogMs };
     const timeZone = () => ({ offset: this.offset, name: "" });
-    this.fencers.set(name, new Fencer({ nodeName: name, timeZone, ...common }));
+    const nodeIdOf = (node: string) => Number(node.slice(1));
+    this.fencers.set(name, new Fencer({ nodeName: name, nodeIdOf, timeZone, ...common }));
     this.send(name, { type: "cib", cib: document });
   }
 
