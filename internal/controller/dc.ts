@@ -23,6 +23,8 @@ import { Transition } from "./transition.ts";
 const RESPAWN_MS = 5_000;
 /** Time for a ring that was started again with its engine to find its peers. */
 const MERGE_MS = 3_000;
+/** A network comes back port by port: so long the others may take after the one that brought quorum. */
+const STRAGGLER_MS = 5_000;
 /** How long members may take to join before the DC goes on without them, unless configured. */
 const INTEGRATION_MS = 30_000;
 /** The record of a lost node is awaited so long: a decision without it would count on the node. */
@@ -61,6 +63,7 @@ type Hold =
   | "fenced"
   | "transition-delay"
   | `hand-over:${string}`
+  | `straggler:${string}`
   | `respawn:${string}`;
 
 /**
@@ -283,6 +286,14 @@ export class DesignatedController {
     }
   }
 
+  #awaitStragglers(view: DcView): void {
+    if (!propertiesOf(view).get("stonith-enabled")) return;
+    for (const { uuid, name, nodeId } of this.#options.configured) {
+      const expected = findNodeState(view.cib, uuid)?.get("expected") === "member";
+      if (expected && !this.#ring.has(nodeId)) this.#hold(`straggler:${name}`, STRAGGLER_MS);
+    }
+  }
+
   #onJoined(node: string, view: DcView): void {
     this.#joined.add(node);
     if (!this.#holds.has("integration")) {
@@ -362,6 +373,7 @@ export class DesignatedController {
   #endWaitFor(node: string): void {
     this.#release(`respawn:${node}`);
     this.#release(`hand-over:${node}`);
+    this.#release(`straggler:${node}`);
   }
 
   #onQuorum(quorate: boolean, ring: number[], view: DcView): void {
@@ -375,9 +387,13 @@ export class DesignatedController {
     this.#markPending(arrived, view);
     this.#shortenStartUpInSplit();
     if (quorate && !had) this.#awaitReturn(this.#withoutEngine(), view);
+    if (quorate && !had && ring.length > before.size) this.#awaitStragglers(view);
     // Now it is our stops that the others wait for.
     if (!quorate)
-      for (const { name } of this.#options.configured) this.#release(`hand-over:${name}`);
+      for (const { name } of this.#options.configured) {
+        this.#release(`hand-over:${name}`);
+        this.#release(`straggler:${name}`);
+      }
     const change = quorumChange(view.cib, quorate, had !== quorate);
     if (change !== null) this.#change("membership", [change]);
     for (const nodeId of before) if (!this.#ring.has(nodeId)) this.#onRingLoss(nodeId, view);

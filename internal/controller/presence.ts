@@ -30,7 +30,10 @@ export function lostChanges(
   // Whoever left services running is not to be taken for one that may come back any moment: while
   // it is in the ring the scheduler would promote another beside the instance that runs there.
   const left = orderly && leftRunning(state);
+  // A time would count towards node-pending-timeout, which is not for a node that was let go.
+  const stays = orderly && !isZero(state.get("in_ccm"));
   const lost = {
+    ...(stays ? { inCcm: true } : {}),
     ...(nodeDown || left ? { inCcm: 0 } : {}),
     crmd: 0,
     join: "down" as const,
@@ -65,6 +68,7 @@ export function recalledChanges(
   // The crash may have come before its leaving was recorded.
   const input = state.clone().set("crmd", "0").set("join", "down");
   if (!inRing || leftRunning(state)) input.set("in_ccm", "0");
+  else if (!isZero(state.get("in_ccm"))) input.set("in_ccm", "true");
   input.first("transient_attributes")?.remove();
   // Fails, as it should, when the node's own join overtakes it.
   return [{ operation: "create", scope: "status", input }];
