@@ -72,7 +72,9 @@ export function deviceAnswer(
   done: Extract<FencerEffect, { type: "device-done" | "list-done" }>,
 ): LocalAnswer {
   if (done.type === "device-done") {
-    const { code, stdout, error } = done.outcome;
+    const { outcome, stdout, error } = done.outcome;
+    // An agent that could not be started has no exit code.
+    const code = outcome === "failed" ? ExitCode.ERROR : done.outcome.code;
     return { ok: true, value: { code, output: stdout, exitReason: error ?? null } };
   }
   const output = done.targets.map((target) => `${target}\n`).join("");
