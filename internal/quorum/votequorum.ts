@@ -240,11 +240,11 @@ export class VoteQuorum implements SyncService {
     this.#nodes.set(info.nodeId, node);
     const quorateThere = (info.flags & NodeFlag.quorate) !== 0;
     const leaving = (info.flags & NodeFlag.leaving) !== 0;
+    let decrease = leaving && this.#mayDownscale();
     node.flags = info.flags;
     node.votes = info.votes;
     node.state = leaving ? "leaving" : "member";
-    let decrease = leaving && this.#options.allowDownscale;
-    if (!this.#quorate && quorateThere) {
+    if (!this.#quorate && quorateThere && !leaving) {
       // A quorate partition knows better how many votes there are.
       decrease = true;
       this.#adoptExpected(info.expectedVotes);
@@ -263,6 +263,13 @@ export class VoteQuorum implements SyncService {
       this.#recalculate(false, false);
     }
     if (changed && !this.#syncing) this.#report();
+  }
+
+  /** A minority that shrank would get a quorum of its own. A new ring may not have been counted yet. */
+  #mayDownscale(): boolean {
+    if (!this.#options.allowDownscale) return false;
+    this.#recalculate(false, false);
+    return this.#quorate;
   }
 
   /** Members without quorum are counted with our own expected votes, so theirs follow. */

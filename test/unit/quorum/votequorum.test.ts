@@ -288,4 +288,15 @@ describe("a cluster that changes", () => {
     });
     expect(quorate).toEqual([true, true, true, false]);
   });
+
+  test.each(["after", "during"])("allow_downscale: a stop %s a cut helps no minority", (when) => {
+    const cluster = started({ allowDownscale: true, expectedVotes: 3 }, 1, 2, 3, 4, 5, 6, 7);
+    if (when === "after") cluster.ring([1, 2, 3], [4, 5, 6, 7]);
+    // Without a ring nobody hears of it before the next synchronization.
+    else cluster.ring();
+    cluster.nodes.get(3)!.announceLeaving();
+    cluster.ring([1, 2, 3], [4, 5, 6, 7]);
+    cluster.ring([1, 2], [4, 5, 6, 7]);
+    expect(cluster.quorate(1, 2, 4)).toEqual([false, false, true]);
+  });
 });
