@@ -9,6 +9,7 @@ export * from "./parse.ts";
 export * from "./print.ts";
 export * from "./read.ts";
 export { interfaceSections, MOST_LINKS } from "./read-links.ts";
+export { checkLoggers } from "./read-logging.ts";
 export { addressNames, type Resolved } from "./read-nodes.ts";
 export * from "./tree.ts";
 export * from "./unsupported.ts";

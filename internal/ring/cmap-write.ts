@@ -1,11 +1,21 @@
 /** Writes to the map: a key of the ring's own takes effect or is refused, a user's key is kept. */
 
 import { Limits } from "../base/mod.ts";
-import { type CmapValue, copySection, isLiveKey, readConf, setKey } from "../corosync-conf/mod.ts";
+import {
+  type CmapValue,
+  type CorosyncConfig,
+  checkLoggers,
+  copySection,
+  isLiveKey,
+  newSection,
+  readConf,
+  setKey,
+} from "../corosync-conf/mod.ts";
 import { ADMITTING_KEY } from "./admitted.ts";
 import { clearStats } from "./cmap.ts";
 import type { RingDaemon } from "./daemon.ts";
 import { Refusal } from "./requests.ts";
+import { checkSupported } from "./transport/supported.ts";
 
 const RING_OWN =
   /^(totem|quorum|nodelist|system|runtime|stats|config|uidgid|internal_configuration)\./;
@@ -37,6 +47,8 @@ function changeOption(daemon: RingDaemon, key: string, value: string | null): vo
   setKey(tree, key, value);
   const settings = readConf(tree, config.resolved);
   if (!settings.ok) throw new Refusal(`CS_ERR_INVALID_PARAM (${settings.error.message})`);
+  const useless = value === null ? null : whyUseless(key, value, settings.value);
+  if (useless !== null) throw new Refusal(`CS_ERR_INVALID_PARAM (${useless})`);
   const changed = { ...config, tree, settings: settings.value };
   if (key.startsWith("quorum.")) daemon.run(() => daemon.member.apply(changed));
   else daemon.run(() => daemon.member.applyExceptQuorum(changed));
@@ -44,6 +56,22 @@ function changeOption(daemon: RingDaemon, key: string, value: string | null): vo
   const votes = settings.value.quorum.expectedVotes;
   if (key === "quorum.expected_votes" && votes !== null)
     daemon.run(() => quorum.setExpectedVotes(votes));
+}
+
+function whyUseless(key: string, value: string, settings: CorosyncConfig): string | null {
+  const link = /^totem\.interface\.(\d)\./.exec(key)?.[1];
+  const links = settings.transport === "knet" ? settings.links : [];
+  if (link !== undefined && !links.some((one) => one.link === Number(link)))
+    return `there is no knet link ${link}`;
+  try {
+    checkSupported(settings);
+  } catch (error) {
+    return (error as Error).message;
+  }
+  // By itself: the running file may have wrong words of its own.
+  const alone = newSection("");
+  setKey(alone, key, value);
+  return checkLoggers(alone);
 }
 
 function keep({ userKeys }: RingDaemon, key: string, entry: CmapValue | null): void {

@@ -94,6 +94,16 @@ describe("a reload", () => {
     expect(await keyOf(rings, key)).toBe(value);
     expect(await keyOf(rings, "runtime.config.totem.token")).toBe(6000);
   });
+
+  test.each([
+    ["logging.syslog_priority", "loud", "unknown syslog priority"],
+    ["logging.logger_subsys.QUORUM.debug", "much", "unknown value for debug"],
+    ["totem.knet_compression_model", "gzip", "gzip is not supported"],
+    ["totem.interface.3.knet_link_priority", "5", "no knet link 3"],
+  ])("a write to the map is checked too: %s %s", async (key, value, complaint) => {
+    expect(rings.tool(1, "corosync-cmapctl", "-s", key, "str", value)).toContain(complaint);
+    expect(await keyOf(rings, key)).toBeUndefined();
+  });
 });
 
 describe("corosync-cmapctl -s on a node that waits for the other", () => {
