@@ -18,5 +18,5 @@ export function agentVariables(settings: Settings): Record<string, string> {
 export function logFile(settings: Settings): string | null {
   const configured = settings["PCMK_logfile"];
   if (configured === "none" || configured === "/dev/null") return null;
-  return underRoot(configured ?? join(Paths.logFolder, "pacemaker.log"));
+  return underRoot(configured || join(Paths.logFolder, "pacemaker.log"));
 }

@@ -7,7 +7,7 @@ import { Paths, underRoot } from "../../internal/host/paths.ts";
 import { readCredentials } from "../../internal/host/remote/credentials.ts";
 import { RemotedHost } from "../../internal/host/remoted-host.ts";
 import { asDaemon, type Daemon, stopOnSignals } from "../engine/daemon.ts";
-import { agentVariables } from "../engine/environment.ts";
+import { agentVariables, type Settings } from "../engine/environment.ts";
 import { daemonOptions } from "../engine/options.ts";
 import { errOut } from "../io.ts";
 import { firstProcessDuty, runAsInit, takeContainerVariables } from "./first-process.ts";
@@ -68,15 +68,21 @@ async function awaitCredentials({ settings, log }: Omit<Daemon, "agents">): Prom
   }
 }
 
+export function listenAddress(settings: Settings): { address: string; port: number } {
+  return {
+    address: settings["PCMK_remote_address"] || anyAddress(),
+    port: Number(settings["PCMK_remote_port"] || DEFAULT_PORT),
+  };
+}
+
 async function runRemoted({ settings, log, agents }: Daemon): Promise<number> {
-  const port = Number(settings["PCMK_remote_port"] ?? DEFAULT_PORT);
+  const { address, port } = listenAddress(settings);
   if (!Number.isInteger(port) || port < 1 || port > 65_535) {
     errOut(`pacemaker-remoted: PCMK_remote_port is no port number\n`);
     return 78;
   }
   await awaitCredentials({ settings, log });
   mkdirSync(underRoot(Paths.runFolder), { recursive: true });
-  const address = settings["PCMK_remote_address"] ?? anyAddress();
   let host: RemotedHost;
   try {
     host = new RemotedHost({
