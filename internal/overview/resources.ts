@@ -31,7 +31,9 @@ function disablerOf(primitive: Resource, parents: Resource[]): Resource | undefi
   const deciding = isDisabled(primitive)
     ? [...parents, primitive]
     : parents.filter(({ isBundle }) => isBundle);
-  return deciding.find(isDisabled);
+  const found = deciding.find(isDisabled);
+  // What a bundle makes inherits its target-role, and no command knows it by name.
+  return found?.parent?.isBundle ? found.parent : found;
 }
 
 function resourceState(working: WorkingSet, id: string, copies: Resource[]): ResourceState {
