@@ -4,6 +4,7 @@ import {
   factsOf,
   Problem,
   type Supposition,
+  spareLinks,
   unknownName,
 } from "../../internal/overview/mod.ts";
 import { whatIf } from "../../internal/pcs/mod.ts";
@@ -55,25 +56,26 @@ function cannotHappen(cause: string): Problem {
 /** To the others, a node that loses its last link has died. */
 async function linkCut(cib: Element, node: string, cut: number): Promise<Forecast> {
   const ring = await readRing();
-  const member = ring?.members.find(({ name }) => name === node);
-  if (ring === null || member === undefined)
+  if (!ring?.members.some(({ name }) => name === node))
     throw cannotHappen(`'${node}' is no member of the ring`);
   if (!ring.links.some(({ link }) => link === cut)) throw cannotHappen(`There is no link ${cut}`);
-  const ends = member.nodeId === ring.nodeId ? ring.members : [member];
-  const spare = ring.links.find(
-    ({ link, peers }) =>
-      link !== cut &&
-      peers.every((peer) => peer.connected || !ends.some(({ name }) => name === peer.node)),
-  );
-  if (spare !== undefined) return unchanged(cib, `${node} stays connected by link ${spare.link}.`);
-  if (ring.members.length === 1) return unchanged(cib, `${node} is alone already.`);
-  const forecast = await foresee(cib, { kind: "node-dies", node });
-  forecast.warnings.unshift(
-    `This is the last link of ${node}. It is cut off, and may run its services until it is fenced or stops them.`,
-  );
-  if (ring.members.filter(({ nodeId }) => nodeId !== 0).length === 2) {
-    forecast.unknowns.push(`Which of the two nodes wins. Here ${node} loses.`);
+  const spares = spareLinks(ring, node, cut);
+  if (spares.length === 0) return unchanged(cib, `${node} is alone already.`);
+  const lost = spares.filter(({ link }) => link === undefined).map(({ peer }) => peer);
+  if (lost.length === 0) {
+    const links = [...new Set(spares.map(({ link }) => link))].join(" and ");
+    return unchanged(cib, `${node} stays connected by link ${links}.`);
   }
+  const forecast = await foresee(cib, { kind: "node-dies", node });
+  const partly = lost.length < spares.length;
+  forecast.warnings.unshift(
+    partly
+      ? `This is the last link known to work between ${node} and ${lost.join(", ")}. One side would have to leave the cluster.`
+      : `This is the last link of ${node}. It is cut off, and may run its services until it is fenced or stops them.`,
+  );
+  if (partly) forecast.unknowns.push(`Which side leaves. Here ${node} does.`);
+  if (spares.length === 1)
+    forecast.unknowns.push(`Which of the two nodes wins. Here ${node} loses.`);
   return forecast;
 }
 

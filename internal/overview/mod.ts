@@ -1,6 +1,7 @@
 export { Change, changeBetween } from "./events.ts";
 export { factsOf, noFacts } from "./facts.ts";
 export { brokenLinks, judge, nounOf } from "./findings.ts";
+export { spareLinks } from "./link-cut.ts";
 export { metric, type Sample } from "./metric-text.ts";
 export * from "./model.ts";
 export { historyOf } from "./operations.ts";
