@@ -22,6 +22,15 @@ export function diskDigest(cib: Element): string {
   return md5(` ${printXml(cib)}\n`);
 }
 
+/**
+ * {@link diskDigest} of a file in its own spelling. Pacemaker before 2.1.8 escaped other characters,
+ * the apostrophe among them, and signed what it wrote, less line breaks and indentation.
+ */
+export function spelledDiskDigest(text: string): string {
+  const compact = text.replace(/(<!--.*?-->)|\n */gs, "$1");
+  return md5(` ${compact}\n`);
+}
+
 function printFiltered(element: Element, out: string[]): void {
   out.push("<", element.name);
   const attributes = element.attributes;

@@ -13,7 +13,7 @@ export { readableCib, type View, viewOf } from "./acl-view.ts";
 export { sameElement } from "./compare.ts";
 export * from "./dates/mod.ts";
 export { type DiffOptions, diffCib } from "./diff.ts";
-export { cibDigest, diskDigest } from "./digest.ts";
+export { cibDigest, diskDigest, spelledDiskDigest } from "./digest.ts";
 export { Editor } from "./editor.ts";
 export { type CibFailure, CibFailures } from "./failure.ts";
 export { holdsGuestConnection } from "./guest-connection.ts";

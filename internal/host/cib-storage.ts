@@ -1,7 +1,7 @@
 import { existsSync, fsyncSync, linkSync, lstatSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { Limits } from "../base/mod.ts";
-import { diskDigest } from "../cib/mod.ts";
+import { diskDigest, spelledDiskDigest } from "../cib/mod.ts";
 import type { Ground } from "../node/mod.ts";
 import { decodeXml, Element, parseXml, printXml } from "../xml/mod.ts";
 import { disk } from "./disk.ts";
@@ -151,7 +151,8 @@ export class CibStorage {
       .map((sum) => sum.trim());
     // As the original: a CIB without a digest beside it was put there by hand, and is taken.
     const digest = diskDigest(cib);
-    if (expected.length > 0 && !expected.includes(digest)) {
+    const fits = (sum: string): boolean => sum === digest || sum === spelledDiskDigest(text.value);
+    if (expected.length > 0 && !expected.some(fits)) {
       return { state: "bad", reason: "its digest does not match" };
     }
     if (cib.first("status") === null) cib.append(new Element("status"));

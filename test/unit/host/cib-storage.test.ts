@@ -64,6 +64,23 @@ describe("the CIB on disk", () => {
     });
   }
 
+  test("signed by Pacemaker 2.1.5, which spells apostrophes otherwise: taken unless changed", () => {
+    const text = `<cib epoch="7">
+  <configuration>
+    <!-- it's <a> <b> " -->
+    <nvpair id="a" value="-c &apos;x &gt; 1&apos;"/>
+    <nvpair id="b" value="Zürich's > Bern"/>
+  </configuration>
+</cib>
+`;
+    writeFileSync(join(folder, "cib.xml"), text);
+    writeFileSync(join(folder, "cib.xml.sig"), "03196429ef25c7b899c255505b506a9b");
+    const { cib, remarks } = new CibStorage(folder).load();
+    expect([cib.get("epoch"), remarks]).toEqual(["7", []]);
+    writeFileSync(join(folder, "cib.xml"), text.replace("> Bern", ">  Bern"));
+    expect(new CibStorage(folder).load().cib.get("epoch")).toBe("0");
+  });
+
   test("backups are numbered up to their limit, and then from the beginning", () => {
     saved(1);
     writeFileSync(join(folder, "cib.last"), `${Limits.cibBackups - 1}`);
