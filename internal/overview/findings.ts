@@ -30,7 +30,12 @@ function* ofCluster(facts: Facts): Generator<Finding> {
     yield finding("maintenance-mode", "", ["property", "set", "maintenance-mode=false"]);
   yield* ofFencing(facts);
   for (const node of facts.nodes)
-    yield* [...ofNode(facts, node), ...ofHealth(node), ...ofFenceHistory(facts, node)];
+    yield* [
+      ...ofNode(facts, node),
+      ...ofHealth(node),
+      ...ofUnmanaged(facts, node),
+      ...ofFenceHistory(facts, node),
+    ];
   for (const resource of facts.resources)
     yield* [...ofResource(facts, resource), ...ofInstances(facts, resource)];
   for (const id of facts.moved) yield ofMove(facts, id);
@@ -79,6 +84,18 @@ function ofHealth({ name, healthy, attributes }: NodeState): Finding[] {
 function ofMove({ resources }: Facts, id: string): Finding {
   const isDevice = resources.some((each) => each.id === id && nounOf(each) === "stonith");
   return finding("moved", id, isDevice ? [] : ["resource", "clear", id]);
+}
+
+/** A shutdown does not stop them; only maintenance keeps it from waiting for what they hold up. */
+function ofUnmanaged(facts: Facts, { name, state, maintenance }: NodeState): Finding[] {
+  if (state !== "offline" && state !== "leaving") return [];
+  const ids = facts.resources
+    .filter(({ managed, instances }) => !managed && instances.some(({ node }) => node === name))
+    .filter(({ serving }) => state === "leaving" || !serving)
+    .map(({ id }) => id);
+  if (state === "offline") return ids.map((id) => finding("left-behind", id, [], name));
+  if (ids.length === 0 || maintenance || facts.maintenance) return [];
+  return [finding("leaving-unstopped", name, [], ids.join(", "))];
 }
 
 function ofStandby({ name, standbyUntil }: NodeState): Finding {

@@ -61,6 +61,12 @@ export const FINDINGS = {
     "{0} is not running after a failure",
     "Repair the cause, then clean up.",
   ],
+  "left-behind": [
+    "critical",
+    "resource",
+    "{0} was left on a node that is offline",
+    "Nobody knows whether it runs. Start that node first: managing it again before can get the node fenced.",
+  ],
   "not-running": ["critical", "resource", "{0} is not running", "Its page says why."],
   "not-promoted": ["critical", "resource", "{0} is promoted nowhere", "Its page says why."],
   hidden: [
@@ -80,6 +86,12 @@ export const FINDINGS = {
     "fencing",
     "{0} is being fenced",
     "Its services move as soon as it is fenced.",
+  ],
+  "leaving-unstopped": [
+    "warning",
+    "node",
+    "{0} is shutting down with unmanaged resources",
+    "They can hold up the shutdown until the node is fenced. Manage them again.",
   ],
   offline: ["warning", "node", "{0} is offline", "Switch it on, and start the cluster on it."],
   disconnected: [

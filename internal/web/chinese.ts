@@ -135,6 +135,12 @@ export const CHINESE = {
   "It may be unable to fail over until you clear that.": "清除该约束之前，它可能无法故障转移。",
   "{0} is joining": "{0} 正在加入",
   "{0} is shutting down": "{0} 正在关闭",
+  "{0} was left on a node that is offline": "{0} 被留在离线的节点上",
+  "Nobody knows whether it runs. Start that node first: managing it again before can get the node fenced.":
+    "无法得知它是否仍在运行。请先启动该节点：提前恢复管理可能导致该节点被隔离。",
+  "{0} is shutting down with unmanaged resources": "{0} 正在关闭，但仍有未受管理的资源",
+  "They can hold up the shutdown until the node is fenced. Manage them again.":
+    "它们可能阻塞关闭，直到该节点被隔离。请恢复对它们的管理。",
   "Its services move first.": "其服务会先转移。",
   "It needs power, pacemaker_remote and an enabled connection.":
     "它需要通电、运行 pacemaker_remote，并启用其连接资源。",

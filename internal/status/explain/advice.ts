@@ -19,6 +19,8 @@ export class Adviser {
   exhausted = false;
   readonly #working: WorkingSet;
   readonly #outcomes = new Map<string, WorkingSet>();
+  /** The nodes that each command of a plan has fenced, beside those that were due before it. */
+  readonly #victims = new Map<string, string[][]>();
   readonly #trialsMax: number;
 
   constructor(working: WorkingSet) {
@@ -32,7 +34,7 @@ export class Adviser {
     const plan: Remedy[] = [];
     const isNew = ({ command }: Remedy) => plan.every((each) => each.command !== command);
     for (let state = this.after(plan); state !== null; state = this.after(plan)) {
-      if (goal.reached(state)) return this.#pruned(plan, goal);
+      if (goal.reached(state)) return this.#cautioned(this.#pruned(plan, goal));
       const next = [...goal.candidates(state)].find(isNew);
       if (next === undefined || plan.length === COMMANDS_MAX) break;
       plan.push(next);
@@ -42,23 +44,40 @@ export class Adviser {
 
   /** The cluster at rest after these commands; null when no trial is left. */
   after(plan: readonly Remedy[]): WorkingSet | null {
-    const key = plan.map(({ command }) => command).join("\n");
+    const key = keyOf(plan);
     const known = this.#outcomes.get(key);
     if (known !== undefined) return known;
     this.exhausted ||= this.#outcomes.size >= this.#trialsMax;
     if (this.exhausted) return null;
     const { cib, options, nodesByName } = this.#working;
-    // Who has the time to ask about a lost node has found that fencing it does not work.
-    const canFence = (_cib: unknown, node: string) => nodesByName.get(node)?.online !== false;
+    const targets = new Set<string>();
+    const canFence = (_cib: unknown, node: string) => {
+      targets.add(node);
+      // Who has the time to ask about a lost node has found that fencing it does not work.
+      return nodesByName.get(node)?.online !== false;
+    };
     const copy = new ClusterCopy(cib, { ...options, canFence });
     // The cluster is quicker than whoever types the next command.
     let state = copy.settle();
+    const victims: string[][] = [];
     for (const remedy of plan) {
+      const due = targets.size;
       remedy.apply(copy);
       state = copy.settle();
+      victims.push([...targets].slice(due));
     }
+    this.#victims.set(key, victims);
     this.#outcomes.set(key, state);
     return state;
+  }
+
+  #cautioned(plan: Remedy[]): Remedy[] {
+    return plan.map((remedy, i) => {
+      const victims = this.#victims.get(keyOf(plan))?.[i] ?? [];
+      if (victims.length === 0) return remedy;
+      const caution = `only if ${victims.join(", ")} may be fenced for it`;
+      return { ...remedy, first: remedy.first ? `${remedy.first}, and ${caution}` : caution };
+    });
   }
 
   #pruned(plan: Remedy[], goal: Goal): Remedy[] {
@@ -70,6 +89,10 @@ export class Adviser {
     }
     return plan;
   }
+}
+
+function keyOf(plan: readonly Remedy[]): string {
+  return plan.map(({ command }) => command).join("\n");
 }
 
 /** A line for each command. */

@@ -3,6 +3,7 @@ import { attributeDoubts } from "./agent-attributes.ts";
 import { ClusterCopy } from "./cluster-copy.ts";
 import { findOrderLoop } from "./order-loop.ts";
 import { placementOf, primitivesOf, serviceName } from "./placement.ts";
+import { returnDoubts, shutdownWarnings } from "./shutdowns.ts";
 import type { Forecast, ForecastOutage, ForecastStep } from "./types.ts";
 
 /** Lets a copy come to rest, and tells what came of all that was done to it. */
@@ -36,6 +37,7 @@ function outageKey({ resource, part, from, to }: ForecastOutage): string {
 function* warnings(before: WorkingSet, after: WorkingSet): Iterable<string> {
   const loop = findOrderLoop(after);
   if (loop !== null) yield `The ${loop.text}. In this loop nothing can be started or moved.`;
+  yield* shutdownWarnings(before, after);
   if (!after.nodes.some((node) => node.online)) return;
   if (before.haveQuorum && !after.haveQuorum) yield "The nodes that are left would have no quorum.";
   if (after.config.fencingEnabled && !after.haveFencing) {
@@ -59,6 +61,7 @@ function* unknowns(
   steps: readonly ForecastStep[],
 ): Iterable<string> {
   yield* attributeDoubts(copy.original, atRest, steps);
+  yield* returnDoubts(copy.original, atRest);
   const promotable = atRest.resources.flatMap(primitivesOf).filter((each) => each.top().promotable);
   const scored = new Set(promotable.map(serviceName));
   const failed = new Set(copy.original.failedOps.map(({ xml }) => xml.parent?.id));

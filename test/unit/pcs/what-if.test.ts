@@ -1,5 +1,6 @@
 import { expect, test } from "bun:test";
 import { type Supposition, whatIf } from "../../../internal/pcs/mod.ts";
+import { setNodePair, setPair } from "../../../internal/status/forecast/pairs.ts";
 import {
   meta,
   type Paper,
@@ -147,3 +148,22 @@ test.each(["node1", "node2", "node3"])(
     expect(outages.filter(({ part }) => part === "promoted")).toMatchObject([{ from: node }]);
   },
 );
+
+test.each<[Partial<Paper>, RegExp]>([
+  [{}, /^$/],
+  [
+    {
+      event: ({ cib }) => setPair(cib.byId("web")!, "meta_attributes", "is-managed", "false"),
+    },
+    /^node1 cannot shut down while it runs ip, web\b.*fenced/,
+  ],
+  [
+    {
+      event: ({ cib }) => setNodePair(cib, "node1", "instance_attributes", "maintenance", "on"),
+    },
+    /^node1 leaves without stopping ip, web\b/,
+  ],
+])("a shutdown warns of what it does not stop (%#)", async (paper, warning) => {
+  const { warnings } = await supposing({ kind: "node-stops", node: "node1" }, "node1", paper);
+  expect(warnings.join()).toMatch(warning);
+});
