@@ -86,16 +86,16 @@ function ofMove({ resources }: Facts, id: string): Finding {
   return finding("moved", id, isDevice ? [] : ["resource", "clear", id]);
 }
 
-/** A shutdown does not stop them; only maintenance keeps it from waiting for what they hold up. */
+/** Neither standby nor a shutdown stops them. In maintenance that is intended. */
 function ofUnmanaged(facts: Facts, { name, state, maintenance }: NodeState): Finding[] {
-  if (state !== "offline" && state !== "leaving") return [];
+  if (state !== "offline" && state !== "leaving" && state !== "standby") return [];
   const ids = facts.resources
     .filter(({ managed, instances }) => !managed && instances.some(({ node }) => node === name))
-    .filter(({ serving }) => state === "leaving" || !serving)
+    .filter(({ serving }) => state !== "offline" || !serving)
     .map(({ id }) => id);
   if (state === "offline") return ids.map((id) => finding("left-behind", id, [], name));
   if (ids.length === 0 || maintenance || facts.maintenance) return [];
-  return [finding("leaving-unstopped", name, [], ids.join(", "))];
+  return [finding(`${state}-unstopped`, name, [], ids.join(", "))];
 }
 
 function ofStandby({ name, standbyUntil }: NodeState): Finding {

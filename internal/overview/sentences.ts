@@ -93,6 +93,12 @@ export const FINDINGS = {
     "{0} is shutting down with unmanaged resources",
     "They can hold up the shutdown until the node is fenced. Manage them again.",
   ],
+  "standby-unstopped": [
+    "warning",
+    "node",
+    "{0} is on standby, but still runs unmanaged resources",
+    "Manage them again before you switch it off.",
+  ],
   offline: ["warning", "node", "{0} is offline", "Switch it on, and start the cluster on it."],
   disconnected: [
     "warning",

@@ -21,7 +21,16 @@ const BACK = /^(?:Engine of node (\S+) .*started|Connected to remote node (\S+))
 const SILENCE = /^Token has not been received in (\d+) ms/;
 const REMOTE_SILENCE = /: it kept silent for (\d+) s$/;
 const WHY_FENCED = / node (\S+) will be fenced: (.*)/;
-const RELEVANT = [LOST, FENCED, BACK, SILENCE, WHY_FENCED, /^Quorum lost|^A new membership/];
+const ESCALATED = /^The orderly stop took too long/;
+const RELEVANT = [
+  ESCALATED,
+  LOST,
+  FENCED,
+  BACK,
+  SILENCE,
+  WHY_FENCED,
+  /^Quorum lost|^A new membership/,
+];
 /** Nodes notice the same split within this time. */
 const SAME_SPLIT_MS = 10_000;
 
@@ -115,10 +124,18 @@ function silence(report: Line, node: string, lines: Line[]): Loss {
   return { atMs: report.atMs, silentMs, node, text, fenced: false, backMs: null };
 }
 
+function whyFenced(node: string, before: Line[]): string | undefined {
+  const sinceStart = before.slice(before.findLastIndex((line) => nodeIn(BACK, line) === node) + 1);
+  if (sinceStart.some((line) => line.node === node && ESCALATED.test(line.text)))
+    return "its shutdown took longer than shutdown-escalation";
+  const decided = before.findLast((line) => nodeIn(WHY_FENCED, line) === node);
+  return WHY_FENCED.exec(decided?.text ?? "")?.[2];
+}
+
 function fencing({ atMs, text: told }: Line, node: string, lines: Line[]): Loss {
   const client = FENCED.exec(told)![2]!;
-  const decided = lines.findLast((line) => line.atMs <= atMs && nodeIn(WHY_FENCED, line) === node);
-  const why = client.startsWith("pacemaker-controld") && WHY_FENCED.exec(decided?.text ?? "")?.[2];
+  const before = lines.filter((line) => line.atMs <= atMs);
+  const why = client.startsWith("pacemaker-controld") && whyFenced(node, before);
   const text = `${node} was fenced${why ? `: ${why}` : ` at the request of ${client}`}`;
   return { atMs, silentMs: atMs, node, text, fenced: true, backMs: null };
 }

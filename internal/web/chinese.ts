@@ -141,6 +141,9 @@ export const CHINESE = {
   "{0} is shutting down with unmanaged resources": "{0} 正在关闭，但仍有未受管理的资源",
   "They can hold up the shutdown until the node is fenced. Manage them again.":
     "它们可能阻塞关闭，直到该节点被隔离。请恢复对它们的管理。",
+  "{0} is on standby, but still runs unmanaged resources":
+    "{0} 处于待机状态，但仍在运行未受管理的资源",
+  "Manage them again before you switch it off.": "关机前请先恢复对它们的管理。",
   "Its services move first.": "其服务会先转移。",
   "It needs power, pacemaker_remote and an enabled connection.":
     "它需要通电、运行 pacemaker_remote，并启用其连接资源。",

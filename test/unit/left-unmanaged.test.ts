@@ -1,23 +1,30 @@
-/** A node stops its cluster software while it runs a resource that is not managed. */
+/** A node shuts down or goes on standby while it runs a resource that is not managed. */
 import { expect, test } from "bun:test";
 import { factsOf, judge } from "../../internal/overview/mod.ts";
 import { schedule, unpackStatus } from "../../internal/scheduler/mod.ts";
 import { setPair } from "../../internal/status/forecast/pairs.ts";
 import { ClusterCopy, explainResource, forecastOf } from "../../internal/status/mod.ts";
+import type { Line } from "../../internal/timeline/log-lines.ts";
+import { lossesOf } from "../../internal/timeline/losses.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 import { paperCluster, service, TIME } from "../harness/paper-cluster.ts";
 
-function afterStop(unmanaged: string, fencing = true): Element {
+function withUnmanaged(unmanaged: string, fencing = true): Element {
   return paperCluster({
     resources: `<group id="g">${service("a")}${service("b")}</group>
       <primitive id="f" class="stonith" type="fence_test"/>`,
     properties: `stonith-enabled=${fencing}`,
     event: (copy) => {
       setPair(copy.cib.byId(unmanaged)!, "meta_attributes", "is-managed", "false");
-      copy.stopNode("node1");
-      copy.settle();
     },
   });
+}
+
+function afterStop(unmanaged: string, fencing = true): Element {
+  const copy = new ClusterCopy(withUnmanaged(unmanaged, fencing), TIME);
+  copy.stopNode("node1");
+  copy.settle();
+  return copy.cib;
 }
 
 test.each([
@@ -41,4 +48,32 @@ test("whether it still runs when the node comes back is not foretold", () => {
   const copy = new ClusterCopy(afterStop("g"), TIME);
   copy.startNode("node1");
   expect(forecastOf(copy).unknowns.join()).toContain("Whether node1 still runs a, b");
+});
+
+test("standby does not empty the node, and both the forecast and the first screen say so", () => {
+  const copy = new ClusterCopy(withUnmanaged("b"), TIME);
+  copy.setAttribute("node1", "standby", "on");
+  expect(forecastOf(copy).warnings).toEqual(["On standby, node1 would still run a, b."]);
+  const { findings } = judge(factsOf(unpackStatus(copy.cib, TIME), "node2"));
+  expect(findings[0]).toMatchObject({ kind: "standby-unstopped", severity: "warning" });
+});
+
+test("a stop that was given up is the cause of the fencing after it, and of no later one", () => {
+  const fenced = [
+    "Cluster node node1 will be fenced: peer is no longer part of the cluster",
+    "reboot of node1 by node2 for pacemaker-controld.7 succeeded",
+  ];
+  const texts = [
+    "The orderly stop took too long and is given up",
+    ...fenced,
+    "Engine of node node1 started",
+    ...fenced,
+  ];
+  const lines = texts.map(
+    (text, atMs) => ({ text, atMs, node: fenced.includes(text) ? "node2" : "node1" }) as Line,
+  );
+  expect(lossesOf(lines).map(({ text }) => text)).toEqual([
+    "node1 was fenced: its shutdown took longer than shutdown-escalation",
+    "node1 was fenced: peer is no longer part of the cluster",
+  ]);
 });

@@ -1,4 +1,4 @@
-/** What comes of resources that a node does not stop when it shuts down. */
+/** What comes of resources that a node does not stop when it shuts down or goes on standby. */
 import type { Node, WorkingSet } from "../../scheduler/mod.ts";
 import { serviceName } from "./placement.ts";
 
@@ -8,6 +8,8 @@ export function* shutdownWarnings(before: WorkingSet, atRest: WorkingSet): Itera
     if (online && shutdown && !isRemote) {
       yield `${name} cannot shut down while it runs ${activeNames(node)}, which cannot be stopped now. It waits until shutdown-escalation has passed, and may then be fenced.`;
     }
+    if (online && node.standby && !before.nodesByName.get(name)?.standby)
+      yield `On standby, ${name} would still run ${activeNames(node)}.`;
     if (hasLeft(node) && before.nodesByName.get(name)?.online) {
       yield `${name} leaves without stopping ${activeNames(node)}. If the machine goes down, no other node takes over.`;
     }
