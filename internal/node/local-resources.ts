@@ -182,6 +182,7 @@ export class LocalResources {
     const action = readAction(parsed.value);
     const { resource } = action;
     if (resource === null) return acknowledged(transitionKey, false);
+    resource.id = this.#nameHere(resource.id, resource.longId);
     switch (action.operation) {
       case "cancel":
         return this.#cancel(action, resource.id, transitionKey);
@@ -195,6 +196,13 @@ export class LocalResources {
       default:
         return this.#operate(action, transitionKey, nowMs);
     }
+  }
+
+  /** An instance from the time when its clone was globally unique still goes by its number. */
+  #nameHere(id: string, longId: string | null): string {
+    if (longId === null || this.#running.has(id)) return id;
+    if (this.#running.has(longId)) return longId;
+    return this.#known.has(longId) && !this.#known.has(id) ? longId : id;
   }
 
   /** Stops the connection to a remote node, which takes no time. */

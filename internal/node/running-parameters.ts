@@ -40,6 +40,10 @@ export class RunningParameters {
     return [...this.#byResource.values()];
   }
 
+  has(resource: string): boolean {
+    return this.#byResource.has(resource);
+  }
+
   inherit(running: Iterable<OperationRequest>): void {
     for (const request of running) {
       this.#byResource.set(request.resource, request);

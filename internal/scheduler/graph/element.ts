@@ -126,7 +126,8 @@ function primitiveFields(resource: Resource): Fields {
     const long = historyId !== null && historyId !== configId ? historyId : resource.id;
     fields.push("id", configId, "long-id", long);
   } else {
-    fields.push("id", resource.id);
+    // Not its id where only the member of a clone is unique: those instances are numbered anew.
+    fields.push("id", resource.nameInHistory);
   }
   for (const name of ["class", "provider", "type"]) {
     const value = resource.xml.get(name);

@@ -29,3 +29,20 @@ test("a refresh of the node keeps the history and the monitor of what is spared"
       .map(({ id }) => id),
   ).toEqual(["box-0"]);
 });
+
+test.each([
+  { known: [], running: [], name: "u" },
+  { known: ["u:0", "u:1"], running: [], name: "u:1" },
+  { known: ["u", "u:1"], running: ["u:1"], name: "u:1" },
+  { known: ["u", "u:1"], running: ["u"], name: "u" },
+])("a clone that was unique is stopped under the name it has here: %j", (given) => {
+  const local = new LocalResources({ uuid: "1", name: "node1" });
+  const requests = (operation: string, names: string) => {
+    const xml = `<rsc_op operation="${operation}"><primitive ${names} class="ocf" type="u"/></rsc_op>`;
+    const { executor } = local.execute(xml, "", 0);
+    return executor.flatMap((order) => (order.type === "execute" ? [order.request] : []));
+  };
+  for (const id of given.known) local.adopt(new Element("lrm_resource", { id }));
+  for (const id of given.running) local.inherit(requests("start", `id="${id}"`));
+  expect(requests("stop", 'id="u" long-id="u:1"')).toMatchObject([{ resource: given.name }]);
+});
