@@ -54,6 +54,8 @@ export function decisionItems(summary: string[]): string[] {
 
 /** How a fencing ended; null for any other line. */
 export function fencingText(text: string): string | null {
+  const confirmed = /^off of (\S+) by a human for \S+ succeeded$/.exec(text)?.[1];
+  if (confirmed !== undefined) return `somebody confirmed by hand that ${confirmed} is off`;
   const [, action, target, end] =
     /^(reboot|off) of (\S+) (?:by \S+ )?for \S+ (succeeded|failed.*)$/.exec(text) ?? [];
   return action === undefined ? null : `fencing (${action}) of ${target} ${end}`;

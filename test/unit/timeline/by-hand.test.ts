@@ -1,4 +1,5 @@
 import { expect, test } from "bun:test";
+import { fencingText } from "../../../internal/timeline/events.ts";
 import { printXml } from "../../../internal/xml/mod.ts";
 import { paperCluster, service } from "../../harness/paper-cluster.ts";
 import { absences, BEGIN_MS, operation, records, timeline } from "./records.ts";
@@ -43,4 +44,10 @@ test("after a restore, a version's number stands for two changes", () => {
     "somebody w",
     "bob z",
   ]);
+});
+
+test("a confirmation by hand is told as the end of a fencing", () => {
+  expect(fencingText("off of node2 by a human for stonith_admin.7 succeeded")).toBe(
+    "somebody confirmed by hand that node2 is off",
+  );
 });
