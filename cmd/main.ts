@@ -37,8 +37,8 @@ async function run(face: Face, argv: string[], name: string): Promise<number> {
     return usageCode(name);
   }
   reportUncaught(name);
-  const module = await face.load();
   try {
+    const module = await face.load();
     return await module.main(argv, name);
   } catch (error) {
     // A daemon under systemd is not run again by hand: its report goes into the journal.
@@ -46,5 +46,7 @@ async function run(face: Face, argv: string[], name: string): Promise<number> {
   }
 }
 
-process.exitCode = await door(process.argv0, process.argv.slice(2));
+process.exitCode = await door(process.argv0, process.argv.slice(2)).catch((error: unknown) =>
+  reportDefect("muster", error, true),
+);
 if (process.exitCode !== undefined) process.exit(process.exitCode);

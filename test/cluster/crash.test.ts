@@ -39,6 +39,12 @@ test("an abort does not send the reader to the runtime's makers", async () => {
   expect(said).not.toMatch(/GitHub|bun\.report|Bun's team/);
 });
 
+test.each(["--version", "--help"])("muster %s to a full disk says so", (word) => {
+  const done = Bun.spawnSync(["sh", "-c", 'exec "$0" "$1" >/dev/full', musterBinary, word]);
+  expect(`${done.stderr}`).toBe("muster: Could not write: No space left on device\n");
+  expect(done.exitCode).toBe(74);
+});
+
 const WITHOUT_PROC = [
   "unshare",
   "-rm",
