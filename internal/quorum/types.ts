@@ -4,8 +4,9 @@ export interface QuorumOptions {
   enabled: boolean;
   votes: number;
   expectedVotes: number;
-  /** The nodes whose votes add up to `expectedVotes`; absent where that was given as a number. */
+  /** The node list, and the sum of its votes. A file may give other `expectedVotes` beside it. */
   listed?: readonly number[];
+  listedVotes?: number;
   twoNode: boolean;
   waitForAll: boolean;
   lastManStanding: boolean;

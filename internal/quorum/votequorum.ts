@@ -102,14 +102,20 @@ export class VoteQuorum implements SyncService {
     const changed =
       options.votes !== this.#us.votes || JSON.stringify(options) !== JSON.stringify(before);
     this.#us.votes = options.votes;
-    if (expectAnew) {
-      this.#us.expectedVotes = options.expectedVotes;
-      this.#removing = this.#hasUnlistedMember();
-    }
+    const shrunk = (options.listedVotes ?? 0) < (before.listedVotes ?? 0);
+    if (expectAnew) this.#us.expectedVotes = options.expectedVotes;
+    if (expectAnew || shrunk) this.#removing = this.#hasUnlistedMember();
     this.#sendInfo();
     // A node's own word never lowers the votes that others need; these messages do.
     if (expectAnew) this.setExpectedVotes(options.expectedVotes);
+    else if (shrunk) this.#forgetRemovedVotes();
     if (changed) this.setVotes(this.#me, options.votes);
+  }
+
+  /** Not below the list's votes: a low `expected_votes` would give a minority quorum. */
+  #forgetRemovedVotes(): void {
+    const votes = Math.max(this.#options.expectedVotes, this.#options.listedVotes ?? 0);
+    if (votes < this.status().highestExpected) this.setExpectedVotes(votes);
   }
 
   #hasUnlistedMember(): boolean {
@@ -150,6 +156,8 @@ export class VoteQuorum implements SyncService {
     if (nowMs >= this.#reloadDue) this.#reloadEnds();
     if (nowMs < this.#lastManDue) return;
     this.#lastManDue = Infinity;
+    // A new ring may not have been counted yet.
+    this.#recalculate(false, false);
     if (!this.#quorate) return;
     this.#recalculate(true, true);
     this.#report();
@@ -167,7 +175,7 @@ export class VoteQuorum implements SyncService {
     this.#report();
     if (!this.#removing || this.#hasUnlistedMember()) return;
     this.#removing = false;
-    this.setExpectedVotes(this.#options.expectedVotes);
+    this.#forgetRemovedVotes();
   }
 
   /** Unless a member brings quorum along, the one that remembers the largest cluster is right. */

@@ -299,4 +299,21 @@ describe("a cluster that changes", () => {
     cluster.ring([1, 2], [4, 5, 6, 7]);
     expect(cluster.quorate(1, 2, 4)).toEqual([false, false, true]);
   });
+
+  test("a stopped node is removed beside a low expected_votes: only a majority gains", () => {
+    const cluster = started({ expectedVotes: 1, listedVotes: 4 }, 1, 2, 3, 4);
+    cluster.ring([1], [2, 3]);
+    reload(cluster, { expectedVotes: 1, listedVotes: 3 }, 1, 2, 3);
+    expect(cluster.quorate(1, 2, 3)).toEqual([false, true, true]);
+  });
+
+  test("last_man_standing: a window that ends while a minority forms gives it nothing", () => {
+    const cluster = started({ lastManStanding: true }, 1, 2, 3, 4, 5);
+    cluster.ring([1, 2, 3, 4]);
+    const node = cluster.nodes.get(1)!;
+    node.syncInit({ ring: { rep: 1, seq: 12 }, members: [1], transitional: [1] });
+    node.tick(10_000);
+    cluster.ring([1], [2, 3, 4]);
+    expect(cluster.quorate(1, 2)).toEqual([false, true]);
+  });
 });

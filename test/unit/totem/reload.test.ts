@@ -48,3 +48,27 @@ test.each([
 test("a list of which most nodes are absent does end the quorum", () => {
   expect(reload(file(3_000), file(3_000, [1, 2, 3, 4, 5, 6, 7])).quorate).toEqual([true, false]);
 }, 120_000);
+
+test.each([
+  [3, 3],
+  [4, 3],
+  [1, 1],
+])(
+  "expected_votes: %i, then %i: the vote of a removed node is expected no more",
+  (before, after) => {
+    const expecting = (votes: number, nodes: number[]): string =>
+      `${file(1_000, nodes)}\nquorum {\nexpected_votes: ${votes}\n}\n`;
+    let text = expecting(before, [1, 2, 3, 4]);
+    const world = new World({ seed: 1, nodes: 4, file: (id) => ({ text, takesMs: 10 * id }) });
+    world.weather.loss = 0;
+    world.agenda.runUntil(15_000);
+    const staying = [1, 2, 3].map((id) => world.up.get(id)!);
+    text = expecting(after, [1, 2, 3]);
+    staying[0]!.process.run(() => staying[0]!.member.reconfiguration.everywhere(() => {}));
+    world.agenda.runUntil(35_000);
+    for (const { member } of staying)
+      expect(member.lastQuorum).toMatchObject({ totalVotes: 3, expectedVotes: 3, neededVotes: 2 });
+    expect(world.up.get(4)!.member.lastQuorum?.quorate).toBe(false);
+  },
+  120_000,
+);
