@@ -18,6 +18,8 @@ import { errOut } from "../io.ts";
 
 export const FOLDER = "/var/lib/pcsd";
 const PAM_SERVICE = "pcsd";
+/** Asked for now: once an upgrade has replaced the file, the runtime would answer "PATH (deleted)". */
+const EXECUTABLE = process.execPath;
 const PAM_TIMEOUT_MS = 60_000;
 const COMMAND_TIMEOUT_MS = 3_600_000;
 const LONGEST_MESSAGE = 1_000;
@@ -78,7 +80,7 @@ async function groupsOf(user: string): Promise<string[]> {
 async function login(user: string, password: string): Promise<string[] | null> {
   if (user === "" || password === "" || password.includes("\0")) return null;
   const checked = await run(
-    [process.execPath, "pam-check", PAM_SERVICE, user],
+    [EXECUTABLE, "pam-check", PAM_SERVICE, user],
     password,
     {},
     PAM_TIMEOUT_MS,
