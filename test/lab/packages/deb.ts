@@ -74,6 +74,20 @@ function noteServiceRequests(root: Root): void {
 const REMOTE_STARTED = "grep 'pacemaker_remote.service start' /tmp/requests";
 
 export const DEB_ORDERS: Order[] = [
+  order(
+    "copies",
+    "base",
+    step(
+      "ours, a dated copy and a backup of pcsd",
+      `${install("new.deb")}; cd /etc/corosync; touch corosync.conf.20261201 corosync.conf.1798000000`,
+      (root) => root.configure(),
+    ),
+    step(
+      "purge leaves the copy",
+      "apt-get purge muster",
+      (root) => void root.must('test "$(ls /etc/corosync)" = corosync.conf.20261201'),
+    ),
+  ),
   order("masked", "reference", originals, oursAfterMask),
   order("bare", "base", mainJob, lastPurge),
   order("there-and-back", "reference", originals, ours, tidy, upgrade, back, purge),
