@@ -1,6 +1,6 @@
 /** What is done to all services at once. */
 import { lab, must, on, until } from "../machines.ts";
-import { allOnline, holderOf, rest } from "../services.ts";
+import { allOnline, holderOf } from "../services.ts";
 import type { Service } from "./recipes.ts";
 
 const LIMIT_S = 300;
@@ -23,10 +23,17 @@ export interface Fault {
 /** All nodes and services are up, and all copies in step. */
 export async function whole({ nodes, services }: Pick<Scene, "nodes" | "services">): Promise<void> {
   await slowly("all nodes are online", () => allOnline("node1", nodes.length));
-  await rest("node1", LIMIT_S);
+  await idle("node1");
   for (const { name, tend = () => true } of services) {
     await slowly(`${name} is whole`, () => tend(nodes) && holderOf(`${name}-ip`, "node1") !== null);
   }
+}
+
+/** The original's `--wait` can go on for ever after a ban of a promoted instance, while its DC is idle. */
+function idle(node: string): Promise<number> {
+  const dcIdle = 'crmadmin -q -S "$(crmadmin -q -D)" 2>&1 | grep -q S_IDLE';
+  const line = `crm_resource --wait --timeout 15 || { ${dcIdle} && sleep 3 && ${dcIdle}; }`;
+  return slowly("the cluster comes to rest", () => on(node, line).ok);
 }
 
 /** Asking costs processor time that the services need. */
@@ -39,7 +46,7 @@ export async function gather(nodes: string[], services: Service[]): Promise<Scen
   const victim = holderOf(`${services[0]!.name}-ip`, "node1")!;
   const scene = { nodes, services, victim, other: nodes.find((node) => node !== victim)! };
   forEach(scene, ({ movable }) => `crm_resource --move -r ${movable} -N ${victim} || [ $? = 108 ]`);
-  await rest(victim, LIMIT_S);
+  await idle(victim);
   forEach(scene, ({ movable }) => `crm_resource --clear -r ${movable}`);
   await whole(scene);
   return scene;
@@ -87,7 +94,7 @@ function restart({ services, other }: Scene): void {
 async function disable(scene: Scene): Promise<void> {
   const all = scene.services.map(({ resource }) => resource).join(" ");
   must(scene.other, `pcs resource disable ${all}`);
-  await rest(scene.other, LIMIT_S);
+  await idle(scene.other);
   must(scene.other, `pcs resource enable ${all}`);
 }
 
