@@ -1,10 +1,9 @@
 import { INFINITY_SCORE, Limits } from "../base/mod.ts";
 import { propertiesOf } from "../cib/mod.ts";
-import { bootstrapChanges, quorumChange } from "./bootstrap.ts";
+import { bootstrapChanges } from "./bootstrap.ts";
 import { ActionRunner } from "./dc-actions.ts";
 import type {
   ChangeReason,
-  ClusterNode,
   DcEffect,
   DcEvent,
   DcOptions,
@@ -12,23 +11,15 @@ import type {
   HistoryResult,
 } from "./dc-types.ts";
 import { readGraph } from "./graph.ts";
-import { HAND_OVER_MS, stopsByItself } from "./hand-over.ts";
+import { Holds } from "./holds.ts";
 import { findNodeState } from "./node-state.ts";
-import { arrivedChange, isZero, lostChanges, neverJoined, unseenChange } from "./presence.ts";
 import { renumberChanges } from "./renumber.ts";
+import { Roster } from "./roster.ts";
 import { endsLock } from "./shutdown-lock.ts";
 import { Transition } from "./transition.ts";
 
-/** How long a node whose engine died may take to start it again before it counts as failed. */
-const RESPAWN_MS = 5_000;
-/** Time for a ring that was started again with its engine to find its peers. */
-const MERGE_MS = 3_000;
-/** A network comes back port by port: so long the others may take after the one that brought quorum. */
-const STRAGGLER_MS = 5_000;
 /** How long members may take to join before the DC goes on without them, unless configured. */
 const INTEGRATION_MS = 30_000;
-/** The record of a lost node is awaited so long: a decision without it would count on the node. */
-const LOSS_MS = 2_000;
 /** The same of a node's fencing: a decision without its record would fence it once more. */
 const FENCED_MS = 2_000;
 /** After a failure its fail count is awaited so long, since the scheduler needs both. */
@@ -53,19 +44,6 @@ export type DcState =
   | "S_TRANSITION_ENGINE"
   | "S_IDLE";
 
-/** Why scheduling has to wait. */
-type Hold =
-  | "integration"
-  | "start-up"
-  | "loss"
-  | "fail-count"
-  | "fencing-failed"
-  | "fenced"
-  | "transition-delay"
-  | `hand-over:${string}`
-  | `straggler:${string}`
-  | `respawn:${string}`;
-
 /**
  * The designated controller: brings members in, has the scheduler decide whenever something
  * changed, walks what it decided, and records who is lost. A `step(event)` machine; all it knows
@@ -75,16 +53,9 @@ export class DesignatedController {
   #options: DcOptions;
   #out: DcEffect[] = [];
   #state: DcState = "S_NOT_DC";
-  #members: ClusterNode[] = [];
-  #ring = new Set<number>();
-  #quorate = false;
-  #hadQuorum = false;
-  /** We have quorum, and so no other side has. */
-  #soleQuorum = false;
   #joined = new Set<string>();
-  #holds = new Set<Hold>();
-  /** Nodes whose loss was recorded: the ring and the group each tell of it. */
-  #lost = new Set<string>();
+  readonly #holds: Holds;
+  readonly #roster: Roster;
   /** Number of scheduler runs, and of transitions: each run that was walked has its own. */
   #run = 0;
   #runPending = false;
@@ -98,8 +69,18 @@ export class DesignatedController {
 
   constructor(options: DcOptions) {
     this.#options = options;
-    const isMember = (node: string) => this.#members.some((member) => member.name === node);
-    this.#actions = new ActionRunner(options, isMember, (effect) => this.#out.push(effect));
+    const isMember = (node: string) => this.#roster.members.some((member) => member.name === node);
+    const emit = (effect: DcEffect): void => void this.#out.push(effect);
+    this.#actions = new ActionRunner(options, isMember, emit);
+    this.#holds = new Holds(emit);
+    this.#roster = new Roster(options, this.#holds, {
+      emit,
+      isFencing: (node) => this.#actions.isFencing(node),
+      reconsider: (abortFor) => {
+        if (abortFor !== null) this.#abort(abortFor);
+        this.#wanted = true;
+      },
+    });
   }
 
   get state(): DcState {
@@ -114,8 +95,7 @@ export class DesignatedController {
 
   #dispatch(event: DcEvent, view: DcView): void {
     if (event.type === "quorum") {
-      this.#soleQuorum = event.quorate && event.exclusive;
-      this.#onQuorum(event.quorate, event.ring, view);
+      this.#onQuorum(event, view);
       return;
     }
     if (event.type === "elected") {
@@ -128,7 +108,7 @@ export class DesignatedController {
         this.#onDeposed();
         return;
       case "integrating":
-        this.#members = event.members;
+        this.#roster.members = event.members;
         this.#integrate(view);
         return;
       case "left":
@@ -177,15 +157,15 @@ export class DesignatedController {
 
   #onElected(event: Extract<DcEvent, { type: "elected" }>, view: DcView): void {
     this.#log("notice", `State transition: ${this.#options.nodeName} is the Designated Controller`);
-    this.#members = event.members;
-    this.#ring = new Set(event.ring);
+    this.#roster.members = event.members;
+    this.#roster.ring = new Set(event.ring);
     this.#transition = null;
     this.#runPending = false;
-    this.#holds.clear();
-    if (event.fresh) this.#holdForStartUp(event.uptimeMs, view);
+    this.#holds.releaseAll();
+    if (event.fresh) this.#roster.holdForStartUp(event.uptimeMs, view);
     this.#integrate(view);
     if (event.joining) return;
-    for (const { uuid, name } of this.#members) {
+    for (const { uuid, name } of this.#roster.members) {
       if (findNodeState(view.cib, uuid)?.get("join") === "member") this.#joined.add(name);
     }
     this.#endIntegration();
@@ -196,60 +176,42 @@ export class DesignatedController {
     this.#state = "S_NOT_DC";
     this.#transition = null;
     this.#runPending = false;
-    for (const hold of this.#holds) this.#out.push({ type: "clear-timer", id: hold });
-    this.#holds.clear();
+    this.#holds.releaseAll();
     this.#actions.reset();
     this.#out.push({ type: "clear-timer", id: "recheck" });
     // A tool asks the next DC again.
     this.#waiters = [];
   }
 
-  /** Nodes that may only be late to start are not yet missing: nobody is fenced for being second. */
-  #holdForStartUp(uptimeMs: number, view: DcView): void {
-    const left = propertiesOf(view).get("dc-deadtime") - uptimeMs;
-    if (left > 0) this.#hold("start-up", left);
-    this.#releaseStartUpWhenComplete();
-    this.#shortenStartUpInSplit();
-  }
-
-  /** After a crash the missing side is not booting: it may have quorum too, and our head start runs. */
-  #shortenStartUpInSplit(): void {
-    const split = this.#quorate && !this.#soleQuorum && this.#withoutEngine().length === 0;
-    if (split && this.#options.leftovers && this.#holds.has("start-up"))
-      this.#hold("start-up", MERGE_MS);
-  }
-
-  #releaseStartUpWhenComplete(): void {
-    const present = new Set(this.#members.map((node) => node.nodeId));
-    if (this.#options.configured.every((node) => present.has(node.nodeId))) {
-      this.#release("start-up");
-    }
-  }
-
   /** All members join (again): their state and history go into the CIB that was agreed on. */
   #integrate(view: DcView): void {
     this.#state = "S_INTEGRATION";
-    // After a crash here, another engine may have crashed too: only the journal excuses a peer.
-    if (!this.#options.leftovers) this.#markPending(this.#withoutEngine(), view);
+    this.#roster.markEngineless(view);
     this.#bootstrap(view);
-    this.#markAbsent(view);
+    this.#roster.markAbsent(view);
     this.#joined.clear();
     this.#transition?.abort(INFINITY_SCORE, "node join");
     this.#wanted = true;
-    this.#lost.clear();
-    for (const member of this.#members) this.#endWaitFor(member.name);
-    this.#releaseStartUpWhenComplete();
-    this.#hold("integration", integrationMs(view));
+    this.#roster.welcomeMembers();
+    this.#holds.add("integration", integrationMs(view));
   }
 
   #bootstrap(view: DcView): void {
-    const renumbered = renumberChanges(view.cib, [...this.#members, ...this.#options.configured]);
+    const renumbered = renumberChanges(view.cib, [
+      ...this.#roster.members,
+      ...this.#options.configured,
+    ]);
     if (renumbered.length > 0) {
       this.#log("notice", "The CIB has nodes under other ids than corosync.conf: correcting it");
       this.#change("bootstrap", renumbered);
     }
-    const self = this.#members.find((node) => node.name === this.#options.nodeName);
-    const changes = bootstrapChanges(view.cib, this.#options, self?.uuid ?? "", this.#quorate);
+    const self = this.#roster.members.find((node) => node.name === this.#options.nodeName);
+    const changes = bootstrapChanges(
+      view.cib,
+      this.#options,
+      self?.uuid ?? "",
+      this.#roster.quorate,
+    );
     if (changes.length > 0) this.#change("bootstrap", changes);
   }
 
@@ -259,39 +221,7 @@ export class DesignatedController {
     this.#state = "S_INTEGRATION";
     this.#bootstrap(view);
     for (const node of [...nodes, this.#options.nodeName]) this.#joined.delete(node);
-    this.#hold("integration", integrationMs(view));
-  }
-
-  #withoutEngine(): ClusterNode[] {
-    const engines = new Set(this.#members.map((node) => node.nodeId));
-    return this.#options.configured.filter(
-      ({ nodeId }) => this.#ring.has(nodeId) && !engines.has(nodeId),
-    );
-  }
-
-  /** Without a state the scheduler would fence a ring member as never seen. */
-  #markPending(nodes: ClusterNode[], view: DcView): void {
-    for (const node of nodes) {
-      if (findNodeState(view.cib, node.uuid)?.has("in_ccm") === true) continue;
-      this.#log("notice", `Node ${node.name} is pending: waiting for pacemaker to start there`);
-      this.#change("membership", [arrivedChange(node, view.nowMs)]);
-    }
-  }
-
-  /** Lost nodes have brought quorum back: it is not used to fence them while their engines start. */
-  #awaitReturn(nodes: ClusterNode[], view: DcView): void {
-    for (const { uuid, name } of nodes) {
-      const lost = findNodeState(view.cib, uuid)?.get("expected") === "member";
-      if (lost) this.#hold(`respawn:${name}`, propertiesOf(view).get("dc-deadtime"));
-    }
-  }
-
-  #awaitStragglers(view: DcView): void {
-    if (!propertiesOf(view).get("stonith-enabled")) return;
-    for (const { uuid, name, nodeId } of this.#options.configured) {
-      const expected = findNodeState(view.cib, uuid)?.get("expected") === "member";
-      if (expected && !this.#ring.has(nodeId)) this.#hold(`straggler:${name}`, STRAGGLER_MS);
-    }
+    this.#holds.add("integration", integrationMs(view));
   }
 
   #onJoined(node: string, view: DcView): void {
@@ -306,122 +236,39 @@ export class DesignatedController {
 
   /** All members that there are have joined. */
   #endIntegration(): void {
-    const all = this.#members.every((member) => this.#joined.has(member.name));
-    if (all) this.#release("integration");
+    const all = this.#roster.members.every((member) => this.#joined.has(member.name));
+    if (all) this.#holds.release("integration");
   }
 
   // --- Nodes that are lost --------------------------------------------------------------------
 
-  /** A new DC finds nodes in the CIB that went away with or before the old one. */
-  #markAbsent(view: DcView): void {
-    for (const state of view.cib.first("status")?.elements("node_state") ?? []) {
-      if (state.get("remote_node") === "true") continue;
-      const name = state.get("uname") ?? state.id;
-      if (this.#members.some((member) => member.name === name)) continue;
-      const node = this.#options.configured.find((entry) => entry.name === name);
-      const inRing = node !== undefined && this.#ring.has(node.nodeId);
-      if (isZero(state.get("crmd")) && (inRing || isZero(state.get("in_ccm")))) continue;
-      const known = node ?? { uuid: state.id, name, nodeId: -1 };
-      if (inRing && state.get("expected") === "member") this.#awaitRespawn(known);
-      else this.#markLost(known, !inRing, view);
-    }
-  }
-
   #onLeft(event: Extract<DcEvent, { type: "left" }>, view: DcView): void {
-    this.#members = event.members;
+    this.#roster.members = event.members;
     this.#joined.delete(event.node.name);
     this.#actions.onNodeLost(event.node.name, this.#transition);
-    const orderly = findNodeState(view.cib, event.node.uuid)?.get("expected") === "down";
-    if (event.nodeDown || orderly) this.#markLost(event.node, event.nodeDown, view);
-    else this.#awaitRespawn(event.node);
+    this.#roster.left(event.node, event.nodeDown, view);
     this.#endIntegration();
     this.#pump(view);
   }
 
-  /**
-   * The node lives but its engine does not. Services run on; whoever supervises the engine starts
-   * it again, so nothing is decided for a moment rather than fencing a healthy node.
-   */
-  #awaitRespawn(node: ClusterNode): void {
-    this.#log("warning", `Engine of ${node.name} is gone; waiting for it to come back`);
-    this.#abort(`the engine of ${node.name} is gone`);
-    this.#wanted = true;
-    this.#hold(`respawn:${node.name}`, RESPAWN_MS);
-  }
-
-  #markLost(node: ClusterNode, nodeDown: boolean, view: DcView): void {
-    const state = findNodeState(view.cib, node.uuid);
-    if (nodeDown) this.#lost.add(node.name);
-    this.#log("notice", `Node ${node.name} state is now lost`);
-    const orderly = state?.get("expected") === "down";
-    const changes = lostChanges(node, state, nodeDown);
-    // A loss that the transition under way brings about does not end it.
-    const planned = orderly || this.#actions.isFencing(node.name);
-    if (!planned) this.#abort(`${node.name} is lost`);
-    this.#wanted = true;
-    this.#hold("loss", LOSS_MS);
-    if (nodeDown && this.#soleQuorum && stopsByItself(view, state)) this.#awaitHandOver(node);
-    this.#change(planned ? "state" : "membership", changes);
-  }
-
-  #awaitHandOver({ name }: ClusterNode): void {
-    const time = `${HAND_OVER_MS / 1000}s`;
-    this.#log("notice", `Fencing is disabled: giving ${name} ${time} to stop its services`);
-    this.#hold(`hand-over:${name}`, HAND_OVER_MS);
-  }
-
-  #endWaitFor(node: string): void {
-    this.#release(`respawn:${node}`);
-    this.#release(`hand-over:${node}`);
-    this.#release(`straggler:${node}`);
-  }
-
-  #onQuorum(quorate: boolean, ring: number[], view: DcView): void {
-    const had = this.#quorate;
-    const before = this.#ring;
-    this.#quorate = quorate;
-    this.#hadQuorum ||= quorate;
-    this.#ring = new Set(ring);
+  #onQuorum(event: Extract<DcEvent, { type: "quorum" }>, view: DcView): void {
+    const { quorate: had, ring: before } = this.#roster;
+    this.#roster.setQuorum(event);
     if (this.#state === "S_NOT_DC") return;
-    const arrived = this.#withoutEngine().filter(({ nodeId }) => !before.has(nodeId));
-    this.#markPending(arrived, view);
-    this.#shortenStartUpInSplit();
-    if (quorate && !had) this.#awaitReturn(this.#withoutEngine(), view);
-    if (quorate && !had && ring.length > before.size) this.#awaitStragglers(view);
-    // Now it is our stops that the others wait for.
-    if (!quorate)
-      for (const { name } of this.#options.configured) {
-        this.#release(`hand-over:${name}`);
-        this.#release(`straggler:${name}`);
-      }
-    const change = quorumChange(view.cib, quorate, had !== quorate);
-    if (change !== null) this.#change("membership", [change]);
-    for (const nodeId of before) if (!this.#ring.has(nodeId)) this.#onRingLoss(nodeId, view);
-    if (had === quorate) return;
-    this.#abort(quorate ? "quorum acquired" : "quorum lost");
+    this.#roster.ringChanged(before, had, view);
+    if (had === event.quorate) return;
+    this.#abort(event.quorate ? "quorum acquired" : "quorum lost");
     this.#pump(view);
-  }
-
-  /** The ring lost a node whose engine was gone already. */
-  #onRingLoss(nodeId: number, view: DcView): void {
-    const node = this.#options.configured.find((entry) => entry.nodeId === nodeId);
-    if (node === undefined || this.#members.some((member) => member.nodeId === nodeId)) return;
-    const state = findNodeState(view.cib, node.uuid);
-    const awaited = this.#holds.has(`respawn:${node.name}`);
-    this.#release(`respawn:${node.name}`);
-    const recorded = isZero(state?.get("in_ccm") ?? null) || this.#lost.has(node.name);
-    if (awaited || !recorded) this.#markLost(node, true, view);
-    else if (neverJoined(state)) this.#change("membership", [unseenChange(node)]);
   }
 
   // --- Scheduling and walking -----------------------------------------------------------------
 
   #onCibChanged(reason: ChangeReason, view: DcView): void {
-    if (reason === "attributes") this.#release("fail-count");
+    if (reason === "attributes") this.#holds.release("fail-count");
     // It may be about the devices.
-    if (reason === "client") this.#release("fencing-failed");
-    if (reason === "membership" || reason === "state") this.#release("loss");
-    if (reason === "fenced") this.#release("fenced");
+    if (reason === "client") this.#holds.release("fencing-failed");
+    if (reason === "membership" || reason === "state") this.#holds.release("loss");
+    if (reason === "fenced") this.#holds.release("fenced");
     const why = DECIDE_ANEW[reason];
     if (why !== undefined) this.#evaluate(why, view);
     else this.#startRun(view);
@@ -445,17 +292,16 @@ export class DesignatedController {
   }
 
   #startRun(view: DcView, delayed = false): void {
-    if (!this.#wanted || this.#runPending || this.#holds.size > 0) return;
+    if (!this.#wanted || this.#runPending || this.#holds.any) return;
     if (this.#transition !== null) return;
     const delayMs = delayed ? 0 : propertiesOf(view).get("transition-delay");
-    if (delayMs > 0) return this.#hold("transition-delay", delayMs);
+    if (delayMs > 0) return this.#holds.add("transition-delay", delayMs);
     this.#wanted = false;
     this.#runPending = true;
     this.#run += 1;
     this.#state = "S_POLICY_ENGINE";
     this.#out.push({ type: "clear-timer", id: "recheck" });
-    const quorumLost = this.#hadQuorum && !this.#quorate;
-    this.#out.push({ type: "schedule", run: this.#run, quorumLost });
+    this.#out.push({ type: "schedule", run: this.#run, quorumLost: this.#roster.quorumLost });
   }
 
   #onScheduled(event: Extract<DcEvent, { type: "scheduled" }>, view: DcView): void {
@@ -522,7 +368,7 @@ export class DesignatedController {
   #onResult(result: HistoryResult, view: DcView): void {
     const outcome = this.#actions.onResult(result, this.#transition, view);
     // The scheduler needs the fail count too, which is on its way into the CIB.
-    if (outcome === "failed") this.#hold("fail-count", FAIL_COUNT_MS);
+    if (outcome === "failed") this.#holds.add("fail-count", FAIL_COUNT_MS);
     if (outcome === "failed") this.#wanted = true;
     if (outcome === "unexpected") this.#evaluate("unexpected result", view);
     this.#pump(view);
@@ -539,7 +385,7 @@ export class DesignatedController {
       this.#out.push({ type: "set-timer", id: FENCING_RETRY, delayMs: outcome.retryMs });
     } else if (outcome !== null) {
       // A device that fails at once must not be asked in a tight loop.
-      if (!event.ok) this.#hold("fencing-failed", outcome.retryMs);
+      if (!event.ok) this.#holds.add("fencing-failed", outcome.retryMs);
       if (!event.ok) this.#evaluate(`fencing of ${outcome.target} failed`, view);
     }
     this.#pump(view);
@@ -551,9 +397,9 @@ export class DesignatedController {
       this.#wanted = true;
     }
     this.#actions.onFenced(target, action, view);
-    this.#endWaitFor(target);
+    this.#roster.endWaitFor(target);
     if (action !== "on") {
-      this.#hold("fenced", FENCED_MS);
+      this.#holds.add("fenced", FENCED_MS);
       // A run under way decides without the record.
       if (this.#runPending) this.#wanted = true;
     }
@@ -578,32 +424,15 @@ export class DesignatedController {
       this.#pump(view);
       return;
     }
-    if (!this.#holds.has(id as Hold)) return;
-    this.#holds.delete(id as Hold);
-    if (id.startsWith("respawn:")) this.#onRespawnExpired(id.slice("respawn:".length), view);
+    if (!this.#holds.expire(id)) return;
+    if (id.startsWith("respawn:")) this.#roster.onRespawnExpired(id.slice("respawn:".length), view);
     if (id === "integration") this.#onIntegrationExpired();
     this.#startRun(view, id === "transition-delay");
   }
 
-  #onRespawnExpired(name: string, view: DcView): void {
-    const node = this.#options.configured.find((entry) => entry.name === name);
-    if (node === undefined || this.#members.some((member) => member.name === name)) return;
-    this.#log("error", `Engine of ${name} did not come back`);
-    this.#markLost(node, !this.#ring.has(node.nodeId), view);
-  }
-
   #onIntegrationExpired(): void {
-    const late = this.#members.filter((member) => !this.#joined.has(member.name));
+    const late = this.#roster.members.filter((member) => !this.#joined.has(member.name));
     for (const node of late) this.#log("error", `${node.name} did not join in time`);
-  }
-
-  #hold(hold: Hold, delayMs: number): void {
-    this.#holds.add(hold);
-    this.#out.push({ type: "set-timer", id: hold, delayMs });
-  }
-
-  #release(hold: Hold): void {
-    if (this.#holds.delete(hold)) this.#out.push({ type: "clear-timer", id: hold });
   }
 
   #change(reason: ChangeReason, changes: Extract<DcEffect, { type: "change" }>["changes"]): void {

@@ -57,8 +57,8 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "loss-not-recorded",
-    file: "controller/dc.ts",
-    from: '    this.#change(planned ? "state" : "membership", changes);',
+    file: "controller/roster.ts",
+    from: '    this.#record(changes, planned ? "state" : "membership");',
     to: "",
     kinds: ["long-power-loss"],
     faults: 1,
@@ -233,8 +233,8 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "pending-node-not-recorded",
-    file: "controller/dc.ts",
-    from: 'this.#change("membership", [arrivedChange(node, view.nowMs)]);',
+    file: "controller/roster.ts",
+    from: "this.#record([arrivedChange(node, view.nowMs)]);",
     to: "",
     kinds: ["late-engine"],
     faults: 1,
