@@ -1,9 +1,8 @@
+import { Ocf } from "../../internal/base/mod.ts";
 import { unitName } from "../../internal/executor/job.ts";
 import type { AgentId } from "../../internal/executor/mod.ts";
 import { serviceMetadata } from "../../internal/host/service-metadata.ts";
 import { errOut, out } from "../io.ts";
-
-const Ocf = { ok: 0, error: 1, unimplemented: 3, notInstalled: 5, notRunning: 7 };
 
 /** An action on a systemd unit, without the cluster's drop-in: no engine would take that away again. */
 export async function runUnit(agent: AgentId, action: string): Promise<number> {

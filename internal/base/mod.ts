@@ -11,6 +11,7 @@ export * from "./largest-group.ts";
 export * from "./limits.ts";
 export * from "./md5.ts";
 export * from "./nearest.ts";
+export * from "./ocf.ts";
 export { PosixPattern } from "./pattern/pattern.ts";
 export * from "./plain-text.ts";
 export * from "./printable.ts";

@@ -1,13 +1,10 @@
-import { ExitCode } from "../base/mod.ts";
+import { Ocf } from "../base/mod.ts";
 import type { HistoryResult } from "./dc-types.ts";
-
-const OCF_PROMOTED = 8;
-const OCF_UNKNOWN = 193;
 
 /** A degraded service is shown among the failures, but it runs. */
 export function effectiveRc(rc: number): number {
-  if (rc === ExitCode.DEGRADED_PROMOTED) return OCF_PROMOTED;
-  return rc === ExitCode.DEGRADED ? ExitCode.OK : rc;
+  if (rc === Ocf.degradedPromoted) return Ocf.promoted;
+  return rc === Ocf.degraded ? Ocf.ok : rc;
 }
 
 /**
@@ -20,7 +17,7 @@ export function failCountChange(
   targetRc: number,
   offsets: { start: string; stop: string },
 ): string | null {
-  if (result.rc === targetRc || result.rc === OCF_UNKNOWN) return null;
+  if (result.rc === targetRc || result.rc === Ocf.none) return null;
   if (result.intervalMs > 0) return "value++";
   switch (result.task) {
     case "asyncmon":

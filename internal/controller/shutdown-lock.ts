@@ -1,5 +1,6 @@
 /** With `shutdown-lock`, a resource's history on a node says since when it waits for that node. */
 
+import { Ocf } from "../base/mod.ts";
 import { Element } from "../xml/mod.ts";
 import type { CibChange } from "./dc-types.ts";
 import type { GraphAction } from "./graph.ts";
@@ -9,7 +10,6 @@ import { isZero } from "./presence.ts";
 
 const LOCK = "shutdown-lock";
 const PENDING = -1;
-const NOT_RUNNING = 7;
 
 export function endsLock({ operation, element }: GraphAction): boolean {
   return operation === "start" && element.has(LOCK);
@@ -30,7 +30,7 @@ export class ShutdownLocks {
     const since = this.#since.get(resource);
     if (since === undefined || status === PENDING || intervalMs > 0) return;
     this.#since.delete(resource);
-    const stopped = task === "stop" ? rc === 0 : task === "monitor" && rc === NOT_RUNNING;
+    const stopped = task === "stop" ? rc === 0 : task === "monitor" && rc === Ocf.notRunning;
     for (const entry of update.descendants("lrm_resource")) entry.set(LOCK, stopped ? since : "0");
   }
 }

@@ -1,3 +1,4 @@
+import { Ocf } from "../base/mod.ts";
 import { exitReasonOf } from "./environment.ts";
 import { type OperationRequest, OpStatus, type RunOutcome } from "./types.ts";
 
@@ -10,10 +11,6 @@ export interface Verdict {
   errno?: string;
 }
 
-const OCF_ERROR = 1;
-const OCF_INSUFFICIENT_PRIV = 4;
-const OCF_NOT_INSTALLED = 5;
-const OCF_NOT_RUNNING = 7;
 /** All that the standard knows; 190 and 191 say "running, but about to fail". */
 const OCF_CODES = new Set([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 190, 191]);
 
@@ -24,11 +21,11 @@ export function judge(request: OperationRequest, outcome: RunOutcome): Verdict {
       return judgeExit(request, outcome);
     case "signalled": {
       const exitReason = `${kind(request)} interrupted by ${signalText(outcome.code)} signal`;
-      return { status: OpStatus.ERROR, rc: OCF_ERROR, exitReason };
+      return { status: OpStatus.ERROR, rc: Ocf.error, exitReason };
     }
     case "timeout": {
       const exitReason = `${kind(request)} did not complete within ${readableMs(request.timeoutMs)}`;
-      return { status: OpStatus.TIMEOUT, rc: OCF_ERROR, exitReason };
+      return { status: OpStatus.TIMEOUT, rc: Ocf.error, exitReason };
     }
     case "failed":
       return judgeFailure(outcome);
@@ -44,7 +41,7 @@ function judgeExit(request: OperationRequest, outcome: RunOutcome): Verdict {
   });
   switch (request.agent.class) {
     case "ocf":
-      return done(OCF_CODES.has(code) ? code : OCF_ERROR);
+      return done(OCF_CODES.has(code) ? code : Ocf.error);
     case "lsb":
     case "service":
       return done(lsbResult(request.action, code));
@@ -62,13 +59,13 @@ export function lsbResult(action: string, code: number): number {
 /** LSB's status codes: dead with a pid file or a lock is simply not running to a cluster. */
 function lsbStatus(code: number): number {
   if (code === 0) return 0;
-  if (code === 150) return OCF_NOT_INSTALLED;
-  if (code === 151) return OCF_INSUFFICIENT_PRIV;
-  return code >= 1 && code <= 3 ? OCF_NOT_RUNNING : OCF_ERROR;
+  if (code === 150) return Ocf.notInstalled;
+  if (code === 151) return Ocf.insufficientPrivileges;
+  return code >= 1 && code <= 3 ? Ocf.notRunning : Ocf.error;
 }
 
 function lsbAction(code: number): number {
-  return code < 0 || code > OCF_NOT_RUNNING ? OCF_ERROR : code;
+  return code < 0 || code > Ocf.notRunning ? Ocf.error : code;
 }
 
 /** The program could not be started at all. */
@@ -81,30 +78,30 @@ function judgeFailure(outcome: RunOutcome): Verdict {
     case "ENOEXEC":
       return {
         status: OpStatus.NOT_INSTALLED,
-        rc: OCF_NOT_INSTALLED,
+        rc: Ocf.notInstalled,
         exitReason: outcome.error ?? "No such file or directory",
       };
     case "EACCES":
     case "EPERM":
       return {
         status: OpStatus.ERROR,
-        rc: OCF_INSUFFICIENT_PRIV,
+        rc: Ocf.insufficientPrivileges,
         exitReason: outcome.error ?? "Permission denied",
         errno: "EACCES",
       };
     case "E2BIG":
       return {
         status: OpStatus.ERROR,
-        rc: OCF_ERROR,
+        rc: Ocf.error,
         exitReason: "Argument list too long",
         errno: "E2BIG",
       };
     case "ENOSECRETS":
-      return { status: OpStatus.NO_SECRETS, rc: OCF_ERROR, exitReason: outcome.error ?? "" };
+      return { status: OpStatus.NO_SECRETS, rc: Ocf.error, exitReason: outcome.error ?? "" };
     case "ENODEVICE":
-      return { status: OpStatus.NO_FENCE_DEVICE, rc: OCF_ERROR, exitReason: outcome.error ?? "" };
+      return { status: OpStatus.NO_FENCE_DEVICE, rc: Ocf.error, exitReason: outcome.error ?? "" };
     default:
-      return { status: OpStatus.ERROR, rc: OCF_ERROR, exitReason: outcome.error ?? "" };
+      return { status: OpStatus.ERROR, rc: Ocf.error, exitReason: outcome.error ?? "" };
   }
 }
 

@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { Ocf } from "../base/mod.ts";
 import type { RunOutcome } from "../executor/mod.ts";
 import type { Cancel, Log } from "../ports/mod.ts";
 import type { UnitHost } from "./agent-runner.ts";
@@ -13,10 +14,6 @@ import { EarlyDeaths, PROOF_MS } from "./systemd-starts.ts";
 
 /** While a job goes on, or a unit is neither up nor down. */
 const POLL_MS = 200;
-
-const OCF_RUNNING = 0;
-const OCF_ERROR = 1;
-const OCF_NOT_RUNNING = 7;
 
 type Job = Parameters<UnitHost["run"]>[0];
 
@@ -114,12 +111,12 @@ const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
   async status(task) {
     // It is no failure that systemd stops this one first: the cluster's own stop is about to follow.
     if (task.dropIns.isUnordered(task.unit) && (await shutsDown(task.manager, task.over)))
-      return OCF_RUNNING;
+      return Ocf.ok;
     const up = (await restsUp(task)) || (await comesUp(task));
     const takenBack = task.dropIns.found(task.unit, up);
     if (takenBack || (up && task.manager.takeReloaded())) await avoidCycles(task);
     if (!up) task.deaths.foundDown(task.unit);
-    return up ? OCF_RUNNING : OCF_NOT_RUNNING;
+    return up ? Ocf.ok : Ocf.notRunning;
   },
   async start(task) {
     if (!(await exists(task))) throw new DbusError(`${SYSTEMD}.NoSuchUnit`, task.unit);
@@ -127,13 +124,13 @@ const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
     await loadDropIns(task);
     // systemd keeps a unit's order in mind only while the unit runs or has a job.
     const [started] = await Promise.all([runJob(task, "StartUnit"), avoidCycles(task)]);
-    if (!started || !(await staysUp(task))) return OCF_ERROR;
+    if (!started || !(await staysUp(task))) return Ocf.error;
     task.deaths.started(task.unit);
-    return OCF_RUNNING;
+    return Ocf.ok;
   },
   async reload(task) {
     if (!(await exists(task))) throw new DbusError(`${SYSTEMD}.NoSuchUnit`, task.unit);
-    return (await runJob(task, "ReloadUnit")) && (await restsUp(task)) ? OCF_RUNNING : OCF_ERROR;
+    return (await runJob(task, "ReloadUnit")) && (await restsUp(task)) ? Ocf.ok : Ocf.error;
   },
   async stop(task) {
     task.deaths.stopped(task.unit);
@@ -143,10 +140,10 @@ const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
       // systemd refuses to stop an inactive unit whose file has a mistake.
       if (!isMissing(error)) throw error;
     }
-    if (await restsUp(task)) return OCF_ERROR;
+    if (await restsUp(task)) return Ocf.error;
     task.dropIns.remove(task.unit);
     await loadDropIns(task);
-    return OCF_RUNNING;
+    return Ocf.ok;
   },
 };
 

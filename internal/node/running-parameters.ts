@@ -1,3 +1,4 @@
+import { Ocf } from "../base/mod.ts";
 import {
   agentName,
   isConnection,
@@ -9,13 +10,9 @@ import type { Notes } from "./journal.ts";
 
 const STARTS = new Set(["start", "migrate_from"]);
 const RELOADS = new Set(["reload", "reload-agent"]);
-/** Exit codes of a monitor: running or promoted, each also degraded. */
-const ACTIVE = new Set([0, 8, 190, 191]);
-/** It may be there, broken: a generic error, or failed while promoted. */
-const FAILED = new Set([1, 9]);
-const INVALID_PARAMETER = 2;
-const NOT_INSTALLED = 5;
-const NOT_RUNNING = 7;
+const ACTIVE = new Set<number>([Ocf.ok, Ocf.promoted, Ocf.degraded, Ocf.degradedPromoted]);
+/** It may be there, broken. */
+const FAILED = new Set<number>([Ocf.error, Ocf.failedPromoted]);
 
 /** A stop must take away the address or the mount that is there, not the one that is wanted now. */
 export class RunningParameters {
@@ -100,14 +97,14 @@ export class RunningParameters {
       return { ...sent, callId };
     }
     // The former agent, or its program, was uninstalled: that must not get the node fenced.
-    if (sent !== undefined && result.rc === NOT_INSTALLED) return { ...sent, callId };
+    if (sent !== undefined && result.rc === Ocf.notInstalled) return { ...sent, callId };
     return this.#repeatProbe(result, callId);
   }
 
   /** A probe with changed parameters overlooks what still runs with the former: the probe for that. */
   #repeatProbe(probe: OperationResult, callId: number): OperationRequest | null {
     const { request } = probe;
-    const nothing = isProbe(request) && probe.rc === NOT_RUNNING;
+    const nothing = isProbe(request) && probe.rc === Ocf.notRunning;
     if (!nothing || !this.#doubted.has(request.resource)) return null;
     const former = this.#asRunning(request);
     if (sameAgent(former, request) && sameParameters(former, request)) return null;
@@ -127,7 +124,7 @@ export class RunningParameters {
     const { request, status } = result;
     const unable = isProbe(request) && status === OpStatus.NO_SECRETS;
     if (!unable || this.#byResource.has(request.resource)) return result;
-    return { ...result, status: OpStatus.DONE, rc: INVALID_PARAMETER };
+    return { ...result, status: OpStatus.DONE, rc: Ocf.invalidParam };
   }
 
   /** What the DC asks for, as it is to be carried out. A new agent knows nothing of the old one's service. */

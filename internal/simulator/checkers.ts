@@ -1,4 +1,4 @@
-import { localTime, withoutInstance } from "../base/mod.ts";
+import { localTime, Ocf, withoutInstance } from "../base/mod.ts";
 import { cibVersion } from "../cib/mod.ts";
 import { schedule } from "../scheduler/mod.ts";
 import type { Element } from "../xml/mod.ts";
@@ -21,7 +21,6 @@ import { timeZone } from "./zones.ts";
 
 /** How long two partitions that meet may both have a DC: until the members agree. */
 const TWO_DCS_MS = 5_000;
-const NOT_RUNNING = 7;
 /** A run that goes wrong says the same thing again and again. */
 const VIOLATION_LIMIT = 20;
 /** What only a promoted instance holds is told apart by this mark. */
@@ -124,7 +123,7 @@ export class Checkers {
     if (action === "promote" && holds) this.#held.add(key + PROMOTED);
     if (action === "stop" && rc === 0) this.#release(key);
     if (action === "demote" && rc === 0) this.#held.delete(key + PROMOTED);
-    if (action === "monitor" && rc === NOT_RUNNING) this.#release(key);
+    if (action === "monitor" && rc === Ocf.notRunning) this.#release(key);
     if (action === "monitor" && rc === 0) this.#held.delete(key + PROMOTED);
   }
 

@@ -1,4 +1,4 @@
-import { withoutInstance } from "../base/mod.ts";
+import { Ocf, withoutInstance } from "../base/mod.ts";
 import type { RunOutcome } from "../executor/mod.ts";
 import type { NodeEffect } from "../node/mod.ts";
 
@@ -40,7 +40,6 @@ const AGENT_MS = 50;
 export type AgentRun = Pick<Extract<NodeEffect, { type: "run" }>, "action" | "env" | "timeoutMs">;
 
 const RUNNING = 0;
-const NOT_RUNNING = 7;
 export const PROMOTED = 8;
 /** Reported to listeners for an operation that outlived its timeout; no agent's exit code. */
 export const TIMED_OUT = -1;
@@ -216,7 +215,7 @@ export class World {
         return RUNNING;
       case "monitor": {
         const role = this.#active.get(key);
-        return role === undefined ? NOT_RUNNING : role === "promoted" ? PROMOTED : RUNNING;
+        return role === undefined ? Ocf.notRunning : role === "promoted" ? PROMOTED : RUNNING;
       }
       default:
         return RUNNING;

@@ -86,7 +86,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "timeout-counts-as-success",
     file: "executor/outcome.ts",
-    from: "      return { status: OpStatus.TIMEOUT, rc: OCF_ERROR, exitReason };",
+    from: "      return { status: OpStatus.TIMEOUT, rc: Ocf.error, exitReason };",
     to: "      return { status: OpStatus.DONE, rc: 0, exitReason: exitReason.slice(99) };",
     kinds: ["restart-fails"],
     faults: 2,
@@ -94,8 +94,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "failed-stop-counts-as-success",
     file: "executor/outcome.ts",
-    from: "return done(OCF_CODES.has(code) ? code : OCF_ERROR);",
-    to: 'return done(request.action === "stop" ? 0 : OCF_CODES.has(code) ? code : OCF_ERROR);',
+    from: "return done(OCF_CODES.has(code) ? code : Ocf.error);",
+    to: 'return done(request.action === "stop" ? 0 : OCF_CODES.has(code) ? code : Ocf.error);',
     kinds: ["restart-fails"],
     faults: 2,
   },

@@ -1,4 +1,4 @@
-import type { Instant } from "../../base/mod.ts";
+import { type Instant, Ocf } from "../../base/mod.ts";
 import { type CibChange, findNodeState } from "../../controller/mod.ts";
 import {
   type ExecutorEffect,
@@ -34,8 +34,6 @@ import {
 } from "./takeover.ts";
 import { RemoteTools, type RemoteToolsOptions } from "./tools.ts";
 import { checkWatchdog, type WatchdogCheckOptions } from "./watchdog-check.ts";
-
-const NOT_RUNNING = 7;
 
 type RemoteEffect = Extract<ExecutorEffect, { type: "remote" }>;
 type RemoteEvent = Extract<NodeEvent, { type: "remote" }>["event"];
@@ -116,10 +114,10 @@ export class RemoteLinks {
         this.#finish(run, succeeded);
         return;
       case "probe":
-        this.#finish(run, link === undefined ? ended(NOT_RUNNING, "") : succeeded);
+        this.#finish(run, link === undefined ? ended(Ocf.notRunning, "") : succeeded);
         return;
       case "monitor":
-        if (link === undefined) this.#finish(run, ended(NOT_RUNNING, ""));
+        if (link === undefined) this.#finish(run, ended(Ocf.notRunning, ""));
         else this.#monitor(link, run, timeoutMs);
         return;
       case "migrate_to":

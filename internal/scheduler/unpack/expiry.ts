@@ -1,4 +1,4 @@
-import { timeoutSeconds } from "../../base/mod.ts";
+import { Ocf, timeoutSeconds } from "../../base/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { O } from "../constants.ts";
 import { compareOpDigest, needsRemoteName } from "../digests.ts";
@@ -7,15 +7,14 @@ import { linkActions } from "../links.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { clearFailCount, failCount } from "./fail-count.ts";
 import type { HistoryOp } from "./operation.ts";
-import { Rc } from "./results.ts";
 
 /** What a probe found out for certain. */
 const DEFINITE: readonly number[] = [
-  Rc.ok,
-  Rc.notRunning,
-  Rc.promoted,
-  Rc.degraded,
-  Rc.degradedPromoted,
+  Ocf.ok,
+  Ocf.notRunning,
+  Ocf.promoted,
+  Ocf.degraded,
+  Ocf.degradedPromoted,
 ];
 
 /** Whether a result is too old to count; schedules the clearing of counts that are. */

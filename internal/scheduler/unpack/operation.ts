@@ -1,4 +1,4 @@
-import { INFINITY_SCORE } from "../../base/mod.ts";
+import { INFINITY_SCORE, Ocf } from "../../base/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { action } from "../actions.ts";
 import { configuredOp } from "../configured-ops.ts";
@@ -12,7 +12,7 @@ import type { WorkingSet } from "../working-set.ts";
 import { checkExpiry, restartDigestOfExpired } from "./expiry.ts";
 import { failedMigrateFrom, failedMigrateTo, migratedTo } from "./migration-history.ts";
 import { intervalOf } from "./op-interval.ts";
-import { banForFailure, isMaskedProbe, Rc, Status, wasUnstartable } from "./results.ts";
+import { banForFailure, isMaskedProbe, Status, wasUnstartable } from "./results.ts";
 
 /** What is carried from one operation of an entry to the next. */
 export interface HistoryState {
@@ -153,14 +153,14 @@ function skipExpired(ws: WorkingSet, op: HistoryOp, masked: boolean): boolean {
 
 function remap(ws: WorkingSet, op: HistoryOp, state: HistoryState, expired: boolean): void {
   const resource = op.resource;
-  if (op.rc === Rc.degraded || op.rc === Rc.degradedPromoted) {
-    op.rc = op.rc === Rc.degraded ? Rc.ok : Rc.promoted;
+  if (op.rc === Ocf.degraded || op.rc === Ocf.degradedPromoted) {
+    op.rc = op.rc === Ocf.degraded ? Ocf.ok : Ocf.promoted;
     // As good as healthy to the cluster, but somebody should look at it.
     if (!expired && (op.node.online || !op.node.shutdown)) recordFailed(ws, op);
   }
   if (op.masked) {
     op.status = Status.done;
-    op.rc = Rc.notRunning;
+    op.rc = Ocf.notRunning;
   }
   if (op.status !== Status.done && op.status !== Status.error) return;
   if (op.expected < 0) {
@@ -169,10 +169,10 @@ function remap(ws: WorkingSet, op: HistoryOp, state: HistoryState, expired: bool
   }
   op.status = op.rc === op.expected ? Status.done : Status.error;
   switch (op.rc) {
-    case Rc.ok:
-      if (op.probe && op.expected === Rc.notRunning) op.status = Status.done;
+    case Ocf.ok:
+      if (op.probe && op.expected === Ocf.notRunning) op.status = Status.done;
       break;
-    case Rc.notRunning:
+    case Ocf.notRunning:
       if (op.probe || op.expected === op.rc || !resource.managed) {
         op.status = Status.done;
         resource.currentRole = Role.stopped;
@@ -180,28 +180,28 @@ function remap(ws: WorkingSet, op: HistoryOp, state: HistoryState, expired: bool
         resource.nextRole = Role.unknown;
       }
       break;
-    case Rc.promoted:
+    case Ocf.promoted:
       if (op.probe && op.rc !== op.expected) op.status = Status.done;
       if (!expired || op.rc === op.expected) resource.currentRole = Role.promoted;
       break;
-    case Rc.failedPromoted:
+    case Ocf.failedPromoted:
       if (!expired) resource.currentRole = Role.promoted;
       op.status = Status.error;
       break;
-    case Rc.notConfigured:
+    case Ocf.notConfigured:
       op.status = Status.errorFatal;
       break;
-    case Rc.unimplemented:
+    case Ocf.unimplemented:
       if (op.intervalMs > 0) op.status = Status.notSupported;
       else hardError(ws, op, expired);
       break;
-    case Rc.notInstalled:
-    case Rc.invalidParam:
-    case Rc.insufficientPrivileges:
+    case Ocf.notInstalled:
+    case Ocf.invalidParam:
+    case Ocf.insufficientPrivileges:
       hardError(ws, op, expired);
       break;
     default:
-      if (op.status === Status.done && op.rc > Rc.ok) op.status = Status.error;
+      if (op.status === Status.done && op.rc > Ocf.ok) op.status = Status.error;
   }
 }
 
@@ -249,9 +249,9 @@ function hasFailedSince(op: HistoryOp, failure: Element): boolean {
 function updateState(ws: WorkingSet, op: HistoryOp, rc: number, state: HistoryState): void {
   const resource = op.resource;
   let clear = false;
-  if (rc === Rc.notInstalled || op.masked) {
+  if (rc === Ocf.notInstalled || op.masked) {
     resource.currentRole = Role.stopped;
-  } else if (rc === Rc.notRunning) {
+  } else if (rc === Ocf.notRunning) {
     clear = true;
   } else {
     switch (op.task) {
@@ -374,7 +374,7 @@ function processError(
   const resource = op.resource;
   state.lastFailure = op.xml;
   // Where resources must be allowed on each node, the agent need not be on the others.
-  if (ws.config.symmetric || op.rc !== Rc.notInstalled) recordFailed(ws, op);
+  if (ws.config.symmetric || op.rc !== Ocf.notInstalled) recordFailed(ws, op);
   if (state.onFail < onFail) state.onFail = onFail;
   switch (op.task) {
     case "stop":
@@ -394,13 +394,13 @@ function processError(
         resource.currentRole = Role.promoted;
         resource.nextRole = Role.stopped;
       } else {
-        resource.currentRole = op.rc === Rc.notRunning ? Role.stopped : Role.unpromoted;
+        resource.currentRole = op.rc === Ocf.notRunning ? Role.stopped : Role.unpromoted;
       }
       break;
     default:
       break;
   }
-  if (op.probe && op.rc === Rc.notInstalled) resource.currentRole = Role.stopped;
+  if (op.probe && op.rc === Ocf.notInstalled) resource.currentRole = Role.stopped;
   else if (resource.currentRole < Role.started) setActive(resource);
   if (failRole !== Role.started && resource.nextRole < failRole) resource.nextRole = failRole;
   if (failRole === Role.stopped) banWholeTable(ws, op, onFail);

@@ -1,23 +1,8 @@
+import { Ocf } from "../../base/mod.ts";
 import { OnFail } from "../constants.ts";
 import type { ScoreReason } from "../reason.ts";
 import type { Resource } from "../resource.ts";
 import type { HistoryOp } from "./operation.ts";
-
-/** Exit codes of agents. */
-export const Rc = {
-  ok: 0,
-  invalidParam: 2,
-  unimplemented: 3,
-  insufficientPrivileges: 4,
-  notInstalled: 5,
-  notConfigured: 6,
-  notRunning: 7,
-  promoted: 8,
-  failedPromoted: 9,
-  degraded: 190,
-  degradedPromoted: 191,
-  none: 193,
-} as const;
 
 /** How the execution of an operation ended. */
 export const Status = {
@@ -41,7 +26,8 @@ export const Status = {
  * absent: as good as "not running".
  */
 export function isMaskedProbe(resource: Resource, rc: number, status: number): boolean {
-  const absent = rc === Rc.notInstalled || rc === Rc.invalidParam || status === Status.notInstalled;
+  const absent =
+    rc === Ocf.notInstalled || rc === Ocf.invalidParam || status === Status.notInstalled;
   return absent && resource.bundle() === null;
 }
 

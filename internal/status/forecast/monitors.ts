@@ -1,19 +1,18 @@
 /** What monitors and probes find. */
+import { Ocf } from "../../base/mod.ts";
 import { type Resource, Role } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { StatusWriter } from "../simulate/status-writer.ts";
 import { historiesOf, statesOf } from "./node-states.ts";
 
-const OCF = { running: 0, error: 1, notRunning: 7, promoted: 8 };
-
 export function healthyCode(resource: Resource): number {
-  return resource.currentRole === Role.promoted ? OCF.promoted : OCF.running;
+  return resource.currentRole === Role.promoted ? Ocf.promoted : Ocf.ok;
 }
 
 export function wasFoundDead(history: Element): boolean {
   const failure = lastFailure(history);
   return (
-    failure?.get("operation") === "start" || Number(failure?.get("rc-code")) === OCF.notRunning
+    failure?.get("operation") === "start" || Number(failure?.get("rc-code")) === Ocf.notRunning
   );
 }
 
@@ -28,7 +27,7 @@ export function recordDeath(writer: StatusWriter, state: Element, resource: Reso
     intervalMs: Number(entry.get("interval")),
   };
   const result = {
-    rc: OCF.notRunning,
+    rc: Ocf.notRunning,
     targetRc: healthyCode(resource),
     exitReason: "",
     parameters: null,
@@ -44,7 +43,7 @@ export function recordDeath(writer: StatusWriter, state: Element, resource: Reso
 export function recordUnreachable(writer: StatusWriter, cib: Element, remote: string): void {
   const start = { resource: remote, task: "start", intervalMs: 0 };
   for (const state of statesOf(cib).filter((each) => each.get("remote_node") === null))
-    writer.countFailure(state, start, OCF.error, true);
+    writer.countFailure(state, start, Ocf.error, true);
 }
 
 export function lastFailure(history: Element): Element | null {
