@@ -416,7 +416,7 @@ export class LocalResources {
       rc: result.rc,
       targetRc: parseTransitionKey(request.userData)?.targetRc ?? 0,
       exitReason: result.exitReason,
-      errno: result.errno,
+      errno: this.#running.recordedErrno(result),
       transitionKey: request.userData,
       parameters: request.parameters,
       lastRun: Math.floor(result.lastRunMs / 1000),

@@ -92,7 +92,7 @@ export class RunningParameters {
   repeat(result: OperationResult, callId: number): OperationRequest | null {
     const sent = this.#replaced.get(result.request.callId);
     this.#replaced.delete(result.request.callId);
-    if (sent !== undefined && isProbe(sent) && !mayRun(result)) {
+    if (sent !== undefined && isProbe(sent) && result.errno === undefined && !mayRun(result)) {
       this.drop(sent.resource);
       return { ...sent, callId };
     }
@@ -117,6 +117,11 @@ export class RunningParameters {
     const first = this.#repeated.get(result.request.callId);
     this.#repeated.delete(result.request.callId);
     return first === undefined || ACTIVE.has(result.rc) ? this.#excused(result) : first;
+  }
+
+  /** On record, a probe that could not be started counts as "stopped": not of what is known to run. */
+  recordedErrno({ request, errno }: OperationResult): string | undefined {
+    return isProbe(request) && this.has(request.resource) ? undefined : errno;
   }
 
   /** A node that lacks a secret cannot have started the service: it needs no stop, unless it is known to run. */
