@@ -8,7 +8,7 @@ import {
   RingStack,
   type TotemSettings,
 } from "../totem/mod.ts";
-import { encodeShutdown, MCAST_HEADER_SIZE } from "../wire/mod.ts";
+import { encodeConfigVersion, encodeShutdown, MCAST_HEADER_SIZE } from "../wire/mod.ts";
 import type { RingConfig } from "./config.ts";
 import { KeyChange } from "./key-change.ts";
 import type { MemberPorts } from "./ports.ts";
@@ -128,13 +128,16 @@ export class Member {
   }
 
   /** Goes on with a configuration that was checked against the running one. */
-  apply(config: RingConfig): void {
+  apply(config: RingConfig, askedHere = false): void {
     this.applyExceptQuorum(config);
-    if (this.#countsVotes) this.quorum.reconfigure(quorumOptions(config));
+    if (this.#countsVotes) this.quorum.reconfigure(quorumOptions(config), askedHere);
   }
 
   /** Votes that a user has set at run time stay. */
   applyExceptQuorum(config: RingConfig): void {
+    const version = config.settings.configVersion;
+    if (version !== this.config.settings.configVersion)
+      this.stack.send(encodeConfigVersion(version));
     this.config = config;
     this.transport?.reconfigure(config);
     this.tune(totemSettings(config.settings));

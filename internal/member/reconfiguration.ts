@@ -39,7 +39,7 @@ export class Reconfiguration {
     this.#enqueue(() => {
       log("notice", "CFG", `Config reload requested by node ${from}`);
       readFile((file) => {
-        const outcome = file.ok ? this.#take(file.value) : file;
+        const outcome = file.ok ? this.#take(file.value, asker !== undefined) : file;
         if (outcome.ok) for (const notice of outcome.value) log("warning", "CFG", notice);
         else log("error", "CFG", `Unable to reload config file: ${outcome.error}`);
         asker?.(outcome);
@@ -49,14 +49,14 @@ export class Reconfiguration {
   }
 
   /** Whatever can fail comes before the first change. */
-  #take(file: ConfFile): ReloadOutcome {
+  #take(file: ConfFile, askedHere: boolean): ReloadOutcome {
     const member = this.#member;
     try {
       const read = reloaded(member.config, file, member.stack.totem.members);
       if (!read.ok) return read;
       const { config, notices } = read.value;
       member.transport?.prepare(config);
-      member.apply(config);
+      member.apply(config, askedHere);
       member.keyChange.offer();
       return ok(notices);
     } catch (error) {

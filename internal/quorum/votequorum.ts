@@ -25,6 +25,7 @@ export class VoteQuorum implements SyncService {
   readonly #nodes = new Map<number, QuorumNode>();
   #ring: RingId = { rep: 0, seq: 0 };
   #members: number[] = [];
+  /** Before the last change. A ring that was never counted, or is formed again, hides no loss. */
   #previousMembers: number[] = [];
   #quorum = 0;
   #quorate = false;
@@ -35,6 +36,7 @@ export class VoteQuorum implements SyncService {
   #lowest: number | null = null;
   #highest: number | null = null;
   #syncing = false;
+  #changeUncounted = false;
   /** What each member last said of itself in this ring. */
   readonly #told = new Map<number, NodeInfo>();
   /** With allow_downscale, nodes that leave never lower the expected votes below this. */
@@ -92,7 +94,7 @@ export class VoteQuorum implements SyncService {
   }
 
   /** Takes changed options of a reloaded file; the running votes follow on all nodes. */
-  reconfigure(options: QuorumOptions): void {
+  reconfigure(options: QuorumOptions, askedHere = false): void {
     const before = this.#options;
     this.#options = options;
     this.#waitForAll &&= options.waitForAll;
@@ -105,10 +107,12 @@ export class VoteQuorum implements SyncService {
     const shrunk = (options.listedVotes ?? 0) < (before.listedVotes ?? 0);
     if (expectAnew) this.#us.expectedVotes = options.expectedVotes;
     if (expectAnew || shrunk) this.#removing = this.#hasUnlistedMember();
+    // A node that started on a shorter list took over the others' votes. But a file may be stale.
+    const trusted = askedHere && this.#quorate && !this.#hasUnlistedMember();
     this.#sendInfo();
     // A node's own word never lowers the votes that others need; these messages do.
     if (expectAnew) this.setExpectedVotes(options.expectedVotes);
-    else if (shrunk) this.#forgetRemovedVotes();
+    else if (shrunk || trusted) this.#forgetRemovedVotes();
     if (changed) this.setVotes(this.#me, options.votes);
   }
 
@@ -123,13 +127,17 @@ export class VoteQuorum implements SyncService {
   }
 
   syncInit(change: { ring: RingId; members: number[]; transitional: number[] }): void {
+    const left = this.#members.filter((id) => !change.members.includes(id));
+    if (left.length > 0 || change.members.length > this.#members.length) {
+      const uncounted = this.#changeUncounted ? this.#previousMembers : [];
+      this.#previousMembers = [...new Set([...uncounted, ...this.#members])];
+      this.#changeUncounted = true;
+    }
     this.#ring = change.ring;
     this.#syncing = true;
     this.#told.clear();
     this.#reloadDue = Infinity;
-    this.#previousMembers = this.#members;
     this.#members = change.members;
-    const left = this.#previousMembers.filter((id) => !change.members.includes(id));
     for (const node of this.#nodes.values()) {
       if (!change.members.includes(node.nodeId)) node.state = "dead";
     }
@@ -169,6 +177,7 @@ export class VoteQuorum implements SyncService {
 
   syncActivate(): void {
     this.#syncing = false;
+    this.#changeUncounted = false;
     this.#first = false;
     if (this.#options.expectedVotesTracking) this.#shareTrackedVotes();
     this.#recalculate(false, false);
@@ -307,7 +316,9 @@ export class VoteQuorum implements SyncService {
 
   /** Corosync's bounds: not below the votes present, and no quorum is lost by it. */
   mayExpect(votes: number): boolean {
-    return votes >= this.#totalVotes && (!this.#quorate || neededOf(votes) <= this.#totalVotes);
+    return (
+      votes >= this.#totalVotes && (!this.#quorate || this.#neededOf(votes) <= this.#totalVotes)
+    );
   }
 
   /** "unknown": there is no such node; false: its partition would be without quorum. */
@@ -316,7 +327,15 @@ export class VoteQuorum implements SyncService {
     if (node === undefined) return "unknown";
     const present = node.state === "member" ? votes - node.votes : 0;
     const total = this.#totalVotes + present;
-    return neededOf(Math.max(this.#us.expectedVotes, total)) <= total;
+    return this.#neededOf(Math.max(this.#us.expectedVotes, total)) <= total;
+  }
+
+  #neededOf(expected: number): number {
+    return this.#oneVoteSuffices() ? 1 : neededOf(expected);
+  }
+
+  #oneVoteSuffices(): boolean {
+    return this.#twoNode() && this.#memberNodes().length <= 2;
   }
 
   /** Sent to all, and taken when it comes back in order. */
@@ -376,8 +395,7 @@ export class VoteQuorum implements SyncService {
     const highest = Math.max(...members.map((node) => node.expectedVotes), us.expectedVotes);
     const needed = Math.max(neededOf(highest), neededOf(total));
     this.#quorum = decrease ? needed : Math.max(this.#quorum, needed);
-    const voters = members.length + (this.#device?.casts === true ? 1 : 0);
-    if (this.#twoNode() && voters <= 2) this.#quorum = 1;
+    if (this.#oneVoteSuffices()) this.#quorum = 1;
     this.#totalVotes = total;
     this.#decide(total);
   }

@@ -55,6 +55,15 @@ describe("a reload", () => {
     }
   });
 
+  test("takes back votes that no file expects, and tells the files' versions", async () => {
+    const expected = () =>
+      /Expected votes:\s+(\d+)/.exec(rings.tool(1, "corosync-quorumtool"))?.[1];
+    rings.tool(1, "corosync-quorumtool", "-e", "3");
+    for (const _ of [1, 2]) await reload("token: 5000", "token: 5000\nconfig_version: 9");
+    const version = await keyOf(rings, "runtime.members.1.config_version");
+    expect([expected(), version]).toEqual(["2", "9"]);
+  });
+
   test("nodes are shown by id, whatever their order in the file", async () => {
     await reload(/(node \{[^}]*\})\s*(node \{[^}]*\})/, "$2\n$1");
     expect(await keyOf(rings, "nodelist.local_node_pos")).toBe(1);

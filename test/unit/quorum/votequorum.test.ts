@@ -317,3 +317,55 @@ describe("a cluster that changes", () => {
     expect(cluster.quorate(1, 2)).toEqual([false, true]);
   });
 });
+
+describe("a ring that forms twice", () => {
+  function begin(cluster: Cluster, members: number[]): void {
+    const change = { ring: { rep: members[0]!, seq: 8 }, members, transitional: members };
+    for (const id of members) cluster.nodes.get(id)!.syncInit(change);
+  }
+
+  test.each([[[1, 2]], [[1, 2, 3]]])("two of five win no tie after an unfinished %j", (first) => {
+    const cluster = started({ autoTieBreaker: "lowest", waitForAll: true }, 1, 2, 3, 4, 5);
+    begin(cluster, first);
+    cluster.ring([1, 2], [3, 4, 5]);
+    expect(cluster.quorate(1, 3)).toEqual([false, true]);
+  });
+
+  test("the half that has lost a tie does not win it the second time", () => {
+    const cluster = started({ autoTieBreaker: [1, 3] }, 1, 2, 3, 4);
+    cluster.ring([1, 2], [3, 4]);
+    cluster.ring([1, 2], [3, 4]);
+    expect(cluster.quorate(1, 3)).toEqual([true, false]);
+  });
+
+  test("nor does one of the three that last_man_standing has left", () => {
+    const cluster = started({ autoTieBreaker: "lowest", lastManStanding: true }, 1, 2, 3, 4);
+    cluster.ring([1, 2, 3], [4]);
+    for (const node of cluster.nodes.values()) node.tick(10_000);
+    cluster.ring([1], [2, 3]);
+    cluster.ring([1], [2, 3]);
+    expect(cluster.quorate(1, 2)).toEqual([false, true]);
+  });
+});
+
+test("two_node: a lone node may expect its peer again", () => {
+  const cluster = started({ twoNode: true }, 1, 2);
+  cluster.ring([1], [2]);
+  const node = cluster.nodes.get(1)!;
+  expect([node.mayExpect(2), node.mayVote(1, 1), node.mayVote(1, 0)]).toEqual([true, true, false]);
+});
+
+describe("a node that has learnt of more votes than its file has", () => {
+  test.each([
+    { members: [1, 2, 3], askedHere: true, expected: 3 },
+    { members: [1, 2, 3], askedHere: false, expected: 5 },
+    { members: [1, 2, 4], askedHere: true, expected: 5 },
+    { members: [1, 2], askedHere: true, expected: 5 },
+  ])("reloads: %j", ({ members, askedHere, expected }) => {
+    const file = { ...BASE, listed: [1, 2, 3], listedVotes: 3 };
+    const cluster = started(file, 1, 2, 3, 4, 5);
+    cluster.ring([...members]);
+    cluster.nodes.get(1)!.reconfigure(file, askedHere);
+    expect(cluster.nodes.get(2)!.status().expectedVotes).toBe(expected);
+  });
+});
