@@ -141,7 +141,10 @@ export class Executor {
       this.#effects.push(...this.#metadata.ask(request));
     }
     if (changesState(request)) {
-      for (const job of [...queue.recurring.values()]) this.#cancelJob(queue, job, "told");
+      // A former DC's start that is still in its delay would otherwise run behind this stop.
+      const overtaken = [...queue.delayed].filter((job) => changesState(job.request));
+      for (const job of [...queue.recurring.values(), ...overtaken])
+        this.#cancelJob(queue, job, "told");
     }
     if (request.intervalMs > 0) {
       const known = queue.recurring.get(jobKey(request));
