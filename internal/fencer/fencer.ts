@@ -397,6 +397,7 @@ export class Fencer {
     // What still waits for its turn would hit the target when it is back.
     this.#context.clearTimer(`f:delay:${record.id}`);
     this.#bench.withdraw(record.id);
+    if (record.delegate === HUMAN) this.#spare(record.target);
     const byUs = record.origin === this.#context.self;
     this.#context.emit({ type: "notify", record, byUs });
     const { action, target, delegate, client } = record;
@@ -409,6 +410,14 @@ export class Fencer {
     if (record.state === "done" && action !== "on")
       waiting.push(...this.#headStart.callOff(target));
     for (const request of waiting) this.#reply(request, record);
+  }
+
+  /** Somebody may be repairing it, and services wait for the fencing to end. */
+  #spare(target: string): void {
+    this.#bench.spare(target);
+    for (const operation of this.#operations.values()) {
+      if (operation.request.target === target) operation.spare();
+    }
   }
 
   // --- Membership -----------------------------------------------------------------------------
@@ -431,7 +440,7 @@ export class Fencer {
       this.#ended({ ...record, ...failure });
     }
     for (const operation of this.#operations.values()) {
-      if (come.includes(operation.request.target)) operation.targetReturned = true;
+      if (come.includes(operation.request.target)) operation.returned();
       for (const name of left) operation.left(name);
     }
     const stayed = before.filter((name) => names.includes(name)).sort();

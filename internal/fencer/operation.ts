@@ -1,5 +1,13 @@
 import type { Context } from "./context.ts";
-import { makePlans, type Offer, type Plan, type Step, totalTimeoutMs } from "./plan.ts";
+import {
+  makePlans,
+  type Offer,
+  type Plan,
+  postpone,
+  type Step,
+  totalTimeoutMs,
+  without,
+} from "./plan.ts";
 import { because } from "./reason-text.ts";
 import type { FenceAction, FenceMessage, Fencing } from "./types.ts";
 
@@ -26,6 +34,7 @@ interface Attempt {
 const EXIT_ERROR = 1;
 const EXIT_NO_DEVICE = 105;
 const EXIT_TIMEOUT = 124;
+const STATUS_CANCELLED = 1;
 const STATUS_ERROR = 4;
 const STATUS_TIMEOUT = 2;
 const STATUS_NO_DEVICE = 10;
@@ -41,7 +50,11 @@ export class Operation {
   /** Peers that still owe an answer. */
   readonly #asked: Set<string>;
   #offers: Offer[] = [];
+  readonly #failedOffers: Offer[] = [];
+  /** The plans were made before all had answered. */
+  #early = false;
   #plans: Plan[] = [];
+  #level: number | null = null;
   #steps: Step[] = [];
   #attempts: Offer[] = [];
   #current: Attempt | null = null;
@@ -52,8 +65,9 @@ export class Operation {
   /** `any`: not all have answered in time, and the first offer that will do is taken. */
   #awaits: "all" | "any" | "nobody" = "all";
   #over = false;
-  /** The target has joined since this began: after a failure nothing more is tried. */
-  targetReturned = false;
+  /** The target is back, or known to be off: after a failure nothing more is tried. */
+  #spared = false;
+  #targetReturned = false;
 
   constructor(
     context: Context,
@@ -114,11 +128,35 @@ export class Operation {
     }
   }
 
+  /** The target has joined since this began. */
+  returned(): void {
+    this.#targetReturned = true;
+    this.spare();
+    if (this.#steps[0]?.watchdog === true) this.#callOff();
+  }
+
+  spare(): void {
+    this.#spared = true;
+  }
+
+  /** A node that is back feeds its watchdog again: waiting would prove nothing. */
+  #callOff(): void {
+    const reason = `called off, since ${this.request.target} is back`;
+    this.#finish({
+      ok: false,
+      exitStatus: EXIT_ERROR,
+      status: STATUS_CANCELLED,
+      reason,
+      delegate: null,
+    });
+  }
+
   /** The executioner says how it ended. */
   executed(token: string, outcome: Outcome): void {
     if (this.#current?.token !== token) return;
     const { offer } = this.#current;
     if (!outcome.ok) {
+      this.#postponeLevel();
       this.#failed({ ...outcome, delegate: offer.node });
       return;
     }
@@ -128,22 +166,42 @@ export class Operation {
     this.#nextStep();
   }
 
+  /** A dead device takes its whole timeout on each node. A level that is half done is not left. */
+  #postponeLevel(): void {
+    if (this.#level === null || this.#delegate !== null || this.#attempts.length === 0) return;
+    const steps = this.#steps.with(0, { ...this.#steps[0]!, attempts: this.#attempts.splice(0) });
+    this.#plans = postpone({ level: this.#level, steps }, this.#plans);
+  }
+
+  #makePlans(): Plan[] {
+    const { action, target } = this.request;
+    // Who has yet to answer may have a device that unfencing needs, or spare the target its own fencing.
+    if (this.#early && action === "on") return [];
+    const offers = this.#offers.filter(({ node }) => !this.#early || node !== target);
+    const { self } = this.#context;
+    const plans = makePlans(action, target, this.#levels, offers, self, this.#watchdogMs !== null);
+    return without(this.#failedOffers, plans);
+  }
+
   #choose(): void {
     if (this.#awaits === "nobody") return;
+    if (this.#spared && this.#lastFailure !== null) {
+      this.#finish(this.#lastFailure);
+      return;
+    }
     const { action, target, timeoutMs, delayMs } = this.request;
-    const watchdog = this.#watchdogMs;
-    const { self } = this.#context;
-    this.#plans = makePlans(action, target, this.#levels, this.#offers, self, watchdog !== null);
-    if (this.#plans.length === 0 && this.#asked.size > 0) return;
+    this.#early = this.#asked.size > 0;
+    this.#plans = this.#makePlans();
+    if (this.#plans.length === 0 && this.#early) return;
     this.#awaits = "nobody";
     this.#context.clearTimer(this.#timer("query"));
-    if (this.#plans.length === 0) {
+    if (this.#plans.length === 0 && this.#lastFailure === null) {
       this.#context.log("warning", `No fence device can ${action} ${target}`);
       const failure = { exitStatus: EXIT_NO_DEVICE, status: STATUS_NO_DEVICE };
       this.#finish({ ok: false, ...failure, reason: "", delegate: null });
       return;
     }
-    const workMs = Math.max(timeoutMs, totalTimeoutMs(this.#plans, watchdog ?? 0));
+    const workMs = Math.max(timeoutMs, totalTimeoutMs(this.#plans, this.#watchdogMs ?? 0));
     const total = Math.max(0, delayMs) + workMs * 1.2 + SLACK_MS;
     this.#context.setTimer(this.#timer("total"), total, () =>
       this.#finish({
@@ -159,11 +217,17 @@ export class Operation {
 
   #nextPlan(): void {
     const plan = this.#plans.shift();
+    if (plan === undefined && this.#early) {
+      this.#context.clearTimer(this.#timer("total"));
+      this.#awaitAny();
+      return;
+    }
     if (plan === undefined) {
       const nothing = { ok: false, exitStatus: EXIT_ERROR, status: STATUS_ERROR };
       this.#finish(this.#lastFailure ?? { ...nothing, reason: "", delegate: null });
       return;
     }
+    this.#level = plan.level;
     this.#steps = plan.steps;
     this.#delegate = null;
     this.#nextStep();
@@ -182,7 +246,8 @@ export class Operation {
       return;
     }
     if (step.watchdog === true) {
-      this.#waitForWatchdog();
+      if (this.#targetReturned) this.#callOff();
+      else this.#waitForWatchdog();
       return;
     }
     this.#attempts = [...step.attempts];
@@ -247,9 +312,10 @@ export class Operation {
     const { offer, action } = this.#current!;
     this.#endAttempt();
     this.#lastFailure = outcome;
+    this.#failedOffers.push(offer);
     const what = `${action} of ${this.request.target} with ${offer.device} on ${offer.node}`;
     this.#context.log("warning", `${what} failed${because(outcome.reason)}`);
-    if (this.targetReturned && action !== "on") this.#finish(outcome);
+    if (this.#spared && action !== "on") this.#finish(outcome);
     else this.#nextAttempt();
   }
 

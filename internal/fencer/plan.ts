@@ -108,6 +108,21 @@ function rank(offers: Offer[], target: string, self: string, action: FenceAction
     .map(({ offer }) => offer);
 }
 
+/** Puts a plan behind the other levels, but before the watchdog as the last resort. */
+export function postpone(plan: Plan, plans: Plan[]): Plan[] {
+  return plans.toSpliced(plans.findLastIndex(({ level }) => level !== null) + 1, 0, plan);
+}
+
+/** The plans that can do without these offers. */
+export function without(offers: Offer[], plans: Plan[]): Plan[] {
+  const remains = ({ node, device }: Offer): boolean =>
+    !offers.some((offer) => offer.node === node && offer.device === device);
+  const thinned = (step: Step): Step => ({ ...step, attempts: step.attempts.filter(remains) });
+  return plans
+    .map((plan) => ({ ...plan, steps: plan.steps.map(thinned) }))
+    .filter(({ steps }) => steps.every((step) => step.watchdog || step.attempts.length > 0));
+}
+
 /** Longest that the plans may take together, if all but the last attempt fail. */
 export function totalTimeoutMs(plans: Plan[], watchdogMs: number): number {
   let total = 0;

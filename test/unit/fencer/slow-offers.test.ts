@@ -1,9 +1,9 @@
 import { expect, test } from "bun:test";
 import { Context } from "../../../internal/fencer/context.ts";
 import { Operation, type Outcome } from "../../../internal/fencer/operation.ts";
-import type { FencerOptions } from "../../../internal/fencer/types.ts";
+import type { FencerOptions, Fencing } from "../../../internal/fencer/types.ts";
 
-function asking() {
+function asking(part: Partial<Fencing> = {}) {
   const context = new Context({ nodeName: "a" } as FencerOptions);
   const request = {
     target: "c",
@@ -11,6 +11,7 @@ function asking() {
     client: "",
     timeoutMs: 60_000,
     delayMs: 0,
+    ...part,
   } as const;
   const ends: Outcome[] = [];
   const operation = new Operation(context, "1", request, ["a", "b"], [], null, (end) =>
@@ -21,6 +22,7 @@ function asking() {
     ends,
     operation,
     offer: (node: string) => operation.offered(node, [{ node, ...device }]),
+    attemptFails: () => context.fire("f:1:attempt"),
     timeUp: () => context.fire("f:1:query"),
     orders: () => context.end().filter(({ type }) => type === "send").length,
   };
@@ -48,6 +50,30 @@ test.each(["answers", "leaves"])(
     timeUp();
     if (how === "answers") offer("b");
     else operation.left("b");
+    expect(orders()).toBe(1);
+  },
+);
+
+test.each(["before", "after"])("a late offer is used that comes %s the others fail", (when) => {
+  const { ends, offer, timeUp, attemptFails, orders } = asking();
+  offer("a");
+  timeUp();
+  if (when === "before") offer("b");
+  attemptFails();
+  if (when === "after") offer("b");
+  expect([ends, orders()]).toEqual([[], 2]);
+  attemptFails();
+  expect(ends).toMatchObject([{ ok: false, exitStatus: 124 }]);
+});
+
+test.each<Partial<Fencing>>([{ target: "a" }, { target: "b", action: "on" }])(
+  "%j: the target does not fence itself, nor is it unfenced, before all have answered",
+  (part) => {
+    const { offer, timeUp, orders } = asking(part);
+    offer("a");
+    timeUp();
+    expect(orders()).toBe(0);
+    offer("b");
     expect(orders()).toBe(1);
   },
 );
