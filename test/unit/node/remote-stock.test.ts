@@ -152,3 +152,13 @@ test("a reload waits for the meta-data, which says what the agent calls it", asy
   hear(wire, { ...done, lrmd_rsc_id: "d", lrmd_rsc_action: "reload", lrmd_rsc_userdata_str: KEY });
   expect(wire.outcomes.at(-1)?.result).toMatchObject({ transitionKey: KEY, rc: 0 });
 });
+
+test("a monitor that is asked for again is cancelled first, or it would keep its old timeout", async () => {
+  const wire = await connected();
+  wire.order("monitor", KEY, 10_000);
+  await wire.settle();
+  wire.order("monitor", "8:2:0:uuid", 10_000);
+  expect(wire.sent().slice(-2).join()).toMatch(/lrmd_rsc_cancel.*"10000".*"8:2:0:uuid"/);
+  await wire.settle();
+  expect(wire.outcomes.at(-1)?.result).toMatchObject({ transitionKey: "8:2:0:uuid", rc: 0 });
+});

@@ -93,6 +93,8 @@ export class StockExecutor {
     if (request.intervalMs > 0) {
       const [replaced] = this.#takeRecurring((each) => same(each, request));
       this.#asked.delete(replaced?.userData ?? "");
+      // The daemon would merge the two, and keep the old timeout and parameters.
+      if (replaced !== undefined) this.#daemon.cancel(replaced);
       this.#recurring.push(request);
     }
     this.#asked.set(request.userData, request);
