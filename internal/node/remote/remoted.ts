@@ -22,8 +22,6 @@ import type { RemoteProtocol } from "./session.ts";
 
 /** Results kept while no cluster node is connected. */
 const MOST_RESULTS = 1_000;
-/** How long a stop waits for the cluster to move the resources away. */
-const STOP_MS = 20 * 60_000;
 /** Pacemaker paces operations itself, and takes time spent in a queue for a failure. */
 const PACEMAKER_OPERATIONS = 256;
 const RENEW_WATCH_MS = 1_000;
@@ -223,6 +221,7 @@ export class Remoted {
     if (this.#stopping) this.#exit("the cluster has let this node go");
   }
 
+  /** Waits for as long as the connection lasts: to end sooner would get this node fenced. */
   #stop(): void {
     if (this.#stopping) return;
     this.#stopping = true;
@@ -232,7 +231,6 @@ export class Remoted {
     }
     this.#log("notice", "Asking the cluster to move the resources away");
     this.#peers.tell({ kind: "stopping" });
-    this.#after(STOP_MS, () => this.#exit("the cluster did not answer"));
   }
 
   #exit(why: string): void {

@@ -362,3 +362,12 @@ test.each([
     expect(wire.told).toEqual(told);
   },
 );
+
+test("a daemon that is told to stop waits for its services, however long they take", async () => {
+  const wire = new Wire();
+  await wire.start();
+  for (const effect of wire.remoted.step({ type: "stop" }, wire.now)) {
+    if (effect.type === "set-timer") wire.toRemote({ type: "timer", id: effect.id });
+  }
+  expect(wire.exited).toBe(false);
+});
