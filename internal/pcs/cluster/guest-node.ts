@@ -17,6 +17,7 @@ import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, forceable, LibraryError, type Report } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
 import { nodesInCib } from "../resource/remote-nodes.ts";
+import { expectState } from "../resource/wait.ts";
 import { knownAddress, readKnownHosts } from "./known-hosts.ts";
 import {
   addedNode,
@@ -59,6 +60,7 @@ export async function nodeAddGuest(
   arrangeFirstNvset(found.element!, "meta_attributes", meta, new IdProvider(cib));
   await addedNode(context, node, options);
   await context.pushCib(wait);
+  if (wait >= 0) await expectState(context, [resource], true);
 }
 
 function checkGuest(cib: Element, node: string, given: Pairs): Report[] {

@@ -12,6 +12,7 @@ import { type PrimitiveArguments, parsePrimitive } from "../resource/create-argu
 import { createPrimitive, currentAttributes } from "../resource/primitive.ts";
 import { isRemoteConnection, nodesInCib, REMOTE_AGENT } from "../resource/remote-nodes.ts";
 import { stopFirst } from "../resource/remove.ts";
+import { expectState } from "../resource/wait.ts";
 import { knownAddress, readKnownHosts } from "./known-hosts.ts";
 import {
   addedNode,
@@ -62,6 +63,7 @@ export async function nodeAddRemote(
   });
   await addedNode(context, node, options);
   await context.pushCib(wait);
+  if (wait >= 0) await expectState(context, [node], true);
 }
 
 function checkRemote(

@@ -1,5 +1,8 @@
+import { idTaken } from "../cib/ids.ts";
+import { findSection } from "../cib/sections.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
+import { LibraryError } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
 import { prepareRemote, reachableRemotes, releaseRemotes } from "../nodes/remote-service.ts";
 
@@ -29,6 +32,13 @@ export function sayCorosyncSkipped(context: PcsContext): void {
   );
 }
 
+/** Not even by force: the start of the remote daemon there would stop its engine. */
+async function refuseMember(context: PcsContext, name: string): Promise<void> {
+  const nodes = findSection(await context.cib(), "nodes")?.elements("node") ?? [];
+  if (nodes.some((node) => node.get("uname") === name && node.get("type") !== "remote"))
+    throw new LibraryError(idTaken(name));
+}
+
 /** Gets a node ready on a running cluster; on a file, says what is left to the user to do there. */
 export async function addedNode(
   context: PcsContext,
@@ -36,6 +46,7 @@ export async function addedNode(
   options: Options,
 ): Promise<void> {
   if (context.cibIsInEffect) {
+    await refuseMember(context, node);
     await prepareRemote(context, node, options);
     return;
   }

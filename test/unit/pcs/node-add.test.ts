@@ -22,3 +22,25 @@ test("a new node gets pcsd's permissions", async () => {
   );
   expect(sent).toMatchObject([{ "pcs_settings.conf": { type: "pcs_settings_conf", data: "{}" } }]);
 });
+
+test.each(["add-remote node2 192.0.2.9", "add-guest node2 off remote-addr=192.0.2.9"])(
+  "a member does not become a remote node: %s",
+  async (line) => {
+    const { stderr, code, changes } = await pcsInWorld(`cluster node ${line} --force`);
+    expect([code, changes]).toEqual([1, []]);
+    expect(stderr).toContain("'node2' already exists");
+  },
+);
+
+test("--wait fails when the new guest does not run", async () => {
+  const idle = { code: 0, stdout: "", stderr: "" };
+  const run = await pcsInWorld(
+    "cluster node add-guest g1 off --skip-offline --wait",
+    false,
+    (env) => ({
+      ...env,
+      tool: async (argv) => (argv.includes("--wait") ? idle : env.tool(argv)),
+    }),
+  );
+  expect(run).toMatchObject({ code: 1, stderr: expect.stringContaining("'off' is not running") });
+}, 60_000);
