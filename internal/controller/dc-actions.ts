@@ -219,6 +219,7 @@ export class ActionRunner {
     const remote = isRemote(view, uuid);
     const changes = fencedChanges({ uuid, name: target, remote }, "send_stonith_update");
     this.#emit({ type: "change", reason: "fenced", changes });
+    if (remote) this.#emit({ type: "forget-attributes", node: target });
   }
 
   /** Stopping its container fences a guest node: no device had to, and nothing is left of it. */
@@ -229,6 +230,7 @@ export class ActionRunner {
       const node = { uuid, name: state.get("uname") ?? uuid, remote: true };
       const changes = fencedChanges(node, "remote_node_down");
       this.#emit({ type: "change", reason: "state", changes });
+      this.#emit({ type: "forget-attributes", node: node.name });
     }
   }
 

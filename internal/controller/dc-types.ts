@@ -106,6 +106,8 @@ export type DcEffect =
   /** The node may go now: everything on it is stopped. */
   | { type: "shutdown"; node: string }
   | { type: "set-attribute"; node: string; name: string; value: string; remote: boolean }
+  /** Of a fenced remote node: its driver, which would do that, may be gone too. */
+  | { type: "forget-attributes"; node: string }
   | {
       type: "clear-failures";
       node: string;

@@ -27,6 +27,7 @@ import {
   connectionsToResume,
   isRecorded,
   lastParameters,
+  leavingThrough,
   recordedMonitor,
   renewalChanges,
   supersededConnections,
@@ -257,6 +258,9 @@ export class RemoteLinks {
   fenced(name: string): void {
     const link = this.#links.get(name);
     if (link?.phase === "up") this.#lifecycle.lost(link, "it was fenced");
+    // Nobody is left to end their shutdown, which would keep them away for good.
+    for (const remote of leavingThrough(this.#options.cib(), name))
+      this.#options.forgetAttributes(remote);
   }
 
   /** The cluster waits for a node's watchdog, which sbd feeds for as long as it reaches the cluster. */

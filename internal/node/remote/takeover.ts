@@ -28,6 +28,20 @@ export function supersededConnections(cib: Element, uuid: string): string[] {
   return heldBy(findNodeState(cib, uuid)).filter((id) => taken.has(id));
 }
 
+/** Remote nodes that have asked to shut down, and that no other member than this one drives. */
+export function leavingThrough(cib: Element, member: string): string[] {
+  const states = cib.first("status")?.elements("node_state") ?? [];
+  const state = states.find((each) => each.get("uname") === member);
+  if (state === undefined) return [];
+  const taken = heldByOthers(cib, state.id);
+  return heldBy(state).filter((id) => !taken.has(id) && isLeaving(findNodeState(cib, id)));
+}
+
+function isLeaving(state: Element | null): boolean {
+  const pairs = state?.descendants("nvpair") ?? [];
+  return pairs.some((pair) => pair.get("name") === "shutdown" && pair.get("value") !== "0");
+}
+
 function heldByOthers(cib: Element, uuid: string): Set<string> {
   const others = runningMembers(cib).filter(({ id }) => id !== uuid);
   return new Set(others.flatMap(heldBy));

@@ -80,6 +80,8 @@ export class ControllerRoom {
         const { name, value, node, remote } = effect;
         return attributes.request({ name, value, nodes: [node], remote });
       }
+      case "forget-attributes":
+        return attributes.request({ task: "peer-remove", nodes: [effect.node], remote: true });
       case "clear-failures":
         return this.#clearFailures(effect);
       case "idle":

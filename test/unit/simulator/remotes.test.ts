@@ -97,3 +97,52 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "a remote node comes back although its driver died while it was leaving",
+  () => {
+    const site = simulateRemotes(2, 0);
+    const far = site.remotes[0]!;
+    site.call("node3", "attributeUpdate", { name: "standby", value: "on", node: "far1" });
+    site.run(2_000);
+    site.call("node3", "attributeUpdate", { name: "shutdown", value: "5", node: "far1" });
+    site.machine("node1").powerOff();
+    site.run(10_000);
+    expect([site.world.violations, site.world.where("far1-a")]).toEqual([[], [far.name]]);
+  },
+  LIMIT_MS,
+);
+
+test.each(["far1", "guest"])(
+  "the attributes of %s go when it is fenced together with its driver",
+  (name) => {
+    const site = simulateRemotes(2, 0);
+    const outpost = site.outposts.find((each) => each.name === name)!;
+    for (const node of [name, "node3"])
+      site.call("node3", "attributeUpdate", { name: "ready", value: "1", node });
+    site.run(1_000);
+    outpost.hurt = true;
+    outpost.cut = true;
+    site.machine(name === "guest" ? site.world.where("vm")[0]! : "node1").powerOff();
+    site.run(name === "guest" ? 10_000 : 70_000);
+    const { values } = site.call("node3", "attributeQuery", { name: "ready", allNodes: true });
+    expect(values).toEqual([{ node: "node3", value: "1" }]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a guest that is removed while its services stop keeps its history until they have",
+  () => {
+    const site = simulateRemotes(2, 0);
+    const input = '<rsc_order id="o" first="guest-a" then="guest-b"/>';
+    site.cib("node3", { operation: "create", scope: "constraints", input });
+    site.world.script("guest/guest-b/stop", { takesMs: 4_000 });
+    site.cib("node3", { operation: "delete", xpath: "//nvpair[@name='remote-node']" });
+    site.run(500);
+    site.call("node3", "removeNode", { node: "guest" });
+    site.run(10_000);
+    expect([site.world.violations, site.world.activeOn("guest")]).toEqual([[], []]);
+  },
+  LIMIT_MS,
+);
