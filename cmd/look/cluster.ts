@@ -77,7 +77,8 @@ export async function readOverview(known?: Facts): Promise<Overview> {
     dc,
     quorate,
     ring,
-    // What the ACLs hide from the configuration only looks deleted.
+    // What the ACLs hide from the configuration only looks deleted or invalid.
+    invalid: partialView ? [] : facts.invalid,
     resources: facts.resources.map((each) => (partialView ? { ...each, orphaned: false } : each)),
     fencing: { ...facts.fencing, history },
   });

@@ -1,11 +1,11 @@
 import { isTrue } from "../base/mod.ts";
 import { evaluateDate } from "../cib/mod.ts";
 import type { Node, WorkingSet } from "../scheduler/mod.ts";
-import { nodeHealth, statesOf, transientPair } from "../status/mod.ts";
+import { connectivityFaults, nodeHealth, statesOf, transientPair } from "../status/mod.ts";
 import { fenceTargets } from "./fence-targets.ts";
 import type { Facts, NodeState } from "./model.ts";
 import { failuresOf } from "./operations.ts";
-import { resourcesOf } from "./resources.ts";
+import { invalidResources, resourcesOf } from "./resources.ts";
 
 /** All that is known of a node whose engine tells nothing. */
 export function noFacts(engine: Facts["engine"], seenFrom: string): Facts {
@@ -19,6 +19,7 @@ export function noFacts(engine: Facts["engine"], seenFrom: string): Facts {
     maintenance: false,
     nodes: [],
     resources: [],
+    invalid: [],
     moved: [],
     failures: [],
     fencing: { enabled: false, targets: [], history: [] },
@@ -36,6 +37,7 @@ export function factsOf(working: WorkingSet, seenFrom: string): Facts {
     maintenance: working.config.maintenanceMode,
     nodes: working.nodes.map((node) => nodeState(working, node)),
     resources,
+    invalid: invalidResources(working),
     moved: movedResources(working),
     failures: failuresOf(working),
     fencing: {
@@ -69,6 +71,7 @@ function nodeState(working: WorkingSet, node: Node): NodeState {
     standby,
     standbyUntil: standbyUntil(working, node),
     healthy: nodeHealth(working, node) > 0,
+    connectivity: connectivityFaults(node),
     maintenance,
     attributes: Object.fromEntries(shown),
   };

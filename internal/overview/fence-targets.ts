@@ -7,7 +7,7 @@ import {
   readConfiguration,
   WATCHDOG_DEVICE,
 } from "../fencer/mod.ts";
-import type { WorkingSet } from "../scheduler/mod.ts";
+import type { Node, WorkingSet } from "../scheduler/mod.ts";
 import type { Fencing, ResourceState } from "./model.ts";
 
 type Target = Fencing["targets"][number];
@@ -30,11 +30,19 @@ export function fenceTargets(working: WorkingSet, resources: ResourceState[]): T
   return working.nodes
     .filter((node) => !node.isGuest)
     .map((node) => {
-      const usable = [...views]
-        .flatMap(([other, { devices }]) => (other === node && views.size > 1 ? [] : devices))
+      const usable = fencersOf(node, members)
+        .flatMap((other) => views.get(other)!.devices)
         .filter((device) => !broken.some(({ id }) => id === device.id));
       return target(configuration, node.name, usable);
     });
+}
+
+/** The others that are online. A node that is alone is judged as if they were back. */
+function fencersOf(node: Node, members: Node[]): Node[] {
+  const others = members.filter((other) => other !== node);
+  const online = others.filter((other) => other.online);
+  if (online.length > 0) return online;
+  return others.length > 0 ? others : members;
 }
 
 function target(configuration: Configuration, node: string, usable: FenceDevice[]): Target {

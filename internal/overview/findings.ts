@@ -1,6 +1,7 @@
+import { finding } from "./finding.ts";
 import type { Facts, Finding, NodeState, Overview, ResourceState, Ring } from "./model.ts";
-import { serves } from "./resources.ts";
-import { FINDINGS, type FindingKind, fillIn } from "./sentences.ts";
+import { nounOf, ofInstances, ofResource } from "./resource-findings.ts";
+import { FINDINGS, type FindingKind } from "./sentences.ts";
 
 const ORDER = Object.keys(FINDINGS);
 
@@ -13,11 +14,6 @@ export function judge(facts: Facts): Overview {
   return { ...facts, health: worst === "notice" ? "ok" : worst, findings };
 }
 
-function finding(kind: FindingKind, subject = "", command: string[] = [], detail = ""): Finding {
-  const [severity, , text, next] = FINDINGS[kind];
-  return { kind, severity, subject, text: fillIn(text, subject), detail, next, command };
-}
-
 function* ofCluster(facts: Facts): Generator<Finding> {
   const { engine, seenFrom } = facts;
   if (engine !== "running") {
@@ -28,16 +24,19 @@ function* ofCluster(facts: Facts): Generator<Finding> {
   if (facts.dc === null) yield finding("no-dc");
   if (facts.maintenance)
     yield finding("maintenance-mode", "", ["property", "set", "maintenance-mode=false"]);
+  yield* ofVotes(facts);
   yield* ofFencing(facts);
   for (const node of facts.nodes)
     yield* [
       ...ofNode(facts, node),
       ...ofHealth(node),
-      ...ofUnmanaged(facts, node),
+      ...ofConnectivity(node),
+      ...ofUnstopped(facts, node),
       ...ofFenceHistory(facts, node),
     ];
   for (const resource of facts.resources)
     yield* [...ofResource(facts, resource), ...ofInstances(facts, resource)];
+  for (const id of facts.invalid) yield finding("invalid", id);
   for (const id of facts.moved) yield ofMove(facts, id);
   for (const { node, address } of brokenLinks(facts.ring))
     yield finding("link-down", node, [], address);
@@ -51,6 +50,17 @@ export function brokenLinks(ring: Ring | null): { link: number; node: string; ad
       .filter((peer) => !peer.connected && members.has(peer.node))
       .map((peer) => ({ link, ...peer })),
   );
+}
+
+/** A quorum device that is out of reach, or whose daemon has stopped, shows in the votes alone. */
+function ofVotes({ ring, nodes }: Facts): Finding[] {
+  if (ring === null) return [];
+  const { total, expected } = ring.votes;
+  const present = ring.members.filter(({ nodeId }) => nodeId !== 0).length;
+  const complete = present >= nodes.filter(({ type }) => type === "member").length;
+  return complete && total < expected
+    ? [finding("votes-missing", "", [], `${total}/${expected}`)]
+    : [];
 }
 
 function ofFencing({ fencing, resources }: Facts): Finding[] {
@@ -80,22 +90,36 @@ function ofHealth({ name, healthy, attributes }: NodeState): Finding[] {
   return [finding("unhealthy", name, [], reports.map((pair) => pair.join("=")).join(", "))];
 }
 
+function ofConnectivity({ name, connectivity = [] }: NodeState): Finding[] {
+  return connectivity.length === 0
+    ? []
+    : [finding("ping-fails", name, [], connectivity.join(", "))];
+}
+
 /** pcs has no `clear` for a fence device. */
 function ofMove({ resources }: Facts, id: string): Finding {
   const isDevice = resources.some((each) => each.id === id && nounOf(each) === "stonith");
   return finding("moved", id, isDevice ? [] : ["resource", "clear", id]);
 }
 
-/** Neither standby nor a shutdown stops them. In maintenance that is intended. */
-function ofUnmanaged(facts: Facts, { name, state, maintenance }: NodeState): Finding[] {
+/** What a node that should be empty still has. Neither standby nor a shutdown stops the unmanaged. */
+function ofUnstopped(facts: Facts, { name, state, maintenance }: NodeState): Finding[] {
   if (state !== "offline" && state !== "leaving" && state !== "standby") return [];
-  const ids = facts.resources
-    .filter(({ managed, instances }) => !managed && instances.some(({ node }) => node === name))
-    .filter(({ serving }) => state !== "offline" || !serving)
-    .map(({ id }) => id);
-  if (state === "offline") return ids.map((id) => finding("left-behind", id, [], name));
-  if (ids.length === 0 || maintenance || facts.maintenance) return [];
-  return [finding(`${state}-unstopped`, name, [], ids.join(", "))];
+  const active = facts.resources.filter(({ instances }) =>
+    instances.some(({ node }) => node === name),
+  );
+  const unmanaged = active.filter(({ managed }) => !managed);
+  if (state === "offline")
+    return unmanaged
+      .filter(({ serving }) => !serving)
+      .map(({ id }) => finding("left-behind", id, [], name));
+  const naming = (kind: FindingKind, left: ResourceState[]): Finding[] =>
+    left.length === 0 ? [] : [finding(kind, name, [], left.map(({ id }) => id).join(", "))];
+  if (unmanaged.length > 0 && !maintenance && !facts.maintenance)
+    return naming(`${state}-unstopped`, unmanaged);
+  return state === "standby"
+    ? naming("standby-active", active)
+    : naming("leaving-in-maintenance", unmanaged);
 }
 
 function ofStandby({ name, standbyUntil }: NodeState): Finding {
@@ -121,74 +145,4 @@ function ofNode(facts: Facts, node: NodeState): Finding[] {
     ];
   }
   return [finding(state, name)];
-}
-
-/** More or fewer than there should be. */
-function* ofInstances({ nodes }: Facts, resource: ResourceState): Generator<Finding> {
-  const { id, instances, cloneMax = 0, promotedMax = Infinity } = resource;
-  const serving = instances.filter(serves).length;
-  // One that is managed is being migrated, or the cluster ends this by itself.
-  if (!resource.managed && !resource.cloned && serving > 1)
-    yield finding("multiply-active", id, [nounOf(resource), "refresh", id]);
-  if (serving > promotedMax) yield finding("multiply-promoted", id);
-  if (resource.orphaned) yield finding("orphaned", id);
-  const unwanted = resource.keptUnpromoted ? serving : instances.length;
-  if (resource.disabled && unwanted > 0) yield finding("still-active", id);
-  const hosts = nodes.filter(({ state, type }) => state === "online" && type === "member");
-  if (serving > 0 && instances.length < Math.min(cloneMax, hosts.length))
-    yield finding("instances-stopped", id);
-}
-
-function* ofResource(facts: Facts, resource: ResourceState): Generator<Finding> {
-  const { id, instances } = resource;
-  const failure = facts.failures.find((each) => each.resource === id);
-  const hasFailed = failure !== undefined || Object.keys(resource.failCounts).length > 0;
-  // While nothing may start, an old failure is not why it is down, and a cleanup would not help.
-  const heldUp =
-    instances.length === 0 &&
-    (!facts.quorate || facts.nodes.some(({ state }) => state === "unclean"));
-  const blamed = hasFailed && !heldUp;
-  const trouble = troubleOf(resource, blamed);
-  const kind =
-    trouble === "not-running" && hasServingTwin(facts, resource) ? "idle-replica" : trouble;
-  const detail =
-    failure && `${failure.node}, ${failure.action}: ${failure.reason || failure.result}`;
-  if (kind !== null)
-    yield finding(kind, id, blamed ? [nounOf(resource), "cleanup", id] : [], detail);
-  if (resource.managed || facts.maintenance || kind === "blocked") return;
-  const byNode = facts.nodes.some(
-    (node) => node.maintenance && instances.some((each) => each.node === node.name),
-  );
-  if (!byNode) yield finding("unmanaged", id);
-}
-
-/** Whether the same part of another replica of its bundle is in service. */
-function hasServingTwin(
-  { resources }: Facts,
-  { ofReplica, parents, agent }: ResourceState,
-): boolean {
-  return (
-    ofReplica &&
-    resources.some((each) => each.serving && each.agent === agent && each.parents[0] === parents[0])
-  );
-}
-
-function troubleOf(
-  { instances, serving, disabled, keptUnpromoted }: ResourceState,
-  hasFailed: boolean,
-): FindingKind | null {
-  const states = new Set(instances.map(({ state }) => state));
-  if (states.has("blocked")) return "blocked";
-  if (states.has("failed")) return "failed";
-  const resting = keptUnpromoted ? states.size > 0 : disabled;
-  if (serving || resting) return hasFailed ? "failed-before" : null;
-  // The finding about its node says it.
-  if (states.has("lost")) return null;
-  if (states.size === 0) return hasFailed ? "given-up" : "not-running";
-  return states.size === 1 && states.has("unpromoted") ? "not-promoted" : "under-way";
-}
-
-/** The word of pcs under which a resource is managed. */
-export function nounOf({ agent }: ResourceState): "stonith" | "resource" {
-  return agent.startsWith("stonith:") ? "stonith" : "resource";
 }

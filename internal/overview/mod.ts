@@ -1,6 +1,6 @@
 export { Change, changeBetween } from "./events.ts";
 export { factsOf, noFacts } from "./facts.ts";
-export { brokenLinks, judge, nounOf } from "./findings.ts";
+export { brokenLinks, judge } from "./findings.ts";
 export { spareLinks } from "./link-cut.ts";
 export { metric, type Sample } from "./metric-text.ts";
 export * from "./model.ts";
@@ -8,4 +8,5 @@ export { historyOf } from "./operations.ts";
 export { Outages } from "./outages.ts";
 export * from "./problem.ts";
 export * from "./questions.ts";
+export { nounOf } from "./resource-findings.ts";
 export { FINDINGS, fillIn } from "./sentences.ts";

@@ -16,6 +16,7 @@ export const NodeState = z
       .optional()
       .describe("For a standby that `pcs node unstandby` does not end"),
     healthy: z.boolean().describe("False if node-health-strategy counts a yellow or red attribute"),
+    connectivity: names.optional().describe("What its ping resources find wrong"),
     maintenance: z.boolean(),
     attributes: z.record(z.string(), z.string()),
   })
@@ -55,7 +56,9 @@ export const ResourceState = z
     disabledBy: z.string().optional().describe("Itself, or the parent that has to be enabled"),
     keptUnpromoted: z.boolean().optional().describe("Only its promotion is disabled"),
     orphaned: z.boolean().optional().describe("Active, and no longer in the configuration"),
+    multiplyActive: z.boolean().optional().describe("One instance is active on several nodes"),
     cloneMax: z.number().optional(),
+    cloneNodeMax: z.number().optional(),
     promotedMax: z.number().optional(),
     ofReplica: z.boolean().describe("A container, address or connection that its bundle makes"),
     serving: z.boolean().describe("An instance is started; of a promotable clone, promoted"),
@@ -161,6 +164,7 @@ export const Overview = z
     findings: z.array(Finding).describe("The gravest first"),
     nodes: z.array(NodeState),
     resources: z.array(ResourceState),
+    invalid: names.describe("Resources that are ignored, because their configuration is invalid"),
     moved: names.describe("Resources that the constraint of a move or ban still holds"),
     failures: z.array(Operation),
     fencing: Fencing,

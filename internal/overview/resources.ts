@@ -22,6 +22,13 @@ export function resourcesOf(working: WorkingSet): ResourceState[] {
   );
 }
 
+/** Configured primitives that the scheduler has left out. */
+export function invalidResources({ cib, resources }: WorkingSet): string[] {
+  const known = new Set(resources.flatMap(primitivesOf).map(({ id }) => withoutInstance(id)));
+  const configured = cib.first("configuration")?.first("resources")?.descendants("primitive") ?? [];
+  return configured.map(({ id }) => id).filter((id) => !known.has(id));
+}
+
 function parentsOf({ parent }: Resource): Resource[] {
   return parent === null ? [] : [...parentsOf(parent), parent];
 }
@@ -59,7 +66,9 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     disabledBy: disabled && withoutInstance(disabled.id),
     keptUnpromoted: promotable && parseRole(first.meta.get("target-role")) === Role.unpromoted,
     orphaned: first.top().orphan,
+    multiplyActive: copies.some(isMultiplyActive),
     cloneMax: clone?.max,
+    cloneNodeMax: clone?.nodeMax,
     promotedMax: promotable ? clone?.promotedMax : undefined,
     ofReplica: first.parent?.isBundle === true,
     serving: instances.some(serves),
@@ -79,6 +88,16 @@ function failCounts({ nodes }: WorkingSet, counted: Resource[]): ResourceState["
 
 export function serves({ state }: Instance): boolean {
   return state === "started" || state === "promoted" || state === "migrating";
+}
+
+export function isSteady(state: Instance["state"]): boolean {
+  return state === "started" || state === "promoted" || state === "unpromoted";
+}
+
+/** Halfway through a live migration it is rightly active on both nodes. */
+function isMultiplyActive(copy: Resource): boolean {
+  const others = copy.activeOn.filter((node) => node !== copy.partialTarget);
+  return others.filter((node) => isSteady(stateOn(copy, node))).length > 1;
 }
 
 /** What runs in a bundle is shown where its container runs. */

@@ -35,7 +35,7 @@ export const FINDINGS = {
     "critical",
     "resource",
     "{0} runs on several nodes at once",
-    "Stop it by hand on all but one, then refresh it.",
+    "If this lasts, stop it by hand on all but one, then refresh it.",
   ],
   "multiply-promoted": [
     "critical",
@@ -66,6 +66,12 @@ export const FINDINGS = {
     "resource",
     "{0} was left on a node that is offline",
     "Nobody knows whether it runs. Start that node first: managing it again before can get the node fenced.",
+  ],
+  invalid: [
+    "critical",
+    "cluster",
+    "{0} is ignored, because its configuration is invalid",
+    "Run crm_verify -LV to see why.",
   ],
   "not-running": ["critical", "resource", "{0} is not running", "Its page says why."],
   "not-promoted": ["critical", "resource", "{0} is promoted nowhere", "Its page says why."],
@@ -99,6 +105,18 @@ export const FINDINGS = {
     "{0} is on standby, but still runs unmanaged resources",
     "Manage them again before you switch it off.",
   ],
+  "leaving-in-maintenance": [
+    "warning",
+    "node",
+    "{0} is shutting down in maintenance",
+    "Its services neither stop nor move.",
+  ],
+  "standby-active": [
+    "warning",
+    "node",
+    "{0} still runs resources despite its standby",
+    "Do not switch it off until they have stopped.",
+  ],
   offline: ["warning", "node", "{0} is offline", "Switch it on, and start the cluster on it."],
   disconnected: [
     "warning",
@@ -117,6 +135,18 @@ export const FINDINGS = {
     "node",
     "{0} is on standby after a failure",
     "Repair the cause, then clean up.",
+  ],
+  "votes-missing": [
+    "warning",
+    "cluster",
+    "Votes are missing, although all nodes are there",
+    "Check the quorum device before you stop a node: the others may lose the quorum.",
+  ],
+  "ping-fails": [
+    "warning",
+    "node",
+    "{0} does not reach all hosts that it pings",
+    "Check its cable, switch and firewall.",
   ],
   "link-down": [
     "warning",
@@ -154,6 +184,12 @@ export const FINDINGS = {
     "{0} is not in the configuration, but still active",
     "Leave its data alone until it has stopped.",
   ],
+  "surplus-instances": [
+    "warning",
+    "resource",
+    "{0} has more instances than clone-max allows",
+    "If this lasts, stop the extra ones by hand, then refresh it.",
+  ],
   "still-active": [
     "warning",
     "resource",
@@ -179,8 +215,8 @@ export const FINDINGS = {
     "Another replica of its bundle is.",
   ],
   joining: ["warning", "node", "{0} is joining", "This usually passes by itself."],
-  leaving: ["notice", "node", "{0} is shutting down", "Its services move first."],
-  standby: ["notice", "node", "{0} is on standby", "It runs nothing until you end it."],
+  leaving: ["notice", "node", "{0} is shutting down", "Its managed services move first."],
+  standby: ["notice", "node", "{0} is on standby", "Nothing starts there until you end it."],
   "standby-until-reboot": [
     "notice",
     "node",

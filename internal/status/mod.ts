@@ -29,7 +29,7 @@ export {
   printableId,
 } from "./resource/state.ts";
 export { resourcesXml, resourceXml } from "./resource/xml.ts";
-export { attributesXml } from "./section/attributes.ts";
+export { attributesXml, connectivityFaults } from "./section/attributes.ts";
 export { failCount } from "./section/fail-count.ts";
 export { parseOperationKey } from "./section/failures.ts";
 export { fenceEventText, fenceEventXml } from "./section/fencing.ts";

@@ -92,8 +92,8 @@ export const CHINESE = {
   "Nothing starts until you create one with pcs stonith create.":
     "用 pcs stonith create 创建设备之前，资源不会启动。",
   "{0} runs on several nodes at once": "{0} 同时在多个节点上运行",
-  "Stop it by hand on all but one, then refresh it.":
-    "请手动停止多余的实例，只保留一个，然后刷新该资源。",
+  "If this lasts, stop it by hand on all but one, then refresh it.":
+    "若持续如此，请手动停止多余的实例，只保留一个，然后刷新该资源。",
   "{0} is blocked": "{0} 受阻",
   "Make sure that it has stopped, repair the cause, then clean up.":
     "请确认它已停止，排除故障，然后清理。",
@@ -133,6 +133,19 @@ export const CHINESE = {
   "Some instances of {0} are stopped": "{0} 的部分实例已停止",
   "A move or ban still holds {0}": "{0} 仍受移动或禁止约束的限制",
   "It may be unable to fail over until you clear that.": "清除该约束之前，它可能无法故障转移。",
+  "{0} is ignored, because its configuration is invalid": "{0} 的配置无效，已被忽略",
+  "Run crm_verify -LV to see why.": "请运行 crm_verify -LV 查看原因。",
+  "{0} is shutting down in maintenance": "{0} 正在维护状态下关闭",
+  "Its services neither stop nor move.": "其服务既不会停止，也不会转移。",
+  "{0} still runs resources despite its standby": "{0} 处于待机状态，但仍在运行资源",
+  "Do not switch it off until they have stopped.": "在它们停止之前，请勿关机。",
+  "Votes are missing, although all nodes are there": "所有节点都在，但票数不全",
+  "Check the quorum device before you stop a node: the others may lose the quorum.":
+    "停止节点之前请检查仲裁设备：其余节点可能失去仲裁。",
+  "{0} does not reach all hosts that it pings": "{0} 无法连通部分或全部 ping 目标",
+  "{0} has more instances than clone-max allows": "{0} 的实例数超过 clone-max",
+  "If this lasts, stop the extra ones by hand, then refresh it.":
+    "若持续如此，请手动停止多余的实例，然后刷新。",
   "{0} is joining": "{0} 正在加入",
   "{0} is shutting down": "{0} 正在关闭",
   "{0} was left on a node that is offline": "{0} 被留在离线的节点上",
@@ -144,7 +157,7 @@ export const CHINESE = {
   "{0} is on standby, but still runs unmanaged resources":
     "{0} 处于待机状态，但仍在运行未受管理的资源",
   "Manage them again before you switch it off.": "关机前请先恢复对它们的管理。",
-  "Its services move first.": "其服务会先转移。",
+  "Its managed services move first.": "其受管理的服务会先转移。",
   "It needs power, pacemaker_remote and an enabled connection.":
     "它需要通电、运行 pacemaker_remote，并启用其连接资源。",
   "{0} reports bad health": "{0} 报告健康状况不佳",
@@ -156,7 +169,7 @@ export const CHINESE = {
   "To end it sooner, run crm_standby --lifetime reboot --delete there.":
     "如需提前结束，请在该节点上运行 crm_standby --lifetime reboot --delete。",
   "{0} is on standby": "{0} 处于待机状态",
-  "It runs nothing until you end it.": "结束待机之前，它不运行任何资源。",
+  "Nothing starts there until you end it.": "结束待机之前，不会在其上启动资源。",
   "{0} is in maintenance": "{0} 正在维护",
   "{0} is unmanaged": "{0} 未受管理",
 

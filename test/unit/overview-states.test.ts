@@ -215,3 +215,9 @@ test("resource clear refuses a fence device, and is not advised for one", () => 
   const advice = explainResource(working, "k", "node2")[0]?.nodes[0]?.to_change.join();
   expect(advice).toContain("pcs constraint delete cli-ban-k-on-node2");
 });
+
+test.each(["k", "a"])("the page of %s tells of the ban that holds the clone", (id) => {
+  const overview = seen({ resources: clone(""), constraints: ban("cli-ban-k", "node2") });
+  const page = render(FRAME, jsx(ResourceView, { overview, id, why: [], history: [] }));
+  expect(page).toContain("resource clear k");
+});

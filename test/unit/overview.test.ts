@@ -27,7 +27,7 @@ test.each<[string, string, Facts]>([
   ["ok", "", having({})],
   ["ok", "", having({ ...DOWN, disabled: true })],
   ["ok", "unmanaged", having({ managed: false })],
-  ["critical", "multiply-active unmanaged", having(TWICE)],
+  ["critical", "multiply-active unmanaged", having({ ...TWICE, multiplyActive: true })],
   ["ok", "unmanaged", having({ ...TWICE, cloned: true })],
   ["warning", "failed-before", having({ failCounts: { node1: 1 } })],
   ["warning", "under-way", having({ ...DOWN, instances: [{ node: "node1", state: "starting" }] })],

@@ -48,6 +48,14 @@ function connectivity(value: string, expected: number | null): string {
   return score < expected ? `Connectivity is degraded (Expected=${expected})` : "";
 }
 
+/** A line for each ping attribute that is below its full score. */
+export function connectivityFaults(node: Node): string[] {
+  return (node.online ? shownAttributes(node) : []).flatMap(([name, value]) => {
+    const state = connectivity(value, expectedScore(node, name));
+    return state === "" ? [] : `${name}=${value}: ${state}`;
+  });
+}
+
 export function writeAttributes(
   sink: Sink,
   working: WorkingSet,

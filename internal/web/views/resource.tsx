@@ -45,7 +45,7 @@ export const ResourceView: FC<Props> = ({ overview, id, why, history }) => {
   const members = overview.resources.filter((each) => each.id === id || each.parents.includes(id));
   const [first] = members;
   if (first === undefined) return <MissingView overview={overview} kind="resource" name={id} />;
-  const ids = new Set(members.map((each) => each.id));
+  const ids = new Set(members.flatMap((each) => [each.id, ...each.parents]));
   return (
     <Page title={id}>
       <div>

@@ -1,0 +1,124 @@
+/** Every service is up, and yet the first screen must not say that all is well. */
+import { expect, test } from "bun:test";
+import { factsOf, judge, type Ring } from "../../internal/overview/mod.ts";
+import { unpackStatus } from "../../internal/scheduler/mod.ts";
+import { setPair } from "../../internal/status/forecast/pairs.ts";
+import { type ClusterCopy, statesOf } from "../../internal/status/mod.ts";
+import { Element } from "../../internal/xml/mod.ts";
+import { madeUpFacts } from "../harness/overview.ts";
+import { meta, type Paper, pairs, paperCluster, service, TIME } from "../harness/paper-cluster.ts";
+
+const DEVICE = '<primitive id="f" class="stonith" type="fence_test"/>';
+const PING = `<primitive id="p" class="ocf" provider="pacemaker" type="ping">${pairs("instance_attributes", "host_list=x multiplier=10")}</primitive>`;
+const clone = (settings: string, inner = service("a")): string =>
+  `<clone id="k">${meta(settings)}${inner}</clone>`;
+const ban = (id: string, node: string): string =>
+  `<rsc_location id="l" rsc="${id}" node="${node}" score="-INFINITY"/>`;
+
+function kinds(resources: string, more: Partial<Paper> = {}): string {
+  const cib = paperCluster({ ...more, resources: resources + DEVICE, properties: "" });
+  const { health, findings } = judge(factsOf(unpackStatus(cib, TIME), "node1"));
+  return [health, ...findings.map(({ kind }) => kind)].join(" ");
+}
+
+function record({ cib }: ClusterCopy, node: string, id: string, operation: string): Element {
+  const history = statesOf(cib, node)[0]!
+    .descendants("lrm_resource")
+    .find((each) => each.id === id)!;
+  return history.append(
+    new Element("lrm_rsc_op", {
+      id: `${id}_${operation}_0`,
+      operation,
+      "call-id": "999",
+      "transition-key": "1:999:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx",
+      "rc-code": "0",
+      "op-status": "0",
+      interval: "0",
+      "last-rc-change": String(TIME.nowMs / 1000 + 1),
+    }),
+  );
+}
+
+test.each([
+  ["critical multiply-active", "a", "b", `<group id="g">${service("a")}${service("b")}</group>`],
+  ["critical multiply-active", "a:0", "k", clone("globally-unique=true clone-max=2")],
+  ["warning surplus-instances", "a", "k", clone("clone-max=1")],
+])("%s: %s is found on another node while %s is unmanaged", (told, id, unmanaged, resources) => {
+  const event = (copy: ClusterCopy): void => {
+    setPair(copy.cib.byId(unmanaged)!, "meta_attributes", "is-managed", "false");
+    record(copy, "node3", id, "start");
+    copy.settle();
+  };
+  expect(kinds(resources, { event })).toBe(`${told} unmanaged`);
+});
+
+test.each([1, 2])("a live migration is no second copy, after step %d", (steps) => {
+  const event = (copy: ClusterCopy): void => {
+    const done = [record(copy, "node1", "a", "migrate_to")];
+    if (steps > 1) done.push(record(copy, "node3", "a", "migrate_from"));
+    for (const each of done) each.set("migrate_source", "node1").set("migrate_target", "node3");
+  };
+  expect(kinds(service("a", meta("allow-migrate=true")), { event })).toBe("ok");
+});
+
+test("a node on standby is not empty until its resources have stopped", () => {
+  const event = (copy: ClusterCopy): void => copy.setAttribute("node1", "standby", "on");
+  expect(kinds(clone(""), { event })).toBe("warning standby-active standby-until-reboot");
+});
+
+test("nothing moves off a node that shuts down in maintenance", () => {
+  const event = (copy: ClusterCopy): void => {
+    copy.setAttribute("node1", "maintenance", "true");
+    copy.stopNode("node1");
+  };
+  expect(kinds(service("a"), { event })).toBe("warning leaving-in-maintenance leaving");
+});
+
+test.each([
+  ["0", "warning ping-fails"],
+  ["5", "warning ping-fails"],
+  ["10", "ok"],
+])("a ping score of %s out of 10: %s", (score, told) => {
+  const event = (copy: ClusterCopy): void => copy.setAttribute("node2", "pingd", score);
+  expect(kinds(clone("", PING), { event })).toBe(told);
+});
+
+test.each([
+  ["critical invalid", `<bundle id="k"><podman image="i"/>${service("a")}</bundle>`],
+  ["critical invalid", `<group id="g">${service("a")}<primitive id="b" template="a"/></group>`],
+  ["ok", clone("clone-max=0")],
+  ["ok", `<bundle id="k"><podman image="i"/><network control-port="1"/>${service("a")}</bundle>`],
+])("only what the scheduler ignores is invalid (%#): %s", (told, resources) => {
+  expect(kinds(resources)).toBe(told);
+});
+
+test("a clone with two instances to a node misses two", () => {
+  const resources = clone("globally-unique=true clone-max=6 clone-node-max=2");
+  expect(kinds(resources, { constraints: ban("k", "node3") })).toBe("ok instances-stopped");
+});
+
+test("a node that is offline fences nobody", () => {
+  const event = (copy: ClusterCopy): void => copy.confirmDown("node3");
+  expect(kinds("", { constraints: ban("f", "node2"), event })).toBe("warning offline unfenceable");
+});
+
+test.each([
+  [2, "warning"],
+  [3, "ok"],
+])("all nodes are there, with %d of 3 votes: %s", (total, health) => {
+  const spread = { medianMs: 0, p99Ms: 0, maxMs: 0 };
+  const ring: Ring = {
+    id: "1.1",
+    nodeId: 1,
+    quorate: true,
+    votes: { expected: 3, highestExpected: 3, total, needed: 2 },
+    flags: [],
+    members: [
+      { nodeId: 1, name: "node1", votes: 2 },
+      { nodeId: 0, name: "Qdevice", votes: total - 2 },
+    ],
+    links: [],
+    timing: { tokenRotation: spread, lateness: spread },
+  };
+  expect<string>(judge({ ...madeUpFacts(), ring }).health).toBe(health);
+});
