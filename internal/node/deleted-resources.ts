@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { isTrue, parseBoolean, withoutInstance } from "../base/mod.ts";
-import { BOOTSTRAP_SET, resolveReference, usualNvpairs } from "../cib/mod.ts";
+import { propertiesOf, resolveReference, type TimedCib, usualNvpairs } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Journal, Notes } from "./journal.ts";
 
@@ -51,24 +51,20 @@ export class DeletedResources {
 }
 
 /** False where the administrator has said that deleted resources are to run on. */
-export function stopsOrphans(cib: Element, node: string): boolean {
-  const configuration = cib.first("configuration");
+export function stopsOrphans(view: TimedCib, node: string): boolean {
+  const properties = propertiesOf(view);
+  if (properties.get("maintenance-mode") || !properties.get("stop-orphan-resources")) return false;
+  const configuration = view.cib.first("configuration");
   const read = (holder: Element | null | undefined, set: string): Map<string, string> =>
-    holder ? usualNvpairs(holder, set, BOOTSTRAP_SET) : new Map();
-  const properties = read(configuration?.first("crm_config"), "cluster_property_set");
+    holder ? usualNvpairs(holder, set) : new Map();
   const defaults = read(configuration?.first("rsc_defaults"), "meta_attributes");
   const nodes = configuration?.first("nodes")?.elements("node");
   const attributes = read(
     nodes?.find((each) => each.get("uname") === node),
     "instance_attributes",
   );
-  const maintenance = [
-    properties.get("maintenance-mode"),
-    defaults.get("maintenance"),
-    attributes.get("maintenance"),
-  ];
-  const managed = [properties.get("stop-orphan-resources"), defaults.get("is-managed")];
-  return !maintenance.some(isTrue) && managed.every((value) => parseBoolean(value) !== false);
+  const maintenance = [defaults.get("maintenance"), attributes.get("maintenance")];
+  return !maintenance.some(isTrue) && parseBoolean(defaults.get("is-managed")) !== false;
 }
 
 function stopHandlings(resources: Element | null): Map<string, string | null> {

@@ -80,6 +80,7 @@ export class Wire {
       },
       stop: () => this.operate("stop"),
       result: () => {},
+      stopsOrphans: () => true,
       isDeleted: () => false,
       change: (changes) => this.changes.push(...changes),
       forgetAttributes: (node) => this.attributes.push(["forget", node]),

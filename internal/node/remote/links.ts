@@ -9,7 +9,6 @@ import {
 } from "../../executor/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { Complaints } from "../complaints.ts";
-import { stopsOrphans } from "../deleted-resources.ts";
 import type { LocalOrder } from "../group/messages.ts";
 import type { LocalOutcome } from "../local-resources.ts";
 import type { LocalAnswer, WatchLine } from "../tools/local.ts";
@@ -57,6 +56,7 @@ export interface RemoteLinksOptions
   fail(node: string): void;
   result(node: string, result: OperationResult): void;
   isDeleted(resource: string): boolean;
+  stopsOrphans(node: string): boolean;
   /** These operations wait for their turn on a remote node. */
   queued(transitionKeys: string[]): void;
   change(changes: CibChange[]): void;
@@ -321,7 +321,7 @@ export class RemoteLinks {
     const link = this.#links.get(node);
     if (link === undefined) return false;
     this.#carryOut(link, link.resources.order(order, this.#options.now().wallMs), done);
-    this.#probeDeleted(link, !stopsOrphans(this.#options.cib(), node));
+    this.#probeDeleted(link, !this.#options.stopsOrphans(node));
     return true;
   }
 

@@ -112,7 +112,7 @@ export class ExecutorRoom {
       const reason = order.order === "failure-clear" ? "state" : "client";
       const spared = (id: string) => holdsGuestConnection(this.#parts.cib, options.nodeName, id);
       this.apply(this.local.order(order, nowMs, spared), reason, done);
-      this.#probeDeleted(!stopsOrphans(this.#parts.cib, options.nodeName));
+      this.#probeDeleted(!stopsOrphans(this.#parts, options.nodeName));
     } else if (!remotes.order(node, order, done)) done(`${node} is not connected to here`);
   }
 

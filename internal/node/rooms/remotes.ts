@@ -1,3 +1,4 @@
+import { stopsOrphans } from "../deleted-resources.ts";
 import type { Parts } from "../parts.ts";
 import { RemoteLinks } from "../remote/links.ts";
 import { startStateChanges } from "../start-state.ts";
@@ -33,6 +34,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     record: (outcome, done) => executor.apply(outcome, "client", done),
     stop: (node) => executor.apply(executor.local.disconnect(node, parts.nowMs)),
     result: (node, result) => executor.alert(node, result),
+    stopsOrphans: (node) => stopsOrphans(parts, node),
     isDeleted: (resource) => executor.deleted.has(resource),
     queued: (transitionKeys) => effects.send({ kind: "queued", transitionKeys }),
     change: (wanted) => changes.own("membership", wanted, null, null),
