@@ -1,5 +1,5 @@
 import { INFINITY_SCORE, Limits } from "../base/mod.ts";
-import { propertiesOf } from "../cib/mod.ts";
+import { propertiesOf, recordedNodeName } from "../cib/mod.ts";
 import { bootstrapChanges } from "./bootstrap.ts";
 import { ActionRunner } from "./dc-actions.ts";
 import type {
@@ -12,6 +12,7 @@ import type {
 } from "./dc-types.ts";
 import { readGraph } from "./graph.ts";
 import { Holds } from "./holds.ts";
+import { stillMigrating } from "./migrating.ts";
 import { findNodeState } from "./node-state.ts";
 import { renumberChanges } from "./renumber.ts";
 import { Roster } from "./roster.ts";
@@ -64,13 +65,20 @@ export class DesignatedController {
   #transition: Transition | null = null;
   /** When time alone changes what the scheduler decides, seconds since 1970. */
   #recheckBy: number | null = null;
+  /** The transition leaves these resources alone; the end of their migration brings the next one. */
+  #migrating = new Set<string>();
+  /** The transition has let this node go, which stays until the rest of it is done. */
+  #leaving = false;
   #actions: ActionRunner;
   #waiters: string[] = [];
 
   constructor(options: DcOptions) {
     this.#options = options;
     const isMember = (node: string) => this.#roster.members.some((member) => member.name === node);
-    const emit = (effect: DcEffect): void => void this.#out.push(effect);
+    const emit = (effect: DcEffect): void => {
+      if (effect.type === "shutdown" && effect.node === options.nodeName) this.#leaving = true;
+      else this.#out.push(effect);
+    };
     this.#actions = new ActionRunner(options, isMember, emit);
     this.#holds = new Holds(emit);
     this.#roster = new Roster(options, this.#holds, {
@@ -319,6 +327,8 @@ export class DesignatedController {
     }
     this.#transition = new Transition(event.run, readGraph(event.graph), this.#options.jobLimit);
     this.#recheckBy = this.#transition.graph.recheckBy;
+    this.#migrating = stillMigrating(view.cib, this.#roster.members);
+    this.#leaving = false;
     this.#state = "S_TRANSITION_ENGINE";
     this.#pump(view);
   }
@@ -328,7 +338,10 @@ export class DesignatedController {
     const transition = this.#transition;
     if (transition === null) return;
     for (let start = transition.next(); start.length > 0; start = transition.next()) {
-      for (const action of start) this.#actions.start(action, transition, view);
+      for (const action of start) {
+        if (this.#migrating.has(action.resource?.id ?? "")) transition.end(action.id, false);
+        else this.#actions.start(action, transition, view);
+      }
       // Once it is free, the resource may belong elsewhere.
       if (start.some(endsLock)) this.#wanted = true;
     }
@@ -340,6 +353,7 @@ export class DesignatedController {
       this.#log("notice", `${text}: ${how}`);
     }
     this.#transition = null;
+    if (this.#leaving) this.#out.push({ type: "shutdown", node: this.#options.nodeName });
     this.#settle(view);
   }
 
@@ -393,6 +407,8 @@ export class DesignatedController {
 
   #onFenced(target: string, action: string, view: DcView): void {
     if (!this.#actions.isFencing(target)) {
+      // A device's port or a mistyped name may be the id of a node that lives.
+      if (!this.#isNode(target, view)) return;
       this.#abort(`${target} was fenced`);
       this.#wanted = true;
     }
@@ -404,6 +420,11 @@ export class DesignatedController {
       if (this.#runPending) this.#wanted = true;
     }
     this.#startRun(view);
+  }
+
+  #isNode(name: string, { cib }: DcView): boolean {
+    const configured = this.#options.configured.some((node) => node.name === name);
+    return configured || recordedNodeName(cib, name) !== null;
   }
 
   // --- Timers ---------------------------------------------------------------------------------

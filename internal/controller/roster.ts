@@ -137,9 +137,12 @@ export class Roster {
   }
 
   #awaitStragglers(view: DcView): void {
-    if (!propertiesOf(view).get("stonith-enabled")) return;
+    const properties = propertiesOf(view);
+    if (!properties.get("stonith-enabled")) return;
     for (const { uuid, name, nodeId } of this.#options.configured) {
-      const expected = findNodeState(view.cib, uuid)?.get("expected") === "member";
+      const state = findNodeState(view.cib, uuid);
+      const unseen = neverJoined(state) && properties.get("startup-fencing");
+      const expected = unseen || state?.get("expected") === "member";
       if (expected && !this.ring.has(nodeId)) this.#holds.add(`straggler:${name}`, STRAGGLER_MS);
     }
   }

@@ -1,5 +1,6 @@
 import { ExitCode } from "../base/mod.ts";
 import { propertiesOf } from "../cib/mod.ts";
+import { findNodeState } from "../controller/mod.ts";
 import type { Parts } from "./parts.ts";
 
 /** How long a stop waits for the cluster when the ring or the peers are not there. */
@@ -83,6 +84,15 @@ export class Leaving {
     else this.stop();
   }
 
+  /**
+   * All members have on record that this node may go; else they would fence it. A join voids that
+   * record, and the DC then decides anew.
+   */
+  get released(): boolean {
+    const { cib, group, options } = this.#parts;
+    return group.synced && findNodeState(cib, String(options.nodeId))?.get("expected") === "down";
+  }
+
   /** The cluster lets this node go. */
   leave(): void {
     // A DC does not know what the one before it asked for.
@@ -113,6 +123,8 @@ export class Leaving {
         this.#setProbed();
         return;
       case "escalate":
+        // A DC that only waits for other nodes' operations has stopped in order.
+        if (this.released && !this.#parts.executor.local.busy) return this.leave();
         effects.log("error", "The orderly stop took too long and is given up");
         this.exit(ExitCode.ERROR);
         return;

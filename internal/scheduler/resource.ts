@@ -127,6 +127,7 @@ export class Resource {
   internal = false;
   removed = false;
   startPending = false;
+  promotePending = false;
   unassigned = true;
   assigning = false;
   updatingNodes = false;

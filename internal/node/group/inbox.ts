@@ -91,7 +91,7 @@ export class Inbox {
         this.#parts.jobLimits.heard(sender, message.jobs);
         return;
       case "shutdown":
-        leaving.leave();
+        if (leaving.released) leaving.leave();
         return;
       case "wait-idle":
         effects.toController({ type: "wait-idle", token: message.token });

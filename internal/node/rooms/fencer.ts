@@ -119,6 +119,8 @@ export class FencerRoom {
     if (record.state === "done" && action !== "on") remotes.fenced(target);
     if (record.state !== "done" || record.exitStatus !== 0) return;
     if (action !== "on") this.#expel(record);
+    // Its ring outlives a fabric device, and its next engine must not count as unfenced.
+    if (action !== "on") effects.toAttributes({ type: "gone", name: target });
     if (target === options.nodeName && action !== "on") {
       effects.log("error", `We were allegedly just fenced by ${record.delegate ?? record.origin}`);
       watchdog?.fenced();

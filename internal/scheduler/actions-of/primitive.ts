@@ -63,7 +63,7 @@ export function createPrimitiveActions(ws: WorkingSet, resource: Resource): void
   const restart = multiply && resource.multiplyActive === MultiplyActive.stopStart;
   if (restart || resource.stopUnexpected) needStop = true;
   if (resource.startPending) action(ws, resource, "start", target, true).flags |= A.alwaysInGraph;
-  let needPromote = false;
+  let needPromote = repeatsPromotion(ws, resource);
   if (moving) {
     // What follows is for resources that stay.
   } else if (resource.failed) {
@@ -79,6 +79,11 @@ export function createPrimitiveActions(ws: WorkingSet, resource: Resource): void
   createRecurring(ws, resource);
   if (migrate) createMigration(ws, resource, current!);
   if (ws.options.forController && !continues) stopTargetFirst(resource, source, partial);
+}
+
+/** A former DC has asked for it. What follows can only wait for an action of this transition. */
+function repeatsPromotion(ws: WorkingSet, resource: Resource): boolean {
+  return ws.options.forController === true && resource.promotePending;
 }
 
 /**

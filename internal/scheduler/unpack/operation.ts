@@ -225,6 +225,7 @@ function processPending(ws: WorkingSet, op: HistoryOp, state: HistoryState): voi
     resource.startPending = true;
     setActive(resource);
   } else if (op.task === "promote") {
+    resource.promotePending = true;
     resource.currentRole = Role.promoted;
   } else if (op.task === "migrate_to" && op.node.unclean) {
     const target = ws.findNode(op.xml.get("migrate_target") ?? "");

@@ -226,3 +226,34 @@ test("nodes that share a name end before they start anything", () => {
   expect(cluster.machines.map(({ engine }) => engine)).toEqual([null, null]);
   expect([cluster.world.where("s"), cluster.fenced]).toEqual([[], []]);
 });
+
+test.each([5, 6, 7, 8])("a node that stops %i ms before another joins is not fenced", (ms) => {
+  const cluster = running({ resources: "", nodes: 4 });
+  cluster.machine("node4").shutDown();
+  cluster.run(3_000);
+  cluster.machine("node3").shutDown();
+  cluster.run(ms);
+  cluster.machine("node4").startAgain();
+  cluster.run(12_000);
+  expect([cluster.machine("node3").engine, fenced(cluster)]).toEqual([null, []]);
+});
+
+test("a switch that boots late, port by port, costs no node", () => {
+  const cluster = machines({ resources });
+  cluster.ring.partition([[1], [2], [3]]);
+  cluster.powerOn();
+  cluster.run(60_000);
+  cluster.ring.partition([[1, 2], [3]]);
+  cluster.run(3_000);
+  cluster.ring.heal();
+  settle(cluster);
+  expectUnharmed(cluster);
+});
+
+test.each(["2", "typo"])("fencing of %s, which is no node's name, changes no state", (node) => {
+  const cluster = running({ resources });
+  const before = status(cluster);
+  cluster.call("node1", "fenceConfirm", { node });
+  settle(cluster);
+  expect(status(cluster)).toBe(before);
+});
