@@ -26,6 +26,10 @@ const FIXED_OF_LINK: Record<string, keyof LinkSettings> = {
   ttl: "ttl",
 };
 
+const OF_LOGGER =
+  "debug to_stderr to_syslog to_logfile to_file logfile logfile_priority " +
+  "syslog_facility syslog_priority syslog_level";
+
 const WRITABLE: Record<string, string> = {
   totem:
     "token token_coefficient token_warning token_retransmit token_retransmits_before_loss_const " +
@@ -37,13 +41,18 @@ const WRITABLE: Record<string, string> = {
   "totem.interface":
     "knet_link_priority knet_ping_interval knet_ping_timeout knet_ping_precision knet_pong_count",
   quorum: "expected_votes two_node",
+  logging: `${OF_LOGGER} timestamp blackbox fileline function_name`,
+  "logging.logger_subsys": `${OF_LOGGER} subsys`,
 };
 
 /** Whether a write to this cmap key changes the running ring. */
 export function isLiveKey(key: string): boolean {
   const [, section = "", name = ""] =
-    /^(totem\.interface(?=\.[0-7]\.)|totem|quorum)(?:\.[0-7])?\.(\w+)$/.exec(key) ?? [];
-  return key.startsWith("logging.") || WRITABLE[section]?.split(" ").includes(name) === true;
+    /^(totem\.interface)\.[0-7]\.(\w+)$/.exec(key) ??
+    /^(logging\.logger_subsys)\.\w+\.(\w+)$/.exec(key) ??
+    /^(totem|quorum|logging)\.(\w+)$/.exec(key) ??
+    [];
+  return WRITABLE[section]?.split(" ").includes(name) === true;
 }
 
 /** Sets the option that a cmap key stands for; null removes it. */

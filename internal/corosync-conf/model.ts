@@ -71,7 +71,6 @@ export interface QuorumSettings {
   lastManStandingWindowMs: number;
   allowDownscale: boolean;
   expectedVotesTracking: boolean;
-  leavingTimeoutMs: number;
   device: QuorumDevice | null;
 }
 
@@ -91,11 +90,11 @@ export interface LogTargets {
   logfile: string | null;
   logfilePriority: number;
   syslogPriority: number;
+  syslogFacility: number;
 }
 
 export interface LoggingSettings extends LogTargets {
   blackbox: boolean;
-  syslogFacility: number;
   timestamp: "off" | "on" | "hires";
   /** From `logger_subsys`, by name. */
   subsystems: Map<string, LogTargets>;

@@ -1,4 +1,20 @@
+import { interfaceSections } from "./read-links.ts";
+import { readLogging } from "./read-logging.ts";
+import { MTU_BOUNDS, readMtu } from "./read-mtu.ts";
 import { type ConfSection, lastValue, optionValue, sectionsNamed } from "./tree.ts";
+
+type Notice = [applies: boolean, key: string, result: string];
+
+/** Options that do nothing with any value. */
+const IDLE: [section: string, option: string, result: string][] = [
+  ["resources", "watchdog_device", "the ring feeds no watchdog"],
+  ["totem", "heartbeat_failures_allowed", "only the token timeout detects a lost node"],
+  ["totem", "nodeid", "ids come from the nodelist"],
+  ["totem", "rrp_mode", "'link_mode' says how several links are used"],
+  ["totem", "knet_compression_model", "this node reads compressed packets but sends none"],
+  ["logging", "fileline", "log lines name no source file"],
+  ["logging", "function_name", "log lines name no function"],
+];
 
 /** What the file asks for and does not get, a line each: for the ring's log and `pcs status`. */
 export function notInEffect(root: ConfSection): string[] {
@@ -8,9 +24,11 @@ export function notInEffect(root: ConfSection): string[] {
       .some((found) => !isOff(optionValue(found, option)));
   const on = (section: string, option: string): boolean => !isOff(lastValue(root, section, option));
   const secauth = on("totem", "secauth") && lastValue(root, "totem", "secauth") !== "on";
-  const all: [boolean, string, string][] = [
+  const all: Notice[] = [
     [has("quorum", "device", "model"), "quorum.device", "its votes are expected but never cast"],
-    [on("resources", "watchdog_device"), "resources.watchdog_device", "the ring feeds no watchdog"],
+    ...IDLE.map(
+      ([section, option, result]): Notice => [on(section, option), `${section}.${option}`, result],
+    ),
     [
       sectionsNamed(root, "resources").some((one) => one.sections.length > 0),
       "resources.system",
@@ -18,9 +36,9 @@ export function notInEffect(root: ConfSection): string[] {
     ],
     [sectionsNamed(root, "nozzle").length > 0, "nozzle", "no network device is made"],
     [
-      on("totem", "heartbeat_failures_allowed"),
-      "totem.heartbeat_failures_allowed",
-      "only the token timeout detects a lost node",
+      interfaceSections(root).some((one) => sectionsNamed(one, "member").length > 0),
+      "totem.interface.member",
+      "members come from the nodelist",
     ],
     [
       secauth && !on("totem", "crypto_hash"),
@@ -33,9 +51,47 @@ export function notInEffect(root: ConfSection): string[] {
       "a section without 'linknumber' is for link 0",
     ],
   ];
-  return all
+  return [...all, ...ofQuorum(root), ...ofValues(root)]
     .filter(([asked]) => asked)
     .map(([, key, result]) => `corosync.conf: ${key} is not in effect: ${result}`);
+}
+
+function* ofQuorum(root: ConfSection): Generator<Notice> {
+  const value = (option: string): string | null => lastValue(root, "quorum", option);
+  const options = sectionsNamed(root, "quorum").flatMap((section) => section.options);
+  yield [
+    !value("provider") && options.some((option) => !isOff(option.value)),
+    "quorum",
+    "without 'provider: corosync_votequorum' every partition has quorum",
+  ];
+  yield [Number(value("votes") ?? 1) !== 1, "quorum.votes", "a node has its 'quorum_votes'"];
+  yield [
+    value("auto_tie_breaker_node") !== null && isOff(value("auto_tie_breaker")),
+    "quorum.auto_tie_breaker_node",
+    "it needs 'auto_tie_breaker: 1'",
+  ];
+}
+
+function* ofValues(root: ConfSection): Generator<Notice> {
+  for (const option of ["knet_mtu", "netmtu"] as const) {
+    yield [
+      readMtu(root, option) !== Number(lastValue(root, "totem", option)),
+      `totem.${option}`,
+      `it must be between ${MTU_BOUNDS[option].join(" and ")}`,
+    ];
+  }
+  const logging = readLogging(root);
+  const filed = [logging, ...logging.subsystems.values()].some((to) => to.logfile !== null);
+  yield [
+    !filed && !isOff(lastValue(root, "logging", "to_logfile")),
+    "logging.to_logfile",
+    "no 'logfile' is named",
+  ];
+  yield [
+    !/^(max|min|[+-]?\d+)$/.test(lastValue(root, "system", "priority") ?? "0"),
+    "system.priority",
+    "it must be a number, 'max' or 'min'",
+  ];
 }
 
 function isOff(value: string | null): boolean {

@@ -58,22 +58,24 @@ export function readLogging(root: ConfSection): LoggingSettings {
       ? "loggers"
       : "general",
   );
-  const value = (name: string): string | null =>
-    general.map((section) => optionValue(section, name)).findLast((found) => found !== null) ??
-    null;
+  const value = (name: string): string | null => lastOf(general, name);
+  const bySubsystem = Map.groupBy(loggers, (logger) => optionValue(logger, "subsys") ?? "");
   const timestamp = value("timestamp");
   return {
     ...readTargets(value),
-    syslogFacility: syslogFacility(value("syslog_facility") ?? "") ?? DAEMON_FACILITY,
     timestamp: timestamp === "off" || timestamp === "on" ? timestamp : "hires",
     blackbox: value("blackbox") !== "off",
     subsystems: new Map(
-      loggers.map((logger) => [
-        optionValue(logger, "subsys") ?? "",
-        readTargets((name) => optionValue(logger, name) ?? value(name)),
+      [...bySubsystem].map(([subsystem, own]) => [
+        subsystem,
+        readTargets((name) => lastOf(own, name) ?? value(name)),
       ]),
     ),
   };
+}
+
+function lastOf(sections: ConfSection[], name: string): string | null {
+  return sections.flatMap((section) => optionValue(section, name) ?? []).at(-1) ?? null;
 }
 
 function readTargets(value: (name: string) => string | null): LogTargets {
@@ -86,6 +88,7 @@ function readTargets(value: (name: string) => string | null): LogTargets {
     toSyslog: on("to_syslog", "yes"),
     logfile: on("to_logfile", value("to_file") ?? "no") ? value("logfile") : null,
     logfilePriority: priority(value("logfile_priority")),
+    syslogFacility: syslogFacility(value("syslog_facility") ?? "") ?? DAEMON_FACILITY,
     syslogPriority: priority(value("syslog_priority") ?? value("syslog_level")),
   };
 }

@@ -25,7 +25,6 @@ export function readQuorum(
     lastManStandingWindowMs: Number(value("last_man_standing_window") ?? "10000"),
     allowDownscale: flag("allow_downscale"),
     expectedVotesTracking: flag("expected_votes_tracking") || flag("allow_downscale"),
-    leavingTimeoutMs: Number(value("leaving_timeout") ?? "10000"),
     device: readDevice(root, nodes),
   };
   if (!settings.enabled) return ok({ settings, warnings });

@@ -5,6 +5,7 @@ import type { CorosyncConfig, CryptoCipher, CryptoHash, IpVersion, Transport } f
 import { notInEffect } from "./not-in-effect.ts";
 import { interfaceSections, readLinks } from "./read-links.ts";
 import { checkLogging, readLogging } from "./read-logging.ts";
+import { readMtu } from "./read-mtu.ts";
 import { type Resolved, readNodes } from "./read-nodes.ts";
 import { readQuorum } from "./read-quorum.ts";
 import { readTimers } from "./read-timers.ts";
@@ -67,10 +68,10 @@ export function readConf(
     configVersion: BigInt(totem("config_version") ?? "0"),
     transport: transport as Transport,
     ipVersion: (ipVersion ?? (transport === "udp" ? "ipv4" : "ipv6-4")) as IpVersion,
-    netMtu: Number(totem("netmtu") ?? "0") || (transport === "knet" ? 65536 : 1500),
+    netMtu: readMtu(root, "netmtu") || (transport === "knet" ? 65536 : 1500),
     linkMode: (links.value.length > 1 ? linkMode : "passive") as CorosyncConfig["linkMode"],
     crypto: { ...crypto.value, keyFile: totem("keyfile"), key: totem("key") },
-    knetMtu: Number(totem("knet_mtu") ?? "0"),
+    knetMtu: readMtu(root, "knet_mtu"),
     knetPmtudIntervalS: Number(totem("knet_pmtud_interval") ?? "0") || 30,
     compressionModel: totem("knet_compression_model") ?? "none",
     compressionThreshold: Number(totem("knet_compression_threshold") ?? "0"),
@@ -87,6 +88,12 @@ export function readConf(
     stateDir: lastValue(root, "system", "state_dir") ?? "/var/lib/corosync",
     warnings: [...quorum.value.warnings, ...notInEffect(root)],
   });
+}
+
+/** What the ring logs of this file, quorum options that it sets aside included. */
+export function confWarnings(root: ConfSection): string[] {
+  const read = readConf(root);
+  return read.ok ? read.value.warnings : notInEffect(root);
 }
 
 function niceOf(priority: string | null): number {

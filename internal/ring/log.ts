@@ -95,7 +95,7 @@ export class RingLog {
     if (!to.toSyslog || SEVERITY[level] > to.syslogPriority) return false;
     return syslog(
       "corosync",
-      this.#settings.syslogFacility,
+      to.syslogFacility,
       SEVERITY[level],
       `  [${subsystem.padEnd(6)}] ${printable(text)}`,
     );

@@ -1,5 +1,5 @@
 import { type LocalTime, parseBoolean } from "../../base/mod.ts";
-import { lastValue, notInEffect } from "../../corosync-conf/mod.ts";
+import { confWarnings, lastValue } from "../../corosync-conf/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { nvsetValue } from "../cib/nvset.ts";
 import { constraintsOf, crmConfigOf, resourcesOf } from "../cib/sections.ts";
@@ -37,7 +37,7 @@ export async function fullStatus(
   const cib = await asked.cib;
   warnings.push(
     ...stonithWarnings(cib),
-    ...(live && conf !== null ? notInEffect(conf) : []),
+    ...(live && conf !== null ? confWarnings(conf) : []),
     ...(await fencingDelayWarnings(context, cib)),
     ...moveWarnings(cib, localNow(context.env)),
   );

@@ -1,6 +1,11 @@
 /** Files as older guides and vendors write them. */
 import { expect, test } from "bun:test";
-import { addressNames, findLocalNode, parseConf } from "../../../internal/corosync-conf/mod.ts";
+import {
+  addressNames,
+  confWarnings,
+  findLocalNode,
+  parseConf,
+} from "../../../internal/corosync-conf/mod.ts";
 import { interpret, type RingConfig } from "../../../internal/member/mod.ts";
 import { Lateness } from "../../../internal/ring/lateness.ts";
 import { resolveAll } from "../../../internal/ring/resolve.ts";
@@ -78,6 +83,20 @@ test.each([
   ["resources {\nwatchdog_device: /dev/watchdog\n}", "resources.watchdog_device"],
   ["nozzle {\nname: n0\n}", "nozzle"],
   ["totem {\nsecauth: yes\n}", "totem.secauth"],
+  ["totem {\nnodeid: 7\n}", "totem.nodeid"],
+  ["totem {\nrrp_mode: active\n}", "totem.rrp_mode"],
+  ["totem {\nknet_mtu: 150\n}", "totem.knet_mtu"],
+  ["totem {\nknet_mtu: 90000\n}", "totem.knet_mtu"],
+  ["totem {\nnetmtu: 90\n}", "totem.netmtu"],
+  ["totem {\nknet_compression_model: zlib\n}", "totem.knet_compression_model"],
+  ["totem {\ninterface {\nmember {\nmemberaddr: 10.0.0.9\n}\n}\n}", "totem.interface.member"],
+  ["logging {\nfileline: on\n}", "logging.fileline"],
+  ["logging {\nfunction_name: on\n}", "logging.function_name"],
+  ["logging {\nto_logfile: yes\n}", "logging.to_logfile"],
+  ["quorum {\nexpected_votes: 3\n}", "quorum"],
+  ["quorum {\nprovider: corosync_votequorum\nvotes: 2\n}", "quorum.votes"],
+  ["quorum {\nprovider: corosync_votequorum\nauto_tie_breaker_node: 2\n}", "auto_tie_breaker_node"],
+  ["system {\nsched_rr: no\npriority: high\n}", "system.priority"],
 ])("what is not in effect is named: %p", async (text, key) => {
   expect((await read("", text)).settings.warnings).toEqual([
     expect.stringContaining(`${key} is not in effect`),
@@ -97,6 +116,20 @@ test("a logger_subsys inherits what it does not set", async () => {
   const { logging } = (await read("", text)).settings;
   expect(logging).toMatchObject({ toSyslog: true, syslogFacility: 20, syslogPriority: 4 });
   expect(logging.subsystems.get("QUORUM")).toMatchObject({ toStderr: false, syslogPriority: 7 });
+});
+
+test("the sections of a subsystem add up, and may name a facility", async () => {
+  const loggers = ["syslog_facility: local4", "debug: on"].map(
+    (line) => `logger_subsys {\nsubsys: QUORUM\n${line}\n}\n`,
+  );
+  const { logging } = (await read("", `logging {\n${loggers.join("")}}`)).settings;
+  expect(logging.subsystems.get("QUORUM")).toMatchObject({ syslogFacility: 20, syslogPriority: 7 });
+});
+
+test("a quorum option that is set aside is among the warnings for pcs status", async () => {
+  const quorum = "quorum {\nprovider: corosync_votequorum\ntwo_node: 1\n}";
+  const { tree } = await read("", quorum, [1, 2, 3].map(node));
+  expect(confWarnings(tree)).toEqual([expect.stringContaining("two_node")]);
 });
 
 test("a colon may follow the name of a section", async () => {
