@@ -63,7 +63,7 @@ export class Member {
     this.quorum = new VoteQuorum(this.nodeId, quorumOptions(config), {
       send: (message) => this.stack.send(message),
       changed: (status) => this.#quorumChanged(status),
-      log: (level, text) => ports.log(level, "QUORUM", text),
+      log: (level, text, subsystem) => ports.log(level, subsystem ?? "VOTEQ", text),
     });
     this.versions = new ConfigVersions(
       () => this.config.settings.configVersion,

@@ -15,10 +15,15 @@ export class Reconfiguration {
   readonly #askers: ((outcome: ReloadOutcome) => void)[] = [];
   /** The first is under way; each calls {@link #next} when it is done. */
   readonly #steps: (() => void)[] = [];
+  lastOutcome: ReloadOutcome | null = null;
 
   constructor(member: Member, ports: MemberPorts) {
     this.#member = member;
     this.#ports = ports;
+  }
+
+  get inProgress(): boolean {
+    return this.#steps.length > 0;
   }
 
   /** Asks every node to read its file again; `asker` hears what came of it on this one. */
@@ -42,6 +47,7 @@ export class Reconfiguration {
         const outcome = file.ok ? this.#take(file.value, asker !== undefined) : file;
         if (outcome.ok) for (const notice of outcome.value) log("warning", "CFG", notice);
         else log("error", "CFG", `Unable to reload config file: ${outcome.error}`);
+        this.lastOutcome = outcome;
         asker?.(outcome);
         this.#next();
       });

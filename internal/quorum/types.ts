@@ -54,5 +54,9 @@ export interface QuorumOutput {
   send(message: Uint8Array): void;
   /** Membership or quorum changed, at the same point of the order on all members. */
   changed(status: QuorumStatus): void;
-  log(level: "error" | "warning" | "notice" | "info" | "debug", text: string): void;
+  log(
+    level: "error" | "warning" | "notice" | "info" | "debug",
+    text: string,
+    subsystem?: "QUORUM",
+  ): void;
 }

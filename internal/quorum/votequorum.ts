@@ -419,11 +419,13 @@ export class VoteQuorum implements SyncService {
       this.#out.log(
         "notice",
         "This node is within the non-primary component and will NOT provide any services.",
+        "QUORUM",
       );
     } else if (!was && this.#quorate) {
       this.#out.log(
         "notice",
         "This node is within the primary component and will provide service.",
+        "QUORUM",
       );
     }
   }
@@ -501,6 +503,10 @@ export class VoteQuorum implements SyncService {
           ? null
           : { name: this.#device.name, votes: o.device?.votes ?? 0, casts: this.#device.casts },
     };
+  }
+
+  get barrier(): number {
+    return this.#barrier;
   }
 
   /** True while the file's wait_for_all still holds quorum back. */

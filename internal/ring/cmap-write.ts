@@ -12,13 +12,13 @@ import {
   setKey,
 } from "../corosync-conf/mod.ts";
 import { ADMITTING_KEY } from "./admitted.ts";
-import { clearStats } from "./cmap.ts";
+import { clearStats } from "./cmap-stats.ts";
 import type { RingDaemon } from "./daemon.ts";
 import { Refusal } from "./requests.ts";
 import { checkSupported } from "./transport/supported.ts";
 
 const RING_OWN =
-  /^(totem|quorum|nodelist|system|runtime|stats|config|uidgid|internal_configuration)\./;
+  /^(totem|quorum|logging|nozzle|nodelist|system|runtime|stats|config|uidgid|internal_configuration)\.|^resources\.(watchdog_|system\.)/;
 
 /** Null deletes the key. Throws a {@link Refusal}. */
 export function writeKey(daemon: RingDaemon, key: string, entry: CmapValue | null): void {
@@ -63,11 +63,18 @@ function whyUseless(key: string, value: string, settings: CorosyncConfig): strin
   const links = settings.transport === "knet" ? settings.links : [];
   if (link !== undefined && !links.some((one) => one.link === Number(link)))
     return `there is no knet link ${link}`;
+  if (/^totem\.(knet_|link_mode)/.test(key) && links.length === 0) return "it is only for knet";
+  if (key.startsWith("quorum.") && !settings.quorum.enabled) return "there is no quorum provider";
+  if (key === "quorum.two_node" && Number(value) !== 0 && !settings.quorum.twoNode)
+    return "two_node needs two voting nodes and no auto_tie_breaker";
   try {
     checkSupported(settings);
   } catch (error) {
     return (error as Error).message;
   }
+  const idle = settings.warnings.find((warning) => warning.includes(` ${key} is not in effect`));
+  // The log file may be named by the next write.
+  if (idle !== undefined && key !== "logging.to_logfile") return idle;
   // By itself: the running file may have wrong words of its own.
   const alone = newSection("");
   setKey(alone, key, value);

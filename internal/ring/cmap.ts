@@ -1,15 +1,19 @@
 import { type CmapValue, confToCmap } from "../corosync-conf/mod.ts";
+import { familyOf } from "../member/mod.ts";
 import { ServiceId } from "../wire/mod.ts";
 import type { RingDaemon } from "./daemon.ts";
-import type { Histogram } from "./lateness.ts";
-import { tokenAdviceMs } from "./token-advice.ts";
+import { multicastAddress } from "./transport/udp-multicast.ts";
 
 type Map_ = Map<string, CmapValue>;
 
 /** How many kinds of messages each service has. */
 const FUNCTIONS = { cmap: 1, cfg: 5, cpg: 7, quorum: 0, votequorum: 4 };
 
-/** The keys of corosync-cmapctl's two maps, made when they are asked for. */
+const TIE_BREAKERS = { lowest: 1, highest: 2, list: 3 };
+const CS_OK = 1;
+const CS_ERR_INVALID_PARAM = 7;
+
+/** The keys of corosync-cmapctl's default map, made when they are asked for. */
 export function icmap(daemon: RingDaemon): Map_ {
   const map = confToCmap(daemon.config.tree);
   for (const [key, value] of daemon.userKeys) map.set(key, value);
@@ -25,21 +29,57 @@ export function icmap(daemon: RingDaemon): Map_ {
       map.set(`uidgid.config.${kind}.${id}`, { type: "u8", value: 1 });
   }
   runtimeConfig(daemon, u32, str);
+  const level = map.get("totem.knet_compression_level") ?? { type: "i32", value: 0 };
+  map.set("runtime.config.totem.knet_compression_level", level);
+  for (const what of ["flight_data", "state"]) str(`runtime.blackbox.dump_${what}`, "no");
+  const { awaited } = daemon.member.keyChange;
+  if (awaited.length > 0) str("runtime.muster.key_awaits", awaited.join(" "));
+  if (settings.transport === "udp") multicast(daemon, map);
   members(daemon, map);
+  reloads(daemon, map);
+  votequorum(daemon, map);
+  return map;
+}
+
+function multicast({ config: { settings, addresses, me } }: RingDaemon, map: Map_): void {
+  for (const { link, port, mcastAddress } of settings.links) {
+    const ipv6 = familyOf(addresses.get(me.nodeId)?.get(link) ?? "") === 6;
+    const group = mcastAddress ?? multicastAddress(settings.clusterName, ipv6);
+    map.set(`totem.interface.${link}.mcastaddr`, { type: "str", value: group });
+    map.set(`totem.interface.${link}.mcastport`, { type: "u16", value: port });
+  }
+}
+
+function reloads({ member }: RingDaemon, map: Map_): void {
+  const { inProgress, lastOutcome } = member.reconfiguration;
+  for (const key of ["reload_in_progress", "totemconfig_reload_in_progress"])
+    map.set(`config.${key}`, { type: "u8", value: Number(inProgress) });
+  if (lastOutcome === null) return;
+  map.set("config.reload_status", {
+    type: "i32",
+    value: lastOutcome.ok ? CS_OK : CS_ERR_INVALID_PARAM,
+  });
+}
+
+function votequorum(daemon: RingDaemon, map: Map_): void {
+  const { settings, me } = daemon.config;
+  const u32 = (name: string, value: number) =>
+    map.set(`runtime.votequorum.${name}`, { type: "u32", value });
   const quorum = daemon.member.quorumStatus;
   const ids = quorum.nodes.map((node) => node.nodeId);
-  u32("runtime.votequorum.this_node_id", me.nodeId);
+  u32("this_node_id", me.nodeId);
   if (ids.length > 0) {
-    u32("runtime.votequorum.lowest_node_id", Math.min(...ids));
-    u32("runtime.votequorum.highest_node_id", Math.max(...ids));
+    u32("lowest_node_id", Math.min(...ids));
+    u32("highest_node_id", Math.max(...ids));
   }
   const flag = (name: string, on: boolean) =>
     map.set(`runtime.votequorum.${name}`, { type: "u8", value: on ? 1 : 0 });
-  const { awaited } = daemon.member.keyChange;
-  if (awaited.length > 0) str("runtime.muster.key_awaits", awaited.join(" "));
   flag("two_node", settings.quorum.twoNode);
   flag("wait_for_all_status", daemon.member.quorum.waitingForAll);
-  return map;
+  const { autoTieBreaker, autoTieBreakerNode: rule, expectedVotesTracking } = settings.quorum;
+  if (autoTieBreaker) u32("atb_type", TIE_BREAKERS[Array.isArray(rule) ? "list" : rule]);
+  u32("ev_barrier", daemon.member.quorum.barrier);
+  if (expectedVotesTracking) u32("ev_tracking_barrier", daemon.member.quorum.mostExpected);
 }
 
 function services({ member: { stack } }: RingDaemon, map: Map_): void {
@@ -74,6 +114,9 @@ function runtimeConfig(
     heartbeat_failures_allowed: t.heartbeatFailuresAllowed,
     hold: t.hold,
     join: t.join,
+    knet_compression_threshold: settings.compressionThreshold,
+    knet_mtu: settings.knetMtu,
+    knet_pmtud_interval: settings.knetPmtudIntervalS,
     max_messages: t.maxMessages,
     max_network_delay: t.maxNetworkDelay,
     merge: t.merge,
@@ -93,10 +136,8 @@ function runtimeConfig(
       u32(`${prefix}.knet_ping_interval`, link.pingIntervalMs);
       u32(`${prefix}.knet_ping_timeout`, link.pingTimeoutMs);
     }
-    u32("runtime.config.totem.knet_mtu", settings.knetMtu);
-    u32("runtime.config.totem.knet_pmtud_interval", settings.knetPmtudIntervalS);
-    str("runtime.config.totem.knet_compression_model", settings.compressionModel);
   }
+  str("runtime.config.totem.knet_compression_model", settings.compressionModel);
   str("runtime.force_gather", "no");
 }
 
@@ -113,79 +154,4 @@ function members(daemon: RingDaemon, map: Map_): void {
     const status = present.includes(node) ? "joined" : "left";
     map.set(`${prefix}.status`, { type: "str", value: status });
   }
-}
-
-const SRP_COUNTERS = {
-  commit_entered: "commitEntered",
-  gather_entered: "gatherEntered",
-  operational_entered: "operationalEntered",
-  operational_token_lost: "tokenLosses",
-  consensus_timeouts: "consensusTimeouts",
-  recovery_entered: "recoveryEntered",
-  mcast_rx: "mcastReceived",
-  mcast_tx: "mcastSent",
-  mcast_retx: "mcastRetransmitted",
-  memb_join_tx: "joinsSent",
-  orf_token_rx: "tokensReceived",
-} as const;
-
-/** The statistics map. Keys under `stats.muster` are ours. */
-export function statsMap(daemon: RingDaemon): Map_ {
-  const map: Map_ = new Map();
-  const u64 = (key: string, value: number) => map.set(`stats.${key}`, { type: "u64", value });
-  const totem = daemon.member.stack.totem.stats;
-  u64("srp.continuous_gather", totem.continuousGather);
-  for (const [key, field] of Object.entries(SRP_COUNTERS))
-    u64(`srp.${key}`, totem[field] - (daemon.clearedCounts.get(key) ?? 0));
-  u64("muster.silenced", totem.silenced);
-  for (const [cause, count] of Object.entries(totem.dropped)) {
-    u64(`muster.dropped.${cause}`, count);
-  }
-  for (const [key, count] of Object.entries(daemon.transport?.counters() ?? {})) {
-    u64(`muster.transport.${key}`, count);
-  }
-  u64("ipcs.global.active", daemon.clients.all.size);
-  linkStats(daemon, map);
-  histogram(map, "stats.muster.token_rotation", daemon.lateness.rotation);
-  histogram(map, "stats.muster.lateness", daemon.lateness.timerLate);
-  const limit = daemon.member.stack.totem.silenceLimitMs;
-  if (limit !== null) map.set("stats.muster.silence_limit_ms", { type: "dbl", value: limit });
-  map.set("stats.muster.token_advice_ms", {
-    type: "u32",
-    value: tokenAdviceMs(daemon.config, daemon.lateness),
-  });
-  return map;
-}
-
-export function clearStats(daemon: RingDaemon, what: string): void {
-  daemon.lateness.clear();
-  if (what === "knet" || what === "all") daemon.transport?.clearStats?.();
-  if (what !== "totem" && what !== "all") return;
-  for (const [key, field] of Object.entries(SRP_COUNTERS))
-    daemon.clearedCounts.set(key, daemon.member.stack.totem.stats[field]);
-}
-
-function linkStats(daemon: RingDaemon, map: Map_): void {
-  if (daemon.config.settings.transport !== "knet") return;
-  for (const [key, value] of daemon.transport?.stats?.() ?? []) map.set(`stats.knet.${key}`, value);
-  for (const link of daemon.links) {
-    for (const node of link.nodes) {
-      const prefix = `stats.knet.node${node.nodeId}.link${link.link}`;
-      map.set(`${prefix}.connected`, { type: "u8", value: node.connected ? 1 : 0 });
-      map.set(`${prefix}.enabled`, { type: "u8", value: node.enabled ? 1 : 0 });
-      map.set(`${prefix}.down_count`, { type: "u32", value: node.downCount });
-      const latency = Math.round((node.latencyMs ?? 0) * 1000);
-      map.set(`${prefix}.latency_ave`, { type: "u32", value: latency });
-      map.set(`${prefix}.mtu`, { type: "u32", value: node.mtu });
-    }
-  }
-}
-
-function histogram(map: Map_, prefix: string, values: Histogram): void {
-  const dbl = (key: string, value: number) =>
-    map.set(`${prefix}.${key}`, { type: "dbl", value: Number(value.toFixed(3)) });
-  dbl("p50_ms", values.percentile(0.5));
-  dbl("p99_ms", values.percentile(0.99));
-  dbl("p99_9_ms", values.percentile(0.999));
-  dbl("max_ms", values.max);
 }

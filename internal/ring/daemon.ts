@@ -247,6 +247,7 @@ export class RingDaemon {
     }
     // We were not scheduled: what waits in the sockets may be the very token we miss.
     if (late > this.member.stack.totem.settings.token / 5) {
+      this.lateness.paused(Date.now(), late);
       this.log.write(
         "warning",
         "MAIN",

@@ -4,6 +4,7 @@ import { PacketType } from "../wire/mod.ts";
 const BUCKETS = 200;
 const SMALLEST_MS = 0.01;
 const STEP = 1.09;
+const PAUSES_KEPT = 10;
 
 /** Counts durations in logarithmic buckets; percentiles come out within one bucket. */
 export class Histogram {
@@ -38,7 +39,17 @@ export class Histogram {
 export class Lateness {
   rotation = new Histogram();
   timerLate = new Histogram();
+  /** When the machine did not run the ring, the latest first. */
+  pauses: { atMs: number; delayMs: number }[] = [];
   #lastToken = 0;
+
+  sinceToken(nowMs: number): number {
+    return nowMs - this.#lastToken;
+  }
+
+  paused(atMs: number, delayMs: number): void {
+    this.pauses = [{ atMs, delayMs }, ...this.pauses].slice(0, PAUSES_KEPT);
+  }
 
   /** Not `flowing`: the token rested since its last visit, which measures nothing. */
   packet(packet: Uint8Array, nowMs: number, flowing: boolean): void {

@@ -1,4 +1,4 @@
-import type { CommitToken, RingId } from "../wire/mod.ts";
+import { type CommitToken, PacketType, type RingId } from "../wire/mod.ts";
 import { retransmitAfter } from "./pace.ts";
 import type { NodeSet } from "./sets.ts";
 import { SortQueue } from "./sort-queue.ts";
@@ -49,7 +49,12 @@ export class Context {
     commitEntered: 0,
     recoveryEntered: 0,
     operationalEntered: 0,
-    tokenLosses: 0,
+    tokenLosses: { operational: 0, gather: 0, commit: 0, recovery: 0 },
+    received: Object.values(PacketType).map(() => 0),
+    tokensSent: 0,
+    commitTokensSent: 0,
+    mergeDetectsSent: 0,
+    holdCancelsSent: 0,
     consensusTimeouts: 0,
     recoveryOriginated: 0,
     continuousGather: 0,
@@ -199,6 +204,8 @@ export function resendToken(c: Context): void {
 }
 
 function passOn(c: Context, to: number, packet: Uint8Array, copies: number): void {
+  if (packet[3] === PacketType.token) c.stats.tokensSent += 1;
+  else c.stats.commitTokensSent += 1;
   if (to === c.me) c.out.loopback(packet);
   else c.out.unicast(to, packet, copies);
 }

@@ -9,7 +9,6 @@ import { isSubset, minus, sameSet, union } from "./sets.ts";
 export function enterGather(c: Context, why: string): void {
   c.out.log("debug", `entering GATHER state: ${why}`);
   c.stats.gatherEntered += 1;
-  c.stats.continuousGather += 1;
   c.state = "gather";
   c.originatedToken = false;
   c.procs = union(c.procs, [c.me]);
@@ -182,6 +181,7 @@ export function consensusTimeout(c: Context): void {
     return;
   }
   c.stats.consensusTimeouts += 1;
+  c.stats.continuousGather += 1;
   c.failed = union(c.failed, minus(minus(c.procs, c.failed), c.consensus));
   enterGather(c, "consensus timeout");
 }

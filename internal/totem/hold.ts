@@ -16,6 +16,7 @@ export function wakeToken(c: Context): void {
   if (c.ring.rep === c.me) handleHoldCancel(c);
   else {
     startCounting(c);
+    c.stats.holdCancelsSent += 1;
     c.out.broadcast(encodeHoldCancel(c.me, c.ring), "members");
   }
 }

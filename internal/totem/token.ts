@@ -292,6 +292,7 @@ export function mergeTimeout(c: Context): void {
   c.timers.mergeDetect = Infinity;
   if (c.state !== "operational" || c.ring.rep !== c.me) return;
   if (reach(c) === "members") return;
+  c.stats.mergeDetectsSent += 1;
   c.out.broadcast(encodeMergeDetect(c.me, c.ring), "listed");
 }
 

@@ -157,6 +157,7 @@ export class Totem {
       c.drop(type);
       return;
     }
+    c.stats.received[type]! += 1;
     // A retransmitted multicast bears its originator's name, so it proves nothing.
     if (type !== PacketType.mcast) hear(c, getU32(packet, 5));
     switch (type) {
@@ -259,7 +260,7 @@ export class Totem {
   #tokenLost(): void {
     const c = this.#c;
     c.timers.tokenLoss = Infinity;
-    c.stats.tokenLosses += 1;
+    c.stats.tokenLosses[c.state] += 1;
     switch (c.state) {
       case "operational":
         c.out.log("notice", "A processor failed, forming new configuration: token timed out");

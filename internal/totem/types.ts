@@ -82,9 +82,16 @@ export interface TotemStats {
   commitEntered: number;
   recoveryEntered: number;
   operationalEntered: number;
-  tokenLosses: number;
+  tokenLosses: Record<TotemState, number>;
+  /** By packet type. */
+  received: number[];
+  tokensSent: number;
+  commitTokensSent: number;
+  mergeDetectsSent: number;
+  holdCancelsSent: number;
   consensusTimeouts: number;
   recoveryOriginated: number;
+  /** Consensus timeouts since the last ring was formed. */
   continuousGather: number;
   /** Times that this node gave up on frames that it could not get. */
   failedToReceive: number;

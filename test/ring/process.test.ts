@@ -63,6 +63,24 @@ test("links and services are counted, and the blackbox has what the log leaves o
   expect(rings.log(1)).not.toContain("entering GATHER");
 }, 600_000);
 
+test("the maps tell of totem's packets, of votes and of a pause", async () => {
+  process.kill(pid(), "SIGSTOP");
+  await Bun.sleep(2_200);
+  process.kill(pid(), "SIGCONT");
+  const maps = ["icmap", "stats"].map((map) => rings.tool(1, "corosync-cmapctl", "-m", map));
+  for (const key of [
+    "votequorum.ev_barrier",
+    "votequorum.ev_tracking_barrier",
+    "srp.orf_token_tx",
+    "srp.memb_join_rx",
+    "srp.memb_commit_token_rx",
+    "srp.memb_commit_token_tx",
+    "schedmiss.0.delay",
+  ]) {
+    expect(maps.join("")).toMatch(new RegExp(`${key} \\S+ = [1-9]`));
+  }
+}, 600_000);
+
 test("totem's counters can be cleared", () => {
   const stats = (...words: string[]): string =>
     rings.tool(1, "corosync-cmapctl", "-m", "stats", ...words);

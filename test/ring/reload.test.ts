@@ -109,9 +109,26 @@ describe("a reload", () => {
     ["logging.logger_subsys.QUORUM.debug", "much", "unknown value for debug"],
     ["totem.knet_compression_model", "gzip", "gzip is not supported"],
     ["totem.interface.3.knet_link_priority", "5", "no knet link 3"],
+    ["logging.debgu", "on", "CS_ERR_ACCESS"],
+    ["logging.logger_subsys.QUORUM.timestamp", "on", "CS_ERR_ACCESS"],
+    ["resources.watchdog_timeout", "6", "CS_ERR_ACCESS"],
+    ["logging.fileline", "on", "not in effect"],
   ])("a write to the map is checked too: %s %s", async (key, value, complaint) => {
     expect(rings.tool(1, "corosync-cmapctl", "-s", key, "str", value)).toContain(complaint);
     expect(await keyOf(rings, key)).toBeUndefined();
+  });
+
+  test("loses nobody over a knet_mtu that no packet fits into", async () => {
+    expect(await reload("token: 5000", "token: 5000\nknet_mtu: 15")).toContain("Done");
+    expect(await keyOf(rings, "runtime.config.totem.knet_mtu")).toBe(0);
+  });
+
+  test("leaves its outcome in the map", async () => {
+    await reload("token: 5000", "token: soon");
+    expect(await keyOf(rings, "config.reload_status")).toBe(7);
+    await reload("", "");
+    expect(await keyOf(rings, "config.reload_status")).toBe(1);
+    expect(await keyOf(rings, "config.reload_in_progress")).toBe(0);
   });
 });
 
@@ -128,6 +145,7 @@ describe("corosync-cmapctl -s on a node that waits for the other", () => {
   test("the tools show it as blocked, and its udpu peer as disconnected", () => {
     expect(rings.tool(1, "corosync-quorumtool", "-s")).toContain("Activity blocked");
     expect(rings.tool(1, "corosync-cfgtool", "-s")).toContain("2:\tdisconnected");
+    expect(rings.tool(1, "corosync-blackbox")).toContain("[VOTEQ ] Waiting for all");
   });
 
   test("cancels the wait, and changes the expected votes", async () => {
@@ -167,6 +185,7 @@ describe("corosync-cmapctl -s on a node that waits for the other", () => {
     for (const key of ["totem.cluster_name", "nodelist.node.0.name", "quorum.wait_for_all"]) {
       expect(set(key, "str", "1")).toContain("CS_ERR_ACCESS");
     }
+    expect(set("totem.knet_mtu", "u32", "1400")).toContain("only for knet");
     expect(set("site.rack", "str", "7b")).toBe("");
     expect(await keyOf(rings, "site.rack")).toBe("7b");
   });
