@@ -29,7 +29,7 @@ export async function prepareRemote(
     );
     return;
   }
-  await checkHosts(context, nodes, options.force);
+  await checkHosts(context, nodes, options.force, "remote");
   const known = await context.env.systemBytes(AUTHKEY);
   // A cluster that has no key yet gets one, on all members.
   const holders =

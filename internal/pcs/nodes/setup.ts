@@ -43,12 +43,22 @@ export async function setUpNodes(
   await afterwards(context, nodes, options);
 }
 
-/** Complains of hosts that are in a cluster already; forced, only warns. */
+const MEMBER_SERVICES = ["corosync", "pacemaker"];
+
+/**
+ * Complains of hosts that are in a cluster already; forced, only warns. No force makes a running member
+ * a remote node: the start of that daemon would stop its engine.
+ */
 export async function checkHosts(
   context: PcsContext,
   nodes: readonly Target[],
   forced: boolean,
+  role: "member" | "remote" = "member",
 ): Promise<void> {
+  const conflicts = (service: string): boolean =>
+    role === "member"
+      ? service !== "pcsd"
+      : [...MEMBER_SERVICES, "pacemaker_remote"].includes(service);
   await askAll(
     context,
     nodes,
@@ -61,7 +71,7 @@ export async function checkHosts(
       }
       const state = parse<HostState>(answer.body) ?? {};
       const running = Object.entries(state.services ?? {})
-        .filter(([name, service]) => service?.running === true && name !== "pcsd")
+        .filter(([name, service]) => service?.running === true && conflicts(name))
         .map(([name]) => name);
       const { name } = target;
       const complaints = [];
@@ -77,14 +87,16 @@ export async function checkHosts(
             `a cluster, run 'pcs cluster destroy' on host '${name}' to remove those configuration files`,
         );
       }
+      const final = role === "remote" && running.some((each) => MEMBER_SERVICES.includes(each));
       for (const complaint of complaints) {
         const text = `${name}: The host seems to be in a cluster already ${complaint}`;
-        if (forced) context.report.warning(text);
+        if (final) context.report.error(text);
+        else if (forced) context.report.warning(text);
         else context.report.error(text, "--force");
       }
     },
   );
-  if (context.report.hasErrors && !forced) {
+  if (context.report.hasErrors && !forced && role === "member") {
     context.report.error(
       "Some nodes are already in a cluster. Enforcing this will destroy existing cluster on those " +
         "nodes. You should remove the nodes from their clusters instead to keep the clusters " +

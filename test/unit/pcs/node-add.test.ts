@@ -44,3 +44,25 @@ test("--wait fails when the new guest does not run", async () => {
   );
   expect(run).toMatchObject({ code: 1, stderr: expect.stringContaining("'off' is not running") });
 }, 60_000);
+
+test.each([
+  ["pacemaker", " --force", false],
+  ["corosync", " --force", false],
+  ["pacemaker_remote", "", false],
+  ["pacemaker_remote", " --force", true],
+  ["qnetd", "", true],
+  ["sbd", "", true],
+])("a host that runs %s%s is made a remote node: %p", async (service, force, made) => {
+  const body = JSON.stringify({ services: { [service]: { running: true } } });
+  const { changes } = await pcsInWorld(`cluster node add-remote alias${force}`, false, (env) => ({
+    ...env,
+    nodes: {
+      ...env.nodes,
+      known: async () =>
+        new Map([["alias", (await env.nodes.known()).get("node3")!], ...(await env.nodes.known())]),
+      call: async (host, path, form) =>
+        path === "remote/check_host" ? { ok: true, body } : env.nodes.call(host, path, form),
+    },
+  }));
+  expect(changes.includes("request remote/put_file")).toBe(made);
+});
