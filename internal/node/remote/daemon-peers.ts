@@ -25,6 +25,8 @@ export class DaemonPeers {
   readonly #sessions = new Map<number, Session<FromRemote>>();
   /** The cluster node that said hello last; only it is obeyed. */
   driver: number | null = null;
+  /** Pacemaker monitors a migrated connection until its stop, which may come minutes later. */
+  #predecessor: number | null = null;
 
   constructor(options: DaemonPeersOptions) {
     this.#options = options;
@@ -67,7 +69,8 @@ export class DaemonPeers {
     if (before === null) return;
     if (session instanceof DaemonSession && session.stock) {
       session.replaced();
-      this.#closeLater(before);
+      if (this.#predecessor !== null && this.#predecessor !== peer) this.#close(this.#predecessor);
+      this.#predecessor = before;
     } else this.#close(before);
   }
 
@@ -86,7 +89,7 @@ export class DaemonPeers {
 
   #closeLater(peer: number): void {
     this.#options.after(Limits.remoteBystanderMs, () => {
-      if (peer !== this.driver) this.#close(peer);
+      if (peer !== this.driver && peer !== this.#predecessor) this.#close(peer);
     });
   }
 

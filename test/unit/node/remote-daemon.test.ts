@@ -12,6 +12,7 @@ const START = { lrmd_rsc_id: "d", lrmd_rsc_action: "start" };
 class Daemon {
   readonly #remoted = new Remoted(OPTIONS);
   effects: RemotedEffect[] = [];
+  readonly timers: string[] = [];
 
   constructor() {
     this.step({ type: "opened", peer: 1, protocol: "lrmd" });
@@ -22,6 +23,7 @@ class Daemon {
   /** Gives what is sent, a line each, behind the connection's number. */
   step(event: RemotedEvent): string {
     this.effects = this.#remoted.step(event, { monotonicMs: 57_000, wallMs: 0 });
+    for (const each of this.effects) if (each.type === "set-timer") this.timers.push(each.id);
     const sent = this.effects.filter((each) => each.type === "send");
     return sent.map(({ peer, payload }) => `${peer} ${payload}`).join("\n");
   }
@@ -91,4 +93,17 @@ test("it ends at once when the cluster will not empty it", () => {
   expect(daemon.step({ type: "stop" })).toContain("shutdown_req");
   daemon.ask("ipc_fwd", { lrmd_ipc_op: "shutdown_nack" });
   expect(daemon.effects.at(-1)).toMatchObject({ type: "exit", code: 0 });
+});
+
+test("a replaced driver, whose monitor runs until its stop, is kept until the next takeover", () => {
+  const daemon = new Daemon();
+  const takeOver = (peer: number): RemotedEffect[] => {
+    daemon.step({ type: "opened", peer, protocol: "lrmd" });
+    daemon.ask("register", PROVIDER, "", peer);
+    return daemon.effects;
+  };
+  takeOver(2);
+  for (const id of daemon.timers.splice(0)) daemon.step({ type: "timer", id });
+  expect(daemon.ask("lrmd_rsc_poke")).toContain("1 <lrmd_notify");
+  expect(takeOver(3)).toContainEqual({ type: "close", peer: 1 });
 });
