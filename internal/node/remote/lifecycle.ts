@@ -12,6 +12,8 @@ const TAKE_OVER_MS = 15_000;
 export interface LifecycleOptions {
   nodeName: string;
   monotonicMs(): number;
+  /** A monitor watches the connection, or an action waits for its node. */
+  isAwaited(link: RemoteLink): boolean;
   /** Nothing comes over this connection any more: forget what waits for it. */
   dropped(link: RemoteLink): void;
   /** It was up and is no longer, or could not be had in time. */
@@ -157,13 +159,9 @@ export class RemoteLifecycle {
       case "retry":
         this.connect(link);
         return;
-      case "ping": {
-        const nowMs = this.#options.monotonicMs();
-        const silentMs = nowMs - (link.silentSinceMs ?? nowMs);
-        if (silentMs < Math.max(SILENCE_MS, link.patienceMs)) this.ping(link);
-        else this.lost(link, `it kept silent for ${Math.round(silentMs / 1000)} s`);
+      case "ping":
+        this.#pingDue(link);
         return;
-      }
       case "takeover":
         if (link.phase !== "up") this.lost(link, "it could not be taken over in time");
         return;
@@ -171,6 +169,17 @@ export class RemoteLifecycle {
         this.#timedOut(link, run);
         return;
     }
+  }
+
+  #pingDue(link: RemoteLink): void {
+    const nowMs = this.#options.monotonicMs();
+    const silentMs = nowMs - (link.silentSinceMs ?? nowMs);
+    if (silentMs > 0 && !this.#options.isAwaited(link)) {
+      // A guest that is paused in maintenance would be restarted afterwards.
+      link.silentSinceMs = nowMs;
+      this.#output.setTimer(`ping:${link.name}`, PING_MS);
+    } else if (silentMs < Math.max(SILENCE_MS, link.patienceMs)) this.ping(link);
+    else this.lost(link, `it kept silent for ${Math.round(silentMs / 1000)} s`);
   }
 
   #timedOut(link: RemoteLink, run: string): void {

@@ -56,6 +56,8 @@ export interface RemoteLinksOptions
   fail(node: string): void;
   result(node: string, result: OperationResult): void;
   isDeleted(resource: string): boolean;
+  /** Its connection has a recurring monitor at present. */
+  isMonitored(node: string): boolean;
   stopsOrphans(node: string): boolean;
   /** These operations wait for their turn on a remote node. */
   queued(transitionKeys: string[]): void;
@@ -87,7 +89,10 @@ export class RemoteLinks {
       nodeName: options.nodeName,
       monotonicMs: () => options.now().monotonicMs,
       dropped: (link: RemoteLink) => this.#dropped(link),
+      isAwaited: ({ name, resources }: RemoteLink) =>
+        resources.awaitedKeys.size > 0 || options.isMonitored(name),
       lost: (link: RemoteLink) => {
+        link.watched &&= options.isMonitored(link.name);
         if (this.#mayGo(link)) options.stop(link.name);
         else options.execute({ type: "recheck", resource: link.name });
       },
@@ -115,6 +120,8 @@ export class RemoteLinks {
         this.#finish(run, succeeded);
         return;
       case "probe":
+        // With the history, the cluster has forgotten the loss.
+        if (link?.phase === "lost") link.watched = false;
         this.#finish(run, link === undefined ? ended(Ocf.notRunning, "") : succeeded);
         return;
       case "monitor":

@@ -44,6 +44,10 @@ export class ExecutorRoom {
     this.apply(this.local.probeDeleted((resource) => this.deleted.has(resource), letGo));
   }
 
+  isMonitored(resource: string): boolean {
+    return this.#executor.recurring().some((each) => each.resource === resource);
+  }
+
   step(event: ExecutorEvent): void {
     const { effects, now } = this.#parts;
     for (const effect of this.#executor.step(event, now)) {

@@ -35,6 +35,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     stop: (node) => executor.apply(executor.local.disconnect(node, parts.nowMs)),
     result: (node, result) => executor.alert(node, result),
     stopsOrphans: (node) => stopsOrphans(parts, node),
+    isMonitored: (node) => executor.isMonitored(node),
     isDeleted: (resource) => executor.deleted.has(resource),
     queued: (transitionKeys) => effects.send({ kind: "queued", transitionKeys }),
     change: (wanted) => changes.own("membership", wanted, null, null),
