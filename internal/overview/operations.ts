@@ -17,9 +17,17 @@ export function failuresOf(working: WorkingSet): Operation[] {
 /** The CIB keeps the last run of each operation, and the last failure. */
 export function historyOf(cib: Element): Operation[] {
   return (cib.first("status")?.descendants("lrm_rsc_op") ?? [])
+    .filter((xml) => !isSecondRecord(xml))
     .sort((a, b) => Number(b.get("call-id")) - Number(a.get("call-id")))
     .map((xml) => operation(xml, xml.ancestor("node_state")?.get("uname") ?? "", xml.parent!.id))
     .sort(newestFirst);
+}
+
+/** A failed start or stop is both the last run and the last failure. */
+function isSecondRecord(xml: Element): boolean {
+  const history = xml.parent!;
+  const last = history.child("lrm_rsc_op", `${history.id}_last_0`);
+  return xml.id.endsWith("_last_failure_0") && last?.get("call-id") === xml.get("call-id");
 }
 
 function operation(xml: Element, node: string, resource: string): Operation {

@@ -175,6 +175,10 @@ export class ClusterCopy {
       const running = active.find((each) => each.nameInHistory === history.id);
       if (running !== undefined && !(running.failed && wasFoundDead(history))) {
         this.#unrecorded.set(`${history.id} ${node}`, healthyCode(running));
+        if (running.failed)
+          this.unknowns.add(
+            `Whether ${history.id} still runs on ${node} after its failure: it is taken to. If not, other steps follow.`,
+          );
       }
       history.remove();
     }

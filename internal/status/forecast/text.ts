@@ -13,7 +13,7 @@ export function forecastParagraphs({ steps, outages, warnings }: Forecast): stri
   return [
     paragraph("In any case, the cluster is about to:", due),
     caused.length === 0 ? [nothing] : paragraph("The cluster would then:", caused),
-    paragraph("Services that would be stopped:", outages.map(outageText)),
+    paragraph("Services that would be stopped:", [...new Set(outages.map(outageText))]),
     warnings.map((warning) => `Warning: ${warning}`),
   ];
 }
