@@ -5,12 +5,16 @@ export function leftRunning(state: Element | null): boolean {
   const resources = state?.first("lrm")?.descendants("lrm_resource") ?? [];
   return resources.some((resource) => {
     if (resource.get("class") === "stonith") return false;
-    const last = resource.elements("lrm_rsc_op").find((op) => op.id === `${resource.id}_last_0`);
+    const last = lastOperation(resource);
     return last !== undefined && !showsStopped(last);
   });
 }
 
-function showsStopped(op: Element): boolean {
+export function lastOperation(history: Element): Element | undefined {
+  return history.elements("lrm_rsc_op").find((op) => op.id === `${history.id}_last_0`);
+}
+
+export function showsStopped(op: Element): boolean {
   const operation = op.get("operation");
   const code = op.get("rc-code");
   if (operation === "stop" || operation === "migrate_to") return code === "0";

@@ -291,6 +291,11 @@ export class Fencer {
       this.#context.now.monotonicMs + Math.max(0, query.delayMs),
     );
     if (leader === this.#context.self) this.#lead(query.id, query);
+    else
+      this.#context.log(
+        "info",
+        `${query.client} has ${leader} ${action} ${target}, operation ${query.id}`,
+      );
     this.#devices.find(query, (devices) => {
       const offers = devices.map((device) => this.#offer(device, query));
       this.#send({ kind: "offers", id: query.id, offers }, leader);

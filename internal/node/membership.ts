@@ -10,6 +10,7 @@ import {
 } from "../controller/mod.ts";
 import type { RingEvent, RingQuorum } from "../ports/mod.ts";
 import type { Element } from "../xml/mod.ts";
+import { lostServicesLine } from "./group/change-log.ts";
 import type { LostMember } from "./group/group.ts";
 import { joinChanges, recordedWithoutQuorum } from "./join.ts";
 import type { Parts } from "./parts.ts";
@@ -147,6 +148,8 @@ export class Membership {
       names.engineChanged(nodeId, this.#nowS());
       const how = nodeDown ? "node is gone" : "engine is gone";
       effects.log("warning", `Lost ${node.name}: ${how}`);
+      const services = nodeDown && lostServicesLine(this.#parts.cib, node.name);
+      if (services) effects.log("info", services);
       waiting.lost(node.name);
       effects.toController({ type: "left", node, nodeDown, members: this.nodes() });
     }

@@ -4,18 +4,32 @@ import type { Line } from "./log-lines.ts";
 import { stamp } from "./text.ts";
 import { someOf } from "./words.ts";
 
+const STARTED = /^Engine of node .* started/;
+const QUORUM_LOST = /^Quorum lost /;
+
 export function engineStartsOf({ lines }: Facts): Line[] {
-  return lines.filter(({ text }) => /^Engine of node .* started/.test(text));
+  return lines.filter(({ text }) => STARTED.test(text));
 }
 
-/** The starts of the engine that end such a spell. */
+/** Starts of the engine, and changes of the quorum. */
+function turnsOf({ lines }: Facts): Line[] {
+  return lines.filter(({ text }) => STARTED.test(text) || /^Quorum (lost|acquired) /.test(text));
+}
+
+/** What ends such a spell: a start of the engine, or a quorum that it has got back. */
 export function returnsOf(facts: Facts): Line[] {
   const { lines, operations, witnesses } = facts;
   const hadPeers =
     operations.some(({ node }) => node !== lines[0]?.node) ||
     lines.some(({ text }) => /^Quorum acquired \((?!1 )/.test(text));
   if (witnesses > 1 || !hadPeers) return [];
-  return engineStartsOf(facts).filter(({ atMs }) => atMs > (operations[0]?.atMs ?? Infinity));
+  const turns = turnsOf(facts);
+  const is = (form: RegExp, i: number): boolean => form.test(turns[i]?.text ?? "");
+  const regains = (i: number): boolean =>
+    !is(QUORUM_LOST, i) && is(QUORUM_LOST, i - 1) && !is(STARTED, i - 2);
+  return turns
+    .filter((_, i) => is(STARTED, i) || regains(i))
+    .filter(({ atMs }) => atMs > (operations[0]?.atMs ?? Infinity));
 }
 
 export function blindRemarks(facts: Facts, sinceMs: number): string[] {
@@ -27,8 +41,13 @@ export function blindRemarks(facts: Facts, sinceMs: number): string[] {
   const times = returnsOf(facts)
     .filter(({ atMs }) => atMs >= sinceMs)
     .map(({ atMs }) => stamp(atMs, facts.clock).slice(0, 19));
-  if (times.length === 0) return [];
+  const alone = facts.witnesses === 1 && QUORUM_LOST.test(turnsOf(facts).at(-1)?.text ?? "");
+  const now = alone
+    ? [`${facts.clock.node} has no quorum: other nodes may run what is still away here.`]
+    : [];
+  if (times.length === 0) return now;
   return [
+    ...now,
     `${facts.clock.node} was out of the cluster until ${someOf(times.reverse(), 3)}.`,
     "Outages of that time may be missing: look on another node, or ask all with 'muster incident save'.",
   ];

@@ -17,6 +17,7 @@ export interface Cause {
 
 /** How far a cause is looked for where the decisions do not tell what was new. */
 const LOOK_BACK_MS = 60_000;
+const ASK_ALL = "the DC of that time knows the cause: 'muster incident save' asks all nodes";
 
 export class Causes {
   readonly #facts: Facts;
@@ -52,17 +53,32 @@ export class Causes {
     const untilMs = decidedMs ?? gap.fromMs;
     const since = (ms: number): Cause[] =>
       this.#triggers.filter(({ atMs }) => atMs >= ms && atMs <= untilMs);
-    const fresh = decidedMs === undefined ? [] : since((decisions[content]?.atMs ?? untilMs) + 1);
+    const settledMs = Math.max(decisions[content]?.atMs ?? untilMs, this.#lastOfOtherDc(untilMs));
+    const fresh = decidedMs === undefined ? [] : since(settledMs + 1);
     const certain = this.#likeliest(fresh, gap);
     if (certain !== undefined) return certain;
     const last = since(untilMs - LOOK_BACK_MS).at(-1);
     // Without the decision, or with nothing new in it, only the order of events is known.
-    if (last !== undefined) return { ...last, text: `probably this: ${last.text}` };
+    const remedy = decidedMs === undefined && this.#facts.witnesses === 1 ? [ASK_ALL] : [];
+    if (last !== undefined)
+      return { ...last, text: `probably this: ${last.text}`, remedy: [...last.remedy, ...remedy] };
     const text =
       decidedMs === undefined
         ? "the cluster stopped it; the decision is not among these files"
         : "nothing was changed and nothing failed: a rule's time came, or a timeout ran out";
-    return { atMs: untilMs, text, remedy: [], isFault: false };
+    return { atMs: untilMs, text, remedy, isFault: false };
+  }
+
+  /** When the DC before this one last acted, if its decisions are not at hand. */
+  #lastOfOtherDc(untilMs: number): number {
+    const { lines, operations, witnesses } = this.#facts;
+    if (witnesses > 1) return -Infinity;
+    const elected = lines.findLast(
+      ({ atMs, text }) => atMs <= untilMs && text.startsWith("Designated Controller is "),
+    );
+    const last =
+      elected && operations.findLast(({ atMs, phase }) => phase === "began" && atMs < elected.atMs);
+    return last?.atMs ?? -Infinity;
   }
 
   #likeliest(causes: Cause[], { resource, node }: Gap): Cause | undefined {

@@ -21,6 +21,7 @@ export interface Place {
   /** Its own id and those of all that hold it. */
   ids: string[];
   isFenceDevice: boolean;
+  isCloned: boolean;
 }
 
 export interface ConfigurationHistory {
@@ -151,5 +152,6 @@ function placeOf(primitive: Element): Place {
     group: primitive.ancestor("group")?.id ?? null,
     ids: [primitive.id, ...holders],
     isFenceDevice: primitive.get("class") === "stonith",
+    isCloned: holders.some((id) => id !== primitive.ancestor("group")?.id),
   };
 }

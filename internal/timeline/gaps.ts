@@ -36,22 +36,26 @@ export function gapsOf(facts: Facts): Gap[] {
   const watchFrom = (sinceMs: number): void => {
     const untilMs = returns.find(({ atMs }) => atMs > sinceMs)?.atMs ?? Infinity;
     const within = ({ atMs }: { atMs: number }): boolean => atMs >= sinceMs && atMs < untilMs;
-    for (const instance of runningAtFirst(operations.filter(within), decisions.find(within)))
+    for (const instance of runningAtFirst(operations.filter(within), decisions.find(within))) {
+      const single = instance.promoted || !facts.places.get(instance.resource)?.isCloned;
+      if (single) tracker.forgetOthers(instance, sinceMs);
       tracker.up(instance, sinceMs);
+    }
   };
-  const engineStarted = (start: Line): void => {
-    const { node, atMs } = start;
-    tracker.engineStarted(node, atMs);
-    if (!returns.includes(start)) return;
+  const cameBack = (line: Line): void => {
+    const { node, atMs } = line;
+    if (engineStarts.includes(line)) tracker.engineStarted(node, atMs);
+    if (!returns.includes(line)) return;
     tracker.forget(node, ({ resource, promoted }) => !isFoundDown(facts, resource, promoted, atMs));
     watchFrom(atMs);
   };
+  const comebacks = new Set([...engineStarts, ...returns]);
   watchFrom(-Infinity);
-  for (const step of [...operations, ...losses, ...decisions, ...engineStarts].sort(byTime)) {
+  for (const step of [...operations, ...losses, ...decisions, ...comebacks].sort(byTime)) {
     if ("task" in step) tracker.operation(step);
     else if ("snapshot" in step) tracker.decision(step);
     else if ("fenced" in step) tracker.loss(step);
-    else engineStarted(step);
+    else cameBack(step);
   }
   return tracker.gaps.sort((a, b) => a.fromMs - b.fromMs);
 }
@@ -60,10 +64,16 @@ export function gapsOf(facts: Facts): Gap[] {
 function runningAtFirst(operations: Operation[], first: Decision | undefined): Instance[] {
   const place = ({ resource, node }: Operation | Instance): string => `${resource} ${node}`;
   const earliest = new Map(operations.toReversed().map((each) => [place(each), each]));
+  const roleChanges = operations.filter(({ task }) => task === "promote" || task === "demote");
+  const firstChange = new Map(roleChanges.toReversed().map((each) => [place(each), each.task]));
   const implied = [...earliest.values()]
     .filter(({ task, intervalMs }) => GOING_DOWN.has(task) || intervalMs > 0)
     .filter((operation) => !confirmsStopped(operation))
-    .map(({ resource, node, task }) => ({ resource, node, promoted: task === "demote" }));
+    .map((each) => ({
+      resource: each.resource,
+      node: each.node,
+      promoted: firstChange.get(place(each)) === "demote",
+    }));
   const seen = first?.snapshot.active.filter(
     (instance) => (earliest.get(place(instance))?.atMs ?? Infinity) > first.atMs,
   );
@@ -129,6 +139,12 @@ class Tracker {
     }
   }
 
+  /** Drops the other nodes that it came to before `atMs`: it has left them unseen. */
+  forgetOthers({ resource, node, promoted }: Instance, atMs: number): void {
+    const { nodes } = this.#service(resource, promoted);
+    for (const [other, upMs] of nodes) if (other !== node && upMs < atMs) nodes.delete(other);
+  }
+
   #dropUnconfirmed(resource: string): void {
     for (const service of [this.#service(resource, true), this.#service(resource, false)]) {
       for (const [node, atMs] of service.unconfirmed)
@@ -139,11 +155,22 @@ class Tracker {
   loss(loss: Loss): void {
     this.#lostMs.set(loss.node, loss.atMs);
     const ending = { how: "loss", loss } as const;
+    this.#learnFrom(loss);
     this.#allDown(loss.node, loss.silentMs, ending);
     if (!loss.remote) return;
     const connection = this.#service(loss.node, false);
     for (const driver of connection.nodes.keys())
       this.#down(connection, driver, loss.silentMs, ending);
+  }
+
+  /** What ran on a lost node may have come there before the log begins, or while its node was out. */
+  #learnFrom({ node, services = [], silentMs }: Loss): void {
+    for (const name of services) {
+      const [resource = "", role] = name.split(" ");
+      const service = this.#service(resource, role !== undefined);
+      if (service.gap === null)
+        service.nodes = new Map([[node, service.nodes.get(node) ?? silentMs]]);
+    }
   }
 
   /** Makes up for what the logs lack. */

@@ -1,4 +1,5 @@
 /** Which nodes were lost or fenced, and when. Each side of a split says that it lost the other. */
+import { ENDED, fencingUnderWay, REQUESTED } from "./fencings.ts";
 import type { Line } from "./log-lines.ts";
 
 export interface Loss {
@@ -11,6 +12,8 @@ export interface Loss {
   fenced: boolean;
   /** A remote node, guest or replica. Its connection is a resource with its name. */
   remote?: boolean;
+  /** What ran there and nowhere else: `web`, `db (promoted)`. Older logs do not tell. */
+  services?: string[];
   /** When its engine ran again. */
   backMs: number | null;
 }
@@ -22,10 +25,13 @@ const SILENCE = /^Token has not been received in (\d+) ms/;
 const REMOTE_SILENCE = /: it kept silent for (\d+) s$/;
 const WHY_FENCED = / node (\S+) will be fenced: (.*)/;
 const ESCALATED = /^The orderly stop took too long/;
+const SERVICES = /^Only (\S+) ran: (.*)/;
 const RELEVANT = [
   ESCALATED,
   LOST,
-  FENCED,
+  REQUESTED,
+  ENDED,
+  SERVICES,
   BACK,
   SILENCE,
   WHY_FENCED,
@@ -33,6 +39,8 @@ const RELEVANT = [
 ];
 /** Nodes notice the same split within this time. */
 const SAME_SPLIT_MS = 10_000;
+/** The beginning of a silence is known no better. */
+const SILENCE_ERROR_MS = 1_500;
 
 function nodeIn(form: RegExp, line: Line): string | undefined {
   const match = form.exec(line.text);
@@ -60,7 +68,16 @@ export function lossesOf(all: Line[]): Loss[] {
     } else if (known?.fenced === false && !workedBetween(all, known, line)) known.fenced = true;
     else losses.push(fencing(line, node, lines));
   }
-  return losses.map((loss) => ({ ...loss, remote: isRemote(loss.node, all) }));
+  return losses.map((loss) => ({
+    ...loss,
+    remote: isRemote(loss.node, all),
+    services: servicesOf(loss, lines),
+  }));
+}
+
+function servicesOf(loss: Loss, lines: Line[]): string[] {
+  const told = around(lines, loss).find((line) => nodeIn(SERVICES, line) === loss.node);
+  return SERVICES.exec(told?.text ?? "")?.[2]?.split(", ") ?? [];
 }
 
 /** Only its driver logs the loss, but every member logs the failed monitor. */
@@ -80,7 +97,7 @@ function workedBetween(all: Line[], { node, atMs: lostMs }: Loss, fencing: Line)
   );
 }
 
-function around(lines: Line[], { atMs }: Line): Line[] {
+function around(lines: Line[], { atMs }: Line | Loss): Line[] {
   return lines.filter((line) => Math.abs(line.atMs - atMs) < SAME_SPLIT_MS);
 }
 
@@ -116,12 +133,22 @@ function silentSince(report: Line, lines: Line[]): number {
 }
 
 function silence(report: Line, node: string, lines: Line[]): Loss {
+  const silentMs = silentSince(report, lines);
+  const text = whySilent(report, node, silentMs, lines);
+  return { atMs: report.atMs, silentMs, node, text, fenced: false, backMs: null };
+}
+
+function whySilent(report: Line, node: string, silentMs: number, lines: Line[]): string {
+  // The result of fencing a member goes round the ring only when that has given the member up.
+  const asked = fencingUnderWay(node, report, lines);
+  if (asked !== null && asked.atMs < silentMs + SILENCE_ERROR_MS) {
+    const how = asked.succeeded ? "was fenced" : "stopped answering while it was being fenced";
+    return `${node} ${how}${motive(node, asked.client, asked.atMs, lines)}`;
+  }
   const livedOn = around(lines, report).some((line) => line.node === node && LOST.test(line.text));
-  const text = livedOn
+  return livedOn
     ? `${node} was cut off from the others (its own log goes on)`
     : `${node} stopped answering (power, crash or network)`;
-  const silentMs = silentSince(report, lines);
-  return { atMs: report.atMs, silentMs, node, text, fenced: false, backMs: null };
 }
 
 function whyFenced(node: string, before: Line[]): string | undefined {
@@ -132,10 +159,14 @@ function whyFenced(node: string, before: Line[]): string | undefined {
   return WHY_FENCED.exec(decided?.text ?? "")?.[2];
 }
 
-function fencing({ atMs, text: told }: Line, node: string, lines: Line[]): Loss {
-  const client = FENCED.exec(told)![2]!;
+function motive(node: string, client: string, atMs: number, lines: Line[]): string {
   const before = lines.filter((line) => line.atMs <= atMs);
   const why = client.startsWith("pacemaker-controld") && whyFenced(node, before);
-  const text = `${node} was fenced${why ? `: ${why}` : ` at the request of ${client}`}`;
-  return { atMs, silentMs: atMs, node, text, fenced: true, backMs: null };
+  return why ? `: ${why}` : ` at the request of ${client}`;
+}
+
+function fencing(report: Line, node: string, lines: Line[]): Loss {
+  const { atMs } = report;
+  const text = `${node} was fenced${motive(node, FENCED.exec(report.text)![2]!, atMs, lines)}`;
+  return { atMs, silentMs: silentSince(report, lines), node, text, fenced: true, backMs: null };
 }

@@ -4,7 +4,12 @@
  */
 import { execStatusText, exitText } from "../../base/mod.ts";
 import { cibVersion, formatVersion } from "../../cib/mod.ts";
-import { type HistoryResult, operationKey, parseTransitionKey } from "../../controller/mod.ts";
+import {
+  type HistoryResult,
+  operationKey,
+  parseTransitionKey,
+  soleServices,
+} from "../../controller/mod.ts";
 import { OpStatus } from "../../executor/mod.ts";
 import { type Element, parseXml } from "../../xml/mod.ts";
 import type { WireRequest } from "./messages.ts";
@@ -17,6 +22,12 @@ const DEGRADED = [190, 191];
 export function configurationLine(cib: Element): string {
   const who = `${cib.get("update-user") ?? "somebody"} on ${cib.get("update-origin") ?? "some node"}`;
   return `Configuration ${formatVersion(cibVersion(cib))} by ${who}`;
+}
+
+/** For a node that is lost: this log may have begun after its services did. */
+export function lostServicesLine(cib: Element, node: string): string | null {
+  const services = soleServices(cib, node);
+  return services.length === 0 ? null : `Only ${node} ran: ${services.join(", ")}`;
 }
 
 /** Null for what is no news: a monitor that begins, a probe that finds nothing. */

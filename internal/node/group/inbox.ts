@@ -3,7 +3,7 @@ import { ExitCode } from "../../base/mod.ts";
 import { parseXml } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
 import { remoteArrivals } from "../remote/state.ts";
-import { configurationLine, operationLine } from "./change-log.ts";
+import { configurationLine, lostServicesLine, operationLine } from "./change-log.ts";
 import type { OuterMessage } from "./group.ts";
 import type { ChangeMessage, LocalOrder } from "./messages.ts";
 import type { Applied } from "./replica.ts";
@@ -28,7 +28,7 @@ export class Inbox {
     if (applied.configChanged) effects.log("info", configurationLine(applied.after));
     if (applied.changed) watchers.changed();
     if (applied.changed && NEWS.has(reason)) this.#noteDates(requests);
-    if (reason !== "history" && reason !== "client") this.#alertOfRemotes(applied);
+    if (reason !== "history" && reason !== "client") this.#tellOfRemotes(applied);
     if (applied.configChanged) this.configurationChanged();
     else if (reason !== "history") this.#parts.fencer.statusChanged(applied.before, applied.after);
     if (applied.changed && reason === "client") {
@@ -43,9 +43,12 @@ export class Inbox {
     }
   }
 
-  #alertOfRemotes({ before, after }: Applied): void {
-    for (const [name, state] of remoteArrivals(before, after))
+  #tellOfRemotes({ before, after }: Applied): void {
+    for (const [name, state] of remoteArrivals(before, after)) {
       this.#parts.alerts.node({ name, uuid: "0" }, state);
+      const services = state === "lost" && lostServicesLine(before, name);
+      if (services) this.#parts.effects.log("info", services);
+    }
   }
 
   #noteDates(requests: ChangeMessage["requests"]): void {

@@ -1,0 +1,26 @@
+import { Ocf, withoutInstance } from "../base/mod.ts";
+import type { Element } from "../xml/mod.ts";
+import { lastOperation, showsStopped } from "./left-running.ts";
+
+/** What runs on this node and on no other, by the history: `web`, or `db (promoted)` for that role. */
+export function soleServices(cib: Element, node: string): string[] {
+  const states = cib.first("status")?.elements("node_state") ?? [];
+  const own = states.filter((state) => state.get("uname") === node);
+  const elsewhere = new Set(states.filter((state) => !own.includes(state)).flatMap(servicesOf));
+  return [...new Set(own.flatMap(servicesOf)).difference(elsewhere)];
+}
+
+function servicesOf(state: Element): string[] {
+  return (state.first("lrm")?.descendants("lrm_resource") ?? []).flatMap((history) => {
+    const last = lastOperation(history);
+    if (last === undefined || showsStopped(last)) return [];
+    const id = withoutInstance(history.id);
+    const since = history
+      .elements()
+      .filter((op) => Number(op.get("call-id")) >= Number(last.get("call-id")));
+    const promoted =
+      last.get("operation") === "promote" ||
+      since.some((op) => Number(op.get("rc-code")) === Ocf.promoted);
+    return promoted ? [id, `${id} (promoted)`] : [id];
+  });
+}
