@@ -202,7 +202,7 @@ function operationXml(
 /** `--query-xml` (templates merged in) and `--query-xml-raw` (as configured). */
 export function queryXml(call: ResourceCall, raw: boolean): number {
   const resource = requireResource(call);
-  const configured = call.cib.byId(resource.xml.id);
+  const configured = call.cib.byId(resource.xml.id, resource.xml.name);
   const xml = printXml(raw ? (configured ?? resource.xml) : resource.xml, { pretty: true });
   const sink = new FlatSink();
   writeResource(sink, call.working, resource, { inactive: true, pending: true });

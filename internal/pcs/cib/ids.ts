@@ -7,6 +7,7 @@ const REFERENCES = new Set(["acl_target", "role", "obj_ref", "resource_ref"]);
 /**
  * All configuration elements that hold this id. The status section does not count: it may tell of
  * deleted resources. A primitive's `remote-node` name counts, Pacemaker makes a resource of it.
+ * A remote node's entry has the id of its connection, and comes last: verbs mean the resource.
  */
 export function elementsById(within: Element, id: string): Element[] {
   const root = within.root;
@@ -21,7 +22,7 @@ export function elementsById(within: Element, id: string): Element[] {
       if (part.name !== "status") for (const child of part.elements()) visit(child);
     }
   }
-  return found;
+  return found.sort((a, b) => Number(a.name === "node") - Number(b.name === "node"));
 }
 
 function holdsId(element: Element, id: string): boolean {

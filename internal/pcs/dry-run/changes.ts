@@ -48,6 +48,6 @@ function linesOf(change: Element, before: Element): string[] {
 const VERSIONS = ["admin_epoch", "epoch", "num_updates"];
 
 function elementAt(root: Element, path: string): Element | null {
-  const id = /\[@id='([^']*)'\]$/.exec(path)?.[1];
-  return id === undefined ? null : root.byId(id);
+  const [, name, id] = /([^/]+)\[@id='([^']*)'\]$/.exec(path) ?? [];
+  return id === undefined ? null : root.byId(id, name);
 }

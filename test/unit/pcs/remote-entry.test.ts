@@ -1,0 +1,31 @@
+/** A remote node that has had an attribute, standby for example, shares its id with its connection. */
+import { expect, test } from "bun:test";
+import { toolShell } from "../../harness/tool-shell.ts";
+import { cibOf, pcs, pcsIn, primitive } from "./memory.ts";
+
+const CONNECTION = '<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>';
+const CIB = cibOf(CONNECTION + primitive("web")).replace(
+  "</nodes>",
+  '<node id="far" uname="far" type="remote"/></nodes>',
+);
+
+test("remove-remote removes the connection and the node's entry", async () => {
+  const world = { cib: CIB, corosyncConf: "" };
+  const { code, cib } = await pcsIn(world, "cluster", "node", "remove-remote", "far");
+  expect([code, cib.byId("far")?.name]).toEqual([0, undefined]);
+});
+
+test.each([
+  "constraint ticket add T far",
+  "constraint order set far web",
+  "constraint location far rule defined x",
+  "resource group add both far web",
+  "resource relations far",
+])("%s means the connection", async (line) => {
+  expect((await pcs(CIB, ...line.split(" "))).code).toBe(0);
+});
+
+test("crm_resource shows the connection as configured", () => {
+  const line = "CIB_file=far.xml crm_resource -r far --query-xml-raw";
+  expect(toolShell(line, { "far.xml": CIB })).toContain(CONNECTION);
+}, 120_000);
