@@ -1,5 +1,6 @@
 import { Ocf } from "../base/mod.ts";
 import { exitReasonOf } from "./environment.ts";
+import { isConnection } from "./job.ts";
 import { type OperationRequest, OpStatus, type RunOutcome } from "./types.ts";
 
 /** What a run means for the operation. */
@@ -24,7 +25,11 @@ export function judge(request: OperationRequest, outcome: RunOutcome): Verdict {
       return { status: OpStatus.ERROR, rc: Ocf.error, exitReason };
     }
     case "timeout": {
-      const exitReason = `${kind(request)} did not complete within ${readableMs(request.timeoutMs)}`;
+      // A connection may give up long before its timeout, and knows why.
+      const connecting = isConnection(request.agent) && request.action !== "monitor";
+      const exitReason =
+        (connecting && outcome.error) ||
+        `${kind(request)} did not complete within ${readableMs(request.timeoutMs)}`;
       return { status: OpStatus.TIMEOUT, rc: Ocf.error, exitReason };
     }
     case "failed":
