@@ -56,9 +56,13 @@ export function withWatchdog(cib: Element): Element {
 /** Sets the cluster properties that differ from the CIB, or null. An empty value is not written. */
 export function propertyChange(cib: Element, wanted: Record<string, string>) {
   const set = new Element("cluster_property_set", { id: BOOTSTRAP_SET });
+  const stored = cib.first("configuration")?.first("crm_config")?.child(set.name, set.id);
   for (const [name, value] of Object.entries(wanted)) {
     if (value === "" || clusterProperty(cib, name) === value) continue;
-    set.append(new Element("nvpair", { id: `${BOOTSTRAP_SET}-${name}`, name, value }));
+    const before = stored?.elements("nvpair").find((pair) => pair.get("name") === name);
+    set.append(
+      new Element("nvpair", { id: before?.id || `${BOOTSTRAP_SET}-${name}`, name, value }),
+    );
   }
   if (set.children.length === 0) return null;
   const input = new Element("crm_config", {}, [set]);
