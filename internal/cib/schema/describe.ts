@@ -23,11 +23,13 @@ function describe({ element, message, forms = [], misplaced }: SchemaFault): str
       foreign: [...element.entries()].filter(([name]) => !form.attributes.has(name)).length,
       wrong: wrongAttributes(element, form),
       missing: form.required.filter((name) => !element.has(name)),
+      named: form.attributes.get("name")?.words?.includes(element.get("name") ?? "") === true,
     }))
     .sort(
       (a, b) =>
         a.wrong.length - b.wrong.length ||
         a.foreign - b.foreign ||
+        Number(b.named) - Number(a.named) ||
         a.missing.length - b.missing.length,
     );
   const lacking = closest?.missing[0];
