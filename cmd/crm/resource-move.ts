@@ -5,6 +5,7 @@ import {
   localDate,
   parseDate,
   parseDuration,
+  roleInSchema,
   toEpoch,
 } from "../../internal/cib/mod.ts";
 import { localNow } from "../../internal/host/time-zone.ts";
@@ -220,7 +221,7 @@ async function constrain(
   constraint: string,
   ids: { rule: string; expression: string; end: string },
 ): Promise<void> {
-  const role = promoted ? "Promoted" : "Started";
+  const role = promoted ? roleInSchema(call.cib, "Promoted") : "Started";
   const location = new Element("rsc_location", { id: constraint, rsc: id, role });
   if (until === null) location.set("node", node.name).set("score", score);
   else {

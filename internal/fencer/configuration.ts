@@ -1,10 +1,12 @@
 import { addScores, INFINITY_SCORE, PosixPattern, parseScore } from "../base/mod.ts";
 import {
   evaluateRule,
+  isOldFenceParameter,
   propertiesAt,
   type RuleInput,
   resolveReference,
   unpackNvpairs,
+  upgradeCib,
 } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { familyOf, holdersOf, inherited } from "./inheritance.ts";
@@ -35,7 +37,7 @@ export function readConfiguration(
   now: RuleInput["now"],
   ownWatchdog: OwnWatchdog,
 ): FenceConfiguration {
-  const configuration = cib.first("configuration");
+  const configuration = withCurrentNames(cib).first("configuration");
   const nodeAttributes = readNodeAttributes(configuration, now);
   const properties = propertiesAt(cib, now);
   const own = nodeAttributes.get(nodeName);
@@ -55,6 +57,14 @@ export function readConfiguration(
     watchdog: readWatchdog(configuration, input, ownWatchdog),
     nodeAttributes,
   };
+}
+
+/** Upgraded as for the scheduler, but only where a device needs it: this runs in the engine's loop. */
+function withCurrentNames(cib: Element): Element {
+  const pairs = cib.first("configuration")?.first("resources")?.descendants("nvpair") ?? [];
+  if (!pairs.some((pair) => isOldFenceParameter(pair.get("name") ?? ""))) return cib;
+  const upgraded = upgradeCib(cib);
+  return upgraded.ok ? upgraded.value : cib;
 }
 
 function readNodeAttributes(

@@ -1,5 +1,5 @@
 import type { Element } from "../../xml/mod.ts";
-import { FENCE_PARAMETERS, OPERATION_META, PROPERTIES, replacementFor } from "./legacy-names.ts";
+import { isOldFenceParameter, OPERATION_META, PROPERTIES, replacementFor } from "./legacy-names.ts";
 
 /**
  * Whether a valid CIB of the version before is valid in the next one as it stands. Pacemaker then
@@ -52,7 +52,7 @@ function pairFits3(pair: Element): boolean {
   }
   if (owner !== "primitive" && owner !== "template") return true;
   if (set.name === "meta_attributes") return !ISOLATION.test(name);
-  return name !== "pcmk_arg_map" && !FENCE_PARAMETERS.has(name);
+  return !isOldFenceParameter(name);
 }
 
 export function fits4(cib: Element): boolean {

@@ -89,6 +89,10 @@ export const FENCE_PARAMETERS = new Map<string, string>(
   ]),
 );
 
+export function isOldFenceParameter(name: string): boolean {
+  return name === "pcmk_arg_map" || FENCE_PARAMETERS.has(name);
+}
+
 /** Parameters of an operation that were really its meta-attributes. */
 export const OPERATION_META = new Set([
   "interval-origin",

@@ -1,3 +1,10 @@
 export { NEW_ID as UPGRADE_ID_PREFIX } from "./from-3.ts";
-export { compareSchemas, LATEST_SCHEMA, parseSchema, type SchemaVersion } from "./schema-name.ts";
+export { isOldFenceParameter } from "./legacy-names.ts";
+export {
+  compareSchemas,
+  LATEST_SCHEMA,
+  parseSchema,
+  roleInSchema,
+  type SchemaVersion,
+} from "./schema-name.ts";
 export { type UpgradeFailure, type UpgradeRemark, upgradeCib } from "./upgrade.ts";

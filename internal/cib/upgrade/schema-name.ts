@@ -1,3 +1,5 @@
+import type { Element } from "../../xml/mod.ts";
+
 export interface SchemaVersion {
   major: number;
   minor: number;
@@ -20,4 +22,11 @@ export function parseSchema(name: string): SchemaVersion | null {
 
 export function compareSchemas(a: SchemaVersion, b: SchemaVersion): number {
   return a.major - b.major || a.minor - b.minor;
+}
+
+/** A role as the CIB's schema spells it. Pacemaker refuses a whole CIB for a name that came later. */
+export function roleInSchema(cib: Element, role: string): string {
+  const version = parseSchema(cib.get("validate-with") ?? "");
+  if (version === null || compareSchemas(version, { major: 3, minor: 7 }) >= 0) return role;
+  return role === "Promoted" ? "Master" : role === "Unpromoted" ? "Slave" : role;
 }

@@ -1,8 +1,7 @@
 import type { Element } from "../../xml/mod.ts";
 import { RESOURCE_TAGS, unexpectedType } from "../cib/find.ts";
 import { constraintsOf, resourcesOf } from "../cib/sections.ts";
-import { parseSchemaVersion } from "../cib/version.ts";
-import { compareVersions, type PcsContext } from "../frame/context.ts";
+import type { PcsContext } from "../frame/context.ts";
 import { forceable, type Report } from "../frame/report.ts";
 import { plural } from "../frame/text.ts";
 import { isAnyClone, isBundle } from "../resource/tree.ts";
@@ -12,12 +11,6 @@ import { constraintsText } from "./text.ts";
 
 export const ROLES: readonly string[] = ["Promoted", "Started", "Stopped", "Unpromoted"];
 export const ACTIONS: readonly string[] = ["start", "promote", "demote", "stop"];
-
-/** A role as the CIB's schema spells it. */
-export function roleForCib(cib: Element, role: string): string {
-  if (compareVersions(parseSchemaVersion(cib), [3, 7]) >= 0) return role;
-  return role === "Promoted" ? "Master" : role === "Unpromoted" ? "Slave" : role;
-}
 
 /** The clone or bundle that a resource is in, at any depth. */
 function multipleParent(resource: Element): Element | null {

@@ -1,4 +1,5 @@
 import { parseScore } from "../../base/mod.ts";
+import { roleInSchema } from "../../cib/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { primaryRole } from "../cib/attributes.ts";
 import { IdProvider } from "../cib/ids.ts";
@@ -9,7 +10,7 @@ import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, LibraryError } from "../frame/report.ts";
 import { byCodePoint, formatList } from "../frame/text.ts";
 import { statusUnknown } from "../rule/data.ts";
-import { ROLES, requireConstrainable, roleForCib, sameKind } from "./checks.ts";
+import { ROLES, requireConstrainable, sameKind } from "./checks.ts";
 import { kindConfig, loadConstraints } from "./config.ts";
 import { requireFreeId } from "./order.ts";
 import { removeConstraints } from "./remove.ts";
@@ -98,7 +99,7 @@ export async function colocationAdd(
 
 function knownRole(context: PcsContext, cib: Element, word: string): string {
   const role = word.charAt(0).toUpperCase() + word.slice(1).toLowerCase();
-  if (ROLES.includes(role)) return roleForCib(cib, role);
+  if (ROLES.includes(role)) return roleInSchema(cib, role);
   const renamed = context.explainsRefusals && (role === "Master" || role === "Slave");
   const hint = renamed ? "\nHint: Master is now called Promoted, and Slave Unpromoted" : "";
   return context.die(

@@ -1,3 +1,4 @@
+import { roleInSchema } from "../../cib/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { checkValue, hardness, invalidValue, oneOf } from "../checks/mod.ts";
 import { notFound } from "../cib/find.ts";
@@ -12,7 +13,7 @@ import { parseRule } from "../rule/parse.ts";
 import { appendRule } from "../rule/store.ts";
 import { ruleToText } from "../rule/text.ts";
 import { ruleFromWords } from "../rule/words.ts";
-import { checkConstrainable, reportDuplicates, roleForCib } from "./checks.ts";
+import { checkConstrainable, reportDuplicates } from "./checks.ts";
 import { DISCOVERY, locatedResource } from "./location.ts";
 import { isScore } from "./text.ts";
 
@@ -120,7 +121,7 @@ function setRuleOptions(cib: Element, rule: Element, given: ReadonlyMap<string, 
   const role = given.get("role");
   if (role) {
     const proper = role.charAt(0).toUpperCase() + role.slice(1).toLowerCase();
-    rule.set("role", roleForCib(cib, proper));
+    rule.set("role", roleInSchema(cib, proper));
   }
   const score = given.get("score");
   const attribute = given.get("score-attribute");

@@ -1,3 +1,4 @@
+import { roleInSchema } from "../../cib/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import {
   checkNames,
@@ -14,14 +15,7 @@ import { keyValues, splitList } from "../frame/arguments.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, LibraryError } from "../frame/report.ts";
-import {
-  ACTIONS,
-  checkConstrainable,
-  ROLES,
-  reportDuplicates,
-  roleForCib,
-  setMembers,
-} from "./checks.ts";
+import { ACTIONS, checkConstrainable, ROLES, reportDuplicates, setMembers } from "./checks.ts";
 
 interface ResourceSet {
   ids: string[];
@@ -64,7 +58,7 @@ export async function createWithSets(
   for (const set of sets) {
     const setElement = new Element("resource_set", Object.fromEntries(set.options));
     const role = set.options.get("role");
-    if (role !== undefined) setElement.set("role", roleForCib(cib, role));
+    if (role !== undefined) setElement.set("role", roleInSchema(cib, role));
     setElement.set("id", ids.allocate(`${element.id}_set`));
     for (const id of set.ids) setElement.append(new Element("resource_ref", { id }));
     element.append(setElement);

@@ -1,3 +1,4 @@
+import { roleInSchema } from "../../cib/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { checkNames, invalidValue, type Pairs, requiredOptions } from "../checks/mod.ts";
 import { notFound } from "../cib/find.ts";
@@ -7,7 +8,7 @@ import { keyValues } from "../frame/arguments.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, LibraryError, type Report } from "../frame/report.ts";
-import { checkConstrainable, ROLES, reportDuplicates, roleForCib, setMembers } from "./checks.ts";
+import { checkConstrainable, ROLES, reportDuplicates, setMembers } from "./checks.ts";
 import { kindConfig } from "./config.ts";
 import { leaveSet } from "./order.ts";
 import { createWithSets, type SetKind } from "./sets.ts";
@@ -86,7 +87,7 @@ export async function ticketAdd(
   const element = ticketElement(context, cib, ticket, resource, role, given, options.force);
   constraintsOf(cib).append(element);
   const key = (e: Element) =>
-    JSON.stringify([e.get("ticket"), e.get("rsc"), roleForCib(cib, e.get("rsc-role") ?? "")]);
+    JSON.stringify([e.get("ticket"), e.get("rsc"), roleInSchema(cib, e.get("rsc-role") ?? "")]);
   reportDuplicates(context, element, options.force, (other) => key(other) === key(element));
   await context.pushCib();
 }
@@ -115,7 +116,7 @@ function ticketElement(
   const ids = new IdProvider(cib);
   const element = new Element("rsc_ticket", { ticket, rsc: resource });
   for (const [name, value] of given) element.set(name, value);
-  if (role !== "") element.set("rsc-role", roleForCib(cib, proper));
+  if (role !== "") element.set("rsc-role", roleInSchema(cib, proper));
   const id = given.get("id");
   if (id === undefined) {
     const suffix = role === "" ? "" : `-${element.get("rsc-role")}`;

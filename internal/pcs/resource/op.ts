@@ -1,3 +1,4 @@
+import { roleInSchema } from "../../cib/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { checkId, freeIdIn, idExists } from "../cib/ids.ts";
 import { resourcesOf } from "../cib/sections.ts";
@@ -7,7 +8,6 @@ import { CommandLineError } from "../frame/report.ts";
 import { byCodePoint, formatListLast } from "../frame/text.ts";
 import { cibForOperations, looseOptions, operationText } from "./legacy.ts";
 import { defaultInterval, ROLES, roleForCib } from "./operations.ts";
-import { knowsNewRoles } from "./primitive.ts";
 import { refuseStonith, requireStonith } from "./sort.ts";
 
 export const OP_OPTIONS = [
@@ -86,7 +86,7 @@ export function putOperation(
   }
   pairs.sort(([a], [b]) => byCodePoint(a, b));
   const id = chooseId(context, cib, pairs, `${resourceId}-${name}-interval-${interval}`);
-  const op = buildOperation(cib, id, [["name", name], ...pairs], options.force);
+  const op = buildOperation(cib, id, [["name", name], ...pairs]);
   const operations = primitive.first("operations");
   if (operations === null) {
     primitive.append(new Element("operations")).append(op);
@@ -126,12 +126,7 @@ function chooseId(
   return given.at(-1) ?? freeIdIn(cib, proposed);
 }
 
-function buildOperation(
-  cib: Element,
-  id: string,
-  pairs: readonly [string, string][],
-  force: boolean,
-): Element {
+function buildOperation(cib: Element, id: string, pairs: readonly [string, string][]): Element {
   const op = new Element("op", { id });
   for (const [key, value] of pairs) {
     if (key === "OCF_CHECK_LEVEL") {
@@ -139,7 +134,7 @@ function buildOperation(
       const pairId = freeIdIn(cib, `${id}-${key}-${value}`);
       set.append(new Element("nvpair", { id: pairId, name: key, value }));
       op.append(set);
-    } else if (key === "role" && !force) op.set(key, roleForCib(value, knowsNewRoles(cib)));
+    } else if (key === "role") op.set(key, roleInSchema(cib, value));
     else op.set(key, value);
   }
   return op;

@@ -68,3 +68,15 @@ test.each(['score="-INFINITY"', 'score-attribute="reach"'])("a shared rule bans 
     <rsc_location id="l" rsc="f"><rule id-ref="r"/></rsc_location>`;
   expect(devicesOf(PLAIN, bans)).toHaveLength(0);
 });
+
+test.each([
+  [{ pcmk_reboot_cmd: "off" }, { pcmk_reboot_action: "off" }],
+  [{ pcmk_arg_map: "port:domain" }, { pcmk_host_argument: "domain" }],
+])("an old schema's %j means what an upgrade makes of it", (written, meant) => {
+  const cib = parseXml(`<cib validate-with="pacemaker-2.10"><configuration><resources>
+    <primitive id="f" class="stonith" type="fence_x">${pairs("p", written)}</primitive>
+    </resources></configuration></cib>`);
+  if (!cib.ok) throw new Error(cib.error.message);
+  const { devices } = readConfiguration(cib.value, "n1", fromEpoch(0), { watchdogTimeoutMs: null });
+  expect(devices[0]?.parameters).toEqual(meant);
+});
