@@ -21,7 +21,7 @@ export class Attributes {
   readonly #self: string;
   readonly #table = new Table();
   #members: string[] = [];
-  /** Ids of all nodes ever seen, by name. */
+  /** Ids of all nodes ever seen, by their latest name. */
   readonly #ids = new Map<string, string>();
   #writer: string | null = null;
   /** Values not yet in the CIB: attribute name to node names. */
@@ -167,24 +167,35 @@ export class Attributes {
   #membersChanged(members: { name: string; id: string }[], crashed: string[]): void {
     const before = this.#members;
     this.#members = members.map((member) => member.name);
-    for (const { name, id } of members) this.#ids.set(name, id);
     for (const name of before) {
       if (this.#members.includes(name)) continue;
       if (crashed.includes(name)) this.#kept.add(name);
       else this.#forget(name);
     }
+    for (const { name, id } of members) this.#learn(name, id);
     if (this.#members.every((name) => before.includes(name))) return;
     this.#sayOwn();
     const remotes = this.#table.entries("remote");
     if (remotes.length > 0) this.#send({ kind: "remotes", entries: remotes });
   }
 
+  /** The former name of a renamed or replaced node must not lead to the values of the new one. */
+  #learn(name: string, id: string): void {
+    for (const [former, its] of this.#ids) if (its === id) this.#ids.delete(former);
+    this.#ids.set(name, id);
+  }
+
+  /** A remote node's id is its name. Null for a name that is another node's id. */
+  #idOf(node: string): string | null {
+    return this.#ids.get(node) ?? ([...this.#ids.values()].includes(node) ? null : node);
+  }
+
   /** A node's values go with it, in the CIB too. */
   #forget(node: string): void {
     this.#table.drop(node);
     for (const nodes of this.#unwritten.values()) nodes.delete(node);
-    const nodeId = this.#ids.get(node) ?? node;
-    if (this.#isWriter()) this.#emitWrite([], [transientPath(nodeId)], null);
+    const nodeId = this.#idOf(node);
+    if (nodeId !== null && this.#isWriter()) this.#emitWrite([], [transientPath(nodeId)], null);
   }
 
   #writerChanged(name: string | null): void {
@@ -233,9 +244,8 @@ export class Attributes {
       this.#unwritten.delete(attribute.name);
       for (const node of nodes) {
         const held = attribute.values.get(node);
-        // A deleted value no longer says that its node is a remote one, whose id is its name.
-        const byName = held?.remote ?? ![...this.#ids.values()].includes(node);
-        const nodeId = this.#ids.get(node) ?? (byName ? node : null);
+        // A deleted value no longer says whether its node is a remote one.
+        const nodeId = held?.remote === false && !this.#ids.has(node) ? null : this.#idOf(node);
         if (nodeId === null) {
           // Its id is learnt when it joins; it says its values then.
           this.#log("info", `not writing ${attribute.name} of unknown node ${node}`);

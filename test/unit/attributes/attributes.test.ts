@@ -8,7 +8,7 @@ import {
 } from "../../../internal/attributes/mod.ts";
 import { printXml } from "../../../internal/xml/mod.ts";
 
-const IDS: Record<string, string> = { n1: "1", n2: "2", n3: "3" };
+const IDS: Record<string, string> = { n1: "1", n2: "2", n3: "3", renamed: "2" };
 
 /** Managers on a ring: messages reach all members in one order. */
 class Ring {
@@ -217,6 +217,19 @@ describe("membership", () => {
     );
     ring.update("n2", "", null, { task: "peer-remove", nodes: ["r1"] });
     expect(ring.values("n1")).toEqual([]);
+  });
+
+  test("what is done to a node's former name does not reach its values", () => {
+    const ring = new Ring();
+    ring.join("n1", "n2");
+    ring.membership(["n1"]);
+    ring.join("renamed");
+    ring.update("renamed", "master-db", "10");
+    ring.writes = [];
+    ring.update("n1", "master-db", "5", { nodes: ["n2"] });
+    ring.update("n1", "", null, { task: "peer-remove", nodes: ["n2"] });
+    expect(ring.writes.flatMap(({ remove }) => remove).join()).not.toContain("@id='2'");
+    expect(ring.writes.flatMap(({ values }) => values)).toEqual([]);
   });
 
   test("a change ordered before a node's own statement is not lost", () => {
