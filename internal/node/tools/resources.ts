@@ -1,7 +1,9 @@
 /** Requests that the executor of some node carries out. */
-import { ExitCode } from "../../base/mod.ts";
+import { ExitCode, withoutInstance } from "../../base/mod.ts";
 import { holdsGuestConnection } from "../../cib/mod.ts";
 import { propertyChange, unlockChange } from "../../controller/mod.ts";
+import { type AgentId, agentName } from "../../executor/mod.ts";
+import type { Element } from "../../xml/mod.ts";
 import { type LocalOrder, toWire } from "../group/messages.ts";
 import type { Parts } from "../parts.ts";
 import { routerOf } from "../remote/takeover.ts";
@@ -23,8 +25,23 @@ export const historyDelete: Handler<"historyDelete"> = (parts, call, asked) => {
 };
 
 export const resourceFail: Handler<"resourceFail"> = (parts, { router, ...call }, asked) => {
-  send(parts, asked, router ?? call.node, { order: "fail", provider: null, ...call });
+  const order = { order: "fail", provider: null, ...call } as const;
+  // The stop of what no node knows would fail, and get the node fenced.
+  if (!hasHistory(parts.cib, call.resource, order)) {
+    const message = `No node has probed or run ${call.resource} (${agentName(order)})`;
+    return asked.answer(failed({ code: ExitCode.NOSUCH, message, legacy: -6 }));
+  }
+  send(parts, asked, router ?? call.node, order);
 };
+
+function hasHistory(cib: Element, resource: string, agent: AgentId): boolean {
+  const histories = cib.first("status")?.descendants("lrm_resource") ?? [];
+  return histories.some(
+    (history) =>
+      withoutInstance(history.id) === withoutInstance(resource) &&
+      (["class", "provider", "type"] as const).every((part) => history.get(part) === agent[part]),
+  );
+}
 
 export const reprobe: Handler<"reprobe"> = (parts, { node }, asked) => {
   send(parts, asked, node ?? null, { order: "reprobe", node, withRemotes: node === undefined });
