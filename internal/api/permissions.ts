@@ -17,6 +17,8 @@ const Settings = z.looseObject({
   data_version: z.number().catch(0),
   permissions: z.object({ local_cluster: z.array(Entry) }),
 });
+/** The file's first format, from before there were permissions: a list of clusters. */
+const Clusters = z.array(z.object({ name: z.string(), nodes: z.array(z.string()) }));
 
 /** Who may do what by default: what pcs_settings.conf says on a new node. */
 const DEFAULT: z.infer<typeof Entry>[] = [
@@ -66,8 +68,9 @@ export class PermissionStore {
     const bytes = this.#disk.read(this.#file);
     if (bytes === null) return DEFAULT;
     try {
-      const parsed = Settings.parse(JSON.parse(new TextDecoder().decode(bytes)));
-      return parsed.permissions.local_cluster;
+      const content: unknown = JSON.parse(new TextDecoder().decode(bytes));
+      if (Clusters.safeParse(content).success) return DEFAULT;
+      return Settings.parse(content).permissions.local_cluster;
     } catch {
       return []; // a damaged file lets nobody in but the superuser
     }

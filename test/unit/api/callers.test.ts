@@ -267,6 +267,18 @@ test.each(["standby", "maintenance"])(
   },
 );
 
+test.each([
+  ["[]", 200],
+  ['[{"name": "c", "nodes": ["a"]}]', 200],
+  ['[{"type": "user", "name": "ann", "allow": ["read"]}]', 403],
+])(
+  "only settings from before there were permissions give the default: %s",
+  async (text, status) => {
+    machine.disk.writeAtomic("/settings", text, 0o644);
+    expect((await ask("ann", "/remote/cluster_stop")).status).toBe(status);
+  },
+);
+
 test("permissions from another node count, unless they are older or damaged", async () => {
   const offer = async (data_version: number, allow: string[], force = false): Promise<string> => {
     const permissions = { local_cluster: [{ type: "user", name: "ann", allow }] };
