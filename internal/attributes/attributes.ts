@@ -108,7 +108,11 @@ export class Attributes {
       return;
     }
     if (request.task === "peer-remove") {
-      for (const node of request.nodes) this.#forget(node);
+      for (const node of request.nodes) {
+        this.#forget(node);
+        // Its name may come back as a remote node's.
+        if (!this.#members.includes(node)) this.#ids.delete(node);
+      }
       return;
     }
     this.#changed(this.#table.apply(request));

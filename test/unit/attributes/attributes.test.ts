@@ -232,6 +232,15 @@ describe("membership", () => {
     expect(ring.writes.flatMap(({ values }) => values)).toEqual([]);
   });
 
+  test("a removed member that returns as a remote node has its name for an id", () => {
+    const ring = new Ring();
+    ring.join("n1", "n2");
+    ring.membership(["n1"]);
+    ring.update("n1", "", null, { task: "peer-remove", nodes: ["n2"] });
+    ring.update("n1", "site", "east", { nodes: ["n2"], remote: true });
+    expect(ring.writes.at(-1)?.values).toMatchObject([{ node: "n2", nodeId: "n2" }]);
+  });
+
   test("a change ordered before a node's own statement is not lost", () => {
     const ring = new Ring();
     ring.join("n1", "n2");
