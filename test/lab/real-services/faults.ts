@@ -1,9 +1,11 @@
 /** What is done to all services at once. */
+import { ensure } from "../checks.ts";
 import { lab, must, on, until } from "../machines.ts";
 import { allOnline, holderOf } from "../services.ts";
 import type { Service } from "./recipes.ts";
 
 const LIMIT_S = 300;
+const SLOWEST_MONITOR_MS = 12_000;
 
 export interface Scene {
   nodes: string[];
@@ -46,9 +48,13 @@ export async function gather(nodes: string[], services: Service[]): Promise<Scen
   const victim = holderOf(`${services[0]!.name}-ip`, "node1")!;
   const scene = { nodes, services, victim, other: nodes.find((node) => node !== victim)! };
   forEach(scene, ({ movable }) => `crm_resource --move -r ${movable} -N ${victim} || [ $? = 108 ]`);
-  await idle(victim);
+  await whole(scene);
+  // Redis would go back at once, by the scores from before the move.
+  await Bun.sleep(SLOWEST_MONITOR_MS);
   forEach(scene, ({ movable }) => `crm_resource --clear -r ${movable}`);
   await whole(scene);
+  for (const { name } of services)
+    ensure(holderOf(`${name}-ip`, victim) === victim, `${name} did not stay on ${victim}`);
   return scene;
 }
 
