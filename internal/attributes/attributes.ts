@@ -21,7 +21,7 @@ export class Attributes {
   readonly #self: string;
   readonly #table = new Table();
   #members: string[] = [];
-  /** Ids of all nodes ever seen, by their latest name. */
+  /** Ids of the nodes seen and not removed, by their latest name. */
   readonly #ids = new Map<string, string>();
   #writer: string | null = null;
   /** Values not yet in the CIB: attribute name to node names. */
