@@ -101,6 +101,13 @@ function judgeFailure(outcome: RunOutcome): Verdict {
         exitReason: "Argument list too long",
         errno: "E2BIG",
       };
+    case "ETXTBSY":
+      return {
+        status: OpStatus.ERROR,
+        rc: Ocf.error,
+        exitReason: "Text file busy",
+        errno: "ETXTBSY",
+      };
     case "ENOSECRETS":
       return { status: OpStatus.NO_SECRETS, rc: Ocf.error, exitReason: outcome.error ?? "" };
     case "ENODEVICE":

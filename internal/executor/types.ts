@@ -56,7 +56,7 @@ export interface OperationResult {
   rc: number;
   /** The agent's explanation, or ours; empty when there is none. */
   exitReason: string;
-  /** Why the agent could not be started, where a reboot would not help: E2BIG or EACCES. */
+  /** Why the agent could not be started, where the machine is not at fault: E2BIG, EACCES, ETXTBSY. */
   errno?: string | undefined;
   /** Standard output, bounded. */
   output: string;

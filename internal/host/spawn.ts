@@ -11,12 +11,34 @@ import { OutputPipe } from "./output-pipe.ts";
  */
 const DRAIN_MS = 50;
 
+const BUSY_RETRY_MS = 100;
+
 /** Starts processes in groups of their own. */
 export const spawn: Spawn = { run };
 
 type Child = Bun.Subprocess;
 
+/** Linux executes no file that is open for writing, so a copy over it is awaited, within the timeout. */
 function run(request: SpawnRequest, done: (result: SpawnResult) => void): Cancel {
+  const deadline = performance.now() + request.timeoutMs;
+  let cancelled = false;
+  let kill = runOnce(request, ended);
+  function ended(result: SpawnResult): void {
+    if (result.errno === "ETXTBSY") clock.timer(BUSY_RETRY_MS, () => retry(result));
+    else done(result);
+  }
+  function retry(busy: SpawnResult): void {
+    const timeoutMs = deadline - performance.now();
+    if (cancelled || timeoutMs <= 0) done(busy);
+    else kill = runOnce({ ...request, timeoutMs }, ended);
+  }
+  return () => {
+    cancelled = true;
+    kill();
+  };
+}
+
+function runOnce(request: SpawnRequest, done: (result: SpawnResult) => void): Cancel {
   const begun = performance.now();
   const fail = (error: unknown): void => {
     const errno = (error as NodeJS.ErrnoException).code ?? "UNKNOWN";

@@ -40,10 +40,11 @@ export function banForFailure(op: HistoryOp, onFail: OnFail): ScoreReason {
 
 /**
  * The agent's process could not even be made, and that of a stop could not either: its parameters
- * fit into no environment, or the stop found its file not executable. No reboot mends that.
+ * fit into no environment, or the stop found its file not executable or half written. No reboot
+ * mends that.
  */
 export function wasUnstartable({ xml, task }: HistoryOp): boolean {
   if (xml.get("op-status") !== String(Status.error)) return false;
   const errno = xml.get("errno");
-  return errno === "E2BIG" || (task === "stop" && errno === "EACCES");
+  return errno === "E2BIG" || (task === "stop" && (errno === "EACCES" || errno === "ETXTBSY"));
 }

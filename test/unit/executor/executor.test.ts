@@ -337,3 +337,10 @@ test.each([
   bench.execute({ action: "reload-agent" });
   expect(bench.runs).toMatchObject([{ action }]);
 });
+
+test("a busy agent file is marked for the scheduler", () => {
+  const bench = new Bench();
+  bench.execute({ action: "stop" });
+  bench.finish({ ...exit(0), outcome: "failed", errno: "ETXTBSY" });
+  expect(bench.results[0]).toMatchObject({ rc: 1, status: OpStatus.ERROR, errno: "ETXTBSY" });
+});

@@ -1,5 +1,14 @@
 import { afterAll, describe, expect, test } from "bun:test";
-import { chmodSync, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  closeSync,
+  existsSync,
+  mkdtempSync,
+  openSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Limits } from "../../../internal/base/mod.ts";
@@ -123,5 +132,27 @@ describe("processes", () => {
   test("a hundred at once", async () => {
     const all = await Promise.all(Array.from({ length: 100 }, (_, i) => sh(`exit ${i}`)));
     expect(all.map((result) => result.code)).toEqual(Array.from({ length: 100 }, (_, i) => i));
+  });
+});
+
+describe("a program that is being overwritten", () => {
+  test("runs when the copy is complete", async () => {
+    const path = script("copied", "#!/bin/sh\n");
+    const copy = openSync(path, "a");
+    const result = run([path]);
+    writeFileSync(copy, "exit 7\n");
+    closeSync(copy);
+    expect(await result).toMatchObject({ outcome: "exited", code: 7 });
+  });
+
+  test("is given up at the timeout, or when cancelled", async () => {
+    const path = script("stalled", "#!/bin/sh\n");
+    const copy = openSync(path, "a");
+    const busy = { outcome: "failed", errno: "ETXTBSY" };
+    expect(await run([path], 250)).toMatchObject(busy);
+    const cancelled = Promise.withResolvers<SpawnResult>();
+    spawn.run({ argv: [path], env, timeoutMs: 20_000 }, cancelled.resolve)();
+    closeSync(copy);
+    expect(await cancelled.promise).toMatchObject(busy);
   });
 });

@@ -38,6 +38,10 @@ test("an agent that may not be executed is tried for a stop, and that blocks", (
   expect(after("stop", NO_RIGHT)).toEqual([]);
 });
 
+test("a stop whose agent's file stays open for writing blocks", () => {
+  expect(after("stop", 'op-status="4" rc-code="1" errno="ETXTBSY"')).toEqual([]);
+});
+
 test("a stop that ran and failed is fenced, whatever it says", () => {
   expect(after("stop", TOO_LONG.replace('op-status="4"', 'op-status="0"'))).toContain(
     "stonith node1",
