@@ -1,3 +1,4 @@
+import type { Action } from "./action.ts";
 import { action, findFirstByKey } from "./actions.ts";
 import { orderVsUnfence } from "./actions-of/primitive.ts";
 import { singleNode } from "./assign/compatible.ts";
@@ -167,15 +168,20 @@ function probePrimitive(ws: WorkingSet, resource: Resource, node: Node): boolean
   if (!made.runnable && starter.activeOn.length === 0) flags |= O.unrunnableFirstBlocks;
   orderBeforeTask(ws, made, starter, starter.key("start"), flags);
   orderBeforeTask(ws, made, starter, resource.key("reload-agent"), O.ordered);
-  if (ws.options.forController && node.pending && lacksPromoted(top)) {
-    // The promoted instance may be the one that cannot be probed yet.
-    orderBeforeTask(ws, made, top, top.key("promote"), O.ordered | O.unrunnableFirstBlocks);
-  }
+  if (ws.options.forController && top.promotable) orderBeforePromotion(ws, made, top, node);
   return true;
 }
 
-function lacksPromoted(clone: Resource): boolean {
-  return clone.promotable && roleOf(clone, true) !== Role.promoted;
+/**
+ * The promoted instance may be the one that is not probed yet. The original waits only by way of a
+ * start, and none is planned on a node in maintenance or standby.
+ */
+function orderBeforePromotion(ws: WorkingSet, made: Action, clone: Resource, node: Node): void {
+  // A connection that has yet to start may itself wait for the promotion.
+  if (node.connection !== null && remoteState(node) !== "alive") return;
+  let flags = O.ordered as number;
+  if (node.pending && roleOf(clone, true) !== Role.promoted) flags |= O.unrunnableFirstBlocks;
+  orderBeforeTask(ws, made, clone, clone.key("promote"), flags);
 }
 
 /** Nothing runs on a guest that is down; one that goes down is stopped before starts there. */

@@ -19,7 +19,7 @@ export interface ScheduleOptions {
   showScores?: boolean;
   /** Collect the utilization lines of `crm_simulate -U`. */
   showUtilization?: boolean;
-  /** For a live DC: fencing actions say more than the original's, and promotions await pending nodes. */
+  /** For a live DC: fencing actions say more than the original's, and promotions await probes. */
   forController?: boolean;
   /** Record the reason of every score. */
   explain?: boolean;
