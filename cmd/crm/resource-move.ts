@@ -2,6 +2,7 @@ import { ExitCode } from "../../internal/base/mod.ts";
 import {
   addDuration,
   formatDate,
+  hasSchemaBefore,
   localDate,
   parseDate,
   parseDuration,
@@ -223,6 +224,7 @@ async function constrain(
 ): Promise<void> {
   const role = promoted ? roleInSchema(call.cib, "Promoted") : "Started";
   const location = new Element("rsc_location", { id: constraint, rsc: id, role });
+  if (!promoted && hasSchemaBefore(call.cib, 1, 2)) location.unset("role");
   if (until === null) location.set("node", node.name).set("score", score);
   else {
     const test = { attribute: "#uname", operation: "eq", value: node.name, type: "string" };

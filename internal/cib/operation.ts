@@ -9,8 +9,9 @@ import { findDeletable, findReplaceable, updateMatch } from "./merge.ts";
 import { applyPatch } from "./patch.ts";
 import { elementsAtPlaces } from "./places.ts";
 import { queryCib } from "./query.ts";
-import type { CibOutcome, CibRequest } from "./request.ts";
+import type { CibOutcome, CibRequest, CibStamp } from "./request.ts";
 import { findSection, sectionPath } from "./sections.ts";
+import { hasSchemaBefore } from "./upgrade/schema-name.ts";
 import { cibVersion, compareVersions } from "./version.ts";
 
 /** What a CIB must satisfy to be accepted; null, or why it is refused. */
@@ -183,13 +184,20 @@ function finish(
     root.set("num_updates", String(now.numUpdates + 1));
   }
   const { stamp } = request;
-  if (configChanged && stamp !== undefined) {
-    root.set("update-origin", stamp.origin).set("update-client", stamp.client);
-    root.set("update-user", stamp.user).set("cib-last-written", stamp.lastWritten);
-  }
+  if (configChanged && stamp !== undefined) putStamp(root, stamp);
   if (request.scope === "status" && (options.believesScope || sameButStatus(before, root)))
     return null;
   return options.validate?.(root, before) ?? null;
+}
+
+/** The oldest schema allows only the time. No digest covers these, so members may differ in them. */
+function putStamp(root: Element, stamp: CibStamp): void {
+  const timeOnly = hasSchemaBefore(root, 1, 2);
+  for (const part of ["origin", "client", "user"] as const) {
+    if (timeOnly) root.unset(`update-${part}`);
+    else root.set(`update-${part}`, stamp[part]);
+  }
+  root.set("cib-last-written", stamp.lastWritten);
 }
 
 /** A patch or an XPath reaches beyond the scope that its request names. */

@@ -1,7 +1,8 @@
 import { CRM_FEATURE_SET } from "../base/mod.ts";
-import { BOOTSTRAP_SET, usualNvpairs } from "../cib/mod.ts";
+import { BOOTSTRAP_SET, hasSchemaBefore, usualNvpairs } from "../cib/mod.ts";
 import { Element } from "../xml/mod.ts";
 import type { CibChange, DcOptions } from "./dc-types.ts";
+import type { NodeName } from "./node-state.ts";
 
 /** What a new DC writes into the CIB about itself and the cluster: only what differs. */
 export function bootstrapChanges(
@@ -31,11 +32,18 @@ export function bootstrapChanges(
       !known.some((entry) => entry.id === node.uuid && entry.get("uname") === node.name),
   );
   if (missing.length > 0) {
-    const nodes = missing.map((node) => new Element("node", { id: node.uuid, uname: node.name }));
+    const nodes = missing.map((node) => nodeEntry(cib, node));
     const input = new Element("nodes", {}, nodes);
     changes.push({ operation: "modify", scope: "nodes", input, allowCreate: true });
   }
   return changes;
+}
+
+/** What makes or changes a node's entry. The oldest schema takes no new one without a type. */
+export function nodeEntry(cib: Element, { uuid, name }: NodeName): Element {
+  const entry = new Element("node", { id: uuid, uname: name });
+  const needsType = hasSchemaBefore(cib, 1, 2) && cib.byId(uuid, "node")?.get("uname") !== name;
+  return needsType ? entry.set("type", "member") : entry;
 }
 
 /**

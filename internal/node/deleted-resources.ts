@@ -64,7 +64,11 @@ export function stopsOrphans(view: TimedCib, node: string): boolean {
     "instance_attributes",
   );
   const maintenance = [defaults.get("maintenance"), attributes.get("maintenance")];
-  return !maintenance.some(isTrue) && parseBoolean(defaults.get("is-managed")) !== false;
+  // Before schema 3.0, that default could be a property.
+  const old = read(configuration?.first("crm_config"), "cluster_property_set");
+  const managed =
+    defaults.get("is-managed") ?? old.get("is-managed-default") ?? old.get("is_managed_default");
+  return !maintenance.some(isTrue) && parseBoolean(managed) !== false;
 }
 
 function stopHandlings(resources: Element | null): Map<string, string | null> {

@@ -1,4 +1,4 @@
-import type { CibChange } from "../controller/mod.ts";
+import { type CibChange, nodeEntry } from "../controller/mod.ts";
 import { Element } from "../xml/mod.ts";
 
 export const START_STATE = "PCMK_node_start_state";
@@ -24,9 +24,8 @@ export function startStateChanges(
     name: "standby",
     value,
   });
-  const changed = new Element("node", { id: node.uuid, uname: node.name }, [
-    new Element("instance_attributes", { id: setId }, [pair]),
-  ]);
+  const changed = nodeEntry(cib, node);
+  changed.append(new Element("instance_attributes", { id: setId }, [pair]));
   if (node.remote === true) changed.set("type", "remote");
   return [
     {

@@ -2,6 +2,7 @@ export { NEW_ID as UPGRADE_ID_PREFIX } from "./from-3.ts";
 export { isOldFenceParameter } from "./legacy-names.ts";
 export {
   compareSchemas,
+  hasSchemaBefore,
   LATEST_SCHEMA,
   parseSchema,
   roleInSchema,

@@ -24,9 +24,14 @@ export function compareSchemas(a: SchemaVersion, b: SchemaVersion): number {
   return a.major - b.major || a.minor - b.minor;
 }
 
+/** Whether a CIB is held to a schema that is older than this one. */
+export function hasSchemaBefore(cib: Element, major: number, minor: number): boolean {
+  const version = parseSchema(cib.get("validate-with") ?? "");
+  return version !== null && compareSchemas(version, { major, minor }) < 0;
+}
+
 /** A role as the CIB's schema spells it. Pacemaker refuses a whole CIB for a name that came later. */
 export function roleInSchema(cib: Element, role: string): string {
-  const version = parseSchema(cib.get("validate-with") ?? "");
-  if (version === null || compareSchemas(version, { major: 3, minor: 7 }) >= 0) return role;
+  if (!hasSchemaBefore(cib, 3, 7)) return role;
   return role === "Promoted" ? "Master" : role === "Unpromoted" ? "Slave" : role;
 }

@@ -8,6 +8,7 @@ import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, forceable, LibraryError } from "../frame/report.ts";
 import { formatList, plural } from "../frame/text.ts";
 import { chooseAgent } from "../resource/agent-choice.ts";
+import { requiredVersion } from "../resource/create.ts";
 import { type PrimitiveArguments, parsePrimitive } from "../resource/create-arguments.ts";
 import { createPrimitive, currentAttributes } from "../resource/primitive.ts";
 import { isRemoteConnection, nodesInCib, REMOTE_AGENT } from "../resource/remote-nodes.ts";
@@ -37,7 +38,7 @@ export async function nodeAddRemote(
   const wait = options.waitSeconds();
   context.requireWaitable(wait);
   await requireFile(context);
-  const cib = await context.cib();
+  const cib = await context.cib(requiredVersion(parts.operations));
   sayCorosyncSkipped(context);
   const agent = await chooseAgent(context, REMOTE_AGENT, false);
   const address = hasAddress ? second : knownAddress(context, await readKnownHosts(context), node);
