@@ -2,7 +2,7 @@
 import { type Change, changeText } from "./changes.ts";
 import type { Facts } from "./facts.ts";
 import type { Gap } from "./gaps.ts";
-import { byTime } from "./log-lines.ts";
+import { byTime, type Line } from "./log-lines.ts";
 import type { Loss } from "./losses.ts";
 import { type Operation, operationText } from "./operations.ts";
 import { durationText } from "./words.ts";
@@ -39,7 +39,7 @@ export class Causes {
     const { ending } = gap;
     if (ending.how === "loss") return ofLoss(ending.loss);
     if (ending.how === "unseen") return ofUnseen(gap);
-    if (ending.how === "boot") return ofBoot(gap);
+    if (ending.how === "boot") return ofBoot(gap, this.#facts);
     return ending.operation.phase === "failed" ? ofFailure(ending.operation) : this.#ofStop(gap);
   }
 
@@ -55,7 +55,10 @@ export class Causes {
       this.#triggers.filter(({ atMs }) => atMs >= ms && atMs <= untilMs);
     const settledMs = Math.max(decisions[content]?.atMs ?? untilMs, this.#lastOfOtherDc(untilMs));
     const fresh = decidedMs === undefined ? [] : since(settledMs + 1);
-    const certain = this.#likeliest(fresh, gap);
+    // The fencing that made room for its start can end after the last decision.
+    const over = this.#facts.losses.filter(({ atMs, fenced }) => fenced && atMs < gap.upMs);
+    const sinceUp = fresh.filter(({ atMs }) => over.every((loss) => loss.atMs !== atMs));
+    const certain = this.#likeliest(sinceUp, gap) ?? this.#likeliest(fresh, gap);
     if (certain !== undefined) return certain;
     const last = since(untilMs - LOOK_BACK_MS).at(-1);
     // Without the decision, or with nothing new in it, only the order of events is known.
@@ -93,11 +96,22 @@ export class Causes {
 }
 
 function ofUnseen({ node, fromMs }: Gap): Cause {
-  const text = `a probe found it stopped on ${node}; it ended earlier, unobserved`;
+  const text = `it was found not to run on ${node}; it ended earlier, unobserved`;
   return { atMs: fromMs, text, remedy: ["look into the service's own log"], isFault: true };
 }
 
-function ofBoot({ node, fromMs }: Gap): Cause {
+function ofBoot(gap: Gap, { lines }: Facts): Cause {
+  const { node, fromMs } = gap;
+  const left = ({ text, node: writer }: Line): boolean =>
+    text === `Lost ${node}: engine is gone` || (writer === node && text.startsWith("Stopping: "));
+  const last = lines.findLast(
+    (line) => line.atMs < fromMs && (left(line) || line.text.startsWith(`Engine of node ${node} `)),
+  );
+  if (last !== undefined && left(last)) {
+    const earlier = durationText(fromMs - last.atMs);
+    const text = `it ended while the engine of ${node} was not running, up to ${earlier} earlier`;
+    return { ...ofUnseen(gap), text };
+  }
   const text = `${node} went down with no other node to see it (a power cut?); the time until its boot is NOT counted below`;
   return { atMs: fromMs, text, remedy: [askJournal(node)], isFault: true };
 }
@@ -150,6 +164,8 @@ function ofNews(atMs: number, text: string): Cause {
 
 function ofLine(atMs: number, node: string, text: string): Cause | null {
   if (text.startsWith("Stopping: ")) return ofNews(atMs, `the cluster was told to stop on ${node}`);
+  if (text.startsWith("Engine of node ")) return ofNews(atMs, `${node} joined the cluster`);
+  if (/ Members joined: [\d ]+$/.test(text)) return ofNews(atMs, "a node joined the cluster");
   if (!text.startsWith("Quorum lost")) return null;
   const remedy = ["more than half of the nodes must run and reach each other: 'pcs quorum status'"];
   return { atMs, text: `${node} lost quorum: too few nodes were left`, remedy, isFault: true };

@@ -33,6 +33,7 @@ export function factsOf(parts: NodeRecords[], nowMs: number): Facts {
   for (const decision of decisions) decision.atMs = log.commonTime(decision.node, decision.atMs);
   decisions.sort(byTime);
   const lines = withOlderOperations(log.lines);
+  const losses = lossesOf(lines);
   const first = parts.find((part) => part.log.length > 0) ?? parts[0];
   return {
     ...historyOf(parts, log, nowMs),
@@ -44,14 +45,28 @@ export function factsOf(parts: NodeRecords[], nowMs: number): Facts {
     witnesses: parts.filter((part) => part.log.length > 0).length,
     lines,
     operations: lines.flatMap((line) => operationOf(line) ?? []),
-    losses: lossesOf(lines),
+    losses,
     decisions,
-    news: decisions
-      .slice(1)
-      .flatMap(({ atMs, node, snapshot }, i) =>
-        newsBetween(decisions[i]!.snapshot, snapshot).map((text) => ({ atMs, node, text })),
-      ),
+    news: newsOf(decisions, losses),
   };
+}
+
+function newsOf(decisions: Decision[], losses: Loss[]): Facts["news"] {
+  // To the loser of a split, all others are gone.
+  const ofLoser = ({ node, atMs }: Decision): boolean =>
+    losses.some(
+      (loss) =>
+        loss.fenced &&
+        loss.node === node &&
+        loss.silentMs <= atMs &&
+        atMs < (loss.backMs ?? Infinity),
+    );
+  const valid = decisions.filter((decision) => !ofLoser(decision));
+  return valid
+    .slice(1)
+    .flatMap(({ atMs, node, snapshot }, i) =>
+      newsBetween(valid[i]!.snapshot, snapshot).map((text) => ({ atMs, node, text })),
+    );
 }
 
 const QUARTER_HOUR_S = 900;

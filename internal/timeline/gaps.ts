@@ -7,7 +7,7 @@ import type { Loss } from "./losses.ts";
 import type { Operation } from "./operations.ts";
 import type { Instance, Snapshot } from "./snapshot.ts";
 
-/** How the last instance ended. `unseen`: a probe found it stopped; `boot`: it was gone when its node came back. */
+/** How the last instance ended. `unseen`: it was found stopped; `boot`: it was gone when its node came back. */
 export type Ending =
   | { how: "operation"; operation: Operation }
   | { how: "loss"; loss: Loss }
@@ -32,7 +32,7 @@ const COMING_UP = new Set(["start", "promote", "migrate_from", "monitor"]);
 export function gapsOf(facts: Facts): Gap[] {
   const { operations, losses, decisions } = facts;
   const [engineStarts, returns] = [engineStartsOf(facts), returnsOf(facts)];
-  const tracker = new Tracker(new Map(decisions.flatMap(({ snapshot }) => [...snapshot.guests])));
+  const tracker = new Tracker(facts);
   const watchFrom = (sinceMs: number): void => {
     const untilMs = returns.find(({ atMs }) => atMs > sinceMs)?.atMs ?? Infinity;
     const within = ({ atMs }: { atMs: number }): boolean => atMs >= sinceMs && atMs < untilMs;
@@ -102,17 +102,24 @@ class Tracker {
   readonly #touchedMs = new Map<string, number>();
   /** Their own view of what runs on them counts again when they are online in another's. */
   readonly #lostMs = new Map<string, number>();
+  /** Where each resource's stop or demotion is under way: a new DC's input does not tell. */
+  readonly #goingDown = new Map<string, string>();
   readonly #guests: Snapshot["guests"];
+  readonly #places: Facts["places"];
 
-  constructor(guests: Snapshot["guests"]) {
-    this.#guests = guests;
+  constructor({ decisions, places }: Facts) {
+    this.#guests = new Map(decisions.flatMap(({ snapshot }) => [...snapshot.guests]));
+    this.#places = places;
   }
 
   operation(operation: Operation): void {
     const { atMs, resource, node, task, phase, outcome } = operation;
     this.#touchedMs.set(resource, atMs);
+    if (phase === "began" && GOING_DOWN.has(task)) this.#goingDown.set(resource, node);
+    else this.#goingDown.delete(resource);
     // All probes come before a start.
     if (task === "start") this.#dropUnconfirmed(resource);
+    if (task === "start" && phase === "began") this.#dropUnseen(operation);
     if (GOING_DOWN.has(task) || phase === "failed") {
       const ending = { how: "operation", operation } as const;
       this.#down(this.#service(resource, true), node, atMs, ending);
@@ -124,6 +131,7 @@ class Tracker {
 
   engineStarted(node: string, atMs: number): void {
     this.#lostMs.delete(node);
+    this.#goingDown.clear();
     for (const { nodes, unconfirmed } of this.#services.values())
       if (nodes.has(node)) unconfirmed.set(node, atMs);
   }
@@ -150,6 +158,14 @@ class Tracker {
       for (const [node, atMs] of service.unconfirmed)
         this.#down(service, node, atMs, { how: "boot" });
     }
+  }
+
+  /** What is no clone is started only when it runs nowhere. A new DC may repeat a start. */
+  #dropUnseen({ resource, atMs }: Operation): void {
+    if (this.#places.get(resource)?.isCloned !== false) return;
+    const service = this.#service(resource, false);
+    for (const [node, upMs] of service.nodes)
+      if (atMs - upMs > SETTLED_MS) this.#down(service, node, atMs, { how: "unseen" });
   }
 
   loss(loss: Loss): void {
@@ -181,6 +197,7 @@ class Tracker {
     }
     if (this.#lostMs.has(dc)) return;
     for (const instance of snapshot.active) {
+      if (this.#goingDown.get(instance.resource) === instance.node) continue;
       const trusted = instance.healthy && !this.#lostMs.has(instance.node);
       if (trusted && settled(this.#touchedMs.get(instance.resource))) this.up(instance, atMs);
     }

@@ -18,9 +18,14 @@ export interface Loss {
   backMs: number | null;
 }
 
-const LOST = /^Lost (?:(\S+): node is gone|connection to remote node (\S+): )/;
-const FENCED = /^(?:reboot|off) of (\S+) (?:by \S+ )?for (\S+) succeeded/;
+/** Only its driver logs the loss of a remote node, but every member logs the failed monitor. */
+const REMOTE_LOST =
+  /^Lost connection to remote node (\S+): |^Operation (\S+)_monitor_[1-9].* to remote executor$/;
+const LOST = new RegExp(String.raw`^Lost (\S+): node is gone|${REMOTE_LOST.source}`);
+const FENCED = /^(?:reboot|off) of (\S+) (?:by .+? )?for (\S+) succeeded/;
 const BACK = /^(?:Engine of node (\S+) .*started|Connected to remote node (\S+))/;
+const STARTED = /^Operation (\S+)_start_0 on .* ended: /;
+const RING_ENDED = /^Lost the connection to the ring/;
 const SILENCE = /^Token has not been received in (\d+) ms/;
 const REMOTE_SILENCE = /: it kept silent for (\d+) s$/;
 const WHY_FENCED = / node (\S+) will be fenced: (.*)/;
@@ -33,6 +38,7 @@ const RELEVANT = [
   ENDED,
   SERVICES,
   BACK,
+  RING_ENDED,
   SILENCE,
   WHY_FENCED,
   /^Quorum lost|^A new membership/,
@@ -44,19 +50,26 @@ const SILENCE_ERROR_MS = 1_500;
 
 function nodeIn(form: RegExp, line: Line): string | undefined {
   const match = form.exec(line.text);
-  return match?.[1] ?? match?.[2];
+  return match?.[1] ?? match?.[2] ?? match?.[3];
 }
 
 export function lossesOf(all: Line[]): Loss[] {
-  const lines = all.filter(({ text }) => RELEVANT.some((form) => form.test(text)));
+  const remotes = new Set(all.flatMap((line) => nodeIn(REMOTE_LOST, line) ?? []));
+  const lines = all.filter(
+    (line) =>
+      RELEVANT.some((form) => form.test(line.text)) || remotes.has(nodeIn(STARTED, line) ?? ""),
+  );
   const losses: Loss[] = [];
   const latest = (node: string | undefined): Loss | undefined =>
     losses.findLast((loss) => loss.node === node && loss.backMs === null);
   for (const line of lines) {
-    const returned = latest(nodeIn(BACK, line));
+    const returned = latest(nodeIn(BACK, line) ?? nodeIn(STARTED, line));
     if (returned !== undefined) returned.backMs = line.atMs;
-    // On a remote node that is reached again without fencing, all has kept running.
-    if (returned?.fenced === false && line.text.startsWith("Connected "))
+    if (
+      returned?.fenced === false &&
+      remotes.has(returned.node) &&
+      keptRunning(returned, line, all)
+    )
       losses.splice(losses.indexOf(returned), 1);
     const fenced = nodeIn(FENCED, line);
     const node = fenced ?? nodeIn(LOST, line);
@@ -65,12 +78,13 @@ export function lossesOf(all: Line[]): Loss[] {
     const recent = known !== undefined && line.atMs - known.atMs < SAME_SPLIT_MS;
     if (fenced === undefined) {
       if (!recent && !isOfLosingSide(line, node, lines)) losses.push(silence(line, node, lines));
-    } else if (known?.fenced === false && !workedBetween(all, known, line)) known.fenced = true;
-    else losses.push(fencing(line, node, lines));
+    } else if (known?.fenced === false && (recent || !wasBack(all, known, line)))
+      known.fenced = true;
+    else losses.push(absentSinceStart(line, node, all) ?? fencing(line, node, lines));
   }
   return losses.map((loss) => ({
     ...loss,
-    remote: isRemote(loss.node, all),
+    remote: remotes.has(loss.node),
     services: servicesOf(loss, lines),
   }));
 }
@@ -80,21 +94,38 @@ function servicesOf(loss: Loss, lines: Line[]): string[] {
   return SERVICES.exec(told?.text ?? "")?.[2]?.split(", ") ?? [];
 }
 
-/** Only its driver logs the loss, but every member logs the failed monitor. */
-function isRemote(node: string, all: Line[]): boolean {
-  return all.some(
-    ({ text }) =>
-      text.startsWith(`Lost connection to remote node ${node}: `) ||
-      (text.startsWith(`Operation ${node}_monitor_`) && text.endsWith(" to remote executor")),
-  );
+/** So did all on a remote node that is reached again unfenced, unless it was started elsewhere. */
+function keptRunning({ node, atMs: lostMs }: Loss, back: Line, all: Line[]): boolean {
+  const starts = all.filter(({ atMs, text }) => atMs < back.atMs && STARTED.test(text));
+  const there = starts.filter(({ text }) => text.includes(` on ${node} [`));
+  const services = new Set(there.map((line) => nodeIn(STARTED, line)));
+  return !starts.some((line) => line.atMs > lostMs && services.has(nodeIn(STARTED, line)));
 }
 
 /** After a cut that healed, a node is back without a new start of its engine. */
-function workedBetween(all: Line[], { node, atMs: lostMs }: Loss, fencing: Line): boolean {
-  return all.some(
+function wasBack(all: Line[], { node, atMs: lostMs }: Loss, fencing: Line): boolean {
+  const worked = all.some(
     ({ atMs, text }) =>
       atMs > lostMs && atMs < fencing.atMs && text.includes(`_start_0 on ${node} [`),
   );
+  const lostAgain = (line: Line): boolean =>
+    line.atMs >= fencing.atMs && nodeIn(LOST, line) === node;
+  return worked || around(all, fencing).some(lostAgain);
+}
+
+/** A node that is fenced because it never came: nobody has lost it, and it has done nothing. */
+function absentSinceStart(report: Line, node: string, all: Line[]): Loss | null {
+  const { atMs } = report;
+  const start = all.findLast((line) => line.atMs < atMs && nodeIn(BACK, line) === report.node);
+  const wasDue = / by a human | for pacemaker-controld/.test(report.text);
+  if (start === undefined || report.node === node || !wasDue) return null;
+  const signs = [`Lost ${node}: `, ` on ${node} [`, `Operation ${node}_`];
+  const seen = all
+    .filter((line) => line.atMs >= start.atMs && line.atMs < atMs + SAME_SPLIT_MS)
+    .some((line) => signs.some((sign) => line.text.includes(sign)));
+  if (seen) return null;
+  const text = `${node} was gone when ${report.node} started (a power cut?); the time before that is NOT counted below`;
+  return { atMs, silentMs: start.atMs, node, text, fenced: true, backMs: null };
 }
 
 function around(lines: Line[], { atMs }: Line | Loss): Line[] {
@@ -145,7 +176,10 @@ function whySilent(report: Line, node: string, silentMs: number, lines: Line[]):
     const how = asked.succeeded ? "was fenced" : "stopped answering while it was being fenced";
     return `${node} ${how}${motive(node, asked.client, asked.atMs, lines)}`;
   }
-  const livedOn = around(lines, report).some((line) => line.node === node && LOST.test(line.text));
+  const own = (near: Line): Line[] => around(lines, near).filter((line) => line.node === node);
+  if (own({ ...report, atMs: silentMs }).some(({ text }) => RING_ENDED.test(text)))
+    return `the ring daemon of ${node} ended (its own log goes on)`;
+  const livedOn = own(report).some((line) => nodeIn(LOST, line) === report.node);
   return livedOn
     ? `${node} was cut off from the others (its own log goes on)`
     : `${node} stopped answering (power, crash or network)`;
@@ -155,7 +189,10 @@ function whyFenced(node: string, before: Line[]): string | undefined {
   const sinceStart = before.slice(before.findLastIndex((line) => nodeIn(BACK, line) === node) + 1);
   if (sinceStart.some((line) => line.node === node && ESCALATED.test(line.text)))
     return "its shutdown took longer than shutdown-escalation";
-  const decided = before.findLast((line) => nodeIn(WHY_FENCED, line) === node);
+  // The reason for an earlier fencing is none for this one.
+  const decided = before.findLast(
+    (line) => (nodeIn(WHY_FENCED, line) ?? nodeIn(FENCED, line)) === node,
+  );
   return WHY_FENCED.exec(decided?.text ?? "")?.[2];
 }
 
@@ -167,6 +204,9 @@ function motive(node: string, client: string, atMs: number, lines: Line[]): stri
 
 function fencing(report: Line, node: string, lines: Line[]): Loss {
   const { atMs } = report;
-  const text = `${node} was fenced${motive(node, FENCED.exec(report.text)![2]!, atMs, lines)}`;
+  const client = FENCED.exec(report.text)![2]!;
+  const text = report.text.includes(" by a human ")
+    ? `somebody confirmed by hand that ${node} is off`
+    : `${node} was fenced${motive(node, client, atMs - 1, lines)}`;
   return { atMs, silentMs: silentSince(report, lines), node, text, fenced: true, backMs: null };
 }

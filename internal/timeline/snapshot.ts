@@ -51,9 +51,11 @@ export function snapshotOf(cib: Element, working: WorkingSet): Snapshot {
 }
 
 /** A guest is up only while its host is. */
-function isUp({ online, awaitsConnection, unclean, connection }: Node): boolean {
+function isUp({ online, pending, awaitsConnection, unclean, connection }: Node): boolean {
   const hosts = connection?.launcher?.activeOn ?? [];
-  return online && !awaitsConnection && !unclean && hosts.every((host) => !host.unclean);
+  return (
+    online && !pending && !awaitsConnection && !unclean && hosts.every((host) => !host.unclean)
+  );
 }
 
 function guestsOf({ nodes }: WorkingSet): Map<string, string> {
