@@ -125,7 +125,8 @@ export class Membership {
       if (now.includes(nodeId)) continue;
       tell(nodeId, "lost");
       const { name } = names.byId(nodeId);
-      this.#crashed.delete(name);
+      // The group has lost it already, but its services ran until now.
+      if (this.#crashed.delete(name)) this.#logLoss(name, true);
       effects.toAttributes({ type: "gone", name });
     }
   }
@@ -146,10 +147,7 @@ export class Membership {
       if (crashed) this.#crashed.add(node.name);
       this.#parted.add(node.name);
       names.engineChanged(nodeId, this.#nowS());
-      const how = nodeDown ? "node is gone" : "engine is gone";
-      effects.log("warning", `Lost ${node.name}: ${how}`);
-      const services = nodeDown && lostServicesLine(this.#parts.cib, node.name);
-      if (services) effects.log("info", services);
+      this.#logLoss(node.name, nodeDown);
       waiting.lost(node.name);
       effects.toController({ type: "left", node, nodeDown, members: this.nodes() });
     }
@@ -160,6 +158,13 @@ export class Membership {
     effects.afterwards(() => leadership.elect({ fresh: false, joining: false }));
     // Nobody came, so nobody agrees anew: the members join the next DC by themselves.
     effects.afterwards(() => this.#join(false));
+  }
+
+  #logLoss(name: string, nodeDown: boolean): void {
+    const { effects } = this.#parts;
+    effects.log("warning", `Lost ${name}: ${nodeDown ? "node" : "engine"} is gone`);
+    const services = nodeDown && lostServicesLine(this.#parts.cib, name);
+    if (services) effects.log("info", services);
   }
 
   agreed(fresh: boolean, replaced: boolean): void {
