@@ -18,7 +18,12 @@ type InnerEffect =
   | { type: "from-fencer"; effect: FencerEffect }
   | { type: "from-attributes"; effect: AttributesEffect }
   | { type: "send"; message: GroupMessage }
-  | { type: "change"; message: Omit<ChangeMessage, "serial">; done: ChangeDone | null }
+  | {
+      type: "change";
+      message: Omit<ChangeMessage, "serial">;
+      done: ChangeDone | null;
+      lasting?: true;
+    }
   | { type: "resume"; resume: () => void };
 
 export type Effect = NodeEffect | InnerEffect;

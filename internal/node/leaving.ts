@@ -86,11 +86,12 @@ export class Leaving {
 
   /**
    * All members have on record that this node may go; else they would fence it. A join voids that
-   * record, and the DC then decides anew.
+   * record, also one that is still on its way, and the DC then decides anew.
    */
   get released(): boolean {
     const { cib, group, options } = this.#parts;
-    return group.synced && findNodeState(cib, String(options.nodeId))?.get("expected") === "down";
+    if (!group.synced || group.outbox.joining) return false;
+    return findNodeState(cib, String(options.nodeId))?.get("expected") === "down";
   }
 
   /** The cluster lets this node go. */

@@ -91,7 +91,7 @@ export class Node {
       case "send":
         return group.send(effect.message);
       case "change":
-        return group.change(effect.message, effect.done);
+        return group.change(effect.message, effect.done, effect.lasting);
       case "resume":
         return effect.resume();
       // Tools of remote nodes are answered by way of their connection.

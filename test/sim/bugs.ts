@@ -119,8 +119,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "held-changes-forgotten",
     file: "node/group/outbox.ts",
-    from: "if (OUTLASTS.has(sent.message.reason)) this.#held.push(sent);",
-    to: "if (OUTLASTS.has(sent.message.reason)) return;",
+    from: "if (sent.lasting) this.#held.push(sent);",
+    to: "if (sent.lasting) return;",
     kinds: ["change-during-join"],
     faults: 2,
     says: "requests wait",

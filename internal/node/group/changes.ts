@@ -34,6 +34,13 @@ export class Changes {
     this.#parts.effects.emit({ type: "change", message, done });
   }
 
+  /** The state of a remote node. No join says it again, so it waits for the members to agree. */
+  ofRemote(changes: CibChange[]): void {
+    const requests = changeRequests(changes, this.#stamp("hacluster", "hacluster"));
+    const message = { kind: "change", reason: "membership", requests } as const;
+    this.#parts.effects.emit({ type: "change", message, done: null, lasting: true });
+  }
+
   ofClient(requests: WireRequest[], peer: Peer, done: ChangeDone): void {
     for (const request of requests) {
       const failure = refusalAtTheDoor(this.#parts.cib, request);

@@ -90,8 +90,8 @@ export class Group {
     }
   }
 
-  change(message: Omit<ChangeMessage, "serial">, done: ChangeDone | null): void {
-    const ready = this.outbox.add(message, this.synced, done);
+  change(message: Omit<ChangeMessage, "serial">, done: ChangeDone | null, lasting?: true): void {
+    const ready = this.outbox.add(message, this.synced, done, lasting);
     if (ready !== null) this.send(ready);
   }
 

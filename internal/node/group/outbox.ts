@@ -13,6 +13,7 @@ export type ChangeDone = (
 interface Sent {
   message: ChangeMessage;
   done: ChangeDone | null;
+  lasting: boolean;
 }
 
 const BUSY: CibFailure = {
@@ -58,11 +59,16 @@ export class Outbox {
     return this.#sent.size > 0;
   }
 
+  get joining(): boolean {
+    return this.#sent.values().some(({ message }) => message.reason === "join");
+  }
+
   /** The message to multicast, or null when it waits for the members to agree. */
   add(
     message: Omit<ChangeMessage, "serial">,
     synced: boolean,
     done: ChangeDone | null,
+    lasting = OUTLASTS.has(message.reason),
   ): ChangeMessage | null {
     // The node keeps room of its own: a flood of clients must not cost it an operation's result.
     const most = message.reason === "client" ? Limits.backlog : 2 * Limits.backlog;
@@ -72,7 +78,7 @@ export class Outbox {
       return null;
     }
     this.#serial += 1;
-    const sent = { message: { ...message, serial: this.#serial }, done };
+    const sent = { message: { ...message, serial: this.#serial }, done, lasting };
     if (!synced) {
       this.#hold(sent);
       return null;
@@ -90,13 +96,14 @@ export class Outbox {
   }
 
   #hold(sent: Sent): void {
-    if (OUTLASTS.has(sent.message.reason)) this.#held.push(sent);
+    if (sent.lasting) this.#held.push(sent);
     else sent.done?.({ failure: NOT_CONNECTED });
   }
 
   /** The members agree: what was held back is to be multicast. */
   release(): ChangeMessage[] {
-    const held = this.#held;
+    // One that came back unapplied is older than those that were held back meanwhile.
+    const held = this.#held.sort((a, b) => a.message.serial - b.message.serial);
     this.#held = [];
     for (const sent of held) this.#sent.set(sent.message.serial, sent);
     return held.map((sent) => sent.message);

@@ -38,7 +38,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     isMonitored: (node) => executor.isMonitored(node),
     isDeleted: (resource) => executor.deleted.has(resource),
     queued: (transitionKeys) => effects.send({ kind: "queued", transitionKeys }),
-    change: (wanted) => changes.own("membership", wanted, null, null),
+    change: (wanted) => changes.ofRemote(wanted),
     forgetAttributes: (node) => attributes.request({ task: "peer-remove", ...of(node) }),
     setAttribute: (node, name, value) => attributes.request({ name, value, ...of(node) }),
     request: (id, command, body, peer) => requests.handle(id, command, body, peer),

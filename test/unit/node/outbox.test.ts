@@ -23,3 +23,13 @@ test("while the disk stalls the configuration waits for it, and the status does 
   outbox.written(outbox.nextWrite()!, null);
   expect(answered).toEqual(["second"]);
 });
+
+test("changes that a join has held up are sent in the order in which they were made", () => {
+  const outbox = new Outbox();
+  const add = (synced: boolean) =>
+    outbox.add({ kind: "change", reason: "history", requests: [] }, synced, null);
+  add(true);
+  add(false);
+  outbox.dropped(1);
+  expect(outbox.release().map(({ serial }) => serial)).toEqual([1, 2]);
+});
