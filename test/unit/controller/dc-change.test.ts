@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
 import type { SimulatedCluster } from "../../../internal/simulator/mod.ts";
-import { deeds, fenced, pairs, running, service, standby } from "./stage.ts";
+import { crash, deeds, fenced, pairs, running, service, standby } from "./stage.ts";
 
 const SLOW_MS = 15_000;
 
@@ -61,4 +61,32 @@ test.each(["true", "false"])("what follows a lost DC's promotion waits (notify=%
   cluster.run(60_000);
   expect(done).toContain("promote node2");
   expect(cluster.world.where("app")).toEqual(["node2"]);
+});
+
+test("a promotion waits for the probe of an instance whose demotion was cut short", () => {
+  const meta = pairs("meta_attributes", "m", { promotable: "true" });
+  const cluster = running({ resources: `<clone id="dbs">${meta}${service("db")}</clone>` });
+  score(cluster, "node3", "100");
+  score(cluster, "node2", "10");
+  cluster.run(2_000);
+  cluster.world.script("*/db/demote", { takesMs: SLOW_MS });
+  const done = deeds(cluster);
+  standby(cluster, 3);
+  cluster.run(1_000);
+  crash(cluster, "node3");
+  expect(done).toEqual(["monitor node3", "demote node3", "stop node3", "promote node2"]);
+});
+
+test("a slow node that the next DC lets go does not leave ahead of its own join", () => {
+  const cluster = running({ resources: service("s"), nodes: 5 });
+  const [dc, slow] = [cluster.machine("node1"), cluster.machine("node4")];
+  dc.pauseEngine();
+  slow.shutDown();
+  cluster.run(100);
+  slow.pauseEngine();
+  dc.powerOff();
+  cluster.run(12_000);
+  slow.resumeEngine();
+  cluster.run(30_000);
+  expect([slow.engine === null, fenced(cluster)]).toEqual([true, ["node1"]]);
 });
