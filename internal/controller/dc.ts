@@ -12,10 +12,10 @@ import type {
 } from "./dc-types.ts";
 import { readGraph } from "./graph.ts";
 import { Holds } from "./holds.ts";
-import { stillMigrating } from "./migrating.ts";
+import { MigrationTargets, stillMigrating } from "./migrating.ts";
 import { findNodeState } from "./node-state.ts";
 import { renumberChanges } from "./renumber.ts";
-import { Roster } from "./roster.ts";
+import { LOSS_MS, Roster } from "./roster.ts";
 import { endsLock } from "./shutdown-lock.ts";
 import { Transition } from "./transition.ts";
 
@@ -67,6 +67,7 @@ export class DesignatedController {
   #recheckBy: number | null = null;
   /** The transition leaves these resources alone; the end of their migration brings the next one. */
   #migrating = new Set<string>();
+  readonly #targets = new MigrationTargets();
   /** The transition has let this node go, which stays until the rest of it is done. */
   #leaving = false;
   #actions: ActionRunner;
@@ -194,6 +195,7 @@ export class DesignatedController {
   /** All members join (again): their state and history go into the CIB that was agreed on. */
   #integrate(view: DcView): void {
     this.#state = "S_INTEGRATION";
+    this.#targets.note(view.cib);
     this.#roster.markEngineless(view);
     this.#bootstrap(view);
     this.#roster.markAbsent(view);
@@ -253,6 +255,7 @@ export class DesignatedController {
   #onLeft(event: Extract<DcEvent, { type: "left" }>, view: DcView): void {
     this.#roster.members = event.members;
     this.#joined.delete(event.node.name);
+    this.#targets.note(view.cib);
     this.#actions.onNodeLost(event.node.name, this.#transition);
     this.#roster.left(event.node, event.nodeDown, view);
     this.#endIntegration();
@@ -327,7 +330,7 @@ export class DesignatedController {
     }
     this.#transition = new Transition(event.run, readGraph(event.graph), this.#options.jobLimit);
     this.#recheckBy = this.#transition.graph.recheckBy;
-    this.#migrating = stillMigrating(view.cib, this.#roster.members);
+    this.#migrating = stillMigrating(view.cib, this.#roster.members, this.#options.uuid);
     this.#leaving = false;
     this.#state = "S_TRANSITION_ENGINE";
     this.#pump(view);
@@ -381,12 +384,21 @@ export class DesignatedController {
 
   #onResult(result: HistoryResult, view: DcView): void {
     const outcome = this.#actions.onResult(result, this.#transition, view);
+    this.#followMigration(result, view);
     // The scheduler needs the fail count too, which is on its way into the CIB.
     if (outcome === "failed") this.#holds.add("fail-count", FAIL_COUNT_MS);
     if (outcome === "failed") this.#wanted = true;
     if (outcome === "unexpected") this.#evaluate("unexpected result", view);
     this.#pump(view);
     this.#startRun(view);
+  }
+
+  #followMigration(result: HistoryResult, view: DcView): void {
+    const reprobe = this.#targets.reprobeAfter(result, view.cib);
+    if (reprobe === null) return;
+    this.#change("membership", [reprobe]);
+    this.#holds.add("loss", LOSS_MS);
+    this.#evaluate(`${result.resource} may have migrated`, view);
   }
 
   // --- Fencing --------------------------------------------------------------------------------

@@ -1,17 +1,62 @@
+/** Until a migration has ended, only its record on the source tells that the service is on the target. */
+import { Ocf } from "../base/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import type { ClusterNode } from "./dc-types.ts";
-import { findNodeState } from "./node-state.ts";
+import type { CibChange, ClusterNode, HistoryResult } from "./dc-types.ts";
+import { lastOperation, showsStopped } from "./left-running.ts";
+import { nodeStatePath } from "./node-state.ts";
 
-/**
- * Resources that members still migrate for a former DC. Any further operation would overwrite the
- * record of that, which alone tells that the service is on its target.
- */
-export function stillMigrating(cib: Element, members: ClusterNode[]): Set<string> {
-  const histories = members.flatMap(
-    ({ uuid }) => findNodeState(cib, uuid)?.first("lrm")?.first("lrm_resources")?.elements() ?? [],
+/** Resources that still migrate for a former DC. Any further operation would overwrite that record. */
+export function stillMigrating(cib: Element, members: ClusterNode[], dcUuid: string): Set<string> {
+  const goesOn = (state: Element, entry: Element): boolean => {
+    if (state.get("remote_node") !== "true") return members.some(({ uuid }) => uuid === state.id);
+    // One of our own was left pending by a lost connection: no result will come.
+    return state.get("in_ccm") === "true" && !entry.get("transition-key")?.endsWith(dcUuid);
+  };
+  const migrating = statesOf(cib).flatMap((state) =>
+    historiesOf(state).filter((history) =>
+      history.elements().some((entry) => isPendingMigration(entry) && goesOn(state, entry)),
+    ),
   );
-  const migrating = histories.filter((history) => history.elements().some(isPendingMigration));
   return new Set(migrating.map(({ id }) => id));
+}
+
+/** Keeps where services were migrating to: a new engine or connection erases the source's history. */
+export class MigrationTargets {
+  /** By source and resource. */
+  readonly #targets = new Map<string, string>();
+
+  note(cib: Element): void {
+    for (const state of statesOf(cib)) {
+      for (const history of historiesOf(state)) {
+        const last = lastOperation(history);
+        const target = last?.get("operation") === "migrate_to" ? last.get("migrate_target") : null;
+        if (target !== null) this.#targets.set(`${state.get("uname")} ${history.id}`, target);
+      }
+    }
+  }
+
+  /** When a probe finds the service gone from its source: the change that has the target probed too. */
+  reprobeAfter({ node, resource, task, rc }: HistoryResult, cib: Element): CibChange | null {
+    const key = `${node} ${resource}`;
+    const name = this.#targets.get(key);
+    if (name === undefined || task === "migrate_to" || rc === Ocf.none) return null;
+    this.#targets.delete(key);
+    if (task !== "monitor" || rc !== Ocf.notRunning) return null;
+    const state = statesOf(cib).find((each) => each.get("uname") === name);
+    const history = state && historiesOf(state).find(({ id }) => id === resource);
+    const last = history && lastOperation(history);
+    if (last === undefined || !showsStopped(last)) return null;
+    const xpath = `${nodeStatePath({ name })}//lrm_resource[@id='${resource}']`;
+    return { operation: "delete", scope: "status", xpath };
+  }
+}
+
+function statesOf(cib: Element): Element[] {
+  return cib.first("status")?.elements("node_state") ?? [];
+}
+
+function historiesOf(state: Element): Element[] {
+  return state.first("lrm")?.first("lrm_resources")?.elements() ?? [];
 }
 
 function isPendingMigration(entry: Element): boolean {

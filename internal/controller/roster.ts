@@ -13,7 +13,7 @@ const MERGE_MS = 3_000;
 /** A network comes back port by port: so long the others may take after the one that brought quorum. */
 const STRAGGLER_MS = 5_000;
 /** The record of a lost node is awaited so long: a decision without it would count on the node. */
-const LOSS_MS = 2_000;
+export const LOSS_MS = 2_000;
 
 interface Controller {
   emit(effect: DcEffect): void;

@@ -1,5 +1,6 @@
 import type { Element } from "../../xml/mod.ts";
 import { QuorumPolicy, Role } from "../constants.ts";
+import type { Node } from "../node.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { addActiveNode } from "./active-nodes.ts";
 import { opsOf } from "./history-index.ts";
@@ -56,6 +57,13 @@ function newerThanMigration(
 /** No results at all for the resource on that node (pending ones aside). */
 function unknownOn(ws: WorkingSet, resource: string, node: string): boolean {
   return opsOf(ws, node, resource).every((op) => (op.get("rc-code") ?? "193") === "193");
+}
+
+/** A remote node comes online only when its own history is read: a service there would be overlooked. */
+function isOnline(ws: WorkingSet, node: Node | null): boolean {
+  if (node === null) return false;
+  if (!ws.options.forController || !node.isRemote || node.historyUnpacked) return node.online;
+  return ws.cib.first("status")?.child("node_state", node.id)?.get("in_ccm") === "true";
 }
 
 function isNode(name: string | null, node: string): boolean {
@@ -119,13 +127,13 @@ export function migratedTo(ws: WorkingSet, op: HistoryOp): void {
   }
   resource.currentRole = Role.started;
   const targetNode = ws.findNode(target);
-  const activeOnTarget = !targetNewer && targetNode?.online === true;
+  const activeOnTarget = !targetNewer && isOnline(ws, targetNode);
   if (fromStatus !== "-1") {
     if (activeOnTarget) addActiveNode(ws, resource, targetNode!, true);
     else recoverWithoutMigration(op);
     return;
   }
-  if (targetNode?.online && unknownOn(ws, resource.id, target)) return;
+  if (isOnline(ws, targetNode) && unknownOn(ws, resource.id, target)) return;
   if (activeOnTarget) {
     addActiveNode(ws, resource, targetNode!, false);
     const sourceNode = ws.findNode(source);
@@ -151,7 +159,7 @@ export function failedMigrateTo(ws: WorkingSet, op: HistoryOp): void {
     !newerThanMigration(ws, resource.id, target, op.xml, from)
   ) {
     const node = ws.findNode(target);
-    if (node?.online) addActiveNode(ws, resource, node, false);
+    if (isOnline(ws, node)) addActiveNode(ws, resource, node!, false);
   } else if (!newerStateThan(ws, resource.id, source, op.xml)) {
     resource.dangling.unshift(op.node);
   }
@@ -170,6 +178,6 @@ export function failedMigrateFrom(ws: WorkingSet, op: HistoryOp): void {
     !newerThanMigration(ws, resource.id, source, to, op.xml)
   ) {
     const node = ws.findNode(source);
-    if (node?.online) addActiveNode(ws, resource, node, true);
+    if (isOnline(ws, node)) addActiveNode(ws, resource, node!, true);
   }
 }

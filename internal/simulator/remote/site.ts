@@ -19,8 +19,7 @@ export class Site extends SimulatedCluster {
   readonly #hosts = new Map<RemoteMachine, Machine>();
   readonly #links = new Map<Engine, { member: Machine; byId: Map<string, Connection> }>();
 
-  constructor(seed: number) {
-    const cib = remoteCib(MEMBERS, seed % 4 === 0 ? "30s" : "0");
+  constructor(seed: number, cib = remoteCib(MEMBERS, seed % 4 === 0 ? "30s" : "0")) {
     super({ nodes: MEMBERS.length, seed, rebootMs: REBOOT_MS, cib });
     this.world.clones.add(PROMOTABLE);
     this.world.listeners.push((deed) => this.#done(deed));

@@ -28,12 +28,11 @@ export interface Setting extends Partial<ClusterOptions> {
   device?: Values;
 }
 
-/** Three machines unless it says otherwise, with a fence device, not powered yet. */
-export function machines(setting: Setting): SimulatedCluster {
-  const { resources, constraints = "", properties = {}, device = {}, nodes = 3, ...rest } = setting;
+export function cibOf(setting: Setting): string {
+  const { resources, constraints = "", properties = {}, device = {}, nodes = 3 } = setting;
   const names = Array.from({ length: nodes }, (_, at) => `node${at + 1}`);
   const parameters = { pcmk_host_list: names.join(" "), ...device };
-  const cib = `<cib crm_feature_set="3.20.0" validate-with="pacemaker-4.0" epoch="1" num_updates="0"
+  return `<cib crm_feature_set="3.20.0" validate-with="pacemaker-4.0" epoch="1" num_updates="0"
     admin_epoch="0"><configuration>
     <crm_config>${pairs("cluster_property_set", "options", properties)}</crm_config>
     <nodes>${names.map((name, at) => `<node id="${at + 1}" uname="${name}"/>`).join("")}</nodes>
@@ -41,7 +40,17 @@ export function machines(setting: Setting): SimulatedCluster {
     ${pairs("instance_attributes", "device", parameters)}</primitive>${resources}</resources>
     <constraints><rsc_location id="home" rsc-pattern="^s" node="node2" score="100"/>
     ${constraints}</constraints></configuration><status/></cib>`;
-  return new SimulatedCluster({ nodes, seed: 1, rebootMs: null, cib, ...rest });
+}
+
+/** Three machines unless it says otherwise, with a fence device, not powered yet. */
+export function machines(setting: Setting): SimulatedCluster {
+  return new SimulatedCluster({
+    nodes: 3,
+    seed: 1,
+    rebootMs: null,
+    cib: cibOf(setting),
+    ...setting,
+  });
 }
 
 export function running(setting: Setting): SimulatedCluster {

@@ -1,0 +1,68 @@
+/** The members change while something happens on a remote node. */
+import { expect, test } from "bun:test";
+import type { AgentScript } from "../../../internal/simulator/mod.ts";
+import { REMOTES } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, crash, deeds, pairs, service, settle } from "./stage.ts";
+
+function location(resource: string, node: string, score: string): string {
+  return `<rsc_location id="${resource}-${node}-${score}" rsc="${resource}" node="${node}" score="${score}"/>`;
+}
+
+/** `app` prefers `home`, then far2; node3 drives the remote nodes. */
+function site(home = "far1"): Site {
+  const meta = pairs("meta_attributes", "m", { "allow-migrate": "true" });
+  const connections = REMOTES.map((name) => service(name).replace("Dummy", "remote"));
+  const drivers = REMOTES.map((name) => location(name, "node3", "50"));
+  const resources = service("app", [], meta) + connections.join("");
+  const constraints =
+    location("app", home, "500") + location("app", "far2", "9") + drivers.join("");
+  return new Site(1, cibOf({ resources, constraints }));
+}
+
+function migrating(from: string, script: AgentScript = { takesMs: 15_000 }): Site {
+  const cluster = site(from);
+  settle(cluster);
+  cluster.world.script("*/app/migrate_to", script);
+  const input = location("app", from, "-INFINITY");
+  cluster.cib("node1", { operation: "create", scope: "constraints", input });
+  cluster.run(1_000);
+  return cluster;
+}
+
+test("a migration between remote nodes outlasts the DC", () => {
+  const cluster = migrating("far1");
+  const done = deeds(cluster);
+  cluster.machine("node1").powerOff();
+  cluster.run(18_000);
+  expect(done).toEqual(["migrate_to far1", "migrate_from far2", "stop far1"]);
+});
+
+test("a failed migration is cleared away on a remote target too", () => {
+  const cluster = migrating("node2", { takesMs: 2_000, rc: 1 });
+  const done = deeds(cluster);
+  cluster.run(5_000);
+  expect(done).toContain("stop far2");
+});
+
+test.each(["far1", "node3"])("what has left %s unrecorded is looked for on its target", (from) => {
+  const cluster = migrating(from);
+  const done = deeds(cluster);
+  crash(cluster, "node3", () => cluster.world.kill(from, "app"));
+  expect(done.slice(-2)).toEqual(["monitor far2", "start far2"]);
+});
+
+test("a remote node that is connected while a member joins is recorded", () => {
+  const cluster = site();
+  for (const remote of cluster.remotes) remote.powerOff();
+  cluster.run(3_000);
+  cluster.machine("node1").pauseEngine();
+  cluster.machine("node2").killEngine();
+  cluster.machine("node2").startEngine();
+  for (const remote of cluster.remotes) remote.powerOn();
+  cluster.run(5_000);
+  cluster.machine("node1").resumeEngine();
+  cluster.run(30_000);
+  const state = cluster.machine("node1").node!.cib.first("status")!.child("node_state", "far1");
+  expect([state?.get("in_ccm"), cluster.world.where("app")]).toEqual(["true", ["far1"]]);
+});
