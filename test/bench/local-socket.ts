@@ -63,7 +63,11 @@ async function withEngine(muster: string, net: string, use: (unix: string) => Pr
   const cluster = new Cluster(muster, join(folder, "sandbox"), net);
   try {
     cluster.sandbox("up", "--nodes", "2", "--net", net);
-    await use(join(cluster.root("node2"), "run/muster/engine.sock"));
+    // Who is DC is chance, and the DC has more to do.
+    const asked = cluster.exec("node1", "crmadmin", "-D").output.includes("node2")
+      ? "node1"
+      : "node2";
+    await use(join(cluster.root(asked), "run/muster/engine.sock"));
   } finally {
     cluster.sandbox("down");
     rmSync(folder, { recursive: true, force: true });
