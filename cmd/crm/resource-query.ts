@@ -1,4 +1,5 @@
 import { ExitCode, execStatusText } from "../../internal/base/mod.ts";
+import { historiesOf } from "../../internal/cib/mod.ts";
 import { localOffset } from "../../internal/host/time-zone.ts";
 import { type Node, parseRole, type Resource, Role } from "../../internal/scheduler/mod.ts";
 import {
@@ -99,7 +100,7 @@ export function listOperations(call: ResourceCall, onlyActive: boolean): number 
     const node = working.nodes.find((each) => each.id === state.id);
     if (node === undefined || (host !== null && node !== host)) continue;
     if (!node.online && !working.config.fencingEnabled) continue;
-    for (const entry of state.first("lrm")?.first("lrm_resources")?.elements() ?? []) {
+    for (const entry of historiesOf(state)) {
       if (only !== null && entry.id !== only) continue;
       const operations = sorted(entry.elements("lrm_rsc_op"));
       for (const op of onlyActive ? active(operations) : operations) {

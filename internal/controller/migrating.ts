@@ -1,5 +1,7 @@
 /** Until a migration has ended, only its record on the source tells that the service is on the target. */
+
 import { Ocf } from "../base/mod.ts";
+import { historiesOf, statesOf } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { CibChange, ClusterNode, HistoryResult } from "./dc-types.ts";
 import { lastOperation, showsStopped } from "./left-running.ts";
@@ -49,14 +51,6 @@ export class MigrationTargets {
     const xpath = `${nodeStatePath({ name })}//lrm_resource[@id='${resource}']`;
     return { operation: "delete", scope: "status", xpath };
   }
-}
-
-function statesOf(cib: Element): Element[] {
-  return cib.first("status")?.elements("node_state") ?? [];
-}
-
-function historiesOf(state: Element): Element[] {
-  return state.first("lrm")?.first("lrm_resources")?.elements() ?? [];
 }
 
 function isPendingMigration(entry: Element): boolean {

@@ -1,4 +1,5 @@
 import type { Instant } from "../base/mod.ts";
+import { historiesOf } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /** Dates are whole seconds and take a moment to arrive: so much of a difference is none. */
@@ -55,7 +56,7 @@ export class StatusDates {
     const states = cib.first("status")?.elements("node_state") ?? [];
     const compared = new Set(
       states
-        .flatMap(historiesOf)
+        .flatMap((state) => historiesOf(state))
         .filter(hasComparedDates)
         .map(({ id }) => id),
     );
@@ -129,10 +130,6 @@ function keyOf(element: Element): string {
 
 function keysIn(tree: Element): string[] {
   return [...tree.walk()].filter(isDated).map(keyOf);
-}
-
-function historiesOf(state: Element): Element[] {
-  return state.first("lrm")?.first("lrm_resources")?.elements("lrm_resource") ?? [];
 }
 
 function isFailure(operation: Element): boolean {

@@ -1,7 +1,7 @@
 import { isTrue } from "../base/mod.ts";
-import { evaluateDate } from "../cib/mod.ts";
+import { evaluateDate, statesOf } from "../cib/mod.ts";
 import type { Node, WorkingSet } from "../scheduler/mod.ts";
-import { connectivityFaults, nodeHealth, statesOf, transientPair } from "../status/mod.ts";
+import { connectivityFaults, nodeHealth, transientPair } from "../status/mod.ts";
 import { fenceTargets } from "./fence-targets.ts";
 import type { Facts, NodeState } from "./model.ts";
 import { failuresOf } from "./operations.ts";

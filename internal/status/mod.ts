@@ -4,7 +4,7 @@ export { explanationText } from "./explain/text.ts";
 export type { NodeExplanation } from "./explain/verdict.ts";
 export { ClusterCopy } from "./forecast/cluster-copy.ts";
 export { forecastOf } from "./forecast/forecast.ts";
-export { statesOf, transientPair } from "./forecast/node-states.ts";
+export { transientPair } from "./forecast/node-states.ts";
 export { placementOf, primitivesOf } from "./forecast/placement.ts";
 export { type Supposition, suppose } from "./forecast/suppose.ts";
 export { forecastParagraphs, paragraph } from "./forecast/text.ts";

@@ -1,9 +1,11 @@
 /** Every service is up, and yet the first screen must not say that all is well. */
+
 import { expect, test } from "bun:test";
+import { statesOf } from "../../internal/cib/mod.ts";
 import { factsOf, judge, type Ring } from "../../internal/overview/mod.ts";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
 import { setPair } from "../../internal/status/forecast/pairs.ts";
-import { type ClusterCopy, statesOf } from "../../internal/status/mod.ts";
+import type { ClusterCopy } from "../../internal/status/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { madeUpFacts } from "../harness/overview.ts";
 import { meta, type Paper, pairs, paperCluster, service, TIME } from "../harness/paper-cluster.ts";

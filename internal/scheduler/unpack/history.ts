@@ -1,4 +1,5 @@
 import { INFINITY_SCORE, timeoutSeconds, withoutInstance } from "../../base/mod.ts";
+import { historiesOf } from "../../cib/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { action, opKey, resourceAction } from "../actions.ts";
 import { OnFail, Role } from "../constants.ts";
@@ -62,7 +63,7 @@ function historyIsDue(ws: WorkingSet, node: Node): boolean {
 }
 
 function unpackNodeHistory(ws: WorkingSet, node: Node, state: Element): void {
-  const entries = state.first("lrm")?.first("lrm_resources")?.elements("lrm_resource") ?? [];
+  const entries = historiesOf(state);
   let orphanedFillers = false;
   for (const entry of entries) {
     const resource = unpackEntry(ws, node, entry);

@@ -1,11 +1,11 @@
 /** Commands that may be advised, each with what it does to a copy of the cluster. */
 
 import { formatScore } from "../../base/mod.ts";
-import { UPGRADE_ID_PREFIX } from "../../cib/mod.ts";
+import { statesOf, UPGRADE_ID_PREFIX } from "../../cib/mod.ts";
 import type { Node, Resource, Ticket } from "../../scheduler/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import type { ClusterCopy } from "../forecast/cluster-copy.ts";
-import { statesOf, transientPair } from "../forecast/node-states.ts";
+import { transientPair } from "../forecast/node-states.ts";
 import { pairsOf, setNodePair, setPair } from "../forecast/pairs.ts";
 import { lineage, primitivesOf, serviceName } from "../forecast/placement.ts";
 

@@ -1,5 +1,5 @@
 import { isTrue } from "../../base/mod.ts";
-import { holdsGuestConnection, upgradeCib } from "../../cib/mod.ts";
+import { historiesOf, holdsGuestConnection, statesOf, upgradeCib } from "../../cib/mod.ts";
 import { type GraphAction, keepLocks } from "../../controller/mod.ts";
 import {
   type Node,
@@ -19,14 +19,7 @@ import {
   recordUnreachable,
   wasFoundDead,
 } from "./monitors.ts";
-import {
-  clearFailures,
-  type FailureFilter,
-  finishPending,
-  historiesOf,
-  setTransient,
-  statesOf,
-} from "./node-states.ts";
+import { clearFailures, type FailureFilter, finishPending, setTransient } from "./node-states.ts";
 import { majority, type PartitionVotes, usualVotes, withMember } from "./quorum.ts";
 import { handOverScore, recordResult, recordUnfencing, timesTaken } from "./results.ts";
 import { type OrderedAction, taskOf, upToAbort, walkGraph } from "./walk.ts";

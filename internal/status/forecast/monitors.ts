@@ -1,9 +1,10 @@
 /** What monitors and probes find. */
+
 import { Ocf } from "../../base/mod.ts";
+import { historiesOf, statesOf } from "../../cib/mod.ts";
 import { type Resource, Role } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { StatusWriter } from "../simulate/status-writer.ts";
-import { historiesOf, statesOf } from "./node-states.ts";
 
 export function healthyCode(resource: Resource): number {
   return resource.currentRole === Role.promoted ? Ocf.promoted : Ocf.ok;

@@ -1,21 +1,9 @@
 /** Changes of the status section that the daemons make beside the results of operations. */
+
 import { withoutInstance } from "../../base/mod.ts";
+import { historiesOf, statesOf } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { pairsOf, setPair } from "./pairs.ts";
-
-/** The state of a node, or those of all. */
-export function statesOf(cib: Element, node?: string): Element[] {
-  const states = cib.first("status")?.elements("node_state") ?? [];
-  return states.filter(
-    (state) => node === undefined || state.get("uname")?.toLowerCase() === node.toLowerCase(),
-  );
-}
-
-/** The history of a resource on a node, or those of all. */
-export function historiesOf(state: Element, resource?: string): Element[] {
-  const all = state.first("lrm")?.first("lrm_resources")?.elements("lrm_resource") ?? [];
-  return all.filter(({ id }) => resource === undefined || id === resource);
-}
 
 export function transientPair(state: Element, name: string): Element | undefined {
   return pairsOf(state.first("transient_attributes"), "instance_attributes", name)[0];

@@ -1,14 +1,9 @@
 /** What each action of a transition leaves in the CIB of a running cluster. */
+import { historiesOf, statesOf } from "../../cib/mod.ts";
 import { type GraphAction, type GraphResource, operationKey } from "../../controller/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { StatusWriter } from "../simulate/status-writer.ts";
-import {
-  clearFailures,
-  historiesOf,
-  setTransient,
-  statesOf,
-  transientPair,
-} from "./node-states.ts";
+import { clearFailures, setTransient, transientPair } from "./node-states.ts";
 
 /** Made from the agent's meta-data, which a forecast does not have. */
 const AGENT_DIGESTS = [

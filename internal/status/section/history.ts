@@ -1,4 +1,5 @@
 import { exitText } from "../../base/mod.ts";
+import { historiesOf } from "../../cib/mod.ts";
 import type { Node, Resource, WorkingSet } from "../../scheduler/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { nodeSelected, type ShowOptions } from "../options.ts";
@@ -30,7 +31,7 @@ function histories(
   for (const state of working.cib.first("status")?.elements("node_state") ?? []) {
     const node = working.findNode(state.id) ?? working.findNode(state.get("uname") ?? "");
     if (node === null || !node.online || !nodeSelected(node.name, options)) continue;
-    const entries = state.first("lrm")?.first("lrm_resources")?.elements("lrm_resource") ?? [];
+    const entries = historiesOf(state);
     const resources = entries.flatMap((entry) => {
       const history = resourceHistory(working, node, entry, options, all);
       return history === null ? [] : [history];

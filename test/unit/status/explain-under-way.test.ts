@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
+import { historiesOf, statesOf } from "../../../internal/cib/mod.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
-import { historiesOf, statesOf } from "../../../internal/status/forecast/node-states.ts";
 import { type Explanation, explainResource } from "../../../internal/status/mod.ts";
 import { meta, paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 

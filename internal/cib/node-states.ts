@@ -1,0 +1,15 @@
+import type { Element } from "../xml/mod.ts";
+
+/** The state of a node, or those of all. */
+export function statesOf(cib: Element, node?: string): Element[] {
+  const states = cib.first("status")?.elements("node_state") ?? [];
+  return states.filter(
+    (state) => node === undefined || state.get("uname")?.toLowerCase() === node.toLowerCase(),
+  );
+}
+
+/** The history of a resource on a node, or those of all. */
+export function historiesOf(state: Element, resource?: string): Element[] {
+  const all = state.first("lrm")?.first("lrm_resources")?.elements("lrm_resource") ?? [];
+  return all.filter(({ id }) => resource === undefined || id === resource);
+}
