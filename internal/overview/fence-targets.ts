@@ -1,3 +1,4 @@
+import { INFINITY_SCORE } from "../base/mod.ts";
 import {
   type FenceDevice,
   fencesItself,
@@ -18,9 +19,12 @@ const WATCHDOG = { watchdogTimeoutMs: 1 };
 
 /** Whether another node could switch each node off, as far as the CIB tells. No device is asked. */
 export function fenceTargets(working: WorkingSet, resources: ResourceState[]): Target[] {
-  const broken = resources.filter(
-    (each) => !each.serving && Object.keys(each.failCounts).length > 0,
-  );
+  const failed = resources.filter(({ failCounts }) => Object.keys(failCounts).length > 0);
+  const worksOn = ({ name }: Node, device: FenceDevice): boolean =>
+    !failed.some(
+      ({ id, serving, failCounts }) =>
+        id === device.id && (!serving || failCounts[name] === INFINITY_SCORE),
+    );
   const members = working.nodes.filter((node) => !node.isRemote);
   const views = new Map(
     members.map((node) => [node, readConfiguration(working.cib, node.name, working.now, WATCHDOG)]),
@@ -30,9 +34,9 @@ export function fenceTargets(working: WorkingSet, resources: ResourceState[]): T
   return working.nodes
     .filter((node) => !node.isGuest)
     .map((node) => {
-      const usable = fencersOf(node, members)
-        .flatMap((other) => views.get(other)!.devices)
-        .filter((device) => !broken.some(({ id }) => id === device.id));
+      const usable = fencersOf(node, members).flatMap((other) =>
+        views.get(other)!.devices.filter((device) => worksOn(other, device)),
+      );
       return target(configuration, node.name, usable);
     });
 }

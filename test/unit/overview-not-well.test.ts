@@ -124,3 +124,11 @@ test.each([
   };
   expect<string>(judge({ ...madeUpFacts(), ring }).health).toBe(health);
 });
+
+test("a device that could start only on its own target does not fence it", () => {
+  const event = (copy: ClusterCopy): void => {
+    for (const node of ["node2", "node3"])
+      copy.setAttribute(node, "fail-count-f#start_0", "INFINITY");
+  };
+  expect(kinds("", { event })).toBe("warning unfenceable failed-before");
+});
