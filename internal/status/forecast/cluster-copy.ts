@@ -49,6 +49,7 @@ export class ClusterCopy {
   readonly #demotedOn = new Map<string, string>();
   #atRest: WorkingSet | null = null;
   #votes: PartitionVotes;
+  readonly #firstVotes: PartitionVotes;
   readonly #hadQuorum: boolean;
 
   constructor(cib: Element, options: CopyOptions) {
@@ -57,6 +58,7 @@ export class ClusterCopy {
     this.journal = new Journal(timesTaken(cib));
     this.original = unpackStatus(upgraded(cib), options);
     this.#votes = options.votes ?? usualVotes(this.original);
+    this.#firstVotes = this.#votes;
     this.#hadQuorum = hadQuorum(this.original);
   }
 
@@ -66,6 +68,7 @@ export class ClusterCopy {
     const most = TRANSITIONS_MAX + this.#unrecorded.size;
     const met = new Set<string>();
     for (;;) {
+      this.#resetByWatchdog();
       const { working, graph } = schedule(this.#schedulerInput(), {
         ...this.options,
         forController: true,
@@ -183,6 +186,22 @@ export class ClusterCopy {
     const { total, needed, tie } = this.#votes;
     const quorate = total >= needed || (total === tie && this.#winsTie());
     this.cib.set("have-quorum", quorate ? "1" : "0");
+  }
+
+  /** The engine's own rule, whatever no-quorum-policy says. A node that shuts down disarms its device. */
+  #resetByWatchdog(): void {
+    const { config, haveQuorum } = this.original;
+    const { total, needed, members } = this.#votes;
+    if (!config.haveWatchdog || !haveQuorum || total >= this.#firstVotes.total) return;
+    const aloneOfTwo = members.length === 1 && needed === 1;
+    if (isTrue(this.cib.get("have-quorum")) && !aloneOfTwo) return;
+    const why = aloneOfTwo ? "with two_node, it needs its peer" : "it would have no quorum";
+    for (const { name } of members) {
+      const node = this.#node(name);
+      if (node?.online !== true || node.shutdown) continue;
+      this.warnings.add(`${name} would be reset by its watchdog: ${why}.`);
+      this.loseNode(name);
+    }
   }
 
   #schedulerInput(): Element {
