@@ -129,10 +129,10 @@ export function agentInput(
     const ours = name.startsWith("pcmk_") || name === "provides" || name === "stonith-timeout";
     if (ours || name === "action" || name === "option") continue;
     if (target !== null && name === hostArgument(device, info)) continue;
-    // A line break would let a value smuggle in an option.
-    lines.push(`${name}=${value.replace(/[\r\n]/g, " ")}`);
+    lines.push(`${name}=${value}`);
   }
-  return `${lines.join("\n")}\n`;
+  // A line break would let a name or a value smuggle in an option.
+  return lines.map((line) => `${line.replace(/[\r\n]/g, " ")}\n`).join("");
 }
 
 /** The agent's option for the target; null when it has none or the device is set to one target. */
