@@ -28,7 +28,7 @@ export function readSettings(variables: Record<string, string | undefined>): Set
     },
     tls: {
       ...options(list(variables["PCSD_SSL_OPTIONS"])),
-      ...ciphers(words.filter((word) => !POLICY.test(word)).join(":")),
+      ...ciphers(words.filter((word) => !POLICY.test(word))),
     },
     warnings: words
       .filter((word) => POLICY.test(word))
@@ -67,8 +67,11 @@ function options(names: string[]): SecureContextOptions {
   return { secureOptions, minVersion, maxVersion, honorCipherOrder: true };
 }
 
-function ciphers(text: string): SecureContextOptions {
-  if (text === "") return {};
+function ciphers(words: string[]): SecureContextOptions {
+  if (words.length === 0) return {};
+  // What followed a policy may only take ciphers away or order them.
+  const selects = words.some((word) => /^\w/.test(word));
+  const text = (selects ? words : ["DEFAULT", ...words]).join(":");
   try {
     createSecureContext({ ciphers: text });
     return { ciphers: text };

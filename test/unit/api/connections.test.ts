@@ -205,6 +205,9 @@ describe("settings", () => {
       readSettings({ PCSD_SSL_OPTIONS, PCSD_SSL_CIPHERS: "DEFAULT:!RC4:!3DES:@STRENGTH" }).warnings,
     ).toEqual([]);
     expect(readSettings({ PCSD_SSL_CIPHERS: "PROFILE=SYSTEM" }).warnings).toHaveLength(1);
+    expect(readSettings({ PCSD_SSL_CIPHERS: "PROFILE=SYSTEM:!3DES" }).tls.ciphers).toBe(
+      "DEFAULT:!3DES",
+    );
   });
 
   test.each([
