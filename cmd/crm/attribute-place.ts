@@ -1,6 +1,6 @@
 import { sanitizeId } from "../../internal/cib/ids.ts";
 import type { CibRequest } from "../../internal/cib/mod.ts";
-import { Element } from "../../internal/xml/mod.ts";
+import { Element, xpathLiteral } from "../../internal/xml/mod.ts";
 import type { KnownNode } from "./node-names.ts";
 
 /** Where in the CIB an attribute lives. */
@@ -38,19 +38,15 @@ export function attributePath(
   if (place.type === "tickets") path = "/cib/status/tickets";
   if (place.node !== null) {
     const element = place.type === "status" ? "node_state" : "node";
-    path += `//${element}[@id=${quoted(place.node.uuid)}]`;
+    path += `//${element}[@id=${xpathLiteral(place.node.uuid)}]`;
   }
   if (place.type === "status") path += "//transient_attributes";
   path += `//${setTag(place)}`;
-  if (place.setName !== null) path += `[@id=${quoted(place.setName)}]`;
+  if (place.setName !== null) path += `[@id=${xpathLiteral(place.setName)}]`;
   const tests: string[] = [];
-  if (id !== null) tests.push(`@id=${quoted(id)}`);
-  if (name !== null) tests.push(`@name=${quoted(name)}`);
+  if (id !== null) tests.push(`@id=${xpathLiteral(id)}`);
+  if (name !== null) tests.push(`@name=${xpathLiteral(name)}`);
   return `${path}//nvpair${tests.length === 0 ? "" : `[${tests.join(" and ")}]`}`;
-}
-
-function quoted(text: string): string {
-  return text.includes("'") ? `"${text}"` : `'${text}'`;
 }
 
 /** Id of the set that a new attribute goes to. */

@@ -1,4 +1,5 @@
 import { ExitCode } from "../../internal/base/mod.ts";
+import { xpathLiteral } from "../../internal/xml/mod.ts";
 import { errOut, out } from "../io.ts";
 import { type CibSource, openCib } from "./cib-source.ts";
 import type { OptionSpec, ParsedOptions } from "./options.ts";
@@ -130,7 +131,7 @@ async function sum(
   node: string,
   wanted: (name: string) => boolean,
 ): Promise<string> {
-  const state = `/cib/status/node_state[@uname='${node}']`;
+  const state = `/cib/status/node_state[@uname=${xpathLiteral(node)}]`;
   const xpath = `${state}/transient_attributes/instance_attributes/nvpair`;
   const result = await source.request({ operation: "query", xpath });
   if (!result.ok || result.value.output === null) return "0";

@@ -2,7 +2,7 @@ import { ExitCode, isTrue } from "../../internal/base/mod.ts";
 import type { CibFailure } from "../../internal/cib/mod.ts";
 import { localOffset } from "../../internal/host/time-zone.ts";
 import { timeTexts } from "../../internal/status/mod.ts";
-import { Element, printXml } from "../../internal/xml/mod.ts";
+import { Element, printXml, xpathLiteral } from "../../internal/xml/mod.ts";
 import { type CibSource, openCib } from "./cib-source.ts";
 import { isGiven, lastValue, type OptionSpec, OUTPUT_OPTIONS, textOption } from "./options.ts";
 import { exitCodeText } from "./output.ts";
@@ -162,7 +162,7 @@ function line(state: Element, granted: boolean, when: string | null, details: bo
 async function queryXml(tool: ToolRun, source: CibSource, ticket: string | null): Promise<number> {
   const { output } = tool;
   const all = "/cib/status/tickets";
-  const xpath = ticket === null ? all : `${all}/ticket_state[@id='${ticket}']`;
+  const xpath = ticket === null ? all : `${all}/ticket_state[@id=${xpathLiteral(ticket)}]`;
   const [shown] = await elementsOf(source, xpath);
   if (shown === undefined) {
     throw new ToolError(ExitCode.NOSUCH, "Could not query ticket XML: No such device or address");
@@ -180,7 +180,7 @@ async function constraints(
   ticket: string | null,
 ): Promise<number> {
   const { output } = tool;
-  const test = ticket === null ? "" : `[@ticket='${ticket}']`;
+  const test = ticket === null ? "" : `[@ticket=${xpathLiteral(ticket)}]`;
   const xpath = `/cib/configuration/constraints//rsc_ticket${test}`;
   const found = await elementsOf(source, xpath);
   if (found.length === 0) {

@@ -1,5 +1,5 @@
 import { sanitizeId } from "../cib/mod.ts";
-import { Element, xmlSafe } from "../xml/mod.ts";
+import { Element, xmlSafe, xpathLiteral } from "../xml/mod.ts";
 import type { Attribute } from "./table.ts";
 
 export type AttributePlace = Pick<Attribute, "name" | "set" | "setType">;
@@ -30,13 +30,13 @@ export function statusChange(writes: Write[]): { remove: string[]; modify: Eleme
 
 /** Where all transient attributes of a node are. */
 export function transientPath(nodeId: string): string {
-  return `/cib/status/node_state[@id=${quote(nodeId)}]/transient_attributes`;
+  return `/cib/status/node_state[@id=${xpathLiteral(nodeId)}]/transient_attributes`;
 }
 
 function valuePath(write: Write): string {
   const { attribute } = write;
-  const set = `${attribute.setType}[@id=${quote(setId(write))}]`;
-  return `${transientPath(write.nodeId)}/${set}/nvpair[@name=${quote(attribute.name)}]`;
+  const set = `${attribute.setType}[@id=${xpathLiteral(setId(write))}]`;
+  return `${transientPath(write.nodeId)}/${set}/nvpair[@name=${xpathLiteral(attribute.name)}]`;
 }
 
 function setId(write: Write): string {
@@ -64,10 +64,4 @@ function pairOf(write: Write): Element {
   const { name } = write.attribute;
   const id = sanitizeId(`${setId(write)}-${name}`);
   return new Element("nvpair", { id, name, value: write.value ?? "" });
-}
-
-/** XPath has no escapes within quotes. */
-function quote(text: string): string {
-  if (!text.includes("'")) return `'${text}'`;
-  return text.includes('"') ? `concat('${text.replaceAll("'", `',"'",'`)}')` : `"${text}"`;
 }

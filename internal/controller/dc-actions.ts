@@ -1,5 +1,6 @@
 import { INFINITY_SCORE } from "../base/mod.ts";
 import { parseIntervalMs, propertiesOf } from "../cib/mod.ts";
+import { xpathLiteral } from "../xml/mod.ts";
 import type { CibChange, DcEffect, DcOptions, DcView, HistoryResult } from "./dc-types.ts";
 import { effectiveRc, failCountChange, failureAttribute } from "./fail-count.ts";
 import type { GraphAction } from "./graph.ts";
@@ -304,7 +305,7 @@ export class ActionRunner {
     const state = findNodeState(view.cib, this.#uuidOf(node, view));
     if (action.operation === "lrm_delete" && (state === null || state.get("crmd") === "0")) {
       const path = `${nodeStatePath({ name: action.node ?? "" })}//lrm_resource`;
-      const xpath = `${path}[@id='${action.resource?.id ?? ""}']`;
+      const xpath = `${path}[@id=${xpathLiteral(action.resource?.id ?? "")}]`;
       this.#emit({
         type: "change",
         reason: "state",

@@ -1,4 +1,4 @@
-import { Element } from "../xml/mod.ts";
+import { Element, xpathLiteral } from "../xml/mod.ts";
 
 /** A cluster node as the CIB knows it. */
 export interface NodeName {
@@ -40,7 +40,7 @@ export function nodeStateUpdate(
 
 /** XPath of one node's state. */
 export function nodeStatePath(node: { name: string }): string {
-  return `//node_state[@uname='${node.name}']`;
+  return `//node_state[@uname=${xpathLiteral(node.name)}]`;
 }
 
 /** XPath of one node's transient attributes. */

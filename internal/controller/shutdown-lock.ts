@@ -1,7 +1,7 @@
 /** With `shutdown-lock`, a resource's history on a node says since when it waits for that node. */
 
 import { Ocf } from "../base/mod.ts";
-import { Element } from "../xml/mod.ts";
+import { Element, xpathLiteral } from "../xml/mod.ts";
 import type { CibChange } from "./dc-types.ts";
 import type { GraphAction } from "./graph.ts";
 import type { OperationRecord } from "./history.ts";
@@ -71,6 +71,6 @@ export function unlockChange(cib: Element, name: string, resource: string): CibC
   if (state === undefined || !isZero(state.get("crmd") ?? state.get("in_ccm"))) return null;
   const entry = state.first("lrm")?.first("lrm_resources")?.child("lrm_resource", resource);
   if ((entry?.get(LOCK) ?? "0") === "0") return null;
-  const xpath = `${nodeStatePath({ name })}//lrm_resource[@id='${resource}']`;
+  const xpath = `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(resource)}]`;
   return { operation: "delete", scope: "status", xpath };
 }

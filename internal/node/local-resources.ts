@@ -21,7 +21,7 @@ import {
   type OperationResult,
   OpStatus,
 } from "../executor/mod.ts";
-import { Element, parseXml } from "../xml/mod.ts";
+import { Element, parseXml, xpathLiteral } from "../xml/mod.ts";
 import { Awaited } from "./awaited.ts";
 import type { LocalOrder } from "./group/messages.ts";
 import type { Notes } from "./journal.ts";
@@ -263,11 +263,15 @@ export class LocalResources {
     const { intervalMs } = action;
     const key = operationKey(resource, task, intervalMs);
     this.#known.get(resource)?.entries.delete(key);
-    const path = `${nodeStatePath(this.#node)}//lrm_resource[@id='${resource}']`;
+    const path = `${nodeStatePath(this.#node)}//lrm_resource[@id=${xpathLiteral(resource)}]`;
     return {
       executor: [{ type: "cancel", resource, action: task, intervalMs }],
       changes: [
-        { operation: "delete", scope: "status", xpath: `${path}/lrm_rsc_op[@id='${key}']` },
+        {
+          operation: "delete",
+          scope: "status",
+          xpath: `${path}/lrm_rsc_op[@id=${xpathLiteral(key)}]`,
+        },
       ],
       result: null,
       acknowledge: { transitionKey, ok: true },
@@ -286,7 +290,7 @@ export class LocalResources {
     this.#toForget.delete(resource);
     this.#running.doubt(resource);
     if (this.#known.delete(resource)) this.#forgotten.set(resource, null);
-    const xpath = `${nodeStatePath(this.#node)}//lrm_resource[@id='${resource}']`;
+    const xpath = `${nodeStatePath(this.#node)}//lrm_resource[@id=${xpathLiteral(resource)}]`;
     return {
       ...nothing(),
       executor: [{ type: "forget", resource }],
@@ -334,8 +338,8 @@ export class LocalResources {
       known.get("operation_key") !== operationKey(resource, operation, intervalMs ?? 0);
     if (ofAnother) return nothing();
     entries?.delete(id);
-    const path = `${nodeStatePath(this.#node)}//lrm_resource[@id='${resource}']`;
-    const xpath = `${path}/lrm_rsc_op[@id='${id}']`;
+    const path = `${nodeStatePath(this.#node)}//lrm_resource[@id=${xpathLiteral(resource)}]`;
+    const xpath = `${path}/lrm_rsc_op[@id=${xpathLiteral(id)}]`;
     return { ...nothing(), changes: [{ operation: "delete", scope: "status", xpath }] };
   }
 

@@ -5,3 +5,4 @@ export { escapeAttribute, escapeText, type PrintOptions, printXml } from "./prin
 export { Comment, cloneNode, Element, type Node, Text } from "./tree.ts";
 export { XPathLimitError } from "./xpath/budget.ts";
 export { evaluateXPath, findXPath } from "./xpath/find.ts";
+export { xpathLiteral } from "./xpath/literal.ts";

@@ -6,7 +6,7 @@ import {
   parseTransitionKey,
 } from "../../controller/mod.ts";
 import { type AgentId, isConnection, type OperationResult, OpStatus } from "../../executor/mod.ts";
-import type { Element } from "../../xml/mod.ts";
+import { type Element, xpathLiteral } from "../../xml/mod.ts";
 import type { Origin } from "./lrmd/operation.ts";
 
 /**
@@ -105,7 +105,7 @@ export function unfinishedChanges(name: string, state: Element | null): CibChang
     .map(({ id }) => ({
       operation: "delete",
       scope: "status",
-      xpath: `${nodeStatePath({ name })}//lrm_resource[@id='${id}']`,
+      xpath: `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(id)}]`,
     }));
 }
 
@@ -121,7 +121,7 @@ export function renewalChanges(name: string, state: Element | null): CibChange[]
     .map(({ id }) => ({
       operation: "delete",
       scope: "status",
-      xpath: `${nodeStatePath({ name })}//lrm_rsc_op[@id='${id}']`,
+      xpath: `${nodeStatePath({ name })}//lrm_rsc_op[@id=${xpathLiteral(id)}]`,
     }));
 }
 

@@ -5,7 +5,7 @@ import { CibFailures, cibVersion, formatVersion, recordedNodeName } from "../../
 import { unlockChange } from "../../controller/mod.ts";
 import type { LocalAnswer, LocalCommand, LocalRequest } from "../../node/mod.ts";
 import type { ClusterCopy } from "../../status/mod.ts";
-import { parseXml, printXml } from "../../xml/mod.ts";
+import { parseXml, printXml, xpathLiteral } from "../../xml/mod.ts";
 import type { EngineStandIn } from "../frame/environment.ts";
 import type { Trial } from "./trial.ts";
 
@@ -85,7 +85,10 @@ const removeNode: Handler<"removeNode"> = (copy, { node }, trial) => {
     return refused(ExitCode.UNSAFE, `Node ${node} is a member of the cluster`);
   }
   for (const path of ["configuration/nodes/node", "status/node_state"]) {
-    trial.request(copy, { operation: "delete", xpath: `/cib/${path}[@uname='${node}']` });
+    trial.request(copy, {
+      operation: "delete",
+      xpath: `/cib/${path}[@uname=${xpathLiteral(node)}]`,
+    });
   }
   return DONE;
 };

@@ -178,3 +178,17 @@ test.each([false, true])(
       expect([copy.includes("status-2-site"), copy.includes("NODE2")]).toEqual([true, false]);
   },
 );
+
+test.each(["o'hara", `"o'hara"`, "x']|//nvpair[@name='enable-acl"])(
+  "removing the node %s by its id removes that node and nothing else",
+  (name) => {
+    const cluster = new GuardedCluster();
+    const right = '<acl_permission id="all" kind="write" xpath="//nodes|/cib/status"/>';
+    cluster.ask("root", "cib", modify(`<acl_role id="op">${right}</acl_role>`));
+    const entry = `<nodes><node id="9" uname="${name.replaceAll('"', "&quot;")}"/></nodes>`;
+    expect(cluster.ask("operator", "cib", modify(entry))).toStartWith("0 ");
+    expect(cluster.ask("operator", "removeNode", { node: "9", nodeId: 9 })).toBe("0 {}");
+    expect(cluster.ask("reader", "cib", QUERY).includes(SECRET)).toBe(false);
+    for (const copy of cluster.copies()) expect(copy.includes('<node id="9"')).toBe(false);
+  },
+);
