@@ -35,6 +35,12 @@ export class Editor {
     return this.#copies.get(element) ?? element;
   }
 
+  /** Each element that was written to, with what it was; or put in, with nothing. */
+  *written(): Generator<[Element, Element | undefined]> {
+    const originals = new Map(this.#copies.entries().map(([was, copy]) => [copy, was]));
+    for (const element of this.#own) yield [element, originals.get(element)];
+  }
+
   /** A version of the element that may be written to, reached from the changed root. */
   editable(element: Element): Element {
     if (this.#own.has(element)) return element;

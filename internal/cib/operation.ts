@@ -13,6 +13,7 @@ import type { CibOutcome, CibRequest, CibStamp } from "./request.ts";
 import { findSection, sectionPath } from "./sections.ts";
 import { hasSchemaBefore } from "./upgrade/schema-name.ts";
 import { cibVersion, compareVersions } from "./version.ts";
+import { refuseBeyondXmlLimits } from "./xml-limits.ts";
 
 /** What a CIB must satisfy to be accepted; null, or why it is refused. */
 export type CibCheck = (cib: Element, before: Element) => CibFailure | null;
@@ -37,6 +38,8 @@ export interface ApplyOptions {
   movesAside?: boolean;
   /** Deleting a `cib` without a scope deletes each whole section in it, as in version 0.1.0. */
   deletesSections?: boolean;
+  /** A user's change must leave a CIB that can be parsed. */
+  keepsXmlLimits?: boolean;
   /** Hides what the user may not read. */
   readable?: (cib: Element, user: string, groups?: string[]) => Element | null;
   /** Finds what a change's XPath means, for one who does not want it held to the user's view. */
@@ -171,6 +174,9 @@ function finish(
   const [old, now] = [cibVersion(before), cibVersion(editor.root)];
   const backwards = compareVersions({ ...now, numUpdates: 0 }, { ...old, numUpdates: 0 }) < 0;
   if (backwards) return CibFailures.oldData;
+  const limited = options.keepsXmlLimits === true && request.user !== undefined;
+  const beyond = limited ? refuseBeyondXmlLimits(editor) : null;
+  if (beyond !== null) return beyond;
   const root = editor.editable(editor.root);
   if (user !== null) {
     const denied = options.authorize?.(before, root, user, request.groups) ?? null;

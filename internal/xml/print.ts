@@ -1,3 +1,4 @@
+import { xmlSafe } from "./characters.ts";
 import { Comment, type Node, Text } from "./tree.ts";
 
 export interface PrintOptions {
@@ -18,7 +19,8 @@ function print(node: Node, out: string[], pretty: boolean, depth: number): void 
   const indent = pretty ? "  ".repeat(depth) : "";
   const end = pretty ? "\n" : "";
   if (node instanceof Text) {
-    out.push(escapeText(node.text));
+    // A CDATA section may have brought what the parser refuses in text.
+    out.push(escapeText(xmlSafe(node.text)));
     return;
   }
   if (node instanceof Comment) {

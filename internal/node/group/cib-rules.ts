@@ -20,6 +20,7 @@ export const cibRules: ApplyOptions = {
   validate: (cib) => (validateShared(cib) === null ? null : CibFailures.schemaValidation),
   authorize: authorizeChange,
   readable: readableCib,
+  keepsXmlLimits: true,
   upgrade: (cib) => upgradeCib(cib),
 };
 
@@ -33,6 +34,7 @@ export const firstEdition: ApplyOptions = {
       : CibFailures.schemaValidation,
   upgrade: (cib) => upgradeCib(cib, undefined, { firstEdition: true }),
   movesAside: false,
+  keepsXmlLimits: false,
   deletesSections: true,
   select: (cib, xpath) => findXPath(cib, xpath, { unbounded: true }) ?? [],
   authorize: (before, after, user) =>
