@@ -2,6 +2,7 @@
 import { Comment, type Element } from "../xml/mod.ts";
 import { type Access, type AccessMap, accessOf, accessTo, aclEnabled, grantsOf } from "./acl.ts";
 import { accessAfter } from "./acl-creation.ts";
+import { misplacedInStatus } from "./acl-status.ts";
 import { sameAttributes } from "./compare.ts";
 import { type CibFailure, CibFailures } from "./failure.ts";
 
@@ -33,7 +34,8 @@ export function authorizeChange(
   const twins = [...copy.walk()].filter((_, index) => created.has(originals[index]!));
   const coming = accessAfter(twins, () => [...grantsOf(before, user, groups, copy)]);
   for (const twin of twins) {
-    if (!mayCreate(twin, coming)) return CibFailures.accessDenied;
+    if (!mayCreate(twin, coming) || misplacedInStatus(twin, coming))
+      return CibFailures.accessDenied;
     // Anything new can be given the id that a permission names: that must not win further rights.
     const bearsOnRights = twin.ancestor("acls") !== null || (switchedOff && isProperty(twin));
     if (bearsOnRights && accessTo(coming, twin.parent!) !== "write")

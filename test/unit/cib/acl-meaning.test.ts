@@ -116,7 +116,9 @@ describe("a request that calls itself one for the status", () => {
   });
 
   test("changes the status", () => {
-    expect(passes(creation("/cib/status", ROLE), "operator")).toBe(true);
+    const pairs = `<instance_attributes id="status-1">${ROLE}</instance_attributes>`;
+    const state = `<node_state id="1"><transient_attributes id="1">${pairs}</transient_attributes></node_state>`;
+    expect(passes(creation("/cib/status", state), "operator")).toBe(true);
   });
 });
 

@@ -192,3 +192,20 @@ test.each(["o'hara", `"o'hara"`, "x']|//nvpair[@name='enable-acl"])(
     for (const copy of cluster.copies()) expect(copy.includes('<node id="9"')).toBe(false);
   },
 );
+
+test("the right to one attribute neither hides nor forges other parts of the status", () => {
+  const cluster = new GuardedCluster();
+  const create = (below: string, xml: string): string => {
+    const path = `/cib/status/node_state[@id='2']${below}`;
+    const input = `<diff format="2"><change operation="create" path="${path}" position="0">${xml}</change></diff>`;
+    return cluster.ask("operator", "cib", { operation: "apply_patch", input });
+  };
+  const pair = '<nvpair id="s-site" name="site" value="1"/>';
+  const pairs = `<instance_attributes id="s">${pair}</instance_attributes>`;
+  expect(create("/transient_attributes", pairs)).toStartWith("0 ");
+  expect([
+    create("/lrm", '<nvpair id="n" name="site"><lrm_resource id="r" type="x"/></nvpair>'),
+    create("", `<lrm id="other">${pair}</lrm>`),
+    create("", `<transient_attributes id="other">${pairs}</transient_attributes>`),
+  ]).toEqual([DENIED, DENIED, DENIED]);
+});
