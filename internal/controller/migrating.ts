@@ -2,7 +2,7 @@
 
 import { Ocf } from "../base/mod.ts";
 import { historiesOf, statesOf } from "../cib/mod.ts";
-import type { Element } from "../xml/mod.ts";
+import { type Element, xpathLiteral } from "../xml/mod.ts";
 import type { CibChange, ClusterNode, HistoryResult } from "./dc-types.ts";
 import { lastOperation, showsStopped } from "./left-running.ts";
 import { nodeStatePath } from "./node-state.ts";
@@ -48,7 +48,7 @@ export class MigrationTargets {
     const history = state && historiesOf(state).find(({ id }) => id === resource);
     const last = history && lastOperation(history);
     if (last === undefined || !showsStopped(last)) return null;
-    const xpath = `${nodeStatePath({ name })}//lrm_resource[@id='${resource}']`;
+    const xpath = `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(resource)}]`;
     return { operation: "delete", scope: "status", xpath };
   }
 }
