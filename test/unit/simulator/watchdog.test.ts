@@ -13,11 +13,11 @@ const RESOURCES =
   '<resources><primitive id="d1" class="ocf" provider="pacemaker" type="Dummy"/></resources>';
 
 /** Three nodes whose only way to fence is each one's own watchdog; d1 runs. */
-function configured(seed: number): SimulatedCluster {
+function configured(seed: number, rebootMs = 4_000): SimulatedCluster {
   const cluster = new SimulatedCluster({
     nodes: 3,
     seed,
-    rebootMs: 4_000,
+    rebootMs,
     watchdogMs: WATCHDOG_MS,
   });
   cluster.powerOn();
@@ -70,11 +70,20 @@ describe("fencing by watchdogs alone", () => {
   }
 
   test("a machine that stands still is reset", () => {
-    const cluster = configured(4);
+    const cluster = configured(4, 2 * WAIT_MS);
     const node = holder(cluster);
     cluster.machine(node).pause();
     expect(untilElsewhere(cluster, node)).toBeGreaterThan(WAIT_MS);
     expect(cluster.machine(node).lives).toBe(1);
+    expect(cluster.world.violations).toEqual([]);
+  });
+
+  test("one that has booted before the wait is over is not reset again", () => {
+    const cluster = configured(4);
+    const machine = cluster.machine(holder(cluster));
+    machine.pause();
+    cluster.run(60_000);
+    expect([machine.lives, cluster.world.where("d1").length]).toEqual([1, 1]);
     expect(cluster.world.violations).toEqual([]);
   });
 
