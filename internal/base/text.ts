@@ -11,6 +11,16 @@ export function evidentEncoding(bytes: Uint8Array): string | null {
   return null;
 }
 
+/** Names that iconv, and so the original, knows and TextDecoder does not. */
+const ALIASES = new Map([
+  ["cp932", "windows-31j"],
+  ["cp936", "gbk"],
+  ["cp949", "windows-949"],
+  ["cp950", "big5"],
+  ["latin-9", "iso-8859-15"],
+  ["latin9", "iso-8859-15"],
+]);
+
 /** The text of bytes, without a byte order mark. What does not fit is refused, never replaced. */
 export function decodeText(
   bytes: Uint8Array,
@@ -24,7 +34,7 @@ export function decodeText(
     const at = bytes.findIndex((byte) => byte > 0x7f);
     return at < 0 ? ok(text) : improper(encoding, text.slice(0, at));
   }
-  const label = encoding as ConstructorParameters<typeof TextDecoder>[0];
+  const label = (ALIASES.get(encoding) ?? encoding) as ConstructorParameters<typeof TextDecoder>[0];
   let decoder: TextDecoder;
   try {
     decoder = new TextDecoder(label, { fatal: true });

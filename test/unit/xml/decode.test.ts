@@ -15,3 +15,14 @@ test("what is no text of its encoding is refused", () => {
   expect(decodeXml(Buffer.from(unknown))).toMatchObject({ ok: false });
   expect(decodeXml(Buffer.from("<\ufffd/>"))).toMatchObject({ ok: true });
 });
+
+test.each([
+  ["CP932", "\x93\xfa", "日"],
+  ["CP936", "\xd6\xd0", "中"],
+  ["CP949", "\xc7\xd1", "한"],
+  ["CP950", "\xa4\xa4", "中"],
+  ["Latin-9", "\xa4", "€"],
+])("%s is known by the name that iconv has for it", (name, bytes, text) => {
+  const xml = (value: string) => `<?xml version="1.0" encoding="${name}"?><a b="${value}"/>`;
+  expect(decodeXml(Buffer.from(xml(bytes), "latin1"))).toEqual({ ok: true, value: xml(text) });
+});
