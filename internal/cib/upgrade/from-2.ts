@@ -62,7 +62,7 @@ function upgradeProperties(configuration: Element, step: Step): void {
       // Sets with rules are evaluated elsewhere; what they said of defaults is lost.
       if (found.where !== undefined && !ruled) moved[found.where].push(pair);
     }
-    if (set.elements("nvpair").length === 0) set.remove();
+    if (set.elements("nvpair").length === 0) removeUnlessNamed(set, step);
   }
   for (const name of ["op_defaults", "rsc_defaults"] as const) {
     const sets = configuration.first(name)?.elements("meta_attributes") ?? [];
@@ -164,9 +164,12 @@ function upgradeMeta(set: Element, step: Step): void {
   removeIfEmptied(set, step);
 }
 
+function removeIfEmptied(set: Element, step: Step): void {
+  if (!set.has("id-ref") && set.elements().length === 0) removeUnlessNamed(set, step);
+}
+
 /** A set that a permission names stays: without it the CIB would be invalid. */
-function removeIfEmptied(set: Element, { firstEdition }: Step): void {
-  if (set.has("id-ref") || set.elements().length > 0) return;
+function removeUnlessNamed(set: Element, { firstEdition }: Step): void {
   const permissions =
     set.ancestor("configuration")?.first("acls")?.descendants("acl_permission") ?? [];
   if (firstEdition || !permissions.some((each) => each.get("reference") === set.id)) set.remove();

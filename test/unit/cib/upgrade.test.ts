@@ -165,3 +165,14 @@ test("an upgrade that changes elements warns of permissions by XPath", () => {
   upgrade("pacemaker-3.9", resources(`<master id="m">${dummy("A")}</master>`) + acls, remarks);
   expect(remarks).toEqual([{ level: "warning", text: expect.stringContaining("invalidate ACLs") }]);
 });
+
+test("a property set that becomes empty stays if a permission names it", () => {
+  const set = (id: string) =>
+    `<cluster_property_set id="${id}"><nvpair id="${id}-v" name="expected-quorum-votes" value="2"/></cluster_property_set>`;
+  const text = upgrade(
+    "pacemaker-2.5",
+    `<crm_config>${set("named")}${set("other")}</crm_config>` +
+      '<acls><acl_role id="o"><acl_permission id="p" kind="read" reference="named"/></acl_role></acls>',
+  );
+  expect(text).toContain('<crm_config><cluster_property_set id="named"/></crm_config>');
+});
