@@ -31,7 +31,11 @@ export function snapshotOf(cib: Element, working: WorkingSet): Snapshot {
       resource: idOf(resource),
       node: node.name,
       promoted: resource.currentRole === Role.promoted,
-      healthy: online.includes(node) && !resource.failed && !isChanging(resource),
+      healthy:
+        online.includes(node) &&
+        !resource.failed &&
+        !resource.failureIgnored &&
+        !isChanging(resource),
     })),
   );
   const running = new Set(active.map(({ resource }) => resource));

@@ -51,3 +51,15 @@ test("a confirmation by hand is told as the end of a fencing", () => {
     "somebody confirmed by hand that node2 is off",
   );
 });
+
+test("a service whose failure is ignored is away until somebody repairs it", () => {
+  const said = [
+    operation(1, "db_start_0", "node1"),
+    operation(10, "db_monitor_10000", "node1", "failed: Not running"),
+    operation(50, "db_monitor_10000", "node1"),
+  ];
+  const cib = paperCluster({ resources: service("db", "", "ignore") });
+  cib.byId("db_monitor_10000")!.set("rc-code", "7");
+  const inputs = [{ file: "pe-input-1.zst", savedMs: BEGIN_MS + 20_000, xml: printXml(cib) }];
+  expect(absences(timeline({ ...records("node1", said), inputs }))).toEqual(["db 10-50"]);
+});
