@@ -10,6 +10,7 @@ import {
   type Facts,
   factsOf,
   judge,
+  judgePartialView,
   noFacts,
   type Overview,
 } from "../../internal/overview/mod.ts";
@@ -70,18 +71,9 @@ export async function readOverview(known?: Facts): Promise<Overview> {
       ? known
       : await readFacts(nodeName);
   const history = fenced.ok && facts.engine === "running" ? fenced.value.entries : [];
-  return judge({
-    ...facts,
-    name,
-    cibVersion,
-    dc,
-    quorate,
-    ring,
-    // What the ACLs hide from the configuration only looks deleted or invalid.
-    invalid: partialView ? [] : facts.invalid,
-    resources: facts.resources.map((each) => (partialView ? { ...each, orphaned: false } : each)),
-    fencing: { ...facts.fencing, history },
-  });
+  const fencing = { ...facts.fencing, history };
+  const current = { ...facts, name, cibVersion, dc, quorate, ring, fencing };
+  return partialView ? judgePartialView(current) : judge(current);
 }
 
 async function readFacts(node: string): Promise<Facts> {

@@ -6,6 +6,7 @@ export { metric, type Sample } from "./metric-text.ts";
 export * from "./model.ts";
 export { historyOf } from "./operations.ts";
 export { Outages } from "./outages.ts";
+export { judgePartialView, withinSight } from "./partial-view.ts";
 export * from "./problem.ts";
 export * from "./questions.ts";
 export { nounOf } from "./resource-findings.ts";

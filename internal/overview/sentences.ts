@@ -242,6 +242,12 @@ export const FINDINGS = {
     "It may be unable to fail over until you clear that.",
   ],
   unmanaged: ["notice", "resource", "{0} is unmanaged", "Nothing is recovered until you end it."],
+  "partial-view": [
+    "notice",
+    "cluster",
+    "The ACLs hide a part of the CIB from you",
+    "What you see may be incomplete or wrong. Before you act on it, ask somebody who may read all.",
+  ],
 } as const;
 
 export type FindingKind = keyof typeof FINDINGS;

@@ -106,6 +106,9 @@ export const CHINESE = {
   "{0} is promoted nowhere": "{0} 没有主实例",
   "The ACLs hide the cluster's state from you": "ACL 不允许您查看集群状态",
   "Ask for a role that may read the nodes and the status.": "请申请可读取节点和状态的角色。",
+  "The ACLs hide a part of the CIB from you": "ACL 不允许您查看 CIB 的部分内容",
+  "What you see may be incomplete or wrong. Before you act on it, ask somebody who may read all.":
+    "您看到的内容可能不完整或有误。操作前，请向可读取全部内容的人确认。",
   "The nodes are choosing a coordinator": "正在选举协调节点",
   "This usually passes by itself.": "通常无需处理。",
   "{0} is offline": "{0} 已离线",

@@ -6,6 +6,7 @@ import {
   historyOf,
   metric,
   type Sample,
+  withinSight,
 } from "../../../internal/overview/mod.ts";
 import type { WorkingSet } from "../../../internal/scheduler/mod.ts";
 import { PATIENT } from "../cluster.ts";
@@ -16,7 +17,8 @@ export async function engineMetrics(working: WorkingSet): Promise<string> {
     callEngine("info", {}, PATIENT),
     callEngine("fenceHistory", {}, PATIENT),
   ]);
-  const { resources, fencing } = factsOf(working, "");
+  const facts = factsOf(working, "");
+  const { resources, fencing } = info.ok && info.value.partialView ? withinSight(facts) : facts;
   const serving = resources
     .filter(({ disabled }) => !disabled)
     .map((each): Sample => [{ resource: each.id }, each.serving]);
