@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { xpathLiteral } from "../../xml/mod.ts";
 import { dataJson, NodeName } from "../input.ts";
 import { Route } from "../route.ts";
 import { form } from "./form.ts";
@@ -12,7 +13,7 @@ export const removeNodesFromCib = new Route(form, {
     const { running } = await unitState(world, "pacemaker");
     const onFile = ["env", `CIB_file=${world.path("/var/lib/pacemaker/cib/cib.xml")}`, "cibadmin"];
     for (const name of node_list) {
-      const xpath = `--xpath=/cib/configuration/nodes/node[@uname='${name}']`;
+      const xpath = `--xpath=/cib/configuration/nodes/node[@uname=${xpathLiteral(name)}]`;
       const done = await world.run(
         running
           ? ["crm_node", "--force", "--remove", name]
