@@ -71,6 +71,14 @@ function spareLateComers(ws: WorkingSet): void {
     if (!node.cameWithoutQuorum) continue;
     for (const resource of ws.resources) spare(resource, node);
   }
+  // A probe that failed there does not show that this side ever ran the resource.
+  const keepStopped = (resource: Resource): void => {
+    const { children, failed, activeOn } = resource;
+    if (children.length > 0) children.forEach(keepStopped);
+    else if (failed && activeOn.length > 0 && activeOn.every((node) => node.cameWithoutQuorum))
+      resourceLocation(ws, resource, null, -INFINITY_SCORE, reason);
+  };
+  ws.resources.forEach(keepStopped);
 }
 
 function isActiveOn(resource: Resource, node: Node): boolean {
