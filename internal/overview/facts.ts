@@ -42,6 +42,7 @@ export function factsOf(working: WorkingSet, seenFrom: string): Facts {
     failures: failuresOf(working),
     fencing: {
       enabled: working.config.fencingEnabled,
+      watchdog: working.config.haveWatchdog,
       targets: fenceTargets(working, resources),
       history: [],
     },

@@ -25,6 +25,7 @@ function* ofCluster(facts: Facts): Generator<Finding> {
   if (facts.maintenance)
     yield finding("maintenance-mode", "", ["property", "set", "maintenance-mode=false"]);
   yield* ofVotes(facts);
+  if (facts.fencing.watchdog && facts.ring?.flags.includes("2Node")) yield finding("watchdog-pair");
   yield* ofFencing(facts);
   for (const node of facts.nodes)
     yield* [

@@ -85,6 +85,7 @@ export type Operation = z.infer<typeof Operation>;
 export const Fencing = z
   .object({
     enabled: z.boolean(),
+    watchdog: z.boolean().optional().describe("The property have-watchdog"),
     targets: z.array(
       z.object({
         node: z.string(),

@@ -166,6 +166,12 @@ export const FINDINGS = {
     "Nobody could switch off {0}",
     "If it fails, its services will not move. Give it a working fence device.",
   ],
+  "watchdog-pair": [
+    "warning",
+    "fencing",
+    "If one of the two nodes fails or stops, the watchdog resets the other",
+    "Add a third node, or turn on auto_tie_breaker: see muster help watchdog.",
+  ],
   "fencing-off": [
     "warning",
     "fencing",

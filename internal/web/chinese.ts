@@ -118,6 +118,10 @@ export const CHINESE = {
   "Nobody could switch off {0}": "没有设备能关闭 {0}",
   "If it fails, its services will not move. Give it a working fence device.":
     "它一旦故障，其服务将无法转移。请为它配置可用的隔离设备。",
+  "If one of the two nodes fails or stops, the watchdog resets the other":
+    "两个节点中只要有一个故障或停止，看门狗就会重启另一个",
+  "Add a third node, or turn on auto_tie_breaker: see muster help watchdog.":
+    "请添加第三个节点，或开启 auto_tie_breaker：参见 muster help watchdog。",
   "Fencing is off": "隔离已关闭",
   "A node that hangs can damage shared data. Create a fence device and turn fencing on.":
     "挂起的节点可能损坏共享数据。请创建隔离设备并启用隔离。",

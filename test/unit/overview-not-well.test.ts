@@ -104,12 +104,9 @@ test("a node that is offline fences nobody", () => {
   expect(kinds("", { constraints: ban("f", "node2"), event })).toBe("warning offline unfenceable");
 });
 
-test.each([
-  [2, "warning"],
-  [3, "ok"],
-])("all nodes are there, with %d of 3 votes: %s", (total, health) => {
+function ringWith(total: number): Ring {
   const spread = { medianMs: 0, p99Ms: 0, maxMs: 0 };
-  const ring: Ring = {
+  return {
     id: "1.1",
     nodeId: 1,
     quorate: true,
@@ -122,6 +119,13 @@ test.each([
     links: [],
     timing: { tokenRotation: spread, lateness: spread },
   };
+}
+
+test.each([
+  [2, "warning"],
+  [3, "ok"],
+])("all nodes are there, with %d of 3 votes: %s", (total, health) => {
+  const ring = ringWith(total);
   expect<string>(judge({ ...madeUpFacts(), ring }).health).toBe(health);
 });
 
@@ -131,4 +135,14 @@ test("a device that could start only on its own target does not fence it", () =>
       copy.setAttribute(node, "fail-count-f#start_0", "INFINITY");
   };
   expect(kinds("", { event })).toBe("warning unfenceable failed-before");
+});
+
+test.each([
+  [true, "2Node", "warning"],
+  [true, "AutoTieBreaker", "ok"],
+  [false, "2Node", "ok"],
+])("have-watchdog=%p with the quorum's flag %s: %s", (fed, flag, health) => {
+  const cib = paperCluster({ resources: DEVICE, properties: `have-watchdog=${fed}` });
+  const facts = factsOf(unpackStatus(cib, TIME), "node1");
+  expect<string>(judge({ ...facts, ring: { ...ringWith(3), flags: [flag] } }).health).toBe(health);
 });
