@@ -11,14 +11,14 @@ export function* attributeDoubts(
   steps: readonly ForecastStep[],
 ): Iterable<string> {
   const primitives = [...before.resources, ...after.resources].flatMap(primitivesOf);
-  const byName = new Map(primitives.map((each) => [serviceName(each), each]));
+  const byName = Map.groupBy(primitives, serviceName);
   for (const step of steps) {
-    const [resource, node] = [byName.get(step.resource ?? ""), after.nodesByName.get(step.node)];
-    if (step.anyway || resource === undefined || !node?.online || node.standby) continue;
-    const attribute = attributeOf(resource, node);
-    if (attribute === null) continue;
-    for (const service of goingBy(after, attribute))
-      yield `Whether ${service} stops, starts or moves: its location rule goes by node attribute ${attribute}, which ${step.resource} sets only while it runs.`;
+    const [versions, node] = [byName.get(step.resource ?? ""), after.nodesByName.get(step.node)];
+    if (step.anyway || versions === undefined || !node?.online || node.standby) continue;
+    // The command may give the attribute another name.
+    for (const attribute of new Set(versions.flatMap((each) => attributeOf(each, node) ?? [])))
+      for (const service of goingBy(after, attribute))
+        yield `Whether ${service} stops, starts or moves: its location rule goes by node attribute ${attribute}, which ${step.resource} sets only while it runs.`;
   }
 }
 

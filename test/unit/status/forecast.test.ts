@@ -53,6 +53,9 @@ test("who stops ping is told which services go by its attribute", () => {
   const disabled = new ClusterCopy(cib, TIME);
   setPair(disabled.cib.descendants("clone")[0]!, "meta_attributes", "target-role", "Stopped");
   expect(forecastOf(disabled).unknowns).toEqual([expect.stringMatching(/web stops.*pingd.*gate/)]);
+  const renamed = new ClusterCopy(cib, TIME);
+  setPair(renamed.cib.descendants("primitive")[0]!, "instance_attributes", "name", "other");
+  expect(forecastOf(renamed).unknowns).toEqual(forecastOf(disabled).unknowns);
   const leaving = new ClusterCopy(cib, TIME);
   leaving.stopNode("node3");
   expect(forecastOf(leaving).unknowns).toEqual([]);
