@@ -11,5 +11,6 @@ export * from "./read.ts";
 export { interfaceSections, MOST_LINKS } from "./read-links.ts";
 export { checkLoggers } from "./read-logging.ts";
 export { addressNames, type Resolved } from "./read-nodes.ts";
+export { expectedVotesOf } from "./read-quorum.ts";
 export * from "./tree.ts";
 export * from "./unsupported.ts";

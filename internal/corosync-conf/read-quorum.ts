@@ -65,6 +65,13 @@ function readDevice(root: ConfSection, nodes: ConfNode[]): QuorumDevice | null {
   };
 }
 
+export function expectedVotesOf(
+  { expectedVotes, device }: QuorumSettings,
+  nodes: ConfNode[],
+): number {
+  return expectedVotes ?? nodes.reduce((total, node) => total + node.votes, device?.votes ?? 0);
+}
+
 const CONFLICT = "configuration error: ";
 
 /** Settles options that exclude each other; a text when the original refuses to start. */
@@ -81,7 +88,7 @@ function resolve(s: QuorumSettings, nodes: ConfNode[], warnings: string[]): stri
     s.twoNode = false;
     if ((s.expectedVotes ?? sum) < sum) s.expectedVotes = null;
   }
-  const expected = s.expectedVotes ?? sum + (s.device?.votes ?? 0);
+  const expected = expectedVotesOf(s, nodes);
   if (s.device !== null) {
     if (s.lastManStanding) {
       return `${CONFLICT}quorum.device is not compatible with last_man_standing`;

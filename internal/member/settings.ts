@@ -1,4 +1,4 @@
-import type { CorosyncConfig } from "../corosync-conf/mod.ts";
+import { type CorosyncConfig, expectedVotesOf } from "../corosync-conf/mod.ts";
 import type { QuorumOptions } from "../quorum/mod.ts";
 import type { TotemSettings } from "../totem/mod.ts";
 import { MCAST_HEADER_SIZE } from "../wire/mod.ts";
@@ -37,7 +37,7 @@ export function quorumOptions(config: RingConfig): QuorumOptions {
   return {
     enabled: q.enabled,
     votes: nodes.length > 0 ? config.me.votes : q.votes,
-    expectedVotes: q.expectedVotes ?? sum + (q.device?.votes ?? 0),
+    expectedVotes: expectedVotesOf(q, nodes),
     listed: nodes.map((node) => node.nodeId),
     listedVotes: sum,
     twoNode: q.twoNode,

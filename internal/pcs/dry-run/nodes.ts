@@ -1,6 +1,7 @@
 /** What a dry run does when a verb commands the services of this machine or of others. */
 import type { ServiceVerb, ToolResult } from "../frame/environment.ts";
 import type { KnownHost, NodeAccess, NodeAnswer } from "../nodes/access.ts";
+import { tryReload } from "./reload.ts";
 import { tryRequest } from "./requests.ts";
 import { DONE } from "./tools.ts";
 import type { Trial } from "./trial.ts";
@@ -56,6 +57,7 @@ async function tryCall(
   for (const step of tried.steps) trial.effects.add(step);
   if (tried.event !== null) await trial.happen(tried.event);
   if (tried.corosyncConf !== null) await noteCorosyncConf(trial, tried.corosyncConf);
+  if (path === "remote/reload_corosync_conf") await tryReload(trial);
   return { ok: true, body: tried.body };
 }
 

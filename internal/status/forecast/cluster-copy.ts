@@ -20,7 +20,7 @@ import {
   wasFoundDead,
 } from "./monitors.ts";
 import { clearFailures, type FailureFilter, finishPending, setTransient } from "./node-states.ts";
-import { majority, type PartitionVotes, usualVotes, withMember } from "./quorum.ts";
+import { type PartitionVotes, usualVotes, withExpected, withMember } from "./quorum.ts";
 import { handOverScore, recordResult, recordUnfencing, timesTaken } from "./results.ts";
 import { type OrderedAction, taskOf, upToAbort, walkGraph } from "./walk.ts";
 
@@ -98,6 +98,8 @@ export class ClusterCopy {
   startNode(name: string): void {
     const node = this.#node(name);
     if (node === undefined) this.unknowns.add(`What moves to ${name}: it is new to the cluster.`);
+    if (node === undefined && !isTrue(this.cib.get("have-quorum")))
+      this.unknowns.add(`Whether the vote of ${name} comes in time: it is not counted here.`);
     if (node === undefined || node.online) return;
     const writer = this.#writer();
     writer.nodeState(name, node.id);
@@ -109,9 +111,11 @@ export class ClusterCopy {
     this.#setMember(node, true);
   }
 
-  /** A node asks to leave in good order. */
+  /** A node asks to leave in good order. Its ring may have voted without an engine. */
   stopNode(name: string): void {
-    if (this.isOnline(name)) this.setAttribute(name, "shutdown", String(this.original.nowSeconds));
+    const node = this.#node(name);
+    if (node?.online) this.setAttribute(name, "shutdown", String(this.original.nowSeconds));
+    else if (node !== undefined) this.#setMember(node, false);
   }
 
   /** Sets a transient attribute; null removes it. */
@@ -181,8 +185,8 @@ export class ClusterCopy {
   }
 
   /** The ring waits for absent nodes no longer, or expects another number of votes. */
-  recount(expected?: number): void {
-    if (expected !== undefined) this.#votes = { ...this.#votes, needed: majority(expected) };
+  recount(expected?: number, twoNode = false): void {
+    if (expected !== undefined) this.#votes = withExpected(this.#votes, expected, twoNode);
     const { total, needed, tie } = this.#votes;
     const quorate = total >= needed || (total === tie && this.#winsTie());
     this.cib.set("have-quorum", quorate ? "1" : "0");
@@ -191,8 +195,8 @@ export class ClusterCopy {
   /** The engine's own rule, whatever no-quorum-policy says. A node that shuts down disarms its device. */
   #resetByWatchdog(): void {
     const { config, haveQuorum } = this.original;
-    const { total, needed, members } = this.#votes;
-    if (!config.haveWatchdog || !haveQuorum || total >= this.#firstVotes.total) return;
+    const { total, needed, members, expected = this.#firstVotes.total } = this.#votes;
+    if (!config.haveWatchdog || !haveQuorum || total >= expected) return;
     const aloneOfTwo = members.length === 1 && needed === 1;
     if (isTrue(this.cib.get("have-quorum")) && !aloneOfTwo) return;
     const why = aloneOfTwo ? "with two_node, it needs its peer" : "it would have no quorum";

@@ -4,6 +4,8 @@ import type { WorkingSet } from "../../scheduler/mod.ts";
 export interface PartitionVotes {
   total: number;
   needed: number;
+  /** Only once the ring was told to expect another number. */
+  expected?: number;
   /** With auto_tie_breaker: half of the expected votes. */
   tie?: number;
   members: { name: string; votes: number }[];
@@ -18,8 +20,18 @@ export function usualVotes(working: WorkingSet): PartitionVotes {
   return { total, needed: working.haveQuorum ? Math.min(needed, total) : needed, members };
 }
 
-export function majority(expected: number): number {
+function majority(expected: number): number {
   return Math.floor(expected / 2) + 1;
+}
+
+/** The votes once the ring expects another number. An odd one has no tie. */
+export function withExpected(
+  { tie, ...votes }: PartitionVotes,
+  expected: number,
+  twoNode: boolean,
+): PartitionVotes {
+  const next = { ...votes, expected, needed: twoNode ? 1 : majority(expected) };
+  return tie === undefined || expected % 2 === 1 ? next : { ...next, tie: expected / 2 };
 }
 
 /** The votes once a node has come or gone. */

@@ -1,0 +1,65 @@
+import { expect, test } from "bun:test";
+import { ok } from "../../../internal/base/mod.ts";
+import { paperCluster, service } from "../../harness/paper-cluster.ts";
+import { pcsInWorld, votesText } from "../../harness/pcs-world.ts";
+
+interface Ring {
+  listed: number[];
+  present: number[];
+  /** Those of them whose engine runs. */
+  engines?: number[];
+  properties?: string;
+}
+
+function confOf(ids: number[]): string {
+  const nodes = ids.map((n) => `node {\nring0_addr: 192.0.2.${n}\nname: node${n}\nnodeid: ${n}\n}`);
+  const quorum = `provider: corosync_votequorum\ntwo_node: ${Number(ids.length === 2)}`;
+  return `totem {\nversion: 2\n}\nnodelist {\n${nodes.join("\n")}\n}\nquorum {\n${quorum}\n}\n`;
+}
+
+async function foretold(line: string, ring: Ring): Promise<string> {
+  const { listed, present, engines = present, properties = "" } = ring;
+  const needed = listed.length > 2 ? 2 : 1;
+  const quorate = present.length >= needed;
+  const cib = paperCluster({
+    resources: service("a"),
+    properties: `stonith-enabled=false ${properties}`,
+    event: (copy) => {
+      for (const n of [2, 3]) if (!engines.includes(n)) copy.confirmDown(`node${n}`);
+      if (quorate) copy.cib.set("have-quorum", "1");
+      else copy.settle();
+    },
+  });
+  for (const entry of [...cib.descendants("node"), ...cib.descendants("node_state")])
+    if (!listed.includes(Number(entry.id))) entry.remove();
+  const votes = { code: 0, stdout: votesText(quorate, needed, ...present), stderr: "" };
+  const run = await pcsInWorld(`${line} --dry-run`, false, (env) => ({
+    ...env,
+    cib: { ...env.cib, read: async () => ok(cib.clone()) },
+    corosyncConf: { ...env.corosyncConf, read: async () => ok(confOf(listed)) },
+    tool: async (argv) => (argv[0] === "corosync-quorumtool" ? votes : env.tool(argv)),
+  }));
+  expect(run).toMatchObject({ code: 0, changes: [] });
+  return run.stdout;
+}
+
+const ADD = "cluster node add node3";
+const DEVICE = "quorum device add model net host=q algorithm=ffsplit";
+const HALF: Ring = { listed: [1, 2], present: [1] };
+const WATCHED = "have-watchdog=true";
+
+test.each<[string, Ring, string]>([
+  [ADD, HALF, "stop a on node1"],
+  [`${ADD} --start`, HALF, "Whether the vote of node3 comes in time"],
+  [`${ADD} --skip-offline`, { listed: [1, 2, 4], present: [1, 2] }, "would have no quorum"],
+  [ADD, { listed: [1, 2], present: [1, 2] }, "would do nothing"],
+  [ADD, { listed: [1], present: [1] }, "would do nothing"],
+  [ADD, { listed: [1], present: [1], properties: WATCHED }, "node1 would be reset"],
+  [DEVICE, HALF, "stop a on node1"],
+  ["cluster node remove node3", { listed: [1, 2, 3], present: [1] }, "start a on node1"],
+  ["cluster node remove node3", { listed: [1, 2, 3], present: [1, 2, 3] }, "would do nothing"],
+  ["cluster stop node2 --force", { listed: [1, 2, 3], present: [1, 2], engines: [1] }, "stop a"],
+  ["cluster reload corosync", HALF, "Whether the quorum holds"],
+])("%s in %j: %s", async (line, ring, told) => {
+  expect(await foretold(line, ring)).toContain(told);
+});
