@@ -1,6 +1,13 @@
 import { builtinAgents } from "../../agents/mod.ts";
 import { CRM_FEATURE_SET, ExitCode } from "../../internal/base/mod.ts";
-import { lsbResult, nativeAction, parameterVariables } from "../../internal/executor/mod.ts";
+import {
+  EXIT_REASON_PREFIX,
+  exitReasonOf,
+  lsbResult,
+  nativeAction,
+  ocfResult,
+  parameterVariables,
+} from "../../internal/executor/mod.ts";
 import { findAgent } from "../../internal/host/agents.ts";
 import type { SpawnResult } from "../../internal/ports/mod.ts";
 import {
@@ -166,6 +173,7 @@ async function perform(tool: ToolRun, command: string, job: Job): Promise<number
   parameters.set("CRM_meta_timeout", String(limitMs)).set("crm_feature_set", CRM_FEATURE_SET);
   const env: Record<string, string> = {
     OCF_RESOURCE_INSTANCE: id ?? "test",
+    OCF_EXIT_REASON_PREFIX: EXIT_REASON_PREFIX,
     ...parameterVariables(Object.fromEntries(parameters)),
     ...tracing(tool),
     ...checkLevel(tool, command),
@@ -179,7 +187,7 @@ async function perform(tool: ToolRun, command: string, job: Job): Promise<number
     throw plainFailure(ExitCode.NOT_INSTALLED);
   }
   const isInitScript = agent.class === "lsb" || agent.class === "service";
-  const code = isInitScript ? lsbResult(action, run.code) : run.code;
+  const code = isInitScript ? lsbResult(action, run.code) : ocfResult(run.code);
   return report(tool, command, agent, id, { ...run, code });
 }
 
@@ -214,7 +222,7 @@ function report(
   const { output } = tool;
   const code = run.outcome === "exited" ? run.code : ExitCode.ERROR;
   const [executionCode, execution, cutShort] = EXECUTIONS[run.outcome];
-  const reason = /ocf-exit-reason:(.*)/.exec(run.stderr)?.[1] ?? cutShort;
+  const reason = exitReasonOf(run.stderr) || cutShort;
   const meaning = exitCodeText(code) + (reason === null ? "" : `: ${reason}`);
   const whose = id === null ? "" : ` for ${id}`;
   if (cutShort !== null) output.err(notExecuted(command, { agent, id }, `${execution}: ${reason}`));

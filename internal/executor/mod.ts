@@ -7,6 +7,7 @@
 export {
   agentEnvironment,
   agentName,
+  EXIT_REASON_PREFIX,
   exitReasonOf,
   nativeAction,
   parameterVariables,
@@ -14,5 +15,5 @@ export {
 export { Executor } from "./executor.ts";
 export { changesState, isConnection, unitName } from "./job.ts";
 export { agentMetadata, declaredAction, needsMetadata, parseAgentMetadata } from "./metadata.ts";
-export { judge, lsbResult, readableMs } from "./outcome.ts";
+export { judge, lsbResult, ocfResult, readableMs } from "./outcome.ts";
 export * from "./types.ts";

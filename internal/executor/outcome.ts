@@ -46,7 +46,7 @@ function judgeExit(request: OperationRequest, outcome: RunOutcome): Verdict {
   });
   switch (request.agent.class) {
     case "ocf":
-      return done(OCF_CODES.has(code) ? code : Ocf.error);
+      return done(ocfResult(code));
     case "lsb":
     case "service":
       return done(lsbResult(request.action, code));
@@ -54,6 +54,11 @@ function judgeExit(request: OperationRequest, outcome: RunOutcome): Verdict {
       // Units and devices report in OCF codes already.
       return done(code);
   }
+}
+
+/** An exit code that the standard does not know is a plain error. */
+export function ocfResult(code: number): number {
+  return OCF_CODES.has(code) ? code : Ocf.error;
 }
 
 /** The OCF code for an init script's exit code. */

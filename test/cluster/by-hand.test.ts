@@ -17,6 +17,15 @@ test("an agent run by hand gets a clone's plain name, its timeout and overrides"
   expect(toolShell(lines, { clone, agent })).toMatch(/\na 300000 Schlüssel\n.*\na 70000 x\n/s);
 });
 
+test("by hand, an unknown exit code is an error, and the agent's last reason counts", () => {
+  const cib = SMALL_CIB.replace('"pacemaker"', '"t"');
+  const agent = `#!/bin/sh
+    echo ocf-exit-reason:first >&2; echo "$OCF_EXIT_REASON_PREFIX"last >&2; exit 42`;
+  const lines = `install -D agent usr/lib/ocf/resource.d/t/Dummy
+    CIB_file=cib crm_resource -r a --force-start; echo $?`;
+  expect(toolShell(lines, { cib, agent })).toMatch(/returned 1 \(Error occurred: last\).*\n1\n$/s);
+});
+
 test("corosync -t misses the key", () => {
   const conf = `totem {\nversion: 2\ncluster_name: c\ncrypto_cipher: aes256\ncrypto_hash: sha256\n}
     nodelist {\nnode {\nname: n\nnodeid: 1\nring0_addr: 127.0.0.1\n}\n}\n`;
