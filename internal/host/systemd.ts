@@ -84,25 +84,27 @@ function run(systemd: Systemd, job: Job, done: (outcome: RunOutcome) => void): C
   });
   OPERATIONS[operation]({ ...systemd, unit, over: () => over, dueMs: begun + timeoutMs })
     .then((code) => finish({ outcome: "exited", code }))
-    .catch((error: unknown) => finish(failure(job, error)));
+    .catch((error: unknown) => finish(failure(error)));
   // A job of systemd goes on by itself; only its end is of no more interest.
   return () => finish({ outcome: "signalled", code: 9 });
+}
+
+function notFound(unit: string): DbusError {
+  return new DbusError(`${SYSTEMD}.NoSuchUnit`, `systemd unit ${unit} not found`);
 }
 
 function isMissing(error: unknown): boolean {
   return error instanceof DbusError && /\.(NoSuchUnit|LoadFailed)$/.test(error.error);
 }
 
-function failure(job: Job, error: unknown): Omit<RunOutcome, "runMs" | "stdout" | "stderr"> {
+function failure(error: unknown): Omit<RunOutcome, "runMs" | "stdout" | "stderr"> {
   const name = error instanceof DbusError ? error.error : "";
-  if (isMissing(error)) {
-    const text = `systemd unit ${job.unit} not found`;
-    return { outcome: "failed", code: 0, errno: "ENOENT", error: text };
-  }
+  const text = error instanceof Error ? error.message : String(error);
+  // In systemd's own words: the missing unit may be one that this one requires.
+  if (isMissing(error)) return { outcome: "failed", code: 0, errno: "ENOENT", error: text };
   const denied =
     name.endsWith(".AccessDenied") || name.endsWith(".InteractiveAuthorizationRequired");
   const errno = denied ? "EACCES" : "EIO";
-  const text = error instanceof Error ? error.message : String(error);
   return { outcome: "failed", code: 0, errno, error: text };
 }
 
@@ -119,7 +121,7 @@ const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
     return up ? Ocf.ok : Ocf.notRunning;
   },
   async start(task) {
-    if (!(await exists(task))) throw new DbusError(`${SYSTEMD}.NoSuchUnit`, task.unit);
+    if (!(await exists(task))) throw notFound(task.unit);
     task.dropIns.put(task.unit);
     await loadDropIns(task);
     // systemd keeps a unit's order in mind only while the unit runs or has a job.
@@ -129,7 +131,7 @@ const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
     return Ocf.ok;
   },
   async reload(task) {
-    if (!(await exists(task))) throw new DbusError(`${SYSTEMD}.NoSuchUnit`, task.unit);
+    if (!(await exists(task))) throw notFound(task.unit);
     return (await runJob(task, "ReloadUnit")) && (await restsUp(task)) ? Ocf.ok : Ocf.error;
   },
   async stop(task) {

@@ -75,6 +75,13 @@ test("systemd's own refusal is a failure", async () => {
   expect(await run("start")).toBe("failed");
 });
 
+test("a unit is not called missing when one that it requires is", async () => {
+  systemd.troubles["StartUnit"] = ["org.freedesktop.systemd1.NoSuchUnit"];
+  const job = { type: "run-unit", run: "", unit: "a.service", operation: "start" } as const;
+  const outcome = await new Promise((resolve) => units.run({ ...job, timeoutMs: 60_000 }, resolve));
+  expect(outcome).toMatchObject({ errno: "ENOENT", error: expect.stringContaining("NoSuchUnit") });
+});
+
 test.each([
   ["inactive", 0],
   ["active", 1],
