@@ -66,9 +66,13 @@ health_monitor() {
     return $OCF_SUCCESS
 }
 
-health_validate() {
+require_numbers() {
     is_number "${OCF_RESKEY_yellow_limit:-50}" && is_number "${OCF_RESKEY_red_limit:-10}" ||
         fail $OCF_ERR_CONFIGURED "yellow_limit and red_limit have to be numbers"
+}
+
+health_validate() {
+    require_numbers
     [ "${OCF_RESKEY_yellow_limit:-50}" -gt "${OCF_RESKEY_red_limit:-10}" ] ||
         fail $OCF_ERR_CONFIGURED "yellow_limit has to be above red_limit"
 }
@@ -83,7 +87,8 @@ state=$HA_VARRUN/health-cpu-$(instance).state
 state=${OCF_RESKEY_state:-$state}
 
 case $ACTION in
-    start) health_validate && mark_started "$state" ;;
+    # The original runs with any limits; red wins where they overlap.
+    start) require_numbers && mark_started "$state" ;;
     # The attribute stays: red stops this agent too, and the services must not come back for that.
     stop) rm -f "$state" ;;
     monitor) health_monitor ;;

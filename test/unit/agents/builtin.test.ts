@@ -151,6 +151,11 @@ describe("agents that set node attributes", () => {
     expect((await codes(name, ["validate-all"], { red_limit: "60" }))[0]).toBe(6);
   });
 
+  test("HealthCPU runs with limits that leave no room for yellow", async () => {
+    const parameters = { yellow_limit: "10" };
+    expect(await codes("ocf:pacemaker:HealthCPU", ["start", "stop"], parameters)).toEqual([0, 0]);
+  });
+
   test.each([
     ["ping", "the original", "ping-pingd"],
     ["HealthIOWait", "the original", "HealthIoWait-r1.state"],
