@@ -5,7 +5,7 @@ import { errOut } from "./io.ts";
 /** crm_exit_t's SOFTWARE. The units restart a daemon that ends with it. */
 const INTERNAL_ERROR = 70;
 /** crm_exit_t's IOERR. */
-const IO_ERROR = 74;
+export const IO_ERROR = 74;
 
 /** One line for who can run the command again, else the whole report. Returns the exit code. */
 export function reportDefect(name: string, error: unknown, repeatable: boolean): number {

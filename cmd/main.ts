@@ -1,9 +1,10 @@
 import { basename } from "node:path";
 import { VERSION } from "../internal/base/version.ts";
 import { undecodedArgument, usageCode } from "./arguments.ts";
-import { reportDefect, reportUncaught } from "./crash.ts";
+import { IO_ERROR, reportDefect, reportUncaught } from "./crash.ts";
 import { type Face, faces } from "./faces.ts";
 import { errOut, out } from "./io.ts";
+import { takeUnsaved } from "./unsaved.ts";
 
 /** The multi-call door: the name we were called by, else the first word, picks the face. */
 async function door(argv0: string, words: string[]): Promise<number> {
@@ -39,7 +40,11 @@ async function run(face: Face, argv: string[], name: string): Promise<number> {
   reportUncaught(name);
   try {
     const module = await face.load();
-    return await module.main(argv, name);
+    const code = await module.main(argv, name);
+    const unsaved = takeUnsaved();
+    if (unsaved === null) return code;
+    errOut(`${name}: ${unsaved}\n`);
+    return code || (name === "pcs" ? 1 : IO_ERROR);
   } catch (error) {
     // A daemon under systemd is not run again by hand: its report goes into the journal.
     return reportDefect(name, error, process.env["NOTIFY_SOCKET"] === undefined);

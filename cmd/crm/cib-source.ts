@@ -3,7 +3,7 @@ import type { CibFailure, CibRequest } from "../../internal/cib/mod.ts";
 import type { CibCall, CibReply } from "../../internal/node/mod.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { cibPath } from "./cib-choice.ts";
-import { callEngine, hasEngine, NOT_CONNECTED } from "./engine.ts";
+import { callCib, callEngine, hasEngine, NOT_CONNECTED } from "./engine.ts";
 
 /** Outcome of a request: the answer's XML, if it has any, and whether the CIB became another. */
 export interface CibAnswer {
@@ -40,11 +40,13 @@ function openLive(): Result<CibSource, CibFailure> {
 }
 
 /** What the engine answers, not parsed. */
-async function askLive(request: CibRequest): Promise<Result<CibReply, CibRefusal>> {
+async function askLive(
+  request: CibRequest,
+): Promise<Result<Omit<CibReply, "version">, CibRefusal>> {
   const { input, user, stamp: _stamp, nodePath: _nodePath, ...rest } = request;
   const call: CibCall = rest;
   if (input !== undefined) call.input = printXml(input);
-  const answer = await callEngine("cib", call, { user });
+  const answer = await callCib(call, user);
   if (answer.ok) return ok(answer.value);
   const { code, message, legacy } = answer.error;
   const failure = code === ExitCode.DISCONNECT ? NOT_CONNECTED : { code, message, legacy };

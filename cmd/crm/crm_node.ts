@@ -4,7 +4,7 @@ import { Paths, underRoot } from "../../internal/host/paths.ts";
 import type { ClusterInfo } from "../../internal/node/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { cibPath } from "./cib-choice.ts";
-import { callEngine } from "./engine.ts";
+import { callEngine, onlyUnsaved } from "./engine.ts";
 import { isGiven, lastValue, type OptionSpec, OUTPUT_OPTIONS } from "./options.ts";
 import { runTool, ToolError, type ToolRun } from "./tool.ts";
 
@@ -151,7 +151,7 @@ async function remove({ options }: ToolRun, target: string): Promise<number> {
   const id = /^\d+$/.test(target) ? Number(target) : undefined;
   const request = id === undefined ? { node: target } : { node: target, nodeId: id };
   const answer = await callEngine("removeNode", request);
-  if (answer.ok) return ExitCode.OK;
+  if (answer.ok || onlyUnsaved(answer.error)) return ExitCode.OK;
   const { code, message } = answer.error;
   const reason = code === ExitCode.DISCONNECT ? REFUSED : message;
   throw new ToolError(code, `Could not purge node ${target} from controller: ${reason}`);

@@ -1,11 +1,13 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { existsSync } from "node:fs";
-import { ExitCode } from "../../internal/base/mod.ts";
+import { ExitCode, ok, type Result } from "../../internal/base/mod.ts";
 import type { CibFailure } from "../../internal/cib/mod.ts";
 import { callEngine as callLocal } from "../../internal/host/local-client.ts";
 import { Paths, underRoot } from "../../internal/host/paths.ts";
+import type { CibCall, CibReply, LocalFailure } from "../../internal/node/mod.ts";
 import type { EngineStandIn } from "../../internal/pcs/mod.ts";
 import { errOut } from "../io.ts";
+import { noteUnsaved } from "../unsaved.ts";
 import { remoteRefusal } from "./cib-choice.ts";
 
 export const NOT_CONNECTED: CibFailure = {
@@ -39,6 +41,23 @@ export const callEngine: typeof callLocal = async (command, request, options) =>
   if (refusesRemote()) return { ok: false, error: NOT_CONNECTED };
   return (await standIn.getStore()?.(command, request)) ?? callLocal(command, request, options);
 };
+
+/** Whether a change was made, and only this node's disk refused it: that is noted for the end. */
+export function onlyUnsaved({ code, message }: LocalFailure): boolean {
+  if (code !== ExitCode.IOERR) return false;
+  noteUnsaved(message);
+  return true;
+}
+
+/** A request to the live CIB. */
+export async function callCib(
+  call: CibCall,
+  user?: string,
+): Promise<Result<Omit<CibReply, "version">, LocalFailure>> {
+  const answer = await callEngine("cib", call, { user });
+  if (answer.ok || call.operation === "query" || !onlyUnsaved(answer.error)) return answer;
+  return ok({ output: null, changed: true });
+}
 
 /** Whether the scheduler could decide otherwise on what the ACLs let the caller read. */
 export async function hasPartialView(): Promise<boolean> {

@@ -2,6 +2,7 @@ import { callEngine } from "../../internal/host/local-client.ts";
 import { absent, type Outcome, type PcsCall, Problem } from "../../internal/overview/mod.ts";
 import { type Output, predictPcs, readCommandLine, runPcs } from "../../internal/pcs/mod.ts";
 import { makeEnvironment } from "../pcs/environment.ts";
+import { takeUnsaved } from "../unsaved.ts";
 import { PATIENT } from "./cluster.ts";
 import { confined } from "./confined.ts";
 
@@ -22,8 +23,10 @@ export async function pcs({ argv, dryRun, files }: PcsCall): Promise<Outcome> {
   const env = confined(makeEnvironment(invocation), new Map(Object.entries(files)));
   const prediction = dryRun ? await predictPcs(invocation, env, output) : null;
   const code = prediction === null ? await runPcs(invocation, env, output) : prediction.code;
+  const unsaved = takeUnsaved();
   if (code !== 0)
     throw await refusal(printed.messages || printed.output || `pcs ended with ${code}`);
+  if (unsaved !== null) throw new Problem(422, "pcs", unsaved, "Do not send the command again.");
   return { ...printed, prediction };
 }
 

@@ -2,7 +2,7 @@ import { err, ok, type Result } from "../../internal/base/mod.ts";
 import { diffCib } from "../../internal/cib/mod.ts";
 import type { CibStore } from "../../internal/pcs/mod.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
-import { callEngine, hasPartialView } from "../crm/engine.ts";
+import { callCib, hasPartialView } from "../crm/engine.ts";
 
 /**
  * The running cluster's CIB, through the engine of this node. Changes go there as a patch without
@@ -17,7 +17,7 @@ export function liveCib(): CibStore {
       const patch = diffCib(before, after, { attributeOrder: true });
       if (patch === null) return ok(null);
       patch.first("version")?.remove();
-      const answer = await callEngine("cib", {
+      const answer = await callCib({
         operation: "apply_patch",
         input: printXml(patch),
       });
@@ -25,14 +25,14 @@ export function liveCib(): CibStore {
       return err(`Call failed: ${answer.error.message}\n`);
     },
     upgrade: async () => {
-      const answer = await callEngine("cib", { operation: "upgrade" });
+      const answer = await callCib({ operation: "upgrade" });
       return answer.ok ? readCib() : err(answer.error.message);
     },
   };
 }
 
 async function readCib(): Promise<Result<Element, string>> {
-  const answer = await callEngine("cib", { operation: "query" });
+  const answer = await callCib({ operation: "query" });
   if (!answer.ok || answer.value.output === null) return err("unable to get cib");
   const parsed = parseXml(answer.value.output);
   return parsed.ok ? ok(parsed.value) : err("unable to get cib");

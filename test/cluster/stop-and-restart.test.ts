@@ -78,6 +78,20 @@ function movesWhileOthersChange(admin: Administrator, folder: string): void {
   expect(admin.type("pcs constraint --full").output).not.toContain("cli-ban-news");
 }
 
+function finishesWithoutDisk(admin: Administrator): void {
+  const folder = "$MUSTER_ROOT/var/lib/pacemaker/cib";
+  const unsaved = refused("in effect, but this node could not save it");
+  admin.prepare(`rm -r ${folder}; touch ${folder}`);
+  expect(admin.type("pcs resource restart news")).toMatchObject({
+    ...unsaved,
+    actions: expect.stringMatching(/^stop news .*\nstart news /),
+  });
+  expect(admin.type("pcs resource move news")).toMatchObject(unsaved);
+  expect(admin.type("pcs constraint --full").output).not.toContain("cli-ban-news");
+  expect(admin.type("crm_attribute -N node1 -n other -v 4").code).toBe(74);
+  admin.prepare(`rm ${folder}; mkdir -p ${folder}`);
+}
+
 function takesBackFailedMove(admin: Administrator): void {
   admin.prepare("pcs resource create mail ocf:test:svc meta resource-stickiness=100");
   admin.prepare("pcs constraint location mail prefers node1=1; pcs resource relocate run mail");
@@ -104,6 +118,7 @@ test("restart, delete, disable and ban", async () => {
     restartsOneInstance(admin);
     tellsOfFailedRestart(admin);
     movesWhileOthersChange(admin, cluster.dir);
+    finishesWithoutDisk(admin);
     takesBackFailedMove(admin);
     keepsWhatCannotStop(admin);
   });
