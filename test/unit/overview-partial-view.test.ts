@@ -14,7 +14,8 @@ function seenWithout(isHidden: (id: string, name: string) => boolean, hosts = "n
     properties: "",
     node: () => pairs("instance_attributes", "master-a=1"),
   });
-  for (const each of [...cib.walk()]) if (isHidden(each.id, each.name)) each.remove();
+  const hidden = [...cib.walk()].filter(({ id, name }) => isHidden(id, name));
+  for (const each of hidden) each.remove();
   return judgePartialView(factsOf(unpackStatus(cib, TIME), "node1"));
 }
 
