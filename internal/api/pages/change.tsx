@@ -24,11 +24,21 @@ async function dryRun(visit: Visit, command: string): Promise<Outcome> {
   return JSON.parse(await runCommand(visit, callOf(command, true)));
 }
 
-/** What the administrator agrees to. */
+/**
+ * What the administrator agrees to. Steps are not enough: what ends with a fenced node takes none.
+ * Durations and added lines are left out, because they can differ from run to run.
+ */
 function planOf({ prediction }: Outcome): string {
-  const steps = prediction?.forecast?.steps.filter(({ anyway }) => !anyway) ?? [];
+  const { steps = [], outages = [], warnings = [] } = prediction?.forecast ?? {};
+  const caused = steps.filter(({ anyway }) => !anyway);
+  const removed = prediction?.configuration.filter((line) => line.startsWith("-")) ?? [];
   return digestOf(
-    steps.map(({ action, resource, node }) => `${action} ${resource} ${node}`).sort(),
+    [
+      ...caused.map(({ action, resource, node }) => `${action} ${resource} ${node}`),
+      ...outages.map(({ resource, part, from, to }) => `${resource} ${part} ${from} ${to}`),
+      ...warnings,
+      ...removed,
+    ].sort(),
   );
 }
 

@@ -359,6 +359,23 @@ describe("the page", () => {
     ).toContain("<h1>一切正常");
   });
 
+  const lost = { resource: "web", part: "service", from: "node1", to: null, duration: null };
+  test.each<[string, object, string[], number]>([
+    ["another outage", { outages: [lost] }, [], 409],
+    ["another warning", { warnings: ["node1 is up"] }, [], 409],
+    ["more to delete", {}, ['-   <primitive id="new"/>'], 409],
+    ["a later end of a ban", {}, ['+   <date_expression end="2030-01-01"/>'], 200],
+  ])("the same steps with %s", async (key, news, configuration, status) => {
+    const command = "pcs stonith fence node1";
+    const forecast = { steps: [], outages: [], placement: [], warnings: [], unknowns: [] };
+    const shown = { configuration: [], files: [], effects: [], unknowns: [], forecast };
+    outcome.prediction = shown;
+    const html = await (await post("/ui/dry-run", as("ann"), { command })).text();
+    const plan = /name="plan" value="(\w+)"/.exec(html)![1];
+    outcome.prediction = { ...shown, configuration, forecast: { ...forecast, ...news } };
+    expect((await post("/ui/do", as("ann"), { command, plan, key })).status).toBe(status);
+  });
+
   test("makes a change once, and only as its dry run foretold", async () => {
     const command = `pcs node attribute node1 'a=b c' "d=\\"e"`;
     const html = await (await post("/ui/dry-run", as("ann"), { command })).text();
