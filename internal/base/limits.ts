@@ -125,6 +125,8 @@ export const Limits = {
   attributeTableCharacters: 16 * 1024 * 1024,
   /** XML in a change by a user whom ACLs restrict. */
   restrictedInputCharacters: 4 * 1024 * 1024,
+  /** Steps to work out such a change, or a remote tool's transaction: about a second. */
+  changeSteps: 30_000_000,
   /** Time for which such a user's monitor may occupy a fence device: fencing waits behind it. */
   restrictedDeviceMs: 60_000,
   /** A tool's wait for fencing beyond its own timeout: devices and levels have theirs, and delays. */

@@ -1,5 +1,5 @@
 /** Whether a change of the CIB is within a user's rights. */
-import { Comment, type Element } from "../xml/mod.ts";
+import { Comment, Element } from "../xml/mod.ts";
 import { type Access, type AccessMap, accessOf, accessTo, aclEnabled, grantsOf } from "./acl.ts";
 import { accessAfter } from "./acl-creation.ts";
 import { misplacedInStatus } from "./acl-status.ts";
@@ -64,7 +64,7 @@ function allowed(a: Element, b: Element, judging: Judging, inherited: Access): b
   if (a === b) return true;
   const { map, created } = judging;
   const access = map.get(a) ?? inherited;
-  if (access !== "write" && (!sameAttributes(a, b) || remarks(a) !== remarks(b))) return false;
+  if (access !== "write" && (!sameAttributes(a, b) || !sameRemarks(a, b, map))) return false;
   // Under another name, or with another reference, it is another setting.
   const renamed = a.name === "nvpair" && a.get("name") !== b.get("name");
   if (renamed || a.get("id-ref") !== b.get("id-ref")) created.add(b);
@@ -90,13 +90,24 @@ function key(element: Element): string {
   return `${element.name} ${element.id}`;
 }
 
-/** The comments and text directly in an element. */
-function remarks(element: Element): string {
-  return element.children
-    .map((node) =>
-      node instanceof Comment ? `<!--${node.text}` : "name" in node ? "" : node.text.trim(),
-    )
-    .join("");
+/** Whether comments and text, blank too, are as they were among the children that may not be written. */
+function sameRemarks(a: Element, b: Element, map: AccessMap): boolean {
+  const fixed = new Set(
+    a
+      .elements()
+      .filter((child) => map.get(child) !== "write")
+      .map(key),
+  );
+  const remarks = ({ children }: Element): string => {
+    const passed = new Set<string>();
+    const found: unknown[] = [];
+    for (const node of children) {
+      if (!(node instanceof Element)) found.push([passed.size, node instanceof Comment, node.text]);
+      else if (fixed.has(key(node))) passed.add(key(node));
+    }
+    return JSON.stringify(found);
+  };
+  return remarks(a) === remarks(b);
 }
 
 /** Tools remove a group or a set that looks empty to them. A setting may go with its resource. */

@@ -1,5 +1,6 @@
 import { assert } from "../base/mod.ts";
 import { Element, type Node } from "../xml/mod.ts";
+import type { ChangeBudget } from "./change-budget.ts";
 
 /**
  * Changes a document by copying only the elements from the root to each change; everything else is
@@ -11,12 +12,14 @@ import { Element, type Node } from "../xml/mod.ts";
  * the old document changes.
  */
 export class Editor {
+  readonly budget: ChangeBudget | undefined;
   readonly #original: Element;
   #root: Element;
   readonly #copies = new Map<Element, Element>();
   readonly #own = new Set<Element>();
 
-  constructor(root: Element) {
+  constructor(root: Element, budget?: ChangeBudget) {
+    this.budget = budget;
     this.#original = root;
     this.#root = root;
   }

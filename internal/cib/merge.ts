@@ -54,8 +54,10 @@ export function findDeletable(
 
 /** Sets the attributes of `update` on the target and merges its children, creating what is missing. */
 function mergeInto(editor: Editor, target: Element, update: Element, scores: boolean): void {
+  editor.budget?.spendOnScan(editor.current(target), update.attributes.length / 2);
   for (const [name, value] of update.entries()) setAttribute(editor, target, name, value, scores);
   for (const child of update.children) {
+    editor.budget?.spendOnScan(editor.current(target));
     if (child instanceof Comment) mergeComment(editor, target, child);
     if (!(child instanceof Element)) continue;
     const existing = findChild(editor.current(target), child);
@@ -84,8 +86,9 @@ function idOf(element: Element): string | null {
 }
 
 function mergeComment(editor: Editor, target: Element, comment: Comment): void {
+  const text = comment.text.toLowerCase();
   const same = (other: unknown): boolean =>
-    other instanceof Comment && other.text.toLowerCase() === comment.text.toLowerCase();
+    other instanceof Comment && other.text.toLowerCase() === text;
   if (!editor.current(target).children.some(same)) editor.insert(target, new Comment(comment.text));
 }
 

@@ -2,6 +2,7 @@ import { CRM_FEATURE_SET, err, ok, type Result } from "../base/mod.ts";
 import { Element, findXPath, XPathLimitError } from "../xml/mod.ts";
 import { isPrivileged } from "./acl.ts";
 import { type View, viewOf } from "./acl-view.ts";
+import { type ChangeBudget, ChangeLimitError } from "./change-budget.ts";
 import { sameElement } from "./compare.ts";
 import { Editor } from "./editor.ts";
 import { type CibFailure, CibFailures } from "./failure.ts";
@@ -34,6 +35,8 @@ export interface ApplyOptions {
   ) => CibFailure | null;
   /** Only tells what would come of it: the CIB stays as it is, parent links too. */
   dryRun?: boolean;
+  /** Limits the work. For a trial on one node: members of older versions have no such limit. */
+  budget?: ChangeBudget;
   /** False places what a patch moves as version 0.1.0 did. */
   movesAside?: boolean;
   /** Deleting a `cib` without a scope deletes each whole section in it, as in version 0.1.0. */
@@ -79,7 +82,7 @@ export function applyCibRequest(
   try {
     return carryOut(cib, request, options);
   } catch (error) {
-    if (!(error instanceof XPathLimitError)) throw error;
+    if (!(error instanceof XPathLimitError || error instanceof ChangeLimitError)) throw error;
     return err({ ...CibFailures.tooCostly, message: error.message, output: null });
   }
 }
@@ -96,14 +99,16 @@ function carryOut(cib: Element, request: CibRequest, options: ApplyOptions): App
     return ok({ cib, changed: false, configChanged: false, output: found });
   }
   if (hasOutdatedMatches(cib, request, options)) return refuse(CibFailures.oldData);
+  if (request.input !== undefined) options.budget?.spendOnInput(request.input);
   const sight = sightOf(cib, request, options);
   if (isBlind(sight, request)) return refuse(CibFailures.accessDenied);
-  const editor = new Editor(cib);
+  const editor = new Editor(cib, options.budget);
   const step = change(editor, request, options, sight);
   if (step.failure !== null) return refuse(step.failure, step.output ?? null);
   const output = step.output ?? null;
   const around = step.around ?? null;
-  const unchanged = !editor.changed || (wholesale(request) && sameElement(cib, editor.root));
+  const unchanged =
+    !editor.changed || (mayPutBack(request, sight) && sameElement(cib, editor.root));
   // One who may only read must not count the epoch up by putting back what is there.
   if (unchanged && (around === null || sight.view !== null)) {
     return ok({ cib, changed: false, configChanged: false, output });
@@ -148,9 +153,9 @@ function isBlind({ view }: Sight, { input, operation }: CibRequest): boolean {
   );
 }
 
-/** Operations that put in something new whether or not it differs. */
-function wholesale({ operation }: CibRequest): boolean {
-  return operation === "replace" || operation === "apply_patch" || operation === "erase";
+/** Some operations write whether or not it differs. A merge that undoes itself would pass any ACL. */
+function mayPutBack({ operation }: CibRequest, { view }: Sight): boolean {
+  return view !== null || ["replace", "apply_patch", "erase"].includes(operation);
 }
 
 function isInConfiguration(element: Element): boolean {
@@ -279,6 +284,7 @@ function createObject(editor: Editor, section: Element | null, object: Element):
   if (section === null) return CibFailures.invalid;
   const id = object.get("id");
   const inside = editor.current(section);
+  editor.budget?.spendOnScan(inside);
   const taken = id === null ? inside.first(object.name) : inside.child(object.name, id);
   if (taken !== null) return CibFailures.exists;
   editor.insert(section, object.clone());
@@ -335,6 +341,7 @@ function remove(editor: Editor, request: CibRequest, options: ApplyOptions, sigh
   if (section === null) return DONE;
   const scoped = scopeOf(request) !== undefined || options.deletesSections === true;
   const wanted = scoped && input.name === section.name ? input.elements() : [input];
+  editor.budget?.spendOnSearches(section, wanted.length);
   for (const each of wanted) {
     const hidden = (element: Element): boolean => sight.view?.hides(element, each) === true;
     const victim = findDeletable(editor.current(section), each, hidden);

@@ -38,6 +38,8 @@ export function applyPatch(
   if (movesAside) for (const each of placed) setAside(editor, each);
   placed.sort((a, b) => a.position - b.position);
   for (const each of placed) {
+    const parent = each.kind === "move" ? each.node.parent : each.node;
+    if (parent instanceof Element) editor.budget?.spendOnScan(editor.current(parent));
     if (unseen !== undefined) each.position = positionAmongAll(editor, each, unseen);
     if (!place(editor, each)) failed = true;
   }
@@ -135,6 +137,7 @@ function findPath(editor: Editor, path: string, position: number): Node | null {
   let current: Node = root;
   for (let i = 1; i < steps.length; i++) {
     if (!(current instanceof Element)) return null;
+    editor.budget?.spendOnScan(current);
     const last = i === steps.length - 1;
     const next = findChild(current, steps[i]!, last ? position : -1);
     if (next === null) return null;

@@ -75,6 +75,7 @@ const BLANK = /[ \t\r\n]*/y;
 const CONTROL = /[\u0000-\u0008\u000b\u000c\u000e-\u001f]/;
 
 const NO_NAMES: readonly string[] = [];
+const MOST_SCANNED = 32;
 
 class Parser {
   #src: string;
@@ -82,6 +83,8 @@ class Parser {
   /** The element whose start tag was read last. */
   element!: Element;
   #scratch: string[] = [];
+  /** Of the attributes of a start tag that has many. */
+  #names: Set<string> | null = null;
   /** By name of the elements. */
   #layouts = new Map<string, Layouts>();
   #doctypeAllowed: boolean;
@@ -231,6 +234,7 @@ class Parser {
     }
     const attributes = this.#scratch;
     attributes.length = 0;
+    this.#names = null;
     let expected = layouts.latest?.names ?? NO_NAMES;
     for (;;) {
       const before = this.#pos;
@@ -289,15 +293,25 @@ class Parser {
     this.#pos += 1;
     this.#space();
     const value = this.#value(element, name, at);
-    for (let i = 0; i < attributes.length; i += 2) {
-      if (attributes[i] === name) {
-        throw new Malformed(`attribute ${name} of <${element}> is given twice`, at);
-      }
+    if (this.#isAmong(name, attributes)) {
+      throw new Malformed(`attribute ${name} of <${element}> is given twice`, at);
     }
     if (attributes.length >= Limits.xmlAttributes * 2) {
       throw new Malformed(`<${element}> has too many attributes`, at);
     }
     attributes.push(name, value);
+  }
+
+  /** A scan is quickest for the usual few; for thousands it would take seconds. */
+  #isAmong(name: string, attributes: string[]): boolean {
+    if (attributes.length > 2 * MOST_SCANNED) {
+      this.#names ??= new Set();
+      for (let i = 2 * this.#names.size; i < attributes.length; i += 2)
+        this.#names.add(attributes[i]!);
+      return this.#names.has(name);
+    }
+    for (let i = 0; i < attributes.length; i += 2) if (attributes[i] === name) return true;
+    return false;
   }
 
   /** A quoted value and what is behind it. `at`: where the attribute began. */
@@ -344,7 +358,7 @@ class Parser {
       if (body === undefined) throw new Malformed(`'${whole}' is no entity`, at);
       const name = body.slice(0, -1);
       if (name.startsWith("#")) return characterReference(name, at);
-      const value = ENTITIES[name];
+      const value = Object.hasOwn(ENTITIES, name) ? ENTITIES[name] : undefined;
       if (value === undefined) throw new Malformed(`entity '${name}' is not known`, at);
       return value;
     });

@@ -1,6 +1,12 @@
 /** Queries and changes of the CIB. */
 import { ExitCode, Limits } from "../../base/mod.ts";
-import { applyCibRequest, CibFailures, formatVersion, upgradeCib } from "../../cib/mod.ts";
+import {
+  applyCibRequest,
+  ChangeBudget,
+  CibFailures,
+  formatVersion,
+  upgradeCib,
+} from "../../cib/mod.ts";
 import { type Element, parseXml, printXml } from "../../xml/mod.ts";
 import { cibRules } from "../group/cib-rules.ts";
 import { fromWire, type WireRequest } from "../group/messages.ts";
@@ -87,7 +93,12 @@ function prepare(parts: Parts, call: CibCall, asked: Asked<"cib">, searches = 1)
 
 function tryFirst(parts: Parts, request: WireRequest, asked: Asked<"cib">): void {
   const { validate: _, ...rights } = cibRules;
-  const tried = applyCibRequest(parts.cib, fromWire(request)!, { ...rights, dryRun: true });
+  const limit = viewFor(parts.cib, asked.peer) && { budget: new ChangeBudget() };
+  const tried = applyCibRequest(parts.cib, fromWire(request)!, {
+    ...rights,
+    ...limit,
+    dryRun: true,
+  });
   if (!tried.ok) asked.answer(failed(tried.error));
   else if (tried.value.changed) change(parts, request, asked);
   else asked.answer(reply(parts, null, false));

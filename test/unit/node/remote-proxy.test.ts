@@ -81,6 +81,12 @@ test.each([
   ["an invalid result", create("<odd/>"), "root", -203],
   ["a step that is no change", command("cib_query", ""), "root", -95],
   ["too many steps", command("cib_bump", "").repeat(Limits.transactionSteps), "root", -95],
+  [
+    "too much work",
+    create("<a>".repeat(400) + "<a/>".repeat(30_000) + "</a>".repeat(400)),
+    "reader",
+    -7,
+  ],
   ["a user who only reads", "", "reader", -13],
 ])("a transaction with %s changes nothing", (_, step, user, rc) => {
   const tool = new StockTool("cib_rw").say(transaction(create(node("new1")), step), user);

@@ -37,6 +37,21 @@ describe("one who may only read", () => {
     expect(cluster.copies()).toEqual(before);
   });
 
+  test.each([
+    ["adds blank text", "replace", '<a><!--x--><!--y--><b n="1"/><![CDATA[  ]]></a>'],
+    ["joins comments", "replace", '<a><!--x<!--y--><b n="1"/></a>'],
+    ["moves a comment", "replace", '<a><!--x--><b n="1"/><!--y--></a>'],
+    ["undoes itself", "modify", '<a><b n="2"/><b n="1"/></a>'],
+  ])("leaves no trace by a change that %s", (_, operation, input) => {
+    const cluster = new GuardedCluster();
+    const held = '<a><!--x--><!--y--><b n="1"/></a>';
+    cluster.ask("root", "cib", { operation: "create", scope: "status", input: held });
+    const before = cluster.copies();
+    expect(before[1]).toContain(held);
+    cluster.ask("reader", "cib", { operation, scope: "status", input });
+    expect(cluster.copies()).toEqual(before);
+  });
+
   test("cannot claim another's name or groups", () => {
     const claims = { caller: { user: "root" }, user: "root", groups: ["ops"] };
     expect(new GuardedCluster().ask("reader", "cib", { ...STOP, ...claims })).toBe(DENIED);

@@ -19,3 +19,15 @@ test("what is dropped has to be well-formed all the same", () => {
   expect(parseXml("<a>&nosuch;</a>", { dropText: true }).ok).toBe(false);
   expect(parseXml("<a>\u0001</a>", { dropText: true }).ok).toBe(false);
 });
+
+test("a name that every object has is no entity", () => {
+  expect(parseXml("<a>&toString;</a>")).toMatchObject({
+    error: { message: "entity 'toString' is not known" },
+  });
+});
+
+test("an attribute that is given twice is found among many", () => {
+  const many = Array.from({ length: 100 }, (_, n) => ` a${n}=""`).join("");
+  expect(parseXml(`<a${many}><b${many}/></a>`).ok).toBe(true);
+  for (const again of ["a0", "a99"]) expect(parseXml(`<a${many} ${again}=""/>`).ok).toBe(false);
+});

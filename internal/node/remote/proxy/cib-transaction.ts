@@ -3,7 +3,7 @@
  * gets the difference as one patch, which fits only the version that was copied.
  */
 import { err, Limits, ok, type Result } from "../../../base/mod.ts";
-import { applyCibRequest, CibFailures, diffCib } from "../../../cib/mod.ts";
+import { applyCibRequest, ChangeBudget, CibFailures, diffCib } from "../../../cib/mod.ts";
 import { type Element, printXml } from "../../../xml/mod.ts";
 import { fromWire } from "../../group/messages.ts";
 import type { CibCall } from "../../tools/local.ts";
@@ -45,11 +45,12 @@ function attempt(tool: Tool, steps: CibCall[], attemptsLeft: number): void {
 
 /** Null when the steps change nothing; the error is the code of the first that fails. */
 function patchFor(before: Element, steps: CibCall[]): Result<Element | null, number> {
+  const budget = new ChangeBudget();
   let after = before;
   for (const step of steps) {
     const request = fromWire(step);
     if (request === null) return err(Rc.invalid);
-    const applied = applyCibRequest(after, request, {});
+    const applied = applyCibRequest(after, request, { budget });
     if (!applied.ok) return err(applied.error.legacy);
     after = applied.value.cib;
   }
