@@ -110,6 +110,11 @@ export function decodeKnetPing(b: Uint8Array): KnetPing | null {
   };
 }
 
+/** The link that a ping, a probe or an answer to them is about. Data names none. */
+export function knetLink(b: Uint8Array): number | null {
+  return b[1] === KnetType.data ? null : (b[6] ?? null);
+}
+
 /** The answer to a ping or a path MTU probe: the same bytes, our name, the answer's type. */
 export function knetAnswer(request: Uint8Array, me: number): Uint8Array {
   const probe = request[1] === KnetType.pmtud;

@@ -1,3 +1,4 @@
+import type { UdpSocket } from "../../host/udp.ts";
 import {
   BULK_HEADER,
   decodeBulk,
@@ -7,6 +8,7 @@ import {
   isBulk,
   KnetType,
   knetAnswer,
+  knetLink,
   knetNode,
   knetType,
 } from "../../wire/mod.ts";
@@ -37,7 +39,7 @@ export class KnetIntake {
   }
 
   /** One datagram. */
-  received(link: number, data: Uint8Array, from: string): void {
+  received(socket: UdpSocket, data: Uint8Array, from: string): void {
     this.#state.count("arrived");
     let at = 0;
     while (isBulk(data, at)) {
@@ -49,18 +51,18 @@ export class KnetIntake {
       if (at > 0) this.#state.count("arrived");
       at += BULK_HEADER + piece.payload.length;
       const host = this.#state.hosts.get(piece.node);
-      const path = pathOf(host, link);
-      if (host === undefined || path === undefined || !this.#mayCome(path, from)) {
+      const path = this.#pathFrom(host, socket, from, null);
+      if (host === undefined || path === undefined) {
         this.#state.count("dropped.unlisted");
         continue;
       }
       const unit = host.bulk.take(piece);
-      if (unit !== null) this.#sealed(link, unit, from);
+      if (unit !== null) this.#sealed(socket, unit, from);
     }
-    if (at < data.length) this.#sealed(link, at === 0 ? data : data.subarray(at), from);
+    if (at < data.length) this.#sealed(socket, at === 0 ? data : data.subarray(at), from);
   }
 
-  #sealed(link: number, data: Uint8Array, from: string): void {
+  #sealed(socket: UdpSocket, data: Uint8Array, from: string): void {
     const state = this.#state;
     const plain = state.keys.open(data);
     if (plain === null) {
@@ -69,9 +71,9 @@ export class KnetIntake {
     }
     const type = knetType(plain);
     const host = type === null ? undefined : state.hosts.get(knetNode(plain));
-    const path = pathOf(host, link);
+    const path = this.#pathFrom(host, socket, from, knetLink(plain));
     if (type === null) state.count("dropped.malformed");
-    else if (host === undefined || path === undefined || !this.#mayCome(path, from)) {
+    else if (host === undefined || path === undefined) {
       state.count("dropped.unlisted");
     } else if (state.ports.isCut(host.nodeId, path.address)) state.count("dropped.cut");
     else {
@@ -81,7 +83,20 @@ export class KnetIntake {
     }
   }
 
-  #mayCome(path: Path, from: string): boolean {
+  /** Of several links on one socket, the one that the packet names comes first. */
+  #pathFrom(
+    host: Host | undefined,
+    socket: UdpSocket,
+    from: string,
+    link: number | null,
+  ): Path | undefined {
+    const named = link === null ? undefined : pathOf(host, link);
+    if (named !== undefined && this.#mayCome(named, socket, from)) return named;
+    return host?.paths.find((path) => this.#mayCome(path, socket, from));
+  }
+
+  #mayCome(path: Path, socket: UdpSocket, from: string): boolean {
+    if (this.#state.links.get(path.link)?.socket !== socket) return false;
     if (from === path.text || from === path.address) return true;
     return !this.#state.config.settings.blockUnlistedIps || canonical(from) === path.address;
   }

@@ -4,16 +4,15 @@
  */
 import { type Host, type KnetState, type OwnLink, reachable } from "./knet-state.ts";
 
-/** Marks the links that are configured no more, and closes those that are in a new one's way. */
+/** Marks the links that are configured no more, and closes those whose number a new one takes. */
 export function retireLinks(state: KnetState): void {
   const { settings, addresses, me } = state.config;
   for (const own of state.links.values()) {
-    const byNumber = settings.links.find(({ link }) => link === own.link);
-    const byPlace = settings.links.find(
-      ({ link, port }) => port === own.port && addresses.get(me.nodeId)?.get(link) === own.address,
-    );
-    own.retired = byNumber === undefined;
-    if (byNumber !== byPlace) closeLink(state, own);
+    const wanted = settings.links.find(({ link }) => link === own.link);
+    own.retired = wanted === undefined;
+    if (wanted === undefined) continue;
+    const address = addresses.get(me.nodeId)?.get(own.link);
+    if (wanted.port !== own.port || address !== own.address) closeLink(state, own);
   }
 }
 
@@ -33,8 +32,8 @@ function needsRetired({ links }: KnetState, host: Host): boolean {
 }
 
 function closeLink({ links, hosts }: KnetState, own: OwnLink): void {
-  own.socket.close();
   links.delete(own.link);
+  if (!links.values().some(({ socket }) => socket === own.socket)) own.socket.close();
   // In the same step: no packet may choose a path whose link is gone.
   for (const host of hosts.values())
     host.paths = host.paths.filter(({ link }) => link !== own.link);

@@ -1,5 +1,6 @@
 import type { CmapValue, LinkSettings } from "../../corosync-conf/mod.ts";
 import type { LinkStatus } from "../../host/ring-calls.ts";
+import type { UdpSocket } from "../../host/udp.ts";
 import type { RingConfig, RingKeys } from "../../member/mod.ts";
 import {
   Assemblies,
@@ -47,12 +48,18 @@ export class KnetTransport implements HostTransport {
     const { me, addresses } = this.#state.config;
     const address = addresses.get(me.nodeId)?.get(link);
     if (address === undefined) return;
-    const socket = this.#state.ports.openSocket({
-      address,
-      port,
-      onData: (data, _, from) => this.#intake.received(link, data, from),
-      onError: () => this.#state.count("errors"),
-    });
+    // Links with one address and port share a socket, as in libknet.
+    const twin = this.#state.links
+      .values()
+      .find((own) => own.port === port && own.address === canonical(address));
+    const socket: UdpSocket =
+      twin?.socket ??
+      this.#state.ports.openSocket({
+        address,
+        port,
+        onData: (data, _, from) => this.#intake.received(socket, data, from),
+        onError: () => this.#state.count("errors"),
+      });
     const out = new LinkOut(socket);
     this.#state.links.set(link, {
       link,
