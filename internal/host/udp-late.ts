@@ -1,3 +1,4 @@
+import { watchInterface } from "./interface-watch.ts";
 import { openUdp, type UdpSocket } from "./udp.ts";
 
 const RETRY_MS = 500;
@@ -14,6 +15,7 @@ type Options = Parameters<typeof openUdp>[0] & {
  */
 export class LateUdpSocket implements UdpSocket {
   readonly #options: Options;
+  readonly #watch: Timer | undefined;
   #socket: UdpSocket | null = null;
   #joinRuns = false;
   #closed = false;
@@ -24,6 +26,12 @@ export class LateUdpSocket implements UdpSocket {
   constructor(options: Options) {
     this.#options = options;
     this.fault = this.#bind();
+    const scope = options.address.split("%")[1];
+    if (scope !== undefined)
+      this.#watch = watchInterface(
+        () => scope,
+        () => this.reopen(),
+      );
   }
 
   /** Rejects with the {@link fault}. */
@@ -53,6 +61,14 @@ export class LateUdpSocket implements UdpSocket {
     return null;
   }
 
+  /** Binds anew, unless it is still waiting to be bound. */
+  reopen(): void {
+    if (this.#socket === null) return;
+    this.#socket.close();
+    this.#socket = null;
+    void this.#bind();
+  }
+
   sendMany(packets: (Uint8Array | number | string)[]): void {
     this.#socket?.sendMany(packets);
   }
@@ -72,6 +88,7 @@ export class LateUdpSocket implements UdpSocket {
 
   close(): void {
     this.#closed = true;
+    clearInterval(this.#watch);
     this.#socket?.close();
     this.#socket = null;
   }

@@ -1,4 +1,5 @@
 import { dlopen, FFIType, ptr } from "bun:ffi";
+import { interfaceOf } from "./own-addresses.ts";
 
 const SOL_SOCKET = 1;
 const SO_SNDBUF = 7;
@@ -31,6 +32,9 @@ const REUSE_ADDRESS = 16;
 /** An error that waited on the socket is reported by one send; the next one goes through. */
 const SEND_ATTEMPTS = 3;
 
+/** A group that does not reach beyond one link can be bound only with a scope. */
+const LINK_GROUP = /^ff.[12]:/;
+
 const i32 = FFIType.i32;
 let libc: ReturnType<typeof openLibc> | null = null;
 
@@ -51,6 +55,14 @@ function getOption(fd: number, level: number, option: number): number {
   const value = new Int32Array(1);
   libc.getsockopt(fd, level, option, ptr(value), ptr(new Uint32Array([4])));
   return value[0]!;
+}
+
+/** IPv6 knows an interface not by its address but by a scope; without one the kernel takes any. */
+function scoped(address: string, own: string = address): string {
+  if (!address.includes(":") || address.includes("%")) return address;
+  const name = interfaceOf(own);
+  if (name === null) throw new Error(`no interface has ${own}`);
+  return `${address}%${name}`;
 }
 
 export interface UdpSocket {
@@ -88,7 +100,9 @@ export async function openUdp(options: {
   onError: (error: Error) => void;
 }): Promise<UdpSocket> {
   const socket = await Bun.udpSocket({
-    hostname: options.address,
+    hostname: LINK_GROUP.test(options.address)
+      ? scoped(options.address, options.heardOn)
+      : options.address,
     port: options.port,
     binaryType: "uint8array",
     // Several nodes of one machine may hear the same group.
@@ -99,9 +113,10 @@ export async function openUdp(options: {
     },
   });
   try {
-    if (options.heardOn !== undefined) socket.addMembership(options.address, options.heardOn);
+    if (options.heardOn !== undefined)
+      socket.addMembership(options.address, scoped(options.heardOn));
     if (options.multicast !== undefined) {
-      socket.setMulticastInterface(options.multicast.interface);
+      socket.setMulticastInterface(scoped(options.multicast.interface));
       socket.setMulticastTTL(options.multicast.ttl);
     }
   } catch (error) {

@@ -1,5 +1,6 @@
 import { isIPv6 } from "node:net";
-import type { UdpSocket } from "../../host/udp.ts";
+import { watchInterface } from "../../host/interface-watch.ts";
+import { interfaceOf } from "../../host/own-addresses.ts";
 import { LateUdpSocket } from "../../host/udp-late.ts";
 import type { RingConfig } from "../../member/mod.ts";
 import { resolveAll } from "../resolve.ts";
@@ -14,8 +15,11 @@ import { UnsealedTransport } from "./unsealed.ts";
  */
 export class UdpTransport extends UnsealedTransport {
   #group = "";
-  #sockets: { own: UdpSocket; group: UdpSocket; sender: UdpSocket } | null = null;
+  #sockets: Record<"own" | "group" | "sender", LateUdpSocket> | null = null;
   #toGroup: Batch = [];
+  #watch: Timer | undefined;
+  #interface: string | null = null;
+  #received = 0;
 
   /** Rejects with the bind error of the operating system. */
   static async open(
@@ -43,6 +47,23 @@ export class UdpTransport extends UnsealedTransport {
     const multicast = { interface: address, ttl };
     const sender = await LateUdpSocket.open({ ...common, address, port: port - 1, multicast });
     this.#sockets = { own, group, sender };
+    this.#watch = watchInterface(
+      () => this.#currentInterface(),
+      () => {
+        group.reopen();
+        sender.reopen();
+      },
+    );
+  }
+
+  /** Listing addresses may wait for a lock of the kernel, so a ring that hears its peers does not. */
+  #currentInterface(): string {
+    const received = this.peers.counts["received"]!;
+    if (this.#interface === null || received === this.#received) {
+      this.#interface = interfaceOf(this.peers.me.address);
+    }
+    this.#received = received;
+    return this.#interface ?? "";
   }
 
   broadcast(packet: Uint8Array): void {
@@ -64,6 +85,7 @@ export class UdpTransport extends UnsealedTransport {
   }
 
   close(): void {
+    clearInterval(this.#watch);
     this.flush();
     if (this.#sockets !== null) for (const s of Object.values(this.#sockets)) s.close();
     this.#sockets = null;

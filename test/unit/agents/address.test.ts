@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { builtinAgents } from "../../../agents/mod.ts";
 import { announcement } from "../../../internal/host/announcement.ts";
+import { hasNamespaces, inNamespace } from "../../harness/network-namespace.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "muster-address-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -13,25 +14,13 @@ const agent = builtinAgents["ocf:heartbeat:IPaddr2"]!;
 const path = join(folder, "IPaddr2");
 writeFileSync(path, "script" in agent ? agent.script : "", { mode: 0o755 });
 
-/** Unprivileged where the kernel lets users have namespaces. */
-function inNamespace(script: string): { code: number; output: string } {
-  const flags = process.getuid?.() === 0 ? "-n" : "-rn";
-  const child = Bun.spawnSync(["unshare", flags, "sh", "-c", script], {
-    env: { PATH: "/usr/sbin:/usr/bin:/sbin:/bin", OCF_RESOURCE_INSTANCE: "ip1" },
-    stderr: "pipe",
-  });
-  return { code: child.exitCode, output: child.stdout.toString() + child.stderr.toString() };
-}
-
-const possible =
-  Bun.which("unshare") !== null &&
-  Bun.which("ip") !== null &&
-  inNamespace("ip link add d0 type veth peer name d1").code === 0;
-if (!possible) console.log("SKIPPED: no network namespaces with veth here, so IPaddr2 is not run");
+if (!hasNamespaces)
+  console.log("SKIPPED: no network namespaces with veth here, so IPaddr2 is not run");
 
 /** Runs the agent's actions one after the other and tells their codes. */
 function actions(setup: string, parameters: string, words: string): string {
   return inNamespace(`${setup}
+    export OCF_RESOURCE_INSTANCE=ip1
     ${parameters} export OCF_RESKEY_ip OCF_RESKEY_nic OCF_RESKEY_cidr_netmask OCF_RESKEY_nodad
     for word in ${words}; do
       case $word in show) ip -o addr | grep -v ' lo ' ;; *) sh ${path} $word; echo "$word=$?" ;; esac
@@ -42,7 +31,7 @@ const NET =
   "ip link add d0 type veth peer name d1; ip link set d0 up; ip link set d1 up;" +
   "ip addr add 10.9.0.1/24 dev d0; ip -6 addr add fd00:9::1/64 dev d0 nodad;";
 
-describe.if(possible)("IPaddr2", () => {
+describe.if(hasNamespaces)("IPaddr2", () => {
   test("finds interface and prefix by the route; adds and removes once", () => {
     const output = actions(
       NET,
