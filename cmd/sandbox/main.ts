@@ -121,6 +121,11 @@ const commands: Record<string, Command> = {
   down: command({
     args: dir,
     run({ args }) {
+      if (args._.length > 0) {
+        throw new SandboxError(
+          `down removes a whole sandbox and takes no '${args._[0]}': name its folder with --dir, or shut one node down with 'stop'`,
+        );
+      }
       const where = folder(args);
       say(
         down(where) ? `removed the sandbox in ${where}` : `no sandbox in ${where}: nothing to do`,
@@ -238,7 +243,7 @@ export async function main(argv: string[]): Promise<number> {
     }
     const chosen = Object.hasOwn(commands, verb) ? commands[verb] : undefined;
     if (chosen === undefined) throw new SandboxError(`'${verb}' is no command; see --help`);
-    if (rest.includes("--help")) out(USAGE);
+    if (rest.includes("--help") || rest.includes("-h")) out(USAGE);
     else await chosen(rest);
     return 0;
   } catch (error) {
