@@ -1,14 +1,17 @@
 export { clusterStatusXml, type StatusReport, writeClusterStatus } from "./cluster-status.ts";
 export { type Explanation, explainResource, fromPartialView } from "./explain/explain.ts";
+export { lifetimeEnd } from "./explain/obstacles.ts";
 export { explanationText } from "./explain/text.ts";
 export type { NodeExplanation } from "./explain/verdict.ts";
 export { ClusterCopy } from "./forecast/cluster-copy.ts";
+export { membersCanFence } from "./forecast/fencing.ts";
 export { forecastOf } from "./forecast/forecast.ts";
 export { transientPair } from "./forecast/node-states.ts";
 export { placementOf, primitivesOf } from "./forecast/placement.ts";
 export { type Supposition, suppose } from "./forecast/suppose.ts";
 export { forecastParagraphs, paragraph } from "./forecast/text.ts";
 export type { Forecast, ForecastOutage, ForecastStep, Placement } from "./forecast/types.ts";
+export { walkGraph } from "./forecast/walk.ts";
 export { nodeSelected, SECTIONS, type Section, type ShowOptions } from "./options.ts";
 export { type HtmlOptions, htmlPage } from "./output/html-page.ts";
 export { HtmlSink } from "./output/html-sink.ts";

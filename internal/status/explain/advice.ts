@@ -1,5 +1,7 @@
 import type { WorkingSet } from "../../scheduler/mod.ts";
+import type { Element } from "../../xml/mod.ts";
 import { ClusterCopy } from "../forecast/cluster-copy.ts";
+import { membersCanFence } from "../forecast/fencing.ts";
 import type { Remedy } from "./remedies.ts";
 
 const COMMANDS_MAX = 6;
@@ -51,10 +53,11 @@ export class Adviser {
     if (this.exhausted) return null;
     const { cib, options, nodesByName } = this.#working;
     const targets = new Set<string>();
-    const canFence = (_cib: unknown, node: string) => {
+    const canFence = (current: Element, node: string) => {
       targets.add(node);
-      // Who has the time to ask about a lost node has found that fencing it does not work.
-      return nodesByName.get(node)?.online !== false;
+      if (nodesByName.get(node)?.online !== false) return true;
+      // Who has the time to ask about a lost node has found that the present devices do not fence it.
+      return !membersCanFence(cib, node, options) && membersCanFence(current, node, options);
     };
     const copy = new ClusterCopy(cib, { ...options, canFence });
     // The cluster is quicker than whoever types the next command.

@@ -1,8 +1,9 @@
 /** What holds a resource back whichever node it might use. */
 import { isTrue } from "../../base/mod.ts";
-import type { Resource, WorkingSet } from "../../scheduler/mod.ts";
+import type { Node, Resource, WorkingSet } from "../../scheduler/mod.ts";
+import { membersCanFence } from "../forecast/fencing.ts";
 import { pairsOf } from "../forecast/pairs.ts";
-import { lineage } from "../forecast/placement.ts";
+import { lineage, primitivesOf } from "../forecast/placement.ts";
 import { type Cause, nodeList } from "./cause.ts";
 import {
   cleanUp,
@@ -149,6 +150,18 @@ export function* unfenced(working: WorkingSet, resource: Resource): Iterable<Cau
     const waits =
       resource.activeOn.includes(node) ||
       (resource.needsFencing && resource.activeOn.length === 0 && resource.assignedTo !== null);
-    if (waits) yield { why: `${node.name} has to be fenced first`, remedies: [confirmDown(node)] };
+    if (waits) yield awaitedFencing(working, node);
   }
+}
+
+function awaitedFencing({ cib, options, resources }: WorkingSet, node: Node): Cause {
+  const why = `${node.name} has to be fenced first`;
+  if (membersCanFence(cib, node.name, options)) return { why, remedies: [confirmDown(node)] };
+  const disabled = resources
+    .flatMap(primitivesOf)
+    .filter((each) => each.cls === "stonith" && isDisabled(each));
+  return {
+    why: `${why}, and no enabled fence device can do that`,
+    remedies: [...disabled.flatMap((each) => resetMeta(cib, each, TARGET_ROLE)), confirmDown(node)],
+  };
 }

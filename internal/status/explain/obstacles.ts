@@ -140,16 +140,20 @@ function causeOf(spot: Spot, reason: ScoreReason, depth: number): Cause {
 function location({ working: { cib }, node }: Spot, id: string, why: string): Cause {
   const constraint = constraintOf(cib, id);
   const rule = constraint?.first("rule");
-  const limit =
-    rule?.get("boolean-op") === "or"
-      ? undefined
-      : rule?.elements("date_expression").find((each) => each.get("operation") === "lt");
+  const end = lifetimeEnd(rule ?? null);
   const named =
     why.replace(`'${id}'`, `'${constraint?.id ?? id}'`) + attributesOf(rule ?? null, node);
   return {
-    why: limit === undefined ? named : `${named}, which ends at ${limit.get("end")}`,
+    why: end === null ? named : `${named}, which ends at ${end}`,
     remedies: removeConstraint(cib, id),
   };
+}
+
+/** The date after which a rule never holds again, as it is written there. */
+export function lifetimeEnd(rule: Element | null): string | null {
+  if (rule === null || rule.get("boolean-op") === "or") return null;
+  const limit = rule.elements("date_expression").find((each) => each.get("operation") === "lt");
+  return limit?.get("end") ?? null;
 }
 
 /** What a rule goes by: a lost gateway shows nowhere else. */

@@ -30,11 +30,21 @@ export function explainNode(spot: Spot): NodeExplanation {
     why_not: whyNot || null,
     full: records.some(({ reason }) => reason.kind === "instance-limit"),
     to_change: [],
-    reasons: records.map(({ delta, reason }) => ({
-      score: formatScore(delta),
-      because: because(reason),
-    })),
+    reasons: records
+      .map(({ delta, reason }) => ({
+        score: formatScore(delta),
+        because: because(reason),
+      }))
+      .filter(isNoRepeatedBan),
   };
+}
+
+type Reason = NodeExplanation["reasons"][number];
+
+/** Each instance of a clone bans all others again. */
+function isNoRepeatedBan(reason: Reason, index: number, all: Reason[]): boolean {
+  const before = all[index - 1];
+  return before?.score !== "-INFINITY" || before.because !== reason.because;
 }
 
 function verdictOf(spot: Spot): [NodeExplanation["verdict"], string] {

@@ -26,6 +26,12 @@ const ban = `<rsc_location id="cli-ban-g-on-node1" rsc="g"><rule id="r" score="-
 const withK =
   '<rsc_colocation id="c" rsc="a" with-rsc="k" score="INFINITY"/><rsc_location id="l" rsc="k" node="node1" score="-INFINITY"/>';
 
+const lostWithDevice = (inner: string): Paper => ({
+  resources: `${a}<primitive id="f" class="stonith" type="fence_test">${inner}</primitive>`,
+  properties: "stonith-enabled=true",
+  event: (copy) => copy.loseNode("node1"),
+});
+
 /** A state, what is said of resource a or of node1 for it, and all commands that are advised. */
 const STATES: [Paper, string, ...string[]][] = [
   [
@@ -186,4 +192,26 @@ test("what ran on a lost remote node is not said to run", () => {
   });
   const [one] = explainResource(schedule(cib, { ...TIME, explain: true }).working, "a", "far");
   expect(one?.summary).toStartWith("a was last seen on far and is to ");
+});
+
+test.each([
+  [meta("target-role=Stopped"), "'pcs stonith enable f'"],
+  [pairs("instance_attributes", "pcmk_host_list=node2"), "'pcs stonith confirm node1'"],
+])("a lost node that no device can switch off: %s", (inner, command) => {
+  const { working } = schedule(paperCluster(lostWithDevice(inner)), { ...TIME, explain: true });
+  const [one] = explainResource(working, "a", "node2");
+  expect(one?.remarks.join()).toContain("no enabled fence device can do that");
+  expect(one?.to_change).toEqual([expect.stringContaining(command)]);
+});
+
+test("the threshold of a clone is one reason, however many instances it has", () => {
+  const cib = paperCluster({
+    resources: `<clone id="k">${a}</clone>`,
+    defaults: "migration-threshold=1",
+    event: fails("a:0"),
+  });
+  const [one] = explainResource(schedule(cib, { ...TIME, explain: true }).working, "a", "node1");
+  expect(one?.nodes[0]?.reasons.filter(({ because }) => because.includes("failed"))).toHaveLength(
+    1,
+  );
 });
