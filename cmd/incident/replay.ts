@@ -5,6 +5,7 @@ import {
   outageLines,
   type Timeline,
   timelineOf,
+  wasNotBegun,
 } from "../../internal/timeline/mod.ts";
 import type { Incident } from "./file.ts";
 
@@ -49,9 +50,10 @@ function told(decision: Decision): string[] {
   ];
 }
 
-function courseOf({ run, outcome, started, decided }: Decision): string {
+function courseOf(decision: Decision): string {
+  const { run, outcome, started, decided } = decision;
   if (run === null) return "not in the log";
-  if (outcome === null && started.length === 0)
-    return decided.length === 0 ? "nothing to do" : "not begun";
+  if (wasNotBegun(decision)) return "not begun";
+  if (outcome === null && started.length === 0) return "nothing to do";
   return `${outcome ?? "its end is not in the log"}; ${started.length} of ${decided.length} actions started`;
 }

@@ -141,7 +141,10 @@ function ofChange(change: Change, { settings }: Facts): Cause {
   const inForce = restricting.filter(({ name, value }) =>
     settings.values().some((now) => now.name === name && now.value === value),
   );
-  const remedy = inForce.map(({ undo }) => `it is still in force; if it is not wanted: '${undo}'`);
+  const remedy = inForce.map(
+    ({ undo, end }) =>
+      `it is ${end ? `set to end at ${end}` : "still in force"}; if it is not wanted: '${undo}'`,
+  );
   return { atMs: change.atMs, text: changeText(change, 3), remedy, isFault: false };
 }
 

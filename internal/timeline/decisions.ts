@@ -1,7 +1,7 @@
 /** The runs of the scheduler that a DC's log tells of, each made again from its input. */
 import { upgradeCib } from "../cib/mod.ts";
 import { schedule, type WorkingSet } from "../scheduler/mod.ts";
-import { plannedChanges, TextSink, writeTransition } from "../status/mod.ts";
+import { plannedChanges, TextSink, walkGraph, writeTransition } from "../status/mod.ts";
 import { type Element, parseXml } from "../xml/mod.ts";
 import type { Line } from "./log-lines.ts";
 import { idOf, type Snapshot, snapshotOf } from "./snapshot.ts";
@@ -74,6 +74,11 @@ export function decisionsOf(
   });
 }
 
+/** Something new came, or the DC ended, before its first action. */
+export function wasNotBegun({ run, outcome, started, decided }: Decision): boolean {
+  return run !== null && outcome === null && started.length === 0 && decided.length > 0;
+}
+
 /** By input file. Their names come round again, so the last run with a name counts. */
 function loggedRuns(lines: Line[]): Map<string, Logged> {
   const runs = new Map<string, Logged>();
@@ -130,9 +135,9 @@ function replay({ xml, savedMs, localOffset = 0 }: Saved, byFirstRelease: boolea
   });
 }
 
-/** What is done to somebody; pseudo-events and the DC's own bookkeeping are left out. */
+/** What is done to somebody: no pseudo-events, no bookkeeping of the DC, nothing that is blocked. */
 function actionsOf(graph: Element): string[] {
-  const actions = graph.descendants("action_set").flatMap((set) => set.elements());
+  const actions = walkGraph(graph, () => true).map(({ action }) => action.element);
   return actions.flatMap((action) => {
     const operation = action.get("operation") ?? "";
     // The log names the node that is asked: for a remote node, its driver.

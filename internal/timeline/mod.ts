@@ -1,4 +1,4 @@
-export type { Decision } from "./decisions.ts";
+export { type Decision, wasNotBegun } from "./decisions.ts";
 export { factsOf } from "./facts.ts";
 export { eventLines, outageLines } from "./text.ts";
 export { timelineOf } from "./timeline.ts";

@@ -1,6 +1,7 @@
 /** Gaps that have one cause are one outage. */
 import { type Cause, Causes, ofFailure } from "./causes.ts";
 import { changeText } from "./changes.ts";
+import { wasNotBegun } from "./decisions.ts";
 import { decisionItems, fencingText } from "./events.ts";
 import type { Facts } from "./facts.ts";
 import { type Gap, gapsOf } from "./gaps.ts";
@@ -84,7 +85,8 @@ function responseOf(episode: Episode, failures: Cause[], facts: Facts): string[]
   const { cause, gaps } = episode;
   const ids = new Set(gaps.flatMap(({ resource }) => facts.places.get(resource)?.ids ?? resource));
   const concerns = (text: string): boolean => text.split(/[^\w.-]+/).some((word) => ids.has(word));
-  const decided = during(episode, facts.decisions).flatMap(({ atMs, summary }) => {
+  const begun = during(episode, facts.decisions).filter((each) => !wasNotBegun(each));
+  const decided = begun.flatMap(({ atMs, summary }) => {
     const items = decisionItems(summary).filter(concerns);
     return items.length === 0 ? [] : [{ atMs, text: `decided: ${someOf(items, 2)}` }];
   });

@@ -1,5 +1,6 @@
 /** A configuration as a flat list of things that can be named, and how two such lists differ. */
 import { isTrue } from "../base/mod.ts";
+import { lifetimeEnd } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 export interface Setting {
@@ -8,6 +9,8 @@ export interface Setting {
   value: string;
   /** The command that takes it back, if it can keep a service from running somewhere. */
   undo: string | null;
+  /** When a constraint ends by itself. */
+  end?: string | null;
 }
 
 export type Settings = Map<string, Setting>;
@@ -72,6 +75,7 @@ function constraint(element: Element): Setting {
     name: `constraint ${id}`,
     value: plainBan && resource ? `${resource} is banned from ${node}` : all,
     undo: id.startsWith("cli-") ? `pcs resource clear ${resource}` : `pcs constraint delete ${id}`,
+    end: lifetimeEnd(element.first("rule")),
   };
 }
 

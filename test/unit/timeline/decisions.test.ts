@@ -1,0 +1,64 @@
+import { expect, test } from "bun:test";
+import { setPair } from "../../../internal/status/forecast/pairs.ts";
+import { factsOf, type NodeRecords } from "../../../internal/timeline/mod.ts";
+import { type Element, printXml } from "../../../internal/xml/mod.ts";
+import { meta, paperCluster, service } from "../../harness/paper-cluster.ts";
+import { BEGIN_MS, NOW_MS, operation, records, type Said, timeline } from "./records.ts";
+
+const STARTED = operation(1, "db_start_0", "node1");
+const CALCULATED: Said = [11, "Calculated transition 1, saving inputs in /x/pe-input-1.zst"];
+
+function decidedOn(cib: Element, said: Said[]): NodeRecords {
+  const inputs = [{ file: "pe-input-1.zst", savedMs: BEGIN_MS + 11_000, xml: printXml(cib) }];
+  return { ...records("node1", said), inputs };
+}
+
+test("what waits behind a blocked stop is not missed in a complete transition", () => {
+  const cib = paperCluster({
+    resources: `<clone id="k">${meta("promotable=true")}${service("db")}</clone>
+      <group id="g">${service("ip")}${service("fs")}${service("web")}</group>`,
+    constraints: `<rsc_order id="o" first="k" first-action="promote" then="g" then-action="start"/>
+      <rsc_colocation id="c" rsc="g" with-rsc="k" with-rsc-role="Promoted" score="INFINITY"/>`,
+    event: (copy) => {
+      copy.setAttribute("node1", "master-db", "10");
+      copy.settle();
+      copy.setAttribute("node1", "standby", "on");
+    },
+  });
+  setPair(cib.byId("fs")!, "meta_attributes", "is-managed", "false");
+  const part = decidedOn(cib, [STARTED, CALCULATED, [12, "Transition 1 (Complete=1): Complete"]]);
+  expect(factsOf([part], NOW_MS).decisions[0]?.absent).toEqual(["stop web_stop_0 on node1"]);
+});
+
+test("a decision that was dropped before it began is no response to an outage", () => {
+  const cib = paperCluster({ resources: service("db"), event: (copy) => copy.stopNode("node1") });
+  const said = [
+    STARTED,
+    operation(10, "db_monitor_10000", "node1", "failed: Not running"),
+    CALCULATED,
+  ];
+  const response = (...more: Said[]) =>
+    timeline(decidedOn(cib, [...said, ...more])).outages[0]?.response;
+  expect(response()).toEqual([]);
+  expect(response([12, "Initiating stop operation db_stop_0 on node1"])).toEqual([
+    "decided: Move db (node1 -> node2)",
+  ]);
+});
+
+test("a ban with a lifetime is not said to be still in force", () => {
+  const ban = `<rsc_location id="cli-ban-db-on-node1" rsc="db"><rule id="r" score="-INFINITY">
+    <date_expression id="d" operation="lt" end="2027-01-01 00:01:00Z"/></rule></rsc_location>`;
+  const history = ["", ban].map((constraints, i) => ({
+    file: `cib-${i}.raw`,
+    savedMs: BEGIN_MS + i * 10_000,
+    xml: printXml(paperCluster({ resources: service("db"), constraints }).set("epoch", String(i))),
+  }));
+  const said: Said[] = [
+    STARTED,
+    [10, "Configuration 0.1.0 by root on node1"],
+    operation(11, "db_stop_0", "node1"),
+  ];
+  expect(timeline({ ...records("node1", said), history }).outages[0]?.remedy[0]).toStartWith(
+    "it is set to end at 2027-01-01 00:01:00Z;",
+  );
+});
