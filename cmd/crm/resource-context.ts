@@ -135,3 +135,17 @@ export function refuseInstance(call: ResourceCall): void {
   if (!id.includes(":") || !requireResource(call).top().isClone) return;
   throw failure(ExitCode.INVALID_PARAM, `Cannot operate on clone resource instance '${id}'`);
 }
+
+/** Gives `undo` after a change. One that fails is undone at once: it may be in effect, or part of it. */
+export async function undoable(
+  change: Promise<void>,
+  undo: () => Promise<void>,
+): Promise<() => Promise<void>> {
+  try {
+    await change;
+    return undo;
+  } catch (error) {
+    await undo().catch(() => undefined);
+    throw error;
+  }
+}

@@ -25,6 +25,7 @@ import {
   requireResource,
   resourceId,
   tell,
+  undoable,
 } from "./resource-context.ts";
 import { change } from "./resource-edit.ts";
 import { ToolError } from "./tool.ts";
@@ -205,8 +206,10 @@ export async function banForNow(
   const constraint = call.cib.byId(usual) === null ? usual : `${usual}-restart`;
   const placing = { ...placingOf(call), id };
   const until = endOf(call, placing.lifetime);
-  await constrain(call, { ...placing, until }, node, "-INFINITY", constraint, banIds(constraint));
-  return () => removeLocation(call, constraint);
+  return undoable(
+    constrain(call, { ...placing, until }, node, "-INFINITY", constraint, banIds(constraint)),
+    () => removeLocation(call, constraint),
+  );
 }
 
 function removeLocation(call: ResourceCall, id: string): Promise<void> {

@@ -8,6 +8,7 @@ import {
   type ResourceCall,
   requireResource,
   resourceId,
+  undoable,
 } from "./resource-context.ts";
 import { configured, deletePair, setPair } from "./resource-edit.ts";
 import { settle } from "./resource-live.ts";
@@ -132,8 +133,10 @@ async function disableForNow(call: ResourceCall, id: string): Promise<() => Prom
   const owners = [...top.walk()]
     .map((owner) => ({ owner, role: targetRole(owner)?.get("value") ?? null }))
     .filter(({ owner, role }) => owner === top || role !== null);
-  for (const { owner } of owners) await setPair(call, owner, META, TARGET_ROLE, "stopped");
-  return async () => {
+  const disable = async (): Promise<void> => {
+    for (const { owner } of owners) await setPair(call, owner, META, TARGET_ROLE, "stopped");
+  };
+  return undoable(disable(), async () => {
     const now = await openResourceCall(call.tool);
     for (const { owner, role } of owners) {
       const pair = targetRole(configured(now, owner.id));
@@ -141,7 +144,7 @@ async function disableForNow(call: ResourceCall, id: string): Promise<() => Prom
       if (role === null) await deletePair(now, owner.id, pair);
       else await setPair(now, owner, META, TARGET_ROLE, role);
     }
-  };
+  });
 }
 
 function targetRole(owner: Element | null): Element | undefined {

@@ -92,6 +92,18 @@ function finishesWithoutDisk(admin: Administrator): void {
   admin.prepare(`rm ${folder}; mkdir -p ${folder}`);
 }
 
+function takesBackRefusedRestart(admin: Administrator): void {
+  admin.prepare(`pcs resource create till ocf:test:svc meta target-role=Started --group shop
+    pcs acl role create groups read xpath /cib write xpath //group/meta_attributes
+    pcs acl user create nobody groups; pcs acl enable`);
+  expect(admin.type("CIB_user=nobody crm_resource --restart -r shop")).toMatchObject({
+    code: 4,
+    output: expect.stringContaining("Set 'shop' option"),
+  });
+  admin.prepare("pcs acl disable");
+  expect(admin.type("pcs resource config shop").output).not.toContain("target-role=stopped");
+}
+
 function takesBackFailedMove(admin: Administrator): void {
   admin.prepare("pcs resource create mail ocf:test:svc meta resource-stickiness=100");
   admin.prepare("pcs constraint location mail prefers node1=1; pcs resource relocate run mail");
@@ -119,6 +131,7 @@ test("restart, delete, disable and ban", async () => {
     tellsOfFailedRestart(admin);
     movesWhileOthersChange(admin, cluster.dir);
     finishesWithoutDisk(admin);
+    takesBackRefusedRestart(admin);
     takesBackFailedMove(admin);
     keepsWhatCannotStop(admin);
   });
