@@ -50,7 +50,9 @@ export class SystemdBus {
         if (!(error instanceof DbusError && PASSING.test(error.error))) throw error;
         // The systemd that comes back may know nothing of our subscription.
         connection?.close();
-        if (over() || sent >= sends || !existsSync(this.#paths.units)) throw error;
+        if (!existsSync(this.#paths.units))
+          throw new DbusError(`${SYSTEMD}.NoSuchUnit`, "systemd does not run this machine");
+        if (over() || sent >= sends) throw error;
       }
     }
   }

@@ -15,6 +15,9 @@ const PATIENCE_MS = 60_000;
 /** Others start jobs too: only the last few can be ours. */
 const MOST_ENDED = 256;
 
+/** The error for a name that no unit can have, such as a template without its instance. */
+export const INVALID_NAME = `${SYSTEMD}.InvalidName`;
+
 const NOT_UP = ["inactive", "failed", "maintenance", "activating", "deactivating", "not-found", ""];
 
 /** systemd has ever more words for a unit that is up: active, reloading, refreshing. */
@@ -109,7 +112,11 @@ export class SystemdManager {
 
   /** Gives the unit's path. */
   async #load(unit: string, over: Over): Promise<string> {
-    const reply = await this.#bus.call({ ...MANAGER, member: "LoadUnit", arguments: [unit] }, over);
+    const call = { ...MANAGER, member: "LoadUnit", arguments: [unit] };
+    const reply = await this.#bus.call(call, over).catch((error: unknown) => {
+      const refused = error instanceof DbusError && error.error.endsWith(".InvalidArgs");
+      throw refused ? new DbusError(INVALID_NAME, error.message) : error;
+    });
     return new Reader(reply.body).string();
   }
 

@@ -8,7 +8,7 @@ import { DbusError, SYSTEM_BUS } from "./dbus.ts";
 import { Paths, rootPrefix } from "./paths.ts";
 import { type Over, SYSTEMD, type SystemdPaths } from "./systemd-bus.ts";
 import { type DropInPaths, DropIns } from "./systemd-drop-ins.ts";
-import { isUp, SystemdManager } from "./systemd-manager.ts";
+import { INVALID_NAME, isUp, SystemdManager } from "./systemd-manager.ts";
 import { isDraining, shutsDown, unitsAfterTarget } from "./systemd-order.ts";
 import { EarlyDeaths, PROOF_MS } from "./systemd-starts.ts";
 
@@ -94,7 +94,7 @@ function notFound(unit: string): DbusError {
 }
 
 function isMissing(error: unknown): boolean {
-  return error instanceof DbusError && /\.(NoSuchUnit|LoadFailed)$/.test(error.error);
+  return error instanceof DbusError && /\.(NoSuchUnit|LoadFailed|InvalidName)$/.test(error.error);
 }
 
 function failure(error: unknown): Omit<RunOutcome, "runMs" | "stdout" | "stderr"> {
@@ -139,6 +139,7 @@ const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
     try {
       if (await exists(task)) await runJob(task, "StopUnit");
     } catch (error) {
+      if (error instanceof DbusError && error.error === INVALID_NAME) return Ocf.ok;
       // systemd refuses to stop an inactive unit whose file has a mistake.
       if (!isMissing(error)) throw error;
     }

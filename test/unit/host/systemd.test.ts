@@ -212,3 +212,29 @@ test("nor for a unit that the shutdown stops first, and the cluster later", asyn
   systemd.shutsDown = true;
   expect([await run("stop", 8000), systemd.state]).toEqual([0, "inactive"]);
 }, 30_000);
+
+const INVALID_ARGS = "org.freedesktop.DBus.Error.InvalidArgs";
+
+/** ENOENT means "not installed"; after any other failure the cluster orders a stop. */
+function probeErrno(): Promise<string | undefined> {
+  const job = { type: "run-unit", run: "", unit: "a@.service", operation: "status" } as const;
+  return new Promise((resolve) =>
+    units.run({ ...job, timeoutMs: 60_000 }, ({ errno }) => resolve(errno)),
+  );
+}
+
+test("a name that no unit can have is not installed, and its stop succeeds", async () => {
+  systemd.troubles["LoadUnit"] = Array(9).fill(INVALID_ARGS);
+  expect([await probeErrno(), await run("stop")]).toEqual(["ENOENT", 0]);
+});
+
+test("a stop that is refused for its arguments has failed", async () => {
+  systemd.state = "active";
+  systemd.troubles["StopUnit"] = [INVALID_ARGS];
+  expect(await run("stop")).toBe("failed");
+});
+
+test("on a machine without systemd no unit is installed", async () => {
+  for (const name of ["bus", "units"]) rmSync(at(name), { recursive: true });
+  expect(await probeErrno()).toBe("ENOENT");
+});
