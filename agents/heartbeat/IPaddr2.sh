@@ -148,7 +148,7 @@ END
 }
 
 is_true() {
-    case $1 in true | TRUE | True | yes | on | 1) return 0 ;; esac
+    case $1 in true | TRUE | True | yes | YES | ja | on | ON | 1) return 0 ;; esac
     return 1
 }
 
@@ -167,10 +167,19 @@ run_ip() {
 # Prints "INTERFACE ADDRESS/PREFIX FLAGS" of each interface that has the address.
 # ip compares the addresses, so that the spelling does not matter.
 holders() {
-    is_true "$OCF_RESKEY_lvs_support" && spared=lo || spared=
     run_ip -o -f "$family" addr show to "$address/$whole" ${OCF_RESKEY_nic:+dev "$OCF_RESKEY_nic"} 2>/dev/null |
-        awk -v spared="$spared" '$2 != spared { print $2, $4, $0 }'
+        while read -r _ holder _ details; do
+            if [ "$holder" != lo ] || belongs_on_lo; then echo "$holder $details"; fi
+        done
 }
+
+# Servers behind a load balancer keep a copy of its address on lo, which is not ours.
+belongs_on_lo() (
+    [ "$OCF_RESKEY_nic" = lo ] && return 0
+    is_true "$OCF_RESKEY_lvs_support" && return 1
+    find_interface
+    [ "${nic:-lo}" = lo ]
+)
 
 held() {
     found=$(holders)
@@ -193,10 +202,10 @@ find_interface() {
     prefix=$OCF_RESKEY_cidr_netmask
     [ -n "$nic" ] && [ -n "$prefix" ] && return 0
     route=$(run_ip -o -f "$family" route list match "$address" ${nic:+dev "$nic"} scope link |
-        grep -v '^default' | sort -t/ -k2 -rn | head -1)
+        grep -Ev '^(default|unreachable|prohibit|blackhole)' | sort -s -t/ -k2,2nr | head -1)
     [ "$family" = inet6 ] && [ -z "$route" ] &&
         route=$(run_ip -o -f inet6 route list match "$address" ${nic:+dev "$nic"} |
-            grep -v '^default' | head -1)
+            grep -Ev '^(default|unreachable|prohibit|blackhole)' | head -1)
     case $address in 127.*) : "${route:=127.0.0.0/8 dev lo}" ;; esac
     [ -n "$nic" ] || nic=$(echo "$route" | sed -n 's/.* dev \([^ ]*\).*/\1/p')
     if [ -z "$prefix" ]; then

@@ -6,14 +6,15 @@ const SOCK_RAW = 3;
 const ADDRESS_BYTES = 20;
 
 /**
- * Sends Ethernet frames on an interface, all of them `count` times. Needs CAP_NET_RAW; throws an
- * Error that says what failed.
+ * Sends Ethernet frames on an interface, all of them `count` times, or until they are outdated.
+ * Needs CAP_NET_RAW; throws an Error that says what failed.
  */
 export async function sendFrames(
   nic: string,
   frames: Uint8Array[],
   count: number,
   intervalMs: number,
+  outdated: () => boolean,
 ): Promise<void> {
   const index = Number((await Bun.file(`/sys/class/net/${nic}/ifindex`).text()).trim());
   const { symbols, close } = dlopen("libc.so.6", {
@@ -33,6 +34,7 @@ export async function sendFrames(
     address.writeInt32LE(index, 4);
     for (let round = 0; round < count; round++) {
       if (round > 0) await Bun.sleep(intervalMs);
+      if (round > 0 && outdated()) return;
       for (const frame of frames) {
         const sent = symbols.sendto(
           fd,

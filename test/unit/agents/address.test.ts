@@ -74,6 +74,42 @@ describe.if(hasNamespaces)("IPaddr2", () => {
     },
   );
 
+  test("a copy on lo is not the cluster's, unless the address belongs there", () => {
+    const setup = `${NET} ip addr add 10.9.0.7/32 dev lo;`;
+    const copy = `${setup} export OCF_RESKEY_ip=10.9.0.7; sh ${path} stop; ip addr show lo`;
+    expect(inNamespace(copy).output).toContain("10.9.0.7/32");
+    for (const parameters of [
+      "OCF_RESKEY_ip=10.9.0.7;",
+      "OCF_RESKEY_ip=127.0.0.7;",
+      "export OCF_RESKEY_ip=10.9.0.8 OCF_RESKEY_nic=lo OCF_RESKEY_lvs_support=true;",
+    ]) {
+      const output = actions(setup, parameters, "monitor start monitor stop monitor");
+      expect(output).toBe("monitor=7\nstart=0\nmonitor=0\nstop=0\nmonitor=7\n");
+    }
+  }, 60_000);
+
+  test("of two routes the one with the lower metric counts; an unreachable one never", () => {
+    const setup = `${NET} ip addr add 10.9.0.2/24 dev d1 metric 600;`;
+    expect(actions(setup, "OCF_RESKEY_ip=10.9.0.7;", "start show")).toMatch(/d0 +inet 10.9.0.7/);
+    const closed = "ip link set lo up; ip route add unreachable fd00:8::/48;";
+    expect(actions(closed, "OCF_RESKEY_ip=fd00:8::7;", "start")).toContain("start=1");
+  });
+
+  test.each(["YES", "ON"])("%s is true", (word) => {
+    const parameters = `export OCF_RESKEY_ip=10.9.0.7 OCF_RESKEY_noprefixroute=${word};`;
+    expect(actions(NET, parameters, "start show")).toContain("noprefixroute");
+  });
+
+  test("only an address that is still here is announced again", () => {
+    const muster = `${process.execPath} ${join(import.meta.dir, "../../../cmd/main.ts")}`;
+    const { output } = inNamespace(`ip link set lo up; ip addr add fd00:9::7/128 dev lo nodad
+      for address in FD00:0009::7 fd00:9::8 127.0.0.1; do
+        ${muster} announce-address lo $address 5 1
+        awk '$1 == "lo:" { print $11 }' /proc/net/dev
+      done`);
+    expect(output).toBe("5\n6\n16\n");
+  }, 60_000);
+
   test("interface and prefix as given; several addresses side by side", () => {
     const parameters = "OCF_RESKEY_ip=192.168.5.5; OCF_RESKEY_nic=d1; OCF_RESKEY_cidr_netmask=32;";
     const output = actions(NET, parameters, "start show monitor stop");
