@@ -19,8 +19,7 @@ function print(node: Node, out: string[], pretty: boolean, depth: number): void 
   const indent = pretty ? "  ".repeat(depth) : "";
   const end = pretty ? "\n" : "";
   if (node instanceof Text) {
-    // A CDATA section may have brought what the parser refuses in text.
-    out.push(escapeText(xmlSafe(node.text)));
+    out.push(escapeText(node.text));
     return;
   }
   if (node instanceof Comment) {
@@ -60,6 +59,7 @@ function numbered(control: string): string {
   return `&#x${control.charCodeAt(0).toString(16).toUpperCase().padStart(2, "0")};`;
 }
 
+/** A CDATA section or an agent may have brought what the parser refuses in text. */
 export function escapeText(value: string): string {
-  return value.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
+  return xmlSafe(value).replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
 }
