@@ -99,7 +99,7 @@ own_speed() {
 # The interface with the narrowest network around the address.
 interface_of() {
     case $1 in *:*) family=-6 ;; *) family=-4 ;; esac
-    ip -o $family route list match "$1" | grep -v -e '^default' -e ' via ' | sort -t/ -k2 -rn |
+    ip -o $family route list match "$1" | grep -v -e '^default' -e ' via ' | sort -s -t/ -k2,2nr |
         sed -n '1s/.* dev \([^ ]*\).*/\1/p'
 }
 
