@@ -48,3 +48,11 @@ function goingBy({ cib }: WorkingSet, attribute: string): string[] {
     )
     .map((location) => location.get("rsc") ?? `what constraint '${location.id}' names`);
 }
+
+/** A demotion is recorded with the new parameters, so a decision right after it sees no change. */
+export function* restartDoubts(node: Node, demoted: string): Iterable<string> {
+  const instance = node.active.find((each) => each.nameInHistory === demoted);
+  if (instance?.assignedTo !== node) return;
+  if (instance.actions.some(({ reason }) => reason?.kind === "definition-changed"))
+    yield `Whether ${demoted} restarts on ${node.name}: if its agent changes the promotion score while it demotes, it runs on with the old parameters until 'pcs resource restart'.`;
+}

@@ -11,15 +11,22 @@ import {
 } from "../../scheduler/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { AmbiguousNode, StatusWriter } from "../simulate/status-writer.ts";
+import { restartDoubts } from "./agent-attributes.ts";
 import { Journal } from "./journal.ts";
 import {
   healthyCode,
+  isFoundAgain,
   lastFailure,
   recordDeath,
   recordUnreachable,
-  wasFoundDead,
 } from "./monitors.ts";
-import { clearFailures, type FailureFilter, finishPending, setTransient } from "./node-states.ts";
+import {
+  clearFailures,
+  type FailureFilter,
+  finishPending,
+  hasFailures,
+  setTransient,
+} from "./node-states.ts";
 import { type PartitionVotes, usualVotes, withExpected, withMember } from "./quorum.ts";
 import { handOverScore, recordResult, recordUnfencing, timesTaken } from "./results.ts";
 import { type OrderedAction, taskOf, upToAbort, walkGraph } from "./walk.ts";
@@ -173,7 +180,7 @@ export class ClusterCopy {
         continue;
       }
       const running = active.find((each) => each.nameInHistory === history.id);
-      if (running !== undefined && !(running.failed && wasFoundDead(history))) {
+      if (running !== undefined && isFoundAgain(running, history)) {
         this.#unrecorded.set(`${history.id} ${node}`, healthyCode(running));
         if (running.failed)
           this.unknowns.add(
@@ -243,7 +250,8 @@ export class ClusterCopy {
 
   /** A transition ends at a cleared fail count, a fenced remote node, or a probe that finds a resource running. */
   #aborts(action: GraphAction): boolean {
-    if (action.operation === "clear_failcount") return true;
+    if (action.operation === "clear_failcount")
+      return hasFailures(this.cib, action.node ?? "", action.resource?.id ?? "");
     if (taskOf(action) === "fence")
       return this.#atRest?.nodesByName.get(action.node ?? "")?.isBareRemote === true;
     const isProbe = action.operation === "monitor" && action.intervalMs === 0;
@@ -277,7 +285,10 @@ export class ClusterCopy {
     recordResult(writer, action, found ?? action.targetRc);
     this.#unrecorded.delete(placeOf(action));
     const { id } = action.resource;
-    if (task === "demote") this.#demotedOn.set(id, node.name);
+    if (task === "demote") {
+      this.#demotedOn.set(id, node.name);
+      for (const doubt of restartDoubts(node, id)) this.unknowns.add(doubt);
+    }
     if (task === "promote")
       handOverScore(this.cib, id, this.#demotedOn.get(id) ?? node.name, node.name);
   }

@@ -10,7 +10,12 @@ export function healthyCode(resource: Resource): number {
   return resource.currentRole === Role.promoted ? Ocf.promoted : Ocf.ok;
 }
 
-export function wasFoundDead(history: Element): boolean {
+/** Whether a probe finds it running once its history is gone. A fence device ends with its history. */
+export function isFoundAgain(active: Resource, history: Element): boolean {
+  return active.cls !== "stonith" && !(active.failed && wasFoundDead(history));
+}
+
+function wasFoundDead(history: Element): boolean {
   const failure = lastFailure(history);
   return (
     failure?.get("operation") === "start" || Number(failure?.get("rc-code")) === Ocf.notRunning

@@ -22,9 +22,8 @@ export interface FailureFilter {
   intervalMs?: number;
 }
 
-/** Removes fail counts and times of last failure; the resources that had some. */
-export function clearFailures(state: Element, filter: FailureFilter): Set<string> {
-  const cleared = new Set<string>();
+/** Fail counts and times of last failure, each with its resource. */
+function* failuresOf(state: Element, filter: FailureFilter): Iterable<[Element, string]> {
   for (const pair of state.first("transient_attributes")?.descendants("nvpair") ?? []) {
     const [, resource, operation] =
       /^(?:fail-count|last-failure)-([^#]+)(?:#(.+))?$/.exec(pair.get("name") ?? "") ?? [];
@@ -32,6 +31,18 @@ export function clearFailures(state: Element, filter: FailureFilter): Set<string
     const names = [undefined, resource, withoutInstance(resource)];
     if (!names.includes(filter.resource)) continue;
     if (filter.operation && operation !== `${filter.operation}_${filter.intervalMs ?? 0}`) continue;
+    yield [pair, resource];
+  }
+}
+
+export function hasFailures(cib: Element, node: string, resource: string): boolean {
+  return statesOf(cib, node).some((state) => [...failuresOf(state, { resource })].length > 0);
+}
+
+/** Removes fail counts and times of last failure; the resources that had some. */
+export function clearFailures(state: Element, filter: FailureFilter): Set<string> {
+  const cleared = new Set<string>();
+  for (const [pair, resource] of failuresOf(state, filter)) {
     pair.remove();
     cleared.add(resource);
   }
