@@ -44,9 +44,9 @@ With each monitor the share of idle processor time over one second sets the node
 END
 }
 
-# Ticks since boot: idle (with waiting for disks) and all.
+# Ticks since boot: idle (with waiting for disks) and all. Some awks would print them with an exponent.
 ticks() {
-    awk '$1 == "cpu" { all = 0; for (i = 2; i <= 9; i++) all += $i; print $5 + $6, all }' /proc/stat
+    awk '$1 == "cpu" { all = 0; for (i = 2; i <= 9; i++) all += $i; printf "%.0f %.0f\n", $5 + $6, all }' /proc/stat
 }
 
 idle_percent() {

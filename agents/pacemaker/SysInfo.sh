@@ -75,7 +75,7 @@ unit_bytes() {
 
 # Free space of the file system at a mount point, in disk_unit.
 disk_free() {
-    df -P -k "$1" 2>/dev/null | awk -v unit="$unit" 'NR == 2 { print int($4 * 1024 / unit) }'
+    df -P -k "$1" 2>/dev/null | awk -v unit="$unit" 'NR == 2 { printf "%.0f", int($4 * 1024 / unit) }'
 }
 
 record_disks() {
