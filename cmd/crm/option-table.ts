@@ -1,7 +1,7 @@
 import {
   CLUSTER_OPTIONS,
+  FENCING_OPTIONS,
   type KnownOption,
-  OptionTypes,
   PRIMITIVE_META,
 } from "../../internal/cib/mod.ts";
 
@@ -12,83 +12,6 @@ export interface OptionList {
   about: string;
   options: readonly KnownOption[];
 }
-
-const { integer, duration } = OptionTypes;
-
-const FENCE_ACTIONS = ["reboot", "off", "on", "list", "monitor", "status"];
-
-const FENCING: readonly KnownOption[] = [
-  {
-    name: "pcmk_host_argument",
-    type: "string",
-    advanced: true,
-    short: "Parameter of the agent that names the node",
-    long: 'Is "port" or "plug" where the agent has it; "none" passes no name.',
-  },
-  {
-    name: "pcmk_host_map",
-    type: "string",
-    short: "What the device calls the nodes",
-    long: 'Such as "node1:1;node2:2,3".',
-  },
-  {
-    name: "pcmk_host_list",
-    type: "string",
-    short: "Nodes that the device can fence",
-    long: 'Separated by commas. Needed, or pcmk_host_map, if pcmk_host_check is "static-list".',
-  },
-  {
-    name: "pcmk_host_check",
-    type: "select",
-    values: ["dynamic-list", "static-list", "status", "none"],
-    short: "How to know which nodes the device can fence",
-    long: "Ask the device for a list, use pcmk_host_list, ask for the node's status, or take all.",
-  },
-  {
-    name: "pcmk_delay_max",
-    ...duration("0s"),
-    short: "Longest random delay before fencing",
-    long: "Together with pcmk_delay_base the delay stays below it.",
-  },
-  {
-    name: "pcmk_delay_base",
-    type: "string",
-    default: "0s",
-    short: "Fixed delay before fencing",
-    long: 'For all nodes, or by node such as "node1:1s;node2:5": keeps two from fencing each other.',
-  },
-  {
-    name: "pcmk_action_limit",
-    ...integer("1"),
-    short: "Actions at a time on the device",
-    long: "-1 means no limit.",
-  },
-  ...FENCE_ACTIONS.flatMap((action): KnownOption[] => [
-    {
-      name: `pcmk_${action}_action`,
-      type: "string",
-      default: action,
-      advanced: true,
-      short: `Command to use instead of '${action}'`,
-      long: "For devices that call it otherwise.",
-    },
-    {
-      name: `pcmk_${action}_timeout`,
-      type: "timeout",
-      default: "60s",
-      advanced: true,
-      short: `Time for '${action}' instead of stonith-timeout`,
-      long: "For devices that take much longer, or less long.",
-    },
-    {
-      name: `pcmk_${action}_retries`,
-      ...integer("2"),
-      advanced: true,
-      short: `Attempts at '${action}' within its time`,
-      long: "For devices that refuse while they are busy.",
-    },
-  ]),
-];
 
 export const OPTION_LISTS: Record<string, OptionList> = {
   cluster: {
@@ -107,6 +30,6 @@ export const OPTION_LISTS: Record<string, OptionList> = {
     id: "fence-attributes",
     title: "Fencing resource common parameters",
     about: "Parameters that every fence device has, whatever its agent: the cluster reads them.",
-    options: FENCING,
+    options: FENCING_OPTIONS,
   },
 };

@@ -150,6 +150,7 @@ export async function setParameter(call: ResourceCall, name: string): Promise<nu
   await setOn(call, requireResource(call), { tag, name, value }, done);
   call.tool.output.add(new Element("resource-settings", {}, [...done.values()]));
   if (tag === "meta_attributes") await warnOfSetting("primitive", name, value);
+  else if (requireResource(call).cls === "stonith") await warnOfSetting("stonith", name, value);
   return ExitCode.OK;
 }
 

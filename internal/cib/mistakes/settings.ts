@@ -1,7 +1,12 @@
 import { nearest, parseBoolean, parseScore, readableInterval } from "../../base/mod.ts";
 import type { Element } from "../../xml/mod.ts";
-import { parseTimeMs } from "../interval.ts";
-import { CLUSTER_OPTIONS, type KnownOption, PRIMITIVE_META } from "../options/mod.ts";
+import { parseIntervalMs } from "../interval.ts";
+import {
+  CLUSTER_OPTIONS,
+  FENCING_OPTIONS,
+  type KnownOption,
+  PRIMITIVE_META,
+} from "../options/mod.ts";
 import { PROPERTIES } from "../upgrade/legacy-names.ts";
 
 type Setting = Pick<KnownOption, "name" | "type" | "values">;
@@ -28,11 +33,12 @@ const OPERATION_META: readonly Setting[] = [
 const ACTIONS =
   "start stop monitor promote demote notify reload reload-agent migrate_to migrate_from status meta-data validate-all";
 
-/** By the element that holds the set. */
+/** By the element that holds the set; "stonith" stands for the parameters of a fence device. */
 const SETTINGS = new Map<string, readonly Setting[]>([
   ["crm_config", CLUSTER_OPTIONS],
   ["node", ofType("boolean", "standby maintenance")],
   ["op", [...OPERATION_META, { name: "name", type: "select", values: ACTIONS.split(" ") }]],
+  ["stonith", FENCING_OPTIONS],
   ["op_defaults", OPERATION_META],
   ...["rsc_defaults", "primitive", "template", "group", "clone", "master", "bundle"].map(
     (holder) => [holder, RESOURCE_META] as const,
@@ -42,6 +48,7 @@ const SETTINGS = new Map<string, readonly Setting[]>([
 const SET_NAMES: Record<string, string> = {
   crm_config: "cluster_property_set",
   node: "instance_attributes",
+  stonith: "instance_attributes",
 };
 
 /** Deprecated, but understood. */
@@ -59,19 +66,24 @@ export function settingMistakes(xml: Element): string[] {
         `${holder.id}: a no-break space made '${joined}' a part of the value of ${holder.get("name")}`,
       );
     if (!SETTINGS.has(holder.name)) continue;
-    for (const [name, value] of settingsOf(holder)) {
-      // Only old schemas allow these names, and there they count.
-      if (PROPERTIES.has(name)) continue;
-      const mistake = settingMistake(holder.name, name, value);
-      if (mistake !== null) mistakes.push(`${holder.id || holder.name}: ${mistake}`);
-    }
+    mistakes.push(...mistakesOf(holder, holder.name));
+    if (holder.get("class") === "stonith") mistakes.push(...mistakesOf(holder, "stonith"));
   }
   return mistakes;
 }
 
-function* settingsOf(holder: Element): Generator<readonly [string, string]> {
-  if (holder.name === "op") yield* holder.entries();
-  for (const set of holder.elements(SET_NAMES[holder.name] ?? "meta_attributes")) {
+function* mistakesOf(holder: Element, kind: string): Generator<string> {
+  for (const [name, value] of settingsOf(holder, kind)) {
+    // Only old schemas allow these names, and there they count.
+    if (PROPERTIES.has(name)) continue;
+    const mistake = settingMistake(kind, name, value);
+    if (mistake !== null) yield `${holder.id || holder.name}: ${mistake}`;
+  }
+}
+
+function* settingsOf(holder: Element, kind: string): Generator<readonly [string, string]> {
+  if (kind === "op") yield* holder.entries();
+  for (const set of holder.elements(SET_NAMES[kind] ?? "meta_attributes")) {
     for (const pair of set.elements("nvpair"))
       yield [pair.get("name") ?? "", pair.get("value") ?? ""];
   }
@@ -113,10 +125,13 @@ function slipOf(value: string, words: readonly string[]): string | null {
   return meant === undefined ? null : `is not understood, did you mean '${meant}'?`;
 }
 
-/** A unit counts by its first letters: `1m30s` and `1month` are both a minute. */
+/**
+ * A unit counts by its first letters: `1m30s` and `1month` are both a minute. An ISO 8601 duration
+ * loses its first day.
+ */
 function timeMistake(value: string): string | null {
-  if (!/^\d/.test(value) || /^\d+(ms|s|m|min|h)?$/i.test(value)) return null;
-  const ms = parseTimeMs(value);
+  if (!/^P?\d/.test(value) || /^\d+(ms|s|m|min|h)?$/i.test(value)) return null;
+  const ms = parseIntervalMs(value);
   const outcome = ms === null ? "is not understood" : `is read as ${readableInterval(ms)}`;
   return `${outcome}; write a whole number with ms, s, min or h`;
 }

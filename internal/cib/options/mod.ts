@@ -1,3 +1,4 @@
+export { FENCING_OPTIONS } from "./fencing.ts";
 export {
   BOOTSTRAP_SET,
   ClusterProperties,
@@ -8,4 +9,4 @@ export {
 } from "./properties.ts";
 export { PRIMITIVE_META } from "./resource-meta.ts";
 export { CLUSTER_OPTIONS } from "./table.ts";
-export { type KnownOption, OptionTypes } from "./types.ts";
+export type { KnownOption } from "./types.ts";

@@ -1,6 +1,7 @@
 import { expect, test } from "bun:test";
 import { nearest } from "../../../internal/base/mod.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { likelyMistakes } from "../../../internal/cib/mod.ts";
+import { Element, printXml } from "../../../internal/xml/mod.ts";
 import { cibOf, type Outcome, pcs, pcsIn, primitive } from "./memory.ts";
 
 const CIB = cibOf(
@@ -89,6 +90,8 @@ test.each([
   ["resource meta web failure-timeout=1d", "is not understood"],
   ["resource op add web start timeout=30sec", "is read as 30s;"],
   ["resource op defaults update timeout=1m30s", "is read as 1m;"],
+  ["resource meta web failure-timeout=P1D", "failure-timeout=P1D is read as 0s;"],
+  ["resource op add web monitor interval=P1W", "interval=P1W is read as 6d;"],
 ])("pcs %s is done, with one warning", async (line, warning) => {
   const { code, stderr, cib } = await run(line);
   expect(stderr).toContain(warning);
@@ -96,6 +99,19 @@ test.each([
   expect(
     (await run("resource meta database owner=me target-role=stopped", printXml(cib))).stderr,
   ).toBe("");
+});
+
+test.each([
+  ["pcmk_host_check", "static", ["did you mean 'static-list'?"]],
+  ["pcmk_host_lsit", "a", ["did you mean 'pcmk_host_list'?"]],
+  ["pcmk_reboot_timeout", "1m30s", ["is read as 1m;"]],
+  ["pcmk_delay_max", "PT5S", []],
+  ["pcmk_delay_base", "a:5s;b:0", []],
+  ["power_timeout", "1.5", []],
+])("%s=%s of a fence device is warned of with %p", (name, value, warnings) => {
+  const set = new Element("instance_attributes", {}, [new Element("nvpair", { name, value })]);
+  const mistakes = likelyMistakes(new Element("primitive", { class: "stonith" }, [set]));
+  expect(mistakes).toEqual(warnings.map((warning) => expect.stringContaining(warning)));
 });
 
 const GROUPED = cibOf(
