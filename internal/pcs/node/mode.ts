@@ -1,10 +1,11 @@
+import { parseBoolean } from "../../base/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { IdProvider } from "../cib/ids.ts";
 import { updateNvset } from "../cib/nvset.ts";
 import { nodesOf } from "../cib/sections.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
-import { CommandLineError, error, LibraryError } from "../frame/report.ts";
+import { CommandLineError, error, LibraryError, warning } from "../frame/report.ts";
 import { type ClusterNode, clusterNodes, requireLocalNodeName } from "./cluster-nodes.ts";
 
 type Arguments = [context: PcsContext, argv: string[], options: Options];
@@ -38,7 +39,21 @@ async function switchMode(
   if (unknown.length > 0) throw new LibraryError(unknown.map(nodeNotFound));
   const ids = new IdProvider(cib);
   for (const name of names) setNodeAttribute(nodesOf(cib), ids, name, known, attribute, value);
+  for (const node of nodesOf(cib).elements("node")) {
+    if (value === "" && names.includes(node.get("uname") ?? ""))
+      warnIfStillOn(context, node, attribute);
+  }
   await context.pushCib(wait);
+}
+
+/** Like the original, pcs changes a node's first set only; other tools may have used a later one. */
+function warnIfStillOn(context: PcsContext, node: Element, attribute: string): void {
+  const isOn = (pair: Element): boolean =>
+    pair.get("name") === attribute && parseBoolean(pair.get("value")) === true;
+  const set = node.elements("instance_attributes").find((one) => one.elements("nvpair").some(isOn));
+  if (set === undefined) return;
+  const command = `crm_attribute --node ${node.get("uname")} --name ${attribute} --delete`;
+  context.report.add(warning(`'${attribute}' is still set in '${set.id}', run '${command}'`));
 }
 
 function nodeNotFound(name: string) {
