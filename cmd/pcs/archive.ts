@@ -41,17 +41,26 @@ async function unpack(path: string | null): Promise<Result<ArchiveEntry[], strin
     return err(path === null ? fileErrorText(error) : `'${path}': ${fileErrorText(error)}`);
   }
   if (bytes === null) return err(`it is larger than ${limit} bytes`);
+  const extract = extractOption(bytes);
   // A few packed bytes can fill a disk: measured first, without writing.
-  const measured = await tar(["-xj", "--to-stdout"], bytes);
+  const measured = await tar([extract, "--to-stdout"], bytes);
   if (!measured.ok) return measured;
   return inScratch(async (folder) => {
     // Nothing leads out of the folder: tar takes no absolute names and no '..' by itself.
     const done = await tar(
-      ["-xj", "--no-same-owner", "--no-same-permissions", "-C", folder],
+      [extract, "--no-same-owner", "--no-same-permissions", "-C", folder],
       bytes,
     );
     return done.ok ? ok(filesBelow(folder)) : done;
   });
+}
+
+/** People pack a backup again after an edit, and tar does not tell the compression of a pipe. */
+function extractOption(bytes: Uint8Array): string {
+  const start = String.fromCharCode(...bytes.subarray(0, 262));
+  if (start.startsWith("\x1f\x8b")) return "-xz";
+  if (start.startsWith("\xfd7zXZ")) return "-xJ";
+  return start.endsWith("ustar") ? "-x" : "-xj";
 }
 
 function filesBelow(folder: string, prefix = ""): ArchiveEntry[] {

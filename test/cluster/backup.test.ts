@@ -39,3 +39,9 @@ test.skipIf(!hasBzip2)("standard input is read as it was handed over", () => {
     { read -r; pcs config restore --local; } <input; cat var/lib/pcsd/*`);
   expect(said).toBe("permissions\n");
 });
+
+test.skipIf(!hasBzip2).each(["cat", "gzip"])("a backup packed again by %s is restored", (pack) => {
+  const said = toolShell(`${ON_A_NEW_MACHINE}; rm -r var
+    bzip2 -dc saved.tar.bz2 | ${pack} | pcs config restore --local; cat var/lib/pcsd/*`);
+  expect(said).toBe("permissions\n");
+});
