@@ -6,7 +6,8 @@ import { readFileSync } from "node:fs";
  */
 export function undecodedArgument(argv: readonly string[]): string | null {
   const at = argv.findIndex(
-    (word, i) => word.includes("\ufffd") && !wasTypedSo(word, argv.length - i),
+    (word, i) =>
+      word.includes("\ufffd") && givenWords("cmdline").at(i - argv.length) !== asBytes(word),
   );
   if (at < 0) return null;
   // The value may be a password.
@@ -15,13 +16,27 @@ export function undecodedArgument(argv: readonly string[]): string | null {
   return `${which} is not proper UTF-8: set the terminal to UTF-8, or convert the script with iconv`;
 }
 
-function wasTypedSo(word: string, fromEnd: number): boolean {
-  try {
-    const typed = readFileSync("/proc/self/cmdline", "latin1").split("\0").slice(0, -1);
-    return typed.at(-fromEnd) === Buffer.from(word).toString("latin1");
-  } catch {
-    return false;
+/** The same for the variables that name a CIB's file, which would be made under another name. */
+export function undecodedVariable(): string | null {
+  for (const name of ["CIB_file", "CIB_shadow", "CIB_shadow_dir"]) {
+    const entry = `${name}=${process.env[name] ?? ""}`;
+    if (entry.includes("\ufffd") && !givenWords("environ").includes(asBytes(entry)))
+      return `${name} is not proper UTF-8: rename what it names, or use a link to it`;
   }
+  return null;
+}
+
+/** What the process was started with, one character to a byte. */
+function givenWords(list: "cmdline" | "environ"): string[] {
+  try {
+    return readFileSync(`/proc/self/${list}`, "latin1").split("\0").slice(0, -1);
+  } catch {
+    return [];
+  }
+}
+
+function asBytes(word: string): string {
+  return Buffer.from(word).toString("latin1");
 }
 
 /** Pacemaker's tools answer a bad command line with 64, all others with 1. */

@@ -1,6 +1,6 @@
 import { basename } from "node:path";
 import { VERSION } from "../internal/base/version.ts";
-import { undecodedArgument, usageCode } from "./arguments.ts";
+import { undecodedArgument, undecodedVariable, usageCode } from "./arguments.ts";
 import { IO_ERROR, reportDefect, reportUncaught } from "./crash.ts";
 import { type Face, faces } from "./faces.ts";
 import { errOut, out } from "./io.ts";
@@ -32,11 +32,15 @@ function lookup(name: string): Face | undefined {
 }
 
 async function run(face: Face, argv: string[], name: string): Promise<number> {
-  const complaint = undecodedArgument(argv);
+  const complaint = undecodedArgument(argv) ?? undecodedVariable();
   if (complaint !== null) {
     errOut(`${name}: ${complaint}\n`);
     return usageCode(name);
   }
+  if (argv.at(-1)?.endsWith("\r") === true)
+    errOut(
+      "Warning: The last word ends in a carriage return, save the script with Unix line ends\n",
+    );
   reportUncaught(name);
   try {
     const module = await face.load();

@@ -13,6 +13,7 @@ import {
 } from "../../internal/host/agents.ts";
 import { fenceMetadata } from "../../internal/host/fence-metadata.ts";
 import { validationInput } from "../../internal/host/fence-validation.ts";
+import { outputText } from "../../internal/host/output-text.ts";
 import { serviceMetadata } from "../../internal/host/service-metadata.ts";
 import type { AgentCatalog, AgentRun } from "../../internal/pcs/mod.ts";
 import { cachedMetadata } from "./metadata-cache.ts";
@@ -143,11 +144,11 @@ async function startNow(
     return { code: CANNOT_RUN, output: (error as Error).message, stdout: "" };
   }
   const [stdout, output, code] = await Promise.all([
-    new Response(child.stdout).text(),
+    new Response(child.stdout).arrayBuffer(),
     new Response(child.stderr).text(),
     child.exited,
   ]);
-  return { code, output, stdout };
+  return { code, output, stdout: outputText(Buffer.from(stdout)) };
 }
 
 /** Standards that this machine can run agents of; systemd's only where systemd runs. */

@@ -1,6 +1,7 @@
 import { dlopen } from "bun:ffi";
 import { closeSync, constants, readSync } from "node:fs";
 import { Limits } from "../base/mod.ts";
+import { outputText } from "./output-text.ts";
 
 const O_CLOEXEC = 0o2000000;
 const F_SETFL = 4;
@@ -59,7 +60,7 @@ export class OutputPipe {
       // It is empty, and a daemon that the process started keeps it open.
     }
     closeSync(this.#outlet);
-    return Buffer.concat(this.#kept).toString("utf8");
+    return outputText(Buffer.concat(this.#kept));
   }
 
   #keep(bytes: Uint8Array): void {

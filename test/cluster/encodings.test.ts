@@ -52,6 +52,7 @@ test.each([
   ["pcs -f cib.xml resource meta a –wait=5", "–wait=5: did you mean --wait=5?"],
   ["CIB_file=cib.xml crm_attribute -n a -v b –N node1", "–N: did you mean -N?"],
   ["pcs -f cib.xml resource meta a word=x$'\\r'", "carriage return"],
+  ["CIB_file=cib.xml crm_resource -r a -p fake -v x$'\\r'", "carriage return"],
 ])("%s names the odd character", (line, wanted) => {
   expect(toolShell(line)).toContain(wanted);
 });
@@ -61,4 +62,19 @@ test("an argument that is no UTF-8 is refused, a replacement character that was 
     pcs resource meta a word=$'f\\xfcr'; echo $?; crm_attribute -n a -v $'\\xfc'; echo $?
     cmp cib.xml before && crm_attribute -n a -v '\ufffd'; echo $?`);
   expect(said).toMatch(/^pcs: argument 4 \(word=...\) is not proper UTF-8.*\n1\n.*\n64\n0\n$/);
+});
+
+test("a variable that is no UTF-8 makes no file of another name", () => {
+  const said = toolShell(`CIB_shadow_dir=$'j\\xf6rg' crm_shadow -b -e t; echo $?; ls`);
+  expect(said).toMatch(/^crm_shadow: CIB_shadow_dir is not proper UTF-8.*\n64\ncib.xml\n$/);
+});
+
+test("an agent's meta-data is read in the encoding that it declares", () => {
+  const script = `#!/bin/sh
+    echo '<?xml version="1.0" encoding="ISO-8859-1"?><resource-agent name="old"><version>1.0</version>
+    <shortdesc lang="de">Büro</shortdesc><parameters/><actions/></resource-agent>'`;
+  const lines = `install -D old usr/lib/ocf/resource.d/own/old
+    pcs resource describe ocf:own:old; crm_resource --show-metadata ocf:own:old`;
+  const said = toolShell(lines, { old: Buffer.from(script, "latin1") });
+  expect(said).toMatch(/^ocf:own:old - Büro\n.*encoding="UTF-8".*>Büro</s);
 });

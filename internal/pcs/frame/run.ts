@@ -47,11 +47,6 @@ export async function readCommandLine(
     output.err(`Error: ${complaint}\n`);
     return 1;
   }
-  if (argv.at(-1)?.endsWith("\r") === true) {
-    output.err(
-      "Warning: The last word ends in a carriage return, save the script with Unix line ends\n",
-    );
-  }
   if (line.bareNegatives.length > 0) {
     output.err(
       `Deprecation Warning: Using '${line.bareNegatives.join("', '")}' without '--' is deprecated, ` +
