@@ -149,20 +149,17 @@ function ofChange(change: Change, { settings }: Facts): Cause {
 }
 
 function ofNews(atMs: number, text: string): Cause {
+  return { atMs, text, remedy: [...newsRemedy(text)], isFault: false };
+}
+
+function* newsRemedy(text: string): Iterable<string> {
   const stopped = /told to stop on (.*)/.exec(text)?.[1];
-  if (stopped !== undefined)
-    return {
-      atMs,
-      text,
-      remedy: [`if ${stopped} is still out: 'pcs cluster start ${stopped}'`],
-      isFault: false,
-    };
-  const remedy = text.endsWith(" joined the cluster")
-    ? [
-        "if services should stay where they are, set resource-stickiness and lower their preferences",
-      ]
-    : [];
-  return { atMs, text, remedy, isFault: false };
+  if (stopped !== undefined) yield `if ${stopped} is still out: 'pcs cluster start ${stopped}'`;
+  if (text.endsWith(" joined the cluster"))
+    yield "if services should stay where they are, set resource-stickiness and lower their preferences";
+  const [, attribute, node] = /^(\S+) on (\S+) went from /.exec(text) ?? [];
+  if (attribute !== undefined)
+    yield `unless somebody set it by hand, check what ${attribute} measures on ${node}`;
 }
 
 function ofLine(atMs: number, node: string, text: string): Cause | null {

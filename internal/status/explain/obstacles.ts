@@ -9,6 +9,7 @@ import {
   type WorkingSet,
 } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
+import { awaitedSetter } from "../forecast/agent-attributes.ts";
 import { lineage, primitivesNamed, primitivesOf, serviceName } from "../forecast/placement.ts";
 import type { Cause, Spot } from "./cause.ts";
 import { colocationCause } from "./colocations.ts";
@@ -137,15 +138,17 @@ function causeOf(spot: Spot, reason: ScoreReason, depth: number): Cause {
   }
 }
 
-function location({ working: { cib }, node }: Spot, id: string, why: string): Cause {
-  const constraint = constraintOf(cib, id);
-  const rule = constraint?.first("rule");
-  const end = lifetimeEnd(rule ?? null);
-  const named =
-    why.replace(`'${id}'`, `'${constraint?.id ?? id}'`) + attributesOf(rule ?? null, node);
+function location(spot: Spot, id: string, why: string): Cause {
+  const { working, node } = spot;
+  const constraint = constraintOf(working.cib, id);
+  const rule = constraint?.first("rule") ?? null;
+  const [end, attributes] = [lifetimeEnd(rule), attributesOf(rule)];
+  const named = why.replace(`'${id}'`, `'${constraint?.id ?? id}'`) + valuesText(spot, attributes);
+  // A copy runs no agents, so it would blame the rule for what the agent's start mends.
+  const awaitsAgent = attributes.some((name) => awaitedSetter(working, node, name) !== null);
   return {
     why: end === null ? named : `${named}, which ends at ${end}`,
-    remedies: removeConstraint(cib, id),
+    remedies: awaitsAgent ? [] : removeConstraint(working.cib, id),
   };
 }
 
@@ -156,14 +159,18 @@ export function lifetimeEnd(rule: Element | null): string | null {
   return limit?.get("end") ?? null;
 }
 
+function attributesOf(rule: Element | null): string[] {
+  const names = rule?.descendants("expression").flatMap((each) => each.get("attribute") ?? []);
+  return [...new Set(names)].filter((name) => !/^#|%/.test(name));
+}
+
 /** What a rule goes by: a lost gateway shows nowhere else. */
-function attributesOf(rule: Element | null, node: Node): string {
-  const names = new Set(
-    rule?.descendants("expression").flatMap((each) => each.get("attribute") ?? []),
-  );
-  const facts = [...names]
-    .filter((name) => !/^#|%/.test(name))
-    .map((name) => `${name} is ${node.attribute(name) ?? "not set"}`);
+function valuesText({ working, node }: Spot, attributes: string[]): string {
+  const facts = attributes.map((name) => {
+    const fact = `${name} is ${node.attribute(name) ?? "not set"}`;
+    const setter = awaitedSetter(working, node, name);
+    return setter === null ? fact : `${fact}: '${setter}' sets it while it runs there`;
+  });
   return facts.length === 0 ? "" : ` (node attribute ${facts.join(", ")})`;
 }
 

@@ -22,6 +22,14 @@ export function* attributeDoubts(
   }
 }
 
+/** The resource that would set an attribute which a node lacks. */
+export function awaitedSetter(working: WorkingSet, node: Node, attribute: string): string | null {
+  if (node.attribute(attribute) != null) return null;
+  const primitives = working.resources.flatMap(primitivesOf);
+  const setter = primitives.find((each) => attributeOf(each, node) === attribute);
+  return setter === undefined ? null : serviceName(setter);
+}
+
 function attributeOf(resource: Resource, node: Node): string | null {
   const parameter = (name: string) => parametersOn(resource, node).get(name);
   switch (resource.type) {

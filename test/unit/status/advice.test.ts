@@ -35,6 +35,15 @@ const lostWithDevice = (inner: string): Paper => ({
 /** A state, what is said of resource a or of node1 for it, and all commands that are advised. */
 const STATES: [Paper, string, ...string[]][] = [
   [
+    {
+      resources: `${a}<clone id="k">${meta("target-role=Stopped")}
+        <primitive id="gw" class="ocf" provider="pacemaker" type="ping"/></clone>`,
+      constraints: `<rsc_location id="l" rsc="a"><rule id="r" score="-INFINITY">
+        <expression id="e" attribute="pingd" operation="not_defined"/></rule></rsc_location>`,
+    },
+    "pingd is not set: 'gw' sets it while it runs there",
+  ],
+  [
     { resources: group(meta("target-role=Stopped")) },
     "target-role is Stopped for 'g'",
     "pcs resource enable g",
