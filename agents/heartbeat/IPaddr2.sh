@@ -196,16 +196,19 @@ prefix_length() {
     }'
 }
 
+# The route to the narrowest network on a link of this node. IPv6 routes have no scope that tells.
+network_around() {
+    run_ip -o -f "$family" route list match "$1" ${nic:+dev "$nic"} type unicast |
+        grep -v -e '^default' -e ' via ' | sort -s -t/ -k2,2nr | head -1
+}
+
 # Sets nic and prefix from the parameters and the routing table.
 find_interface() {
     nic=$OCF_RESKEY_nic
     prefix=$OCF_RESKEY_cidr_netmask
     [ -n "$nic" ] && [ -n "$prefix" ] && return 0
-    route=$(run_ip -o -f "$family" route list match "$address" ${nic:+dev "$nic"} scope link |
-        grep -Ev '^(default|unreachable|prohibit|blackhole)' | sort -s -t/ -k2,2nr | head -1)
-    [ "$family" = inet6 ] && [ -z "$route" ] &&
-        route=$(run_ip -o -f inet6 route list match "$address" ${nic:+dev "$nic"} |
-            grep -Ev '^(default|unreachable|prohibit|blackhole)' | head -1)
+    route=$(network_around "$address/${prefix:-$whole}")
+    [ -n "$route" ] || route=$(network_around "$address")
     case $address in 127.*) : "${route:=127.0.0.0/8 dev lo}" ;; esac
     [ -n "$nic" ] || nic=$(echo "$route" | sed -n 's/.* dev \([^ ]*\).*/\1/p')
     if [ -z "$prefix" ]; then

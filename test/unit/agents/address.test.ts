@@ -117,6 +117,32 @@ describe.if(hasNamespaces)("IPaddr2", () => {
     expect(output.match(/\w+=\d/g)).toEqual(["start=0", "monitor=0", "stop=0"]);
   });
 
+  test.each([
+    ["16", "d1"],
+    ["24", "d0"],
+    ["8", "d0"],
+  ])("of networks that overlap, the netmask %s chooses %s", (mask, nic) => {
+    const parameters = `OCF_RESKEY_ip=10.9.0.7 OCF_RESKEY_cidr_netmask=${mask};`;
+    const output = actions(`${NET} ip addr add 10.9.1.1/16 dev d1`, parameters, "start show");
+    expect(output).toMatch(new RegExp(`${nic} +inet 10.9.0.7/${mask}`));
+  });
+
+  test.each(["fd01::/16 via fd00:9::2", "unreachable fd01::/16"])(
+    "the route %s is no network of this node",
+    (route) => {
+      const setup = `${NET} ip link set lo up; ip -6 route add ${route}`;
+      expect(
+        actions(setup, "OCF_RESKEY_ip=fd01::7 OCF_RESKEY_cidr_netmask=64;", "start"),
+      ).toContain("[findif] failed");
+    },
+  );
+
+  test("an address that was put on lo is found and removed, with lvs_support too", () => {
+    const parameters = "export OCF_RESKEY_ip=10.8.0.7 OCF_RESKEY_nic=lo OCF_RESKEY_lvs_support=1;";
+    const output = actions(NET, parameters, "start monitor stop monitor");
+    expect(output.match(/\w+=\d/g)).toEqual(["start=0", "monitor=0", "stop=0", "monitor=7"]);
+  });
+
   test("no route, no interface, no address: refused with a reason", () => {
     const lost = actions(NET, "OCF_RESKEY_ip=172.31.0.1;", "start monitor stop");
     expect(lost).toContain("ocf-exit-reason:[findif] failed");
