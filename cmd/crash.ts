@@ -1,5 +1,6 @@
 /** What is said of an exception that nobody caught: a defect of ours. */
 import { VERSION } from "../internal/base/version.ts";
+import { errnoText } from "../internal/host/errno-text.ts";
 import { errOut } from "./io.ts";
 
 /** crm_exit_t's SOFTWARE. The units restart a daemon that ends with it. */
@@ -9,8 +10,9 @@ export const IO_ERROR = 74;
 
 /** One line for who can run the command again, else the whole report. Returns the exit code. */
 export function reportDefect(name: string, error: unknown, repeatable: boolean): number {
-  if (repeatable && (error as NodeJS.ErrnoException | null)?.code === "ENOSPC") {
-    errOut(`${name}: Could not write: No space left on device\n`);
+  const errno = (error as NodeJS.ErrnoException | null)?.code ?? "";
+  if (repeatable && ["ENOSPC", "EROFS"].includes(errno)) {
+    errOut(`${name}: Could not write: ${errnoText(errno)}\n`);
     return IO_ERROR;
   }
   const { message, stack } = error instanceof Error ? error : new Error(String(error));

@@ -39,6 +39,15 @@ test("an abort does not send the reader to the runtime's makers", async () => {
   expect(said).not.toMatch(/GitHub|bun\.report|Bun's team/);
 });
 
+test("a read-only disk is no defect of ours", () => {
+  const fault = `import { reportDefect } from "${import.meta.dir}/../../cmd/crash.ts";
+    process.exit(reportDefect("pcs", { code: "EROFS" }, true))`;
+  expect(daemonThat(fault)).toEqual({
+    code: 74,
+    said: "pcs: Could not write: Read-only file system\n",
+  });
+});
+
 test.each(["--version", "--help"])("muster %s to a full disk says so", (word) => {
   const done = Bun.spawnSync(["sh", "-c", 'exec "$0" "$1" >/dev/full', musterBinary, word]);
   expect(`${done.stderr}`).toBe("muster: Could not write: No space left on device\n");
