@@ -163,7 +163,10 @@ function* newsRemedy(text: string): Iterable<string> {
 }
 
 function ofLine(atMs: number, node: string, text: string): Cause | null {
-  if (text.startsWith("Stopping: ")) return ofNews(atMs, `the cluster was told to stop on ${node}`);
+  const leaving = text.startsWith("Stopping: ")
+    ? node
+    : /^Node (\S+) asks to shut down/.exec(text)?.[1];
+  if (leaving !== undefined) return ofNews(atMs, `the cluster was told to stop on ${leaving}`);
   if (text.startsWith("Engine of node ")) return ofNews(atMs, `${node} joined the cluster`);
   if (/ Members joined: [\d ]+$/.test(text)) return ofNews(atMs, "a node joined the cluster");
   if (!text.startsWith("Quorum lost")) return null;

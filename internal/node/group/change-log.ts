@@ -2,6 +2,7 @@
  * Log lines that every member writes alike, at the same point of the order. So each node's log tells
  * the whole story, and the timeline (which reads these words) can align the nodes' clocks by them.
  */
+import type { AttributeMessage } from "../../attributes/mod.ts";
 import { execStatusText, exitText } from "../../base/mod.ts";
 import { cibVersion, formatVersion } from "../../cib/mod.ts";
 import {
@@ -28,6 +29,14 @@ export function configurationLine(cib: Element): string {
 export function lostServicesLine(cib: Element, node: string): string | null {
   const services = soleServices(cib, node);
   return services.length === 0 ? null : `Only ${node} ran: ${services.join(", ")}`;
+}
+
+/** The nodes that a message asks to empty. Their own logs may be out of reach afterwards. */
+export function leavingNodes(sender: string, message: AttributeMessage): string[] {
+  if (message.kind !== "change") return [];
+  const { name, value, nodes } = message.request;
+  if (name !== "shutdown" || !(Number(value) > 0)) return [];
+  return nodes.length === 0 ? [sender] : nodes;
 }
 
 /** Null for what is no news: a monitor that begins, a probe that finds nothing. */

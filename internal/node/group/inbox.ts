@@ -3,7 +3,7 @@ import { ExitCode } from "../../base/mod.ts";
 import { parseXml } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
 import { remoteArrivals } from "../remote/state.ts";
-import { configurationLine, lostServicesLine, operationLine } from "./change-log.ts";
+import { configurationLine, leavingNodes, lostServicesLine, operationLine } from "./change-log.ts";
 import type { OuterMessage } from "./group.ts";
 import type { ChangeMessage, LocalOrder } from "./messages.ts";
 import type { Applied } from "./replica.ts";
@@ -77,6 +77,7 @@ export class Inbox {
       case "attributes":
         effects.toAttributes({ type: "message", from: sender, message: message.message });
         this.#confirmAttribute(sender, message.message);
+        this.#logLeaving(sender, message.message);
         return;
       case "fencer":
         effects.toFencer({ type: "message", from: sender, message: message.message });
@@ -135,6 +136,12 @@ export class Inbox {
     executor.order(order, (error) => {
       if (token !== null) effects.send({ kind: "done", token, error });
     });
+  }
+
+  #logLeaving(sender: string, message: AttributeMessage): void {
+    const { effects, options } = this.#parts;
+    for (const node of leavingNodes(sender, message))
+      if (node !== options.nodeName) effects.log("info", `Node ${node} asks to shut down`);
   }
 
   /** A change of an attribute has taken effect here, for which a tool waits. */

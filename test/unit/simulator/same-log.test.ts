@@ -5,7 +5,7 @@ import { hashOfLog } from "../../sim/hash.ts";
 const ROOT = resolve(import.meta.dir, "../../..");
 const SEED = 7;
 /** What every machine must get. A change of behaviour changes it: `bun test/sim/hash.ts` prints the new one. */
-const HASH = "ebc672f508be1448c2e7ca388022c8e7b9e38980f78ff55728678aed1c51f073";
+const HASH = "885cb8d3e605b6a75d870fdcfac4450497eb4dc5ba950ce55e72f5f26acc349e";
 
 test("the same seed gives the same log to the byte, here as everywhere", () => {
   expect(hashOfLog(SEED)).toBe(HASH);
