@@ -45,7 +45,8 @@ export class Waiting {
     }
     if (own >= Limits.waitingRequests) return asked.answer(tooMany("requests"));
     this.#counter += 1;
-    const token = `wait:${options.nodeName}:${this.#counter}`;
+    // Other nodes may still answer what an earlier engine of this node has asked.
+    const token = `wait:${options.nodeName}:${options.startedAt.wallMs}:${this.#counter}`;
     const entry = { ...wait, user, askers: new Set<Asked>() };
     this.#entries.set(token, entry);
     this.#join(token, entry, asked);

@@ -29,3 +29,25 @@ test("a node is removed by its number, unless it is a member or the ACLs protect
   expect(cluster.copies().some((copy) => copy.includes("retired"))).toBe(false);
   expect(remove("root", 2)).toEndWith("Node node2 is a member of the cluster");
 });
+
+test("the DC's late answer to an earlier engine does not pass for the end of fencing", () => {
+  const cluster = new GuardedCluster();
+  const input = `<primitive id="pdu" class="stonith" type="fence_dummy"><instance_attributes id="p">
+    <nvpair id="p-hosts" name="pcmk_host_list" value="node2"/></instance_attributes></primitive>`;
+  cluster.ask("root", "cib", { operation: "create", scope: "resources", input });
+  cluster.ask("reader", "waitIdle", {});
+  const tokens = cluster.effects.flatMap((each) =>
+    each.type === "set-timer" && each.id.startsWith("wait:") ? [each.id] : [],
+  );
+  const machine = cluster.machine("node1");
+  machine.killEngine();
+  machine.startEngine();
+  cluster.run(5_000);
+  const answers: boolean[] = [];
+  const call = { node: "node2", action: "off", delayS: 5 };
+  machine.request("fence", call, ({ ok }) => answers.push(ok));
+  cluster.say({ kind: "idle", tokens });
+  expect([tokens.length, answers]).toEqual([1, []]);
+  cluster.run(20_000);
+  expect(answers).toEqual([true]);
+});
