@@ -17,6 +17,7 @@ const CHILDREN = new Map([
   ["lrm_resource", ["lrm_rsc_op"]],
 ]);
 const SINGLE = ["tickets", "lrm", "lrm_resources", "transient_attributes"];
+const BY_ID = ["node_state", "instance_attributes", "utilization"];
 
 /** Whether a new element breaks the layout of a status that its user may write only in part. */
 export function misplacedInStatus(created: Element, map: AccessMap): boolean {
@@ -26,10 +27,14 @@ export function misplacedInStatus(created: Element, map: AccessMap): boolean {
   return ![...created.walk()].every(isInItsPlace);
 }
 
-function isInItsPlace({ name, id, parent }: Element): boolean {
+function isInItsPlace(element: Element): boolean {
+  const { name, id, parent } = element;
   if (parent === null || !CHILDREN.get(parent.name)?.includes(name)) return false;
+  // The cluster finds these by the node's id, and would write to a second one that nobody reads.
+  if (parent.name === "node_state" && id !== parent.id) return false;
   if (SINGLE.includes(name)) return parent.elements(name).length === 1;
   return (
-    name !== "node_state" || parent.elements(name).filter((each) => each.id === id).length === 1
+    !BY_ID.includes(name) ||
+    !parent.elements(name).some((each) => each !== element && each.id === id)
   );
 }

@@ -224,3 +224,19 @@ test("the right to one attribute neither hides nor forges other parts of the sta
     create("", `<transient_attributes id="other">${pairs}</transient_attributes>`),
   ]).toEqual([DENIED, DENIED, DENIED]);
 });
+
+test("the right to one attribute creates no container that would hide the node's others", () => {
+  const cluster = new GuardedCluster();
+  const state = "/cib/status/node_state[@id='2']";
+  const create = (below: string, xml: string): string => {
+    const input = `<diff format="2"><change operation="create" path="${state}${below}">${xml}</change></diff>`;
+    return cluster.ask("operator", "cib", { operation: "apply_patch", input });
+  };
+  const pair = '<nvpair id="s-site" name="site" value="1"/>';
+  const pairs = `<instance_attributes id="status-2">${pair}</instance_attributes>`;
+  const holder = (id: string) => `<transient_attributes id="${id}">${pairs}</transient_attributes>`;
+  expect(create("/transient_attributes", pairs)).toBe(DENIED);
+  cluster.ask("root", "cib", { operation: "delete", xpath: `${state}/transient_attributes` });
+  expect(create("", holder("other"))).toBe(DENIED);
+  expect(create("", holder("2"))).toStartWith("0 ");
+});
