@@ -94,8 +94,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "failed-stop-counts-as-success",
     file: "executor/outcome.ts",
-    from: "return done(OCF_CODES.has(code) ? code : Ocf.error);",
-    to: 'return done(request.action === "stop" ? 0 : OCF_CODES.has(code) ? code : Ocf.error);',
+    from: "return done(ocfResult(code));",
+    to: 'return done(request.action === "stop" ? 0 : ocfResult(code));',
     kinds: ["restart-fails"],
     faults: 2,
   },
