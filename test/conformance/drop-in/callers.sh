@@ -114,7 +114,7 @@ crm_resource --show-metadata ocf:pacemaker:Stateful
 crm_error 5
 crm_error -l -X
 iso8601 -D PT5M
-iso8601 -d '2026-01-01 00:00:00Z' -p P1D
+iso8601 -d '2026-01-01 00:00:00Z' -p '2026-01-01T00:00:00Z/P1D'
 cp C D; CIB_file=D cibadmin -C -o resources -X '<primitive id="x" class="ocf" provider="pacemaker" type="Dummy"/>'
 crm_diff -u -o C -n D
 crm_diff -o C -n D
