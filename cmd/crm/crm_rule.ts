@@ -76,7 +76,7 @@ function effectiveDate({ options }: ToolRun): DateTime {
   if (typeof text !== "string") return fromEpoch(context.now, context.localOffset);
   const date = parseDate(text, context);
   if (date === null) throw new ToolError(ExitCode.DATAERR, `Invalid date specified: '${text}'`);
-  return date;
+  return { ...date, machineOffset: context.localOffset };
 }
 
 /** The CIB to look into (null when it is none), or an exit code. */

@@ -95,7 +95,10 @@ function startDelay(
   }
   const origin = meta.get("interval-origin");
   if (origin === undefined || intervalMs <= 0) return;
-  const start = parseDate(origin, { now: ws.nowSeconds, localOffset: ws.now.offset });
+  const start = parseDate(origin, {
+    now: ws.nowSeconds,
+    localOffset: ws.now.machineOffset ?? ws.now.offset,
+  });
   if (start === null) {
     ws.problem(
       "error",

@@ -15,6 +15,8 @@ export interface ScheduleOptions {
   nowMs: number;
   /** Seconds east of UTC in which date_spec fields are read; UTC when absent. */
   localOffset?: number;
+  /** The same for dates that name no zone, where it differs. */
+  machineOffset?: number;
   /** Collect the score lines of `crm_simulate -s`. */
   showScores?: boolean;
   /** Collect the utilization lines of `crm_simulate -U`. */
@@ -166,6 +168,7 @@ export class WorkingSet {
     this.cib = cib;
     this.options = options;
     this.now = fromEpoch(Math.floor(options.nowMs / 1000), options.localOffset ?? 0);
+    this.now.machineOffset = options.machineOffset;
     this.reasons = options.explain === true ? new ReasonBook() : null;
   }
 

@@ -1,5 +1,5 @@
 import { closeSync, openSync, writeFileSync } from "node:fs";
-import { ExitCode, type LocalTime } from "../../../internal/base/mod.ts";
+import { ExitCode } from "../../../internal/base/mod.ts";
 import { formatDate, fromEpoch, parseDate, toEpoch } from "../../../internal/cib/mod.ts";
 import { compressedFor } from "../../../internal/host/compression.ts";
 import { localNow } from "../../../internal/host/time-zone.ts";
@@ -105,14 +105,19 @@ export function runSimulation(cib: Element, request: SimulationRequest, report: 
 }
 
 /** The time to assume: asked for, or noted in the CIB, or now. Says so unless it is now. */
-function effectiveTime(cib: Element, date: string | null, report: Report): LocalTime {
+function effectiveTime(cib: Element, date: string | null, report: Report): ScheduleOptions {
   if (date !== null) {
     report.info(`Setting effective cluster time: ${date}`);
-    const parsed = parseDate(date, dateContext());
+    const context = dateContext();
+    const parsed = parseDate(date, context);
     // Its hours count as they were written, whatever the zone or the season.
     return parsed === null
       ? localNow()
-      : { nowMs: toEpoch(parsed) * 1000, localOffset: parsed.offset };
+      : {
+          nowMs: toEpoch(parsed) * 1000,
+          localOffset: parsed.offset,
+          machineOffset: context.localOffset,
+        };
   }
   const saved = Number(cib.get("execution-date") ?? 0);
   if (!(saved > 0)) return localNow();

@@ -20,6 +20,8 @@ export interface DateTime {
   seconds: number;
   /** Seconds east of UTC. */
   offset: number;
+  /** Of a moment that rules are asked about in another zone: the offset of their dates that name none. */
+  machineOffset?: number | undefined;
 }
 
 /** Amounts of calendar and clock units, each of either sign; weeks count as 7 days. */

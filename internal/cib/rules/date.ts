@@ -120,7 +120,10 @@ function bound(
 ): DateTime | null | "invalid" {
   const text = expression.get(name);
   if (text === null) return null;
-  const context = { now: toEpoch(input.now), localOffset: input.now.offset };
+  const context = {
+    now: toEpoch(input.now),
+    localOffset: input.now.machineOffset ?? input.now.offset,
+  };
   return parseDate(text, context) ?? "invalid";
 }
 
