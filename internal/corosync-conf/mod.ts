@@ -10,6 +10,7 @@ export * from "./print.ts";
 export * from "./read.ts";
 export { interfaceSections, MOST_LINKS } from "./read-links.ts";
 export { checkLoggers } from "./read-logging.ts";
+export { MTU_BOUNDS } from "./read-mtu.ts";
 export { addressNames, type Resolved } from "./read-nodes.ts";
 export { expectedVotesOf } from "./read-quorum.ts";
 export * from "./tree.ts";

@@ -14,7 +14,7 @@ import { KeyChange } from "./key-change.ts";
 import type { MemberPorts } from "./ports.ts";
 import { Reconfiguration } from "./reconfiguration.ts";
 import { CfgService, ConfigVersions, QuorumPlace } from "./services.ts";
-import { quorumOptions, totemSettings } from "./settings.ts";
+import { packetRoom, quorumOptions, totemSettings } from "./settings.ts";
 import type { Transport } from "./transport.ts";
 
 /** Below this a suitable size is none: a path so narrow is still being measured. */
@@ -54,7 +54,7 @@ export class Member {
     this.config = config;
     this.nodeId = config.me.nodeId;
     this.#ports = ports;
-    this.#settings = totemSettings(config.settings);
+    this.#settings = totemSettings(config.settings, packetRoom(config));
     this.groups = new Groups(this.nodeId, {
       send: (message, how) => this.stack.send(message, how),
       changed: (change) => ports.groupChanged?.(change),
@@ -140,7 +140,7 @@ export class Member {
       this.stack.send(encodeConfigVersion(version));
     this.config = config;
     this.transport?.reconfigure(config);
-    this.tune(totemSettings(config.settings));
+    this.tune(totemSettings(config.settings, packetRoom(config)));
     this.#ports.reconfigured?.();
   }
 

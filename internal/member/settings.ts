@@ -1,13 +1,23 @@
-import { type CorosyncConfig, expectedVotesOf } from "../corosync-conf/mod.ts";
+import { type CorosyncConfig, expectedVotesOf, MTU_BOUNDS } from "../corosync-conf/mod.ts";
 import type { QuorumOptions } from "../quorum/mod.ts";
 import type { TotemSettings } from "../totem/mod.ts";
 import { MCAST_HEADER_SIZE } from "../wire/mod.ts";
-import type { RingConfig } from "./config.ts";
+import { familyOf, type RingConfig } from "./config.ts";
 
 /** Corosync leaves room for two multicast headers: a packet and the recovery packet around it. */
 const HEADERS = 2 * MCAST_HEADER_SIZE;
+const IP_AND_UDP_HEADERS = { 4: 28, 6: 48 };
+const LARGEST_IP_PACKET = 65535;
 
-export function totemSettings(config: CorosyncConfig): TotemSettings {
+/** Bytes of a totem packet. Without knet, `netmtu` is that of the network, which may drop fragments. */
+export function packetRoom({ settings, addresses, me }: RingConfig): number {
+  if (settings.transport === "knet") return settings.netMtu;
+  const [address = ""] = addresses.get(me.nodeId)?.values() ?? [];
+  const room = Math.min(settings.netMtu, LARGEST_IP_PACKET) - IP_AND_UDP_HEADERS[familyOf(address)];
+  return Math.max(room, MTU_BOUNDS.netmtu[0]);
+}
+
+export function totemSettings(config: CorosyncConfig, room: number = config.netMtu): TotemSettings {
   const t = config.timers;
   return {
     token: t.token,
@@ -25,8 +35,8 @@ export function totemSettings(config: CorosyncConfig): TotemSettings {
     tokenWarning: t.tokenWarning,
     listed: config.nodes.map((node) => node.nodeId),
     quickDetection: config.quickDetection,
-    payloadLimit: config.netMtu - HEADERS,
-    payloadLeast: config.netMtu - HEADERS,
+    payloadLimit: room - HEADERS,
+    payloadLeast: room - HEADERS,
   };
 }
 
