@@ -106,6 +106,11 @@ export class VoteQuorum implements SyncService {
     this.#us.votes = options.votes;
     const shrunk = (options.listedVotes ?? 0) < (before.listedVotes ?? 0);
     if (expectAnew) this.#us.expectedVotes = options.expectedVotes;
+    // A user may have lowered it for an outage that is over.
+    this.#barrier = Math.max(
+      this.#barrier,
+      Math.min(options.expectedVotes, this.#us.expectedVotes),
+    );
     if (expectAnew || shrunk) this.#removing = this.#hasUnlistedMember();
     // A node that started on a shorter list took over the others' votes. But a file may be stale.
     const trusted = askedHere && this.#quorate && !this.#hasUnlistedMember();

@@ -289,6 +289,20 @@ describe("a cluster that changes", () => {
     expect(quorate).toEqual([true, true, true, false]);
   });
 
+  test("allow_downscale: a reload restores the bound that a user lowered during an outage", () => {
+    const options = { allowDownscale: true, expectedVotes: 3 };
+    const cluster = started(options, 1, 2, 3);
+    cluster.ring([1]);
+    cluster.nodes.get(1)!.setExpectedVotes(1);
+    cluster.ring([1, 2, 3]);
+    reload(cluster, options, 1, 2, 3);
+    for (const id of [3, 2]) {
+      cluster.nodes.get(id)!.announceLeaving();
+      cluster.ring([1, 2].slice(0, id - 1));
+    }
+    expect(cluster.quorate(1)).toEqual([false]);
+  });
+
   test.each(["after", "during"])("allow_downscale: a stop %s a cut helps no minority", (when) => {
     const cluster = started({ allowDownscale: true, expectedVotes: 3 }, 1, 2, 3, 4, 5, 6, 7);
     if (when === "after") cluster.ring([1, 2, 3], [4, 5, 6, 7]);
