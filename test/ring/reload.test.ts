@@ -132,6 +132,18 @@ describe("a reload", () => {
   });
 });
 
+describe("corosync-cmapctl -s where two_node was left in a file of three nodes", () => {
+  const rings = new Rings({ net: 63, count: 3, quorum: "two_node: 1" });
+  afterAll(() => rings.stopAll());
+
+  test("refuses expected votes that would be ignored", async () => {
+    rings.start(1);
+    await rings.connect(1, "g");
+    const said = rings.tool(1, "corosync-cmapctl", "-s", "quorum.expected_votes", "u32", "1");
+    expect(said).toContain("corosync-quorumtool -e");
+  });
+});
+
 describe("corosync-cmapctl -s on a node that waits for the other", () => {
   const rings = new Rings({ net: 63, count: 2, quorum: "two_node: 1" });
   const set = (...words: string[]): string => rings.tool(1, "corosync-cmapctl", "-s", ...words);
