@@ -112,7 +112,6 @@ ping_validate() {
 }
 
 ping_start() {
-    [ -f "$state" ] && return $OCF_SUCCESS
     make_folder "$(dirname "$state")"
     : >"$state" || fail $OCF_ERR_PERM "cannot write $state"
     update

@@ -78,11 +78,17 @@ function runProgram(
   const words = byInput ? [] : [...(isFence ? ["-o"] : []), word];
   const child = Bun.spawn([...found.argv, ...words], {
     env,
-    stdin: isFence ? new Blob([`${[`action=${word}`, ...pairs].join("\n")}\n`]) : "inherit",
+    stdin: isFence ? fenceInput(word, pairs) : "inherit",
     stdout: "inherit",
     stderr: "inherit",
   });
   return child.exited;
+}
+
+/** As in the cluster, a device's own `action` must not turn a status into a reboot. */
+function fenceInput(action: string, pairs: string[]): Blob {
+  const parameters = pairs.filter((pair) => !/^(action|option)=/.test(pair));
+  return new Blob([`action=${action}`, ...parameters].map((line) => `${line}\n`));
 }
 
 function list(of: string | undefined): number {

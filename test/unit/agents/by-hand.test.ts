@@ -54,3 +54,17 @@ test("what keeps ping from asking is not hidden", () => {
   const said = agent(programs, "ocf:pacemaker:ping start host_list=127.0.0.1");
   expect(said).toEqual([0, "bad option\n"]);
 });
+
+test("a start of ping sets the attribute, also where its file was left behind", () => {
+  const programs = { ping: "", attrd_updater: 'echo set "$@"', crm_attribute: "", left: "" };
+  const said = agent(
+    programs,
+    `ocf:pacemaker:ping start host_list=127.0.0.1 pidfile=${at("left")}`,
+  );
+  expect(said).toEqual([0, "set -n pingd -B 1 -d 5s\n"]);
+});
+
+test.each(["action", "option"])("a device's parameter %s does not replace the action", (name) => {
+  const said = agent({ fence_echo: "cat" }, `stonith:fence_echo status plug=n1 ${name}=reboot`);
+  expect(said).toEqual([0, "action=status\nplug=n1\n"]);
+});
