@@ -120,10 +120,11 @@ const commands: Record<string, Command> = {
   }),
   down: command({
     args: dir,
-    run({ args }) {
-      if (args._.length > 0) {
+    run({ args, rawArgs }) {
+      const stray = args._[0] ?? rawArgs.find((word) => /^-[^-]/.test(word));
+      if (stray !== undefined) {
         throw new SandboxError(
-          `down removes a whole sandbox and takes no '${args._[0]}': name its folder with --dir, or shut one node down with 'stop'`,
+          `down removes a whole sandbox and takes no '${stray}': name its folder with --dir, or shut one node down with 'stop'`,
         );
       }
       const where = folder(args);

@@ -9,6 +9,7 @@ test.each([
   [["-h"], 0, true],
   [["node1"], 1, true],
   [["-d", "other"], 1, true],
+  [["-d=other"], 1, true],
   [[], 0, false],
 ])("down %j ends with %d; the sandbox is kept: %p", async (words, code, kept) => {
   const dir = mkdtempSync(join(tmpdir(), "muster-down-"));
