@@ -26,8 +26,14 @@ export class Journal {
     this.#timesTaken = timesTaken;
   }
 
-  /** A resource ends without being stopped. */
+  /** A resource ends without being stopped, and with a guest's machine all that runs in it. */
   lose(resource: Resource, node: string): void {
+    this.#end(resource, node);
+    for (const guest of resource.launched.flatMap(({ connectionOf }) => connectionOf ?? []))
+      for (const inner of guest.active) this.#end(inner, guest.name);
+  }
+
+  #end(resource: Resource, node: string): void {
     if (resource.currentRole === Role.promoted) this.#turn("demote", resource, node, this.elapsed);
     this.#turn("stop", resource, node, this.elapsed);
   }
