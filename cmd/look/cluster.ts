@@ -13,6 +13,7 @@ import {
   judgePartialView,
   noFacts,
   type Overview,
+  withNodeNames,
 } from "../../internal/overview/mod.ts";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
 import { type Element, parseXml } from "../../internal/xml/mod.ts";
@@ -72,7 +73,8 @@ export async function readOverview(known?: Facts): Promise<Overview> {
       : await readFacts(nodeName);
   const history = fenced.ok && facts.engine === "running" ? fenced.value.entries : [];
   const fencing = { ...facts.fencing, history };
-  const current = { ...facts, name, cibVersion, dc, quorate, ring, fencing };
+  const named = ring && withNodeNames(ring, info.value.peers);
+  const current = { ...facts, name, cibVersion, dc, quorate, ring: named, fencing };
   return partialView ? judgePartialView(current) : judge(current);
 }
 

@@ -3,6 +3,7 @@ import {
   type Forecast,
   factsOf,
   Problem,
+  runsOnWhenCutOff,
   type Supposition,
   spareLinks,
   unknownName,
@@ -13,8 +14,7 @@ import { explainResource, fromPartialView } from "../../internal/status/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 import { hasPartialView } from "../crm/engine.ts";
 import { runTool } from "../pcs/tools.ts";
-import { now, readCib, required } from "./cluster.ts";
-import { readRing } from "./ring.ts";
+import { now, readCib, readOverview, required } from "./cluster.ts";
 
 export async function explain(id: string): Promise<Explanation[]> {
   const { working } = schedule(required(await readCib()), {
@@ -55,7 +55,7 @@ function cannotHappen(cause: string): Problem {
 
 /** To the others, a node that loses its last link has died. */
 async function linkCut(cib: Element, node: string, cut: number): Promise<Forecast> {
-  const ring = await readRing();
+  const { ring } = await readOverview();
   if (!ring?.members.some(({ name }) => name === node))
     throw cannotHappen(`'${node}' is no member of the ring`);
   if (!ring.links.some(({ link }) => link === cut)) throw cannotHappen(`There is no link ${cut}`);
@@ -74,7 +74,11 @@ async function linkCut(cib: Element, node: string, cut: number): Promise<Forecas
       : `This is the last link of ${node}. It is cut off, and may run its services until it is fenced or stops them.`,
   );
   if (partly) forecast.unknowns.push(`Which side leaves. Here ${node} does.`);
-  if (spares.length === 1)
+  if (runsOnWhenCutOff(unpackStatus(cib, now()), ring))
+    forecast.warnings.unshift(
+      "Fencing is off, and both sides would go on: services can run twice.",
+    );
+  else if (spares.length === 1)
     forecast.unknowns.push(`Which of the two nodes wins. Here ${node} loses.`);
   return forecast;
 }

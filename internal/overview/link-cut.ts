@@ -1,5 +1,13 @@
+import type { WorkingSet } from "../scheduler/mod.ts";
 import { brokenLinks } from "./findings.ts";
 import type { Ring } from "./model.ts";
+
+/** Whether nothing ends the services of a node that is cut off: no fencing, and no loss of quorum. */
+export function runsOnWhenCutOff({ config, properties }: WorkingSet, { flags }: Ring): boolean {
+  if (config.fencingEnabled || config.haveWatchdog) return false;
+  const policy = properties.get("no-quorum-policy")?.toLowerCase();
+  return flags.includes("2Node") || policy === "ignore" || policy === "freeze";
+}
 
 /**
  * The link by which `node` would reach each other member without link `cut`, if any. A ring sees

@@ -1,7 +1,7 @@
 export { Change, changeBetween } from "./events.ts";
 export { factsOf, noFacts } from "./facts.ts";
 export { brokenLinks, judge } from "./findings.ts";
-export { spareLinks } from "./link-cut.ts";
+export { runsOnWhenCutOff, spareLinks } from "./link-cut.ts";
 export { metric, type Sample } from "./metric-text.ts";
 export * from "./model.ts";
 export { historyOf } from "./operations.ts";
@@ -10,4 +10,5 @@ export { judgePartialView, withinSight } from "./partial-view.ts";
 export * from "./problem.ts";
 export * from "./questions.ts";
 export { nounOf } from "./resource-findings.ts";
+export { withNodeNames } from "./ring-names.ts";
 export { FINDINGS, fillIn } from "./sentences.ts";

@@ -1,5 +1,12 @@
 import { expect, test } from "bun:test";
-import { type Ring, spareLinks } from "../../internal/overview/mod.ts";
+import {
+  type Ring,
+  runsOnWhenCutOff,
+  spareLinks,
+  withNodeNames,
+} from "../../internal/overview/mod.ts";
+import { unpackStatus } from "../../internal/scheduler/mod.ts";
+import { paperCluster, TIME } from "../harness/paper-cluster.ts";
 
 const SPREAD = { medianMs: 0, p99Ms: 0, maxMs: 0 };
 
@@ -33,4 +40,23 @@ test.each<[string, string[], (number | undefined)[]]>([
   ["node1", ["", "node2", "node3"], [2, 1]],
 ])("%s loses link 0, of links that miss %j", (node, missed, links) => {
   expect(spareLinks(ringMissing(missed), node, 0).map(({ link }) => link)).toStrictEqual(links);
+});
+
+test.each<[string, string[], boolean]>([
+  ["stonith-enabled=false", ["2Node"], true],
+  ["stonith-enabled=false no-quorum-policy=ignore", [], true],
+  ["stonith-enabled=false no-quorum-policy=freeze", [], true],
+  ["stonith-enabled=false", [], false],
+  ["stonith-enabled=true", ["2Node"], false],
+])("a node that is cut off with %s and %j runs on: %p", (properties, flags, runsOn) => {
+  const working = unpackStatus(paperCluster({ resources: "", properties }), TIME);
+  expect(runsOnWhenCutOff(working, { ...ringMissing([]), flags })).toBe(runsOn);
+});
+
+test("members and their links go by the engine's names", () => {
+  const ring = withNodeNames(ringMissing(["", "node3"]), [{ nodeId: 3, name: "db" }]);
+  expect(spareLinks(ring, "node1", 0)).toStrictEqual([
+    { peer: "node2", link: 1 },
+    { peer: "db", link: undefined },
+  ]);
 });

@@ -167,3 +167,31 @@ test.each<[Partial<Paper>, RegExp]>([
   const { warnings } = await supposing({ kind: "node-stops", node: "node1" }, "node1", paper);
   expect(warnings.join()).toMatch(warning);
 });
+
+test.each<[Supposition, boolean, string | null]>([
+  [DIES, false, "guest"],
+  [DIES, true, null],
+  [{ kind: "resource-fails", resource: "vm" }, true, null],
+])("what runs in a guest ends with it: %j, fencing %p", async (supposed, fencing, to) => {
+  const { outages } = await supposing(supposed, "", {
+    resources: `${service("vm", meta("remote-node=guest"), "block")}${service("db")}
+      <primitive id="f" class="stonith" type="fence_test">${pairs("instance_attributes", "pcmk_host_list=node2")}</primitive>`,
+    constraints: `<rsc_location id="l1" rsc="vm" node="node1" score="100"/>
+      <rsc_location id="l2" rsc="db" node="guest" score="100"/>`,
+    properties: `stonith-enabled=${fencing}`,
+  });
+  expect(outages.filter(({ resource }) => resource === "db")).toMatchObject([
+    { from: "guest", to },
+  ]);
+});
+
+test.each(["node-dies", "node-stops"] as const)(
+  "%s: a node that the ring knows by its address takes its vote along",
+  async (kind) => {
+    const votes = "Total votes: 2\nQuorum: 2\n1 1 NR 192.0.2.1 (local)\n2 1 NR 192.0.2.2";
+    const paper: Partial<Paper> = { event: (copy) => copy.confirmDown("node3") };
+    const { steps, warnings } = await supposing({ kind, node: "node2" }, "node2", paper, votes);
+    expect(steps).toContain("stop web node1");
+    expect(warnings.join()).toContain("no quorum");
+  },
+);
