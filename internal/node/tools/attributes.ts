@@ -7,7 +7,7 @@ import type { Peer } from "../types.ts";
 import { DONE, failed, type Handler } from "./asked.ts";
 import { clusterInfo } from "./info.ts";
 import type { AttributeUpdateCall } from "./local.ts";
-import { attributeAccess } from "./rights.ts";
+import { accessToValues } from "./rights.ts";
 import { viewFor } from "./views.ts";
 
 const TASKS = {
@@ -66,13 +66,13 @@ function attributeRequest(parts: Parts, call: AttributeUpdateCall, peer: Peer): 
 }
 
 export const attributeQuery: Handler<"attributeQuery"> = (parts, call, { peer, answer }) => {
-  const { attributes, cib, options } = parts;
+  const { attributes, options } = parts;
   const { name } = call;
-  const view = viewFor(cib, peer);
   const of = call.allNodes === true ? null : (call.node ?? peer.remote ?? options.nodeName);
-  const values = attributes
-    .query({ name, node: of })
-    .filter(({ node }) => view === null || attributeAccess(cib, view, node, name) !== "deny")
+  const held = attributes.query({ name, node: of });
+  const access = accessToValues(parts, peer, held);
+  const values = held
+    .filter((_, index) => access[index] !== "deny")
     .map(({ node, value }) => ({ node, value }));
   answer(
     values.length === 0 ? failed(CibFailures.noObject) : { ok: true, value: { name, values } },

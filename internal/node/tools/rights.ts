@@ -1,9 +1,12 @@
 /** Holds requests to the rights that calls.ts gives them. */
 import { statusChange } from "../../attributes/mod.ts";
+import { Limits } from "../../base/mod.ts";
 import {
   type Access,
   accessTo,
   applyCibRequest,
+  ChangeBudget,
+  type CibRequest,
   isPrivileged,
   recordedNodeName,
   type View,
@@ -87,44 +90,87 @@ function transient(state: Element): Element {
   return state.first("transient_attributes") ?? state;
 }
 
-/** Access to a transient attribute as the CIB has it, else to the place where it would be. */
-export function attributeAccess(cib: Element, view: View, node: string, name: string): Access {
+interface NodeAttribute {
+  node: string;
+  name: string;
+  value?: string | null;
+}
+
+type UpdateCall = Call<"attributeUpdate">;
+
+/** A transient attribute as the CIB has it, else the place where it would be. */
+function elementOf(cib: Element, { node, name }: NodeAttribute): Element {
   const holder = transient(statesOf(cib, node)[0]!);
-  const pair = [...holder.descendants("nvpair")].find((each) => each.get("name") === name);
-  return accessTo(view.access, pair ?? holder);
+  return holder.descendants("nvpair").find((each) => each.get("name") === name) ?? holder;
+}
+
+/** A permission selects only elements, so private and delayed values are judged as if written. */
+export function accessToValues(parts: Parts, peer: Peer, values: NodeAttribute[]): Access[] {
+  if (viewFor(parts.cib, peer) === null) return values.map(() => "write");
+  let { cib } = parts;
+  const unwritten = values.filter((each) => elementOf(cib, each).name !== "nvpair");
+  if (unwritten.length > 0) {
+    const budget = new ChangeBudget();
+    const written = applyCibRequest(cib.clone(), writeOf(parts, unwritten), { budget });
+    if (!written.ok) return values.map(() => "deny");
+    cib = written.value.cib;
+  }
+  const { access } = viewFor(cib, peer)!;
+  return values.map((each) => accessTo(access, elementOf(cib, each)));
+}
+
+function writesValues({ parts, peer }: Restricted, values: NodeAttribute[]): boolean {
+  return accessToValues(parts, peer, values).every((access) => access === "write");
 }
 
 /** Without failures there is nothing to refuse. */
-function mayClear({ parts, view }: Restricted, call: Call<"attributeClearFailures">): boolean {
+function mayClear(who: Restricted, call: Call<"attributeClearFailures">): boolean {
   const nodes = call.node === undefined ? [] : [call.node];
-  const meant = parts.attributes.meant({ ...call, task: "clear-failure", nodes });
-  return meant.every(({ node, name }) => attributeAccess(parts.cib, view, node, name) === "write");
+  return writesValues(who, who.parts.attributes.meant({ ...call, task: "clear-failure", nodes }));
 }
 
 /** Private values need the right, too: a name once made private is never written for anybody. */
-function mayUpdate(who: Restricted, call: Call<"attributeUpdate">): boolean {
-  const { parts, peer, view } = who;
+function mayUpdate(who: Restricted, call: UpdateCall): boolean {
+  const { parts, peer } = who;
   if (call.kind === "refresh") return writesOn(who, undefined, transient);
   const node = call.node ?? peer.remote ?? parts.options.nodeName;
-  const writable = ({ name }: { name: string }): boolean =>
-    attributeAccess(parts.cib, view, node, name) === "write";
-  if (call.regex === true) {
-    const request = { name: call.name, pattern: true, nodes: [node] };
-    return writesOn(who, node, transient) && parts.attributes.meant(request).every(writable);
-  }
-  const tried = tryWrite(who, node, call);
-  return tried.ok && (tried.value.changed || writable(call));
+  if (call.regex === true) return writesOn(who, node, transient) && mayUpdateAll(who, node, call);
+  const meant = { ...call, node };
+  const tried = tryWrite(who, writeOf(parts, [meant], call));
+  return tried.ok && (tried.value.changed || writes(who, elementOf(parts.cib, meant)));
 }
 
-/** The attribute manager's write, tried out in the caller's name. */
-function tryWrite({ parts, peer }: Restricted, node: string, call: Call<"attributeUpdate">) {
-  const { name, setId, value } = call;
-  const setType = call.setType === "utilization" ? "utilization" : "instance_attributes";
-  const attribute =
-    parts.attributes.placeOf(name) ?? ({ name, set: setId ?? null, setType } as const);
-  const nodeId = statesOf(parts.cib, node)[0]!.get("id") ?? node;
-  const { modify } = statusChange([{ attribute, node, nodeId, remote: false, value: value ?? "" }]);
-  const write = { operation: "modify", scope: "status", input: modify! } as const;
-  const { user, groups = [] } = peer;
+/** A pattern also sets the attributes that only other nodes have so far. */
+function mayUpdateAll(who: Restricted, node: string, call: UpdateCall): boolean {
+  const { attributes } = who.parts;
+  const { name, kind = "update", value = null } = call;
+  const meant = attributes.meant({ name, pattern: true, nodes: [node] });
+  if (meant.length * (value?.length ?? 0) > Limits.restrictedInputCharacters) return false;
+  const held = new Set(attributes.query({ name: null, node }).map((each) => each.name));
+  const onlyDeletes = kind === "update" && value === null;
+  const values = meant
+    .filter((each) => !onlyDeletes || held.has(each.name))
+    .map((each) => ({ ...each, value }));
+  if (values.length === 0) return true;
+  return writesValues(who, values) && tryWrite(who, writeOf(who.parts, values)).ok;
+}
+
+function tryWrite({ parts, peer: { user, groups = [] } }: Restricted, write: CibRequest) {
   return applyCibRequest(parts.cib, { ...write, user, groups }, { ...cibRules, dryRun: true });
+}
+
+/** The attribute manager's write of some values. `call` says where a new attribute goes. */
+function writeOf(parts: Parts, values: NodeAttribute[], call?: UpdateCall): CibRequest {
+  const set = call?.setId ?? null;
+  const setType = call?.setType === "utilization" ? "utilization" : "instance_attributes";
+  const { modify } = statusChange(
+    values.map(({ node, name, value }) => ({
+      attribute: parts.attributes.placeOf(name) ?? { name, set, setType },
+      node,
+      nodeId: statesOf(parts.cib, node)[0]!.get("id") ?? node,
+      remote: false,
+      value: value ?? "",
+    })),
+  );
+  return { operation: "modify", scope: "status", input: modify! };
 }

@@ -240,3 +240,37 @@ test("the right to one attribute creates no container that would hide the node's
   expect(create("", holder("other"))).toBe(DENIED);
   expect(create("", holder("2"))).toStartWith("0 ");
 });
+
+test.each([false, true])(
+  "a pattern sets no attribute that its name could not (private: %p)",
+  (isPrivate) => {
+    const cluster = new GuardedCluster();
+    const role = `<acl_role id="op">
+      <acl_permission id="all" kind="write" xpath="/cib/status"/>
+      <acl_permission id="but" kind="read" xpath="//nvpair[@name='master-db']"/></acl_role>`;
+    cluster.ask("root", "cib", modify(role));
+    for (const name of ["master-db", "master-web"])
+      cluster.ask("root", "attributeUpdate", set(name, { node: "node2", private: isPrivate }));
+    const update = (name: string, more = {}) =>
+      cluster.ask("operator", "attributeUpdate", set(name, { regex: true, ...more }));
+    expect(update("master-db", { regex: false })).toBe(DENIED);
+    expect(update("^master-")).toBe(DENIED);
+    expect(update("^master-", { node: "node2", value: null })).toBe(DENIED);
+    expect(update("^master-w")).toBe("0 {}");
+    expect(update("^master-", { value: null })).toBe("0 {}");
+    expect(update("^nothing")).toBe("0 {}");
+  },
+);
+
+test.each([{ private: true }, { dampenMs: 600_000 }])(
+  "a denied attribute is hidden also while the CIB lacks it: %j",
+  (how) => {
+    const cluster = new GuardedCluster();
+    const names = ["passwd", "site"];
+    for (const name of names) cluster.send("root", "attributeUpdate", set(name, how));
+    cluster.run(500);
+    const ids = names.map((name) => cluster.send("reader", "attributeQuery", { name }));
+    expect(ids.map((id) => cluster.answerTo(id)?.ok)).toEqual([false, true]);
+    for (const copy of cluster.copies()) expect(copy.includes("status-1-passwd")).toBe(false);
+  },
+);
