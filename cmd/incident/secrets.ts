@@ -5,8 +5,10 @@ import { Comment, type Element, parseXml, printXml } from "../../internal/xml/mo
 import { withoutArguments } from "./secret-arguments.ts";
 import { HIDDEN, lineWithoutSecrets, PASSWORD_NAME } from "./secret-text.ts";
 
+/** Secret as the name of a parameter, but too common to be looked for in free text. */
+const KEY_NAME = /key$|^(pin|pw)$|_kg$/i;
 /** Not passwords, and still nobody else's business. */
-const PERSONAL_NAME = /private|^auth|auth$|key$|login|^user|cert|^(pin|pw)$|_kg$/i;
+const PERSONAL_NAME = /private|^auth|auth$|login|^user|cert/i;
 /** Named after a resource, whatever that is called; a replay needs them. */
 const CLUSTER_ATTRIBUTE = /^(fail-count|last-failure|master)-/;
 const SECRET_DESCRIPTION = /pass(word|phrase)|secret|\b(api|access|auth\w*) (key|token)/i;
@@ -114,7 +116,8 @@ export class Secrets {
       (element.ancestor("node_state") ?? element.ancestor("node"))
     )
       return false;
-    if (PASSWORD_NAME.test(name)) this.#found("passwords, keys and tokens", value);
+    if (PASSWORD_NAME.test(name) || KEY_NAME.test(name))
+      this.#found("passwords, keys and tokens", value);
     else if (PERSONAL_NAME.test(name)) this.kinds.add("user names and other credentials");
     else if (this.#privateNames.has(name))
       this.#found("parameters that agents call private", value);

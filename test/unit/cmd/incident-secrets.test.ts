@@ -176,3 +176,12 @@ test("program, options, paths and ports stay; so do our own words in the log", a
 test("a parameter named like a promotion score is still a password", async () => {
   expect(await withoutSecrets(cib({ "master-password": SECRET }), NOW_MS)).not.toContain(SECRET);
 });
+
+test.each(["key", "masterkey", "pin", "pw", "hexadecimal_kg"])(
+  "the value of %s is removed from logs, too",
+  async (name) => {
+    const secrets = new Secrets(async () => null);
+    await secrets.cib(cib({ [name]: SECRET, user: "postgres" }), NOW_MS);
+    expect(secrets.line(`postgres rejects ${SECRET}`)).toBe("postgres rejects **removed**");
+  },
+);
