@@ -2,6 +2,7 @@
 
 import { afterAll, beforeAll, describe, expect, setDefaultTimeout, test } from "bun:test";
 import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import type { RingReply } from "../../internal/host/ring-calls.ts";
 import { askRing } from "../../internal/host/ring-control.ts";
 import { type RecordingClient, Rings } from "./rings.ts";
@@ -53,6 +54,23 @@ describe("a reload", () => {
       const status = await ask(rings, "status");
       expect(status.links.map((one) => one.link)).toEqual([...links]);
     }
+  });
+
+  test("gives no new address or port to a removed link that is the only way to a node", async () => {
+    await reload(/ring1_addr.*/g, "");
+    const reloadFirstNode = (from: string | RegExp, to: string) => {
+      writeFileSync(join(rings.root(1), "etc/corosync/corosync.conf"), original!.replace(from, to));
+      return rings.tool(1, "corosync-cfgtool", "-R");
+    };
+    expect(reloadFirstNode(/ring0_addr.*\s+ring1_addr/g, "ring2_addr")).toContain("Done");
+    for (const [from, to] of [
+      ["127.62.0.11", "127.62.0.98"],
+      ["127.62.0.12", "127.62.0.99"],
+      ["token: 5000", "token: 5000\ninterface {\nmcastport: 6000\n}"],
+    ] as const) {
+      expect(reloadFirstNode(from, to)).toContain("link 0 is still the only way to node 2");
+    }
+    expect(await reload("", "")).toContain("Done");
   });
 
   test("takes back votes that no file expects, and tells the files' versions", async () => {

@@ -2,7 +2,33 @@
  * A link that a reload removes stays while it is the only way to some node: that node may not have
  * heard of the reload yet, or its file may be the old one.
  */
-import { type Host, type KnetState, type OwnLink, reachable } from "./knet-state.ts";
+import type { RingConfig } from "../../member/mod.ts";
+import { type Host, type KnetState, type OwnLink, type Path, reachable } from "./knet-state.ts";
+
+/** Throws if `next` gives the number of such a link to a new one, which may never work. */
+export function checkLastWaysStay(state: KnetState, next: RingConfig): void {
+  for (const { nodeId, paths } of state.hosts.values()) {
+    const working = paths.filter((path) => path.state.connected);
+    if (working.length === 0 || !next.addresses.has(nodeId)) continue;
+    if (!working.every((path) => isReplaced(state, next, nodeId, path))) continue;
+    throw new Error(
+      `the removed link ${working[0]!.link} is still the only way to node ${nodeId}. ` +
+        "Make another link work (corosync-cfgtool -s) before you use its number again",
+    );
+  }
+}
+
+function isReplaced({ links }: KnetState, next: RingConfig, nodeId: number, path: Path): boolean {
+  const own = links.get(path.link);
+  const wanted = next.settings.links.find(({ link }) => link === path.link);
+  if (!own?.retired || wanted === undefined) return false;
+  const addressOf = (node: number) => next.addresses.get(node)?.get(path.link);
+  return (
+    wanted.port !== own.port ||
+    addressOf(next.me.nodeId) !== own.address ||
+    addressOf(nodeId) !== path.text
+  );
+}
 
 /** Marks the links that are configured no more, and closes those whose number a new one takes. */
 export function retireLinks(state: KnetState): void {

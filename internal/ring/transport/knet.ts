@@ -13,7 +13,7 @@ import { canonical } from "../address.ts";
 import { arrangeHosts } from "./knet-hosts.ts";
 import { KnetIntake } from "./knet-intake.ts";
 import type { KnetPorts } from "./knet-ports.ts";
-import { closeUnneededLinks, retireLinks } from "./knet-retiring.ts";
+import { checkLastWaysStay, closeUnneededLinks, retireLinks } from "./knet-retiring.ts";
 import { KnetSender } from "./knet-sender.ts";
 import { KnetState, type OwnLink, type Path, pathOf } from "./knet-state.ts";
 import { HandleStats, PathStats, typed } from "./knet-stats.ts";
@@ -111,6 +111,7 @@ export class KnetTransport implements HostTransport {
 
   prepare(config: RingConfig): void {
     checkSupported(config.settings);
+    checkLastWaysStay(this.#state, config);
     this.#state.keys.prepare(this.#state.ports.loadKey(config.settings));
   }
 
