@@ -92,6 +92,7 @@ export function pcsdApp(world: PcsdWorld, local: boolean): Hono<Env> {
 /** The answer to a path that is no route. Within a family, a stranger is not told which there are. */
 function unknown(context: Context): [Dialect | null, Response] {
   const { path } = context.req;
+  if (path.startsWith("/api/v1/pcs/")) return [v1, noSuchRoute(context)];
   if (path.startsWith("/api/v1/")) return [v1, unknownCommand(path.slice("/api/v1/".length))];
   if (path.startsWith("/api/v2/task/")) return [v2, v2Failure(404, "Not Found", null)];
   return [path.startsWith("/remote/") ? form : null, context.text("Unknown Request", 404)];

@@ -431,3 +431,10 @@ test("a password that could not be checked does not count as wrong", async () =>
   machine.world.login = login;
   expect((await logIn()).status).toBe(303);
 });
+
+test("a mistaken path to a command is not answered with 200, however the caller is known", async () => {
+  const cookie = { cookie: "token=ann" };
+  expect((await post("/api/v1/pcs/stonith/history/cleanup", cookie)).status).toBe(404);
+  const ofPcs = await post("/api/v1/no-such-command/v1", cookie);
+  expect(await ofPcs.json()).toMatchObject({ status: "unknown_cmd" });
+});
