@@ -9,3 +9,10 @@ export function ask<Op extends RingOp>(
 ): Promise<RingAnswer<RingReply<Op>>> {
   return askRing(underRoot(Paths.ringSocket), op, parameters);
 }
+
+/** The error with which Corosync's libraries would fail to connect. */
+export function connectError(answer: RingAnswer<unknown>): { name: string; number: string } {
+  return !answer.ok && answer.message === "CS_ERR_ACCESS"
+    ? { name: "CS_ERR_ACCESS", number: "11" }
+    : { name: "CS_ERR_LIBRARY", number: "2" };
+}

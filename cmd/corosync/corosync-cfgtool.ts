@@ -1,5 +1,5 @@
 import { errOut, out } from "../io.ts";
-import { ask } from "./ask.ts";
+import { ask, connectError } from "./ask.ts";
 import { getopt } from "./getopt.ts";
 
 const USAGE = `corosync-cfgtool [[-i <interface ip>] [-b] -s] [-R] [-L] [-k nodeid] [-a nodeid] [-h] [-H]
@@ -148,7 +148,7 @@ async function reload(): Promise<number> {
 
 async function links(brief: boolean): Promise<number> {
   const answer = await ask("status", {});
-  if (!answer.ok) return away("2");
+  if (!answer.ok) return away(connectError(answer).number);
   const { nodeId, transport } = answer.value;
   out(`Local node ID ${nodeId}, transport ${transport}\n`);
   for (const link of answer.value.links) {
@@ -183,7 +183,7 @@ function briefStatus(node: { nodeId: number; enabled: boolean; connected: boolea
 
 async function nodes(): Promise<number> {
   const answer = await ask("status", {});
-  if (!answer.ok) return away("2");
+  if (!answer.ok) return away(connectError(answer).number);
   const { nodeId: me, transport, links: all } = answer.value;
   out(`Local node ID ${me}, transport ${transport}\n`);
   for (const { nodeId } of byId(answer.value.nodes)) {
@@ -209,7 +209,7 @@ async function nodes(): Promise<number> {
 
 async function addresses(node: number): Promise<number> {
   const answer = await ask("quorum", {});
-  if (!answer.ok) return away("2");
+  if (!answer.ok) return away(connectError(answer).number);
   const known = answer.value.names[node];
   if (known === undefined) {
     errOut(`Could not get node address for nodeid ${node}\n`);

@@ -3,13 +3,13 @@ import { decodeSettings, type Result } from "../../internal/base/mod.ts";
 import type { CmapEntry as Entry, MapName } from "../../internal/host/ring-calls.ts";
 import { errOut, out } from "../io.ts";
 import { readUserFile } from "../user-file.ts";
-import { ask } from "./ask.ts";
+import { ask, connectError } from "./ask.ts";
 import { track } from "./cmapctl-track.ts";
 import { CMAPCTL_USAGE } from "./cmapctl-usage.ts";
 import { getopt } from "./getopt.ts";
 
 const TYPES = new Set("i8 u8 i16 u16 i32 u32 i64 u64 flt dbl str bin".split(" "));
-const NO_RING = "Failed to initialize the cmap API. Error CS_ERR_LIBRARY";
+const NO_RING = "Failed to initialize the cmap API. Error";
 const CLEARABLE = ["knet", "ipc", "totem", "schedmiss", "all"];
 
 type Action = "print" | "set" | "delete" | "delete-prefix" | "get" | "load" | "clear" | "track";
@@ -70,7 +70,7 @@ export async function main(argv: string[], name: string): Promise<number> {
     return 1;
   }
   const answer = await ask("cmap", { map });
-  if (!answer.ok) return fail(NO_RING);
+  if (!answer.ok) return fail(`${NO_RING} ${connectError(answer).name}`);
   const entries = answer.value;
   switch (action) {
     case "print":
@@ -170,7 +170,7 @@ async function set(key: string, type: string, text: string): Promise<number> {
 
 async function remove(words: string[], map: MapName, prefix: boolean): Promise<number> {
   const entries = await ask("cmap", { map });
-  if (!entries.ok) return fail(NO_RING);
+  if (!entries.ok) return fail(`${NO_RING} ${connectError(entries).name}`);
   let status = 0;
   for (const word of words) {
     const keys = entries.value

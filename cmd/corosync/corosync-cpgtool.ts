@@ -1,5 +1,5 @@
 import { errOut, out } from "../io.ts";
-import { ask } from "./ask.ts";
+import { ask, connectError } from "./ask.ts";
 import { getopt } from "./getopt.ts";
 
 const USAGE = (name: string) => `${name} [-d delimiter] [-e] [-n] [-h]
@@ -33,7 +33,7 @@ export async function main(argv: string[], name: string): Promise<number> {
   const groups = await ask("groups", {});
   const quorum = await ask("quorum", {});
   if (!groups.ok || !quorum.ok) {
-    errOut("Could not initialize corosync cpg API error 2\n");
+    errOut(`Could not initialize corosync cpg API error ${connectError(groups).number}\n`);
     return 1;
   }
   const printable = (group: string) => (escaping ? escaped(group) : group);

@@ -1,9 +1,10 @@
 import { ExitCode } from "../../internal/base/mod.ts";
 import { parseIntervalMs } from "../../internal/cib/interval.ts";
+import { shutOut } from "../../internal/host/local-client.ts";
 import type { AttributeUpdateCall } from "../../internal/node/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { attributeNode } from "./attribute-node.ts";
-import { callEngine } from "./engine.ts";
+import { callEngine, reasonOf } from "./engine.ts";
 import { isGiven, lastValue, type OptionSpec, OUTPUT_OPTIONS } from "./options.ts";
 import { runTool, ToolError, type ToolRun } from "./tool.ts";
 
@@ -137,8 +138,8 @@ async function change(
   const answer = await callEngine("attributeUpdate", call);
   if (answer.ok) return ExitCode.OK;
   const { code, message, legacy } = answer.error;
-  const gone = code === ExitCode.DISCONNECT;
-  const reason = gone ? "Connection refused (111)" : `${message} (${Math.abs(legacy)})`;
+  const unreached = shutOut(answer.error) ? "Permission denied (13)" : "Connection refused (111)";
+  const reason = code === ExitCode.DISCONNECT ? unreached : `${message} (${Math.abs(legacy)})`;
   const asked = `${call.name === "" ? "(null)" : call.name}=${value ?? "(null)"}`;
   throw new ToolError(code, `Could not update ${asked}: ${reason}`);
 }
@@ -153,7 +154,7 @@ async function query({ output, options }: ToolRun, name: string): Promise<number
   if (!answer.ok) {
     const { code, message } = answer.error;
     if (code === ExitCode.DISCONNECT) {
-      const reason = "Could not connect to attribute manager: Connection refused";
+      const reason = `Could not connect to attribute manager: ${reasonOf(answer.error)}`;
       throw new ToolError(code, reason);
     }
     const unknown = code === ExitCode.NOSUCH;

@@ -4,7 +4,7 @@ import { Paths, underRoot } from "../../internal/host/paths.ts";
 import type { ClusterInfo } from "../../internal/node/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { cibPath } from "./cib-choice.ts";
-import { callEngine, onlyUnsaved } from "./engine.ts";
+import { callEngine, onlyUnsaved, reasonOf } from "./engine.ts";
 import { isGiven, lastValue, type OptionSpec, OUTPUT_OPTIONS } from "./options.ts";
 import { runTool, ToolError, type ToolRun } from "./tool.ts";
 
@@ -46,8 +46,6 @@ const TOOL = {
   options: OPTIONS,
 };
 
-const REFUSED = "Connection refused";
-
 /** Names, ids and membership of the nodes, from the engine of this node. */
 export function main(argv: string[]): Promise<number> {
   return runTool(TOOL, argv, ["text", "xml", "none"], run);
@@ -73,7 +71,7 @@ async function run(tool: ToolRun): Promise<number> {
     const silent = !["list", "partition"].includes(command.name);
     throw new ToolError(
       ExitCode.DISCONNECT,
-      silent ? "" : `Could not connect to controller: ${REFUSED}`,
+      silent ? "" : `Could not connect to controller: ${reasonOf(answer.error)}`,
     );
   }
   return show(tool, command.name, answer.value);
@@ -152,7 +150,9 @@ async function remove({ options }: ToolRun, target: string): Promise<number> {
   const request = id === undefined ? { node: target } : { node: target, nodeId: id };
   const answer = await callEngine("removeNode", request);
   if (answer.ok || onlyUnsaved(answer.error)) return ExitCode.OK;
-  const { code, message } = answer.error;
-  const reason = code === ExitCode.DISCONNECT ? REFUSED : message;
-  throw new ToolError(code, `Could not purge node ${target} from controller: ${reason}`);
+  const reason = reasonOf(answer.error);
+  throw new ToolError(
+    answer.error.code,
+    `Could not purge node ${target} from controller: ${reason}`,
+  );
 }

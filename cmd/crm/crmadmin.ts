@@ -3,7 +3,7 @@ import { parseIntervalMs } from "../../internal/cib/mod.ts";
 import type { LocalFailure } from "../../internal/node/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { openCib } from "./cib-source.ts";
-import { callEngine } from "./engine.ts";
+import { callEngine, reasonOf } from "./engine.ts";
 import { isGiven, lastValue, type OptionSpec, OUTPUT_OPTIONS } from "./options.ts";
 import { runTool, ToolError, type ToolRun } from "./tool.ts";
 
@@ -66,8 +66,7 @@ async function run(tool: ToolRun): Promise<number> {
 }
 
 function refused(tool: ToolRun, error: LocalFailure): never {
-  const reason = error.code === ExitCode.DISCONNECT ? "Connection refused" : error.message;
-  tool.output.err(`error: Command failed: ${reason}`);
+  tool.output.err(`error: Command failed: ${reasonOf(error)}`);
   throw new ToolError(error.code, "");
 }
 

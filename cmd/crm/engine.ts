@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { existsSync } from "node:fs";
 import { ExitCode, ok, type Result } from "../../internal/base/mod.ts";
 import type { CibFailure } from "../../internal/cib/mod.ts";
-import { callEngine as callLocal } from "../../internal/host/local-client.ts";
+import { callEngine as callLocal, shutOut } from "../../internal/host/local-client.ts";
 import { Paths, underRoot } from "../../internal/host/paths.ts";
 import type { CibCall, CibReply, LocalFailure } from "../../internal/node/mod.ts";
 import type { EngineStandIn } from "../../internal/pcs/mod.ts";
@@ -15,6 +15,13 @@ export const NOT_CONNECTED: CibFailure = {
   message: "Transport endpoint is not connected",
   legacy: -107,
 };
+
+/** Why a request failed, in the words of a tool that connects to one of Pacemaker's daemons. */
+export function reasonOf(error: LocalFailure): string {
+  return error.code === ExitCode.DISCONNECT && !shutOut(error)
+    ? "Connection refused"
+    : error.message;
+}
 
 let told = false;
 

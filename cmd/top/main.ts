@@ -1,8 +1,9 @@
 import { ExitCode } from "../../internal/base/mod.ts";
+import { callEngine, shutOut } from "../../internal/host/local-client.ts";
 import type { Overview } from "../../internal/overview/mod.ts";
 import { terminalLines } from "../../internal/web/mod.ts";
 import { errOut, out } from "../io.ts";
-import { readOverview } from "../look/cluster.ts";
+import { PATIENT, readOverview } from "../look/cluster.ts";
 import { overviews } from "../look/follow.ts";
 
 const USAGE = `Usage: muster top [--once]
@@ -29,6 +30,11 @@ export async function main(argv: string[]): Promise<number> {
   if (unknown !== undefined) {
     errOut(`muster top: unknown argument '${unknown}'; see --help\n`);
     return ExitCode.USAGE;
+  }
+  const info = await callEngine("info", {}, PATIENT);
+  if (!info.ok && shutOut(info.error)) {
+    errOut("muster top: permission denied; run it as root or a member of haclient\n");
+    return ExitCode.DISCONNECT;
   }
   const { stdin, stdout, env } = process;
   if (argv.length === 0 && stdin.isTTY && stdout.isTTY && env["TERM"] !== "dumb") return live();

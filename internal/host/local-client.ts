@@ -1,5 +1,12 @@
 import { ExitCode } from "../base/mod.ts";
-import type { LocalAnswer, LocalCommand, LocalRequest, WatchCall, WatchLine } from "../node/mod.ts";
+import type {
+  LocalAnswer,
+  LocalCommand,
+  LocalFailure,
+  LocalRequest,
+  WatchCall,
+  WatchLine,
+} from "../node/mod.ts";
 import { namedCaller } from "./caller.ts";
 import { errnoOf } from "./errno-text.ts";
 import { Paths, underRoot } from "./paths.ts";
@@ -36,6 +43,11 @@ export async function callEngine<K extends LocalCommand>(
   } catch (error) {
     return refused<K>(error as Error);
   }
+}
+
+/** Whether the caller may not open the socket: the engine may well be running. */
+export function shutOut({ code, message }: LocalFailure): boolean {
+  return code === ExitCode.DISCONNECT && message === UNREACHED["EACCES"];
 }
 
 /** The body, with the caller if the tool acts in another's name. */

@@ -1,4 +1,5 @@
 import type { QuorumStatus } from "../quorum/mod.ts";
+import { errnoOf } from "./errno-text.ts";
 import type { RingOp, RingReply, RingRequest } from "./ring-calls.ts";
 import { FrameKind, FrameReader, jsonBody, jsonFrame } from "./ring-frames.ts";
 
@@ -26,7 +27,9 @@ export function askRing<Op extends RingOp>(
       resolve(answer);
     };
     const fail = (error: Error) =>
-      settle({ ok: false, reason: "not-running", message: error.message });
+      errnoOf(error) === "EACCES"
+        ? settle({ ok: false, reason: "refused", message: "CS_ERR_ACCESS" })
+        : settle({ ok: false, reason: "not-running", message: error.message });
     const timer = setTimeout(
       () => settle({ ok: false, reason: "timeout", message: "no answer" }),
       timeoutMs,

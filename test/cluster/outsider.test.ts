@@ -1,0 +1,38 @@
+/** A user who may not open the daemons' sockets is told so, not that the cluster is down. */
+import { afterAll, expect, setDefaultTimeout, test } from "bun:test";
+import { mkdirSync, mkdtempSync, rmdirSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+setDefaultTimeout(120_000);
+
+const MAIN = join(import.meta.dir, "../../cmd/main.ts");
+/** Without its capabilities root is bound by a folder's mode too. */
+const UNPRIVILEGED =
+  process.getuid?.() === 0 ? ["setpriv", "--bounding-set=-all", "--inh-caps=-all"] : [];
+const canRun = Bun.spawnSync(["env", ...UNPRIVILEGED, "test", "-r", MAIN]).success;
+if (!canRun) console.log("the tools cannot be run without root's capabilities: SKIPPED");
+
+const root = mkdtempSync(join(tmpdir(), "muster-outsider-"));
+mkdirSync(join(root, "run"), { mode: 0 });
+afterAll(() => {
+  rmdirSync(join(root, "run"));
+  rmSync(root, { recursive: true });
+});
+
+test.skipIf(!canRun).each([
+  ["top --once", 102, "root or a member of haclient"],
+  ["crmadmin -P", 102, "Permission denied"],
+  ["crm_node -l", 102, "Permission denied"],
+  ["attrd_updater -n a -U 1", 102, "Permission denied (13)"],
+  ["attrd_updater -n a -Q", 102, "Permission denied"],
+  ["corosync-cmapctl", 1, "CS_ERR_ACCESS"],
+  ["corosync-cfgtool -s", 1, "API error 11"],
+  ["corosync-cpgtool", 1, "API error 11"],
+])("%s", (line, code, reason) => {
+  const done = Bun.spawnSync([...UNPRIVILEGED, process.execPath, MAIN, ...line.split(" ")], {
+    env: { ...process.env, MUSTER_ROOT: root },
+  });
+  expect(done.stderr.toString()).toContain(reason);
+  expect(done.exitCode).toBe(code);
+});
