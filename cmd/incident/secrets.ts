@@ -9,12 +9,16 @@ import { HIDDEN, lineWithoutSecrets, PASSWORD_NAME } from "./secret-text.ts";
 const KEY_NAME = /key$|^(pin|pw)$|_kg$/i;
 /** Not passwords, and still nobody else's business. */
 const PERSONAL_NAME = /private|^auth|auth$|login|^user|cert/i;
+/** Agents call these private too, but their values are ordinary words in a log. */
+const USER_NAME = /^(user|login)(.?name)?$/i;
 /** Named after a resource, whatever that is called; a replay needs them. */
 const CLUSTER_ATTRIBUTE = /^(fail-count|last-failure|master)-/;
 const SECRET_DESCRIPTION = /pass(word|phrase)|secret|\b(api|access|auth\w*) (key|token)/i;
 const FREE_TEXT = ["value", "description", "exit-reason", "options", "run-command"];
 /** Shorter values are not looked for elsewhere: they would be found in ordinary words. */
 const SHORTEST_SOUGHT = 6;
+/** Logs write control characters and colours out, and those then end in a letter or digit. */
+const WORD_START = String.raw`(?<=^|\W|\\(?:[nr]|x\w\w|u\w{4}|x1b\[[\d;]{0,16}m))`;
 
 /** A line of a daemon's log, up to where it quotes an agent. */
 const OUR_WORDS = /^\w{3} +\d+ [\d:.]+ (\S+ muster-\w+ )?\[\d+\] .*?( output \[|, reason: |$)/;
@@ -118,9 +122,9 @@ export class Secrets {
       return false;
     if (PASSWORD_NAME.test(name) || KEY_NAME.test(name))
       this.#found("passwords, keys and tokens", value);
-    else if (PERSONAL_NAME.test(name)) this.kinds.add("user names and other credentials");
-    else if (this.#privateNames.has(name))
+    else if (this.#privateNames.has(name) && !USER_NAME.test(name))
       this.#found("parameters that agents call private", value);
+    else if (PERSONAL_NAME.test(name)) this.kinds.add("user names and other credentials");
     else return false;
     element.set(attribute, HIDDEN);
     return true;
@@ -128,7 +132,10 @@ export class Secrets {
 
   #found(kind: string, value: string, sought: Sought = this.#values): void {
     this.kinds.add(kind);
-    if (!this.#ids.has(value)) sought.add(value);
+    // An agent's output is logged line by line.
+    for (const text of [value, ...value.split(/\r?\n/)]) {
+      if (!this.#ids.has(text)) sought.add(text);
+    }
   }
 }
 
@@ -148,7 +155,7 @@ class Sought {
     if (this.#sought === null) {
       const longestFirst = [...this.#values].sort((a, b) => b.length - a.length);
       this.#sought = new RegExp(
-        `(?<!\\w)(?:${longestFirst.map((value) => RegExp.escape(value)).join("|")})(?!\\w)`,
+        `${WORD_START}(?:${longestFirst.map((value) => RegExp.escape(value)).join("|")})(?!\\w)`,
         "g",
       );
     }

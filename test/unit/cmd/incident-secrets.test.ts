@@ -185,3 +185,28 @@ test.each(["key", "masterkey", "pin", "pw", "hexadecimal_kg"])(
     expect(secrets.line(`postgres rejects ${SECRET}`)).toBe("postgres rejects **removed**");
   },
 );
+
+test.each(["\\n", "\\r", "\\x07", "\\x1b[1;31m", "\\u2028"])(
+  "a password is found behind %s, as the log writes it out",
+  async (control) => {
+    const secrets = new Secrets(async () => null);
+    await secrets.cib(cib({ password: SECRET }), NOW_MS);
+    expect(secrets.line(`bad${control}${SECRET}`)).toBe(`bad${control}**removed**`);
+  },
+);
+
+test("a secret of several lines is found line by line", async () => {
+  const secrets = new Secrets(async () => null);
+  await secrets.cib(cib({ key: `first-line&#10;${SECRET}` }), NOW_MS);
+  expect(secrets.line(`bad ${SECRET}`)).toBe("bad **removed**");
+});
+
+test.each(["auth", "user_pin", "login_code"])(
+  "%s is removed from logs if its agent calls it private; a user's name stays",
+  async (name) => {
+    const parameters = [name, "user"].map((each) => `<parameter name="${each}" private="1"/>`);
+    const secrets = new Secrets(async () => `<parameters>${parameters.join("")}</parameters>`);
+    await secrets.cib(cib({ [name]: SECRET, user: "postgres" }), NOW_MS);
+    expect(secrets.line(`postgres rejects ${SECRET}`)).toBe("postgres rejects **removed**");
+  },
+);
