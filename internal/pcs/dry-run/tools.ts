@@ -57,16 +57,18 @@ export async function tryTool(
   return DONE;
 }
 
-/** The ring takes only a number of which the votes present are a majority. */
+/** The ring takes no number below the votes present, and none that would cost it its quorum. */
 async function expectVotes(trial: Trial, expected: number, tell: () => void): Promise<ToolResult> {
   const status = await trial.env.tool(["corosync-quorumtool", "-p", "-s"]);
-  const present = parseVotes(status.stdout)?.total;
-  if (present === undefined) return { ...status, code: 1 };
-  if (expected < present || expected >= 2 * present) {
+  const votes = parseVotes(status.stdout);
+  if (votes === null) return { ...status, code: 1 };
+  const twoNode = /^Flags:.*2Node/m.test(status.stdout);
+  const losesQuorum = votes.quorate && !twoNode && expected >= 2 * votes.total;
+  if (expected < votes.total || losesQuorum) {
     return { ...DONE, code: 1, stderr: "Unable to set expected votes: CS_ERR_INVALID_PARAM" };
   }
   tell();
-  await trial.happen((copy) => copy.recount(expected));
+  await trial.happen((copy) => copy.recount(expected, twoNode));
   return DONE;
 }
 

@@ -32,7 +32,8 @@ async function foretold(line: string, ring: Ring): Promise<string> {
   });
   for (const entry of [...cib.descendants("node"), ...cib.descendants("node_state")])
     if (!listed.includes(Number(entry.id))) entry.remove();
-  const votes = { code: 0, stdout: votesText(quorate, needed, ...present), stderr: "" };
+  const flags = listed.length === 2 ? "Flags: 2Node\n" : "";
+  const votes = { code: 0, stdout: flags + votesText(quorate, needed, ...present), stderr: "" };
   const run = await pcsInWorld(`${line} --dry-run`, false, (env) => ({
     ...env,
     cib: { ...env.cib, read: async () => ok(cib.clone()) },
@@ -59,6 +60,8 @@ test.each<[string, Ring, string]>([
   ["cluster node remove node3", { listed: [1, 2, 3], present: [1] }, "start a on node1"],
   ["cluster node remove node3", { listed: [1, 2, 3], present: [1, 2, 3] }, "would do nothing"],
   ["cluster stop node2 --force", { listed: [1, 2, 3], present: [1, 2], engines: [1] }, "stop a"],
+  ["quorum expected-votes 9", { listed: [1, 2, 3], present: [1] }, "would do nothing"],
+  ["quorum expected-votes 2", HALF, "would do nothing"],
   ["cluster reload corosync", HALF, "Whether the quorum holds"],
 ])("%s in %j: %s", async (line, ring, told) => {
   expect(await foretold(line, ring)).toContain(told);
