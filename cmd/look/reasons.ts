@@ -2,6 +2,7 @@ import {
   type Explanation,
   type Forecast,
   factsOf,
+  foreseeSplit,
   Problem,
   runsOnWhenCutOff,
   type Supposition,
@@ -53,7 +54,6 @@ function cannotHappen(cause: string): Problem {
   return new Problem(422, "request", cause, "Choose something that is running now.");
 }
 
-/** To the others, a node that loses its last link has died. */
 async function linkCut(cib: Element, node: string, cut: number): Promise<Forecast> {
   const { ring } = await readOverview();
   if (!ring?.members.some(({ name }) => name === node))
@@ -66,20 +66,21 @@ async function linkCut(cib: Element, node: string, cut: number): Promise<Forecas
     const links = [...new Set(spares.map(({ link }) => link))].join(" and ");
     return unchanged(cib, `${node} stays connected by link ${links}.`);
   }
-  const forecast = await foresee(cib, { kind: "node-dies", node });
-  const partly = lost.length < spares.length;
+  const theirs = await foresee(cib, { kind: "node-dies", node });
+  const own = await foresee(cib, { kind: "peers-die", node });
+  const peers = spares.map(({ peer }) => peer);
+  const forecast = foreseeSplit(unpackStatus(cib, now()), { node, peers, own, theirs });
+  const partly = lost.length < peers.length;
   forecast.warnings.unshift(
     partly
       ? `This is the last link known to work between ${node} and ${lost.join(", ")}. One side would have to leave the cluster.`
-      : `This is the last link of ${node}. It is cut off, and may run its services until it is fenced or stops them.`,
+      : `This is the last link of ${node}.`,
   );
   if (partly) forecast.unknowns.push(`Which side leaves. Here ${node} does.`);
-  if (runsOnWhenCutOff(unpackStatus(cib, now()), ring))
+  if (forecast.twice === undefined && runsOnWhenCutOff(unpackStatus(cib, now()), ring))
     forecast.warnings.unshift(
       "Fencing is off, and both sides would go on: services can run twice.",
     );
-  else if (spares.length === 1)
-    forecast.unknowns.push(`Which of the two nodes wins. Here ${node} loses.`);
   return forecast;
 }
 

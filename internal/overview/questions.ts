@@ -57,6 +57,7 @@ export const Forecast = z
       }),
     ),
     placement: z.array(z.object({ resource: z.string(), nodes: texts, promoted: texts })),
+    twice: texts.optional().describe("What would run, or be promoted, on both sides of a split"),
     warnings: texts,
     unknowns: texts,
   })

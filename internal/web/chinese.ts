@@ -284,6 +284,7 @@ export const CHINESE = {
   "Suppose that…": "假设…",
   Show: "查看",
   "What the cluster would do": "集群将执行的步骤",
+  "{0} would run twice": "{0} 将在两侧同时运行",
   "{0} would stay down": "{0} 将停止且不会恢复",
   "{0} would be interrupted and come back": "{0} 将中断后恢复",
   "Instances of {0} would stop": "{0} 的实例将停止",

@@ -3,9 +3,9 @@ import type { ClusterCopy } from "./cluster-copy.ts";
 import { setNodePair } from "./pairs.ts";
 import { primitivesNamed } from "./placement.ts";
 
-/** Something that may happen to a cluster. To the others, a node that is cut off has died. */
+/** Something that may happen to a cluster. To each side of a split, the other has died. */
 export type Supposition =
-  | { kind: "node-dies" | "node-stops" | "standby"; node: string }
+  | { kind: "node-dies" | "peers-die" | "node-stops" | "standby"; node: string }
   | { kind: "resource-fails"; resource: string; node?: string | undefined };
 
 /** Lets it happen to a copy; null, or why it cannot happen. */
@@ -17,9 +17,18 @@ export function suppose(copy: ClusterCopy, supposed: Supposition): string | null
     return `Node '${supposed.node}' does not appear to exist in configuration`;
   if (supposed.kind === "resource-fails") return fail(copy, supposed.resource, node);
   if (supposed.kind === "node-dies") copy.loseNode(node);
+  else if (supposed.kind === "peers-die") losePeers(copy, node);
   else if (supposed.kind === "node-stops") copy.stopNode(node);
   else setNodePair(copy.cib, node, "instance_attributes", "standby", "on");
   return null;
+}
+
+function losePeers(copy: ClusterCopy, node: string): void {
+  for (const { name, isRemote, online } of copy.original.nodes) {
+    if (isRemote || name === node) continue;
+    if (online) copy.loseNode(name);
+    else copy.stopNode(name);
+  }
 }
 
 /** Of a group or clone, the promoted part fails, or else the first that runs. */

@@ -63,7 +63,8 @@ function isWhole({ resource, part }: Outage, { placement }: Forecast): boolean {
 }
 
 function gist(forecast: Forecast): [Tone, string] {
-  const { outages, steps, warnings } = forecast;
+  const { outages, steps, warnings, twice } = forecast;
+  if (twice) return ["critical", t("{0} would run twice", listed(twice))];
   const whole = outages.filter((outage) => isWhole(outage, forecast));
   const lost = whole.filter(({ to }) => to === null);
   if (lost.length > 0) return ["critical", t("{0} would stay down", named(lost))];
@@ -77,7 +78,10 @@ function gist(forecast: Forecast): [Tone, string] {
 }
 
 function named(outages: Outage[]): string {
-  const ids = [...new Set(outages.map(({ resource }) => resource))];
+  return listed([...new Set(outages.map(({ resource }) => resource))]);
+}
+
+function listed(ids: string[]): string {
   return ids.length > 3 ? t("{0} resources", ids.length) : ids.join(", ");
 }
 

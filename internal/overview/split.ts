@@ -1,0 +1,105 @@
+/** A node that is cut off is not dead: it decides too, and may fence or start what the others run. */
+import { delaysDiffer, readConfiguration } from "../fencer/mod.ts";
+import type { WorkingSet } from "../scheduler/mod.ts";
+import { Forecast } from "./questions.ts";
+import { nounOf } from "./resource-findings.ts";
+import { resourcesOf } from "./resources.ts";
+
+export interface Split {
+  node: string;
+  peers: string[];
+  /** What the node would do without its peers. */
+  own: Forecast;
+  /** What they would do without it. */
+  theirs: Forecast;
+}
+
+export function foreseeSplit(working: WorkingSet, split: Split): Forecast {
+  return working.config.fencingEnabled ? withFencing(working, split) : unfenced(working, split);
+}
+
+function withFencing(working: WorkingSet, split: Split): Forecast {
+  const { node, peers, own, theirs } = split;
+  const others = peers.join(", ");
+  if (!fences(own, peers)) return cutOff(split);
+  if (!fences(theirs, [node])) return warned(own, `${node} would fence ${others}.`);
+  const wins = hasHeadStart(working, split);
+  const [shown, other] = wins ? [own, theirs] : [theirs, own];
+  const [loser, winner] = wins ? [others, node] : [node, others];
+  const lost = other.outages.filter(({ part }) => part !== "instance");
+  const cost = [...new Set(lost.map(({ resource }) => resource))].join(", ") || "nothing";
+  const race = `Each side would try to fence the other. Fencing ${winner} instead of ${loser} would interrupt ${cost}.`;
+  const doubt = `Which side is first: fencing delays and the devices' speed decide. Here it is ${winner}.`;
+  return warned({ ...shown, unknowns: [...shown.unknowns, doubt] }, race);
+}
+
+function fences({ steps }: Forecast, targets: string[]): boolean {
+  return steps.some(({ action, node }) => action === "fence" && targets.includes(node));
+}
+
+/** Of two nodes without delays the lower id is first, unless only the other can run services. */
+function hasHeadStart(working: WorkingSet, { node, peers }: Split): boolean {
+  const names = [node, ...peers];
+  const [self, peer] = names.map((name) => working.nodesByName.get(name));
+  if (peers.length > 1 || self === undefined || peer === undefined) return false;
+  const fencing = readConfiguration(working.cib, node, working.now, { watchdogTimeoutMs: null });
+  if (delaysDiffer(fencing, names)) return false;
+  if (working.config.priorityFencingDelayMs > 0 && self.priority !== peer.priority)
+    return self.priority > peer.priority;
+  return self.standby === peer.standby ? Number(self.id) < Number(peer.id) : peer.standby;
+}
+
+function unfenced(working: WorkingSet, split: Split): Forecast {
+  const { node, own, theirs } = split;
+  if (runsNothing(own)) return cutOff(split);
+  if (runsNothing(theirs)) return warned(own, `${node} would go on alone.`);
+  const both = sideBySide(split);
+  const twice = runningTwice(working, both);
+  if (twice.length === 0) return cutOff(split);
+  const harm = `Fencing is off, so both sides would run ${twice.join(", ")}. That can damage shared data.`;
+  return warned({ ...both, twice }, harm);
+}
+
+function runsNothing({ placement }: Forecast): boolean {
+  return placement.every(({ nodes }) => nodes.length === 0);
+}
+
+/** Each side is right only about its own nodes. */
+function sideBySide({ node, own, theirs }: Split): Forecast {
+  const places = Map.groupBy([...theirs.placement, ...own.placement], ({ resource }) => resource);
+  // Parsing drops the steps' positions, which hold for one side only.
+  return Forecast.parse({
+    ...theirs,
+    steps: [...theirs.steps, ...own.steps],
+    outages: [
+      ...theirs.outages.filter(({ from }) => from !== node),
+      ...own.outages.filter(({ from }) => from === node),
+    ],
+    placement: [...places].map(([resource, sides]) => ({
+      resource,
+      nodes: [...new Set(sides.flatMap(({ nodes }) => nodes))],
+      promoted: [...new Set(sides.flatMap(({ promoted }) => promoted))],
+    })),
+  });
+}
+
+function runningTwice(working: WorkingSet, { placement }: Forecast): string[] {
+  const places = new Map(placement.map((each) => [each.resource, each]));
+  return resourcesOf(working)
+    .filter((resource) => nounOf(resource) === "resource")
+    .filter(({ id, cloned, ofReplica, cloneMax, promotedMax = Infinity }) => {
+      const { nodes = [], promoted = [] } = places.get(id) ?? {};
+      const most = cloned && !ofReplica ? (cloneMax ?? Infinity) : 1;
+      return nodes.length > most || promoted.length > promotedMax;
+    })
+    .map(({ id }) => id);
+}
+
+function cutOff({ node, theirs }: Split): Forecast {
+  const fate = `${node} is cut off, and may run its services until it is fenced or stops them.`;
+  return warned(theirs, fate);
+}
+
+function warned(forecast: Forecast, warning: string): Forecast {
+  return { ...forecast, warnings: [warning, ...forecast.warnings] };
+}
