@@ -1,5 +1,5 @@
 import { Limits } from "../../internal/base/mod.ts";
-import { historyOf, Problem, type Questions } from "../../internal/overview/mod.ts";
+import { Problem, type Questions, selectHistory } from "../../internal/overview/mod.ts";
 import { errOut, out, readStdin } from "../io.ts";
 import { readCib, readCibText, readOverview, required } from "./cluster.ts";
 import { overviews } from "./follow.ts";
@@ -16,10 +16,7 @@ const ANSWERS: {
   overview: () => readOverview(),
   cib: async () => (await import("./cib-json.ts")).cibJson(required(await readCibText())),
   configuration: async (words) => (await import("./pcs.ts")).configuration(words),
-  history: async ({ resource, node }) =>
-    historyOf(required(await readCib())).filter(
-      (each) => each.resource === (resource ?? each.resource) && each.node === (node ?? each.node),
-    ),
+  history: async (wanted) => selectHistory(required(await readCib()), wanted),
   explain: async (id) => (await import("./reasons.ts")).explain(id),
   whatIf: async (supposition) => (await import("./reasons.ts")).suppose(supposition),
   timeline: async ({ hours }) => (await import("./timeline.ts")).timeline(hours),

@@ -56,6 +56,10 @@ export const ResourceState = z
     disabledBy: z.string().optional().describe("Itself, or the parent that has to be enabled"),
     keptUnpromoted: z.boolean().optional().describe("Only its promotion is disabled"),
     orphaned: z.boolean().optional().describe("Active, and no longer in the configuration"),
+    failureIgnored: z
+      .boolean()
+      .optional()
+      .describe("It failed under on-fail=ignore, and may be down"),
     multiplyActive: z.boolean().optional().describe("One instance is active on several nodes"),
     cloneMax: z.number().optional(),
     cloneNodeMax: z.number().optional(),

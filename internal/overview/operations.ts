@@ -3,6 +3,7 @@ import type { WorkingSet } from "../scheduler/mod.ts";
 import { isMaskedProbe } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Operation } from "./model.ts";
+import type { Questions } from "./questions.ts";
 
 const newestFirst = (a: Operation, b: Operation): number => b.at - a.at;
 
@@ -21,6 +22,22 @@ export function historyOf(cib: Element): Operation[] {
     .sort((a, b) => Number(b.get("call-id")) - Number(a.get("call-id")))
     .map((xml) => operation(xml, xml.ancestor("node_state")?.get("uname") ?? "", xml.parent!.id))
     .sort(newestFirst);
+}
+
+/** A group, clone or bundle has the history of the primitives in it. */
+export function selectHistory(
+  cib: Element,
+  { resource, node }: Questions["history"][0],
+): Operation[] {
+  const primitives = cib.first("configuration")?.descendants("primitive") ?? [];
+  const members = primitives.filter((each) =>
+    ["group", "clone", "bundle"].some((tag) => each.ancestor(tag)?.id === resource),
+  );
+  const ids = new Set([resource, ...members.map(({ id }) => id)]);
+  return historyOf(cib).filter(
+    (each) =>
+      (resource === undefined || ids.has(each.resource)) && each.node === (node ?? each.node),
+  );
 }
 
 /** A failed start or stop is both the last run and the last failure. */

@@ -55,12 +55,13 @@ function hasServingTwin(
 }
 
 function troubleOf(
-  { instances, serving, disabled, keptUnpromoted }: ResourceState,
+  { instances, serving, disabled, keptUnpromoted, failureIgnored }: ResourceState,
   hasFailed: boolean,
 ): FindingKind | null {
   const states = new Set(instances.map(({ state }) => state));
   if (states.has("blocked")) return "blocked";
   if (states.has("failed")) return "failed";
+  if (serving && failureIgnored) return "failure-ignored";
   const resting = keptUnpromoted ? states.size > 0 : disabled;
   if (serving || resting) return hasFailed ? "failed-before" : null;
   // The finding about its node says it.

@@ -66,6 +66,7 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     disabledBy: disabled && withoutInstance(disabled.id),
     keptUnpromoted: promotable && parseRole(first.meta.get("target-role")) === Role.unpromoted,
     orphaned: first.top().orphan,
+    failureIgnored: copies.some((copy) => copy.failureIgnored),
     multiplyActive: copies.some(isMultiplyActive),
     cloneMax: clone?.max,
     cloneNodeMax: clone?.nodeMax,

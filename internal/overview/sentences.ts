@@ -208,6 +208,12 @@ export const FINDINGS = {
     "{0} is changing its state",
     "This usually passes by itself.",
   ],
+  "failure-ignored": [
+    "warning",
+    "resource",
+    "{0} failed, and the cluster ignores that",
+    "It may still be down. Check it, then clean up.",
+  ],
   "failed-before": [
     "warning",
     "resource",

@@ -128,6 +128,8 @@ export const CHINESE = {
   "The cluster is in maintenance mode": "集群处于维护模式",
   "Nothing is recovered until you end it.": "结束此状态之前，不会自动恢复故障。",
   "{0} is changing its state": "{0} 正在切换状态",
+  "{0} failed, and the cluster ignores that": "{0} 发生了故障，但集群将其忽略",
+  "It may still be down. Check it, then clean up.": "它可能仍未恢复。请先检查，再清理。",
   "{0} failed earlier": "{0} 曾发生故障",
   "{0} is promoted on too many nodes": "{0} 在过多节点上被提升",
   "If this lasts, demote it by hand where it should not be, then refresh it.":

@@ -1,7 +1,7 @@
 /** What the page says of states that a scheduler has made. */
 import { expect, test } from "bun:test";
 import { jsx } from "hono/jsx";
-import { factsOf, judge, type Overview } from "../../internal/overview/mod.ts";
+import { factsOf, judge, type Overview, selectHistory } from "../../internal/overview/mod.ts";
 import { whatIf } from "../../internal/pcs/mod.ts";
 import { schedule, unpackStatus } from "../../internal/scheduler/mod.ts";
 import { explainResource } from "../../internal/status/mod.ts";
@@ -220,4 +220,22 @@ test.each(["k", "a"])("the page of %s tells of the ban that holds the clone", (i
   const overview = seen({ resources: clone(""), constraints: ban("cli-ban-k", "node2") });
   const page = render(FRAME, jsx(ResourceView, { overview, id, why: [], history: [] }));
   expect(page).toContain("resource clear k");
+});
+
+test("an ignored failure is not told as one that is over", () => {
+  const findings = about("a", {
+    resources: service("a", "", "ignore"),
+    event: (copy) => copy.failResource(copy.settle().resources[0]!),
+  });
+  expect(findings).toMatchObject([{ kind: "failure-ignored", severity: "warning" }]);
+});
+
+test.each([
+  ["k", ["a", "b"]],
+  ["g", ["a", "b"]],
+  ["b", ["b"]],
+])("the history of %s is that of %j", (resource, ids) => {
+  const resources = `<clone id="k"><group id="g">${service("a")}${service("b")}</group></clone>${service("c")}`;
+  const history = selectHistory(paperCluster({ resources }), { resource });
+  expect(new Set(history.map((each) => each.resource))).toStrictEqual(new Set(ids));
 });

@@ -33,11 +33,12 @@ export const Failures: FC<{ failures: Operation[] }> = ({ failures }) =>
 export const History: FC<{ history: Operation[] }> = ({ history }) => (
   <Card title={t("History")}>
     <Table
-      heads={["Time", "Operation", "Node", "Result", "Duration"]}
+      heads={["Time", "Resource", "Operation", "Node", "Result", "Duration"]}
       rows={history
         .slice(0, MOST_ROWS)
         .map((each) => [
           <Time ms={each.at} />,
+          each.resource,
           translated(each.action),
           <NodeLink name={each.node} />,
           <Said text={each.result} />,
