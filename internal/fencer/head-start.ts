@@ -150,6 +150,15 @@ export function delaysDiffer(configuration: FenceConfiguration, nodes: string[])
   return patterns.size > 1 || !devices.every(listed);
 }
 
+/** How long the devices that are tried first wait before they fence a node, on average. */
+export function meanDelayMs(configuration: FenceConfiguration, node: string): number {
+  const [first] = levelsFor(configuration, node);
+  const ends = devicesOf(configuration.clusterDevices, node)
+    .filter(({ id }) => first?.devices.includes(id) ?? true)
+    .flatMap((device) => delayRange(device, node));
+  return ends.reduce((sum, ms) => sum + ms / ends.length, 0);
+}
+
 /** A random delay of a device that is only a backup parts nobody. */
 function beginsAtRandom(configuration: FenceConfiguration, node: string): boolean {
   const devices = devicesOf(configuration.clusterDevices, node);

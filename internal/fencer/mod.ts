@@ -7,7 +7,7 @@
 export { levelsFor, readConfiguration } from "./configuration.ts";
 export { hostCheck, inStaticList } from "./device-parameters.ts";
 export { Fencer, HUMAN } from "./fencer.ts";
-export { delaysDiffer } from "./head-start.ts";
+export { delaysDiffer, meanDelayMs } from "./head-start.ts";
 export { fenceMessage } from "./messages.ts";
 export { canBeFenced } from "./reach.ts";
 export * from "./types.ts";

@@ -1,5 +1,5 @@
 /** A node that is cut off is not dead: it decides too, and may fence or start what the others run. */
-import { delaysDiffer, readConfiguration } from "../fencer/mod.ts";
+import { meanDelayMs, readConfiguration } from "../fencer/mod.ts";
 import type { WorkingSet } from "../scheduler/mod.ts";
 import { Forecast } from "./questions.ts";
 import { nounOf } from "./resource-findings.ts";
@@ -37,15 +37,15 @@ function fences({ steps }: Forecast, targets: string[]): boolean {
   return steps.some(({ action, node }) => action === "fence" && targets.includes(node));
 }
 
-/** Of two nodes without delays the lower id is first, unless only the other can run services. */
+/** The larger side is taken to be first. Of two nodes, delays decide, then standby, then the id. */
 function hasHeadStart(working: WorkingSet, { node, peers }: Split): boolean {
-  const names = [node, ...peers];
-  const [self, peer] = names.map((name) => working.nodesByName.get(name));
+  const [self, peer] = [node, ...peers].map((name) => working.nodesByName.get(name));
   if (peers.length > 1 || self === undefined || peer === undefined) return false;
   const fencing = readConfiguration(working.cib, node, working.now, { watchdogTimeoutMs: null });
-  if (delaysDiffer(fencing, names)) return false;
-  if (working.config.priorityFencingDelayMs > 0 && self.priority !== peer.priority)
-    return self.priority > peer.priority;
+  const priorityMs =
+    Math.sign(self.priority - peer.priority) * working.config.priorityFencingDelayMs;
+  const leadMs = meanDelayMs(fencing, node) - meanDelayMs(fencing, peer.name) + priorityMs;
+  if (leadMs !== 0) return leadMs > 0;
   return self.standby === peer.standby ? Number(self.id) < Number(peer.id) : peer.standby;
 }
 

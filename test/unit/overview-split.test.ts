@@ -56,7 +56,7 @@ test.each([
   expect(steps.filter(({ action }) => action === "fence")).toMatchObject([{ node: fenced }]);
 });
 
-test("where chance decides, the cost of the other outcome is told", async () => {
-  const { warnings } = await cut("node1", ON, TWO_NODE, "pcmk_delay_max=10");
+test("a delay protects its node, and the cost of the other outcome is told", async () => {
+  const { warnings } = await cut("node2", ON, TWO_NODE, "pcmk_delay_base=node2:10");
   expect(warnings[0]).toContain("Fencing node2 instead of node1 would interrupt web");
 });
