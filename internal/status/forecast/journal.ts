@@ -1,5 +1,5 @@
 import type { GraphAction } from "../../controller/mod.ts";
-import { type Resource, Role, type WorkingSet } from "../../scheduler/mod.ts";
+import { type Node, type Resource, Role, type WorkingSet } from "../../scheduler/mod.ts";
 import { serviceName } from "./placement.ts";
 import type { Duration, ForecastOutage, ForecastStep } from "./types.ts";
 import { type OrderedAction, taskOf } from "./walk.ts";
@@ -29,8 +29,16 @@ export class Journal {
   /** A resource ends without being stopped, and with a guest's machine all that runs in it. */
   lose(resource: Resource, node: string): void {
     this.#end(resource, node);
-    for (const guest of resource.launched.flatMap(({ connectionOf }) => connectionOf ?? []))
+    for (const guest of guestsOf(resource))
       for (const inner of guest.active) this.#end(inner, guest.name);
+  }
+
+  #operate(task: string, resource: Resource, node: string, start: Duration, end: Duration): void {
+    this.#turn(task, resource, node, task === "stop" || task === "demote" ? start : end);
+    if (task !== "stop") return;
+    // No step stops what is unmanaged in a guest: it ends with the machine.
+    for (const guest of guestsOf(resource))
+      for (const inner of guest.active) if (!inner.managed) this.#end(inner, guest.name);
   }
 
   #end(resource: Resource, node: string): void {
@@ -65,7 +73,7 @@ export class Journal {
         steps = [this.#step(task, resource && serviceName(resource), node, steps)];
         if (task === "migrate_from") migrated.add(resource);
         if (resource !== null && !migrated.has(resource)) {
-          this.#turn(task, resource, node, task === "stop" || task === "demote" ? start : end);
+          this.#operate(task, resource, node, start, end);
         }
       }
       done.set(action.id, { end, steps });
@@ -106,6 +114,10 @@ export class Journal {
       at,
     });
   }
+}
+
+function guestsOf({ launched }: Resource): Node[] {
+  return launched.flatMap(({ connectionOf }) => connectionOf ?? []);
 }
 
 function later(a: Duration, b: Duration): Duration {

@@ -44,3 +44,18 @@ test("the restart of a promoted instance for a new parameter is not promised", (
   const doubts = forecastOf(copy).unknowns.filter((text) => text.includes("restarts"));
   expect(doubts).toEqual([expect.stringMatching(/^Whether db restarts on node2/)]);
 });
+
+test.each([
+  ["meta_attributes", "target-role", "Stopped"],
+  ["instance_attributes", "word", "new"],
+])("an unmanaged service ends with its guest's machine: %s %s", (kind, name, value) => {
+  const cib = paperCluster({
+    resources: service("a") + service("vm", meta("remote-node=guest")),
+    constraints: '<rsc_location id="l" rsc="a" node="guest" score="100"/>',
+  });
+  setPair(cib.descendants("primitive")[0]!, "meta_attributes", "is-managed", "false");
+  const copy = new ClusterCopy(cib, TIME);
+  setPair(copy.cib.descendants("primitive")[1]!, kind, name, value);
+  const outages = forecastOf(copy).outages.filter(({ resource }) => resource === "a");
+  expect(outages).toMatchObject([{ from: "guest", to: null }]);
+});
