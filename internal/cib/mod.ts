@@ -36,6 +36,7 @@ export {
   type CibStamp,
   formatLastWritten,
 } from "./request.ts";
+export { enabledTogether, managedTogether } from "./resource-family.ts";
 export * from "./rules/mod.ts";
 export * from "./schema/mod.ts";
 export { findSection, isSection, sectionPath } from "./sections.ts";

@@ -1,3 +1,4 @@
+import { enabledTogether } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { notFound, RESOURCE_TAGS } from "../cib/find.ts";
 import { IdProvider } from "../cib/ids.ts";
@@ -8,14 +9,7 @@ import { byCodePoint, formatList, plural } from "../frame/text.ts";
 import { leftBehind, touchedResources } from "./simulation.ts";
 import { findTagged, refuseStonith } from "./sort.ts";
 import { runningState } from "./state.ts";
-import {
-  allInnerResources,
-  innerResource,
-  isAnyClone,
-  isBundle,
-  isStonithElement,
-  setMeta,
-} from "./tree.ts";
+import { allInnerResources, isStonithElement, setMeta } from "./tree.ts";
 import { deprecateWait, expectState } from "./wait.ts";
 
 /** `resource enable ID...`. */
@@ -42,7 +36,7 @@ export async function enableResources(
   const cib = await context.cib();
   const { elements, reports } = findTagged(cib, ids);
   context.report.all(reports);
-  const all = new Set(elements.flatMap(withWhatHoldsItBack));
+  const all = new Set(elements.flatMap(enabledTogether));
   await setTargetRole(context, cib, [...all], "");
   await context.pushCib(wait);
   if (wait >= 0) {
@@ -52,17 +46,6 @@ export async function enableResources(
       true,
     );
   }
-}
-
-/** Everything that must be enabled for a resource to run. */
-function withWhatHoldsItBack(element: Element): Element[] {
-  if (isBundle(element) || isAnyClone(element)) {
-    const inner = innerResource(element);
-    return inner === null ? [element] : [element, inner];
-  }
-  const parent = element.parent;
-  const held = parent !== null && (isAnyClone(parent) || isBundle(parent));
-  return held ? [element, parent] : [element];
 }
 
 /** Sets or clears the wish to be stopped; a resource the cluster does not know is an error. */

@@ -1,4 +1,5 @@
 import { isTrue } from "../../base/mod.ts";
+import { managedTogether } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { IdProvider } from "../cib/ids.ts";
 import type { PcsContext } from "../frame/context.ts";
@@ -6,15 +7,7 @@ import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
 import { byCodePoint } from "../frame/text.ts";
 import { findTagged, refuseStonith } from "./sort.ts";
-import {
-  innerResources,
-  isAnyClone,
-  isBundle,
-  isGroup,
-  isPrimitive,
-  primitivesOf,
-  setMeta,
-} from "./tree.ts";
+import { innerResources, isBundle, isPrimitive, primitivesOf, setMeta } from "./tree.ts";
 
 function monitorsOf(primitive: Element): Element[] {
   return primitive
@@ -35,7 +28,7 @@ export async function manageVerb(
   const cib = await context.cib();
   const { elements, reports } = findTagged(cib, argv);
   const ids = new IdProvider(cib);
-  for (const element of new Set(elements.flatMap(withFamily))) {
+  for (const element of new Set(elements.flatMap(managedTogether))) {
     setMeta(element, "is-managed", "", ids);
     if (!options.has("--monitor") || !isPrimitive(element)) continue;
     for (const monitor of monitorsOf(element)) monitor.unset("enabled");
@@ -56,17 +49,6 @@ function warnWithoutMonitor(context: PcsContext, primitive: Element): void {
     `Resource '${primitive.id}' has no enabled monitor operations. Re-run with '--monitor' to ` +
       "enable them.",
   );
-}
-
-/** A resource, what it is in and what is in it: any of them may hold it back. */
-function withFamily(element: Element): Element[] {
-  const around: Element[] = [];
-  for (let parent = element.parent; parent !== null; parent = parent.parent) {
-    if (isAnyClone(parent) || isGroup(parent) || isBundle(parent)) around.push(parent);
-  }
-  const inside = innerResources(element);
-  const deeper = isAnyClone(element) ? inside.flatMap(innerResources) : [];
-  return [element, ...around, ...inside, ...deeper];
 }
 
 /** `resource unmanage ID... [--monitor]`. */

@@ -137,10 +137,10 @@ function* quorum(working: WorkingSet, resource: Resource): Iterable<Cause> {
   const policy = working.properties.get("no-quorum-policy")?.toLowerCase() ?? "stop";
   const needsIt = resource.needsQuorum || resource.needsFencing;
   if (working.haveQuorum || policy === "ignore" || !needsIt) return;
-  const absent = working.nodes.filter((node) => !node.isRemote && !node.online);
+  const absent = working.nodes.filter((node) => !node.online);
   yield {
     why: `this partition has no quorum (no-quorum-policy is ${policy})`,
-    remedies: absent.map(startNode),
+    remedies: absent.flatMap(startNode),
   };
 }
 

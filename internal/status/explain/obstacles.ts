@@ -46,7 +46,7 @@ export function nodeObstacle(working: WorkingSet, node: Node): Cause | null {
       behind: [{ resource: node.connection, node: null }],
     };
   }
-  if (!node.online) return { why: "the node is offline", remedies: [startNode(node)] };
+  if (!node.online) return { why: "the node is offline", remedies: startNode(node) };
   if (node.standbyOnFail) {
     const failed = working.failedOps.filter((each) => each.node === node.name);
     const resources = failed.flatMap(({ xml }) => primitivesNamed(working, xml.parent?.id ?? ""));
@@ -113,7 +113,7 @@ function causeOf(spot: Spot, reason: ScoreReason, depth: number): Cause {
         ],
       };
     case "shutdown-lock":
-      return { why, remedies: resource.lockNode === null ? [] : [startNode(resource.lockNode)] };
+      return { why, remedies: resource.lockNode === null ? [] : startNode(resource.lockNode) };
     case "ticket": {
       const ticket = working.tickets.get(reason.ticket);
       return {

@@ -1,7 +1,7 @@
 /** Commands that may be advised, each with what it does to a copy of the cluster. */
 
 import { formatScore } from "../../base/mod.ts";
-import { statesOf, UPGRADE_ID_PREFIX } from "../../cib/mod.ts";
+import { enabledTogether, managedTogether, statesOf, UPGRADE_ID_PREFIX } from "../../cib/mod.ts";
 import type { Node, Resource, Ticket } from "../../scheduler/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import type { ClusterCopy } from "../forecast/cluster-copy.ts";
@@ -58,8 +58,12 @@ export function resetMeta(
       command: byVerb
         ? `pcs ${noun} ${verb} ${owner.id}`
         : `pcs ${noun} ${setting} ${name}=${value}`,
-      apply: (copy) =>
-        setPair(section(copy.cib, "resources").byId(owner.id)!, META, name, byVerb ? null : value),
+      apply: (copy) => {
+        const named = section(copy.cib, "resources").byId(owner.id)!;
+        if (!byVerb) return setPair(named, META, name, value);
+        const together = verb === "enable" ? enabledTogether : managedTogether;
+        for (const each of together(named)) setPair(each, META, name, null);
+      },
     };
   });
 }
@@ -157,8 +161,10 @@ export function cleanUp(resource: Resource, { name }: Node): Remedy {
   );
 }
 
-export function startNode({ name }: Node): Remedy {
-  return { command: `pcs cluster start ${name}`, apply: (copy) => copy.startNode(name) };
+/** Nothing for a remote node: pcs does not start those. */
+export function startNode({ name, isRemote }: Node): Remedy[] {
+  if (isRemote) return [];
+  return [{ command: `pcs cluster start ${name}`, apply: (copy) => copy.startNode(name) }];
 }
 
 export function confirmDown({ name }: Node): Remedy {

@@ -1,4 +1,5 @@
 import { formatScore, INFINITY_SCORE } from "../../base/mod.ts";
+import type { WorkingSet } from "../../scheduler/mod.ts";
 import { type Spot, whyOf } from "./cause.ts";
 import { hindrancesOf } from "./hindrances.ts";
 import { bansOf, nodeObstacle } from "./obstacles.ts";
@@ -61,5 +62,12 @@ function verdictOf(spot: Spot): [NodeExplanation["verdict"], string] {
   if (score < best)
     return ["possible", `it is worth less than ${chosen.name} (${formatScore(best)})`];
   if (score > best) return ["possible", ""];
-  return ["possible", `${chosen.name} is worth as much, and has less to run or is where it is now`];
+  const tie = byStrategy(working) ?? "has less to run or is where it is now";
+  return ["possible", `${chosen.name} is worth as much, and ${tie}`];
+}
+
+/** Why a node wins a tie; null where the number of its resources decides. */
+export function byStrategy({ config: { placementStrategy } }: WorkingSet): string | null {
+  if (placementStrategy !== "minimal" && placementStrategy !== "balanced") return null;
+  return `comes first by placement-strategy=${placementStrategy}`;
 }

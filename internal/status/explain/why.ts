@@ -2,7 +2,7 @@ import { type Node, type Resource, reasonText, type WorkingSet } from "../../sch
 import { whyOf } from "./cause.ts";
 import { type Fate, stoppingOn } from "./fate.ts";
 import { hindrancesOf, leftAlone, unwanted } from "./hindrances.ts";
-import type { NodeExplanation } from "./verdict.ts";
+import { byStrategy, type NodeExplanation } from "./verdict.ts";
 import { because } from "./words.ts";
 
 const FAILURES = ["migration-threshold", "failed-operation", "masked-probe", "utilization"];
@@ -72,7 +72,7 @@ function whyThere(
   const [heaviest] = working.reasons?.of(resource, chosen).sort((a, b) => b.delta - a.delta) ?? [];
   if (heaviest !== undefined && heaviest.delta > 0) return because(heaviest.reason);
   if (stays) return "it is there already, and nothing calls it away";
-  return "no node is preferred, and that one has least to run";
+  return `no node is preferred, and that one ${byStrategy(working) ?? "has least to run"}`;
 }
 
 function whyRestarted({ actions, failed }: Resource): string | null {

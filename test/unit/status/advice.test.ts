@@ -12,6 +12,7 @@ import {
   paperCluster,
   service,
   TIME,
+  withRemote,
 } from "../../harness/paper-cluster.ts";
 
 const a = service("a");
@@ -179,6 +180,42 @@ const STATES: [Paper, string, ...string[]][] = [
       },
     },
     "worth less than node2 (INFINITY)",
+  ],
+  [
+    {
+      resources: `<clone id="k">${meta("target-role=Started")}${service("a", meta("target-role=Stopped"))}</clone>`,
+      defaults: "target-role=Stopped",
+    },
+    "target-role is Stopped",
+    "pcs resource enable a",
+    "pcs resource meta k target-role=Started",
+  ],
+  [
+    {
+      resources: `<group id="g">${meta("is-managed=true")}${service("a", meta("is-managed=false"))}</group>`,
+      defaults: "is-managed=false",
+    },
+    "it is unmanaged",
+    "pcs resource manage a",
+    "pcs resource meta g is-managed=true",
+  ],
+  [
+    {
+      resources: `<clone id="k">${meta("target-role=Stopped")}${service("a", meta("target-role=Stopped"))}</clone>`,
+    },
+    "target-role is Stopped",
+    "pcs resource enable a",
+  ],
+  [
+    {
+      ...withRemote(),
+      properties: "stonith-enabled=true shutdown-lock=true",
+      event: (copy) => {
+        copy.stopNode("far");
+        copy.settle();
+      },
+    },
+    "kept for node 'far'",
   ],
 ];
 
