@@ -5,6 +5,7 @@ import type { Gap } from "./gaps.ts";
 import { byTime, type Line } from "./log-lines.ts";
 import type { Loss } from "./losses.ts";
 import { type Operation, operationText } from "./operations.ts";
+import { hasGuest } from "./settings.ts";
 import { durationText } from "./words.ts";
 
 export interface Cause {
@@ -27,8 +28,8 @@ export class Causes {
   constructor(facts: Facts) {
     this.#facts = facts;
     this.#triggers = [
-      ...facts.news.map(({ atMs, text }) => ofNews(atMs, text)),
-      ...facts.lines.flatMap(({ atMs, node, text }) => ofLine(atMs, node, text) ?? []),
+      ...facts.news.map(({ atMs, text }) => ofNews(atMs, text, facts)),
+      ...facts.lines.flatMap((line) => ofLine(line, facts) ?? []),
       ...facts.operations.filter(({ phase }) => phase === "failed").map(ofFailure),
       ...facts.losses.map(ofLoss),
       ...facts.changes.map((change) => ofChange(change, facts)),
@@ -126,8 +127,17 @@ export function ofFailure(operation: Operation): Cause {
   return { atMs, text: `the ${operationText(operation)}`, remedy, isFault: true };
 }
 
+function howToStart(node: string, remote: boolean): string {
+  return remote ? "'systemctl start pacemaker_remote' there" : `'pcs cluster start ${node}'`;
+}
+
+function isRemote(node: string, { settings }: Facts): boolean {
+  const agent = settings.get(`primitive ${node}`)?.value ?? "";
+  return agent.split(" ").includes("type=remote") || hasGuest(settings, node);
+}
+
 function ofLoss({ atMs, silentMs, node, text, backMs, remote }: Loss): Cause {
-  const start = remote ? "'systemctl start pacemaker_remote' there" : `'pcs cluster start ${node}'`;
+  const start = howToStart(node, remote === true);
   const noticed = atMs > silentMs ? `; given up after ${durationText(atMs - silentMs)}` : "";
   const state =
     backMs === null
@@ -148,13 +158,14 @@ function ofChange(change: Change, { settings }: Facts): Cause {
   return { atMs: change.atMs, text: changeText(change, 3), remedy, isFault: false };
 }
 
-function ofNews(atMs: number, text: string): Cause {
-  return { atMs, text, remedy: [...newsRemedy(text)], isFault: false };
+function ofNews(atMs: number, text: string, facts: Facts): Cause {
+  return { atMs, text, remedy: [...newsRemedy(text, facts)], isFault: false };
 }
 
-function* newsRemedy(text: string): Iterable<string> {
+function* newsRemedy(text: string, facts: Facts): Iterable<string> {
   const stopped = /told to stop on (.*)/.exec(text)?.[1];
-  if (stopped !== undefined) yield `if ${stopped} is still out: 'pcs cluster start ${stopped}'`;
+  if (stopped !== undefined)
+    yield `if ${stopped} is still out: ${howToStart(stopped, isRemote(stopped, facts))}`;
   if (text.endsWith(" joined the cluster"))
     yield "if services should stay where they are, set resource-stickiness and lower their preferences";
   const [, attribute, node] = /^(\S+) on (\S+) went from /.exec(text) ?? [];
@@ -162,13 +173,14 @@ function* newsRemedy(text: string): Iterable<string> {
     yield `unless somebody set it by hand, check what ${attribute} measures on ${node}`;
 }
 
-function ofLine(atMs: number, node: string, text: string): Cause | null {
+function ofLine({ atMs, node, text }: Line, facts: Facts): Cause | null {
+  const news = (what: string): Cause => ofNews(atMs, what, facts);
   const leaving = text.startsWith("Stopping: ")
     ? node
     : /^Node (\S+) asks to shut down/.exec(text)?.[1];
-  if (leaving !== undefined) return ofNews(atMs, `the cluster was told to stop on ${leaving}`);
-  if (text.startsWith("Engine of node ")) return ofNews(atMs, `${node} joined the cluster`);
-  if (/ Members joined: [\d ]+$/.test(text)) return ofNews(atMs, "a node joined the cluster");
+  if (leaving !== undefined) return news(`the cluster was told to stop on ${leaving}`);
+  if (text.startsWith("Engine of node ")) return news(`${node} joined the cluster`);
+  if (/ Members joined: [\d ]+$/.test(text)) return news("a node joined the cluster");
   if (!text.startsWith("Quorum lost")) return null;
   const remedy = ["more than half of the nodes must run and reach each other: 'pcs quorum status'"];
   return { atMs, text: `${node} lost quorum: too few nodes were left`, remedy, isFault: true };

@@ -6,6 +6,7 @@ import { decisionItems, fencingText } from "./events.ts";
 import type { Facts } from "./facts.ts";
 import { type Gap, gapsOf } from "./gaps.ts";
 import { byTime } from "./log-lines.ts";
+import { hasGuest } from "./settings.ts";
 import type { Absence, Outage } from "./types.ts";
 import { someOf } from "./words.ts";
 
@@ -115,9 +116,7 @@ function fencingRemedy(episode: Episode, { lines }: Facts): string[] {
 function isDeleted({ resource }: Gap, { settings }: Facts): boolean {
   if (settings.size === 0 || settings.has(`primitive ${resource}`)) return false;
   if (settings.has(`bundle ${resource.replace(BUNDLE_PART, "")}`)) return false;
-  return !settings
-    .values()
-    .some(({ name, value }) => name.startsWith("remote-node of ") && value === resource);
+  return !hasGuest(settings, resource);
 }
 
 function openRemedy({ gaps }: Episode, facts: Facts): string[] {

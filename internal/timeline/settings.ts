@@ -34,6 +34,12 @@ export function settingsOf(cib: Element): Settings {
   return settings;
 }
 
+export function hasGuest(settings: Settings, node: string): boolean {
+  return settings
+    .values()
+    .some(({ name, value }) => name.startsWith("remote-node of ") && value === node);
+}
+
 function settingOf(element: Element): Setting | null {
   if (element.name === "nvpair") return pair(element);
   if (element.parent?.name === "constraints") return constraint(element);

@@ -59,3 +59,13 @@ test("the attributes that a dead guest loses are no cleanup", () => {
   const conditions = new Map([["fail-count-db#monitor_1000 on guest", "1"]]);
   expect(newsBetween({ ...after, conditions }, after)).toEqual([]);
 });
+
+test("a remote node that was shut down is not started by pcs", () => {
+  const part = records("node1", [
+    operation(1, "a_start_0", "far"),
+    [10, "Node far asks to shut down"],
+    operation(11, "a_stop_0", "far"),
+  ]);
+  const { outages } = timeline({ ...part, cib: printXml(paperCluster(withRemote())) });
+  expect(outages[0]?.remedy[0]).toEndWith("'systemctl start pacemaker_remote' there");
+});
