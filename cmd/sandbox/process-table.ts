@@ -15,7 +15,8 @@ function statOf(pid: number): { parent: number; start: string } | null {
     const stat = readFileSync(`/proc/${pid}/task/${pid}/stat`, "latin1");
     // The command name stands in brackets and may hold anything; fields are counted after it.
     const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
-    if (fields[0] === "Z" || fields[0] === "X") return null;
+    // Other threads can outlive the first.
+    if ((fields[0] === "Z" || fields[0] === "X") && Number(fields[17]) <= 1) return null;
     return { parent: Number(fields[1]), start: fields[19] ?? "" };
   } catch {
     return null;

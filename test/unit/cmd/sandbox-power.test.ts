@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { mkdirSync, symlinkSync } from "node:fs";
+import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { NODE_VARIABLE } from "../../../cmd/sandbox/node-mark.ts";
 import { killNodes } from "../../../cmd/sandbox/process-table.ts";
 import { scratch } from "../../harness/scratch.ts";
@@ -25,3 +25,22 @@ test.each([
   },
   60_000,
 );
+
+const FIRST_THREAD_ENDS = `
+  import { dlopen } from "bun:ffi";
+  import { markAsNode } from "${import.meta.dir}/../../../cmd/sandbox/node-mark.ts";
+  markAsNode(process.argv[1]);
+  const { symbols } = dlopen("libc.so.6", { syscall: { args: ["i64", "i64"] } });
+  const SYS_EXIT = process.arch === "x64" ? 60 : 93;
+  new Worker("data:text/javascript,postMessage(0); Bun.sleepSync(60000)").onmessage = () =>
+    symbols.syscall(SYS_EXIT, 0);`;
+
+test("a power cut ends a process that lives on without its first thread", async () => {
+  const child = Bun.spawn([process.execPath, "-e", FIRST_THREAD_ENDS, at("node1")]);
+  try {
+    while (!readFileSync(`/proc/${child.pid}/stat`, "utf8").includes(") Z ")) await Bun.sleep(100);
+    expect(killNodes(at("node1"))).toBe(1);
+  } finally {
+    child.kill("SIGKILL");
+  }
+}, 60_000);
