@@ -16,6 +16,7 @@ import type { PcsEnvironment } from "../frame/environment.ts";
 import { localNow } from "../frame/local-time.ts";
 import { changeLines } from "./changes.ts";
 import { copyCluster } from "./copy.ts";
+import { rejoin } from "./rejoin.ts";
 
 export interface ChangedFile {
   path: string;
@@ -74,7 +75,11 @@ export class Trial {
     const caller = request.operation === "query" ? null : this.#judgedCaller(copy.cib);
     const rules = { validate, upgrade: upgradeCib, authorize: authorizeChange };
     const applied = applyCibRequest(copy.cib, { ...request, ...caller }, rules);
-    if (applied.ok && applied.value.changed) this.store(copy, applied.value.cib.clone());
+    if (!applied.ok || !applied.value.changed) return applied;
+    const cib = applied.value.cib.clone();
+    const pushes = request.operation === "replace" || request.operation === "apply_patch";
+    if (pushes && isOnCluster(this.env)) rejoin(copy.cib, cib);
+    this.store(copy, cib);
     return applied;
   }
 
