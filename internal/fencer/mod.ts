@@ -9,6 +9,6 @@ export { hostCheck, inStaticList } from "./device-parameters.ts";
 export { Fencer, HUMAN } from "./fencer.ts";
 export { delaysDiffer, meanDelayMs } from "./head-start.ts";
 export { fenceMessage } from "./messages.ts";
-export { canBeFenced } from "./reach.ts";
+export { canBeFenced, watchdogLimitMs } from "./reach.ts";
 export * from "./types.ts";
 export { checkedWatchdogs, fencesItself, WATCHDOG_CHECKED, WATCHDOG_DEVICE } from "./watchdog.ts";

@@ -32,3 +32,9 @@ export function canBeFenced(
   const itself = isNode && fencesItself(configuration.watchdog, target);
   return makePlans("off", target, levelsFor(configuration, target), offers, "", itself).length > 0;
 }
+
+/** The longest timeout of its watchdog with which a node's engine runs; Infinity if it needs none. */
+export function watchdogLimitMs(cib: Element, node: string, now: RuleInput["now"]): number {
+  const { watchdog } = readConfiguration(cib, node, now, { watchdogTimeoutMs: null });
+  return watchdog !== null && fencesItself(watchdog, node) ? watchdog.waitMs : Infinity;
+}

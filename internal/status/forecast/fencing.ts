@@ -1,7 +1,7 @@
 import { fromEpoch, statesOf } from "../../cib/mod.ts";
 import { isZero } from "../../controller/mod.ts";
-import { canBeFenced } from "../../fencer/mod.ts";
-import type { ScheduleOptions } from "../../scheduler/mod.ts";
+import { canBeFenced, watchdogLimitMs } from "../../fencer/mod.ts";
+import type { ScheduleOptions, WorkingSet } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 
 /** Whether one of the members that run has a way to switch a node off. */
@@ -11,4 +11,17 @@ export function membersCanFence(cib: Element, node: string, time: ScheduleOption
     .flatMap((state) => state.get("uname") ?? []);
   const now = fromEpoch(Math.floor(time.nowMs / 1000), time.localOffset ?? 0);
   return canBeFenced(cib, node, members, now);
+}
+
+/** A change that asks more of the nodes' watchdogs, whose timeouts the CIB does not tell. */
+export function* watchdogWarnings(before: WorkingSet, after: WorkingSet): Iterable<string> {
+  const now = fromEpoch(after.nowSeconds, after.options.localOffset ?? 0);
+  const limitMs = ({ cib }: WorkingSet, node: string) => watchdogLimitMs(cib, node, now);
+  const names = after.nodes
+    .filter(({ online, isRemote }) => online && !isRemote)
+    .map(({ name }) => name)
+    .filter((name) => limitMs(after, name) < limitMs(before, name));
+  if (names.length === 0) return;
+  const none = before.config.haveWatchdog ? "" : " The cluster knows of no watchdog.";
+  yield `The engine ends on each of ${names.join(", ")} that feeds no watchdog, or one slower than stonith-watchdog-timeout.${none}`;
 }

@@ -1,6 +1,7 @@
 import type { WorkingSet } from "../../scheduler/mod.ts";
 import { attributeDoubts } from "./agent-attributes.ts";
 import { ClusterCopy } from "./cluster-copy.ts";
+import { watchdogWarnings } from "./fencing.ts";
 import { findOrderLoop } from "./order-loop.ts";
 import { placementOf, primitivesOf, serviceName } from "./placement.ts";
 import { returnDoubts, shutdownWarnings } from "./shutdowns.ts";
@@ -38,6 +39,7 @@ function* warnings(before: WorkingSet, after: WorkingSet): Iterable<string> {
   const loop = findOrderLoop(after);
   if (loop !== null) yield `The ${loop.text}. In this loop nothing can be started or moved.`;
   yield* shutdownWarnings(before, after);
+  yield* watchdogWarnings(before, after);
   if (!after.nodes.some((node) => node.online)) return;
   if (before.haveQuorum && !after.haveQuorum) yield "The nodes that are left would have no quorum.";
   if (after.config.fencingEnabled && !after.haveFencing) {

@@ -66,3 +66,13 @@ test.each<[string, Ring, string]>([
 ])("%s in %j: %s", async (line, ring, told) => {
   expect(await foretold(line, ring)).toContain(told);
 });
+
+test.each([
+  ["", true],
+  [`${WATCHED} stonith-watchdog-timeout=10`, true],
+  [`${WATCHED} stonith-watchdog-timeout=2`, false],
+])("a wait of 3 s for watchdogs after '%s' may end engines: %p", async (properties, warned) => {
+  const ring = { listed: [1, 2], present: [1, 2], properties };
+  const told = await foretold("property set stonith-watchdog-timeout=3 --force", ring);
+  expect(told.includes("The engine ends on each of node1, node2 that")).toBe(warned);
+});
