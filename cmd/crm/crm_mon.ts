@@ -127,7 +127,10 @@ async function run(tool: ToolRun, argv: string[]): Promise<number> {
     if (!(error instanceof SectionError)) throw error;
     return refuseSections(tool, error.message);
   }
-  if (isGiven(options, "daemonize")) return daemonize(tool, argv);
+  if (isGiven(options, "daemonize")) {
+    const { takeDetached } = await import("./mon/watch.ts");
+    if (!takeDetached()) return daemonize(tool, argv);
+  }
   if (request.once || process.env["CIB_file"] === "-") return once(tool, request, legacy);
   return watch(tool, request);
 }
@@ -203,6 +206,10 @@ async function watch(tool: ToolRun, request: MonitorRequest): Promise<number> {
       const report = reportOn(snapshot.value, request);
       if (tool.output.format === "html") {
         emit(tool, htmlPage(tool, report));
+      } else if (tool.output.isXml) {
+        const output = tool.output.blank();
+        await show({ ...tool, output }, report, false);
+        output.finish(ExitCode.OK);
       } else {
         const page = textOf(report);
         if (file !== "-") writeFileSync(file, page);

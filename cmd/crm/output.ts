@@ -43,6 +43,11 @@ export class ToolOutput {
     this.#root = new Element("pacemaker-result", { "api-version": API_VERSION, request });
   }
 
+  /** For the next result of a tool that gives many. */
+  blank(): ToolOutput {
+    return new ToolOutput(this.format, this.#destination, this.#request, this.#htmlWriter);
+  }
+
   get isXml(): boolean {
     return this.format === "xml";
   }

@@ -40,7 +40,7 @@ export function readRequest(tool: ToolRun, format: string): MonitorRequest {
     onlyResource: lastValue(options, "resource") ?? null,
     fullFencing,
     intervalMs: interval(tool),
-    once: level || format === "xml",
+    once: level || (format === "xml" && !isGiven(options, "daemonize")),
   };
 }
 

@@ -54,11 +54,20 @@ export class ChangeFeed {
   }
 }
 
-/** Starts this program again, detached from the terminal, without the option that asked for it. */
+const DETACHED = "MUSTER_DETACHED";
+
+/** Whether {@link detach} has started this process. What it starts in turn does not inherit that. */
+export function takeDetached(): boolean {
+  const detached = process.env[DETACHED] !== undefined;
+  delete process.env[DETACHED];
+  return detached;
+}
+
+/** Starts this program again, detached from the terminal. */
 export function detach(argv: string[]): number | undefined {
-  const words = argv.filter((word) => word !== "-d" && word !== "--daemonize");
-  const child = spawn(process.execPath, ["crm_mon", ...words], {
+  const child = spawn(process.execPath, ["crm_mon", ...argv], {
     argv0: "muster",
+    env: { ...process.env, [DETACHED]: "1" },
     detached: true,
     stdio: "ignore",
   });

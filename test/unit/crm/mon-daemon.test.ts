@@ -1,0 +1,32 @@
+import { expect, test } from "bun:test";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { musterBinary } from "../../harness/sandbox-fixture.ts";
+
+const cibWith = (node: string) =>
+  `<cib epoch="1" num_updates="0" admin_epoch="0" validate-with="pacemaker-4.0"><configuration><crm_config/>
+  <nodes><node id="1" uname="${node}"/></nodes><resources/><constraints/></configuration><status/></cib>`;
+
+test.each(["-d --output-as=xml", "-dr"])(
+  "crm_mon %s keeps its file up to date",
+  async (options) => {
+    const cwd = mkdtempSync(join(tmpdir(), "muster-mon-"));
+    const read = (name: string) => readFileSync(join(cwd, name), "utf8");
+    writeFileSync(join(cwd, "cib"), cibWith("alpha"));
+    const words = `crm_mon ${options} --output-to=page -p pid -i 1`.split(" ");
+    Bun.spawnSync([musterBinary, ...words], { cwd, env: { ...process.env, CIB_file: "cib" } });
+    const pid = Number(read("pid"));
+    try {
+      for (const node of ["alpha", "beta"]) {
+        writeFileSync(join(cwd, "cib"), cibWith(node));
+        // Signal 0 throws once the daemon has ended.
+        while (!read("page").includes(node) && process.kill(pid, 0)) await Bun.sleep(100);
+      }
+      expect(read("page")).not.toContain("alpha");
+    } finally {
+      process.kill(pid);
+      rmSync(cwd, { recursive: true, force: true });
+    }
+  },
+);
