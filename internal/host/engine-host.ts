@@ -22,6 +22,7 @@ import { givenMachineName } from "./machine-name.ts";
 import type { RemoteConnections } from "./remote-connections.ts";
 import { connectRing } from "./ring-client.ts";
 import { askRing } from "./ring-control.ts";
+import { RingPulse } from "./ring-pulse.ts";
 import type { WatchdogDevice } from "./watchdog-device.ts";
 
 const RECONNECT_MS = 250;
@@ -79,6 +80,7 @@ export class EngineHost {
   #node: Node | null = null;
   #watchdog: WatchdogDevice | null = null;
   #ring: RingPort | null = null;
+  readonly #pulse: RingPulse;
   #scheduler: SchedulerPort;
   readonly #local: LocalEffects;
   #unsent: Uint8Array[] = [];
@@ -92,6 +94,7 @@ export class EngineHost {
 
   constructor(options: EngineOptions) {
     this.#options = options;
+    this.#pulse = new RingPulse(options.ringSocket);
     this.exited = new Promise((resolve) => {
       this.#resolve = resolve;
     });
@@ -224,7 +227,8 @@ export class EngineHost {
         this.#expelling = this.#expel(effect.nodeId, effect.reason);
         return;
       case "watchdog":
-        this.#feed(effect.order);
+        if (effect.order === "feed") this.#feedIfRingLives();
+        else this.#feed(effect.order);
         return;
       case "panic":
         this.#panicking = this.#options.panic();
@@ -237,6 +241,15 @@ export class EngineHost {
         this.#local.do(effect);
         return;
     }
+  }
+
+  /** A ring that stands still reports no loss of quorum, while the peers count on our reset. */
+  #feedIfRingLives(): void {
+    if (this.#pulse.stands)
+      this.#options.log.write("error", "The ring does not answer: the watchdog is not fed");
+    this.#pulse.ifAlive(() => {
+      if (!this.#ended) this.#feed("feed");
+    });
   }
 
   #feed(order: "feed" | "disarm"): void {
