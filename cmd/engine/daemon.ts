@@ -1,10 +1,13 @@
+import { ExitCode } from "../../internal/base/mod.ts";
 import type { AgentHost } from "../../internal/host/agent-host.ts";
 import { within } from "../../internal/host/clock.ts";
+import { lockMachine } from "../../internal/host/daemon-lock.ts";
 import { readDefaults } from "../../internal/host/defaults-file.ts";
 import type { DaemonLog } from "../../internal/host/log.ts";
 import { Paths } from "../../internal/host/paths.ts";
 import { useClusterUmask } from "../../internal/host/umask.ts";
 import { unheededVariables } from "../../internal/host/unheeded-variables.ts";
+import { errOut } from "../io.ts";
 import { machineAgents } from "./agents.ts";
 import type { Settings } from "./environment.ts";
 import { openLogging } from "./logging.ts";
@@ -24,6 +27,11 @@ export async function asDaemon(
   run: (daemon: Daemon) => Promise<number>,
 ): Promise<number> {
   useClusterUmask();
+  // Before all else: a daemon that begins kills the agents that it finds, and takes the tools' socket.
+  if (!(await lockMachine())) {
+    errOut(`${program}: Aborting start-up because active Pacemaker instance found\n`);
+    return ExitCode.FATAL;
+  }
   const settings = { ...readDefaults(), ...process.env };
   const logging = openLogging(program, settings);
   const { log } = logging;
