@@ -112,8 +112,9 @@ async function settle(
   await within(DRAIN_MS, read);
   const [stdout = "", stderr = ""] = pipes.map((pipe) => pipe.close());
   const texts = { stdout, stderr, runMs };
-  if (timedOut()) return { outcome: "timeout", code: 0, ...texts };
   const signal = child.signalCode;
+  // After a stall of ours the timer goes off before we hear of an end that came in time.
+  if (timedOut() && signal !== null) return { outcome: "timeout", code: 0, ...texts };
   if (signal !== null) return { outcome: "signalled", code: signalNumber(signal), ...texts };
   return { outcome: "exited", code: child.exitCode ?? 0, ...texts };
 }

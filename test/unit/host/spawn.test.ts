@@ -156,3 +156,11 @@ describe("a program that is being overwritten", () => {
     expect(await cancelled.promise).toMatchObject(busy);
   });
 });
+
+test("a process that ended while we stood still has not timed out", async () => {
+  const mark = join(folder, "ended");
+  const result = sh(`: >${mark}; exit 7`, 100);
+  while (!existsSync(mark)) Bun.sleepSync(10);
+  Bun.sleepSync(1_500);
+  expect(await result).toMatchObject({ outcome: "exited", code: 7 });
+}, 60_000);
