@@ -228,8 +228,11 @@ export class Executor {
 
   #startReady(): void {
     for (const job of this.#ready.connection.splice(0)) this.#start(job);
+    // Under a limit of 1, a monitor that hangs would leave all other services unwatched.
+    const recurring = Math.max(this.#limit, this.#options.operationLimit);
+    const limits = { once: this.#limit, recurring };
     for (const pool of ["once", "recurring"] as const) {
-      while (this.#ready[pool].length > 0 && this.#active[pool] < this.#limit) {
+      while (this.#ready[pool].length > 0 && this.#active[pool] < limits[pool]) {
         this.#start(this.#ready[pool].shift()!);
       }
     }

@@ -185,6 +185,14 @@ describe("one resource", () => {
 });
 
 describe("the node", () => {
+  test("a lowered limit does not put monitors behind one that hangs", () => {
+    const bench = new Bench(2);
+    bench.send({ type: "limit", operations: 1 });
+    for (const resource of ["a", "b"])
+      bench.execute({ resource, action: "monitor", intervalMs: 9 });
+    expect(bench.runs).toHaveLength(2);
+  });
+
   test("monitors that hang do not keep a stop waiting", () => {
     const bench = new Bench(2);
     for (let i = 0; i < 4; i++) {
