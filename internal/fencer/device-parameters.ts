@@ -12,7 +12,11 @@ export function agentAction(device: FenceDevice, action: string): string {
 /** The timeout configured for an action, else `fallbackMs`. */
 export function actionTimeoutMs(device: FenceDevice, action: string, fallbackMs: number): number {
   const text = device.parameters[`pcmk_${parameterWord(action)}_timeout`];
-  return (text === undefined ? null : parseIntervalMs(text)) || fallbackMs;
+  const ownMs = text === undefined ? null : parseIntervalMs(text);
+  if (ownMs) return ownMs;
+  // As for fence_kdump, which knows only `off` and waits for a whole dump.
+  const turnsOff = action === "reboot" && agentAction(device, action) === "off";
+  return turnsOff ? Math.max(fallbackMs, actionTimeoutMs(device, "off", 0)) : fallbackMs;
 }
 
 export function actionTries(device: FenceDevice, action: string): number {
@@ -81,9 +85,12 @@ export function parseHostMap(text: string): Map<string, string> {
   return map;
 }
 
-/** Names in pcmk_host_list or in the output of an agent's `list`. */
+/** Names in pcmk_host_list or in the output of an agent's `list`; `node1:vm1` names node1 too. */
 export function parseHostList(text: string): string[] {
-  const words = text.split(/[\s,;]+/);
+  const words = text.split(/[\s,;]+|\\n/).flatMap((word) => {
+    const name = /^[\w.-]+(?=[:=(])/.exec(word)?.[0];
+    return name === undefined ? [word] : [word, name];
+  });
   return words.filter((word) => word !== "" && word !== "on" && word !== "off");
 }
 

@@ -44,3 +44,13 @@ test("an agent that declares nodeid gets the target's, unless the device sets on
   expect(ids({ nodeid: "9" }, ["nodeid"])).toEqual(["nodeid=9"]);
   expect(ids({}, ["plug"])).toBeNull();
 });
+
+test("a reboot that is an off has the time of an off, unless it has its own", () => {
+  const off = { pcmk_reboot_action: "off", pcmk_off_timeout: "300" };
+  expect(firstRun(off, "reboot", { actions: ["off"] })?.timeoutMs).toBe(300_000);
+  expect(firstRun({ ...off, pcmk_reboot_timeout: "200" })?.timeoutMs).toBe(200_000);
+});
+
+test.each(["n2:vm2;n3:vm3", "n2=2 n3=3", "n3(on)", "n2\\nn3"])("the list %s has n3", (list) => {
+  expect(firstRun({ pcmk_host_list: list })?.stdin).toContain("nodename=n3\n");
+});
