@@ -233,7 +233,14 @@ collision() {
     return 0
 }
 
+# Such a clone asks for load sharing; all its nodes would answer for the same address.
+shared() {
+    is_true "$OCF_RESKEY_CRM_meta_globally_unique" && [ "${OCF_RESKEY_CRM_meta_clone_max:-1}" -gt 1 ] &&
+        ! numbered && [ "$OCF_RESKEY_nic" != lo ]
+}
+
 ip_start() {
+    shared && fail $OCF_ERR_CONFIGURED "a globally unique clone needs unique_clone_address: nodes cannot share an address"
     held && return $OCF_SUCCESS
     # The network may be missing on this node alone, or only for now.
     find_interface || fail $OCF_ERR_GENERIC "[findif] failed"

@@ -50,6 +50,13 @@ describe.if(hasNamespaces)("IPaddr2", () => {
     expect(output).toContain("inet 10.9.0.7/24 brd 10.9.0.255 scope global secondary d0");
   });
 
+  test("does not put one address on all nodes of a globally unique clone", () => {
+    const clone =
+      "export OCF_RESKEY_CRM_meta_globally_unique=true OCF_RESKEY_CRM_meta_clone_max=2;";
+    const output = actions(NET, `${clone} OCF_RESKEY_ip=10.9.0.7;`, "start monitor stop");
+    expect(output.match(/\w+=\d/g)).toEqual(["start=6", "monitor=7", "stop=0"]);
+  });
+
   test("IPv6, as written by anyone", () => {
     const parameters = "OCF_RESKEY_ip=FD00:9::7; OCF_RESKEY_nodad=true;";
     const output = actions(NET, parameters, "start monitor show stop monitor");
