@@ -90,7 +90,8 @@ listens() {
             # shellcheck disable=SC2086
             set -- $OCF_RESKEY_address
             IFS=$old
-            address="\\($(printf '%02X%02X%02X%02X' "$4" "$3" "$2" "$1")\\|0*\\)"
+            # Java listens on an IPv4 address as on ::ffff:ADDRESS.
+            address="\\(\\(0*FFFF0000\\)\\?$(printf '%02X%02X%02X%02X' "$4" "$3" "$2" "$1")\\|0*\\)"
             ;;
     esac
     grep -qs "^ *[0-9]*: $address:$port [0-9A-F]*:[0-9A-F]* 0A " /proc/net/tcp /proc/net/tcp6

@@ -250,6 +250,14 @@ describe("process", () => {
     ]);
   });
 
+  test("finds a port on an IPv4 address that is written as IPv6", async () => {
+    const server = Bun.listen({ hostname: "::ffff:127.0.0.1", port: 0, socket: { data() {} } });
+    const parameters = { command: "sleep 300", address: "127.0.0.1", port: `${server.port}` };
+    const found = await codes(name, ["start", "monitor", "stop"], parameters);
+    server.stop();
+    expect(found).toEqual([0, 0, 0]);
+  }, 60_000);
+
   test("a program that ignores the signal is killed", async () => {
     const parameters = {
       command: "sh -c 'trap \"\" TERM; while :; do sleep 1; done'",
