@@ -15,6 +15,7 @@ export * from "./ocf.ts";
 export { PosixPattern } from "./pattern/pattern.ts";
 export * from "./plain-text.ts";
 export * from "./printable.ts";
+export * from "./remember.ts";
 export * from "./result.ts";
 export * from "./runtime-variables.ts";
 export * from "./score.ts";

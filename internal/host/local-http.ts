@@ -1,5 +1,5 @@
 /** Requests and answers of the local socket as bytes. */
-import { ExitCode, err, Limits, ok, type Result } from "../base/mod.ts";
+import { ExitCode, err, Limits, ok, perObject, type Result } from "../base/mod.ts";
 import type { LocalAnswer, WatchLine } from "../node/mod.ts";
 
 const REASONS: Record<number, string> = { 200: "OK", 400: "Bad Request", 404: "Not Found" };
@@ -44,13 +44,8 @@ export function response(status: number, answer: LocalAnswer): Buffer {
   return Buffer.from(`${line}\r\n${fields}\r\n\r\n${text}`);
 }
 
-const chunks = new WeakMap<WatchLine, Buffer>();
-
 /** Made once, however many watchers get the line. */
-export function chunk(line: WatchLine): Buffer {
-  if (!chunks.has(line)) {
-    const text = `${JSON.stringify(line)}\n`;
-    chunks.set(line, Buffer.from(`${Buffer.byteLength(text).toString(16)}\r\n${text}\r\n`));
-  }
-  return chunks.get(line)!;
-}
+export const chunk = perObject((line: WatchLine): Buffer => {
+  const text = `${JSON.stringify(line)}\n`;
+  return Buffer.from(`${Buffer.byteLength(text).toString(16)}\r\n${text}\r\n`);
+});

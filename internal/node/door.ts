@@ -1,6 +1,6 @@
 /** What the descriptions of all messages that reach a node have in common. */
 import { z } from "zod";
-import { err, ok, type Result } from "../base/mod.ts";
+import { err, ok, perObject, type Result } from "../base/mod.ts";
 
 /** The one description of a message: its schema is type and check, and `right` says who may send it. */
 export interface Description<Right extends string = string, Schema extends z.ZodType = z.ZodType> {
@@ -29,15 +29,14 @@ export function message<Kind extends string, Right extends string, Shape extends
   return { name, right, about, schema: z.object({ kind: z.literal(name), ...fields }) };
 }
 
-const compiled = new WeakMap<z.ZodType, z.ZodType>();
+const compiled = perObject((schema: z.ZodType) => z.compile(schema));
 
 /**
  * The value without what the schema does not name, or what is wrong with it. A schema is compiled
  * when it is first used.
  */
 export function checked<T>(schema: z.ZodType<T>, value: unknown): Result<T> {
-  if (!compiled.has(schema)) compiled.set(schema, z.compile(schema));
-  const parsed = (compiled.get(schema) as z.ZodType<T>).safeParse(value);
+  const parsed = (compiled(schema) as z.ZodType<T>).safeParse(value);
   if (parsed.success) return ok(parsed.data);
   const { path, message: why } = parsed.error.issues[0]!;
   return err(path.length === 0 ? why : `${path.join(".")}: ${why}`);

@@ -1,13 +1,26 @@
+import { perObject } from "../../base/mod.ts";
 import { cibVersion, formatVersion } from "../../cib/mod.ts";
 import { clusterProperty } from "../../controller/mod.ts";
+import type { Element } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
 import type { ClusterInfo } from "./local.ts";
+
+/** Every tool asks, and each change makes a new root. */
+const factsOf = perObject((cib: Element) => ({
+  dcVersion: clusterProperty(cib, "dc-version"),
+  version: formatVersion(cibVersion(cib)),
+  remotes: (cib.first("status")?.elements("node_state") ?? [])
+    .filter((state) => state.get("remote_node") === "true")
+    .map((state) => ({
+      name: state.get("uname") ?? state.id,
+      state: state.get("in_ccm") === "true" ? "member" : "lost",
+    })),
+}));
 
 /** This node's view of the cluster, as the tools get it. */
 export function clusterInfo(parts: Parts): ClusterInfo {
   const { cib, group, leadership, membership, names, options } = parts;
-  const states = cib.first("status")?.elements("node_state") ?? [];
-  const remotes = states.filter((state) => state.get("remote_node") === "true");
+  const { dcVersion, version, remotes } = factsOf(cib);
   return {
     nodeId: options.nodeId,
     nodeName: options.nodeName,
@@ -15,7 +28,7 @@ export function clusterInfo(parts: Parts): ClusterInfo {
     clusterName: options.clusterName,
     pid: options.pid,
     dc: leadership.dcName,
-    dcVersion: leadership.dcName === null ? null : clusterProperty(cib, "dc-version"),
+    dcVersion: leadership.dcName === null ? null : dcVersion,
     quorate: membership.quorum?.quorate ?? false,
     state: stateName(parts),
     peers: names.all().map(({ nodeId, uuid, name, since, member }) => ({
@@ -26,11 +39,8 @@ export function clusterInfo(parts: Parts): ClusterInfo {
       engine: group.members.some((each) => each.nodeId === nodeId),
       since,
     })),
-    remotes: remotes.map((state) => ({
-      name: state.get("uname") ?? state.id,
-      state: state.get("in_ccm") === "true" ? "member" : "lost",
-    })),
-    cibVersion: formatVersion(cibVersion(cib)),
+    remotes,
+    cibVersion: version,
     startedAt: Math.floor(options.startedAt.wallMs / 1000),
     transitions: { ...parts.controller.transitions },
   };

@@ -1,5 +1,5 @@
 /** Reading the CIB for a tool. What may take long is a {@link Search}, which another thread runs. */
-import { err, ok, type Result } from "../../base/mod.ts";
+import { err, ok, perObject, type Result } from "../../base/mod.ts";
 import { applyCibRequest, CibFailures } from "../../cib/mod.ts";
 import { type Element, findXPath, printXml, XPathLimitError } from "../../xml/mod.ts";
 import type { CibCall, LocalFailure } from "./local.ts";
@@ -10,12 +10,7 @@ export type Search = Omit<CibCall, "input">;
 export type Found = Result<{ output: string | null; matches: number[] }, LocalFailure>;
 
 /** Most tools begin by asking for the whole CIB, and each change makes a new root. */
-const printed = new WeakMap<Element, string>();
-
-function printOnce(cib: Element): string {
-  if (!printed.has(cib)) printed.set(cib, printXml(cib, { pretty: true }));
-  return printed.get(cib)!;
-}
+const printOnce = perObject((cib: Element) => printXml(cib, { pretty: true }));
 
 export function runSearch(cib: Element, search: Search): Found {
   if (search.operation === "query") {

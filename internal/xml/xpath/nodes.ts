@@ -79,7 +79,8 @@ export function select(axis: Axis, test: NodeTest, from: XNode, document: Docume
       below(from, keep);
       break;
     case "descendant":
-      below(from, keep);
+      if (test.kind === "name") document.budget.spend(namedBelow(childrenOf(from), test.name, out));
+      else below(from, keep);
       break;
     case "ancestor-or-self":
       keep(from);
@@ -134,6 +135,18 @@ function below(node: XNode, keep: (node: XNode) => void): void {
     keep(child);
     if (child instanceof Element) below(child, keep);
   }
+}
+
+/** `//name`, with which most searches begin. Returns how many nodes it has looked at. */
+function namedBelow(nodes: readonly Node[], name: string, out: XNode[]): number {
+  let seen = nodes.length;
+  for (let at = 0; at < nodes.length; at++) {
+    const node = nodes[at];
+    if (!(node instanceof Element)) continue;
+    if (node.name === name) out.push(node);
+    if (node.children.length > 0) seen += namedBelow(node.children, name, out);
+  }
+  return seen;
 }
 
 function above(node: XNode, document: Document, keep: (node: XNode) => void): void {

@@ -54,8 +54,25 @@ const PRECEDENCE = [
   ["*", "div", "mod"],
 ];
 
+/** Agents and ACLs ask the same again and again: this many expressions of this length are kept. */
+const KEPT = { count: 256, characters: 512 };
+const parsed = new Map<string, Expr>();
+
 /** Parses an XPath 1.0 expression; throws {@link XPathSyntaxError} or {@link XPathLimitError}. */
 export function parseXPath(source: string): Expr {
+  if (source.length > KEPT.characters) return parse(source);
+  let expr = parsed.get(source);
+  if (expr === undefined) {
+    // A part of a string keeps the whole alive, which may be a large document.
+    const own = [...source].join("");
+    expr = parse(own);
+    if (parsed.size >= KEPT.count) parsed.clear();
+    parsed.set(own, expr);
+  }
+  return expr;
+}
+
+function parse(source: string): Expr {
   if (source.length > Limits.xpathCharacters) {
     throw new XPathLimitError(
       `XPath expression is longer than ${Limits.xpathCharacters} characters: split it`,
