@@ -81,7 +81,9 @@ export async function nodeAdd(
 
   const node = await targets(context, [name]);
   const others = await reachable(context, names, options.has("--skip-offline"));
-  await checkHosts(context, node, options.force);
+  const taken = await checkHosts(context, node, options.force);
+  // The CIB of its former cluster would replace ours if it has the higher version.
+  if (taken.length > 0) await destroyClusters(context, taken);
   const everyone = await targets(context, [...names.filter((each) => known.has(each)), name]);
   await shareKnownHosts(context, everyone, [...others, ...node]);
   context.report.info("Disabling sbd...");

@@ -47,14 +47,15 @@ const MEMBER_SERVICES = ["corosync", "pacemaker"];
 
 /**
  * Complains of hosts that are in a cluster already; forced, only warns. No force makes a running member
- * a remote node: the start of that daemon would stop its engine.
+ * a remote node: the start of that daemon would stop its engine. Returns those that it warned of.
  */
 export async function checkHosts(
   context: PcsContext,
   nodes: readonly Target[],
   forced: boolean,
   role: "member" | "remote" = "member",
-): Promise<void> {
+): Promise<Target[]> {
+  const taken: Target[] = [];
   const conflicts = (service: string): boolean =>
     role === "member"
       ? service !== "pcsd"
@@ -87,6 +88,7 @@ export async function checkHosts(
             `a cluster, run 'pcs cluster destroy' on host '${name}' to remove those configuration files`,
         );
       }
+      if (complaints.length > 0) taken.push(target);
       const final = role === "remote" && running.some((each) => MEMBER_SERVICES.includes(each));
       for (const complaint of complaints) {
         const text = `${name}: The host seems to be in a cluster already ${complaint}`;
@@ -105,6 +107,7 @@ export async function checkHosts(
     );
   }
   context.report.stopOnErrors();
+  return taken;
 }
 
 /** Every member may talk to every other afterwards. */

@@ -23,6 +23,29 @@ test("a new node gets pcsd's permissions", async () => {
   expect(sent).toMatchObject([{ "pcs_settings.conf": { type: "pcs_settings_conf", data: "{}" } }]);
 });
 
+test.each([
+  [{ cluster_configuration_exists: true }, true],
+  [{ services: { corosync: { running: true } } }, true],
+  [{ cluster_configuration_exists: false }, false],
+])("a host with %j is added by force; its cluster is destroyed first: %p", async (state, first) => {
+  const { changes } = await pcsInWorld(
+    "cluster node add node3 addr=192.0.2.3 addr=198.51.100.3 --force",
+    false,
+    (env) => ({
+      ...env,
+      nodes: {
+        ...env.nodes,
+        call: async (host, path, form) =>
+          path === "remote/check_host"
+            ? { ok: true, body: JSON.stringify(state) }
+            : env.nodes.call(host, path, form),
+      },
+    }),
+  );
+  expect(changes).toContain("request remote/put_file");
+  expect(changes.indexOf("request remote/cluster_destroy")).toBe(first ? 0 : -1);
+});
+
 test.each(["add-remote node2 192.0.2.9", "add-guest node2 off remote-addr=192.0.2.9"])(
   "a member does not become a remote node: %s",
   async (line) => {
