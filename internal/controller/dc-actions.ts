@@ -58,7 +58,7 @@ export class ActionRunner {
 
   start(action: GraphAction, transition: Transition, view: DcView): void {
     if (action.kind === "pseudo_event") {
-      if (action.operation === "stonith") this.#guestsGone(action, view);
+      if (endsGuest(action)) this.#guestsGone(action, view);
       if (action.operation === "maintenance_nodes") this.#recordMaintenance(action, view);
       transition.end(action.id, true);
       return;
@@ -418,6 +418,11 @@ export class ActionRunner {
   #log(level: Extract<DcEffect, { type: "log" }>["level"], message: string): void {
     this.#emit({ type: "log", level, message });
   }
+}
+
+/** The fencing of a guest node, for which the stop of its container stands. */
+export function endsGuest({ kind, operation }: GraphAction): boolean {
+  return kind === "pseudo_event" && operation === "stonith";
 }
 
 /** What the CIB says of a node that was made sure to be down. */

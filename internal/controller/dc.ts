@@ -1,7 +1,7 @@
 import { INFINITY_SCORE, Limits } from "../base/mod.ts";
 import { propertiesOf, recordedNodeName } from "../cib/mod.ts";
 import { bootstrapChanges } from "./bootstrap.ts";
-import { ActionRunner } from "./dc-actions.ts";
+import { ActionRunner, endsGuest } from "./dc-actions.ts";
 import type {
   ChangeReason,
   DcEffect,
@@ -345,8 +345,8 @@ export class DesignatedController {
         if (this.#migrating.has(action.resource?.id ?? "")) transition.end(action.id, false);
         else this.#actions.start(action, transition, view);
       }
-      // Once it is free, the resource may belong elsewhere.
-      if (start.some(endsLock)) this.#wanted = true;
+      // Once they are free, resources may belong elsewhere.
+      if (start.some((action) => endsLock(action) || endsGuest(action))) this.#wanted = true;
     }
     if (!transition.over) return;
     const { total, done, failed } = transition.counts();
@@ -428,8 +428,8 @@ export class DesignatedController {
     this.#roster.endWaitFor(target);
     if (action !== "on") {
       this.#holds.add("fenced", FENCED_MS);
-      // A run under way decides without the record.
-      if (this.#runPending) this.#wanted = true;
+      // The record erases the node's history, which frees what had to be left alone there.
+      this.#wanted = true;
     }
     this.#startRun(view);
   }

@@ -1,3 +1,4 @@
+import type { NodeMode } from "./administrator.ts";
 import { crowd } from "./configuration.ts";
 import type { Machine } from "./machine.ts";
 import { type Command, machines, nothing, type Stage, setting } from "./stage.ts";
@@ -105,15 +106,20 @@ const confirm = fromPeer(({ cluster }, target, peer) => {
   };
 });
 
-/** The commands of scripts that stand for what an administrator does. */
-export const ADMINISTRATION: Readonly<Record<string, Command>> = {
-  standby: (stage, [name = "", value]) => {
+function nodeMode(mode: NodeMode): Command {
+  return (stage, [name = "", value]) => {
     const [machine] = machines(stage, [name]);
     if (machine === undefined) return nothing;
     const { nodeId } = machine;
-    stage.admin.standby(machine.name, nodeId, value !== "off");
-    return () => stage.admin.standby(machine.name, nodeId, false);
-  },
+    stage.admin.nodeMode(mode, machine.name, nodeId, value !== "off");
+    return () => stage.admin.nodeMode(mode, machine.name, nodeId, false);
+  };
+}
+
+/** The commands of scripts that stand for what an administrator does. */
+export const ADMINISTRATION: Readonly<Record<string, Command>> = {
+  standby: nodeMode("standby"),
+  maintenance: nodeMode("maintenance"),
   cleanup: (stage, [resource = "", ...names]) => {
     for (const { name } of machines(stage, names)) stage.admin.cleanup(resource, name);
     return nothing;

@@ -4,6 +4,8 @@ import type { SimulatedCluster } from "./cluster.ts";
 import type { Machine } from "./machine.ts";
 import type { SeededRandom } from "./random.ts";
 
+export type NodeMode = "standby" | "maintenance";
+
 const RETRY_MS = 2_000;
 const TRIES = 60;
 /** How often to look whether the engine that was asked still lives. */
@@ -50,13 +52,13 @@ export class Administrator {
     });
   }
 
-  standby(name: string, nodeId: number, on: boolean): void {
+  nodeMode(mode: NodeMode, name: string, nodeId: number, on: boolean): void {
     const input =
       `<node id="${nodeId}" uname="${name}"><instance_attributes id="nodes-${nodeId}">` +
-      `<nvpair id="nodes-${nodeId}-standby" name="standby" value="${on ? "on" : "off"}"/>` +
+      `<nvpair id="nodes-${nodeId}-${mode}" name="${mode}" value="${on ? "on" : "off"}"/>` +
       "</instance_attributes></node>";
     const body = { operation: "modify", scope: "nodes", input, allowCreate: true } as const;
-    this.#insist("cib", body, `standby ${name} ${on ? "on" : "off"}`, `standby ${name}`);
+    this.#insist("cib", body, `${mode} ${name} ${on ? "on" : "off"}`, `${mode} ${name}`);
   }
 
   /** Forgets failures and history of a resource on a node, as `pcs resource cleanup` does. */
