@@ -134,9 +134,17 @@ function delayFor(ws: WorkingSet, node: Node): number {
 /** Whether priority-fencing-delay gives one side of a split a head start, ours or the other. */
 export function prioritySettlesSplit(ws: WorkingSet, fence: Action): boolean {
   if (!fence.meta.has("priority-fencing-delay")) return false;
-  const top = (online: boolean): number => {
-    const side = ws.nodes.filter((node) => !node.isRemote && node.online === online);
-    return Math.max(...side.map((node) => node.priority));
-  };
-  return top(true) !== top(false);
+  const members = ws.nodes.filter((node) => !node.isRemote);
+  const ours = members.filter((node) => node.online);
+  const theirs = members.filter((node) => !node.online && node.unclean);
+  return priorityLeadMs(ws, ours, theirs) !== 0;
+}
+
+/** By how much priority-fencing-delay puts our side ahead; negative: behind. It holds no majority back. */
+export function priorityLeadMs(ws: WorkingSet, ours: Node[], theirs: Node[]): number {
+  const top = (side: Node[]): number => Math.max(...side.map((node) => node.priority));
+  const lead = Math.sign(top(ours) - top(theirs));
+  const behind = lead > 0 ? theirs : ours;
+  const members = ws.nodes.filter((node) => !node.isRemote);
+  return behind.length > members.length / 2 ? 0 : lead * ws.config.priorityFencingDelayMs;
 }

@@ -109,6 +109,20 @@ test.each<[string, Partial<Setting>]>([
   expect(fenced(cluster)).toEqual(["node1"]);
 });
 
+test("priority-fencing-delay holds no majority back, so the lone node waits for it", () => {
+  const cluster = running({
+    nodes: 3,
+    properties: { "no-quorum-policy": "ignore", "priority-fencing-delay": "5s" },
+    resources: service("s", [], pairs("meta_attributes", "m", { priority: "1" })),
+  });
+  const [lone = ""] = cluster.world.where("s");
+  const id = Number(lone.slice(-1));
+  cluster.fencingMs = 5_000;
+  cluster.ring.partition([[id], [1, 2, 3].filter((each) => each !== id)]);
+  cluster.run(90_000);
+  expect([shooters(cluster).includes(lone), fenced(cluster)]).toEqual([false, [lone]]);
+});
+
 test("a device that declares its 50 seconds costs one node", () => {
   const cluster = running({ ...TWO, device: { pcmk_reboot_timeout: "55s" } });
   cluster.fencingMs = 50_000;
