@@ -23,7 +23,7 @@ export { isExcused, isZero, recalledChanges } from "./presence.ts";
 export { renumberChanges } from "./renumber.ts";
 export { forgetUnlocked, keepLocks, ShutdownLocks, unlockChange } from "./shutdown-lock.ts";
 export { soleServices } from "./sole-services.ts";
-export { turnsToWait } from "./split.ts";
+export { turnsBehind, turnsToWait } from "./split.ts";
 export { throttledLimit } from "./throttle.ts";
 export { Transition } from "./transition.ts";
 export { parseTransitionKey } from "./transition-key.ts";

@@ -15,12 +15,7 @@ export interface Side {
   stopping: boolean;
 }
 
-/**
- * How many turns we wait for a `target` on another side that may fence ours right now. The larger side
- * goes first, or of equal ones that with the lowest node id. Who was DC, or runs more, would not do: the
- * sides can differ on that, and then both would go first. A lone node that shuts down or is in standby
- * would run no services. Its peer may not know of that, so it lets both ordinary turns pass.
- */
+/** How many turns we wait for a `target` on another side that may fence ours right now. */
 export function turnsToWait(
   target: string,
   ours: Side,
@@ -35,14 +30,29 @@ export function turnsToWait(
   );
   if (!theirs.some(({ name }) => name === target)) return 0;
   const self = configured.find(({ nodeId }) => nodeId === ours.members[0]);
-  const idle = ours.stopping || (self !== undefined && inStandby(view.cib, self.uuid));
-  const passed = idle && ours.members.length === 1 ? 2 : 0;
-  return passed + (goFirst(theirs, ours) ? 1 : 0);
+  const ids = theirs.map(({ nodeId }) => nodeId);
+  return turnsBehind({ ...ours, uuid: self?.uuid }, ids, view.cib);
 }
 
-function goFirst(theirs: ClusterNode[], ours: Side): boolean {
-  if (theirs.length !== ours.members.length) return theirs.length > ours.members.length;
-  return Math.min(...theirs.map(({ nodeId }) => nodeId)) < Math.min(...ours.members);
+/**
+ * The larger side goes first, or of equal ones that with the lowest node id. Who was DC, or runs more,
+ * would not do: the sides can differ on that, and then both would go first. A lone node, known by its
+ * `uuid`, that shuts down or is in standby would run no services. Its peer may not know of that, so it
+ * lets both ordinary turns pass.
+ */
+export function turnsBehind(
+  ours: { members: number[]; stopping: boolean; uuid: string | undefined },
+  theirs: number[],
+  cib: Element,
+): number {
+  const idle = ours.stopping || (ours.uuid !== undefined && inStandby(cib, ours.uuid));
+  const passed = idle && ours.members.length === 1 ? 2 : 0;
+  return passed + (goFirst(theirs, ours.members) ? 1 : 0);
+}
+
+function goFirst(theirs: number[], ours: number[]): boolean {
+  if (theirs.length !== ours.length) return theirs.length > ours.length;
+  return Math.min(...theirs) < Math.min(...ours);
 }
 
 function inStandby(cib: Element, uuid: string): boolean {

@@ -1,6 +1,7 @@
 /** A node that is cut off is not dead: it decides too, and may fence or start what the others run. */
-import { meanDelayMs, readConfiguration } from "../fencer/mod.ts";
-import type { WorkingSet } from "../scheduler/mod.ts";
+import { turnsBehind } from "../controller/mod.ts";
+import { delaysDiffer, meanDelayMs, readConfiguration } from "../fencer/mod.ts";
+import { type Node, priorityLeadMs, type WorkingSet } from "../scheduler/mod.ts";
 import { Forecast } from "./questions.ts";
 import { nounOf } from "./resource-findings.ts";
 import { resourcesOf } from "./resources.ts";
@@ -37,16 +38,24 @@ function fences({ steps }: Forecast, targets: string[]): boolean {
   return steps.some(({ action, node }) => action === "fence" && targets.includes(node));
 }
 
-/** The larger side is taken to be first. Of two nodes, delays decide, then standby, then the id. */
+/** As in the cluster: the administrator's delays decide, or else the sides take turns. */
 function hasHeadStart(working: WorkingSet, { node, peers }: Split): boolean {
-  const [self, peer] = [node, ...peers].map((name) => working.nodesByName.get(name));
-  if (peers.length > 1 || self === undefined || peer === undefined) return false;
+  const side = (names: string[]): Node[] =>
+    names.flatMap((name) => working.nodesByName.get(name) ?? []);
+  const [own, theirs] = [side([node]), side(peers)];
   const fencing = readConfiguration(working.cib, node, working.now, { watchdogTimeoutMs: null });
-  const priorityMs =
-    Math.sign(self.priority - peer.priority) * working.config.priorityFencingDelayMs;
-  const leadMs = meanDelayMs(fencing, node) - meanDelayMs(fencing, peer.name) + priorityMs;
+  const deviceMs = peers.some((peer) => delaysDiffer(fencing, [node, peer]))
+    ? meanDelayMs(fencing, node) - Math.max(...peers.map((peer) => meanDelayMs(fencing, peer)))
+    : 0;
+  const leadMs = deviceMs + priorityLeadMs(working, own, theirs);
   if (leadMs !== 0) return leadMs > 0;
-  return self.standby === peer.standby ? Number(self.id) < Number(peer.id) : peer.standby;
+  return turnsOf(working, own, theirs) < turnsOf(working, theirs, own);
+}
+
+function turnsOf({ cib }: WorkingSet, ours: Node[], theirs: Node[]): number {
+  const ids = (side: Node[]): number[] => side.map(({ id }) => Number(id));
+  const stopping = ours.every(({ shutdown }) => shutdown);
+  return turnsBehind({ members: ids(ours), stopping, uuid: ours[0]?.id }, ids(theirs), cib);
 }
 
 function unfenced(working: WorkingSet, split: Split): Forecast {

@@ -51,9 +51,17 @@ test.each([
   ["node1", "", TIE_BREAKER, "node2"],
   ["node1", "", "", "node1"],
   ["node1", "no-quorum-policy=ignore", "", "node1"],
+  ["node2", "no-quorum-policy=ignore priority-fencing-delay=10", "", "node2"],
 ])("%s is cut off with fencing: %s %j", async (node, properties, pair, fenced) => {
   const { steps } = await cut(node, `${ON} ${properties}`, pair);
   expect(steps.filter(({ action }) => action === "fence")).toMatchObject([{ node: fenced }]);
+});
+
+test("a delay protects a lone node from a majority too", async () => {
+  const properties = `${ON} no-quorum-policy=ignore`;
+  const { steps } = await cut("node2", properties, "", "pcmk_delay_base=node2:10");
+  const fenced = steps.filter(({ action }) => action === "fence").map(({ node }) => node);
+  expect(fenced.sort()).toEqual(["node1", "node3"]);
 });
 
 test("a delay protects its node, and the cost of the other outcome is told", async () => {
