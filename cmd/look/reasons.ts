@@ -10,7 +10,7 @@ import {
   unknownName,
 } from "../../internal/overview/mod.ts";
 import { whatIf } from "../../internal/pcs/mod.ts";
-import { schedule, unpackStatus } from "../../internal/scheduler/mod.ts";
+import { schedule, unpackStatus, type WorkingSet } from "../../internal/scheduler/mod.ts";
 import { explainResource, fromPartialView } from "../../internal/status/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 import { hasPartialView } from "../crm/engine.ts";
@@ -55,21 +55,28 @@ function cannotHappen(cause: string): Problem {
 }
 
 async function linkCut(cib: Element, node: string, cut: number): Promise<Forecast> {
-  const { ring } = await readOverview();
+  const { ring, seenFrom } = await readOverview();
   if (!ring?.members.some(({ name }) => name === node))
     throw cannotHappen(`'${node}' is no member of the ring`);
   if (!ring.links.some(({ link }) => link === cut)) throw cannotHappen(`There is no link ${cut}`);
   const spares = spareLinks(ring, node, cut);
-  if (spares.length === 0) return unchanged(cib, `${node} is alone already.`);
+  const working = unpackStatus(cib, now());
+  if (spares.length === 0) return unchanged(working, `${node} is alone already.`);
   const lost = spares.filter(({ link }) => link === undefined).map(({ peer }) => peer);
   if (lost.length === 0) {
     const links = [...new Set(spares.map(({ link }) => link))].join(" and ");
-    return unchanged(cib, `${node} stays connected by link ${links}.`);
+    const unseen = node !== seenFrom && spares.length > 1;
+    return {
+      ...unchanged(working, `${node} stays connected by link ${links}.`),
+      unknowns: unseen
+        ? [`Whether its links to nodes other than ${seenFrom} work: ask on ${node}.`]
+        : [],
+    };
   }
   const theirs = await foresee(cib, { kind: "node-dies", node });
   const own = await foresee(cib, { kind: "peers-die", node });
   const peers = spares.map(({ peer }) => peer);
-  const forecast = foreseeSplit(unpackStatus(cib, now()), { node, peers, own, theirs });
+  const forecast = foreseeSplit(working, { node, peers, own, theirs });
   const partly = lost.length < peers.length;
   forecast.warnings.unshift(
     partly
@@ -77,15 +84,15 @@ async function linkCut(cib: Element, node: string, cut: number): Promise<Forecas
       : `This is the last link of ${node}.`,
   );
   if (partly) forecast.unknowns.push(`Which side leaves. Here ${node} does.`);
-  if (forecast.twice === undefined && runsOnWhenCutOff(unpackStatus(cib, now()), ring))
+  if (forecast.twice === undefined && runsOnWhenCutOff(working, ring))
     forecast.warnings.unshift(
       "Fencing is off, and both sides would go on: services can run twice.",
     );
   return forecast;
 }
 
-function unchanged(cib: Element, why: string): Forecast {
-  const placement = factsOf(unpackStatus(cib, now()), "").resources.map(({ id, instances }) => ({
+function unchanged(working: WorkingSet, why: string): Forecast {
+  const placement = factsOf(working, "").resources.map(({ id, instances }) => ({
     resource: id,
     nodes: instances.map(({ node }) => node),
     promoted: instances.filter(({ state }) => state === "promoted").map(({ node }) => node),
