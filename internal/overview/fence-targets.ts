@@ -14,9 +14,6 @@ import type { Fencing, ResourceState } from "./model.ts";
 type Target = Fencing["targets"][number];
 type Configuration = ReturnType<typeof readConfiguration>;
 
-/** Only whether nodes fence themselves matters here, not how soon. */
-const WATCHDOG = { watchdogTimeoutMs: 1 };
-
 /** Whether another node could switch each node off, as far as the CIB tells. No device is asked. */
 export function fenceTargets(working: WorkingSet, resources: ResourceState[]): Target[] {
   const failed = resources.filter(({ failCounts }) => Object.keys(failCounts).length > 0);
@@ -26,8 +23,10 @@ export function fenceTargets(working: WorkingSet, resources: ResourceState[]): T
         id === device.id && (!serving || failCounts[name] === INFINITY_SCORE),
     );
   const members = working.nodes.filter((node) => !node.isRemote);
+  // Only whether there is a watchdog matters here, not how fast it is.
+  const watchdog = { watchdogTimeoutMs: working.config.haveWatchdog ? 1 : null };
   const views = new Map(
-    members.map((node) => [node, readConfiguration(working.cib, node.name, working.now, WATCHDOG)]),
+    members.map((node) => [node, readConfiguration(working.cib, node.name, working.now, watchdog)]),
   );
   const [configuration] = views.values();
   if (configuration === undefined) return [];

@@ -138,6 +138,15 @@ test("a device that could start only on its own target does not fence it", () =>
 });
 
 test.each([
+  [true, "yes"],
+  [false, "no"],
+])("twice the timeout of a watchdog, with have-watchdog=%p, fences: %s", (fed, fenceable) => {
+  const properties = `stonith-watchdog-timeout=-1 have-watchdog=${fed}`;
+  const cib = paperCluster({ resources: "", properties });
+  expect(factsOf(unpackStatus(cib, TIME), "node1").fencing.targets[0]).toMatchObject({ fenceable });
+});
+
+test.each([
   [true, "2Node", "warning"],
   [true, "AutoTieBreaker", "ok"],
   [false, "2Node", "ok"],
