@@ -226,7 +226,12 @@ export const FINDINGS = {
     "{0} is not running",
     "Another replica of its bundle is.",
   ],
-  joining: ["warning", "node", "{0} is joining", "This usually passes by itself."],
+  joining: [
+    "warning",
+    "node",
+    "{0} is joining",
+    "If this lasts, see whether pacemaker runs there. Services may wait for it.",
+  ],
   leaving: ["notice", "node", "{0} is shutting down", "Its managed services move first."],
   standby: ["notice", "node", "{0} is on standby", "Nothing starts there until you end it."],
   "standby-until-reboot": [

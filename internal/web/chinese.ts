@@ -111,6 +111,8 @@ export const CHINESE = {
     "您看到的内容可能不完整或有误。操作前，请向可读取全部内容的人确认。",
   "The nodes are choosing a coordinator": "正在选举协调节点",
   "This usually passes by itself.": "通常无需处理。",
+  "If this lasts, see whether pacemaker runs there. Services may wait for it.":
+    "如果持续如此，请检查该节点上的 pacemaker 是否在运行。服务可能正在等待它。",
   "{0} is offline": "{0} 已离线",
   "Switch it on, and start the cluster on it.": "请开机，并在该节点上启动集群。",
   "A link to {0} is down": "通往 {0} 的一条链路已断开",
