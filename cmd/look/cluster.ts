@@ -17,7 +17,7 @@ import {
 } from "../../internal/overview/mod.ts";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
 import { type Element, parseXml } from "../../internal/xml/mod.ts";
-import { PATIENCE_MS, readRing } from "./ring.ts";
+import { askForRing, PATIENCE_MS } from "./ring.ts";
 
 export const PATIENT = { timeoutMs: PATIENCE_MS };
 
@@ -56,17 +56,20 @@ export function required<T>(result: Result<T, Absence>): T {
 
 /** The CIB is not read again if it is that of `known`. */
 export async function readOverview(known?: Facts): Promise<Overview> {
-  const [info, fenced, ring] = await Promise.all([
+  const [info, fenced, asked] = await Promise.all([
     callEngine("info", {}, PATIENT),
     callEngine("fenceHistory", {}, PATIENT),
-    readRing(),
+    askForRing(),
   ]);
+  const ring = asked.ok ? asked.value : null;
   if (!info.ok) {
     const self = ring?.members.find(({ nodeId }) => nodeId === ring.nodeId)?.name;
     const facts = noFacts(absenceOf(info.error), self ?? known?.seenFrom ?? hostname());
     return judge({ ...facts, ring, quorate: ring?.quorate ?? false });
   }
   const { nodeName, clusterName: name, cibVersion, dc, quorate, partialView } = info.value;
+  // The engine hears of nothing while its ring stands still, not even that the others have taken over.
+  if (!asked.ok && asked.error === "silent") return judge({ ...noFacts("silent", nodeName), name });
   const facts =
     known?.engine === "running" && known.cibVersion === cibVersion
       ? known

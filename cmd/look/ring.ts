@@ -1,3 +1,4 @@
+import { err, ok, type Result } from "../../internal/base/mod.ts";
 import { Paths, underRoot } from "../../internal/host/paths.ts";
 import type { CmapEntry, QuorumAnswer, StatusAnswer } from "../../internal/host/ring-calls.ts";
 import { askRing } from "../../internal/host/ring-control.ts";
@@ -8,16 +9,23 @@ export const PATIENCE_MS = 5_000;
 
 /** Votes, links and timing of this node's ring; null when it does not answer. */
 export async function readRing(): Promise<Ring | null> {
+  const ring = await askForRing();
+  return ring.ok ? ring.value : null;
+}
+
+/** `silent`: it is there, and stands still. A remote node has none, and a busy one turns readers away. */
+export async function askForRing(): Promise<Result<Ring, "silent" | "unavailable">> {
   const socket = underRoot(Paths.ringSocket);
   const [quorum, status, stats] = await Promise.all([
     askRing(socket, "quorum", {}, PATIENCE_MS),
     askRing(socket, "status", {}, PATIENCE_MS),
     askRing(socket, "cmap", { map: "stats" }, PATIENCE_MS),
   ]);
-  if (!quorum.ok || !status.ok || !stats.ok) return null;
+  if (!quorum.ok && quorum.reason === "timeout") return err("silent");
+  if (!quorum.ok || !status.ok || !stats.ok) return err("unavailable");
   const { ring, nodeId, quorate, flags, expectedVotes, highestExpected, totalVotes, neededVotes } =
     quorum.value;
-  return {
+  return ok({
     id: `${ring.rep.toString(16)}.${ring.seq.toString(16)}`,
     nodeId,
     quorate,
@@ -29,7 +37,7 @@ export async function readRing(): Promise<Ring | null> {
       tokenRotation: spread(stats.value, "token_rotation"),
       lateness: spread(stats.value, "lateness"),
     },
-  };
+  });
 }
 
 function membersOf({ members, names, nodes, device }: QuorumAnswer): Ring["members"] {

@@ -160,7 +160,9 @@ export const Overview = z
   .object({
     name: z.string(),
     seenFrom: z.string().describe("The node that answers"),
-    engine: z.enum(["running", "stopped", "silent", "hidden"]).describe("hidden: by the ACLs"),
+    engine: z
+      .enum(["running", "stopped", "silent", "hidden"])
+      .describe("silent: it or its ring does not answer; hidden: by the ACLs"),
     cibVersion: z.string(),
     dc: z.string().nullable(),
     quorate: z.boolean(),

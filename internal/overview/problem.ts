@@ -35,7 +35,7 @@ export function absent(why: Absence): Problem {
   const cause =
     why === "stopped"
       ? "The cluster is not running on this node"
-      : "This node's engine does not answer";
+      : "This node's engine or ring does not answer";
   return new Problem(
     503,
     "engine",

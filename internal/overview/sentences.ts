@@ -9,7 +9,7 @@ export const FINDINGS = {
   silent: [
     "critical",
     "cluster",
-    "The engine on {0} does not answer",
+    "The engine or the ring on {0} does not answer",
     "Look from another node, and read this node's log.",
   ],
   "no-quorum": [

@@ -78,7 +78,7 @@ export const CHINESE = {
   "The cluster is not running on {0}": "集群未在 {0} 上运行",
   "The other nodes may be fine. Look there, or start this one.":
     "其他节点可能正常。请到其他节点查看，或启动此节点。",
-  "The engine on {0} does not answer": "{0} 上的引擎没有响应",
+  "The engine or the ring on {0} does not answer": "{0} 上的引擎或令牌环没有响应",
   "Look from another node, and read this node's log.": "请从其他节点查看，并检查此节点的日志。",
   "{0} has no quorum": "{0} 未达到法定票数",
   "Bring the missing nodes or their network back. They may still run the services.":
@@ -321,7 +321,7 @@ export const CHINESE = {
   "Too many failed log-ins from this address": "此地址登录失败次数过多",
   "Try again in a minute.": "请一分钟后再试。",
   "The cluster is not running on this node": "集群未在此节点上运行",
-  "This node's engine does not answer": "此节点的引擎没有响应",
+  "This node's engine or ring does not answer": "此节点的引擎或令牌环没有响应",
   "Ask another node, or start this one with pcs cluster start.":
     "请访问其他节点，或用 pcs cluster start 启动此节点。",
   "The cluster has changed since the dry run, so nothing was done":

@@ -156,6 +156,17 @@ async function heedsAcls(
   expect(cluster.configuration("node1")).toBe(before);
 }
 
+async function trustsNoFrozenRing(admin: OpenApiClient, cluster: Cluster): Promise<void> {
+  // Alone, so that nobody fences it meanwhile.
+  cluster.sandbox("kill", "node2");
+  process.kill(cluster.pid("node1", "ring")!, "SIGSTOP");
+  expect(await admin.call<Overview>("getCluster")).toMatchObject({
+    health: "critical",
+    findings: [{ kind: "silent" }],
+    nodes: [],
+  });
+}
+
 async function answersWhenStopped(admin: OpenApiClient, cluster: Cluster): Promise<void> {
   for (const node of ["node2", "node1"]) cluster.sandbox("kill", node);
   expect((await admin.call<Overview>("getCluster")).findings).toMatchObject([{ kind: "stopped" }]);
@@ -191,6 +202,7 @@ test(
       } while (admin.calls < Number(process.env["MUSTER_API_CALLS"]));
       await namesNoFile(admin, cluster);
       await heedsAcls(admin, await logIn("ann"), cluster);
+      await trustsNoFrozenRing(admin, cluster);
       await answersWhenStopped(admin, cluster);
     }),
   600_000,
