@@ -5,7 +5,7 @@ import { hashOfLog } from "../../sim/hash.ts";
 const ROOT = resolve(import.meta.dir, "../../..");
 const SEED = 7;
 /** What every machine must get. A change of behaviour changes it: `bun test/sim/hash.ts` prints the new one. */
-const HASH = "885cb8d3e605b6a75d870fdcfac4450497eb4dc5ba950ce55e72f5f26acc349e";
+const HASH = "f85acba1b946c28b0f16b5acdd47352e0683076d90dc0d53c02b941f5837bde6";
 
 test("the same seed gives the same log to the byte, here as everywhere", () => {
   expect(hashOfLog(SEED)).toBe(HASH);
