@@ -24,3 +24,4 @@ export * from "./text.ts";
 export * from "./time.ts";
 export * from "./typeset-option.ts";
 export * from "./version.ts";
+export { mayExpectVotes, votesNeeded } from "./votes.ts";

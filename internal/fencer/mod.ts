@@ -11,4 +11,10 @@ export { delaysDiffer, meanDelayMs } from "./head-start.ts";
 export { fenceMessage } from "./messages.ts";
 export { canBeFenced, watchdogLimitMs } from "./reach.ts";
 export * from "./types.ts";
-export { checkedWatchdogs, fencesItself, WATCHDOG_CHECKED, WATCHDOG_DEVICE } from "./watchdog.ts";
+export {
+  checkedWatchdogs,
+  fencesItself,
+  mayFeedWatchdog,
+  WATCHDOG_CHECKED,
+  WATCHDOG_DEVICE,
+} from "./watchdog.ts";

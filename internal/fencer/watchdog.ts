@@ -104,3 +104,22 @@ export function fencesItself(watchdog: WatchdogFencing | null, target: string): 
 export function isMeantFor(watchdog: WatchdogFencing, target: string): boolean {
   return watchdog.targets === null || hasHost(watchdog.targets, target);
 }
+
+/** What a node's ring says of its partition. */
+interface Partition {
+  quorate: boolean;
+  members: readonly unknown[];
+  expectedVotes: number;
+  neededVotes: number;
+  totalVotes: number;
+}
+
+/**
+ * Whether its quorum lets a node feed its watchdog, whatever no-quorum-policy says. With two_node
+ * either side of a cut has quorum, so a node without its peer cannot go by it.
+ */
+export function mayFeedWatchdog(partition: Partition): boolean {
+  const { quorate, members, expectedVotes, neededVotes, totalVotes } = partition;
+  const aloneOfTwo = members.length === 1 && neededVotes === 1 && totalVotes < expectedVotes;
+  return quorate && !aloneOfTwo;
+}

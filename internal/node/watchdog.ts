@@ -1,3 +1,4 @@
+import { mayFeedWatchdog } from "../fencer/mod.ts";
 import type { RingQuorum } from "../ports/mod.ts";
 import type { NodeEffect } from "./types.ts";
 
@@ -44,7 +45,7 @@ export class Watchdog {
   }
 
   quorum(quorum: RingQuorum | null): void {
-    this.#quorate = quorum !== null && quorum.quorate && !aloneOfTwo(quorum);
+    this.#quorate = quorum !== null && mayFeedWatchdog(quorum);
     if (this.#quorate) this.#strict = true;
   }
 
@@ -73,9 +74,4 @@ export class Watchdog {
     if (this.#fenced || (this.#strict && !clean)) return;
     this.#context.emit({ type: "watchdog", order: "disarm" });
   }
-}
-
-/** With two_node either side of a cut has quorum, so a node without its peer cannot go by it. */
-function aloneOfTwo({ members, expectedVotes, neededVotes, totalVotes }: RingQuorum): boolean {
-  return members.length === 1 && neededVotes === 1 && totalVotes < expectedVotes;
 }

@@ -1,3 +1,4 @@
+import { mayExpectVotes, votesNeeded } from "../base/mod.ts";
 import {
   decodeNodeInfo,
   decodeReconfigure,
@@ -319,11 +320,9 @@ export class VoteQuorum implements SyncService {
     this.#report();
   }
 
-  /** Corosync's bounds: not below the votes present, and no quorum is lost by it. */
   mayExpect(votes: number): boolean {
-    return (
-      votes >= this.#totalVotes && (!this.#quorate || this.#neededOf(votes) <= this.#totalVotes)
-    );
+    const present = { total: this.#totalVotes, quorate: this.#quorate };
+    return mayExpectVotes(votes, present, this.#oneVoteSuffices());
   }
 
   /** "unknown": there is no such node; false: its partition would be without quorum. */
@@ -332,11 +331,7 @@ export class VoteQuorum implements SyncService {
     if (node === undefined) return "unknown";
     const present = node.state === "member" ? votes - node.votes : 0;
     const total = this.#totalVotes + present;
-    return this.#neededOf(Math.max(this.#us.expectedVotes, total)) <= total;
-  }
-
-  #neededOf(expected: number): number {
-    return this.#oneVoteSuffices() ? 1 : neededOf(expected);
+    return votesNeeded(Math.max(this.#us.expectedVotes, total), this.#oneVoteSuffices()) <= total;
   }
 
   #oneVoteSuffices(): boolean {
@@ -398,7 +393,7 @@ export class VoteQuorum implements SyncService {
     if (total > us.expectedVotes) us.expectedVotes = total;
     this.mostExpected = Math.max(this.mostExpected, us.expectedVotes);
     const highest = Math.max(...members.map((node) => node.expectedVotes), us.expectedVotes);
-    const needed = Math.max(neededOf(highest), neededOf(total));
+    const needed = Math.max(votesNeeded(highest), votesNeeded(total));
     this.#quorum = decrease ? needed : Math.max(this.#quorum, needed);
     if (this.#oneVoteSuffices()) this.#quorum = 1;
     this.#totalVotes = total;
@@ -518,11 +513,6 @@ export class VoteQuorum implements SyncService {
   get waitingForAll(): boolean {
     return this.#waitForAll;
   }
-}
-
-/** More than half. */
-function neededOf(votes: number): number {
-  return Math.trunc((votes + 2) / 2);
 }
 
 /** corosync-quorumtool's column: registered or not, alive, voting, master wins. */

@@ -151,9 +151,9 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "half-is-a-quorum",
-    file: "quorum/votequorum.ts",
-    from: "return Math.trunc((votes + 2) / 2);",
-    to: "return Math.max(1, Math.trunc(votes / 4));",
+    file: "base/votes.ts",
+    from: "Math.floor(expected / 2) + 1;",
+    to: "Math.max(1, Math.floor(expected / 4));",
     packets: true,
     kinds: ["partition"],
     faults: 6,

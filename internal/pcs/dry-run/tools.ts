@@ -1,4 +1,5 @@
 /** What a dry run does when a verb calls another program. */
+import { mayExpectVotes } from "../../base/mod.ts";
 import { parseXml, printXml } from "../../xml/mod.ts";
 import type { ToolResult } from "../frame/environment.ts";
 import { error, LibraryError } from "../frame/report.ts";
@@ -57,14 +58,12 @@ export async function tryTool(
   return DONE;
 }
 
-/** The ring takes no number below the votes present, and none that would cost it its quorum. */
 async function expectVotes(trial: Trial, expected: number, tell: () => void): Promise<ToolResult> {
   const status = await trial.env.tool(["corosync-quorumtool", "-p", "-s"]);
   const votes = parseVotes(status.stdout);
   if (votes === null) return { ...status, code: 1 };
   const twoNode = /^Flags:.*2Node/m.test(status.stdout);
-  const losesQuorum = votes.quorate && !twoNode && expected >= 2 * votes.total;
-  if (expected < votes.total || losesQuorum) {
+  if (!mayExpectVotes(expected, votes, twoNode)) {
     return { ...DONE, code: 1, stderr: "Unable to set expected votes: CS_ERR_INVALID_PARAM" };
   }
   tell();

@@ -1,6 +1,7 @@
 import { isTrue } from "../../base/mod.ts";
 import { historiesOf, holdsGuestConnection, statesOf, upgradeCib } from "../../cib/mod.ts";
 import { type GraphAction, keepLocks } from "../../controller/mod.ts";
+import { mayFeedWatchdog } from "../../fencer/mod.ts";
 import {
   type Node,
   type Resource,
@@ -199,14 +200,15 @@ export class ClusterCopy {
     this.cib.set("have-quorum", quorate ? "1" : "0");
   }
 
-  /** The engine's own rule, whatever no-quorum-policy says. A node that shuts down disarms its device. */
+  /** A node that shuts down disarms its device. */
   #resetByWatchdog(): void {
     const { config, haveQuorum } = this.original;
     const { total, needed, members, expected = this.#firstVotes.total } = this.#votes;
-    if (!config.haveWatchdog || !haveQuorum || total >= expected) return;
-    const aloneOfTwo = members.length === 1 && needed === 1;
-    if (isTrue(this.cib.get("have-quorum")) && !aloneOfTwo) return;
-    const why = aloneOfTwo ? "with two_node, it needs its peer" : "it would have no quorum";
+    if (!config.haveWatchdog || !haveQuorum) return;
+    const quorate = isTrue(this.cib.get("have-quorum"));
+    const votes = { expectedVotes: expected, neededVotes: needed, totalVotes: total };
+    if (mayFeedWatchdog({ quorate, members, ...votes })) return;
+    const why = quorate ? "with two_node, it needs its peer" : "it would have no quorum";
     for (const { name } of members) {
       const node = this.#node(name);
       if (node?.online !== true || node.shutdown) continue;

@@ -1,3 +1,4 @@
+import { votesNeeded } from "../../base/mod.ts";
 import type { WorkingSet } from "../../scheduler/mod.ts";
 
 /** The votes of a partition. A node that is not among the members has one when it comes. */
@@ -15,13 +16,9 @@ export interface PartitionVotes {
 export function usualVotes(working: WorkingSet): PartitionVotes {
   const nodes = working.nodes.filter((node) => !node.isRemote);
   const members = nodes.filter((node) => node.online).map(({ name }) => ({ name, votes: 1 }));
-  const needed = nodes.length === 2 ? 1 : majority(nodes.length);
+  const needed = votesNeeded(nodes.length, nodes.length === 2);
   const total = members.length;
   return { total, needed: working.haveQuorum ? Math.min(needed, total) : needed, members };
-}
-
-function majority(expected: number): number {
-  return Math.floor(expected / 2) + 1;
 }
 
 /** The votes once the ring expects another number. An odd one has no tie. */
@@ -30,7 +27,7 @@ export function withExpected(
   expected: number,
   twoNode: boolean,
 ): PartitionVotes {
-  const next = { ...votes, expected, needed: twoNode ? 1 : majority(expected) };
+  const next = { ...votes, expected, needed: votesNeeded(expected, twoNode) };
   return tie === undefined || expected % 2 === 1 ? next : { ...next, tie: expected / 2 };
 }
 
