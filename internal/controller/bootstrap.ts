@@ -46,11 +46,17 @@ export function nodeEntry(cib: Element, { uuid, name }: NodeName): Element {
   return needsType ? entry.set("type", "member") : entry;
 }
 
-/**
- * The scheduler's input on a DC that feeds a watchdog. A pushed configuration may not say so, and
- * where there are no devices nobody would be fenced.
- */
-export function withWatchdog(cib: Element): Element {
+/** The CIB with what only the DC knows, as the scheduler gets it. */
+export function schedulerInput(
+  cib: Element,
+  { feedsWatchdog, quorumLost }: { feedsWatchdog: boolean; quorumLost: boolean },
+): Element {
+  const input = feedsWatchdog ? withWatchdog(cib) : cib;
+  return quorumLost ? input.clone().set("no-quorum-panic", "1") : input;
+}
+
+/** A pushed configuration may not say so, and where there are no devices nobody would be fenced. */
+function withWatchdog(cib: Element): Element {
   const name = "have-watchdog";
   if (clusterProperty(cib, name) === "true") return cib;
   const copy = cib.clone();

@@ -2,8 +2,8 @@ import {
   type DcEffect,
   type DcEvent,
   DesignatedController,
+  schedulerInput,
   turnsToWait,
-  withWatchdog,
 } from "../../controller/mod.ts";
 import { printXml } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
@@ -60,11 +60,11 @@ export class ControllerRoom {
         return changes.own(effect.reason, effect.changes, null, null);
       case "schedule": {
         const dated = statusDates.inOwnTime(cib, now);
-        const input = options.watchdog === null ? dated : withWatchdog(dated);
+        const known = { feedsWatchdog: options.watchdog !== null, quorumLost: effect.quorumLost };
         return effects.emit({
           type: "schedule",
           run: effect.run,
-          cib: effect.quorumLost ? input.clone().set("no-quorum-panic", "1") : input,
+          cib: schedulerInput(dated, known),
         });
       }
       case "execute": {

@@ -1,6 +1,6 @@
 import { isTrue } from "../../base/mod.ts";
 import { historiesOf, holdsGuestConnection, statesOf, upgradeCib } from "../../cib/mod.ts";
-import { type GraphAction, keepLocks } from "../../controller/mod.ts";
+import { type GraphAction, keepLocks, schedulerInput } from "../../controller/mod.ts";
 import { mayFeedWatchdog } from "../../fencer/mod.ts";
 import {
   type Node,
@@ -218,9 +218,10 @@ export class ClusterCopy {
   }
 
   #schedulerInput(): Element {
-    const input = upgraded(this.cib);
-    const quorumLost = this.#hadQuorum && !isTrue(input.get("have-quorum"));
-    return quorumLost ? input.clone().set("no-quorum-panic", "1") : input;
+    return schedulerInput(upgraded(this.cib), {
+      feedsWatchdog: this.original.config.haveWatchdog,
+      quorumLost: this.#hadQuorum && !isTrue(this.cib.get("have-quorum")),
+    });
   }
 
   #winsTie(): boolean {

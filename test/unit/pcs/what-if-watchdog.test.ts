@@ -43,3 +43,10 @@ test("nodes that shut down together are not reset", () => {
   for (const node of ["node1", "node2"]) copy.stopNode(node);
   expect(forecastOf(copy).warnings).toEqual([]);
 });
+
+test("the DC counts on its watchdog when a pushed configuration does not name it", () => {
+  const copy = copyCluster(pair(), TIME, votes(3, 2));
+  for (const each of copy.cib.descendants("nvpair"))
+    if (each.get("name") === "have-watchdog") each.remove();
+  expect(forecastOf(copy).warnings).toEqual([]);
+});
