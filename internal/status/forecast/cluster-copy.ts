@@ -224,9 +224,13 @@ export class ClusterCopy {
     });
   }
 
+  /** The ring goes by the last members that had quorum. */
   #winsTie(): boolean {
-    const [lowest] = this.original.nodes
-      .filter(({ isRemote }) => !isRemote)
+    const { nodes, haveQuorum } = this.original;
+    const wasMember = (node: Node) =>
+      this.#firstVotes.members.some(({ name }) => name === node.name);
+    const [lowest] = nodes
+      .filter((node) => !node.isRemote && (!haveQuorum || wasMember(node)))
       .sort((a, b) => Number(a.id) - Number(b.id));
     this.unknowns.add(
       "Which half keeps the quorum if auto_tie_breaker_node is set: here, that with the lowest id.",

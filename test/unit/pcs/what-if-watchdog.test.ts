@@ -50,3 +50,10 @@ test("the DC counts on its watchdog when a pushed configuration does not name it
     if (each.get("name") === "have-watchdog") each.remove();
   expect(forecastOf(copy).warnings).toEqual([]);
 });
+
+test("a tie goes to the lowest node that was there", async () => {
+  const cib = paperCluster({ resources: service("a"), event: (copy) => copy.confirmDown("node1") });
+  const ring = votes(2, 2, "AutoTieBreaker").replace("1 1 NR node1", "3 1 NR node3");
+  const forecast = await whatIf(cib, { kind: "node-dies", node: "node3" }, TIME, ring);
+  expect(forecast).toMatchObject({ value: { outages: [], warnings: [] } });
+});
