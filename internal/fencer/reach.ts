@@ -3,7 +3,7 @@ import type { Element } from "../xml/mod.ts";
 import { levelsFor, readConfiguration } from "./configuration.ts";
 import { hostCheck, inStaticList } from "./device-parameters.ts";
 import { makePlans } from "./plan.ts";
-import { fencesItself } from "./watchdog.ts";
+import { fencesItself, isMeantFor } from "./watchdog.ts";
 
 /** Stands for the target's own watchdog, of which the CIB does not tell the timeout. */
 const SOME_WATCHDOG = { watchdogTimeoutMs: 1 };
@@ -33,8 +33,8 @@ export function canBeFenced(
   return makePlans("off", target, levelsFor(configuration, target), offers, "", itself).length > 0;
 }
 
-/** The longest timeout of its watchdog with which a node's engine runs; Infinity if it needs none. */
+/** The longest timeout of its watchdog with which a node's daemon runs; Infinity if it needs none. */
 export function watchdogLimitMs(cib: Element, node: string, now: RuleInput["now"]): number {
   const { watchdog } = readConfiguration(cib, node, now, { watchdogTimeoutMs: null });
-  return watchdog !== null && fencesItself(watchdog, node) ? watchdog.waitMs : Infinity;
+  return watchdog !== null && isMeantFor(watchdog, node) ? watchdog.waitMs : Infinity;
 }

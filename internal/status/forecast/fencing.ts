@@ -17,10 +17,14 @@ export function membersCanFence(cib: Element, node: string, time: ScheduleOption
 export function* watchdogWarnings(before: WorkingSet, after: WorkingSet): Iterable<string> {
   const now = fromEpoch(after.nowSeconds, after.options.localOffset ?? 0);
   const limitMs = ({ cib }: WorkingSet, node: string) => watchdogLimitMs(cib, node, now);
-  const names = after.nodes
-    .filter(({ online, isRemote }) => online && !isRemote)
-    .map(({ name }) => name)
-    .filter((name) => limitMs(after, name) < limitMs(before, name));
+  const asked = after.nodes.filter(({ name, online }) => {
+    const wasMs = before.nodesByName.has(name) ? limitMs(before, name) : Infinity;
+    return online && limitMs(after, name) < wasMs;
+  });
+  const remotes = asked.filter(({ isBareRemote }) => isBareRemote).map(({ name }) => name);
+  if (remotes.length > 0)
+    yield `The daemon ends on each of ${remotes.join(", ")} that runs Pacemaker's, without sbd or with one slower than stonith-watchdog-timeout.`;
+  const names = asked.filter(({ isRemote }) => !isRemote).map(({ name }) => name);
   if (names.length === 0) return;
   const none = before.config.haveWatchdog ? "" : " The cluster knows of no watchdog.";
   yield `The engine ends on each of ${names.join(", ")} that feeds no watchdog, or one slower than stonith-watchdog-timeout.${none}`;

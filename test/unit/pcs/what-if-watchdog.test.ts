@@ -1,9 +1,10 @@
 import { expect, test } from "bun:test";
 import { copyCluster } from "../../../internal/pcs/dry-run/copy.ts";
 import { whatIf } from "../../../internal/pcs/mod.ts";
+import { setPair } from "../../../internal/status/forecast/pairs.ts";
 import { forecastOf } from "../../../internal/status/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
-import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
+import { paperCluster, service, TIME, withRemote } from "../../harness/paper-cluster.ts";
 
 const votes = (expected: number, needed: number, flag = ""): string =>
   `Expected votes: ${expected}\nTotal votes: 2\nQuorum: ${needed}\nFlags: ${flag}\n1 1 NR node1\n2 1 NR node2\n`;
@@ -56,4 +57,11 @@ test("a tie goes to the lowest node that was there", async () => {
   const ring = votes(2, 2, "AutoTieBreaker").replace("1 1 NR node1", "3 1 NR node3");
   const forecast = await whatIf(cib, { kind: "node-dies", node: "node3" }, TIME, ring);
   expect(forecast).toMatchObject({ value: { outages: [], warnings: [] } });
+});
+
+test("a timeout for watchdogs may end the daemon of a remote node", () => {
+  const copy = copyCluster(paperCluster(withRemote()), TIME, "");
+  const properties = copy.cib.ensure("configuration").ensure("crm_config");
+  setPair(properties, "cluster_property_set", "stonith-watchdog-timeout", "10");
+  expect(forecastOf(copy).warnings.join()).toContain("The daemon ends on each of far that");
 });
