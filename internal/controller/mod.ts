@@ -22,7 +22,7 @@ export { overwrittenMembers, restoredStates, staleAttributes } from "./overwritt
 export { isExcused, isZero, recalledChanges } from "./presence.ts";
 export { renumberChanges } from "./renumber.ts";
 export { forgetUnlocked, keepLocks, ShutdownLocks, unlockChange } from "./shutdown-lock.ts";
-export { soleServices } from "./sole-services.ts";
+export { servicesOf, soleServices } from "./sole-services.ts";
 export { turnsBehind, turnsToWait } from "./split.ts";
 export { throttledLimit } from "./throttle.ts";
 export { Transition } from "./transition.ts";

@@ -10,7 +10,8 @@ export function soleServices(cib: Element, node: string): string[] {
   return [...new Set(own.flatMap(servicesOf)).difference(elsewhere)];
 }
 
-function servicesOf(state: Element): string[] {
+/** What runs on a node by its history, named in the same way. */
+export function servicesOf(state: Element): string[] {
   return (state.first("lrm")?.descendants("lrm_resource") ?? []).flatMap((history) => {
     const last = lastOperation(history);
     if (last === undefined || showsStopped(last)) return [];

@@ -59,6 +59,15 @@ export function readConfiguration(
   };
 }
 
+/** Those that a node may use, and those that were started on it although the CIB bans them. */
+export function usableDevices(
+  { devices, clusterDevices }: FenceConfiguration,
+  isStarted: (id: string) => boolean,
+): FenceDevice[] {
+  const ids = new Set(devices.map(({ id }) => id));
+  return [...devices, ...clusterDevices.filter(({ id }) => isStarted(id) && !ids.has(id))];
+}
+
 /** Upgraded as for the scheduler, but only where a device needs it: this runs in the engine's loop. */
 function withCurrentNames(cib: Element): Element {
   const pairs = cib.first("configuration")?.first("resources")?.descendants("nvpair") ?? [];

@@ -1,5 +1,5 @@
 import { type Bench, saysOff, type Work } from "./bench.ts";
-import type { FenceConfiguration } from "./configuration.ts";
+import { type FenceConfiguration, usableDevices } from "./configuration.ts";
 import type { Context } from "./context.ts";
 import {
   type HostCheck,
@@ -95,10 +95,7 @@ export class Devices {
 
   /** None that is disabled or deleted: after a refresh, no stop ends its registration. */
   all(): FenceDevice[] {
-    const configured = this.#configuration.devices;
-    const ids = new Set(configured.map((device) => device.id));
-    const started = this.#configuration.clusterDevices.filter(({ id }) => this.#registered.has(id));
-    return [...configured, ...started.filter(({ id }) => !ids.has(id))];
+    return usableDevices(this.#configuration, (id) => this.#registered.has(id));
   }
 
   isVerified(id: string): boolean {

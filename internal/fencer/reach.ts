@@ -1,12 +1,18 @@
 import type { RuleInput } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import { levelsFor, readConfiguration } from "./configuration.ts";
+import { levelsFor, readConfiguration, usableDevices } from "./configuration.ts";
 import { hostCheck, inStaticList } from "./device-parameters.ts";
 import { makePlans } from "./plan.ts";
 import { fencesItself, isMeantFor } from "./watchdog.ts";
 
 /** Stands for the target's own watchdog, of which the CIB does not tell the timeout. */
 const SOME_WATCHDOG = { watchdogTimeoutMs: 1 };
+
+/** A member that may be asked, with the ids of the resources that run on it. */
+interface Helper {
+  node: string;
+  running: readonly string[];
+}
 
 /**
  * Whether the configuration gives one of `helpers` a way to switch a node off. A device without a
@@ -15,7 +21,7 @@ const SOME_WATCHDOG = { watchdogTimeoutMs: 1 };
 export function canBeFenced(
   cib: Element,
   target: string,
-  helpers: readonly string[],
+  helpers: readonly Helper[],
   now: RuleInput["now"],
 ): boolean {
   const configuration = readConfiguration(cib, target, now, SOME_WATCHDOG);
@@ -24,7 +30,9 @@ export function canBeFenced(
     configuration.nodeAttributes.has(target) ||
     states.some((state) => state.get("uname") === target);
   const offers = helpers
-    .flatMap((node) => readConfiguration(cib, node, now, SOME_WATCHDOG).devices)
+    .flatMap(({ node, running }) =>
+      usableDevices(readConfiguration(cib, node, now, SOME_WATCHDOG), (id) => running.includes(id)),
+    )
     .filter((device) =>
       hostCheck(device, null) === "static-list" ? inStaticList(device, target) : isNode,
     )

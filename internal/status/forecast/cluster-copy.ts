@@ -248,11 +248,12 @@ export class ClusterCopy {
 
   #succeeds(action: GraphAction): boolean {
     if (action.kind !== "crm_event" || taskOf(action) !== "fence") return true;
-    if (this.options.canFence?.(this.cib, action.node ?? "") !== false) return true;
-    this.warnings.add(
-      `No fence device can switch off ${action.node}: what ran there is not recovered.`,
-    );
-    return false;
+    const can = this.options.canFence?.(this.cib, action.node ?? "") !== false;
+    const warning = `No fence device can switch off ${action.node}: what ran there is not recovered.`;
+    // It is tried again, and a device may have been started meanwhile.
+    if (can) this.warnings.delete(warning);
+    else this.warnings.add(warning);
+    return can;
   }
 
   /** A transition ends at a cleared fail count, a fenced remote node, or a probe that finds a resource running. */

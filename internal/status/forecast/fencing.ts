@@ -1,5 +1,5 @@
 import { fromEpoch, statesOf } from "../../cib/mod.ts";
-import { isZero } from "../../controller/mod.ts";
+import { isZero, servicesOf } from "../../controller/mod.ts";
 import { canBeFenced, watchdogLimitMs } from "../../fencer/mod.ts";
 import type { ScheduleOptions, WorkingSet } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
@@ -8,7 +8,7 @@ import type { Element } from "../../xml/mod.ts";
 export function membersCanFence(cib: Element, node: string, time: ScheduleOptions): boolean {
   const members = statesOf(cib)
     .filter((state) => !isZero(state.get("crmd")))
-    .flatMap((state) => state.get("uname") ?? []);
+    .map((state) => ({ node: state.get("uname") ?? "", running: servicesOf(state) }));
   const now = fromEpoch(Math.floor(time.nowMs / 1000), time.localOffset ?? 0);
   return canBeFenced(cib, node, members, now);
 }
