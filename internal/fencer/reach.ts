@@ -15,18 +15,21 @@ interface Helper {
 }
 
 /**
- * Whether the configuration gives one of `helpers` a way to switch a node off. A device without a
- * list of hosts, which would have to be asked, is taken to know the cluster's nodes and no others.
+ * Whether the configuration gives one of `helpers` a way to switch a node off, or on. A device without
+ * a list of hosts, which would have to be asked, is taken to know the cluster's nodes and no others.
  */
 export function canBeFenced(
   cib: Element,
   target: string,
   helpers: readonly Helper[],
   now: RuleInput["now"],
+  action: "off" | "on",
 ): boolean {
   const configuration = readConfiguration(cib, target, now, SOME_WATCHDOG);
   const states = cib.first("status")?.elements("node_state") ?? [];
+  // Only the scheduler asks for `on`, also for a remote node that has no state yet.
   const isNode =
+    action === "on" ||
     configuration.nodeAttributes.has(target) ||
     states.some((state) => state.get("uname") === target);
   const offers = helpers
@@ -38,7 +41,7 @@ export function canBeFenced(
     )
     .map(({ id }) => ({ node: "", device: id, verified: true, timeoutMs: 0, required: false }));
   const itself = isNode && fencesItself(configuration.watchdog, target);
-  return makePlans("off", target, levelsFor(configuration, target), offers, "", itself).length > 0;
+  return makePlans(action, target, levelsFor(configuration, target), offers, "", itself).length > 0;
 }
 
 /** The longest timeout of its watchdog with which a node's daemon runs; Infinity if it needs none. */

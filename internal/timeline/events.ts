@@ -52,10 +52,12 @@ export function decisionItems(summary: string[]): string[] {
   return summary.map((line) => line.replace(/^\s*\* /, "").replace(/(?<=[ (]) +| +(?=\))/g, ""));
 }
 
-/** How a fencing ended; null for any other line. */
+/** How a fencing ended, or that an unfencing failed; null for any other line. */
 export function fencingText(text: string): string | null {
   const confirmed = /^off of (\S+) by a human for \S+ succeeded$/.exec(text)?.[1];
   if (confirmed !== undefined) return `somebody confirmed by hand that ${confirmed} is off`;
+  const [, locked, failure] = /^on of (\S+) (?:by \S+ )?for \S+ (failed.*)$/.exec(text) ?? [];
+  if (locked !== undefined) return `unfencing of ${locked} ${failure}`;
   const [, action, target, end] =
     /^(reboot|off) of (\S+) (?:by \S+ )?for \S+ (succeeded|failed.*)$/.exec(text) ?? [];
   return action === undefined ? null : `fencing (${action}) of ${target} ${end}`;

@@ -107,7 +107,7 @@ function fencingRemedy(episode: Episode, { lines }: Facts): string[] {
   if (ending.how !== "loss" || ending.loss.fenced || episode.endMs !== Infinity) return [];
   const { node } = ending.loss;
   const tried = during(episode, lines).some(({ text }) =>
-    fencingText(text)?.includes(`${node} failed`),
+    fencingText(text)?.includes(`) of ${node} failed`),
   );
   const confirm = `switch ${node} off by hand and only then 'pcs stonith confirm ${node}'`;
   return tried ? [`repair the fence device, or ${confirm}`] : [];

@@ -1,4 +1,5 @@
 /** What becomes of a resource in the next transition: by what gets done, not by what is wished. */
+import type { GraphAction } from "../../controller/mod.ts";
 import {
   type Node,
   type Resource,
@@ -7,6 +8,7 @@ import {
   schedule,
   type WorkingSet,
 } from "../../scheduler/mod.ts";
+import { membersCanFence } from "../forecast/fencing.ts";
 import { liveNodes } from "../forecast/placement.ts";
 import { taskOf, walkGraph } from "../forecast/walk.ts";
 import { nodeList } from "./cause.ts";
@@ -42,7 +44,11 @@ const UNDER_WAY: Record<string, string> = {
 
 export function outlookOf({ cib, options }: WorkingSet): Outlook {
   const { graph } = schedule(cib, { ...options, explain: false });
-  const actions = walkGraph(graph, () => true).map(({ action }) => action);
+  const succeeds = (action: GraphAction) =>
+    action.kind !== "crm_event" ||
+    taskOf(action) !== "unfence" ||
+    membersCanFence(cib, action.node ?? "", options, "on");
+  const actions = walkGraph(graph, succeeds).map(({ action }) => action);
   return {
     done: new Set(actions.map(({ id }) => id)),
     fenced: new Set(actions.filter((action) => taskOf(action) === "fence").map(({ node }) => node)),

@@ -48,7 +48,12 @@ export function hindrancesOf(working: WorkingSet, resource: Resource): Cause[] {
     ...unwanted(working, resource),
     ...quorum(working, resource),
   ];
-  return [...firm, ...waiting(working, resource), ...unfenced(working, resource)];
+  return [
+    ...firm,
+    ...waiting(working, resource),
+    ...unfenced(working, resource),
+    ...lockedOut(working, resource),
+  ];
 }
 
 /** Why the cluster neither starts nor stops it. */
@@ -151,6 +156,16 @@ export function* unfenced(working: WorkingSet, resource: Resource): Iterable<Cau
       resource.activeOn.includes(node) ||
       (resource.needsFencing && resource.activeOn.length === 0 && resource.assignedTo !== null);
     if (waits) yield awaitedFencing(working, node);
+  }
+}
+
+/** Its start waits for its probes, and so for the unfencing of other nodes too. */
+function* lockedOut({ actions, cib, options }: WorkingSet, resource: Resource): Iterable<Cause> {
+  if (!resource.needsUnfencing && resource.cls !== "stonith") return;
+  for (const { task, meta, optional, pseudo, node } of actions) {
+    if (task !== "stonith" || meta.get("stonith_action") !== "on" || optional || pseudo) continue;
+    if (node === null || membersCanFence(cib, node.name, options, "on")) continue;
+    yield { why: `${node.name} has to be unfenced first, and no enabled fence device can do that` };
   }
 }
 

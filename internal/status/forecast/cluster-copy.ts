@@ -13,6 +13,7 @@ import {
 import { Element } from "../../xml/mod.ts";
 import { AmbiguousNode, StatusWriter } from "../simulate/status-writer.ts";
 import { restartDoubts } from "./agent-attributes.ts";
+import { membersCanFence } from "./fencing.ts";
 import { Journal } from "./journal.ts";
 import {
   healthyCode,
@@ -247,9 +248,21 @@ export class ClusterCopy {
   }
 
   #succeeds(action: GraphAction): boolean {
-    if (action.kind !== "crm_event" || taskOf(action) !== "fence") return true;
-    const can = this.options.canFence?.(this.cib, action.node ?? "") !== false;
-    const warning = `No fence device can switch off ${action.node}: what ran there is not recovered.`;
+    if (action.kind !== "crm_event" || action.operation !== "stonith") return true;
+    const node = action.node ?? "";
+    if (taskOf(action) === "unfence") {
+      return this.#warnUnless(
+        membersCanFence(this.cib, node, this.options, "on"),
+        `No fence device can unfence ${node}: what waits for that is not started.`,
+      );
+    }
+    return this.#warnUnless(
+      this.options.canFence?.(this.cib, node) !== false,
+      `No fence device can switch off ${node}: what ran there is not recovered.`,
+    );
+  }
+
+  #warnUnless(can: boolean, warning: string): boolean {
     // It is tried again, and a device may have been started meanwhile.
     if (can) this.warnings.delete(warning);
     else this.warnings.add(warning);

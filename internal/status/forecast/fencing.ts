@@ -4,13 +4,18 @@ import { canBeFenced, watchdogLimitMs } from "../../fencer/mod.ts";
 import type { ScheduleOptions, WorkingSet } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 
-/** Whether one of the members that run has a way to switch a node off. */
-export function membersCanFence(cib: Element, node: string, time: ScheduleOptions): boolean {
+/** Whether one of the members that run has a way to switch a node off, or on. */
+export function membersCanFence(
+  cib: Element,
+  node: string,
+  time: ScheduleOptions,
+  action: "off" | "on" = "off",
+): boolean {
   const members = statesOf(cib)
     .filter((state) => !isZero(state.get("crmd")))
     .map((state) => ({ node: state.get("uname") ?? "", running: servicesOf(state) }));
   const now = fromEpoch(Math.floor(time.nowMs / 1000), time.localOffset ?? 0);
-  return canBeFenced(cib, node, members, now);
+  return canBeFenced(cib, node, members, now, action);
 }
 
 /** A change that asks more of the nodes' watchdogs, whose timeouts the CIB does not tell. */

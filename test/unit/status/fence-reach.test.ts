@@ -1,5 +1,8 @@
 import { expect, test } from "bun:test";
 import { whatIf } from "../../../internal/pcs/mod.ts";
+import { schedule } from "../../../internal/scheduler/mod.ts";
+import { setPair } from "../../../internal/status/forecast/pairs.ts";
+import { ClusterCopy, explainResource, forecastOf } from "../../../internal/status/mod.ts";
 import { pairs, paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 function device(hosts: string, inner = ""): string {
@@ -26,3 +29,30 @@ test.each(["node1", "node2"])(
     expect(forecast.value.steps).toContainEqual(expect.objectContaining({ action: "fence", node }));
   },
 );
+
+/** The service runs on node3 when the device begins to provide unfencing. */
+function withUnfencing(hosts: string): ClusterCopy {
+  const cib = paperCluster({
+    resources: device(hosts) + service("a"),
+    constraints: '<rsc_location id="l" rsc="a" node="node3" score="INFINITY"/>',
+    properties: "stonith-enabled=true",
+  });
+  const copy = new ClusterCopy(cib, TIME);
+  setPair(copy.cib.byId("f", "primitive")!, "meta_attributes", "provides", "unfencing");
+  return copy;
+}
+
+test("a node that a device knows is unfenced", () => {
+  const { placement, warnings } = forecastOf(withUnfencing("node1,node2,node3"));
+  expect(warnings).toEqual([]);
+  expect(placement).toContainEqual({ resource: "a", nodes: ["node3"], promoted: [] });
+});
+
+test("a service stays down on a node that no device can unfence", () => {
+  const copy = withUnfencing("node1,node2");
+  const { outages, warnings } = forecastOf(copy);
+  expect(warnings.join()).toContain("No fence device can unfence node3");
+  expect(outages).toContainEqual(expect.objectContaining({ resource: "a", to: null }));
+  const [one] = explainResource(schedule(copy.cib, { ...TIME, explain: true }).working, "a", null);
+  expect(one?.summary).toStartWith("a does not run and is not to: node3 has to be unfenced first");
+});

@@ -39,6 +39,12 @@ test("a fencing that fails leaves the outage open, and says what to do", () => {
   expect(told.outages[0]?.remedy[0]).toContain("pcs stonith confirm b");
 });
 
+test("an unfencing that fails is named", () => {
+  const failed: Said = [7, "on of b for pacemaker-controld.9 failed"];
+  const told = timeline(records("a", [...started, operation(6, "db_stop_0", "b"), failed]));
+  expect(told.outages[0]?.response).toEqual(["unfencing of b failed"]);
+});
+
 test("a clone is away only without any instance, its promoted role apart", () => {
   const promoted = [operation(3, "db_start_0", "a"), operation(4, "db_promote_0", "b")];
   const said = [...started, ...promoted, ...lost, operation(21, "db_promote_0", "a")];
