@@ -55,13 +55,14 @@ export class Journal {
 
   transition(actions: readonly OrderedAction[], working: WorkingSet): void {
     this.#transition += 1;
-    const begun = this.elapsed;
+    const begun = delayed(this.elapsed, working.properties.get("transition-delay"));
     const owners = new Map(working.actions.map(({ id, resource }) => [id, resource]));
     const done = new Map<number, { end: Duration; steps: number[] }>();
     const migrated = new Set<Resource | null>();
     for (const { action, inputs } of actions) {
       const before = inputs.flatMap((id) => done.get(id) ?? []);
-      const start = before.map(({ end }) => end).reduce(later, begun);
+      const ready = before.map(({ end }) => end).reduce(later, begun);
+      const start = delayed(ready, startDelayMs(action));
       const end = this.#endOf(action, start, working);
       const [task, resource, node] = [
         taskOf(action),
@@ -118,6 +119,17 @@ export class Journal {
 
 function guestsOf({ launched }: Resource): Node[] {
   return launched.flatMap(({ connectionOf }) => connectionOf ?? []);
+}
+
+/** No start or stop waits for a monitor. */
+function startDelayMs({ kind, intervalMs, parameters }: GraphAction): number {
+  return kind === "rsc_op" && intervalMs === 0
+    ? Number(parameters["CRM_meta_start_delay"]) || 0
+    : 0;
+}
+
+function delayed({ expectedMs, longestMs }: Duration, delayMs: number): Duration {
+  return { expectedMs: expectedMs + delayMs, longestMs: longestMs + delayMs };
 }
 
 function later(a: Duration, b: Duration): Duration {
