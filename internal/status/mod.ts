@@ -1,3 +1,4 @@
+export { clearCommand } from "./clear-command.ts";
 export { clusterStatusXml, type StatusReport, writeClusterStatus } from "./cluster-status.ts";
 export { type Explanation, explainResource, fromPartialView } from "./explain/explain.ts";
 export { lifetimeEnd } from "./explain/obstacles.ts";

@@ -1,6 +1,6 @@
 /** A configuration as a flat list of things that can be named, and how two such lists differ. */
 import { isTrue } from "../base/mod.ts";
-import { lifetimeEnd } from "../status/mod.ts";
+import { clearCommand, lifetimeEnd } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 export interface Setting {
@@ -80,7 +80,7 @@ function constraint(element: Element): Setting {
   return {
     name: `constraint ${id}`,
     value: plainBan && resource ? `${resource} is banned from ${node}` : all,
-    undo: id.startsWith("cli-") ? `pcs resource clear ${resource}` : `pcs constraint delete ${id}`,
+    undo: clearCommand(element) ?? `pcs constraint delete ${id}`,
     end: lifetimeEnd(element.first("rule")),
   };
 }

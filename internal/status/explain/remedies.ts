@@ -4,6 +4,7 @@ import { formatScore } from "../../base/mod.ts";
 import { enabledTogether, managedTogether, statesOf, UPGRADE_ID_PREFIX } from "../../cib/mod.ts";
 import type { Node, Resource, Ticket } from "../../scheduler/mod.ts";
 import { Element } from "../../xml/mod.ts";
+import { clearCommand } from "../clear-command.ts";
 import type { ClusterCopy } from "../forecast/cluster-copy.ts";
 import { transientPair } from "../forecast/node-states.ts";
 import { pairsOf, setNodePair, setPair } from "../forecast/pairs.ts";
@@ -73,21 +74,8 @@ export function removeConstraint(cib: Element, id: string): Remedy[] {
   const constraint = constraintOf(cib, id);
   if (constraint === null) return [];
   const apply: Remedy["apply"] = (copy) => constraintOf(copy.cib, id)?.remove();
-  const resource = constraint.get("rsc");
-  const ban = `cli-ban-${resource}-on-`;
-  const clearable =
-    section(cib, "resources")
-      .byId(resource ?? "")
-      ?.get("class") !== "stonith";
-  if (clearable && constraint.id === `cli-prefer-${resource}`) {
-    const node = constraint.get("node") ?? constraint.descendants("expression")[0]?.get("value");
-    return [{ command: `pcs resource clear ${resource} ${node}`, apply }];
-  }
-  if (clearable && constraint.id.startsWith(ban)) {
-    return [
-      { command: `pcs resource clear ${resource} ${constraint.id.slice(ban.length)}`, apply },
-    ];
-  }
+  const command = clearCommand(constraint);
+  if (command !== null) return [{ command, apply }];
   const upgrade = constraint.id.startsWith(UPGRADE_ID_PREFIX)
     ? " (an old CIB has this id only after pcs cluster cib-upgrade)"
     : "";
