@@ -1,5 +1,5 @@
 /** What the DC records of nodes that come into the ring, or are lost. */
-import type { Element } from "../xml/mod.ts";
+import { type Element, xpathLiteral } from "../xml/mod.ts";
 import type { CibChange, ClusterNode } from "./dc-types.ts";
 import { leftRunning } from "./left-running.ts";
 import { nodeStatePath, nodeStateUpdate, transientAttributesPath } from "./node-state.ts";
@@ -18,6 +18,15 @@ export function neverJoined(state: Element | null): boolean {
 /** One that never joined is gone: it is unseen again, and not cleanly down. */
 export function unseenChange(node: ClusterNode): CibChange {
   return { operation: "delete", scope: "status", xpath: `${nodeStatePath(node)}[not(@expected)]` };
+}
+
+/** A tool removes it. Without its history, what runs on a `connected` remote node would be started elsewhere too. */
+export function removalChanges(name: string, connected: boolean): CibChange[] {
+  const paths = ["configuration/nodes/node", ...(connected ? [] : ["status/node_state"])];
+  return paths.map((path) => ({
+    operation: "delete",
+    xpath: `/cib/${path}[@uname=${xpathLiteral(name)}]`,
+  }));
 }
 
 /** Its engine is gone; with `nodeDown` its ring too. */

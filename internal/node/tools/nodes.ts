@@ -1,7 +1,7 @@
 /** Requests about nodes and their controllers. */
 import { ExitCode } from "../../base/mod.ts";
-import { xpathLiteral } from "../../xml/mod.ts";
-import type { WireRequest } from "../group/messages.ts";
+import { removalChanges } from "../../controller/mod.ts";
+import { toWire } from "../group/messages.ts";
 import { routerOf } from "../remote/takeover.ts";
 import { DONE, failed, type Handler, stillMember } from "./asked.ts";
 import { clusterInfo } from "./info.ts";
@@ -32,17 +32,9 @@ export const controllerStatus: Handler<"controllerStatus"> = (parts, { node }, a
 export const removeNode: Handler<"removeNode"> = (parts, { node }, { peer, answer }) => {
   const { attributes, changes, membership } = parts;
   if (membership.nodes().some(({ name }) => name === node)) return answer(stillMember(node));
-  const requests: WireRequest[] = [
-    { operation: "delete", xpath: `/cib/configuration/nodes/node[@uname=${xpathLiteral(node)}]` },
-  ];
-  // Without its history, what still runs on a connected remote node would be started elsewhere too.
-  if (routerOf(parts.cib, node) === undefined) {
-    attributes.request({ task: "peer-remove", nodes: [node], user: peer.user });
-    requests.push({
-      operation: "delete",
-      xpath: `/cib/status/node_state[@uname=${xpathLiteral(node)}]`,
-    });
-  }
+  const connected = routerOf(parts.cib, node) !== undefined;
+  if (!connected) attributes.request({ task: "peer-remove", nodes: [node], user: peer.user });
+  const requests = removalChanges(node, connected).map(toWire);
   changes.ofClient(requests, peer, (result) =>
     answer("failure" in result ? failed(result.failure) : DONE),
   );

@@ -2,10 +2,10 @@
 
 import { ExitCode, err, ok } from "../../base/mod.ts";
 import { CibFailures, cibVersion, formatVersion, recordedNodeName } from "../../cib/mod.ts";
-import { unlockChange } from "../../controller/mod.ts";
+import { removalChanges, unlockChange } from "../../controller/mod.ts";
 import type { LocalAnswer, LocalCommand, LocalRequest } from "../../node/mod.ts";
 import type { ClusterCopy } from "../../status/mod.ts";
-import { parseXml, printXml, xpathLiteral } from "../../xml/mod.ts";
+import { parseXml, printXml } from "../../xml/mod.ts";
 import type { EngineStandIn } from "../frame/environment.ts";
 import type { Trial } from "./trial.ts";
 
@@ -81,15 +81,11 @@ const fenceConfirm: Handler<"fenceConfirm"> = (copy, { node: given }) => {
 };
 
 const removeNode: Handler<"removeNode"> = (copy, { node }, trial) => {
-  if (copy.settle().nodesByName.get(node)?.online === true) {
+  const { online = false, isRemote = false } = copy.settle().nodesByName.get(node) ?? {};
+  if (online && !isRemote) {
     return refused(ExitCode.UNSAFE, `Node ${node} is a member of the cluster`);
   }
-  for (const path of ["configuration/nodes/node", "status/node_state"]) {
-    trial.request(copy, {
-      operation: "delete",
-      xpath: `/cib/${path}[@uname=${xpathLiteral(node)}]`,
-    });
-  }
+  for (const change of removalChanges(node, online)) trial.request(copy, change);
   return DONE;
 };
 

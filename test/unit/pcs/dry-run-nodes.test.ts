@@ -1,0 +1,17 @@
+import { expect, test } from "bun:test";
+import { ok } from "../../../internal/base/mod.ts";
+import { paperCluster, withRemote } from "../../harness/paper-cluster.ts";
+import { pcsInWorld } from "../../harness/pcs-world.ts";
+
+test.each([["cluster node clear far", "The cluster would do nothing."]])(
+  "%s: %s",
+  async (line, told) => {
+    const cib = paperCluster(withRemote());
+    const run = await pcsInWorld(`${line} --dry-run`, false, (env) => ({
+      ...env,
+      cib: { ...env.cib, read: async () => ok(cib.clone()) },
+    }));
+    expect(run).toMatchObject({ code: 0, changes: [], stdout: expect.stringContaining(told) });
+  },
+  120_000,
+);
