@@ -75,7 +75,9 @@ const fence: Handler<"fence"> = (copy, { node: given, action, timeoutS = 0 }) =>
 const fenceConfirm: Handler<"fenceConfirm"> = (copy, { node: given }) => {
   const node = recordedNodeName(copy.cib, given) ?? given;
   if (copy.isOnline(node))
-    copy.warnings.add(`${node} is up: its services could come to run twice.`);
+    copy.warnings.add(
+      `${node} is up: its services could come to run twice. It is put out of the cluster, and reset if it has a watchdog or fence-reaction is panic.`,
+    );
   copy.confirmDown(node);
   return DONE;
 };

@@ -19,7 +19,12 @@ export async function tryService(
   const here = (await env.tool(["crm_node", "-n"])).stdout.trim();
   if (verb === "start") await trial.happen((copy) => copy.startNode(here));
   if (verb === "stop") await trial.happen((copy) => copy.stopNode(here));
-  if (verb === "kill") await trial.happen((copy) => copy.loseNode(here));
+  if (verb === "kill") {
+    await trial.happen((copy) => copy.loseNode(here));
+    trial.unknowns.add(
+      `Whether the others give ${here} up before systemd has started its daemons again: they are taken to.`,
+    );
+  }
   return DONE;
 }
 

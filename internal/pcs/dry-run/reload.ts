@@ -1,11 +1,16 @@
-/** What a changed corosync.conf does to the quorum once the ring reads it. */
+/** What a changed corosync.conf does to quorum and links once the ring reads it. */
 import { expectedVotesOf, parseConf, readConf } from "../../corosync-conf/mod.ts";
 import type { Trial } from "./trial.ts";
 
 export async function tryReload(trial: Trial): Promise<void> {
   const file = trial.files.findLast(({ path }) => path === trial.env.corosyncConf.path);
   if (file === undefined) return;
-  const [before, after] = [votesIn(file.before), votesIn(file.after)];
+  const [before, after] = [ringIn(file.before), ringIn(file.after)];
+  if (before?.links.some((link) => after?.links.includes(link) === false)) {
+    trial.unknowns.add(
+      "Whether all nodes reach each other over the links that are left. If not, the cluster splits: see 'corosync-cfgtool -s' on each node.",
+    );
+  }
   if (after === null || after.expected === before?.expected) return;
   await trial.happen((copy) => {
     // Nodes that are removed have stopped by now.
@@ -14,10 +19,14 @@ export async function tryReload(trial: Trial): Promise<void> {
   });
 }
 
-function votesIn(text: string): { expected: number; twoNode: boolean } | null {
+function ringIn(text: string): { expected: number; twoNode: boolean; links: number[] } | null {
   const parsed = parseConf(text);
   const read = parsed.ok ? readConf(parsed.value) : parsed;
   if (!read.ok) return null;
-  const { quorum, nodes } = read.value;
-  return { expected: expectedVotesOf(quorum, nodes), twoNode: quorum.twoNode };
+  const { quorum, nodes, links } = read.value;
+  return {
+    expected: expectedVotesOf(quorum, nodes),
+    twoNode: quorum.twoNode,
+    links: links.map(({ link }) => link),
+  };
 }
