@@ -1,5 +1,6 @@
 import { closeSync, existsSync, openSync } from "node:fs";
 import { join } from "node:path";
+import { ExitCode } from "../../internal/base/mod.ts";
 import { RingExit } from "../../internal/ring/exit-codes.ts";
 import { nodeRoot, type Sandbox, type SandboxNode } from "./layout.ts";
 import { executable, type ProcessName, pidFile, STOP_TIMEOUT_MS } from "./node-control.ts";
@@ -8,6 +9,12 @@ import { killNodes, removePidFile, writePidFile } from "./process-table.ts";
 
 /** A daemon that keeps dying is started again ever more slowly. */
 const RESTART_DELAY_MS = { first: 50, most: 5_000, quietAfter: 10_000 };
+
+/** After these a daemon stays down, as the units have it. */
+const FINAL_CODES: Record<"ring" | "engine", number[]> = {
+  ring: [ExitCode.OK, RingExit.killed],
+  engine: [ExitCode.OK, ExitCode.FATAL],
+};
 
 /**
  * What systemd is on a machine: starts ring and engine, starts them again when they die, stops
@@ -91,8 +98,7 @@ class Daemon {
     removePidFile(pidFile(this.#root, this.#name));
     const how = signal === null ? `exit code ${code}` : `signal ${signal}`;
     console.log(`${new Date().toISOString()} ${this.#name} (pid ${pid}) ended: ${how}`);
-    if (this.#stopping) return;
-    if (this.#name === "ring" && code === RingExit.killed) return;
+    if (this.#stopping || (code !== null && FINAL_CODES[this.#name].includes(code))) return;
     const quiet = performance.now() - startedAt > RESTART_DELAY_MS.quietAfter;
     this.#delayMs = quiet
       ? RESTART_DELAY_MS.first

@@ -108,3 +108,14 @@ test("power cut, up again, orderly stop, and down of a damaged folder", async ()
     expect([...pids.map(processMark), existsSync(cluster.dir)]).toEqual([null, null, false]);
   });
 }, 300_000);
+
+test("an engine that ends for good is not started again", async () => {
+  await withCluster({ nodes: 1, net: 73 }, async (cluster) => {
+    const log = join(cluster.root("node1"), "var/log/supervisor.log");
+    cluster.exec("node1", "crm_attribute", "-n", "stonith-watchdog-timeout", "-v", "10");
+    await until("the engine ends", 90_000, () => readFileSync(log, "utf8").includes("code 100"));
+    await Bun.sleep(3_000);
+    expect(cluster.pid("node1", "engine")).toBeNull();
+    expect(readFileSync(log, "utf8").match(/ ended: /g)).toHaveLength(1);
+  });
+}, 300_000);
