@@ -28,8 +28,8 @@ export function dryRunEnvironment(trial: Trial): PcsEnvironment {
     ...env,
     cib: dryCib(trial),
     tool: (argv, stdin) => tryTool(trial, argv, stdin),
-    // What asks whether to go on would do nothing by going on.
-    ask: () => "yes",
+    // Going on does no harm here. But where nobody can be asked, the real command is refused.
+    ask: () => (env.user.atTerminal ? "yes" : null),
     corosyncConf: dryFile(env.corosyncConf, files),
     writeFile: async (path, content) =>
       lacksFolder(path) ? err("No such file or directory") : writeFile(path, content),

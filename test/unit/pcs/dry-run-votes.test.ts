@@ -76,3 +76,11 @@ test.each([
   const told = await foretold("property set stonith-watchdog-timeout=3 --force", ring);
   expect(told.includes("The engine ends on each of node1, node2 that")).toBe(warned);
 });
+
+test("where nobody can be asked, a dry run needs --yes as the real command does", async () => {
+  const [tried, real] = await Promise.all(
+    [" --dry-run", ""].map((flag) => pcsInWorld(`stonith confirm node2${flag}`)),
+  );
+  expect(real).toMatchObject({ code: 1, stderr: expect.stringContaining("use --yes") });
+  expect(tried).toMatchObject({ code: 1, stderr: real!.stderr });
+});
