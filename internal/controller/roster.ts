@@ -1,4 +1,4 @@
-import { propertiesOf } from "../cib/mod.ts";
+import { propertiesOf, statesOf } from "../cib/mod.ts";
 import { quorumChange } from "./bootstrap.ts";
 import type { CibChange, ClusterNode, DcEffect, DcEvent, DcOptions, DcView } from "./dc-types.ts";
 import { HAND_OVER_MS, stopsByItself } from "./hand-over.ts";
@@ -149,7 +149,7 @@ export class Roster {
 
   /** A new DC finds nodes in the CIB that went away with or before the old one. */
   markAbsent(view: DcView): void {
-    for (const state of view.cib.first("status")?.elements("node_state") ?? []) {
+    for (const state of statesOf(view.cib)) {
       if (state.get("remote_node") === "true") continue;
       const name = state.get("uname") ?? state.id;
       if (this.members.some((member) => member.name === name)) continue;

@@ -1,10 +1,11 @@
 import { Ocf, withoutInstance } from "../base/mod.ts";
+import { statesOf } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { lastOperation, showsStopped } from "./left-running.ts";
 
 /** What runs on this node and on no other, by the history: `web`, or `db (promoted)` for that role. */
 export function soleServices(cib: Element, node: string): string[] {
-  const states = cib.first("status")?.elements("node_state") ?? [];
+  const states = statesOf(cib);
   const own = states.filter((state) => state.get("uname") === node);
   const elsewhere = new Set(states.filter((state) => !own.includes(state)).flatMap(servicesOf));
   return [...new Set(own.flatMap(servicesOf)).difference(elsewhere)];

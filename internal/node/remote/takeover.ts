@@ -1,4 +1,4 @@
-import { usualNvpairs } from "../../cib/mod.ts";
+import { statesOf, usualNvpairs } from "../../cib/mod.ts";
 import {
   type CibChange,
   findNodeState,
@@ -30,8 +30,7 @@ export function supersededConnections(cib: Element, uuid: string): string[] {
 
 /** Remote nodes that have asked to shut down, and that no other member than this one drives. */
 export function leavingThrough(cib: Element, member: string): string[] {
-  const states = cib.first("status")?.elements("node_state") ?? [];
-  const state = states.find((each) => each.get("uname") === member);
+  const state = statesOf(cib).find((each) => each.get("uname") === member);
   if (state === undefined) return [];
   const taken = heldByOthers(cib, state.id);
   return heldBy(state).filter((id) => !taken.has(id) && isLeaving(findNodeState(cib, id)));
@@ -62,8 +61,7 @@ export function routerOf(cib: Element, node: string): string | undefined {
 }
 
 function runningMembers(cib: Element): Element[] {
-  const states = cib.first("status")?.elements("node_state") ?? [];
-  return states.filter((state) => !/^(0|offline)$/.test(state.get("crmd") ?? "0"));
+  return statesOf(cib).filter((state) => !/^(0|offline)$/.test(state.get("crmd") ?? "0"));
 }
 
 function connectionsOf(state: Element | null): Element[] {
