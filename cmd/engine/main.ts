@@ -20,6 +20,7 @@ import { agentVariables } from "./environment.ts";
 import { daemonOptions } from "./options.ts";
 import { schedulerThread } from "./scheduler-thread.ts";
 import { searchThread } from "./search-thread.ts";
+import { shutDownEngine } from "./shutdown.ts";
 import { openWatchdog } from "./watchdog.ts";
 import { diskThread } from "./workers.ts";
 
@@ -35,15 +36,18 @@ Options:
   -?, --help        Show this text
   -$, --version     Show version
   -F, --features    Show what this version can do
+  -S, --shutdown    Stop the engine that runs on this machine, and wait until it has ended
 `;
 
 /** `muster engine`, also under the name pacemakerd. */
 export async function main(argv: string[]): Promise<number> {
   const features = `Pacemaker ${PACEMAKER_VERSION} (muster)\n Supporting v3.20.0: fencing, systemd\n`;
-  const ignored = ["-f", "--foreground", "-V", "--verbose"];
+  const shutdown = ["-S", "--shutdown"];
+  const taken = ["-f", "--foreground", "-V", "--verbose", ...shutdown];
   const texts = { "-F": features, "--features": features };
-  const code = daemonOptions("pacemakerd", argv, USAGE, ignored, texts);
+  const code = daemonOptions("pacemakerd", argv, USAGE, taken, texts);
   if (code !== null) return code;
+  if (argv.some((word) => shutdown.includes(word))) return shutDownEngine();
   return asDaemon("muster-engine", runEngine);
 }
 

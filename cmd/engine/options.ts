@@ -5,7 +5,7 @@ const USAGE_ERROR = 64;
 
 /**
  * The few options that the daemons have. Null: run; else the exit code, everything being said.
- * `ignored` are words that the original takes and that change nothing here; `texts` are printed.
+ * `ignored` are words that change nothing here, or that the caller reads; `texts` are printed.
  */
 export function daemonOptions(
   name: string,

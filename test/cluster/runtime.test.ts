@@ -115,6 +115,25 @@ test("daemons and their threads work as ever, and agents get the variables as gi
   }
 });
 
+test("pacemakerd --shutdown stops the engine in order, and waits for its end", async () => {
+  const env = {
+    PATH: process.env["PATH"],
+    MUSTER_ROOT: join(scratch, "own"),
+    MUSTER_NODE: "node1",
+  };
+  const start = (...words: string[]) =>
+    Bun.spawn([musterBinary, ...words], { env, stderr: "ignore" });
+  const code = (...words: string[]) => Bun.spawnSync([musterBinary, ...words], { env }).exitCode;
+  await Bun.write(join(env.MUSTER_ROOT, "etc/corosync/corosync.conf"), RING);
+  expect(code("pacemakerd", "--shutdown")).toBe(102);
+  await using _ring = start("corosync", "-f");
+  await until("the ring answers", 50_000, () => code("corosync-cmapctl") === 0);
+  await using engine = start("pacemakerd");
+  await until("the engine answers", 50_000, () => code("cibadmin", "-Q") === 0);
+  expect([code("pacemakerd", "-S"), code("crmadmin", "-P")]).toEqual([0, 102]);
+  expect(await engine.exited).toBe(0);
+});
+
 test("our own tunings reach the runtime, and no other setting by their way", async () => {
   const env = { ...tuned(["useFTLJIT=0"]), "+UN_JSC_largeHeapSize": "120000001" };
   const child = Bun.spawn([musterBinary, "crm_verify", "--xml-pipe"], { env, stdin: "pipe" });
