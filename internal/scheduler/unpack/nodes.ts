@@ -69,7 +69,8 @@ export function unpackNodes(ws: WorkingSet): void {
       });
       continue;
     }
-    const type = xml.get("type");
+    const written = xml.get("type");
+    const type = written?.toLowerCase() ?? null;
     const name = xml.get("uname") ?? id;
     if (name === "") {
       ws.messages.push({
@@ -82,7 +83,7 @@ export function unpackNodes(ws: WorkingSet): void {
       // As the original: what comes after it is not read either.
       ws.messages.push({
         level: "error",
-        text: `Ignoring node ${name} with unrecognized type '${type}'`,
+        text: `Ignoring node ${name} with unrecognized type '${written}'`,
       });
       return;
     }
