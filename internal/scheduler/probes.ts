@@ -99,6 +99,7 @@ function probeReplica(
   if (probe(ws, container, node)) {
     any = true;
     if (bundle.bundleData!.replicasPerHost === 1) orderOtherReplicas(ws, bundle, replica, node);
+    if (ws.options.forController) orderContainerBeforePromotion(ws, bundle, container, node);
   }
   if (remote !== null && probe(ws, remote, node)) {
     const made = findFirstByKey(remote, remote.key("monitor"), node);
@@ -114,6 +115,18 @@ function probeReplica(
     }
   }
   return any;
+}
+
+/** The promoted instance may be in a container that is not known to run, and so is not probed. */
+function orderContainerBeforePromotion(
+  ws: WorkingSet,
+  bundle: Resource,
+  container: Resource,
+  node: Node,
+): void {
+  const inside = bundle.bundleData!.child;
+  const made = findFirstByKey(container, container.key("monitor"), node);
+  if (made !== null && inside?.promotable) orderBeforePromotion(ws, made, inside, node);
 }
 
 /** No other replica may start on a node before it is known that none runs there. */

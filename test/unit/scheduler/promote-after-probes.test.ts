@@ -1,7 +1,9 @@
 import { expect, test } from "bun:test";
 import { readGraph } from "../../../internal/controller/mod.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
-import { parseXml } from "../../../internal/xml/mod.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { Element, parseXml } from "../../../internal/xml/mod.ts";
+import { cibOf } from "../controller/stage.ts";
 
 const AGENT = 'id="db" class="ocf" provider="pacemaker" type="Stateful"';
 const PRIMITIVE = `<primitive ${AGENT}/>`;
@@ -22,9 +24,14 @@ function beforePromotion(mode: string, cloned: string): string[] {
     transition-key="1:1:0:x" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>
     </lrm_resource></lrm_resources></lrm></node_state></status></cib>`);
   if (!parsed.ok) throw new Error(parsed.error.message);
-  const graph = readGraph(schedule(parsed.value, { nowMs: 10_000, forController: true }).graph);
+  return awaitedOn("node1", parsed.value, 10_000);
+}
+
+/** All that the promotion on a node waits for. */
+function awaitedOn(node: string, cib: Element, nowMs: number): string[] {
+  const graph = readGraph(schedule(cib, { nowMs, forController: true }).graph);
   const actions = [...graph.actions.values()];
-  const promote = actions.find((a) => a.operation === "promote" && a.node === "node1");
+  const promote = actions.find((a) => a.operation === "promote" && a.node === node);
   const awaited = new Set([promote!.id]);
   for (const id of awaited) {
     const synapse = graph.synapses.find((each) => each.actions.some((a) => a.id === id));
@@ -40,3 +47,21 @@ test.each(["maintenance", "standby", "shutdown"])(
     expect(beforePromotion(mode, `<group id="g">${PRIMITIVE}</group>`)).toContain("monitor node2");
   },
 );
+
+test("a promotion in a bundle waits for the probes of its containers", () => {
+  const resources = `<bundle id="box"><podman image="box" replicas="2" promoted-max="1"/>
+    <network ip-range-start="10.0.0.1"/>${PRIMITIVE}</bundle>`;
+  const constraints = '<rsc_location id="l" rsc="box" node="node3" score="-INFINITY"/>';
+  const site = new Site(1, cibOf({ resources, constraints }));
+  site.run(30_000);
+  const host = site.machine(site.world.where("box-podman-0")[0]!);
+  for (const name of ["maintenance", "standby", "shutdown"]) {
+    const cib = host.node!.cib.clone();
+    const id = String(host.nodeId);
+    const mode = new Element("nvpair", { id: "n1", name, value: "1" });
+    cib.byId(id, "node")!.append(new Element("instance_attributes", { id: "n" }, [mode]));
+    // Nothing is known of the promoted replica, nor of its host.
+    for (const node of [id, "box-0"]) cib.byId(node, "node_state")!.first("lrm")!.remove();
+    expect(awaitedOn("box-1", cib, site.queue.nowMs)).toContain(`monitor ${host.name}`);
+  }
+});
