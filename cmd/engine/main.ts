@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
-import { availableParallelism, cpus, loadavg } from "node:os";
+import { availableParallelism, cpus, loadavg, uptime } from "node:os";
 import { join } from "node:path";
 import { PACEMAKER_VERSION } from "../../internal/base/mod.ts";
 import { CibStorage, cibText } from "../../internal/host/cib-storage.ts";
@@ -94,6 +94,7 @@ async function runEngine({ settings, log, agents }: Daemon): Promise<number> {
       cib,
       ground,
       startedAt: now(),
+      uptimeMs: () => uptime() * 1000,
       leftovers,
       journal: journal.read(),
       dcVersion: `${PACEMAKER_VERSION}-muster`,

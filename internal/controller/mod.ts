@@ -9,6 +9,7 @@ export {
   operationKey,
   type RecordedMetadata,
 } from "./history.ts";
+export { leftRunning } from "./left-running.ts";
 export {
   findNodeState,
   historyUpdate,

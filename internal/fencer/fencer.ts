@@ -204,7 +204,7 @@ export class Fencer {
     };
   }
 
-  #broadcastEnd(record: FenceRecord, outcome: Outcome): void {
+  #broadcastEnd(record: FenceRecord, outcome: Outcome, tookMs = 0): void {
     const { ok, exitStatus, status, reason, delegate } = outcome;
     const ended: FenceRecord = {
       ...record,
@@ -215,7 +215,7 @@ export class Fencer {
       reason,
       delegate,
     };
-    this.#send({ kind: "result", record: ended });
+    this.#send({ kind: "result", record: ended, tookMs });
   }
 
   #reply(request: FenceRequest, record: Omit<Outcome, "ok">): void {
@@ -257,7 +257,7 @@ export class Fencer {
         else this.#context.emit({ type: "cut-off", target: message.target });
         break;
       case "result":
-        this.#ended(message.record);
+        this.#ended(message.record, message.tookMs);
         break;
       case "history":
         this.#headStart.durations.merge(message.tookMs ?? {});
@@ -318,10 +318,12 @@ export class Fencer {
   /** This node leads the operation from here on. */
   #lead(id: string, request: Fencing): void {
     const levels = levelsFor(this.#devices.configuration, request.target);
+    const beganMs = this.#context.now.monotonicMs;
     const conclude = (outcome: Outcome): void => {
       this.#operations.delete(id);
       const record = this.#history.get(id);
-      if (record !== undefined) this.#broadcastEnd(record, outcome);
+      const tookMs = Math.floor(this.#context.now.monotonicMs - beganMs);
+      if (record !== undefined) this.#broadcastEnd(record, outcome, tookMs);
     };
     const { watchdog } = this.#devices.configuration;
     const waitMs = fencesItself(watchdog, request.target) ? (watchdog?.waitMs ?? null) : null;
@@ -393,7 +395,7 @@ export class Fencer {
   }
 
   /** An operation ended: every node hears it at the same place of the order, and dates it itself. */
-  #ended(told: FenceRecord): void {
+  #ended(told: FenceRecord, tookMs = 0): void {
     const { monotonicMs, wallMs } = this.#context.now;
     const record = { ...told, completedMs: wallMs };
     const pending = this.#history.get(record.id);
@@ -404,7 +406,7 @@ export class Fencer {
     this.#bench.withdraw(record.id);
     if (record.delegate === HUMAN) this.#spare(record.target);
     const byUs = record.origin === this.#context.self;
-    this.#context.emit({ type: "notify", record, byUs });
+    this.#context.emit({ type: "notify", record, byUs, tookMs });
     const { action, target, delegate, client } = record;
     const how = record.state === "done" ? "succeeded" : `failed${because(record.reason)}`;
     const who = delegate === null ? "" : ` by ${delegate}`;

@@ -51,7 +51,12 @@ export const fenceMessage = z.discriminatedUnion("kind", [
   }),
   // The target is to stop feeding its watchdog.
   z.object({ kind: z.literal("self-fence"), operation: text, target: text }),
-  z.object({ kind: z.literal("result"), record }),
+  z.object({
+    kind: z.literal("result"),
+    record,
+    /** Since it began, by its leader's clock. 0 of a confirmation by hand. */
+    tookMs: z.number().optional(),
+  }),
   // For nodes that joined.
   z.object({
     kind: z.literal("history"),

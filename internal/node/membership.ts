@@ -2,6 +2,7 @@ import { CRM_FEATURE_SET, isTrue } from "../base/mod.ts";
 import { propertiesOf } from "../cib/mod.ts";
 import {
   type ClusterNode,
+  findNodeState,
   keepLocks,
   overwrittenMembers,
   renumberChanges,
@@ -214,6 +215,17 @@ export class Membership {
     // The DC's own join comes behind what it writes: nothing is decided before that is there.
     if (leadership.isDc || nodes.includes(options.nodeName))
       effects.afterwards(() => this.#join(false));
+  }
+
+  /** An engine that hears of its own fencing ends. If this one is recorded as down, it came after that. */
+  fencingRecorded(): void {
+    const { attributes, cib, effects, leaving, options } = this.#parts;
+    const down = findNodeState(cib, String(options.nodeId))?.get("in_ccm") === "0";
+    if (!down || leaving.exited) return;
+    effects.afterwards(() => {
+      this.#join(false);
+      attributes.request({ task: "refresh" });
+    });
   }
 
   /** Attribute manager and fencer know their peers by name. */

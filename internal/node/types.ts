@@ -119,6 +119,8 @@ export interface NodeOptions {
   /** As it was kept with the CIB; null when there is none. */
   ground: Ground | null;
   startedAt: Instant;
+  /** How long ago the machine booted. */
+  uptimeMs: () => number;
   /** An engine before this one ended without having stopped everything. */
   leftovers: boolean;
   /** What that engine has noted; empty without one. */

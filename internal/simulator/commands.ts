@@ -39,11 +39,13 @@ function fencing({ cluster }: Stage, words: readonly string[]) {
   cluster.fencing = FENCING.find((mode) => words.includes(mode)) ?? cluster.fencing;
   cluster.fencingMs = setting(words, "takes") ?? cluster.fencingMs;
   cluster.devices.lagMs = setting(words, "lag") ?? cluster.devices.lagMs;
+  cluster.devices.answerMs = setting(words, "answers") ?? cluster.devices.answerMs;
   cluster.world.devicesBabble = words.includes("babbles");
   return () => {
     cluster.world.devicesBabble = false;
     cluster.fencing = "works";
     cluster.fencingMs = FENCE_MS;
+    cluster.devices.answerMs = 0;
   };
 }
 

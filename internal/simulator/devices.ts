@@ -18,6 +18,8 @@ export class Devices {
   readonly #cluster: SimulatedCluster;
   /** So long before it acts a device has its order, and carries it out whatever becomes of the agent. */
   lagMs = 0;
+  /** So long after a device has acted its agent says so. */
+  answerMs = 0;
   /** Orders that were given and have not ended. */
   readonly underWay = new Set<FenceOrder>();
   /** Told before a device acts; `orphaned`: whoever gave the order has lost power since. */
@@ -37,12 +39,20 @@ export class Devices {
     const life = machine.lives;
     const takesMs = fencing === "hangs" && acts(order) ? HANG_MS : fencingMs;
     const late = takesMs > run.timeoutMs;
+    const answer = (code: number): void => {
+      if (this.answerMs === 0 || !acts(order)) return done(code);
+      this.underWay.add(order);
+      queue.after(this.answerMs, () => {
+        this.underWay.delete(order);
+        if (machine.lives === life) machine.whenRunning(() => done(code));
+      });
+    };
     this.underWay.add(order);
     queue.after(Math.min(takesMs, run.timeoutMs), () => {
       this.underWay.delete(order);
       // The agent is a process of its machine: it ends with its power, and waits with it.
       if (machine.lives === life) {
-        machine.whenRunning(() => done(late ? null : this.#act(order, false)));
+        machine.whenRunning(() => (late ? done(null) : answer(this.#act(order, false))));
       } else if (!late && machine.lives === life + 1 && queue.nowMs - machine.offMs < this.lagMs) {
         this.#act(order, true);
       }

@@ -67,6 +67,7 @@ export class Engine {
       nodes,
       ...held,
       startedAt: machine.now,
+      uptimeMs: () => machine.now.monotonicMs,
       leftovers,
       journal: new Map(machine.journal),
       dcVersion: "3.0.0-muster",

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { ExitCode } from "../../base/mod.ts";
 import { propertiesOf } from "../../cib/mod.ts";
-import { findNodeState } from "../../controller/mod.ts";
+import { findNodeState, leftRunning } from "../../controller/mod.ts";
 import {
   checkedWatchdogs,
   type FenceRecord,
@@ -84,7 +84,7 @@ export class FencerRoom {
       case "reply":
         return this.#reply(effect.result);
       case "notify":
-        return this.#fenced(effect.record);
+        return this.#fenced(effect.record, effect.tookMs);
       case "self-fence":
         this.#orders.set("self-fence", true);
         return watchdog?.fenced();
@@ -111,13 +111,18 @@ export class FencerRoom {
     else effects.toController({ type: "fence-reply", requestId, ok: exitStatus === 0, reason });
   }
 
-  #fenced(record: FenceRecord): void {
+  #fenced(record: FenceRecord, tookMs: number): void {
     const { alerts, effects, leadership, leaving, options, remotes, watchdog } = this.#parts;
     const { target, action } = record;
     this.#parts.watchers.fencing();
     alerts.fencing(record);
     if (record.state === "done" && action !== "on") remotes.fenced(target);
     if (record.state !== "done" || record.exitStatus !== 0) return;
+    if (target === options.nodeName && action !== "on" && this.#mayReturn(tookMs)) {
+      // All record it as down now. Its next engine joins as after any boot, is unfenced and probed.
+      effects.log("warning", "This machine has booted since its fencing began: joining anew");
+      return leaving.exit(ExitCode.TEMPFAIL);
+    }
     if (action !== "on") this.#expel(record);
     // Its ring outlives a fabric device, and its next engine must not count as unfenced.
     if (action !== "on") effects.toAttributes({ type: "gone", name: target });
@@ -130,6 +135,15 @@ export class FencerRoom {
     } else if (leadership.isDc) effects.toController({ type: "fenced", target, action });
     // An unfencing that was not recorded is done again; an old one may no longer hold.
     else if (action !== "on") this.#remember(target, action);
+  }
+
+  /** A boot has ended all that the fencing was to end. What was started since, only a reset would. */
+  #mayReturn(tookMs: number): boolean {
+    const { cib, options, watchdog } = this.#parts;
+    if (options.uptimeMs() >= tookMs) return false;
+    const resets = watchdog !== null || propertiesOf(this.#parts).get("fence-reaction") === "panic";
+    const state = findNodeState(cib, String(options.nodeId));
+    return !resets || state === null || !leftRunning(state);
   }
 
   /** Nobody here hears of a remote node's return: it would count as fenced while it runs services. */
