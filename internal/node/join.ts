@@ -53,6 +53,23 @@ export function joinChanges(
   return changes;
 }
 
+/** Names what a crashed engine has left running, where the configuration may keep it from being probed. */
+export function leftoverChanges(
+  cib: Element,
+  self: ClusterNode,
+  leftovers: string[],
+  probes: boolean,
+): CibChange[] {
+  const locations =
+    cib.first("configuration")?.first("constraints")?.elements("rsc_location") ?? [];
+  const probesAll = probes && !locations.some((each) => each.has("resource-discovery"));
+  const names = probesAll ? "" : leftovers.join(" ");
+  if (names === (findNodeState(cib, self.uuid)?.get("leftovers") ?? "")) return [];
+  const input = nodeStateUpdate(self, {}, "do_state_transition");
+  input.first("node_state")!.set("leftovers", names);
+  return [{ operation: "modify", scope: "status", input, allowCreate: true }];
+}
+
 /** The CIB says that there was no quorum since the node came. */
 export function recordedWithoutQuorum(cib: Element, uuid: string): boolean {
   return findNodeState(cib, uuid)?.get("quorum_seen") === "0";

@@ -99,6 +99,11 @@ export class LocalResources {
     return new Set(this.#awaited.all.map(({ userData }) => userData));
   }
 
+  /** What an engine before this one has left running, and this one has no history of yet. */
+  get leftovers(): string[] {
+    return this.#running.unchecked;
+  }
+
   /** The executor is out of reach: what was asked of it has failed. */
   abandon(): LocalOutcome[] {
     this.#toForget.clear();

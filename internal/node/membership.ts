@@ -13,7 +13,7 @@ import type { RingEvent, RingQuorum } from "../ports/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { lostServicesLine } from "./group/change-log.ts";
 import type { LostMember } from "./group/group.ts";
-import { joinChanges, recordedWithoutQuorum } from "./join.ts";
+import { joinChanges, leftoverChanges, recordedWithoutQuorum } from "./join.ts";
 import type { Parts } from "./parts.ts";
 import { START_STATE, startStateChanges } from "./start-state.ts";
 
@@ -258,8 +258,13 @@ export class Membership {
     if (first) remotes.takeOver(cib, self.uuid, (resource) => executor.local.adopt(resource));
     else remotes.giveWay(cib, (resource) => this.#forget(resource));
     const history = executor.local.history();
-    if (propertiesOf(this.#parts).get("shutdown-lock")) keepLocks(history, cib);
-    const changes = joinChanges(cib, self, this.#joinedAt, history, first, this.#quorumSeen);
+    const properties = propertiesOf(this.#parts);
+    if (properties.get("shutdown-lock")) keepLocks(history, cib);
+    const probes = properties.get("enable-startup-probes");
+    const changes = [
+      ...joinChanges(cib, self, this.#joinedAt, history, first, this.#quorumSeen),
+      ...leftoverChanges(cib, self, executor.local.leftovers, probes),
+    ];
     this.#takeStartState(self);
     this.#parts.changes.own("join", changes, null, null);
     attributes.set("#feature-set", CRM_FEATURE_SET);

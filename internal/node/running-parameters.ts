@@ -37,6 +37,11 @@ export class RunningParameters {
     return [...this.#byResource.values()];
   }
 
+  /** What another engine has left, and this one has not looked at yet. */
+  get unchecked(): string[] {
+    return [...this.#inherited];
+  }
+
   has(resource: string): boolean {
     return this.#byResource.has(resource);
   }

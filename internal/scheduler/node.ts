@@ -32,6 +32,8 @@ export class Node {
   isDc = false;
   historyUnpacked = false;
   probesAllowed = true;
+  /** What an engine that crashed here has left running, by its id in the history. */
+  leftovers: ReadonlySet<string> = new Set();
   fencedRemote = false;
   /** Its connection was stopped in order. */
   leftRemote = false;

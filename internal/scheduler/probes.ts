@@ -15,8 +15,8 @@ import type { WorkingSet } from "./working-set.ts";
 
 /** Probes of every resource wherever its state is not known. */
 export function scheduleProbes(ws: WorkingSet): void {
-  if (!ws.config.startupProbes) return;
   for (const node of ws.nodes) {
+    if (!ws.config.startupProbes && node.leftovers.size === 0) continue;
     if (!node.online) {
       // The original fences even these, in the middle of their reboot or maintenance.
       if (ws.options.forController && (node.fencedRemote || node.leftRemote)) continue;
@@ -151,13 +151,16 @@ function orderOtherReplicas(
   }
 }
 
-function isPointless(resource: Resource, node: Node): boolean {
+function isPointless(ws: WorkingSet, resource: Resource, node: Node): boolean {
   if (node.isRemote) {
     if (resource.fenceDevice || resource.isConnection) return true;
     if (node.isGuest && guestConnectionOf(resource) !== null) return true;
   }
   if (resource.launcher !== null && !resource.isConnection) return true;
   if (resource.orphan || resource.known.has(node)) return true;
+  // Whatever the configuration says: overlooked, it would be started a second time.
+  if (node.leftovers.has(resource.unique ? resource.id : resource.configId)) return false;
+  if (!ws.config.startupProbes) return true;
   const table = resource.allowed;
   const top = resource.top();
   if (resource.exclusiveDiscovery || top.exclusiveDiscovery) {
@@ -168,7 +171,7 @@ function isPointless(resource: Resource, node: Node): boolean {
 }
 
 function probePrimitive(ws: WorkingSet, resource: Resource, node: Node): boolean {
-  if (isPointless(resource, node)) return false;
+  if (isPointless(ws, resource, node)) return false;
   const top = resource.top();
   if (node.isGuest && guestPrevents(ws, top, node)) return false;
   const made = action(ws, resource, "monitor", node, false);

@@ -80,6 +80,7 @@ function unpackNodeState(ws: WorkingSet, state: Element): void {
   node.unclean = false;
   node.unseen = false;
   node.cameWithoutQuorum = state.get("quorum_seen") === "0";
+  node.leftovers = new Set(state.get("leftovers")?.match(/\S+/g));
   determineOnlineStatus(ws, node, state);
   if (!ws.haveQuorum && node.online && ws.config.noQuorumPolicy === QuorumPolicy.fence) {
     fenceNode(ws, node, { kind: "cluster-inquorate" }, false);
