@@ -93,7 +93,9 @@ function whileActive(
   after("start", O.firstImpliesThen | O.unrunnableFirstBlocks, false);
   after("reload-agent", O.firstImpliesThen | O.unrunnableFirstBlocks, false);
   if (resource.nextRole === Role.promoted) {
-    after("promote", O.ordered | O.unrunnableFirstBlocks, true);
+    // A promotion ends the monitor, also one of an instance that is promoted already.
+    const renews = ws.options.forController ? O.firstImpliesThen : 0;
+    after("promote", O.ordered | O.unrunnableFirstBlocks | renews, true);
   } else if (resource.currentRole === Role.promoted) {
     after("demote", O.ordered | O.unrunnableFirstBlocks, true);
   }
