@@ -52,7 +52,7 @@ const TELLING = new Set(["start", "promote", "migrate_to", "migrate_from"]);
 const LONGEST_AWAITED_DELAY_MS = 300_000;
 
 /** Attributes that only some failed operations have. */
-const FAILURE_MARKS = ["errno", "on-fail"];
+const FAILURE_MARKS = ["errno", "on-fail", "cancelled"];
 
 interface KnownResource {
   agent: AgentId;
@@ -277,10 +277,21 @@ export class LocalResources {
           scope: "status",
           xpath: `${path}/lrm_rsc_op[@id=${xpathLiteral(key)}]`,
         },
+        ...this.#markCancelled(resource, key),
       ],
       result: null,
       acknowledge: { transitionKey, ok: true },
     };
+  }
+
+  /** A monitor's failure stays on record, where it would pass for the monitor itself. */
+  #markCancelled(resource: string, key: string): CibChange[] {
+    const known = this.#known.get(resource);
+    const failure = known?.entries.get(operationKey(resource, "last_failure", 0));
+    if (known === undefined || failure?.get("operation_key") !== key) return [];
+    const entry = failure.set("cancelled", "true").clone();
+    const input = historyUpdate(this.#node, { id: resource, ...known.agent }, [entry], ORIGIN);
+    return [{ operation: "modify", scope: "status", input, allowCreate: true }];
   }
 
   /**

@@ -259,6 +259,7 @@ function makeRecurring(ws: WorkingSet, resource: Resource, node: Node, ops: Elem
     const op = ops[i]!;
     const intervalMs = intervalOf(op);
     if (intervalMs <= 0 || op.get("op-status") === "-1") continue;
+    if (op.get("cancelled") === "true") continue;
     const task = op.get("operation") ?? "";
     const key = opKey(resource.id, task, intervalMs);
     resourceAction(ws, resource, key, task, node, true, intervalMs);
