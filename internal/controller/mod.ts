@@ -20,7 +20,13 @@ export {
   transientAttributesPath,
 } from "./node-state.ts";
 export { overwrittenMembers, restoredStates, staleAttributes } from "./overwritten.ts";
-export { isExcused, isZero, recalledChanges, removalChanges } from "./presence.ts";
+export {
+  isExcused,
+  isZero,
+  leftWithServices,
+  recalledChanges,
+  removalChanges,
+} from "./presence.ts";
 export { renumberChanges } from "./renumber.ts";
 export { forgetUnlocked, keepLocks, ShutdownLocks, unlockChange } from "./shutdown-lock.ts";
 export { servicesOf, soleServices } from "./sole-services.ts";

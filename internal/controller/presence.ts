@@ -57,6 +57,13 @@ export function lostChanges(
   ];
 }
 
+/** A member that was let go while services ran there, as in maintenance, and has not joined since. */
+export function leftWithServices(cib: Element, name: string): boolean {
+  const states = cib.first("status")?.elements("node_state") ?? [];
+  const state = states.find((each) => each.get("uname") === name);
+  return state?.get("expected") === "down" && isZero(state.get("crmd")) && leftRunning(state);
+}
+
 /** It was let go, was fenced or is pending, and is not about to join: to lack an engine is no failure. */
 export function isExcused(state: Element, hasEngine: boolean): boolean {
   const joining = hasEngine && isZero(state.get("crmd"));

@@ -325,8 +325,7 @@ export class Fencer {
       const tookMs = Math.floor(this.#context.now.monotonicMs - beganMs);
       if (record !== undefined) this.#broadcastEnd(record, outcome, tookMs);
     };
-    const { watchdog } = this.#devices.configuration;
-    const waitMs = fencesItself(watchdog, request.target) ? (watchdog?.waitMs ?? null) : null;
+    const waitMs = this.#selfFencingMs(request);
     const operation = new Operation(
       this.#context,
       id,
@@ -339,6 +338,20 @@ export class Fencer {
     this.#operations.set(id, operation);
     const { target, action, client } = request;
     this.#context.log("notice", `${client} wants to ${action} ${target}, operation ${id}`);
+  }
+
+  /** How long to wait for the target's watchdog; null when it has none to count on. */
+  #selfFencingMs({ target, action }: Fencing): number | null {
+    const { watchdog } = this.#devices.configuration;
+    if (watchdog === null || !fencesItself(watchdog, target)) return null;
+    if (action === "on" || this.#context.options.leftDisarmed?.(target) !== true)
+      return watchdog.waitMs;
+    this.#context.log(
+      "warning",
+      `No watchdog will reset ${target}, which was stopped with services running: start the ` +
+        `cluster there, or switch it off and run 'pcs stonith confirm ${target}'`,
+    );
+    return null;
   }
 
   #offer(device: FenceDevice, query: Query): Offer {

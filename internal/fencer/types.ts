@@ -151,6 +151,8 @@ export interface FencerOptions {
   agentInfo: (agent: string, anew?: boolean) => FenceAgentInfo | null;
   /** When this node's watchdog device resets it unless it is fed; null without one. */
   watchdogTimeoutMs: number | null;
+  /** That node has disarmed its watchdog, and its services may still run. */
+  leftDisarmed?: (name: string) => boolean;
   /** The timeout that the device was asked for, where it may have taken another. */
   watchdogAskedMs?: number | undefined;
 }

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { ExitCode } from "../../base/mod.ts";
 import { propertiesOf } from "../../cib/mod.ts";
-import { findNodeState, leftRunning } from "../../controller/mod.ts";
+import { findNodeState, leftRunning, leftWithServices } from "../../controller/mod.ts";
 import {
   checkedWatchdogs,
   type FenceRecord,
@@ -37,6 +37,7 @@ export class FencerRoom {
       agentInfo: options.fenceAgentInfo,
       watchdogTimeoutMs: options.watchdog?.timeoutMs ?? null,
       watchdogAskedMs: options.watchdog?.askedMs,
+      leftDisarmed: (name) => leftWithServices(parts.cib, name),
     });
   }
 

@@ -1,0 +1,25 @@
+<cib crm_feature_set="3.20.0" validate-with="pacemaker-4.0" epoch="1" num_updates="0" admin_epoch="0">
+  <configuration>
+    <crm_config>
+      <cluster_property_set id="cib-bootstrap-options">
+        <nvpair id="option-stonith-watchdog-timeout" name="stonith-watchdog-timeout" value="10"/>
+      </cluster_property_set>
+    </crm_config>
+    <nodes>
+      <node id="1" uname="node1"/>
+      <node id="2" uname="node2"/>
+      <node id="3" uname="node3"/>
+    </nodes>
+    <resources>
+      <primitive id="d1" class="ocf" provider="pacemaker" type="Dummy">
+        <operations>
+          <op id="d1-op0" name="monitor" interval="5s"/>
+        </operations>
+      </primitive>
+    </resources>
+    <constraints>
+      <rsc_location id="loc-d1-node2" rsc="d1" node="node2" score="100"/>
+    </constraints>
+  </configuration>
+  <status/>
+</cib>
