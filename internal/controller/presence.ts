@@ -1,4 +1,5 @@
 /** What the DC records of nodes that come into the ring, or are lost. */
+import { statesOf } from "../cib/mod.ts";
 import { type Element, xpathLiteral } from "../xml/mod.ts";
 import type { CibChange, ClusterNode } from "./dc-types.ts";
 import { leftRunning } from "./left-running.ts";
@@ -59,8 +60,7 @@ export function lostChanges(
 
 /** A member that was let go while services ran there, as in maintenance, and has not joined since. */
 export function leftWithServices(cib: Element, name: string): boolean {
-  const states = cib.first("status")?.elements("node_state") ?? [];
-  const state = states.find((each) => each.get("uname") === name);
+  const [state] = statesOf(cib, name);
   return state?.get("expected") === "down" && isZero(state.get("crmd")) && leftRunning(state);
 }
 
