@@ -6,6 +6,9 @@ import { someOf } from "./words.ts";
 
 const STARTED = /^Engine of node .* started/;
 const QUORUM_LOST = /^Quorum lost /;
+const QUORUM_ACQUIRED = /^Quorum acquired /;
+const ASK_OTHERS =
+  "Outages of that time may be missing: look on another node, or ask all with 'muster incident save'.";
 
 export function engineStartsOf({ lines }: Facts): Line[] {
   return lines.filter(({ text }) => STARTED.test(text));
@@ -38,19 +41,20 @@ export function blindRemarks(facts: Facts, sinceMs: number): string[] {
     facts.lines.some(({ text }) => / drives this node /.test(text))
   )
     return ["A remote node keeps no record of outages: ask on a cluster node."];
-  const times = returnsOf(facts)
-    .filter(({ atMs }) => atMs >= sinceMs)
-    .map(({ atMs }) => stamp(atMs, facts.clock).slice(0, 19));
-  const alone = facts.witnesses === 1 && QUORUM_LOST.test(turnsOf(facts).at(-1)?.text ?? "");
-  const now = alone
-    ? [`${facts.clock.node} has no quorum: other nodes may run what is still away here.`]
-    : [];
-  if (times.length === 0) return now;
-  return [
-    ...now,
-    `${facts.clock.node} was out of the cluster until ${someOf(times.reverse(), 3)}.`,
-    "Outages of that time may be missing: look on another node, or ask all with 'muster incident save'.",
-  ];
+  const turns = turnsOf(facts);
+  // An engine that starts without quorum logs no loss of it.
+  const gains = turns.filter(({ text }) => QUORUM_ACQUIRED.test(text));
+  const ends = returnsOf(facts).map((line) => gains.find(({ atMs }) => atMs >= line.atMs));
+  const times = [...new Set(ends)].flatMap((gain) =>
+    gain !== undefined && gain.atMs >= sinceMs ? stamp(gain.atMs, facts.clock).slice(0, 19) : [],
+  );
+  const { node } = facts.clock;
+  const remarks: string[] = [];
+  if (facts.witnesses === 1 && turns.at(-1) !== gains.at(-1))
+    remarks.push(`${node} has no quorum: other nodes may run what is still away here.`);
+  if (times.length > 0)
+    remarks.push(`${node} was out of the cluster until ${someOf(times.reverse(), 3)}.`);
+  return remarks.length === 0 ? [] : [...remarks, ASK_OTHERS];
 }
 
 /** Whether the first news of a service after `sinceMs` shows that nobody had taken it over. */

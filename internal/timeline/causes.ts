@@ -5,6 +5,7 @@ import type { Gap } from "./gaps.ts";
 import { byTime, type Line } from "./log-lines.ts";
 import type { Loss } from "./losses.ts";
 import { type Operation, operationText } from "./operations.ts";
+import { rejoinedMs } from "./rejoining.ts";
 import { hasGuest } from "./settings.ts";
 import { durationText } from "./words.ts";
 
@@ -31,14 +32,14 @@ export class Causes {
       ...facts.news.map(({ atMs, text }) => ofNews(atMs, text, facts)),
       ...facts.lines.flatMap((line) => ofLine(line, facts) ?? []),
       ...facts.operations.filter(({ phase }) => phase === "failed").map(ofFailure),
-      ...facts.losses.map(ofLoss),
+      ...facts.losses.map((loss) => ofLoss(loss, facts)),
       ...facts.changes.map((change) => ofChange(change, facts)),
     ].sort(byTime);
   }
 
   of(gap: Gap): Cause {
     const { ending } = gap;
-    if (ending.how === "loss") return ofLoss(ending.loss);
+    if (ending.how === "loss") return ofLoss(ending.loss, this.#facts);
     if (ending.how === "unseen") return ofUnseen(gap);
     if (ending.how === "boot") return ofBoot(gap, this.#facts);
     return ending.operation.phase === "failed" ? ofFailure(ending.operation) : this.#ofStop(gap);
@@ -136,7 +137,10 @@ function isRemote(node: string, { settings }: Facts): boolean {
   return agent.split(" ").includes("type=remote") || hasGuest(settings, node);
 }
 
-function ofLoss({ atMs, silentMs, node, text, backMs, remote }: Loss): Cause {
+function ofLoss(loss: Loss, facts: Facts): Cause {
+  const { atMs, silentMs, node, text, remote } = loss;
+  const last = facts.losses.findLast((each) => each.node === node) ?? loss;
+  const backMs = rejoinedMs(last, facts) === null ? null : rejoinedMs(loss, facts);
   const start = howToStart(node, remote === true);
   const noticed = atMs > silentMs ? `; given up after ${durationText(atMs - silentMs)}` : "";
   const state =

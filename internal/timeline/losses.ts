@@ -14,7 +14,7 @@ export interface Loss {
   remote?: boolean;
   /** What ran there and nowhere else: `web`, `db (promoted)`. Older logs do not tell. */
   services?: string[];
-  /** When its engine ran again. */
+  /** When its engine ran again, in the cluster or not. */
   backMs: number | null;
 }
 

@@ -6,6 +6,7 @@ import { decisionItems, fencingText } from "./events.ts";
 import type { Facts } from "./facts.ts";
 import { type Gap, gapsOf } from "./gaps.ts";
 import { byTime } from "./log-lines.ts";
+import { rejoinedMs } from "./rejoining.ts";
 import { hasGuest } from "./settings.ts";
 import type { Absence, Outage } from "./types.ts";
 import { someOf } from "./words.ts";
@@ -102,11 +103,13 @@ function responseOf(episode: Episode, failures: Cause[], facts: Facts): string[]
   return [...new Set(steps.map(({ text }) => text))].filter((text) => !cause.text.endsWith(text));
 }
 
-function fencingRemedy(episode: Episode, { lines }: Facts): string[] {
+function fencingRemedy(episode: Episode, facts: Facts): string[] {
   const { ending } = episode.gaps[0]!;
   if (ending.how !== "loss" || ending.loss.fenced || episode.endMs !== Infinity) return [];
   const { node } = ending.loss;
-  const tried = during(episode, lines).some(({ text }) =>
+  const last = facts.losses.findLast((loss) => loss.node === node) ?? ending.loss;
+  if (rejoinedMs(last, facts) !== null) return [];
+  const tried = during(episode, facts.lines).some(({ text }) =>
     fencingText(text)?.includes(`) of ${node} failed`),
   );
   const confirm = `switch ${node} off by hand and only then 'pcs stonith confirm ${node}'`;

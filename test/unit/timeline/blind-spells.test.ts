@@ -53,7 +53,8 @@ test.each<[string, Said[], string[]]>([
     ["web 10-55"],
   ],
 ])("the files of one node that was out: %s", (_, said, expected) => {
-  const told = timeline(records("a", [...begun, ...said]));
+  const withQuorum = said.flatMap((line) => (line === back ? [back, healed] : [line]));
+  const told = timeline(records("a", [...begun, ...withQuorum]));
   expect(absences(told)).toEqual(expected);
   expect(told.remarks.join()).toContain("a was out of the cluster");
 });
