@@ -17,6 +17,8 @@ interface Logged {
   started: string[];
   /** Its scheduler passed over changed private parameters, and had no rules for a live DC. */
   byFirstRelease: boolean;
+  /** By how much the clock was set back after it. */
+  setBackMs: number;
 }
 
 /** A run as it comes out now. */
@@ -60,12 +62,13 @@ export function decisionsOf(
         outcome: null,
         started: [],
         byFirstRelease: false,
+        setBackMs: 0,
       };
       const replayed = replay(input, logged.byFirstRelease);
       const [started, decided] = [new Set(logged.started), new Set(replayed.decided)];
       const strange = [...started.difference(decided)];
       const absent = logged.outcome === "Complete" ? [...decided.difference(started)] : [];
-      const atMs = Math.round(input.savedMs);
+      const atMs = Math.round(input.savedMs) - logged.setBackMs;
       return [{ ...logged, ...replayed, node, file, atMs, strange, absent }];
     } catch (error) {
       remark(`${file} of ${node} is damaged and left out: ${(error as Error).message}`);
@@ -84,13 +87,13 @@ function loggedRuns(lines: Line[]): Map<string, Logged> {
   const runs = new Map<string, Logged>();
   let current: Logged | null = null;
   let byFirstRelease = true;
-  for (const { text } of lines) {
+  for (const { text, setBackMs = 0 } of lines) {
     if (/^(Operation|Configuration) \S+ (on|by) /.test(text)) byFirstRelease = false;
     if (current !== null && !byFirstRelease) current.byFirstRelease = false;
     if (text.startsWith("Engine of node ")) [current, byFirstRelease] = [null, true];
     const [, run, file = ""] = CALCULATED.exec(text) ?? [];
     if (run !== undefined) {
-      current = { run: Number(run), outcome: null, started: [], byFirstRelease };
+      current = { run: Number(run), outcome: null, started: [], byFirstRelease, setBackMs };
       runs.set(file, current);
     }
     const [, operation, key = "", node = ""] = INITIATING.exec(text) ?? [];

@@ -7,6 +7,8 @@ export interface Line {
   node: string;
   level: string;
   text: string;
+  /** By how much the clock was set back after it; `atMs` allows for that. */
+  setBackMs?: number;
 }
 
 const STAMP = String.raw`^(\w{3}) +(\d+) (\d\d):(\d\d):(\d\d(?:\.\d+)?)`;
@@ -54,7 +56,8 @@ function dated(
       remark(`The clock of ${node} was set back by ${step} or more; earlier times allow for that.`);
     }
     nextMs = ms;
-    lines.push({ atMs: ms - stepsMs, node, level: match[6]!, text: match[7]!.trimEnd() });
+    const [level, text] = [match[6]!, match[7]!.trimEnd()];
+    lines.push({ atMs: ms - stepsMs, node, level, text, setBackMs: stepsMs });
   }
   return lines.reverse();
 }

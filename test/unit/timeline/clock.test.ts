@@ -1,5 +1,7 @@
 import { expect, test } from "bun:test";
-import { BEGIN_MS, logLine, operation, records, type Said, timeline } from "./records.ts";
+import { printXml } from "../../../internal/xml/mod.ts";
+import { paperCluster, service } from "../../harness/paper-cluster.ts";
+import { absences, BEGIN_MS, logLine, operation, records, type Said, timeline } from "./records.ts";
 
 const shared = operation(1, "db_start_0", "a");
 
@@ -43,6 +45,18 @@ test("a clock that was set back keeps the order, and is named", () => {
   );
   expect(events.map(({ text }) => text)).toEqual(["Quorum 1", "Quorum 2"]);
   expect(remarks.join()).toContain("set back by 4m55s");
+});
+
+test("an input from before the clock was set back ends no later outage", () => {
+  const said: Said[] = [
+    operation(290, "db_start_0", "node1"),
+    [300, "Calculated transition 1, saving inputs in /pengine/pe-input-1.zst"],
+    [5, "Quorum acquired (3 members)"],
+    operation(20, "db_stop_0", "node1"),
+  ];
+  const xml = printXml(paperCluster({ resources: service("db") }));
+  const inputs = [{ file: "pe-input-1.zst", savedMs: BEGIN_MS + 300_000, xml }];
+  expect(absences(timeline({ ...records("node1", said), inputs }))).toEqual(["db 20-"]);
 });
 
 test("a node is lost before it joins again, although the ring logs whole seconds", () => {
