@@ -16,6 +16,7 @@ import { localOffset } from "../../internal/host/time-zone.ts";
 import type { NodeClock, Saved } from "../../internal/timeline/mod.ts";
 import { logFile } from "../engine/environment.ts";
 import type { Part } from "./file.ts";
+import { adoptZoneOfLog } from "./log-zone.ts";
 import { logLines, namesIn } from "./logs.ts";
 
 /** Time zones change at full and half hours; logs are kept for a year. */
@@ -26,7 +27,10 @@ const ZONE_DAYS = 400;
 /** What this node knows, secrets included. A document is read when its text is asked for. */
 export async function collectPart(sinceMs: number): Promise<Omit<Part, "node">> {
   const leftOut: string[] = [];
-  const logs = [logFile({ ...readDefaults(), ...process.env }) ?? [], ringLog()].flat();
+  const defaults = readDefaults();
+  const engineLog = logFile({ ...defaults, ...process.env });
+  const logs = [engineLog ?? [], ringLog()].flat();
+  await adoptZoneOfLog(engineLog, defaults["TZ"]);
   const log = (await Promise.all(logs.map((path) => logLines(path, leftOut)))).flat();
   const recent = (all: Saved[]): Saved[] =>
     all.filter((_, i) => (all[i + 1]?.savedMs ?? Infinity) >= sinceMs);

@@ -14,6 +14,21 @@ export const localZone: TimeZone = (epochSeconds) => {
   return ask(epochSeconds);
 };
 
+/** From now on this process goes by that zone; without a name, by the machine's. */
+export function adoptZone(name: string | undefined): void {
+  if (name === undefined) delete process.env["TZ"];
+  else process.env["TZ"] = name;
+  // The C library has an environment of its own.
+  const { dlopen } = require("bun:ffi") as typeof import("bun:ffi");
+  const libc = dlopen("libc.so.6", {
+    setenv: { args: ["ptr", "ptr", "i32"], returns: "i32" },
+    unsetenv: { args: ["ptr"], returns: "i32" },
+  }).symbols;
+  const variable = Buffer.from("TZ\0");
+  if (name === undefined) libc.unsetenv(variable);
+  else libc.setenv(variable, Buffer.from(`${name}\0`), 1);
+}
+
 function openLibc(): TimeZone {
   // Loaded only now: most runs of the tools never come here.
   const { CString, dlopen, ptr, read } = require("bun:ffi") as typeof import("bun:ffi");
