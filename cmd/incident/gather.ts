@@ -10,6 +10,7 @@ import { partFrom } from "./save.ts";
 
 /** How long another node may take to pack its part. */
 const PEER_MS = 60_000;
+const ENGINE_MS = 10_000;
 
 /** With `sinceMs`, of the documents before that time only the last. */
 export async function ownPart(name?: string, sinceMs = 0): Promise<Part> {
@@ -17,9 +18,15 @@ export async function ownPart(name?: string, sinceMs = 0): Promise<Part> {
   return packPart({ ...part, node: name ?? (await ownName(part.log)) });
 }
 
+/** Null when no engine answers here. */
+export async function engineName(): Promise<string | null> {
+  const answer = await callEngine("info", {}, { timeoutMs: ENGINE_MS }).catch(() => null);
+  return answer?.ok === true ? answer.value.nodeName : null;
+}
+
 async function ownName(log: string[]): Promise<string> {
-  const answer = await callEngine("info", {}).catch(() => null);
-  if (answer?.ok === true) return answer.value.nodeName;
+  const name = await engineName();
+  if (name !== null) return name;
   const started = /notice: Engine of node (\S+) /;
   return started.exec(log.findLast((line) => started.test(line)) ?? "")?.[1] ?? hostname();
 }

@@ -3,7 +3,7 @@ import { printable } from "../../internal/base/mod.ts";
 import { eventLines, factsOf, outageLines, timelineOf } from "../../internal/timeline/mod.ts";
 import { errOut, out } from "../io.ts";
 import { IncidentError, partJson, readIncident } from "./file.ts";
-import { allParts, ownPart } from "./gather.ts";
+import { allParts, engineName, ownPart } from "./gather.ts";
 import { replay } from "./replay.ts";
 import { saveIncident } from "./save.ts";
 
@@ -25,6 +25,9 @@ Usage: muster incident COMMAND
 
 In a sandbox 'muster sandbox incident FILE' saves what all its nodes know.
 `;
+
+const NO_ENGINE =
+  "No engine answers here: what happened since it ended is missing. 'muster incident save' asks all nodes.";
 
 const OPTIONS = {
   brief: { type: "boolean" },
@@ -49,6 +52,7 @@ async function showTimeline({ brief, json, hours = "24" }: Options): Promise<voi
   const nowMs = Date.now();
   const sinceMs = nowMs - Number(hours) * 3_600_000;
   const timeline = timelineOf(factsOf([await ownPart(undefined, sinceMs)], nowMs), sinceMs);
+  if ((await engineName()) === null) timeline.remarks.push(NO_ENGINE);
   if (json) return out(`${JSON.stringify(timeline)}\n`);
   print(outageLines(timeline, nowMs));
   if (!brief) print(["", "Timeline", ...eventLines(timeline)]);
