@@ -31,7 +31,8 @@ export function chainOf(working: WorkingSet, resource: Resource): ChainLink[] {
   while (links.length < LINKS_MAX && !met.has(at)) {
     met.add(at);
     const must = colocationsOf(at).find(
-      (one) => one.score >= INFINITY_SCORE && !met.has(lastOf(one.primary)),
+      ({ score, nodeAttribute, primary }) =>
+        score >= INFINITY_SCORE && nodeAttribute === "#uname" && !met.has(lastOf(primary)),
     );
     if (must === undefined) break;
     const next = lastOf(must.primary);

@@ -106,11 +106,18 @@ export function prefer(cib: Element, resource: Resource, node: Node, more: numbe
       .filter((each) => each.get("rsc") === rsc && each.get("node") === node.name);
   const had = replaced(cib).reduce((sum, each) => sum + (Number(each.get("score")) || 0), 0);
   const score = formatScore(had + more);
+  const saysMore = (old: Element) =>
+    old.has("resource-discovery") || (old.get("role") ?? "Started") !== "Started";
+  const lost = replaced(cib)
+    .filter(saysMore)
+    .map(({ id }) => `constraint '${id}' is not needed`);
   return {
+    ...(lost.length > 0 && { first: `if ${lost.join(" and ")}, which this replaces` }),
     command: `pcs constraint location ${rsc} prefers ${node.name}=${score}`,
     apply: (copy) => {
       // A ban stays, so that its removal is advised apart and with a warning.
-      for (const old of replaced(copy.cib)) if (old.get("score") !== "-INFINITY") old.remove();
+      for (const old of replaced(copy.cib))
+        if (old.get("score") !== "-INFINITY" || saysMore(old)) old.remove();
       const id = `location-${rsc}-${node.name}-${score}`;
       section(copy.cib, "constraints").append(
         new Element("rsc_location", { id, rsc, node: node.name, score }),

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { schedule } from "../../../internal/scheduler/mod.ts";
 import { explainResource, explanationText } from "../../../internal/status/mod.ts";
-import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
+import { pairs, paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 function explained(constraints: string): string {
   const cib = paperCluster({
@@ -28,4 +28,23 @@ test("a preference does not replace a ban unannounced", () => {
 test("an id that the upgrade makes up comes with the command that stores it", () => {
   const ban = '<rsc_location id="pcmk__3_10_upgrade-l-1" rsc="g" node="node2" score="-INFINITY"/>';
   expect(explained(ban)).toContain("pcs cluster cib-upgrade");
+});
+
+test("a preference names a constraint that says more, since pcs replaces that", () => {
+  const text = explained(`<rsc_location id="m" rsc="g" node="node1" score="9"/>
+    <rsc_location id="l" rsc="g" node="node2" score="0" resource-discovery="never"/>`);
+  expect(text).toContain(
+    "if constraint 'l' is not needed, which this replaces: 'pcs constraint location g prefers node2=",
+  );
+});
+
+test("a colocation by site is not told as one on a node", () => {
+  const cib = paperCluster({
+    resources: service("a") + service("b"),
+    node: () => pairs("instance_attributes", "site=x"),
+    constraints:
+      '<rsc_colocation id="k" rsc="a" with-rsc="b" node-attribute="site" score="INFINITY"/>',
+  });
+  const { working } = schedule(cib, { ...TIME, explain: true });
+  expect(explainResource(working, "a", null)[0]?.chain).toEqual([]);
 });
