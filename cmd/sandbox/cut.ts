@@ -1,5 +1,5 @@
-import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { nodeRoot, type Sandbox, type SandboxNode } from "./layout.ts";
 
 /**
@@ -16,7 +16,7 @@ export function cut(sandbox: Sandbox, node: SandboxNode, from: SandboxNode[]): v
 
 /** Mends every cut of the sandbox. */
 export function heal(sandbox: Sandbox): void {
-  for (const node of sandbox.nodes) writeFileSync(cutFile(sandbox, node), "");
+  for (const node of sandbox.nodes) setCuts(sandbox, node, []);
 }
 
 export function cutAddresses(sandbox: Sandbox, node: SandboxNode): string[] {
@@ -28,8 +28,13 @@ export function cutAddresses(sandbox: Sandbox, node: SandboxNode): string[] {
 }
 
 function add(sandbox: Sandbox, node: SandboxNode, address: string): void {
-  const all = new Set([...cutAddresses(sandbox, node), address]);
-  writeFileSync(cutFile(sandbox, node), [...all].map((line) => `${line}\n`).join(""));
+  setCuts(sandbox, node, [...new Set([...cutAddresses(sandbox, node), address])]);
+}
+
+export function setCuts(sandbox: Sandbox, node: SandboxNode, addresses: string[]): void {
+  const file = cutFile(sandbox, node);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, addresses.map((line) => `${line}\n`).join(""));
 }
 
 function cutFile(sandbox: Sandbox, node: SandboxNode): string {

@@ -1,5 +1,6 @@
 import { closeSync, existsSync, fstatSync, mkdirSync, openSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { cutAddresses, setCuts } from "./cut.ts";
 import { nodeRoot, type Sandbox, SandboxError, type SandboxNode } from "./layout.ts";
 import { NODE_VARIABLE } from "./node-mark.ts";
 import { isAlive, killNodes, readPidFile } from "./process-table.ts";
@@ -34,9 +35,11 @@ export function isUp(sandbox: Sandbox, node: SandboxNode): boolean {
 export function bootNode(sandbox: Sandbox, node: SandboxNode): void {
   const root = nodeRoot(sandbox, node);
   killNodes(root); // leftovers of a supervisor that was killed alone
-  // As on a machine, /run is empty after a boot.
+  // As on a machine, /run is empty after a boot, and a pulled cable is still out.
+  const cuts = cutAddresses(sandbox, node);
   rmSync(join(root, "run"), { recursive: true, force: true });
   mkdirSync(join(root, "run/muster"), { recursive: true });
+  if (cuts.length > 0) setCuts(sandbox, node, cuts);
   const log = openSync(join(root, "var/log/supervisor.log"), "a");
   const child = Bun.spawn([executable(sandbox), "sandbox", "supervise", node.name], {
     cwd: root,

@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, rmSync, symlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { faces } from "../faces.ts";
+import { heal } from "./cut.ts";
 import { isSandbox } from "./down.ts";
 import {
   loadSandbox,
@@ -27,6 +28,7 @@ export async function up(dir: string, wishes: Wishes, say: (line: string) => voi
     refuseIfOther(old, wishes);
     requireRoom(dir);
     for (const node of old.nodes) cutPower(old, node);
+    heal(old);
     say(`keeping the configuration in ${dir}; 'muster sandbox down' removes it`);
   }
   await refuseIfPortsAreTaken(plan);
