@@ -4,6 +4,13 @@ import type { FenceAgentInfo, FenceDevice } from "./types.ts";
 /** Default number of times that an action is tried. */
 const TRIES = 2;
 
+/** These only listen for a crash dump, or ping: alone they cannot fence a node that is silent. */
+const OBSERVING_AGENTS = ["fence_kdump", "fence_heuristics_ping"];
+
+export function onlyObserves({ agent }: FenceDevice): boolean {
+  return OBSERVING_AGENTS.includes(agent);
+}
+
 /** `pcmk_reboot_action=off` and the like: what the agent is called with for an action. */
 export function agentAction(device: FenceDevice, action: string): string {
   return device.parameters[`pcmk_${parameterWord(action)}_action`] ?? action;

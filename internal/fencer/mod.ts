@@ -5,7 +5,7 @@
  *   const effects = fencer.step(event, now);
  */
 export { levelsFor, readConfiguration } from "./configuration.ts";
-export { hostCheck, inStaticList } from "./device-parameters.ts";
+export { hostCheck, inStaticList, onlyObserves } from "./device-parameters.ts";
 export { Fencer, HUMAN } from "./fencer.ts";
 export { delaysDiffer, meanDelayMs } from "./head-start.ts";
 export { fenceMessage } from "./messages.ts";

@@ -1,7 +1,7 @@
 import type { RuleInput } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { levelsFor, readConfiguration, usableDevices } from "./configuration.ts";
-import { hostCheck, inStaticList } from "./device-parameters.ts";
+import { hostCheck, inStaticList, onlyObserves } from "./device-parameters.ts";
 import { makePlans } from "./plan.ts";
 import { fencesItself, isMeantFor } from "./watchdog.ts";
 
@@ -41,7 +41,13 @@ export function canBeFenced(
     )
     .map(({ id }) => ({ node: "", device: id, verified: true, timeoutMs: 0, required: false }));
   const itself = isNode && fencesItself(configuration.watchdog, target);
-  return makePlans(action, target, levelsFor(configuration, target), offers, "", itself).length > 0;
+  const plans = makePlans(action, target, levelsFor(configuration, target), offers, "", itself);
+  const observers = configuration.clusterDevices.filter(onlyObserves).map(({ id }) => id);
+  return plans
+    .flatMap(({ steps }) => steps)
+    .some(
+      (step) => step.watchdog || step.attempts.some(({ device }) => !observers.includes(device)),
+    );
 }
 
 /** The longest timeout of its watchdog with which a node's daemon runs; Infinity if it needs none. */

@@ -5,6 +5,7 @@ import {
   hostCheck,
   inStaticList,
   levelsFor,
+  onlyObserves,
   readConfiguration,
   WATCHDOG_DEVICE,
 } from "../fencer/mod.ts";
@@ -55,8 +56,10 @@ function target(configuration: Configuration, node: string, usable: FenceDevice[
   const levels = levelsFor(configuration, node).map(({ devices }) => devices);
   const ways = levels.length > 0 ? levels : [...answers.keys()].map((id) => [id]);
   const open = ways.filter((ids) => ids.every((id) => (answers.get(id) ?? "no") !== "no"));
-  if (open.length === 0) return { node, fenceable: "no", devices: [] };
-  const certain = open.some((ids) => ids.every((id) => answers.get(id) === "yes"));
+  const observers = usable.filter(onlyObserves).map(({ id }) => id);
+  const switching = open.filter((ids) => ids.some((id) => !observers.includes(id)));
+  if (switching.length === 0) return { node, fenceable: "no", devices: [] };
+  const certain = switching.some((ids) => ids.every((id) => answers.get(id) === "yes"));
   return { node, fenceable: certain ? "yes" : "unknown", devices: [...new Set(open.flat())] };
 }
 

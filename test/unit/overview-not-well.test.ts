@@ -1,8 +1,9 @@
 /** Every service is up, and yet the first screen must not say that all is well. */
 
-import { expect, test } from "bun:test";
+import { describe, expect, test } from "bun:test";
 import { statesOf } from "../../internal/cib/mod.ts";
 import { factsOf, judge, type Ring } from "../../internal/overview/mod.ts";
+import { whatIf } from "../../internal/pcs/mod.ts";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
 import { setPair } from "../../internal/status/forecast/pairs.ts";
 import type { ClusterCopy } from "../../internal/status/mod.ts";
@@ -154,4 +155,33 @@ test.each([
   const cib = paperCluster({ resources: DEVICE, properties: `have-watchdog=${fed}` });
   const facts = factsOf(unpackStatus(cib, TIME), "node1");
   expect<string>(judge({ ...facts, ring: { ...ringWith(3), flags: [flag] } }).health).toBe(health);
+});
+
+describe("a device that switches nothing off", () => {
+  const device = (id: string, agent: string, settings = ""): string =>
+    `<primitive id="${id}" class="stonith" type="${agent}">${meta(settings)}</primitive>`;
+
+  test.each([
+    ["fence_kdump", "Started", ["w", "p"], true],
+    ["fence_kdump", "Stopped", ["w", "p"], false],
+    ["fence_kdump", "Started", ["w"], false],
+    ["fence_kdump", "Started", [], true],
+    ["fence_kdump", "Stopped", [], false],
+    ["fence_heuristics_ping", "Started", ["w,p"], true],
+    ["fence_heuristics_ping", "Started", ["w"], false],
+  ])("%s, a power switch that is %s, levels %j: %p", async (agent, role, levels, fenceable) => {
+    const resources =
+      service("a") + device("w", agent) + device("p", "fence_test", `target-role=${role}`);
+    const cib = paperCluster({ resources, properties: "" });
+    const topology = cib.first("configuration")!.append(new Element("fencing-topology"));
+    for (const [i, devices] of levels.entries()) {
+      const level = { id: `l${i}`, index: String(i + 1), target: "node1", devices };
+      topology.append(new Element("fencing-level", level));
+    }
+    const { health } = judge(factsOf(unpackStatus(cib, TIME), "node1"));
+    expect(health).toBe(fenceable ? "ok" : "warning");
+    const forecast = await whatIf(cib, { kind: "node-dies", node: "node1" }, TIME);
+    const outage = forecast.ok && forecast.value.outages.find(({ resource }) => resource === "a");
+    expect(outage).toMatchObject({ to: fenceable ? expect.any(String) : null });
+  });
 });
