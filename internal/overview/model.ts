@@ -52,6 +52,7 @@ export const ResourceState = z
     cloned: z.boolean(),
     promotable: z.boolean(),
     managed: z.boolean(),
+    unwatched: z.boolean().optional().describe("It has monitors, and all are disabled"),
     disabled: z.boolean(),
     disabledBy: z.string().optional().describe("Itself, or the parent that has to be enabled"),
     keptUnpromoted: z.boolean().optional().describe("Only its promotion is disabled"),

@@ -36,6 +36,11 @@ export function* ofResource(facts: Facts, resource: ResourceState): Generator<Fi
     failure && `${failure.node}, ${failure.action}: ${failure.reason || failure.result}`;
   if (kind !== null)
     yield finding(kind, id, blamed ? [nounOf(resource), "cleanup", id] : [], detail);
+  if (resource.unwatched && resource.managed && instances.length > 0) {
+    // pcs has no `manage` for a fence device.
+    const command = nounOf(resource) === "resource" ? ["resource", "manage", id, "--monitor"] : [];
+    yield finding("unwatched", id, command);
+  }
   if (resource.managed || facts.maintenance || kind === "blocked") return;
   const byNode = facts.nodes.some(
     (node) => node.maintenance && instances.some((each) => each.node === node.name),

@@ -1,5 +1,12 @@
 import { addScores, withoutInstance } from "../base/mod.ts";
-import { type Node, parseRole, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
+import {
+  configuredOps,
+  type Node,
+  parseRole,
+  type Resource,
+  Role,
+  type WorkingSet,
+} from "../scheduler/mod.ts";
 import { agentName, displayedRole, failCount, isDisabled, primitivesOf } from "../status/mod.ts";
 import type { Instance, ResourceState } from "./model.ts";
 
@@ -62,6 +69,7 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     cloned: parents.some((parent) => parent.clone !== null || parent.isBundle),
     promotable,
     managed: copies.every((copy) => copy.managed),
+    unwatched: isUnwatched(first),
     disabled: disabled !== undefined,
     disabledBy: disabled && withoutInstance(disabled.id),
     keptUnpromoted: promotable && parseRole(first.meta.get("target-role")) === Role.unpromoted,
@@ -76,6 +84,13 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     instances,
     failCounts: failCounts(working, first.unique ? copies : [first]),
   };
+}
+
+function isUnwatched(primitive: Resource): boolean {
+  const monitors = configuredOps(primitive).filter(
+    ({ name, intervalMs }) => name === "monitor" && intervalMs > 0,
+  );
+  return monitors.length > 0 && !monitors.some(({ enabled }) => enabled);
 }
 
 /** The instances of a unique clone are counted apart, and added up here. */

@@ -214,6 +214,12 @@ export const FINDINGS = {
     "{0} failed, and the cluster ignores that",
     "It may still be down. Check it, then clean up.",
   ],
+  unwatched: [
+    "warning",
+    "resource",
+    "The monitors of {0} are disabled",
+    "Nobody would notice if it failed. Enable them again.",
+  ],
   "failed-before": [
     "warning",
     "resource",

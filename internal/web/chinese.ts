@@ -182,6 +182,9 @@ export const CHINESE = {
   "{0} is on standby": "{0} 处于待机状态",
   "Nothing starts there until you end it.": "结束待机之前，不会在其上启动资源。",
   "{0} is in maintenance": "{0} 正在维护",
+  "The monitors of {0} are disabled": "{0} 的监控已禁用",
+  "Nobody would notice if it failed. Enable them again.":
+    "即使它发生故障也无人察觉。请重新启用监控。",
   "{0} is unmanaged": "{0} 未受管理",
 
   // Overview

@@ -185,3 +185,15 @@ describe("a device that switches nothing off", () => {
     expect(outage).toMatchObject({ to: fenceable ? expect.any(String) : null });
   });
 });
+
+test.each([
+  ["false", true, "warning unwatched"],
+  ["false", false, "ok unmanaged"],
+  ["true", true, "ok"],
+])("a monitor with enabled=%s, managed: %p", (enabled, managed, told) => {
+  const event = ({ cib }: ClusterCopy): void => {
+    cib.byId("a-monitor")!.set("enabled", enabled);
+    setPair(cib.byId("a")!, "meta_attributes", "is-managed", String(managed));
+  };
+  expect(kinds(service("a"), { event })).toBe(told);
+});

@@ -93,7 +93,10 @@ const Actions: FC<{ id: string; first: ResourceState }> = ({ id, first }) => {
         <Action label="Disable" command={[noun, "disable", configured]} />
       )}
       {!first.managed && noun === "resource" && (
-        <Action label="Manage" command={[noun, "manage", configured]} />
+        <Action
+          label="Manage"
+          command={[noun, "manage", configured, ...(first.unwatched ? ["--monitor"] : [])]}
+        />
       )}
       <Action label="Clean up" command={[noun, "cleanup", id]} />
     </div>
