@@ -1,6 +1,6 @@
 import { isTrue } from "../base/mod.ts";
 import { evaluateDate, statesOf } from "../cib/mod.ts";
-import type { Node, WorkingSet } from "../scheduler/mod.ts";
+import { type Node, type WorkingSet, wouldFence } from "../scheduler/mod.ts";
 import { connectivityFaults, nodeHealth, transientPair } from "../status/mod.ts";
 import { fenceTargets } from "./fence-targets.ts";
 import type { Facts, NodeState } from "./model.ts";
@@ -69,6 +69,7 @@ function nodeState(working: WorkingSet, node: Node): NodeState {
     name,
     type: typeOf(node),
     state: stateOf(node),
+    spared: node.unclean && !wouldFence(working, node),
     standby,
     standbyUntil: standbyUntil(working, node),
     healthy: nodeHealth(working, node) > 0,

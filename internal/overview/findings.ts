@@ -137,6 +137,8 @@ function ofNode(facts: Facts, node: NodeState): Finding[] {
   if (state === "maintenance") return [finding(state, name, ["node", "unmaintenance", name])];
   if (state === "offline" && type !== "member") return [finding("disconnected", name)];
   if (state === "offline") return [finding(state, name, ["cluster", "start", name])];
+  // Not even an old failure may lead to switching it off: it can be on the side that has the quorum.
+  if (node.spared) return [finding("unclean-spared", name)];
   const last = facts.fencing.history.find(
     (each) => each.target === name && each.state !== "pending",
   );

@@ -10,6 +10,7 @@ export const NodeState = z
     name: z.string(),
     type: z.enum(["member", "remote", "guest", "bundle"]),
     state: z.enum(["online", "standby", "maintenance", "joining", "leaving", "offline", "unclean"]),
+    spared: z.boolean().optional().describe("Unclean, and the cluster may not fence it now"),
     standby: z.boolean(),
     standbyUntil: z
       .enum(["reboot", "cleanup"])

@@ -13,6 +13,7 @@ export function withinSight(facts: Facts): Facts {
   return {
     ...facts,
     invalid: [],
+    nodes: facts.nodes.map((each) => ({ ...each, spared: each.spared && !facts.quorate })),
     resources: resources.map((each) => (each.orphaned ? knownByHistory(each) : each)),
     fencing: mayHideDevice ? withHiddenDevice(fencing) : fencing,
   };

@@ -25,6 +25,12 @@ export const FINDINGS = {
     "Its services wait. Repair the fence device, or switch the node off by hand and only then confirm it.",
   ],
   unclean: ["critical", "node", "{0} is unclean", "Its services move as soon as it is fenced."],
+  "unclean-spared": [
+    "critical",
+    "node",
+    "{0} is unclean, and the cluster may not fence it now",
+    "It may still run its services. Fencing takes the quorum, a device and a managed resource.",
+  ],
   "no-device": [
     "critical",
     "fencing",

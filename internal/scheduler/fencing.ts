@@ -62,6 +62,11 @@ export function scheduleFencingAndShutdowns(ws: WorkingSet): void {
   for (let i = before.length - 1; i >= 0; i--) linkActions(before[i]!, dcDown, O.ordered);
 }
 
+/** Whether the node is fenced when it is unclean. */
+export function wouldFence(ws: WorkingSet, node: Node): boolean {
+  return ws.resources.some(anyManaged) && canFence(ws, node);
+}
+
 function anyManaged(resource: Resource): boolean {
   return resource.managed || resource.children.some(anyManaged);
 }

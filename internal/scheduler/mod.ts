@@ -7,6 +7,7 @@ export type * from "./constraint.ts";
 export { unpackConstraints } from "./constraints/unpack.ts";
 export { digestOf, digestParameters } from "./digests.ts";
 export { priorityLeadMs } from "./fence-node.ts";
+export { wouldFence } from "./fencing.ts";
 export { compareNumeric } from "./natural-order.ts";
 export { Node } from "./node.ts";
 export { NodeSet, NodeTable, nodesByHash } from "./node-table.ts";

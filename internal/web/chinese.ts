@@ -88,6 +88,9 @@ export const CHINESE = {
     "其服务正在等待。请修复隔离设备；或先手动断电，之后才可确认。",
   "{0} is unclean": "{0} 状态不明",
   "Its services move as soon as it is fenced.": "隔离完成后，其服务将立即转移。",
+  "{0} is unclean, and the cluster may not fence it now": "{0} 状态不明，而集群目前不能隔离它",
+  "It may still run its services. Fencing takes the quorum, a device and a managed resource.":
+    "其服务可能仍在运行。隔离需要法定票数、隔离设备和至少一个受管理的资源。",
   "Fencing is on, but there is no fence device": "已启用隔离，但没有隔离设备",
   "Nothing starts until you create one with pcs stonith create.":
     "用 pcs stonith create 创建设备之前，资源不会启动。",

@@ -197,3 +197,29 @@ test.each([
   };
   expect(kinds(service("a"), { event })).toBe(told);
 });
+
+test.each([
+  ["nothing", (): void => {}, "critical unclean"],
+  [
+    "no quorum",
+    ({ cib }: ClusterCopy): void => void cib.set("have-quorum", "0"),
+    "critical no-quorum unclean-spared",
+  ],
+  [
+    "maintenance mode",
+    ({ cib }: ClusterCopy): void =>
+      void setPair(
+        cib.descendants("crm_config")[0]!,
+        "cluster_property_set",
+        "maintenance-mode",
+        "true",
+      ),
+    "critical unclean-spared maintenance-mode",
+  ],
+])("what holds back the fencing of a lost node: %s", (_, hinder, told) => {
+  const event = (copy: ClusterCopy): void => {
+    copy.loseNode("node3");
+    hinder(copy);
+  };
+  expect(kinds(service("a"), { event })).toBe(told);
+});
