@@ -67,7 +67,9 @@ export const ResourceState = z
     cloneNodeMax: z.number().optional(),
     promotedMax: z.number().optional(),
     ofReplica: z.boolean().describe("A container, address or connection that its bundle makes"),
-    serving: z.boolean().describe("An instance is started; of a promotable clone, promoted"),
+    serving: z
+      .boolean()
+      .describe("An instance is started; of a promotable clone, promoted unless promoted-max is 0"),
     instances: z.array(Instance),
     failCounts: z.record(z.string(), z.number()).describe("By node; 1000000 is INFINITY"),
   })

@@ -18,6 +18,11 @@ export function* ofInstances({ nodes }: Facts, resource: ResourceState): Generat
   const hosts = nodes.filter(({ state, type }) => state === "online" && type === "member");
   if (serving > 0 && instances.length < Math.min(cloneMax ?? 0, hosts.length * cloneNodeMax))
     yield finding("instances-stopped", id);
+  const promotions = Math.min(
+    resource.promotedMax ?? 0,
+    new Set(instances.map(({ node }) => node)).size,
+  );
+  if (serving > 0 && serving < promotions) yield finding("promotions-missing", id);
 }
 
 export function* ofResource(facts: Facts, resource: ResourceState): Generator<Finding> {

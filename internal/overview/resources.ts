@@ -58,6 +58,7 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
   );
   const { clone, promotable } = first.top();
   const disabled = disablerOf(first, parents);
+  const neverPromoted = promotable && clone?.promotedMax === 0;
   return {
     id,
     agent: agentName(first),
@@ -80,7 +81,7 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     cloneNodeMax: clone?.nodeMax,
     promotedMax: promotable ? clone?.promotedMax : undefined,
     ofReplica: first.parent?.isBundle === true,
-    serving: instances.some(serves),
+    serving: instances.some((each) => serves(each) || (neverPromoted && isSteady(each.state))),
     instances,
     failCounts: failCounts(working, first.unique ? copies : [first]),
   };

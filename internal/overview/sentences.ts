@@ -264,6 +264,12 @@ export const FINDINGS = {
     "Some instances of {0} are stopped",
     "Its page says why.",
   ],
+  "promotions-missing": [
+    "notice",
+    "resource",
+    "{0} is promoted on fewer nodes than promoted-max allows",
+    "Its page says why.",
+  ],
   moved: [
     "notice",
     "resource",

@@ -106,6 +106,8 @@ export const CHINESE = {
   "Repair the cause, then clean up.": "请排除故障，然后清理。",
   "{0} is not running": "{0} 未运行",
   "Its page says why.": "原因见该资源的页面。",
+  "{0} is promoted on fewer nodes than promoted-max allows":
+    "{0} 的主实例少于 promoted-max 允许的数量",
   "{0} is promoted nowhere": "{0} 没有主实例",
   "The ACLs hide the cluster's state from you": "ACL 不允许您查看集群状态",
   "Ask for a role that may read the nodes and the status.": "请申请可读取节点和状态的角色。",

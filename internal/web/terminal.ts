@@ -1,6 +1,6 @@
 import { styleText } from "node:util";
 import { printable } from "../base/mod.ts";
-import type { Finding, Overview, ResourceState } from "../overview/mod.ts";
+import { FINDINGS, type Finding, type Overview, type ResourceState } from "../overview/mod.ts";
 import { commandLine } from "./command-line.ts";
 import {
   counts,
@@ -62,8 +62,8 @@ function more(count: number): Cell[][] {
     : [];
 }
 
-function findingLines({ kind, subject, severity, text, detail, next, command }: Finding): Cell[][] {
-  const pointsToPage = ["not-running", "not-promoted", "instances-stopped"].includes(kind);
+function findingLines({ subject, severity, text, detail, next, command }: Finding): Cell[][] {
+  const pointsToPage = next === FINDINGS["not-running"][3];
   return [
     [{ text: `* ${text}`, tone: severity }, { text: detail && ` (${detail})` }],
     [{ text: `  ${pointsToPage ? commandLine(["resource", "explain", subject]) : next}` }],

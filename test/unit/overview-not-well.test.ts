@@ -223,3 +223,17 @@ test.each([
   };
   expect(kinds(service("a"), { event })).toBe(told);
 });
+
+test.each([
+  [0, "", "ok"],
+  [1, "", "ok"],
+  [2, "", "ok"],
+  [2, "node2 node3", "ok promotions-missing"],
+  [1, "node1 node2 node3", "critical not-promoted"],
+])("promoted-max=%d, and no promotion on %j: %s", (most, banned, told) => {
+  const constraints = (banned.match(/\S+/g) ?? [])
+    .map((n) => `<rsc_location id="${n}-l" rsc="k" role="Promoted" node="${n}" score="-INFINITY"/>`)
+    .join("");
+  const node = (): string => pairs("instance_attributes", "master-a=10");
+  expect(kinds(clone(`promotable=true promoted-max=${most}`), { constraints, node })).toBe(told);
+});
