@@ -35,6 +35,7 @@ export function factsOf(working: WorkingSet, seenFrom: string): Facts {
     dc: working.dcNode?.name ?? null,
     quorate: working.haveQuorum,
     maintenance: working.config.maintenanceMode,
+    stopAll: working.config.stopAll,
     nodes: working.nodes.map((node) => nodeState(working, node)),
     resources,
     invalid: invalidResources(working),

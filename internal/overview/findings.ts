@@ -24,6 +24,7 @@ function* ofCluster(facts: Facts): Generator<Finding> {
   if (facts.dc === null) yield finding("no-dc");
   if (facts.maintenance)
     yield finding("maintenance-mode", "", ["property", "set", "maintenance-mode=false"]);
+  if (facts.stopAll) yield finding("stop-all", "", ["property", "set", "stop-all-resources=false"]);
   yield* ofVotes(facts);
   if (facts.fencing.watchdog && facts.ring?.flags.includes("2Node")) yield finding("watchdog-pair");
   yield* ofFencing(facts);

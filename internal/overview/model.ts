@@ -171,6 +171,7 @@ export const Overview = z
     dc: z.string().nullable(),
     quorate: z.boolean(),
     maintenance: z.boolean(),
+    stopAll: z.boolean().optional().describe("The property stop-all-resources"),
     health: z.enum(["ok", "warning", "critical"]),
     findings: z.array(Finding).describe("The gravest first"),
     nodes: z.array(NodeState),

@@ -39,7 +39,7 @@ export function* ofResource(facts: Facts, resource: ResourceState): Generator<Fi
     trouble === "not-running" && hasServingTwin(facts, resource) ? "idle-replica" : trouble;
   const detail =
     failure && `${failure.node}, ${failure.action}: ${failure.reason || failure.result}`;
-  if (kind !== null)
+  if (kind !== null && !(kind === "not-running" && facts.stopAll))
     yield finding(kind, id, blamed ? [nounOf(resource), "cleanup", id] : [], detail);
   if (resource.unwatched && resource.managed && instances.length > 0) {
     // pcs has no `manage` for a fence device.

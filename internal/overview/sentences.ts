@@ -79,6 +79,12 @@ export const FINDINGS = {
     "{0} is ignored, because its configuration is invalid",
     "Run crm_verify -LV to see why.",
   ],
+  "stop-all": [
+    "critical",
+    "cluster",
+    "The property stop-all-resources is on",
+    "Nothing starts until you turn it off.",
+  ],
   "not-running": ["critical", "resource", "{0} is not running", "Its page says why."],
   "not-promoted": ["critical", "resource", "{0} is promoted nowhere", "Its page says why."],
   hidden: [

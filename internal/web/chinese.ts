@@ -104,6 +104,8 @@ export const CHINESE = {
   "If it does not come back, repair the cause and clean up.": "若未自行恢复，请排除故障并清理。",
   "{0} is not running after a failure": "{0} 故障后未运行",
   "Repair the cause, then clean up.": "请排除故障，然后清理。",
+  "The property stop-all-resources is on": "属性 stop-all-resources 已开启",
+  "Nothing starts until you turn it off.": "关闭它之前，资源不会启动。",
   "{0} is not running": "{0} 未运行",
   "Its page says why.": "原因见该资源的页面。",
   "{0} is promoted on fewer nodes than promoted-max allows":

@@ -237,3 +237,11 @@ test.each([
   const node = (): string => pairs("instance_attributes", "master-a=10");
   expect(kinds(clone(`promotable=true promoted-max=${most}`), { constraints, node })).toBe(told);
 });
+
+test("stop-all-resources is named once, in the place of each resource", () => {
+  const resources = service("a") + service("b") + DEVICE;
+  const cib = paperCluster({ resources, properties: "stop-all-resources=true" });
+  expect(judge(factsOf(unpackStatus(cib, TIME), "node1")).findings).toMatchObject([
+    { severity: "critical", command: ["property", "set", "stop-all-resources=false"] },
+  ]);
+});
