@@ -5,8 +5,8 @@ import { serves } from "./resources.ts";
 interface Tally {
   /** Where it served last. */
   nodes: string[];
-  /** Since when it should serve and does not. */
-  awaySince: number | null;
+  /** When it was last seen out of service, if it still is. */
+  awayAtMs: number | null;
   failovers: number;
   outages: number;
   outageMs: number;
@@ -24,8 +24,7 @@ export class Outages {
       return;
     }
     // What happens while this node is out is not known here.
-    for (const tally of this.#tallies.values())
-      Object.assign(tally, { nodes: [], awaySince: null });
+    for (const tally of this.#tallies.values()) Object.assign(tally, { nodes: [], awayAtMs: null });
   }
 
   metrics(): string {
@@ -40,7 +39,7 @@ export class Outages {
       counter("outages", "Times that it was seen out of service", (tally) => tally.outages) +
       counter(
         "outage_seconds",
-        "Length of the outages that have ended",
+        "Time that it was seen out of service",
         (tally) => Math.round(tally.outageMs) / 1000,
       )
     );
@@ -48,19 +47,20 @@ export class Outages {
 }
 
 function counted(before: Tally | undefined, resource: ResourceState, nowMs: number): Tally {
-  const tally = before ?? { nodes: [], awaySince: null, failovers: 0, outages: 0, outageMs: 0 };
+  const tally = before ?? { nodes: [], awayAtMs: null, failovers: 0, outages: 0, outageMs: 0 };
   const hasServed = tally.nodes.length > 0;
+  const outageMs = tally.outageMs + nowMs - (tally.awayAtMs ?? nowMs);
   if (!resource.serving && !resource.disabled) {
-    const begins = hasServed && tally.awaySince === null;
-    return begins ? { ...tally, awaySince: nowMs, outages: tally.outages + 1 } : tally;
+    const outages = tally.outages + Number(tally.awayAtMs === null);
+    return hasServed ? { ...tally, awayAtMs: nowMs, outages, outageMs } : tally;
   }
   const nodes = resource.instances.filter(serves).map(({ node }) => node);
   const moved = hasServed && resource.serving && !nodes.some((node) => tally.nodes.includes(node));
   return {
     nodes,
-    awaySince: null,
+    awayAtMs: null,
     failovers: tally.failovers + Number(moved),
     outages: tally.outages,
-    outageMs: tally.outageMs + nowMs - (tally.awaySince ?? nowMs),
+    outageMs,
   };
 }

@@ -166,3 +166,14 @@ test.each<[string, [string, Fenced["state"]][]]>([
       .join(),
   ).toBe(kinds);
 });
+
+test("an outage is counted while it lasts, and the count never falls", () => {
+  const outages = new Outages();
+  const seconds = (): string | undefined => /seconds_total\{.*\} (.*)/.exec(outages.metrics())?.[1];
+  outages.see(judge(having({})), 0);
+  for (const nowMs of [1_000, 61_000]) outages.see(judge(having(DOWN)), nowMs);
+  expect(seconds()).toBe("60");
+  outages.see(judge(noFacts("stopped", "node1")), 70_000);
+  outages.see(judge(having({})), 90_000);
+  expect(seconds()).toBe("60");
+});
