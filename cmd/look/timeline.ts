@@ -6,6 +6,21 @@ import { runTool } from "../pcs/tools.ts";
 import { readCib, required } from "./cluster.ts";
 import { callersSight } from "./sight.ts";
 
+/** The beginnings of lines that name only nodes. What follows may name a resource, or quote an agent. */
+const ABOUT_NODES = [
+  /^A new membership \([\w.]+\) was formed[\w .:]*/,
+  /^Engine of node \S+ \(\d+\) \w+/,
+  /^Quorum (acquired|lost)( \(\d+ members?\))?/,
+  /^Designated Controller is \S+/,
+  /^Lost \S+: \w+ is gone/,
+  /^Node \S+ state is now \w+/,
+  /^(Connected|No connection|Lost connection) to remote node [^\s:]+/,
+  /^(Cluster|Remote) node \S+ will be fenced/,
+  /^Requesting fencing \(\w+\) of node \S+/,
+  /^\S+ wants to (reboot|off|on) [^\s,]+/,
+  /^(reboot|off|on) of \S+ (by (\S+|a human) )?for \S+ (succeeded|failed)/,
+];
+
 export async function timeline(hours: number): Promise<Timeline> {
   const done = await runTool(
     ["incident", "timeline", "--json", "--hours", String(hours)],
@@ -38,11 +53,12 @@ export function visiblePart({ outages, events }: Timeline, cib: Element): Timeli
         ? []
         : { atMs: outage.atMs, absences, cause: "", response: [], remedy: [] };
     }),
-    // An agent may print its parameters, and one word such as "fencing" gives its line that kind.
-    events: events.filter(
-      ({ kind, text }) =>
-        (kind === "node" || kind === "fencing") && !text.includes(" error output "),
-    ),
+    events: events.flatMap((event) => {
+      const text = ABOUT_NODES.map((form) => form.exec(event.text)?.[0]).find(Boolean);
+      return text === undefined || !["node", "fencing"].includes(event.kind)
+        ? []
+        : { ...event, text };
+    }),
     remarks: ["Causes and changes are left out, because the ACLs hide a part of the CIB from you."],
   };
 }

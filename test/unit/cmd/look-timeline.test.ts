@@ -45,3 +45,20 @@ test("who sees a part of the CIB gets no agent's output, whatever words it has",
   const { events } = visiblePart(whole, new Element("cib"));
   expect(events.map(({ text }) => text)).toEqual([lines[0]!.text]);
 });
+
+test("nor the name of a resource in a line about a node or fencing", () => {
+  const lines = [
+    "Cluster node node2 will be fenced: payroll failed there",
+    "payroll requires fencing but fencing is disabled",
+    "Unfencing node node2 because the definition of payroll changed",
+    "off of node2 by node1 for tool.1 failed: payroll timed out",
+    "Lost node2: node is gone",
+  ].map((text) => ({ atMs: 1, node: "node1", level: "notice", text }));
+  const facts: Partial<Facts> = { lines, changes: [], news: [], decisions: [] };
+  const whole = { ...timelineOf(0), events: eventsOf(facts as Facts) };
+  expect(visiblePart(whole, new Element("cib")).events.map(({ text }) => text)).toEqual([
+    "Cluster node node2 will be fenced",
+    "off of node2 by node1 for tool.1 failed",
+    "Lost node2: node is gone",
+  ]);
+});
