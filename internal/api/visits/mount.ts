@@ -45,6 +45,9 @@ export function mountSite(
           : Response.json(problem, { status: problem.status });
       }
     });
+    // The target of a form stays in the browser's address bar, and gets bookmarked.
+    if (path in pageRoutes && !route.dialect.methods.includes("GET"))
+      app.get(path, (context) => context.redirect("/", 303));
   }
 }
 

@@ -298,6 +298,14 @@ test("a key for retries belongs to one user and one command, until too many foll
 });
 
 describe("the page", () => {
+  test.each(["/ui/login", "/ui/logout", "/ui/dry-run", "/ui/do"])(
+    "a bookmark of the form's target %s leads to the first screen",
+    async (path) => {
+      const answer = await get(`${path}?command=node+standby`, as("ann"));
+      expect([answer.status, answer.headers.get("location"), asked]).toEqual([303, "/", []]);
+    },
+  );
+
   test("shows names and agent output full of markup as text", async () => {
     const text = `"'></title></pre><script>x()</script><img src=x onerror=x()>`;
     facts = madeUpFacts(text);
