@@ -64,6 +64,7 @@ export async function* follow(
     env: { ...process.env, ...environment },
     stdin: "pipe",
     signal,
+    killSignal: "SIGKILL",
   });
   let rest = "";
   for await (const text of child.stdout.pipeThrough(new TextDecoderStream())) {

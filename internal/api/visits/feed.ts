@@ -5,6 +5,8 @@ import type { Identity } from "../identity.ts";
 import type { PcsdWorld } from "../world.ts";
 
 const RESTART_MS = 1_000;
+/** The process speaks every few seconds, and within 20 s even when the engine and the ring do not. */
+const SILENCE_MS = 60_000;
 
 /** The cluster as one user may see it, kept up to date by one process for all that user's watchers. */
 export class Feed {
@@ -19,9 +21,9 @@ export class Feed {
   #count = 0;
   #overview: Overview | null = null;
 
-  constructor(world: PcsdWorld, who: Identity) {
+  constructor(world: PcsdWorld, who: Identity, silenceMs: number = SILENCE_MS) {
     this.#name = world.uuid().slice(0, 8);
-    void this.#follow(world, who);
+    void this.#follow(world, who, silenceMs);
   }
 
   get lastId(): string {
@@ -50,19 +52,28 @@ export class Feed {
     return `id: ${this.lastId}\nevent: ${name}\ndata: ${JSON.stringify(data)}\n\n`;
   }
 
-  async #follow(world: PcsdWorld, who: Identity): Promise<void> {
-    const { signal } = this.#ending;
-    while (!signal.aborted) {
+  async #follow(world: PcsdWorld, who: Identity, silenceMs: number): Promise<void> {
+    // An old "all is well" must not stand.
+    const seeSilence = (): void =>
+      this.#see(judge(noFacts("silent", this.#overview?.seenFrom ?? "this node")), world.nowMs());
+    while (!this.#ending.signal.aborted) {
       const before = this.#overview;
+      const hung = new AbortController();
+      const deadline = setTimeout(() => {
+        seeSilence();
+        hung.abort();
+      }, silenceMs).unref();
       try {
-        for await (const line of world.follow(callerEnvironment(who), signal))
+        const signal = AbortSignal.any([this.#ending.signal, hung.signal]);
+        for await (const line of world.follow(callerEnvironment(who), signal)) {
+          deadline.refresh();
           this.#see(JSON.parse(line), world.nowMs());
+        }
       } catch (error) {
         world.log.write("error", `cannot follow the cluster: ${(error as Error).message}`);
       }
-      // An old "all is well" must not stand.
-      if (this.#overview === before)
-        this.#see(judge(noFacts("silent", before?.seenFrom ?? "this node")), world.nowMs());
+      clearTimeout(deadline);
+      if (this.#overview === before) seeSilence();
       await Bun.sleep(RESTART_MS);
     }
   }
