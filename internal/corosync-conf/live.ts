@@ -17,6 +17,9 @@ const FIXED: Record<string, string[]> = {
   system: ["sched_rr", "priority", "move_to_root_cgroup", "state_dir"],
 };
 
+/** Only knet has these. They wait with the transport, or a file for udpu would lay a knet ring open. */
+const ENCRYPTION = ["crypto_cipher", "crypto_hash", "secauth"];
+
 /** Those that are read once for each link, when it is made. */
 const FIXED_OF_LINK: Record<string, keyof LinkSettings> = {
   mcastport: "port",
@@ -88,14 +91,20 @@ function sectionsAt(parents: ConfSection[], [name, ...rest]: string[]): ConfSect
 
 /** Puts the running values of fixed options into a reloaded file; the keys that had differed. */
 export function keepFixed(next: ConfSection, running: ConfSection): string[] {
-  return Object.entries(FIXED).flatMap(([section, names]) =>
+  const isKnet = (root: ConfSection) =>
+    (lastValue(root, "totem", "transport") ?? "knet") === "knet";
+  const switches = isKnet(next) !== isKnet(running);
+  const keep = (section: string, names: string[]): string[] =>
     names.flatMap((name) => {
       const value = lastValue(running, section, name);
       if (value === lastValue(next, section, name)) return [];
       setKey(next, `${section}.${name}`, value);
       return [`${section}.${name}`];
-    }),
-  );
+    });
+  return [
+    ...Object.entries(FIXED).flatMap(([section, names]) => keep(section, names)),
+    ...keep("totem", switches ? ENCRYPTION : []),
+  ];
 }
 
 /** The same for the links that stay; `settings` is what `next` meant before this call. */
