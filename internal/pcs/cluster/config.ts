@@ -42,7 +42,8 @@ export async function configUpdate(
   argv: string[],
   options: Options,
 ): Promise<void> {
-  options.allowOnly(["--corosync_conf"]);
+  options.allowOnly(["--corosync_conf", "--skip-offline"]);
+  const skipOffline = options.has("--skip-offline");
   const groups = groupByKeywords(argv, ["transport", "compression", "crypto", "totem"]);
   const [transport, compression, crypto, totem] = [
     keyValues(groups.flat("transport")),
@@ -66,11 +67,11 @@ export async function configUpdate(
   );
   if (needsRestart && context.env.corosyncConf.live) {
     const { requireStopped } = await import("../nodes/stopped.ts");
-    await requireStopped(context, false);
+    await requireStopped(context, skipOffline);
   }
   setTotem(conf, totem);
   setTransport(conf, transport, compression, crypto);
-  await writeCorosyncConf(context, conf);
+  await writeCorosyncConf(context, conf, skipOffline);
 }
 
 function unsupportedTransport(transport: string): Report {
@@ -86,7 +87,7 @@ export async function uuidGenerate(
   argv: string[],
   options: Options,
 ): Promise<void> {
-  options.allowOnly(["--force", "--corosync_conf"]);
+  options.allowOnly(["--force", "--corosync_conf", "--skip-offline"]);
   if (argv.length > 0) throw new CommandLineError();
   const conf = await readCorosyncConf(context);
   if (lastValue(conf, "totem", "cluster_uuid") !== null) {
@@ -95,7 +96,7 @@ export async function uuidGenerate(
     context.report.stopOnErrors();
   }
   setUuid(conf, context);
-  await writeCorosyncConf(context, conf);
+  await writeCorosyncConf(context, conf, options.has("--skip-offline"));
 }
 
 /** A new random name for the cluster, 32 hexadecimal digits. */

@@ -12,7 +12,7 @@ export async function requireStartable(context: PcsContext, changed: ConfSection
   context.report.stopOnErrors();
 }
 
-function whyNoStart(conf: ConfSection): string | null {
+export function whyNoStart(conf: ConfSection): string | null {
   const read = readConf(conf);
   return read.ok ? unsupportedLink(read.value) : read.error.message;
 }

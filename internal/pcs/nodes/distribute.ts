@@ -1,9 +1,9 @@
-import { type ConfSection, printConf } from "../../corosync-conf/mod.ts";
+import { type ConfSection, parseConf, printConf } from "../../corosync-conf/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
 import { explainFailure } from "./access.ts";
-import { requireStartable } from "./check-change.ts";
+import { requireStartable, whyNoStart } from "./check-change.ts";
 import { askAll, onAll, reachable, reportOffline, type Target } from "./everywhere.ts";
 import { parse } from "./files.ts";
 import { memberNames, namesIn } from "./members.ts";
@@ -75,6 +75,9 @@ export async function clusterSync(
   const nodes = await memberNames(context);
   const text = await context.env.corosyncConf.read();
   if (!text.ok) context.die(`Unable to read corosync.conf: ${text.error}`);
+  const parsed = parseConf(text.value);
+  const why = parsed.ok ? whyNoStart(parsed.value) : parsed.error.message;
+  if (why !== null) context.report.warning(`Corosync would not start with this file: ${why}`);
   await onAll(
     context,
     nodes,

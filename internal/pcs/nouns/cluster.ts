@@ -46,7 +46,8 @@ const config: Route = {
         {
           synopsis:
             "config update [transport <option>=<value>...] [compression <option>=<value>...] " +
-            "[crypto <option>=<value>...] [totem <option>=<value>...] [--corosync_conf <path>]",
+            "[crypto <option>=<value>...] [totem <option>=<value>...] [--corosync_conf <path>] " +
+            "[--skip-offline]",
           about:
             "Changes options of Corosync. An empty value removes an option, so that Corosync's " +
             "own default holds.",
@@ -59,7 +60,7 @@ const config: Route = {
           run: async () => (await import("../cluster/config.ts")).uuidGenerate,
           usage: [
             {
-              synopsis: "config uuid generate [--force] [--corosync_conf <path>]",
+              synopsis: "config uuid generate [--force] [--corosync_conf <path>] [--skip-offline]",
               about: "Gives the cluster a new unique name.",
             },
           ],

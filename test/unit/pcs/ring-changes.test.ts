@@ -75,3 +75,29 @@ test("who adds a quorum device is told that it will not vote", async () => {
   const { stderr } = await pcsInWorld("quorum device add model net host=q algorithm=lms");
   expect(stderr).toContain("never cast");
 });
+
+test.each(["config update totem token=5000", "config uuid generate --force"])(
+  "%s takes the --skip-offline that it advises",
+  async (line) => {
+    const run = (flag: string) =>
+      pcsInWorld(`cluster ${line}${flag}`, false, (env) => ({
+        ...env,
+        nodes: {
+          ...env.nodes,
+          call: async (host, path, form) =>
+            host === (await env.nodes.known()).get("node2")
+              ? { ok: false, layer: "tcp", message: "No route to host" }
+              : env.nodes.call(host, path, form),
+        },
+      }));
+    const [refused, skipped] = [await run(""), await run(" --skip-offline")];
+    expect(refused).toMatchObject({ changes: [], stderr: expect.stringContaining("--skip-off") });
+    expect(skipped.changes).toContain("request remote/set_corosync_conf");
+  },
+);
+
+test("sync warns of a file that no ring can start with", async () => {
+  const { stderr } = await cluster("sync", COROSYNC.replace("totem {", "totem {\ntoken: 10"));
+  expect(stderr).toContain("Corosync would not start with this file: ");
+  expect((await cluster("sync", COROSYNC)).stderr).not.toContain("would not start");
+});
