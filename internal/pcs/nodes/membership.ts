@@ -1,4 +1,4 @@
-import type { ConfSection } from "../../corosync-conf/mod.ts";
+import { type ConfSection, lastValue, parseConf } from "../../corosync-conf/mod.ts";
 import { readKnownHosts } from "../cluster/known-hosts.ts";
 import { addressTypes, checkJoiningFamilies, checkNewNodes } from "../corosync/check-nodes.ts";
 import { readCorosyncConf, writeCorosyncConf } from "../corosync/file.ts";
@@ -81,9 +81,10 @@ export async function nodeAdd(
 
   const node = await targets(context, [name]);
   const others = await reachable(context, names, options.has("--skip-offline"));
-  const taken = await checkHosts(context, node, options.force);
+  const [taken] = await checkHosts(context, node, options.force);
   // The CIB of its former cluster would replace ours if it has the higher version.
-  if (taken.length > 0) await destroyClusters(context, taken);
+  if (taken !== undefined && !(await isOfCluster(context, taken, conf)))
+    await destroyClusters(context, node);
   const everyone = await targets(context, [...names.filter((each) => known.has(each)), name]);
   await shareKnownHosts(context, everyone, [...others, ...node]);
   context.report.info("Disabling sbd...");
@@ -98,6 +99,22 @@ export async function nodeAdd(
   if (files.length > 0) await sendFiles(context, node, files);
   await writeCorosyncConf(context, conf, options.has("--skip-offline"));
   await afterwards(context, node, options, wait);
+}
+
+/** It may be a member under another of its names, and hold the only copy of the CIB. */
+async function isOfCluster(
+  context: PcsContext,
+  { name, host }: Target,
+  ours: ConfSection,
+): Promise<boolean> {
+  const answer = await context.env.nodes.call(host, "remote/get_corosync_conf");
+  const theirs = parseConf(answer.ok ? answer.body : "");
+  if (!theirs.ok) return false;
+  const same = (key: string): boolean =>
+    lastValue(theirs.value, "totem", key) === lastValue(ours, "totem", key);
+  const members = nodesOf(ours).filter((member) => member.name !== name);
+  const shared = nodesOf(theirs.value).some((each) => members.some((m) => m.name === each.name));
+  return same("cluster_name") && same("cluster_uuid") && shared;
 }
 
 async function checkNewMember(

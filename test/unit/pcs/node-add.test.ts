@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
 import { ok } from "../../../internal/base/mod.ts";
-import { pcsInWorld } from "../../harness/pcs-world.ts";
+import { COROSYNC, pcsInWorld } from "../../harness/pcs-world.ts";
 
 test("a new node gets pcsd's permissions", async () => {
   const sent: object[] = [];
@@ -23,11 +23,18 @@ test("a new node gets pcsd's permissions", async () => {
   expect(sent).toMatchObject([{ "pcs_settings.conf": { type: "pcs_settings_conf", data: "{}" } }]);
 });
 
+const CONFIGURED = { cluster_configuration_exists: true };
+const ANOTHER = COROSYNC.replaceAll("name: node", "name: test");
+
 test.each([
-  [{ cluster_configuration_exists: true }, true],
-  [{ services: { corosync: { running: true } } }, true],
-  [{ cluster_configuration_exists: false }, false],
-])("a host with %j is added by force; its cluster is destroyed first: %p", async (state, first) => {
+  ["only a CIB", CONFIGURED, "", true],
+  ["another cluster of the same name", CONFIGURED, ANOTHER, true],
+  ["another uuid", CONFIGURED, COROSYNC.replace("{", "{\ncluster_uuid: 1"), true],
+  ["a ring that runs", { services: { corosync: { running: true } } }, ANOTHER, true],
+  ["this cluster, under its other name", CONFIGURED, COROSYNC, false],
+  ["nothing", { cluster_configuration_exists: false }, "", false],
+])("what becomes of a host with %s that is added by force", async (_, state, conf, destroyed) => {
+  const bodies = { "remote/check_host": JSON.stringify(state), "remote/get_corosync_conf": conf };
   const { changes } = await pcsInWorld(
     "cluster node add node3 addr=192.0.2.3 addr=198.51.100.3 --force",
     false,
@@ -36,14 +43,12 @@ test.each([
       nodes: {
         ...env.nodes,
         call: async (host, path, form) =>
-          path === "remote/check_host"
-            ? { ok: true, body: JSON.stringify(state) }
-            : env.nodes.call(host, path, form),
+          path in bodies ? { ok: true, body: bodies[path] } : env.nodes.call(host, path, form),
       },
     }),
   );
   expect(changes).toContain("request remote/put_file");
-  expect(changes.indexOf("request remote/cluster_destroy")).toBe(first ? 0 : -1);
+  expect(changes.indexOf("request remote/cluster_destroy")).toBe(destroyed ? 0 : -1);
 });
 
 test.each(["add-remote node2 192.0.2.9", "add-guest node2 off remote-addr=192.0.2.9"])(
