@@ -43,6 +43,7 @@ export function schedulerThread({ folder, log }: ThreadOptions, done: Done): Sch
     const path = inputs.save(kind, job.cib, time.nowMs, properties.get(`pe-${kind}-series-max`));
     const where = path === null ? "" : `, saving inputs in ${path}`;
     log.write("notice", `Calculated transition ${run}${where}`);
+    for (const alarm of decided.alarms ?? []) log.write("error", alarm);
     deliver(run, decided, done);
   };
   return { run: (run, cib, time) => void decide(run, cib, time) };

@@ -3,7 +3,7 @@
 import type { LocalTime } from "../../internal/base/mod.ts";
 import { upgradeCib } from "../../internal/cib/mod.ts";
 import { serveJobs } from "../../internal/host/thread.ts";
-import { schedule } from "../../internal/scheduler/mod.ts";
+import { doubleRuns, schedule } from "../../internal/scheduler/mod.ts";
 import { parseXml } from "../../internal/xml/mod.ts";
 
 export interface ScheduleJob {
@@ -15,7 +15,11 @@ export interface ScheduleDone {
   /** XML text of the transition graph. */
   graph: string | null;
   error: string | null;
+  /** What the log must tell, since the status shows it only until the transition has run. */
+  alarms?: string[];
 }
+
+const MOST_ALARMS = 100;
 
 serveJobs(decide);
 
@@ -27,13 +31,12 @@ function decide({ cib: text, time }: ScheduleJob): ScheduleDone {
     if (!upgraded.ok) return { graph: null, error: upgraded.error.message };
     const decoder = new TextDecoder();
     let graph = "";
-    for (const piece of schedule(upgraded.value, {
-      ...time,
-      forController: true,
-    }).graphText(false)) {
-      graph += decoder.decode(piece, { stream: true });
-    }
-    return { graph: graph + decoder.decode(), error: null };
+    const result = schedule(upgraded.value, { ...time, forController: true });
+    for (const piece of result.graphText(false)) graph += decoder.decode(piece, { stream: true });
+    const alarms = doubleRuns(result.working)
+      .slice(0, MOST_ALARMS)
+      .map(({ resource, nodes }) => `${resource.id} is active on ${nodes.join(" and ")} at once`);
+    return { graph: graph + decoder.decode(), error: null, alarms };
   } catch (error) {
     const why = error instanceof Error ? (error.stack ?? error.message) : String(error);
     return { graph: null, error: why };

@@ -6,6 +6,7 @@ export * from "./constants.ts";
 export type * from "./constraint.ts";
 export { unpackConstraints } from "./constraints/unpack.ts";
 export { digestOf, digestParameters } from "./digests.ts";
+export { type DoubleRun, doubleRuns } from "./double-runs.ts";
 export { priorityLeadMs } from "./fence-node.ts";
 export { wouldFence } from "./fencing.ts";
 export { compareNumeric } from "./natural-order.ts";

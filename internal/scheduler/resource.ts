@@ -150,6 +150,8 @@ export class Resource {
   failureTimeoutMs = 0;
   remoteReconnectMs = 0;
   multiplyActive: MultiplyActive = MultiplyActive.stopStart;
+  /** It may be active on several nodes, and no migration accounts for that. */
+  foundTwice = false;
   lockNode: Node | null = null;
   lockTime = 0;
 

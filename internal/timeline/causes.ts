@@ -1,5 +1,6 @@
 /** Why a resource ran nowhere, and what a person can do about that. */
 import { type Change, changeText } from "./changes.ts";
+import type { Decision } from "./decisions.ts";
 import type { Facts } from "./facts.ts";
 import type { Gap } from "./gaps.ts";
 import { byTime, type Line } from "./log-lines.ts";
@@ -34,6 +35,7 @@ export class Causes {
       ...facts.operations.filter(({ phase }) => phase === "failed").map(ofFailure),
       ...facts.losses.map((loss) => ofLoss(loss, facts)),
       ...facts.changes.map((change) => ofChange(change, facts)),
+      ...facts.decisions.flatMap((each, i) => ofDoubleRuns(each, facts.decisions[i - 1], facts)),
     ].sort(byTime);
   }
 
@@ -116,6 +118,25 @@ function ofBoot(gap: Gap, { lines }: Facts): Cause {
   }
   const text = `${node} went down with no other node to see it (a power cut?); the time until its boot is NOT counted below`;
   return { atMs: fromMs, text, remedy: [askJournal(node)], isFault: true };
+}
+
+/** Services that this decision is the first to find on several nodes, and stops for that. */
+function ofDoubleRuns(decision: Decision, before: Decision | undefined, facts: Facts): Cause[] {
+  const known = new Set(before?.twice.map(({ resource }) => resource));
+  const stopped = new Set(decision.disturbed);
+  const found = decision.twice.filter(
+    ({ resource }) =>
+      !known.has(resource) && stopped.has(resource) && !facts.places.get(resource)?.isFenceDevice,
+  );
+  return [...Map.groupBy(found, ({ nodes }) => nodes.join(" and "))].map(([nodes, runs]) => {
+    const names = runs.map(({ resource }) => resource).join(", ");
+    const remedy = [
+      `check the data of ${names}: two copies may have written to it`,
+      "let only the cluster start services: not the boot ('systemctl is-enabled UNIT'), nor a person",
+      "if the nodes had lost each other, make fencing work",
+    ];
+    return { atMs: decision.atMs, text: `${names} ran on ${nodes} at once`, remedy, isFault: true };
+  });
 }
 
 function askJournal(node: string): string {

@@ -1,6 +1,6 @@
 /** The runs of the scheduler that a DC's log tells of, each made again from its input. */
 import { upgradeCib } from "../cib/mod.ts";
-import { schedule, type WorkingSet } from "../scheduler/mod.ts";
+import { doubleRuns, schedule, type WorkingSet } from "../scheduler/mod.ts";
 import { plannedChanges, TextSink, walkGraph, writeTransition } from "../status/mod.ts";
 import { type Element, parseXml } from "../xml/mod.ts";
 import type { Line } from "./log-lines.ts";
@@ -28,6 +28,8 @@ interface Replayed {
   summary: string[];
   /** Resources that it stops, moves or demotes. */
   disturbed: string[];
+  /** Resources that it finds active on several nodes. */
+  twice: { resource: string; nodes: string[] }[];
   snapshot: Snapshot;
 }
 
@@ -134,6 +136,7 @@ function replay({ xml, savedMs, localOffset = 0 }: Saved, byFirstRelease: boolea
     decided: actionsOf(graph),
     summary: summaryOf(working),
     disturbed,
+    twice: doubleRuns(working).map(({ resource, nodes }) => ({ resource: idOf(resource), nodes })),
     snapshot,
   });
 }

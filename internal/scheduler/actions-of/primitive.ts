@@ -58,6 +58,7 @@ export function createPrimitiveActions(ws: WorkingSet, resource: Resource): void
   } else if (!continues) {
     multiply = (resource.needsFencing ? all : clean) > 1;
   }
+  resource.foundTwice = multiply;
   resource.stopUnexpected = multiply && resource.multiplyActive === MultiplyActive.stopUnexpected;
   // One that is only to be stopped has no node to start on; one left alone is not restarted.
   const restart = multiply && resource.multiplyActive === MultiplyActive.stopStart;

@@ -1,0 +1,20 @@
+/** What a run of the scheduler found active on several nodes at once. */
+import type { Resource } from "./resource.ts";
+import type { WorkingSet } from "./working-set.ts";
+
+export interface DoubleRun {
+  resource: Resource;
+  nodes: string[];
+}
+
+/** Only what is known: a failed probe or a lost node counts as active without being seen so. */
+export function doubleRuns({ resources }: WorkingSet): DoubleRun[] {
+  return resources.flatMap(doubleRunsIn);
+}
+
+function doubleRunsIn(resource: Resource): DoubleRun[] {
+  if (!resource.isPrimitive) return resource.children.flatMap(doubleRunsIn);
+  if (!resource.foundTwice || resource.failed) return [];
+  const seen = resource.activeOn.filter(({ online, unclean }) => online && !unclean);
+  return seen.length > 1 ? [{ resource, nodes: seen.map(({ name }) => name).sort() }] : [];
+}
