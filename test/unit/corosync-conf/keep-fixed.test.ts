@@ -3,9 +3,15 @@ import { keepFixed, lastValue, parseConf } from "../../../internal/corosync-conf
 
 const ENCRYPTED = "transport: knet\ncrypto_cipher: aes256\ncrypto_hash: sha256";
 
+function confOf(totem: string) {
+  const parsed = parseConf(`totem {\n${totem}\n}\n`);
+  if (!parsed.ok) throw new Error(parsed.error.message);
+  return parsed.value;
+}
+
 function reload(running: string, next: string) {
-  const [before, after] = [running, next].map((totem) => parseConf(`totem {\n${totem}\n}\n`).value);
-  const kept = keepFixed(after, before);
+  const after = confOf(next);
+  const kept = keepFixed(after, confOf(running));
   return { kept, cipher: lastValue(after, "totem", "crypto_cipher") };
 }
 

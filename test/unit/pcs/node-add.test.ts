@@ -34,7 +34,10 @@ test.each([
   ["this cluster, under its other name", CONFIGURED, COROSYNC, false],
   ["nothing", { cluster_configuration_exists: false }, "", false],
 ])("what becomes of a host with %s that is added by force", async (_, state, conf, destroyed) => {
-  const bodies = { "remote/check_host": JSON.stringify(state), "remote/get_corosync_conf": conf };
+  const bodies: Record<string, string> = {
+    "remote/check_host": JSON.stringify(state),
+    "remote/get_corosync_conf": conf,
+  };
   const { changes } = await pcsInWorld(
     "cluster node add node3 addr=192.0.2.3 addr=198.51.100.3 --force",
     false,
@@ -43,7 +46,7 @@ test.each([
       nodes: {
         ...env.nodes,
         call: async (host, path, form) =>
-          path in bodies ? { ok: true, body: bodies[path] } : env.nodes.call(host, path, form),
+          path in bodies ? { ok: true, body: bodies[path]! } : env.nodes.call(host, path, form),
       },
     }),
   );
