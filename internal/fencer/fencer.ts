@@ -452,7 +452,9 @@ export class Fencer {
       this.#reply(request, { exitStatus: 1, status: 1, reason, delegate: null });
     }
     const left = before.filter((name) => !names.includes(name));
-    for (const record of this.#history.pending()) {
+    // A node that was cut off from the leader may have told all that it failed, while it goes on.
+    const awaited = [...this.#waiting.keys()].flatMap((id) => this.#history.get(id) ?? []);
+    for (const record of new Set([...this.#history.pending(), ...awaited])) {
       if (!left.includes(record.origin)) continue;
       // Nobody leads it any more. Whoever needs it asks again.
       const reason = `${record.origin}, which led the operation, left`;
