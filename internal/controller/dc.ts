@@ -27,6 +27,8 @@ const FENCED_MS = 2_000;
 const FAIL_COUNT_MS = 2_000;
 /** An action that a node could not take leaves no history that would call for a new decision. */
 const REFUSED_RETRY_S = 2;
+/** Pauses after the scheduler has failed: it may have lacked memory, but so may the input be wrong. */
+const SCHEDULER_RETRY_S = [2, 4, 8, 16, 32, 64];
 
 /** Changes of the CIB after which the scheduler runs again, with what the log says. */
 const DECIDE_ANEW: Partial<Record<ChangeReason, string>> = {
@@ -60,6 +62,8 @@ export class DesignatedController {
   /** Number of scheduler runs, and of transitions: each run that was walked has its own. */
   #run = 0;
   #runPending = false;
+  /** Runs in a row that gave no graph. */
+  #failedRuns = 0;
   /** Something changed since the last run was asked for. */
   #wanted = false;
   #transition: Transition | null = null;
@@ -320,10 +324,12 @@ export class DesignatedController {
     this.#runPending = false;
     if (event.graph === null) {
       this.#log("error", `Scheduler failed: ${event.error ?? "unknown error"}`);
-      // Not at once again: the same input would fail the same way.
+      const pauseS = SCHEDULER_RETRY_S[this.#failedRuns++];
+      this.#recheckBy = pauseS === undefined ? null : Math.floor(view.nowMs / 1000) + pauseS;
       this.#settle(view);
       return;
     }
+    this.#failedRuns = 0;
     if (this.#wanted) {
       this.#startRun(view);
       return;
