@@ -138,10 +138,17 @@ function orderResource(ws: WorkingSet, resource: Resource, fence: Action): void 
       !isKnownOn(resource, node)
     ) {
       // Its state there is unknown, so it may be active until the node is shot.
-      linkActions(fence, action, O.ordered | O.unrunnableFirstBlocks);
+      const spared = ws.options.forController && isForeignToGuest(resource, node);
+      linkActions(fence, action, O.ordered | (spared ? 0 : O.unrunnableFirstBlocks));
     }
   }
   orderImpliedStops(ws, resource, fence, node);
+}
+
+/** Never probed there, since it cannot run there: it need not stop while the guest cannot be fenced. */
+function isForeignToGuest(resource: Resource, node: Node): boolean {
+  const ofMembers = resource.fenceDevice || resource.isConnection;
+  return node.isGuest && ofMembers && resource !== node.connection;
 }
 
 /** An instance of an anonymous clone is known where its clone is; a cloned group may be in part. */
