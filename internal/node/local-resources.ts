@@ -243,7 +243,10 @@ export class LocalResources {
     this.#awaited.add(request);
     this.#locks.note(id, action);
     const executor: ExecutorOrder[] = [{ type: "execute", request }];
-    const unrecorded = parseBoolean(action.parameters["CRM_meta_record_pending"]) === false;
+    // On a remote node it goes on without this engine: only its record has the next one look.
+    const unrecorded =
+      this.#node.remote !== true &&
+      parseBoolean(action.parameters["CRM_meta_record_pending"]) === false;
     const outcome =
       action.operation === "notify" || unrecorded
         ? nothing()

@@ -1,0 +1,38 @@
+/** What a remote node's next driver must know of the time before it. */
+import { expect, test } from "bun:test";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, crash, service, settle } from "./stage.ts";
+
+const LIMIT_MS = 60_000;
+
+/** node3 drives far1, where `app` runs. */
+function site(app: string): Site {
+  const resources = app + service("far1").replace("Dummy", "remote");
+  const constraints = place("app", "far1") + place("far1", "node3");
+  const cluster = new Site(1, cibOf({ resources, constraints }));
+  settle(cluster);
+  return cluster;
+}
+
+function prefer(cluster: Site, resource: string, node: string): void {
+  const input = place(resource, node);
+  cluster.cib("node1", { operation: "modify", scope: "constraints", input });
+}
+
+test(
+  "a start whose result is lost with the engine is looked for, also with record-pending=false",
+  () => {
+    const cluster = site(service("app", ['name="start" interval="0" record-pending="false"']));
+    cluster.world.script("far1/app/start", { takesMs: 1_000 });
+    prefer(cluster, "app", "node2");
+    settle(cluster);
+    prefer(cluster, "app", "far1");
+    cluster.run(500);
+    prefer(cluster, "app", "node2");
+    cluster.run(100);
+    crash(cluster, "node3");
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["node2"], []]);
+  },
+  LIMIT_MS,
+);
