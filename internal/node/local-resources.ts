@@ -129,6 +129,16 @@ export class LocalResources {
     this.continueAfter(resource);
   }
 
+  /** Takes over the failures in a remote node's history, whose marks are this node's to change now. */
+  adoptFailures(state: Element | null): void {
+    for (const resource of state?.descendants("lrm_resource") ?? []) {
+      const failure = resource.child("lrm_rsc_op", operationKey(resource.id, "last_failure", 0));
+      if (failure === null || resource.elements().some(isPending)) continue;
+      this.adopt(resource);
+      this.#known.get(resource.id)!.entries.set(failure.id, failure.clone());
+    }
+  }
+
   /** Takes over how a remote node's services were started. */
   inherit(running: OperationRequest[]): void {
     this.#running.inherit(running);

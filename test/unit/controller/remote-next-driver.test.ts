@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, crash, service, settle } from "./stage.ts";
+import { cibOf, crash, service, setProperty, settle } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -33,6 +33,24 @@ test(
     cluster.run(100);
     crash(cluster, "node3");
     expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["node2"], []]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a monitor that once was degraded is started again after maintenance",
+  () => {
+    const cluster = site(service("app", ['name="monitor" interval="5s"']));
+    cluster.world.script("*/app/monitor", { rc: 190 });
+    cluster.run(6_000);
+    cluster.world.clearScripts();
+    cluster.run(6_000);
+    prefer(cluster, "far1", "node2");
+    settle(cluster);
+    for (const value of ["true", "false"]) setProperty(cluster, "maintenance-mode", value);
+    cluster.world.kill("far1", "app");
+    cluster.run(8_000);
+    expect(cluster.world.where("app")).toEqual(["far1"]);
   },
   LIMIT_MS,
 );
