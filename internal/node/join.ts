@@ -2,6 +2,7 @@ import {
   type CibChange,
   type ClusterNode,
   findNodeState,
+  type NodeName,
   nodeStatePath,
   nodeStateUpdate,
   transientAttributesPath,
@@ -53,10 +54,10 @@ export function joinChanges(
   return changes;
 }
 
-/** Names what a crashed engine has left running, where the configuration may keep it from being probed. */
+/** Names what runs on a node without history, where the configuration may keep it from being probed. */
 export function leftoverChanges(
   cib: Element,
-  self: ClusterNode,
+  self: NodeName,
   leftovers: string[],
   probes: boolean,
 ): CibChange[] {

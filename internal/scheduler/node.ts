@@ -32,7 +32,7 @@ export class Node {
   isDc = false;
   historyUnpacked = false;
   probesAllowed = true;
-  /** What an engine that crashed here has left running, by its id in the history. */
+  /** What ran here when the history was lost with an engine or a connection, by its id there. */
   leftovers: ReadonlySet<string> = new Set();
   fencedRemote = false;
   /** Its connection was stopped in order. */

@@ -21,7 +21,7 @@ import { DriverSession } from "./lrmd/driver-session.ts";
 import { type FromRemote, readFromRemote } from "./messages.ts";
 import { RemoteOutput } from "./output.ts";
 import { type RemoteProtocol, sealedSession } from "./session.ts";
-import { downChanges, upChanges } from "./state.ts";
+import { downChanges, leftoversOfRemote, upChanges } from "./state.ts";
 import {
   connectionsToResume,
   isRecorded,
@@ -59,6 +59,7 @@ export interface RemoteLinksOptions
   /** Its connection has a recurring monitor at present. */
   isMonitored(node: string): boolean;
   stopsOrphans(node: string): boolean;
+  startupProbes(): boolean;
   /** These operations wait for their turn on a remote node. */
   queued(transitionKeys: string[]): void;
   change(changes: CibChange[]): void;
@@ -197,7 +198,11 @@ export class RemoteLinks {
 
   #appeared(link: RemoteLink, keepsAttributes: boolean): void {
     if (!keepsAttributes) this.#options.forgetAttributes(link.name);
-    this.#options.change(upChanges(this.#options.cib(), link, keepsAttributes));
+    const cib = this.#options.cib();
+    this.#options.change([
+      ...upChanges(cib, link, keepsAttributes),
+      ...leftoversOfRemote(cib, link.name, this.#options.startupProbes()),
+    ]);
   }
 
   #resumed(link: RemoteLink): void {

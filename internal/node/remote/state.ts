@@ -1,11 +1,15 @@
 import {
   type CibChange,
+  findNodeState,
   forgetUnlocked,
+  lastOperation,
   nodeStateUpdate,
+  showsStopped,
   transientAttributesPath,
 } from "../../controller/mod.ts";
 import { checkedWatchdogs, WATCHDOG_CHECKED } from "../../fencer/mod.ts";
 import type { Element } from "../../xml/mod.ts";
+import { leftoverChanges } from "../join.ts";
 import type { RemoteLink } from "./link.ts";
 
 /** Exit codes of a probe: not installed, not running. */
@@ -37,6 +41,18 @@ export function upChanges(
       ...(checkedWatchdogs(cib).has(name) && { [WATCHDOG_CHECKED]: "0" }),
     }),
   ];
+}
+
+/** What ran there by the history that is void now, or by an earlier one and was not probed since. */
+export function leftoversOfRemote(cib: Element, name: string, probes: boolean): CibChange[] {
+  const state = findNodeState(cib, name);
+  const ids = new Set(state?.get("in_ccm") === "true" ? state.get("leftovers")?.match(/\S+/g) : []);
+  for (const history of state?.descendants("lrm_resource") ?? []) {
+    const last = lastOperation(history);
+    if (last !== undefined && showsStopped(last)) ids.delete(history.id);
+    else ids.add(history.id);
+  }
+  return leftoverChanges(cib, { uuid: name, name, remote: true }, [...ids], probes);
 }
 
 export function watchdogChecked(name: string, waitMs: number): CibChange {

@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, crash, service, setProperty, settle } from "./stage.ts";
+import { cibOf, crash, pairs, service, setProperty, settle } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -51,6 +51,21 @@ test(
     cluster.world.kill("far1", "app");
     cluster.run(8_000);
     expect(cluster.world.where("app")).toEqual(["far1"]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "what runs there is probed after the driver's death, also where probes are off",
+  () => {
+    const sticky = pairs("meta_attributes", "m", { "resource-stickiness": "1000" });
+    const cluster = site(service("app", [], sticky));
+    setProperty(cluster, "enable-startup-probes", "false");
+    prefer(cluster, "app", "node2");
+    settle(cluster);
+    cluster.machine("node3").powerOff();
+    cluster.run(15_000);
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
   },
   LIMIT_MS,
 );
