@@ -104,7 +104,7 @@ export const BUGS: readonly Bug[] = [
     file: "node/group/replica.ts",
     // Two things stand against it: what is live with quorum goes first, and then the ground decides.
     from:
-      "    if (quorate && !offer.quorate && !storedAhead(offer, all)) continue;\n" +
+      "    if (quorate && !offer.quorate && !isAhead(offer, all)) continue;\n" +
       "    if (best === null || newer(entry, best, grounds)) best = entry;\n",
     to: "    if (best === null || newer(entry, best, quorate && !grounds)) best = entry;\n",
     kinds: ["partition", "configuration-change"],

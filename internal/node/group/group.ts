@@ -3,6 +3,7 @@ import type { RingEvent, RingMember } from "../../ports/mod.ts";
 import { nameClash } from "../names.ts";
 import type { Parts } from "../parts.ts";
 import { messageNumber, Reassembler, splitPayload } from "./chunks.ts";
+import { compareGrounds, ownGround } from "./ground.ts";
 import {
   type ChangeMessage,
   decodeMessage,
@@ -147,7 +148,7 @@ export class Group {
         this.#offered(from, message.offer);
         break;
       case "image":
-        if (this.replica.image(memberKey(from), message.xml)) this.#agreed(true);
+        this.#image(from, message.xml);
         break;
       case "change":
         this.#change(from, message);
@@ -155,6 +156,20 @@ export class Group {
       default:
         this.#parts.inbox.message(from.nodeId, message);
     }
+  }
+
+  #image(from: RingMember, xml: string): void {
+    const had = ownGround(this.replica.cib);
+    if (!this.replica.image(memberKey(from), xml)) return;
+    const has = ownGround(this.replica.cib);
+    if (compareGrounds(had, has) > 0) {
+      this.#parts.effects.log(
+        "warning",
+        `This node's configuration ${had.join(".")} gives way to ${has.join(".")} of node ${from.nodeId}, ` +
+          "which had the quorum; 'pcs config checkpoint' lists the former ones",
+      );
+    }
+    this.#agreed(true);
   }
 
   #offered(from: RingMember, offer: Offer): void {

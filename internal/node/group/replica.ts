@@ -235,26 +235,29 @@ function newest(offers: ReadonlyMap<MemberKey, Offer>): MemberKey {
   let best: [MemberKey, Offer] | null = null;
   for (const entry of offers) {
     const [, offer] = entry;
-    if (quorate && !offer.quorate && !storedAhead(offer, all)) continue;
+    if (quorate && !offer.quorate && !isAhead(offer, all)) continue;
     if (best === null || newer(entry, best, grounds)) best = entry;
   }
   return best![0];
 }
 
 /**
- * A node that booted has all that the running side has, and more that it stored with quorum. Rings vote,
- * not engines: it may have been the only engine of its majority.
+ * A member without quorum holds more that was changed with quorum than the side that has it now. Rings
+ * vote, not copies: that side may be made of new or reinstalled nodes, or of those whose engines were off.
  */
-function storedAhead(offer: Offer, all: Offer[]): boolean {
+function isAhead(offer: Offer, all: Offer[]): boolean {
   const { asStored, ground } = offer;
-  if (!asStored || ground === undefined) return false;
+  if (ground === undefined) return false;
   // Members of an older version would come to another end.
   if (all.some((other) => other.asStored === undefined)) return false;
   const epochs = ({ version }: Offer): Ground => [version[0], version[1]];
-  return all
-    .filter((other) => other.quorate)
-    .map(epochs)
-    .every((held) => compareGrounds(ground, held) >= 0 && compareGrounds(epochs(offer), held) > 0);
+  const beats = (held: Ground): boolean => {
+    const order = compareGrounds(ground, held);
+    return (
+      order > 0 || (order === 0 && asStored === true && compareGrounds(epochs(offer), held) > 0)
+    );
+  };
+  return all.filter((other) => other.quorate).every((other) => beats(epochs(other)));
 }
 
 function newer(
