@@ -32,6 +32,8 @@ function operation(path: string, { dialect, about }: Endpoint): RouteConfig {
     [...path.matchAll(/\{(\w+)\}/g)].map(([, key]) => [key!, true as const]),
   );
   const rest = input.omit(inPath);
+  // No body counts as an empty object.
+  const required = !rest.safeParse({}).success;
   return {
     method,
     path,
@@ -44,7 +46,7 @@ function operation(path: string, { dialect, about }: Endpoint): RouteConfig {
       ...(headers && { headers }),
       ...(method === "get"
         ? { query: rest }
-        : { body: { content: { "application/json": { schema: rest } } } }),
+        : { body: { required, content: { "application/json": { schema: rest } } } }),
     },
     responses: {
       200: { description: "The answer", content: { [type]: { schema: output } } },

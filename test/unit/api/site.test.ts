@@ -102,6 +102,12 @@ test("the OpenAPI document passes a validator", async () => {
   expect(validator.version).toBe("3.1");
 });
 
+test("the OpenAPI document tells which requests need a body", async () => {
+  const { paths } = Object(await (await get("/api/openapi.json", {})).json());
+  expect(paths["/api/v1/tokens"].post.requestBody.required).toBe(true);
+  expect(paths["/api/v1/pcs/{noun}/{verb}"].post.requestBody.required).toBe(false);
+});
+
 describe("refused", () => {
   test.each<[string, Headers]>([
     ["no cookie", {}],
