@@ -5,7 +5,7 @@ import { readRing } from "../ring.ts";
 import { engineMetrics } from "./engine.ts";
 import { pacemakerMetrics } from "./pacemaker.ts";
 import { ringMetrics } from "./ring.ts";
-import { drbdMetrics, sbdMetrics } from "./storage.ts";
+import { drbdMetrics, sbdMetrics, splitBrainMetrics } from "./storage.ts";
 
 async function pacemaker(): Promise<string> {
   const working = unpackStatus(required(await readCib()), now());
@@ -34,8 +34,10 @@ export async function collectMetrics(): Promise<string> {
       return text ?? "";
     }),
   );
+  const marks = "drbd" in collectors ? await splitBrainMetrics().catch(() => "") : "";
   return (
     texts.join("") +
+    marks +
     metric("ha_cluster_scrape_success", "1 if the collector had an answer", successes) +
     metric("ha_cluster_scrape_duration_seconds", "The time that the collector took", durations)
   );

@@ -66,7 +66,6 @@ export async function drbdMetrics(): Promise<string> {
     states("connections", peers),
     figure("connections_sync", "percent-in-sync", peers),
     ...PEER_FIGURES.map((field) => figure(`connections_${field}`, field, peers)),
-    metric("ha_cluster_drbd_split_brain", "1 if DRBD's handler left a mark", splitBrains()),
   ].join("");
 }
 
@@ -99,6 +98,11 @@ function states(name: string, rows: Row[]): string {
 function figure(name: string, field: string, rows: Row[]): string {
   const samples = rows.map(({ labels, figures }): Sample => [labels, Number(figures[field] ?? 0)]);
   return metric(`ha_cluster_drbd_${name}`, `'${field}' of drbdsetup status`, samples);
+}
+
+/** Apart from the others: the marks count also when drbdsetup fails. */
+export async function splitBrainMetrics(): Promise<string> {
+  return metric("ha_cluster_drbd_split_brain", "1 if DRBD's handler left a mark", splitBrains());
 }
 
 function splitBrains(): Sample[] {
