@@ -11,6 +11,8 @@ import { peerOf } from "../../internal/host/peer.ts";
 import { HttpServer } from "./http-server.ts";
 import type { Settings } from "./settings.ts";
 
+const BIND_RETRY_MS = 5_000;
+
 /** HTTPS on the addresses asked for. Each connection takes the certificate of its moment. */
 export async function listenOnNetwork(
   world: PcsdWorld,
@@ -25,7 +27,10 @@ export async function listenOnNetwork(
     const address = socket.remoteAddress ?? "";
     http.accept(new TLSSocket(socket, { isServer: true, secureContext: certificate() }), address);
   };
-  await listenOnAll(world, settings, accept, opened);
+  for (const where of placesOf(settings)) {
+    const server = await listen(world, where, accept);
+    opened.defer(() => void server.close());
+  }
 }
 
 /** Plain HTTP for Prometheus. An exporter that still has the port must not cost the node its pcsd. */
@@ -33,32 +38,45 @@ export async function listenForScrapes(
   world: PcsdWorld,
   { metrics }: Settings,
   opened: DisposableStack,
+  retryMs: number = BIND_RETRY_MS,
 ): Promise<void> {
   const app = metricsApp(world);
   const http = new HttpServer((request) => app.fetch(request));
   opened.defer(() => http.close());
   const accept = (socket: Socket): void => http.accept(socket, socket.remoteAddress ?? "");
-  await listenOnAll(world, metrics, accept, opened).catch((error: Error) =>
-    world.log.write(
-      "error",
-      `PCSD_METRICS_ADDR: no metrics on port ${metrics.port}: ${error.message}`,
-    ),
-  );
+  for (const where of placesOf(metrics))
+    await listenWhenFree(world, where, accept, opened, retryMs);
 }
 
-async function listenOnAll(
+/** An address may come up after pcsd, and an exporter may be stopped later. Complains once. */
+async function listenWhenFree(
   world: PcsdWorld,
-  { port, addresses }: Pick<Settings, "port" | "addresses">,
+  where: ListenOptions,
   accept: (socket: Socket) => void,
   opened: DisposableStack,
+  retryMs: number,
 ): Promise<void> {
+  const place = `port ${where.port} of ${where.host}`;
+  const attempt = async (first: boolean): Promise<void> => {
+    if (opened.disposed) return;
+    try {
+      const server = await listen(world, where, accept);
+      if (opened.disposed) return void server.close();
+      opened.defer(() => void server.close());
+      if (!first) world.log.write("info", `PCSD_METRICS_ADDR: metrics are now on ${place}`);
+    } catch (error) {
+      const complaint = `no metrics on ${place} until it can be bound: ${(error as Error).message}`;
+      if (first) world.log.write("error", `PCSD_METRICS_ADDR: ${complaint}`);
+      setTimeout(() => void attempt(false), retryMs).unref();
+    }
+  };
+  await attempt(true);
+}
+
+function placesOf({ port, addresses }: Settings["metrics"]): ListenOptions[] {
   const hosts = distinct(addresses);
-  for (const host of hosts) {
-    // Alone, `::` stands for IPv4 too; in a list it leaves IPv4 to the others.
-    const ipv6Only = hosts.length > 1 && host === "::";
-    const server = await listen(world, { host, port, ipv6Only }, accept);
-    opened.defer(() => void server.close());
-  }
+  // Alone, `::` stands for IPv4 too; in a list it leaves IPv4 to the others.
+  return hosts.map((host) => ({ host, port, ipv6Only: hosts.length > 1 && host === "::" }));
 }
 
 /** Without the addresses that a wildcard among them covers: they could not be bound beside it. */

@@ -5,7 +5,7 @@ import { type AddressInfo, connect, createServer, Server, type Socket } from "no
 import { connect as connectTls, createSecureContext, TLSSocket } from "node:tls";
 import { Connection } from "../../../cmd/pcsd/connections.ts";
 import { HttpServer } from "../../../cmd/pcsd/http-server.ts";
-import { listenOnNetwork } from "../../../cmd/pcsd/listeners.ts";
+import { listenForScrapes, listenOnNetwork } from "../../../cmd/pcsd/listeners.ts";
 import { readSettings } from "../../../cmd/pcsd/settings.ts";
 import { pcsdApp } from "../../../internal/api/mod.ts";
 import { Limits } from "../../../internal/base/mod.ts";
@@ -307,4 +307,19 @@ describe("the client", () => {
     });
     expect([await child.stdout.text(), proxy.visits]).toEqual(["true\n", 0]);
   });
+});
+
+test("the metrics take their port once it is free", async () => {
+  const exporter = createServer();
+  await once(exporter.listen(0, addr), "listening");
+  const { port } = exporter.address() as AddressInfo;
+  const { world, logged } = madeUpMachine();
+  using opened = new DisposableStack();
+  const settings = readSettings({ PCSD_METRICS_ADDR: addr, PCSD_METRICS_PORT: String(port) });
+  await listenForScrapes(world, settings, opened, 5);
+  await Bun.sleep(50);
+  exporter.close();
+  while (logged.length < 2) await Bun.sleep(5);
+  expect(logged).toEqual([expect.stringContaining("no metrics"), expect.stringContaining("now")]);
+  expect((await fetch(`http://${addr}:${port}/other`)).status).toBe(404);
 });
