@@ -111,10 +111,7 @@ function ofUnstopped(facts: Facts, { name, state, maintenance }: NodeState): Fin
     instances.some(({ node }) => node === name),
   );
   const unmanaged = active.filter(({ managed }) => !managed);
-  if (state === "offline")
-    return unmanaged
-      .filter(({ serving }) => !serving)
-      .map(({ id }) => finding("left-behind", id, [], name));
+  if (state === "offline") return unmanaged.map(({ id }) => finding("left-behind", id, [], name));
   const naming = (kind: FindingKind, left: ResourceState[]): Finding[] =>
     left.length === 0 ? [] : [finding(kind, name, [], left.map(({ id }) => id).join(", "))];
   if (unmanaged.length > 0 && !maintenance && !facts.maintenance)

@@ -36,6 +36,20 @@ test.each([
   expect(findings[0]).toMatchObject({ kind, subject });
 });
 
+test("an instance that was left behind is told although others serve", () => {
+  const cib = paperCluster({
+    resources: `<clone id="k">${service("a")}</clone><primitive id="f" class="stonith" type="fence_test"/>`,
+    properties: "stonith-enabled=true",
+    event: (copy) => {
+      setPair(copy.cib.byId("k")!, "meta_attributes", "is-managed", "false");
+      copy.stopNode("node1");
+      copy.settle();
+    },
+  });
+  const { findings } = judge(factsOf(unpackStatus(cib, TIME), "node2"));
+  expect(findings[0]).toMatchObject({ kind: "left-behind", subject: "a", detail: "node1" });
+});
+
 test.each([
   [true, "only if node1 may be fenced for it: 'pcs resource manage g'"],
   [false, "'pcs resource manage g'"],
