@@ -53,6 +53,7 @@ export const ResourceState = z
     cloned: z.boolean(),
     promotable: z.boolean(),
     managed: z.boolean(),
+    endMaintenance: names.optional().describe("In maintenance: the words after `pcs` that end it"),
     unwatched: z.boolean().optional().describe("It has monitors, and all are disabled"),
     disabled: z.boolean(),
     disabledBy: z.string().optional().describe("Itself, or the parent that has to be enabled"),

@@ -50,7 +50,8 @@ export function* ofResource(facts: Facts, resource: ResourceState): Generator<Fi
   const byNode = facts.nodes.some(
     (node) => node.maintenance && instances.some((each) => each.node === node.name),
   );
-  if (!byNode) yield finding("unmanaged", id);
+  if (resource.endMaintenance) yield finding("resource-maintenance", id, resource.endMaintenance);
+  else if (!byNode) yield finding("unmanaged", id);
 }
 
 /** Whether the same part of another replica of its bundle is in service. */

@@ -1,4 +1,4 @@
-import { addScores, withoutInstance } from "../base/mod.ts";
+import { addScores, isTrue, withoutInstance } from "../base/mod.ts";
 import {
   configuredOps,
   type Node,
@@ -50,6 +50,15 @@ function disablerOf(primitive: Resource, parents: Resource[]): Resource | undefi
   return found?.parent?.isBundle ? found.parent : found;
 }
 
+/** For the outermost with the meta attribute, whose parts inherit it. `false` also overrides a default. */
+function endOfMaintenance(primitive: Resource, parents: Resource[]): string[] | undefined {
+  const isSet = ({ meta }: Resource): boolean => isTrue(meta.get("maintenance") ?? null);
+  if (!isSet(primitive)) return undefined;
+  const { id, isBundle, cls } = parents.find(isSet) ?? primitive;
+  if (isBundle) return ["resource", "bundle", "update", id, "meta", "maintenance=false"];
+  return [cls === "stonith" ? cls : "resource", "meta", withoutInstance(id), "maintenance=false"];
+}
+
 function resourceState(working: WorkingSet, id: string, copies: Resource[]): ResourceState {
   const first = copies[0]!;
   const parents = parentsOf(first);
@@ -70,6 +79,7 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     cloned: parents.some((parent) => parent.clone !== null || parent.isBundle),
     promotable,
     managed: copies.every((copy) => copy.managed),
+    endMaintenance: endOfMaintenance(first, parents),
     unwatched: isUnwatched(first),
     disabled: disabled !== undefined,
     disabledBy: disabled && withoutInstance(disabled.id),

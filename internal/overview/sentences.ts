@@ -282,6 +282,12 @@ export const FINDINGS = {
     "A move or ban still holds {0}",
     "It may be unable to fail over until you clear that.",
   ],
+  "resource-maintenance": [
+    "notice",
+    "resource",
+    "{0} is in maintenance",
+    "Nothing is recovered until you end it.",
+  ],
   unmanaged: ["notice", "resource", "{0} is unmanaged", "Nothing is recovered until you end it."],
   "partial-view": [
     "notice",

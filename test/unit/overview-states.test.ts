@@ -4,6 +4,7 @@ import { jsx } from "hono/jsx";
 import { factsOf, judge, type Overview, selectHistory } from "../../internal/overview/mod.ts";
 import { whatIf } from "../../internal/pcs/mod.ts";
 import { schedule, unpackStatus } from "../../internal/scheduler/mod.ts";
+import { setPair } from "../../internal/status/forecast/pairs.ts";
 import { explainResource } from "../../internal/status/mod.ts";
 import { type Frame, ResourceView, render, WhatIfView } from "../../internal/web/mod.ts";
 import {
@@ -79,6 +80,23 @@ test("the button enables what has been disabled", () => {
   });
   const page = render(FRAME, jsx(ResourceView, { overview, id: "a", why: [], history: [] }));
   expect(page).toContain("resource enable g");
+});
+
+test.each([
+  ["a", "a", "resource meta a"],
+  ["a", "g", "resource meta g"],
+  ["b", "box", "resource bundle update box meta"],
+  ["f", "f", "stonith meta f"],
+])("the button of %s ends the maintenance of %s, which manage would not", (id, holder, command) => {
+  const overview = seen({
+    resources: `<group id="g">${service("a")}</group><primitive id="f" class="stonith" type="fence_test"/>
+      <bundle id="box"><podman image="i"/><network control-port="3121"/>${service("b")}</bundle>`,
+    event: ({ cib }) => setPair(cib.byId(holder)!, "meta_attributes", "maintenance", "true"),
+  });
+  const page = render(FRAME, jsx(ResourceView, { overview, id, why: [], history: [] }));
+  expect(page).toContain(`${id} is in maintenance`);
+  expect(page).toContain(`pcs ${command} maintenance=false`);
+  expect(page).not.toContain("resource manage");
 });
 
 test("a clone that loses its last instance would stay down", async () => {

@@ -92,7 +92,8 @@ const Actions: FC<{ id: string; first: ResourceState }> = ({ id, first }) => {
       ) : (
         <Action label="Disable" command={[noun, "disable", configured]} />
       )}
-      {!first.managed && noun === "resource" && (
+      {first.endMaintenance && <Action label="End maintenance" command={first.endMaintenance} />}
+      {!first.managed && !first.endMaintenance && noun === "resource" && (
         <Action
           label="Manage"
           command={[noun, "manage", configured, ...(first.unwatched ? ["--monitor"] : [])]}
