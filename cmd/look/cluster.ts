@@ -67,7 +67,7 @@ export async function readOverview(known?: Facts): Promise<Overview> {
     const facts = noFacts(absenceOf(info.error), self ?? known?.seenFrom ?? hostname());
     return judge({ ...facts, ring, quorate: ring?.quorate ?? false });
   }
-  const { nodeName, clusterName: name, cibVersion, dc, quorate, partialView } = info.value;
+  const { nodeName, clusterName: name, cibVersion, dc, quorate, unsaved, partialView } = info.value;
   // The engine hears of nothing while its ring stands still, not even that the others have taken over.
   if (!asked.ok && asked.error === "silent") return judge({ ...noFacts("silent", nodeName), name });
   const facts =
@@ -77,7 +77,7 @@ export async function readOverview(known?: Facts): Promise<Overview> {
   const history = fenced.ok && facts.engine === "running" ? fenced.value.entries : [];
   const fencing = { ...facts.fencing, history };
   const named = ring && withNodeNames(ring, info.value.peers);
-  const current = { ...facts, name, cibVersion, dc, quorate, ring: named, fencing };
+  const current = { ...facts, name, cibVersion, dc, quorate, unsaved, ring: named, fencing };
   return partialView ? judgePartialView(current) : judge(current);
 }
 

@@ -25,6 +25,7 @@ function* ofCluster(facts: Facts): Generator<Finding> {
   if (facts.maintenance)
     yield finding("maintenance-mode", "", ["property", "set", "maintenance-mode=false"]);
   if (facts.stopAll) yield finding("stop-all", "", ["property", "set", "stop-all-resources=false"]);
+  if (facts.unsaved !== undefined) yield finding("unsaved", seenFrom, [], facts.unsaved);
   yield* ofVotes(facts);
   if (facts.fencing.watchdog && facts.ring?.flags.includes("2Node")) yield finding("watchdog-pair");
   yield* ofFencing(facts);

@@ -173,6 +173,7 @@ export const Overview = z
     quorate: z.boolean(),
     maintenance: z.boolean(),
     stopAll: z.boolean().optional().describe("The property stop-all-resources"),
+    unsaved: z.string().optional().describe("Why the node that answers cannot save its CIB"),
     health: z.enum(["ok", "warning", "critical"]),
     findings: z.array(Finding).describe("The gravest first"),
     nodes: z.array(NodeState),

@@ -148,6 +148,12 @@ export const FINDINGS = {
     "{0} is on standby after a failure",
     "Repair the cause, then clean up.",
   ],
+  unsaved: [
+    "warning",
+    "node",
+    "{0} cannot save the configuration",
+    "Changes are in effect, but may not outlast a restart. Check the disk of /var/lib/pacemaker/cib.",
+  ],
   "votes-missing": [
     "warning",
     "cluster",

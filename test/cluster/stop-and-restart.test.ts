@@ -89,6 +89,7 @@ function finishesWithoutDisk(admin: Administrator): void {
   expect(admin.type("pcs resource move news")).toMatchObject(unsaved);
   expect(admin.type("pcs constraint --full").output).not.toContain("cli-ban-news");
   expect(admin.type("crm_attribute -N node1 -n other -v 4").code).toBe(74);
+  expect(admin.type("muster top --once").output).toContain("node1 cannot save the configuration");
   admin.prepare(`rm ${folder}; mkdir -p ${folder}`);
 }
 

@@ -49,6 +49,12 @@ export class Outbox {
   #write = 0;
   #writing = false;
   #dirty = false;
+  #writeError: string | null = null;
+
+  /** Why the last write failed; null once one has succeeded. */
+  get writeError(): string | null {
+    return this.#writeError;
+  }
 
   /** Changes whose senders were not answered yet. */
   get waiting(): number {
@@ -145,6 +151,7 @@ export class Outbox {
 
   /** A write ended. When it failed, those who wait are told that their change may be lost. */
   written(write: number, error: string | null): void {
+    this.#writeError = error;
     const ready = this.#undurable.filter((entry) => entry.write <= write);
     this.#undurable = this.#undurable.filter((entry) => entry.write > write);
     // After a failure nothing is written until `retry`: the disk needs time, or somebody's help.

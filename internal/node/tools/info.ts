@@ -43,6 +43,7 @@ export function clusterInfo(parts: Parts): ClusterInfo {
     cibVersion: version,
     startedAt: Math.floor(options.startedAt.wallMs / 1000),
     transitions: { ...parts.controller.transitions },
+    ...(group.outbox.writeError !== null && { unsaved: group.outbox.writeError }),
   };
 }
 

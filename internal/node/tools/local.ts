@@ -94,6 +94,8 @@ export interface ClusterInfo {
   startedAt: number;
   /** Those that it has led since then. Older engines do not say. */
   transitions?: { count: number; totalMs: number };
+  /** Why this node cannot write its CIB to disk, while that lasts. */
+  unsaved?: string;
   /** The ACLs hide from the caller something that the scheduler reads. */
   partialView?: true;
 }

@@ -33,3 +33,14 @@ test("changes that a join has held up are sent in the order in which they were m
   outbox.dropped(1);
   expect(outbox.release().map(({ serial }) => serial)).toEqual([1, 2]);
 });
+
+test("a failed write is known until one succeeds", () => {
+  const outbox = new Outbox();
+  outbox.replaced();
+  outbox.written(outbox.nextWrite()!, "No space left on device");
+  outbox.retry();
+  const again = outbox.nextWrite()!;
+  expect(outbox.writeError).toBe("No space left on device");
+  outbox.written(again, null);
+  expect(outbox.writeError).toBeNull();
+});
