@@ -55,6 +55,7 @@ export const ResourceState = z
     managed: z.boolean(),
     endMaintenance: names.optional().describe("In maintenance: the words after `pcs` that end it"),
     unwatched: z.boolean().optional().describe("It has monitors, and all are disabled"),
+    unwatchedAs: names.optional().describe("States of instances that none of its monitors is for"),
     disabled: z.boolean(),
     disabledBy: z.string().optional().describe("Itself, or the parent that has to be enabled"),
     keptUnpromoted: z.boolean().optional().describe("Only its promotion is disabled"),

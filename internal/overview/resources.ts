@@ -5,6 +5,7 @@ import {
   parseRole,
   type Resource,
   Role,
+  runsInRole,
   type WorkingSet,
 } from "../scheduler/mod.ts";
 import { agentName, displayedRole, failCount, isDisabled, primitivesOf } from "../status/mod.ts";
@@ -81,6 +82,7 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     managed: copies.every((copy) => copy.managed),
     endMaintenance: endOfMaintenance(first, parents),
     unwatched: isUnwatched(first),
+    unwatchedAs: unwatchedStates(first, instances),
     disabled: disabled !== undefined,
     disabledBy: disabled && withoutInstance(disabled.id),
     keptUnpromoted: promotable && parseRole(first.meta.get("target-role")) === Role.unpromoted,
@@ -97,11 +99,28 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
   };
 }
 
-function isUnwatched(primitive: Resource): boolean {
-  const monitors = configuredOps(primitive).filter(
+function monitorsOf(primitive: Resource): ReturnType<typeof configuredOps> {
+  return configuredOps(primitive).filter(
     ({ name, intervalMs }) => name === "monitor" && intervalMs > 0,
   );
+}
+
+function isUnwatched(primitive: Resource): boolean {
+  const monitors = monitorsOf(primitive);
   return monitors.length > 0 && !monitors.some(({ enabled }) => enabled);
+}
+
+/** Who gives a resource a monitor means it to be watched, in whatever role. */
+function unwatchedStates(primitive: Resource, instances: Instance[]): ResourceState["unwatchedAs"] {
+  const roles = monitorsOf(primitive)
+    .filter(({ enabled }) => enabled)
+    .map(({ xml }) => parseRole(xml.get("role")));
+  const missed = (["promoted", "unpromoted", "started"] as const).filter(
+    (state) =>
+      instances.some((each) => each.state === state) &&
+      !roles.some((role) => runsInRole(role, Role[state])),
+  );
+  return roles.length > 0 && missed.length > 0 ? missed : undefined;
 }
 
 /** The instances of a unique clone are counted apart, and added up here. */

@@ -238,6 +238,12 @@ export const FINDINGS = {
     "The monitors of {0} are disabled",
     "Nobody would notice if it failed. Enable them again.",
   ],
+  "role-unwatched": [
+    "warning",
+    "resource",
+    "{0} runs in a role that no monitor watches",
+    "Nobody would notice if it failed there. Add a monitor with that role and an interval of its own.",
+  ],
   "failed-before": [
     "warning",
     "resource",

@@ -1,6 +1,7 @@
 import { parseBoolean } from "../base/mod.ts";
 import { parseIntervalMs } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
+import { Role } from "./constants.ts";
 import type { Resource } from "./resource.ts";
 
 /** An operation of a resource's configuration, read once per configuration element. */
@@ -21,6 +22,11 @@ export function configuredOps(resource: Resource): ConfiguredOp[] {
       enabled: parseBoolean(xml.get("enabled") ?? "true") !== false,
     }));
   return resource.configuredOps;
+}
+
+/** Whether a recurring operation runs for an active resource. Without a role of its own, not while promoted. */
+export function runsInRole(opRole: Role, role: Role): boolean {
+  return opRole === Role.unknown ? role !== Role.promoted : role === opRole;
 }
 
 function find(resource: Resource, name: string, intervalMs: number, disabledToo: boolean) {

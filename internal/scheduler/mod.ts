@@ -1,7 +1,7 @@
 export { Action, type Link } from "./action.ts";
 export { type ActionReason, type FencingReason, reasonText } from "./action-reason.ts";
 export { carryDigests } from "./carry-digests.ts";
-export { configuredOp, configuredOps } from "./configured-ops.ts";
+export { configuredOp, configuredOps, runsInRole } from "./configured-ops.ts";
 export * from "./constants.ts";
 export type * from "./constraint.ts";
 export { unpackConstraints } from "./constraints/unpack.ts";

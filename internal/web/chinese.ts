@@ -192,6 +192,9 @@ export const CHINESE = {
   "The monitors of {0} are disabled": "{0} 的监控已禁用",
   "Nobody would notice if it failed. Enable them again.":
     "即使它发生故障也无人察觉。请重新启用监控。",
+  "{0} runs in a role that no monitor watches": "{0} 正以不受任何监控的角色运行",
+  "Nobody would notice if it failed there. Add a monitor with that role and an interval of its own.":
+    "即使它在该角色下发生故障也无人察觉。请为该角色添加一个间隔不同的监控。",
   "{0} cannot save the configuration": "{0} 无法保存配置",
   "Changes are in effect, but may not outlast a restart. Check the disk of /var/lib/pacemaker/cib.":
     "更改已生效，但重启后可能丢失。请检查 /var/lib/pacemaker/cib 所在的磁盘。",

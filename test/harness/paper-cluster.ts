@@ -22,6 +22,12 @@ export function service(id: string, inner = "", onFail = "restart"): string {
   return `<primitive id="${id}" class="ocf" provider="test" type="svc">${inner}<operations>${monitor}</operations></primitive>`;
 }
 
+/** With the monitor that a promoted instance needs. */
+export function promotableService(id: string): string {
+  const monitor = `<op id="${id}-promoted" name="monitor" interval="9s" role="Promoted"/>`;
+  return service(id).replace("</operations>", `${monitor}</operations>`);
+}
+
 export interface Paper {
   resources: string;
   constraints?: string;

@@ -9,7 +9,15 @@ import { setPair } from "../../internal/status/forecast/pairs.ts";
 import type { ClusterCopy } from "../../internal/status/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { madeUpFacts } from "../harness/overview.ts";
-import { meta, type Paper, pairs, paperCluster, service, TIME } from "../harness/paper-cluster.ts";
+import {
+  meta,
+  type Paper,
+  pairs,
+  paperCluster,
+  promotableService,
+  service,
+  TIME,
+} from "../harness/paper-cluster.ts";
 
 const DEVICE = '<primitive id="f" class="stonith" type="fence_test"/>';
 const PING = `<primitive id="p" class="ocf" provider="pacemaker" type="ping">${pairs("instance_attributes", "host_list=x multiplier=10")}</primitive>`;
@@ -235,7 +243,8 @@ test.each([
     .map((n) => `<rsc_location id="${n}-l" rsc="k" role="Promoted" node="${n}" score="-INFINITY"/>`)
     .join("");
   const node = (): string => pairs("instance_attributes", "master-a=10");
-  expect(kinds(clone(`promotable=true promoted-max=${most}`), { constraints, node })).toBe(told);
+  const resources = clone(`promotable=true promoted-max=${most}`, promotableService("a"));
+  expect(kinds(resources, { constraints, node })).toBe(told);
 });
 
 test("stop-all-resources is named once, in the place of each resource", () => {
@@ -244,4 +253,15 @@ test("stop-all-resources is named once, in the place of each resource", () => {
   expect(judge(factsOf(unpackStatus(cib, TIME), "node1")).findings).toMatchObject([
     { severity: "critical", command: ["property", "set", "stop-all-resources=false"] },
   ]);
+});
+
+test.each([
+  ["", "warning role-unwatched"],
+  ['role="Promoted" enabled="false"', "warning role-unwatched"],
+  ['role="Promoted"', "ok"],
+])("a monitor without a role does not watch the promoted instance; a second: %p", (more, told) => {
+  const second = `<op id="m" name="monitor" interval="9s" ${more}/></operations>`;
+  const resources = clone("promotable=true", service("a").replace("</operations>", second));
+  const node = (): string => pairs("instance_attributes", "master-a=10");
+  expect(kinds(resources, { node })).toBe(told);
 });

@@ -2,11 +2,11 @@
 import { expect, test } from "bun:test";
 import { factsOf, judgePartialView, type Overview } from "../../internal/overview/mod.ts";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
-import { meta, pairs, paperCluster, service, TIME } from "../harness/paper-cluster.ts";
+import { meta, pairs, paperCluster, promotableService, TIME } from "../harness/paper-cluster.ts";
 
 const device = (id: string, hosts: string): string =>
   `<primitive id="${id}" class="stonith" type="fence_test">${pairs("instance_attributes", `pcmk_host_list=${hosts}`)}</primitive>`;
-const CLONE = `<clone id="k">${meta("promotable=true")}${service("a")}</clone>`;
+const CLONE = `<clone id="k">${meta("promotable=true")}${promotableService("a")}</clone>`;
 
 function seenWithout(isHidden: (id: string, name: string) => boolean, hosts = "node3"): Overview {
   const cib = paperCluster({

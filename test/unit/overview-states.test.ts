@@ -12,6 +12,7 @@ import {
   type Paper,
   pairs,
   paperCluster,
+  promotableService,
   service,
   TIME,
   withRemote,
@@ -117,7 +118,7 @@ test("a clone that loses its last instance would stay down", async () => {
 });
 
 const clone = (settings: string): string =>
-  `<clone id="k">${meta(settings)}${service("a")}</clone>`;
+  `<clone id="k">${meta(settings)}${promotableService("a")}</clone>`;
 const ban = (id: string, node: string): string =>
   `<rsc_location id="${id}" rsc="k" node="${node}" score="-INFINITY"/>`;
 const banUntil = (end: string): string =>

@@ -1,7 +1,7 @@
 import type { Action } from "../action.ts";
 import { action, findActionsExact, opKey, resourceAction, taskActions } from "../actions.ts";
 import { cancelAction } from "../config-changes.ts";
-import { type ConfiguredOp, configuredOps } from "../configured-ops.ts";
+import { type ConfiguredOp, configuredOps, runsInRole } from "../configured-ops.ts";
 import { A, O, parseRole, Role } from "../constants.ts";
 import { linkActions } from "../links.ts";
 import type { Node } from "../node.ts";
@@ -72,9 +72,7 @@ function whileActive(
   const running = findActionsExact(resource, key, node);
   const optional =
     running.length > 0 && !running.some((a) => a.has(A.reschedule)) && start.optional;
-  const mismatch =
-    role === Role.unknown ? resource.nextRole === Role.promoted : resource.nextRole !== role;
-  if (mismatch) {
+  if (!runsInRole(role, resource.nextRole)) {
     if (optional) cancelForRole(ws, resource, op, node);
     return;
   }
