@@ -216,6 +216,13 @@ export class Group {
     for (const message of this.outbox.release()) this.#parts.effects.send(message);
   }
 
+  /** By these members alone, as when fewer votes are expected: no agreement follows that would confirm the copy. */
+  get #hasOwnQuorum(): boolean {
+    const { quorum } = this.#parts.membership;
+    const isMember = (id: number): boolean => this.#members.some(({ nodeId }) => nodeId === id);
+    return quorum?.quorate === true && quorum.members.every(isMember);
+  }
+
   #change(from: RingMember, message: ChangeMessage): void {
     const own = memberKey(from) === this.#self;
     if (!this.synced) {
@@ -225,6 +232,10 @@ export class Group {
     const quorate = this.#parts.membership.quorum?.quorate ?? false;
     const applied = this.replica.apply(message.requests, quorate);
     if (applied.changed && !quorate) this.#quorate = false;
+    if (applied.changed && !this.#quorate && this.#hasOwnQuorum) {
+      this.#quorate = true;
+      this.replica.confirmed();
+    }
     if (applied.configChanged) this.#asStored = false;
     this.outbox.applied(own ? message.serial : null, applied);
     this.#parts.inbox.changed(from.nodeId, message, applied);

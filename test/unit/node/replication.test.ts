@@ -170,3 +170,25 @@ describe("the replicated CIB", () => {
     expect(held).not.toContain('id="test-agreed"');
   });
 });
+
+test("what a lone node is told after `quorum unblock` outlasts the return of the others", () => {
+  const cluster = started(3, 1);
+  const others = ["node2", "node3"].map((name) => cluster.machine(name));
+  cluster.fencing = "fails";
+  for (const machine of others) machine.powerOff();
+  cluster.run(10_000);
+  const votes = { expectedVotes: 1, totalVotes: 1, neededVotes: 1 };
+  const quorum = { quorate: true, members: [1], ringId: { rep: 1, seq: 99n }, ...votes };
+  cluster.machine("node1").engine!.step({ type: "ring", event: { type: "quorum", quorum } });
+  const acknowledged = new Set<string>();
+  addProperty(cluster, "node1", "later", acknowledged);
+  cluster.run(1_000);
+  expect([...acknowledged]).toEqual(["later"]);
+
+  cluster.ring.partition([[1], [2, 3]]);
+  for (const machine of others) machine.powerOn();
+  cluster.run(30_000);
+  cluster.ring.heal();
+  cluster.run(10_000);
+  expectAgreed(cluster, acknowledged);
+});
