@@ -30,23 +30,36 @@ function told(outage: Outage, clock: Timeline["clock"], nowMs: number): string[]
   return [
     `  ${stamp(outage.atMs, clock).slice(0, 19)}`,
     ...labelled("Cause", [outage.cause]),
-    ...labelled(
-      "Away",
-      outage.absences.map((each) => absenceText(each, clock, nowMs)),
-    ),
-    ...labelled("Then", outage.response),
+    ...labelled("Away", awayLines(outage.absences, clock, nowMs)),
+    ...labelled("Then", shortened(outage.response)),
     ...labelled(
       "To do",
-      outage.remedy.length > 0 ? outage.remedy : ["nothing, if this was intended"],
+      outage.remedy.length > 0 ? shortened(outage.remedy) : ["nothing, if this was intended"],
     ),
   ];
 }
 
+/** What is still away comes first, and all of it is named. */
+function awayLines(absences: Absence[], clock: Timeline["clock"], nowMs: number): string[] {
+  const text = (absence: Absence): string => absenceText(absence, clock, nowMs);
+  const open = absences.filter(({ toMs }) => toMs === null);
+  const others = open.length > MOST_LINES ? open.splice(MOST_LINES - 1) : [];
+  const names = others.map(({ service }) => service).join(", ");
+  return [
+    ...open.map(text),
+    ...(others.length > 0 ? [`STILL AWAY too: ${names}`] : []),
+    ...shortened(absences.filter(({ toMs }) => toMs !== null).map(text)),
+  ];
+}
+
 /** Of many lines, the first ones and the last. */
-function labelled(label: string, lines: string[]): string[] {
+function shortened(lines: string[]): string[] {
   const hidden = lines.length - MOST_LINES + 1;
-  const shown = hidden > 1 ? lines.toSpliced(MOST_LINES - 2, hidden, `(${hidden} more)`) : lines;
-  return shown.map((line, i) => `    ${(i === 0 ? `${label}:` : "").padEnd(7)}${line}`);
+  return hidden > 1 ? lines.toSpliced(MOST_LINES - 2, hidden, `(${hidden} more)`) : lines;
+}
+
+function labelled(label: string, lines: string[]): string[] {
+  return lines.map((line, i) => `    ${(i === 0 ? `${label}:` : "").padEnd(7)}${line}`);
 }
 
 function absenceText(absence: Absence, clock: Timeline["clock"], nowMs: number): string {

@@ -1,0 +1,16 @@
+import { expect, test } from "bun:test";
+import { outageLines } from "../../../internal/timeline/mod.ts";
+import { NOW_MS, operation, records, type Said, timeline } from "./records.ts";
+
+const ALL = ["s1", "s2", "s3", "s4", "s5", "s6", "s7"];
+
+test.each([[["s4", "s5"]], [ALL.slice(1)]])("of many services, %j are seen to be away", (down) => {
+  const said: Said[] = [
+    ...ALL.map((id) => operation(1, `${id}_start_0`, "b")),
+    [10, "Lost b: node is gone"],
+    ...ALL.filter((id) => !down.includes(id)).map((id) => operation(13, `${id}_start_0`, "a")),
+  ];
+  const lines = outageLines(timeline(records("a", said)), NOW_MS);
+  const open = lines.filter((line) => line.includes("STILL AWAY")).join();
+  expect(ALL.filter((id) => open.includes(id))).toEqual(down);
+});
