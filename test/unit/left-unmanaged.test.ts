@@ -52,8 +52,8 @@ test("an instance that was left behind is told although others serve", () => {
 
 test.each([
   [true, "only if node1 may be fenced for it: 'pcs resource manage g'"],
-  [false, "'pcs resource manage g'"],
-])("advice names the fencing that it brings about (fencing %p)", (fencing, advice) => {
+  [false, "only once you are sure that node1 does not run a, b: 'pcs resource manage g'"],
+])("advice names the fencing or the second start that it risks (fencing %p)", (fencing, advice) => {
   const { working } = schedule(afterStop("g", fencing), { ...TIME, explain: true });
   expect(explainResource(working, "a", null)[0]?.to_change).toEqual([advice]);
 });

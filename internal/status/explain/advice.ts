@@ -2,6 +2,8 @@ import type { WorkingSet } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { ClusterCopy } from "../forecast/cluster-copy.ts";
 import { membersCanFence } from "../forecast/fencing.ts";
+import { doubledBy, forgottenServices } from "../forecast/shutdowns.ts";
+import type { ForecastStep } from "../forecast/types.ts";
 import type { Remedy } from "./remedies.ts";
 
 const COMMANDS_MAX = 6;
@@ -21,8 +23,8 @@ export class Adviser {
   exhausted = false;
   readonly #working: WorkingSet;
   readonly #outcomes = new Map<string, WorkingSet>();
-  /** The nodes that each command of a plan has fenced, beside those that were due before it. */
-  readonly #victims = new Map<string, string[][]>();
+  /** For each command of a plan: what it risks, beside what was due before it. */
+  readonly #cautions = new Map<string, string[][]>();
   readonly #trialsMax: number;
 
   constructor(working: WorkingSet) {
@@ -62,23 +64,24 @@ export class Adviser {
     const copy = new ClusterCopy(cib, { ...options, canFence });
     // The cluster is quicker than whoever types the next command.
     let state = copy.settle();
-    const victims: string[][] = [];
+    const cautions: string[][] = [];
     for (const remedy of plan) {
-      const due = targets.size;
+      const [due, taken] = [targets.size, copy.journal.steps.length];
       remedy.apply(copy);
       state = copy.settle();
-      victims.push([...targets].slice(due));
+      cautions.push([
+        ...cautionsOf(state, [...targets].slice(due), copy.journal.steps.slice(taken)),
+      ]);
     }
-    this.#victims.set(key, victims);
+    this.#cautions.set(key, cautions);
     this.#outcomes.set(key, state);
     return state;
   }
 
   #cautioned(plan: Remedy[]): Remedy[] {
     return plan.map((remedy, i) => {
-      const victims = this.#victims.get(keyOf(plan))?.[i] ?? [];
-      if (victims.length === 0) return remedy;
-      const caution = `only if ${victims.join(", ")} may be fenced for it`;
+      const caution = this.#cautions.get(keyOf(plan))?.[i]?.join(", and ");
+      if (!caution) return remedy;
       return { ...remedy, first: remedy.first ? `${remedy.first}, and ${caution}` : caution };
     });
   }
@@ -92,6 +95,17 @@ export class Adviser {
     }
     return plan;
   }
+}
+
+function* cautionsOf(
+  state: WorkingSet,
+  victims: string[],
+  steps: ForecastStep[],
+): Iterable<string> {
+  if (victims.length > 0) yield `only if ${victims.join(", ")} may be fenced for it`;
+  const doubled = doubledBy(forgottenServices(state), steps);
+  for (const [node, left] of Map.groupBy(doubled, (each) => each.node))
+    yield `only once you are sure that ${node} does not run ${left.map(({ service }) => service).join(", ")}`;
 }
 
 function keyOf(plan: readonly Remedy[]): string {

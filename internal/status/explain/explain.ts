@@ -3,6 +3,7 @@ import { type Resource, roleName, type WorkingSet } from "../../scheduler/mod.ts
 import { ClusterCopy } from "../forecast/cluster-copy.ts";
 import { findOrderLoop, type OrderLoop } from "../forecast/order-loop.ts";
 import { liveNodes, primitivesNamed, serviceName } from "../forecast/placement.ts";
+import { forgottenServices } from "../forecast/shutdowns.ts";
 import { actionsOf, type PlannedAction } from "./actions.ts";
 import { Adviser, type Goal, planText } from "./advice.ts";
 import { whyOf } from "./cause.ts";
@@ -163,6 +164,10 @@ function* remarks({ working, adviser }: Inquiry, resource: Resource, fate: Fate)
     const [remedy, ...more] = adviser.plan(managed(resource));
     const plain = remedy !== undefined && remedy.first === undefined && more.length === 0;
     if (plain) yield `It is unmanaged: the cluster leaves it alone ('${remedy.command}').`;
+  }
+  for (const { service, node } of forgottenServices(working)) {
+    if (service.split(" ")[0] === resource.xml.id)
+      yield `${service} may still run on ${node}, which left without stopping it.`;
   }
   if (!working.haveQuorum) yield "This partition has no quorum; no-quorum-policy applies.";
   if (resource.failed && resource.managed) yield "It has failed, and may give no service now.";

@@ -4,7 +4,7 @@ import { ClusterCopy } from "./cluster-copy.ts";
 import { watchdogWarnings } from "./fencing.ts";
 import { findOrderLoop } from "./order-loop.ts";
 import { placementOf, primitivesOf, serviceName } from "./placement.ts";
-import { returnDoubts, shutdownWarnings } from "./shutdowns.ts";
+import { forgottenWarnings, returnDoubts, shutdownWarnings } from "./shutdowns.ts";
 import type { Forecast, ForecastOutage, ForecastStep } from "./types.ts";
 
 /** Lets a copy come to rest, and tells what came of all that was done to it. */
@@ -22,7 +22,12 @@ export function forecastOf(copy: ClusterCopy): Forecast {
     steps,
     outages: copy.journal.outages().filter((outage) => !dueOutages.delete(outageKey(outage))),
     placement: [...placementOf(atRest).values()],
-    warnings: [...copy.warnings, ...warnings(copy.original, atRest), ...fencingDoubts(copy)],
+    warnings: [
+      ...copy.warnings,
+      ...warnings(copy.original, atRest),
+      ...forgottenWarnings(copy.original, atRest, steps),
+      ...fencingDoubts(copy),
+    ],
     unknowns: [...new Set([...copy.unknowns, ...unknowns(copy, atRest, steps)])],
   };
 }

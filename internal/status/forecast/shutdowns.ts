@@ -1,6 +1,10 @@
 /** What comes of resources that a node does not stop when it shuts down or goes on standby. */
-import type { Node, WorkingSet } from "../../scheduler/mod.ts";
-import { serviceName } from "./placement.ts";
+import { withoutInstance } from "../../base/mod.ts";
+import { statesOf } from "../../cib/mod.ts";
+import { servicesOf } from "../../controller/mod.ts";
+import type { Node, Resource, WorkingSet } from "../../scheduler/mod.ts";
+import { primitivesNamed, serviceName } from "./placement.ts";
+import type { ForecastStep } from "./types.ts";
 
 export function* shutdownWarnings(before: WorkingSet, atRest: WorkingSet): Iterable<string> {
   for (const node of atRest.nodes.filter(holdsResources)) {
@@ -14,6 +18,64 @@ export function* shutdownWarnings(before: WorkingSet, atRest: WorkingSet): Itera
       yield `${name} leaves without stopping ${activeNames(node)}. If the machine goes down, no other node takes over.`;
     }
   }
+}
+
+/** A service that a node did not stop when it shut down, and that the scheduler takes for stopped. */
+export interface Forgotten {
+  service: string;
+  node: string;
+}
+
+/** Without fencing, the scheduler does not read the history of a node that is offline. */
+export function forgottenServices(working: WorkingSet): Forgotten[] {
+  return working.nodes
+    .filter(
+      ({ historyUnpacked, isRemote, expectedUp }) => !historyUnpacked && !isRemote && !expectedUp,
+    )
+    .flatMap(({ name: node }) =>
+      statesOf(working.cib, node)
+        .flatMap(servicesOf)
+        .filter((service) => mayRunOnlyOnce(working, service))
+        .map((service) => ({ service, node })),
+    );
+}
+
+/** A fence device ends with its engine; of a clone, only the promoted role counts. */
+function mayRunOnlyOnce(working: WorkingSet, service: string): boolean {
+  const [id = "", role] = service.split(" ");
+  const isSingle = (part: Resource) =>
+    part.cls !== "stonith" && !part.isConnection && (role !== undefined || part.unique);
+  return primitivesNamed(working, id).some(isSingle);
+}
+
+/** Those of them that these steps start, or promote, on another node. */
+export function doubledBy(
+  forgotten: readonly Forgotten[],
+  steps: readonly ForecastStep[],
+): Forgotten[] {
+  const brought = ({ action, resource }: ForecastStep): string | null => {
+    const id = withoutInstance(resource ?? "");
+    if (action === "promote") return `${id} (promoted)`;
+    return action === "start" ? id : null;
+  };
+  return forgotten.filter(({ service, node }) =>
+    steps.some((step) => step.node !== node && brought(step) === service),
+  );
+}
+
+export function* forgottenWarnings(
+  before: WorkingSet,
+  atRest: WorkingSet,
+  steps: readonly ForecastStep[],
+): Iterable<string> {
+  const forgotten = forgottenServices(atRest);
+  const leaving = forgotten.filter(({ node }) => before.nodesByName.get(node)?.online);
+  for (const [node, left] of Map.groupBy(leaving, (each) => each.node)) {
+    const names = left.map(({ service }) => service).join(", ");
+    yield `${node} leaves without stopping ${names}. Fencing is off, so the cluster takes that for stopped, and may start it a second time.`;
+  }
+  for (const { service, node } of doubledBy(forgotten, steps))
+    yield `${service} could run twice: ${node} left without stopping it, and fencing is off.`;
 }
 
 export function* returnDoubts(before: WorkingSet, atRest: WorkingSet): Iterable<string> {
