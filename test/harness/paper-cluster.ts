@@ -74,3 +74,11 @@ export function withRemote(bound = false): Paper {
     properties: "stonith-enabled=true",
   };
 }
+
+/** What runs on node1 is found on node3 too. */
+export function runsTwice(id: string): (copy: ClusterCopy) => void {
+  return ({ cib }) => {
+    const [first, , third] = cib.descendants("node_state").map((state) => state.byId(id)!);
+    third!.replaceWith(first!.clone());
+  };
+}

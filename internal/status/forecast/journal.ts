@@ -1,6 +1,6 @@
 import type { GraphAction } from "../../controller/mod.ts";
 import { type Node, type Resource, Role, type WorkingSet } from "../../scheduler/mod.ts";
-import { serviceName } from "./placement.ts";
+import { liveNodes, serviceName } from "./placement.ts";
 import type { Duration, ForecastOutage, ForecastStep } from "./types.ts";
 import { type OrderedAction, taskOf } from "./walk.ts";
 
@@ -10,6 +10,8 @@ const TOLD = /^(start|stop|promote|demote|reload.*|migrate_.*|(un)?fence)$/;
 interface Turn extends Pick<ForecastOutage, "resource" | "part"> {
   node: string;
   comes: boolean;
+  /** The other nodes of a service that is active on several. */
+  beside: string[];
   /** Since the forecast began. */
   at: Duration;
 }
@@ -75,6 +77,8 @@ export class Journal {
         if (task === "migrate_from") migrated.add(resource);
         if (resource !== null && !migrated.has(resource)) {
           this.#operate(task, resource, node, start, end);
+          if (task === "demote" && recoversByDemotion(resource))
+            this.#turn("start", resource, node, end);
         }
       }
       done.set(action.id, { end, steps });
@@ -107,14 +111,21 @@ export class Journal {
     if (!ofRole && task !== "start" && task !== "stop") return;
     const whole = resource.top().isClone ? "instance" : "service";
     const comes = task === "start" || task === "promote";
+    const twins = ofRole || resource.failed ? [] : liveNodes(resource).map(({ name }) => name);
     this.#turns.push({
       resource: serviceName(resource),
       part: ofRole ? "promoted" : whole,
       node,
       comes,
+      beside: twins.filter((name) => name !== node),
       at,
     });
   }
+}
+
+/** With on-fail=demote, a failed instance is neither stopped nor started. */
+function recoversByDemotion({ failed, actions }: Resource): boolean {
+  return failed && actions.every(({ task, optional }) => task !== "stop" || optional);
 }
 
 function guestsOf({ launched }: Resource): Node[] {
@@ -142,11 +153,14 @@ function later(a: Duration, b: Duration): Duration {
 /** Pairs each going of one service with its coming back, on the same node if it went there. */
 function outagesOf(turns: readonly Turn[]): ForecastOutage[] {
   const all: { outage: ForecastOutage; since: Duration }[] = [];
-  for (const { resource, part, node, comes, at } of turns) {
+  const gone = new Set<string>();
+  for (const { resource, part, node, comes, beside, at } of turns) {
+    if (comes) gone.delete(node);
+    else gone.add(node);
     const open = all.filter(({ outage }) => outage.to === null);
     const here = open.find(({ outage }) => outage.from === node);
     if (!comes) {
-      if (here === undefined)
+      if (here === undefined && beside.every((other) => gone.has(other)))
         all.push({ outage: { resource, part, from: node, to: null, duration: null }, since: at });
       continue;
     }

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { setPair } from "../../../internal/status/forecast/pairs.ts";
 import { ClusterCopy, forecastOf } from "../../../internal/status/mod.ts";
-import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
+import { meta, paperCluster, runsTwice, service, TIME } from "../../harness/paper-cluster.ts";
 
 test("a new parameter clears a failure, and the cluster decides again before it starts anything", () => {
   const cib = paperCluster({
@@ -74,4 +74,36 @@ test.each([
   copy.settle();
   const fencings = copy.journal.steps.filter(({ action }) => action === "fence");
   expect(fencings.map(({ node }) => node)).toEqual([...fenced]);
+});
+
+test.each(["block", "stop_start"])(
+  "multiple-active=%s: a service that runs on has no outage when its twin dies",
+  (policy) => {
+    const resources = service("a", meta(`multiple-active=${policy}`));
+    const copy = new ClusterCopy(paperCluster({ resources, event: runsTwice("a") }), TIME);
+    copy.loseNode("node3");
+    expect(forecastOf(copy).outages).toEqual([]);
+  },
+);
+
+test("a service that runs twice is away once both are gone", () => {
+  const resources = service("a", meta("multiple-active=block"));
+  const copy = new ClusterCopy(paperCluster({ resources, event: runsTwice("a") }), TIME);
+  copy.loseNode("node3");
+  copy.loseNode("node1");
+  expect(forecastOf(copy).outages).toMatchObject([{ from: "node1", to: null }]);
+});
+
+test("on-fail=demote: the instance is back without a start", () => {
+  const inner = service("a", "", "demote").replace("on-fail", 'role="Promoted" on-fail');
+  const cib = paperCluster({
+    resources: `<clone id="k">${meta("promotable=true")}${inner}</clone>`,
+    event: (copy) => {
+      copy.setAttribute("node1", "master-a", "10");
+      copy.settle();
+    },
+  });
+  const copy = new ClusterCopy(cib, TIME);
+  copy.failResource(copy.original.resourcesById.get("a:0")!);
+  expect(forecastOf(copy).outages.map(({ to }) => to)).toEqual(["node1", "node1"]);
 });
