@@ -8,6 +8,7 @@ import type { Loss } from "./losses.ts";
 import { type Operation, operationText } from "./operations.ts";
 import { rejoinedMs } from "./rejoining.ts";
 import { hasGuest } from "./settings.ts";
+import { type Doubling, stoppedTwice, twiceText } from "./twice.ts";
 import { durationText } from "./words.ts";
 
 export interface Cause {
@@ -36,6 +37,7 @@ export class Causes {
       ...facts.losses.map((loss) => ofLoss(loss, facts)),
       ...facts.changes.map((change) => ofChange(change, facts)),
       ...facts.decisions.flatMap((each, i) => ofDoubleRuns(each, facts.decisions[i - 1], facts)),
+      ...[...stoppedTwice(facts)].map(ofDoubling),
     ].sort(byTime);
   }
 
@@ -128,15 +130,19 @@ function ofDoubleRuns(decision: Decision, before: Decision | undefined, facts: F
     ({ resource }) =>
       !known.has(resource) && stopped.has(resource) && !facts.places.get(resource)?.isFenceDevice,
   );
-  return [...Map.groupBy(found, ({ nodes }) => nodes.join(" and "))].map(([nodes, runs]) => {
+  return [...Map.groupBy(found, ({ nodes }) => nodes.join()).values()].map((runs) => {
     const names = runs.map(({ resource }) => resource).join(", ");
-    const remedy = [
-      `check the data of ${names}: two copies may have written to it`,
-      "let only the cluster start services: not the boot ('systemctl is-enabled UNIT'), nor a person",
-      "if the nodes had lost each other, make fencing work",
-    ];
-    return { atMs: decision.atMs, text: `${names} ran on ${nodes} at once`, remedy, isFault: true };
+    return ofDoubling({ atMs: decision.atMs, resource: names, nodes: runs[0]!.nodes });
   });
+}
+
+function ofDoubling({ atMs, resource, nodes }: Doubling): Cause {
+  const remedy = [
+    `check the data of ${resource}: two copies may have written to it`,
+    "let only the cluster start services: not the boot ('systemctl is-enabled UNIT'), nor a person",
+    "if the nodes had lost each other, make fencing work",
+  ];
+  return { atMs, text: twiceText(resource, nodes), remedy, isFault: true };
 }
 
 function askJournal(node: string): string {

@@ -22,6 +22,8 @@ export interface Place {
   ids: string[];
   isFenceDevice: boolean;
   isCloned: boolean;
+  /** In any version at hand. */
+  wasCloned: boolean;
 }
 
 export interface ConfigurationHistory {
@@ -57,7 +59,7 @@ export function historyOf(
     const edits = settings === null ? [] : editsBetween(settings, next);
     if (edits.length > 0) changes.push({ ...version, who: [...authors].join(" or "), edits });
     for (const primitive of cib.descendants("primitive"))
-      places.set(primitive.id, placeOf(primitive));
+      places.set(primitive.id, placeOf(primitive, places.get(primitive.id)));
     settings = next;
     authors.clear();
   }
@@ -144,14 +146,16 @@ function firstReadable(copies: Saved[]): Element | null {
   return null;
 }
 
-function placeOf(primitive: Element): Place {
+function placeOf(primitive: Element, earlier: Place | undefined): Place {
   const holders = ["group", "clone", "master", "bundle"].flatMap(
     (name) => primitive.ancestor(name)?.id ?? [],
   );
+  const isCloned = holders.some((id) => id !== primitive.ancestor("group")?.id);
   return {
     group: primitive.ancestor("group")?.id ?? null,
     ids: [primitive.id, ...holders],
     isFenceDevice: primitive.get("class") === "stonith",
-    isCloned: holders.some((id) => id !== primitive.ancestor("group")?.id),
+    isCloned,
+    wasCloned: isCloned || earlier?.wasCloned === true,
   };
 }

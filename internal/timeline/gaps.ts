@@ -36,7 +36,8 @@ export function gapsOf(facts: Facts): Gap[] {
   const watchFrom = (sinceMs: number): void => {
     const untilMs = returns.find(({ atMs }) => atMs > sinceMs)?.atMs ?? Infinity;
     const within = ({ atMs }: { atMs: number }): boolean => atMs >= sinceMs && atMs < untilMs;
-    for (const instance of runningAtFirst(operations.filter(within), decisions.find(within))) {
+    const seen = operations.filter(within);
+    for (const instance of runningAtFirst(seen, decisions.find(within), facts.places)) {
       const single = instance.promoted || !facts.places.get(instance.resource)?.isCloned;
       if (single) tracker.forgetOthers(instance, sinceMs);
       tracker.up(instance, sinceMs);
@@ -61,14 +62,23 @@ export function gapsOf(facts: Facts): Gap[] {
 }
 
 /** What was started before the logs begin. */
-function runningAtFirst(operations: Operation[], first: Decision | undefined): Instance[] {
+function runningAtFirst(
+  operations: Operation[],
+  first: Decision | undefined,
+  places: Facts["places"],
+): Instance[] {
   const place = ({ resource, node }: Operation | Instance): string => `${resource} ${node}`;
   const earliest = new Map(operations.toReversed().map((each) => [place(each), each]));
   const roleChanges = operations.filter(({ task }) => task === "promote" || task === "demote");
   const firstChange = new Map(roleChanges.toReversed().map((each) => [place(each), each.task]));
+  const starts = operations.filter(({ task }) => task === "start");
+  const firstStartMs = new Map(starts.toReversed().map(({ resource, atMs }) => [resource, atMs]));
+  // What is no clone ran nowhere when it was started: a second copy came later, as in a split.
+  const cameLater = ({ resource, atMs }: Operation): boolean =>
+    places.get(resource)?.wasCloned === false && (firstStartMs.get(resource) ?? Infinity) < atMs;
   const implied = [...earliest.values()]
     .filter(({ task, intervalMs }) => GOING_DOWN.has(task) || intervalMs > 0)
-    .filter((operation) => !confirmsStopped(operation))
+    .filter((operation) => !confirmsStopped(operation) && !cameLater(operation))
     .map((each) => ({
       resource: each.resource,
       node: each.node,
@@ -106,8 +116,10 @@ class Tracker {
   readonly #goingDown = new Map<string, string>();
   readonly #guests: Snapshot["guests"];
   readonly #places: Facts["places"];
+  readonly #hasBothSides: boolean;
 
-  constructor({ decisions, places }: Facts) {
+  constructor({ decisions, places, witnesses }: Facts) {
+    this.#hasBothSides = witnesses > 1;
     this.#guests = new Map(decisions.flatMap(({ snapshot }) => [...snapshot.guests]));
     this.#places = places;
   }
@@ -161,7 +173,9 @@ class Tracker {
   }
 
   /** What is no clone is started only when it runs nowhere. A new DC may repeat a start. */
-  #dropUnseen({ resource, atMs }: Operation): void {
+  #dropUnseen({ resource, node: starter, atMs }: Operation): void {
+    // The other side of a split knows nothing of what runs on this one.
+    if (this.#hasBothSides && this.#lostMs.has(starter)) return;
     if (this.#places.get(resource)?.isCloned !== false) return;
     const service = this.#service(resource, false);
     for (const [node, upMs] of service.nodes)

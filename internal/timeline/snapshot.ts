@@ -17,6 +17,8 @@ export interface Snapshot {
   online: string[];
   /** Resources that are known to be stopped on all of those. */
   stopped: string[];
+  /** What is promoted on more nodes than it may be, as `db (promoted)`. */
+  overPromoted: { resource: string; nodes: string[] }[];
   /** Guest and bundle nodes, by the resource that is their machine or container. */
   guests: Map<string, string>;
   /** What decisions depend on besides configuration and operations: attributes, tickets. */
@@ -49,9 +51,21 @@ export function snapshotOf(cib: Element, working: WorkingSet): Snapshot {
     active,
     online: online.map(({ name }) => name),
     stopped,
+    overPromoted: overPromotedOf(primitives, online),
     guests: guestsOf(working),
     conditions: conditionsOf(cib),
   };
+}
+
+function overPromotedOf(primitives: Resource[], online: Node[]): Snapshot["overPromoted"] {
+  const promoted = primitives.filter(
+    (each) => each.currentRole === Role.promoted && !each.failed && !isChanging(each),
+  );
+  return [...Map.groupBy(promoted, idOf)].flatMap(([id, parts]) => {
+    const nodes = parts.flatMap(({ activeOn }) => activeOn).filter((node) => online.includes(node));
+    if (nodes.length <= Math.max(1, parts[0]!.top().clone?.promotedMax ?? Infinity)) return [];
+    return { resource: `${id} (promoted)`, nodes: nodes.map(({ name }) => name).sort() };
+  });
 }
 
 /** A guest is up only while its host is. */

@@ -55,7 +55,14 @@ test("a remote node says that its own files cannot tell", () => {
 
 test("the attributes that a dead guest loses are no cleanup", () => {
   const guests = new Map([["vm", "guest"]]);
-  const after: Snapshot = { active: [], online: [], stopped: [], guests, conditions: new Map() };
+  const after: Snapshot = {
+    active: [],
+    online: [],
+    stopped: [],
+    overPromoted: [],
+    guests,
+    conditions: new Map(),
+  };
   const conditions = new Map([["fail-count-db#monitor_1000 on guest", "1"]]);
   expect(newsBetween({ ...after, conditions }, after)).toEqual([]);
 });

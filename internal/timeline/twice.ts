@@ -1,0 +1,70 @@
+/** A service that ran twice need not have been away, and may have taken more harm than one that was. */
+import type { Decision } from "./decisions.ts";
+import type { Facts } from "./facts.ts";
+import { byTime } from "./log-lines.ts";
+import type { Operation } from "./operations.ts";
+import { stamp } from "./text.ts";
+
+const MOST_REMARKS = 20;
+/** One decision begins its stops within this time, unless they wait for others. */
+const SAME_DECISION_MS = 2_000;
+
+export interface Doubling {
+  atMs: number;
+  /** `web`, `db (promoted)`. */
+  resource: string;
+  nodes: string[];
+}
+
+export function twiceText(names: string, nodes: string[]): string {
+  return `${names} ran on ${nodes.join(" and ")} at once`;
+}
+
+export function twiceRemarks(facts: Facts, sinceMs: number): string[] {
+  const all = [...decidedTwice(facts), ...stoppedTwice(facts)]
+    .filter(({ atMs, resource }) => atMs >= sinceMs && !facts.places.get(resource)?.isFenceDevice)
+    .sort(byTime);
+  const remarks = all.slice(-MOST_REMARKS).map(({ atMs, resource, nodes }) => {
+    const seen = stamp(atMs, facts.clock).slice(0, 19);
+    return `DANGER, seen ${seen}: ${twiceText(resource, nodes)}. Check its data.`;
+  });
+  const rest = all.length - remarks.length;
+  return rest > 0 ? [...remarks, `There are ${rest} more such cases.`] : remarks;
+}
+
+/** When the scheduler first saw each such state. */
+function decidedTwice({ decisions }: Facts): Doubling[] {
+  const found = ({ atMs, twice, snapshot }: Decision): Doubling[] =>
+    [...twice, ...snapshot.overPromoted].map((each) => ({ ...each, atMs }));
+  return decisions.flatMap((decision, i) => {
+    const known = decisions.slice(Math.max(0, i - 1), i).flatMap(found);
+    return found(decision).filter(({ resource }) =>
+      known.every((each) => each.resource !== resource),
+    );
+  });
+}
+
+/** Where the DC's input is not at hand, the stops that end such a state tell of it. */
+export function* stoppedTwice({ operations, places, decisions }: Facts): Iterable<Doubling> {
+  const stops = new Map<string, Operation>();
+  /** After a failure or half a migration, the cluster stops it wherever it may be. */
+  const unsure = new Set<string>();
+  for (const operation of operations) {
+    const { atMs, resource, node, task, phase } = operation;
+    const place = places.get(resource);
+    if (place?.wasCloned !== false || place.isFenceDevice) continue;
+    if (phase === "failed" || task === "migrate_to") unsure.add(resource);
+    if (task === "start" || task === "migrate_from") {
+      stops.delete(resource);
+      if (phase === "ended") unsure.delete(resource);
+    }
+    if (task !== "stop" || phase !== "began" || unsure.has(resource)) continue;
+    const other = stops.get(resource);
+    stops.set(resource, operation);
+    if (other === undefined || other.node === node || atMs - other.atMs > SAME_DECISION_MS)
+      continue;
+    const decision = decisions.findLast((each) => each.atMs <= atMs);
+    if (decision?.twice.some((each) => each.resource === resource)) continue;
+    yield { atMs: other.atMs, resource, nodes: [other.node, node].sort() };
+  }
+}

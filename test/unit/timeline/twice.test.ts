@@ -1,0 +1,88 @@
+import { expect, test } from "bun:test";
+import { printXml } from "../../../internal/xml/mod.ts";
+import { meta, type Paper, paperCluster, runsTwice, service } from "../../harness/paper-cluster.ts";
+import { absences, BEGIN_MS, operation, records, type Said, timeline } from "./records.ts";
+
+const inputsOf = (paper: Paper) => [
+  { file: "pe-input-1.zst", savedMs: BEGIN_MS + 30_000, xml: printXml(paperCluster(paper)) },
+];
+const begun = operation(1, "db_start_0", "node1");
+
+test("a split without fencing: the service ran twice, and did not end", () => {
+  const merged: Said[] = [
+    operation(31, "db_stop_0", "node1"),
+    operation(31, "db_stop_0", "node3"),
+    operation(32, "db_start_0", "node1"),
+  ];
+  const inputs = inputsOf({ resources: service("db"), event: runsTwice("db") });
+  const told = timeline(
+    { ...records("node1", [begun, [10, "Lost node3: node is gone"], ...merged]), inputs },
+    records("node3", [
+      begun,
+      [10, "Lost node1: node is gone"],
+      [10, "Quorum lost (1 members)"],
+      operation(15, "db_start_0", "node3", "began"),
+      operation(16, "db_start_0", "node3"),
+      ...merged,
+    ]),
+  );
+  expect(absences(told)).toEqual(["db 31-32"]);
+  expect(told.outages[0]?.cause).toEndWith("db ran on node1 and node3 at once");
+  expect(told.remarks.join()).toContain("db ran on node1 and node3 at once. Check its data");
+});
+
+test.each<[string, Paper, string[]]>([
+  [
+    "is blocked on two nodes",
+    { resources: service("db", meta("multiple-active=block")), event: runsTwice("db") },
+    ["db ran on node1 and node3 at once"],
+  ],
+  [
+    "is promoted on two nodes",
+    {
+      resources: `<clone id="k">${meta("promotable=true")}${service("db")}</clone>`,
+      event: (copy) => {
+        copy.setAttribute("node1", "master-db", "10");
+        copy.settle();
+        runsTwice("db")(copy);
+      },
+    },
+    ["db (promoted) ran on node1 and node3 at once"],
+  ],
+  ["is a clone", { resources: `<clone id="k">${service("db")}</clone>` }, []],
+])("a service that %s", (_, paper, said) => {
+  const { remarks } = timeline({ ...records("node1", [begun]), inputs: inputsOf(paper) });
+  expect(remarks).toEqual(said.map((text) => expect.stringContaining(text)));
+});
+
+test.each<[string, Said[], number]>([
+  ["a split", [], 1],
+  ["a failed probe", [operation(30, "db_monitor_0", "node3", "failed: Timed out")], 0],
+  ["half a migration", [operation(30, "db_migrate_to_0", "node1")], 0],
+])("without the DC's inputs, two stops after %s", (_, before, times) => {
+  const said = [
+    operation(0, "db_start_0", "node1", "began"),
+    operation(5, "db_start_0", "node1"),
+    ...before,
+    operation(31, "db_stop_0", "node1", "began"),
+    operation(31, "db_stop_0", "node3", "began"),
+    operation(32, "db_start_0", "node1"),
+  ];
+  const cib = printXml(paperCluster({ resources: service("db") }));
+  const told = timeline({ ...records("node1", said), cib });
+  expect(told.remarks.filter((text) => text.includes("at once"))).toHaveLength(times);
+  expect(absences(told)).toEqual(["db 31-32"]);
+});
+
+test("what was a clone at the time was meant to run on several nodes", () => {
+  const version = (epoch: string, resources: string): string =>
+    printXml(paperCluster({ resources }).set("epoch", epoch));
+  const xml = version("1", `<clone id="k">${service("db")}</clone>`);
+  const stops = ["node1", "node3"].map((node) => operation(31, "db_stop_0", node, "began"));
+  const { remarks } = timeline({
+    ...records("node1", stops),
+    history: [{ file: "cib-1.raw", savedMs: BEGIN_MS, xml }],
+    cib: version("2", service("db")),
+  });
+  expect(remarks).toEqual([]);
+});
