@@ -6,6 +6,7 @@ import {
   fromPartialView,
 } from "../../internal/status/mod.ts";
 import { Element, Text } from "../../internal/xml/mod.ts";
+import { waitsForAll } from "../pcs/wait-for-all.ts";
 import { hasPartialView } from "./engine.ts";
 import { namedNode, type ResourceCall, requireResource, resourceId } from "./resource-context.ts";
 
@@ -14,8 +15,10 @@ export async function explain(call: ResourceCall): Promise<number> {
   const { output } = call.tool;
   const node = namedNode(call);
   requireResource(call);
-  const seen = explainResource(call.working, resourceId(call.tool), node?.name ?? null);
-  const isPartial = call.source.kind === "live" && (await hasPartialView());
+  const isLive = call.source.kind === "live";
+  const waits = isLive && (await waitsForAll(call.working));
+  const seen = explainResource(call.working, resourceId(call.tool), node?.name ?? null, waits);
+  const isPartial = isLive && (await hasPartialView());
   const all = isPartial ? seen.map(fromPartialView) : seen;
   if (output.isText) {
     const texts = all.map((one) => explanationText(one).join("\n"));

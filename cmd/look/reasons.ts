@@ -15,6 +15,7 @@ import { explainResource, fromPartialView } from "../../internal/status/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 import { hasPartialView } from "../crm/engine.ts";
 import { runTool } from "../pcs/tools.ts";
+import { waitsForAll } from "../pcs/wait-for-all.ts";
 import { now, readCib, readOverview, required } from "./cluster.ts";
 
 export async function explain(id: string): Promise<Explanation[]> {
@@ -23,7 +24,7 @@ export async function explain(id: string): Promise<Explanation[]> {
     explain: true,
     forController: true,
   });
-  const explanations = explainResource(working, id, null);
+  const explanations = explainResource(working, id, null, await waitsForAll(working));
   if (explanations.length === 0) throw unknownName("resource", id);
   return (await hasPartialView()) ? explanations.map(fromPartialView) : explanations;
 }

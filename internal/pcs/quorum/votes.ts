@@ -55,3 +55,11 @@ async function quorateVotes(context: PcsContext, names: readonly string[]): Prom
   }
   return null;
 }
+
+/** Whether, by the same output, only `wait_for_all` keeps the partition from its quorum. */
+export function isHeldByWaitForAll(text: string): boolean {
+  const votes = parseVotes(text);
+  return (
+    votes?.quorate === false && votes.total >= votes.needed && /^Flags:.*WaitForAll/m.test(text)
+  );
+}

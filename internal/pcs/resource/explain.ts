@@ -4,11 +4,13 @@ import { schedule } from "../../scheduler/mod.ts";
 import { explainResource, explanationText, fromPartialView } from "../../status/mod.ts";
 import { findElement, RESOURCE_TAGS } from "../cib/find.ts";
 import { resourcesOf } from "../cib/sections.ts";
+import { isOnCluster } from "../dry-run/trial.ts";
 import type { PcsContext } from "../frame/context.ts";
 import { pythonJson } from "../frame/json.ts";
 import { localNow } from "../frame/local-time.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, LibraryError } from "../frame/report.ts";
+import { isHeldByWaitForAll } from "../quorum/votes.ts";
 
 /**
  * `resource explain ID [NODE | --node NODE] [--output-format text|json]`: why a resource runs where
@@ -38,7 +40,11 @@ export async function explainVerb(
   if (only === undefined) {
     throw new CommandLineError(`Node '${node}' does not appear to exist in configuration`);
   }
-  const seen = explainResource(working, id, only);
+  const waits =
+    !working.haveQuorum &&
+    isOnCluster(context.env) &&
+    isHeldByWaitForAll((await context.env.tool(["corosync-quorumtool", "-p", "-s"])).stdout);
+  const seen = explainResource(working, id, only, waits);
   const explanations = (await context.env.cib.isPartial?.()) ? seen.map(fromPartialView) : seen;
   if (format === "json") context.print(pythonJson({ resources: explanations }));
   else {

@@ -12,7 +12,7 @@ import { type Fate, fateOf, fateText, type Outlook, outlookOf, stoppingOn } from
 import { managed, nodesIn, promoted, running, runningOn, WITHOUT_LOOP } from "./goals.ts";
 import { unfenced } from "./hindrances.ts";
 import { unpromoted } from "./promotion.ts";
-import { cleanUp } from "./remedies.ts";
+import { cleanUp, unblockQuorum } from "./remedies.ts";
 import { explainNode, type NodeExplanation } from "./verdict.ts";
 import { whySo } from "./why.ts";
 
@@ -44,16 +44,19 @@ interface Inquiry {
   atRest: WorkingSet;
   loop: OrderLoop | null;
   adviser: Adviser;
+  waitsForAll: boolean;
 }
 
 /**
  * Explains each primitive (instances each on its own) of the resource with that configured id, by
- * a run of the scheduler with `explain`; `only`: one node's part alone.
+ * a run of the scheduler with `explain`; `only`: one node's part alone. `waitsForAll`: the ring
+ * has votes enough for a quorum, and `wait_for_all` holds it back.
  */
 export function explainResource(
   working: WorkingSet,
   id: string,
   only: string | null,
+  waitsForAll = false,
 ): Explanation[] {
   const outlook = outlookOf(working);
   const asked = primitivesNamed(working, id);
@@ -64,6 +67,7 @@ export function explainResource(
     atRest: rests ? working : new ClusterCopy(working.cib, working.options).settle(),
     loop: outlook.stuck ? findOrderLoop(working) : null,
     adviser: new Adviser(working),
+    waitsForAll,
   };
   return asked.map((resource) => explain(inquiry, resource, only));
 }
@@ -102,7 +106,7 @@ function explain(inquiry: Inquiry, resource: Resource, only: string | null): Exp
     runs_on: resource.activeOn.map((node) => node.name),
     goes_to: fate.nodes[0]?.name ?? null,
     why,
-    remarks: [...later, ...remarks(inquiry, resource, fate)],
+    remarks: [...later, ...remarks(inquiry, resource, fate), ...unblocking(inquiry, goal)],
     chain: chainOf(working, resource),
     actions,
     nodes: shown,
@@ -157,6 +161,17 @@ function laterText({ working, outlook, atRest }: Inquiry, resource: Resource): s
   ];
 }
 
+/** A second way beside the start of the absent nodes, and so no line of `to_change`. */
+function unblocking({ working, adviser, waitsForAll }: Inquiry, goal: Goal | null): string[] {
+  if (!waitsForAll || goal === null) return [];
+  const plan = [unblockQuorum(working)];
+  const [before, after] = [adviser.after([]), adviser.after(plan)];
+  if (before === null || after === null || goal.reached(before) || !goal.reached(after)) return [];
+  return [
+    `The quorum waits for all nodes (wait_for_all). To go on without them, ${planText(plan)[0]}.`,
+  ];
+}
+
 function* remarks({ working, adviser }: Inquiry, resource: Resource, fate: Fate): Iterable<string> {
   if (working.config.maintenanceMode) {
     yield "The cluster is in maintenance mode: nothing is started or stopped.";
@@ -169,7 +184,10 @@ function* remarks({ working, adviser }: Inquiry, resource: Resource, fate: Fate)
     if (service.split(" ")[0] === resource.xml.id)
       yield `${service} may still run on ${node}, which left without stopping it.`;
   }
-  if (!working.haveQuorum) yield "This partition has no quorum; no-quorum-policy applies.";
+  if (!working.haveQuorum)
+    yield "This partition has no quorum; no-quorum-policy applies. Nodes that it cannot reach may run the resource.";
+  if (resource.failureIgnored)
+    yield "It has failed, and the cluster ignores that (on-fail=ignore): it may give no service now.";
   if (resource.failed && resource.managed) yield "It has failed, and may give no service now.";
   const fencing = whyOf([...unfenced(working, resource)]);
   if (fencing !== "" && !fate.thwarted) yield `It waits: ${fencing}.`;

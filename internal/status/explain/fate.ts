@@ -108,9 +108,8 @@ function futureText({ activeOn, startPending }: Resource, { nodes, reached, task
   if (activeOn.length === 0) return nodes.length === 0 ? "is not to" : `is to start on ${where}`;
   if (nodes.length === 0) return "is to be stopped";
   if (where !== nodeList(activeOn)) {
-    return nodes.every((node) => activeOn.includes(node))
-      ? `is to run on ${where} only`
-      : `is to move to ${where}`;
+    if (!nodes.every((node) => activeOn.includes(node))) return `is to move to ${where}`;
+    return `is to ${tasks.has("start") ? "be restarted, and then to " : ""}run on ${where} only`;
   }
   if (reached.length === 0) return "is not recovered";
   return tasks.has("start") && (tasks.has("stop") || !startPending)

@@ -106,7 +106,9 @@ function* blocked(working: WorkingSet, resource: Resource): Iterable<Cause> {
     yield { why, remedies: [cleanUp(resource, node)] };
   }
   if (activeOn.length > 1)
-    yield { why: `it is active on ${nodeList(activeOn)} at once; stop it by hand on all but one` };
+    yield {
+      why: `it is active on ${nodeList(activeOn)} at once; stop it by hand on all but one, then refresh it`,
+    };
 }
 
 export function* unwanted(working: WorkingSet, resource: Resource): Iterable<Cause> {

@@ -2,7 +2,7 @@
 
 import { formatScore } from "../../base/mod.ts";
 import { enabledTogether, managedTogether, statesOf, UPGRADE_ID_PREFIX } from "../../cib/mod.ts";
-import type { Node, Resource, Ticket } from "../../scheduler/mod.ts";
+import type { Node, Resource, Ticket, WorkingSet } from "../../scheduler/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { clearCommand } from "../clear-command.ts";
 import type { ClusterCopy } from "../forecast/cluster-copy.ts";
@@ -167,6 +167,19 @@ export function confirmDown({ name }: Node): Remedy {
     first: `if it cannot be fenced, and only once you have seen that ${name} is switched off`,
     command: `pcs stonith confirm ${name}`,
     apply: (copy) => copy.confirmDown(name),
+  };
+}
+
+/** For a partition that lacks its quorum only by `wait_for_all`. */
+export function unblockQuorum({ nodes }: WorkingSet): Remedy {
+  const absent = nodes.filter((node) => !node.online && !node.isRemote).map(({ name }) => name);
+  return {
+    first: `only once you have seen that ${absent.join(", ")} ${absent.length > 1 ? "are" : "is"} switched off, or services run twice and can ruin their data`,
+    command: "pcs quorum unblock",
+    apply: (copy) => {
+      for (const name of absent) copy.confirmDown(name);
+      copy.cib.set("have-quorum", "1");
+    },
   };
 }
 

@@ -75,11 +75,12 @@ function whyThere(
   return `no node is preferred, and that one ${byStrategy(working) ?? "has least to run"}`;
 }
 
-function whyRestarted({ actions, failed }: Resource): string | null {
+function whyRestarted({ actions, activeOn, failed }: Resource): string | null {
   const due = (name: string) => actions.find(({ task, optional }) => task === name && !optional);
   const [stop, start] = [due("stop"), due("start")];
   if (!stop?.runnable || !start?.runnable) return null;
   if (failed) return "it has failed";
+  if (activeOn.length > 1) return "it is active on several nodes, and multiple-active applies";
   return start.reason === null ? null : reasonText(start.reason);
 }
 

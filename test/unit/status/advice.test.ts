@@ -10,6 +10,7 @@ import {
   type Paper,
   pairs,
   paperCluster,
+  runsTwice,
   service,
   TIME,
   withRemote,
@@ -217,6 +218,11 @@ const STATES: [Paper, string, ...string[]][] = [
     },
     "kept for node 'far'",
   ],
+  [{ resources: service("a", "", "ignore"), event: fails("a") }, "the cluster ignores that"],
+  [
+    { resources: a, event: runsTwice("a") },
+    "is to be restarted, and then to run on node1 only: it is active on several nodes",
+  ],
 ];
 
 for (const [paper, said, ...commands] of STATES) {
@@ -260,4 +266,25 @@ test("the threshold of a clone is one reason, however many instances it has", ()
   expect(one?.nodes[0]?.reasons.filter(({ because }) => because.includes("failed"))).toHaveLength(
     1,
   );
+});
+
+test.each([
+  [true, "", 1],
+  [false, "", 0],
+  [true, meta("target-role=Stopped"), 0],
+])("unblock is named where the ring waits for all (%p) and it helps", (waits, inner, times) => {
+  const cib = paperCluster({
+    resources: `${service("a", inner)}<primitive id="f" class="stonith" type="fence_test"/>`,
+    properties: "stonith-enabled=true",
+  });
+  cib.set("have-quorum", "0").descendants("node_state")[2]!.remove();
+  for (const history of cib.descendants("lrm")) history.remove();
+  const [one] = explainResource(
+    schedule(cib, { ...TIME, explain: true }).working,
+    "a",
+    null,
+    waits,
+  );
+  const danger = /node3 is switched off, or services run twice.*'pcs quorum unblock'/;
+  expect(one?.remarks.filter((remark) => danger.test(remark))).toHaveLength(times);
 });
