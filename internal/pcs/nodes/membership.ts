@@ -82,9 +82,15 @@ export async function nodeAdd(
   const node = await targets(context, [name]);
   const others = await reachable(context, names, options.has("--skip-offline"));
   const [taken] = await checkHosts(context, node, options.force);
-  // The CIB of its former cluster would replace ours if it has the higher version.
-  if (taken !== undefined && !(await isOfCluster(context, taken, conf)))
+  if (taken !== undefined && !(await isOfCluster(context, taken, conf))) {
+    // The CIB of its former cluster would replace ours if it has the higher version.
     await destroyClusters(context, node);
+  } else if (taken?.running.includes("corosync")) {
+    context.die(
+      `${name}: The host is a running member of this cluster under another name. To give it a ` +
+        "second address, use 'pcs cluster link add'",
+    );
+  }
   const everyone = await targets(context, [...names.filter((each) => known.has(each)), name]);
   await shareKnownHosts(context, everyone, [...others, ...node]);
   context.report.info("Disabling sbd...");

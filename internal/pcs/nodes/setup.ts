@@ -43,6 +43,9 @@ export async function setUpNodes(
   await afterwards(context, nodes, options);
 }
 
+/** A host that seems to be in a cluster, with the services that tell so. */
+type TakenHost = Target & { running: string[] };
+
 const MEMBER_SERVICES = ["corosync", "pacemaker"];
 
 /**
@@ -54,8 +57,8 @@ export async function checkHosts(
   nodes: readonly Target[],
   forced: boolean,
   role: "member" | "remote" = "member",
-): Promise<Target[]> {
-  const taken: Target[] = [];
+): Promise<TakenHost[]> {
+  const taken: TakenHost[] = [];
   const conflicts = (service: string): boolean =>
     role === "member"
       ? service !== "pcsd"
@@ -88,7 +91,7 @@ export async function checkHosts(
             `a cluster, run 'pcs cluster destroy' on host '${name}' to remove those configuration files`,
         );
       }
-      if (complaints.length > 0) taken.push(target);
+      if (complaints.length > 0) taken.push({ ...target, running });
       const final = role === "remote" && running.some((each) => MEMBER_SERVICES.includes(each));
       for (const complaint of complaints) {
         const text = `${name}: The host seems to be in a cluster already ${complaint}`;

@@ -23,22 +23,12 @@ test("a new node gets pcsd's permissions", async () => {
   expect(sent).toMatchObject([{ "pcs_settings.conf": { type: "pcs_settings_conf", data: "{}" } }]);
 });
 
-const CONFIGURED = { cluster_configuration_exists: true };
-const ANOTHER = COROSYNC.replaceAll("name: node", "name: test");
-
-test.each([
-  ["only a CIB", CONFIGURED, "", true],
-  ["another cluster of the same name", CONFIGURED, ANOTHER, true],
-  ["another uuid", CONFIGURED, COROSYNC.replace("{", "{\ncluster_uuid: 1"), true],
-  ["a ring that runs", { services: { corosync: { running: true } } }, ANOTHER, true],
-  ["this cluster, under its other name", CONFIGURED, COROSYNC, false],
-  ["nothing", { cluster_configuration_exists: false }, "", false],
-])("what becomes of a host with %s that is added by force", async (_, state, conf, destroyed) => {
+function addByForce(state: object, conf: string) {
   const bodies: Record<string, string> = {
     "remote/check_host": JSON.stringify(state),
     "remote/get_corosync_conf": conf,
   };
-  const { changes } = await pcsInWorld(
+  return pcsInWorld(
     "cluster node add node3 addr=192.0.2.3 addr=198.51.100.3 --force",
     false,
     (env) => ({
@@ -50,8 +40,28 @@ test.each([
       },
     }),
   );
+}
+
+const RUNNING = { services: { corosync: { running: true } } };
+const CONFIGURED = { cluster_configuration_exists: true };
+const ANOTHER = COROSYNC.replaceAll("name: node", "name: test");
+
+test.each([
+  ["only a CIB", CONFIGURED, "", true],
+  ["another cluster of the same name", CONFIGURED, ANOTHER, true],
+  ["another uuid", CONFIGURED, COROSYNC.replace("{", "{\ncluster_uuid: 1"), true],
+  ["a ring that runs", RUNNING, ANOTHER, true],
+  ["this cluster, under its other name", CONFIGURED, COROSYNC, false],
+  ["nothing", { cluster_configuration_exists: false }, "", false],
+])("what becomes of a host with %s that is added by force", async (_, state, conf, destroyed) => {
+  const { changes } = await addByForce(state, conf);
   expect(changes).toContain("request remote/put_file");
   expect(changes.indexOf("request remote/cluster_destroy")).toBe(destroyed ? 0 : -1);
+});
+
+test("no force adds a running member once more, under its other name", async () => {
+  const stderr = expect.stringContaining("node3: The host is a running member of this cluster");
+  expect(await addByForce(RUNNING, COROSYNC)).toMatchObject({ code: 1, changes: [], stderr });
 });
 
 test.each(["add-remote node2 192.0.2.9", "add-guest node2 off remote-addr=192.0.2.9"])(
