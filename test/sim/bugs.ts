@@ -340,7 +340,7 @@ export const BUGS: readonly Bug[] = [
   {
     name: "requests-not-checked",
     file: "node/door.ts",
-    from: "(compiled.get(schema) as z.ZodType<T>).safeParse(value)",
+    from: "(compiled(schema) as z.ZodType<T>).safeParse(value)",
     to: "{ success: true, data: value }",
     kinds: ["malformed-requests"],
     faults: 3,
