@@ -28,6 +28,8 @@ const offer = z.object({
    * started; absent from a member of an older version.
    */
   asStored: z.boolean().exactOptional(),
+  /** Its configuration has no resource; absent from a member of an older version. */
+  blank: z.boolean().exactOptional(),
   /** What the copy stands on; absent from a member of an older version. */
   ground: z.tuple([amount, amount]).readonly().exactOptional(),
   isDc: z.boolean(),

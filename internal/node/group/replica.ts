@@ -92,7 +92,7 @@ export class Replica {
   }
 
   /** What this member's offer says of its copy. */
-  describe(): Pick<Offer, "version" | "digest" | "featureSet" | "rules" | "ground"> {
+  describe(): Pick<Offer, "version" | "digest" | "featureSet" | "rules" | "ground" | "blank"> {
     const { adminEpoch, epoch, numUpdates } = this.version;
     return {
       version: [adminEpoch, epoch, numUpdates],
@@ -100,6 +100,7 @@ export class Replica {
       featureSet: CRM_FEATURE_SET,
       rules: RULES_EDITION,
       ground: this.#ground ?? ownGround(this.#cib),
+      blank: !this.#cib.first("configuration")?.first("resources")?.elements().length,
     };
   }
 
@@ -144,7 +145,7 @@ export class Replica {
       this.#finish();
       return { state: "agreed" };
     }
-    this.#source = newest(offers);
+    this.#source = newest(withoutBlank(offers));
     if (this.#source !== self) return { state: "waiting" };
     return { state: "send-image", xml: printXml(this.#cib) };
   }
@@ -222,6 +223,20 @@ export class Replica {
   }
 }
 
+/** A side without resources has acted on nothing: its quorum does not count against a higher version. */
+function withoutBlank(offers: ReadonlyMap<MemberKey, Offer>): ReadonlyMap<MemberKey, Offer> {
+  const all = [...offers.values()];
+  // Members of an older version would come to another end.
+  if (all.some(({ blank }) => blank === undefined)) return offers;
+  const isOutdone = (offer: Offer): boolean =>
+    all.some((other) => !other.blank && compareGrounds(epochsOf(other), epochsOf(offer)) > 0);
+  return new Map([...offers].filter(([, offer]) => !(offer.blank && isOutdone(offer))));
+}
+
+function epochsOf({ version }: Offer): Ground {
+  return [version[0], version[1]];
+}
+
 /**
  * What members changed without quorum while others ran with it counts for nothing: the others' changes
  * were acknowledged for good. Else a raised admin_epoch wins, then the newest ground, then the newest
@@ -250,14 +265,13 @@ function isAhead(offer: Offer, all: Offer[]): boolean {
   if (ground === undefined) return false;
   // Members of an older version would come to another end.
   if (all.some((other) => other.asStored === undefined)) return false;
-  const epochs = ({ version }: Offer): Ground => [version[0], version[1]];
   const beats = (held: Ground): boolean => {
     const order = compareGrounds(ground, held);
     return (
-      order > 0 || (order === 0 && asStored === true && compareGrounds(epochs(offer), held) > 0)
+      order > 0 || (order === 0 && asStored === true && compareGrounds(epochsOf(offer), held) > 0)
     );
   };
-  return all.filter((other) => other.quorate).every((other) => beats(epochs(other)));
+  return all.filter((other) => other.quorate).every((other) => beats(epochsOf(other)));
 }
 
 function newer(

@@ -192,3 +192,19 @@ test("what a lone node is told after `quorum unblock` outlasts the return of the
   cluster.run(10_000);
   expectAgreed(cluster, acknowledged);
 });
+
+test("an empty CIB with quorum does not replace one that was built without it", () => {
+  const cluster = new SimulatedCluster({ nodes: 3, seed: 1, rebootMs: null });
+  cluster.fencing = "fails";
+  cluster.ring.partition([[1], [2, 3]]);
+  for (const machine of cluster.machines) machine.disk.lose();
+  cluster.powerOn();
+  cluster.run(30_000);
+  for (const id of ["a", "b", "c"]) {
+    const input = `<primitive id="${id}" class="ocf" provider="pacemaker" type="Dummy"/>`;
+    cluster.cib("node1", { operation: "create", scope: "resources", input });
+  }
+  cluster.ring.heal();
+  cluster.run(10_000);
+  for (const held of configurations(cluster)) expect(held).toContain('<primitive id="c"');
+});
