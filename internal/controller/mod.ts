@@ -28,7 +28,13 @@ export {
   removalChanges,
 } from "./presence.ts";
 export { renumberChanges } from "./renumber.ts";
-export { forgetUnlocked, keepLocks, ShutdownLocks, unlockChange } from "./shutdown-lock.ts";
+export {
+  forgetUnlocked,
+  keepLocks,
+  keepsLock,
+  ShutdownLocks,
+  unlockChange,
+} from "./shutdown-lock.ts";
 export { servicesOf, soleServices } from "./sole-services.ts";
 export { turnsBehind, turnsToWait } from "./split.ts";
 export { throttledLimit } from "./throttle.ts";

@@ -15,6 +15,11 @@ export function endsLock({ operation, element }: GraphAction): boolean {
   return operation === "start" && element.has(LOCK);
 }
 
+/** A result that leaves the resource stopped keeps its lock; any other ends it. */
+export function keepsLock(task: string, rc: number): boolean {
+  return task === "stop" ? rc === 0 : task === "monitor" && rc === Ocf.notRunning;
+}
+
 /** Carries locks from the scheduler's actions to the records of their results. */
 export class ShutdownLocks {
   readonly #since = new Map<string, string>();
@@ -25,13 +30,12 @@ export class ShutdownLocks {
     else this.#since.set(resource, since);
   }
 
-  /** A result that leaves the resource stopped keeps its lock; any other ends it. */
   mark(update: Element, { resource, task, intervalMs, status, rc }: OperationRecord): void {
     const since = this.#since.get(resource);
     if (since === undefined || status === PENDING || intervalMs > 0) return;
     this.#since.delete(resource);
-    const stopped = task === "stop" ? rc === 0 : task === "monitor" && rc === Ocf.notRunning;
-    for (const entry of update.descendants("lrm_resource")) entry.set(LOCK, stopped ? since : "0");
+    const lock = keepsLock(task, rc) ? since : "0";
+    for (const entry of update.descendants("lrm_resource")) entry.set(LOCK, lock);
   }
 }
 

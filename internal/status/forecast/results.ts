@@ -1,6 +1,11 @@
 /** What each action of a transition leaves in the CIB of a running cluster. */
 import { historiesOf, statesOf } from "../../cib/mod.ts";
-import { type GraphAction, type GraphResource, operationKey } from "../../controller/mod.ts";
+import {
+  type GraphAction,
+  type GraphResource,
+  keepsLock,
+  operationKey,
+} from "../../controller/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { StatusWriter } from "../simulate/status-writer.ts";
 import { clearFailures, setTransient, transientPair } from "./node-states.ts";
@@ -37,7 +42,8 @@ export function recordResult(writer: StatusWriter, action: GraphAction, rc: numb
   setAgent(history, resource);
   if (intervalMs === 0) for (const name of AGENT_DIGESTS) entry("last")?.unset(name);
   const lock = action.element.get("shutdown-lock");
-  if (lock !== null) history.set("shutdown-lock", task === "start" ? "0" : lock);
+  if (lock !== null && intervalMs === 0)
+    history.set("shutdown-lock", keepsLock(task, rc) ? lock : "0");
   if (task === "start" && resource.provider === "pacemaker" && resource.type === "remote") {
     const remote = writer.nodeState(resource.id, resource.id);
     remote.set("remote_node", "true").set("in_ccm", "true").set("node_fenced", "0");
