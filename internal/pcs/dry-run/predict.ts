@@ -1,4 +1,10 @@
-import { type Forecast, forecastOf, forecastParagraphs, paragraph } from "../../status/mod.ts";
+import {
+  type Forecast,
+  forecastOf,
+  forecastParagraphs,
+  paragraph,
+  reachWarnings,
+} from "../../status/mod.ts";
 import type { PcsEnvironment } from "../frame/environment.ts";
 import type { Output } from "../frame/run.ts";
 import { dryRunEnvironment } from "./environment.ts";
@@ -52,7 +58,7 @@ export async function predict(
 
 async function foresee({ changed, env, unknowns }: Trial): Promise<Forecast | null> {
   if (changed === null) return null;
-  if (!(await env.cib.isPartial?.())) return forecastOf(changed);
+  if (!(await env.cib.isPartial?.())) return forecastOf(changed, reachWarnings);
   unknowns.add("What would stop or start: the ACLs hide a part of the CIB from you.");
   return null;
 }

@@ -18,6 +18,29 @@ export function membersCanFence(
   return canBeFenced(cib, node, members, now, action);
 }
 
+/** Nodes that a change leaves without another node that could fence them. */
+export function* reachWarnings(before: WorkingSet, after: WorkingSet): Iterable<string> {
+  if (!after.config.fencingEnabled || !after.nodes.some(({ online }) => online)) return;
+  const names = after.nodes
+    .filter(({ name, isGuest }) => !isGuest && !othersCanFence(after, name))
+    .map(({ name }) => name)
+    .filter((name) => !before.config.fencingEnabled || othersCanFence(before, name));
+  if (names.length === 0) return;
+  yield `No other node could fence ${names.join(", ")}. If such a node fails, what ran there is not recovered.`;
+}
+
+/** A node that is alone is judged as if the others were back. */
+function othersCanFence({ cib, nodes, now }: WorkingSet, target: string): boolean {
+  const others = nodes.filter(({ name, isRemote }) => !isRemote && name !== target);
+  const online = others.filter((other) => other.online);
+  const helpers = (online.length > 0 ? online : others).map(({ name }) => ({
+    node: name,
+    running: statesOf(cib, name).flatMap(servicesOf),
+  }));
+  // Each helper costs a reading of the configuration, and mostly the first is enough.
+  return [helpers.slice(0, 1), helpers].some((some) => canBeFenced(cib, target, some, now, "off"));
+}
+
 /** A change that asks more of the nodes' watchdogs, whose timeouts the CIB does not tell. */
 export function* watchdogWarnings(before: WorkingSet, after: WorkingSet): Iterable<string> {
   const now = fromEpoch(after.nowSeconds, after.options.localOffset ?? 0);

@@ -7,8 +7,10 @@ import { placementOf, primitivesOf, serviceName } from "./placement.ts";
 import { forgottenWarnings, returnDoubts, shutdownWarnings } from "./shutdowns.ts";
 import type { Forecast, ForecastOutage, ForecastStep } from "./types.ts";
 
+type Warner = (before: WorkingSet, atRest: WorkingSet) => Iterable<string>;
+
 /** Lets a copy come to rest, and tells what came of all that was done to it. */
-export function forecastOf(copy: ClusterCopy): Forecast {
+export function forecastOf(copy: ClusterCopy, moreWarnings: Warner = () => []): Forecast {
   const atRest = copy.settle();
   const untouched = new ClusterCopy(copy.original.cib, copy.options);
   untouched.settle();
@@ -27,6 +29,7 @@ export function forecastOf(copy: ClusterCopy): Forecast {
       ...warnings(copy.original, atRest),
       ...forgottenWarnings(copy.original, atRest, steps),
       ...fencingDoubts(copy),
+      ...moreWarnings(copy.original, atRest),
     ],
     unknowns: [...new Set([...copy.unknowns, ...unknowns(copy, atRest, steps)])],
   };

@@ -1,0 +1,38 @@
+import { expect, test } from "bun:test";
+import { ok } from "../../../internal/base/mod.ts";
+import { meta, pairs, paperCluster, service } from "../../harness/paper-cluster.ts";
+import { pcsInWorld } from "../../harness/pcs-world.ts";
+
+function device(id: string, hosts: string, inner = ""): string {
+  const list = pairs("instance_attributes", `pcmk_host_list=${hosts}`);
+  return `<primitive id="${id}" class="stonith" type="fence_test">${list}${inner}</primitive>`;
+}
+
+const ALL = "node1,node2,node3";
+const ONE = device("f", ALL);
+const TWO = device("f", "node1") + device("g", "node2,node3");
+const OFF = device("f", ALL, meta("target-role=Stopped"));
+
+test.each([
+  ["stonith disable f", "node1, node2, node3", ONE, ""],
+  ["stonith disable f", "node1", TWO, ""],
+  ["stonith delete g", "node2, node3", TWO, ""],
+  ["constraint location f avoids node2 node3 --force", "node1", TWO, ""],
+  ["property set stonith-enabled=true", "node2, node3", device("f", "node1"), "stonith-enabled=no"],
+  ["stonith disable f", null, ONE + device("g", ALL), ""],
+  ["stonith disable f", null, ONE, "stonith-enabled=no"],
+  ["resource disable a", null, OFF, ""],
+  ["node standby --all", null, ONE, ""],
+])(
+  "%s warns of fencing for %p",
+  async (line, nodes, devices, properties) => {
+    const cib = paperCluster({ resources: service("a") + devices, properties });
+    const { code, stdout } = await pcsInWorld(`${line} --dry-run`, false, (env) => ({
+      ...env,
+      cib: { ...env.cib, read: async () => ok(cib.clone()) },
+    }));
+    expect(code).toBe(0);
+    expect(/No other node could fence (.*?)\. /.exec(stdout)?.[1] ?? null).toBe(nodes);
+  },
+  120_000,
+);
