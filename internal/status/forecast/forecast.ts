@@ -4,7 +4,12 @@ import { ClusterCopy } from "./cluster-copy.ts";
 import { watchdogWarnings } from "./fencing.ts";
 import { findOrderLoop } from "./order-loop.ts";
 import { placementOf, primitivesOf, serviceName } from "./placement.ts";
-import { forgottenWarnings, returnDoubts, shutdownWarnings } from "./shutdowns.ts";
+import {
+  forgottenWarnings,
+  returnDoubts,
+  shutdownWarnings,
+  unfencedWarnings,
+} from "./shutdowns.ts";
 import type { Forecast, ForecastOutage, ForecastStep } from "./types.ts";
 
 type Warner = (before: WorkingSet, atRest: WorkingSet) => Iterable<string>;
@@ -28,6 +33,7 @@ export function forecastOf(copy: ClusterCopy, moreWarnings: Warner = () => []): 
       ...copy.warnings,
       ...warnings(copy.original, atRest),
       ...forgottenWarnings(copy.original, atRest, steps),
+      ...unfencedWarnings(copy.original, atRest, steps),
       ...fencingDoubts(copy),
       ...moreWarnings(copy.original, atRest),
     ],

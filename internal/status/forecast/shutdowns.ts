@@ -32,12 +32,14 @@ export function forgottenServices(working: WorkingSet): Forgotten[] {
     .filter(
       ({ historyUnpacked, isRemote, expectedUp }) => !historyUnpacked && !isRemote && !expectedUp,
     )
-    .flatMap(({ name: node }) =>
-      statesOf(working.cib, node)
-        .flatMap(servicesOf)
-        .filter((service) => mayRunOnlyOnce(working, service))
-        .map((service) => ({ service, node })),
-    );
+    .flatMap((node) => lastKnownOn(working, node));
+}
+
+function lastKnownOn(working: WorkingSet, { name: node }: Node): Forgotten[] {
+  return statesOf(working.cib, node)
+    .flatMap(servicesOf)
+    .filter((service) => mayRunOnlyOnce(working, service))
+    .map((service) => ({ service, node }));
 }
 
 /** A fence device ends with its engine; of a clone, only the promoted role counts. */
@@ -76,6 +78,24 @@ export function* forgottenWarnings(
   }
   for (const { service, node } of doubledBy(forgotten, steps))
     yield `${service} could run twice: ${node} left without stopping it, and fencing is off.`;
+}
+
+/** Services of a lost node that are started elsewhere, though its fencing never comes. */
+export function* unfencedWarnings(
+  before: WorkingSet,
+  atRest: WorkingSet,
+  steps: readonly ForecastStep[],
+): Iterable<string> {
+  if (!before.config.fencingEnabled) return;
+  const staysLost = ({ name }: Node) => {
+    const later = atRest.nodesByName.get(name);
+    return later?.online === false && later.expectedUp;
+  };
+  const held = before.nodes
+    .filter((node) => node.unclean && !node.online && !node.isRemote && staysLost(node))
+    .flatMap((node) => lastKnownOn(before, node));
+  for (const { service, node } of doubledBy(held, steps))
+    yield `${service} could run twice: ${node} is not fenced, and may only be cut off.`;
 }
 
 export function* returnDoubts(before: WorkingSet, atRest: WorkingSet): Iterable<string> {

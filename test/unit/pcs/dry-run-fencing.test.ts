@@ -1,11 +1,21 @@
 import { expect, test } from "bun:test";
 import { ok } from "../../../internal/base/mod.ts";
+import type { Element } from "../../../internal/xml/mod.ts";
 import { meta, pairs, paperCluster, service } from "../../harness/paper-cluster.ts";
 import { pcsInWorld } from "../../harness/pcs-world.ts";
 
 function device(id: string, hosts: string, inner = ""): string {
   const list = pairs("instance_attributes", `pcmk_host_list=${hosts}`);
   return `<primitive id="${id}" class="stonith" type="fence_test">${list}${inner}</primitive>`;
+}
+
+async function dryRun(line: string, cib: Element): Promise<string> {
+  const { code, stdout } = await pcsInWorld(`${line} --dry-run`, false, (env) => ({
+    ...env,
+    cib: { ...env.cib, read: async () => ok(cib.clone()) },
+  }));
+  expect(code).toBe(0);
+  return stdout;
 }
 
 const ALL = "node1,node2,node3";
@@ -27,12 +37,29 @@ test.each([
   "%s warns of fencing for %p",
   async (line, nodes, devices, properties) => {
     const cib = paperCluster({ resources: service("a") + devices, properties });
-    const { code, stdout } = await pcsInWorld(`${line} --dry-run`, false, (env) => ({
-      ...env,
-      cib: { ...env.cib, read: async () => ok(cib.clone()) },
-    }));
-    expect(code).toBe(0);
+    const stdout = await dryRun(line, cib);
     expect(/No other node could fence (.*?)\. /.exec(stdout)?.[1] ?? null).toBe(nodes);
+  },
+  120_000,
+);
+
+test.each([
+  ["property set stonith-enabled=false", true],
+  ["resource meta a requires=quorum", true],
+  ["stonith enable f", false],
+  ["stonith confirm node3 --yes", false],
+])(
+  "a lost node waits for its fencing; %s warns of a second copy: %p",
+  async (line, warns) => {
+    const cib = paperCluster({
+      resources: service("a") + OFF,
+      constraints: '<rsc_location id="l" rsc="a" node="node3" score="100"/>',
+      properties: "",
+      event: (copy) => copy.loseNode("node3"),
+    });
+    const stdout = await dryRun(line, cib);
+    expect(stdout).toContain("start a on node");
+    expect(stdout.includes("a could run twice: node3 is not fenced")).toBe(warns);
   },
   120_000,
 );
