@@ -16,7 +16,7 @@ export class Administrator {
   #cluster: SimulatedCluster;
   #random: SeededRandom;
   /** The newest wish for each place that is changed. */
-  #wishes = new Map<string, unknown>();
+  #wishes = new Map<string, { body: object; answered: boolean; again: () => void }>();
   #count = 0;
   /** Names of properties whose change a quorate partition acknowledged. */
   readonly acknowledged: string[] = [];
@@ -180,30 +180,33 @@ export class Administrator {
     place = what,
     tries = TRIES,
   ): void {
-    this.#wishes.set(place, body);
     const machine = this.#pick();
     const again = (): void => {
       if (tries === 0) return;
       this.#cluster.queue.after(RETRY_MS, () => {
-        if (this.#wishes.get(place) !== body) return;
+        if (this.#wishes.get(place)?.body !== body) return;
         this.#insist(command, body, what, place, tries - 1);
       });
     };
+    const wish = { body, answered: false, again };
+    this.#wishes.set(place, wish);
     if (machine === null) return again();
     const { engine } = machine;
-    let answered = false;
     const lookAgain = (): void => {
-      if (answered) return;
+      if (wish.answered) return;
       if (machine.engine !== engine) again();
       else this.#cluster.queue.after(PATIENCE_MS, lookAgain);
     };
     this.#cluster.queue.after(PATIENCE_MS, lookAgain);
     machine.request(command, body, (answer) => {
-      answered = true;
+      wish.answered = true;
       const word = answer.ok ? "done" : `refused: ${answer.error.message}`;
       this.#note(machine.name, `${what}: ${word}`);
       // What a side without quorum was told it may have to give up when it meets the others.
       if (!answer.ok || !this.#binding(machine) || this.#lacksPeer()) again();
+      // It waited on its node, and has undone a later wish that another node was quicker with.
+      const latest = this.#wishes.get(place)!;
+      if (command === "cib" && answer.ok && latest.body !== body && latest.answered) latest.again();
     });
   }
 }
