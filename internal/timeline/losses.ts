@@ -141,11 +141,24 @@ function isOfLosingSide(report: Line, node: string, lines: Line[]): boolean {
   const since = before.findLastIndex(
     (line) => line.atMs < report.atMs && nodeIn(BACK, line) === report.node,
   );
-  const accusers = before.slice(since + 1).filter((line) => nodeIn(LOST, line) === report.node);
+  const accusers = before
+    .slice(since + 1)
+    .filter((line) => nodeIn(LOST, line) === report.node && !isOfEarlierSplit(line, report, lines));
   if (accusers.length === 0) return false;
   if (lostQuorum(report.node)) return !lostQuorum(node);
   const victims = lines.filter((line) => line.atMs > report.atMs).map((l) => nodeIn(FENCED, l));
   return victims.find((victim) => victim === node || victim === report.node) === report.node;
+}
+
+/** A node that stood still reports its side of a split late, but only once. */
+function isOfEarlierSplit(accusation: Line, report: Line, lines: Line[]): boolean {
+  return lines.some(
+    (line) =>
+      line.node === report.node &&
+      line.atMs > accusation.atMs - SAME_SPLIT_MS &&
+      line.atMs < report.atMs - SAME_SPLIT_MS &&
+      nodeIn(LOST, line) === accusation.node,
+  );
 }
 
 function silentSince(report: Line, lines: Line[]): number {

@@ -37,3 +37,19 @@ test.each<[string, Said[], string]>([
   expect(told.outages[0]?.cause).toStartWith(cause);
   expect(absences(told)).toEqual(["db 11-21"]);
 });
+
+test("a split that healed long ago does not hide the loss of the majority", () => {
+  const survivor: Said[] = [
+    [100, "Lost b: node is gone"],
+    [100, "Quorum lost (1 member)"],
+    [130, "Quorum acquired (3 members)"],
+    operation(200, "db_start_0", "b"),
+    [300, "Lost b: node is gone"],
+    [300, "Quorum lost (1 member)"],
+    [400, `off of b by a human for ${TOOL} succeeded`],
+    operation(410, "db_start_0", "a"),
+  ];
+  const told = timeline(records("a", survivor), records("b", [[100.1, "Lost a: node is gone"]]));
+  expect(told.outages.map(({ cause }) => cause)).toEqual([SILENT]);
+  expect(absences(told)).toEqual(["db 300-410"]);
+});
