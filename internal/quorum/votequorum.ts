@@ -115,7 +115,8 @@ export class VoteQuorum implements SyncService {
     if (expectAnew || shrunk) this.#removing = this.#hasUnlistedMember();
     // A node that started on a shorter list took over the others' votes. But a file may be stale.
     const trusted = askedHere && this.#quorate && !this.#hasUnlistedMember();
-    this.#sendInfo();
+    // Without news, it would only put the old expected votes over those that another node has just sent.
+    if (changed) this.#sendInfo();
     // A node's own word never lowers the votes that others need; these messages do.
     if (expectAnew) this.setExpectedVotes(options.expectedVotes);
     else if (shrunk || trusted) this.#forgetRemovedVotes();

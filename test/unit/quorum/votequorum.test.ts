@@ -21,6 +21,7 @@ class Cluster {
   readonly nodes = new Map<number, VoteQuorum>();
   #partitions: number[][] = [];
   #seq = 1;
+  #held: [number, Uint8Array][] | null = null;
   readonly #options: QuorumOptions;
 
   constructor(options: Partial<QuorumOptions>) {
@@ -40,7 +41,17 @@ class Cluster {
     this.nodes.delete(id);
   }
 
+  /** As on a ring, what is sent meanwhile is delivered only when all have acted. */
+  together(act: () => void): void {
+    const held: [number, Uint8Array][] = [];
+    this.#held = held;
+    act();
+    this.#held = null;
+    for (const [from, message] of held) this.#send(from, message);
+  }
+
   #send(from: number, message: Uint8Array): void {
+    if (this.#held !== null) return void this.#held.push([from, message]);
     const peers = this.#partitions.find((ids) => ids.includes(from)) ?? [from];
     const header = decodeServiceHeader(message)!;
     for (const id of peers) this.nodes.get(id)?.deliver(header.fn, from, message);
@@ -381,5 +392,29 @@ describe("a node that has learnt of more votes than its file has", () => {
     cluster.ring([...members]);
     cluster.nodes.get(1)!.reconfigure(file, askedHere);
     expect(cluster.nodes.get(2)!.status().expectedVotes).toBe(expected);
+  });
+});
+
+describe.each([
+  [3, 1, 2],
+  [1, 3, 2],
+  [1, 2, 3],
+])("a file that is edited on node 3 alone; %d, %d and %d reload in this order", (...order) => {
+  const file = { ...BASE, listed: [1, 2, 3], listedVotes: 3 };
+
+  test.each([
+    { votes: 2, expectedVotes: 4, listedVotes: 4 },
+    { expectedVotes: 4, listed: [1, 2, 3, 4], listedVotes: 4 },
+  ])("counts on all, and so does its undoing: %j", (edit) => {
+    const cluster = started(file, 1, 2, 3);
+    const expectedAfter = (third: QuorumOptions): number[] => {
+      cluster.together(() => {
+        for (const id of order)
+          cluster.nodes.get(id)!.reconfigure(id === 3 ? third : file, id === 3);
+      });
+      return [...cluster.nodes.values()].map((node) => node.status().expectedVotes);
+    };
+    expect(expectedAfter({ ...file, ...edit })).toEqual([4, 4, 4]);
+    expect(expectedAfter(file)).toEqual([3, 3, 3]);
   });
 });
