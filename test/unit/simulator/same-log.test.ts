@@ -5,7 +5,7 @@ import { hashOfLog } from "../../sim/hash.ts";
 const ROOT = resolve(import.meta.dir, "../../..");
 const SEED = 7;
 /** What every machine must get. A change of behaviour changes it: `bun test/sim/hash.ts` prints the new one. */
-const HASH = "f85acba1b946c28b0f16b5acdd47352e0683076d90dc0d53c02b941f5837bde6";
+const HASH = "db84b33530b3ba18fa3e6fe09a6c54140b48ac451b5bc85996283536e23924e4";
 
 test("the same seed gives the same log to the byte, here as everywhere", () => {
   expect(hashOfLog(SEED)).toBe(HASH);
