@@ -78,10 +78,10 @@ async function groupsOf(user: string): Promise<string[]> {
   return (await lookUpAccount(user))?.groups ?? [];
 }
 
-async function login(user: string, password: string): Promise<string[] | null> {
+async function login(user: string, password: string, givesWay = false): Promise<string[] | null> {
   if (user === "" || password === "" || password.includes("\0")) return null;
   const checked = await run(
-    [EXECUTABLE, "pam-check", PAM_SERVICE, user],
+    [...(givesWay ? GIVING_WAY : []), EXECUTABLE, "pam-check", PAM_SERVICE, user],
     password,
     {},
     PAM_TIMEOUT_MS,

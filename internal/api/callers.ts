@@ -22,8 +22,12 @@ export function callerWorlds(world: PcsdWorld): (who: Identity, address: string)
     may: (right) => world.permissions.allows(who.user, who.groups, right),
     run: (argv, stdin = "") =>
       programs.take(who.user, () => world.run(argv, stdin, callerEnvironment(who))),
-    login: (user, password) =>
-      loginsOf.take(address, () => logins.take("", () => world.login(user, password))),
+    login: (user, password) => {
+      // Hashing costs a tenth of a second: who sends several at once must not slow down who sends one.
+      const givesWay = loginsOf.busy(address);
+      const check = () => world.login(user, password, givesWay);
+      return loginsOf.take(address, () => logins.take("", check));
+    },
     onBehalfOf: (user, groups) => worldOf(who.user === SUPERUSER ? { user, groups } : who, address),
   });
   return worldOf;

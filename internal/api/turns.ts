@@ -25,6 +25,11 @@ export class Turns {
     this.#turnMs = turnMs;
   }
 
+  /** Whether any work of this key runs or waits. */
+  busy(key: string): boolean {
+    return this.#lines.has(key);
+  }
+
   async take<T>(key: string, work: () => Promise<T>): Promise<T> {
     const line = this.#lines.get(key) ?? { running: 0, admitted: 0, waiting: [] };
     if (line.admitted >= this.#limit.running + this.#limit.waiting) {

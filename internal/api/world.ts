@@ -22,7 +22,7 @@ export interface PcsdWorld {
   nowMs(): number;
   uuid(): string;
   /** Asks PAM; null when the user or password is wrong, else the user's groups. */
-  login(user: string, password: string): Promise<string[] | null>;
+  login(user: string, password: string, givesWay?: boolean): Promise<string[] | null>;
   groupsOf(user: string): Promise<string[]>;
   /** Runs a program of this machine; argv[0] is looked up in PATH. `environment` is added to ours. */
   run(argv: string[], stdin: string, environment: Record<string, string>): Promise<CommandResult>;

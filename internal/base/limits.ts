@@ -82,7 +82,9 @@ export const Limits = {
   localTurnMs: 5,
   /** A node's messages on their way round the ring from which local requests that add one wait. */
   pacedBacklog: 4,
-  /** The same, from which they are refused; also clients' changes that wait for an agreement. */
+  /** The same for an update of an attribute that nobody waits behind. */
+  loneBacklog: 32,
+  /** The same, from which requests are refused; also clients' changes that wait for an agreement. */
   backlog: 4096,
   /** Requests of one user that wait for other nodes or for fencing. */
   waitingRequests: 1024,

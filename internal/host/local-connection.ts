@@ -2,7 +2,7 @@ import { Limits } from "../base/mod.ts";
 import { admit, type LocalAnswer, type LocalCommand, needsRing, type Peer } from "../node/mod.ts";
 import { HttpReader, type HttpRequest } from "./http-reader.ts";
 import { readBody, refusal, response, WATCH_HEAD } from "./local-http.ts";
-import type { Turns } from "./local-turns.ts";
+import type { RingLoad, Turns } from "./local-turns.ts";
 
 export interface LocalHandler {
   request(id: number, command: LocalCommand, body: unknown, peer: Peer): void;
@@ -82,17 +82,17 @@ export class Connection {
     this.#deadline = undefined;
     if (next.state === "refused") return this.#refuse(next.status, next.reason);
     this.#askedBytes = next.request.body.length;
-    this.#queue(() => this.#route(next.request), false);
+    this.#queue(() => this.#route(next.request), "none");
   }
 
-  #queue(job: () => void, forRing: boolean): void {
+  #queue(job: () => void, load: RingLoad): void {
     this.state = "queued";
     this.#job = () => {
       this.#job = null;
       this.state = "asking";
       job();
     };
-    this.#door.turns.add(this.peer, this.#job, forRing);
+    this.#door.turns.add(this.peer, this.#job, load);
   }
 
   #route({ method, path, body: bytes }: HttpRequest): void {
@@ -107,7 +107,9 @@ export class Connection {
       command === "watch"
         ? this.#watch(body.value)
         : handler.request(this.id, command as LocalCommand, body.value, this.peer);
-    if (handler.forwards === true || needsRing(command, body.value)) this.#queue(ask, true);
+    if (handler.forwards === true) this.#queue(ask, "heavy");
+    else if (needsRing(command, body.value))
+      this.#queue(ask, command === "attributeUpdate" ? "light" : "heavy");
     else ask();
   }
 

@@ -60,7 +60,7 @@ export function listenLocal(path: string, handler: LocalHandler): LocalServer {
 class Clients implements Door {
   readonly byId = new Map<number, Connection>();
   readonly handler: LocalHandler;
-  readonly turns = new Turns(() => (this.handler.backlog?.() ?? 0) >= Limits.pacedBacklog);
+  readonly turns = new Turns(() => this.handler.backlog?.() ?? 0);
   readonly #heldByUid = new Map<number, number>();
   #counter = 0;
 

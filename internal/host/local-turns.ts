@@ -7,13 +7,16 @@ const LOOK_MS = 1;
 
 type Job = () => void;
 
+/** What a job may put on the ring. A light message costs little when it comes back. */
+export type RingLoad = "none" | "light" | "heavy";
+
 /**
  * Shares the engine's time among its clients, and between them and everything else. What goes round
  * the ring costs its time when it comes back, in an order that nobody can change then: so it is let
  * in only as fast as it comes back.
  */
 export class Turns {
-  readonly #congested: () => boolean;
+  readonly #backlog: () => number;
   readonly #local = new FairQueue<Job>();
   readonly #forRing = new FairQueue<Job>();
   /** Time that jobs have taken since the event loop last had its turn. */
@@ -21,15 +24,22 @@ export class Turns {
   #sentMs = 0;
   #working = false;
   #ringLast = false;
+  /** The backlog from which the jobs for the ring wait. */
+  #pace: number = Limits.pacedBacklog;
   #look: ReturnType<typeof setTimeout> | null = null;
 
-  constructor(congested: () => boolean) {
-    this.#congested = congested;
+  constructor(backlog: () => number) {
+    this.#backlog = backlog;
   }
 
   /** Does the job at once if nothing else waits. */
-  add(client: Client, job: Job, needsRing: boolean): void {
+  add(client: Client, job: Job, load: RingLoad): void {
+    const needsRing = load !== "none";
     if (!needsRing && this.#free) return this.#work(job);
+    if (needsRing) {
+      const alone = load === "light" && this.#forRing.empty;
+      this.#pace = alone ? Limits.loneBacklog : Limits.pacedBacklog;
+    }
     (needsRing ? this.#forRing : this.#local).add(client, job);
     if (!this.#working) this.#work();
   }
@@ -71,7 +81,8 @@ export class Turns {
   #next(): Job | undefined {
     if (this.#spentMs >= Limits.localTurnMs) return undefined;
     const nowMs = performance.now();
-    const held = this.#forRing.empty || (this.#congested() && nowMs - this.#sentMs < TRICKLE_MS);
+    const congested = this.#backlog() >= this.#pace;
+    const held = this.#forRing.empty || (congested && nowMs - this.#sentMs < TRICKLE_MS);
     // The two queues alternate, so that neither starves the other.
     this.#ringLast = !held && (this.#local.empty || !this.#ringLast);
     if (!this.#ringLast) return this.#local.take();

@@ -182,6 +182,22 @@ describe("limits", () => {
     expect(await rush((i) => from(`a${i}`))).toEqual([all.running, admitted(all)]);
   });
 
+  test("log-ins: an address that sends several at once gives way to one that sends one", async () => {
+    const held = Promise.withResolvers<null>();
+    const gaveWay: (boolean | undefined)[] = [];
+    machine.world.login = (_user, _password, givesWay) => {
+      gaveWay.push(givesWay);
+      return held.promise;
+    };
+    const from = (address: string) => ask("", "/remote/auth", undefined, address);
+    const answers = ["a", "a", "a", "b"].map(from);
+    while (gaveWay.length < 4) await Bun.sleep(0);
+    held.resolve(null);
+    await Promise.all(answers);
+    await from("a");
+    expect(gaveWay).toEqual([false, true, true, false, false]);
+  });
+
   test("programs: one user's do not hold up another's", async () => {
     const limit = Limits.pcsdProgramsOfUser;
     const seen = await rush((i) => ask(i === 199 ? "hacluster" : "ann", "/remote/get_quorum_info"));

@@ -91,14 +91,14 @@ test("a malformed watch is refused", async () => {
 });
 
 test("localTurnMs: users take turns, then their processes, and the loop comes round between", async () => {
-  const turns = new Turns(() => false);
+  const turns = new Turns(() => 0);
   const served: string[] = [];
   const add = (user: string, pid: number): void => {
     const job = (): void => {
       Bun.sleepSync(Limits.localTurnMs + 1);
       served.push(`${user}${pid}`);
     };
-    turns.add({ user, pid }, job, false);
+    turns.add({ user, pid }, job, "none");
   };
   for (let i = 0; i < 10; i++) add("a", 1);
   add("a", 2);
@@ -111,14 +111,29 @@ test("localTurnMs: users take turns, then their processes, and the loop comes ro
 test("pacedBacklog: changes wait for the ring, and queries do not", async () => {
   const clock = spyOn(performance, "now").mockReturnValue(0);
   let [sent, returned, read] = [0, 0, 0];
-  const turns = new Turns(() => sent - returned >= Limits.pacedBacklog);
+  const turns = new Turns(() => sent - returned);
   const client = { user: "a", pid: 1 };
-  for (let i = 0; i < 100; i++) turns.add(client, () => sent++, true);
-  turns.add(client, () => read++, false);
+  for (let i = 0; i < 100; i++) turns.add(client, () => sent++, "heavy");
+  turns.add(client, () => read++, "none");
   clock.mockRestore();
   expect([sent, read]).toEqual([Limits.pacedBacklog, 1]);
   returned = 100;
   while (sent < 100) await Bun.sleep(1);
+});
+
+test("loneBacklog: attributes run ahead of the ring only while nobody waits", async () => {
+  const clock = spyOn(performance, "now").mockReturnValue(0);
+  let [sent, returned] = [0, 0];
+  const turns = new Turns(() => sent - returned);
+  const update = (user: string) => turns.add({ user, pid: 1 }, () => sent++, "light");
+  for (let i = 0; i < 100; i++) update("a");
+  expect(sent).toBe(Limits.loneBacklog);
+  returned = sent - Limits.pacedBacklog;
+  update("b");
+  expect(sent).toBe(Limits.loneBacklog);
+  clock.mockRestore();
+  returned = 101;
+  while (sent < 101) await Bun.sleep(1);
 });
 
 test("accounts come from the name service", async () => {
