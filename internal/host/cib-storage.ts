@@ -195,6 +195,8 @@ function keepGround(at: PathIn, digest: string, ground: Ground | null): void {
 }
 
 function readGrounds(path: string): string[] {
+  // Most clusters have none, and an exception at each write costs time.
+  if (!existsSync(path)) return [];
   return (readText(path) ?? "").split("\n").filter((line) => /^\w+ \d+ \d+$/.test(line));
 }
 
@@ -203,7 +205,8 @@ function backUp(at: PathIn): void {
   const number = readCounter(at(LAST)) % Limits.cibBackups;
   const previous = (number + Limits.cibBackups - 1) % Limits.cibBackups;
   const inode = (name: string) => lstatSync(at(name), { throwIfNoEntry: false })?.ino;
-  if (inode(FILE) === undefined || inode(FILE) === inode(`cib-${previous}.raw`)) return;
+  const present = inode(FILE);
+  if (present === undefined || present === inode(`cib-${previous}.raw`)) return;
   const name = `cib-${number}.raw`;
   try {
     for (const old of [name, `${name}.sig`]) removeQuickly(at(old));

@@ -14,6 +14,7 @@ import {
   openSync,
   readFileSync,
   rmSync,
+  unlinkSync,
   writeFileSync,
 } from "node:fs";
 import { giveToCluster } from "./ownership.ts";
@@ -80,12 +81,16 @@ export function openToAppend(path: string, mode: number): number {
 
 /** The name is gone at once. Freeing the blocks, which waits for the disk, is left to another thread. */
 export function removeQuickly(path: string): void {
-  const isFile = lstatSync(path, { throwIfNoEntry: false })?.isFile() === true;
-  const held = isFile ? openRegular(path, O_RDONLY | O_NOFOLLOW) : null;
+  const entry = lstatSync(path, { throwIfNoEntry: false });
+  if (entry === undefined) return;
+  const held = entry.isFile()
+    ? openSync(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_NOCTTY)
+    : null;
   try {
-    rmSync(path, { force: true });
+    unlinkSync(path);
   } finally {
-    if (held !== null) close(held, () => {});
+    // Not before the caller is done: its sync would have to wait for the freeing, too.
+    if (held !== null) setImmediate(() => close(held, () => {}));
   }
 }
 
@@ -96,7 +101,7 @@ export function createClusterFile(
   mode: number,
   finish?: (fd: number) => void,
 ): void {
-  rmSync(path, { force: true });
+  if (lstatSync(path, { throwIfNoEntry: false }) !== undefined) unlinkSync(path);
   try {
     withDescriptor(openSync(path, "wx", mode), (fd) => {
       giveToCluster(fd);
