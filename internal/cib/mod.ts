@@ -23,7 +23,7 @@ export { parseIntervalMs, parseTimeMs } from "./interval.ts";
 export { longParameters, mayBeTooLong, refuseLongParameters } from "./long-parameters.ts";
 export * from "./mistakes/mod.ts";
 export { recordedNodeName } from "./node-name.ts";
-export { historiesOf, statesOf } from "./node-states.ts";
+export { historiesOf, leftoversOf, statesOf } from "./node-states.ts";
 export { type ApplyOptions, applyCibRequest, type CibCheck } from "./operation.ts";
 export * from "./options/mod.ts";
 export { patchCib } from "./patch.ts";

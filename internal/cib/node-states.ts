@@ -13,3 +13,8 @@ export function historiesOf(state: Element, resource?: string): Element[] {
   const all = state.first("lrm")?.first("lrm_resources")?.elements("lrm_resource") ?? [];
   return all.filter(({ id }) => resource === undefined || id === resource);
 }
+
+/** The resources that the node's engine found left behind, and must probe even with probes off. */
+export function leftoversOf(state: Element): Set<string> {
+  return new Set(state.get("leftovers")?.match(/\S+/g));
+}

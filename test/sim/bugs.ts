@@ -101,7 +101,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "side-without-quorum-wins",
-    file: "node/group/replica.ts",
+    file: "node/group/winning-copy.ts",
     // Two things stand against it: what is live with quorum goes first, and then the ground decides.
     from:
       "    if (quorate && !offer.quorate && !isAhead(offer, all)) continue;\n" +
@@ -111,7 +111,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "oldest-cib-wins",
-    file: "node/group/replica.ts",
+    file: "node/group/winning-copy.ts",
     from: "  if (order !== 0) return order > 0;",
     to: "  if (order !== 0) return order < 0;",
     kinds: ["configuration-change", "power-loss", "power-loss-of-all"],

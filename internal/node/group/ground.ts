@@ -32,3 +32,7 @@ export function compareGrounds(a: Ground, b: Ground): number {
 export function offeredVersion({ version: [adminEpoch, epoch, numUpdates] }: Offer): CibVersion {
   return { adminEpoch, epoch, numUpdates };
 }
+
+export function epochsOf({ version }: Offer): Ground {
+  return [version[0], version[1]];
+}

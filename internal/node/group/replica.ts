@@ -6,14 +6,14 @@ import {
   type CibRequest,
   type CibVersion,
   cibVersion,
-  compareVersions,
   diskDigest,
 } from "../../cib/mod.ts";
 import type { RingMember } from "../../ports/mod.ts";
 import { Element, parseXml, printXml } from "../../xml/mod.ts";
 import { cibRules, firstEdition, RULES_EDITION } from "./cib-rules.ts";
-import { compareGrounds, type Ground, offeredVersion, ownGround } from "./ground.ts";
+import { compareGrounds, type Ground, ownGround } from "./ground.ts";
 import { fromWire, type Offer, type WireRequest } from "./messages.ts";
+import { winningCopy } from "./winning-copy.ts";
 
 /** One member's process in the group: `NODEID:PID`. */
 export type MemberKey = string;
@@ -145,7 +145,7 @@ export class Replica {
       this.#finish();
       return { state: "agreed" };
     }
-    this.#source = newest(withoutBlank(offers));
+    this.#source = winningCopy(offers);
     if (this.#source !== self) return { state: "waiting" };
     return { state: "send-image", xml: printXml(this.#cib) };
   }
@@ -221,72 +221,6 @@ export class Replica {
       return { ok: false, error: { code: ExitCode.SOFTWARE, message, legacy: -1, output: null } };
     }
   }
-}
-
-/** A side without resources has acted on nothing: its quorum does not count against a higher version. */
-function withoutBlank(offers: ReadonlyMap<MemberKey, Offer>): ReadonlyMap<MemberKey, Offer> {
-  const all = [...offers.values()];
-  // Members of an older version would come to another end.
-  if (all.some(({ blank }) => blank === undefined)) return offers;
-  const isOutdone = (offer: Offer): boolean =>
-    all.some((other) => !other.blank && compareGrounds(epochsOf(other), epochsOf(offer)) > 0);
-  return new Map([...offers].filter(([, offer]) => !(offer.blank && isOutdone(offer))));
-}
-
-function epochsOf({ version }: Offer): Ground {
-  return [version[0], version[1]];
-}
-
-/**
- * What members changed without quorum while others ran with it counts for nothing: the others' changes
- * were acknowledged for good. Else a raised admin_epoch wins, then the newest ground, then the newest
- * version; among equals one that was running, then the lowest key.
- */
-function newest(offers: ReadonlyMap<MemberKey, Offer>): MemberKey {
-  const all = [...offers.values()];
-  const quorate = all.some((offer) => offer.live && offer.quorate);
-  // All members must come to the same end, those of an older version too, which know no grounds.
-  const grounds = all.every((offer) => offer.ground !== undefined);
-  let best: [MemberKey, Offer] | null = null;
-  for (const entry of offers) {
-    const [, offer] = entry;
-    if (quorate && !offer.quorate && !isAhead(offer, all)) continue;
-    if (best === null || newer(entry, best, grounds)) best = entry;
-  }
-  return best![0];
-}
-
-/**
- * A member without quorum holds more that was changed with quorum than the side that has it now. Rings
- * vote, not copies: that side may be made of new or reinstalled nodes, or of those whose engines were off.
- */
-function isAhead(offer: Offer, all: Offer[]): boolean {
-  const { asStored, ground } = offer;
-  if (ground === undefined) return false;
-  // Members of an older version would come to another end.
-  if (all.some((other) => other.asStored === undefined)) return false;
-  const beats = (held: Ground): boolean => {
-    const order = compareGrounds(ground, held);
-    return (
-      order > 0 || (order === 0 && asStored === true && compareGrounds(epochsOf(offer), held) > 0)
-    );
-  };
-  return all.filter((other) => other.quorate).every((other) => beats(epochsOf(other)));
-}
-
-function newer(
-  [keyA, a]: [MemberKey, Offer],
-  [keyB, b]: [MemberKey, Offer],
-  grounds: boolean,
-): boolean {
-  const [versionA, versionB] = [offeredVersion(a), offeredVersion(b)];
-  const order =
-    (grounds && versionA.adminEpoch === versionB.adminEpoch
-      ? compareGrounds(a.ground!, b.ground!)
-      : 0) || compareVersions(versionA, versionB);
-  if (order !== 0) return order > 0;
-  if (a.live !== b.live) return a.live;
-  return keyA < keyB;
 }
 
 /** The CIB as it goes to disk: without status, which is only true while the cluster runs. */

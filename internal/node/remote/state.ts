@@ -1,3 +1,4 @@
+import { leftoversOf } from "../../cib/mod.ts";
 import {
   type CibChange,
   findNodeState,
@@ -46,7 +47,7 @@ export function upChanges(
 /** What ran there by the history that is void now, or by an earlier one and was not probed since. */
 export function leftoversOfRemote(cib: Element, name: string, probes: boolean): CibChange[] {
   const state = findNodeState(cib, name);
-  const ids = new Set(state?.get("in_ccm") === "true" ? state.get("leftovers")?.match(/\S+/g) : []);
+  const ids = state?.get("in_ccm") === "true" ? leftoversOf(state) : new Set<string>();
   for (const history of state?.descendants("lrm_resource") ?? []) {
     const last = lastOperation(history);
     if (last !== undefined && showsStopped(last)) ids.delete(history.id);

@@ -1,4 +1,5 @@
 import { isTrue } from "../../base/mod.ts";
+import { leftoversOf } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { Role } from "../constants.ts";
 import type { Node } from "../node.ts";
@@ -12,7 +13,7 @@ export function unpackRemoteAttributes(ws: WorkingSet, node: Node, state: Elemen
   // A node whose state is not reached counts as never told.
   const told = state.get("node_in_maintenance") ?? "0";
   node.remoteMaintenance = Number.parseInt(told, 10) > 0;
-  node.leftovers = new Set(state.get("leftovers")?.match(/\S+/g));
+  node.leftovers = leftoversOf(state);
   // Its state says that it has been there; whether it is now, its connection decides.
   if (!node.remoteReset) {
     node.unclean = false;

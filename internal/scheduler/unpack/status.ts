@@ -1,4 +1,5 @@
 import { INFINITY_SCORE, isTrue, parseBoolean, timeoutSeconds } from "../../base/mod.ts";
+import { leftoversOf } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { PeerState } from "../action-reason.ts";
 import { QuorumPolicy, Role } from "../constants.ts";
@@ -80,7 +81,7 @@ function unpackNodeState(ws: WorkingSet, state: Element): void {
   node.unclean = false;
   node.unseen = false;
   node.cameWithoutQuorum = state.get("quorum_seen") === "0";
-  node.leftovers = new Set(state.get("leftovers")?.match(/\S+/g));
+  node.leftovers = leftoversOf(state);
   determineOnlineStatus(ws, node, state);
   if (!ws.haveQuorum && node.online && ws.config.noQuorumPolicy === QuorumPolicy.fence) {
     fenceNode(ws, node, { kind: "cluster-inquorate" }, false);

@@ -1,3 +1,4 @@
+import { perObject } from "../../base/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { parseRole, Role } from "../constants.ts";
 import type { WorkingSet } from "../working-set.ts";
@@ -50,23 +51,20 @@ function operations(xml: Element): Element[] {
   return out;
 }
 
-const indexes = new WeakMap<Element, Map<string, Element>>();
+const byNameAndId = perObject((root: Element) => {
+  const index = new Map<string, Element>();
+  for (const each of root.walk()) {
+    const id = each.get("id");
+    if (id !== null && !index.has(`${each.name} ${id}`)) index.set(`${each.name} ${id}`, each);
+  }
+  return index;
+});
 
-/** The element itself, or the one its id-ref names; ids are looked up once per document. */
+/** The element itself, or the one its id-ref names. */
 function resolve(element: Element): Element {
   const reference = element.get("id-ref");
   if (reference === null) return element;
-  const root = element.root;
-  let index = indexes.get(root);
-  if (index === undefined) {
-    index = new Map();
-    for (const each of root.walk()) {
-      const id = each.get("id");
-      if (id !== null && !index.has(`${each.name} ${id}`)) index.set(`${each.name} ${id}`, each);
-    }
-    indexes.set(root, index);
-  }
-  return index.get(`${element.name} ${reference}`) ?? element;
+  return byNameAndId(element.root).get(`${element.name} ${reference}`) ?? element;
 }
 
 /** Own operations first; then those of the template that the resource does not have. */
