@@ -24,7 +24,7 @@ const PAM_TIMEOUT_MS = 60_000;
 const COMMAND_TIMEOUT_MS = 3_600_000;
 const LONGEST_MESSAGE = 1_000;
 /** A member who asks without pause must leave the processors to pcsd, log-ins and the cluster. */
-const GIVING_WAY = ["nice", "-n", "10"];
+const GIVING_WAY = ["nice", "-n", "15"];
 
 const log: Log = {
   write: (level, message) => {
@@ -80,13 +80,15 @@ async function groupsOf(user: string): Promise<string[]> {
 
 async function login(user: string, password: string, givesWay = false): Promise<string[] | null> {
   if (user === "" || password === "" || password.includes("\0")) return null;
+  // Beside the check, as each start of a program is slow on a busy machine.
+  const early = givesWay ? null : groupsOf(user);
   const checked = await run(
     [...(givesWay ? GIVING_WAY : []), EXECUTABLE, "pam-check", PAM_SERVICE, user],
     password,
     {},
     PAM_TIMEOUT_MS,
   );
-  return checked.code === 0 ? groupsOf(user) : null;
+  return checked.code === 0 ? (early ?? groupsOf(user)) : null;
 }
 
 /** This machine, as the routes use it. */
