@@ -1,4 +1,5 @@
 import { ExitCode } from "../../internal/base/mod.ts";
+import { missingQuorum } from "../../internal/pcs/mod.ts";
 import {
   type Explanation,
   explainResource,
@@ -6,7 +7,7 @@ import {
   fromPartialView,
 } from "../../internal/status/mod.ts";
 import { Element, Text } from "../../internal/xml/mod.ts";
-import { waitsForAll } from "../pcs/wait-for-all.ts";
+import { runTool } from "../pcs/tools.ts";
 import { hasPartialView } from "./engine.ts";
 import { namedNode, type ResourceCall, requireResource, resourceId } from "./resource-context.ts";
 
@@ -16,8 +17,10 @@ export async function explain(call: ResourceCall): Promise<number> {
   const node = namedNode(call);
   requireResource(call);
   const isLive = call.source.kind === "live";
-  const waits = isLive && (await waitsForAll(call.working));
-  const seen = explainResource(call.working, resourceId(call.tool), node?.name ?? null, waits);
+  const missing = isLive
+    ? await missingQuorum(call.working, (argv) => runTool(argv, "", null))
+    : null;
+  const seen = explainResource(call.working, resourceId(call.tool), node?.name ?? null, missing);
   const isPartial = isLive && (await hasPartialView());
   const all = isPartial ? seen.map(fromPartialView) : seen;
   if (output.isText) {

@@ -9,13 +9,12 @@ import {
   spareLinks,
   unknownName,
 } from "../../internal/overview/mod.ts";
-import { whatIf } from "../../internal/pcs/mod.ts";
+import { missingQuorum, whatIf } from "../../internal/pcs/mod.ts";
 import { schedule, unpackStatus, type WorkingSet } from "../../internal/scheduler/mod.ts";
 import { explainResource, fromPartialView } from "../../internal/status/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 import { hasPartialView } from "../crm/engine.ts";
 import { runTool } from "../pcs/tools.ts";
-import { waitsForAll } from "../pcs/wait-for-all.ts";
 import { now, readCib, readOverview, required } from "./cluster.ts";
 
 export async function explain(id: string): Promise<Explanation[]> {
@@ -24,7 +23,8 @@ export async function explain(id: string): Promise<Explanation[]> {
     explain: true,
     forController: true,
   });
-  const explanations = explainResource(working, id, null, await waitsForAll(working));
+  const missing = await missingQuorum(working, (argv) => runTool(argv, "", null));
+  const explanations = explainResource(working, id, null, missing);
   if (explanations.length === 0) throw unknownName("resource", id);
   return (await hasPartialView()) ? explanations.map(fromPartialView) : explanations;
 }

@@ -17,4 +17,4 @@ export { GetoptError, parseLine } from "./frame/getopt.ts";
 export { type Invocation, type Output, predictPcs, readCommandLine, runPcs } from "./frame/run.ts";
 export { shellQuote } from "./frame/text.ts";
 export type { KnownHost, NodeAccess } from "./nodes/access.ts";
-export { isHeldByWaitForAll } from "./quorum/votes.ts";
+export { missingQuorum } from "./quorum/missing.ts";

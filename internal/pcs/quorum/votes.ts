@@ -1,3 +1,4 @@
+import type { Element } from "../../xml/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
 
 /** The votes of a partition, as corosync-quorumtool tells them. */
@@ -27,6 +28,15 @@ export function parseVotes(text: string): Votes | null {
   return breaksTies ? { ...votes, tie: Math.floor(number("Expected votes") / 2) } : votes;
 }
 
+/** With the CIB's names: the ring knows a node without a `name` in corosync.conf by its address. */
+export function namedVotes(cib: Element, quorumText: string): Votes | null {
+  const votes = parseVotes(quorumText);
+  const nodes = cib.first("configuration")?.first("nodes");
+  for (const member of votes?.members ?? [])
+    member.name = nodes?.child("node", member.id)?.get("uname") ?? member.name;
+  return votes;
+}
+
 /** The votes of this machine's partition. */
 export async function localVotes(context: PcsContext): Promise<Votes | null> {
   return parseVotes((await context.env.tool(["corosync-quorumtool", "-p", "-s"])).stdout);
@@ -54,12 +64,4 @@ async function quorateVotes(context: PcsContext, names: readonly string[]): Prom
     if (votes?.quorate === true) return votes;
   }
   return null;
-}
-
-/** Whether, by the same output, only `wait_for_all` keeps the partition from its quorum. */
-export function isHeldByWaitForAll(text: string): boolean {
-  const votes = parseVotes(text);
-  return (
-    votes?.quorate === false && votes.total >= votes.needed && /^Flags:.*WaitForAll/m.test(text)
-  );
 }

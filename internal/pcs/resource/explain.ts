@@ -10,7 +10,7 @@ import { pythonJson } from "../frame/json.ts";
 import { localNow } from "../frame/local-time.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, LibraryError } from "../frame/report.ts";
-import { isHeldByWaitForAll } from "../quorum/votes.ts";
+import { missingQuorum } from "../quorum/missing.ts";
 
 /**
  * `resource explain ID [NODE | --node NODE] [--output-format text|json]`: why a resource runs where
@@ -40,11 +40,10 @@ export async function explainVerb(
   if (only === undefined) {
     throw new CommandLineError(`Node '${node}' does not appear to exist in configuration`);
   }
-  const waits =
-    !working.haveQuorum &&
-    isOnCluster(context.env) &&
-    isHeldByWaitForAll((await context.env.tool(["corosync-quorumtool", "-p", "-s"])).stdout);
-  const seen = explainResource(working, id, only, waits);
+  const missing = isOnCluster(context.env)
+    ? await missingQuorum(working, (words) => context.env.tool(words))
+    : null;
+  const seen = explainResource(working, id, only, missing);
   const explanations = (await context.env.cib.isPartial?.()) ? seen.map(fromPartialView) : seen;
   if (format === "json") context.print(pythonJson({ resources: explanations }));
   else {

@@ -2,9 +2,10 @@ import type { WorkingSet } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { ClusterCopy } from "../forecast/cluster-copy.ts";
 import { membersCanFence } from "../forecast/fencing.ts";
+import type { MissingQuorum } from "../forecast/quorum.ts";
 import { doubledBy, forgottenServices } from "../forecast/shutdowns.ts";
 import type { ForecastStep } from "../forecast/types.ts";
-import type { Remedy } from "./remedies.ts";
+import { expectVotes, type Remedy } from "./remedies.ts";
 
 const COMMANDS_MAX = 6;
 /** A trial costs by the size of the CIB: all of them together may go through so many elements. */
@@ -22,20 +23,24 @@ export class Adviser {
   /** Some advice was not looked for, because the trials were used up. */
   exhausted = false;
   readonly #working: WorkingSet;
+  readonly #missing: MissingQuorum | null;
   readonly #outcomes = new Map<string, WorkingSet>();
   /** For each command of a plan: what it risks, beside what was due before it. */
   readonly #cautions = new Map<string, string[][]>();
   readonly #trialsMax: number;
 
-  constructor(working: WorkingSet) {
+  constructor(working: WorkingSet, missing: MissingQuorum | null) {
     this.#working = working;
+    this.#missing = missing;
     const affordable = ELEMENTS_MAX / [...working.cib.walk()].length;
     this.#trialsMax = Math.min(TRIALS.most, Math.max(TRIALS.least, affordable));
   }
 
   /** Commands that reach the goal together and of which none can be spared; else none. */
   plan(goal: Goal): Remedy[] {
-    const plan: Remedy[] = [];
+    const fewer = this.#missing?.fewer;
+    // No CIB shows this hindrance. Where the goal needs no quorum, it is pruned.
+    const plan: Remedy[] = fewer === undefined ? [] : [expectVotes(fewer)];
     const isNew = ({ command }: Remedy) => plan.every((each) => each.command !== command);
     for (let state = this.after(plan); state !== null; state = this.after(plan)) {
       if (goal.reached(state)) return this.#cautioned(this.#pruned(plan, goal));
@@ -61,7 +66,11 @@ export class Adviser {
       // Who has the time to ask about a lost node has found that the present devices do not fence it.
       return !membersCanFence(cib, node, options) && membersCanFence(current, node, options);
     };
-    const copy = new ClusterCopy(cib, { ...options, canFence });
+    const copy = new ClusterCopy(cib, {
+      ...options,
+      canFence,
+      votes: this.#missing?.votes ?? null,
+    });
     // The cluster is quicker than whoever types the next command.
     let state = copy.settle();
     const cautions: string[][] = [];

@@ -3,6 +3,7 @@ import { type Resource, roleName, type WorkingSet } from "../../scheduler/mod.ts
 import { ClusterCopy } from "../forecast/cluster-copy.ts";
 import { findOrderLoop, type OrderLoop } from "../forecast/order-loop.ts";
 import { liveNodes, primitivesNamed, serviceName } from "../forecast/placement.ts";
+import type { MissingQuorum } from "../forecast/quorum.ts";
 import { forgottenServices } from "../forecast/shutdowns.ts";
 import { actionsOf, type PlannedAction } from "./actions.ts";
 import { Adviser, type Goal, planText } from "./advice.ts";
@@ -44,19 +45,20 @@ interface Inquiry {
   atRest: WorkingSet;
   loop: OrderLoop | null;
   adviser: Adviser;
+  /** The ring has votes enough for a quorum, and `wait_for_all` holds it back. */
   waitsForAll: boolean;
 }
 
 /**
  * Explains each primitive (instances each on its own) of the resource with that configured id, by
- * a run of the scheduler with `explain`; `only`: one node's part alone. `waitsForAll`: the ring
- * has votes enough for a quorum, and `wait_for_all` holds it back.
+ * a run of the scheduler with `explain`; `only`: one node's part alone. Without `missing`, a
+ * partition that has no quorum is taken to need a majority of the nodes.
  */
 export function explainResource(
   working: WorkingSet,
   id: string,
   only: string | null,
-  waitsForAll = false,
+  missing: MissingQuorum | null = null,
 ): Explanation[] {
   const outlook = outlookOf(working);
   const asked = primitivesNamed(working, id);
@@ -66,8 +68,8 @@ export function explainResource(
     outlook,
     atRest: rests ? working : new ClusterCopy(working.cib, working.options).settle(),
     loop: outlook.stuck ? findOrderLoop(working) : null,
-    adviser: new Adviser(working),
-    waitsForAll,
+    adviser: new Adviser(working, missing),
+    waitsForAll: missing?.votes.waitsForAll === true && missing.votes.total >= missing.votes.needed,
   };
   return asked.map((resource) => explain(inquiry, resource, only));
 }

@@ -9,6 +9,7 @@ import type { ClusterCopy } from "../forecast/cluster-copy.ts";
 import { transientPair } from "../forecast/node-states.ts";
 import { pairsOf, setNodePair, setPair } from "../forecast/pairs.ts";
 import { lineage, primitivesOf, serviceName } from "../forecast/placement.ts";
+import type { MissingQuorum } from "../forecast/quorum.ts";
 
 export interface Remedy {
   command: string;
@@ -167,6 +168,14 @@ export function confirmDown({ name }: Node): Remedy {
     first: `if it cannot be fenced, and only once you have seen that ${name} is switched off`,
     command: `pcs stonith confirm ${name}`,
     apply: (copy) => copy.confirmDown(name),
+  };
+}
+
+export function expectVotes({ expected, twoNode }: NonNullable<MissingQuorum["fewer"]>): Remedy {
+  return {
+    first: `the ring expects more votes than the ${expected} of all its nodes; if no node is missing in corosync.conf`,
+    command: `pcs quorum expected-votes ${expected}`,
+    apply: (copy) => copy.recount(expected, twoNode),
   };
 }
 

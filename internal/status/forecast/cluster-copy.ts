@@ -196,8 +196,9 @@ export class ClusterCopy {
   /** The ring waits for absent nodes no longer, or expects another number of votes. */
   recount(expected?: number, twoNode = false): void {
     if (expected !== undefined) this.#votes = withExpected(this.#votes, expected, twoNode);
-    const { total, needed, tie } = this.#votes;
-    const quorate = total >= needed || (total === tie && this.#winsTie());
+    const { total, needed, tie, waitsForAll } = this.#votes;
+    const waits = waitsForAll === true && total < (this.#votes.expected ?? 0);
+    const quorate = !waits && (total >= needed || (total === tie && this.#winsTie()));
     this.cib.set("have-quorum", quorate ? "1" : "0");
   }
 

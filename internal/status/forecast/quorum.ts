@@ -1,15 +1,26 @@
 import { votesNeeded } from "../../base/mod.ts";
 import type { WorkingSet } from "../../scheduler/mod.ts";
 
-/** The votes of a partition. A node that is not among the members has one when it comes. */
+/** The votes of a partition. */
 export interface PartitionVotes {
   total: number;
   needed: number;
-  /** Only once the ring was told to expect another number. */
+  /** Only where the ring told it, or was told to expect another number. */
   expected?: number;
   /** With auto_tie_breaker: half of the expected votes. */
   tie?: number;
   members: { name: string; votes: number }[];
+  /** What nodes bring when they come; one each where it is not known. */
+  listed?: ReadonlyMap<string, number>;
+  /** `wait_for_all` withholds the quorum until all expected votes are there. */
+  waitsForAll?: boolean;
+}
+
+/** What the ring tells of a partition without quorum. */
+export interface MissingQuorum {
+  votes: PartitionVotes;
+  /** What it should expect, if it expects more votes than all nodes have. */
+  fewer?: { expected: number; twoNode: boolean };
 }
 
 /** Where the ring cannot be asked: a vote for each node, and two nodes set up as pcs does it. */
@@ -36,7 +47,12 @@ export function withMember(votes: PartitionVotes, name: string, present: boolean
   const member = votes.members.find((each) => each.name === name);
   if (present === (member !== undefined)) return votes;
   if (member === undefined) {
-    return { ...votes, total: votes.total + 1, members: [...votes.members, { name, votes: 1 }] };
+    const own = votes.listed?.get(name) ?? 1;
+    return {
+      ...votes,
+      total: votes.total + own,
+      members: [...votes.members, { name, votes: own }],
+    };
   }
   const members = votes.members.filter((each) => each !== member);
   return { ...votes, total: votes.total - member.votes, members };

@@ -279,12 +279,9 @@ test.each([
   });
   cib.set("have-quorum", "0").descendants("node_state")[2]!.remove();
   for (const history of cib.descendants("lrm")) history.remove();
-  const [one] = explainResource(
-    schedule(cib, { ...TIME, explain: true }).working,
-    "a",
-    null,
-    waits,
-  );
+  const [one] = explainResource(schedule(cib, { ...TIME, explain: true }).working, "a", null, {
+    votes: { total: 2, needed: 2, expected: 3, members: [], waitsForAll: waits },
+  });
   const danger = /node3 is switched off, or services run twice.*'pcs quorum unblock'/;
   expect(one?.remarks.filter((remark) => danger.test(remark))).toHaveLength(times);
 });
