@@ -22,6 +22,7 @@ export { freeId, idIndex, sanitizeId } from "./ids.ts";
 export { parseIntervalMs, parseTimeMs } from "./interval.ts";
 export { longParameters, mayBeTooLong, refuseLongParameters } from "./long-parameters.ts";
 export * from "./mistakes/mod.ts";
+export { hasOnlyDisabledMonitors, monitorsOf } from "./monitors.ts";
 export { recordedNodeName } from "./node-name.ts";
 export { historiesOf, leftoversOf, statesOf } from "./node-states.ts";
 export { type ApplyOptions, applyCibRequest, type CibCheck } from "./operation.ts";

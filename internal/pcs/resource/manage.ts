@@ -1,5 +1,4 @@
-import { isTrue } from "../../base/mod.ts";
-import { managedTogether } from "../../cib/mod.ts";
+import { hasOnlyDisabledMonitors, managedTogether, monitorsOf } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { IdProvider } from "../cib/ids.ts";
 import type { PcsContext } from "../frame/context.ts";
@@ -8,13 +7,6 @@ import { CommandLineError } from "../frame/report.ts";
 import { byCodePoint } from "../frame/text.ts";
 import { findTagged, refuseStonith } from "./sort.ts";
 import { innerResources, isBundle, isPrimitive, primitivesOf, setMeta } from "./tree.ts";
-
-function monitorsOf(primitive: Element): Element[] {
-  return primitive
-    .elements("operations")
-    .flatMap((operations) => operations.elements("op"))
-    .filter((op) => op.get("name") === "monitor");
-}
 
 /** `resource manage ID... [--monitor]`. */
 export async function manageVerb(
@@ -42,9 +34,7 @@ export async function manageVerb(
 }
 
 function warnWithoutMonitor(context: PcsContext, primitive: Element): void {
-  const monitors = monitorsOf(primitive);
-  if (monitors.length === 0) return;
-  if (monitors.some((op) => isTrue(op.get("enabled") ?? "true"))) return;
+  if (!hasOnlyDisabledMonitors(primitive)) return;
   context.report.warning(
     `Resource '${primitive.id}' has no enabled monitor operations. Re-run with '--monitor' to ` +
       "enable them.",

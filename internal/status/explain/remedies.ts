@@ -1,7 +1,14 @@
 /** Commands that may be advised, each with what it does to a copy of the cluster. */
 
 import { formatScore } from "../../base/mod.ts";
-import { enabledTogether, managedTogether, statesOf, UPGRADE_ID_PREFIX } from "../../cib/mod.ts";
+import {
+  enabledTogether,
+  hasOnlyDisabledMonitors,
+  managedTogether,
+  monitorsOf,
+  statesOf,
+  UPGRADE_ID_PREFIX,
+} from "../../cib/mod.ts";
 import type { Node, Resource, Ticket, WorkingSet } from "../../scheduler/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { clearCommand } from "../clear-command.ts";
@@ -56,15 +63,17 @@ export function resetMeta(
     const byVerb =
       owners.length > 0 && verb !== undefined && (noun === "resource" || verb === "enable");
     const setting = owner.name === "bundle" ? `bundle update ${owner.id} meta` : `meta ${owner.id}`;
+    const unwatched = verb === "manage" && managedTogether(owner).some(hasOnlyDisabledMonitors);
     return {
       command: byVerb
-        ? `pcs ${noun} ${verb} ${owner.id}`
+        ? `pcs ${noun} ${verb} ${owner.id}${unwatched ? " --monitor" : ""}`
         : `pcs ${noun} ${setting} ${name}=${value}`,
       apply: (copy) => {
         const named = section(copy.cib, "resources").byId(owner.id)!;
         if (!byVerb) return setPair(named, META, name, value);
         const together = verb === "enable" ? enabledTogether : managedTogether;
         for (const each of together(named)) setPair(each, META, name, null);
+        if (unwatched) for (const op of together(named).flatMap(monitorsOf)) op.unset("enabled");
       },
     };
   });

@@ -218,6 +218,11 @@ const STATES: [Paper, string, ...string[]][] = [
     },
     "kept for node 'far'",
   ],
+  [
+    { resources: service("a", meta("is-managed=false")).replace("<op ", '<op enabled="false" ') },
+    "it is unmanaged",
+    "pcs resource manage a --monitor",
+  ],
   [{ resources: service("a", "", "ignore"), event: fails("a") }, "the cluster ignores that"],
   [
     { resources: a, event: runsTwice("a") },
