@@ -15,6 +15,7 @@ export {
   checkedWatchdogs,
   fencesItself,
   mayFeedWatchdog,
+  supposedWatchdog,
   WATCHDOG_CHECKED,
   WATCHDOG_DEVICE,
 } from "./watchdog.ts";

@@ -1,12 +1,9 @@
-import type { RuleInput } from "../cib/mod.ts";
+import { propertiesAt, type RuleInput } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { levelsFor, readConfiguration, usableDevices } from "./configuration.ts";
 import { hostCheck, inStaticList, onlyObserves } from "./device-parameters.ts";
 import { makePlans } from "./plan.ts";
-import { fencesItself, isMeantFor } from "./watchdog.ts";
-
-/** Stands for the target's own watchdog, of which the CIB does not tell the timeout. */
-const SOME_WATCHDOG = { watchdogTimeoutMs: 1 };
+import { fencesItself, isMeantFor, supposedWatchdog } from "./watchdog.ts";
 
 /** A member that may be asked, with the ids of the resources that run on it. */
 interface Helper {
@@ -25,7 +22,8 @@ export function canBeFenced(
   now: RuleInput["now"],
   action: "off" | "on",
 ): boolean {
-  const configuration = readConfiguration(cib, target, now, SOME_WATCHDOG);
+  const watchdog = supposedWatchdog(propertiesAt(cib, now).get("have-watchdog"));
+  const configuration = readConfiguration(cib, target, now, watchdog);
   const states = cib.first("status")?.elements("node_state") ?? [];
   // Only the scheduler asks for `on`, also for a remote node that has no state yet.
   const isNode =
@@ -34,7 +32,7 @@ export function canBeFenced(
     states.some((state) => state.get("uname") === target);
   const offers = helpers
     .flatMap(({ node, running }) =>
-      usableDevices(readConfiguration(cib, node, now, SOME_WATCHDOG), (id) => running.includes(id)),
+      usableDevices(readConfiguration(cib, node, now, watchdog), (id) => running.includes(id)),
     )
     .filter((device) =>
       hostCheck(device, null) === "static-list" ? inStaticList(device, target) : isNode,

@@ -13,6 +13,11 @@ export const WATCHDOG_CHECKED = "watchdog_checked";
 
 export type OwnWatchdog = Pick<FencerOptions, "watchdogTimeoutMs" | "watchdogAskedMs">;
 
+/** For those who have only the CIB: it tells whether there are watchdogs, not how fast they are. */
+export function supposedWatchdog(haveWatchdog: boolean): OwnWatchdog {
+  return { watchdogTimeoutMs: haveWatchdog ? 1 : null };
+}
+
 export interface WatchdogFencing {
   /** After this long without contact a node counts as fenced. */
   waitMs: number;

@@ -7,6 +7,7 @@ import {
   levelsFor,
   onlyObserves,
   readConfiguration,
+  supposedWatchdog,
   WATCHDOG_DEVICE,
 } from "../fencer/mod.ts";
 import type { Node, WorkingSet } from "../scheduler/mod.ts";
@@ -24,8 +25,7 @@ export function fenceTargets(working: WorkingSet, resources: ResourceState[]): T
         id === device.id && (!serving || failCounts[name] === INFINITY_SCORE),
     );
   const members = working.nodes.filter((node) => !node.isRemote);
-  // Only whether there is a watchdog matters here, not how fast it is.
-  const watchdog = { watchdogTimeoutMs: working.config.haveWatchdog ? 1 : null };
+  const watchdog = supposedWatchdog(working.config.haveWatchdog);
   const views = new Map(
     members.map((node) => [node, readConfiguration(working.cib, node.name, working.now, watchdog)]),
   );

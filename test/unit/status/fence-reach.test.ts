@@ -56,3 +56,17 @@ test("a service stays down on a node that no device can unfence", () => {
   const [one] = explainResource(schedule(copy.cib, { ...TIME, explain: true }).working, "a", null);
   expect(one?.summary).toStartWith("a does not run and is not to: node3 has to be unfenced first");
 });
+
+test.each([
+  ["false", 1],
+  ["true", 0],
+])("stonith-watchdog-timeout=-1 with have-watchdog=%s", async (has, warned) => {
+  const cib = paperCluster({
+    resources: service("a") + device("node2,node3"),
+    properties: `stonith-enabled=true stonith-watchdog-timeout=-1 have-watchdog=${has}`,
+  });
+  const forecast = await whatIf(cib, { kind: "node-dies", node: "node1" }, TIME);
+  if (!forecast.ok) throw new Error(forecast.error);
+  const { warnings } = forecast.value;
+  expect(warnings.filter((text) => text.includes("can switch off node1"))).toHaveLength(warned);
+});
