@@ -97,6 +97,10 @@ export const Timeline = z
             toMs: Moment.nullable(),
             before: z.string(),
             after: z.string().nullable(),
+            mayRun: z
+              .boolean()
+              .optional()
+              .describe("Its stop failed, and nothing has ended it since"),
           }),
         ),
         response: texts,

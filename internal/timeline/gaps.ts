@@ -22,6 +22,8 @@ export interface Gap extends Instance {
   toMs: number | null;
   after: string | null;
   ending: Ending;
+  /** The stop or demotion that began it has failed, and nothing has ended it since. */
+  mayRun?: boolean;
 }
 
 /** An input that is taken this soon after an operation may not hold it yet. */
@@ -95,6 +97,16 @@ function confirmsStopped({ phase, outcome }: Operation): boolean {
   return phase === "ended" && outcome === "Not running";
 }
 
+/** Whether `next` is the failure of the stop or demotion that began the gap, or a new try of it. */
+function failedToEnd({ ending, mayRun = false, resource }: Gap, next: Ending): boolean {
+  if (ending.how !== "operation" || next.how !== "operation") return false;
+  const { task, phase } = next.operation;
+  if (next.operation.resource !== resource) return false;
+  if (!GOING_DOWN.has(task) || !GOING_DOWN.has(ending.operation.task)) return false;
+  if (phase === "failed") return mayRun || task === ending.operation.task;
+  return mayRun && phase === "began";
+}
+
 /** One role of one resource. */
 interface Service {
   resource: string;
@@ -132,6 +144,8 @@ class Tracker {
     // All probes come before a start.
     if (task === "start") this.#dropUnconfirmed(resource);
     if (task === "start" && phase === "began") this.#dropUnseen(operation);
+    for (const promoted of [false, true])
+      this.#weighDoubt(this.#service(resource, promoted), operation);
     if (GOING_DOWN.has(task) || phase === "failed") {
       const ending = { how: "operation", operation } as const;
       this.#down(this.#service(resource, true), node, atMs, ending);
@@ -141,11 +155,27 @@ class Tracker {
     }
   }
 
+  /** What is found running after a failed stop, with no start between, was never away. */
+  #weighDoubt(service: Service, operation: Operation): void {
+    const { gap, promoted } = service;
+    const { node, task, phase, outcome } = operation;
+    if (gap?.mayRun !== true || gap.node !== node) return;
+    if (task === "start" || task === "promote") gap.mayRun = false;
+    if (task !== "monitor" || phase !== "ended" || confirmsStopped(operation)) return;
+    gap.mayRun = false;
+    if (promoted && !/promoted/i.test(outcome)) return;
+    this.gaps.splice(this.gaps.indexOf(gap), 1);
+    service.gap = null;
+    service.nodes.set(node, gap.upMs);
+  }
+
   engineStarted(node: string, atMs: number): void {
     this.#lostMs.delete(node);
     this.#goingDown.clear();
-    for (const { nodes, unconfirmed } of this.#services.values())
+    for (const { nodes, unconfirmed, gap } of this.#services.values()) {
       if (nodes.has(node)) unconfirmed.set(node, atMs);
+      if (gap?.node === node) gap.mayRun = false;
+    }
   }
 
   /** Of what ran on this node or was away, drops what others may have started unseen. */
@@ -252,8 +282,10 @@ class Tracker {
     const { resource, promoted, nodes } = service;
     const upMs = nodes.get(node) ?? atMs;
     const fromMs = Math.max(atMs, upMs);
+    if (service.gap?.node === node) service.gap.mayRun = failedToEnd(service.gap, ending);
     if (!nodes.delete(node) || nodes.size > 0) return;
     service.gap = { resource, promoted, node, upMs, fromMs, toMs: null, after: null, ending };
+    service.gap.mayRun = failedToEnd(service.gap, ending);
     this.gaps.push(service.gap);
     // What ran inside ends with it, and no log says so.
     const guest = this.#guests.get(resource);

@@ -42,12 +42,13 @@ function told(outage: Outage, clock: Timeline["clock"], nowMs: number): string[]
 /** What is still away comes first, and all of it is named. */
 function awayLines(absences: Absence[], clock: Timeline["clock"], nowMs: number): string[] {
   const text = (absence: Absence): string => absenceText(absence, clock, nowMs);
-  const open = absences.filter(({ toMs }) => toMs === null);
+  const open = absences.filter(({ toMs, mayRun }) => toMs === null && !mayRun);
   const others = open.length > MOST_LINES ? open.splice(MOST_LINES - 1) : [];
   const names = others.map(({ service }) => service).join(", ");
   return [
     ...open.map(text),
     ...(others.length > 0 ? [`STILL AWAY too: ${names}`] : []),
+    ...absences.filter(({ mayRun }) => mayRun).map(text),
     ...shortened(absences.filter(({ toMs }) => toMs !== null).map(text)),
   ];
 }
@@ -66,6 +67,8 @@ function absenceText(absence: Absence, clock: Timeline["clock"], nowMs: number):
   const { service, fromMs, toMs, before, after, times } = absence;
   const [from, to] = [fromMs, toMs ?? nowMs].map((ms) => stamp(ms, clock).slice(11, 21));
   const long = `${times > 1 ? `${times} times in` : "for"} ${durationText((toMs ?? nowMs) - fromMs)}`;
+  if (absence.mayRun)
+    return `${service} MAY STILL RUN on ${before}: the cluster has failed to end it since ${from}`;
   if (toMs === null) return `${service} ${long} and STILL AWAY, since ${from} (was on ${before})`;
   return `${service} ${long}, ${from} to ${to} (${before === after ? `on ${before}` : `${before} -> ${after}`})`;
 }

@@ -49,6 +49,8 @@ export interface Absence {
   after: string | null;
   /** How often it went away between these times. */
   times: number;
+  /** Its stop or demotion failed on `before`, and nothing has ended it since. */
+  mayRun?: true;
 }
 
 /** A CIB of some time. */

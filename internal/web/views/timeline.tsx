@@ -80,10 +80,10 @@ function outage({ atMs, cause, absences, response, remedy }: Timeline["outages"]
             <Said text={cause} />
           </h3>
         )}
-        {absences.map(({ service, fromMs, toMs, before, after }) => (
+        {absences.map(({ service, fromMs, toMs, before, after, mayRun }) => (
           <p class="row">
             {toMs === null ? (
-              <Chip tone="critical">{t("still away")}</Chip>
+              <Chip tone="critical">{mayRun ? t("may still run") : t("still away")}</Chip>
             ) : (
               <Chip tone="warning">{t("away for {0}", duration(toMs - fromMs))}</Chip>
             )}

@@ -1,0 +1,43 @@
+/** A stop that fails need not end a service. */
+import { expect, test } from "bun:test";
+import { outageLines } from "../../../internal/timeline/text.ts";
+import { printXml } from "../../../internal/xml/mod.ts";
+import { paperCluster, service } from "../../harness/paper-cluster.ts";
+import { absences, NOW_MS, operation, records, type Said, timeline } from "./records.ts";
+
+const FAILED = "failed: Error occurred";
+const cib = printXml(paperCluster({ resources: service("db") }));
+const told = (...said: Said[]) => timeline({ ...records("node1", said), cib });
+const text = (...said: Said[]): string => outageLines(told(...said), NOW_MS).join("\n");
+
+const started = [operation(0, "db_start_0", "node1", "began"), operation(1, "db_start_0", "node1")];
+const stopFails = [
+  operation(10, "db_stop_0", "node1", "began"),
+  operation(11, "db_stop_0", "node1", FAILED),
+];
+
+test("what is blocked after a failed stop may still run", () => {
+  expect(text(...started, ...stopFails)).toContain("db MAY STILL RUN on node1");
+  expect(text(...started, ...stopFails)).not.toContain("STILL AWAY");
+});
+
+test.each<[string, Said[]]>([
+  ["it was dead before", [operation(9, "db_monitor_10000", "node1", "failed: Not running")]],
+  ["its node is lost", [[20, "Lost node1: node is gone"]]],
+  ["a later stop works", [operation(20, "db_stop_0", "node1")]],
+])("it is away in spite of a failed stop if %s", (_, more) => {
+  const said = [...started, ...stopFails, ...more].sort(([a], [b]) => a - b);
+  expect(text(...said)).toContain("STILL AWAY");
+});
+
+test("what a probe finds running after a failed stop was not away", () => {
+  const cleanedUp = [
+    operation(50, "db_monitor_0", "node1"),
+    operation(51, "db_stop_0", "node1", "began"),
+    operation(52, "db_stop_0", "node1"),
+    operation(53, "db_start_0", "node2"),
+  ];
+  expect(absences(told(...started, ...stopFails, ...cleanedUp))).toEqual(["db 51-53"]);
+  const restarted = operation(50, "db_start_0", "node1");
+  expect(absences(told(...started, ...stopFails, restarted))).toEqual(["db 10-50"]);
+});
