@@ -97,6 +97,7 @@ export const Timeline = z
             toMs: Moment.nullable(),
             before: z.string(),
             after: z.string().nullable(),
+            neverRan: z.boolean().optional().describe("`before` is where it failed to come up"),
             mayRun: z
               .boolean()
               .optional()

@@ -24,6 +24,8 @@ export interface Gap extends Instance {
   ending: Ending;
   /** The stop or demotion that began it has failed, and nothing has ended it since. */
   mayRun?: boolean;
+  /** It is not known to have run before: `node` is where it failed to come up. */
+  neverRan?: boolean;
 }
 
 /** An input that is taken this soon after an operation may not hold it yet. */
@@ -129,6 +131,7 @@ class Tracker {
   readonly #guests: Snapshot["guests"];
   readonly #places: Facts["places"];
   readonly #hasBothSides: boolean;
+  #lastSeen: Snapshot | null = null;
 
   constructor({ decisions, places, witnesses }: Facts) {
     this.#hasBothSides = witnesses > 1;
@@ -148,11 +151,31 @@ class Tracker {
       this.#weighDoubt(this.#service(resource, promoted), operation);
     if (GOING_DOWN.has(task) || phase === "failed") {
       const ending = { how: "operation", operation } as const;
+      if (task === "start" || task === "promote") this.#missFrom(operation);
       this.#down(this.#service(resource, true), node, atMs, ending);
       if (task !== "demote") this.#down(this.#service(resource, false), node, atMs, ending);
     } else if (phase === "ended" && COMING_UP.has(task) && !confirmsStopped(operation)) {
       this.up({ resource, node, promoted: task === "promote" || /promoted/i.test(outcome) }, atMs);
     }
+  }
+
+  /** A start or promotion has failed, of what ran nowhere and was not missed so far. */
+  #missFrom(operation: Operation): void {
+    const { resource, node, task, atMs } = operation;
+    const promoted = task === "promote";
+    const service = this.#service(resource, promoted);
+    if (service.gap !== null || service.nodes.size > 0) return;
+    // Other instances may be older than the logs.
+    const isAlone =
+      this.#places.get(resource)?.isCloned === false ||
+      this.#lastSeen?.active.every(
+        (each) => each.resource !== resource || (promoted && !each.promoted),
+      );
+    if (!isAlone) return;
+    const ending = { how: "operation", operation } as const;
+    const times = { upMs: atMs, fromMs: atMs, toMs: null };
+    service.gap = { resource, promoted, node, ...times, after: null, ending, neverRan: true };
+    this.gaps.push(service.gap);
   }
 
   /** What is found running after a failed stop, with no start between, was never away. */
@@ -240,6 +263,7 @@ class Tracker {
       if (snapshot.online.length > 1 && settled(this.#lostMs.get(node))) this.#lostMs.delete(node);
     }
     if (this.#lostMs.has(dc)) return;
+    this.#lastSeen = snapshot;
     for (const instance of snapshot.active) {
       if (this.#goingDown.get(instance.resource) === instance.node) continue;
       const trusted = instance.healthy && !this.#lostMs.has(instance.node);

@@ -153,6 +153,7 @@ function absencesOf(gaps: Gap[], { places }: Facts): Absence[] {
       before: first.node,
       after: last.after,
       times,
+      ...(first.neverRan && { neverRan: true as const }),
       ...(last.toMs === null && own.every(({ mayRun }) => mayRun) && { mayRun: true as const }),
     };
   });

@@ -69,7 +69,9 @@ function absenceText(absence: Absence, clock: Timeline["clock"], nowMs: number):
   const long = `${times > 1 ? `${times} times in` : "for"} ${durationText((toMs ?? nowMs) - fromMs)}`;
   if (absence.mayRun)
     return `${service} MAY STILL RUN on ${before}: the cluster has failed to end it since ${from}`;
-  if (toMs === null) return `${service} ${long} and STILL AWAY, since ${from} (was on ${before})`;
+  const was = absence.neverRan ? "did not come up" : "was";
+  if (toMs === null)
+    return `${service} ${long} and STILL AWAY, since ${from} (${was} on ${before})`;
   return `${service} ${long}, ${from} to ${to} (${before === after ? `on ${before}` : `${before} -> ${after}`})`;
 }
 

@@ -51,6 +51,8 @@ export interface Absence {
   times: number;
   /** Its stop or demotion failed on `before`, and nothing has ended it since. */
   mayRun?: true;
+  /** It is not known to have run before: `before` is where it failed to come up. */
+  neverRan?: true;
 }
 
 /** A CIB of some time. */

@@ -1,9 +1,9 @@
-/** A stop that fails need not end a service. */
+/** A stop that fails need not end a service, and one that never came up is missed too. */
 import { expect, test } from "bun:test";
 import { outageLines } from "../../../internal/timeline/text.ts";
 import { printXml } from "../../../internal/xml/mod.ts";
-import { paperCluster, service } from "../../harness/paper-cluster.ts";
-import { absences, NOW_MS, operation, records, type Said, timeline } from "./records.ts";
+import { meta, paperCluster, service } from "../../harness/paper-cluster.ts";
+import { absences, BEGIN_MS, NOW_MS, operation, records, type Said, timeline } from "./records.ts";
 
 const FAILED = "failed: Error occurred";
 const cib = printXml(paperCluster({ resources: service("db") }));
@@ -40,4 +40,29 @@ test("what a probe finds running after a failed stop was not away", () => {
   expect(absences(told(...started, ...stopFails, ...cleanedUp))).toEqual(["db 51-53"]);
   const restarted = operation(50, "db_start_0", "node1");
   expect(absences(told(...started, ...stopFails, restarted))).toEqual(["db 10-50"]);
+});
+
+const startFails = (s: number, node: string): Said[] => [
+  operation(s, "db_start_0", node, "began"),
+  operation(s + 1, "db_start_0", node, FAILED),
+  operation(s + 2, "db_stop_0", node),
+];
+
+test("what never ran is away from its first failed start", () => {
+  const said = [...startFails(10, "node1"), ...startFails(20, "node2")];
+  expect(absences(told(...said))).toEqual(["db 11-"]);
+  expect(text(...said)).toContain("Cause: the start of db on node1 failed");
+  expect(text(...said)).toContain("(did not come up on node1)");
+  expect(absences(told(...said, operation(30, "db_start_0", "node3")))).toEqual(["db 11-30"]);
+});
+
+test("a clone is not missed for one instance, its promoted role is", () => {
+  const clone = `<clone id="k">${meta("promotable=true")}${service("db")}</clone>`;
+  const xml = printXml(paperCluster({ resources: clone }));
+  const inputs = [{ file: "pe-input-1.zst", savedMs: BEGIN_MS + 5_000, xml }];
+  const part = (said: Said[]) => ({ ...records("node1", said), cib: xml });
+  expect(absences(timeline(part(startFails(10, "node1"))))).toEqual([]);
+  expect(absences(timeline({ ...part(startFails(10, "node1")), inputs }))).toEqual([]);
+  const promotion = [operation(10, "db_promote_0", "node1", FAILED)];
+  expect(absences(timeline({ ...part(promotion), inputs }))).toEqual(["db (promoted) 10-"]);
 });
