@@ -1,6 +1,5 @@
 /** Why a resource ran nowhere, and what a person can do about that. */
 import { type Change, changeText } from "./changes.ts";
-import type { Decision } from "./decisions.ts";
 import type { Facts } from "./facts.ts";
 import type { Gap } from "./gaps.ts";
 import { byTime, type Line } from "./log-lines.ts";
@@ -8,7 +7,7 @@ import type { Loss } from "./losses.ts";
 import { type Operation, operationText } from "./operations.ts";
 import { rejoinedMs } from "./rejoining.ts";
 import { hasGuest } from "./settings.ts";
-import { type Doubling, stoppedTwice, twiceText } from "./twice.ts";
+import { type Doubling, doublingsOf, twiceText } from "./twice.ts";
 import { durationText } from "./words.ts";
 
 export interface Cause {
@@ -36,8 +35,7 @@ export class Causes {
       ...facts.operations.filter(({ phase }) => phase === "failed").map(ofFailure),
       ...facts.losses.map((loss) => ofLoss(loss, facts)),
       ...facts.changes.map((change) => ofChange(change, facts)),
-      ...facts.decisions.flatMap((each, i) => ofDoubleRuns(each, facts.decisions[i - 1], facts)),
-      ...[...stoppedTwice(facts)].map(ofDoubling),
+      ...ofDoublings(facts),
     ].sort(byTime);
   }
 
@@ -122,18 +120,12 @@ function ofBoot(gap: Gap, { lines }: Facts): Cause {
   return { atMs: fromMs, text, remedy: [askJournal(node)], isFault: true };
 }
 
-/** Services that this decision is the first to find on several nodes, and stops for that. */
-function ofDoubleRuns(decision: Decision, before: Decision | undefined, facts: Facts): Cause[] {
-  const known = new Set(before?.twice.map(({ resource }) => resource));
-  const stopped = new Set(decision.disturbed);
-  const found = decision.twice.filter(
-    ({ resource }) =>
-      !known.has(resource) && stopped.has(resource) && !facts.places.get(resource)?.isFenceDevice,
+/** Services that are stopped for running twice. Those that were found together are one cause. */
+function ofDoublings(facts: Facts): Cause[] {
+  const ended = doublingsOf(facts).filter(({ isEnded }) => isEnded);
+  return [...Map.groupBy(ended, ({ atMs, nodes }) => `${atMs} ${nodes}`).values()].map((runs) =>
+    ofDoubling({ ...runs[0]!, resource: runs.map(({ resource }) => resource).join(", ") }),
   );
-  return [...Map.groupBy(found, ({ nodes }) => nodes.join()).values()].map((runs) => {
-    const names = runs.map(({ resource }) => resource).join(", ");
-    return ofDoubling({ atMs: decision.atMs, resource: names, nodes: runs[0]!.nodes });
-  });
 }
 
 function ofDoubling({ atMs, resource, nodes }: Doubling): Cause {

@@ -14,16 +14,23 @@ export interface Doubling {
   /** `web`, `db (promoted)`. */
   resource: string;
   nodes: string[];
+  /** The cluster stops or demotes it for that; it does not with multiple-active=block. */
+  isEnded: boolean;
 }
 
 export function twiceText(names: string, nodes: string[]): string {
   return `${names} ran on ${nodes.join(" and ")} at once`;
 }
 
-export function twiceRemarks(facts: Facts, sinceMs: number): string[] {
-  const all = [...decidedTwice(facts), ...stoppedTwice(facts)]
-    .filter(({ atMs, resource }) => atMs >= sinceMs && !facts.places.get(resource)?.isFenceDevice)
+/** Oldest first. */
+export function doublingsOf(facts: Facts): Doubling[] {
+  return [...decidedTwice(facts), ...stoppedTwice(facts)]
+    .filter(({ resource }) => !facts.places.get(resource)?.isFenceDevice)
     .sort(byTime);
+}
+
+export function twiceRemarks(facts: Facts, sinceMs: number): string[] {
+  const all = doublingsOf(facts).filter(({ atMs }) => atMs >= sinceMs);
   const remarks = all.slice(-MOST_REMARKS).map(({ atMs, resource, nodes }) => {
     const seen = stamp(atMs, facts.clock).slice(0, 19);
     return `DANGER, seen ${seen}: ${twiceText(resource, nodes)}. Check its data.`;
@@ -34,8 +41,12 @@ export function twiceRemarks(facts: Facts, sinceMs: number): string[] {
 
 /** When the scheduler first saw each such state. */
 function decidedTwice({ decisions }: Facts): Doubling[] {
-  const found = ({ atMs, twice, snapshot }: Decision): Doubling[] =>
-    [...twice, ...snapshot.overPromoted].map((each) => ({ ...each, atMs }));
+  const found = ({ atMs, twice, snapshot, disturbed }: Decision): Doubling[] =>
+    [...twice, ...snapshot.overPromoted].map((each) => ({
+      ...each,
+      atMs,
+      isEnded: disturbed.includes(each.resource.split(" ")[0]!),
+    }));
   return decisions.flatMap((decision, i) => {
     const known = decisions.slice(Math.max(0, i - 1), i).flatMap(found);
     return found(decision).filter(({ resource }) =>
@@ -45,14 +56,14 @@ function decidedTwice({ decisions }: Facts): Doubling[] {
 }
 
 /** Where the DC's input is not at hand, the stops that end such a state tell of it. */
-export function* stoppedTwice({ operations, places, decisions }: Facts): Iterable<Doubling> {
+function* stoppedTwice({ operations, places, decisions }: Facts): Iterable<Doubling> {
   const stops = new Map<string, Operation>();
   /** After a failure or half a migration, the cluster stops it wherever it may be. */
   const unsure = new Set<string>();
   for (const operation of operations) {
     const { atMs, resource, node, task, phase } = operation;
     const place = places.get(resource);
-    if (place?.wasCloned !== false || place.isFenceDevice) continue;
+    if (place?.wasCloned !== false) continue;
     if (phase === "failed" || task === "migrate_to") unsure.add(resource);
     if (task === "start" || task === "migrate_from") {
       stops.delete(resource);
@@ -65,6 +76,6 @@ export function* stoppedTwice({ operations, places, decisions }: Facts): Iterabl
       continue;
     const decision = decisions.findLast((each) => each.atMs <= atMs);
     if (decision?.twice.some((each) => each.resource === resource)) continue;
-    yield { atMs: other.atMs, resource, nodes: [other.node, node].sort() };
+    yield { atMs: other.atMs, resource, nodes: [other.node, node].sort(), isEnded: true };
   }
 }

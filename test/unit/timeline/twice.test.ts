@@ -86,3 +86,18 @@ test("what was a clone at the time was meant to run on several nodes", () => {
   });
   expect(remarks).toEqual([]);
 });
+
+test("a second promotion is the cause of the demotion that ends it", () => {
+  const paper: Paper = {
+    resources: `<clone id="k">${meta("promotable=true")}${service("db")}</clone>`,
+    event: (copy) => {
+      copy.setAttribute("node1", "master-db", "10");
+      copy.settle();
+      runsTwice("db")(copy);
+      copy.setAttribute("node2", "master-db", "100");
+    },
+  };
+  const demoted = ["node1", "node3"].map((node) => operation(31, "db_demote_0", node));
+  const told = timeline({ ...records("node1", [begun, ...demoted]), inputs: inputsOf(paper) });
+  expect(told.outages[0]?.cause).toEndWith("db (promoted) ran on node1 and node3 at once");
+});
