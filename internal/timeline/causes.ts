@@ -1,5 +1,7 @@
 /** Why a resource ran nowhere, and what a person can do about that. */
 import { type Change, changeText } from "./changes.ts";
+import type { Decision } from "./decisions.ts";
+import { type Due, dueAnyway } from "./due-anyway.ts";
 import type { Facts } from "./facts.ts";
 import type { Gap } from "./gaps.ts";
 import { byTime, type Line } from "./log-lines.ts";
@@ -16,16 +18,20 @@ export interface Cause {
   remedy: string[];
   /** Nobody asked for it. */
   isFault: boolean;
+  isChange?: boolean;
 }
 
 /** How far a cause is looked for where the decisions do not tell what was new. */
 const LOOK_BACK_MS = 60_000;
 const ASK_ALL = "the DC of that time knows the cause: 'muster incident save' asks all nodes";
+const BY_TIME = "a rule's time came, or a timeout ran out";
+const BY_STATE = "it was due already, by the state of the cluster; a change only set it off";
 
 export class Causes {
   readonly #facts: Facts;
   /** All that can make the scheduler stop something. */
   readonly #triggers: Cause[];
+  readonly #due = new Map<Decision, Map<string, Due>>();
 
   constructor(facts: Facts) {
     this.#facts = facts;
@@ -55,13 +61,18 @@ export class Causes {
     );
     const decidedMs = decisions[content + 1]?.atMs;
     const untilMs = decidedMs ?? gap.fromMs;
-    const since = (ms: number): Cause[] =>
+    const due = this.#dueAnyway(gap, decisions[content], decisions[content + 1]);
+    const isCleared = ({ isChange, atMs }: Cause): boolean =>
+      due !== undefined && isChange === true && atMs > decisions[content]!.atMs;
+    const all = (ms: number): Cause[] =>
       this.#triggers.filter(({ atMs }) => atMs >= ms && atMs <= untilMs);
+    const since = (ms: number): Cause[] => all(ms).filter((each) => !isCleared(each));
     const settledMs = Math.max(decisions[content]?.atMs ?? untilMs, this.#lastOfOtherDc(untilMs));
     const fresh = decidedMs === undefined ? [] : since(settledMs + 1);
     // The fencing that made room for its start can end after the last decision.
     const over = this.#facts.losses.filter(({ atMs, fenced }) => fenced && atMs < gap.upMs);
     const sinceUp = fresh.filter(({ atMs }) => over.every((loss) => loss.atMs !== atMs));
+    if (due === "time") return { atMs: untilMs, text: BY_TIME, remedy: [], isFault: false };
     const certain = this.#likeliest(sinceUp, gap) ?? this.#likeliest(fresh, gap);
     if (certain !== undefined) return certain;
     const last = since(untilMs - LOOK_BACK_MS).at(-1);
@@ -69,11 +80,22 @@ export class Causes {
     const remedy = decidedMs === undefined && this.#facts.witnesses === 1 ? [ASK_ALL] : [];
     if (last !== undefined)
       return { ...last, text: `probably this: ${last.text}`, remedy: [...last.remedy, ...remedy] };
+    if (all(settledMs).some(isCleared))
+      return { atMs: untilMs, text: BY_STATE, remedy, isFault: false };
     const text =
       decidedMs === undefined
         ? "the cluster stopped it; the decision is not among these files"
-        : "nothing was changed and nothing failed: a rule's time came, or a timeout ran out";
+        : `nothing was changed and nothing failed: ${BY_TIME}`;
     return { atMs: untilMs, text, remedy, isFault: false };
+  }
+
+  #dueAnyway({ resource }: Gap, before?: Decision, decision?: Decision): Due | undefined {
+    if (before === undefined || decision === undefined) return undefined;
+    // Another DC may have decided in between, with a configuration that is not at hand.
+    if (this.#lastOfOtherDc(decision.atMs) > before.atMs) return undefined;
+    const due = this.#due.get(decision) ?? dueAnyway(before, decision);
+    this.#due.set(decision, due);
+    return due.get(resource);
   }
 
   /** When the DC before this one last acted, if its decisions are not at hand. */
@@ -178,7 +200,7 @@ function ofChange(change: Change, { settings }: Facts): Cause {
     ({ undo, end }) =>
       `it is ${end ? `set to end at ${end}` : "still in force"}; if it is not wanted: '${undo}'`,
   );
-  return { atMs: change.atMs, text: changeText(change, 3), remedy, isFault: false };
+  return { atMs: change.atMs, text: changeText(change, 3), remedy, isFault: false, isChange: true };
 }
 
 function ofNews(atMs: number, text: string, facts: Facts): Cause {

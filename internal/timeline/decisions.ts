@@ -1,7 +1,13 @@
 /** The runs of the scheduler that a DC's log tells of, each made again from its input. */
 import { upgradeCib } from "../cib/mod.ts";
 import { doubleRuns, schedule, type WorkingSet } from "../scheduler/mod.ts";
-import { plannedChanges, TextSink, walkGraph, writeTransition } from "../status/mod.ts";
+import {
+  type PlannedChange,
+  plannedChanges,
+  TextSink,
+  walkGraph,
+  writeTransition,
+} from "../status/mod.ts";
 import { type Element, parseXml } from "../xml/mod.ts";
 import type { Line } from "./log-lines.ts";
 import { idOf, type Snapshot, snapshotOf } from "./snapshot.ts";
@@ -36,6 +42,7 @@ interface Replayed {
 export interface Decision extends Logged, Replayed {
   node: string;
   file: string;
+  input: Saved;
   /** When its input was taken. */
   atMs: number;
   /** Started, but not decided now. Empty: the same transition, as far as it was walked. */
@@ -71,7 +78,7 @@ export function decisionsOf(
       const strange = [...started.difference(decided)];
       const absent = logged.outcome === "Complete" ? [...decided.difference(started)] : [];
       const atMs = Math.round(input.savedMs) - logged.setBackMs;
-      return [{ ...logged, ...replayed, node, file, atMs, strange, absent }];
+      return [{ ...logged, ...replayed, node, file, input, atMs, strange, absent }];
     } catch (error) {
       remark(`${file} of ${node} is damaged and left out: ${(error as Error).message}`);
       return [];
@@ -116,21 +123,38 @@ function actionText(operation: string, key: string, node: string): string {
   return `${operation} ${key.replace(/:\d+_/, "_")} on ${node}`;
 }
 
-function replay({ xml, savedMs, localOffset = 0 }: Saved, byFirstRelease: boolean): Replayed {
+export function cibOf({ xml }: Saved): Element {
   const parsed = parseXml(xml);
   const cib = parsed.ok ? upgradeCib(parsed.value) : parsed;
   if (!cib.ok) throw new Error(cib.error.message);
-  const { graph, working } = schedule(cib.value, {
+  return cib.value;
+}
+
+/** Runs the scheduler as the DC did, at the time of an input. */
+export function scheduleAt(
+  cib: Element,
+  { savedMs, localOffset = 0 }: Saved,
+  byFirstRelease: boolean,
+): ReturnType<typeof schedule> {
+  return schedule(cib, {
     nowMs: savedMs,
     localOffset,
     sanitized: byFirstRelease,
     forController: !byFirstRelease,
   });
-  const disturbed = working.resources
+}
+
+export function disturbancesOf({ resources }: WorkingSet): PlannedChange[] {
+  return resources
     .flatMap(plannedChanges)
-    .filter(({ change }) => !["Start", "Promote", "Reload"].includes(change))
-    .map(({ resource }) => idOf(resource));
-  const snapshot = snapshotOf(cib.value, working);
+    .filter(({ change }) => !["Start", "Promote", "Reload"].includes(change));
+}
+
+function replay(input: Saved, byFirstRelease: boolean): Replayed {
+  const cib = cibOf(input);
+  const { graph, working } = scheduleAt(cib, input, byFirstRelease);
+  const disturbed = disturbancesOf(working).map(({ resource }) => idOf(resource));
+  const snapshot = snapshotOf(cib, working);
   // A copy, since each name that was cut from the document would keep all of it in memory.
   return structuredClone({
     decided: actionsOf(graph),
