@@ -14,6 +14,7 @@ export type ScoreReason =
   | { kind: "exclusive-discovery" }
   | { kind: "came-without-quorum" }
   | { kind: "failed-operation"; operation: string; onFail: string }
+  | { kind: "final-failure"; task: string; result: string; everywhere: boolean }
   | { kind: "masked-probe"; operation: string }
   | { kind: "orphan" }
   | { kind: "multiply-active" }

@@ -12,7 +12,7 @@ import type { WorkingSet } from "../working-set.ts";
 import { checkExpiry, restartDigestOfExpired } from "./expiry.ts";
 import { failedMigrateFrom, failedMigrateTo, migratedTo } from "./migration-history.ts";
 import { intervalOf } from "./op-interval.ts";
-import { banForFailure, isMaskedProbe, Status, wasUnstartable } from "./results.ts";
+import { banForFailure, banForResult, isMaskedProbe, Status, wasUnstartable } from "./results.ts";
 
 /** What is carried from one operation of an entry to the next. */
 export interface HistoryState {
@@ -328,7 +328,7 @@ function processFailure(ws: WorkingSet, op: HistoryOp, top: Resource, state: His
   const resource = op.resource;
   const { onFail, role } = handlingOf(ws, op);
   const ban = (node: Node | null) => {
-    const reason = banForFailure(op, onFail);
+    const reason = banForResult(op, node === null);
     resourceLocation(ws, top, node, -INFINITY_SCORE, reason);
   };
   if (op.status === Status.notInstalled) {
@@ -379,7 +379,7 @@ function processError(
   if (state.onFail < onFail) state.onFail = onFail;
   switch (op.task) {
     case "stop":
-      resourceLocation(ws, resource, op.node, -INFINITY_SCORE, banForFailure(op, onFail));
+      resourceLocation(ws, resource, op.node, -INFINITY_SCORE, banForResult(op, false));
       break;
     case "migrate_to":
       failedMigrateTo(ws, op);

@@ -1,4 +1,4 @@
-import { Ocf } from "../../base/mod.ts";
+import { execStatusText, exitText, Ocf } from "../../base/mod.ts";
 import { OnFail } from "../constants.ts";
 import type { ScoreReason } from "../reason.ts";
 import type { Resource } from "../resource.ts";
@@ -36,6 +36,15 @@ const WORDS = Object.fromEntries(Object.entries(OnFail).map(([word, n]) => [n, w
 export function banForFailure(op: HistoryOp, onFail: OnFail): ScoreReason {
   const operation = op.xml.get("id") ?? "";
   return { kind: "failed-operation", operation, onFail: WORDS[onFail] ?? "" };
+}
+
+/** A ban that comes from the result, whatever on-fail says. */
+export function banForResult(op: HistoryOp, everywhere: boolean): ScoreReason {
+  const status = Number(op.xml.get("op-status"));
+  const byAgent = status === Status.done || status === Status.error;
+  const outcome = byAgent ? exitText(op.rc) : execStatusText(status);
+  const result = [outcome, op.xml.get("exit-reason")].filter(Boolean).join(": ");
+  return { kind: "final-failure", task: op.probe ? "probe" : op.task, result, everywhere };
 }
 
 /**

@@ -99,7 +99,8 @@ function causeOf(spot: Spot, reason: ScoreReason, depth: number): Cause {
       );
     case "migration-threshold":
     case "failed-operation":
-      return failure(spot, why, reason.kind === "failed-operation");
+    case "final-failure":
+      return failure(spot, why, reason.kind !== "migration-threshold");
     case "masked-probe":
       return {
         why,

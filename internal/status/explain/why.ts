@@ -5,7 +5,13 @@ import { hindrancesOf, leftAlone, unwanted } from "./hindrances.ts";
 import { byStrategy, type NodeExplanation } from "./verdict.ts";
 import { because } from "./words.ts";
 
-const FAILURES = ["migration-threshold", "failed-operation", "masked-probe", "utilization"];
+const FAILURES = [
+  "migration-threshold",
+  "failed-operation",
+  "final-failure",
+  "masked-probe",
+  "utilization",
+];
 
 /** The reason for a resource's fate, in one sentence. */
 export function whySo(

@@ -29,6 +29,8 @@ export function because(reason: ScoreReason): string {
       return "there was no quorum since this node came, and no-quorum-policy is freeze: others may not know of it";
     case "failed-operation":
       return `${reason.operation === "" ? "an operation" : `operation '${reason.operation}'`} failed; on-fail is ${reason.onFail}`;
+    case "final-failure":
+      return `its ${reason.task} failed (${reason.result}), which ${reason.everywhere ? "counts for all nodes" : "is final for the node"}`;
     case "masked-probe":
       return `'${reason.operation}' says that it cannot run here`;
     case "orphan":
