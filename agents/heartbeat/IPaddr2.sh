@@ -164,21 +164,27 @@ run_ip() {
     in_namespace ip "$@"
 }
 
-# Prints "INTERFACE ADDRESS/PREFIX FLAGS" of each interface that has the address.
+# Prints "INTERFACE ADDRESS/PREFIX FLAGS" of each interface that has the address for the cluster.
 # ip compares the addresses, so that the spelling does not matter.
 holders() {
     run_ip -o -f "$family" addr show to "$address/$whole" ${OCF_RESKEY_nic:+dev "$OCF_RESKEY_nic"} 2>/dev/null |
         while read -r _ holder _ details; do
-            if [ "$holder" != lo ] || belongs_on_lo; then echo "$holder $details"; fi
+            if is_ours "$holder"; then echo "$holder $details"; fi
         done
 }
 
-# Servers behind a load balancer keep a copy of its address on lo, which is not ours.
-belongs_on_lo() (
-    [ "$OCF_RESKEY_nic" = lo ] && return 0
-    is_true "$OCF_RESKEY_lvs_support" && return 1
-    find_interface
-    [ "${nic:-lo}" = lo ]
+# is_ours INTERFACE: servers behind a load balancer keep a copy of its address, as on lo or dummy0.
+is_ours() (
+    [ -z "$OCF_RESKEY_nic" ] || return 0
+    [ "$1" = lo ] && is_true "$OCF_RESKEY_lvs_support" && return 1
+    find_interface || nic=
+    [ "$nic" = "$1" ] && return 0
+    # The routes may have changed since the start. What a stop leaves would be on two nodes.
+    case $(run_ip -o link show dev "$1") in
+        *[\<,]LOOPBACK[,\>]* | *[\<,]NOARP[,\>]*) return 1 ;;
+        *,UP[,\>]*) [ -z "$nic" ] || [ -n "$(nic=$1 network_around "$address")" ] ;;
+        *) return 0 ;;
+    esac
 )
 
 held() {
@@ -229,8 +235,9 @@ announce() {
 collision() {
     is_true "$OCF_RESKEY_run_arping" && [ "$family" = inet ] || return 1
     command -v arping >/dev/null || return 1
-    in_namespace arping -q -D -c 2 -w 3 -I "$nic" "$address" && return 1
-    return 0
+    in_namespace arping -q -D -c 2 -w 3 -I "$nic" "$address"
+    # With 2 it could not ask, as on an interface that is still down.
+    [ $? = 1 ]
 }
 
 # Such a clone asks for load sharing; all its nodes would answer for the same address.

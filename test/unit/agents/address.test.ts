@@ -95,6 +95,48 @@ describe.if(hasNamespaces)("IPaddr2", () => {
     }
   }, 60_000);
 
+  test.each([
+    ["10.9.0.7/32", "arp off"],
+    ["10.9.0.7/24", "arp off"],
+    ["10.9.0.7/32", "arp on"],
+    ["fd00:9::7/128", "arp off"],
+  ])("a copy as %s on another interface (%s) is not the cluster's", (copy, arp) => {
+    const setup = `${NET} ip link add dummy0 type veth peer name d2; ip link set d2 up
+      ip link set dummy0 ${arp} up; ip addr add ${copy} dev dummy0;`;
+    const parameters = `OCF_RESKEY_ip=${copy.split("/")[0]} OCF_RESKEY_nodad=true;`;
+    const output = actions(setup, parameters, "monitor start monitor stop monitor show");
+    expect(output.match(/\w+=\d/g)?.join(" ")).toBe("monitor=7 start=0 monitor=0 stop=0 monitor=7");
+    expect(output.match(/\w+(?= +inet6? (10.9.0.7|fd00:9::7)\/)/g)).toEqual(["dummy0"]);
+  });
+
+  test("without the network, a copy is still not the cluster's", () => {
+    for (const nic of ["lo", "d1"]) {
+      const setup = `${NET} ip link set d1 arp off; ip addr add 10.8.0.7/32 dev ${nic};`;
+      expect(actions(setup, "OCF_RESKEY_ip=10.8.0.7;", "monitor")).toBe("monitor=7\n");
+    }
+  });
+
+  test.each([
+    "ip link set d0 down",
+    "ip link set d0 down; ip addr add 10.9.1.1/16 dev d1",
+    "ip addr add 10.9.0.2/25 dev d1",
+    "ip addr del 10.9.0.1/24 dev d0",
+  ])("the address is found and removed after '%s'", (change) => {
+    const setup = `${NET} ip addr add 10.9.0.7/32 dev d0; ${change};`;
+    const output = actions(setup, "OCF_RESKEY_ip=10.9.0.7;", "monitor stop show");
+    expect(output).toStartWith("monitor=0\nstop=0\n");
+    expect(output).not.toContain("10.9.0.7");
+  });
+
+  test.each([
+    [1, "start=1"],
+    [2, "start=0"],
+  ])("of arping's exit codes only 1 is a collision: %d", (code, wanted) => {
+    writeFileSync(join(folder, "arping"), `#!/bin/sh\nexit ${code}\n`, { mode: 0o755 });
+    const parameters = `export PATH=${folder}:$PATH OCF_RESKEY_ip=10.9.0.7 OCF_RESKEY_run_arping=1;`;
+    expect(actions(NET, parameters, "start")).toContain(wanted);
+  });
+
   test("of two routes the one with the lower metric counts; an unreachable one never", () => {
     const setup = `${NET} ip addr add 10.9.0.2/24 dev d1 metric 600;`;
     expect(actions(setup, "OCF_RESKEY_ip=10.9.0.7;", "start show")).toMatch(/d0 +inet 10.9.0.7/);
