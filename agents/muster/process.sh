@@ -8,7 +8,8 @@ meta_data() {
 <longdesc lang="en">
 Runs a program that stays in the foreground, as a process group of its own, and watches it: the
 process must live and, where a port is given, listen on it. A start is complete when it listens. A
-stop asks the group to end with a signal, and kills what is left before its time runs out.
+stop asks the group to end with a signal, then the program's other descendants, and kills what is left
+before its time runs out. A program that puts itself into the background cannot be found or stopped.
 </longdesc>
 <shortdesc lang="en">Runs a program and watches its process and port</shortdesc>
 <parameters>
@@ -69,13 +70,45 @@ alive() {
     [ -n "$since" ] && [ "$(started_at "$pid")" = "$since" ]
 }
 
-# The program, or workers that have outlived it in its process group.
+# any_process GROUP SESSION: patterns. The long end tells the fields from a process's name, which is free text.
+any_process() {
+    grep -qs ") [^ZX] [0-9]* $1 $2 [^)]\{40,\}\$" /proc/[0-9]*/stat
+}
+
+# The program, or workers that have outlived it in its session.
 anything_left() {
     alive && return 0
     [ -f "$pidfile" ] && is_number "$pid" || return 1
-    # Another process has its number now, so the group has ended too.
+    # Another process has its number now, so the session has ended too.
     started_at "$pid" >/dev/null && return 1
-    grep -qs ") [^ZX] [0-9]* $pid $pid " /proc/[0-9]*/stat
+    any_process '[0-9]*' "$pid"
+}
+
+# The other process groups in its session, and those of all descendants: su begins another session.
+other_groups() {
+    anything_left || return 0
+    cat /proc/[0-9]*/stat 2>/dev/null | awk -v leader="$pid" '
+        { id = $1; sub(/.*\) /, "") }
+        NF > 20 { parent[id] = $2; group[id] = $3; if ($4 == leader) ours[id] }
+        END {
+            do {
+                grown = 0
+                for (id in parent) if (!(id in ours) && (parent[id] in ours)) { ours[id]; grown = 1 }
+            } while (grown)
+            for (id in ours) if (group[id] != leader && !told[group[id]]++) print group[id]
+        }'
+}
+
+signal_groups() {
+    for group in $groups; do kill -s "$1" -- "-$group" 2>/dev/null; done
+}
+
+anything_in_groups() {
+    anything_left && return 0
+    for group in $groups; do
+        any_process "$group" '[0-9]*' && return 0
+    done
+    return 1
 }
 
 # The kernel's list of listening sockets: no connection is made, nothing is written in logs.
@@ -103,9 +136,17 @@ process_start() {
         make_folder "$HA_RSCTMP"
         cd "${OCF_RESKEY_directory:-/}" ||
             fail $OCF_ERR_INSTALLED "no such folder: $OCF_RESKEY_directory"
-        setsid sh -c "exec $OCF_RESKEY_command" </dev/null >>"${OCF_RESKEY_logfile:-/dev/null}" 2>&1 &
+        # A shell has its background jobs ignore these signals. Older coreutils cannot undo that.
+        heeding="env --default-signal=INT,QUIT"
+        $heeding true 2>/dev/null || heeding=
+        $heeding setsid sh -c "exec $OCF_RESKEY_command" </dev/null >>"${OCF_RESKEY_logfile:-/dev/null}" 2>&1 &
         pid=$!
-        echo "$pid $(started_at $pid)" >"$pidfile.new" && mv "$pidfile.new" "$pidfile"
+        if ! { echo "$pid $(started_at $pid)" >"$pidfile.new" && mv "$pidfile.new" "$pidfile"; }; then
+            # No stop would find it, and the cluster would start a second one elsewhere.
+            kill -s KILL -- "$pid" "-$pid" 2>/dev/null
+            wait "$pid"
+            fail $OCF_ERR_GENERIC "cannot write $pidfile"
+        fi
     fi
     # Without a port to wait for: a program that cannot run at all has ended by then.
     [ -n "$OCF_RESKEY_port" ] || sleep 0.2
@@ -117,10 +158,9 @@ process_start() {
     fail $OCF_ERR_GENERIC "the program ended while it was starting: $OCF_RESKEY_command"
 }
 
-# Waits at most $1 tenths of a second.
-wait_for_end() {
-    tenths=$1
-    while anything_left; do
+# wait_while CHECK: uses up at most $tenths tenths of a second.
+wait_while() {
+    while "$1"; do
         [ "$tenths" -gt 0 ] || return 1
         tenths=$((tenths - 1))
         sleep 0.1
@@ -129,17 +169,29 @@ wait_for_end() {
 
 process_stop() {
     if anything_left; then
+        signal=${OCF_RESKEY_stop_signal:-TERM}
+        # Now, while they can be found by their parents.
+        groups=$(other_groups)
         # A quarter of the time allowed is kept for the kill.
-        patience=$((${OCF_RESKEY_CRM_meta_timeout:-20000} * 3 / 400))
-        kill -s "${OCF_RESKEY_stop_signal:-TERM}" -- "-$pid"
-        wait_for_end "$patience" || kill -s KILL -- "-$pid"
-        wait_for_end 50 || fail $OCF_ERR_GENERIC "process $pid does not die"
+        tenths=$((${OCF_RESKEY_CRM_meta_timeout:-20000} * 3 / 400))
+        kill -s "${signal#SIG}" -- "-$pid"
+        # A database ends such children itself, in its own order.
+        wait_while alive && signal_groups "${signal#SIG}"
+        if ! wait_while anything_in_groups; then
+            groups="$groups $(other_groups)"
+            anything_left && groups="$pid $groups"
+            signal_groups KILL
+        fi
+        tenths=50
+        wait_while anything_in_groups || fail $OCF_ERR_GENERIC "process $pid does not die"
     fi
     rm -f "$pidfile"
 }
 
 process_monitor() {
     if ! alive; then
+        # After a probe that says "not running", no stop comes before the next start.
+        anything_left && fail $OCF_ERR_GENERIC "the process ended by itself, but its workers run on"
         [ -f "$pidfile" ] && [ "$OCF_RESKEY_CRM_meta_interval" -gt 0 ] &&
             reason "the process ended by itself"
         return $OCF_NOT_RUNNING
@@ -153,7 +205,8 @@ process_validate() {
     [ -z "$OCF_RESKEY_port" ] || is_number "$OCF_RESKEY_port" ||
         fail $OCF_ERR_CONFIGURED "port is no number: $OCF_RESKEY_port"
     program=${OCF_RESKEY_command%% *}
-    command -v "$program" >/dev/null || fail $OCF_ERR_INSTALLED "no such program: $program"
+    (cd "${OCF_RESKEY_directory:-/}" 2>/dev/null; command -v "$program" >/dev/null) ||
+        fail $OCF_ERR_INSTALLED "no such program: $program"
 }
 
 if [ "$ACTION" = meta-data ]; then

@@ -1,9 +1,17 @@
 /** The built-in agents, run as the engine runs them, in a root of their own. */
 import { afterAll, beforeAll, describe, expect, test } from "bun:test";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { builtinAgents } from "../../../agents/mod.ts";
 import {
   agentEnvironment,
@@ -275,6 +283,68 @@ describe("process", () => {
     process.kill(pid(), "SIGKILL");
     expect(await codes(name, ["stop"], parameters)).toEqual([0]);
     expect(isHeld()).toBe(false);
+  });
+
+  /** A shell command that holds a lock while it runs, and whether it does. */
+  function holder(file: string): { hold: string; isHeld: () => boolean } {
+    const lock = join(root, file);
+    return {
+      hold: `flock ${lock} sleep 30`,
+      isHeld: () => Bun.spawnSync(["flock", "-n", lock, "true"]).exitCode !== 0,
+    };
+  }
+
+  test("a program whose number cannot be noted does not run on", async () => {
+    const { hold, isHeld } = holder("unnoted");
+    const aside = join(root, "run/resource-agents/process-r1.pid.new");
+    mkdirSync(dirname(aside), { recursive: true });
+    symlinkSync("/dev/full", aside);
+    const found = await codes(name, ["start", "stop"], { command: hold });
+    rmSync(aside, { force: true });
+    expect(found).toEqual([1, 0]);
+    expect(isHeld()).toBe(false);
+  });
+
+  test.each([
+    ["a session, as su -c does", "setsid -w"],
+    ["a process group", "timeout 60"],
+  ])("a stop ends children that began %s", async (_, wrapper) => {
+    const { hold, isHeld } = holder(wrapper.split(" ")[0]!);
+    const parameters = { command: `sh -c '${wrapper} ${hold}; true'` };
+    expect(await codes(name, ["start"], parameters)).toEqual([0]);
+    while (!isHeld()) await Bun.sleep(20);
+    expect(await codes(name, ["stop"], parameters)).toEqual([0]);
+    expect(isHeld()).toBe(false);
+  });
+
+  test("a probe does not call it stopped while its workers run on", async () => {
+    const { hold, isHeld } = holder("probed");
+    const parameters = { command: `sh -c '${hold}; true'` };
+    expect(await codes(name, ["start"], parameters)).toEqual([0]);
+    while (!isHeld()) await Bun.sleep(20);
+    process.kill(pid(), "SIGKILL");
+    while ((await run(name, "monitor", parameters)).code === 0) await Bun.sleep(20);
+    expect(await codes(name, ["monitor", "stop", "monitor"], parameters)).toEqual([1, 0, 7]);
+  });
+
+  test.each(["SIGTERM", "INT", "QUIT"])("stop_signal=%s reaches the program", async (signal) => {
+    const directory = mkdtempSync(join(root, "signal-"));
+    const script =
+      "trap 'touch asked; exit' TERM INT QUIT; touch ready; while :; do read -r _ <fifo; done";
+    writeFileSync(join(directory, "app"), `#!/bin/sh\nmkfifo fifo; ${script}\n`, { mode: 0o755 });
+    const command = join(directory, "app");
+    const parameters = { command, directory, stop_signal: signal, CRM_meta_timeout: "4000" };
+    expect(await codes(name, ["start"], parameters)).toEqual([0]);
+    while (!existsSync(join(directory, "ready"))) await Bun.sleep(20);
+    expect(await codes(name, ["stop"], parameters)).toEqual([0]);
+    expect(existsSync(join(directory, "asked"))).toBe(true);
+  });
+
+  test("a relative command begins in its directory", async () => {
+    const directory = mkdtempSync(join(root, "relative-"));
+    writeFileSync(join(directory, "app"), "#!/bin/sh\nexec sleep 30\n", { mode: 0o755 });
+    const actions = ["validate-all", "start", "stop"];
+    expect(await codes(name, actions, { command: "./app -v", directory })).toEqual([0, 0, 0]);
   });
 
   test("the port decides too", async () => {
