@@ -84,8 +84,9 @@ export class Devices {
   }
 
   #check(device: FenceDevice): HostCheck {
-    if (this.#unlistable.has(device.id)) return "status";
-    return hostCheck(device, this.#context.options.agentInfo(device.agent));
+    const check = hostCheck(device, this.#context.options.agentInfo(device.agent));
+    // The list may have been tried before the agent had said that it has none.
+    return check === "dynamic-list" && this.#unlistable.has(device.id) ? "status" : check;
   }
 
   /** What the CIB says of a device goes before what a start said of it. */

@@ -271,6 +271,17 @@ describe("what a device can fence", () => {
     expect(cluster.replies.at(-1)).toMatchObject({ exitStatus: 0 });
   });
 
+  test("a list that failed before the agent's meta-data was known decides nothing", () => {
+    const cluster = new Cluster(cib(device("kdump", {}, "fence_kdump")), ["n1"]);
+    cluster.info = null;
+    cluster.fence("n1");
+    cluster.answer(bad);
+    cluster.answer(bad);
+    cluster.info = { ...INFO, actions: ["off", "monitor", "metadata"] };
+    cluster.fence("n1");
+    expect(cluster.answer(ok).stdin).toContain("action=off\n");
+  });
+
   test("dynamic lists are asked for and believed for a while", () => {
     const cluster = new Cluster(cib(device("virt", {})), ["n1"]);
     cluster.fence("n1");
