@@ -100,8 +100,8 @@ export class VoteQuorum implements SyncService {
     this.#options = options;
     this.#waitForAll &&= options.waitForAll;
     // Votes that we give up may have raised the expected ones above the file's.
-    const expectAnew =
-      options.expectedVotes !== before.expectedVotes || options.votes < this.#us.votes;
+    const givenUp = options.votes < this.#us.votes;
+    const expectAnew = givenUp || options.expectedVotes !== before.expectedVotes;
     const changed =
       options.votes !== this.#us.votes || JSON.stringify(options) !== JSON.stringify(before);
     this.#us.votes = options.votes;
@@ -115,18 +115,21 @@ export class VoteQuorum implements SyncService {
     if (expectAnew || shrunk) this.#removing = this.#hasUnlistedMember();
     // A node that started on a shorter list took over the others' votes. But a file may be stale.
     const trusted = askedHere && this.#quorate && !this.#hasUnlistedMember();
-    // Without news, it would only put the old expected votes over those that another node has just sent.
-    if (changed) this.#sendInfo();
-    // A node's own word never lowers the votes that others need; these messages do.
+    // No node info: its expected votes would be put over those that another node has just sent.
+    // Fewer votes go first, or their sum would raise the expected ones again.
+    if (givenUp) this.setVotes(this.#me, options.votes);
     if (expectAnew) this.setExpectedVotes(options.expectedVotes);
     else if (shrunk || trusted) this.#forgetRemovedVotes();
-    if (changed) this.setVotes(this.#me, options.votes);
+    // Also without news: it makes all members work out anew how many votes they need.
+    if (!givenUp && (changed || trusted)) this.setVotes(this.#me, options.votes);
   }
 
   /** Not below the list's votes: a low `expected_votes` would give a minority quorum. */
   #forgetRemovedVotes(): void {
     const votes = Math.max(this.#options.expectedVotes, this.#options.listedVotes ?? 0);
-    if (votes < this.status().highestExpected) this.setExpectedVotes(votes);
+    // What a member without quorum told is not counted here, but it still expects it.
+    const told = [...this.#told.values()].map((info) => info.expectedVotes);
+    if (votes < Math.max(this.status().highestExpected, ...told)) this.setExpectedVotes(votes);
   }
 
   #hasUnlistedMember(): boolean {
@@ -308,6 +311,7 @@ export class VoteQuorum implements SyncService {
       this.#barrier = change.value;
       this.mostExpected = change.value;
       for (const node of this.#nodes.values()) node.expectedVotes = change.value;
+      for (const info of this.#told.values()) info.expectedVotes = change.value;
       this.#recalculate(true, false);
     } else if (change.param === ReconfigureParam.nodeVotes) {
       const node = this.#nodes.get(change.nodeId);

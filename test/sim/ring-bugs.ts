@@ -123,7 +123,7 @@ export const RING_BUGS: readonly Bug[] = [
   {
     name: "removed-node-still-expected",
     file: "quorum/votequorum.ts",
-    from: "// A node's own word never lowers",
+    from: "// No node info: its expected votes",
     to: "return; //",
     ring: "changes",
     says: "votes",

@@ -33,6 +33,7 @@ export function notAsPlanned(world: World, plan: Plan): Violation[] {
     const told = member.lastQuorum;
     const rules: [string, unknown, unknown][] = [
       ["votes", [told?.expectedVotes, told?.neededVotes, told?.quorate], [count, needed, true]],
+      ["votes", [told?.highestExpected, told?.totalVotes], [count, count]],
       ["links", member.config.settings.links.map(({ link }) => link), plan.links],
       ["token", member.stack.totem.settings.token, plan.totem["token"]],
     ];

@@ -5,9 +5,11 @@ import { checkAll, type Violation } from "./checker.ts";
 import { confText, type Plan } from "./conf.ts";
 import { SeededRandom } from "./random.ts";
 import { type RunResult, resultOf } from "./scenario.ts";
+import { VOTE_EDITS, VOTE_TOOLS } from "./vote-changes.ts";
 import { World } from "./world.ts";
 
 const ROUNDS = 4;
+const VOTE_ROUNDS = 2;
 /** Longer than the longest token and consensus together: who is going to be lost, is by then. */
 const WATCH_MS = 5_000;
 /** The bound within which all must be right once all have the same file. */
@@ -63,6 +65,8 @@ class ChangeRun {
     world.crash(this.#random.pick(world.ids));
     world.calm();
     found = this.#settle();
+    for (let round = 0; round < VOTE_ROUNDS && found.length === 0; round += 1)
+      found = this.#voteRound();
     for (const node of world.up.values()) node.sendLoad(50);
     world.agenda.runUntil(world.agenda.now + 4 * STEP_MS);
     return [...found, ...checkAll(world)];
@@ -87,6 +91,30 @@ class ChangeRun {
     const wrong = this.#settle();
     const healthy = new Map(marks.filter(([{ id }]) => !this.#ailing.has(id)));
     return [...healthyLeft(healthy, strikes || this.world.weather.loss > 0), ...wrong];
+  }
+
+  /** Votes are changed with the tools and in single files. One reload of the common file undoes it all. */
+  #voteRound(): Violation[] {
+    const { world } = this;
+    const r = this.#random;
+    for (let left = r.between(1, 4); left > 0; left -= 1) {
+      const node = world.up.get(r.pick(world.ids))!;
+      if (r.chance(0.6)) {
+        const [name, use] = r.pick(Object.entries(VOTE_TOOLS));
+        world.tell(`${name} on ${node.id}`);
+        node.process.run(() => use(node.member, this.#plan, r));
+      } else {
+        const [name, edit] = r.pick(Object.entries(VOTE_EDITS));
+        world.tell(`file of ${node.id}: ${name}`);
+        this.#strayFiles.set(node.id, edit(this.#plan, node.id, r));
+        this.#reload(r.pick(world.ids));
+      }
+      this.#pass(2 * STEP_MS);
+    }
+    this.#strayFiles.clear();
+    this.#reload(r.pick(world.ids));
+    this.#pass(2 * STEP_MS);
+    return this.#settle();
   }
 
   #stray(id: number, before: Plan): void {

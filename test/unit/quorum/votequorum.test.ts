@@ -418,3 +418,56 @@ describe.each([
     expect(expectedAfter(file)).toEqual([3, 3, 3]);
   });
 });
+
+describe.each([
+  [1, 2, 3],
+  [2, 1, 3],
+  [3, 2, 1],
+])("one reload, read by %d, %d and %d in this order", (...order) => {
+  const file = { ...BASE, listed: [1, 2, 3], listedVotes: 3 };
+  const RIGHT = ["3/3/3/2", "3/3/3/2", "3/3/3/2"];
+
+  /** Expected, highest expected, total and needed votes of each node. */
+  function reloaded(cluster: Cluster, asker: number, options: QuorumOptions = file): string[] {
+    cluster.together(() => {
+      for (const id of order) cluster.nodes.get(id)!.reloadBegins();
+      for (const id of order) cluster.nodes.get(id)!.reconfigure(options, id === asker);
+    });
+    return [...cluster.nodes.values()]
+      .map((node) => node.status())
+      .map((is) => [is.expectedVotes, is.highestExpected, is.totalVotes, is.neededVotes].join("/"));
+  }
+
+  test("takes votes from one node and gives one back to another", () => {
+    const cluster = started(file, 1, 2, 3);
+    cluster.nodes.get(1)!.setVotes(1, 4);
+    cluster.nodes.get(1)!.setVotes(2, 0);
+    expect(reloaded(cluster, 3)).toEqual(RIGHT);
+  });
+
+  test("takes votes back while it changes another option", () => {
+    const cluster = started(file, 1, 2, 3);
+    cluster.nodes.get(1)!.setVotes(1, 2);
+    expect(reloaded(cluster, 1, { ...file, waitForAll: true })).toEqual(RIGHT);
+  });
+
+  test("reaches a node that had no quorum when it told of more votes", () => {
+    const cluster = started(file, 1, 2, 3);
+    cluster.nodes.get(1)!.setExpectedVotes(5);
+    for (const id of [2, 3]) cluster.boot(id);
+    cluster.ring([1], [2], [3]);
+    cluster.ring([1, 2, 3]);
+    expect(reloaded(cluster, 2)).toEqual(RIGHT);
+  });
+
+  test("lowers the needed votes that a node has left behind", () => {
+    const cluster = new Cluster(file);
+    for (const id of order) cluster.boot(id);
+    cluster.nodes.get(1)!.expectAtLeast(4);
+    cluster.ring([1, 2, 3]);
+    cluster.ring([1, 2, 3]);
+    cluster.boot(1);
+    cluster.ring([1, 2, 3]);
+    expect(reloaded(cluster, 1)).toEqual(RIGHT);
+  });
+});
