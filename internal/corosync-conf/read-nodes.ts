@@ -41,6 +41,9 @@ export function readNodes(
     if (text === null && transport === "knet") {
       return err("Knet requires an explicit nodeid for the local node");
     }
+    if (nodeId === null && resolved.get(first)?.length === 0) {
+      return err(`Host name '${first}' does not resolve, so its node has no node ID.`);
+    }
     if (nodeId === null) {
       return err(`An IPV6 network requires that a node ID be specified for address '${first}'.`);
     }

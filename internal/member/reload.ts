@@ -19,10 +19,14 @@ export function reloaded(
   if (meant.ok) kept.push(...keepFixedOfLinks(tree, meant.value, running.settings));
   const read = interpret(running.path, tree, resolved);
   if (!read.ok) return err(complaintText(running.path, read.error));
+  const moved = movedName(running, read.value, members);
+  if (moved !== null) return err(moved);
   const { nodeId } = running.me;
   const me = read.value.settings.nodes.find((node) => node.nodeId === nodeId);
   if (me === undefined)
-    return err(`this node (${nodeId}) is not in the new nodelist; stop it instead`);
+    return err(
+      `this node (${nodeId}) is not in the new nodelist; stop it now: nodes with the same file drop it`,
+    );
   const config = { ...read.value, me };
   const refusal =
     movedAddress(running, config) ??
@@ -35,6 +39,25 @@ export function reloaded(
   return ok({ config, notices });
 }
 
+/** Without `nodeid` the id is made of the address, so a move looks like a removal and an addition. */
+function movedName(
+  running: RingConfig,
+  next: Omit<RingConfig, "me">,
+  members: readonly number[],
+): string | null {
+  for (const { nodeId, addresses } of running.settings.nodes) {
+    if (!members.includes(nodeId) || next.addresses.has(nodeId)) continue;
+    for (const [link, name] of addresses) {
+      const heir = next.settings.nodes.find((node) => node.addresses.get(link) === name);
+      const address = heir && next.addresses.get(heir.nodeId)?.get(link);
+      const old = running.addresses.get(nodeId)?.get(link);
+      if (address !== undefined && address !== old)
+        return `'${name}' now resolves to ${address}, but its node is running on ${old}; stop it first`;
+    }
+  }
+  return null;
+}
+
 /** The member itself refuses such a file: the others would drop it, and have it fenced. */
 function renumberedMember(
   running: RingConfig,
@@ -43,8 +66,12 @@ function renumberedMember(
 ): string | null {
   for (const member of members.filter((id) => !next.addresses.has(id))) {
     const own = running.addresses.get(member);
-    for (const [nodeId, addresses] of next.addresses) {
-      if ([...addresses].some(([link, address]) => own?.get(link) === address))
+    const ownName = running.settings.nodes.find((node) => node.nodeId === member)?.name ?? null;
+    for (const { nodeId, name } of next.settings.nodes) {
+      const addresses = [...(next.addresses.get(nodeId) ?? [])];
+      const sameAddress = addresses.some(([link, address]) => own?.get(link) === address);
+      const sameName = name !== null && name === ownName && !running.addresses.has(nodeId);
+      if (sameAddress || sameName)
         return `node ${member} is running and cannot become node ${nodeId}; stop it first`;
     }
   }
