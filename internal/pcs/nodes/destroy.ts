@@ -79,7 +79,10 @@ async function destroyHere(context: PcsContext): Promise<void> {
   needRoot(context, "destroy");
   context.writeError("Shutting down pacemaker/corosync services...\n");
   for (const service of ["pacemaker", "pacemaker_remote", "corosync", "corosync-qdevice"]) {
-    if (!(await context.env.service(service)).running) continue;
+    const { running, known } = await context.env.service(service);
+    // A failed start is tried again and again, and would start the next cluster unasked.
+    const mayBeTried = known && (service === "pacemaker" || service === "corosync");
+    if (!running && !mayBeTried) continue;
     const done = await context.env.serviceControl("stop", service);
     if (done.code !== 0) await context.env.serviceControl("kill", service);
   }

@@ -5,6 +5,9 @@ import { onAll } from "./everywhere.ts";
 import { memberNames, requireConfigured } from "./members.ts";
 import { waitForStart } from "./wait-start.ts";
 
+const TRIED_AGAIN =
+  "\nsystemd keeps trying, and the node joins once the cause is gone; 'pcs cluster stop' ends that";
+
 /** `cluster start [--all | NODE...] [--wait[=N]]`. */
 export async function clusterStart(
   context: PcsContext,
@@ -37,8 +40,12 @@ export async function clusterStart(
 async function startHere(context: PcsContext): Promise<void> {
   await requireConfigured(context);
   context.writeError("Starting Cluster...\n");
-  for (const service of ["corosync", "pacemaker"]) {
-    const done = await context.env.serviceControl("start", service);
-    if (done.code !== 0) context.die(`Unable to start ${service}: ${done.stderr.trim()}`);
-  }
+  const { env } = context;
+  const ring = await env.serviceControl("start", "corosync");
+  // Also after a failure: systemd tries the ring again, which would then vote without an engine.
+  const engine = await env.serviceControl("start", "pacemaker");
+  const [service, done] = ring.code === 0 ? ["pacemaker", engine] : ["corosync", ring];
+  if (done.code === 0) return;
+  const triedAgain = ring.code !== 0 && env.user.isRoot && (await env.service(service)).known;
+  context.die(`Unable to start ${service}: ${done.stderr.trim()}${triedAgain ? TRIED_AGAIN : ""}`);
 }
