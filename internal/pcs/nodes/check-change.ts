@@ -2,7 +2,10 @@
 import { type ConfSection, readConf, unsupportedLink } from "../../corosync-conf/mod.ts";
 import { readCorosyncConf } from "../corosync/file.ts";
 import type { PcsContext } from "../frame/context.ts";
+import { localNow } from "../frame/local-time.ts";
+import { formatList } from "../frame/text.ts";
 import { type KnownNodes, nodesInCib } from "../resource/remote-nodes.ts";
+import { stateOf } from "../resource/state.ts";
 
 /** The nodes keep a file that they refuse to reload. One that is bad already may be mended in steps. */
 export async function requireStartable(context: PcsContext, changed: ConfSection): Promise<void> {
@@ -21,4 +24,22 @@ export function whyNoStart(conf: ConfSection): string | null {
 export async function remoteAndGuestNodes(context: PcsContext): Promise<KnownNodes> {
   const cib = await context.env.cib.read();
   return cib.ok ? nodesInCib(cib.value) : { names: [], addresses: [] };
+}
+
+/** What is unmanaged runs on when its node is removed, and the cluster then takes it for stopped. */
+export async function warnOfUnmanaged(
+  context: PcsContext,
+  leaving: readonly string[],
+): Promise<void> {
+  const cib = await context.env.cib.read();
+  if (!cib.ok) return;
+  const state = await stateOf(cib.value, localNow(context.env));
+  for (const node of leaving) {
+    const ids = state.unmanagedOn(node);
+    if (ids.length === 0) continue;
+    context.report.warning(
+      `${node}: The cluster does not manage ${formatList(ids)} now, and stops no such service. ` +
+        `Stop each on ${node} by hand before the cluster manages it again, or it will run twice`,
+    );
+  }
 }

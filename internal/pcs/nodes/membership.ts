@@ -17,7 +17,7 @@ import { CommandLineError } from "../frame/report.ts";
 import { formatList, plural } from "../frame/text.ts";
 import { takeQuorumAlong } from "../quorum/votes.ts";
 import { explainFailure } from "./access.ts";
-import { remoteAndGuestNodes, requireStartable } from "./check-change.ts";
+import { remoteAndGuestNodes, requireStartable, warnOfUnmanaged } from "./check-change.ts";
 import { destroyClusters } from "./destroy.ts";
 import { askAll, onAll, reachable, type Target, targets } from "./everywhere.ts";
 import { type NodeFile, parse, sendFiles } from "./files.ts";
@@ -219,6 +219,7 @@ export async function nodeRemove(
   const others = online.filter(({ name }) => staying.includes(name));
   if (others.length === 0) context.die("Unable to connect to any remaining cluster node");
   await refuseQuorumLoss(context, argv, options.force);
+  await warnOfUnmanaged(context, argv);
   await destroyLeaving(context, argv, online);
   await writeCorosyncConf(context, conf, skip);
   // A node that stays in the CIB is fenced when the cluster next starts.

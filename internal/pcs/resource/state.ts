@@ -40,6 +40,17 @@ export class RunningState {
     return nodeNames(activeParts(this.document, id).filter((part) => isTrue(part.get("failed"))));
   }
 
+  /** Services that are active on a node and that the cluster would not stop. A fence device runs nothing. */
+  unmanagedOn(node: string): string[] {
+    const ids = this.document
+      .descendants("resource")
+      .filter((part) => parseBoolean(part.get("managed")) === false)
+      .filter((part) => !part.get("resource_agent")?.startsWith("stonith:"))
+      .filter((part) => nodeNames([part]).includes(node))
+      .map((part) => part.id);
+    return [...new Set(ids)];
+  }
+
   /** One line: `resource 'r' is running on node 'a'`. */
   describe(id: string, expectRunning = true): string {
     const roles = this.nodesByRole(id, expectRunning);

@@ -2,7 +2,8 @@
 import { describe, expect, test } from "bun:test";
 import { ok } from "../../../internal/base/mod.ts";
 import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
-import { COROSYNC, pcsInWorld, votesText, type WorldRun } from "../../harness/pcs-world.ts";
+import { parseXml } from "../../../internal/xml/mod.ts";
+import { CIB, COROSYNC, pcsInWorld, votesText, type WorldRun } from "../../harness/pcs-world.ts";
 
 /** Runs a line with node2 off; `asked` is what node1 was asked to change. */
 async function withNodeOff(
@@ -190,5 +191,73 @@ describe("node remove, typed on the node that goes", () => {
 
   test("says what is left to do where that fails", async () => {
     expect((await removal("failed")).stderr).toMatch(/node2.*disk full.*pcs cluster node clear/);
+  });
+});
+
+describe("node remove names the services that nobody will stop", () => {
+  async function said(cibText: string, node: string): Promise<string> {
+    const cib = parseXml(cibText);
+    if (!cib.ok) throw new Error(cib.error.message);
+    const run = await pcsInWorld(`cluster node remove ${node} --force`, false, (env) => ({
+      ...env,
+      cib: { ...env.cib, read: async () => cib },
+    }));
+    return run.stderr;
+  }
+  const maintenance = CIB.replace(
+    '"no-quorum-policy" value="stop"',
+    '"maintenance-mode" value="1"',
+  );
+
+  test.each([
+    ["the cluster in maintenance", maintenance, "'a', 'off2'"],
+    [
+      "the node in maintenance",
+      CIB.replace(
+        '<node id="1" uname="node1"/>',
+        '<node id="1" uname="node1"><instance_attributes id="n1"><nvpair id="n1-m" name="maintenance" value="on"/></instance_attributes></node>',
+      ),
+      "'a', 'off2'",
+    ],
+    [
+      "one unmanaged",
+      CIB.replace('"resource-stickiness" value="100"', '"is-managed" value="0"'),
+      "'a'",
+    ],
+  ])("%s", async (_, cib, names) => {
+    expect(await said(cib, "node1")).toContain(
+      `Warning: node1: The cluster does not manage ${names} `,
+    );
+  });
+
+  test("but not managed ones, nor those of other nodes", async () => {
+    expect((await said(CIB, "node1")) + (await said(maintenance, "node2"))).not.toContain("manage");
+  });
+});
+
+describe("a ring that fails to start", () => {
+  const failing = (isRoot: boolean): Promise<WorldRun> =>
+    pcsInWorld("cluster start", false, (env) => ({
+      ...env,
+      user: { isRoot, atTerminal: false },
+      serviceControl: async (verb, name) => ({
+        ...(await env.serviceControl(verb, name)),
+        code: 1,
+      }),
+    }));
+
+  test("is tried again by systemd, so the engine must follow it", async () => {
+    const run = await failing(true);
+    expect(run).toMatchObject({ code: 1, changes: ["start corosync", "start pacemaker"] });
+    expect(run.stderr).toMatch(/Unable to start corosync.*pcs cluster stop/s);
+  });
+
+  test("is not said to be tried again where the user may not start it", async () => {
+    expect((await failing(false)).stderr).not.toContain("pcs cluster stop");
+  });
+
+  test("is not tried again after a destroy", async () => {
+    const { changes } = await pcsInWorld("cluster destroy");
+    expect(changes.slice(0, 2)).toEqual(["stop pacemaker", "stop corosync"]);
   });
 });
