@@ -112,6 +112,83 @@ async function nodeRemoved(cluster: Cluster): Promise<string> {
   return "two of three are quorate";
 }
 
+/** Each way to change the votes is taken back by one reload, so that two nodes have quorum. */
+async function votesTakenBack(cluster: Cluster): Promise<string> {
+  const nodes = await start(configure(cluster, 3, named), "corosync");
+  const figures = (node: string): string =>
+    ["Expected votes", "Highest expected", "Total votes", "Quorum"]
+      .map((field) => quorum(node, field))
+      .join("/");
+  const everywhere = (wanted: string, after: string): Promise<number> =>
+    until(`${wanted} after ${after}`, () => nodes.every((n) => figures(n) === wanted), 15);
+  const edit = (script: string): string => `sed -i '${script}' ${CONF}; corosync-cfgtool -R`;
+  const ways = [
+    ["corosync-quorumtool -v 2", "4/4/4/3"],
+    ["corosync-quorumtool -v 3 -n 2; corosync-quorumtool -v 0 -n 3", "5/5/4/3"],
+    ["corosync-quorumtool -v 3; sleep 1; corosync-quorumtool -v 1", "5/5/3/3"],
+    ["corosync-quorumtool -e 5", "5/5/3/3"],
+    ["corosync-cmapctl -s quorum.expected_votes u32 4", "4/4/3/3"],
+    [edit("/nodeid: 1/a quorum_votes: 2"), "4/4/4/3"],
+    [edit("/provider/a expected_votes: 4"), "4/4/3/3"],
+    [edit("/nodelist/a node {\\nring0_addr: 10.77.0.14\\nnodeid: 4\\n}"), "4/4/3/3"],
+  ] as const;
+  must("node1", `cp ${CONF} /root/common.conf`);
+  for (const [command, changed] of ways) {
+    for (const asker of ["node1", "node2"]) {
+      must("node1", command);
+      await everywhere(changed, command);
+      must("node1", `cp /root/common.conf ${CONF}`);
+      must(asker, "corosync-cfgtool -R");
+      await everywhere("3/3/3/2", `${command}, reloaded from ${asker}`);
+    }
+  }
+  must("node3", "systemctl stop corosync");
+  await ringOf(["node1", "node2"]);
+  for (const node of ["node1", "node2"])
+    ensure(quorum(node, "Quorate") === "Yes", `${node}: ${figures(node)}`);
+  return `${ways.length} ways, reloaded from two nodes each`;
+}
+
+async function nameMoved(cluster: Cluster): Promise<string> {
+  const entry = (node: string): string => `name: ${node}\nring0_addr: ${node}-udpu`;
+  const nodes = configure(cluster, 3, entry, "udpu");
+  const hosts = nodes.map((node) => `echo ${addressOf(node)} ${node}-udpu >>/etc/hosts`).join(";");
+  for (const node of nodes) must(node, `sed -i /nodeid/d ${CONF}; ${hosts}`);
+  await start(nodes, "corosync");
+  return unnoticed(nodes, async () => {
+    for (const node of nodes)
+      must(node, "sed -i 's/.*node2-udpu/10.77.1.12 node2-udpu/' /etc/hosts");
+    const reload = on("node1", "corosync-cfgtool -R 2>&1");
+    ensure(!reload.ok, reload.out);
+    return oneLine(reload.out);
+  });
+}
+
+async function failedStart(cluster: Cluster): Promise<string> {
+  const nodes = configure(cluster, 2, (node) => `name: ${node}\nring0_addr: ${node}-later`);
+  const hosts = nodes.map((node) => `echo ${addressOf(node)} ${node}-later >>/etc/hosts`).join(";");
+  must("node1", `${hosts}; pcs cluster start`);
+  const first = on("node2", "pcs cluster start 2>&1");
+  ensure(!first.ok, "started without its name");
+  must("node2", "pcs cluster stop");
+  const states = on("node2", "sleep 4; systemctl is-active corosync pacemaker").out;
+  ensure(!states.includes("activating"), `tried after a stop: ${states}`);
+  on("node2", "pcs cluster start");
+  must("node2", hosts);
+  await online(nodes);
+  return oneLine(first.out);
+}
+
+async function removedInMaintenance(cluster: Cluster): Promise<string> {
+  await online(await start(configure(cluster, 3, named), "pacemaker"));
+  must("node1", "pcs property set stonith-enabled=false");
+  must("node1", "pcs resource create d ocf:pacemaker:Dummy clone --wait");
+  must("node1", "pcs property set maintenance-mode=true");
+  const said = must("node1", "pcs cluster node remove node3 2>&1");
+  ensure(said.includes("node3: The cluster does not manage 'd'"), said);
+  return oneLine(said);
+}
+
 /** Node 2 is started while it lacks something, and joins without a hand once that is there. */
 async function late(
   nodes: string[],
@@ -229,6 +306,10 @@ await runChecks({ nodes: 4, bare: true }, [
     run: (c) => edited(c, "1a interface {\\nlinknumber: 0\\nmcastport: 6000\\n}"),
   },
   { name: "node-removed", run: nodeRemoved },
+  { name: "votes-taken-back", run: votesTakenBack },
+  { name: "name-moved", run: nameMoved },
+  { name: "failed-start", run: failedStart },
+  { name: "removed-in-maintenance", run: removedInMaintenance, spoils: true },
   { name: "late-address", run: (c) => lateAddress(c, "knet") },
   { name: "late-address-udp", run: (c) => lateAddress(c, "udp") },
   { name: "no-carrier", run: noCarrier },
