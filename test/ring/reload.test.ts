@@ -63,6 +63,7 @@ describe("a reload", () => {
       return rings.tool(1, "corosync-cfgtool", "-R");
     };
     expect(reloadFirstNode(/ring0_addr.*\s+ring1_addr/g, "ring2_addr")).toContain("Done");
+    await clients[0]!.until(() => rings.log(1).includes("link 0 stays open"), LIMIT_MS / 4);
     for (const [from, to] of [
       ["127.62.0.11", "127.62.0.98"],
       ["127.62.0.12", "127.62.0.99"],

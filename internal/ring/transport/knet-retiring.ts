@@ -50,6 +50,21 @@ export function closeUnneededLinks(state: KnetState): void {
   }
 }
 
+/** No status lists such a link, and a restart closes it. */
+export function warnOfLastWays(state: KnetState): void {
+  for (const { link, retired } of state.links.values()) {
+    if (!retired) continue;
+    const ids = [...state.hosts.values()]
+      .filter((host) => needsRetired(state, host))
+      .map((host) => host.nodeId);
+    state.events.log(
+      "warning",
+      `The removed link ${link} stays open until another reaches node ${ids.join(", ")}. ` +
+        "Check corosync-cfgtool -s before you restart a node",
+    );
+  }
+}
+
 function needsRetired({ links }: KnetState, host: Host): boolean {
   const hasOther = host.paths.some(
     (path) => path.state.connected && !links.get(path.link)?.retired,

@@ -13,7 +13,12 @@ import { canonical } from "../address.ts";
 import { arrangeHosts } from "./knet-hosts.ts";
 import { KnetIntake } from "./knet-intake.ts";
 import type { KnetPorts } from "./knet-ports.ts";
-import { checkLastWaysStay, closeUnneededLinks, retireLinks } from "./knet-retiring.ts";
+import {
+  checkLastWaysStay,
+  closeUnneededLinks,
+  retireLinks,
+  warnOfLastWays,
+} from "./knet-retiring.ts";
 import { KnetSender } from "./knet-sender.ts";
 import { KnetState, type OwnLink, type Path, pathOf } from "./knet-state.ts";
 import { HandleStats, PathStats, typed } from "./knet-stats.ts";
@@ -107,6 +112,7 @@ export class KnetTransport implements HostTransport {
     for (const link of config.settings.links) if (!links.has(link.link)) this.#openLink(link);
     arrangeHosts(this.#state, this.#assemblies);
     closeUnneededLinks(this.#state);
+    warnOfLastWays(this.#state);
   }
 
   prepare(config: RingConfig): void {
