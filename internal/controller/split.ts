@@ -15,20 +15,20 @@ export interface Side {
   stopping: boolean;
 }
 
-/** How many turns we wait for a `target` on another side that may fence ours right now. */
+/** How many turns we wait for a `target` on another side that may fence ours right now; null if none may. */
 export function turnsToWait(
   target: string,
   ours: Side,
   configured: ClusterNode[],
   view: TimedCib,
-): number {
+): number | null {
   const mayHaveQuorum = ours.expectedVotes - ours.totalVotes >= ours.neededVotes;
   const policy = propertiesOf(view).get("no-quorum-policy");
-  if (!mayHaveQuorum && policy !== "ignore") return 0;
+  if (!mayHaveQuorum && policy !== "ignore") return null;
   const theirs = configured.filter(
     ({ nodeId, uuid }) => !ours.members.includes(nodeId) && !isDown(findNodeState(view.cib, uuid)),
   );
-  if (!theirs.some(({ name }) => name === target)) return 0;
+  if (!theirs.some(({ name }) => name === target)) return null;
   const self = configured.find(({ nodeId }) => nodeId === ours.members[0]);
   const ids = theirs.map(({ nodeId }) => nodeId);
   return turnsBehind({ ...ours, uuid: self?.uuid }, ids, view.cib);

@@ -111,7 +111,7 @@ export class Fencer {
         this.#message(event.from, event.message);
         break;
       case "fence":
-        if (event.turns) this.#headStart.grant(event.request, event.turns);
+        if (event.split) this.#headStart.grant(event.request, event.split);
         else this.#fence(event.request);
         break;
       case "confirm":

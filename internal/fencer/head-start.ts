@@ -5,7 +5,7 @@ import type { Context } from "./context.ts";
 import { actionTimeoutMs, delays, hostCheck, inStaticList, supports } from "./device-parameters.ts";
 import type { Devices } from "./devices.ts";
 import { Durations } from "./durations.ts";
-import type { FenceDevice, FenceRecord, FenceRequest } from "./types.ts";
+import type { FenceDevice, FenceRecord, FenceRequest, Split } from "./types.ts";
 
 /** What fence agents allow a change of power by default. */
 const SHORTEST_MS = 20_000;
@@ -49,11 +49,15 @@ export class HeadStart {
     this.#fence = fence;
   }
 
-  grant(request: FenceRequest, turns: number): void {
+  grant(request: FenceRequest, split: Split): void {
     const { target, action } = request;
     const { configuration } = this.#devices;
     const nodes = [this.#context.self, target];
-    if (configuration.clusterDevices.length === 0 || delaysDiffer(configuration, nodes)) {
+    const lengthMs = this.#lengthMs(target);
+    const { turns, lateMs } = nextTurn(split, lengthMs);
+    const leftMs = turns * lengthMs - lateMs;
+    const noDevices = configuration.clusterDevices.length === 0;
+    if (leftMs <= 0 || noDevices || delaysDiffer(configuration, nodes)) {
       this.#fence(request);
       return;
     }
@@ -61,13 +65,13 @@ export class HeadStart {
       id: this.#context.newId("f:head-start:"),
       request,
       turns,
-      sinceMs: this.#context.now.monotonicMs,
+      sinceMs: this.#context.now.monotonicMs - lateMs,
     };
     this.#waits.add(wait);
     this.#context.log(
       "notice",
       `No fencing delay decides this split, so ${target} goes first: waiting ` +
-        `${Math.round((turns * this.#lengthMs(target)) / 1000)}s to ${action} it, unless it has no power`,
+        `${Math.round(leftMs / 1000)}s to ${action} it, unless it has no power`,
     );
     this.#waitOn(wait);
     this.#devices.find({ ...request, timeoutMs: SHORTEST_MS }, (devices) => {
@@ -135,6 +139,11 @@ export class HeadStart {
     this.#context.clearTimer(`${wait.id}:ask`);
     return this.#waits.delete(wait);
   }
+}
+
+/** A first side that comes late would fence together with the second: it lets that turn pass too. */
+function nextTurn({ turns, lateMs }: Split, lengthMs: number): Split {
+  return turns === 0 && lateMs > lengthMs / 2 ? { turns: 2, lateMs } : { turns, lateMs: 0 };
 }
 
 /** The administrator has chosen who goes first, or left it to chance. */

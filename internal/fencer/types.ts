@@ -37,6 +37,14 @@ export interface FenceRequest extends Fencing {
   toleranceMs: number;
 }
 
+/** Where this side stands in a split in which both may fence. */
+export interface Split {
+  /** How many head starts the other side gets. */
+  turns: number;
+  /** How much later than the other side this one may be asking. */
+  lateMs: number;
+}
+
 /** What is to be done to whom, as whoever leads the operation must know it. */
 export interface Fencing {
   target: string;
@@ -90,8 +98,8 @@ export type FencerEvent =
   /** Cluster nodes that are members of the engine's group now, by name, self included. */
   | { type: "members"; names: string[] }
   | { type: "message"; from: string; message: FenceMessage }
-  /** `turns`: the target may be fencing this node right now, and gets so many head starts. */
-  | { type: "fence"; request: FenceRequest; turns?: number }
+  /** With `split`, the target may be fencing this node right now. */
+  | { type: "fence"; request: FenceRequest; split?: Split | null }
   /** An administrator swears that the node is down (stonith_admin -C). Answered by `reply`. */
   | { type: "confirm"; requestId: string; target: string; client: string }
   /** Clear the history of one target or of all (stonith_admin --cleanup), on every node. */

@@ -182,8 +182,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "no-head-start",
     file: "controller/split.ts",
-    from: "  if (!theirs.some(({ name }) => name === target)) return 0;",
-    to: "  return 0;",
+    from: "  if (!theirs.some(({ name }) => name === target)) return null;",
+    to: "  return null;",
     kinds: ["partition"],
     faults: 3,
     nodes: 2,

@@ -1,3 +1,4 @@
+import { propertiesOf } from "../../cib/mod.ts";
 import {
   type DcEffect,
   type DcEvent,
@@ -15,6 +16,8 @@ export class ControllerRoom {
   /** The transitions with actions that this node has led, for the metrics. */
   readonly transitions = { count: 0, totalMs: 0 };
   #transitionBegunMs: number | null = null;
+  /** When each node was lost, until its fencing is first asked for. */
+  readonly #lostMs = new Map<string, number>();
 
   constructor(parts: Parts) {
     const { names, options } = parts;
@@ -36,7 +39,8 @@ export class ControllerRoom {
   }
 
   step(event: DcEvent): void {
-    const { cib, effects, nowMs, timeZone } = this.#parts;
+    const { cib, effects, now, nowMs, timeZone } = this.#parts;
+    if (event.type === "left" && event.nodeDown) this.#lostMs.set(event.node.name, now.monotonicMs);
     for (const effect of this.#dc.step(event, { cib, nowMs, timeZone })) {
       effects.emit({ type: "from-controller", effect });
     }
@@ -99,13 +103,23 @@ export class ControllerRoom {
     const { quorum } = membership;
     const { stopping } = this.#parts.leaving;
     const undecided = action !== "on" && !effect.byPriority && quorum !== null;
+    const turns = undecided
+      ? turnsToWait(target, { ...quorum, stopping }, names.configured, this.#parts)
+      : null;
+    const lateMs = this.#takeLateness(target);
     effects.toFencer({
       type: "fence",
-      turns: undecided
-        ? turnsToWait(target, { ...quorum, stopping }, names.configured, this.#parts)
-        : 0,
+      split: turns === null ? null : { turns, lateMs },
       request: { requestId, target, action, timeoutMs, delayMs, toleranceMs: 0, client },
     });
+  }
+
+  /** A DC decides only when its operations have ended. The `transition-delay` holds both sides back. */
+  #takeLateness(target: string): number {
+    const { monotonicMs } = this.#parts.now;
+    const sinceLossMs = monotonicMs - (this.#lostMs.get(target) ?? monotonicMs);
+    this.#lostMs.delete(target);
+    return Math.max(0, sinceLossMs - propertiesOf(this.#parts).get("transition-delay"));
   }
 
   #clearFailures(effect: Extract<DcEffect, { type: "clear-failures" }>): void {

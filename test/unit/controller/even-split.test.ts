@@ -42,6 +42,47 @@ test.each([
   expect([shooters(cluster), cluster.world.where("s")]).toEqual([["node1"], ["node1"]]);
 });
 
+test.each([
+  [8_000, "node1"],
+  [12_000, "node2"],
+  [20_000, "node2"],
+  [40_000, "node2"],
+])("a DC whose start takes %d ms more: only %s fences", (takesMs, shooter) => {
+  const cluster = running(TWO);
+  cluster.fencingMs = 3_000;
+  cluster.devices.lagMs = 3_000;
+  cluster.world.script("node1/w/start", { takesMs });
+  const input = service("w", ['name="start" interval="0s" timeout="60s"']);
+  cluster.cib("node1", { operation: "create", scope: "resources", input });
+  cluster.run(1_000);
+  cut(cluster);
+  expect(shooters(cluster)).toEqual([shooter]);
+});
+
+test.each([
+  ["hangs", 40_000, "pause"],
+  ["has no power", 15_000, "powerOff"],
+] as const)("a late DC fences a peer that %s after %d ms", (_, afterMs, fault) => {
+  const cluster = running(TWO);
+  cluster.world.script("node1/w/start", { takesMs: 15_000 });
+  cluster.cib("node1", { operation: "create", scope: "resources", input: service("w") });
+  cluster.run(1_000);
+  cluster.machine("node2")[fault]();
+  cluster.run(afterMs - 2_000);
+  expect(fenced(cluster)).toEqual([]);
+  cluster.run(10_000);
+  expect(fenced(cluster)).toEqual(["node2"]);
+});
+
+test("a transition-delay makes no side late", () => {
+  const cluster = running(TWO);
+  const input = pairs("cluster_property_set", "more", { "transition-delay": "19s" });
+  cluster.cib("node1", { operation: "create", scope: "crm_config", input });
+  cluster.run(30_000);
+  cut(cluster);
+  expect(shooters(cluster)).toEqual(["node1"]);
+});
+
 test.each(["ignore", "Ignore"])("two against two that %s quorum and have never met", (policy) => {
   const cluster = machines({
     resources: service("s"),

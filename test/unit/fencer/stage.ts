@@ -130,7 +130,7 @@ export class Cluster {
       client: "test.1",
       ...part,
     };
-    this.send(node, { type: "fence", request, turns: Number(targetFirst) });
+    this.send(node, { type: "fence", request, split: { turns: Number(targetFirst), lateMs: 0 } });
     this.deliver();
   }
 
