@@ -1,5 +1,6 @@
 /** What a change of a cluster's corosync.conf is checked against, before any node is touched. */
-import { type ConfSection, readConf, unsupportedLink } from "../../corosync-conf/mod.ts";
+import { fromEpoch, propertiesAt } from "../../cib/mod.ts";
+import { type ConfSection, lastValue, readConf, unsupportedLink } from "../../corosync-conf/mod.ts";
 import { readCorosyncConf } from "../corosync/file.ts";
 import type { PcsContext } from "../frame/context.ts";
 import { localNow } from "../frame/local-time.ts";
@@ -12,6 +13,24 @@ export async function requireStartable(context: PcsContext, changed: ConfSection
   const why = whyNoStart(changed);
   if (why === null || whyNoStart(await readCorosyncConf(context)) !== null) return;
   context.report.error(`Corosync would not start after this change: ${why}`);
+  context.report.stopOnErrors();
+}
+
+/** A reload would put `two_node` into effect at once, and a tie breaker needs a stopped cluster. */
+export async function refusePairUnderWatchdogs(
+  context: PcsContext,
+  changed: ConfSection,
+  forced: boolean,
+): Promise<void> {
+  if (lastValue(changed, "quorum", "two_node") !== "1") return;
+  const cib = await context.env.cib.read();
+  const now = fromEpoch(Math.floor(context.env.nowMs / 1000));
+  if (!cib.ok || !propertiesAt(cib.value, now).get("have-watchdog")) return;
+  const text =
+    "This makes a cluster of two nodes: when one is without the other, its watchdog resets it. " +
+    "Stop the cluster, repeat this command, then run 'pcs quorum update auto_tie_breaker=1'";
+  if (forced) context.report.warning(text);
+  else context.report.error(text, "--force");
   context.report.stopOnErrors();
 }
 

@@ -17,7 +17,12 @@ import { CommandLineError } from "../frame/report.ts";
 import { formatList, plural } from "../frame/text.ts";
 import { takeQuorumAlong } from "../quorum/votes.ts";
 import { explainFailure } from "./access.ts";
-import { remoteAndGuestNodes, requireStartable, warnOfUnmanaged } from "./check-change.ts";
+import {
+  refusePairUnderWatchdogs,
+  remoteAndGuestNodes,
+  requireStartable,
+  warnOfUnmanaged,
+} from "./check-change.ts";
 import { destroyClusters } from "./destroy.ts";
 import { askAll, onAll, reachable, type Target, targets } from "./everywhere.ts";
 import { type NodeFile, parse, sendFiles } from "./files.ts";
@@ -78,6 +83,7 @@ export async function nodeAdd(
   context.report.stopOnErrors();
   addNodes(conf, [{ name, addresses }]);
   await requireStartable(context, conf);
+  await refusePairUnderWatchdogs(context, conf, options.force);
 
   const node = await targets(context, [name]);
   const others = await reachable(context, names, options.has("--skip-offline"));
@@ -213,6 +219,7 @@ export async function nodeRemove(
   context.report.stopOnErrors();
   removeNodes(conf, argv);
   await requireStartable(context, conf);
+  await refusePairUnderWatchdogs(context, conf, options.force);
   const skip = options.has("--skip-offline");
   const online = await reachable(context, members, skip);
   const staying = members.filter((name) => !argv.includes(name));

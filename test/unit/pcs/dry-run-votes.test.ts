@@ -55,7 +55,7 @@ test.each<[string, Ring, string]>([
   [`${ADD} --skip-offline`, { listed: [1, 2, 4], present: [1, 2] }, "would have no quorum"],
   [ADD, { listed: [1, 2], present: [1, 2] }, "would do nothing"],
   [ADD, { listed: [1], present: [1] }, "would do nothing"],
-  [ADD, { listed: [1], present: [1], properties: WATCHED }, "node1 would be reset"],
+  [`${ADD} --force`, { listed: [1], present: [1], properties: WATCHED }, "node1 would be reset"],
   [DEVICE, HALF, "stop a on node1"],
   ["cluster node remove node3", { listed: [1, 2, 3], present: [1] }, "start a on node1"],
   ["cluster node remove node3", { listed: [1, 2, 3], present: [1, 2, 3] }, "would do nothing"],
