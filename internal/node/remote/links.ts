@@ -193,7 +193,7 @@ export class RemoteLinks {
     this.#links.delete(name);
     if (link.handedOver) return;
     this.#options.forgetAttributes(name);
-    this.#options.change(downChanges(name, inOrder));
+    this.#options.change(downChanges(this.#options.cib(), name, inOrder));
   }
 
   #appeared(link: RemoteLink, keepsAttributes: boolean): void {

@@ -4,6 +4,7 @@ import {
   findNodeState,
   forgetUnlocked,
   lastOperation,
+  leftRunning,
   nodeStateUpdate,
   showsStopped,
   transientAttributesPath,
@@ -71,8 +72,12 @@ export function isKnownDown(state: Element | null): boolean {
 }
 
 /** A remote node's connection was stopped; `inOrder`: it had not been lost before. */
-export function downChanges(name: string, inOrder: boolean): CibChange[] {
-  return [forgetAttributes(name), stateChange(name, false, { node_left: inOrder ? "1" : "0" })];
+export function downChanges(cib: Element, name: string, inOrder: boolean): CibChange[] {
+  // sbd may be stopped with the daemon, unseen from here, while the services run on.
+  const disarmed =
+    inOrder && checkedWatchdogs(cib).has(name) && leftRunning(findNodeState(cib, name));
+  const facts = { node_left: inOrder ? "1" : "0", ...(disarmed && { [WATCHDOG_CHECKED]: "0" }) };
+  return [forgetAttributes(name), stateChange(name, false, facts)];
 }
 
 function forgetAttributes(name: string): CibChange {

@@ -1,5 +1,6 @@
 /** How far a cluster node relies on what a remote node's daemon says. */
 import { expect, test } from "bun:test";
+import { checkedWatchdogs } from "../../../internal/fencer/mod.ts";
 import { extension, tag } from "../../../internal/node/remote/lrmd/xml.ts";
 import { Element, printXml } from "../../../internal/xml/mod.ts";
 import { Wire } from "../../harness/remote-wire.ts";
@@ -63,4 +64,40 @@ test.each([
   const wire = withWatchdog(resource, stock);
   await wire.start();
   expect([wire.exited, isVouchedFor(wire)]).toEqual([false, false]);
+});
+
+/** Whether the watchdog still counts after the connection has ended in maintenance. */
+async function countsAfter(lastOperation: string, end: (wire: Wire) => void): Promise<boolean> {
+  const last = { id: "d_last_0", operation: lastOperation, "rc-code": "0" };
+  const history = new Element("lrm_resource", { id: "d" }, [new Element("lrm_rsc_op", last)]);
+  const facts = { id: "r1", uname: "r1", node_in_maintenance: "1", watchdog_checked: "10000" };
+  const state = new Element("node_state", facts, [new Element("lrm", {}, [history])]);
+  const cib = new Element("cib", {}, [new Element("status", {}, [state])]);
+  const wire = new Wire({ cib: () => cib });
+  wire.stock = true;
+  await wire.start();
+  wire.changes.length = 0;
+  end(wire);
+  await wire.settle();
+  for (const { input } of wire.changes) {
+    const checked = input?.first("node_state")?.get("watchdog_checked") ?? null;
+    if (checked !== null) state.set("watchdog_checked", checked);
+  }
+  expect(wire.order("start", OWN)).toBe(false);
+  return checkedWatchdogs(cib).has("r1");
+}
+
+const isStopped = (wire: Wire): void => wire.toRemote({ type: "stop" });
+const isLost = (wire: Wire): void =>
+  wire.links.event(wire.connected!, { type: "closed", reason: "reset" });
+const isDisabled = (wire: Wire): void => wire.operate("stop");
+
+test("its watchdog does not count once it was let go with services running", async () => {
+  expect(await countsAfter("start", isStopped)).toBe(false);
+  expect(await countsAfter("start", isDisabled)).toBe(false);
+});
+
+test("it still counts when the node was lost, or had nothing running", async () => {
+  expect(await countsAfter("start", isLost)).toBe(true);
+  expect(await countsAfter("stop", isStopped)).toBe(true);
 });
