@@ -4,6 +4,7 @@ import type { Cancel, Spawn, SpawnRequest, SpawnResult } from "../ports/mod.ts";
 import { withAgentLimits } from "./child-limits.ts";
 import { clock, within } from "./clock.ts";
 import { OutputPipe } from "./output-pipe.ts";
+import { isZombie } from "./process-stat.ts";
 
 /**
  * How long output is awaited after a process has ended: a grandchild that keeps the pipe (a daemon
@@ -122,6 +123,8 @@ async function settle(
 function killGroup(child: Child): void {
   // Once the child is reaped its number may belong to someone else; before, it is ours.
   if (child.exitCode !== null || child.signalCode !== null) return;
+  // Its exit code will count, so what it has started must live.
+  if (isZombie(child.pid)) return;
   try {
     process.kill(-child.pid, "SIGKILL");
   } catch {

@@ -164,3 +164,17 @@ test("a process that ended while we stood still has not timed out", async () => 
   Bun.sleepSync(1_500);
   expect(await result).toMatchObject({ outcome: "exited", code: 7 });
 }, 60_000);
+
+test("a daemon outlives an agent that ended while we stood still", async () => {
+  const [ended, asked, lives] = ["started", "asked", "lives"].map((name) => join(folder, name));
+  const daemon = `for i in $(seq 200); do [ -e ${asked} ] && break; sleep 0.05; done; : >${lives}`;
+  // A stall that begins with an event from outside: timers are served next.
+  await Bun.spawn(["sleep", "0.1"]).exited;
+  const result = sh(`(${daemon}) >/dev/null 2>&1 & : >${ended}`, 100);
+  while (!existsSync(ended!)) Bun.sleepSync(10);
+  Bun.sleepSync(1_500);
+  expect(await result).toMatchObject({ outcome: "exited", code: 0 });
+  writeFileSync(asked!, "");
+  for (let tries = 0; tries < 100 && !existsSync(lives!); tries++) await Bun.sleep(50);
+  expect(existsSync(lives!)).toBe(true);
+}, 60_000);
