@@ -245,11 +245,9 @@ export class EngineHost {
 
   /** A ring that stands still reports no loss of quorum, while the peers count on our reset. */
   #feedIfRingLives(): void {
-    if (this.#pulse.stands)
-      this.#options.log.write("error", "The ring does not answer: the watchdog is not fed");
-    this.#pulse.ifAlive(() => {
-      if (!this.#ended) this.#feed("feed");
-    });
+    if (this.#ended) return;
+    if (this.#pulse.beats()) this.#feed("feed");
+    else this.#options.log.write("error", "The ring does not answer: the watchdog is not fed");
   }
 
   #feed(order: "feed" | "disarm"): void {
