@@ -1,8 +1,10 @@
 import { hostname } from "node:os";
 import { ExitCode, type LocalTime, localTime } from "../base/mod.ts";
 import {
+  beginLife,
   type Found,
   type Ground,
+  LIFE_NOTE,
   Node,
   type NodeEffect,
   type NodeEvent,
@@ -104,13 +106,26 @@ export class EngineHost {
       this.#step({ type: "scheduled", run, graph, error }),
     );
     watchLocalTime(clock, options.node.timeZone, () => this.#step({ type: "clock-stepped" }));
-    this.#connect();
+    this.#connectUnlessLooping();
   }
 
   /** Orderly stop, as for SIGTERM. Before the ring was found there is nothing to stop. */
   stop(): void {
     if (this.#node === null) this.#end(0);
     else this.#step({ type: "stop" });
+  }
+
+  #connectUnlessLooping(): void {
+    const { journal, log, node } = this.#options;
+    const { pause, note } = beginLife(node.journal, node.uptimeMs());
+    journal.write(LIFE_NOTE, note);
+    if (pause === null) return this.#connect();
+    log.write("error", pause.why);
+    clock.timer(pause.ms, () => {
+      // The wait for peers that are late begins only now.
+      this.#options = { ...this.#options, node: { ...node, startedAt: now() } };
+      if (!this.#ended) this.#connect();
+    });
   }
 
   #connect(): void {
@@ -305,6 +320,8 @@ export class EngineHost {
   #end(code: number): void {
     if (this.#ended) return;
     this.#ended = true;
+    if (code === ExitCode.OK || code === ExitCode.FATAL)
+      this.#options.journal.write(LIFE_NOTE, null);
     this.#local.close();
     this.#options.remotes.closeAll();
     this.#ring?.close();

@@ -1,4 +1,5 @@
 export { Complaints } from "./complaints.ts";
+export { beginLife, LIFE_NOTE } from "./crash-loop.ts";
 export { nodeDoors } from "./doors.ts";
 export type { Ground } from "./group/ground.ts";
 export { ownName } from "./names.ts";

@@ -1,5 +1,12 @@
 import { ExitCode, type Instant } from "../base/mod.ts";
-import type { LocalAnswer, LocalCommand, Node, NodeEffect } from "../node/mod.ts";
+import {
+  beginLife,
+  LIFE_NOTE,
+  type LocalAnswer,
+  type LocalCommand,
+  type Node,
+  type NodeEffect,
+} from "../node/mod.ts";
 import { type Element, parseXml } from "../xml/mod.ts";
 import { SimulatedDisk } from "./disk.ts";
 import { Engine } from "./engine.ts";
@@ -98,6 +105,8 @@ export class Machine {
   /** To be started again when it has stopped. */
   #again = false;
   #cancelWatchdog: () => void = () => {};
+  /** Ends the wait of an engine that keeps away after a loop of crashes; null when none does. */
+  #cancelPause: (() => void) | null = null;
 
   constructor(nodeId: number, name: string, context: MachineContext, disk = EMPTY_CIB) {
     this.disk = new SimulatedDisk(context.queue, context.random, tree(disk), tree(EMPTY_CIB));
@@ -211,14 +220,28 @@ export class Machine {
     // The engine's unit requires the ring's.
     if (!this.ringRuns) this.#context.ring.powerOn(this.nodeId);
     this.ringRuns = true;
-    if (this.engineHeld) return;
-    this.diedMs = null;
+    if (this.engineHeld || this.#cancelPause !== null) return;
     // As the engine's host does: what the last engine left at work is ended before anything else.
     for (const cancel of this.agents) cancel();
     this.agents.clear();
     this.#pid += 1;
     const leftovers = this.#running;
     if (!leftovers) this.journal.clear();
+    const { pause, note } = beginLife(this.journal, this.now.monotonicMs);
+    this.journal.set(LIFE_NOTE, note);
+    if (pause === null) return this.#join(leftovers);
+    this.#context.log(this.name, "exit", pause.why);
+    const cancel = this.#context.queue.after(pause.ms, () =>
+      this.whenRunning(() => {
+        if (this.#cancelPause === cancel) this.#join(leftovers);
+      }),
+    );
+    this.#cancelPause = cancel;
+  }
+
+  #join(leftovers: boolean): void {
+    this.#cancelPause = null;
+    this.diedMs = null;
     if (this.#context.world.activeOn(this.name).length > 0)
       this.forgotMs = this.#context.queue.nowMs;
     this.#running = true;
@@ -272,6 +295,7 @@ export class Machine {
     if (code === ExitCode.FATAL) this.#context.gaveUp(this);
     // As the packaged unit has it: started again after a failure, but not when it was fenced.
     const failed = code !== ExitCode.OK && code !== ExitCode.FATAL;
+    if (!failed) this.journal.delete(LIFE_NOTE);
     if (failed || this.#again) this.respawn();
     this.#again = false;
   }
@@ -283,6 +307,8 @@ export class Machine {
 
   #stopEngine(): void {
     if (this.#running) this.diedMs ??= this.#context.queue.nowMs;
+    this.#cancelPause?.();
+    this.#cancelPause = null;
     this.#engine?.stop();
     this.#engine = null;
   }

@@ -1,4 +1,4 @@
-/** What only real processes show: a second engine, and a ring that stands still under a watchdog. */
+/** What only real processes show: a second engine, a ring that stands still under a watchdog, a crash loop. */
 import { expect, test } from "bun:test";
 import { mkdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -51,4 +51,20 @@ test(
       await until("it is fed again", 30_000, () => unfedMs() < 1_000);
     }),
   180_000,
+);
+
+test(
+  "an engine stays away after five crashes in a row, and then comes back",
+  () =>
+    withCluster({ nodes: 1, net: NET }, async (cluster) => {
+      const answers = (): boolean => cluster.exec("node1", "cibadmin", "-Q").code === 0;
+      for (let crashes = 0; crashes < 5; crashes++) {
+        await until("it is back", 20_000, answers);
+        cluster.sandbox("kill", "node1", "engine");
+      }
+      const killedMs = performance.now();
+      await until("it is back at last", 90_000, answers);
+      expect(performance.now() - killedMs).toBeGreaterThan(25_000);
+    }),
+  240_000,
 );

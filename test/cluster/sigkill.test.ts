@@ -57,9 +57,13 @@ test(`processes killed at random (seed ${SEED}, ${ROUNDS} rounds)`, async () => 
     configure(cluster, trace);
     await until("all resources started", 60_000, () => settled(cluster));
     const next = random(SEED);
+    const kills = new Map<string, number>();
     for (let round = 0; round < ROUNDS; round++) {
       const node = NODES[next(NODES.length)]!;
-      const what = (["engine", "ring", "engine", "supervisor"] as const)[next(4)]!;
+      const drawn = (["engine", "ring", "engine", "supervisor"] as const)[next(4)]!;
+      // A fifth crash in a row would get the node fenced.
+      const what = kills.get(node) === 4 ? "supervisor" : drawn;
+      kills.set(node, what === "supervisor" ? 0 : (kills.get(node) ?? 0) + 1);
       const delayMs = next(1_500);
       const before = trace.lines().length;
       const pid = cluster.pid(node, what);
