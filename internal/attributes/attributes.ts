@@ -179,7 +179,8 @@ export class Attributes {
     for (const { name, id } of members) this.#learn(name, id);
     if (this.#members.every((name) => before.includes(name))) return;
     this.#sayOwn();
-    const remotes = this.#table.entries("remote");
+    // Private values may be of any name: OpenStack notes there which host is to be evacuated.
+    const remotes = this.#table.entries({ beside: this.#ids });
     if (remotes.length > 0) this.#send({ kind: "remotes", entries: remotes });
   }
 

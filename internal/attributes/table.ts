@@ -46,13 +46,16 @@ export class Table {
     return out;
   }
 
-  /** Values to send: of one node, or of all remote nodes. */
-  entries(of: { node: string } | "remote"): Entry[] {
+  /** Values to send: of one node, or those that none of these cluster nodes says of itself. */
+  entries(of: { node: string } | { beside: ReadonlyMap<string, string> }): Entry[] {
     const out: Entry[] = [];
     for (const attribute of this.attributes.values()) {
       const { values, ...rest } = attribute;
       for (const [node, { value, remote }] of values) {
-        const wanted = of === "remote" ? remote : node === of.node && !remote;
+        const wanted =
+          "node" in of
+            ? node === of.node && !remote
+            : remote || (attribute.private && !of.beside.has(node));
         if (wanted) out.push({ ...rest, node, value, remote });
       }
     }

@@ -219,6 +219,15 @@ describe("membership", () => {
     expect(ring.values("n1")).toEqual([]);
   });
 
+  test("private values of a host that is no node reach newcomers", () => {
+    const ring = new Ring();
+    ring.join("n1");
+    ring.update("n1", "evacuate", "yes", { nodes: ["compute-0.localdomain"], private: true });
+    ring.join("n2");
+    expect(ring.values("n2")).toEqual(["evacuate@compute-0.localdomain=yes"]);
+    expect(ring.writes).toEqual([]);
+  });
+
   test("what is done to a node's former name does not reach its values", () => {
     const ring = new Ring();
     ring.join("n1", "n2");
