@@ -109,7 +109,7 @@ export class Attributes {
     }
     if (request.task === "peer-remove") {
       for (const node of request.nodes) {
-        this.#forget(node);
+        this.#forget(node, request.sparesPrivate);
         // Its name may come back as a remote node's.
         if (!this.#members.includes(node)) this.#ids.delete(node);
       }
@@ -196,8 +196,8 @@ export class Attributes {
   }
 
   /** A node's values go with it, in the CIB too. */
-  #forget(node: string): void {
-    this.#table.drop(node);
+  #forget(node: string, sparesPrivate = false): void {
+    this.#table.drop(node, sparesPrivate);
     for (const nodes of this.#unwritten.values()) nodes.delete(node);
     const nodeId = this.#idOf(node);
     if (nodeId !== null && this.#isWriter()) this.#emitWrite([], [transientPath(nodeId)], null);

@@ -35,6 +35,8 @@ const request = z.object({
   resource: z.string().nullable().exactOptional(),
   operation: z.string().nullable().exactOptional(),
   intervalMs: z.number().nullable().exactOptional(),
+  /** peer-remove: private values stay. */
+  sparesPrivate: z.boolean().exactOptional(),
   /** Who waits until it has taken effect: on the node that asked, or on all. */
   wait: z.object({ token: z.string(), for: z.enum(["local", "cluster"]) }).exactOptional(),
 });

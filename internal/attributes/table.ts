@@ -84,8 +84,10 @@ export class Table {
   }
 
   /** Forgets a node's values. */
-  drop(node: string): Change[] {
-    return this.replace([], (holder) => holder === node);
+  drop(node: string, sparesPrivate: boolean): void {
+    for (const attribute of this.attributes.values()) {
+      if (!(sparesPrivate && attribute.private)) attribute.values.delete(node);
+    }
   }
 
   apply(request: AttributeRequest): Change[] {

@@ -220,7 +220,8 @@ export class ActionRunner {
     const remote = isRemote(view, uuid);
     const changes = fencedChanges({ uuid, name: target, remote }, "send_stonith_update");
     this.#emit({ type: "change", reason: "fenced", changes });
-    if (remote) this.#emit({ type: "forget-attributes", node: target });
+    // The fence agent may have just noted there that the node's virtual machines are to be rebuilt.
+    if (remote) this.#emit({ type: "forget-attributes", node: target, sparesPrivate: true });
   }
 
   /** Stopping its container fences a guest node: no device had to, and nothing is left of it. */
@@ -231,7 +232,7 @@ export class ActionRunner {
       const node = { uuid, name: state.get("uname") ?? uuid, remote: true };
       const changes = fencedChanges(node, "remote_node_down");
       this.#emit({ type: "change", reason: "state", changes });
-      this.#emit({ type: "forget-attributes", node: node.name });
+      this.#emit({ type: "forget-attributes", node: node.name, sparesPrivate: false });
     }
   }
 

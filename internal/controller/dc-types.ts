@@ -107,7 +107,7 @@ export type DcEffect =
   | { type: "shutdown"; node: string }
   | { type: "set-attribute"; node: string; name: string; value: string; remote: boolean }
   /** Of a fenced remote node: its driver, which would do that, may be gone too. */
-  | { type: "forget-attributes"; node: string }
+  | { type: "forget-attributes"; node: string; sparesPrivate: boolean }
   | {
       type: "clear-failures";
       node: string;

@@ -84,8 +84,11 @@ export class ControllerRoom {
         const { name, value, node, remote } = effect;
         return attributes.request({ name, value, nodes: [node], remote });
       }
-      case "forget-attributes":
-        return attributes.request({ task: "peer-remove", nodes: [effect.node], remote: true });
+      case "forget-attributes": {
+        const { node, sparesPrivate } = effect;
+        const whose = { nodes: [node], remote: true };
+        return attributes.request({ task: "peer-remove", ...whose, sparesPrivate });
+      }
       case "clear-failures":
         return this.#clearFailures(effect);
       case "idle":

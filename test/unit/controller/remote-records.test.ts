@@ -68,6 +68,21 @@ test("the next DC does not record the old fencing of one that has come back", ()
   expect(cib.first("status")!.child("node_state", "r1")!.get("node_fenced")).toBe("0");
 });
 
+test("what a fence agent has noted in private outlasts the fencing", () => {
+  const cluster = running({ resources: service("s") });
+  const input = `<status>${STATE}</status>`;
+  cluster.cib("node1", { operation: "modify", scope: "status", input, allowCreate: true });
+  const note = { node: "r1", value: "yes" };
+  cluster.call("node1", "attributeUpdate", { ...note, name: "ready" });
+  cluster.call("node1", "attributeUpdate", { ...note, name: "evacuate", private: true });
+  cluster.call("node1", "fenceConfirm", { node: "r1" });
+  settle(cluster);
+  const values = (name: string) =>
+    cluster.call("node2", "attributeQuery", { name, allNodes: true }).values;
+  expect(values("evacuate")).toEqual([note]);
+  expect(() => values("ready")).toThrow();
+});
+
 test("waiting for one that is off keeps no service from starting", () => {
   const synapses = ["remote", "Dummy"].map(
     (type, id) => `<synapse id="${id}"><action_set><rsc_op id="${id}" operation="start" on_node="n">
