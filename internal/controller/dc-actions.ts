@@ -422,8 +422,13 @@ export class ActionRunner {
 }
 
 /** The fencing of a guest node, for which the stop of its container stands. */
-export function endsGuest({ kind, operation }: GraphAction): boolean {
+function endsGuest({ kind, operation }: GraphAction): boolean {
   return kind === "pseudo_event" && operation === "stonith";
+}
+
+/** That, or the stop of a connection that no other member has taken over. */
+export function endsRemote(action: GraphAction): boolean {
+  return endsGuest(action) || (action.operation === "stop" && action.downed.length > 0);
 }
 
 /** What the CIB says of a node that was made sure to be down. */

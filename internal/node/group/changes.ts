@@ -35,9 +35,9 @@ export class Changes {
   }
 
   /** The state of a remote node. No join says it again, so it waits for the members to agree. */
-  ofRemote(changes: CibChange[]): void {
+  ofRemote(changes: CibChange[], reason: "membership" | "state" = "membership"): void {
     const requests = changeRequests(changes, this.#stamp("hacluster", "hacluster"));
-    const message = { kind: "change", reason: "membership", requests } as const;
+    const message = { kind: "change", reason, requests } as const;
     this.#parts.effects.emit({ type: "change", message, done: null, lasting: true });
   }
 

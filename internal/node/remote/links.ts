@@ -62,7 +62,8 @@ export interface RemoteLinksOptions
   startupProbes(): boolean;
   /** These operations wait for their turn on a remote node. */
   queued(transitionKeys: string[]): void;
-  change(changes: CibChange[]): void;
+  /** The DC breaks its transition off for it, unless the reason is `state`. */
+  change(changes: CibChange[], reason?: "state"): void;
   /** Forgets the node's transient attributes everywhere. */
   forgetAttributes(node: string): void;
   setAttribute(node: string, name: string, value: string): void;
@@ -193,7 +194,8 @@ export class RemoteLinks {
     this.#links.delete(name);
     if (link.handedOver) return;
     this.#options.forgetAttributes(name);
-    this.#options.change(downChanges(this.#options.cib(), name, inOrder));
+    // The transition may go on to connect elsewhere. A new one would restart a guest that has no driver.
+    this.#options.change(downChanges(this.#options.cib(), name, inOrder), "state");
   }
 
   #appeared(link: RemoteLink, keepsAttributes: boolean): void {

@@ -40,7 +40,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     isMonitored: (node) => executor.isMonitored(node),
     isDeleted: (resource) => executor.deleted.has(resource),
     queued: (transitionKeys) => effects.send({ kind: "queued", transitionKeys }),
-    change: (wanted) => changes.ofRemote(wanted),
+    change: (wanted, reason) => changes.ofRemote(wanted, reason),
     forgetAttributes: (node) => attributes.request({ task: "peer-remove", ...of(node) }),
     setAttribute: (node, name, value) => attributes.request({ name, value, ...of(node) }),
     request: (id, command, body, peer) => requests.handle(id, command, body, peer),

@@ -16,7 +16,7 @@ export class Site extends SimulatedCluster {
   readonly guests = GUESTS.map((guest) => ({ ...guest, machine: this.#build(guest.name) }));
   /** The node of each promoted instance. */
   readonly promoted = new Set<string>();
-  readonly #hosts = new Map<RemoteMachine, Machine>();
+  readonly #hosts = new Map<RemoteMachine, Machine | RemoteMachine>();
   readonly #links = new Map<Engine, { member: Machine; byId: Map<string, Connection> }>();
 
   constructor(seed: number, cib = remoteCib(MEMBERS, seed % 4 === 0 ? "30s" : "0")) {
@@ -55,8 +55,8 @@ export class Site extends SimulatedCluster {
     }
     const guest = this.guests.find(({ container }) => container === resource)?.machine;
     if (guest === undefined || rc !== 0) return;
-    if (action === "start") {
-      this.#hosts.set(guest, this.machine(node));
+    if (action === "start" || action === "migrate_from") {
+      this.#hosts.set(guest, this.remotes.find(({ name }) => name === node) ?? this.machine(node));
       guest.powerOn();
     } else if (action === "stop" && this.#hosts.get(guest)?.name === node) guest.powerOff();
   }
