@@ -20,6 +20,8 @@ export const INVALID_NAME = `${SYSTEMD}.InvalidName`;
 
 const NOT_UP = ["inactive", "failed", "maintenance", "activating", "deactivating", "not-found", ""];
 
+type Relation = "Before" | "ConsistsOf" | "BoundBy";
+
 /** systemd has ever more words for a unit that is up: active, reloading, refreshing. */
 export function isUp(state: string): boolean {
   return !NOT_UP.includes(state);
@@ -83,9 +85,9 @@ export class SystemdManager {
     return job.uint32() !== 0;
   }
 
-  /** The loaded units that are ordered directly after this one. */
-  async unitsAfter(unit: string, over: Over): Promise<string[]> {
-    const list = await this.#variant(await this.#load(unit, over), "Unit", "Before", over);
+  /** The loaded units that this one is directly related to in that way. */
+  async related(unit: string, relation: Relation, over: Over): Promise<string[]> {
+    const list = await this.#variant(await this.#load(unit, over), "Unit", relation, over);
     list.signature();
     const end = list.uint32() + list.at;
     const units: string[] = [];

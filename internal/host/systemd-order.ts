@@ -18,11 +18,25 @@ export async function isDraining(manager: SystemdManager, over: Over): Promise<b
 
 /** The units that a shutdown stops ahead of the target. An idle unit passes no order on. */
 export async function unitsAfterTarget(manager: SystemdManager, over: Over): Promise<Set<string>> {
-  const found = new Set(await manager.unitsAfter(TARGET, over));
+  const found = new Set(await manager.related(TARGET, "Before", over));
   for (const unit of found) {
     const down = ["inactive", "failed", "not-found"].includes(await manager.state(unit, over));
     if (down && !(await manager.hasJob(unit, over))) continue;
-    for (const later of await manager.unitsAfter(unit, over)) found.add(later);
+    for (const later of await manager.related(unit, "Before", over)) found.add(later);
   }
   return found;
+}
+
+/** The units that systemd stops with this one, by their `PartOf=` or `BindsTo=`. */
+export async function partsOf(
+  manager: SystemdManager,
+  whole: string,
+  over: Over,
+): Promise<string[]> {
+  const found = new Set([whole]);
+  for (const unit of found) {
+    for (const relation of ["ConsistsOf", "BoundBy"] as const)
+      for (const part of await manager.related(unit, relation, over)) found.add(part);
+  }
+  return [...found].slice(1);
 }

@@ -9,7 +9,7 @@ import { Paths, rootPrefix } from "./paths.ts";
 import { type Over, SYSTEMD, type SystemdPaths } from "./systemd-bus.ts";
 import { type DropInPaths, DropIns } from "./systemd-drop-ins.ts";
 import { INVALID_NAME, isUp, SystemdManager } from "./systemd-manager.ts";
-import { isDraining, shutsDown, unitsAfterTarget } from "./systemd-order.ts";
+import { isDraining, partsOf, shutsDown, unitsAfterTarget } from "./systemd-order.ts";
 import { EarlyDeaths, PROOF_MS } from "./systemd-starts.ts";
 
 /** While a job goes on, or a unit is neither up nor down. */
@@ -144,6 +144,9 @@ const OPERATIONS: Record<Job["operation"], (task: Task) => Promise<number>> = {
       if (!isMissing(error)) throw error;
     }
     if (await restsUp(task)) return Ocf.error;
+    // A stop that fails because systemd will not tell would get the node fenced.
+    await awaitParts(task).catch(() => undefined);
+    if (task.over()) return Ocf.error;
     task.dropIns.remove(task.unit);
     await loadDropIns(task);
     return Ocf.ok;
@@ -183,6 +186,19 @@ async function runJob(task: Task, member: string): Promise<boolean> {
     const result = await manager.result(job, POLL_MS, over);
     if (result !== null) return result === "done" || result === "unheard";
   }
+}
+
+/** A target, or a wrapper like Debian's postgresql.service, is down before its parts begin to stop. */
+async function awaitParts({ manager, unit, over, dueMs }: Task): Promise<void> {
+  const parts = await partsOf(manager, unit, over);
+  const waitsUntil = clock.monotonicMs() + (dueMs - clock.monotonicMs()) / 4;
+  const stops = async (part: string): Promise<boolean> => {
+    if ((await manager.state(part, over)) === "deactivating") return true;
+    if (!(await manager.hasJob(part, over))) return false;
+    // Its job may be waiting for the stop of our own unit.
+    return clock.monotonicMs() < waitsUntil || !(await isDraining(manager, over));
+  };
+  while ((await Promise.all(parts.map(stops))).includes(true)) await Bun.sleep(POLL_MS);
 }
 
 /** A unit in a cycle that we have not yet seen is refused any job during a shutdown. */

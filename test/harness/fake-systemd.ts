@@ -20,6 +20,10 @@ export class FakeSystemd {
   shutsDown = false;
   /** Each unit's `Before=`. */
   before: Record<string, string[]> = {};
+  /** The units that are stopped with each unit, by `UNIT PROPERTY`. */
+  parts: Record<string, string[]> = {};
+  /** The states of those that have yet to stop: `active` while the job waits, then `deactivating`. */
+  stopping: Record<string, string> = {};
   #jobWaits = false;
   readonly #server: { stop(now: boolean): void };
 
@@ -69,16 +73,18 @@ export class FakeSystemd {
   }
 
   #property(path: string, body: Buffer): Buffer {
-    if (body.includes("\0Before\0")) return strings(this.before[path.replace("/unit/", "")] ?? []);
+    const unit = path.replace("/unit/", "");
+    if (body.includes("\0Before\0")) return strings(this.before[unit] ?? []);
+    const relation = /\0(ConsistsOf|BoundBy)\0/.exec(body.toString("latin1"))?.[1];
+    if (relation !== undefined) return strings(this.parts[`${unit} ${relation}`] ?? []);
+    const part = this.stopping[unit];
+    if (part !== undefined) return body.includes("\0Job\0") ? job(1) : text(part);
     if (body.includes("\0Job\0"))
       return path.includes("pacemaker") ? job(Number(this.shutsDown)) : this.#job();
     const state = path.includes("pacemaker") ? this.ownState : this.state;
     if (this.dies && !path.includes("pacemaker") && body.includes("ActiveState"))
       this.state = "failed";
-    return Buffer.concat([
-      Buffer.from("\x01s\0\0"),
-      string(body.includes("LoadState") ? "loaded" : state),
-    ]);
+    return text(body.includes("LoadState") ? "loaded" : state);
   }
 
   #job(): Buffer {
@@ -90,6 +96,10 @@ export class FakeSystemd {
 
 function job(id: number): Buffer {
   return Buffer.concat([Buffer.from("\x04(uo)\0\0\0"), numbers(id), string("/")]);
+}
+
+function text(value: string): Buffer {
+  return Buffer.concat([Buffer.from("\x01s\0\0"), string(value)]);
 }
 
 function strings(texts: string[]): Buffer {

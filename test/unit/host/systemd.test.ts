@@ -213,6 +213,35 @@ test("nor for a unit that the shutdown stops first, and the cluster later", asyn
   expect([await run("stop", 8000), systemd.state]).toEqual([0, "inactive"]);
 }, 30_000);
 
+test.each([
+  ["ConsistsOf", "deactivating"],
+  ["BoundBy", "active"],
+])("a stop is not over while a part (%s) is %s", async (relation, state) => {
+  await run("start");
+  systemd.parts = {
+    "a.service ConsistsOf": ["all.target"],
+    [`all.target ${relation}`]: ["a@main.service", "a.service"],
+  };
+  systemd.stopping = { "a@main.service": state };
+  expect(await run("stop", 700)).toBe("timeout");
+  const stop = run("stop");
+  await Bun.sleep(300);
+  systemd.stopping = {};
+  expect(await stop).toBe(0);
+});
+
+test.each([
+  ["active", 0],
+  ["deactivating", "timeout"],
+])("the cluster stops, and a part is %s", async (state, end) => {
+  await run("start");
+  systemd.ownState = "deactivating";
+  systemd.troubles["Reload"] = [...DISK_FULL];
+  systemd.parts = { "a.service ConsistsOf": ["a@main.service"] };
+  systemd.stopping = { "a@main.service": state };
+  expect(await run("stop", 3000)).toBe(end);
+});
+
 const INVALID_ARGS = "org.freedesktop.DBus.Error.InvalidArgs";
 
 /** ENOENT means "not installed"; after any other failure the cluster orders a stop. */
