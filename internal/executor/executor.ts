@@ -30,6 +30,8 @@ const NO_RC = 193;
 /** How often it is told which operations have not begun. */
 const QUEUED_MS = 1_000;
 const QUEUED_TIMER = "queued";
+/** A run that is not over this long after its timeout cannot be killed. */
+const KILL_MS = 5_000;
 
 /**
  * Runs operations on this node's resources: one at a time per resource, a bounded number at a time
@@ -47,7 +49,12 @@ export class Executor {
   readonly #startedDevices = new Set<string>();
   /** Jobs that only wait for the node's limit, oldest first. */
   readonly #ready: Record<Pool, Job[]> = { once: [], recurring: [], connection: [] };
-  readonly #active = { once: 0, recurring: 0, connection: 0 };
+  /** The running jobs that count against the limit. */
+  readonly #active: Record<Pool, Set<Job>> = {
+    once: new Set(),
+    recurring: new Set(),
+    connection: new Set(),
+  };
   /** Jobs whose result somebody waits for, and that wait for their turn. */
   readonly #unbegun = new Set<Job>();
   #limit: number;
@@ -205,7 +212,8 @@ export class Executor {
 
   #watchUnbegun(): void {
     const id = QUEUED_TIMER;
-    if (this.#unbegun.size === 0) {
+    // Monitors that only came round again need it too: a place may be freed by time alone.
+    if (this.#unbegun.size === 0 && this.#ready.recurring.length === 0) {
       if (this.#timers.delete(id)) this.#effects.push({ type: "clear-timer", id });
     } else if (!this.#timers.has(id)) {
       this.#timers.set(id, () => this.#tellUnbegun());
@@ -226,13 +234,24 @@ export class Executor {
     if (transitionKeys.length > 0) this.#effects.push({ type: "queued", transitionKeys });
   }
 
+  /** Monitors that wait for lost storage cannot be killed, and would hold their places for ever. */
+  #passOverStuck(): void {
+    for (const job of this.#active.recurring) {
+      const { action, resource, timeoutMs } = job.request;
+      if (this.#now.monotonicMs - job.started.monotonicMs <= timeoutMs + KILL_MS) continue;
+      this.#active.recurring.delete(job);
+      this.#log("warning", `${action} of ${resource} goes on past its timeout: others go ahead`);
+    }
+  }
+
   #startReady(): void {
+    if (this.#ready.recurring.length > 0) this.#passOverStuck();
     for (const job of this.#ready.connection.splice(0)) this.#start(job);
     // Under a limit of 1, a monitor that hangs would leave all other services unwatched.
     const recurring = Math.max(this.#limit, this.#options.operationLimit);
     const limits = { once: this.#limit, recurring };
     for (const pool of ["once", "recurring"] as const) {
-      while (this.#ready[pool].length > 0 && this.#active[pool] < limits[pool]) {
+      while (this.#ready[pool].length > 0 && this.#active[pool].size < limits[pool]) {
         this.#start(this.#ready[pool].shift()!);
       }
     }
@@ -246,7 +265,7 @@ export class Executor {
     job.started = this.#now;
     this.#running.set(job.run, job);
     this.#unbegun.delete(job);
-    this.#active[poolOf(job)] += 1;
+    this.#active[poolOf(job)].add(job);
     const what = `${request.action} of ${request.resource} (${agentName(request.agent)})`;
     this.#log("debug", `executing ${what}, call ${request.callId}`);
     const effect = effectOf(job, this.#options, this.#metadata.known(request));
@@ -262,7 +281,7 @@ export class Executor {
     const job = this.#running.get(run);
     if (job === undefined) return;
     this.#running.delete(run);
-    this.#active[poolOf(job)] -= 1;
+    this.#active[poolOf(job)].delete(job);
     if (this.#isUnitAfterAll(job, outcome)) {
       job.asUnit = true;
       this.#start(job);

@@ -193,6 +193,24 @@ describe("the node", () => {
     expect(bench.runs).toHaveLength(2);
   });
 
+  test("monitors that cannot be killed do not leave other services unwatched", () => {
+    const bench = new Bench(2);
+    const monitor = (resource: string): void =>
+      bench.execute({ resource, action: "monitor", intervalMs: 10_000 });
+    monitor("web");
+    bench.finish();
+    for (const resource of ["disk1", "disk2"]) monitor(resource);
+    const stuck = bench.runs.splice(0);
+    const since = bench.now;
+    while (bench.timers.size > 0 && bench.now < since + 60_000) bench.fire();
+    expect(bench.runs).toMatchObject([{ env: { OCF_RESOURCE_INSTANCE: "web" } }]);
+    expect(bench.now - since).toBeGreaterThan(20_000);
+    // Their places are not given away a second time.
+    for (const { run } of stuck) bench.send({ type: "run-done", run, outcome: exit(0) });
+    for (const resource of ["a", "b"]) monitor(resource);
+    expect(bench.runs).toHaveLength(2);
+  });
+
   test("monitors that hang do not keep a stop waiting", () => {
     const bench = new Bench(2);
     for (let i = 0; i < 4; i++) {
