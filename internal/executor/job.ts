@@ -118,10 +118,10 @@ export function effectOf(
   return blocks ? { ...effect, sparesChildren: true } : effect;
 }
 
-/** A name without one of systemd's suffixes means a service. */
+/** A name without one of systemd's suffixes means a service; a template with one, our instance of it. */
 export function unitName(type: string): string {
   const known = /\.(service|socket|device|mount|automount|swap|target|path|timer|snapshot|scope)$/;
-  return known.test(type) ? type : `${type}.service`;
+  return known.test(type) ? type.replace(/@(?=\.[a-z]+$)/, "@pacemaker") : `${type}.service`;
 }
 
 function unitOperation(action: string): "start" | "stop" | "reload" | "status" {

@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { unitName } from "../executor/mod.ts";
 import { findInitScript } from "./agents.ts";
 import { unitInfo } from "./unit-info.ts";
 
@@ -39,7 +40,9 @@ export async function serviceMetadata(standard: string, type: string): Promise<s
 
 async function systemdMetadata(type: string): Promise<string | null> {
   if (type.includes("/")) return null;
-  const unit = /\.(service|socket|mount|timer|path)$/.test(type) ? type : `${type}.service`;
+  const unit = /\.(service|socket|mount|timer|path)$/.test(type)
+    ? unitName(type)
+    : `${type}.service`;
   const shown = await unitInfo(unit);
   if (shown?.load !== "loaded") return null;
   const about = shown.description;

@@ -257,6 +257,17 @@ describe("classes", () => {
     expect(bench.results[0]).toMatchObject({ rc: 7, status: OpStatus.DONE });
   });
 
+  test.each([
+    ["app@.service", "app@pacemaker.service"],
+    ["app@.socket", "app@pacemaker.socket"],
+    ["app@one", "app@one.service"],
+    ["app@", "app@.service"],
+  ])("systemd:%s is the unit %s", (type, unit) => {
+    const bench = new Bench();
+    bench.execute({ agent: { class: "systemd", provider: null, type } });
+    expect(bench.runs).toMatchObject([{ unit }]);
+  });
+
   test("systemd's own word starts a monitor at once", () => {
     const bench = new Bench();
     const agent = { class: "systemd", provider: null, type: "haproxy" };
