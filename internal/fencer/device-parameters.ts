@@ -51,9 +51,15 @@ function parameterWord(action: string): string {
 export function delays(device: FenceDevice, target: string): { baseMs: number; maxMs: number } {
   const maxMs = parseIntervalMs(device.parameters["pcmk_delay_max"] ?? "") ?? 0;
   const text = device.parameters["pcmk_delay_base"] ?? "";
-  const base = text.includes(":") ? mapLookup(text, target) : text;
+  const base = text.includes(":") ? delayLookup(text, target) : text;
   const baseMs = parseIntervalMs(base ?? "") ?? 0;
   return maxMs > 0 ? { baseMs: Math.min(baseMs, maxMs), maxMs } : { baseMs, maxMs: baseMs };
+}
+
+/** Unlike a port, a delay is also found by a node's name without its domain. */
+function delayLookup(text: string, name: string): string | null {
+  const dot = name.lastIndexOf(".");
+  return mapLookup(text, name) ?? (dot > 0 ? delayLookup(text, name.slice(0, dot)) : null);
 }
 
 /** The name by which the device knows a node (pcmk_host_map), else the node's own. */

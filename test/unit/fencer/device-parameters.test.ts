@@ -1,4 +1,5 @@
 import { expect, test } from "bun:test";
+import { delays } from "../../../internal/fencer/device-parameters.ts";
 import type { FenceAction, FenceAgentInfo } from "../../../internal/fencer/mod.ts";
 import { Cluster, cib, device, HOSTS, INFO } from "./stage.ts";
 
@@ -53,4 +54,14 @@ test("a reboot that is an off has the time of an off, unless it has its own", ()
 
 test.each(["n2:vm2;n3:vm3", "n2=2 n3=3", "n3(on)", "n2\\nn3"])("the list %s has n3", (list) => {
   expect(firstRun({ pcmk_host_list: list })?.stdin).toContain("nodename=n3\n");
+});
+
+test.each([
+  ["node1:5s;node2:0", "node1.example.com", 5000],
+  ["NODE1.site:5s", "node1.site.example.com", 5000],
+  ["node1:5s;node1.example.com:7s", "node1.example.com", 7000],
+  ["node1:5s", "node10.example.com", 0],
+])("pcmk_delay_base=%s for %s", (pcmk_delay_base, target, baseMs) => {
+  const parameters = { pcmk_delay_base };
+  expect(delays({ id: "a", agent: "", parameters, source: "cib" }, target).baseMs).toBe(baseMs);
 });
