@@ -50,12 +50,12 @@ The interface. Without it the one with the route to the address's network is tak
 <content type="boolean" default="false"/>
 </parameter>
 <parameter name="lvs_ipv6_addrlabel">
-<longdesc lang="en">Has no effect here.</longdesc>
+<longdesc lang="en">Labels an IPv6 address, so that the node's own connections do not come from it.</longdesc>
 <shortdesc lang="en">Enable adding IPv6 address label</shortdesc>
 <content type="boolean" default="true"/>
 </parameter>
 <parameter name="lvs_ipv6_addrlabel_value">
-<longdesc lang="en">Has no effect here.</longdesc>
+<longdesc lang="en">That label: a number that 'ip addrlabel' does not list otherwise.</longdesc>
 <shortdesc lang="en">IPv6 address label value</shortdesc>
 <content type="integer" default="99"/>
 </parameter>
@@ -246,6 +246,12 @@ shared() {
         ! numbered && [ "$OCF_RESKEY_nic" != lo ]
 }
 
+# address_label add|del: the kernel would take the newest address as the source of the node's connections.
+address_label() {
+    [ "$family" = inet6 ] && is_true "${OCF_RESKEY_lvs_ipv6_addrlabel:-true}" || return 0
+    run_ip addrlabel "$1" prefix "$address/$whole" label "${OCF_RESKEY_lvs_ipv6_addrlabel_value:-99}"
+}
+
 ip_start() {
     shared && fail $OCF_ERR_CONFIGURED "a globally unique clone needs unique_clone_address: nodes cannot share an address"
     held && return $OCF_SUCCESS
@@ -264,6 +270,7 @@ ip_start() {
     is_true "$OCF_RESKEY_noprefixroute" && set -- "$@" noprefixroute
     [ "${OCF_RESKEY_preferred_lft:-forever}" = forever ] ||
         set -- "$@" preferred_lft "$OCF_RESKEY_preferred_lft"
+    address_label add
     message=$(run_ip -f "$family" "$@" 2>&1) ||
         fail $OCF_ERR_GENERIC "could not add $address/$prefix to $nic: $message"
     run_ip link set "$nic" up
@@ -293,6 +300,7 @@ ip_stop() {
         run_ip -f "$family" addr del "$pair" dev "$nic" ||
             fail $OCF_ERR_GENERIC "could not remove $pair from $nic"
     done || exit $OCF_ERR_GENERIC
+    address_label del 2>/dev/null
     is_true "$OCF_RESKEY_flush_routes" && run_ip route flush cache
     return $OCF_SUCCESS
 }

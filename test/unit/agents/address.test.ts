@@ -57,6 +57,21 @@ describe.if(hasNamespaces)("IPaddr2", () => {
     expect(output.match(/\w+=\d/g)).toEqual(["start=6", "monitor=7", "stop=0"]);
   });
 
+  test.each([
+    ["", "fd00:9::1", "99"],
+    ["OCF_RESKEY_lvs_ipv6_addrlabel_value=77", "fd00:9::1", "77"],
+    ["OCF_RESKEY_lvs_ipv6_addrlabel=false", "fd00:9::7", undefined],
+  ])("with '%s' the node's own connections come from %s", (parameter, source, label) => {
+    const { output } = inNamespace(`${NET}
+      export OCF_RESKEY_ip=fd00:9::7 OCF_RESKEY_nodad=true ${parameter}
+      sh ${path} start; ip -6 route get fd00:9::6; ip addrlabel
+      sh ${path} stop; echo "stop=$?"; ip addrlabel`);
+    const [started = "", stopped] = output.split("stop=0");
+    expect(started).toContain(`src ${source} `);
+    expect(/fd00:9::7\/128 label (\d+)/.exec(started)?.[1]).toBe(label);
+    expect(stopped).not.toContain("fd00:9::7");
+  });
+
   test("IPv6, as written by anyone", () => {
     const parameters = "OCF_RESKEY_ip=FD00:9::7; OCF_RESKEY_nodad=true;";
     const output = actions(NET, parameters, "start monitor show stop monitor");
