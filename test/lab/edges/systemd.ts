@@ -111,12 +111,35 @@ async function machineShutsDown(cluster: Cluster): Promise<void> {
   ensureUnharmed(cluster);
 }
 
+/** Like Debian's postgresql.service and its instances. */
+const WRAPPER = `[Unit]
+Wants=app@part.service
+[Service]
+Type=oneshot
+ExecStart=/bin/true
+RemainAfterExit=on
+`;
+const PART = `[Unit]\nPartOf=wrapper.service\nBefore=wrapper.service\n${SLOW_UNIT.replace("sleep 12", "true")}`;
+
+async function stopWaitsForParts(cluster: Cluster): Promise<void> {
+  install(cluster.nodes, "/etc/systemd/system/wrapper.service", WRAPPER);
+  install(cluster.nodes, "/etc/systemd/system/app@part.service", PART);
+  must("node1", "pcs resource create wrapper systemd:wrapper --disabled");
+  must("node1", "pcs constraint location wrapper prefers node2");
+  must("node1", "pcs resource enable wrapper --wait=90");
+  ensure(property("part", "ActiveState") === "active", "the part was not started");
+  must("node1", "pcs resource disable wrapper --wait=90");
+  ensure(property("part", "ActiveState") === "inactive", "stopped before its part");
+  ensureUnharmed(cluster);
+}
+
 export const systemdChecks: Check[] = [
   bears("dbus-restart", "systemctl restart dbus"),
   bears("reexec", "for i in 1 2 3 4 5; do systemctl daemon-reexec; sleep 0.3; done"),
   bears("dbus-away", "systemctl stop dbus.socket dbus", "systemctl start dbus"),
   { name: "full-run", run: stopWithoutReload },
   { name: "engine-dies-during-jobs", run: engineDiesDuringJobs },
+  { name: "parts", run: stopWaitsForParts },
   { name: "machine-shuts-down", run: machineShutsDown, spoils: true },
   { name: "left-running", run: leftRunning, spoils: true },
 ];
