@@ -17,6 +17,8 @@ const EXCHANGES = 3;
 /** A fencing may take longer than the last one did. */
 const MARGIN = 1.5;
 const ASK_AGAIN_MS = 3_000;
+/** One for each side, and one more for each that runs no services. */
+const TURNS = 4;
 
 interface Wait {
   id: string;
@@ -141,9 +143,12 @@ export class HeadStart {
   }
 }
 
-/** A first side that comes late would fence together with the second: it lets that turn pass too. */
+/** The sides have every other turn. One that is late would fence within the other's: it takes its next. */
 function nextTurn({ turns, lateMs }: Split, lengthMs: number): Split {
-  return turns === 0 && lateMs > lengthMs / 2 ? { turns: 2, lateMs } : { turns, lateMs: 0 };
+  const late = lateMs / lengthMs;
+  if (late <= 0.5 || late >= TURNS) return { turns, lateMs: 0 };
+  const missed = Math.max(0, Math.ceil((late - turns - 0.5) / 2));
+  return { turns: turns + 2 * missed, lateMs };
 }
 
 /** The administrator has chosen who goes first, or left it to chance. */

@@ -60,6 +60,33 @@ test.each([
 });
 
 test.each([
+  ["node2", 20_000, "node2"],
+  ["node2", 34_000, "node1"],
+  ["node2", 40_000, "node1"],
+  ["node1", 48_000, "node1"],
+  ["node1", 60_000, "node2"],
+])(
+  "the peer of %s is in standby, and its start takes %d ms: only %s fences",
+  (dc, takesMs, shooter) => {
+    const cluster = machines(TWO);
+    cluster.machine(dc).powerOn();
+    cluster.run(3_000);
+    cluster.powerOn();
+    settle(cluster);
+    cluster.fencingMs = 3_000;
+    cluster.devices.lagMs = 3_000;
+    standby(cluster, dc === "node1" ? 2 : 1);
+    settle(cluster);
+    cluster.world.script(`${dc}/w/start`, { takesMs });
+    const input = service("w", ['name="start" interval="0s" timeout="90s"']);
+    cluster.cib("node1", { operation: "create", scope: "resources", input });
+    cluster.run(1_000);
+    cut(cluster);
+    expect(shooters(cluster)).toEqual([shooter]);
+  },
+);
+
+test.each([
   ["hangs", 40_000, "pause"],
   ["has no power", 15_000, "powerOff"],
 ] as const)("a late DC fences a peer that %s after %d ms", (_, afterMs, fault) => {
