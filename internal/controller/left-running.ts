@@ -1,4 +1,13 @@
+import { Ocf } from "../base/mod.ts";
 import type { Element } from "../xml/mod.ts";
+
+/** As for the scheduler, any other result of a probe may be that of a service which runs. */
+const NOTHING_FOUND = new Set<number>([
+  Ocf.notRunning,
+  Ocf.notInstalled,
+  Ocf.invalidParam,
+  Ocf.none,
+]);
 
 /** Whether the last that a node's history tells of some service leaves it running. */
 export function leftRunning(state: Element | null): boolean {
@@ -18,6 +27,6 @@ export function showsStopped(op: Element): boolean {
   const operation = op.get("operation");
   const code = op.get("rc-code");
   if (operation === "stop" || operation === "migrate_to") return code === "0";
-  // A probe's 5 and the like: what is not installed does not run.
-  return operation === "monitor" && code !== "0" && code !== "8";
+  // With an errno its agent could not be started, and nothing was known to run.
+  return operation === "monitor" && (Boolean(op.get("errno")) || NOTHING_FOUND.has(Number(code)));
 }

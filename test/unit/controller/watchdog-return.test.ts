@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { running, type Setting, service } from "./stage.ts";
+import { crash, pairs, running, type Setting, service, setProperty } from "./stage.ts";
 
 const BY_WATCHDOG: Setting = {
   resources: service("s"),
@@ -18,4 +18,24 @@ test.each([2, 3])("of %d nodes, one that is back before its watchdog fires stays
   cluster.ring.heal();
   cluster.run(90_000);
   expect([reset, cluster.world.violations, cluster.world.where("s")]).toEqual([[], [], ["node2"]]);
+});
+
+test.each([
+  [0, "node2"],
+  [1, "node2"],
+  [190, "node2"],
+  [7, "node3"],
+])("stopped in maintenance after a probe that said %d: it runs on %s alone", (rc, node) => {
+  const cluster = running(BY_WATCHDOG);
+  setProperty(cluster, "maintenance-mode", "true");
+  if (rc === 7) cluster.world.kill("node2", "s");
+  else cluster.world.script("node2/s/monitor", { rc });
+  crash(cluster, "node2");
+  cluster.machine("node2").shutDown();
+  cluster.run(5_000);
+  cluster.machine("node2").stopRing();
+  const input = pairs("cluster_property_set", "options", { "maintenance-mode": "false" });
+  cluster.cib("node1", { operation: "modify", scope: "crm_config", input });
+  cluster.run(35_000);
+  expect(cluster.world.where("s")).toEqual([node]);
 });
