@@ -53,6 +53,10 @@ export class Attributes {
       case "members":
         this.#membersChanged(event.members, event.crashed);
         break;
+      case "outvoted":
+        // The others drove the remote nodes meanwhile: what failed for us says nothing of these.
+        this.#table.dropRemoteFailures();
+        break;
       case "gone":
         if (this.#kept.delete(event.name)) this.#forget(event.name);
         break;

@@ -2,6 +2,9 @@ import { clampScore, Limits, PosixPattern, parseScore } from "../base/mod.ts";
 import type { AttributeRequest, Entry } from "./messages.ts";
 import type { AttributeValue } from "./types.ts";
 
+/** How the names of fail counts and times of last failure begin. */
+const FAILURE = "^(fail-count|last-failure)-";
+
 /** What a value takes in the CIB beside its name and itself; so their number is bounded, too. */
 const OVERHEAD_CHARACTERS = 128;
 
@@ -87,6 +90,13 @@ export class Table {
   drop(node: string, sparesPrivate: boolean): void {
     for (const attribute of this.attributes.values()) {
       if (!(sparesPrivate && attribute.private)) attribute.values.delete(node);
+    }
+  }
+
+  dropRemoteFailures(): void {
+    for (const { name, values } of this.attributes.values()) {
+      if (!new RegExp(FAILURE).test(name)) continue;
+      for (const [node, { remote }] of values) if (remote) values.delete(node);
     }
   }
 
@@ -188,12 +198,11 @@ function expand(value: string | null, old: string | null): string | null {
 
 /** Names of the fail counts and times of last failure that a request means. */
 function failurePattern(request: AttributeRequest): RegExp {
-  const kind = "^(fail-count|last-failure)-";
-  if (request.resource == null || request.resource === "") return new RegExp(kind);
+  if (request.resource == null || request.resource === "") return new RegExp(FAILURE);
   const resource = RegExp.escape(request.resource);
   if (request.operation == null || request.operation === "") {
-    return new RegExp(`${kind}${resource}#.+_[0-9]+$`);
+    return new RegExp(`${FAILURE}${resource}#.+_[0-9]+$`);
   }
   const operation = RegExp.escape(request.operation);
-  return new RegExp(`${kind}${resource}#${operation}_${request.intervalMs ?? 0}$`);
+  return new RegExp(`${FAILURE}${resource}#${operation}_${request.intervalMs ?? 0}$`);
 }

@@ -21,6 +21,8 @@ export type AttributesEvent =
       /** Nodes that are up but whose engine died: their values wait for the next one. */
       crashed: string[];
     }
+  /** This node had no quorum, and meets members that went on with it. Comes before `members`. */
+  | { type: "outvoted" }
   /** A node whose engine had died is gone too. */
   | { type: "gone"; name: string }
   /** The node that writes to the CIB (the DC). Null while there is none. */

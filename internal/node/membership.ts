@@ -182,6 +182,7 @@ export class Membership {
     if (replaced) watchers.replaced();
     this.#parts.jobLimits.membersJoined();
     inbox.configurationChanged();
+    if (group.outvoted) effects.toAttributes({ type: "outvoted" });
     this.#tellRooms();
     effects.afterwards(() => leadership.elect({ fresh, joining: true }));
     effects.afterwards(() => {

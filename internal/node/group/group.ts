@@ -84,6 +84,13 @@ export class Group {
     return byNode;
   }
 
+  /** When the members last agreed, others had been running with quorum, and this one had not. */
+  get outvoted(): boolean {
+    const offers = this.offers();
+    const others = offers.values().some(({ live, quorate }) => live && quorate);
+    return others && offers.get(this.#nodeId)?.quorate === false;
+  }
+
   send(message: GroupMessage): void {
     this.#number += 1;
     for (const payload of splitPayload(encodeMessage(message), this.#number)) {

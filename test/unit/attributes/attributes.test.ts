@@ -219,6 +219,27 @@ describe("membership", () => {
     expect(ring.values("n1")).toEqual([]);
   });
 
+  test("what failed on a remote node for a side without quorum is not brought to the others", () => {
+    const ring = new Ring();
+    const far = { nodes: ["far"], remote: true };
+    ring.join("n1", "n2", "n3");
+    ring.update("n1", "fail-count-web#monitor_10000", "1", far);
+    ring.membership(["n3"]);
+    ring.update("n3", "fail-count-web#stop_0", "INFINITY", far);
+    ring.update("n3", "fail-count-db#stop_0", "INFINITY");
+    ring.update("n3", "pingd", "1", far);
+    ring.membership(["n1", "n2"]);
+    ring.send("n3", { type: "outvoted" });
+    ring.membership(["n1", "n2", "n3"]);
+    for (const node of ["n1", "n3"]) {
+      expect(ring.values(node)).toEqual([
+        "fail-count-db#stop_0@n3=INFINITY",
+        "fail-count-web#monitor_10000@far=1",
+        "pingd@far=1",
+      ]);
+    }
+  });
+
   test("private values of a host that is no node reach newcomers", () => {
     const ring = new Ring();
     ring.join("n1");
