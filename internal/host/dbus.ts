@@ -12,6 +12,8 @@ export const SYSTEM_BUS = "/run/dbus/system_bus_socket";
 /** A bus that is stopped may still have a socket that takes connections. */
 const GREETING_MS = 3_000;
 const REPLY_MS = 10_000;
+/** The system bus refuses a call while 128 of the same connection are unanswered. */
+const MOST_CALLS = 64;
 const BEGIN = "BEGIN\r\n";
 const LONGEST_GREETING = 1024;
 
@@ -31,6 +33,10 @@ interface Waiting {
   reject: (error: DbusError) => void;
 }
 
+interface Unsent extends Waiting {
+  call: Call;
+}
+
 /** A connection to the system bus: calls with their replies, and signals. */
 export class DbusConnection {
   readonly #onSignal: (message: DbusMessage) => void;
@@ -41,6 +47,8 @@ export class DbusConnection {
   #outgoing: Buffer[] = [];
   #greeting: PromiseWithResolvers<void> | null = null;
   readonly #waiting = new Map<number, Waiting>();
+  /** Oldest first. Their callers wait, so there are only so many. */
+  readonly #unsent: Unsent[] = [];
 
   private constructor(onSignal: (message: DbusMessage) => void, onClose: () => void) {
     this.#onSignal = onSignal;
@@ -88,16 +96,25 @@ export class DbusConnection {
   }
 
   call(call: Call): Promise<DbusMessage> {
-    const reply = new Promise<DbusMessage>((resolve, reject) => {
+    return new Promise<DbusMessage>((resolve, reject) => {
       if (this.#socket === null) {
         reject(new DbusError("disconnected", "not connected to the system bus"));
         return;
       }
-      this.#serial += 1;
-      this.#waiting.set(this.#serial, { resolve, reject });
-      this.#write(encodeCall(this.#serial, call));
+      this.#unsent.push({ call, resolve, reject });
+      this.#sendCalls();
     });
-    return this.#inTime(REPLY_MS, reply);
+  }
+
+  #sendCalls(): void {
+    while (this.#unsent.length > 0 && this.#waiting.size < MOST_CALLS) {
+      const { call, resolve, reject } = this.#unsent.shift()!;
+      const reply = Promise.withResolvers<DbusMessage>();
+      this.#serial += 1;
+      this.#waiting.set(this.#serial, reply);
+      this.#inTime(REPLY_MS, reply.promise).then(resolve, reject);
+      this.#write(encodeCall(this.#serial, call));
+    }
   }
 
   /** A call to the bus itself. */
@@ -177,6 +194,7 @@ export class DbusConnection {
       waiting?.resolve(message);
     }
     this.#waiting.delete(message.replySerial);
+    this.#sendCalls();
   }
 
   #lost(reason: string): void {
@@ -185,7 +203,8 @@ export class DbusConnection {
     this.#socket = null;
     socket.terminate();
     this.#greeting?.reject(new DbusError("disconnected", reason));
-    for (const { reject } of this.#waiting.values()) reject(new DbusError("disconnected", reason));
+    for (const { reject } of [...this.#waiting.values(), ...this.#unsent.splice(0)])
+      reject(new DbusError("disconnected", reason));
     this.#waiting.clear();
     this.#onClose();
   }

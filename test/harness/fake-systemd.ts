@@ -5,6 +5,9 @@ import { type DbusMessage, decodeMessage, Reader } from "../../internal/host/dbu
 /** What happens in place of an answer: an error of that name, or the end of the connection. */
 export type Trouble = "hang-up" | `org.freedesktop.${string}`;
 
+/** dbus-daemon's `max_replies_per_connection`. It refuses the rest before systemd has answered any. */
+const MOST_PENDING = 128;
+
 export class FakeSystemd {
   state = "inactive";
   /** Of the cluster's own unit. While it stops, jobs that heed their order wait. */
@@ -47,11 +50,16 @@ export class FakeSystemd {
       return;
     }
     socket.data = Buffer.concat([socket.data, bytes.subarray(text.startsWith("BEGIN") ? 7 : 0)]);
+    const pending: DbusMessage[] = [];
     for (let next = decodeMessage(socket.data); next !== null; next = decodeMessage(socket.data)) {
       socket.data = next.rest;
-      const { member, serial } = next.message;
+      if (pending.length < MOST_PENDING) pending.push(next.message);
+      else socket.write(reply(next.message.serial, "org.freedesktop.DBus.Error.LimitsExceeded"));
+    }
+    for (const message of pending) {
+      const { member, serial } = message;
       this.calls.push(member);
-      const answer = this.troubles[member]?.shift() ?? this.#answer(next.message);
+      const answer = this.troubles[member]?.shift() ?? this.#answer(message);
       if (answer === "hang-up") return void socket.end();
       socket.write(reply(serial, answer));
     }

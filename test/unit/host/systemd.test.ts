@@ -242,6 +242,19 @@ test.each([
   expect(await run("stop", 3000)).toBe(end);
 });
 
+test("many operations at once do not overrun the bus", async () => {
+  const ends = await Promise.all(Array.from({ length: 96 }, () => run("stop", 20_000)));
+  expect(new Set(ends)).toEqual(new Set([0]));
+  expect(systemd.calls.filter((member) => member === "Hello")).toHaveLength(1);
+}, 30_000);
+
+test("nor do the many parts of one unit", async () => {
+  const workers = Array.from({ length: 100 }, (_, n) => `worker@${n}.service`);
+  systemd.parts = { "a.service ConsistsOf": workers };
+  expect(await run("stop", 20_000)).toBe(0);
+  expect(systemd.calls.filter((member) => member === "Hello")).toHaveLength(1);
+}, 30_000);
+
 const INVALID_ARGS = "org.freedesktop.DBus.Error.InvalidArgs";
 
 /** ENOENT means "not installed"; after any other failure the cluster orders a stop. */
