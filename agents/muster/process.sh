@@ -158,22 +158,29 @@ process_start() {
     fail $OCF_ERR_GENERIC "the program ended while it was starting: $OCF_RESKEY_command"
 }
 
-# wait_while CHECK: uses up at most $tenths tenths of a second.
+# Sets now, in milliseconds since boot. The 1 keeps the hundredths from being read as octal.
+read_clock() {
+    read -r now _ </proc/uptime
+    now=$((${now%.*} * 1000 + (1${now#*.} - 100) * 10))
+}
+
+# wait_while CHECK: until $deadline at most. By the clock, since a check is slow among many processes.
 wait_while() {
     while "$1"; do
-        [ "$tenths" -gt 0 ] || return 1
-        tenths=$((tenths - 1))
+        read_clock
+        [ "$now" -lt "$deadline" ] || return 1
         sleep 0.1
     done
 }
 
 process_stop() {
+    read_clock
+    # A quarter of the time allowed is kept for the kill.
+    deadline=$((now + ${OCF_RESKEY_CRM_meta_timeout:-20000} * 3 / 4))
     if anything_left; then
         signal=${OCF_RESKEY_stop_signal:-TERM}
         # Now, while they can be found by their parents.
         groups=$(other_groups)
-        # A quarter of the time allowed is kept for the kill.
-        tenths=$((${OCF_RESKEY_CRM_meta_timeout:-20000} * 3 / 400))
         kill -s "${signal#SIG}" -- "-$pid"
         # A database ends such children itself, in its own order.
         wait_while alive && signal_groups "${signal#SIG}"
@@ -182,7 +189,8 @@ process_stop() {
             anything_left && groups="$pid $groups"
             signal_groups KILL
         fi
-        tenths=50
+        read_clock
+        deadline=$((now + 5000))
         wait_while anything_in_groups || fail $OCF_ERR_GENERIC "process $pid does not die"
     fi
     rm -f "$pidfile"

@@ -317,6 +317,22 @@ describe("process", () => {
     expect(isHeld()).toBe(false);
   });
 
+  test("the kill comes in time where a look at all processes is slow", async () => {
+    const { hold, isHeld } = holder("crowded");
+    const parameters = { command: `sh -c '(trap "" TERM; ${hold}); true'` };
+    expect(await codes(name, ["start"], parameters)).toEqual([0]);
+    while (!isHeld()) await Bun.sleep(20);
+    const folder = mkdtempSync(join(root, "slow-"));
+    const slow = `#!/bin/sh\nsleep 0.5; exec ${Bun.which("grep")} "$@"\n`;
+    writeFileSync(join(folder, "grep"), slow, { mode: 0o755 });
+    const path = process.env["PATH"];
+    process.env["PATH"] = `${folder}:${path}`;
+    const stop = run(name, "stop", { ...parameters, CRM_meta_timeout: "5000" }, 15_000);
+    process.env["PATH"] = path;
+    expect(await stop).toMatchObject({ outcome: "exited", code: 0 });
+    expect(isHeld()).toBe(false);
+  }, 60_000);
+
   test("a probe does not call it stopped while its workers run on", async () => {
     const { hold, isHeld } = holder("probed");
     const parameters = { command: `sh -c '${hold}; true'` };
