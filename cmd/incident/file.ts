@@ -3,7 +3,7 @@ import { createReadStream, createWriteStream } from "node:fs";
 import { pipeline } from "node:stream/promises";
 import { constants, createZstdCompress, createZstdDecompress } from "node:zlib";
 import { z } from "zod";
-import type { NodeRecords, Saved } from "../../internal/timeline/mod.ts";
+import type { NodeRecords, Saved, Variants } from "../../internal/timeline/mod.ts";
 
 /** A node that did not answer. */
 export interface Missing {
@@ -34,15 +34,23 @@ export class IncidentError extends Error {
 const Time = z.number().min(0).max(1e14);
 const Offset = z.number().min(-86_400).max(86_400);
 const Lines = z.array(z.string());
+const Numbers = z.record(z.string(), z.int());
 const Document = z
-  .object({ file: z.string(), savedMs: Time, localOffset: Offset.exactOptional(), xml: z.string() })
-  .transform((saved) => compressed(saved, saved.xml));
+  .object({
+    file: z.string(),
+    savedMs: Time,
+    localOffset: Offset.exactOptional(),
+    variants: Numbers.exactOptional(),
+    xml: z.string(),
+  })
+  .transform((saved) => compressed(saved, saved.xml, saved.variants));
 
 export function partSchema(document: z.ZodType<Saved> = Document): z.ZodType<Part> {
   const zone = z.array(z.object({ sinceMs: Time, offset: Offset }));
   return z.object({
     node: z.string(),
     cib: z.string().nullable(),
+    cibVariants: Numbers.exactOptional(),
     history: z.array(document),
     inputs: z.array(document),
     log: Lines,
@@ -53,9 +61,13 @@ export function partSchema(document: z.ZodType<Saved> = Document): z.ZodType<Par
 }
 
 /** A document that waits for its turn at a small part of its size. */
-export function compressed({ file, savedMs, localOffset = 0 }: Saved, xml: string): Saved {
+export function compressed(
+  { file, savedMs, localOffset = 0 }: Saved,
+  xml: string,
+  variants?: Variants,
+): Saved {
   return unpacking(
-    { file, savedMs, localOffset },
+    { file, savedMs, localOffset, ...(variants && { variants }) },
     Uint8Array.from(Bun.zstdCompressSync(xml, { level: 1 })),
   );
 }

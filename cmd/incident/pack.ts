@@ -1,12 +1,16 @@
-import type { Saved } from "../../internal/timeline/mod.ts";
+import type { Saved, Variants } from "../../internal/timeline/mod.ts";
 import { agentCatalog } from "../pcs/agents.ts";
 import { compressed, type Part } from "./file.ts";
 import { Secrets } from "./secrets.ts";
+import { VariantCounter } from "./variants.ts";
 
 interface Room {
   files: number;
   bytes: number;
 }
+
+/** Null: the document cannot be read. */
+type Clean = (saved: Omit<Saved, "file">) => Promise<{ xml: string; variants: Variants } | null>;
 
 /** An incident is about the last hours, and is saved on a node that has other things to do. */
 const ROOM: Record<"inputs" | "history", Room> = {
@@ -24,13 +28,15 @@ async function describe(agent: string): Promise<string | null> {
 /** A part as it may be handed on: without secrets, and the newest documents that there is room for. */
 export async function packPart(raw: Part, room: typeof ROOM = ROOM): Promise<Part> {
   const secrets = new Secrets(describe);
-  const cib = await clean(secrets, { xml: raw.cib ?? "", savedMs: Date.now() });
-  const inputs = await newest(secrets, raw.inputs, room.inputs, "scheduler inputs");
-  const history = await newest(secrets, raw.history, room.history, "configurations");
+  const clean = cleaner(secrets);
+  const cib = await clean({ xml: raw.cib ?? "", savedMs: Date.now() });
+  const inputs = await newest(clean, raw.inputs, room.inputs, "scheduler inputs");
+  const history = await newest(clean, raw.history, room.history, "configurations");
   const log = raw.log.map((line) => secrets.line(line));
   return {
     ...raw,
-    cib,
+    cib: cib?.xml ?? null,
+    cibVariants: cib?.variants ?? {},
     history: history.kept,
     inputs: inputs.kept,
     log,
@@ -39,16 +45,23 @@ export async function packPart(raw: Part, room: typeof ROOM = ROOM): Promise<Par
   };
 }
 
-async function clean(secrets: Secrets, saved: Omit<Saved, "file">): Promise<string | null> {
-  try {
-    return await secrets.cib(saved.xml, saved.savedMs, saved.localOffset);
-  } catch {
-    return null;
-  }
+function cleaner(secrets: Secrets): Clean {
+  const counter = new VariantCounter();
+  return async (saved) => {
+    let variants: Variants = {};
+    try {
+      const xml = await secrets.cib(saved.xml, saved.savedMs, saved.localOffset, (...both) => {
+        variants = counter.of(...both);
+      });
+      return xml === null ? null : { xml, variants };
+    } catch {
+      return null;
+    }
+  };
 }
 
 async function newest(
-  secrets: Secrets,
+  clean: Clean,
   all: Saved[],
   room: Room,
   what: string,
@@ -56,13 +69,14 @@ async function newest(
   const [older, kept, leftOut]: [Saved[], Saved[], string[]] = [[...all], [], []];
   for (let bytes = 0; older.length > 0 && kept.length < room.files && bytes < room.bytes; ) {
     const saved = older.pop()!;
-    const xml = await clean(secrets, saved);
-    if (xml === null) {
+    const cleaned = await clean(saved);
+    if (cleaned === null) {
       leftOut.push(`${saved.file}, which cannot be read`);
       continue;
     }
+    const { xml, variants } = cleaned;
     bytes += xml.length;
-    kept.unshift(compressed(saved, xml));
+    kept.unshift(compressed(saved, xml, variants));
     if (xml.length > LARGE_BYTES) Bun.gc(true);
   }
   if (older.length > 0) leftOut.push(`${older.length} older ${what}, up to ${older.at(-1)!.file}`);

@@ -1,5 +1,5 @@
 /** Secrets within free text: command lines, addresses, lines of a log. */
-export const HIDDEN = "**removed**";
+import { HIDDEN } from "../../internal/timeline/mod.ts";
 
 /** Part of a name that says its value is a password or the like. */
 const WORD =

@@ -1,9 +1,10 @@
 import { isTrue } from "../../internal/base/mod.ts";
 import { upgradeCib } from "../../internal/cib/mod.ts";
 import { carryDigests } from "../../internal/scheduler/mod.ts";
+import { HIDDEN } from "../../internal/timeline/mod.ts";
 import { Comment, type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { withoutArguments } from "./secret-arguments.ts";
-import { HIDDEN, lineWithoutSecrets, PASSWORD_NAME } from "./secret-text.ts";
+import { lineWithoutSecrets, PASSWORD_NAME } from "./secret-text.ts";
 
 /** Secret as the name of a parameter, but too common to be looked for in free text. */
 const KEY_NAME = /key$|^(pin|pw)$|_kg$/i;
@@ -47,8 +48,14 @@ export class Secrets {
    * A CIB without secrets; null when it cannot be read, and so cannot be cleaned. Digests that were
    * made with a secret are made anew without it, so that a replay finds definitions unchanged (and
    * nobody can guess at the secret). `nowMs`: when it was saved, for rules that look at the time.
+   * `compare` is shown both documents, if anything was removed.
    */
-  async cib(xml: string, nowMs: number, localOffset = 0): Promise<string | null> {
+  async cib(
+    xml: string,
+    nowMs: number,
+    localOffset = 0,
+    compare?: (original: Element, hidden: Element) => void,
+  ): Promise<string | null> {
     const parsed = parseXml(xml);
     if (!parsed.ok) return null;
     const upgraded = upgradeCib(parsed.value);
@@ -63,6 +70,7 @@ export class Secrets {
       ),
     ).length;
     if (upgraded.ok && changed + repeated > 0) carryDigests(original, hidden, nowMs, localOffset);
+    if (changed + repeated > 0) compare?.(original, hidden);
     return printXml(hidden);
   }
 

@@ -2,8 +2,8 @@
 import { type Element, parseXml } from "../xml/mod.ts";
 import { byTime } from "./log-lines.ts";
 import type { MergedLog } from "./one-clock.ts";
-import { type Edit, editsBetween, type Settings, settingsOf } from "./settings.ts";
-import type { NodeRecords, Saved } from "./types.ts";
+import { type Edit, editsBetween, hasSecrets, type Settings, settingsOf } from "./settings.ts";
+import type { NodeRecords, Saved, Variants } from "./types.ts";
 import { someOf } from "./words.ts";
 
 export interface Change {
@@ -35,6 +35,8 @@ export interface ConfigurationHistory {
 
 interface Version extends Omit<Change, "edits"> {
   copies: Saved[];
+  /** By the node that numbered them. */
+  variants: Map<string, Variants>;
 }
 
 const LOGGED = /^Configuration (\d+\.\d+)\.\d+ by (.*)$/;
@@ -48,19 +50,25 @@ export function historyOf(
   const changes: Change[] = [];
   const places = new Map<string, Place>();
   let settings: Settings | null = null;
+  let earlier: Version["variants"] = new Map();
   /** Who made versions that were not kept: their edits show in the next that was. */
   const authors = new Set<string>();
-  for (const { copies, ...version } of versionsOf(parts, log, nowMs)) {
+  for (const { copies, variants, ...version } of versionsOf(parts, log, nowMs)) {
     const cib = firstReadable(copies);
     authors.add(version.who);
     if (cib === null || settings === null) changes.push({ ...version, edits: [] });
     if (cib === null) continue;
     const next = settingsOf(cib);
-    const edits = settings === null ? [] : editsBetween(settings, next);
-    if (edits.length > 0) changes.push({ ...version, who: [...authors].join(" or "), edits });
+    const witness = variants.keys().find((node) => earlier.has(node));
+    const changedUnseen = (key: string): boolean =>
+      witness !== undefined && earlier.get(witness)![key] !== variants.get(witness)![key];
+    const edits = settings === null ? [] : editsBetween(settings, next, changedUnseen);
+    const mayHideEdits = settings !== null && witness === undefined && hasSecrets(next);
+    if (edits.length > 0 || mayHideEdits)
+      changes.push({ ...version, who: [...authors].join(" or "), edits });
     for (const primitive of cib.descendants("primitive"))
       places.set(primitive.id, placeOf(primitive, places.get(primitive.id)));
-    settings = next;
+    [settings, earlier] = [next, variants];
     authors.clear();
   }
   return {
@@ -80,16 +88,28 @@ function versionsOf(parts: NodeRecords[], log: MergedLog, nowMs: number): Versio
   const restores = restoresOf(log);
   const keyOf = (number: string, atMs: number): string =>
     `${restores.filter((ms) => ms <= atMs).length}.${number}`;
-  for (const { node, cib, history, inputs, clock } of parts) {
-    const present = { file: "cib.xml", savedMs: clock?.nowMs ?? nowMs, xml: cib ?? "" };
+  for (const { node, cib, cibVariants, history, inputs, clock } of parts) {
+    const present: Saved = {
+      file: "cib.xml",
+      savedMs: clock?.nowMs ?? nowMs,
+      xml: cib ?? "",
+      ...(cibVariants && { variants: cibVariants }),
+    };
     for (const saved of [...history, present, ...inputs]) {
       const head = headOf(saved);
       if (head === null) continue;
       const atMs = log.commonTime(node, Math.floor(saved.savedMs));
       const key = keyOf(head.number, atMs);
-      const version = versions.get(key) ?? { atMs, node, who: head.who, copies: [] };
+      const version: Version = versions.get(key) ?? {
+        atMs,
+        node,
+        who: head.who,
+        copies: [],
+        variants: new Map(),
+      };
       version.atMs = Math.min(version.atMs, atMs);
       version.copies.push(saved);
+      if (saved.variants !== undefined) version.variants.set(node, saved.variants);
       versions.set(key, version);
     }
   }
@@ -104,7 +124,7 @@ function versionsOf(parts: NodeRecords[], log: MergedLog, nowMs: number): Versio
     const [, number, who = ""] = LOGGED.exec(text) ?? [];
     if (number === undefined) continue;
     const key = keyOf(number, atMs);
-    versions.set(key, { atMs, node, who, copies: versions.get(key)?.copies ?? [] });
+    versions.set(key, { copies: [], variants: new Map(), ...versions.get(key), atMs, node, who });
   }
   return [...versions.keys()].sort(byNumber).map((key) => versions.get(key)!);
 }

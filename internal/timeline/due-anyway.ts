@@ -1,6 +1,8 @@
 /** Any change makes the scheduler run. Whether it had a part in the decision shows only without it. */
+import { resourceParameters, type WorkingSet } from "../scheduler/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { cibOf, type Decision, disturbancesOf, scheduleAt } from "./decisions.ts";
+import { HIDDEN } from "./settings.ts";
 import { idOf } from "./snapshot.ts";
 import type { Saved } from "./types.ts";
 
@@ -10,9 +12,10 @@ export type Due = "time" | "state";
 /** The resources that `decision` would disturb alike with the configuration of the one before. */
 export function dueAnyway(before: Decision, decision: Decision): Map<string, Due> {
   const { input, byFirstRelease } = decision;
-  const fates = (cib: Element, at: Saved): Map<string, string> => {
-    const all = disturbancesOf(scheduleAt(cib.clone(), at, byFirstRelease).working);
-    const byId = Map.groupBy(all, ({ resource }) => idOf(resource));
+  const run = (cib: Element, at: Saved): WorkingSet =>
+    scheduleAt(cib.clone(), at, byFirstRelease).working;
+  const fates = (working: WorkingSet): Map<string, string> => {
+    const byId = Map.groupBy(disturbancesOf(working), ({ resource }) => idOf(resource));
     // A copy, since a name that was cut from the document would keep all of it in memory.
     return structuredClone(
       new Map(
@@ -28,14 +31,28 @@ export function dueAnyway(before: Decision, decision: Decision): Map<string, Due
   };
   try {
     const cib = cibOf(input);
-    const decided = fates(cib, input);
+    const decided = fates(run(cib, input));
     cib.first("configuration")!.replaceWith(cibOf(before.input).first("configuration")!.clone());
-    const unchanged = fates(cib, input);
+    const without = run(cib, input);
+    if (redefinesHidden(without)) return new Map();
+    const unchanged = fates(without);
     const due = [...decided.keys()].filter((id) => unchanged.get(id) === decided.get(id));
-    const earlier = due.length === 0 ? unchanged : fates(cib, before.input);
+    const earlier = due.length === 0 ? unchanged : fates(run(cib, before.input));
     return new Map(due.map((id) => [id, earlier.has(id) ? "state" : "time"]));
   } catch {
     // A status need not fit an older configuration; then nothing is ruled out.
     return new Map();
   }
+}
+
+/** A digest that was made with a secret fits no definition without it, so that proves no change. */
+function redefinesHidden(working: WorkingSet): boolean {
+  return working.actions.some(
+    ({ reason, resource, node }) =>
+      reason?.kind === "definition-changed" &&
+      resource !== null &&
+      resourceParameters(working, resource, node)
+        .values()
+        .some((value) => value.includes(HIDDEN)),
+  );
 }

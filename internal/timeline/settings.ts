@@ -21,6 +21,9 @@ export interface Edit {
   setting: Setting | null;
 }
 
+/** Stands in the place of a secret. */
+export const HIDDEN = "**removed**";
+
 const RESOURCES = new Set(["primitive", "group", "clone", "master", "bundle", "template"]);
 const CLEANUP_MARK = "property last-lrm-refresh";
 const SETS = /_(attributes|set)$|^(utilization|operations)$/;
@@ -85,11 +88,22 @@ function constraint(element: Element): Setting {
   };
 }
 
-export function editsBetween(before: Settings, after: Settings): Edit[] {
+export function hasSecrets(settings: Settings): boolean {
+  return settings.values().some(({ value }) => value.includes(HIDDEN));
+}
+
+/** `changedUnseen`: whether a setting differs in what was removed from it. */
+export function editsBetween(
+  before: Settings,
+  after: Settings,
+  changedUnseen: (key: string) => boolean,
+): Edit[] {
   const edits: Edit[] = [];
   for (const [key, setting] of after) {
     const { name, value } = setting;
     const old = before.get(key)?.value;
+    if (old === value && changedUnseen(key))
+      edits.push({ text: `changed ${name} (secret, not shown)`, setting });
     if (old === value) continue;
     const added = key.startsWith("nvpair ")
       ? `set ${name} to ${value}`

@@ -55,12 +55,20 @@ export interface Absence {
   neverRan?: true;
 }
 
+/**
+ * Which value stood behind a removed one, by setting; 0 is left out. The numbers hold among the
+ * documents of one node.
+ */
+export type Variants = Record<string, number>;
+
 /** A CIB of some time. */
 export interface Saved {
   file: string;
   savedMs: number;
   /** Seconds east of UTC on its node then, for rules. Absent in older files, whose rules went by UTC. */
   localOffset?: number;
+  /** Not in older files. */
+  variants?: Variants;
   readonly xml: string;
 }
 
@@ -76,6 +84,8 @@ export interface NodeRecords {
   /** The configuration now, and the numbered backups, oldest first. XML. */
   cib: string | null;
   history: Saved[];
+  /** Those of `cib`. */
+  cibVariants?: Variants;
   /** What the scheduler was asked, oldest first; only on nodes that were DC. */
   inputs: Saved[];
   /** Lines of the engine's log, then of the ring's, each oldest first. */
