@@ -14,7 +14,8 @@ export function doubleRuns({ resources }: WorkingSet): DoubleRun[] {
 
 function doubleRunsIn(resource: Resource): DoubleRun[] {
   if (!resource.isPrimitive) return resource.children.flatMap(doubleRunsIn);
-  if (!resource.foundTwice || resource.failed) return [];
+  // What was deleted may have been a clone.
+  if (!resource.foundTwice || resource.failed || resource.orphan) return [];
   const seen = resource.activeOn.filter(({ online, unclean }) => online && !unclean);
   return seen.length > 1 ? [{ resource, nodes: seen.map(({ name }) => name).sort() }] : [];
 }

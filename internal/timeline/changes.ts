@@ -24,6 +24,10 @@ export interface Place {
   isCloned: boolean;
   /** In any version at hand. */
   wasCloned: boolean;
+  /** How many instances may be promoted, as it is written. */
+  promotedMax: string | null;
+  /** When it stopped being a clone, or (`promoted`) that number was changed. */
+  newLimits: { atMs: number; promoted: boolean }[];
 }
 
 export interface ConfigurationHistory {
@@ -67,7 +71,7 @@ export function historyOf(
     if (edits.length > 0 || mayHideEdits)
       changes.push({ ...version, who: [...authors].join(" or "), edits });
     for (const primitive of cib.descendants("primitive"))
-      places.set(primitive.id, placeOf(primitive, places.get(primitive.id)));
+      places.set(primitive.id, placeOf(primitive, places.get(primitive.id), version.atMs));
     [settings, earlier] = [next, variants];
     authors.clear();
   }
@@ -166,16 +170,33 @@ function firstReadable(copies: Saved[]): Element | null {
   return null;
 }
 
-function placeOf(primitive: Element, earlier: Place | undefined): Place {
+function placeOf(primitive: Element, earlier: Place | undefined, atMs: number): Place {
   const holders = ["group", "clone", "master", "bundle"].flatMap(
     (name) => primitive.ancestor(name)?.id ?? [],
   );
   const isCloned = holders.some((id) => id !== primitive.ancestor("group")?.id);
+  const promotedMax = isCloned ? promotedMaxOf(primitive) : null;
+  const newLimits = earlier?.newLimits ?? [];
+  if (earlier?.isCloned && (!isCloned || earlier.promotedMax !== promotedMax))
+    newLimits.push({ atMs, promoted: isCloned });
   return {
+    promotedMax,
+    newLimits,
     group: primitive.ancestor("group")?.id ?? null,
     ids: [primitive.id, ...holders],
     isFenceDevice: primitive.get("class") === "stonith",
     isCloned,
     wasCloned: isCloned || earlier?.wasCloned === true,
   };
+}
+
+function promotedMaxOf(primitive: Element): string | null {
+  const holder =
+    primitive.ancestor("clone") ?? primitive.ancestor("master") ?? primitive.ancestor("bundle");
+  for (const element of holder?.walk() ?? []) {
+    const isPair = /^(promoted|master)-max$/.test(element.get("name") ?? "");
+    const value = element.get(isPair ? "value" : "promoted-max");
+    if (value !== null) return value;
+  }
+  return null;
 }

@@ -40,7 +40,8 @@ export function twiceRemarks(facts: Facts, sinceMs: number): string[] {
 }
 
 /** When the scheduler first saw each such state. */
-function decidedTwice({ decisions }: Facts): Doubling[] {
+function decidedTwice(facts: Facts): Doubling[] {
+  const { decisions } = facts;
   const found = ({ atMs, twice, snapshot, disturbed }: Decision): Doubling[] =>
     [...twice, ...snapshot.overPromoted].map((each) => ({
       ...each,
@@ -49,10 +50,27 @@ function decidedTwice({ decisions }: Facts): Doubling[] {
     }));
   return decisions.flatMap((decision, i) => {
     const known = decisions.slice(Math.max(0, i - 1), i).flatMap(found);
-    return found(decision).filter(({ resource }) =>
-      known.every((each) => each.resource !== resource),
-    );
+    return found(decision)
+      .filter(({ resource }) => known.every((each) => each.resource !== resource))
+      .filter((each) => !wasAllowed(each, decisions[i - 1]?.atMs ?? -Infinity, facts));
   });
+}
+
+/** Its instances are older than a limit that was set since the decision before. */
+function wasAllowed({ atMs, resource }: Doubling, beforeMs: number, facts: Facts): boolean {
+  const [id = "", role] = resource.split(" ");
+  const promoted = role !== undefined;
+  const limit = facts.places
+    .get(id)
+    ?.newLimits.findLast((each) => each.promoted === promoted && each.atMs <= atMs);
+  if (limit === undefined || limit.atMs <= beforeMs) return false;
+  return !facts.operations.some(
+    (each) =>
+      each.resource === id &&
+      each.task === (promoted ? "promote" : "start") &&
+      each.atMs > limit.atMs &&
+      each.atMs < atMs,
+  );
 }
 
 /** Where the DC's input is not at hand, the stops that end such a state tell of it. */
@@ -60,16 +78,22 @@ function* stoppedTwice({ operations, places, decisions }: Facts): Iterable<Doubl
   const stops = new Map<string, Operation>();
   /** After a failure or half a migration, the cluster stops it wherever it may be. */
   const unsure = new Set<string>();
+  /** A migration ends with a stop on its source, where nothing runs any more. */
+  const sources = new Set<string>();
   for (const operation of operations) {
     const { atMs, resource, node, task, phase } = operation;
     const place = places.get(resource);
     if (place?.wasCloned !== false) continue;
     if (phase === "failed" || task === "migrate_to") unsure.add(resource);
+    const here = `${resource} ${node}`;
+    if (task === "migrate_to") sources.add(here);
+    if (task === "stop" && phase === "ended") sources.delete(here);
     if (task === "start" || task === "migrate_from") {
+      sources.delete(here);
       stops.delete(resource);
       if (phase === "ended") unsure.delete(resource);
     }
-    if (task !== "stop" || phase !== "began" || unsure.has(resource)) continue;
+    if (task !== "stop" || phase !== "began" || unsure.has(resource) || sources.has(here)) continue;
     const other = stops.get(resource);
     stops.set(resource, operation);
     if (other === undefined || other.node === node || atMs - other.atMs > SAME_DECISION_MS)

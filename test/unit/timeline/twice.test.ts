@@ -101,3 +101,56 @@ test("a second promotion is the cause of the demotion that ends it", () => {
   const told = timeline({ ...records("node1", [begun, ...demoted]), inputs: inputsOf(paper) });
   expect(told.outages[0]?.cause).toEndWith("db (promoted) ran on node1 and node3 at once");
 });
+
+test.each<[string, Said[], number]>([
+  ["one on the target", [operation(6, "db_stop_0", "node3", "began")], 0],
+  ["a split", ["node3", "node1"].map((node) => operation(30, "db_stop_0", node, "began")), 1],
+])("the stop that ends a migration, and then %s", (_, after, times) => {
+  const said = [
+    begun,
+    operation(5, "db_migrate_to_0", "node1"),
+    operation(5.1, "db_migrate_from_0", "node3"),
+    operation(5.2, "db_stop_0", "node1", "began"),
+    operation(5.3, "db_stop_0", "node1"),
+    ...after,
+  ];
+  const cib = printXml(paperCluster({ resources: service("db") }));
+  const { remarks } = timeline({ ...records("node1", said), cib });
+  expect(remarks.filter((text) => text.includes("at once"))).toHaveLength(times);
+});
+
+const CLONE = /<clone .*<\/clone>/s;
+const TWO_PROMOTED: Paper = {
+  resources: `<clone id="k">${meta("promotable=true promoted-max=2")}${service("db")}</clone>`,
+  event: (copy) => {
+    for (const node of ["node1", "node3"]) copy.setAttribute(node, "master-db", "10");
+    copy.settle();
+  },
+};
+
+/** The remarks when the DC decides on `paper` at the 10th second, and after `edit` at the 30th. */
+function afterEdit(paper: Paper, edit: (xml: string) => string, since: Said[] = []): string[] {
+  const cib = paperCluster(paper);
+  const texts = [printXml(cib.set("epoch", "1")), edit(printXml(cib.set("epoch", "2")))];
+  const inputs = texts.map((xml, i) => ({
+    file: `pe-input-${i}.zst`,
+    savedMs: BEGIN_MS + 10_000 + i * 20_000,
+    xml,
+  }));
+  const said: Said[] = [[20, "Configuration 0.2.0 by root on node1"], ...since];
+  return timeline({ ...records("node1", said), inputs }).remarks;
+}
+
+test.each<[string, Paper, string | RegExp, string]>([
+  ["uncloned", TWO_PROMOTED, CLONE, service("db")],
+  ["deleted", TWO_PROMOTED, CLONE, ""],
+  ["given fewer promotions", TWO_PROMOTED, '"promoted-max" value="2"', '"promoted-max" value="1"'],
+])("a clone that is %s ran as it was meant to", (_, paper, from, to) => {
+  expect(afterEdit(paper, (xml) => xml.replace(from, to))).toEqual([]);
+});
+
+test("what was started after it was uncloned did run twice", () => {
+  const uncloned = (xml: string): string => xml.replace(CLONE, service("db"));
+  const remarks = afterEdit(TWO_PROMOTED, uncloned, [operation(25, "db_start_0", "node1")]);
+  expect(remarks.join()).toContain("db ran on node1 and node2 and node3 at once");
+});
