@@ -8,7 +8,7 @@ export { ClusterCopy } from "./forecast/cluster-copy.ts";
 export { membersCanFence, reachWarnings } from "./forecast/fencing.ts";
 export { forecastOf } from "./forecast/forecast.ts";
 export { transientPair } from "./forecast/node-states.ts";
-export { placementOf, primitivesOf } from "./forecast/placement.ts";
+export { placementOf, primitivesNamed, primitivesOf } from "./forecast/placement.ts";
 export type { MissingQuorum } from "./forecast/quorum.ts";
 export { type Supposition, suppose } from "./forecast/suppose.ts";
 export { forecastParagraphs, paragraph } from "./forecast/text.ts";

@@ -46,7 +46,11 @@ export function snapshotOf(cib: Element, working: WorkingSet): Snapshot {
       resource && key.endsWith("_monitor_0") ? idOf(resource) : [],
     ),
   );
-  const stopped = primitives.map(idOf).filter((id) => !running.has(id) && !unprobed.has(id));
+  // No DC probes for what was deleted.
+  const stopped = primitives
+    .filter(({ orphan }) => !orphan)
+    .map(idOf)
+    .filter((id) => !running.has(id) && !unprobed.has(id));
   return {
     active,
     online: online.map(({ name }) => name),

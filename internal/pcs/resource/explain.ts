@@ -1,7 +1,12 @@
 import { withoutInstance } from "../../base/mod.ts";
 import { upgradeCib } from "../../cib/mod.ts";
 import { schedule } from "../../scheduler/mod.ts";
-import { explainResource, explanationText, fromPartialView } from "../../status/mod.ts";
+import {
+  explainResource,
+  explanationText,
+  fromPartialView,
+  primitivesNamed,
+} from "../../status/mod.ts";
 import { findElement, RESOURCE_TAGS } from "../cib/find.ts";
 import { resourcesOf } from "../cib/sections.ts";
 import { isOnCluster } from "../dry-run/trial.ts";
@@ -27,15 +32,18 @@ export async function explainVerb(
   if (id === undefined || more.length > 0) throw new CommandLineError();
   const node = options.value("--node") ?? word;
   const cib = await context.cib();
-  // An instance of a clone (ID:NUMBER) stands in the configuration by its plain id.
-  const found = findElement(resourcesOf(cib), RESOURCE_TAGS, withoutInstance(id));
-  if (found.element === null) throw new LibraryError(found.reports);
   const upgraded = upgradeCib(cib);
   const { working } = schedule(upgraded.ok ? upgraded.value : cib, {
     ...localNow(context.env),
     explain: true,
     forController: true,
   });
+  // An instance of a clone (ID:NUMBER) stands in the configuration by its plain id.
+  const found = findElement(resourcesOf(cib), RESOURCE_TAGS, withoutInstance(id));
+  const isActiveOrphan = primitivesNamed(working, id).some(
+    ({ orphan, activeOn }) => orphan && activeOn.length > 0,
+  );
+  if (found.element === null && !isActiveOrphan) throw new LibraryError(found.reports);
   const only = node === null ? null : working.nodesByName.get(node)?.name;
   if (only === undefined) {
     throw new CommandLineError(`Node '${node}' does not appear to exist in configuration`);

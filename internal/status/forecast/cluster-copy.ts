@@ -20,6 +20,7 @@ import {
   isFoundAgain,
   lastFailure,
   recordDeath,
+  recordOwnProbe,
   recordUnreachable,
 } from "./monitors.ts";
 import {
@@ -183,11 +184,15 @@ export class ClusterCopy {
       }
       const running = active.find((each) => each.nameInHistory === history.id);
       if (running !== undefined && isFoundAgain(running, history)) {
-        this.#unrecorded.set(`${history.id} ${node}`, healthyCode(running));
         if (running.failed)
           this.unknowns.add(
             `Whether ${history.id} still runs on ${node} after its failure: it is taken to. If not, other steps follow.`,
           );
+        if (running.orphan) {
+          recordOwnProbe(this.#writer(), history, node, running);
+          continue;
+        }
+        this.#unrecorded.set(`${history.id} ${node}`, healthyCode(running));
       }
       history.remove();
     }

@@ -45,6 +45,18 @@ export function recordDeath(writer: StatusWriter, state: Element, resource: Reso
   return true;
 }
 
+/** No DC looks for a deleted resource: its node does, and begins a new history with what it finds. */
+export function recordOwnProbe(
+  writer: StatusWriter,
+  history: Element,
+  node: string,
+  orphan: Resource,
+): void {
+  for (const operation of history.elements()) operation.remove();
+  const result = { rc: healthyCode(orphan), targetRc: Ocf.notRunning, exitReason: "" };
+  writer.addResult(history, node, { task: "monitor", intervalMs: 0, ...result, parameters: null });
+}
+
 /** Every member tries in vain to connect to a remote node that is off. */
 export function recordUnreachable(writer: StatusWriter, cib: Element, remote: string): void {
   const start = { resource: remote, task: "start", intervalMs: 0 };

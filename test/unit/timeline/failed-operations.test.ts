@@ -66,3 +66,17 @@ test("a clone is not missed for one instance, its promoted role is", () => {
   const promotion = [operation(10, "db_promote_0", "node1", FAILED)];
   expect(absences(timeline({ ...part(promotion), inputs }))).toEqual(["db (promoted) 10-"]);
 });
+
+test("a deleted resource whose history was cleaned up is not known to be stopped", () => {
+  const orphaned = paperCluster({ resources: service("db") });
+  orphaned.byId("db", "primitive")!.remove();
+  orphaned.descendants("lrm_resource")[0]!.remove();
+  const inputs = [{ file: "pe-input-1.zst", savedMs: BEGIN_MS + 49_900, xml: printXml(orphaned) }];
+  const said = [
+    ...started,
+    ...stopFails,
+    operation(50, "db_monitor_0", "node1"),
+    operation(51, "db_stop_0", "node1"),
+  ];
+  expect(absences(timeline({ ...records("node1", said), inputs }))).toEqual(["db 51-"]);
+});
