@@ -24,6 +24,7 @@ export interface Cause {
 /** How far a cause is looked for where the decisions do not tell what was new. */
 const LOOK_BACK_MS = 60_000;
 const ASK_ALL = "the DC of that time knows the cause: 'muster incident save' asks all nodes";
+const ELECTED = /^Designated Controller is (?!nobody)(\S+)/;
 const BY_TIME = "a rule's time came, or a timeout ran out";
 const BY_STATE = "it was due already, by the state of the cluster; a change only set it off";
 
@@ -77,7 +78,7 @@ export class Causes {
     if (certain !== undefined) return certain;
     const last = since(untilMs - LOOK_BACK_MS).at(-1);
     // Without the decision, or with nothing new in it, only the order of events is known.
-    const remedy = decidedMs === undefined && this.#facts.witnesses === 1 ? [ASK_ALL] : [];
+    const remedy = decidedMs === undefined ? this.#whomToAsk(untilMs) : [];
     if (last !== undefined)
       return { ...last, text: `probably this: ${last.text}`, remedy: [...last.remedy, ...remedy] };
     if (all(settledMs).some(isCleared))
@@ -87,6 +88,15 @@ export class Causes {
         ? "the cluster stopped it; the decision is not among these files"
         : `nothing was changed and nothing failed: ${BY_TIME}`;
     return { atMs: untilMs, text, remedy, isFault: false };
+  }
+
+  #whomToAsk(untilMs: number): string[] {
+    const { lines, witnesses } = this.#facts;
+    if (witnesses === 1) return [ASK_ALL];
+    const elected = lines.findLast(({ atMs, text }) => atMs <= untilMs && ELECTED.test(text));
+    const dc = ELECTED.exec(elected?.text ?? "")?.[1];
+    if (dc === undefined || lines.some(({ node }) => node === dc)) return [];
+    return [`${dc} was the DC and knows the cause: 'muster incident save' again when it answers`];
   }
 
   #dueAnyway({ resource }: Gap, before?: Decision, decision?: Decision): Due | undefined {

@@ -147,6 +147,8 @@ class Tracker {
     // All probes come before a start.
     if (task === "start") this.#dropUnconfirmed(resource);
     if (task === "start" && phase === "began") this.#dropUnseen(operation);
+    // What is started is not promoted, whether or not a log tells how that ended.
+    if (task === "start" && phase !== "failed") this.#service(resource, true).nodes.delete(node);
     for (const promoted of [false, true])
       this.#weighDoubt(this.#service(resource, promoted), operation);
     if (GOING_DOWN.has(task) || phase === "failed") {
