@@ -61,12 +61,26 @@ function newsOf(decisions: Decision[], losses: Loss[]): Facts["news"] {
         loss.silentMs <= atMs &&
         atMs < (loss.backMs ?? Infinity),
     );
-  const valid = decisions.filter((decision) => !ofLoser(decision));
+  const valid = decisions.filter((decision, i) => !ofLoser(decision) && !isAside(decisions, i));
   return valid
     .slice(1)
     .flatMap(({ atMs, node, snapshot }, i) =>
       newsBetween(valid[i]!.snapshot, snapshot).map((text) => ({ atMs, node, text })),
     );
+}
+
+/** Made without quorum by a node that the cluster was doing without, and that met it again later. */
+function isAside(decisions: Decision[], index: number): boolean {
+  const { node, snapshot } = decisions[index]!;
+  if (snapshot.quorate) return false;
+  const last = decisions.findLast((each, i) => i < index && each.snapshot.quorate);
+  if (
+    last === undefined ||
+    last.snapshot.online.includes(node) ||
+    snapshot.online.includes(last.node)
+  )
+    return false;
+  return decisions.some((each, i) => i > index && each.snapshot.online.includes(last.node));
 }
 
 const QUARTER_HOUR_S = 900;

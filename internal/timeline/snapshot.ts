@@ -15,6 +15,7 @@ export interface Snapshot {
   active: (Instance & { healthy: boolean })[];
   /** Nodes that are online, and clean. */
   online: string[];
+  quorate: boolean;
   /** Resources that are known to be stopped on all of those. */
   stopped: string[];
   /** What is promoted on more nodes than it may be, as `db (promoted)`. */
@@ -54,6 +55,7 @@ export function snapshotOf(cib: Element, working: WorkingSet): Snapshot {
   return {
     active,
     online: online.map(({ name }) => name),
+    quorate: working.haveQuorum,
     stopped,
     overPromoted: overPromotedOf(primitives, online),
     guests: guestsOf(working),

@@ -59,6 +59,7 @@ test("the attributes that a dead guest loses are no cleanup", () => {
     active: [],
     online: [],
     stopped: [],
+    quorate: true,
     overPromoted: [],
     guests,
     conditions: new Map(),
