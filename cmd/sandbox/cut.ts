@@ -1,12 +1,14 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { nodeRoot, type Sandbox, type SandboxNode } from "./layout.ts";
+import { nodeRoot, type Sandbox, SandboxError, type SandboxNode } from "./layout.ts";
 
 /**
  * Cuts the network between two nodes: each drops what comes from and goes to the other's address
  * (`run/muster/cut`, read by the ring). Both ends are told, as with a pulled cable.
  */
 export function cut(sandbox: Sandbox, node: SandboxNode, from: SandboxNode[]): void {
+  if (from.every(({ name }) => name === node.name))
+    throw new SandboxError(`${node.name} can only be cut off from another node`);
   for (const other of from) {
     if (other.name === node.name) continue;
     add(sandbox, node, other.address);

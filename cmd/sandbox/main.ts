@@ -34,7 +34,8 @@ const USAGE = `muster sandbox: a whole cluster on this machine, without root
 
 Usage: muster sandbox COMMAND
 
-  up [--nodes N] [--net 1-254] [--port PORT] make a cluster of N nodes (3) and start it, or start it again
+  up [--nodes N] [--net 1-254] [--port PORT] make a cluster of N nodes (3) and start it, or start it again;
+                                             PORT is the UDP port between the nodes (5405)
   exec NODE -- COMMAND...                    run a command on a node: exec node1 -- pcs status
   status                                     the nodes, their processes and cuts
   page                                       print a new one-time link to the cluster's page

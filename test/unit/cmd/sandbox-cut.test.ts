@@ -19,3 +19,8 @@ test("a pulled cable stays out when the node boots", () => {
   bootNode(sandbox, node);
   expect(cutAddresses(sandbox, node)).toEqual(["127.48.0.12"]);
 }, 30_000);
+
+test("a node cannot be cut off from itself alone", () => {
+  const sandbox = planSandbox(dir, 2, 48, 5405);
+  expect(() => cut(sandbox, sandbox.nodes[0]!, [sandbox.nodes[0]!])).toThrow("another node");
+});
