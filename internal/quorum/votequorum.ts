@@ -49,6 +49,8 @@ export class VoteQuorum implements SyncService {
   #lastManDue = Infinity;
   /** The same for the time in which the votes of a reload come in. */
   #reloadDue = Infinity;
+  /** The expected votes that a member announced at a reload, unless they were lowered since. */
+  #announced = 0;
   /** Monotonic milliseconds, set by the caller before each call. */
   now = 0;
   /** The highest expected votes since a user last set them: what a restart must not forget. */
@@ -308,6 +310,8 @@ export class VoteQuorum implements SyncService {
 
   #takeReconfigure(change: { nodeId: number; value: number; param: number }): void {
     if (change.param === ReconfigureParam.expectedVotes) {
+      const reloading = this.#reloadDue !== Infinity;
+      this.#announced = reloading ? change.value : Math.min(this.#announced, change.value);
       this.#barrier = change.value;
       this.mostExpected = change.value;
       for (const node of this.#nodes.values()) node.expectedVotes = change.value;
@@ -405,9 +409,14 @@ export class VoteQuorum implements SyncService {
     this.#decide(total);
   }
 
-  /** Corosync sets two_node aside while a quorum device is registered. */
+  /**
+   * Corosync sets two_node aside while a quorum device is registered. We also do when our file has
+   * missed a third node: that one and our peer would have quorum without us, and we without them.
+   */
   #twoNode(): boolean {
-    return this.#options.twoNode && this.#device === null;
+    const { twoNode, expectedVotes, listedVotes = 0 } = this.#options;
+    const outgrown = this.#announced > Math.max(expectedVotes, listedVotes);
+    return twoNode && !outgrown && this.#device === null;
   }
 
   #decide(total: number): void {
