@@ -1,5 +1,6 @@
 import { INFINITY_SCORE } from "../../base/mod.ts";
 import { type Resource, roleName, type WorkingSet } from "../../scheduler/mod.ts";
+import { awaitedAttributes } from "../forecast/agent-attributes.ts";
 import { ClusterCopy } from "../forecast/cluster-copy.ts";
 import { findOrderLoop, type OrderLoop } from "../forecast/order-loop.ts";
 import { liveNodes, primitivesNamed, serviceName } from "../forecast/placement.ts";
@@ -168,10 +169,22 @@ function unblocking({ working, adviser, waitsForAll }: Inquiry, goal: Goal | nul
   if (!waitsForAll || goal === null) return [];
   const plan = [unblockQuorum(working)];
   const [before, after] = [adviser.after([]), adviser.after(plan)];
-  if (before === null || after === null || goal.reached(before) || !goal.reached(after)) return [];
+  if (before === null || after === null || goal.reached(before)) return [];
+  if (!goal.reached(after) && !isReachedByAgents(goal, after)) return [];
   return [
     `The quorum waits for all nodes (wait_for_all). To go on without them, ${planText(plan)[0]}.`,
   ];
+}
+
+/** Whether it only waits for agents such as ping to report that all is well. */
+function isReachedByAgents(goal: Goal, state: WorkingSet): boolean {
+  const awaited = state.nodes.flatMap((node) =>
+    awaitedAttributes(node).map((name) => [node.name, name] as const),
+  );
+  if (awaited.length === 0) return false;
+  const copy = new ClusterCopy(state.cib, state.options);
+  for (const [node, name] of awaited) copy.setAttribute(node, name, "1");
+  return goal.reached(copy.settle());
 }
 
 function* remarks({ working, adviser }: Inquiry, resource: Resource, fate: Fate): Iterable<string> {

@@ -30,6 +30,12 @@ export function awaitedSetter(working: WorkingSet, node: Node, attribute: string
   return setter === undefined ? null : serviceName(setter);
 }
 
+/** Those that the agents which run on a node have yet to set. */
+export function awaitedAttributes(node: Node): string[] {
+  const names = node.active.flatMap((each) => attributeOf(each, node) ?? []);
+  return names.filter((name) => node.attribute(name) == null);
+}
+
 function attributeOf(resource: Resource, node: Node): string | null {
   const parameter = (name: string) => parametersOn(resource, node).get(name);
   switch (resource.type) {

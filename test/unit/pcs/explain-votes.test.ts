@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { ok } from "../../../internal/base/mod.ts";
 import type { Explanation } from "../../../internal/status/mod.ts";
-import { paperCluster, service } from "../../harness/paper-cluster.ts";
+import { meta, type Paper, paperCluster, service } from "../../harness/paper-cluster.ts";
 import { pcsInWorld, votesText } from "../../harness/pcs-world.ts";
 
 interface Ring {
@@ -13,10 +13,11 @@ interface Ring {
   device?: string;
 }
 
-async function explained(ring: Ring): Promise<Explanation> {
+async function explained(ring: Ring, paper: Partial<Paper> = {}): Promise<Explanation> {
   const { expected, votes = [1, 1, 1], present = [1], flags = "", device = "" } = ring;
   const cib = paperCluster({
     resources: service("a"),
+    ...paper,
     event: (copy) => {
       for (const n of [2, 3]) if (!present.includes(n)) copy.confirmDown(`node${n}`);
       copy.cib.set("have-quorum", "0");
@@ -60,5 +61,21 @@ test.each([
   [[1, 2], true],
 ])("under wait_for_all, unblock is named only to a majority: %p", async (present, named) => {
   const { remarks } = await explained({ expected: 3, flags: "WaitForAll", present });
+  expect(remarks.join().includes("pcs quorum unblock")).toBe(named);
+});
+
+test.each([
+  ["", true],
+  ["target-role=Stopped", false],
+])("and to a service that waits for a ping, which needs the quorum too: %p", async (own, named) => {
+  const ping = '<primitive id="p" class="ocf" provider="pacemaker" type="ping"/>';
+  const { remarks } = await explained(
+    { expected: 3, flags: "WaitForAll", present: [1, 2] },
+    {
+      resources: `${service("a", meta(own))}<clone id="k">${ping}</clone>`,
+      constraints: `<rsc_location id="l" rsc="a"><rule id="r" score="-INFINITY">
+        <expression id="e" attribute="pingd" operation="not_defined"/></rule></rsc_location>`,
+    },
+  );
   expect(remarks.join().includes("pcs quorum unblock")).toBe(named);
 });
