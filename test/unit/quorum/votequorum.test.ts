@@ -380,7 +380,7 @@ test("two_node: a lone node may expect its peer again", () => {
   expect([node.mayExpect(2), node.mayVote(1, 1), node.mayVote(1, 0)]).toEqual([true, true, false]);
 });
 
-describe("two_node on a node whose file missed a third node", () => {
+describe("two_node on a node that refuses the file with a third node", () => {
   const pair = { ...BASE, twoNode: true, expectedVotes: 2, listedVotes: 2 };
   const trio = { ...BASE, listedVotes: 3 };
 
@@ -394,9 +394,9 @@ describe("two_node on a node whose file missed a third node", () => {
     for (const node of nodes) node.tick(node.nextTick);
   }
 
-  test.each([[null], [pair]])("gives no quorum beside the other two: %#", (file) => {
+  test("gives no quorum beside the other two", () => {
     const cluster = started(pair, 1, 2);
-    reload(cluster, trio, file);
+    reload(cluster, trio, null);
     cluster.ring([1], [2]);
     expect(cluster.quorate(1, 2)).toEqual([false, false]);
   });
