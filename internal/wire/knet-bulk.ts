@@ -16,6 +16,8 @@ export const BULK_HEADER = 16;
 export const BULK_PIECES_MAX = 255;
 /** Units of one sender whose pieces are still arriving. */
 const UNITS_MAX = 64;
+/** Far less than a number needs to come round, and then stand for another unit. */
+const UNIT_LIFE_MS = 1_000;
 const UNIT_BYTES_MAX = 66 * 1024;
 
 export interface BulkPiece {
@@ -123,6 +125,7 @@ interface Unit {
   parts: (Uint8Array | null)[];
   missing: number;
   bytes: number;
+  begunMs: number;
 }
 
 /** One sender's units, each handed on when its last piece is here. */
@@ -130,14 +133,17 @@ export class BulkReceiver {
   readonly #units = new Map<number, Unit>();
   abandoned = 0;
 
-  /** The sealed unit that this piece completes, else null. */
-  take(piece: BulkPiece): Uint8Array | null {
+  /**
+   * The sealed unit that this piece completes, else null. On a ring without keys no seal would notice
+   * a piece that was left of an earlier unit with that number.
+   */
+  take(piece: BulkPiece, nowMs: number): Uint8Array | null {
     if (piece.pieces === 1) return piece.payload;
     let unit = this.#units.get(piece.unit);
-    if (unit === undefined || unit.parts.length !== piece.pieces) {
+    if (unit?.parts.length !== piece.pieces || nowMs - unit.begunMs > UNIT_LIFE_MS) {
       if (this.#units.size >= UNITS_MAX) this.#abandonOldest();
       const parts = Array.from({ length: piece.pieces }, () => null);
-      unit = { parts, missing: piece.pieces, bytes: 0 };
+      unit = { parts, missing: piece.pieces, bytes: 0, begunMs: nowMs };
       this.#units.set(piece.unit, unit);
     }
     if (unit.parts[piece.place] !== null) return null;

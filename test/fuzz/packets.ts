@@ -162,7 +162,7 @@ const knetSealed: Target = (change) => {
   const pieces = wire.cutBulk([crypto.seal(payload)], unit, (length) => new Uint8Array(length));
   return [...pieces, ...pieces].some((valid) => {
     const piece = wire.decodeBulk(change.chance(0.5) ? valid : change.bytes(valid), 0);
-    const sealed = piece === null ? null : receiver.take(piece);
+    const sealed = piece === null ? null : receiver.take(piece, 0);
     const opened = sealed === null ? null : crypto.open(sealed);
     assert(opened === null || payload.equals(opened), "a changed packet passed");
     return opened !== null;

@@ -56,7 +56,7 @@ export class KnetIntake {
         this.#state.count("dropped.unlisted");
         continue;
       }
-      const unit = host.bulk.take(piece);
+      const unit = host.bulk.take(piece, this.#state.ports.now());
       if (unit !== null) this.#sealed(socket, unit, from);
     }
     if (at < data.length) this.#sealed(socket, at === 0 ? data : data.subarray(at), from);

@@ -18,7 +18,6 @@ const SEQ_REPORT = 8191;
 export class KnetSender {
   readonly #state: KnetState;
   readonly #watch: KnetWatch;
-  #unit = 0;
 
   constructor(state: KnetState, watch: KnetWatch) {
     this.#state = state;
@@ -63,9 +62,9 @@ export class KnetSender {
       this.#sendFragments(targets, packet, broadcast);
       return;
     }
-    this.#unit = (this.#unit + 1) & 0xffff;
     const node = state.config.me.nodeId;
-    const unit = { node, unit: this.#unit, room, runPieces: runPieces(room) };
+    // Our numbers begin at random, so that pieces of our last life are not taken for new ones.
+    const unit = { node, unit: state.seq, room, runPieces: runPieces(room) };
     const first = state.links.get(targets[0]!.link)!.out;
     const runs = cutBulk(crypto.sealParts([header, packet]), unit, (bytes) => first.buffer(bytes));
     for (const path of targets) {

@@ -40,6 +40,7 @@ describe("simulated rings", () => {
   test.each([
     ["members that wait for a lost commit token are not called failed", 2475],
     ["a node that was given up does not make the others change their key", 9529],
+    ["a piece from before a restart of its sender is not put into a new message", 5232],
   ])(
     "%s",
     (_, seed) => {

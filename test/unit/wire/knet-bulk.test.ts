@@ -32,6 +32,14 @@ function cut(unit: number, sealed: Uint8Array[], runPieces = 3): Uint8Array[] {
 }
 
 describe("pieces of sealed packets", () => {
+  test("what is left of a unit is not added to a later one with its number", () => {
+    const receiver = new BulkReceiver();
+    const [old, later] = [bytes(100), bytes(150)];
+    expect(receiver.take(piecesOf(cut(5, [old]))[1]!, 0)).toBeNull();
+    const taken = piecesOf(cut(5, [later])).map((piece) => receiver.take(piece, 60_000));
+    expect(taken).toEqual([null, later]);
+  });
+
   test("come together in any order, units mixed", () => {
     const receiver = new BulkReceiver();
     const units = [1, 2, 3].map(() => bytes(random.between(1, 2000)));
@@ -45,7 +53,7 @@ describe("pieces of sealed packets", () => {
     }
     const whole = new Map<number, Uint8Array>();
     for (const piece of pieces) {
-      const unit = receiver.take(piece);
+      const unit = receiver.take(piece, 0);
       if (unit !== null) whole.set(piece.unit, unit);
     }
     expect([...whole.keys()].sort()).toEqual([0, 1, 2]);
@@ -72,7 +80,7 @@ describe("pieces of sealed packets", () => {
   test("of units that never end are given up", () => {
     const receiver = new BulkReceiver();
     for (let unit = 0; unit < 1000; unit += 1) {
-      receiver.take({ node: 7, unit, pieces: 2, place: 0, payload: new Uint8Array(10) });
+      receiver.take({ node: 7, unit, pieces: 2, place: 0, payload: new Uint8Array(10) }, 0);
     }
     expect(receiver.abandoned).toBe(1000 - 64);
   });
