@@ -49,8 +49,6 @@ export class VoteQuorum implements SyncService {
   #lastManDue = Infinity;
   /** The same for the time in which the votes of a reload come in. */
   #reloadDue = Infinity;
-  /** Null while we run on the file of the last reload; else the votes that were announced since. */
-  #announced: number | null = null;
   /** Monotonic milliseconds, set by the caller before each call. */
   now = 0;
   /** The highest expected votes since a user last set them: what a restart must not forget. */
@@ -86,7 +84,6 @@ export class VoteQuorum implements SyncService {
    * quorum is kept for a moment, but never beyond a change of the ring.
    */
   reloadBegins(): void {
-    this.#announced ??= 0;
     if (this.#quorate && !this.#syncing)
       this.#reloadDue = Math.min(this.#reloadDue, this.now + RELOAD_MS);
   }
@@ -100,17 +97,13 @@ export class VoteQuorum implements SyncService {
   /** Takes changed options of a reloaded file; the running votes follow on all nodes. */
   reconfigure(options: QuorumOptions, askedHere = false): void {
     const before = this.#options;
-    const wasOutgrown = before.twoNode && this.#outgrown();
     this.#options = options;
-    this.#announced = null;
     this.#waitForAll &&= options.waitForAll;
     // Votes that we give up may have raised the expected ones above the file's.
     const givenUp = options.votes < this.#us.votes;
     const expectAnew = givenUp || options.expectedVotes !== before.expectedVotes;
     const changed =
-      wasOutgrown ||
-      options.votes !== this.#us.votes ||
-      JSON.stringify(options) !== JSON.stringify(before);
+      options.votes !== this.#us.votes || JSON.stringify(options) !== JSON.stringify(before);
     this.#us.votes = options.votes;
     const shrunk = (options.listedVotes ?? 0) < (before.listedVotes ?? 0);
     if (expectAnew) this.#us.expectedVotes = options.expectedVotes;
@@ -315,7 +308,6 @@ export class VoteQuorum implements SyncService {
 
   #takeReconfigure(change: { nodeId: number; value: number; param: number }): void {
     if (change.param === ReconfigureParam.expectedVotes) {
-      if (this.#announced !== null) this.#announced = change.value;
       this.#barrier = change.value;
       this.mostExpected = change.value;
       for (const node of this.#nodes.values()) node.expectedVotes = change.value;
@@ -415,13 +407,7 @@ export class VoteQuorum implements SyncService {
 
   /** Corosync sets two_node aside while a quorum device is registered. */
   #twoNode(): boolean {
-    return this.#options.twoNode && this.#device === null && !this.#outgrown();
-  }
-
-  /** We refused a file with more votes: with two_node, we and the others would each have quorum. */
-  #outgrown(): boolean {
-    const { expectedVotes, listedVotes = 0 } = this.#options;
-    return (this.#announced ?? 0) > Math.max(expectedVotes, listedVotes);
+    return this.#options.twoNode && this.#device === null;
   }
 
   #decide(total: number): void {

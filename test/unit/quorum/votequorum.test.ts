@@ -380,43 +380,6 @@ test("two_node: a lone node may expect its peer again", () => {
   expect([node.mayExpect(2), node.mayVote(1, 1), node.mayVote(1, 0)]).toEqual([true, true, false]);
 });
 
-describe("two_node on a node that refuses the file with a third node", () => {
-  const pair = { ...BASE, twoNode: true, expectedVotes: 2, listedVotes: 2 };
-  const trio = { ...BASE, listedVotes: 3 };
-
-  /** Null: the node refuses its file. */
-  function reload(cluster: Cluster, ...files: (QuorumOptions | null)[]): void {
-    const nodes = [...cluster.nodes.values()];
-    cluster.together(() => {
-      for (const node of nodes) node.reloadBegins();
-      for (const [i, file] of files.entries()) if (file !== null) nodes[i]!.reconfigure(file);
-    });
-    for (const node of nodes) node.tick(node.nextTick);
-  }
-
-  test("gives no quorum beside the other two", () => {
-    const cluster = started(pair, 1, 2);
-    reload(cluster, trio, null);
-    cluster.ring([1], [2]);
-    expect(cluster.quorate(1, 2)).toEqual([false, false]);
-  });
-
-  test("holds again when the change is taken back", () => {
-    const cluster = started(pair, 1, 2);
-    reload(cluster, trio, null);
-    reload(cluster, pair, pair);
-    cluster.ring([1], [2]);
-    expect(cluster.quorate(1, 2)).toEqual([true, true]);
-  });
-
-  test("but outlasts expected votes that are raised by hand, as in Corosync", () => {
-    const cluster = started(pair, 1, 2);
-    cluster.nodes.get(1)!.setExpectedVotes(3);
-    cluster.ring([1], [2]);
-    expect(cluster.quorate(1, 2)).toEqual([true, true]);
-  });
-});
-
 describe("a node that has learnt of more votes than its file has", () => {
   test.each([
     { members: [1, 2, 3], askedHere: true, expected: 3 },
