@@ -1,12 +1,14 @@
 /** What a change of a cluster's corosync.conf is checked against, before any node is touched. */
 import { fromEpoch, propertiesAt } from "../../cib/mod.ts";
 import { type ConfSection, lastValue, readConf, unsupportedLink } from "../../corosync-conf/mod.ts";
+import { type Element, parseXml } from "../../xml/mod.ts";
 import { readCorosyncConf } from "../corosync/file.ts";
 import type { PcsContext } from "../frame/context.ts";
 import { localNow } from "../frame/local-time.ts";
 import { formatList } from "../frame/text.ts";
 import { type KnownNodes, nodesInCib } from "../resource/remote-nodes.ts";
 import { stateOf } from "../resource/state.ts";
+import { runsSomewhere } from "./stopped.ts";
 
 /** The nodes keep a file that they refuse to reload. One that is bad already may be mended in steps. */
 export async function requireStartable(context: PcsContext, changed: ConfSection): Promise<void> {
@@ -23,15 +25,24 @@ export async function refusePairUnderWatchdogs(
   forced: boolean,
 ): Promise<void> {
   if (lastValue(changed, "quorum", "two_node") !== "1") return;
-  const cib = await context.env.cib.read();
-  const now = fromEpoch(Math.floor(context.env.nowMs / 1000));
-  if (!cib.ok || !propertiesAt(cib.value, now).get("have-watchdog")) return;
+  if (!(await runsWithWatchdogs(context))) return;
   const text =
     "This makes a cluster of two nodes: when one is without the other, its watchdog resets it. " +
     "Stop the cluster, repeat this command, then run 'pcs quorum update auto_tie_breaker=1'";
   if (forced) context.report.warning(text);
   else context.report.error(text, "--force");
   context.report.stopOnErrors();
+}
+
+/** This node may be stopped while the others run; then its stored CIB tells of the watchdogs. */
+async function runsWithWatchdogs(context: PcsContext): Promise<boolean> {
+  const now = fromEpoch(Math.floor(context.env.nowMs / 1000));
+  const watched = (cib: Element): boolean => propertiesAt(cib, now).get("have-watchdog");
+  const live = await context.env.cib.read();
+  if (live.ok) return watched(live.value);
+  const text = await context.env.systemFile("/var/lib/pacemaker/cib/cib.xml");
+  const stored = text.ok ? parseXml(text.value) : text;
+  return stored.ok && watched(stored.value) && (await runsSomewhere(context));
 }
 
 export function whyNoStart(conf: ConfSection): string | null {

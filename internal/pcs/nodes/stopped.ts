@@ -1,5 +1,6 @@
 import type { PcsContext } from "../frame/context.ts";
 import { byCodePoint, formatList } from "../frame/text.ts";
+import type { NodeAnswer } from "./access.ts";
 import { askAll, targets } from "./everywhere.ts";
 import { parse } from "./files.ts";
 import { memberNames } from "./members.ts";
@@ -15,9 +16,7 @@ export async function requireStopped(context: PcsContext, skipOffline: boolean):
     "remote/check_host",
     () => ({}),
     ({ name }, answer) => {
-      type Host = { services?: { corosync?: { running?: boolean } } };
-      const state = answer.ok ? parse<Host>(answer.body) : null;
-      const runs = state?.services?.corosync?.running;
+      const runs = ringRuns(answer);
       if (runs === false) context.report.info(`Corosync is not running on node '${name}'`);
       else if (runs === true) {
         context.report.error(`Corosync is running on node '${name}'`);
@@ -40,4 +39,17 @@ export async function requireStopped(context: PcsContext, skipOffline: boolean):
     );
   }
   context.report.stopOnErrors();
+}
+
+/** Whether a member that can be asked runs Corosync. */
+export async function runsSomewhere(context: PcsContext): Promise<boolean> {
+  const known = await context.env.nodes.known();
+  const hosts = (await memberNames(context)).flatMap((name) => known.get(name) ?? []);
+  const asked = hosts.map((host) => context.env.nodes.call(host, "remote/check_host"));
+  return (await Promise.all(asked)).some(ringRuns);
+}
+
+function ringRuns(answer: NodeAnswer): boolean | undefined {
+  type Host = { services?: { corosync?: { running?: boolean } } };
+  return answer.ok ? parse<Host>(answer.body)?.services?.corosync?.running : undefined;
 }
