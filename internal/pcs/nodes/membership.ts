@@ -15,7 +15,7 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
 import { formatList, plural } from "../frame/text.ts";
-import { takeQuorumAlong } from "../quorum/votes.ts";
+import { quorateVotes, takeQuorumAlong } from "../quorum/votes.ts";
 import { explainFailure } from "./access.ts";
 import {
   refusePairUnderWatchdogs,
@@ -226,6 +226,8 @@ export async function nodeRemove(
   const others = online.filter(({ name }) => staying.includes(name));
   if (others.length === 0) context.die("Unable to connect to any remaining cluster node");
   await refuseQuorumLoss(context, argv, options.force);
+  const silent = argv.filter((name) => !online.some((target) => target.name === name));
+  await refuseRunning(context, silent, others, options.force);
   await warnOfUnmanaged(context, argv);
   await destroyLeaving(context, argv, online);
   await writeCorosyncConf(context, conf, skip);
@@ -275,6 +277,27 @@ async function refuseQuorumLoss(
   const text = "This action will cause a loss of the quorum";
   if (forced) context.report.warning(text);
   else context.report.error(text, "--force");
+  context.report.stopOnErrors();
+}
+
+/** Only its pcsd may be down. The others would drop it, and start its services a second time. */
+async function refuseRunning(
+  context: PcsContext,
+  silent: readonly string[],
+  others: readonly Target[],
+  forced: boolean,
+): Promise<void> {
+  if (silent.length === 0) return;
+  const witnesses = others.map(({ name }) => name);
+  const votes = await quorateVotes(context, witnesses);
+  for (const { name } of votes?.members ?? []) {
+    if (!silent.includes(name)) continue;
+    const text =
+      `${name}: The node is running in the cluster and cannot be stopped from here, so its ` +
+      "services could run twice. Run 'pcs cluster stop' on it first";
+    if (forced) context.report.warning(text);
+    else context.report.error(text, "--force");
+  }
   context.report.stopOnErrors();
 }
 

@@ -54,7 +54,10 @@ export async function takeQuorumAlong(
 }
 
 /** This machine may be stopped or cut off; then the nodes themselves know better. */
-async function quorateVotes(context: PcsContext, names: readonly string[]): Promise<Votes | null> {
+export async function quorateVotes(
+  context: PcsContext,
+  names: readonly string[],
+): Promise<Votes | null> {
   const here = await localVotes(context);
   if (here?.quorate === true) return here;
   for (const [name, host] of await context.env.nodes.known()) {

@@ -58,6 +58,16 @@ describe("with a node off", () => {
     expect(run.stderr).toContain("node2");
   });
 
+  test("node remove drops a node that runs without its pcsd only by force", async () => {
+    const line = "cluster node remove node2 --skip-offline";
+    const inRing = votesText(true, 1, 1, 2);
+    const refused = await withNodeOff(line, inRing);
+    expect(refused).toMatchObject({ code: 1, asked: [] });
+    expect(refused.stderr).toContain("node2: The node is running in the cluster");
+    expect((await withNodeOff(`${line} --force`, inRing)).code).toBe(0);
+    expect((await withNodeOff(line, votesText(true, 1, 1))).code).toBe(0);
+  });
+
   test("--skip-offline goes on with the others", async () => {
     const run = await withNodeOff("cluster authkey corosync --skip-offline");
     expect(run).toMatchObject({
