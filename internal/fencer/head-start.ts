@@ -56,7 +56,7 @@ export class HeadStart {
     const { configuration } = this.#devices;
     const nodes = [this.#context.self, target];
     const lengthMs = this.#lengthMs(target);
-    const { turns, lateMs } = nextTurn(split, lengthMs);
+    const { turns, lateMs } = nextTurn(split, lengthMs, this.#deviceMs(target));
     const leftMs = turns * lengthMs - lateMs;
     const noDevices = configuration.clusterDevices.length === 0;
     if (leftMs <= 0 || noDevices || delaysDiffer(configuration, nodes)) {
@@ -108,10 +108,14 @@ export class HeadStart {
   }
 
   #lengthMs(target: string): number {
+    return Math.min(LONGEST_MS, Math.max(SHORTEST_MS, this.#deviceMs(target) + SKEW_MS));
+  }
+
+  /** How long a fencing may take, as far as that is declared or measured. */
+  #deviceMs(target: string): number {
     const measuredMs = Math.max(this.durations.of(this.#context.self), this.durations.of(target));
     const declared = this.#devices.configuration.clusterDevices.map(declaredMs);
-    const deviceMs = Math.max(EXCHANGES * this.#bench.slowestMs, MARGIN * measuredMs, ...declared);
-    return Math.min(LONGEST_MS, Math.max(SHORTEST_MS, deviceMs + SKEW_MS));
+    return Math.max(EXCHANGES * this.#bench.slowestMs, MARGIN * measuredMs, ...declared);
   }
 
   /** The length is taken anew at its end: the device may have shown itself slower meanwhile. */
@@ -144,10 +148,12 @@ export class HeadStart {
 }
 
 /** The sides have every other turn. One that is late would fence within the other's: it takes its next. */
-function nextTurn({ turns, lateMs }: Split, lengthMs: number): Split {
+function nextTurn({ turns, lateMs }: Split, lengthMs: number, deviceMs: number): Split {
   const late = lateMs / lengthMs;
-  if (late <= 0.5 || late >= TURNS) return { turns, lateMs: 0 };
-  const missed = Math.max(0, Math.ceil((late - turns - 0.5) / 2));
+  // The device has to be done when the turn ends.
+  const spare = Math.min(0.5, Math.max(SKEW_MS, lengthMs - deviceMs) / lengthMs);
+  if (late <= spare || late >= TURNS) return { turns, lateMs: 0 };
+  const missed = Math.max(0, Math.ceil((late - turns - spare) / 2));
   return { turns: turns + 2 * missed, lateMs };
 }
 

@@ -199,6 +199,22 @@ test("a device that declares its 50 seconds costs one node", () => {
   expect(fenced(cluster)).toEqual(["node2"]);
 });
 
+test.each([
+  [4_000, "node1"],
+  [15_000, "node2"],
+  [25_000, "node2"],
+])("with that device, a DC whose start takes %d ms more: only %s fences", (takesMs, shooter) => {
+  const cluster = running({ ...TWO, device: { pcmk_reboot_timeout: "55s" } });
+  cluster.fencingMs = 50_000;
+  cluster.devices.lagMs = 50_000;
+  cluster.world.script("node1/w/start", { takesMs });
+  const input = service("w", ['name="start" interval="0s" timeout="60s"']);
+  cluster.cib("node1", { operation: "create", scope: "resources", input });
+  cluster.run(1_000);
+  cut(cluster, 150_000);
+  expect([shooters(cluster), fenced(cluster).length]).toEqual([[shooter], 1]);
+});
+
 test("a peer that hangs is fenced after its head start", () => {
   const cluster = running(TWO);
   cluster.machine("node1").pause();
