@@ -176,7 +176,7 @@ export class DesignatedController {
     this.#runPending = false;
     this.#holds.releaseAll();
     if (event.fresh) this.#roster.holdForStartUp(event.uptimeMs, view);
-    this.#integrate(view);
+    this.#integrate(view, event.joining);
     if (event.joining) return;
     for (const { uuid, name } of this.#roster.members) {
       if (findNodeState(view.cib, uuid)?.get("join") === "member") this.#joined.add(name);
@@ -197,11 +197,11 @@ export class DesignatedController {
   }
 
   /** All members join (again): their state and history go into the CIB that was agreed on. */
-  #integrate(view: DcView): void {
+  #integrate(view: DcView, joining = true): void {
     this.#state = "S_INTEGRATION";
     this.#targets.note(view.cib);
     this.#roster.markEngineless(view);
-    this.#bootstrap(view);
+    this.#bootstrap(view, joining);
     this.#roster.markAbsent(view);
     this.#joined.clear();
     this.#transition?.abort(INFINITY_SCORE, "node join");
@@ -210,7 +210,7 @@ export class DesignatedController {
     this.#holds.add("integration", integrationMs(view));
   }
 
-  #bootstrap(view: DcView): void {
+  #bootstrap(view: DcView, joining = true): void {
     const renumbered = renumberChanges(view.cib, [
       ...this.#roster.members,
       ...this.#options.configured,
@@ -220,9 +220,13 @@ export class DesignatedController {
       this.#change("bootstrap", renumbered);
     }
     const self = this.#roster.members.find((node) => node.name === this.#options.nodeName);
+    // A node that was added and never started would be fenced as unseen, ahead of the last DC's services.
+    const configured = this.#options.configured.filter(
+      ({ nodeId }) => joining || this.#roster.ring.has(nodeId),
+    );
     const changes = bootstrapChanges(
       view.cib,
-      this.#options,
+      { ...this.#options, configured },
       self?.uuid ?? "",
       this.#roster.quorate,
     );
