@@ -13,6 +13,8 @@ const RELOADS = new Set(["reload", "reload-agent"]);
 const ACTIVE = new Set<number>([Ocf.ok, Ocf.promoted, Ocf.degraded, Ocf.degradedPromoted]);
 /** It may be there, broken. */
 const FAILED = new Set<number>([Ocf.error, Ocf.failedPromoted]);
+/** The agent will not work with these parameters. */
+const REFUSED = new Set<number>([Ocf.invalidParam, Ocf.notInstalled, Ocf.notConfigured]);
 
 /** A stop must take away the address or the mount that is there, not the one that is wanted now. */
 export class RunningParameters {
@@ -25,6 +27,10 @@ export class RunningParameters {
   readonly #replaced = new Map<number, OperationRequest>();
   /** Known from another engine, and not operated on since. */
   readonly #inherited = new Set<string>();
+  /** The last start, reload or probe that went well. */
+  readonly #accepted = new Map<string, OperationRequest>();
+  /** The exit code of a start or probe that has failed since. */
+  readonly #failedSince = new Map<string, number>();
   readonly #notes: Notes<OperationRequest> | undefined;
 
   constructor(notes?: Notes<OperationRequest>) {
@@ -73,6 +79,17 @@ export class RunningParameters {
     if (found || STARTS.has(action) || (RELOADS.has(action) && rc === 0)) {
       this.#byResource.set(resource, request);
     } else if (action === "stop" && rc === 0) this.#byResource.delete(resource);
+    this.#noteAcceptance(result);
+  }
+
+  #noteAcceptance({ request, rc }: OperationResult): void {
+    const { resource, action } = request;
+    const applied = rc === 0 && (STARTS.has(action) || RELOADS.has(action));
+    const probed = isProbe(request) && (rc === Ocf.notRunning || ACTIVE.has(rc));
+    if (applied || probed) {
+      this.#accepted.set(resource, request);
+      this.#failedSince.delete(resource);
+    } else if (STARTS.has(action) || isProbe(request)) this.#failedSince.set(resource, rc);
   }
 
   #write(resource: string, request?: OperationRequest): void {
@@ -85,6 +102,8 @@ export class RunningParameters {
   drop(resource: string): void {
     this.#doubted.delete(resource);
     this.#inherited.delete(resource);
+    this.#accepted.delete(resource);
+    this.#failedSince.delete(resource);
     if (this.#byResource.delete(resource)) this.#write(resource);
   }
 
@@ -103,7 +122,20 @@ export class RunningParameters {
     }
     // The former agent, or its program, was uninstalled: that must not get the node fenced.
     if (sent !== undefined && result.rc === Ocf.notInstalled) return { ...sent, callId };
-    return this.#repeatProbe(result, callId);
+    return this.#repeatStop(result, callId) ?? this.#repeatProbe(result, callId);
+  }
+
+  /** A mistyped parameter fails the start and then its stop. That must not get the node fenced. */
+  #repeatStop({ request, status, rc }: OperationResult, callId: number): OperationRequest | null {
+    const failedRc = this.#failedSince.get(request.resource);
+    const accepted = this.#accepted.get(request.resource);
+    if (request.action !== "stop" || failedRc === undefined || accepted === undefined) return null;
+    this.#failedSince.delete(request.resource);
+    if (status !== OpStatus.DONE || rc === 0) return null;
+    if (!REFUSED.has(failedRc) && !REFUSED.has(rc)) return null;
+    const former = withSettingsOf(accepted, request);
+    const worthTrying = sameAgent(former, request) && !sameParameters(former, request);
+    return worthTrying ? { ...former, callId } : null;
   }
 
   /** A probe with changed parameters overlooks what still runs with the former: the probe for that. */
@@ -157,17 +189,21 @@ export class RunningParameters {
     return former;
   }
 
-  /** The resource's agent and own parameters as it runs, and the meta-attributes that the DC sent. */
   #asRunning(sent: OperationRequest): OperationRequest {
     const running = this.#byResource.get(sent.resource);
     if (running === undefined) return sent;
-    const isMeta = ([name]: [string, string]): boolean => name.startsWith("CRM_meta_");
-    const parameters = Object.fromEntries([
-      ...Object.entries(running.parameters).filter((entry) => !isMeta(entry)),
-      ...Object.entries(sent.parameters).filter(isMeta),
-    ]);
-    return { ...sent, agent: running.agent, parameters };
+    return withSettingsOf(running, sent);
   }
+}
+
+/** The agent and the resource's own parameters of an earlier operation, and the meta-attributes that the DC sent. */
+function withSettingsOf(earlier: OperationRequest, sent: OperationRequest): OperationRequest {
+  const isMeta = ([name]: [string, string]): boolean => name.startsWith("CRM_meta_");
+  const parameters = Object.fromEntries([
+    ...Object.entries(earlier.parameters).filter((entry) => !isMeta(entry)),
+    ...Object.entries(sent.parameters).filter(isMeta),
+  ]);
+  return { ...sent, agent: earlier.agent, parameters };
 }
 
 /** Whether a monitor has found something that needs a stop. */

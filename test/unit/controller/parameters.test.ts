@@ -1,6 +1,7 @@
 /** Parameters that cannot reach an agent in the usual way. */
 import { expect, test } from "bun:test";
-import { deeds, machines, running, service, setProperty, settle } from "./stage.ts";
+import type { SimulatedCluster } from "../../../internal/simulator/mod.ts";
+import { deeds, fenced, machines, pairs, running, service, setProperty, settle } from "./stage.ts";
 
 const set = (kind: string, name: string): string =>
   `<${kind} id="set"><nvpair id="pair" name="${name}" value="v"/></${kind}>`;
@@ -34,4 +35,45 @@ test.each([
   settle(cluster);
   expect(done.filter((deed) => deed.startsWith("stop"))).toEqual(stops);
   expect(cluster.world.where("s")).toHaveLength(1);
+});
+
+function setConfig(cluster: SimulatedCluster, config: string): void {
+  const input = `<primitive id="s">${pairs("instance_attributes", "p", { config })}</primitive>`;
+  cluster.cib("node1", { operation: "modify", scope: "resources", input });
+  cluster.run(10_000);
+}
+
+/** A service that ran is given a value for which its agent ends with these codes. */
+function mistyped(codes: Record<string, number>): SimulatedCluster {
+  const good = pairs("instance_attributes", "p", { config: "good" });
+  const cluster = running({ resources: service("s", [], good) });
+  cluster.world.listeners.push(({ node, action, rc, parameter }) => {
+    const code = parameter("config") === "typo" ? codes[action] : undefined;
+    if (rc === null)
+      cluster.world.script(`${node}/s/${action}`, code === undefined ? null : { rc: code });
+  });
+  setConfig(cluster, "typo");
+  return cluster;
+}
+
+test.each([
+  { start: 6, stop: 6 },
+  { start: 5, stop: 1 },
+  { start: 1, stop: 2 },
+])("a value that the agent refuses with %j gets nobody fenced", (codes) => {
+  const cluster = mistyped(codes);
+  expect([fenced(cluster), cluster.world.where("s")]).toEqual([[], []]);
+  setConfig(cluster, "mended");
+  expect([fenced(cluster), cluster.world.where("s").length]).toEqual([[], 1]);
+});
+
+test("nor does a cleanup while that value is still there", () => {
+  const cluster = mistyped({ start: 6, stop: 6, monitor: 6 });
+  cluster.call("node1", "historyDelete", { node: "node2", resource: "s" });
+  cluster.run(10_000);
+  expect(fenced(cluster)).toEqual([]);
+});
+
+test("a value that the agent took may have left something running: its failed stop counts", () => {
+  expect(fenced(mistyped({ start: 1, stop: 1 }))).toContain("node2");
 });
