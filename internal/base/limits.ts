@@ -16,6 +16,10 @@ export const Limits = {
   xpathSteps: 3_000_000,
   /** …and this many more for each element of the document. */
   xpathStepsPerElement: 100,
+  /** How long pcs waits for a member to finish a reload; a silent name server holds one up. */
+  reloadWaitMs: 60_000,
+  /** How long `pcs status` waits for a member's word on its last reload, and pcs for a new key. */
+  reloadStateMs: 2_000,
   /** Connections to pcsd; one more closes an idle one of the client that holds the most. */
   pcsdConnections: 512,
   /** Request line and headers of a request to pcsd. */

@@ -59,6 +59,8 @@ function reloads({ member }: RingDaemon, map: Map_): void {
     type: "i32",
     value: lastOutcome.ok ? CS_OK : CS_ERR_INVALID_PARAM,
   });
+  if (!lastOutcome.ok)
+    map.set("runtime.muster.reload_error", { type: "str", value: lastOutcome.error });
 }
 
 function votequorum(daemon: RingDaemon, map: Map_): void {

@@ -309,7 +309,7 @@ function environment(changes: string[], file: boolean, withDevice: boolean): Pcs
       },
       call: async (_host, path) => {
         if (
-          !/check_auth|check_host|get_corosync_conf|get_quorum_info|pacemaker_node_status/.test(
+          !/check_auth|check_host|get_corosync_conf|get_quorum_info|get_reload_state|pacemaker_node_status/.test(
             path,
           )
         ) {

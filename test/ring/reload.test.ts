@@ -145,7 +145,10 @@ describe("a reload", () => {
   test("leaves its outcome in the map", async () => {
     await reload("token: 5000", "token: soon");
     expect(await keyOf(rings, "config.reload_status")).toBe(7);
+    const state = rings.tool(1, "corosync-cmapctl", "-b", "config.reload_", "runtime.muster.");
+    expect(state).toMatch(/reload_status \(i32\) = 7\n.*reload_error \(str\) = .*totem.token/);
     await reload("", "");
+    expect(await keyOf(rings, "runtime.muster.reload_error")).toBeUndefined();
     expect(await keyOf(rings, "config.reload_status")).toBe(1);
     expect(await keyOf(rings, "config.reload_in_progress")).toBe(0);
   });

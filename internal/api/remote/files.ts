@@ -150,10 +150,21 @@ const reloadCorosyncConf = new Route(form, {
   },
 });
 
+/** Not a route of the original. Empty where no ring runs. */
+const getReloadState = new Route(form, {
+  right: "read",
+  input: Nothing,
+  async handle(world) {
+    return (await world.run(["corosync-cmapctl", "-b", "config.reload_", "runtime.muster."]))
+      .stdout;
+  },
+});
+
 export const fileCommands: Record<string, Route> = {
   put_file: putFile,
   remove_file: removeFile,
   get_corosync_conf: getCorosyncConf,
   set_corosync_conf: setCorosyncConf,
   reload_corosync_conf: reloadCorosyncConf,
+  get_reload_state: getReloadState,
 };

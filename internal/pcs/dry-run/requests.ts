@@ -60,6 +60,9 @@ export function tryRequest(node: string, path: string, form: Form): TriedRequest
         [`have corosync on ${node} read its configuration again`],
         JSON.stringify({ code: "reloaded" }),
       );
+    case "get_reload_state":
+      // The node would tell of an earlier reload, not of the one that is tried.
+      return tried([]);
     case "remove_nodes_from_cib":
       return tried(
         [`take the removed nodes out of the CIB on ${node}`],

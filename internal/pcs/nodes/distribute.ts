@@ -7,6 +7,7 @@ import { requireStartable, whyNoStart } from "./check-change.ts";
 import { askAll, onAll, reachable, reportOffline, type Target } from "./everywhere.ts";
 import { parse } from "./files.ts";
 import { memberNames, namesIn } from "./members.ts";
+import { requireReloaded } from "./reload-state.ts";
 
 /**
  * Sends a changed corosync.conf to nodes of the cluster and has one of them reload it, which
@@ -49,6 +50,7 @@ export async function reloadOnOne(context: PcsContext, nodes: readonly Target[])
     const answer = await context.env.nodes.call(node.host, "remote/reload_corosync_conf");
     const reply = answer.ok ? parse<{ code?: string; message?: string }>(answer.body) : null;
     if (reply?.code === "reloaded") {
+      await requireReloaded(context, nodes);
       context.report.info(`${node.name}: Corosync configuration reloaded`);
       return;
     }

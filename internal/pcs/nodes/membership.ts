@@ -27,6 +27,7 @@ import { destroyClusters } from "./destroy.ts";
 import { askAll, onAll, reachable, type Target, targets } from "./everywhere.ts";
 import { type NodeFile, parse, sendFiles } from "./files.ts";
 import { allNamesIn } from "./members.ts";
+import { ReloadIncomplete } from "./reload-state.ts";
 import { checkHosts, shareKnownHosts } from "./setup.ts";
 import { waitForStart } from "./wait-start.ts";
 
@@ -230,11 +231,15 @@ export async function nodeRemove(
   await refuseRunning(context, silent, others, options.force);
   await warnOfUnmanaged(context, argv);
   await destroyLeaving(context, argv, online);
-  await writeCorosyncConf(context, conf, skip);
+  await writeCorosyncConf(context, conf, skip).catch((error: unknown) => {
+    // It is reported, and fails the verb below.
+    if (!(error instanceof ReloadIncomplete)) throw error;
+  });
   // A node that stays in the CIB is fenced when the cluster next starts.
   const here = (await context.env.tool(["crm_node", "-n"])).stdout.trim();
   if (staying.includes(here)) await forget(context, argv);
   else await forgetElsewhere(context, argv, others);
+  context.report.stopOnErrors();
 }
 
 function refuseTieBreaker(

@@ -9,6 +9,7 @@ import { localNow } from "../frame/local-time.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, LibraryError } from "../frame/report.ts";
 import { formatList, indent } from "../frame/text.ts";
+import { reloadWarnings } from "../nodes/reload-state.ts";
 import { ruleStatusAt } from "../rule/data.ts";
 import { fencingDelayWarnings } from "../stonith/delay-warning.ts";
 import { pcsdLines } from "./cluster.ts";
@@ -28,6 +29,7 @@ export async function fullStatus(
     monitor: monitorText(context, options),
     cib: context.cib(),
     daemons: live ? daemonLines(context) : Promise.resolve([]),
+    reloads: live ? reloadWarnings(context) : Promise.resolve([]),
   };
   // What fails first is told first, in this order.
   for (const answer of Object.values(asked)) answer.catch(() => undefined);
@@ -38,6 +40,7 @@ export async function fullStatus(
   warnings.push(
     ...stonithWarnings(cib),
     ...(live && conf !== null ? confWarnings(conf) : []),
+    ...(await asked.reloads),
     ...(await fencingDelayWarnings(context, cib)),
     ...moveWarnings(cib, localNow(context.env)),
   );

@@ -244,6 +244,12 @@ describe("limits", () => {
   });
 });
 
+test("a reader learns what came of the ring's last reload", async () => {
+  machine.world.run = async (argv) => ({ code: 0, stdout: argv.join(" "), stderr: "" });
+  const answer = await ask("ann", "/remote/get_reload_state");
+  expect(await answer.text()).toEndWith("corosync-cmapctl -b config.reload_ runtime.muster.");
+});
+
 describe("what the original pcs expects", () => {
   test("a node without quorum tells so with 200", async () => {
     machine.world.run = async () => ({ code: 2, stdout: "Quorate: No\n", stderr: "" });

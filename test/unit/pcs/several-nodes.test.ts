@@ -14,6 +14,7 @@ async function withNodeOff(
   const readings: Record<string, string> = {
     "remote/check_auth": "",
     "remote/get_quorum_info": votes,
+    "remote/get_reload_state": "",
     "remote/pacemaker_node_status": '{"status":"success","data":{"online":true}}',
   };
   const call: PcsEnvironment["nodes"]["call"] = async (host, path, form) => {
