@@ -86,8 +86,17 @@ export function readConf(
     moveToRootCgroup: move === "yes" || move === "no" ? move : "auto",
     quickDetection: ["yes", "on", "1"].includes(totem("muster_quick_detection") ?? "no"),
     stateDir: lastValue(root, "system", "state_dir") ?? "/var/lib/corosync",
-    warnings: [...quorum.value.warnings, ...notInEffect(root)],
+    warnings: [...quorum.value.warnings, ...sharedNames(nodes.value), ...notInEffect(root)],
   });
+}
+
+/** The ring runs with them, but the engines end when two such nodes are members. */
+function sharedNames(nodes: CorosyncConfig["nodes"]): string[] {
+  const names = nodes.flatMap((node) => node.name ?? []);
+  return [...new Set(names.filter((name, at) => names.indexOf(name) !== at))].map(
+    (name) =>
+      `corosync.conf: several nodes are named '${name}': pacemaker ends on all nodes when two of them are members`,
+  );
 }
 
 /** What the ring logs of this file, quorum options that it sets aside included. */

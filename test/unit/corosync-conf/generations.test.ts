@@ -103,6 +103,11 @@ test.each([
   ]);
 });
 
+test("one name for two nodes is warned of", async () => {
+  const { settings } = await read("", "", [node(1), node(2).replace("n2", "n1")]);
+  expect(settings.warnings).toEqual([expect.stringContaining("several nodes are named 'n1'")]);
+});
+
 test.each([4, 10])("the advised token is accepted with %d retransmits", async (retransmits) => {
   const totem = `token_retransmits_before_loss_const: ${retransmits}`;
   const advice = tokenAdviceMs(await read(totem), new Lateness());
