@@ -1,6 +1,7 @@
 import { type CmapValue, confToCmap } from "../corosync-conf/mod.ts";
 import { familyOf } from "../member/mod.ts";
 import { ServiceId } from "../wire/mod.ts";
+import { addressesByLink } from "./config.ts";
 import type { RingDaemon } from "./daemon.ts";
 import { multicastAddress } from "./transport/udp-multicast.ts";
 
@@ -147,8 +148,9 @@ function members(daemon: RingDaemon, map: Map_): void {
   const present = daemon.member.stack.totem.members;
   for (const [node, count] of daemon.member.joinCounts) {
     const prefix = `runtime.members.${node}`;
-    const addresses = [...(daemon.config.addresses.get(node) ?? [])];
-    const ip = addresses.map(([link, address]) => `r(${link}) ip(${address}) `).join("");
+    const ip = addressesByLink(daemon.config, node)
+      .map(([link, address]) => `r(${link}) ip(${address}) `)
+      .join("");
     const version = daemon.member.versions.versions.get(node) ?? 0n;
     map.set(`${prefix}.config_version`, { type: "u64", value: String(version) });
     map.set(`${prefix}.ip`, { type: "str", value: ip });

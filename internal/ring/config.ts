@@ -60,6 +60,11 @@ export function refusal(path: string, error: ConfMeaningError): { ok: false; err
   return error.line === null ? logged(message) : plain(message);
 }
 
+/** A node's addresses as the tools show them: by link, not in the order of the file's lines. */
+export function addressesByLink(config: RingConfig, node: number): [number, string][] {
+  return [...(config.addresses.get(node) ?? [])].sort(([a], [b]) => a - b);
+}
+
 function plain(message: string): { ok: false; error: ConfigError } {
   return err({ message, logged: false, exitCode: RingExit.config });
 }

@@ -6,6 +6,7 @@ import type { Client } from "./clients.ts";
 import { icmap } from "./cmap.ts";
 import { clearStats, statsMap } from "./cmap-stats.ts";
 import { writeKey } from "./cmap-write.ts";
+import { addressesByLink } from "./config.ts";
 import type { RingDaemon } from "./daemon.ts";
 import { Refusal, RING_REQUESTS } from "./requests.ts";
 import { covers, ENGINE_GROUP } from "./rights.ts";
@@ -96,7 +97,11 @@ const HANDLERS: { [Op in RingOp]: Handler<Op> } = {
     );
     await daemon.admitting;
     if (!outcome.ok) throw new Refusal(outcome.error);
-    return [...outcome.value, ...(await objectionWarnings(daemon.config))];
+    return [
+      ...outcome.value,
+      ...daemon.admissionWarnings,
+      ...(await objectionWarnings(daemon.config)),
+    ];
   },
   "reopen-logs": (daemon) => {
     daemon.log.reopen();
@@ -153,7 +158,7 @@ function reply(value: unknown): Uint8Array {
 function nodeNames(daemon: RingDaemon): QuorumAnswer["names"] {
   return Object.fromEntries(
     daemon.config.settings.nodes.map((node) => {
-      const addresses = [...(daemon.config.addresses.get(node.nodeId)?.values() ?? [])];
+      const addresses = addressesByLink(daemon.config, node.nodeId).map(([, address]) => address);
       const address = addresses[0] ?? "";
       const name = node.name ?? node.addresses.get(0) ?? address;
       return [node.nodeId, { name, address, addresses }];

@@ -55,6 +55,8 @@ export class RingDaemon {
   /** Resolves when the users of the latest configuration are let in. */
   admitting: Promise<void> = Promise.resolve();
   admittedByFiles: Admitted;
+  /** What was wrong with `uidgid` when it was last read. */
+  admissionWarnings: string[] = [];
   readonly #cut = new CutList();
   readonly #seqFile: RingSeqFile;
   readonly #tracked: TrackedVotes;
@@ -98,7 +100,9 @@ export class RingDaemon {
       },
       // Not within the step that delivers it: the token and our clients' messages go out first.
       end: (why) =>
-        setImmediate(() => (why === "killed" ? this.#end(RingExit.killed) : this.stop())),
+        setImmediate(() =>
+          why === "killed" ? this.#end(RingExit.killed) : this.stop("for its older config_version"),
+        ),
       reconfigured: () => this.#reconfigured(),
       groupChanged: (change) => this.#toGroup(change.group, membershipFrame(change)),
       groupMessage: (group, from, payload) =>
@@ -145,7 +149,11 @@ export class RingDaemon {
   }
 
   #readAdmitted(): Promise<Admitted> {
-    return readAdmitted(this.config, (text) => this.log.write("warning", "CFG", text));
+    this.admissionWarnings = [];
+    return readAdmitted(this.config, (text) => {
+      this.admissionWarnings.push(text);
+      this.log.write("warning", "CFG", text);
+    });
   }
 
   admit(byFiles: Admitted = this.admittedByFiles): void {
@@ -322,9 +330,9 @@ export class RingDaemon {
   }
 
   /** Orderly exit: says good-bye on every layer, then stops listening, then leaves. */
-  stop(): void {
+  stop(why: string = "by a signal"): void {
     if (this.#stopping) return;
-    this.#say("MAIN", "Node was shut down by a signal");
+    this.#say("MAIN", `Node was shut down ${why}`);
     this.run(() => this.member.announceLeaving());
     const begun = performance.now();
     const wait = () => {

@@ -122,6 +122,7 @@ describe("config_version", () => {
     await client.until(() => client.quorum?.members.join(" ") === "1 2");
     rings.start(3);
     expect(await rings.processes.get(3)!.exited).toBe(0);
+    expect(rings.log(3)).not.toContain("by a signal");
     expect(readFileSync(join(rings.root(3), "var/log/ring.log"), "utf8")).toContain(
       "Received config version (7) is different than my config version (5)! Exiting",
     );

@@ -1,7 +1,7 @@
 /** Changes to a running ring: by a reload of corosync.conf, and by writes to the map. */
 
 import { afterAll, beforeAll, describe, expect, setDefaultTimeout, test } from "bun:test";
-import { writeFileSync } from "node:fs";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { RingReply } from "../../internal/host/ring-calls.ts";
 import { askRing } from "../../internal/host/ring-control.ts";
@@ -81,6 +81,21 @@ describe("a reload", () => {
     for (const _ of [1, 2]) await reload("token: 5000", "token: 5000\nconfig_version: 9");
     const version = await keyOf(rings, "runtime.members.1.config_version");
     expect([expected(), version]).toEqual(["2", "9"]);
+  });
+
+  test("addresses are shown by link, whatever their order in the file", async () => {
+    await reload(/(ring0_addr.*)\s*(ring1_addr.*)/g, "$2\n$1");
+    expect(rings.tool(1, "corosync-cfgtool", "-a", "1")).toStartWith("127.62.0.11 ");
+    expect(await keyOf(rings, "runtime.members.1.ip")).toStartWith("r(0)");
+  });
+
+  test("names a user of uidgid.d who does not exist", async () => {
+    const folder = join(rings.root(1), "etc/corosync/uidgid.d");
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, "gone"), "uidgid {\nuid: no-such-user\n}\n");
+    const said = await reload("", "");
+    rmSync(folder, { recursive: true });
+    expect(said).toContain("no-such-user");
   });
 
   test("nodes are shown by id, whatever their order in the file", async () => {
