@@ -49,11 +49,11 @@ export function nodeAccess(timeoutMs: number): NodeAccess {
       ]);
       (await store()).change(Object.fromEntries(entries), [...remove]);
     },
-    async call(host, path, form = {}, mostMs = timeoutMs) {
+    async call(host, path, form = {}) {
       const { callPcsd } = await import("../../internal/host/pcsd-client.ts");
       const { destinations, token } = host;
       const target = { destinations, ...(token === "" ? {} : { token }), ...caller() };
-      const answer = await callPcsd(target, path, form, Math.min(timeoutMs, mostMs));
+      const answer = await callPcsd(target, path, form, timeoutMs);
       return answer.ok ? answer : { ok: false, ...answer.failure };
     },
     randomKey: (bytes) => crypto.getRandomValues(new Uint8Array(bytes)),

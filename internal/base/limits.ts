@@ -18,8 +18,8 @@ export const Limits = {
   xpathStepsPerElement: 100,
   /** How long pcs waits for a member to finish a reload; a silent name server holds one up. */
   reloadWaitMs: 60_000,
-  /** How long `pcs status` waits for a member's word on its last reload, and pcs for a new key. */
-  reloadStateMs: 2_000,
+  /** How long pcs waits for the members to take a new key into use. */
+  newKeyMs: 2_000,
   /** Connections to pcsd; one more closes an idle one of the client that holds the most. */
   pcsdConnections: 512,
   /** Request line and headers of a request to pcsd. */

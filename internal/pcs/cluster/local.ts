@@ -32,7 +32,7 @@ export async function clusterReload(
   const result = await context.env.tool(["corosync-cfgtool", "-R"]);
   const output = (result.stdout + result.stderr).trimEnd();
   if (result.code !== 0 || output.includes("invalid option")) context.die(output);
-  const { requireReloaded, ringMembers } = await import("../nodes/reload-state.ts");
-  await requireReloaded(context, (await ringMembers(context)).others);
+  const { otherMembers, requireReloaded } = await import("../nodes/reload-state.ts");
+  await requireReloaded(context, await otherMembers(context));
   context.writeError("Corosync reloaded\n");
 }

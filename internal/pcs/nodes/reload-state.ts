@@ -34,40 +34,34 @@ export async function requireReloaded(
   if (errors.length > 0) throw new ReloadIncomplete();
 }
 
-/** For `pcs status`: members that do not run on the files that they were told to read. */
+/** For `pcs status`, which asks no other node: whether this one runs on the files that it was told to read. */
 export async function reloadWarnings(context: PcsContext): Promise<string[]> {
-  const { here, others } = await ringMembers(context);
-  const states = await Promise.all(
-    others.map((node) => stateOf(context, node, Limits.reloadStateMs)),
-  );
-  return [here, ...states].flatMap((state) => [...refusal(state), ...waitingKey(state)]);
+  const here = await ownState(context);
+  return [...refusal(here), ...waitingKey(here)];
 }
 
-/** This node's state, and the other members of its ring as far as pcs can ask them. */
-export async function ringMembers(
-  context: PcsContext,
-): Promise<{ here: ReloadState; others: Target[] }> {
+async function ownState(context: PcsContext): Promise<ReloadState> {
   const prefixes = ["config.reload_", "runtime.muster.", "runtime.members.", "nodelist."];
   const { stdout: keys } = await context.env.tool(["corosync-cmapctl", "-b", ...prefixes]);
   const position = valueIn(keys, "nodelist.local_node_pos");
-  const here = { name: valueIn(keys, `nodelist.node.${position}.name`) ?? "This node", keys };
-  const names = onlineNames(keys, keys).filter((name) => name !== here.name);
-  if (names.length === 0) return { here, others: [] };
-  // A user who may not read the tokens still gets the status.
+  return { name: valueIn(keys, `nodelist.node.${position}.name`) ?? "This node", keys };
+}
+
+/** The other members of this node's ring, as far as pcs can ask them. */
+export async function otherMembers(context: PcsContext): Promise<Target[]> {
+  const here = await ownState(context);
+  const names = onlineNames(here.keys, here.keys).filter((name) => name !== here.name);
+  if (names.length === 0) return [];
+  // A user who may not read the tokens may still reload.
   const known = await context.env.nodes.known().catch(() => null);
-  const others = names.flatMap((name) => {
+  return names.flatMap((name) => {
     const host = known?.get(name);
     return host === undefined ? [] : [{ name, host }];
   });
-  return { here, others };
 }
 
-async function stateOf(
-  context: PcsContext,
-  { name, host }: Target,
-  timeoutMs?: number,
-): Promise<ReloadState> {
-  const answer = await context.env.nodes.call(host, "remote/get_reload_state", {}, timeoutMs);
+async function stateOf(context: PcsContext, { name, host }: Target): Promise<ReloadState> {
+  const answer = await context.env.nodes.call(host, "remote/get_reload_state");
   return { name, keys: answer.ok ? answer.body : "" };
 }
 
@@ -77,7 +71,7 @@ async function settledState(context: PcsContext, node: Target): Promise<ReloadSt
   for (;;) {
     const state = await stateOf(context, node);
     // Every new key waits for a moment, until the last member has offered it.
-    const keyMs = waitingKey(state).length > 0 ? Limits.reloadStateMs : 0;
+    const keyMs = waitingKey(state).length > 0 ? Limits.newKeyMs : 0;
     if (nodes.elapsedMs() - begun >= (isBusy(state) ? Limits.reloadWaitMs : keyMs)) return state;
     await nodes.sleep(POLL_MS);
   }

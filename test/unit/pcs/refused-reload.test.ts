@@ -78,9 +78,9 @@ test("a key that waits is told, unless it only waited for a moment", async () =>
   expect(await said(AWAITS, TAKEN)).not.toContain("Warning");
 });
 
-test("status names the member, whether it is this node or another", async () => {
-  expect((await run("status", [REFUSED])).stdout).toContain("node2: Corosync refused");
+test("status tells of this node, and waits for no other", async () => {
+  expect((await run("status", [REFUSED])).stdout).not.toContain("Corosync");
   expect((await run("status", [null], REFUSED)).stdout).toContain("node1: Corosync refused");
-  expect((await run("status", [AWAITS])).stdout).toContain("key is not in use");
+  expect((await run("status", [null], AWAITS)).stdout).toContain("key is not in use");
   expect((await run("status", [TAKEN])).stdout).not.toContain("Corosync");
 });
