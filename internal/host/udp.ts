@@ -29,7 +29,7 @@ const CANNOT_CUT: ReadonlySet<string> = new Set(["EINVAL", "EIO", "EOPNOTSUPP", 
 /** The runtime's own flag; it is not in its documentation. */
 const REUSE_ADDRESS = 16;
 
-/** An error that waited on the socket is reported by one send; the next one goes through. */
+/** The kernel may take only a part of a batch. */
 const SEND_ATTEMPTS = 3;
 
 /** A group that does not reach beyond one link can be bound only with a scope. */
@@ -98,6 +98,8 @@ export async function openUdp(options: {
   dontFragment?: boolean;
   onData: (data: Uint8Array, port: number, address: string) => void;
   onError: (error: Error) => void;
+  /** A datagram of a batch did not fit the interface. Called while sending, so it must not send. */
+  onTooLarge?: () => void;
 }): Promise<UdpSocket> {
   const socket = await Bun.udpSocket({
     hostname: LINK_GROUP.test(options.address)
@@ -152,21 +154,33 @@ export async function openUdp(options: {
     receiveBuffer = getOption(fd, SOL_SOCKET, SO_RCVBUF);
   }
   let cutsRuns = fd >= 0 && setOption(fd, SOL_UDP, UDP_SEGMENT, 0);
+  /** A batch ends at the first datagram that is refused, as for a peer without a route. */
+  const sendEach = (packets: (Uint8Array | number | string)[]): string | null => {
+    let code: string | null = null;
+    for (let at = 0; at < packets.length; at += 3) {
+      try {
+        socket.send(...(packets.slice(at, at + 3) as [Uint8Array, number, string]));
+      } catch (error) {
+        code = (error as NodeJS.ErrnoException).code ?? "";
+        options.onError(error as Error);
+        if (code === "EMSGSIZE") options.onTooLarge?.();
+      }
+    }
+    return code;
+  };
   /** The code of the last error on the way, null without one. */
   const sendAll = (packets: (Uint8Array | number | string)[]): string | null => {
     let rest = packets;
-    let code: string | null = null;
     for (let attempt = 0; rest.length > 0 && attempt < SEND_ATTEMPTS; attempt += 1) {
       try {
         const sent = socket.sendMany(rest as Parameters<typeof socket.sendMany>[0]);
         if (sent * 3 >= rest.length) break;
         rest = rest.slice(sent * 3);
-      } catch (error) {
-        code = (error as NodeJS.ErrnoException).code ?? "";
-        options.onError(error as Error);
+      } catch {
+        return sendEach(rest);
       }
     }
-    return code;
+    return null;
   };
   return {
     sendMany: (packets) => {

@@ -16,6 +16,8 @@ const PMTU_STEPS = [1500, 9000, 65535];
 const PMTU_ANSWER_MS = 200;
 const PMTU_TRIES = 2;
 const PMTU_PRECISION = 8;
+/** What is refused whatever we measure, as with too high a `knet_mtu`, causes no flood of probes. */
+const PMTU_FORGET_MS = 1000;
 const LATENCY_WEIGHT = 1 / 16;
 
 export type LinkEffect =
@@ -40,6 +42,7 @@ export class LinkState {
   #backoff = BACKOFF_START;
   #backoffAt: number;
   #nextSearch = Infinity;
+  #forgotAt = -Infinity;
   #search: { low: number; high: number; probe: number; tries: number; due: number } | null = null;
 
   constructor(timers: LinkTimers, nowMs: number) {
@@ -120,6 +123,15 @@ export class LinkState {
     const effects: LinkEffect[] = [{ type: "up" }];
     this.#beginSearch(nowMs, effects);
     return effects;
+  }
+
+  /** Sends the smallest datagrams from now on, and measures anew at the next tick. */
+  forgetMtu(nowMs: number): void {
+    if (!this.connected || nowMs - this.#forgotAt < PMTU_FORGET_MS) return;
+    this.#forgotAt = nowMs;
+    this.mtu = KNET_LOWEST_MTU;
+    this.#search = null;
+    this.#nextSearch = nowMs;
   }
 
   #beginSearch(nowMs: number, effects: LinkEffect[]): void {

@@ -12,6 +12,7 @@ export interface KnetPorts {
     port: number;
     onData(data: Uint8Array, port: number, from: string): void;
     onError(): void;
+    onTooLarge(): void;
   }): UdpSocket;
   /** Throws when the key cannot be had. */
   loadKey(settings: CorosyncConfig): KnetCrypto;

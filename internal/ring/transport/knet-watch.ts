@@ -1,3 +1,4 @@
+import type { UdpSocket } from "../../host/udp.ts";
 import {
   encodeKnetPing,
   encodePmtud,
@@ -38,6 +39,13 @@ export class KnetWatch {
     closeUnneededLinks(this.#state);
     this.#tickDue = this.#state.ports.now() + TICK_MS;
     this.#state.ports.after(TICK_MS, () => this.tick());
+  }
+
+  /** The interface's MTU was lowered. By the next regular probe the ring would have fallen apart. */
+  tooLarge(socket: UdpSocket): void {
+    const { links, ports } = this.#state;
+    for (const path of this.#state.paths())
+      if (links.get(path.link)?.socket === socket) path.state.forgetMtu(ports.now());
   }
 
   /** Does what a link's state asks for. */

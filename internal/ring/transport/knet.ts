@@ -64,6 +64,7 @@ export class KnetTransport implements HostTransport {
         port,
         onData: (data, _, from) => this.#intake.received(socket, data, from),
         onError: () => this.#state.count("errors"),
+        onTooLarge: () => this.#watch.tooLarge(socket),
       });
     const out = new LinkOut(socket);
     this.#state.links.set(link, {

@@ -40,3 +40,17 @@ test("but a pause of our own is not the peer's silence", () => {
   link.forgive(5000);
   expect(link.tick(now).map((effect) => effect.type)).not.toContain("down");
 });
+
+test("a refused packet has the MTU measured anew, once a second at most", () => {
+  const link = new LinkState(TIMERS, 0);
+  link.pong(0, 0);
+  link.pong(0, 0);
+  link.pmtudReply(1500, 0);
+  link.pmtudReply(9000, 0);
+  link.forgetMtu(100);
+  expect(link.mtu).toBeLessThan(1500);
+  expect(link.tick(100)).toContainEqual({ type: "probe", mtu: 1500 });
+  link.pmtudReply(1500, 100);
+  link.forgetMtu(200);
+  expect(link.mtu).toBe(1500);
+});
