@@ -107,6 +107,7 @@ export class Member {
   step(nowMs: number, act: (nowMs: number) => void): void {
     this.quorum.now = nowMs;
     act(nowMs);
+    if (this.stack.totem.state !== "operational") this.transport?.expectOthers?.();
     this.stack.flush(nowMs);
     this.transport?.flush();
   }

@@ -34,6 +34,7 @@ export class KnetTransport implements HostTransport {
   readonly #intake: KnetIntake;
   readonly #sender: KnetSender;
   readonly #assemblies = new Assemblies();
+  #joinsRuns = false;
 
   constructor(config: RingConfig, ports: KnetPorts, events: TransportEvents) {
     const state = new KnetState(config, ports, events);
@@ -75,7 +76,7 @@ export class KnetTransport implements HostTransport {
       out,
       retired: false,
     });
-    socket.joinRuns(this.#anyKin());
+    socket.joinRuns(this.#joinsRuns);
   }
 
   #anyKin(): boolean {
@@ -86,9 +87,17 @@ export class KnetTransport implements HostTransport {
     const before = this.#anyKin();
     for (const host of this.#state.hosts.values()) host.kin = nodes.includes(host.nodeId);
     const now = this.#anyKin();
-    if (now === before) return;
-    // Joined datagrams of others could not be told apart.
-    for (const own of this.#state.links.values()) own.socket.joinRuns(now);
+    if (now !== before) this.#joinRuns(now);
+  }
+
+  expectOthers(): void {
+    if (this.#joinsRuns) this.#joinRuns(false);
+  }
+
+  /** Only among our kin: joined datagrams of others could not be told apart. */
+  #joinRuns(on: boolean): void {
+    this.#joinsRuns = on;
+    for (const own of this.#state.links.values()) own.socket.joinRuns(on);
   }
 
   get kinPacketRoom(): number {
