@@ -1,6 +1,6 @@
 import { isTrue } from "../../internal/base/mod.ts";
 import { upgradeCib } from "../../internal/cib/mod.ts";
-import { carryDigests } from "../../internal/scheduler/mod.ts";
+import { carryDigests, replaceDigests } from "../../internal/scheduler/mod.ts";
 import { HIDDEN } from "../../internal/timeline/mod.ts";
 import { Comment, type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { withoutArguments } from "./secret-arguments.ts";
@@ -69,7 +69,9 @@ export class Secrets {
         this.#values.hide(name === "exit-reason" ? this.#arguments.hide(text) : text),
       ),
     ).length;
-    if (upgraded.ok && changed + repeated > 0) carryDigests(original, hidden, nowMs, localOffset);
+    // Also where nothing was hidden: the history outlives a password, and its resource.
+    if (upgraded.ok) carryDigests(original, hidden, nowMs, localOffset, HIDDEN);
+    else replaceDigests(hidden, () => HIDDEN);
     if (changed + repeated > 0) compare?.(original, hidden);
     return printXml(hidden);
   }

@@ -1,6 +1,6 @@
 export { Action, type Link } from "./action.ts";
 export { type ActionReason, type FencingReason, reasonText } from "./action-reason.ts";
-export { carryDigests } from "./carry-digests.ts";
+export { carryDigests, replaceDigests } from "./carry-digests.ts";
 export { configuredOp, configuredOps, runsInRole } from "./configured-ops.ts";
 export * from "./constants.ts";
 export type * from "./constraint.ts";

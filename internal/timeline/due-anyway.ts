@@ -45,14 +45,21 @@ export function dueAnyway(before: Decision, decision: Decision): Map<string, Due
   }
 }
 
-/** A digest that was made with a secret fits no definition without it, so that proves no change. */
+/** A digest that was removed, or made with a secret, fits no definition, so that proves no change. */
 function redefinesHidden(working: WorkingSet): boolean {
+  const removed = new Set(
+    working.cib
+      .descendants("lrm_rsc_op")
+      .filter((op) => op.get("op-digest") === HIDDEN)
+      .map((op) => op.ancestor("lrm_resource")?.id),
+  );
   return working.actions.some(
     ({ reason, resource, node }) =>
       reason?.kind === "definition-changed" &&
       resource !== null &&
-      resourceParameters(working, resource, node)
-        .values()
-        .some((value) => value.includes(HIDDEN)),
+      (removed.has(resource.nameInHistory) ||
+        resourceParameters(working, resource, node)
+          .values()
+          .some((value) => value.includes(HIDDEN))),
   );
 }

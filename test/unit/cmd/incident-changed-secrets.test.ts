@@ -66,3 +66,10 @@ test("a file that does not tell of removed values still has the change", async (
   older.inputs = part.inputs.map(({ file, savedMs, xml }) => ({ file, savedMs, xml }));
   expect(timeline(older).outages[0]?.cause).toStartWith("anna on node3 changed the configuration");
 });
+
+test("a change stays the cause though the digest of the old definition is removed", async () => {
+  const part = await saved(rawPart("port=5432", '"5432"', '"5433"'));
+  expect(timeline(part).outages[0]?.cause).toBe(
+    "anna on node3 changed port of app from '5432' to '5433'",
+  );
+});

@@ -90,6 +90,36 @@ describe("an incident file", () => {
   });
 });
 
+describe("no digest lets a password be guessed", () => {
+  const given = { passwd: SECRET, server: "10.0.0.1" };
+  const digest = parametersDigest(given, 0);
+  const unfenced =
+    '<transient_attributes id="1"><instance_attributes id="s"><nvpair id="s-d" ' +
+    `name="#digests-all" value="gone:fence_scsi:${digest},"/></instance_attributes></transient_attributes>`;
+
+  test.each([
+    ["another parameter was changed", cib(given, { ...given, server: "10.0.0.2" })],
+    ["the password was changed", cib(given, { ...given, passwd: "another" })],
+    ["the password was taken out", cib(given, { server: "10.0.0.1" })],
+    ["the resource was deleted", cib(given).replace(/<primitive.*<\/primitive>/, "")],
+    ["the node was removed", cib(given).replace('<node id="1" uname="node1"/>', "")],
+    ["a device that unfenced is gone", cib({}).replace("<lrm ", `${unfenced}$&`)],
+  ])("%s", async (_, xml) => {
+    const cleaned = await withoutSecrets(xml, NOW_MS);
+    expect(xml).toContain(digest);
+    expect(cleaned).not.toContain(digest);
+    expect(cleaned).not.toContain(
+      parametersDigest({ ...given, CRM_meta_timeout: "20000" }, 10_000),
+    );
+    expect(actions(cleaned)).toEqual(actions(xml));
+  });
+
+  test("the schema is unknown", async () => {
+    const xml = cib(given).replace("pacemaker-4.0", "pacemaker-99.0");
+    expect(await withoutSecrets(xml, NOW_MS)).not.toContain(digest);
+  });
+});
+
 describe("kinds of secrets", () => {
   test.each([
     "apikey",
