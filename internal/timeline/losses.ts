@@ -132,7 +132,10 @@ function around(lines: Line[], { atMs }: Line | Loss): Line[] {
   return lines.filter((line) => Math.abs(line.atMs - atMs) < SAME_SPLIT_MS);
 }
 
-/** The node that is said to be lost went on with quorum, or fenced the one that says so. */
+/**
+ * The node that is said to be lost went on with quorum, or fenced the one that says so. Where neither
+ * kept the quorum, each stops its services itself: only one that is then fenced counts as lost.
+ */
 function isOfLosingSide(report: Line, node: string, lines: Line[]): boolean {
   const near = around(lines, report);
   const lostQuorum = (who: string): boolean =>
@@ -145,9 +148,10 @@ function isOfLosingSide(report: Line, node: string, lines: Line[]): boolean {
     .slice(since + 1)
     .filter((line) => nodeIn(LOST, line) === report.node && !isOfEarlierSplit(line, report, lines));
   if (accusers.length === 0) return false;
-  if (lostQuorum(report.node)) return !lostQuorum(node);
+  if (lostQuorum(report.node) && !lostQuorum(node)) return true;
   const victims = lines.filter((line) => line.atMs > report.atMs).map((l) => nodeIn(FENCED, l));
-  return victims.find((victim) => victim === node || victim === report.node) === report.node;
+  const first = victims.find((victim) => victim === node || victim === report.node);
+  return lostQuorum(report.node) ? first !== node : first === report.node;
 }
 
 /** A node that stood still reports its side of a split late, but only once. */

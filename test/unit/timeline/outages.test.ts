@@ -31,6 +31,22 @@ test.each(["Quorum lost (1 members)", "Designated Controller is b"])(
   },
 );
 
+test.each([[recovered], [recovered.slice(1)]])(
+  "after a split with no quorum on either side, a service is away from its stop",
+  (end) => {
+    const alone: Said = [19, "Quorum lost (1 members)"];
+    const start = operation(1, "db_start_0", "a");
+    const stop = [operation(19.5, "db_stop_0", "a", "began"), operation(19.6, "db_stop_0", "a")];
+    const told = timeline(
+      records("a", [start, ...lost, alone, ...stop, ...end]),
+      records("b", [start, [19, "Lost a: node is gone"], alone]),
+    );
+    expect(absences(told)).toEqual(["db 19.5-22"]);
+    expect(told.outages[0]?.cause).not.toContain("a was cut off");
+    expect(told.outages[0]?.remedy.join()).not.toContain("cluster start a");
+  },
+);
+
 test("a fencing that fails leaves the outage open, and says what to do", () => {
   const told = timeline(
     records("a", [...started, ...lost, [20, "reboot of b for c.9 failed: no device"]]),
