@@ -59,10 +59,14 @@ export class Adviser {
     this.exhausted ||= this.#outcomes.size >= this.#trialsMax;
     if (this.exhausted) return null;
     const { cib, options, nodesByName } = this.#working;
+    const { haveQuorum, properties } = this.#working;
+    const hasTried = haveQuorum || properties.get("no-quorum-policy")?.toLowerCase() === "ignore";
     const targets = new Set<string>();
     const canFence = (current: Element, node: string) => {
       targets.add(node);
       if (nodesByName.get(node)?.online !== false) return true;
+      // Without quorum, the devices have not been asked yet.
+      if (!hasTried) return membersCanFence(current, node, options);
       // Who has the time to ask about a lost node has found that the present devices do not fence it.
       return !membersCanFence(cib, node, options) && membersCanFence(current, node, options);
     };

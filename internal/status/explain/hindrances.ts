@@ -144,7 +144,10 @@ function* quorum(working: WorkingSet, resource: Resource): Iterable<Cause> {
   const policy = working.properties.get("no-quorum-policy")?.toLowerCase() ?? "stop";
   const needsIt = resource.needsQuorum || resource.needsFencing;
   if (working.haveQuorum || policy === "ignore" || !needsIt) return;
-  const absent = working.nodes.filter((node) => !node.online);
+  // A node that left in order can be started; a lost one may be running, out of reach.
+  const absent = working.nodes
+    .filter((node) => !node.online)
+    .sort((a, b) => Number(a.expectedUp) - Number(b.expectedUp));
   yield {
     why: `this partition has no quorum (no-quorum-policy is ${policy})`,
     remedies: absent.flatMap(startNode),

@@ -9,6 +9,8 @@ interface Ring {
   /** Of node1, node2 and node3. */
   votes?: number[];
   present?: number[];
+  /** The other absent ones left in order. */
+  lost?: number;
   flags?: string;
   device?: string;
 }
@@ -19,7 +21,10 @@ async function explained(ring: Ring, paper: Partial<Paper> = {}): Promise<Explan
     resources: service("a"),
     ...paper,
     event: (copy) => {
-      for (const n of [2, 3]) if (!present.includes(n)) copy.confirmDown(`node${n}`);
+      for (const n of [2, 3].filter((each) => !present.includes(each))) {
+        if (n === ring.lost) copy.loseNode(`node${n}`);
+        else copy.confirmDown(`node${n}`);
+      }
       copy.cib.set("have-quorum", "0");
       copy.settle();
     },
@@ -78,4 +83,18 @@ test.each([
     },
   );
   expect(remarks.join().includes("pcs quorum unblock")).toBe(named);
+});
+
+test.each([
+  ["stonith-enabled=true", `only if node2 may be fenced for it: '${THREE}'`],
+  ["stonith-enabled=false", `'${THREE}'`],
+])("a node that left in order is started rather than a lost one: %s", async (properties, line) => {
+  const { to_change } = await explained(
+    { expected: 3, lost: 2 },
+    {
+      resources: `${service("a")}<primitive id="f" class="stonith" type="fence_test"/>`,
+      properties,
+    },
+  );
+  expect(to_change).toEqual([line]);
 });
