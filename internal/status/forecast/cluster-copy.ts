@@ -31,7 +31,7 @@ import {
   setTransient,
 } from "./node-states.ts";
 import { type PartitionVotes, usualVotes, withExpected, withMember } from "./quorum.ts";
-import { handOverScore, recordResult, recordUnfencing, timesTaken } from "./results.ts";
+import { asNamedOn, handOverScore, recordResult, recordUnfencing, timesTaken } from "./results.ts";
 import { type OrderedAction, taskOf, upToAbort, walkGraph } from "./walk.ts";
 
 const TRANSITIONS_MAX = 12;
@@ -309,7 +309,7 @@ export class ClusterCopy {
       return recordUnfencing(writer.nodeState(node.name, node.id), action, working.nowSeconds);
     if (action.resource === null) return;
     const found = task === "monitor" ? this.#unrecorded.get(placeOf(action)) : undefined;
-    recordResult(writer, action, found ?? action.targetRc);
+    recordResult(writer, asNamedOn(node, action), found ?? action.targetRc);
     this.#unrecorded.delete(placeOf(action));
     const { id } = action.resource;
     if (task === "demote") {

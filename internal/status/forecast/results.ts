@@ -6,6 +6,7 @@ import {
   keepsLock,
   operationKey,
 } from "../../controller/mod.ts";
+import type { Node } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { StatusWriter } from "../simulate/status-writer.ts";
 import { clearFailures, setTransient, transientPair } from "./node-states.ts";
@@ -17,6 +18,18 @@ const AGENT_DIGESTS = [
   "op-secure-params",
   "op-secure-digest",
 ];
+
+/**
+ * The action as its node takes it. An instance of a clone that was globally unique goes on under its
+ * numbered name.
+ */
+export function asNamedOn(node: Node, action: GraphAction): GraphAction {
+  const { resource } = action;
+  if (resource === null || resource.longId === null) return action;
+  const runs = (name: string): boolean => node.active.some((each) => each.nameInHistory === name);
+  if (runs(resource.id) || !runs(resource.longId)) return action;
+  return { ...action, resource: { ...resource, id: resource.longId } };
+}
 
 /** Records an action on a resource that ended with `rc`. */
 export function recordResult(writer: StatusWriter, action: GraphAction, rc: number): void {
