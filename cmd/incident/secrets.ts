@@ -16,6 +16,7 @@ const USER_NAME = /^(user|login)(.?name)?$/i;
 const CLUSTER_ATTRIBUTE = /^(fail-count|last-failure|master)-/;
 const SECRET_DESCRIPTION = /pass(word|phrase)|secret|\b(api|access|auth\w*) (key|token)/i;
 const FREE_TEXT = ["value", "description", "exit-reason", "options", "run-command"];
+const WEB_HOOK = /^(https?:\/\/[^/?]+[/?]).+/i;
 /** Shorter values are not looked for elsewhere: they would be found in ordinary words. */
 const SHORTEST_SOUGHT = 6;
 /** Logs write control characters and colours out, and those then end in a letter or digit. */
@@ -113,12 +114,22 @@ export class Secrets {
     if (element.name === "nvpair" && this.#hide(element, "value", element.get("name") ?? ""))
       return true;
     return rewrite(element, (text, attribute) => {
-      const rest = lineWithoutSecrets(text, (kind, value) => this.#found(kind, value));
+      const open = element.name === "recipient" ? this.#withoutPath(text) : text;
+      const rest = lineWithoutSecrets(open, (kind, value) => this.#found(kind, value));
       const name = attribute === "value" ? (element.get("name") ?? "") : attribute;
       if (element.ancestor("node_state") !== null) return rest;
       return withoutArguments(name, rest, (word) =>
         this.#found("arguments of commands", word, this.#arguments),
       );
+    });
+  }
+
+  /** Whoever knows the address of a web hook may use it. */
+  #withoutPath(text: string): string {
+    return text.replace(WEB_HOOK, (address, host: string) => {
+      // The path alone may be an ordinary word.
+      this.#found("tokens in addresses", address);
+      return host + HIDDEN;
     });
   }
 

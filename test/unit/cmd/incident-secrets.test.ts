@@ -240,3 +240,12 @@ test.each(["auth", "user_pin", "login_code"])(
     expect(secrets.line(`postgres rejects ${SECRET}`)).toBe("postgres rejects **removed**");
   },
 );
+
+test("of a web hook that gets alerts only the host stays, however short its token", async () => {
+  const secrets = new Secrets(async () => null);
+  const url = "https://hooks.example/services/T0/B0/hunter2";
+  const alerts = `<alerts><alert id="al" path="/a"><recipient id="r" value="${url}"/></alert></alerts>`;
+  const cleaned = await secrets.cib(cib({}).replace("</configuration>", `${alerts}$&`), NOW_MS);
+  expect(cleaned).toContain("https://hooks.example/**removed**");
+  expect(cleaned + secrets.line(`cannot post to ${url}`)).not.toContain("hunter2");
+});
