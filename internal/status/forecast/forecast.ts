@@ -17,8 +17,7 @@ type Warner = (before: WorkingSet, atRest: WorkingSet) => Iterable<string>;
 /** Lets a copy come to rest, and tells what came of all that was done to it. */
 export function forecastOf(copy: ClusterCopy, moreWarnings: Warner = () => []): Forecast {
   const atRest = copy.settle();
-  const untouched = new ClusterCopy(copy.original.cib, copy.options);
-  untouched.settle();
+  const untouched = withoutCommand(copy);
   const dueSteps = new Set(untouched.journal.steps.map(stepKey));
   const dueOutages = new Set(untouched.journal.outages().map(outageKey));
   const steps = copy.journal.steps.map((step) => ({
@@ -39,6 +38,20 @@ export function forecastOf(copy: ClusterCopy, moreWarnings: Warner = () => []): 
     ],
     unknowns: [...new Set([...copy.unknowns, ...unknowns(copy, atRest, steps)])],
   };
+}
+
+/** At rest. Where the command takes the place of a lost node's fencing, that is not counted on. */
+function withoutCommand({ original, options, journal }: ClusterCopy): ClusterCopy {
+  const isFenced = (name: string): boolean =>
+    journal.steps.some(({ action, node }) => action === "fence" && node === name);
+  const untouched = new ClusterCopy(original.cib, {
+    ...options,
+    canFence: (cib, node) =>
+      (original.nodesByName.get(node)?.online !== false || isFenced(node)) &&
+      options.canFence?.(cib, node) !== false,
+  });
+  untouched.settle();
+  return untouched;
 }
 
 function stepKey({ action, resource, node }: ForecastStep): string {

@@ -63,3 +63,17 @@ test.each([
   },
   120_000,
 );
+
+test.each(["stonith confirm node3 --yes", "property set stonith-enabled=false"])(
+  "what waits for a fencing is brought about by %s",
+  async (line) => {
+    const cib = paperCluster({
+      resources: service("a") + ONE,
+      constraints: '<rsc_location id="l" rsc="a" node="node3" score="100"/>',
+      properties: "",
+      event: (copy) => copy.loseNode("node3"),
+    });
+    expect(await dryRun(line, cib)).toMatch(/The cluster would then.*start a on node/s);
+  },
+  120_000,
+);
