@@ -66,7 +66,10 @@ export function forgetUnlocked(cib: Element, node: NodeName): CibChange[] {
   return [forget, { operation: "modify", scope: "status", input, allowCreate: true }];
 }
 
-/** Frees a resource that waits for this node while it is down; null when it does not. */
+/**
+ * Frees a resource that waits for this node while it is down, or that was stopped there before the
+ * node left in order: a failure in that history can bar all nodes. Null for any other.
+ */
 export function unlockChange(cib: Element, name: string, resource: string): CibChange | null {
   const state = cib
     .first("status")
@@ -74,7 +77,14 @@ export function unlockChange(cib: Element, name: string, resource: string): CibC
     .find((each) => each.get("uname") === name);
   if (state === undefined || !isZero(state.get("crmd") ?? state.get("in_ccm"))) return null;
   const entry = state.first("lrm")?.first("lrm_resources")?.child("lrm_resource", resource);
-  if ((entry?.get(LOCK) ?? "0") === "0") return null;
+  const last = entry?.child("lrm_rsc_op", `${resource}_last_0`);
+  // Nobody can probe there, so what may still run is not forgotten.
+  const isStopped =
+    state.get("expected") === "down" &&
+    last?.get("operation") === "stop" &&
+    last.get("op-status") === "0" &&
+    last.get("rc-code") === "0";
+  if ((entry?.get(LOCK) ?? "0") === "0" && !isStopped) return null;
   const xpath = `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(resource)}]`;
   return { operation: "delete", scope: "status", xpath };
 }
