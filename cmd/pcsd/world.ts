@@ -24,7 +24,7 @@ const PAM_TIMEOUT_MS = 60_000;
 const COMMAND_TIMEOUT_MS = 3_600_000;
 const LONGEST_MESSAGE = 1_000;
 /** A member who asks without pause must leave the processors to pcsd, log-ins and the cluster. */
-const GIVING_WAY = ["nice", "-n", "15"];
+const GIVING_WAY = ["nice", "-n", "10"];
 
 const log: Log = {
   write: (level, message) => {
