@@ -80,15 +80,13 @@ async function groupsOf(user: string): Promise<string[]> {
 
 async function login(user: string, password: string, givesWay = false): Promise<string[] | null> {
   if (user === "" || password === "" || password.includes("\0")) return null;
-  // Beside the check, as each start of a program is slow on a busy machine.
-  const early = givesWay ? null : groupsOf(user);
   const checked = await run(
     [...(givesWay ? GIVING_WAY : []), EXECUTABLE, "pam-check", PAM_SERVICE, user],
     password,
     {},
     PAM_TIMEOUT_MS,
   );
-  return checked.code === 0 ? (early ?? groupsOf(user)) : null;
+  return checked.code === 0 ? groupsOf(user) : null;
 }
 
 /** This machine, as the routes use it. */
