@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { statFields } from "../../internal/host/process-stat.ts";
 import { markedAs } from "./node-mark.ts";
 
 /** A process named so that a reused pid is not mistaken for it. */
@@ -10,17 +11,12 @@ export interface ProcessMark {
 
 /** Null when the process has ended. */
 function statOf(pid: number): { parent: number; start: string } | null {
-  try {
-    // By its first thread: an emulator makes up the stat of the process that it runs.
-    const stat = readFileSync(`/proc/${pid}/task/${pid}/stat`, "latin1");
-    // The command name stands in brackets and may hold anything; fields are counted after it.
-    const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
-    // Other threads can outlive the first.
-    if ((fields[0] === "Z" || fields[0] === "X") && Number(fields[17]) <= 1) return null;
-    return { parent: Number(fields[1]), start: fields[19] ?? "" };
-  } catch {
-    return null;
-  }
+  // By its first thread: an emulator makes up the stat of the process that it runs.
+  const fields = statFields(`/proc/${pid}/task/${pid}/stat`);
+  if (fields === null) return null;
+  // Other threads can outlive the first.
+  if ((fields[0] === "Z" || fields[0] === "X") && Number(fields[17]) <= 1) return null;
+  return { parent: Number(fields[1]), start: fields[19] ?? "" };
 }
 
 export function processMark(pid: number): ProcessMark | null {

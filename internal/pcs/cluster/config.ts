@@ -8,7 +8,7 @@ import { groupByKeywords, keyValues } from "../frame/arguments.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import type { Report } from "../frame/report.ts";
-import { CommandLineError, error } from "../frame/report.ts";
+import { CommandLineError, error, forceable } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
 
 /** A node that restarts with another value may not fit those that run on. */
@@ -91,8 +91,7 @@ export async function uuidGenerate(
   if (argv.length > 0) throw new CommandLineError();
   const conf = await readCorosyncConf(context);
   if (lastValue(conf, "totem", "cluster_uuid") !== null) {
-    if (options.force) context.report.warning("Cluster UUID has already been set");
-    else context.report.error("Cluster UUID has already been set", "--force");
+    context.report.add(forceable(options.force, "Cluster UUID has already been set"));
     context.report.stopOnErrors();
   }
   setUuid(conf, context);

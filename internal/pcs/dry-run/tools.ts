@@ -3,7 +3,7 @@ import { mayExpectVotes } from "../../base/mod.ts";
 import { parseXml, printXml } from "../../xml/mod.ts";
 import type { ToolResult } from "../frame/environment.ts";
 import { error, LibraryError } from "../frame/report.ts";
-import { parseVotes } from "../quorum/votes.ts";
+import { hasFlag, parseVotes } from "../quorum/votes.ts";
 import { engineOf } from "./engine.ts";
 import { isOnCluster, type Trial } from "./trial.ts";
 
@@ -62,7 +62,7 @@ async function expectVotes(trial: Trial, expected: number, tell: () => void): Pr
   const status = await trial.env.tool(["corosync-quorumtool", "-p", "-s"]);
   const votes = parseVotes(status.stdout);
   if (votes === null) return { ...status, code: 1 };
-  const twoNode = /^Flags:.*2Node/m.test(status.stdout);
+  const twoNode = hasFlag(status.stdout, "2Node");
   if (!mayExpectVotes(expected, votes, twoNode)) {
     return { ...DONE, code: 1, stderr: "Unable to set expected votes: CS_ERR_INVALID_PARAM" };
   }

@@ -5,6 +5,7 @@ import { type Element, parseXml } from "../../xml/mod.ts";
 import { readCorosyncConf } from "../corosync/file.ts";
 import type { PcsContext } from "../frame/context.ts";
 import { localNow } from "../frame/local-time.ts";
+import { forceable } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
 import { type KnownNodes, nodesInCib } from "../resource/remote-nodes.ts";
 import { stateOf } from "../resource/state.ts";
@@ -29,8 +30,7 @@ export async function refusePairUnderWatchdogs(
   const text =
     "This makes a cluster of two nodes: when one is without the other, its watchdog resets it. " +
     "Stop the cluster, repeat this command, then run 'pcs quorum update auto_tie_breaker=1'";
-  if (forced) context.report.warning(text);
-  else context.report.error(text, "--force");
+  context.report.add(forceable(forced, text));
   context.report.stopOnErrors();
 }
 

@@ -1,7 +1,7 @@
 import { readCorosyncConf } from "../corosync/file.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
-import { CommandLineError } from "../frame/report.ts";
+import { CommandLineError, forceable } from "../frame/report.ts";
 import { explainFailure } from "./access.ts";
 import { reloadOnOne } from "./distribute.ts";
 import { askAll, reachable, targets } from "./everywhere.ts";
@@ -28,8 +28,7 @@ export async function authkeyCorosync(
     if (given === null) context.die(`Unable to read file '${path}'`);
     if (given.length !== KEY_BYTES) {
       const text = `Key in file '${path}' is ${given.length} bytes long, corosync keys are ${KEY_BYTES}`;
-      if (options.force) context.report.warning(text);
-      else context.report.error(text, "--force");
+      context.report.add(forceable(options.force, text));
       context.report.stopOnErrors();
     }
     content = given;

@@ -13,7 +13,7 @@ import {
 import { KeyValues } from "../frame/arguments.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
-import { CommandLineError } from "../frame/report.ts";
+import { CommandLineError, forceable } from "../frame/report.ts";
 import { formatList, plural } from "../frame/text.ts";
 import { quorateVotes, takeQuorumAlong } from "../quorum/votes.ts";
 import { explainFailure } from "./access.ts";
@@ -280,8 +280,7 @@ async function refuseQuorumLoss(
 ): Promise<void> {
   if (!(await takeQuorumAlong(context, leaving))) return;
   const text = "This action will cause a loss of the quorum";
-  if (forced) context.report.warning(text);
-  else context.report.error(text, "--force");
+  context.report.add(forceable(forced, text));
   context.report.stopOnErrors();
 }
 
@@ -300,8 +299,7 @@ async function refuseRunning(
     const text =
       `${name}: The node is running in the cluster and cannot be stopped from here, so its ` +
       "services could run twice. Run 'pcs cluster stop' on it first";
-    if (forced) context.report.warning(text);
-    else context.report.error(text, "--force");
+    context.report.add(forceable(forced, text));
   }
   context.report.stopOnErrors();
 }
@@ -349,8 +347,7 @@ export async function nodeClear(
     const text =
       `Node '${name}' seems to be still in the cluster; this command should be used ` +
       "only with nodes that have been removed from the cluster";
-    if (options.force) context.report.warning(text);
-    else context.report.error(text, "--force");
+    context.report.add(forceable(options.force, text));
     context.report.stopOnErrors();
   }
   const done = await context.env.tool(["crm_node", "--force", "--remove", name]);

@@ -1,5 +1,6 @@
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
+import { forceable } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
 import { explainFailure } from "./access.ts";
 import { destroyClusters } from "./destroy.ts";
@@ -96,8 +97,7 @@ export async function checkHosts(
       for (const complaint of complaints) {
         const text = `${name}: The host seems to be in a cluster already ${complaint}`;
         if (final) context.report.error(text);
-        else if (forced) context.report.warning(text);
-        else context.report.error(text, "--force");
+        else context.report.add(forceable(forced, text));
       }
     },
   );

@@ -1,7 +1,7 @@
 /** Why a quorum is missing, only the ring can tell. */
 import type { WorkingSet } from "../../scheduler/mod.ts";
 import type { MissingQuorum } from "../../status/mod.ts";
-import { namedVotes } from "./votes.ts";
+import { hasFlag, namedVotes } from "./votes.ts";
 
 type Tool = (argv: string[]) => Promise<{ stdout: string }>;
 
@@ -26,10 +26,10 @@ export async function missingQuorum(
     votes: {
       ...votes,
       expected,
-      waitsForAll: /^Flags:.*WaitForAll/m.test(status),
+      waitsForAll: hasFlag(status, "WaitForAll"),
       listed: new Map(named.map(({ id, name }) => [name, byId.get(id)!])),
     },
-    ...(isTooMany && { fewer: { expected: ofAll, twoNode: /^Flags:.*2Node/m.test(status) } }),
+    ...(isTooMany && { fewer: { expected: ofAll, twoNode: hasFlag(status, "2Node") } }),
   };
 }
 

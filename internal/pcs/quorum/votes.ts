@@ -11,6 +11,11 @@ export interface Votes {
   members: { id: string; name: string; votes: number; local: boolean }[];
 }
 
+/** Whether the output of corosync-quorumtool names that flag. */
+export function hasFlag(text: string, flag: "2Node" | "AutoTieBreaker" | "WaitForAll"): boolean {
+  return new RegExp(`^Flags:.*${flag}`, "m").test(text);
+}
+
 /** Reads the output of `corosync-quorumtool -p`; null when it shows no running ring. */
 export function parseVotes(text: string): Votes | null {
   const number = (label: string) => Number(new RegExp(`^${label}:\\s*(\\d+)`, "m").exec(text)?.[1]);
@@ -24,7 +29,7 @@ export function parseVotes(text: string): Votes | null {
   }));
   if (Number.isNaN(total + needed) || members.length === 0) return null;
   const votes = { quorate: /^Quorate:\s+Yes/m.test(text), total, needed, members };
-  const breaksTies = /^Flags:.*AutoTieBreaker/m.test(text);
+  const breaksTies = hasFlag(text, "AutoTieBreaker");
   return breaksTies ? { ...votes, tie: Math.floor(number("Expected votes") / 2) } : votes;
 }
 
