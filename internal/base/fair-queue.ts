@@ -24,9 +24,11 @@ export class FairQueue<T> {
     this.#users.set(user, processes.set(pid, items));
   }
 
-  take(): T | undefined {
-    if (this.empty) return undefined;
-    const [user, processes] = this.#users.entries().next().value!;
+  /** Users who are passed over keep their places. */
+  take(passOver?: ReadonlySet<string>): T | undefined {
+    const next = this.#users.entries().find(([user]) => passOver?.has(user) !== true);
+    if (next === undefined) return undefined;
+    const [user, processes] = next;
     const [pid, items] = processes.entries().next().value!;
     const item = items.shift();
     processes.delete(pid);

@@ -139,6 +139,8 @@ export const Limits = {
   fenceOvertimeMs: 3_600_000,
   /** Costly XPath searches of one process that wait for the engine's second thread. */
   waitingSearches: 64,
+  /** Pause for a user's costly searches after one that used up its steps; none for root and hacluster. */
+  searchRestMs: 1_000,
   /** Lines a minute that the engine logs of refused requests, and as many of dropped messages. */
   complaintsPerMinute: 30,
   /** Time that the name service has for a user's groups, and for which the engine keeps them. */

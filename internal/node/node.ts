@@ -210,6 +210,8 @@ export class Node {
         return this.#parts.jobLimits.measure();
       case "watchers":
         return this.#parts.watchers.gathered();
+      case "searches":
+        return this.#parts.searches.rested();
       case "held":
         return group.outbox.refuseHeld();
       case "stop-alone":

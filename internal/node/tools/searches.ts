@@ -1,5 +1,5 @@
 import { FairQueue, Limits } from "../../base/mod.ts";
-import { CibFailures, type Place, placesOf } from "../../cib/mod.ts";
+import { CibFailures, isPrivileged, type Place, placesOf } from "../../cib/mod.ts";
 import type { Parts } from "../parts.ts";
 import { type Asked, failed, tooMany } from "./asked.ts";
 import type { Found, Search } from "./search.ts";
@@ -15,6 +15,8 @@ interface Job {
 export class Searches {
   readonly #parts: Parts;
   readonly #queue = new FairQueue<Job>();
+  /** Users whose search used up its steps: asking again in a loop must not take a whole processor. */
+  readonly #resting = new Set<string>();
   #running: ((found: Found) => void) | null = null;
 
   constructor(parts: Parts) {
@@ -38,9 +40,22 @@ export class Searches {
     this.#next();
   }
 
+  rested(): void {
+    this.#resting.clear();
+    this.#next();
+  }
+
+  #rest(user: string): void {
+    if (isPrivileged(user)) return;
+    if (this.#resting.size === 0)
+      this.#parts.effects.setTimer("node:searches", Limits.searchRestMs);
+    this.#resting.add(user);
+  }
+
   #next(): void {
-    while (this.#running === null && !this.#queue.empty) {
-      const job = this.#queue.take()!;
+    while (this.#running === null) {
+      const job = this.#queue.take(this.#resting);
+      if (job === undefined) return;
       this.#parts.requests.guarded(job.asked, () => this.#start(job));
     }
   }
@@ -57,7 +72,10 @@ export class Searches {
       return placesOf(cib, new Set(numbers.map((at) => view?.original(all[at]!) ?? all[at]!)));
     };
     this.#running = (found) => {
-      if (!found.ok) return asked.answer(failed(found.error));
+      if (!found.ok) {
+        if (found.error.legacy === CibFailures.tooCostly.legacy) this.#rest(asked.peer.user);
+        return asked.answer(failed(found.error));
+      }
       requests.guarded(asked, () => done(found.value.output, places(found.value.matches), epoch));
     };
     effects.emit({ type: "search", cib: seen, search });

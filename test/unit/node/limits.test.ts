@@ -42,6 +42,22 @@ test.each<[keyof typeof Limits, string, object]>([
   expect(cluster.ask("root", command, body)).not.toContain("Too many");
 });
 
+test("searchRestMs", () => {
+  const cluster = new GuardedCluster();
+  const search = (user: string, xpath: string) =>
+    cluster.send(user, "cib", { operation: "query", xpath });
+  const endless = "//*[../..//*[../..//*[../..//*[../..//*[../..//*[../..//*]]]]]]";
+  const ids = ["reader", "root"].flatMap((user) => [
+    search(user, endless),
+    search(user, "//node[1]"),
+  ]);
+  const answers = () => ids.map((id) => cluster.answerTo(id)?.ok);
+  cluster.run(Limits.searchRestMs - 100);
+  expect(answers()).toEqual([false, undefined, false, true]);
+  cluster.run(200);
+  expect(answers()).toEqual([false, true, false, true]);
+});
+
 test("attributeTableCharacters", () => {
   const cluster = new GuardedCluster();
   const set = (name: string, value: string | null) =>
