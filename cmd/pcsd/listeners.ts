@@ -8,6 +8,7 @@ import { lookUpAccount } from "../../internal/host/accounts.ts";
 import { anyAddress } from "../../internal/host/any-address.ts";
 import { clusterOwner } from "../../internal/host/ownership.ts";
 import { peerOf } from "../../internal/host/peer.ts";
+import { Arrivals } from "./arrivals.ts";
 import { HttpServer } from "./http-server.ts";
 import type { Settings } from "./settings.ts";
 
@@ -23,12 +24,13 @@ export async function listenOnNetwork(
   const app = pcsdApp(world, false);
   const http = new HttpServer((request, address) => app.fetch(request, { address }));
   opened.defer(() => http.close());
-  const accept = (socket: Socket): void => {
+  const arrivals = new Arrivals((socket) => {
+    if (opened.disposed) return void socket.destroy();
     const address = socket.remoteAddress ?? "";
     http.accept(new TLSSocket(socket, { isServer: true, secureContext: certificate() }), address);
-  };
+  });
   for (const where of placesOf(settings)) {
-    const server = await listen(world, where, accept);
+    const server = await listen(world, where, (socket) => arrivals.add(socket), true);
     opened.defer(() => void server.close());
   }
 }
@@ -118,8 +120,9 @@ export async function listen(
   world: PcsdWorld,
   where: ListenOptions,
   accept: (socket: Socket) => void,
+  pauseOnConnect = false,
 ): Promise<Server> {
-  const server = createServer({ noDelay: true }, (socket) => {
+  const server = createServer({ noDelay: true, pauseOnConnect }, (socket) => {
     socket.on("error", () => socket.destroy());
     accept(socket);
   });

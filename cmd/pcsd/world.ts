@@ -11,6 +11,7 @@ import { DAEMON_FACILITY } from "../../internal/base/syslog.ts";
 import { lookUpAccount } from "../../internal/host/accounts.ts";
 import { disk } from "../../internal/host/disk.ts";
 import { toSyslog } from "../../internal/host/log.ts";
+import { lowerSession, NICE } from "../../internal/host/low-priority.ts";
 import { giveToCluster } from "../../internal/host/ownership.ts";
 import { underRoot } from "../../internal/host/paths.ts";
 import type { Log } from "../../internal/ports/mod.ts";
@@ -23,8 +24,6 @@ const EXECUTABLE = process.execPath;
 const PAM_TIMEOUT_MS = 60_000;
 const COMMAND_TIMEOUT_MS = 3_600_000;
 const LONGEST_MESSAGE = 1_000;
-/** A member who asks without pause must leave the processors to pcsd, log-ins and the cluster. */
-const GIVING_WAY = ["nice", "-n", "10"];
 
 const log: Log = {
   write: (level, message) => {
@@ -34,14 +33,24 @@ const log: Log = {
   },
 };
 
+interface RunOptions {
+  timeout?: number;
+  /**
+   * Of the processors; without it, a part of pcsd's. `low`: who asks without pause must leave them to
+   * pcsd, log-ins and the cluster. `own`: not slowed down by what keeps pcsd busy.
+   */
+  share?: "low" | "own";
+}
+
 export async function run(
   argv: string[],
   stdin: string,
   environment: Record<string, string>,
-  timeout: number = COMMAND_TIMEOUT_MS,
+  { timeout = COMMAND_TIMEOUT_MS, share }: RunOptions = {},
 ): Promise<CommandResult> {
   try {
-    const child = Bun.spawn(argv, {
+    const child = Bun.spawn(share === "low" ? [...NICE, ...argv] : argv, {
+      detached: share !== undefined,
       stdin: new Blob([stdin]),
       stdout: "pipe",
       stderr: "pipe",
@@ -49,6 +58,7 @@ export async function run(
       maxBuffer: Limits.pcsdAnswerBytes,
       timeout,
     });
+    if (share === "low") lowerSession(child.pid);
     const [stdout, stderr] = await Promise.all([child.stdout.text(), child.stderr.text()]);
     return { code: await child.exited, stdout, stderr };
   } catch (error) {
@@ -80,12 +90,9 @@ async function groupsOf(user: string): Promise<string[]> {
 
 async function login(user: string, password: string, givesWay = false): Promise<string[] | null> {
   if (user === "" || password === "" || password.includes("\0")) return null;
-  const checked = await run(
-    [...(givesWay ? GIVING_WAY : []), EXECUTABLE, "pam-check", PAM_SERVICE, user],
-    password,
-    {},
-    PAM_TIMEOUT_MS,
-  );
+  const argv = [EXECUTABLE, "pam-check", PAM_SERVICE, user];
+  const share = givesWay ? "low" : "own";
+  const checked = await run(argv, password, {}, { timeout: PAM_TIMEOUT_MS, share });
   return checked.code === 0 ? groupsOf(user) : null;
 }
 
@@ -97,7 +104,7 @@ export function makeWorld(reloadCertificate: () => void): PcsdWorld {
     log,
     path,
     run: (argv, stdin, caller) =>
-      run(caller["CIB_user"] === SUPERUSER ? argv : [...GIVING_WAY, ...argv], stdin, caller),
+      run(argv, stdin, caller, caller["CIB_user"] === SUPERUSER ? {} : { share: "low" }),
     follow,
     login,
     giveToCluster,

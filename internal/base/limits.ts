@@ -22,6 +22,8 @@ export const Limits = {
   newKeyMs: 2_000,
   /** Connections to pcsd; one more closes an idle one of the client that holds the most. */
   pcsdConnections: 512,
+  /** New connections to pcsd that wait for their turn to shake hands. */
+  pcsdArrivals: { all: 2_048, address: 512 },
   /** Request line and headers of a request to pcsd. */
   pcsdHeadBytes: 64 * 1024,
   /** Time for a client of pcsd to send the head, TLS included; the same for the body and the answer… */
