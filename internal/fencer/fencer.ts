@@ -486,7 +486,7 @@ export class Fencer {
       this.#devices.register({ id: event.device, agent, parameters, source: "api" });
     }
     if (agent === WATCHDOG_AGENT || (agent === "" && event.device === WATCHDOG_DEVICE)) {
-      this.#watchdogDevice(finish);
+      this.#watchdogDevice(event.device, finish);
       return;
     }
     const device = this.#devices.get(event.device);
@@ -504,9 +504,13 @@ export class Fencer {
   }
 
   /** Self-fencing needs no agent: it works where it is configured. */
-  #watchdogDevice(finish: (work: Work) => void): void {
-    const ok = this.#devices.configuration.watchdog !== null;
-    const reason = ok ? "" : "Watchdog fence device not configured";
+  #watchdogDevice(id: string, finish: (work: Work) => void): void {
+    let reason = "";
+    if (this.#devices.configuration.watchdog === null)
+      reason = "Watchdog fence device not configured";
+    else if (id !== WATCHDOG_DEVICE)
+      reason = `${WATCHDOG_AGENT} counts only under the name '${WATCHDOG_DEVICE}'`;
+    const ok = reason === "";
     finish({ ok, code: ok ? 0 : 1, status: ok ? 0 : 10, reason, output: "", runMs: 0 });
   }
 

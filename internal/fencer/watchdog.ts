@@ -99,7 +99,8 @@ function readTargets(configuration: Element, input: RuleInput): string[] | null 
   const holders = holdersOf(device);
   if (holders[0].get("type") !== WATCHDOG_AGENT) return null;
   const list = inherited(holders, "instance_attributes", input).get("pcmk_host_list");
-  return list === undefined ? null : parseHostList(list);
+  const targets = parseHostList(list ?? "");
+  return targets.length === 0 ? null : targets;
 }
 
 export function fencesItself(watchdog: WatchdogFencing | null, target: string): boolean {

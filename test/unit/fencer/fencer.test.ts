@@ -234,6 +234,23 @@ describe("watchdogs", () => {
     expect(cluster.out).toEqual([{ node: "n2", effect: "unfit" }]);
   });
 
+  test("an empty list of fence_watchdog leaves nobody out", () => {
+    const watchdog = device("watchdog", { pcmk_host_list: "" }, "fence_watchdog");
+    const cluster = new Cluster(withWatchdog("10s", watchdog), ["n1"], 5000);
+    expect(cluster.fencers.get("n1")!.devices("n3")).toEqual(["watchdog"]);
+  });
+
+  test.each([
+    ["watchdog", 0],
+    ["wd", 1],
+  ])("the start of a fence_watchdog named %s gives %d", (id, code) => {
+    const agent = "fence_watchdog";
+    const cluster = new Cluster(withWatchdog("10s", device(id, {}, agent)), ["n1"], 5000);
+    const start = { run: "x1", device: id, agent, parameters: {}, timeoutMs: 20_000 };
+    cluster.send("n1", { type: "device", operation: "register", ...start });
+    expect(cluster.done).toMatchObject([{ outcome: { code } }]);
+  });
+
   test("a level with the watchdog unfences by its other devices", () => {
     const topology =
       '<fencing-topology><fencing-level id="l1" target="n3" index="1" devices="disk,watchdog"/></fencing-topology>';
