@@ -8,6 +8,7 @@ import { historyEntries, operationKey } from "./history.ts";
 import {
   findNodeState,
   historyUpdate,
+  isRemoteNode,
   type NodeName,
   nodeStatePath,
   nodeStateUpdate,
@@ -217,7 +218,7 @@ export class ActionRunner {
       return;
     }
     const uuid = this.#uuidOf(target, view);
-    const remote = isRemote(view, uuid);
+    const remote = isRemoteNode(view.cib, uuid);
     const changes = fencedChanges({ uuid, name: target, remote }, "send_stonith_update");
     this.#emit({ type: "change", reason: "fenced", changes });
     // The fence agent may have just noted there that the node's virtual machines are to be rebuilt.
@@ -263,7 +264,7 @@ export class ActionRunner {
     const operation = action.parameters["CRM_meta_stonith_action"] ?? "reboot";
     const reason = action.element.get("reason");
     if (reason !== null && operation !== "on") {
-      const remote = isRemote(view, target);
+      const remote = isRemoteNode(view.cib, target);
       this.#log(
         "warning",
         `${remote ? "Remote" : "Cluster"} node ${target} will be fenced: ${reason}`,
@@ -444,6 +445,7 @@ function fencedChanges(node: NodeName, origin: string): CibChange[] {
   ];
 }
 
+/** By its state alone: an attribute would give a state to one that is unseen, and spare it its fencing. */
 function isRemote({ cib }: DcView, node: string): boolean {
   return findNodeState(cib, node)?.get("remote_node") === "true";
 }

@@ -13,7 +13,7 @@ import type {
 import { readGraph } from "./graph.ts";
 import { Holds } from "./holds.ts";
 import { MigrationTargets, stillMigrating } from "./migrating.ts";
-import { findNodeState } from "./node-state.ts";
+import { findNodeState, isRemoteNode } from "./node-state.ts";
 import { renumberChanges } from "./renumber.ts";
 import { LOSS_MS, Roster } from "./roster.ts";
 import { endsLock } from "./shutdown-lock.ts";
@@ -446,7 +446,7 @@ export class DesignatedController {
 
   #isNode(name: string, { cib }: DcView): boolean {
     const configured = this.#options.configured.some((node) => node.name === name);
-    return configured || recordedNodeName(cib, name) !== null;
+    return configured || recordedNodeName(cib, name) !== null || isRemoteNode(cib, name);
   }
 
   // --- Timers ---------------------------------------------------------------------------------

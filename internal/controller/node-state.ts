@@ -53,6 +53,16 @@ export function findNodeState(cib: Element, uuid: string): Element | null {
   return cib.first("status")?.child("node_state", uuid) ?? null;
 }
 
+/** A remote or guest node; a remote node also before it has a state, by its connection. */
+export function isRemoteNode(cib: Element, name: string): boolean {
+  if (findNodeState(cib, name)?.get("remote_node") === "true") return true;
+  const resources = cib.first("configuration")?.first("resources");
+  const connection = resources?.byId(name, "primitive");
+  const template = connection?.get("template");
+  const agent = template ? resources?.byId(template, "template") : connection;
+  return agent?.get("provider") === "pacemaker" && agent.get("type") === "remote";
+}
+
 interface RecordedResource {
   id: string;
   class: string;

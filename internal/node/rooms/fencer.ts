@@ -147,10 +147,13 @@ export class FencerRoom {
     return !resets || state === null || !leftRunning(state);
   }
 
-  /** Nobody here hears of a remote node's return: it would count as fenced while it runs services. */
+  /** Only a cluster node's return is heard of here: any other would count as fenced while it runs services. */
   #remember(target: string, action: string): void {
-    const remote = findNodeState(this.#parts.cib, target)?.get("remote_node") === "true";
-    if (!remote) this.#unrecorded.set(target, action);
+    if (this.#isClusterNode(target)) this.#unrecorded.set(target, action);
+  }
+
+  #isClusterNode(target: string): boolean {
+    return this.#parts.names.all().some(({ name }) => name === target);
   }
 
   /**
@@ -175,6 +178,8 @@ export class FencerRoom {
   /** This node became DC: fencing that the one before could not record any more. */
   recordFencing(): void {
     for (const [target, action] of this.#unrecorded) {
+      // One that was removed since may be back as a remote node.
+      if (!this.#isClusterNode(target)) continue;
       this.#parts.effects.toController({ type: "fenced", target, action });
     }
     this.#unrecorded.clear();

@@ -10,11 +10,19 @@ const AFTERMATH_MS = 100_000;
 const RECOVERY_MS = 400_000;
 /** Every monitor runs within this time. */
 const ROUND_MS = 12_000;
+/** With such seeds a remote node is off when the cluster starts, and is fenced before it has a state. */
+const ABSENT_EVERY = 7;
 
 /** What went wrong stands in `world.violations`. */
 export function simulateRemotes(seed: number, bursts: number): Site {
   const site = new Site(seed);
+  const absent = seed % ABSENT_EVERY === 0 ? site.remotes.slice(0, 1) : [];
+  for (const remote of absent) {
+    remote.hurt = true;
+    remote.powerOff();
+  }
   recovers(site, "the start");
+  for (const remote of absent) remote.hurt = false;
   for (let i = 0; i < bursts && site.world.violations.length === 0; i++) {
     burst(site);
     repair(site);
