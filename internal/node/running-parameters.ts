@@ -56,6 +56,8 @@ export class RunningParameters {
     for (const request of running) {
       this.#byResource.set(request.resource, request);
       this.#inherited.add(request.resource);
+      // No probe follows when a remote node's connection only moves.
+      this.#accepted.set(request.resource, request);
     }
   }
 

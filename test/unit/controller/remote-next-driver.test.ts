@@ -7,10 +7,10 @@ import { cibOf, crash, pairs, service, setProperty, settle } from "./stage.ts";
 const LIMIT_MS = 60_000;
 
 /** node3 drives far1, where `app` runs. */
-function site(app: string): Site {
+function site(app: string, seed = 1): Site {
   const resources = app + service("far1").replace("Dummy", "remote");
   const constraints = place("app", "far1") + place("far1", "node3");
-  const cluster = new Site(1, cibOf({ resources, constraints }));
+  const cluster = new Site(seed, cibOf({ resources, constraints }));
   settle(cluster);
   return cluster;
 }
@@ -66,6 +66,26 @@ test(
     cluster.machine("node3").powerOff();
     cluster.run(15_000);
     expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a value that the agent refuses gets the node not fenced after its connection has moved",
+  () => {
+    const config = (value: string) => pairs("instance_attributes", "p", { config: value });
+    // This seed gives far1 muster's daemon: Pacemaker's cannot tell how its services were started.
+    const cluster = site(service("app", [], config("good")), 3);
+    prefer(cluster, "far1", "node2");
+    settle(cluster);
+    cluster.world.listeners.push(({ node, action, rc, parameter }) => {
+      const refuses = parameter("config") === "typo" && action !== "monitor";
+      if (rc === null) cluster.world.script(`${node}/app/${action}`, refuses ? { rc: 6 } : null);
+    });
+    const input = `<primitive id="app">${config("typo")}</primitive>`;
+    cluster.cib("node1", { operation: "modify", scope: "resources", input });
+    cluster.run(10_000);
+    expect(cluster.log.filter((line) => line.includes("will be fenced"))).toEqual([]);
   },
   LIMIT_MS,
 );
