@@ -416,8 +416,7 @@ export class DesignatedController {
   #onFenceReply(event: Extract<DcEvent, { type: "fence-reply" }>, view: DcView): void {
     const outcome = this.#actions.onFenceReply(event, this.#transition, view);
     if (outcome?.givenUp === true) {
-      // Not again for its own sake, and nothing else has to wait for it.
-      this.#abort(`fencing of ${outcome.target} failed`);
+      // Not again for its own sake. The transition goes on with what does not wait for it.
       this.#out.push({ type: "set-timer", id: FENCING_RETRY, delayMs: outcome.retryMs });
     } else if (outcome !== null) {
       // A device that fails at once must not be asked in a tight loop.
