@@ -67,7 +67,7 @@ export function forgetUnlocked(cib: Element, node: NodeName): CibChange[] {
 }
 
 /**
- * Frees a resource that waits for this node while it is down, or that was stopped there before the
+ * Frees a resource that waits for this node while it is down, or that did not run there when the
  * node left in order: a failure in that history can bar all nodes. Null for any other.
  */
 export function unlockChange(cib: Element, name: string, resource: string): CibChange | null {
@@ -77,14 +77,16 @@ export function unlockChange(cib: Element, name: string, resource: string): CibC
     .find((each) => each.get("uname") === name);
   if (state === undefined || !isZero(state.get("crmd") ?? state.get("in_ccm"))) return null;
   const entry = state.first("lrm")?.first("lrm_resources")?.child("lrm_resource", resource);
-  const last = entry?.child("lrm_rsc_op", `${resource}_last_0`);
   // Nobody can probe there, so what may still run is not forgotten.
-  const isStopped =
-    state.get("expected") === "down" &&
-    last?.get("operation") === "stop" &&
-    last.get("op-status") === "0" &&
-    last.get("rc-code") === "0";
+  const isStopped = state.get("expected") === "down" && (!entry || endsStopped(entry));
   if ((entry?.get(LOCK) ?? "0") === "0" && !isStopped) return null;
   const xpath = `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(resource)}]`;
   return { operation: "delete", scope: "status", xpath };
+}
+
+/** A refresh names every member of a group and every instance, also those that were only probed. */
+function endsStopped(history: Element): boolean {
+  const last = history.child("lrm_rsc_op", `${history.id}_last_0`);
+  if (last?.get("op-status") !== "0") return false;
+  return keepsLock(last.get("operation") ?? "", Number(last.get("rc-code")));
 }

@@ -7,6 +7,8 @@ test.each([
   ["offline", "down", "stop", 0, true],
   ["offline", "down", "stop", 1, false],
   ["offline", "down", "start", 0, false],
+  ["offline", "down", "monitor", 7, true],
+  ["offline", "down", "monitor", 0, false],
   ["offline", "member", "stop", 0, false],
   ["online", "member", "stop", 0, false],
 ])("%s, expected %s, last %s with %d: deleted in the CIB: %p", (crmd, expected, task, rc, gone) => {
@@ -16,4 +18,6 @@ test.each([
     <lrm_rsc_op id="x_last_0" operation="${task}" rc-code="${rc}" op-status="0"/>
     </lrm_resource></lrm_resources></lrm></node_state></status></cib>`);
   expect(cib.ok && unlockChange(cib.value, "n", "x") !== null).toBe(gone);
+  const hasLeft = expected === "down";
+  expect(cib.ok && unlockChange(cib.value, "n", "never-there") !== null).toBe(hasLeft);
 });
