@@ -2,6 +2,14 @@ import { addScores } from "../base/mod.ts";
 import type { Node } from "./node.ts";
 import type { Resource } from "./resource.ts";
 
+/** An entry of a node's history, in words. */
+export interface FailedOperation {
+  resource: string;
+  node: string;
+  task: string;
+  result: string;
+}
+
 /** Why a node's score for a resource changed: a typed value that `explain` renders. */
 export type ScoreReason =
   | { kind: "node-default" }
@@ -13,8 +21,8 @@ export type ScoreReason =
   | { kind: "migration-threshold"; failCount: number; threshold: number }
   | { kind: "exclusive-discovery" }
   | { kind: "came-without-quorum" }
-  | { kind: "failed-operation"; operation: string; onFail: string }
-  | { kind: "final-failure"; task: string; result: string; everywhere: boolean }
+  | { kind: "failed-operation"; failed: FailedOperation | null; onFail: string }
+  | { kind: "final-failure"; failed: FailedOperation; everywhere: boolean }
   | { kind: "masked-probe"; operation: string }
   | { kind: "orphan" }
   | { kind: "multiply-active" }

@@ -88,7 +88,7 @@ function handleFailure(ws: WorkingSet, resource: Resource, node: Node, onFail: O
       resource.managed = false;
       break;
     case OnFail.ban: {
-      const reason = { kind: "failed-operation", operation: "", onFail: "ban" } as const;
+      const reason = { kind: "failed-operation", failed: null, onFail: "ban" } as const;
       resourceLocation(ws, resource, node, -INFINITY_SCORE, reason);
       break;
     }

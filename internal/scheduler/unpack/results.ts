@@ -1,6 +1,6 @@
 import { execStatusText, exitText, Ocf } from "../../base/mod.ts";
 import { OnFail } from "../constants.ts";
-import type { ScoreReason } from "../reason.ts";
+import type { FailedOperation, ScoreReason } from "../reason.ts";
 import type { Resource } from "../resource.ts";
 import type { HistoryOp } from "./operation.ts";
 
@@ -34,17 +34,21 @@ export function isMaskedProbe(resource: Resource, rc: number, status: number): b
 const WORDS = Object.fromEntries(Object.entries(OnFail).map(([word, n]) => [n, word]));
 
 export function banForFailure(op: HistoryOp, onFail: OnFail): ScoreReason {
-  const operation = op.xml.get("id") ?? "";
-  return { kind: "failed-operation", operation, onFail: WORDS[onFail] ?? "" };
+  return { kind: "failed-operation", failed: inWords(op), onFail: WORDS[onFail] ?? "" };
 }
 
 /** A ban that comes from the result, whatever on-fail says. */
 export function banForResult(op: HistoryOp, everywhere: boolean): ScoreReason {
+  return { kind: "final-failure", failed: inWords(op), everywhere };
+}
+
+function inWords(op: HistoryOp): FailedOperation {
   const status = Number(op.xml.get("op-status"));
   const byAgent = status === Status.done || status === Status.error;
   const outcome = byAgent ? exitText(op.rc) : execStatusText(status);
   const result = [outcome, op.xml.get("exit-reason")].filter(Boolean).join(": ");
-  return { kind: "final-failure", task: op.probe ? "probe" : op.task, result, everywhere };
+  const task = op.probe ? "probe" : op.task;
+  return { resource: op.resource.xml.id, node: op.node.name, task, result };
 }
 
 /**

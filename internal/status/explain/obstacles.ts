@@ -98,9 +98,10 @@ function causeOf(spot: Spot, reason: ScoreReason, depth: number): Cause {
         ownCauses({ ...spot, resource: other }, depth + 1),
       );
     case "migration-threshold":
+      return failure(spot, why, false);
     case "failed-operation":
     case "final-failure":
-      return failure(spot, why, reason.kind !== "migration-threshold");
+      return (reason.failed && leftBehind(working, reason.failed, why)) ?? failure(spot, why, true);
     case "masked-probe":
       return {
         why,
@@ -186,6 +187,21 @@ function health({ working, node }: Spot): Cause {
       ...unsetAttribute(working.cib, node, name),
       first: `once you have repaired what ${name} reports`,
     })),
+  };
+}
+
+/** A failure on a node that is offline: no status shows it, and no cleanup reaches it. */
+function leftBehind(
+  working: WorkingSet,
+  { resource, node }: { resource: string; node: string },
+  why: string,
+): Cause | null {
+  const [part] = primitivesNamed(working, resource);
+  if (part === undefined || working.nodesByName.get(node)?.online !== false) return null;
+  const first = `once you know that what made ${resource} fail on ${node} does not hold for the other nodes`;
+  return {
+    why: `${why} ('${resource}' failed on ${node}, which is offline)`,
+    remedies: [forget("refresh", part, node, first)],
   };
 }
 

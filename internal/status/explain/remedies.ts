@@ -9,6 +9,7 @@ import {
   statesOf,
   UPGRADE_ID_PREFIX,
 } from "../../cib/mod.ts";
+import { unlockChange } from "../../controller/mod.ts";
 import type { Node, Resource, Ticket, WorkingSet } from "../../scheduler/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { clearCommand } from "../clear-command.ts";
@@ -148,7 +149,9 @@ export function forget(
     first,
     command: `pcs resource ${verb} ${named} node=${node}`,
     apply: (copy) => {
-      if (!copy.isOnline(node)) return;
+      const isAccepted = ({ nameInHistory }: Resource): boolean =>
+        verb === "refresh" && unlockChange(copy.cib, node, nameInHistory) !== null;
+      if (!copy.isOnline(node) && !primitivesOf(top).every(isAccepted)) return;
       for (const part of primitivesOf(top)) {
         copy.clearFailures({ resource: serviceName(part), node });
         copy.forgetHistory(node, part.nameInHistory);

@@ -27,10 +27,12 @@ export function because(reason: ScoreReason): string {
       return "a location constraint allows other nodes only (resource-discovery=exclusive)";
     case "came-without-quorum":
       return "there was no quorum since this node came, and no-quorum-policy is freeze: others may not know of it";
-    case "failed-operation":
-      return `${reason.operation === "" ? "an operation" : `operation '${reason.operation}'`} failed; on-fail is ${reason.onFail}`;
+    case "failed-operation": {
+      const { failed, onFail } = reason;
+      return `${failed === null ? "an operation failed" : `its ${failed.task} failed (${failed.result})`}; on-fail is ${onFail}`;
+    }
     case "final-failure":
-      return `its ${reason.task} failed (${reason.result}), which ${reason.everywhere ? "counts for all nodes" : "is final for the node"}`;
+      return `its ${reason.failed.task} failed (${reason.failed.result}), which ${reason.everywhere ? "counts for all nodes" : "is final for the node"}`;
     case "masked-probe":
       return `'${reason.operation}' says that it cannot run here`;
     case "orphan":

@@ -1,6 +1,10 @@
 import { expect, test } from "bun:test";
 import { schedule } from "../../../internal/scheduler/mod.ts";
-import { explainResource, explanationText } from "../../../internal/status/mod.ts";
+import {
+  type Explanation,
+  explainResource,
+  explanationText,
+} from "../../../internal/status/mod.ts";
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 test.each([
@@ -21,3 +25,29 @@ test.each([
     expect(text).not.toContain("on-fail");
   },
 );
+
+test.each([
+  ["alone", service("a", "", "stop"), "7", "(Not running: no port); on-fail is stop"],
+  ["alone", service("a"), "6", "(Not configured: no port), which counts for all nodes"],
+  ["in a group", `<group id="g">${service("a")}${service("b")}</group>`, "6", "all nodes"],
+  ["in a clone", `<clone id="k">${service("a")}</clone>`, "6", "all nodes"],
+  ["in a clone", `<clone id="k">${service("a", "", "stop")}</clone>`, "7", "on-fail is stop"],
+])("a failure on a node that is shut down is named and cleared: %s", (_, resources, rc, why) => {
+  const cib = paperCluster({
+    resources: `${resources}<primitive id="f" class="stonith" type="fence_test"/>`,
+    constraints: '<rsc_location id="l" rsc="a" node="node3" score="100"/>',
+    properties: "stonith-enabled=true",
+    event: (copy) => {
+      const history = copy.cib.byId("3", "node_state")!.byId("a", "lrm_resource")!;
+      const failure = history.byId("a_monitor_10000")!.clone().set("id", "a_last_failure_0");
+      history.append(failure.set("rc-code", rc).set("exit-reason", "no port"));
+      copy.settle();
+      copy.stopNode("node3");
+      copy.settle();
+    },
+  });
+  const { working } = schedule(cib, { ...TIME, explain: true });
+  const [{ nodes, to_change }] = explainResource(working, "a", "node1") as [Explanation];
+  expect(nodes[0]?.why_not).toContain(`${why} ('a' failed on node3, which is offline)`);
+  expect(to_change).toEqual([expect.stringContaining("'pcs resource refresh a node=node3'")]);
+});
