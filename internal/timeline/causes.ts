@@ -19,6 +19,8 @@ export interface Cause {
   /** Nobody asked for it. */
   isFault: boolean;
   isChange?: boolean;
+  /** What to do about it depends on what came later. */
+  failure?: Operation;
 }
 
 /** How far a cause is looked for where the decisions do not tell what was new. */
@@ -174,9 +176,8 @@ function askJournal(node: string): string {
 }
 
 export function ofFailure(operation: Operation): Cause {
-  const { atMs, resource } = operation;
-  const remedy = [`repair what made ${resource} fail, then 'pcs resource cleanup ${resource}'`];
-  return { atMs, text: `the ${operationText(operation)}`, remedy, isFault: true };
+  const text = `the ${operationText(operation)}`;
+  return { atMs: operation.atMs, text, remedy: [], isFault: true, failure: operation };
 }
 
 function howToStart(node: string, remote: boolean): string {
@@ -228,11 +229,15 @@ function* newsRemedy(text: string, facts: Facts): Iterable<string> {
     yield `unless somebody set it by hand, check what ${attribute} measures on ${node}`;
 }
 
-function ofLine({ atMs, node, text }: Line, facts: Facts): Cause | null {
+/** The node that this line shows to be told to stop. */
+export function leavingNode({ node, text }: Line): string | undefined {
+  return text.startsWith("Stopping: ") ? node : /^Node (\S+) asks to shut down/.exec(text)?.[1];
+}
+
+function ofLine(line: Line, facts: Facts): Cause | null {
+  const { atMs, node, text } = line;
   const news = (what: string): Cause => ofNews(atMs, what, facts);
-  const leaving = text.startsWith("Stopping: ")
-    ? node
-    : /^Node (\S+) asks to shut down/.exec(text)?.[1];
+  const leaving = leavingNode(line);
   if (leaving !== undefined) return news(`the cluster was told to stop on ${leaving}`);
   if (text.startsWith("Engine of node ")) return news(`${node} joined the cluster`);
   if (/ Members joined: [\d ]+$/.test(text)) return news("a node joined the cluster");

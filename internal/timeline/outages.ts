@@ -4,6 +4,7 @@ import { changeText } from "./changes.ts";
 import { wasNotBegun } from "./decisions.ts";
 import { decisionItems, fencingText } from "./events.ts";
 import type { Facts } from "./facts.ts";
+import { failureRemedy } from "./failure-remedy.ts";
 import { type Gap, gapsOf } from "./gaps.ts";
 import { byTime } from "./log-lines.ts";
 import { rejoinedMs } from "./rejoining.ts";
@@ -67,7 +68,9 @@ function outageOf(episode: Episode, facts: Facts): Outage {
     .map(ofFailure);
   const remedy = [
     ...fencingRemedy(episode, facts),
-    ...[cause, ...failures].flatMap((each) => each.remedy),
+    ...[cause, ...failures].flatMap(({ failure, remedy: own }) =>
+      failure ? [failureRemedy(failure, episode.endMs === Infinity, facts), ...own] : own,
+    ),
     ...openRemedy(episode, facts),
   ];
   return {

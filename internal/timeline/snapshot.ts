@@ -130,12 +130,13 @@ export function newsBetween(before: Snapshot, after: Snapshot): string[] {
   return [...joined.map((node) => `${node} joined the cluster`), ...changes];
 }
 
+export function clearedText(resource: string, node: string): string {
+  return `the failures of ${resource} on ${node} were cleaned up or expired`;
+}
+
 function conditionText(name: string, old = "unset", now = "unset"): string | null {
   const [, resource, node] = /^fail-count-([^#\s]+)\S* on (.*)/.exec(name) ?? [];
-  if (resource !== undefined)
-    return now === "unset"
-      ? `the failures of ${resource} on ${node} were cleaned up or expired`
-      : null;
+  if (resource !== undefined) return now === "unset" ? clearedText(resource, node!) : null;
   if (name.startsWith("shutdown on "))
     return Number(now) > 0 ? `the cluster was told to stop${name.slice("shutdown".length)}` : null;
   return `${name} went from ${old} to ${now}`;

@@ -80,3 +80,32 @@ test("a deleted resource whose history was cleaned up is not known to be stopped
   ];
   expect(absences(timeline({ ...records("node1", said), inputs }))).toEqual(["db 51-"]);
 });
+
+const dies = operation(9, "db_monitor_10000", "node1", "failed: Not configured");
+const leaves: Said = [20, "Node node1 asks to shut down"];
+
+test.each<[string, Said[], string]>([
+  ["stays", [], "'pcs resource cleanup db'"],
+  ["is shut down", [leaves], "'pcs resource refresh db node=node1'"],
+  ["is back", [leaves, [30, "Engine of node node1 (1) started"]], "'pcs resource cleanup db'"],
+  ["is not missed", [operation(12, "db_start_0", "node2"), leaves], "'pcs resource cleanup db'"],
+])("the advice for a failure on a node that %s", (_, later, command) => {
+  expect(told(...started, dies, ...later).outages[0]?.remedy[0]).toContain(command);
+});
+
+test("a cleanup that was done is not advised, unless the failure came again", () => {
+  const counted = paperCluster({
+    resources: service("db"),
+    event: (copy) => copy.setAttribute("node1", "fail-count-db#monitor_10000", "1"),
+  });
+  const inputs = [printXml(counted), cib].map((xml, i) => ({
+    file: `pe-input-${i}.zst`,
+    savedMs: BEGIN_MS + 9_100 + i * 10_000,
+    xml,
+  }));
+  const remedy = (...later: Said[]): string | undefined =>
+    timeline({ ...records("node1", [...started, dies, ...later]), cib, inputs }).outages[0]
+      ?.remedy[0];
+  expect(remedy()).toContain("no cleanup is needed");
+  expect(remedy([30, dies[1]])).toContain("'pcs resource cleanup db'");
+});
