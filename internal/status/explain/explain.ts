@@ -11,8 +11,8 @@ import { Adviser, type Goal, planText } from "./advice.ts";
 import { whyOf } from "./cause.ts";
 import { type ChainLink, chainOf } from "./chain.ts";
 import { type Fate, fateOf, fateText, type Outlook, outlookOf, stoppingOn } from "./fate.ts";
-import { managed, nodesIn, promoted, running, runningOn, WITHOUT_LOOP } from "./goals.ts";
-import { unfenced } from "./hindrances.ts";
+import { managed, nodesIn, promoted, running, runningOn, stopped, WITHOUT_LOOP } from "./goals.ts";
+import { heldUp, unfenced } from "./hindrances.ts";
 import { unpromoted } from "./promotion.ts";
 import { cleanUp, unblockQuorum } from "./remedies.ts";
 import { explainNode, type NodeExplanation } from "./verdict.ts";
@@ -127,6 +127,7 @@ function goalOf({ working, adviser }: Inquiry, resource: Resource, fate: Fate): 
   }
   if (fate.thwarted && resource.assignedTo !== null)
     return runningOn(resource, resource.assignedTo.name, false);
+  if (fate.thwarted && heldUp(working, resource).length > 0) return stopped(resource);
   return resource.top().promotable ? promoted(resource) : null;
 }
 

@@ -4,7 +4,7 @@ import { findOrderLoop } from "../forecast/order-loop.ts";
 import { liveNodes, primitivesNamed, serviceName } from "../forecast/placement.ts";
 import type { Goal } from "./advice.ts";
 import { candidatesFor, obstaclesOf } from "./candidates.ts";
-import { leftAlone } from "./hindrances.ts";
+import { heldUp, leftAlone } from "./hindrances.ts";
 import { unpromoted } from "./promotion.ts";
 import { removeConstraint } from "./remedies.ts";
 
@@ -53,6 +53,18 @@ export function runningOn(resource: Resource, name: string, orMay: boolean): Goa
     reached: (state) => nodesIn(state, resource).includes(name) || (orMay && may(state)),
     candidates: (state) =>
       spots(state).flatMap((spot) => [...candidatesFor(state, spot.resource, spot.node)]),
+  };
+}
+
+/** It has left the nodes that it runs on. */
+export function stopped(resource: Resource): Goal {
+  const present = resource.activeOn.map(({ name }) => name);
+  return {
+    reached: (state) => !nodesIn(state, resource).some((name) => present.includes(name)),
+    candidates: (state) =>
+      twins(state, resource)
+        .flatMap((twin) => heldUp(state, twin))
+        .flatMap(({ remedies = [] }) => remedies),
   };
 }
 

@@ -15,7 +15,7 @@ import {
   startNode,
   unsetAttribute,
 } from "./remedies.ts";
-import { waiting } from "./waiting.ts";
+import { unmanagedBefore, waiting } from "./waiting.ts";
 
 const NO_FENCING: Cause = {
   why: "nothing is started or stopped while stonith-enabled is true and no fence device is defined",
@@ -93,6 +93,14 @@ export function* leftAlone(working: WorkingSet, resource: Resource): Iterable<Ca
       remedies: [obtainTicket(ticket)],
     };
   }
+}
+
+/** What its stop waits for in vain. The stop itself may look possible, as that of a clone's instance does. */
+export function heldUp(working: WorkingSet, resource: Resource): Cause[] {
+  return unmanagedBefore(resource).map((other) => ({
+    why: `'${other.id}' must stop first, and is unmanaged`,
+    remedies: [...leftAlone(working, other)].flatMap(({ remedies = [] }) => remedies),
+  }));
 }
 
 function* blocked(working: WorkingSet, resource: Resource): Iterable<Cause> {

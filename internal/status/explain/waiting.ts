@@ -62,3 +62,17 @@ function unrunnableBefore(action: Action): Action[] {
       .map((link) => link.action);
   return firsts(action).flatMap((first) => (first.resource === null ? firsts(first) : [first]));
 }
+
+const GOING_DOWN = ["stop", "stopped", "demote", "demoted"];
+
+/** Unmanaged resources that would have to stop before it does, however many others lie between. */
+export function unmanagedBefore(resource: Resource): Resource[] {
+  const stops = new Set(resource.actions.filter((each) => each.task === "stop" && !each.optional));
+  // The set grows while it is walked.
+  for (const { before } of stops) {
+    for (const { action, flags } of before)
+      if (flags !== 0 && !action.optional && GOING_DOWN.includes(action.task)) stops.add(action);
+  }
+  const stuck = [...stops].flatMap((each) => (each.runnable ? [] : (each.resource ?? [])));
+  return [...new Set(stuck)].filter((each) => each.isPrimitive && !each.managed);
+}

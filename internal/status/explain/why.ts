@@ -1,7 +1,7 @@
 import { type Node, type Resource, reasonText, type WorkingSet } from "../../scheduler/mod.ts";
 import { whyOf } from "./cause.ts";
 import { type Fate, stoppingOn } from "./fate.ts";
-import { hindrancesOf, leftAlone, unwanted } from "./hindrances.ts";
+import { heldUp, hindrancesOf, leftAlone, unwanted } from "./hindrances.ts";
 import { byStrategy, type NodeExplanation } from "./verdict.ts";
 import { because } from "./words.ts";
 
@@ -26,7 +26,8 @@ export function whySo(
   const wishes = whyOf([...unwanted(working, resource)]);
   if (fate.thwarted) {
     const hindrances = hindrancesOf(working, resource).filter(({ why }) => !wishes.includes(why));
-    return whyOf(hindrances) || "what the cluster wants to do with it cannot be done now";
+    const causes = hindrances.length > 0 ? hindrances : heldUp(working, resource);
+    return whyOf(causes) || "what the cluster wants to do with it cannot be done now";
   }
   if (resource.assignedTo !== null) return whyThere(working, resource, resource.assignedTo, nodes);
   return wishes || whyNowhere(working, resource, nodes);

@@ -36,3 +36,21 @@ test.each([
   });
   expect(summary).toEndWith(`is to be restarted there: ${why}.`);
 });
+
+test.each([
+  ["an instance", `<clone id="k">${service("db")}</clone>`],
+  ["a group", `<group id="k">${service("db")}</group>`],
+])("the stop of %s waits for an unmanaged member of a group", (_, first) => {
+  const { summary, to_change } = explained({
+    resources: `${first}<group id="g">${service("fs")}${service("ip", meta("is-managed=true"))}</group>`,
+    constraints: `<rsc_order id="o" first="k" then="g"/>
+      <rsc_colocation id="c" rsc="g" with-rsc="k" score="INFINITY"/>`,
+    event: (copy) => {
+      copy.cib.byId("ip", "primitive")!.descendants("nvpair")[0]!.set("value", "false");
+      copy.setAttribute("node1", "standby", "on");
+      copy.settle();
+    },
+  });
+  expect(summary).toContain("must stop first");
+  expect(to_change).toEqual(["'pcs resource manage ip'"]);
+});
