@@ -1,4 +1,4 @@
-import { isTrue } from "../../base/mod.ts";
+import { isTrue, Ocf } from "../../base/mod.ts";
 import { historiesOf, holdsGuestConnection, statesOf, upgradeCib } from "../../cib/mod.ts";
 import { type GraphAction, keepLocks, schedulerInput } from "../../controller/mod.ts";
 import { mayFeedWatchdog } from "../../fencer/mod.ts";
@@ -57,6 +57,8 @@ export class ClusterCopy {
   /** What probes will find where a history was deleted, by resource and node. */
   readonly #unrecorded = new Map<string, number>();
   readonly #demotedOn = new Map<string, string>();
+  /** Instances that were demoted here, and not promoted since. */
+  readonly #demoted = new Set<string>();
   #atRest: WorkingSet | null = null;
   #votes: PartitionVotes;
   readonly #firstVotes: PartitionVotes;
@@ -308,6 +310,12 @@ export class ClusterCopy {
     if (task === "unfence")
       return recordUnfencing(writer.nodeState(node.name, node.id), action, working.nowSeconds);
     if (action.resource === null) return;
+    if (this.#lacksPromotion(task, action)) {
+      this.unknowns.add(
+        `Whether a monitor of ${action.resource.id} fails on ${node.name}: the first plan lacks its promotion, which only the next one makes up for.`,
+      );
+      return;
+    }
     const found = task === "monitor" ? this.#unrecorded.get(placeOf(action)) : undefined;
     recordResult(writer, asNamedOn(node, action), found ?? action.targetRc);
     this.#unrecorded.delete(placeOf(action));
@@ -318,6 +326,14 @@ export class ClusterCopy {
     }
     if (task === "promote")
       handOverScore(this.cib, id, this.#demotedOn.get(id) ?? node.name, node.name);
+  }
+
+  /** After an unfencing, the monitor of the promoted role is planned without the promotion. */
+  #lacksPromotion(task: string, action: GraphAction): boolean {
+    if (task === "demote") this.#demoted.add(placeOf(action));
+    if (task === "promote") this.#demoted.delete(placeOf(action));
+    const expectsIt = task === "monitor" && action.targetRc === Ocf.promoted;
+    return expectsIt && this.#demoted.has(placeOf(action));
   }
 
   #loseServices(node: Node): void {

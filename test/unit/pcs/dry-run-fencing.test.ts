@@ -1,7 +1,13 @@
 import { expect, test } from "bun:test";
 import { ok } from "../../../internal/base/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
-import { meta, pairs, paperCluster, service } from "../../harness/paper-cluster.ts";
+import {
+  meta,
+  pairs,
+  paperCluster,
+  promotableService,
+  service,
+} from "../../harness/paper-cluster.ts";
 import { pcsInWorld } from "../../harness/pcs-world.ts";
 
 function device(id: string, hosts: string, inner = ""): string {
@@ -77,3 +83,18 @@ test.each(["stonith confirm node3 --yes", "property set stonith-enabled=false"])
   },
   120_000,
 );
+
+test("what an unfencing restarts is promoted again", async () => {
+  const cib = paperCluster({
+    resources: `<clone id="k">${meta("promotable=true")}${promotableService("db")}</clone>
+      ${device("f", ALL, meta("provides=unfencing"))}`,
+    properties: "",
+    event: (copy) => {
+      copy.setAttribute("node1", "master-db", "5");
+      copy.settle();
+    },
+  });
+  const stdout = await dryRun("stonith update f devices=b --force", cib);
+  expect(stdout).toMatch(/demote db on node1.*promote db on node1/s);
+  expect(stdout).not.toContain("not promoted again");
+}, 120_000);
