@@ -6,6 +6,9 @@ import { dryNodes, tryService } from "./nodes.ts";
 import { tryTool } from "./tools.ts";
 import type { ChangedFile, Trial } from "./trial.ts";
 
+/** Files of one folder whose removal is told by name. */
+const NAMED_MAX = 3;
+
 /**
  * The environment of a verb that is only tried out: it sees its own changes, nobody else does. What
  * looks is let through; what would do something is done to the copy, or noted.
@@ -35,9 +38,7 @@ export function dryRunEnvironment(trial: Trial): PcsEnvironment {
       lacksFolder(path) ? err("No such file or directory") : writeFile(path, content),
     writeSystemFile: store(env.systemFile),
     serviceControl: (verb, name) => tryService(trial, verb, name),
-    removeAll: async (path) => {
-      effects.add(`remove ${path} on this machine`);
-    },
+    removeAll: dryRemoval(effects),
     archive: {
       ...env.archive,
       pack: async (entries, path) => {
@@ -47,6 +48,19 @@ export function dryRunEnvironment(trial: Trial): PcsEnvironment {
       },
     },
     nodes: dryNodes(trial),
+  };
+}
+
+/** A folder may hold hundreds of backups, whose names would push the outages off the screen. */
+function dryRemoval(effects: Set<string>): PcsEnvironment["removeAll"] {
+  const counts = new Map<string, number>();
+  return async (path) => {
+    const folder = path.replace(/\/[^/]*$/, "");
+    const count = (counts.get(folder) ?? 0) + 1;
+    counts.set(folder, count);
+    const rest = (n: number): string => `remove ${n} more in ${folder} on this machine`;
+    effects.delete(rest(count - NAMED_MAX - 1));
+    effects.add(count > NAMED_MAX ? rest(count - NAMED_MAX) : `remove ${path} on this machine`);
   };
 }
 

@@ -14,7 +14,7 @@ import type { PcsContext } from "../frame/context.ts";
 import { pythonJson } from "../frame/json.ts";
 import { localNow } from "../frame/local-time.ts";
 import type { Options } from "../frame/options.ts";
-import { CommandLineError, LibraryError } from "../frame/report.ts";
+import { CommandLineError, error, LibraryError } from "../frame/report.ts";
 import { missingQuorum } from "../quorum/missing.ts";
 
 /**
@@ -44,6 +44,8 @@ export async function explainVerb(
     ({ orphan, activeOn }) => orphan && activeOn.length > 0,
   );
   if (found.element === null && !isActiveOrphan) throw new LibraryError(found.reports);
+  if (id !== withoutInstance(id) && primitivesNamed(working, id).length === 0)
+    throw new LibraryError(error(`'${withoutInstance(id)}' has no instance '${id}'`));
   const only = node === null ? null : working.nodesByName.get(node)?.name;
   if (only === undefined) {
     throw new CommandLineError(`Node '${node}' does not appear to exist in configuration`);
