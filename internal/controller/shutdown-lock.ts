@@ -5,6 +5,7 @@ import { Element, xpathLiteral } from "../xml/mod.ts";
 import type { CibChange } from "./dc-types.ts";
 import type { GraphAction } from "./graph.ts";
 import type { OperationRecord } from "./history.ts";
+import { lastOperation, showsStopped } from "./left-running.ts";
 import { findNodeState, type NodeName, nodeStatePath, nodeStateUpdate } from "./node-state.ts";
 import { isZero } from "./presence.ts";
 
@@ -77,8 +78,10 @@ export function unlockChange(cib: Element, name: string, resource: string): CibC
     .find((each) => each.get("uname") === name);
   if (state === undefined || !isZero(state.get("crmd") ?? state.get("in_ccm"))) return null;
   const entry = state.first("lrm")?.first("lrm_resources")?.child("lrm_resource", resource);
+  // Of a remote node, nothing is recorded as expected.
+  const hasLeft = state.get("expected") === "down" || state.get("node_left") === "1";
   // Nobody can probe there, so what may still run is not forgotten.
-  const isStopped = state.get("expected") === "down" && (!entry || endsStopped(entry));
+  const isStopped = hasLeft && (!entry || endsStopped(entry));
   if ((entry?.get(LOCK) ?? "0") === "0" && !isStopped) return null;
   const xpath = `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(resource)}]`;
   return { operation: "delete", scope: "status", xpath };
@@ -86,7 +89,6 @@ export function unlockChange(cib: Element, name: string, resource: string): CibC
 
 /** A refresh names every member of a group and every instance, also those that were only probed. */
 function endsStopped(history: Element): boolean {
-  const last = history.child("lrm_rsc_op", `${history.id}_last_0`);
-  if (last?.get("op-status") !== "0") return false;
-  return keepsLock(last.get("operation") ?? "", Number(last.get("rc-code")));
+  const last = lastOperation(history);
+  return last !== undefined && showsStopped(last);
 }

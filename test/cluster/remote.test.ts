@@ -1,6 +1,7 @@
 import { expect, test } from "bun:test";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { Stage } from "../foretell/stage.ts";
 import type { Cluster, Outcome } from "../harness/cluster.ts";
 import { musterBinary, until, withCluster } from "../harness/sandbox-fixture.ts";
 
@@ -151,3 +152,34 @@ test("services on a remote node: start, tools, failure, takeover, orderly stop",
     }
   });
 }, 180_000);
+
+test("a failure on a remote node that was let go is cleared by the advised command", async () => {
+  await withCluster({ net: NET }, async (cluster) => {
+    const stage = new Stage(cluster);
+    for (const node of ["node1", "node2", "node3"]) {
+      mkdirSync(join(cluster.root(node), "etc/pacemaker"), { recursive: true });
+      writeFileSync(join(cluster.root(node), "etc/pacemaker/authkey"), "the key");
+    }
+    const remote = new RemoteNode(cluster, "the key");
+    remote.start();
+    try {
+      const state = join(cluster.dir, "job.state");
+      stage.act(`pcs resource create ${NAME} ocf:pacemaker:remote server=${ADDRESS} --force`);
+      stage.act(`pcs resource create job ocf:pacemaker:Dummy state=${state} --disabled \\
+        op monitor interval=1s on-fail=stop`);
+      stage.act(`pcs constraint location job prefers ${NAME}; pcs resource enable job`);
+      expect(runsOn(cluster, "job")).toContain(NAME);
+      rmSync(state);
+      stage.act(`until pcs resource failcount show job | grep ${NAME}; do sleep 0.2; done`);
+      stage.act(`pcs resource disable ${NAME}`);
+      stage.act("pcs resource cleanup job");
+      expect(runsOn(cluster, "job")).toContain("NOT running");
+      const command = `pcs resource refresh job node=${NAME}`;
+      expect(stage.shell("pcs resource explain job").output).toContain(`'${command}'`);
+      ok(stage.act(command));
+      expect(runsOn(cluster, "job")).toContain("running on: node");
+    } finally {
+      remote.kill();
+    }
+  });
+}, 600_000);

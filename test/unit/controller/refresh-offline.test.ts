@@ -8,6 +8,7 @@ test.each([
   ["offline", "down", "stop", 1, false],
   ["offline", "down", "start", 0, false],
   ["offline", "down", "monitor", 7, true],
+  ["offline", "down", "monitor", 5, true],
   ["offline", "down", "monitor", 0, false],
   ["offline", "member", "stop", 0, false],
   ["online", "member", "stop", 0, false],
