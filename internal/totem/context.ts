@@ -140,6 +140,9 @@ export class Context {
   /** When each of them was last heard itself. */
   readonly heard = new Map<number, number>();
   longestGap = 0;
+  /** The pace of our signs of life, and the time before which no silence counts. */
+  signsEveryMs = 0;
+  suspectFrom = 0;
 
   constructor(options: {
     me: number;

@@ -8,7 +8,7 @@
  */
 import { encodeMergeDetect } from "../wire/mod.ts";
 import type { Context } from "./context.ts";
-import { enterGather } from "./gather.ts";
+import { enterGather, sendJoin } from "./gather.ts";
 import { restoreOldRing } from "./recovery.ts";
 import { type NodeSet, union } from "./sets.ts";
 
@@ -17,12 +17,15 @@ const SHORTEST_SHARE = 0.45;
 const LONGEST_SHARE = 0.7;
 /** Signs of life in the shortest silence. */
 const SIGNS = 6;
+/** About the pace of the default token. A longer one slows nothing: another member may not have it yet. */
+const SLOWEST_MS_PER_MEMBER = 120;
 /** So many times the longest gap of late is no sign of death. */
 const GAP_FACTOR = 4;
 const GAP_DECAY = 0.999;
 
 function signInterval(c: Context): number {
-  return Math.max(5, (c.settings.token * SHORTEST_SHARE) / SIGNS);
+  const byToken = (c.settings.token * SHORTEST_SHARE) / SIGNS;
+  return Math.max(5, Math.min(byToken, SLOWEST_MS_PER_MEMBER * c.kin.length));
 }
 
 /** How long a member may be silent before it counts as dead, in milliseconds. */
@@ -37,7 +40,8 @@ export function setKin(c: Context, kin: NodeSet): void {
   c.kin = kin;
   c.heard.clear();
   for (const node of c.kin) c.heard.set(node, c.now);
-  c.timers.sign = c.kin.length > 1 ? c.now + signInterval(c) : Infinity;
+  c.signsEveryMs = signInterval(c);
+  c.timers.sign = c.kin.length > 1 ? c.now + c.signsEveryMs : Infinity;
 }
 
 /** A packet that this node itself has sent just now. */
@@ -56,17 +60,21 @@ export function signTimeout(c: Context): void {
   const interval = signInterval(c);
   const late = c.now - c.timers.sign;
   c.timers.sign = c.now + interval;
+  // The token was shortened: the others keep the former pace until they have read their files.
+  if (interval < c.signsEveryMs) c.suspectFrom = c.now + SIGNS * c.signsEveryMs;
+  c.signsEveryMs = interval;
   c.longestGap *= GAP_DECAY;
-  if (c.state === "operational") {
+  // Also while a ring forms, or a lost commit token would silence all. In gather joins are the signs.
+  if (c.state !== "gather") {
     c.stats.mergeDetectsSent += 1;
     c.out.broadcast(encodeMergeDetect(c.me, c.ring), "members", 1);
-  }
+  } else if (c.settings.join > interval) sendJoin(c);
   if (late > interval) {
     // It was we who were not there: nobody is to blame for what we could not hear.
     for (const node of c.heard.keys()) c.heard.set(node, c.now);
     return;
   }
-  if (!c.settings.quickDetection) return;
+  if (!c.settings.quickDetection || c.now < c.suspectFrom) return;
   const limit = silenceLimit(c);
   const silent = [...c.heard.keys()].filter((node) => isSilent(c, node, limit));
   if (silent.length === 0) return;
