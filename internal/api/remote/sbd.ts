@@ -5,6 +5,8 @@ import { form } from "./form.ts";
 import { unitState } from "./unit-state.ts";
 
 const CONFIG = "/etc/default/sbd";
+/** Where other distributions keep it. The engine reads both. */
+const OTHER_CONFIG = "/etc/sysconfig/sbd";
 /** sbd takes three; pcs asks first and counts afterwards. */
 const Devices = z.array(Word).max(32);
 
@@ -38,7 +40,8 @@ const sbdConfig = new Route(form, {
   right: "read",
   input: Nothing,
   handle(world) {
-    const content = world.disk.read(world.path(CONFIG));
+    const content =
+      world.disk.read(world.path(CONFIG)) ?? world.disk.read(world.path(OTHER_CONFIG));
     if (content === null) throw new Refusal(`Unable to get SBD configuration: no ${CONFIG}`);
     return Buffer.from(content).toString();
   },

@@ -18,6 +18,7 @@ import { formatList, plural } from "../frame/text.ts";
 import { quorateVotes, takeQuorumAlong } from "../quorum/votes.ts";
 import { explainFailure } from "./access.ts";
 import {
+  checkNewWatchdog,
   refusePairUnderWatchdogs,
   remoteAndGuestNodes,
   requireStartable,
@@ -89,6 +90,7 @@ export async function nodeAdd(
   const node = await targets(context, [name]);
   const others = await reachable(context, names, options.has("--skip-offline"));
   const [taken] = await checkHosts(context, node, options.force);
+  await checkNewWatchdog(context, node[0]!, given.repeated("watchdog").length > 0, options.force);
   if (taken !== undefined && !(await isOfCluster(context, taken, conf))) {
     // The CIB of its former cluster would replace ours if it has the higher version.
     await destroyClusters(context, node);

@@ -1,6 +1,8 @@
 import { expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
-import { COROSYNC, pcsInWorld } from "../../harness/pcs-world.ts";
+import { err, ok } from "../../../internal/base/mod.ts";
+import type { NodeAnswer } from "../../../internal/pcs/nodes/access.ts";
+import { parseXml } from "../../../internal/xml/mod.ts";
+import { CIB, COROSYNC, pcsInWorld } from "../../harness/pcs-world.ts";
 
 test("a new node gets pcsd's permissions", async () => {
   const sent: object[] = [];
@@ -107,3 +109,40 @@ test.each([
   }));
   expect(changes.includes("request remote/put_file")).toBe(made);
 });
+
+/** `sbd`: the new node's /etc/default/sbd, null for none. */
+function addUnderWatchdogs(timeout: string, sbd: string | null, words: string) {
+  const pair = `<nvpair id="wt" name="stonith-watchdog-timeout" value="${timeout}"/>`;
+  const cib = parseXml(CIB.replace('<nvpair id="nq"', `${pair}$&`));
+  const answer: NodeAnswer =
+    sbd === null ? { ok: false, layer: "refused", message: "no file" } : { ok: true, body: sbd };
+  const line = `cluster node add node3 addr=192.0.2.3 addr=198.51.100.3 ${words}`;
+  return pcsInWorld(line.trim(), false, (env) => ({
+    ...env,
+    cib: { ...env.cib, read: async () => (cib.ok ? cib : err("no CIB")) },
+    nodes: {
+      ...env.nodes,
+      call: async (host, path, form) =>
+        path === "remote/get_sbd_config" ? answer : env.nodes.call(host, path, form),
+    },
+  }));
+}
+
+const NAMED = "SBD_WATCHDOG_DEV=/dev/watchdog";
+
+test.each([
+  ["-1", null, "watchdog=/dev/watchdog", "Error"],
+  ["-1", `#${NAMED}`, "", "Error"],
+  ["-1", null, "--force", "Warning"],
+  ["10", null, "", "Warning"],
+  ["0", null, "watchdog=/dev/watchdog", "Warning"],
+  ["-1", NAMED, "watchdog=/dev/watchdog", undefined],
+  ["0", null, "", undefined],
+])(
+  "stonith-watchdog-timeout=%s, sbd's file %p, '%s': %p of a missing watchdog",
+  async (timeout, sbd, words, said) => {
+    const { stderr, changes } = await addUnderWatchdogs(timeout, sbd, words);
+    expect(/^(\w+): node3: The node has no watchdog/m.exec(stderr)?.[1]).toBe(said);
+    expect(changes.length === 0).toBe(said === "Error");
+  },
+);
