@@ -22,6 +22,12 @@ const FORMS = (
       String.raw`(?<![^\s="'])\w{1,64}/`,
       String.raw`[^\s/]{1,256}(?=@(?!sha256:))`,
     ],
+    // A token in the place of the user's name.
+    [
+      "tokens in addresses",
+      String.raw`\bhttps?://`,
+      String.raw`[\w-]{16,256}(?=(?::[^\s/]{0,256})?@)`,
+    ],
     // Web hooks have theirs in the path or the query.
     [
       "tokens in addresses",

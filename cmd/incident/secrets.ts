@@ -17,6 +17,8 @@ const CLUSTER_ATTRIBUTE = /^(fail-count|last-failure|master)-/;
 const SECRET_DESCRIPTION = /pass(word|phrase)|secret|\b(api|access|auth\w*) (key|token)/i;
 const FREE_TEXT = ["value", "description", "exit-reason", "options", "run-command"];
 const WEB_HOOK = /^(https?:\/\/[^/?]+[/?]).+/i;
+/** Some services take their token as the user's name. */
+const WEB_USER = /^(https?:\/\/)[^/?]+(?=@)/i;
 /** Shorter values are not looked for elsewhere: they would be found in ordinary words. */
 const SHORTEST_SOUGHT = 6;
 /** Logs write control characters and colours out, and those then end in a letter or digit. */
@@ -114,8 +116,7 @@ export class Secrets {
     if (element.name === "nvpair" && this.#hide(element, "value", element.get("name") ?? ""))
       return true;
     return rewrite(element, (text, attribute) => {
-      const open = element.name === "recipient" ? this.#withoutPath(text) : text;
-      const rest = lineWithoutSecrets(open, (kind, value) => this.#found(kind, value));
+      const rest = element.name === "recipient" ? this.#onlyHost(text) : this.#withoutSecrets(text);
       const name = attribute === "value" ? (element.get("name") ?? "") : attribute;
       if (element.ancestor("node_state") !== null) return rest;
       return withoutArguments(name, rest, (word) =>
@@ -124,13 +125,19 @@ export class Secrets {
     });
   }
 
+  #withoutSecrets(text: string): string {
+    return lineWithoutSecrets(text, (kind, value) => this.#found(kind, value));
+  }
+
   /** Whoever knows the address of a web hook may use it. */
-  #withoutPath(text: string): string {
-    return text.replace(WEB_HOOK, (address, host: string) => {
-      // The path alone may be an ordinary word.
-      this.#found("tokens in addresses", address);
-      return host + HIDDEN;
-    });
+  #onlyHost(text: string): string {
+    const hide = (_: string, kept: string): string => {
+      // The path or the user alone may be an ordinary word.
+      this.#found("tokens in addresses", text);
+      return kept + HIDDEN;
+    };
+    // The user last: a password beside it is to be looked for in the logs.
+    return this.#withoutSecrets(text.replace(WEB_HOOK, hide)).replace(WEB_USER, hide);
   }
 
   #hide(element: Element, attribute: string, name: string): boolean {

@@ -249,3 +249,21 @@ test("of a web hook that gets alerts only the host stays, however short its toke
   expect(cleaned).toContain("https://hooks.example/**removed**");
   expect(cleaned + secrets.line(`cannot post to ${url}`)).not.toContain("hunter2");
 });
+
+test.each([
+  "https://hunter2@hooks.example/1",
+  "https://hunter2:@hooks.example",
+  "https://hunter2:x-oauth-basic@hooks.example/1",
+])("nor does a token in the user's place: %s", async (url) => {
+  const secrets = new Secrets(async () => null);
+  const alerts = `<alerts><alert id="al" path="/a"><recipient id="r" value="${url}"/></alert></alerts>`;
+  const cleaned = await secrets.cib(cib({}).replace("</configuration>", `${alerts}$&`), NOW_MS);
+  expect(cleaned).toContain("https://**removed**@hooks.example");
+  expect(cleaned + secrets.line(`cannot post to ${url}`)).not.toContain("hunter2");
+});
+
+test.each(["", ":", ":x"])("a long token in the user's place goes from any address: %p", (rest) => {
+  const line = (text: string) => new Secrets(async () => null).line(text);
+  expect(line(`fetch https://0123456789abcdef${rest}@git.example/a`)).not.toContain("0123");
+  expect(line("fetch https://a-rather-long-host-name:80/a")).toContain("a-rather-long-host-name");
+});
