@@ -186,6 +186,22 @@ describe("the server", () => {
   });
 });
 
+test("connections that waited for their turn are answered, beside those that hang up", async () => {
+  const free = createServer();
+  await once(free.listen(0, addr), "listening");
+  const { port } = free.address() as AddressInfo;
+  await once(free.close(), "close");
+  using opened = new DisposableStack();
+  const settings = readSettings({ PCSD_BIND_ADDR: addr, PCSD_PORT: String(port) });
+  const context = createSecureContext({ cert, key });
+  await listenOnNetwork(madeUpMachine().world, settings, () => context, opened);
+  const answers = Array.from({ length: 20 }, () => {
+    const healthCheck = connect(port, addr, () => healthCheck.resetAndDestroy());
+    return heard(connectTls({ host: addr, port, rejectUnauthorized: false }), `${LOGIN}\r\n`);
+  });
+  for (const answer of await Promise.all(answers)) expect(answer).toContain(" 200 ");
+});
+
 describe("settings", () => {
   test.each([
     ["PCSD_PORT", ""],
