@@ -5,6 +5,7 @@ import type { CibChange, DcEffect, DcOptions, DcView, HistoryResult } from "./dc
 import { effectiveRc, failCountChange, failureAttribute } from "./fail-count.ts";
 import type { GraphAction } from "./graph.ts";
 import { historyEntries, operationKey } from "./history.ts";
+import { reprobeTargetsOf } from "./migrating.ts";
 import {
   findNodeState,
   historyUpdate,
@@ -220,6 +221,7 @@ export class ActionRunner {
     const uuid = this.#uuidOf(target, view);
     const remote = isRemoteNode(view.cib, uuid);
     const changes = fencedChanges({ uuid, name: target, remote }, "send_stonith_update");
+    changes.unshift(...reprobeTargetsOf(view.cib, target));
     this.#emit({ type: "change", reason: "fenced", changes });
     // The fence agent may have just noted there that the node's virtual machines are to be rebuilt.
     if (remote) this.#emit({ type: "forget-attributes", node: target, sparesPrivate: true });

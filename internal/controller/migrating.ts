@@ -22,35 +22,56 @@ export function stillMigrating(cib: Element, members: ClusterNode[], dcUuid: str
   return new Set(migrating.map(({ id }) => id));
 }
 
-/** Keeps where services were migrating to: a new engine or connection erases the source's history. */
+/** Keeps where services were migrating to: a cleanup, or a new engine or connection, erases the source's history. */
 export class MigrationTargets {
   /** By source and resource. */
   readonly #targets = new Map<string, string>();
 
   note(cib: Element): void {
     for (const state of statesOf(cib)) {
-      for (const history of historiesOf(state)) {
-        const last = lastOperation(history);
-        const target = last?.get("operation") === "migrate_to" ? last.get("migrate_target") : null;
-        if (target !== null) this.#targets.set(`${state.get("uname")} ${history.id}`, target);
-      }
+      for (const { resource, target } of migrationsFrom(state))
+        this.#targets.set(`${state.get("uname")} ${resource}`, target);
     }
   }
 
   /** When a probe finds the service gone from its source: the change that has the target probed too. */
   reprobeAfter({ node, resource, task, rc }: HistoryResult, cib: Element): CibChange | null {
+    if (task === "migrate_to") this.note(cib);
     const key = `${node} ${resource}`;
-    const name = this.#targets.get(key);
-    if (name === undefined || task === "migrate_to" || rc === Ocf.none) return null;
+    const target = this.#targets.get(key);
+    if (target === undefined || task === "migrate_to" || rc === Ocf.none) return null;
     this.#targets.delete(key);
-    if (task !== "monitor" || rc !== Ocf.notRunning) return null;
-    const state = statesOf(cib).find((each) => each.get("uname") === name);
-    const history = state && historiesOf(state).find(({ id }) => id === resource);
-    const last = history && lastOperation(history);
-    if (last === undefined || !showsStopped(last)) return null;
-    const xpath = `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(resource)}]`;
-    return { operation: "delete", scope: "status", xpath };
+    return task === "monitor" && rc === Ocf.notRunning ? reprobe(cib, { resource, target }) : null;
   }
+}
+
+/** A fenced source loses its history and is not probed: the changes that have its targets probed. */
+export function reprobeTargetsOf(cib: Element, source: string): CibChange[] {
+  const migrations = statesOf(cib, source).flatMap(migrationsFrom);
+  return migrations.flatMap((migration) => reprobe(cib, migration) ?? []);
+}
+
+interface Migration {
+  resource: string;
+  target: string;
+}
+
+function migrationsFrom(state: Element): Migration[] {
+  return historiesOf(state).flatMap((history) => {
+    const last = lastOperation(history);
+    const target = last?.get("operation") === "migrate_to" ? last.get("migrate_target") : null;
+    return target === null ? [] : [{ resource: history.id, target }];
+  });
+}
+
+/** Null unless the target's history says that the service is not there. */
+function reprobe(cib: Element, { resource, target: name }: Migration): CibChange | null {
+  const [state] = statesOf(cib, name);
+  const history = state && historiesOf(state).find(({ id }) => id === resource);
+  const last = history && lastOperation(history);
+  if (last === undefined || !showsStopped(last)) return null;
+  const xpath = `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(resource)}]`;
+  return { operation: "delete", scope: "status", xpath };
 }
 
 function isPendingMigration(entry: Element): boolean {

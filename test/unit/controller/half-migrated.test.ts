@@ -1,0 +1,40 @@
+/** After `migrate_to` a virtual machine runs on its target, and only the source's record says so. */
+import { expect, test } from "bun:test";
+import type { SimulatedCluster } from "../../../internal/simulator/mod.ts";
+import { fenced, pairs, running, service, settle, standby } from "./stage.ts";
+
+/** `svm` has left node3 for node2, which is busy with a slow stop. `done` fills with what follows. */
+function halfMigrated(): { cluster: SimulatedCluster; done: string[] } {
+  const meta = pairs("meta_attributes", "m", { "allow-migrate": "true" });
+  const cluster = running({
+    resources: service("slow") + service("svm", [], meta),
+    constraints: '<rsc_location id="l" rsc="svm" node="node3" score="500"/>',
+    properties: { "node-action-limit": "1" },
+  });
+  cluster.world.script("*/svm/migrate_to", { takesMs: 5_000 });
+  cluster.world.script("*/slow/stop", { takesMs: 15_000 });
+  standby(cluster, 3);
+  cluster.run(1_000);
+  const input = '<rsc_location id="off" rsc="slow" node="node2" score="-INFINITY"/>';
+  cluster.cib("node1", { operation: "create", scope: "constraints", input });
+  cluster.run(6_000);
+  const done: string[] = [];
+  cluster.world.listeners.push(({ resource, action, node, rc }) => {
+    if (resource === "svm" && rc !== null && action !== "meta-data") done.push(`${action} ${node}`);
+  });
+  return { cluster, done };
+}
+
+test("a cleanup on the source has the target probed too", () => {
+  const { cluster, done } = halfMigrated();
+  cluster.call("node1", "historyDelete", { node: "node3", resource: "svm" });
+  settle(cluster);
+  expect(done).toEqual(["monitor node3", "monitor node2", "start node2"]);
+});
+
+test("so does the fencing of the source", () => {
+  const { cluster, done } = halfMigrated();
+  cluster.call("node1", "fence", { node: "node3", action: "off" });
+  settle(cluster);
+  expect([fenced(cluster), done]).toEqual([["node3"], ["monitor node2", "start node2"]]);
+});
