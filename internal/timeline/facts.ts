@@ -19,6 +19,9 @@ export interface Facts extends ConfigurationHistory, Pick<Timeline, "clock" | "r
   news: { atMs: number; node: string; text: string }[];
 }
 
+const NO_LOG =
+  "has no log of its engine (PCMK_logfile), and the journal is not read: outages may be missing.";
+
 /** `nowMs`: when the files were read. */
 export function factsOf(parts: NodeRecords[], nowMs: number): Facts {
   const remarks: string[] = [];
@@ -26,7 +29,7 @@ export function factsOf(parts: NodeRecords[], nowMs: number): Facts {
   const log = new MergedLog();
   const decisions = parts.flatMap((part) => {
     const own = linesOf(part.node, part.log, clockOf(part, nowMs), remark);
-    if (own.length === 0) remark(`${part.node} has no log.`);
+    if (own.every(({ ofRing }) => ofRing)) remark(`${part.node} ${NO_LOG}`);
     log.add(part.node, own, remark);
     return decisionsOf(part, own, remark);
   });

@@ -9,6 +9,8 @@ export interface Line {
   text: string;
   /** By how much the clock was set back after it; `atMs` allows for that. */
   setBackMs?: number;
+  /** Not of the engine's log. */
+  ofRing?: true;
 }
 
 const STAMP = String.raw`^(\w{3}) +(\d+) (\d\d):(\d\d):(\d\d(?:\.\d+)?)`;
@@ -31,6 +33,7 @@ export function linesOf(
     log.map((line) => form.exec(line)).filter((match) => match !== null);
   const engine = dated(node, read(ENGINE), clock, remark);
   const ring = dated(node, read(RING), clock, () => {});
+  for (const line of ring) line.ofRing = true;
   placeWithinSeconds(ring, engine);
   return [...ring, ...engine].sort(byTime);
 }

@@ -1,4 +1,5 @@
 import { blindRemarks } from "./blind-spells.ts";
+import { coverageRemarks } from "./coverage.ts";
 import { eventsOf } from "./events.ts";
 import type { Facts } from "./facts.ts";
 import { outagesOf } from "./outages.ts";
@@ -7,10 +8,16 @@ import type { Timeline } from "./types.ts";
 
 /** What happened from `sinceMs` on, with the outages that reach into that time. */
 export function timelineOf(facts: Facts, sinceMs: number = -Infinity): Timeline {
+  const events = eventsOf(facts).filter(({ atMs }) => atMs >= sinceMs);
   return {
     clock: facts.clock,
     outages: outagesOf(facts, sinceMs),
-    events: eventsOf(facts).filter(({ atMs }) => atMs >= sinceMs),
-    remarks: [...facts.remarks, ...blindRemarks(facts, sinceMs), ...twiceRemarks(facts, sinceMs)],
+    events,
+    remarks: [
+      ...facts.remarks,
+      ...coverageRemarks(facts, events[0]?.atMs),
+      ...blindRemarks(facts, sinceMs),
+      ...twiceRemarks(facts, sinceMs),
+    ],
   };
 }
