@@ -6,6 +6,7 @@ import { findOrderLoop } from "./order-loop.ts";
 import { placementOf, primitivesOf, serviceName } from "./placement.ts";
 import {
   forgottenWarnings,
+  minorityWarnings,
   returnDoubts,
   shutdownWarnings,
   unfencedWarnings,
@@ -33,6 +34,7 @@ export function forecastOf(copy: ClusterCopy, moreWarnings: Warner = () => []): 
       ...warnings(copy.original, atRest),
       ...forgottenWarnings(copy.original, atRest, steps),
       ...unfencedWarnings(copy.original, atRest, steps),
+      ...minorityWarnings(copy.original, atRest, steps),
       ...fencingDoubts(copy),
       ...moreWarnings(copy.original, atRest),
     ],

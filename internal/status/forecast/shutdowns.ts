@@ -55,14 +55,15 @@ export function doubledBy(
   forgotten: readonly Forgotten[],
   steps: readonly ForecastStep[],
 ): Forgotten[] {
-  const brought = ({ action, resource }: ForecastStep): string | null => {
-    const id = withoutInstance(resource ?? "");
-    if (action === "promote") return `${id} (promoted)`;
-    return action === "start" ? id : null;
-  };
   return forgotten.filter(({ service, node }) =>
-    steps.some((step) => step.node !== node && brought(step) === service),
+    steps.some((step) => step.node !== node && broughtBy(step) === service),
   );
+}
+
+function broughtBy({ action, resource }: ForecastStep): string | null {
+  const id = withoutInstance(resource ?? "");
+  if (action === "promote") return `${id} (promoted)`;
+  return action === "start" ? id : null;
 }
 
 export function* forgottenWarnings(
@@ -96,6 +97,27 @@ export function* unfencedWarnings(
     .flatMap((node) => lastKnownOn(before, node));
   for (const { service, node } of doubledBy(held, steps))
     yield `${service} could run twice: ${node} is not fenced, and may only be cut off.`;
+}
+
+/** A partition goes on without quorum or fencing. The other side may have taken over any service. */
+export function* minorityWarnings(
+  before: WorkingSet,
+  atRest: WorkingSet,
+  steps: readonly ForecastStep[],
+): Iterable<string> {
+  const policy = before.properties.get("no-quorum-policy")?.toLowerCase();
+  if (before.haveQuorum || policy === "ignore") return;
+  const members = atRest.nodes.filter(({ isRemote }) => !isRemote);
+  // With one more node it may be a true majority.
+  if (members.some(({ name, online }) => online && !before.nodesByName.get(name)?.online)) return;
+  const isDown = (name: string): boolean =>
+    statesOf(atRest.cib, name).some((state) => state.get("expected") === "down");
+  const absent = members.filter(({ name, online }) => !online && !isDown(name));
+  if (absent.length === 0) return;
+  const services = new Set(steps.flatMap((step) => broughtBy(step) ?? []));
+  const single = [...services].filter((service) => mayRunOnlyOnce(before, service));
+  if (single.length === 0) return;
+  yield `${single.join(", ")} could run twice: ${absent.map(({ name }) => name).join(", ")} may only be cut off, and would not be fenced.`;
 }
 
 export function* returnDoubts(before: WorkingSet, atRest: WorkingSet): Iterable<string> {

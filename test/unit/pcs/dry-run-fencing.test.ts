@@ -70,6 +70,28 @@ test.each([
   120_000,
 );
 
+test.each([
+  ["loseNode", true],
+  ["confirmDown", false],
+] as const)(
+  "without fencing, quorum is waived after %s; a warning of a second copy: %p",
+  async (event, warns) => {
+    const cib = paperCluster({
+      resources: service("a"),
+      constraints: '<rsc_location id="l" rsc="a" node="node1" score="100"/>',
+      properties: "stonith-enabled=false",
+      event: (copy) => {
+        for (const node of ["node2", "node3"]) copy[event](node);
+        copy.settle();
+      },
+    });
+    const stdout = await dryRun("property set no-quorum-policy=ignore", cib);
+    expect(stdout).toContain("start a on node1");
+    expect(stdout.includes("a could run twice: node2, node3 may only be cut off")).toBe(warns);
+  },
+  120_000,
+);
+
 test.each(["stonith confirm node3 --yes", "property set stonith-enabled=false"])(
   "what waits for a fencing is brought about by %s",
   async (line) => {
