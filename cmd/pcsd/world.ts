@@ -9,7 +9,7 @@ import {
 import { Limits, PCS_VERSION, printable } from "../../internal/base/mod.ts";
 import { DAEMON_FACILITY } from "../../internal/base/syslog.ts";
 import { lookUpAccount } from "../../internal/host/accounts.ts";
-import { disk } from "../../internal/host/disk.ts";
+import { disk, writeKeepingAccess } from "../../internal/host/disk.ts";
 import { toSyslog } from "../../internal/host/log.ts";
 import { lowerSession, NICE } from "../../internal/host/low-priority.ts";
 import { giveToCluster } from "../../internal/host/ownership.ts";
@@ -107,6 +107,7 @@ export function makeWorld(reloadCertificate: () => void): PcsdWorld {
       run(argv, stdin, caller, caller["CIB_user"] === SUPERUSER ? {} : { share: "low" }),
     follow,
     login,
+    writeKeepingAccess,
     giveToCluster,
     reloadCertificate,
     tokens: new TokenStore(disk, path(`${FOLDER}/pcs_users.conf`)),

@@ -28,6 +28,8 @@ export interface PcsdWorld {
   run(argv: string[], stdin: string, environment: Record<string, string>): Promise<CommandResult>;
   /** The lines of `muster look follow`, until it ends or is aborted. */
   follow(environment: Record<string, string>, signal: AbortSignal): AsyncIterable<string>;
+  /** Replaces a file at once. It keeps its owner and mode; `mode` is for a new one. */
+  writeKeepingAccess(path: string, content: Uint8Array | string, mode: number): void;
   /** Gives a file to the user that owns the cluster's state. */
   giveToCluster(path: string): void;
   /** Reads certificate and key again. */

@@ -1,12 +1,14 @@
 import {
   closeSync,
   fchmodSync,
+  fchownSync,
   fsyncSync,
   mkdirSync,
   openSync,
   readdirSync,
   readFileSync,
   renameSync,
+  statSync,
   unlinkSync,
   writeSync,
 } from "node:fs";
@@ -54,6 +56,16 @@ export function writeAtomic(
     }
     throw diskError("write", path, error);
   }
+}
+
+/** As {@link writeAtomic}, but a file that is there keeps its owner and mode. */
+export function writeKeepingAccess(path: string, content: Uint8Array | string, mode: number): void {
+  const old = statSync(path, { throwIfNoEntry: false });
+  if (old === undefined) writeAtomic(path, content, mode);
+  else
+    writeAtomic(path, content, old.mode & 0o777, (fd) => {
+      if (process.getuid?.() === 0) fchownSync(fd, old.uid, old.gid);
+    });
 }
 
 function writeAndSync(

@@ -50,6 +50,7 @@ export function madeUpMachine() {
       return { code: 0, stdout: "out\n", stderr: "" };
     },
     async *follow() {},
+    writeKeepingAccess: (path, content, mode) => disk.writeAtomic(path, content, mode),
     giveToCluster() {},
     reloadCertificate() {},
     version: "0.12.0",

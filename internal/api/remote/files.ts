@@ -13,6 +13,8 @@ interface FileType {
   binary: boolean;
   /** Belongs to the cluster's user, not to root. */
   clusterOwned?: boolean;
+  /** May hold a secret, for which its owner has closed it to others. */
+  keepsAccess?: boolean;
 }
 
 const fixed = (path: string, mode: number, binary: boolean): FileType => ({
@@ -29,7 +31,7 @@ const TYPES: Record<string, FileType> = {
     clusterOwned: true,
   },
   corosync_authkey: fixed("/etc/corosync/authkey", 0o400, true),
-  corosync_conf: fixed("/etc/corosync/corosync.conf", 0o644, false),
+  corosync_conf: { ...fixed("/etc/corosync/corosync.conf", 0o644, false), keepsAccess: true },
   pcs_settings_conf: fixed("/var/lib/pcsd/pcs_settings.conf", 0o644, false),
   pcs_disaster_recovery_conf: fixed("/var/lib/pcsd/disaster-recovery", 0o600, false),
 };
@@ -77,7 +79,8 @@ function putOne(world: CallerWorld, file: z.infer<typeof Files>[string]): Outcom
       return { code: "same_content", message: "" };
     }
     if (old !== null && file.rewrite_existing !== true) return { code: "conflict", message: "" };
-    world.disk.writeAtomic(path, content, type.mode);
+    if (type.keepsAccess === true) world.writeKeepingAccess(path, content, type.mode);
+    else world.disk.writeAtomic(path, content, type.mode);
     if (type.clusterOwned === true) world.giveToCluster(path);
     return { code: old === null ? "written" : "rewritten", message: "" };
   } catch (error) {
@@ -133,7 +136,7 @@ const setCorosyncConf = new Route(form, {
         `Invalid corosync.conf: line ${parsed.error.line}: ${parsed.error.message}`,
       );
     keepBackup(world.disk, world.path(COROSYNC_CONF), world.nowMs());
-    world.disk.writeAtomic(world.path(COROSYNC_CONF), text, 0o644);
+    world.writeKeepingAccess(world.path(COROSYNC_CONF), text, 0o644);
     return "Succeeded";
   },
 });
