@@ -15,7 +15,7 @@ import { lostServicesLine } from "./group/change-log.ts";
 import type { LostMember } from "./group/group.ts";
 import { joinChanges, leftoverChanges, recordedWithoutQuorum } from "./join.ts";
 import type { Parts } from "./parts.ts";
-import { START_STATE, startStateChanges } from "./start-state.ts";
+import { leavesStartState, START_STATE, startStateChanges } from "./start-state.ts";
 
 /** How long members that brought quorum may take to agree, by which all join anew. */
 const QUORUM_SEEN_MS = 1_000;
@@ -199,6 +199,8 @@ export class Membership {
    */
   changedByTool(before: Element, whole: boolean): void {
     const { attributes, changes, cib, effects, leadership, names, options } = this.#parts;
+    const state = options.agentEnv[START_STATE];
+    this.#startStateDue &&= !leavesStartState(before, cib, String(options.nodeId), state);
     const nodes = overwrittenMembers(before, cib, this.nodes(), whole);
     const misnumbered = renumberChanges(cib, [...this.nodes(), ...names.configured]).length > 0;
     const misheaded = whole && SAID_BY_DC.some((name) => cib.get(name) !== before.get(name));
@@ -278,7 +280,10 @@ export class Membership {
     attributes.request({ task: "clear-failure", nodes: [options.nodeName], resource });
   }
 
-  /** At each join until it was done with quorum: what is changed without may be given up. */
+  /**
+   * At each join until it was done with quorum, as what is changed without may be given up, or until
+   * a user has chosen another state.
+   */
   #takeStartState(self: ClusterNode): void {
     if (!this.#startStateDue) return;
     const { changes, cib, effects, options } = this.#parts;

@@ -1,3 +1,4 @@
+import { isTrue } from "../base/mod.ts";
 import { type CibChange, nodeEntry } from "../controller/mod.ts";
 import { Element } from "../xml/mod.ts";
 
@@ -12,11 +13,7 @@ export function startStateChanges(
   const wanted = state?.toLowerCase();
   if (wanted !== "standby" && wanted !== "online") return [];
   const value = String(wanted === "standby");
-  const entry = cib.first("configuration")?.first("nodes")?.byId(node.uuid, "node");
-  const sets = entry?.elements("instance_attributes") ?? [];
-  const before = sets
-    .flatMap((set) => set.elements("nvpair"))
-    .find((pair) => pair.get("name") === "standby");
+  const before = standbyPair(cib, node.uuid);
   if (before?.get("value") === value) return [];
   const setId = before?.parent?.id ?? `nodes-${node.uuid}`;
   const pair = new Element("nvpair", {
@@ -35,4 +32,23 @@ export function startStateChanges(
       allowCreate: true,
     },
   ];
+}
+
+/** Whether a change has taken the node out of the state that it started in. */
+export function leavesStartState(
+  before: Element,
+  after: Element,
+  uuid: string,
+  state: string | undefined,
+): boolean {
+  const isIn = (cib: Element): boolean =>
+    state?.toLowerCase() === (isTrue(standbyPair(cib, uuid)?.get("value")) ? "standby" : "online");
+  return isIn(before) && !isIn(after);
+}
+
+function standbyPair(cib: Element, uuid: string): Element | undefined {
+  const entry = cib.first("configuration")?.first("nodes")?.byId(uuid, "node");
+  return (entry?.elements("instance_attributes") ?? [])
+    .flatMap((set) => set.elements("nvpair"))
+    .find((pair) => pair.get("name") === "standby");
 }

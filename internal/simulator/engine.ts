@@ -75,7 +75,7 @@ export class Engine {
       ocfRoot: "/usr/lib/ocf",
       runFolder: "/run",
       operationLimit: 4,
-      agentEnv: {},
+      agentEnv: { ...machine.defaults },
       timeZone: timeZone(context.zone),
       random: () => random.uint32(),
       uuid: () => random.uuid(),

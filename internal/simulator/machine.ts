@@ -76,6 +76,8 @@ export class Machine {
   readonly agents = new Set<() => void>();
   /** What its engine has noted for the next. */
   readonly journal = new Map<string, unknown>();
+  /** The variables of /etc/default/pacemaker. */
+  readonly defaults: Record<string, string> = {};
   powered = false;
   ringRuns = false;
   /** Nobody starts its engine for now: after a boot it is in the ring without one. */
