@@ -23,6 +23,7 @@ import {
 } from "../executor/mod.ts";
 import { Element, parseXml, xpathLiteral } from "../xml/mod.ts";
 import { Awaited } from "./awaited.ts";
+import { CutOffOperations } from "./cut-off.ts";
 import type { LocalOrder } from "./group/messages.ts";
 import type { Notes } from "./journal.ts";
 import type { ExecutorOrder } from "./remote/messages.ts";
@@ -76,6 +77,7 @@ export class LocalResources {
   readonly #awaited = new Awaited();
   readonly #locks = new ShutdownLocks();
   readonly #running: RunningParameters;
+  readonly #cutOff: CutOffOperations;
   /** Resources whose history goes as soon as what is under way has ended. */
   readonly #toForget = new Set<string>();
   /**
@@ -84,9 +86,10 @@ export class LocalResources {
    */
   readonly #forgotten = new Map<string, string | null>();
 
-  constructor(node: NodeName, notes?: Notes<OperationRequest>) {
+  constructor(node: NodeName, running?: Notes<OperationRequest>, underWay?: Notes<string>) {
     this.#node = node;
-    this.#running = new RunningParameters(notes);
+    this.#running = new RunningParameters(running);
+    this.#cutOff = new CutOffOperations(underWay);
   }
 
   /** An operation is under way that may change, or find out, what runs here. */
@@ -251,6 +254,7 @@ export class LocalResources {
       userData: transitionKey,
     });
     this.#awaited.add(request);
+    this.#cutOff.begin(request);
     this.#locks.note(id, action);
     const executor: ExecutorOrder[] = [{ type: "execute", request }];
     // On a remote node it goes on without this engine: only its record has the next one look.
@@ -411,7 +415,8 @@ export class LocalResources {
     // Not acknowledged: the key may be that of another node's action.
     if (!awaited) return { ...this.#settle(result, false), acknowledge: null };
     const request = this.#running.repeat(result, this.#callId + 1);
-    if (request === null) return this.#settle(this.#running.counting(result), true);
+    if (request === null)
+      return this.#settle(this.#cutOff.end(this.#running.counting(result)), true);
     this.#callId = request.callId;
     this.#awaited.add(request);
     return { ...nothing(), executor: [{ type: "execute", request }] };

@@ -1,3 +1,4 @@
+import { z } from "zod";
 import { holdsGuestConnection } from "../../cib/mod.ts";
 import { type ChangeReason, parseTransitionKey } from "../../controller/mod.ts";
 import {
@@ -28,7 +29,8 @@ export class ExecutorRoom {
     this.#parts = parts;
     this.#executor = new Executor({ nodeName, ocfRoot, runFolder, operationLimit, env });
     const running = parts.journal.topic("running", operationRequest);
-    this.local = new LocalResources({ uuid: String(nodeId), name: nodeName }, running);
+    const underWay = parts.journal.topic("under-way", z.string());
+    this.local = new LocalResources({ uuid: String(nodeId), name: nodeName }, running, underWay);
     this.deleted = new DeletedResources(parts.journal);
     // To notice what was deleted while no engine ran here.
     if (parts.options.leftovers) this.deleted.configure(parts.options.cib);
