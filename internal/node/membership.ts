@@ -11,7 +11,7 @@ import {
 } from "../controller/mod.ts";
 import type { RingEvent, RingQuorum } from "../ports/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import { lostServicesLine } from "./group/change-log.ts";
+import { instanceLines, lostServicesLine } from "./group/change-log.ts";
 import type { LostMember } from "./group/group.ts";
 import { joinChanges, leftoverChanges, recordedWithoutQuorum } from "./join.ts";
 import type { Parts } from "./parts.ts";
@@ -168,6 +168,11 @@ export class Membership {
     if (services) effects.log("info", services);
   }
 
+  #logInstances(): void {
+    const { cib, effects, options } = this.#parts;
+    for (const line of instanceLines(cib, options.nodeName)) effects.log("info", line);
+  }
+
   agreed(fresh: boolean, replaced: boolean): void {
     const { attributes, effects, fencer, group, inbox, leadership, leaving, names, watchers } =
       this.#parts;
@@ -180,6 +185,7 @@ export class Membership {
     const first = this.#joinedAt === 0;
     if (first) this.#joinedAt = this.#nowS();
     if (replaced) watchers.replaced();
+    if (replaced) this.#logInstances();
     this.#parts.jobLimits.membersJoined();
     inbox.configurationChanged();
     if (group.outvoted) effects.toAttributes({ type: "outvoted" });

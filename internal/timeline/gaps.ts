@@ -5,6 +5,7 @@ import type { Facts } from "./facts.ts";
 import { byTime, type Line } from "./log-lines.ts";
 import type { Loss } from "./losses.ts";
 import type { Operation } from "./operations.ts";
+import { type OtherInstances, otherInstancesOf } from "./other-instances.ts";
 import type { Instance, Snapshot } from "./snapshot.ts";
 
 /** How the last instance ended. `unseen`: it was found stopped; `boot`: it was gone when its node came back. */
@@ -56,10 +57,12 @@ export function gapsOf(facts: Facts): Gap[] {
   };
   const comebacks = new Set([...engineStarts, ...returns]);
   watchFrom(-Infinity);
-  for (const step of [...operations, ...losses, ...decisions, ...comebacks].sort(byTime)) {
+  const steps = [...operations, ...losses, ...decisions, ...comebacks, ...otherInstancesOf(facts)];
+  for (const step of steps.sort(byTime)) {
     if ("task" in step) tracker.operation(step);
     else if ("snapshot" in step) tracker.decision(step);
     else if ("fenced" in step) tracker.loss(step);
+    else if ("instances" in step) tracker.learn(step);
     else cameBack(step);
   }
   return tracker.gaps.sort((a, b) => a.fromMs - b.fromMs);
@@ -218,6 +221,18 @@ class Tracker {
   forgetOthers({ resource, node, promoted }: Instance, atMs: number): void {
     const { nodes } = this.#service(resource, promoted);
     for (const [other, upMs] of nodes) if (other !== node && upMs < atMs) nodes.delete(other);
+  }
+
+  /** It neither begins nor ends a gap: when the instances came or went is not known. */
+  learn({ atMs, untold, resource, instances }: OtherInstances): void {
+    for (const promoted of [false, true]) {
+      const { nodes, gap } = this.#service(resource, promoted);
+      if (gap !== null) continue;
+      const found = instances.filter((each) => each.promoted || !promoted).map(({ node }) => node);
+      for (const node of nodes.keys())
+        if (![...untold, ...found].includes(node)) nodes.delete(node);
+      for (const node of found) if (!nodes.has(node)) nodes.set(node, atMs);
+    }
   }
 
   #dropUnconfirmed(resource: string): void {

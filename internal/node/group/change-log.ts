@@ -3,12 +3,14 @@
  * the whole story, and the timeline (which reads these words) can align the nodes' clocks by them.
  */
 import type { AttributeMessage } from "../../attributes/mod.ts";
-import { execStatusText, exitText } from "../../base/mod.ts";
-import { cibVersion, formatVersion } from "../../cib/mod.ts";
+import { execStatusText, exitText, withoutInstance } from "../../base/mod.ts";
+import { cibVersion, formatVersion, statesOf } from "../../cib/mod.ts";
 import {
   type HistoryResult,
+  isZero,
   operationKey,
   parseTransitionKey,
+  servicesOf,
   soleServices,
 } from "../../controller/mod.ts";
 import { OpStatus } from "../../executor/mod.ts";
@@ -29,6 +31,39 @@ export function configurationLine(cib: Element): string {
 export function lostServicesLine(cib: Element, node: string): string | null {
   const services = soleServices(cib, node);
   return services.length === 0 ? null : `Only ${node} ran: ${services.join(", ")}`;
+}
+
+/** At a join: the newcomer's log lacks what clones did while it was out. Not alike on all members. */
+export function instanceLines(cib: Element, self: string): string[] {
+  const others = statesOf(cib)
+    .filter((state) => state.get("uname") !== self && isPresent(state))
+    .map((state) => ({ node: state.get("uname") ?? "", services: knownServices(state) }));
+  const primitives = cib.first("configuration")?.first("resources")?.descendants("primitive") ?? [];
+  return primitives
+    .filter((each) => ["clone", "master", "bundle"].some((name) => each.ancestor(name) !== null))
+    .map(({ id }) => {
+      const places = others
+        .filter(({ services }) => services.has(id))
+        .map(
+          ({ node, services }) => node + (services.has(`${id} (promoted)`) ? " (promoted)" : ""),
+        );
+      return `Other instances of ${id}: ${places.join(", ") || "(none)"}`;
+    });
+}
+
+/** No line would follow for a probe that is under way and then finds nothing. */
+function knownServices(state: Element): Set<string> {
+  const probed = state
+    .descendants("lrm_rsc_op")
+    .filter((op) => op.get("operation") === "monitor" && op.get("interval") === "0")
+    .filter((op) => Number(op.get("op-status")) === OpStatus.PENDING)
+    .map(({ parent }) => withoutInstance(parent?.id ?? ""));
+  return new Set(servicesOf(state)).difference(new Set(probed));
+}
+
+/** A guest's state need not say whether it is connected. */
+function isPresent(state: Element): boolean {
+  return !isZero(state.has("remote_node") ? (state.get("in_ccm") ?? "true") : state.get("crmd"));
 }
 
 /** The nodes that a message asks to empty. Their own logs may be out of reach afterwards. */
