@@ -120,7 +120,20 @@ interface Service {
   nodes: Map<string, number>;
   /** Those of them whose engine has started since, and when, until a probe finds it there. */
   unconfirmed: Map<string, number>;
+  /** Where its numbered instances came up: a node may run several. */
+  numbered: Map<string, string>;
   gap: Gap | null;
+}
+
+/** Strikes the operation's instance out, and tells whether another one is left on its node. */
+function endsOneOfSeveral({ numbered }: Service, { instance, node }: Operation): boolean {
+  if (instance === undefined) return false;
+  if (numbered.get(instance) === node) numbered.delete(instance);
+  return numbered.values().some((each) => each === node);
+}
+
+function forgetNumbers({ numbered }: Service, node: string): void {
+  for (const [instance, each] of numbered) if (each === node) numbered.delete(instance);
 }
 
 class Tracker {
@@ -151,16 +164,19 @@ class Tracker {
     if (task === "start") this.#dropUnconfirmed(resource);
     if (task === "start" && phase === "began") this.#dropUnseen(operation);
     // What is started is not promoted, whether or not a log tells how that ended.
-    if (task === "start" && phase !== "failed") this.#service(resource, true).nodes.delete(node);
+    const role = this.#service(resource, true);
+    if (task === "start" && phase !== "failed" && !endsOneOfSeveral(role, operation))
+      role.nodes.delete(node);
     for (const promoted of [false, true])
       this.#weighDoubt(this.#service(resource, promoted), operation);
     if (GOING_DOWN.has(task) || phase === "failed") {
       const ending = { how: "operation", operation } as const;
       if (task === "start" || task === "promote") this.#missFrom(operation);
-      this.#down(this.#service(resource, true), node, atMs, ending);
-      if (task !== "demote") this.#down(this.#service(resource, false), node, atMs, ending);
+      for (const service of task === "demote" ? [role] : [role, this.#service(resource, false)])
+        if (!endsOneOfSeveral(service, operation)) this.#down(service, node, atMs, ending);
     } else if (phase === "ended" && COMING_UP.has(task) && !confirmsStopped(operation)) {
-      this.up({ resource, node, promoted: task === "promote" || /promoted/i.test(outcome) }, atMs);
+      const promoted = task === "promote" || /promoted/i.test(outcome);
+      this.up({ resource, node, promoted }, atMs, operation.instance);
     }
   }
 
@@ -200,7 +216,9 @@ class Tracker {
   engineStarted(node: string, atMs: number): void {
     this.#lostMs.delete(node);
     this.#goingDown.clear();
-    for (const { nodes, unconfirmed, gap } of this.#services.values()) {
+    for (const service of this.#services.values()) {
+      const { nodes, unconfirmed, gap } = service;
+      forgetNumbers(service, node);
       if (nodes.has(node)) unconfirmed.set(node, atMs);
       if (gap?.node === node) gap.mayRun = false;
     }
@@ -226,8 +244,9 @@ class Tracker {
   /** It neither begins nor ends a gap: when the instances came or went is not known. */
   learn({ atMs, untold, resource, instances }: OtherInstances): void {
     for (const promoted of [false, true]) {
-      const { nodes, gap } = this.#service(resource, promoted);
+      const { nodes, numbered, gap } = this.#service(resource, promoted);
       if (gap !== null) continue;
+      numbered.clear();
       const found = instances.filter((each) => each.promoted || !promoted).map(({ node }) => node);
       for (const node of nodes.keys())
         if (![...untold, ...found].includes(node)) nodes.delete(node);
@@ -309,11 +328,15 @@ class Tracker {
     }
   }
 
-  up({ resource, node, promoted }: Instance, atMs: number): void {
+  up({ resource, node, promoted }: Instance, atMs: number, instance?: string): void {
     for (const role of promoted ? [false, true] : [false]) {
       const service = this.#service(resource, role);
       service.unconfirmed.delete(node);
-      if (!service.nodes.has(node)) service.nodes.set(node, atMs);
+      if (!service.nodes.has(node)) {
+        service.nodes.set(node, atMs);
+        forgetNumbers(service, node);
+      }
+      if (instance !== undefined) service.numbered.set(instance, node);
       if (service.gap !== null) Object.assign(service.gap, { toMs: atMs, after: node });
       service.gap = null;
     }
@@ -344,6 +367,7 @@ class Tracker {
       promoted,
       nodes: new Map(),
       unconfirmed: new Map(),
+      numbered: new Map(),
       gap: null,
     };
     this.#services.set(key, service);

@@ -6,6 +6,8 @@ export interface Operation {
   atMs: number;
   /** Without the number of a clone's instance. */
   resource: string;
+  /** That number; anonymous clones mostly have none. */
+  instance?: string;
   task: string;
   intervalMs: number;
   node: string;
@@ -15,14 +17,15 @@ export interface Operation {
 }
 
 const OPERATION =
-  /^Operation (\S+?)(?::\d+)?_(migrate_to|migrate_from|[^_\s]+)_(\d+) on (\S+) \[.*?\] (began|ended|failed):? ?(.*)$/;
+  /^Operation (\S+?)(?::(\d+))?_(migrate_to|migrate_from|[^_\s]+)_(\d+) on (\S+) \[.*?\] (began|ended|failed):? ?(.*)$/;
 
 export function operationOf({ atMs, text }: Line): Operation | null {
   const match = OPERATION.exec(text);
   if (match === null) return null;
-  const [, resource = "", task = "", interval, node = "", phase, outcome = ""] = match;
+  const [, resource = "", instance, task = "", interval, node = "", phase, outcome = ""] = match;
   const intervalMs = Number(interval);
-  return { atMs, resource, task, intervalMs, node, phase: phase as Operation["phase"], outcome };
+  const what = { resource, ...(instance !== undefined && { instance }), task, intervalMs };
+  return { atMs, ...what, node, phase: phase as Operation["phase"], outcome };
 }
 
 export function operationText(operation: Operation): string {

@@ -58,3 +58,15 @@ test("a probe that is under way has found no instance", () => {
   last.set("operation", "monitor").set("op-status", "-1").set("rc-code", "193");
   expect(instanceLines(cib, "node3")).toEqual(["Other instances of c: node1"]);
 });
+
+test("a node runs a unique clone until its last instance there is gone", () => {
+  const both = ["u:0", "u:1"].map((id) => operation(1, `${id}_start_0`, "node1"));
+  const stop = (s: number, id: string): Said[] => [
+    operation(s, `${id}_stop_0`, "node1", "began"),
+    operation(s + 1, `${id}_stop_0`, "node1"),
+  ];
+  expect(told(...both, ...stop(10, "u:1"))).toEqual([]);
+  expect(told(...both, ...stop(10, "u:1"), ...stop(20, "u:0"))).toEqual(["u 20-"]);
+  const again = [[5, "Lost node1: node is gone"] as Said, operation(9, "u:1_start_0", "node1")];
+  expect(told(...both, ...again, ...stop(20, "u:1"))).toEqual(["u 20-", "u 5-9"]);
+});
