@@ -1,5 +1,5 @@
 /** The last lines of a log, also from the files that logrotate made of it. */
-import { createReadStream, fstatSync, lstatSync, readdirSync } from "node:fs";
+import { createReadStream, fstatSync, lstatSync, readdirSync, statfsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { createGunzip, createZstdDecompress } from "node:zlib";
@@ -12,7 +12,7 @@ const UNPACK_MS = 20_000;
 /** `.1`, `.2.gz`, `-20261224.xz`. */
 const ROTATED = /^[.-][\d-]+(\.(gz|zst|xz|bz2))?$/;
 
-/** Oldest first. `leftOut` is told of files that cannot be read. */
+/** Oldest first. `leftOut` is told of files that cannot be read, or written. */
 export async function logLines(
   path: string,
   leftOut: string[],
@@ -36,7 +36,19 @@ export async function logLines(
     lines = own.filter(Boolean).concat(lines);
     if (left <= 0) break;
   }
+  if (isOnFullDisk(path))
+    leftOut.push(`the newest lines of ${basename(path)} may be missing: its disk is full`);
   return lines;
+}
+
+/** Its daemon then keeps the lines in memory. */
+function isOnFullDisk(path: string): boolean {
+  try {
+    const { blocks, bavail } = statfsSync(path);
+    return blocks > 0 && bavail === 0;
+  } catch {
+    return false;
+  }
 }
 
 /** The names in a folder; none when it is missing. */

@@ -51,7 +51,9 @@ async function showTimeline({ brief, json, hours = "24" }: Options): Promise<voi
     throw new IncidentError(`--hours needs a number above 0, not '${hours}'`);
   const nowMs = Date.now();
   const sinceMs = nowMs - Number(hours) * 3_600_000;
-  const timeline = timelineOf(factsOf([await ownPart(undefined, sinceMs)], nowMs), sinceMs);
+  const part = await ownPart(undefined, sinceMs);
+  const timeline = timelineOf(factsOf([part], nowMs), sinceMs);
+  timeline.remarks.push(...(part.leftOut ?? []).map((what) => `Left out: ${what}`));
   if ((await engineName()) === null) timeline.remarks.push(NO_ENGINE);
   if (json) return out(`${JSON.stringify(timeline)}\n`);
   print(outageLines(timeline, nowMs));

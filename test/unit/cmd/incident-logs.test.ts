@@ -1,4 +1,5 @@
-import { afterAll, expect, test } from "bun:test";
+import { afterAll, expect, spyOn, test } from "bun:test";
+import * as fs from "node:fs";
 import { mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -30,4 +31,12 @@ test("rotated logs are read in their order; a damaged one is named", async () =>
 
 test("the newest whole lines that there is room for", async () => {
   expect(await logLines(join(folder, "a.log"), [], 18)).toEqual(["three", "four", "five"]);
+});
+
+test("a log on a full disk is not taken for whole", async () => {
+  const full = Object.assign(fs.statfsSync(folder), { blocks: 100, bavail: 0 });
+  const statfs = spyOn(fs, "statfsSync").mockReturnValue(full);
+  const leftOut: string[] = [];
+  await logLines(join(folder, "a.log"), leftOut, 18).finally(() => statfs.mockRestore());
+  expect(leftOut).toEqual(["the newest lines of a.log may be missing: its disk is full"]);
 });
