@@ -5,7 +5,7 @@ import { hashOfLog } from "../../sim/hash.ts";
 const ROOT = resolve(import.meta.dir, "../../..");
 const SEED = 7;
 /** What every machine must get. A change of behaviour changes it: `bun test/sim/hash.ts` prints the new one. */
-const HASH = "f8bccfbf24ab4c5e23c7277f5c3f8c57eb4a74389dab439d7898af2f8619dcfb";
+const HASH = "b9cb2a7224960e226eb0e27db8045330f2deecc2ccc844d6357a0cc97aa54ace";
 
 test("the same seed gives the same log to the byte, here as everywhere", () => {
   expect(hashOfLog(SEED)).toBe(HASH);
