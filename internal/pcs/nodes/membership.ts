@@ -286,7 +286,10 @@ async function refuseQuorumLoss(
   context.report.stopOnErrors();
 }
 
-/** Only its pcsd may be down. The others would drop it, and start its services a second time. */
+/**
+ * Only its pcsd may be down, or we are the ones that are cut off. The others would drop it, and start
+ * its services a second time.
+ */
 async function refuseRunning(
   context: PcsContext,
   silent: readonly string[],
@@ -296,6 +299,12 @@ async function refuseRunning(
   if (silent.length === 0) return;
   const witnesses = others.map(({ name }) => name);
   const votes = await quorateVotes(context, witnesses);
+  if (votes === null) {
+    const text =
+      `No node that answers has quorum, so ${formatList(silent)} may still run services, which ` +
+      "could run twice. Make sure that the cluster is stopped there";
+    context.report.add(forceable(forced, text));
+  }
   for (const { name } of votes?.members ?? []) {
     if (!silent.includes(name)) continue;
     const text =

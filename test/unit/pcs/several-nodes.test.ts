@@ -69,6 +69,17 @@ describe("with a node off", () => {
     expect((await withNodeOff(line, votesText(true, 1, 1))).code).toBe(0);
   });
 
+  test.each([
+    ["is cut off", votesText(false, 2, 1)],
+    ["is stopped", "Cannot initialize CMAP service"],
+  ])("a side that %s drops a node that does not answer only by force", async (_, votes) => {
+    const line = "cluster node remove node2 --skip-offline";
+    const refused = await withNodeOff(line, votes);
+    expect(refused).toMatchObject({ code: 1, asked: [], changes: [] });
+    expect(refused.stderr).toMatch(/'node2'.*could run twice.*--force/);
+    expect((await withNodeOff(`${line} --force`, votes)).code).toBe(0);
+  });
+
   test("--skip-offline goes on with the others", async () => {
     const run = await withNodeOff("cluster authkey corosync --skip-offline");
     expect(run).toMatchObject({
