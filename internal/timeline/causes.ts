@@ -1,5 +1,6 @@
 /** Why a resource ran nowhere, and what a person can do about that. */
 import { type Change, changeText } from "./changes.ts";
+import { editsConcerning } from "./concern.ts";
 import type { Decision } from "./decisions.ts";
 import { type Due, dueAnyway } from "./due-anyway.ts";
 import type { Facts } from "./facts.ts";
@@ -18,7 +19,8 @@ export interface Cause {
   remedy: string[];
   /** Nobody asked for it. */
   isFault: boolean;
-  isChange?: boolean;
+  /** What is told of it, and advised, depends on the services that were away. */
+  change?: Change;
   /** What to do about it depends on what came later. */
   failure?: Operation;
 }
@@ -43,7 +45,7 @@ export class Causes {
       ...facts.lines.flatMap((line) => ofLine(line, facts) ?? []),
       ...facts.operations.filter(({ phase }) => phase === "failed").map(ofFailure),
       ...facts.losses.map((loss) => ofLoss(loss, facts)),
-      ...facts.changes.map((change) => ofChange(change, facts)),
+      ...facts.changes.map(ofChange),
       ...ofDoublings(facts),
     ].sort(byTime);
   }
@@ -65,8 +67,8 @@ export class Causes {
     const decidedMs = decisions[content + 1]?.atMs;
     const untilMs = decidedMs ?? gap.fromMs;
     const due = this.#dueAnyway(gap, decisions[content], decisions[content + 1]);
-    const isCleared = ({ isChange, atMs }: Cause): boolean =>
-      due !== undefined && isChange === true && atMs > decisions[content]!.atMs;
+    const isCleared = ({ change, atMs }: Cause): boolean =>
+      due !== undefined && change !== undefined && atMs > decisions[content]!.atMs;
     const all = (ms: number): Cause[] =>
       this.#triggers.filter(({ atMs }) => atMs >= ms && atMs <= untilMs);
     const since = (ms: number): Cause[] => all(ms).filter((each) => !isCleared(each));
@@ -124,8 +126,9 @@ export class Causes {
 
   #likeliest(causes: Cause[], { resource, node }: Gap): Cause | undefined {
     const ids = this.#facts.places.get(resource)?.ids ?? [resource];
-    const weight = ({ text, isFault }: Cause): number => {
-      const words = text.split(/[^\w.-]+/);
+    const weight = ({ text, isFault, change }: Cause): number => {
+      const edited = change?.edits.flatMap(({ ties }) => ties?.of ?? []) ?? [];
+      const words = [...text.split(/[^\w.-]+/), ...edited];
       const namesIt = ids.some((id) => words.includes(id));
       return (namesIt ? 4 : 0) + (isFault ? 2 : 0) + (words.includes(node) ? 1 : 0);
     };
@@ -202,8 +205,17 @@ function ofLoss(loss: Loss, facts: Facts): Cause {
   return { atMs, text: text + noticed, remedy: [state, askJournal(node)], isFault: true };
 }
 
-function ofChange(change: Change, { settings }: Facts): Cause {
-  const restricting = change.edits.flatMap(({ setting }) => (setting?.undo ? [setting] : []));
+function ofChange(change: Change): Cause {
+  return { atMs: change.atMs, text: changeText(change, 3), remedy: [], isFault: false, change };
+}
+
+/** A cause as it is told for the resources with these ids. */
+export function toldFor(cause: Cause, ids: string[], facts: Facts): Cause {
+  const { change } = cause;
+  if (change === undefined) return cause;
+  const { settings } = facts;
+  const { ordered, suspects } = editsConcerning(change, ids, facts);
+  const restricting = suspects.flatMap(({ setting }) => (setting?.undo ? [setting] : []));
   const inForce = restricting.filter(({ name, value }) =>
     settings.values().some((now) => now.name === name && now.value === value),
   );
@@ -211,7 +223,9 @@ function ofChange(change: Change, { settings }: Facts): Cause {
     ({ undo, end }) =>
       `it is ${end ? `set to end at ${end}` : "still in force"}; if it is not wanted: '${undo}'`,
   );
-  return { atMs: change.atMs, text: changeText(change, 3), remedy, isFault: false, isChange: true };
+  const lead = cause.text.slice(0, -ofChange(change).text.length);
+  const text = lead + ofChange({ ...change, edits: ordered }).text;
+  return { ...cause, text, remedy: [...remedy, ...cause.remedy] };
 }
 
 function ofNews(atMs: number, text: string, facts: Facts): Cause {

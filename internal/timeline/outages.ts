@@ -1,5 +1,5 @@
 /** Gaps that have one cause are one outage. */
-import { type Cause, Causes, ofFailure } from "./causes.ts";
+import { type Cause, Causes, ofFailure, toldFor } from "./causes.ts";
 import { changeText } from "./changes.ts";
 import { wasNotBegun } from "./decisions.ts";
 import { decisionItems, fencingText } from "./events.ts";
@@ -34,7 +34,18 @@ export function outagesOf(facts: Facts, sinceMs: number): Outage[] {
     .reverse()
     .sort((a, b) => urgency(b) - urgency(a))
     .slice(0, MOST_OUTAGES)
-    .map((episode) => outageOf(episode, facts));
+    .map((episode) => {
+      const cause = toldFor(episode.cause, idsOf(episode, facts), facts);
+      return outageOf({ ...episode, cause }, facts);
+    });
+}
+
+/** Of what was away and what holds it. A remote node's name is that of its connection. */
+function idsOf({ gaps }: Episode, { places }: Facts): string[] {
+  return gaps.flatMap(({ resource, node }) => [
+    ...(places.get(resource)?.ids ?? [resource, resource.replace(BUNDLE_PART, "")]),
+    node,
+  ]);
 }
 
 function episodesOf(facts: Facts): Episode[] {
@@ -99,7 +110,10 @@ function responseOf(episode: Episode, failures: Cause[], facts: Facts): string[]
     .map(({ atMs, text }) => ({ atMs, text: fencingText(text) ?? "" }))
     .filter(({ text }) => gaps.some(({ node }) => text.split(/[ :]/).includes(node)));
   const changes = during(episode, facts.changes)
-    .map((change) => ({ atMs: change.atMs, text: changeText(change, 2) }))
+    .map((change) => {
+      const edits = change.edits.toSorted((a, b) => +concerns(b.text) - +concerns(a.text));
+      return { atMs: change.atMs, text: changeText({ ...change, edits }, 2) };
+    })
     .filter(({ atMs, text }) => atMs > cause.atMs && concerns(text));
   const news = during(episode, facts.news).filter(({ text }) => concerns(text));
   const steps = [...failures, ...changes, ...news, ...decided, ...fencings].sort(byTime);

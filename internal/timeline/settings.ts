@@ -3,6 +3,12 @@ import { isTrue } from "../base/mod.ts";
 import { clearCommand, lifetimeEnd } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
+/** The resources that a setting is `of`, and those that it makes them depend `on`. */
+export interface Ties {
+  of: string[];
+  on: string[];
+}
+
 export interface Setting {
   /** `constraint cli-ban-web-on-node1`, `target-role of web`. */
   name: string;
@@ -11,6 +17,8 @@ export interface Setting {
   undo: string | null;
   /** When a constraint ends by itself. */
   end?: string | null;
+  /** Null: it may bear on any resource. */
+  ties: Ties | null;
 }
 
 export type Settings = Map<string, Setting>;
@@ -19,6 +27,7 @@ export interface Edit {
   text: string;
   /** Null: it was removed. */
   setting: Setting | null;
+  ties: Ties | null;
 }
 
 /** Stands in the place of a secret. */
@@ -32,7 +41,8 @@ export function settingsOf(cib: Element): Settings {
   const settings: Settings = new Map();
   for (const element of cib.first("configuration")?.walk() ?? []) {
     const setting = settingOf(element);
-    if (setting !== null) settings.set(`${element.name} ${element.id}`, setting);
+    if (setting === null) continue;
+    settings.set(`${element.name} ${element.id}`, { ...setting, ties: tiesOf(element) });
   }
   return settings;
 }
@@ -43,12 +53,36 @@ export function hasGuest(settings: Settings, node: string): boolean {
     .some(({ name, value }) => name.startsWith("remote-node of ") && value === node);
 }
 
-function settingOf(element: Element): Setting | null {
+function tiesOf(element: Element): Ties | null {
+  const named = (...names: string[]): string[] => names.flatMap((name) => element.get(name) ?? []);
+  const refs = [...element.walk()].filter(isReference).map(({ id }) => id);
+  if (element.parent?.name === "constraints") {
+    const of = [...named("rsc", "then"), ...refs];
+    return of.length === 0 ? null : { of, on: [...named("with-rsc", "first"), ...refs] };
+  }
+  if (element.name === "tag") return together([element.id, ...refs]);
+  if (element.name === "primitive") return { of: [element.id], on: named("template") };
+  if (RESOURCES.has(element.name)) return together([element.id, ...membersOf(element)]);
+  let holder = element.parent;
+  while (holder !== null && !RESOURCES.has(holder.name)) holder = holder.parent;
+  if (holder === null) return null;
+  if (element.get("name") === "remote-node") return together([holder.id, ...named("value")]);
+  return { of: [holder.id], on: [] };
+}
+
+function together(ids: string[]): Ties {
+  return { of: ids, on: ids };
+}
+
+function membersOf(element: Element): string[] {
+  return element.elements().flatMap(({ name, id }) => (RESOURCES.has(name) ? id : []));
+}
+
+function settingOf(element: Element): Omit<Setting, "ties"> | null {
   if (element.name === "nvpair") return pair(element);
   if (element.parent?.name === "constraints") return constraint(element);
   if (element.id === "" || SETS.test(element.name) || element.ancestor("constraints")) return null;
-  const members = element.elements().filter(({ name }) => RESOURCES.has(name));
-  const value = [attributesOf(element), ...members.map(({ id }) => id)].join(" ").trim();
+  const value = [attributesOf(element), ...membersOf(element)].join(" ").trim();
   const kind = element.name === "primitive" ? "resource" : element.name;
   return { name: `${kind} ${element.id}`, value, undo: null };
 }
@@ -62,7 +96,7 @@ function isReference(element: Element): boolean {
   return element.name.endsWith("_ref");
 }
 
-function pair(element: Element): Setting {
+function pair(element: Element): Omit<Setting, "ties"> {
   const [name, value] = [element.get("name") ?? "", element.get("value") ?? ""];
   const holder = element.parent!.parent!;
   const owner = holder.get("uname") ?? (holder.id || holder.name);
@@ -74,7 +108,7 @@ function pair(element: Element): Setting {
   return { name: owner === "crm_config" ? `property ${name}` : `${name} of ${owner}`, value, undo };
 }
 
-function constraint(element: Element): Setting {
+function constraint(element: Element): Omit<Setting, "ties"> {
   const { id } = element;
   const [resource, node, score] = ["rsc", "node", "score"].map((name) => element.get(name));
   const plainBan =
@@ -100,10 +134,10 @@ export function editsBetween(
 ): Edit[] {
   const edits: Edit[] = [];
   for (const [key, setting] of after) {
-    const { name, value } = setting;
+    const { name, value, ties } = setting;
     const old = before.get(key)?.value;
     if (old === value && changedUnseen(key))
-      edits.push({ text: `changed ${name} (secret, not shown)`, setting });
+      edits.push({ text: `changed ${name} (secret, not shown)`, setting, ties });
     if (old === value) continue;
     const added = key.startsWith("nvpair ")
       ? `set ${name} to ${value}`
@@ -112,10 +146,11 @@ export function editsBetween(
     edits.push({
       text: name === CLEANUP_MARK ? "cleaned up or refreshed resources" : text,
       setting,
+      ties,
     });
   }
-  for (const [key, { name }] of before) {
-    if (!after.has(key)) edits.push({ text: `removed ${name}`, setting: null });
+  for (const [key, { name, ties }] of before) {
+    if (!after.has(key)) edits.push({ text: `removed ${name}`, setting: null, ties });
   }
   return edits;
 }
