@@ -54,6 +54,7 @@ export function finishPending(cib: Element): void {
   for (const history of statesOf(cib).flatMap((state) => historiesOf(state))) {
     const operations = history.elements("lrm_rsc_op");
     for (const operation of operations.filter((each) => each.get("op-status") === "-1")) {
+      if (isOver(operation, operations)) continue;
       const key = operation.get("transition-key") ?? "";
       const rc = key.split(":")[2] ?? "0";
       const lastCall = Math.max(0, ...operations.map((each) => Number(each.get("call-id")) || 0));
@@ -64,4 +65,13 @@ export function finishPending(cib: Element): void {
       operation.set("transition-magic", `0:${rc};${key}`);
     }
   }
+}
+
+/** The entry of a recurring operation stays pending when its first result is a failure, also after a stop. */
+function isOver(pending: Element, operations: Element[]): boolean {
+  const time = (entry: Element): number => Number(entry.get("last-rc-change"));
+  const endsIt = (entry: Element): boolean =>
+    entry.id.endsWith("_last_failure_0") || entry.get("operation") === "stop";
+  if (!(Number(pending.get("interval")) > 0)) return false;
+  return operations.some((entry) => endsIt(entry) && time(entry) >= time(pending));
 }
