@@ -1,7 +1,7 @@
 import type { WorkingSet } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { ClusterCopy } from "../forecast/cluster-copy.ts";
-import { membersCanFence } from "../forecast/fencing.ts";
+import { isLost, membersCanFence } from "../forecast/fencing.ts";
 import type { MissingQuorum } from "../forecast/quorum.ts";
 import { doubledBy, forgottenServices } from "../forecast/shutdowns.ts";
 import type { ForecastStep } from "../forecast/types.ts";
@@ -64,7 +64,7 @@ export class Adviser {
     const targets = new Set<string>();
     const canFence = (current: Element, node: string) => {
       targets.add(node);
-      if (nodesByName.get(node)?.online !== false) return true;
+      if (!isLost(nodesByName.get(node))) return true;
       // Without quorum, the devices have not been asked yet.
       if (!hasTried) return membersCanFence(current, node, options);
       // Who has the time to ask about a lost node has found that the present devices do not fence it.

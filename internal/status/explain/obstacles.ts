@@ -10,6 +10,7 @@ import {
 } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { awaitedSetter } from "../forecast/agent-attributes.ts";
+import { isLost } from "../forecast/fencing.ts";
 import { lineage, primitivesNamed, primitivesOf, serviceName } from "../forecast/placement.ts";
 import type { Cause, Spot } from "./cause.ts";
 import { colocationCause } from "./colocations.ts";
@@ -38,7 +39,7 @@ export function nodeObstacle(working: WorkingSet, node: Node): Cause | null {
     remedies: [unsetAttribute(working.cib, node, name, `pcs node un${name} ${node.name}`)],
   });
   if (node.unclean)
-    return { why: "the node has to be fenced", remedies: node.online ? [] : [confirmDown(node)] };
+    return { why: "the node has to be fenced", remedies: isLost(node) ? [confirmDown(node)] : [] };
   if (node.pending) return { why: "the node is joining" };
   if (node.connection !== null && (!node.online || node.shutdown)) {
     return {

@@ -1,8 +1,14 @@
 import { fromEpoch, statesOf } from "../../cib/mod.ts";
 import { isZero, servicesOf } from "../../controller/mod.ts";
 import { canBeFenced, watchdogLimitMs } from "../../fencer/mod.ts";
-import type { ScheduleOptions, WorkingSet } from "../../scheduler/mod.ts";
+import type { Node, ScheduleOptions, WorkingSet } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
+
+/** Out of reach. The scheduler has a remote node online until it is fenced. */
+export function isLost(node: Node | undefined): boolean {
+  if (node === undefined) return false;
+  return !node.online || (node.isBareRemote && node.unclean && node.connection?.failed === true);
+}
 
 /** Whether one of the members that run has a way to switch a node off, or on. */
 export function membersCanFence(

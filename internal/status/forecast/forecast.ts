@@ -1,7 +1,7 @@
 import type { WorkingSet } from "../../scheduler/mod.ts";
 import { attributeDoubts } from "./agent-attributes.ts";
 import { ClusterCopy } from "./cluster-copy.ts";
-import { watchdogWarnings } from "./fencing.ts";
+import { isLost, watchdogWarnings } from "./fencing.ts";
 import { findOrderLoop } from "./order-loop.ts";
 import { placementOf, primitivesOf, serviceName } from "./placement.ts";
 import {
@@ -49,7 +49,7 @@ function withoutCommand({ original, options, journal }: ClusterCopy): ClusterCop
   const untouched = new ClusterCopy(original.cib, {
     ...options,
     canFence: (cib, node) =>
-      (original.nodesByName.get(node)?.online !== false || isFenced(node)) &&
+      (!isLost(original.nodesByName.get(node)) || isFenced(node)) &&
       options.canFence?.(cib, node) !== false,
   });
   untouched.settle();

@@ -251,6 +251,12 @@ test("what ran on a lost remote node is not said to run", () => {
   expect(one?.summary).toStartWith("a was last seen on far and is to ");
 });
 
+test("a lost remote node that is not fenced has the same way out as a member", () => {
+  const cib = paperCluster({ ...withRemote(), event: (copy) => copy.loseNode("far") });
+  const [one] = explainResource(schedule(cib, { ...TIME, explain: true }).working, "a", "far");
+  expect(one?.to_change).toEqual([expect.stringMatching(/switched off: 'pcs stonith confirm far'/)]);
+});
+
 test.each([
   [meta("target-role=Stopped"), "'pcs stonith enable f'"],
   [pairs("instance_attributes", "pcmk_host_list=node2"), "'pcs stonith confirm node1'"],
