@@ -17,6 +17,7 @@ export { withReadingMarks } from "./reading-marks.ts";
 export * from "./reason.ts";
 export { type BundleReplica, Resource } from "./resource.ts";
 export { decide, type ScheduleResult, schedule, unpackStatus } from "./schedule.ts";
+export { failCount } from "./unpack/fail-count.ts";
 export { resourceParameters } from "./unpack/meta.ts";
 export { compareAge } from "./unpack/op-age.ts";
 export { intervalOf } from "./unpack/op-interval.ts";

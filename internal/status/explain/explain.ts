@@ -10,11 +10,12 @@ import { actionsOf, type PlannedAction } from "./actions.ts";
 import { Adviser, type Goal, planText } from "./advice.ts";
 import { whyOf } from "./cause.ts";
 import { type ChainLink, chainOf } from "./chain.ts";
+import { expiries } from "./expiries.ts";
 import { type Fate, fateOf, fateText, type Outlook, outlookOf, stoppingOn } from "./fate.ts";
 import { managed, nodesIn, promoted, running, runningOn, stopped, WITHOUT_LOOP } from "./goals.ts";
 import { heldUp, unfenced } from "./hindrances.ts";
 import { unpromoted } from "./promotion.ts";
-import { cleanUp, unblockQuorum } from "./remedies.ts";
+import { cleanUp, unblockQuorum, unlock } from "./remedies.ts";
 import { explainNode, type NodeExplanation } from "./verdict.ts";
 import { whySo } from "./why.ts";
 
@@ -109,7 +110,13 @@ function explain(inquiry: Inquiry, resource: Resource, only: string | null): Exp
     runs_on: resource.activeOn.map((node) => node.name),
     goes_to: fate.nodes[0]?.name ?? null,
     why,
-    remarks: [...later, ...remarks(inquiry, resource, fate), ...unblocking(inquiry, goal)],
+    remarks: [
+      ...later,
+      ...remarks(inquiry, resource, fate),
+      ...unblocking(inquiry, goal),
+      ...expiries(working, resource),
+      ...unlocking(adviser, resource, goal),
+    ],
     chain: chainOf(working, resource),
     actions,
     nodes: shown,
@@ -175,6 +182,16 @@ function unblocking({ working, adviser, waitsForAll }: Inquiry, goal: Goal | nul
   return [
     `The quorum waits for all nodes (wait_for_all). To go on without them, ${planText(plan)[0]}.`,
   ];
+}
+
+/** A second way beside the start of the node that it is kept for. */
+function unlocking(adviser: Adviser, resource: Resource, goal: Goal | null): string[] {
+  if (resource.lockNode === null || resource.lockNode.online || goal === null) return [];
+  const remedy = unlock(resource, resource.lockNode);
+  if (adviser.plan(goal).some(({ command }) => command === remedy.command)) return [];
+  return planText(adviser.plan({ ...goal, candidates: () => [remedy] })).map(
+    (way) => `To let it start elsewhere, ${way}.`,
+  );
 }
 
 /** Whether it only waits for agents such as ping to report that all is well. */

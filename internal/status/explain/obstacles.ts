@@ -25,6 +25,7 @@ import {
   removeConstraint,
   setCapacity,
   startNode,
+  unlock,
   unsetAttribute,
 } from "./remedies.ts";
 import { because, isHealth } from "./words.ts";
@@ -115,8 +116,11 @@ function causeOf(spot: Spot, reason: ScoreReason, depth: number): Cause {
           ),
         ],
       };
-    case "shutdown-lock":
-      return { why, remedies: resource.lockNode === null ? [] : startNode(resource.lockNode) };
+    case "shutdown-lock": {
+      const { lockNode } = resource;
+      if (lockNode === null) return { why };
+      return { why, remedies: [...startNode(lockNode), unlock(resource, lockNode)] };
+    }
     case "ticket": {
       const ticket = working.tickets.get(reason.ticket);
       return {

@@ -169,6 +169,11 @@ export function cleanUp(resource: Resource, { name }: Node): Remedy {
   );
 }
 
+/** Ends a shutdown lock. */
+export function unlock(resource: Resource, { name }: Node): Remedy {
+  return forget("refresh", resource, name, `if ${resource.xml.id} need not wait for ${name}`);
+}
+
 /** Nothing for a remote node: pcs does not start those. */
 export function startNode({ name, isRemote }: Node): Remedy[] {
   if (isRemote) return [];

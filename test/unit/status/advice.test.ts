@@ -34,6 +34,16 @@ const lostWithDevice = (inner: string): Paper => ({
   event: (copy) => copy.loseNode("node1"),
 });
 
+const locked = (resources: string): Paper => ({
+  resources: `${resources}<primitive id="f" class="stonith" type="fence_test"/>`,
+  constraints: '<rsc_location id="l" rsc="a" node="node1" score="1"/>',
+  properties: "stonith-enabled=true shutdown-lock=true shutdown-lock-limit=45s",
+  event: (copy) => {
+    copy.stopNode("node1");
+    copy.settle();
+  },
+});
+
 /** A state, what is said of resource a or of node1 for it, and all commands that are advised. */
 const STATES: [Paper, string, ...string[]][] = [
   [
@@ -219,6 +229,34 @@ const STATES: [Paper, string, ...string[]][] = [
     "kept for node 'far'",
   ],
   [
+    locked(a),
+    "Its lock to node1 ends in 46 s",
+    "pcs resource refresh a node=node1",
+    "pcs cluster start node1",
+  ],
+  [
+    {
+      ...locked(`${group()}<clone id="k">
+        <primitive id="gw" class="ocf" provider="pacemaker" type="ping"/></clone>`),
+      constraints: `<rsc_location id="p" rsc="g" node="node1" score="1"/>
+        <rsc_location id="l" rsc="g"><rule id="r" score="-INFINITY">
+        <expression id="e" attribute="pingd" operation="not_defined"/></rule></rsc_location>`,
+      event: (copy) => {
+        for (const n of [1, 2, 3]) copy.setAttribute(`node${n}`, "pingd", "1");
+        copy.settle();
+        copy.stopNode("node1");
+        copy.settle();
+      },
+    },
+    "to change that: if a need not wait for node1",
+    "pcs resource refresh a node=node1",
+  ],
+  [
+    { resources: a, defaults: "migration-threshold=1 failure-timeout=40s", event: fails("a") },
+    "Its failures on node1 expire in 41 s",
+    "pcs resource cleanup a node=node1",
+  ],
+  [
     { resources: service("a", meta("is-managed=false")).replace("<op ", '<op enabled="false" ') },
     "it is unmanaged",
     "pcs resource manage a --monitor",
@@ -254,7 +292,9 @@ test("what ran on a lost remote node is not said to run", () => {
 test("a lost remote node that is not fenced has the same way out as a member", () => {
   const cib = paperCluster({ ...withRemote(), event: (copy) => copy.loseNode("far") });
   const [one] = explainResource(schedule(cib, { ...TIME, explain: true }).working, "a", "far");
-  expect(one?.to_change).toEqual([expect.stringMatching(/switched off: 'pcs stonith confirm far'/)]);
+  expect(one?.to_change).toEqual([
+    expect.stringMatching(/switched off: 'pcs stonith confirm far'/),
+  ]);
 });
 
 test.each([
