@@ -34,14 +34,14 @@ export class MigrationTargets {
     }
   }
 
-  /** When a probe finds the service gone from its source: the change that has the target probed too. */
+  /** When a probe does not find the service well on its source: the change that has the target probed too. */
   reprobeAfter({ node, resource, task, rc }: HistoryResult, cib: Element): CibChange | null {
     if (task === "migrate_to") this.note(cib);
     const key = `${node} ${resource}`;
     const target = this.#targets.get(key);
     if (target === undefined || task === "migrate_to" || rc === Ocf.none) return null;
     this.#targets.delete(key);
-    return task === "monitor" && rc === Ocf.notRunning ? reprobe(cib, { resource, target }) : null;
+    return task === "monitor" && rc !== Ocf.ok ? reprobe(cib, { resource, target }) : null;
   }
 }
 

@@ -38,3 +38,11 @@ test("so does the fencing of the source", () => {
   settle(cluster);
   expect([fenced(cluster), done]).toEqual([["node3"], ["monitor node2", "start node2"]]);
 });
+
+test("so does a probe that fails on the source", () => {
+  const { cluster, done } = halfMigrated();
+  cluster.world.script("node3/svm/monitor", { rc: 1 });
+  cluster.call("node1", "historyDelete", { node: "node3", resource: "svm" });
+  settle(cluster);
+  expect(done).toContain("monitor node2");
+});
