@@ -17,6 +17,8 @@ export interface OperationRecord {
   exitReason: string;
   /** Why the agent could not be started. */
   errno?: string | undefined;
+  /** How a failed probe is to be handled, whatever is configured. */
+  onFail?: string | undefined;
   transitionKey: string;
   /** Resource and operation parameters with CRM_meta_*. */
   parameters: Record<string, string>;
@@ -124,9 +126,8 @@ function entry(
   }
   if (record.errno !== undefined) element.set("errno", record.errno);
   // The scheduler needs it still when the resource is deleted.
-  const onFail = record.parameters["CRM_meta_on_fail"];
-  if (task === "stop" && onFail !== undefined && operationFailed(record))
-    element.set("on-fail", onFail);
+  const onFail = task === "stop" ? record.parameters["CRM_meta_on_fail"] : record.onFail;
+  if (onFail !== undefined && operationFailed(record)) element.set("on-fail", onFail);
   element.set("op-digest", parametersDigest(record.parameters, record.intervalMs));
   if (record.metadata !== null && record.status !== NOT_SUPPORTED && record.status !== PENDING) {
     addRestartDigest(element, record, record.metadata);

@@ -1,3 +1,4 @@
+import { z } from "zod";
 import { Ocf } from "../base/mod.ts";
 import {
   isConnection,
@@ -5,7 +6,7 @@ import {
   type OperationResult,
   OpStatus,
 } from "../executor/mod.ts";
-import type { Notes } from "./journal.ts";
+import type { Journal, Notes } from "./journal.ts";
 
 /** For each action: the answer of a probe that cannot be trusted while its work goes on, and what counts instead. */
 const DOUBTED = new Map<string, { found: number; counts: number }>([
@@ -15,41 +16,62 @@ const DOUBTED = new Map<string, { found: number; counts: number }>([
   ["promote", { found: Ocf.ok, counts: Ocf.failedPromoted }],
 ]);
 
+/** So long beyond its timeout the work may go on: systemd gives a job 90 s. */
+const LINGER_MS = 120_000;
+
+/** `untilMs` is by the machine's uptime. */
+const underWay = z.object({ action: z.string(), untilMs: z.number() });
+type UnderWay = z.infer<typeof underWay>;
+
+/** `onFail` replaces what is configured: no agent has failed. */
+export type CountedResult = OperationResult & { onFail?: string };
+
 /**
  * Operations that an engine's crash has cut off. Their agents are killed, but not what those handed to
  * a daemon or to systemd. As after a timeout, only a stop makes sure of the service.
  */
 export class CutOffOperations {
-  readonly #notes: Notes<string> | undefined;
-  /** Actions by resource, until it is probed. */
-  readonly #inherited: Map<string, string>;
+  readonly #notes: Notes<UnderWay>;
+  readonly #uptimeMs: () => number;
+  /** By resource, until it is probed. */
+  readonly #inherited: Map<string, UnderWay>;
+  /** Their stop only tidies up. In doubt here, they would count as running twice. */
+  readonly #migratedAway = new Set<string>();
 
-  constructor(notes?: Notes<string>) {
-    this.#notes = notes;
-    this.#inherited = new Map(notes?.inherited);
+  constructor(journal: Journal, uptimeMs: () => number) {
+    this.#notes = journal.topic("under-way", underWay);
+    this.#uptimeMs = uptimeMs;
+    this.#inherited = new Map(this.#notes.inherited);
   }
 
   begin(request: OperationRequest): void {
     if (!isNoted(request)) return;
-    this.#inherited.delete(request.resource);
-    this.#notes?.set(request.resource, request.action);
+    const { resource, action, startDelayMs, timeoutMs } = request;
+    this.#inherited.delete(resource);
+    if (this.#migratedAway.delete(resource) && action === "stop") return;
+    const untilMs = this.#uptimeMs() + startDelayMs + timeoutMs + LINGER_MS;
+    this.#notes.set(resource, { action, untilMs });
   }
 
   /** The result as it is to be recorded. */
-  end(result: OperationResult): OperationResult {
+  end(result: OperationResult): CountedResult {
     const { request, status, rc } = result;
     const { resource } = request;
-    if (isNoted(request)) this.#notes?.set(resource, null);
-    const action = this.#inherited.get(resource);
-    if (action === undefined || request.action !== "monitor") return result;
+    if (isNoted(request)) this.#notes.set(resource, null);
+    if (request.action === "migrate_to" && status === OpStatus.DONE && rc === Ocf.ok)
+      this.#migratedAway.add(resource);
+    const cutOff = this.#inherited.get(resource);
+    if (cutOff === undefined || request.action !== "monitor") return result;
     this.#inherited.delete(resource);
-    const doubted = DOUBTED.get(action);
+    const { action, untilMs } = cutOff;
+    // Later the probe is right, and the service may have been running elsewhere for long.
+    const doubted = this.#uptimeMs() < untilMs ? DOUBTED.get(action) : undefined;
     // The note stays until the stop: this engine may crash too.
     if (status === OpStatus.DONE && rc === doubted?.found) {
       const exitReason = `Its ${action} was cut off by a crash of the engine, and may still go on`;
-      return { ...result, rc: doubted.counts, exitReason };
+      return { ...result, rc: doubted.counts, exitReason, onFail: "restart" };
     }
-    this.#notes?.set(resource, null);
+    this.#notes.set(resource, null);
     return result;
   }
 }

@@ -23,7 +23,7 @@ import {
 } from "../executor/mod.ts";
 import { Element, parseXml, xpathLiteral } from "../xml/mod.ts";
 import { Awaited } from "./awaited.ts";
-import { CutOffOperations } from "./cut-off.ts";
+import type { CountedResult, CutOffOperations } from "./cut-off.ts";
 import type { LocalOrder } from "./group/messages.ts";
 import type { Notes } from "./journal.ts";
 import type { ExecutorOrder } from "./remote/messages.ts";
@@ -77,7 +77,7 @@ export class LocalResources {
   readonly #awaited = new Awaited();
   readonly #locks = new ShutdownLocks();
   readonly #running: RunningParameters;
-  readonly #cutOff: CutOffOperations;
+  readonly #cutOff: CutOffOperations | undefined;
   /** Resources whose history goes as soon as what is under way has ended. */
   readonly #toForget = new Set<string>();
   /**
@@ -86,10 +86,10 @@ export class LocalResources {
    */
   readonly #forgotten = new Map<string, string | null>();
 
-  constructor(node: NodeName, running?: Notes<OperationRequest>, underWay?: Notes<string>) {
+  constructor(node: NodeName, running?: Notes<OperationRequest>, cutOff?: CutOffOperations) {
     this.#node = node;
     this.#running = new RunningParameters(running);
-    this.#cutOff = new CutOffOperations(underWay);
+    this.#cutOff = cutOff;
   }
 
   /** An operation is under way that may change, or find out, what runs here. */
@@ -254,7 +254,7 @@ export class LocalResources {
       userData: transitionKey,
     });
     this.#awaited.add(request);
-    this.#cutOff.begin(request);
+    this.#cutOff?.begin(request);
     this.#locks.note(id, action);
     const executor: ExecutorOrder[] = [{ type: "execute", request }];
     // On a remote node it goes on without this engine: only its record has the next one look.
@@ -415,15 +415,17 @@ export class LocalResources {
     // Not acknowledged: the key may be that of another node's action.
     if (!awaited) return { ...this.#settle(result, false), acknowledge: null };
     const request = this.#running.repeat(result, this.#callId + 1);
-    if (request === null)
-      return this.#settle(this.#cutOff.end(this.#running.counting(result)), true);
+    if (request === null) {
+      const counting = this.#running.counting(result);
+      return this.#settle(this.#cutOff?.end(counting) ?? counting, true);
+    }
     this.#callId = request.callId;
     this.#awaited.add(request);
     return { ...nothing(), executor: [{ type: "execute", request }] };
   }
 
   /** A refresh that waited for the operation is done now. */
-  #settle(result: OperationResult, awaited: boolean): LocalOutcome {
+  #settle(result: CountedResult, awaited: boolean): LocalOutcome {
     const { resource, action, userData } = result.request;
     this.#running.note(result);
     // Only the record of migrate_to tells that the resource is on its target: it stays until the stop.
@@ -437,7 +439,7 @@ export class LocalResources {
   }
 
   /** Cancelled operations and notifications leave no history. */
-  #ended(result: OperationResult, awaited: boolean): LocalOutcome {
+  #ended(result: CountedResult, awaited: boolean): LocalOutcome {
     const { request } = result;
     if (result.status === OpStatus.CANCELLED) {
       return awaited ? acknowledged(request.userData, false) : nothing();
@@ -455,6 +457,7 @@ export class LocalResources {
       targetRc: parseTransitionKey(request.userData)?.targetRc ?? 0,
       exitReason: result.exitReason,
       errno: this.#running.recordedErrno(result),
+      onFail: result.onFail,
       transitionKey: request.userData,
       parameters: request.parameters,
       lastRun: Math.floor(result.lastRunMs / 1000),

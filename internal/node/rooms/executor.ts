@@ -1,4 +1,3 @@
-import { z } from "zod";
 import { holdsGuestConnection } from "../../cib/mod.ts";
 import { type ChangeReason, parseTransitionKey } from "../../controller/mod.ts";
 import {
@@ -9,6 +8,7 @@ import {
   OpStatus,
 } from "../../executor/mod.ts";
 import { parseXml, printXml } from "../../xml/mod.ts";
+import { CutOffOperations } from "../cut-off.ts";
 import { DeletedResources, stopsOrphans } from "../deleted-resources.ts";
 import type { LocalOrder } from "../group/messages.ts";
 import { type LocalOutcome, LocalResources } from "../local-resources.ts";
@@ -29,8 +29,8 @@ export class ExecutorRoom {
     this.#parts = parts;
     this.#executor = new Executor({ nodeName, ocfRoot, runFolder, operationLimit, env });
     const running = parts.journal.topic("running", operationRequest);
-    const underWay = parts.journal.topic("under-way", z.string());
-    this.local = new LocalResources({ uuid: String(nodeId), name: nodeName }, running, underWay);
+    const cutOff = new CutOffOperations(parts.journal, parts.options.uptimeMs);
+    this.local = new LocalResources({ uuid: String(nodeId), name: nodeName }, running, cutOff);
     this.deleted = new DeletedResources(parts.journal);
     // To notice what was deleted while no engine ran here.
     if (parts.options.leftovers) this.deleted.configure(parts.options.cib);

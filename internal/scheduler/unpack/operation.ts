@@ -319,7 +319,7 @@ function handlingOf(ws: WorkingSet, op: HistoryOp): { onFail: OnFail; role: Role
   const { resource, task, intervalMs, node } = op;
   const xml = configuredOp(resource, task, intervalMs, true);
   const meta = actionMeta(ws, resource, node, task, intervalMs, xml);
-  const recorded = resource.orphan ? op.xml.get("on-fail") : null;
+  const recorded = resource.orphan || op.probe ? op.xml.get("on-fail") : null;
   const onFail = onFailOf(ws, resource, task, intervalMs, recorded || meta.get("on-fail"));
   return { onFail, role: roleAfterFailure(resource, task, onFail) };
 }

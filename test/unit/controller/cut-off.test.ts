@@ -1,7 +1,19 @@
 /** An engine crashes during an operation, whose work a probe does not see yet. */
 import { expect, test } from "bun:test";
 import { CutOffOperations } from "../../../internal/node/cut-off.ts";
-import { crash, deeds, fenced, machines, running, service, settle, standby } from "./stage.ts";
+import { Journal } from "../../../internal/node/journal.ts";
+import {
+  cibOf,
+  crash,
+  deeds,
+  fenced,
+  machines,
+  pairs,
+  running,
+  service,
+  settle,
+  standby,
+} from "./stage.ts";
 
 const changes = (list: string[]) => list.filter((deed) => !deed.startsWith("monitor"));
 
@@ -39,13 +51,56 @@ test("operations that have ended leave no doubt", () => {
   expect(changes(done)).toEqual([]);
 });
 
+test("a service that has migrated is not restarted for the stop on its source", () => {
+  const meta = pairs("meta_attributes", "m", { "allow-migrate": "true" });
+  const cluster = running({ resources: service("s", [], meta) });
+  cluster.world.script("node2/s/stop", { takesMs: 3_000 });
+  standby(cluster, 2);
+  cluster.run(1_500);
+  const done = deeds(cluster);
+  crash(cluster, "node2");
+  expect([changes(done), cluster.world.where("s")]).toEqual([[], ["node3"]]);
+});
+
+test("an engine that returns much later does not disturb the service's new place", () => {
+  const cluster = running({ resources: service("s"), properties: { "stonith-enabled": "false" } });
+  cluster.world.script("node2/s/stop", { takesMs: 5_000 });
+  standby(cluster, 2);
+  cluster.run(2_000);
+  cluster.machine("node2").killEngine();
+  cluster.world.kill("node2", "s");
+  cluster.run(150_000);
+  const done = deeds(cluster);
+  cluster.machine("node2").startEngine();
+  cluster.run(20_000);
+  expect([changes(done), cluster.world.where("s")]).toEqual([[], ["node3"]]);
+});
+
+test.each(["ignore", "block", "stop", "fence"])(
+  "a default of on-fail=%s does not apply",
+  (word) => {
+    const setting = { resources: service("s") };
+    const defaults = `<op_defaults>${pairs("meta_attributes", "d", { "on-fail": word })}</op_defaults>`;
+    const cib = cibOf(setting).replace("</configuration>", `${defaults}</configuration>`);
+    const cluster = running({ ...setting, cib });
+    cluster.world.script("node2/s/stop", { takesMs: 5_000 });
+    standby(cluster, 2);
+    cluster.run(2_000);
+    cluster.world.kill("node2", "s");
+    const done = deeds(cluster);
+    crash(cluster, "node2");
+    expect([changes(done), fenced(cluster)]).toEqual([["stop node2", "start node3"], []]);
+  },
+);
+
 test.each([
   ["start", 0, 0],
   ["migrate_from", 7, 1],
   ["promote", 0, 9],
   ["promote", 8, 8],
 ])("after a %s, the first probe's %d counts as %d", (action, rc, counts) => {
-  const cutOff = new CutOffOperations({ inherited: new Map([["s", action]]), set: () => {} });
+  const journal = new Journal(new Map([["under-way/s", { action, untilMs: 1 }]]), () => {});
+  const cutOff = new CutOffOperations(journal, () => 0);
   const request = { resource: "s", action: "monitor", agent: { class: "lsb", type: "s" } };
   const probe = () => cutOff.end({ request, status: 0, rc } as never).rc;
   expect([probe(), probe()]).toEqual([counts, rc]);
