@@ -194,7 +194,9 @@ function whySilent(report: Line, node: string, silentMs: number, lines: Line[]):
     return `${node} ${how}${motive(node, asked.client, asked.atMs, lines)}`;
   }
   const own = (near: Line): Line[] => around(lines, near).filter((line) => line.node === node);
-  if (own({ ...report, atMs: silentMs }).some(({ text }) => RING_ENDED.test(text)))
+  // A later end of its ring, as by the fencing, is not why it fell silent.
+  const endsRing = ({ atMs, text }: Line): boolean => atMs <= report.atMs && RING_ENDED.test(text);
+  if (own({ ...report, atMs: silentMs }).some(endsRing))
     return `the ring daemon of ${node} ended (its own log goes on)`;
   const livedOn = own(report).some((line) => nodeIn(LOST, line) === report.node);
   return livedOn
