@@ -1,4 +1,5 @@
 /** Why a resource ran nowhere, and what a person can do about that. */
+import { parseDate, toEpoch } from "../cib/mod.ts";
 import { type Change, changeText } from "./changes.ts";
 import { editsConcerning } from "./concern.ts";
 import type { Decision } from "./decisions.ts";
@@ -9,7 +10,7 @@ import { byTime, type Line } from "./log-lines.ts";
 import type { Loss } from "./losses.ts";
 import { type Operation, operationText } from "./operations.ts";
 import { rejoinedMs } from "./rejoining.ts";
-import { hasGuest } from "./settings.ts";
+import { hasGuest, type Setting } from "./settings.ts";
 import { type Doubling, doublingsOf, twiceText } from "./twice.ts";
 import { durationText } from "./words.ts";
 
@@ -219,13 +220,17 @@ export function toldFor(cause: Cause, ids: string[], facts: Facts): Cause {
   const inForce = restricting.filter(({ name, value }) =>
     settings.values().some((now) => now.name === name && now.value === value),
   );
-  const remedy = inForce.map(
-    ({ undo, end }) =>
-      `it is ${end ? `set to end at ${end}` : "still in force"}; if it is not wanted: '${undo}'`,
-  );
+  const remedy = inForce.map((setting) => undoText(setting, facts));
   const lead = cause.text.slice(0, -ofChange(change).text.length);
   const text = lead + ofChange({ ...change, edits: ordered }).text;
   return { ...cause, text, remedy: [...remedy, ...cause.remedy] };
+}
+
+function undoText({ undo, end }: Setting, { nowMs, clock }: Facts): string {
+  const now = Math.floor(nowMs / 1000);
+  const date = end ? parseDate(end, { now, localOffset: clock.offset }) : null;
+  if (date !== null && toEpoch(date) <= now) return `it ended by itself at ${end}`;
+  return `it is ${end ? `set to end at ${end}` : "still in force"}; if it is not wanted: '${undo}'`;
 }
 
 function ofNews(atMs: number, text: string, facts: Facts): Cause {

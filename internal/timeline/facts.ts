@@ -9,6 +9,8 @@ import { newsBetween } from "./snapshot.ts";
 import type { NodeClock, NodeRecords, Timeline } from "./types.ts";
 
 export interface Facts extends ConfigurationHistory, Pick<Timeline, "clock" | "remarks"> {
+  /** When the files were read. */
+  nowMs: number;
   /** Of how many nodes there is a log. */
   witnesses: number;
   lines: Line[];
@@ -45,6 +47,7 @@ export function factsOf(parts: NodeRecords[], nowMs: number): Facts {
       offset: (first && clockOf(first, nowMs).zone[0]?.offset) ?? 0,
     },
     remarks,
+    nowMs,
     witnesses: parts.filter((part) => part.log.length > 0).length,
     lines,
     operations: lines.flatMap((line) => operationOf(line) ?? []),

@@ -45,9 +45,12 @@ test("a decision that was dropped before it began is no response to an outage", 
   ]);
 });
 
-test("a ban with a lifetime is not said to be still in force", () => {
+test.each([
+  ["2027-01-01 01:00:00Z", "it is set to end at 2027-01-01 01:00:00Z; if it is not wanted: "],
+  ["2027-01-01 00:01:00Z", "it ended by itself at 2027-01-01 00:01:00Z"],
+])("a ban until %s is not said to be still in force", (end, remedy) => {
   const ban = `<rsc_location id="cli-ban-db-on-node1" rsc="db"><rule id="r" score="-INFINITY">
-    <date_expression id="d" operation="lt" end="2027-01-01 00:01:00Z"/></rule></rsc_location>`;
+    <date_expression id="d" operation="lt" end="${end}"/></rule></rsc_location>`;
   const history = ["", ban].map((constraints, i) => ({
     file: `cib-${i}.raw`,
     savedMs: BEGIN_MS + i * 10_000,
@@ -58,7 +61,6 @@ test("a ban with a lifetime is not said to be still in force", () => {
     [10, "Configuration 0.1.0 by root on node1"],
     operation(11, "db_stop_0", "node1"),
   ];
-  expect(timeline({ ...records("node1", said), history }).outages[0]?.remedy[0]).toStartWith(
-    "it is set to end at 2027-01-01 00:01:00Z;",
-  );
+  const [outage] = timeline({ ...records("node1", said), history }).outages;
+  expect(outage?.remedy[0]).toStartWith(remedy);
 });
