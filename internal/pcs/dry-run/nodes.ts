@@ -52,13 +52,15 @@ async function tryCall(
   form: Record<string, string>,
 ): Promise<NodeAnswer> {
   const { nodes } = trial.env;
-  const tried = tryRequest(await nameOf(nodes, host), path, form);
+  const name = await nameOf(nodes, host);
+  const tried = tryRequest(name, path, form);
   if (tried === null) return nodes.call(host, path, form);
   // A node that is away, or does not know us, would fail the real request in the same way.
   const reached = await nodes.call(host, "remote/check_auth");
   const logsIn = path === "remote/auth";
   if (!reached.ok && !(logsIn && reached.layer === "authentication")) return reached;
   if (logsIn) trial.unknowns.add("Whether the password is right: a dry run does not log in.");
+  trial.commanded.add(name);
   for (const step of tried.steps) trial.effects.add(step);
   if (tried.event !== null) await trial.happen(tried.event);
   if (tried.corosyncConf !== null) await noteCorosyncConf(trial, tried.corosyncConf);

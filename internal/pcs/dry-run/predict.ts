@@ -52,8 +52,17 @@ export async function predict(
     files: files.filter(({ lines }) => lines.length > 0),
     effects: [...trial.effects],
     forecast,
-    unknowns: [...trial.unknowns, ...(forecast?.unknowns ?? [])],
+    unknowns: [...trial.unknowns, ...answerDoubts(trial, forecast), ...(forecast?.unknowns ?? [])],
   };
+}
+
+/** The real cluster does not wait with a fencing until the command has ended. */
+function answerDoubts({ commanded }: Trial, forecast: Forecast | null): string[] {
+  return [...commanded]
+    .filter((name) =>
+      forecast?.steps.some(({ action, node }) => action === "fence" && node === name),
+    )
+    .map((name) => `Whether ${name} answers before it is fenced. If not, the command fails there.`);
 }
 
 async function foresee({ changed, env, unknowns }: Trial): Promise<Forecast | null> {

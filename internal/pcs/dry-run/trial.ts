@@ -32,6 +32,8 @@ export class Trial {
   /** What would be done besides, in order. */
   readonly effects = new Set<string>();
   readonly unknowns = new Set<string>();
+  /** The nodes whose pcsd would be asked to do something. */
+  readonly commanded = new Set<string>();
   /** The copy, once something was done to it. */
   changed: ClusterCopy | null = null;
   #copy: Promise<Result<ClusterCopy, string>> | null = null;

@@ -104,9 +104,14 @@ export class Adviser {
       const rest = plan.filter((each) => each !== spared);
       const state = this.after(rest);
       if (state === null) return [];
-      if (goal.reached(state)) return this.#pruned(rest, goal);
+      if (goal.reached(state) && this.#risks(rest) <= this.#risks(plan))
+        return this.#pruned(rest, goal);
     }
     return plan;
+  }
+
+  #risks(plan: readonly Remedy[]): number {
+    return this.#cautions.get(keyOf(plan))?.flat().length ?? 0;
   }
 }
 

@@ -71,7 +71,11 @@ export function* leftAlone(working: WorkingSet, resource: Resource): Iterable<Ca
   const serviced = resource.activeOn.filter((node) => node.maintenance);
   for (const node of serviced) {
     const remedy = unsetAttribute(cib, node, "maintenance", `pcs node unmaintenance ${node.name}`);
-    yield { why: `${node.name} is in maintenance`, remedies: [remedy] };
+    // Without its connection, a remote node is fenced when its maintenance ends.
+    const { connection } = node;
+    const enable =
+      connection && isDisabled(connection) ? resetMeta(cib, connection, TARGET_ROLE) : [];
+    yield { why: `${node.name} is in maintenance`, remedies: [...enable, remedy] };
   }
   if (isTrue(resource.meta.get("maintenance"))) {
     yield {

@@ -1,0 +1,48 @@
+import { expect, test } from "bun:test";
+import { ok } from "../../../internal/base/mod.ts";
+import { schedule } from "../../../internal/scheduler/mod.ts";
+import { setNodePair, setPair } from "../../../internal/status/forecast/pairs.ts";
+import { ClusterCopy, explainResource } from "../../../internal/status/mod.ts";
+import { Element } from "../../../internal/xml/mod.ts";
+import { paperCluster, TIME, withRemote } from "../../harness/paper-cluster.ts";
+import { pcsInWorld } from "../../harness/pcs-world.ts";
+
+function farIn(maintenance: boolean): ClusterCopy {
+  const copy = new ClusterCopy(paperCluster(withRemote()), TIME);
+  const entry = new Element("node", { id: "far", uname: "far", type: "remote" });
+  copy.cib.ensure("configuration").ensure("nodes").append(entry);
+  setNodePair(copy.cib, "far", "instance_attributes", "maintenance", String(maintenance));
+  copy.settle();
+  return copy;
+}
+
+test.each([true, false])(
+  "a dry run doubts the answer of a remote node only if it is fenced: %p",
+  async (maintenance) => {
+    const { cib } = farIn(maintenance);
+    const known = new Map([["far", { destinations: [{ addr: "far", port: 2224 }], token: "t" }]]);
+    const { stdout } = await pcsInWorld(
+      "cluster node remove-remote far --dry-run",
+      false,
+      (env) => ({
+        ...env,
+        cib: { ...env.cib, read: async () => ok(cib.clone()) },
+        nodes: { ...env.nodes, known: async () => known },
+      }),
+    );
+    expect(stdout).toContain("remove 'pacemaker authkey' on far");
+    expect(stdout.includes("Whether far answers")).toBe(maintenance);
+  },
+  120_000,
+);
+
+test("explain has a connection enabled before the maintenance of its node ends", () => {
+  const copy = farIn(true);
+  setPair(copy.cib.byId("far", "primitive")!, "meta_attributes", "target-role", "Stopped");
+  copy.settle();
+  const [one] = explainResource(schedule(copy.cib, { ...TIME, explain: true }).working, "a", "far");
+  expect(one?.to_change).toEqual([
+    "'pcs resource enable far'",
+    "and then 'pcs node unmaintenance far'",
+  ]);
+});
