@@ -1,9 +1,15 @@
 import { INFINITY_SCORE } from "../../base/mod.ts";
-import { type Resource, Role, type WorkingSet } from "../../scheduler/mod.ts";
-import { primitivesOf, serviceName } from "../forecast/placement.ts";
+import { type Node, type Resource, Role, type WorkingSet } from "../../scheduler/mod.ts";
+import { lineage, primitivesOf, serviceName } from "../forecast/placement.ts";
 import { type Cause, nodeList } from "./cause.ts";
 import { targetRole } from "./hindrances.ts";
-import { obtainTicket, removeConstraint, setPromotionScore } from "./remedies.ts";
+import {
+  constraintOf,
+  obtainTicket,
+  type Remedy,
+  removeConstraint,
+  setPromotionScore,
+} from "./remedies.ts";
 import { waiting } from "./waiting.ts";
 import { because } from "./words.ts";
 
@@ -21,6 +27,7 @@ export function* unpromoted(working: WorkingSet, resource: Resource): Iterable<C
       yield { why: `ticket '${ticket.id}' is missing`, remedies: [obtainTicket(ticket)] };
   }
   yield* absentPartners(clone);
+  yield* roleBans(working, resource, node);
   const names = new Set(
     parts.flatMap((part) => [`master-${serviceName(part)}`, `master-${part.nameInHistory}`]),
   );
@@ -42,6 +49,30 @@ export function* unpromoted(working: WorkingSet, resource: Resource): Iterable<C
       remedies: reason.kind === "location" ? removeConstraint(working.cib, reason.constraint) : [],
     };
   }
+}
+
+/** They count for the instance's rank, not among the scores of its node. */
+function* roleBans(working: WorkingSet, resource: Resource, node: Node): Iterable<Cause> {
+  const bans = lineage(resource)
+    .flatMap(({ locations }) => locations)
+    .filter(({ role }) => role === Role.promoted)
+    .filter(({ nodes }) =>
+      nodes.some((each) => each.node === node && each.score <= -INFINITY_SCORE),
+    );
+  for (const id of new Set(bans.map((ban) => constraintOf(working.cib, ban.id)?.id ?? ban.id))) {
+    yield {
+      why: `constraint '${id}' forbids that on ${node.name}`,
+      remedies: allowPromotion(working, id),
+    };
+  }
+}
+
+/** Replication tools such as DRBD set such a constraint to keep outdated data from being promoted. */
+function allowPromotion({ cib }: WorkingSet, constraint: string): Remedy[] {
+  const caution = "only if you know that the nodes which it bars have the newest data";
+  return removeConstraint(cib, constraint).map((remedy) =>
+    remedy.first === undefined ? remedy : { ...remedy, first: `${remedy.first}, and ${caution}` },
+  );
 }
 
 function* absentPartners({ thisWith }: Resource): Iterable<Cause> {
