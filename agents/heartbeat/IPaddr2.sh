@@ -308,6 +308,10 @@ ip_stop() {
 ip_monitor() {
     held || return $OCF_NOT_RUNNING
     nic=${found%% *}
+    # As in the original, an interface that is named may be down, and any may lack its carrier.
+    if [ -z "$OCF_RESKEY_nic" ] && [ -z "$(run_ip -o link show dev "$nic" up)" ]; then
+        fail $OCF_ERR_GENERIC "the interface $nic is down"
+    fi
     announce "${OCF_RESKEY_arp_count_refresh:-0}"
     return $OCF_SUCCESS
 }

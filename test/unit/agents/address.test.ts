@@ -132,14 +132,15 @@ describe.if(hasNamespaces)("IPaddr2", () => {
   });
 
   test.each([
-    "ip link set d0 down",
-    "ip link set d0 down; ip addr add 10.9.1.1/16 dev d1",
-    "ip addr add 10.9.0.2/25 dev d1",
-    "ip addr del 10.9.0.1/24 dev d0",
-  ])("the address is found and removed after '%s'", (change) => {
+    ["ip link set d0 down", 1],
+    ["ip link set d0 down; ip addr add 10.9.1.1/16 dev d1", 1],
+    ["ip link set d1 down", 0],
+    ["ip addr add 10.9.0.2/25 dev d1", 0],
+    ["ip addr del 10.9.0.1/24 dev d0", 0],
+  ])("the address is found and removed after '%s'; its monitor gives %d", (change, code) => {
     const setup = `${NET} ip addr add 10.9.0.7/32 dev d0; ${change};`;
     const output = actions(setup, "OCF_RESKEY_ip=10.9.0.7;", "monitor stop show");
-    expect(output).toStartWith("monitor=0\nstop=0\n");
+    expect(output).toContain(`monitor=${code}\nstop=0\n`);
     expect(output).not.toContain("10.9.0.7");
   });
 
