@@ -57,7 +57,9 @@ export class CutOffOperations {
   end(result: OperationResult): CountedResult {
     const { request, status, rc } = result;
     const { resource } = request;
-    if (isNoted(request)) this.#notes.set(resource, null);
+    // One that timed out was cut off too, and a crash would forget that its stop is due.
+    const awaitsStop = status === OpStatus.TIMEOUT && request.action !== "stop";
+    if (isNoted(request) && !awaitsStop) this.#notes.set(resource, null);
     if (request.action === "migrate_to" && status === OpStatus.DONE && rc === Ocf.ok)
       this.#migratedAway.add(resource);
     const cutOff = this.#inherited.get(resource);

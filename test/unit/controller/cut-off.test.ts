@@ -1,5 +1,6 @@
 /** An engine crashes during an operation, whose work a probe does not see yet. */
 import { expect, test } from "bun:test";
+import { OpStatus } from "../../../internal/executor/mod.ts";
 import { CutOffOperations } from "../../../internal/node/cut-off.ts";
 import { Journal } from "../../../internal/node/journal.ts";
 import {
@@ -39,6 +40,26 @@ test("a stop that was cut off is repeated", () => {
   crash(cluster, "node2");
   settle(cluster);
   expect([changes(done), fenced(cluster)]).toEqual([["stop node2", "start node3"], []]);
+});
+
+test("a start that timed out stays in doubt until its stop", () => {
+  const notes = new Map<string, unknown>();
+  const engine = () =>
+    new CutOffOperations(
+      new Journal(new Map(notes), (effect) => {
+        if (effect.type === "note") notes.set(effect.key, effect.value);
+      }),
+      () => 0,
+    );
+  const request = { resource: "s", agent: { class: "lsb" }, startDelayMs: 0, timeoutMs: 1 };
+  const result = (action: string, status: number, rc: number) =>
+    ({ request: { ...request, action }, status, rc }) as never;
+  const first = engine();
+  first.begin({ ...request, action: "start" } as never);
+  first.end(result("start", OpStatus.TIMEOUT, 1));
+  expect(engine().end(result("monitor", OpStatus.DONE, 7)).rc).toBe(1);
+  first.end(result("stop", OpStatus.DONE, 0));
+  expect(engine().end(result("monitor", OpStatus.DONE, 7)).rc).toBe(7);
 });
 
 test("operations that have ended leave no doubt", () => {
