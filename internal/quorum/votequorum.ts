@@ -16,6 +16,8 @@ import type { QuorumFlag, QuorumNode, QuorumOptions, QuorumOutput, QuorumStatus 
 
 /** For all members to read their files and tell their new votes. */
 const RELOAD_MS = 3_000;
+/** A synchronization takes milliseconds. One that is not over by then may have been broken off. */
+const SYNC_MS = 200;
 
 /** Vote counting: says whether this side may act. Pure; {@link now} is set by the caller. */
 export class VoteQuorum implements SyncService {
@@ -49,6 +51,8 @@ export class VoteQuorum implements SyncService {
   #lastManDue = Infinity;
   /** The same for the time in which the votes of a reload come in. */
   #reloadDue = Infinity;
+  /** The same for the synchronization of a ring that has lost members. */
+  #syncDue = Infinity;
   /** Monotonic milliseconds, set by the caller before each call. */
   now = 0;
   /** The highest expected votes since a user last set them: what a restart must not forget. */
@@ -151,7 +155,22 @@ export class VoteQuorum implements SyncService {
     for (const node of this.#nodes.values()) {
       if (!change.members.includes(node.nodeId)) node.state = "dead";
     }
+    if (left.length > 0) this.#syncDue = Math.min(this.#syncDue, this.now + SYNC_MS);
     this.#watchLastMan(left.length);
+  }
+
+  /**
+   * A minority that hears some of the others tries to merge at once, ring after ring. Meanwhile the
+   * majority waits for its watchdogs, which starve only when it tells that it has no quorum.
+   */
+  #syncIsLate(): void {
+    this.#syncDue = Infinity;
+    const awaitsVotes = this.#members.some(
+      (id) => (this.#nodes.get(id)?.state ?? "dead") === "dead",
+    );
+    if (awaitsVotes) return;
+    this.#recalculate(false, false);
+    if (!this.#quorate) this.#report();
   }
 
   /** Some left and we still have quorum: in a while, those who are left are the cluster. */
@@ -166,12 +185,13 @@ export class VoteQuorum implements SyncService {
 
   /** When {@link tick} is due; Infinity for never. */
   get nextTick(): number {
-    return Math.min(this.#lastManDue, this.#reloadDue);
+    return Math.min(this.#lastManDue, this.#reloadDue, this.#syncDue);
   }
 
   tick(nowMs: number): void {
     this.now = nowMs;
     if (nowMs >= this.#reloadDue) this.#reloadEnds();
+    if (nowMs >= this.#syncDue) this.#syncIsLate();
     if (nowMs < this.#lastManDue) return;
     this.#lastManDue = Infinity;
     // A new ring may not have been counted yet.
@@ -187,6 +207,7 @@ export class VoteQuorum implements SyncService {
 
   syncActivate(): void {
     this.#syncing = false;
+    this.#syncDue = Infinity;
     this.#changeUncounted = false;
     this.#first = false;
     if (this.#options.expectedVotesTracking) this.#shareTrackedVotes();

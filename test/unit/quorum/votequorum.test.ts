@@ -471,3 +471,35 @@ describe.each([
     expect(reloaded(cluster, 1)).toEqual(RIGHT);
   });
 });
+
+describe("a ring whose synchronization is broken off", () => {
+  /** What node 1 of three tells within a second. */
+  function told(...rings: number[][]): boolean[] {
+    const reports: boolean[] = [];
+    const one = new VoteQuorum(1, BASE, {
+      send: () => {},
+      changed: ({ quorate }) => reports.push(quorate),
+      log: () => {},
+    });
+    const begin = (members: number[], seq: number) =>
+      one.syncInit({ ring: { rep: 1, seq }, members, transitional: [1] });
+    begin([1, 2, 3], 4);
+    for (const id of [2, 3]) {
+      const [info] = new VoteQuorum(id, BASE, { send() {}, changed() {}, log() {} }).syncMessages();
+      one.deliver(decodeServiceHeader(info!)!.fn, id, info!);
+    }
+    one.syncActivate();
+    expect(reports.splice(0)).toEqual([true]);
+    for (const [at, members] of rings.entries()) begin(members, 8 + 4 * at);
+    if (one.nextTick <= 1_000) one.tick(one.nextTick);
+    return reports;
+  }
+
+  test("tells that it is too small, so that the watchdog starves in time", () => {
+    expect(told([1])).toEqual([false]);
+  });
+
+  test("says nothing where the votes suffice, or are yet to come in", () => {
+    expect([told([1, 2]), told([1], [1, 2, 3])]).toEqual([[], []]);
+  });
+});
