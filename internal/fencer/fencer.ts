@@ -24,7 +24,13 @@ import type {
   FencerOptions,
   Fencing,
 } from "./types.ts";
-import { fencesItself, isMeantFor, WATCHDOG_AGENT, WATCHDOG_DEVICE } from "./watchdog.ts";
+import {
+  fencesItself,
+  isMeantFor,
+  safeWaitMs,
+  WATCHDOG_AGENT,
+  WATCHDOG_DEVICE,
+} from "./watchdog.ts";
 
 /** Who fenced, when an administrator gave their word. */
 export const HUMAN = "a human";
@@ -345,7 +351,7 @@ export class Fencer {
     const { watchdog } = this.#devices.configuration;
     if (watchdog === null || !fencesItself(watchdog, target)) return null;
     if (action === "on" || this.#context.options.leftDisarmed?.(target) !== true)
-      return watchdog.waitMs;
+      return safeWaitMs(watchdog, this.#context.options);
     this.#context.log(
       "warning",
       `No watchdog will reset ${target}, which was stopped with services running: start the ` +

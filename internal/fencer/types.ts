@@ -159,6 +159,8 @@ export interface FencerOptions {
   agentInfo: (agent: string, anew?: boolean) => FenceAgentInfo | null;
   /** When this node's watchdog device resets it unless it is fed; null without one. */
   watchdogTimeoutMs: number | null;
+  /** The ring's `consensus`, where it is known. */
+  consensusMs?: () => number | undefined;
   /** That node has disarmed its watchdog, and its services may still run. */
   leftDisarmed?: (name: string) => boolean;
   /** The timeout that the device was asked for, where it may have taken another. */

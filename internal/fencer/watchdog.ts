@@ -67,6 +67,19 @@ export function readWatchdog(
   };
 }
 
+/** For the ring to tell of the lost quorum, and the engine to hear it. */
+const TELLING_MS = 1_000;
+
+/**
+ * A node that loses only some of its peers is out of their ring one `consensus` before it knows, and
+ * feeds its watchdog meanwhile. So a configured wait that is shorter than both together is lengthened.
+ */
+export function safeWaitMs({ waitMs }: WatchdogFencing, options: FencerOptions): number {
+  const consensusMs = options.consensusMs?.();
+  if (consensusMs === undefined) return waitMs;
+  return Math.max(waitMs, consensusMs + TELLING_MS + (options.watchdogTimeoutMs ?? 0));
+}
+
 /** {@link WATCHDOG_CHECKED} by node. */
 export function checkedWatchdogs(cib: Element): Map<string, number> {
   const checked = new Map<string, number>();

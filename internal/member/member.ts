@@ -177,14 +177,19 @@ export class Member {
   }
 
   /** What a client is told when it joins, and after each reload. */
-  get hello(): { nodeId: number; clusterName: string; nodes: ListedNode[] } {
+  get hello(): { nodeId: number; clusterName: string; nodes: ListedNode[]; consensusMs: number } {
     const { clusterName, nodes } = this.config.settings;
     const listed = nodes.map((node): ListedNode => {
       const name = node.name ?? node.addresses.get(0) ?? String(node.nodeId);
       const nameless = node.name === null && isAddress(name);
       return { nodeId: node.nodeId, name, ...(nameless ? { nameless } : {}) };
     });
-    return { nodeId: this.nodeId, clusterName, nodes: listed };
+    return {
+      nodeId: this.nodeId,
+      clusterName,
+      nodes: listed,
+      consensusMs: this.#settings.consensus,
+    };
   }
 
   get #countsVotes(): boolean {

@@ -27,6 +27,7 @@ const SAID_BY_DC = ["have-quorum", "dc-uuid"];
 export class Membership {
   readonly #parts: Parts;
   #connected = false;
+  #consensusMs: number | undefined;
   #quorum: RingQuorum | null = null;
   /** Since this engine was started its partition had quorum. */
   #quorumSeen = false;
@@ -47,6 +48,10 @@ export class Membership {
     return this.#connected;
   }
 
+  get consensusMs(): number | undefined {
+    return this.#consensusMs;
+  }
+
   /** Null without a ring. */
   get quorum(): RingQuorum | null {
     return this.#quorum;
@@ -64,6 +69,7 @@ export class Membership {
   ringFound(hello: Extract<RingEvent, { type: "hello" }>): void {
     const { effects, names } = this.#parts;
     names.configure(hello.nodes);
+    this.#consensusMs = hello.consensusMs;
     if (!this.#connected) effects.log("info", `Connected to the ring as node ${hello.nodeId}`);
     this.#connected = true;
   }

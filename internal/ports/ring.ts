@@ -33,6 +33,8 @@ export type RingEvent =
       nodeId: number;
       clusterName: string;
       nodes: ListedNode[];
+      /** Totem's `consensus`. The ring of muster 0.1.0 does not tell it. */
+      consensusMs?: number;
     }
   /** The group changed; delivered at the same point of the message order on all members. */
   | {

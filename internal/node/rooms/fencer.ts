@@ -37,6 +37,7 @@ export class FencerRoom {
       agentInfo: options.fenceAgentInfo,
       watchdogTimeoutMs: options.watchdog?.timeoutMs ?? null,
       watchdogAskedMs: options.watchdog?.askedMs,
+      consensusMs: () => parts.membership.consensusMs,
       leftDisarmed: (name) => leftWithServices(parts.cib, name),
     });
   }
