@@ -5,7 +5,7 @@ export { lifetimeEnd } from "./explain/obstacles.ts";
 export { explanationText } from "./explain/text.ts";
 export type { NodeExplanation } from "./explain/verdict.ts";
 export { ClusterCopy } from "./forecast/cluster-copy.ts";
-export { membersCanFence, reachWarnings } from "./forecast/fencing.ts";
+export { awaitsFencing, membersCanFence, reachWarnings } from "./forecast/fencing.ts";
 export { forecastOf } from "./forecast/forecast.ts";
 export { transientPair } from "./forecast/node-states.ts";
 export { placementOf, primitivesNamed, primitivesOf } from "./forecast/placement.ts";

@@ -5,6 +5,7 @@ import type { Options } from "../frame/options.ts";
 import { LibraryError } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
 import { prepareRemote, reachableRemotes, releaseRemotes } from "../nodes/remote-service.ts";
+import { warnOfUnfenced } from "../nodes/unfenced.ts";
 
 /** Options of the verbs that add and remove remote and guest nodes. */
 export const SPREADING = [
@@ -70,6 +71,7 @@ export async function removeNodes(
   if (context.cibIsInEffect) {
     const skipOffline = options.has("--skip-offline");
     const online = await reachableRemotes(context, nodes, skipOffline);
+    await warnOfUnfenced(context, nodes);
     await unconfigure();
     await releaseRemotes(context, online, skipOffline);
     for (const node of nodes) await context.env.tool(["crm_node", "--force", "--remove", node]);

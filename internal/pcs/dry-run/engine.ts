@@ -83,6 +83,7 @@ const fenceConfirm: Handler<"fenceConfirm"> = (copy, { node: given }) => {
 };
 
 const removeNode: Handler<"removeNode"> = (copy, { node }, trial) => {
+  copy.abandon(node);
   const { online = false, isRemote = false } = copy.settle().nodesByName.get(node) ?? {};
   if (online && !isRemote) {
     return refused(ExitCode.UNSAFE, `Node ${node} is a member of the cluster`);

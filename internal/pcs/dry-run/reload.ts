@@ -13,13 +13,21 @@ export async function tryReload(trial: Trial): Promise<void> {
   }
   if (after === null || after.expected === before?.expected) return;
   await trial.happen((copy) => {
+    for (const name of before?.names ?? []) if (!after.names.includes(name)) copy.abandon(name);
     // Nodes that are removed have stopped by now.
     copy.settle();
     copy.recount(after.expected, after.twoNode);
   });
 }
 
-function ringIn(text: string): { expected: number; twoNode: boolean; links: number[] } | null {
+interface Ring {
+  expected: number;
+  twoNode: boolean;
+  links: number[];
+  names: string[];
+}
+
+function ringIn(text: string): Ring | null {
   const parsed = parseConf(text);
   const read = parsed.ok ? readConf(parsed.value) : parsed;
   if (!read.ok) return null;
@@ -28,5 +36,6 @@ function ringIn(text: string): { expected: number; twoNode: boolean; links: numb
     expected: expectedVotesOf(quorum, nodes),
     twoNode: quorum.twoNode,
     links: links.map(({ link }) => link),
+    names: nodes.flatMap(({ name }) => name ?? []),
   };
 }

@@ -30,6 +30,7 @@ import { type NodeFile, parse, sendFiles } from "./files.ts";
 import { allNamesIn } from "./members.ts";
 import { ReloadIncomplete } from "./reload-state.ts";
 import { checkHosts, shareKnownHosts } from "./setup.ts";
+import { warnOfUnfenced } from "./unfenced.ts";
 import { waitForStart } from "./wait-start.ts";
 
 const SPREADING = ["--request-timeout", "--skip-offline"];
@@ -232,6 +233,7 @@ export async function nodeRemove(
   const silent = argv.filter((name) => !online.some((target) => target.name === name));
   await refuseRunning(context, silent, others, options.force);
   await warnOfUnmanaged(context, argv);
+  await warnOfUnfenced(context, argv);
   await destroyLeaving(context, argv, online);
   await writeCorosyncConf(context, conf, skip).catch((error: unknown) => {
     // It is reported, and fails the verb below.
@@ -361,6 +363,7 @@ export async function nodeClear(
     context.report.add(forceable(options.force, text));
     context.report.stopOnErrors();
   }
+  await warnOfUnfenced(context, [name]);
   const done = await context.env.tool(["crm_node", "--force", "--remove", name]);
   if (done.code !== 0) {
     context.report.error(

@@ -13,7 +13,7 @@ import {
 import { Element } from "../../xml/mod.ts";
 import { AmbiguousNode, StatusWriter } from "../simulate/status-writer.ts";
 import { restartDoubts } from "./agent-attributes.ts";
-import { membersCanFence } from "./fencing.ts";
+import { awaitsFencing, membersCanFence } from "./fencing.ts";
 import { Journal } from "./journal.ts";
 import {
   healthyCode,
@@ -52,6 +52,10 @@ export class ClusterCopy {
   readonly unknowns = new Set<string>();
   /** On how many nodes the failures of a resource were cleared. */
   readonly cleared = new Map<string, number>();
+  /** Nodes that were fenced here, or confirmed to be off. */
+  readonly switchedOff = new Set<string>();
+  /** Lost nodes that are removed before their fencing. */
+  readonly abandoned = new Set<string>();
   /** As it was when the copy was made. */
   readonly original: WorkingSet;
   /** What probes will find where a history was deleted, by resource and node. */
@@ -155,6 +159,15 @@ export class ClusterCopy {
     if (node === undefined) return;
     this.loseNode(name);
     this.#recordDown(node, true);
+  }
+
+  /** A node is about to be removed. That does not wait for a fencing which is due, and cancels it. */
+  abandon(name: string): void {
+    if (!awaitsFencing(this.original, name) || this.switchedOff.has(name)) return;
+    this.abandoned.add(name);
+    this.unknowns.add(
+      `Whether a fencing of ${name} succeeds before its removal: it is taken not to.`,
+    );
   }
 
   /** A monitor finds a resource dead. */
@@ -264,6 +277,7 @@ export class ClusterCopy {
         `No fence device can unfence ${node}: what waits for that is not started.`,
       );
     }
+    if (this.abandoned.has(node)) return false;
     return this.#warnUnless(
       this.options.canFence?.(this.cib, node) !== false,
       `No fence device can switch off ${node}: what ran there is not recovered.`,
@@ -345,6 +359,7 @@ export class ClusterCopy {
     const state = writer.nodeState(node.name, node.id);
     writer.setNodeState(node.name, false);
     state.first("transient_attributes")?.remove();
+    if (fenced) this.switchedOff.add(node.name);
     if (fenced) state.first("lrm")?.remove();
     if (fenced && node.isBareRemote) recordUnreachable(writer, this.cib, node.name);
     if (node.isRemote)

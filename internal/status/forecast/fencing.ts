@@ -10,6 +10,12 @@ export function isLost(node: Node | undefined): boolean {
   return !node.online || (node.isBareRemote && node.unclean && node.connection?.failed === true);
 }
 
+/** Lost, and the cluster waits for its fencing. A guest is fenced through its host. */
+export function awaitsFencing({ config, nodesByName }: WorkingSet, name: string): boolean {
+  const node = nodesByName.get(name);
+  return config.fencingEnabled && node?.unclean === true && !node.isGuest && isLost(node);
+}
+
 /** Whether one of the members that run has a way to switch a node off, or on. */
 export function membersCanFence(
   cib: Element,

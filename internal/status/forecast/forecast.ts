@@ -33,7 +33,7 @@ export function forecastOf(copy: ClusterCopy, moreWarnings: Warner = () => []): 
       ...copy.warnings,
       ...warnings(copy.original, atRest),
       ...forgottenWarnings(copy.original, atRest, steps),
-      ...unfencedWarnings(copy.original, atRest, steps),
+      ...unfencedWarnings(copy, atRest, steps),
       ...minorityWarnings(copy.original, atRest, steps),
       ...fencingDoubts(copy),
       ...moreWarnings(copy.original, atRest),

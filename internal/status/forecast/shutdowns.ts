@@ -3,6 +3,8 @@ import { withoutInstance } from "../../base/mod.ts";
 import { statesOf } from "../../cib/mod.ts";
 import { servicesOf } from "../../controller/mod.ts";
 import type { Node, Resource, WorkingSet } from "../../scheduler/mod.ts";
+import type { ClusterCopy } from "./cluster-copy.ts";
+import { awaitsFencing, isLost } from "./fencing.ts";
 import { primitivesNamed, serviceName } from "./placement.ts";
 import type { ForecastStep } from "./types.ts";
 
@@ -81,22 +83,39 @@ export function* forgottenWarnings(
     yield `${service} could run twice: ${node} left without stopping it, and fencing is off.`;
 }
 
-/** Services of a lost node that are started elsewhere, though its fencing never comes. */
+/** Services of a lost node that are started elsewhere before its fencing, or without one. */
 export function* unfencedWarnings(
-  before: WorkingSet,
+  { original, abandoned, switchedOff }: ClusterCopy,
   atRest: WorkingSet,
   steps: readonly ForecastStep[],
 ): Iterable<string> {
-  if (!before.config.fencingEnabled) return;
-  const staysLost = ({ name }: Node) => {
+  const unguarded = (name: string): readonly ForecastStep[] => {
+    const fencing = steps.findIndex(({ action, node }) => action === "fence" && node === name);
+    if (fencing >= 0) return notWaitingFor(fencing, steps);
     const later = atRest.nodesByName.get(name);
-    return later?.online === false && later.expectedUp;
+    const staysLost =
+      later === undefined || (isLost(later) && (later.isRemote || later.expectedUp));
+    return staysLost && !switchedOff.has(name) ? steps : [];
   };
-  const held = before.nodes
-    .filter((node) => node.unclean && !node.online && !node.isRemote && staysLost(node))
-    .flatMap((node) => lastKnownOn(before, node));
-  for (const { service, node } of doubledBy(held, steps))
-    yield `${service} could run twice: ${node} is not fenced, and may only be cut off.`;
+  for (const lost of original.nodes.filter(({ name }) => awaitsFencing(original, name))) {
+    const held = lastKnownOn(original, lost);
+    // The copy connects to a remote node again. If that fails, only fencing holds its services back.
+    const unheld = lost.isRemote && !atRest.config.fencingEnabled && !switchedOff.has(lost.name);
+    // Of a removed node nothing is remembered, so no later start waits either.
+    const doubled =
+      unheld || abandoned.has(lost.name) ? held : doubledBy(held, unguarded(lost.name));
+    for (const { service, node } of doubled)
+      yield `${service} could run twice: ${node} is not fenced, and may only be cut off.`;
+  }
+}
+
+/** The steps that are taken even if the one at this position fails. */
+function notWaitingFor(position: number, steps: readonly ForecastStep[]): ForecastStep[] {
+  const last = steps[position]?.transition ?? 0;
+  const waiting = new Set([position]);
+  for (const [index, { after }] of steps.entries())
+    if (after.some((each) => waiting.has(each))) waiting.add(index);
+  return steps.filter(({ transition }, index) => transition <= last && !waiting.has(index));
 }
 
 /** A partition goes on without quorum or fencing. The other side may have taken over any service. */
