@@ -88,7 +88,8 @@ const removeNode: Handler<"removeNode"> = (copy, { node }, trial) => {
   if (online && !isRemote) {
     return refused(ExitCode.UNSAFE, `Node ${node} is a member of the cluster`);
   }
-  for (const change of removalChanges(node, online)) trial.request(copy, change);
+  const connected = online && !copy.abandoned.has(node);
+  for (const change of removalChanges(node, connected)) trial.request(copy, change);
   return DONE;
 };
 

@@ -269,15 +269,15 @@ export class ClusterCopy {
   }
 
   #succeeds(action: GraphAction): boolean {
-    if (action.kind !== "crm_event" || action.operation !== "stonith") return true;
     const node = action.node ?? "";
+    if (action.kind !== "pseudo_event" && this.abandoned.has(node)) return false;
+    if (action.kind !== "crm_event" || action.operation !== "stonith") return true;
     if (taskOf(action) === "unfence") {
       return this.#warnUnless(
         membersCanFence(this.cib, node, this.options, "on"),
         `No fence device can unfence ${node}: what waits for that is not started.`,
       );
     }
-    if (this.abandoned.has(node)) return false;
     return this.#warnUnless(
       this.options.canFence?.(this.cib, node) !== false,
       `No fence device can switch off ${node}: what ran there is not recovered.`,

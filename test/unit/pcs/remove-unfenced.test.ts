@@ -2,12 +2,14 @@
 import { expect, test } from "bun:test";
 import { ok } from "../../../internal/base/mod.ts";
 import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
+import { ClusterCopy } from "../../../internal/status/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
 import {
   meta,
   paperCluster,
   promotableService,
   service,
+  TIME,
   withRemote,
 } from "../../harness/paper-cluster.ts";
 import { COROSYNC, pcsInWorld, votesText, type WorldRun } from "../../harness/pcs-world.ts";
@@ -75,6 +77,16 @@ test.each([...REMOVALS, ["node3", "cluster node clear node3 --force"] as [string
   },
   120_000,
 );
+
+test("nothing is stopped on a lost remote node when its fail count is cleared", async () => {
+  const copy = new ClusterCopy(without("far"), TIME);
+  for (const node of ["node1", "node2", "node3"])
+    copy.setAttribute(node, "fail-count-far#monitor_10000", "1");
+  const line = "cluster node remove-remote far --skip-offline --force --dry-run";
+  const { stdout } = await run(line, copy.cib);
+  expect(stdout).toContain("start a on node");
+  expect(stdout).not.toContain("stop a on far");
+}, 120_000);
 
 test.each(REMOVALS)(
   "the real command warns of %s: %s",
