@@ -18,6 +18,7 @@ import {
   runPcs,
 } from "../../internal/pcs/mod.ts";
 import { schedule, unpackStatus, type WorkingSet } from "../../internal/scheduler/mod.ts";
+import { isLost } from "../../internal/status/forecast/fencing.ts";
 import { finishPending } from "../../internal/status/forecast/node-states.ts";
 import {
   ClusterCopy,
@@ -149,7 +150,7 @@ async function follow(
   id: string,
   { node, commands }: Advice,
 ): Promise<string | null> {
-  const canFence = (_cib: Element, name: string) => working.nodesByName.get(name)?.online !== false;
+  const canFence = (_cib: Element, name: string) => !isLost(working.nodesByName.get(name));
   const settled = (cib: Element) => new ClusterCopy(cib, { ...working.options, canFence }).settle();
   const before = settled(working.cib);
   const trial = new Trial(await machine({ cib: before.cib }, working.options.nowMs));
