@@ -97,6 +97,8 @@ function ofInstances(action: Action, instances: readonly Resource[], node: Node 
       action.flags &= ~A.optional;
     }
     if ((instanceFlags & A.runnable) !== 0) anyRunnable = true;
+    // Settled. Asking a group changes its flags, but asking thousands of primitives only takes time.
+    if (instance.isPrimitive && anyRunnable && (flags & A.optional) === 0) break;
   }
   if (!anyRunnable) {
     flags &= ~A.runnable;
