@@ -140,7 +140,7 @@ describe.if(hasNamespaces)("IPaddr2", () => {
   ])("the address is found and removed after '%s'; its monitor gives %d", (change, code) => {
     const setup = `${NET} ip addr add 10.9.0.7/32 dev d0; ${change};`;
     const output = actions(setup, "OCF_RESKEY_ip=10.9.0.7;", "monitor stop show");
-    expect(output).toContain(`monitor=${code}\nstop=0\n`);
+    expect(output).toStartWith(`monitor=${code}\nstop=0\n`);
     expect(output).not.toContain("10.9.0.7");
   });
 
