@@ -98,6 +98,9 @@ export class Member {
         log: (level, text) => ports.log(level, "TOTEM", text),
         ringChanged: (change) => this.#ringChanged(change),
         transitional: (members) => ports.transitional?.(members),
+        parted: (nodes) => {
+          if (this.#countsVotes) this.quorum.parted(nodes);
+        },
         synchronized: (allMuster) => this.#synchronized(allMuster),
       },
     });

@@ -53,6 +53,8 @@ export class VoteQuorum implements SyncService {
   #reloadDue = Infinity;
   /** The same for the synchronization of a ring that has lost members. */
   #syncDue = Infinity;
+  /** Members that go on without us, while we have no new ring yet. */
+  readonly #parted = new Set<number>();
   /** Monotonic milliseconds, set by the caller before each call. */
   now = 0;
   /** The highest expected votes since a user last set them: what a restart must not forget. */
@@ -150,6 +152,7 @@ export class VoteQuorum implements SyncService {
     this.#ring = change.ring;
     this.#syncing = true;
     this.#told.clear();
+    this.#parted.clear();
     this.#reloadDue = Infinity;
     this.#members = change.members;
     for (const node of this.#nodes.values()) {
@@ -171,6 +174,19 @@ export class VoteQuorum implements SyncService {
     if (awaitsVotes) return;
     this.#recalculate(false, false);
     if (!this.#quorate) this.#report();
+  }
+
+  /** Tells of a loss that is certain before the next ring is there. A tie is left to that ring. */
+  parted(nodes: readonly number[]): void {
+    for (const node of nodes) this.#parted.add(node);
+    const gone = this.#memberNodes().filter(({ nodeId }) => this.#parted.has(nodeId));
+    const rest = gone.reduce((votes, node) => votes - node.votes, this.#totalVotes);
+    const tie =
+      this.#options.autoTieBreaker !== null && rest === Math.trunc(this.#us.expectedVotes / 2);
+    if (!this.#quorate || rest >= this.#quorum || tie) return;
+    this.#quorate = false;
+    this.#out.log("notice", "Quorum is lost: the other members go on without this node", "QUORUM");
+    this.#report();
   }
 
   /** Some left and we still have quorum: in a while, those who are left are the cluster. */

@@ -76,12 +76,24 @@ export function handleJoin(c: Context, join: Join): void {
     case "commit":
     case "recovery": {
       const concerns = c.newMembers.includes(join.from) && join.ringSeq >= c.ring.seq;
-      if (!concerns) return;
+      if (!concerns) {
+        if (putsUsOut(c, join)) c.out.parted?.(union(c.failed, [join.from]));
+        return;
+      }
       if (c.state === "recovery") restoreOldRing(c);
       const entered = processJoin(c, join);
       if (!entered) enterGather(c, "a join while the ring was being formed");
     }
   }
+}
+
+/**
+ * A member that our commit token never reached has given us up. We may go on agreeing with its
+ * later joins and losing token after token, while its ring counts on our having noticed.
+ */
+function putsUsOut(c: Context, join: Join): boolean {
+  const awaited = c.members.includes(join.from) && c.newMembers.includes(join.from);
+  return awaited && join.ringSeq >= c.oldRing.seq && join.failed.includes(c.me);
 }
 
 function ignoredWhenOperational(c: Context, join: Join): boolean {

@@ -21,6 +21,8 @@ export interface StackEffects
   ringChanged(change: RingChange): void;
   /** What comes now until {@link ringChanged} is the old ring's, among those who came along. */
   transitional?(members: NodeSet): void;
+  /** These go on without us, though no ring of ours says so yet. */
+  parted?(nodes: NodeSet): void;
   /** All services are in step, and ordinary messages flow. */
   synchronized(allMuster: boolean): void;
 }
@@ -84,6 +86,7 @@ export class RingStack {
         log: (level, text) => fx.log(level, text),
         deliver: (from, payload) => this.#deliver(from, payload),
         configure: (change) => this.#configure(change),
+        parted: (nodes) => fx.parted?.(nodes),
       },
       source: this.#source(),
     });

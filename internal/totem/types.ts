@@ -53,6 +53,8 @@ export interface TotemEffects {
   loopback(packet: Uint8Array): void;
   deliver(from: number, payload: Uint8Array): void;
   configure(change: Configuration): void;
+  /** These go on without us, though no ring of ours says so yet. */
+  parted?(nodes: NodeSet): void;
   /** For the next start, whose rings must not repeat the numbers of this one's. */
   storeRingSeq(seq: number): void;
   log(level: "error" | "warning" | "notice" | "info" | "debug", text: string): void;

@@ -3,11 +3,12 @@ import { expect, test } from "bun:test";
 import { running, service } from "./stage.ts";
 
 test.each([
-  [1, 2],
-  [2, 3],
+  [1, 2, "both ways"],
+  [2, 3, "both ways"],
+  [1, 2, "one way"],
 ])(
-  "cut between node%d and node%d: nobody counts as fenced before its reset",
-  (one, other) => {
+  "cut between node%d and node%d, %s: nobody counts as fenced before its reset",
+  (one, other, ways) => {
     const cluster = running({
       resources: service("s"),
       packets: true,
@@ -18,7 +19,7 @@ test.each([
     const events: string[] = [];
     cluster.onReset.push(() => events.push("reset"));
     cluster.ring.cutOneWay(one, other);
-    cluster.ring.cutOneWay(other, one);
+    if (ways === "both ways") cluster.ring.cutOneWay(other, one);
     const counts = () => cluster.log.some((line) => line.includes("assumed complete"));
     expect(cluster.runUntil(counts, 40_000)).toBe(true);
     expect([events, cluster.world.violations]).toEqual([["reset"], []]);
