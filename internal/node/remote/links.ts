@@ -122,9 +122,11 @@ export class RemoteLinks {
         this.#finish(run, succeeded);
         return;
       case "probe":
-        // With the history, the cluster has forgotten the loss.
-        if (link?.phase === "lost") link.watched = false;
-        this.#finish(run, link === undefined ? ended(Ocf.notRunning, "") : succeeded);
+        if (link?.phase === "lost") {
+          // With the history the cluster has forgotten the loss. "Not running" would mean an orderly end.
+          link.watched = false;
+          this.#finish(run, connectionLost);
+        } else this.#finish(run, link === undefined ? ended(Ocf.notRunning, "") : succeeded);
         return;
       case "monitor":
         if (link === undefined) this.#finish(run, ended(Ocf.notRunning, ""));

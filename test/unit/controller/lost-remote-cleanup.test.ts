@@ -1,0 +1,42 @@
+/** A remote node is lost, its fencing fails, and the administrator clears the connection's failure. */
+import { expect, test } from "bun:test";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, service, settle } from "./stage.ts";
+
+const MONITOR = ['name="monitor" interval="10s"'];
+
+function lost(): Site {
+  const resources = service("app", MONITOR) + service("far1", MONITOR).replace("Dummy", "remote");
+  const device = { pcmk_host_list: "node1 node2 node3" };
+  const cluster = new Site(1, cibOf({ resources, constraints: place("app", "far1"), device }));
+  settle(cluster);
+  cluster.remotes[0]!.hurt = true;
+  cluster.remotes[0]!.cut = true;
+  cluster.run(60_000);
+  return cluster;
+}
+
+test.each(["cleanup", "refresh"])(
+  "after a %s it is not taken for connected, and its service waits for the fencing",
+  (verb) => {
+    const cluster = lost();
+    const before = cluster.log.length;
+    for (const { name: node } of cluster.machines) {
+      cluster.call(node, "attributeClearFailures", { resource: "far1", node });
+      if (verb === "cleanup") cluster.call(node, "historyDelete", { resource: "far1", node });
+      else cluster.call(node, "reprobe", { node });
+    }
+    cluster.run(60_000);
+    const probes = cluster.log.slice(before).filter((line) => line.includes("far1_monitor_0 on"));
+    expect(probes.length).toBeGreaterThan(0);
+    expect(probes.filter((line) => line.endsWith("ended: OK"))).toEqual([]);
+    expect(cluster.world.where("app")).toEqual(["far1"]);
+    cluster.remotes[0]!.powerOff();
+    cluster.call("node2", "fenceConfirm", { node: "far1" });
+    cluster.run(20_000);
+    expect(cluster.world.where("app")).toHaveLength(1);
+    expect(cluster.world.violations).toEqual([]);
+  },
+  60_000,
+);
