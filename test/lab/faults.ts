@@ -23,6 +23,8 @@ if (why !== null) {
   process.exit(0);
 }
 const [stack = "local", size = "3", ...wanted] = process.argv.slice(2);
+// The package would replace the originals.
+if (stack === "reference") delete process.env["LAB_DEB"];
 const count = Number(size);
 const ADDRESSES = [VIP, SECOND, MASTER];
 const nodes = await makeCluster(stack, count);
