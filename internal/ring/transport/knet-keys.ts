@@ -16,13 +16,19 @@ export class KnetKeys implements RingKeys {
 
   /** Null when no key opens it. */
   open(data: Uint8Array): Uint8Array | null {
+    let garbled: Uint8Array | null = null;
     for (const crypto of this.#opening) {
       const plain = crypto.open(data);
       if (plain === null) continue;
-      if (crypto === this.#next && knetType(plain) !== null) this.onNextHeard(knetNode(plain));
+      // Keys that differ only in their cipher sign alike, and padding fits now and then by chance.
+      if (knetType(plain) === null) {
+        garbled ??= plain;
+        continue;
+      }
+      if (crypto === this.#next) this.onNextHeard(knetNode(plain));
       return plain;
     }
-    return null;
+    return garbled;
   }
 
   /** The key of a reloaded file. */
