@@ -475,7 +475,7 @@ export class VoteQuorum implements SyncService {
   #mayAct(total: number): boolean {
     if (!this.#options.enabled) return true;
     if (this.#waitForAll) {
-      if (total < this.#us.expectedVotes) {
+      if (total < this.#awaitedVotes()) {
         this.#out.log(
           "notice",
           `Waiting for all cluster members. Current votes: ${total} ` +
@@ -493,6 +493,14 @@ export class VoteQuorum implements SyncService {
       lost < this.#quorum &&
       this.#tieIsOurs()
     );
+  }
+
+  /** All that are expected, but for those of a quorum device that is not there to cast them. */
+  #awaitedVotes(): number {
+    const { device, listedVotes = Infinity } = this.#options;
+    const absent = this.#device === null ? (device?.votes ?? 0) : 0;
+    const expected = this.#us.expectedVotes;
+    return Math.min(expected, Math.max(expected - absent, listedVotes));
   }
 
   /** Of two equal halves, is this the one that the tie breaker names? */

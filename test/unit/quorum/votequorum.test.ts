@@ -503,3 +503,13 @@ describe("a ring whose synchronization is broken off", () => {
     expect([told([1, 2]), told([1], [1, 2, 3])]).toEqual([[], []]);
   });
 });
+
+test("wait_for_all waits for every node, but not for a quorum device that never votes", () => {
+  const device = { votes: 1, masterWins: false };
+  const options = { waitForAll: true, device, expectedVotes: 5, listedVotes: 4 };
+  const cluster = started(options, 1, 2, 3);
+  expect(cluster.quorate(1, 2, 3)).toEqual([false, false, false]);
+  cluster.boot(4);
+  cluster.ring([1, 2, 3, 4]);
+  expect(cluster.quorate(1, 2, 3, 4)).toEqual([true, true, true, true]);
+});
