@@ -55,6 +55,8 @@ export class VoteQuorum implements SyncService {
   #syncDue = Infinity;
   /** Members that go on without us, while we have no new ring yet. */
   readonly #parted = new Set<number>();
+  /** They took the quorum along. Their votes are counted until the next ring, and must not bring it back. */
+  #abandoned = false;
   /** Monotonic milliseconds, set by the caller before each call. */
   now = 0;
   /** The highest expected votes since a user last set them: what a restart must not forget. */
@@ -153,6 +155,7 @@ export class VoteQuorum implements SyncService {
     this.#syncing = true;
     this.#told.clear();
     this.#parted.clear();
+    this.#abandoned = false;
     this.#reloadDue = Infinity;
     this.#members = change.members;
     for (const node of this.#nodes.values()) {
@@ -185,6 +188,7 @@ export class VoteQuorum implements SyncService {
       this.#options.autoTieBreaker !== null && rest === Math.trunc(this.#us.expectedVotes / 2);
     if (!this.#quorate || rest >= this.#quorum || tie) return;
     this.#quorate = false;
+    this.#abandoned = true;
     this.#out.log("notice", "Quorum is lost: the other members go on without this node", "QUORUM");
     this.#report();
   }
@@ -439,7 +443,7 @@ export class VoteQuorum implements SyncService {
     this.#quorum = decrease ? needed : Math.max(this.#quorum, needed);
     if (this.#oneVoteSuffices()) this.#quorum = 1;
     this.#totalVotes = total;
-    this.#decide(total);
+    if (!this.#abandoned) this.#decide(total);
   }
 
   /** Corosync sets two_node aside while a quorum device is registered. */

@@ -513,3 +513,14 @@ test("wait_for_all waits for every node, but not for a quorum device that never 
   cluster.ring([1, 2, 3, 4]);
   expect(cluster.quorate(1, 2, 3, 4)).toEqual([true, true, true, true]);
 });
+
+test("a node that the others have given up does not get quorum back when a window ends", () => {
+  const cluster = started({ lastManStanding: true }, 1, 2, 3, 4, 5);
+  cluster.ring([1, 2, 3, 4]);
+  const one = cluster.nodes.get(1)!;
+  one.parted([2, 3, 4]);
+  one.tick(one.nextTick);
+  expect(one.status()).toMatchObject({ quorate: false, expectedVotes: 5 });
+  cluster.ring([1, 2, 3, 4]);
+  expect(cluster.quorate(1)).toEqual([true]);
+});
