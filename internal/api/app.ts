@@ -26,6 +26,14 @@ const HEADERS: Record<string, string> = {
   "Referrer-Policy": "no-referrer",
 };
 
+/** By errno. As a server's error, pcs would advise looking for a pcsd that does not run. */
+const DISK_TROUBLES: Record<string, string> = {
+  ENOSPC: "the disk is full",
+  EDQUOT: "the disk quota is used up",
+  EROFS: "the file system is read-only",
+  EIO: "the disk has failed",
+};
+
 function emptyApp(world: PcsdWorld): Hono<Env> {
   const app = new Hono<Env>();
   app.use("*", async (context, next) => {
@@ -37,7 +45,9 @@ function emptyApp(world: PcsdWorld): Hono<Env> {
   app.onError((error, context) => {
     if (error instanceof Refusal) return context.text(error.message, error.status);
     world.log.write("error", `${context.req.method} ${pathOf(context)}: ${error.message}`);
-    return context.text("Internal error", 500);
+    const trouble = DISK_TROUBLES["code" in error ? String(error.code) : ""];
+    if (trouble === undefined) return context.text("Internal error", 500);
+    return context.text(`Unable to use a file: ${trouble}. Repair that, then try again`, 400);
   });
   return app;
 }
