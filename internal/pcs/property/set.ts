@@ -1,4 +1,4 @@
-import { BOOTSTRAP_SET, findClusterOption, parseDuration } from "../../cib/mod.ts";
+import { BOOTSTRAP_SET, findClusterOption, parseDuration, parseIntervalMs } from "../../cib/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import type { AgentParameter } from "../agent/model.ts";
 import {
@@ -81,7 +81,8 @@ export async function setProperties(
   }
   context.report.stopOnErrors();
   // A file may be meant for a cluster of the original.
-  if (context.env.cib.live) context.report.all(withoutEffect(wanted));
+  if (context.env.cib.live)
+    context.report.all([...withoutEffect(wanted), ...noTimeToFence(wanted)]);
   setPairsInOrder(set, wanted, ids);
   await context.pushCib();
 }
@@ -92,6 +93,17 @@ function withoutEffect(wanted: Pairs): Report[] {
     if (why === undefined || value === "") return [];
     return warning(`Cluster property '${name}' has no effect in muster: ${why}`);
   });
+}
+
+function noTimeToFence(wanted: Pairs): Report[] {
+  const value = wanted.get("stonith-timeout") ?? "";
+  if (value === "" || parseIntervalMs(value) !== 0) return [];
+  return [
+    warning(
+      `With stonith-timeout=${value}, every fence device without a timeout of its own fails. ` +
+        "Run 'pcs property unset stonith-timeout' for the default",
+    ),
+  ];
 }
 
 /** The first set of properties, made when there is none. */
