@@ -404,9 +404,9 @@ export class DesignatedController {
   }
 
   #followMigration(result: HistoryResult, view: DcView): void {
-    const reprobe = this.#targets.reprobeAfter(result, view.cib);
-    if (reprobe === null) return;
-    this.#change("membership", [reprobe]);
+    const reprobes = this.#targets.reprobeAfter(result, view.cib);
+    if (reprobes.length === 0) return;
+    this.#change("membership", reprobes);
     this.#holds.add("loss", LOSS_MS);
     this.#evaluate(`${result.resource} may have migrated`, view);
   }

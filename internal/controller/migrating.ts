@@ -26,6 +26,8 @@ export function stillMigrating(cib: Element, members: ClusterNode[], dcUuid: str
 export class MigrationTargets {
   /** By source and resource. */
   readonly #targets = new Map<string, string>();
+  /** The same where the service was still found on its source: a hypervisor goes on without the agent. */
+  readonly #unsettled = new Map<string, Set<string>>();
 
   note(cib: Element): void {
     for (const state of statesOf(cib)) {
@@ -34,14 +36,27 @@ export class MigrationTargets {
     }
   }
 
-  /** When a probe does not find the service well on its source: the change that has the target probed too. */
-  reprobeAfter({ node, resource, task, rc }: HistoryResult, cib: Element): CibChange | null {
+  /** When the service may have left its source unseen: the changes that have its targets probed too. */
+  reprobeAfter(result: HistoryResult, cib: Element): CibChange[] {
+    const { node, resource, task, intervalMs, rc } = result;
     if (task === "migrate_to") this.note(cib);
+    if (rc === Ocf.none) return [];
     const key = `${node} ${resource}`;
+    if (task === "migrate_to") {
+      if (rc === Ocf.ok) this.#unsettled.delete(key);
+      return [];
+    }
+    const probed = task === "monitor" && intervalMs === 0;
+    const targets = new Set(this.#unsettled.get(key));
     const target = this.#targets.get(key);
-    if (target === undefined || task === "migrate_to" || rc === Ocf.none) return null;
     this.#targets.delete(key);
-    return task === "monitor" && rc !== Ocf.ok ? reprobe(cib, { resource, target }) : null;
+    if (target !== undefined && task === "monitor") targets.add(target);
+    const gone = task === "stop" || (probed && rc === Ocf.notRunning);
+    if (gone) this.#unsettled.delete(key);
+    else if (targets.size > 0) this.#unsettled.set(key, targets);
+    const failed = task === "monitor" && rc !== Ocf.ok && (probed || target !== undefined);
+    if (!gone && !failed) return [];
+    return [...targets].flatMap((name) => reprobe(cib, { resource, target: name }) ?? []);
   }
 }
 

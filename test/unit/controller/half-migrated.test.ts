@@ -1,7 +1,7 @@
 /** After `migrate_to` a virtual machine runs on its target, and only the source's record says so. */
 import { expect, test } from "bun:test";
 import type { SimulatedCluster } from "../../../internal/simulator/mod.ts";
-import { fenced, pairs, running, service, settle, standby } from "./stage.ts";
+import { crash, fenced, pairs, running, service, settle, standby } from "./stage.ts";
 
 /** `svm` has left node3 for node2, which is busy with a slow stop. `done` fills with what follows. */
 function halfMigrated(): { cluster: SimulatedCluster; done: string[] } {
@@ -45,4 +45,28 @@ test("so does a probe that fails on the source", () => {
   cluster.call("node1", "historyDelete", { node: "node3", resource: "svm" });
   settle(cluster);
   expect(done).toContain("monitor node2");
+});
+
+test.each([
+  ["node2", "node3"],
+  ["node1", "node3"],
+])("a migration from %s to %s outlives its source's engine", (source, target) => {
+  const meta = pairs("meta_attributes", "m", { "allow-migrate": "true" });
+  const cluster = running({
+    resources: service("vm", ['name="monitor" interval="10s"'], meta),
+    constraints: `<rsc_location id="l" rsc="vm" node="${source}" score="50"/>`,
+  });
+  cluster.world.script("*/vm/migrate_to", { takesMs: 10_000 });
+  const input = `<rsc_location id="move" rsc="vm" node="${target}" score="INFINITY"/>`;
+  cluster.cib("node1", { operation: "create", scope: "constraints", input });
+  cluster.queue.after(10_000, () => {
+    cluster.world.kill(source, "vm");
+    const arrival = { action: "start", env: { OCF_RESOURCE_INSTANCE: "vm" }, timeoutMs: 1_000 };
+    cluster.world.finish(target, arrival, cluster.queue.nowMs);
+  });
+  cluster.run(2_000);
+  crash(cluster, source, () => {
+    cluster.cib(target, { operation: "delete", scope: "constraints", input });
+  });
+  expect([cluster.world.violations, cluster.world.where("vm").length]).toEqual([[], 1]);
 });
