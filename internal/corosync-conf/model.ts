@@ -6,6 +6,9 @@ export type CryptoHash = "none" | "md5" | "sha1" | "sha256" | "sha384" | "sha512
 export type LinkMode = "passive" | "active" | "rr";
 export type IpVersion = "ipv4" | "ipv6" | "ipv4-6" | "ipv6-4";
 
+/** Corosync takes no shorter key, and neither do we. */
+export const SHORTEST_KEY_BYTES = 128;
+
 export interface ConfNode {
   nodeId: number;
   name: string | null;

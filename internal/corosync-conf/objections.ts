@@ -6,6 +6,7 @@ import { checkIntegers, UNUSED_INTEGERS } from "./keys.ts";
 import type { ConfMeaningError } from "./read.ts";
 import { checkLoggers } from "./read-logging.ts";
 import { type ConfOption, type ConfSection, optionValue } from "./tree.ts";
+import { COMPRESSION_WORDS } from "./unsupported.ts";
 
 const LONGEST_LINE_BYTES = 510;
 const KEY = /^[\w.\-/:]{3,254}$/;
@@ -15,7 +16,7 @@ const WORDS = new Map<string, [words: string, complaint: string]>([
   [
     "totem.knet_compression_model",
     [
-      "zlib lz4 lz4hc lzo2 lzma bzip2 zstd",
+      COMPRESSION_WORDS,
       "Invalid compression model. Should be zlib, lz4, lz4hc, lzo2, lzma, bzip2 or zstd",
     ],
   ],

@@ -1,12 +1,13 @@
 import { err, ok, type Result } from "../base/mod.ts";
 import { checkWords } from "./check-words.ts";
 import { type ConfValueError, checkIntegers } from "./keys.ts";
+import { isAddress } from "./local-node.ts";
 import type { CorosyncConfig, CryptoCipher, CryptoHash, IpVersion, Transport } from "./model.ts";
 import { notInEffect } from "./not-in-effect.ts";
 import { interfaceSections, readLinks } from "./read-links.ts";
 import { checkLogging, readLogging } from "./read-logging.ts";
 import { readMtu } from "./read-mtu.ts";
-import { type Resolved, readNodes } from "./read-nodes.ts";
+import { addressNames, type Resolved, readNodes } from "./read-nodes.ts";
 import { readQuorum } from "./read-quorum.ts";
 import { readTimers } from "./read-timers.ts";
 import { type ConfSection, lastValue } from "./tree.ts";
@@ -90,6 +91,16 @@ export function readConf(
   });
 }
 
+/** For those who look up no names: each gets an address, and so an id, that no machine has. */
+export function readConfUnresolved(root: ConfSection): Result<CorosyncConfig, ConfMeaningError> {
+  const names = addressNames(root).filter((name) => !isAddress(name));
+  const standIns = names.map((name, at): [string, string[]] => [
+    name,
+    [`255.255.${at >> 8}.${at & 255}`],
+  ]);
+  return readConf(root, new Map(standIns));
+}
+
 /** The ring runs with them, but the engines end when two such nodes are members. */
 function sharedNames(nodes: CorosyncConfig["nodes"]): string[] {
   const names = nodes.flatMap((node) => node.name ?? []);
@@ -101,7 +112,7 @@ function sharedNames(nodes: CorosyncConfig["nodes"]): string[] {
 
 /** What the ring logs of this file, quorum options that it sets aside included. */
 export function confWarnings(root: ConfSection): string[] {
-  const read = readConf(root);
+  const read = readConfUnresolved(root);
   return read.ok ? read.value.warnings : notInEffect(root);
 }
 

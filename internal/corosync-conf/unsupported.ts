@@ -1,7 +1,12 @@
 import type { CorosyncConfig } from "./model.ts";
 
+export const COMPRESSION_WORDS = "zlib lz4 lz4hc lzo2 lzma bzip2 zstd";
+
 /** Why no transport of ours can carry these links; null when one can. */
-export function unsupportedLink({ transport, links }: CorosyncConfig): string | null {
+export function unsupportedLink(settings: CorosyncConfig): string | null {
+  const { transport, links, compressionModel: model } = settings;
+  if (transport === "knet" && !["none", ...COMPRESSION_WORDS.split(" ")].includes(model))
+    return `there is no knet_compression_model ${model}; use one of ${COMPRESSION_WORDS}`;
   if (transport === "udp" && links[0]?.broadcast)
     return "broadcast: yes is not supported; use a multicast address, knet or udpu";
   const sctp = links.find((link) => link.transport === "sctp");

@@ -1,4 +1,4 @@
-import { printConf } from "../../corosync-conf/mod.ts";
+import { type ConfSection, printConf } from "../../corosync-conf/mod.ts";
 import type { Pairs } from "../checks/mod.ts";
 import {
   addressTypes,
@@ -65,11 +65,16 @@ export async function clusterSetup(
     );
   }
   const request = parseSetup(argv);
-  const text = await buildConf(context, request, options);
+  const conf = await buildConf(context, request, options);
+  const text = printConf(conf);
   if (local) {
     await storeNew(context, options, text);
     return;
   }
+  const { whyNoStart } = await import("../nodes/check-change.ts");
+  const why = whyNoStart(conf);
+  if (why !== null) context.report.error(`Corosync would not start with these options: ${why}`);
+  context.report.stopOnErrors();
   const { setUpNodes } = await import("../nodes/setup.ts");
   const names = request.nodes.map((node) => node.name);
   await setUpNodes(context, names, text, options);
@@ -124,7 +129,7 @@ async function buildConf(
   context: PcsContext,
   request: SetupRequest,
   options: Options,
-): Promise<string> {
+): Promise<ConfSection> {
   const { transport, transportOptions, totem, quorum } = request;
   const known = await readKnownHosts(context);
   const local = options.has("--corosync_conf");
@@ -168,7 +173,7 @@ async function buildConf(
   createLinks(conf, request.links);
   setTransport(conf, transportOptions, request.compression, crypto);
   if (!options.has("--no-cluster-uuid")) setUuid(conf, context);
-  return printConf(conf);
+  return conf;
 }
 
 /** The family that addresses must have: as asked for, else Corosync's default. */

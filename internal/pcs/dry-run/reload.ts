@@ -1,5 +1,5 @@
 /** What a changed corosync.conf does to quorum and links once the ring reads it. */
-import { expectedVotesOf, parseConf, readConf } from "../../corosync-conf/mod.ts";
+import { expectedVotesOf, parseConf, readConfUnresolved } from "../../corosync-conf/mod.ts";
 import type { Trial } from "./trial.ts";
 
 export async function tryReload(trial: Trial): Promise<void> {
@@ -29,7 +29,7 @@ interface Ring {
 
 function ringIn(text: string): Ring | null {
   const parsed = parseConf(text);
-  const read = parsed.ok ? readConf(parsed.value) : parsed;
+  const read = parsed.ok ? readConfUnresolved(parsed.value) : parsed;
   if (!read.ok) return null;
   const { quorum, nodes, links } = read.value;
   return {

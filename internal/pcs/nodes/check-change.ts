@@ -1,6 +1,12 @@
 /** What a change of a cluster's corosync.conf is checked against, before any node is touched. */
 import { fromEpoch, propertiesAt } from "../../cib/mod.ts";
-import { type ConfSection, lastValue, readConf, unsupportedLink } from "../../corosync-conf/mod.ts";
+import {
+  type ConfSection,
+  lastValue,
+  readConfUnresolved,
+  SHORTEST_KEY_BYTES,
+  unsupportedLink,
+} from "../../corosync-conf/mod.ts";
 import { parseXml } from "../../xml/mod.ts";
 import { readCorosyncConf } from "../corosync/file.ts";
 import type { PcsContext } from "../frame/context.ts";
@@ -13,12 +19,32 @@ import { readSbdConfig } from "../stonith/sbd-config.ts";
 import type { Target } from "./everywhere.ts";
 import { runsSomewhere } from "./stopped.ts";
 
+export const AUTHKEY = "/etc/corosync/authkey";
+
 /** The nodes keep a file that they refuse to reload. One that is bad already may be mended in steps. */
 export async function requireStartable(context: PcsContext, changed: ConfSection): Promise<void> {
-  const why = whyNoStart(changed);
-  if (why === null || whyNoStart(await readCorosyncConf(context)) !== null) return;
-  context.report.error(`Corosync would not start after this change: ${why}`);
-  context.report.stopOnErrors();
+  for (const whyNot of [whyNoStart, (conf: ConfSection) => whyNoKey(context, conf)]) {
+    const why = await whyNot(changed);
+    if (why === null || (await whyNot(await readCorosyncConf(context))) !== null) continue;
+    context.report.error(`Corosync would not start after this change: ${why}`);
+    context.report.stopOnErrors();
+  }
+}
+
+/** Only of the key that pcs manages, and only on this node. */
+async function whyNoKey(context: PcsContext, conf: ConfSection): Promise<string | null> {
+  if (keySource(conf) !== AUTHKEY) return null;
+  const key = await context.env.systemBytes(AUTHKEY);
+  if (key !== null && key.length >= SHORTEST_KEY_BYTES) return null;
+  return `${AUTHKEY} is missing or too short; run 'pcs cluster authkey corosync' first`;
+}
+
+/** The file from which the ring takes its key; null when it needs none. */
+export function keySource(conf: ConfSection): string | null {
+  const read = readConfUnresolved(conf);
+  if (!read.ok || read.value.crypto.hash === "none") return null;
+  const { key, keyFile } = read.value.crypto;
+  return keyFile ?? (key === null ? AUTHKEY : "corosync.conf");
 }
 
 /** A reload would put `two_node` into effect at once, and a tie breaker needs a stopped cluster. */
@@ -77,7 +103,7 @@ export async function checkNewWatchdog(
 }
 
 export function whyNoStart(conf: ConfSection): string | null {
-  const read = readConf(conf);
+  const read = readConfUnresolved(conf);
   return read.ok ? unsupportedLink(read.value) : read.error.message;
 }
 

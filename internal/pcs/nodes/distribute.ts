@@ -46,6 +46,7 @@ export async function distributeConf(
 /** A reload on any member reloads all of them. Members that are not running are passed over. */
 export async function reloadOnOne(context: PcsContext, nodes: readonly Target[]): Promise<void> {
   let failed = nodes.length === 0;
+  let refused = false;
   for (const node of nodes) {
     const answer = await context.env.nodes.call(node.host, "remote/reload_corosync_conf");
     const reply = answer.ok ? parse<{ code?: string; message?: string }>(answer.body) : null;
@@ -59,11 +60,18 @@ export async function reloadOnOne(context: PcsContext, nodes: readonly Target[])
       continue;
     }
     failed = true;
+    refused ||= reply?.code === "failed";
     context.report.warning(
       `${node.name}: Unable to reload corosync configuration: ${reply?.message ?? "no answer"}`,
     );
   }
-  if (failed) context.die("Unable to perform operation on any available node/host");
+  if (!failed) return;
+  if (refused)
+    context.report.warning(
+      "The nodes keep the new file, and Corosync may not start with it. Remove the cause or take " +
+        "the change back before a node is restarted",
+    );
+  context.die("Unable to perform operation on any available node/host");
 }
 
 /** `cluster sync [corosync]`: this machine's corosync.conf to all members. */

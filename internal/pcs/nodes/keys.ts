@@ -1,8 +1,10 @@
+import { SHORTEST_KEY_BYTES } from "../../corosync-conf/mod.ts";
 import { readCorosyncConf } from "../corosync/file.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, forceable } from "../frame/report.ts";
 import { explainFailure } from "./access.ts";
+import { AUTHKEY, keySource } from "./check-change.ts";
 import { reloadOnOne } from "./distribute.ts";
 import { askAll, reachable, targets } from "./everywhere.ts";
 import { sendFiles } from "./files.ts";
@@ -28,12 +30,19 @@ export async function authkeyCorosync(
     if (given === null) context.die(`Unable to read file '${path}'`);
     if (given.length !== KEY_BYTES) {
       const text = `Key in file '${path}' is ${given.length} bytes long, corosync keys are ${KEY_BYTES}`;
-      context.report.add(forceable(options.force, text));
+      if (given.length >= SHORTEST_KEY_BYTES) context.report.add(forceable(options.force, text));
+      else context.report.error(`${text}, and none may be shorter than ${SHORTEST_KEY_BYTES}`);
       context.report.stopOnErrors();
     }
     content = given;
   }
-  const names = allNamesIn(context, await readCorosyncConf(context));
+  const conf = await readCorosyncConf(context);
+  const source = keySource(conf) ?? AUTHKEY;
+  if (source !== AUTHKEY)
+    context.report.warning(
+      `Corosync reads ${source}, not ${AUTHKEY}, so it goes on with its old key`,
+    );
+  const names = allNamesIn(context, conf);
   const nodes = await reachable(context, names, options.has("--skip-offline"));
   const id = "corosync authkey";
   await sendFiles(context, nodes, [{ id, type: "corosync_authkey", content }]);

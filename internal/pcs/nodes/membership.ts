@@ -18,6 +18,7 @@ import { formatList, plural } from "../frame/text.ts";
 import { quorateVotes, takeQuorumAlong } from "../quorum/votes.ts";
 import { explainFailure } from "./access.ts";
 import {
+  AUTHKEY,
   checkNewWatchdog,
   refusePairUnderWatchdogs,
   remoteAndGuestNodes,
@@ -37,7 +38,7 @@ const SPREADING = ["--request-timeout", "--skip-offline"];
 
 /** Keys that all nodes of a cluster share, as far as this one has them. */
 const KEYS: readonly { id: string; type: string; path: string }[] = [
-  { id: "corosync authkey", type: "corosync_authkey", path: "/etc/corosync/authkey" },
+  { id: "corosync authkey", type: "corosync_authkey", path: AUTHKEY },
   { id: "pacemaker authkey", type: "pcmk_remote_authkey", path: "/etc/pacemaker/authkey" },
 ];
 

@@ -1,11 +1,14 @@
 import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
-import type { CorosyncConfig, LinkSettings } from "../../corosync-conf/mod.ts";
+import {
+  type CorosyncConfig,
+  type LinkSettings,
+  SHORTEST_KEY_BYTES,
+} from "../../corosync-conf/mod.ts";
 import { Paths, underRoot } from "../../host/paths.ts";
 import { KnetCrypto, type LinkTimers } from "../../wire/mod.ts";
 
 const SALT_POOL_BYTES = 8192;
-const SHORTEST_KEY = 128;
 const LONGEST_KEY = 4096;
 
 export function linkTimers(link: LinkSettings, settings: CorosyncConfig): LinkTimers {
@@ -41,9 +44,9 @@ function readKey(settings: CorosyncConfig): Uint8Array {
 }
 
 function checked(key: Uint8Array, path = "corosync.conf"): Uint8Array {
-  if (key.length < SHORTEST_KEY) {
+  if (key.length < SHORTEST_KEY_BYTES) {
     throw new Error(
-      `Could only read ${key.length * 8} bits of minimum ${SHORTEST_KEY * 8} bits from ${path}.`,
+      `Could only read ${key.length * 8} bits of minimum ${SHORTEST_KEY_BYTES * 8} bits from ${path}.`,
     );
   }
   return key.slice(0, LONGEST_KEY);

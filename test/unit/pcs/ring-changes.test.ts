@@ -101,3 +101,81 @@ test("sync warns of a file that no ring can start with", async () => {
   expect(stderr).toContain("Corosync would not start with this file: ");
   expect((await cluster("sync", COROSYNC)).stderr).not.toContain("would not start");
 });
+
+test("a compression model that does not exist is not sent", async () => {
+  expect(await cluster("config update compression model=gzip", COROSYNC)).toMatchObject({
+    code: 1,
+    changes: [],
+    stderr: expect.stringContaining("gzip"),
+  });
+  expect((await cluster("config update compression model=zlib", COROSYNC)).changes).not.toEqual([]);
+});
+
+test.each([
+  ["totem token=10", "token timeout"],
+  ["transport knet link transport=sctp", "sctp"],
+  ["transport knet compression model=gzip", "gzip"],
+  ["transport udp link broadcast=1", "broadcast"],
+  ["node3 quorum auto_tie_breaker=1 last_man_standing=1", "odd sized"],
+])("setup with %s destroys nothing", async (words, why) => {
+  const run = await cluster(`setup c node1 node2 ${words} --force`, COROSYNC);
+  expect(run).toMatchObject({ code: 1, changes: [], stderr: expect.stringContaining(why) });
+});
+
+test("a file with host names and without node ids is checked like any other", async () => {
+  const conf = UDPU.replace(/nodeid.*/g, "").replace(/192\.0\.2\./g, "host");
+  expect((await cluster("sync", conf)).stderr).not.toContain("would not start");
+  expect((await cluster("config update totem token=10", conf)).changes).toEqual([]);
+  expect((await cluster("config update totem token=5000", conf)).changes).not.toEqual([]);
+});
+
+/** With a key of that length in every file; null for none. */
+function withKey(line: string, bytes: number | null, conf = COROSYNC): Promise<WorldRun> {
+  const key = async () => (bytes === null ? null : new Uint8Array(bytes));
+  return pcsInWorld(`cluster ${line}`, false, (env) => ({
+    ...env,
+    corosyncConf: { ...env.corosyncConf, read: async () => ok(conf) },
+    systemBytes: key,
+    fileBytes: key,
+  }));
+}
+
+test("encryption is not switched on without a key", async () => {
+  const line = "config update crypto cipher=aes256 hash=sha256";
+  const stderr = expect.stringContaining("pcs cluster authkey corosync");
+  expect(await withKey(line, null)).toMatchObject({ code: 1, changes: [], stderr });
+  expect(await withKey(line, 20)).toMatchObject({ code: 1, changes: [], stderr });
+  expect((await withKey(line, 128)).changes).not.toEqual([]);
+});
+
+test("no force replaces the key by one that is too short for the ring", async () => {
+  const line = "authkey corosync /key --force";
+  expect(await withKey(line, 127)).toMatchObject({ code: 1, changes: [] });
+  expect((await withKey(line, 128)).changes).not.toEqual([]);
+});
+
+test.each([
+  ["keyfile: /etc/corosync/other", true],
+  [`key: ${"k".repeat(128)}`, true],
+  ["keyfile: /etc/corosync/authkey", false],
+  ["", false],
+])("who renews the key is told if the ring reads another (%#)", async (option, told) => {
+  const conf = COROSYNC.replace("totem {", `totem {\ncrypto_hash: sha256\n${option}`);
+  const { stderr } = await withKey("authkey corosync", 256, conf);
+  expect(stderr.includes("goes on with its old key")).toBe(told);
+});
+
+test("who has sent a file that no node reloads is told that it stays", async () => {
+  const body = JSON.stringify({ code: "failed", message: "install its library" });
+  const run = await pcsInWorld("cluster config update compression model=lzo2", false, (env) => ({
+    ...env,
+    nodes: {
+      ...env.nodes,
+      call: async (host, path, form) =>
+        path === "remote/reload_corosync_conf"
+          ? { ok: true, body }
+          : env.nodes.call(host, path, form),
+    },
+  }));
+  expect(run).toMatchObject({ code: 1, stderr: expect.stringContaining("may not start") });
+});
