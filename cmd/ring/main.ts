@@ -4,7 +4,7 @@ import { type ConfigError, loadConfig } from "../../internal/ring/config.ts";
 import { RingExit } from "../../internal/ring/exit-codes.ts";
 import { RingLog } from "../../internal/ring/log.ts";
 import { runRing } from "../../internal/ring/run.ts";
-import { COMPRESSION_MODELS } from "../../internal/ring/transport/knet-compression.ts";
+import { availableModels } from "../../internal/ring/transport/knet-compression.ts";
 import { judgeFile } from "../../internal/ring/verdict.ts";
 import { ask } from "../corosync/ask.ts";
 import { startInBackground } from "../corosync/background.ts";
@@ -24,7 +24,6 @@ Copyright (c) 2006-2021 Red Hat, Inc.
 
 Built-in features: muster
 Available crypto models: openssl
-Available compression models: ${COMPRESSION_MODELS.join(" ")}
 `;
 
 const PID_FILE = "/run/corosync.pid";
@@ -36,7 +35,7 @@ export async function main(argv: string[], name: string): Promise<number> {
   const parsed = getopt(name, argv, "c:l:ftvrp");
   const given = new Map(parsed.options.map(({ letter, argument }) => [letter, argument]));
   if (given.has("v")) {
-    out(VERSION);
+    out(`${VERSION}Available compression models: ${availableModels().join(" ")}\n`);
     return 0;
   }
   if (!parsed.ok || parsed.rest.length > 0) {

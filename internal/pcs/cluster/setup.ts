@@ -71,8 +71,8 @@ export async function clusterSetup(
     await storeNew(context, options, text);
     return;
   }
-  const { whyNoStart } = await import("../nodes/check-change.ts");
-  const why = whyNoStart(conf);
+  const { whyNoLibrary, whyNoStart } = await import("../nodes/check-change.ts");
+  const why = whyNoStart(conf) ?? (await whyNoLibrary(context, conf));
   if (why !== null) context.report.error(`Corosync would not start with these options: ${why}`);
   context.report.stopOnErrors();
   const { setUpNodes } = await import("../nodes/setup.ts");

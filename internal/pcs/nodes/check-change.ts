@@ -9,6 +9,7 @@ import {
 } from "../../corosync-conf/mod.ts";
 import { parseXml } from "../../xml/mod.ts";
 import { readCorosyncConf } from "../corosync/file.ts";
+import { usesUdp } from "../corosync/model.ts";
 import type { PcsContext } from "../frame/context.ts";
 import { localNow } from "../frame/local-time.ts";
 import { forceable } from "../frame/report.ts";
@@ -23,12 +24,26 @@ export const AUTHKEY = "/etc/corosync/authkey";
 
 /** The nodes keep a file that they refuse to reload. One that is bad already may be mended in steps. */
 export async function requireStartable(context: PcsContext, changed: ConfSection): Promise<void> {
-  for (const whyNot of [whyNoStart, (conf: ConfSection) => whyNoKey(context, conf)]) {
-    const why = await whyNot(changed);
-    if (why === null || (await whyNot(await readCorosyncConf(context))) !== null) continue;
+  for (const whyNot of [
+    (_: PcsContext, conf: ConfSection) => whyNoStart(conf),
+    whyNoLibrary,
+    whyNoKey,
+  ]) {
+    const why = await whyNot(context, changed);
+    if (why === null || (await whyNot(context, await readCorosyncConf(context))) !== null) continue;
     context.report.error(`Corosync would not start after this change: ${why}`);
     context.report.stopOnErrors();
   }
+}
+
+/** Only this node is asked. Corosync's packages bring all libraries of compression along, ours do not. */
+export async function whyNoLibrary(context: PcsContext, conf: ConfSection): Promise<string | null> {
+  const model = lastValue(conf, "totem", "knet_compression_model") ?? "none";
+  if (model === "none" || usesUdp(conf)) return null;
+  const { stdout } = await context.env.tool(["corosync", "-v"]);
+  const available = /^Available compression models:(.*)/m.exec(stdout)?.[1];
+  if (available === undefined || available.split(" ").includes(model)) return null;
+  return `the library for ${model} is missing here; install it on all nodes, or use zlib or zstd`;
 }
 
 /** Only of the key that pcs manages, and only on this node. */

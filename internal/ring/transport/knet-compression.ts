@@ -25,6 +25,18 @@ function decompressor(model: string): Decompressor {
   return loaded.get(model)!;
 }
 
+/** Those whose library is on this machine. */
+export function availableModels(): string[] {
+  return COMPRESSION_MODELS.filter((model) => {
+    try {
+      decompressor(model);
+      return true;
+    } catch {
+      return false;
+    }
+  });
+}
+
 /** Throws when packets of this model could not be read: every large one would be lost here. */
 export function checkCompression(model: string): void {
   try {

@@ -179,3 +179,21 @@ test("who has sent a file that no node reloads is told that it stays", async () 
   }));
   expect(run).toMatchObject({ code: 1, stderr: expect.stringContaining("may not start") });
 });
+
+test.each(["config update", "config update --dry-run", "setup c node1 node2 transport knet"])(
+  "%s takes no compression model whose library is missing here",
+  async (verb) => {
+    const stdout = "Available compression models: zlib lz4hc zstd\n";
+    const run = (model: string) =>
+      pcsInWorld(`cluster ${verb} compression model=${model}`, false, (env) => ({
+        ...env,
+        tool: async (argv, stdin) =>
+          argv.join(" ") === "corosync -v"
+            ? { code: 0, stdout, stderr: "" }
+            : env.tool(argv, stdin),
+      }));
+    const stderr = expect.stringContaining("library");
+    expect(await run("lz4")).toMatchObject({ code: 1, changes: [], stderr });
+    expect((await run("zstd")).stderr).not.toContain("library");
+  },
+);
