@@ -1,7 +1,6 @@
 /** Why a resource ran nowhere, and what a person can do about that. */
-import { parseDate, toEpoch } from "../cib/mod.ts";
-import { type Change, changeText } from "./changes.ts";
-import { editsConcerning } from "./concern.ts";
+import { blame } from "./blame.ts";
+import { type Change, changeText, MOST_EDITS } from "./changes.ts";
 import type { Decision } from "./decisions.ts";
 import { type Due, dueAnyway } from "./due-anyway.ts";
 import type { Facts } from "./facts.ts";
@@ -9,8 +8,9 @@ import type { Gap } from "./gaps.ts";
 import { byTime, type Line } from "./log-lines.ts";
 import type { Loss } from "./losses.ts";
 import { type Operation, operationText } from "./operations.ts";
+import type { Prover } from "./proof.ts";
 import { rejoinedMs } from "./rejoining.ts";
-import { hasGuest, type Setting } from "./settings.ts";
+import { hasGuest } from "./settings.ts";
 import { type Doubling, doublingsOf, twiceText } from "./twice.ts";
 import { durationText } from "./words.ts";
 
@@ -207,30 +207,27 @@ function ofLoss(loss: Loss, facts: Facts): Cause {
 }
 
 function ofChange(change: Change): Cause {
-  return { atMs: change.atMs, text: changeText(change, 3), remedy: [], isFault: false, change };
+  return {
+    atMs: change.atMs,
+    text: changeText(change, MOST_EDITS),
+    remedy: [],
+    isFault: false,
+    change,
+  };
 }
 
-/** A cause as it is told for the resources with these ids. */
-export function toldFor(cause: Cause, ids: string[], facts: Facts): Cause {
+/** A cause as it is told for these gaps. `ids`: of what was away, and of what holds it. */
+export function toldFor(
+  cause: Cause,
+  away: { gaps: Gap[]; ids: string[] },
+  facts: Facts,
+  prover: Prover,
+): Cause {
   const { change } = cause;
   if (change === undefined) return cause;
-  const { settings } = facts;
-  const { ordered, suspects } = editsConcerning(change, ids, facts);
-  const restricting = suspects.flatMap(({ setting }) => (setting?.undo ? [setting] : []));
-  const inForce = restricting.filter(({ name, value }) =>
-    settings.values().some((now) => now.name === name && now.value === value),
-  );
-  const remedy = inForce.map((setting) => undoText(setting, facts));
+  const { text, remedy } = blame(change, away, facts, prover);
   const lead = cause.text.slice(0, -ofChange(change).text.length);
-  const text = lead + ofChange({ ...change, edits: ordered }).text;
-  return { ...cause, text, remedy: [...remedy, ...cause.remedy] };
-}
-
-function undoText({ undo, end }: Setting, { nowMs, clock }: Facts): string {
-  const now = Math.floor(nowMs / 1000);
-  const date = end ? parseDate(end, { now, localOffset: clock.offset }) : null;
-  if (date !== null && toEpoch(date) <= now) return `it ended by itself at ${end}`;
-  return `it is ${end ? `set to end at ${end}` : "still in force"}; if it is not wanted: '${undo}'`;
+  return { ...cause, text: lead + text, remedy: [...remedy, ...cause.remedy] };
 }
 
 function ofNews(atMs: number, text: string, facts: Facts): Cause {

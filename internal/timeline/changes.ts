@@ -13,7 +13,12 @@ export interface Change {
   who: string;
   /** Empty when the versions to compare were not kept. */
   edits: Edit[];
+  /** The version that they start from. */
+  before?: Saved;
 }
+
+/** How many edits a cause names. */
+export const MOST_EDITS = 3;
 
 /** What a primitive is part of. */
 export interface Place {
@@ -37,7 +42,7 @@ export interface ConfigurationHistory {
   places: Map<string, Place>;
 }
 
-interface Version extends Omit<Change, "edits"> {
+interface Version extends Omit<Change, "edits" | "before"> {
   copies: Saved[];
   /** By the node that numbered them. */
   variants: Map<string, Variants>;
@@ -54,11 +59,12 @@ export function historyOf(
   const changes: Change[] = [];
   const places = new Map<string, Place>();
   let settings: Settings | null = null;
+  let before: Saved | undefined;
   let earlier: Version["variants"] = new Map();
   /** Who made versions that were not kept: their edits show in the next that was. */
   const authors = new Set<string>();
   for (const { copies, variants, ...version } of versionsOf(parts, log, nowMs)) {
-    const cib = firstReadable(copies);
+    const { cib = null, saved } = firstReadable(copies) ?? {};
     authors.add(version.who);
     if (cib === null || settings === null) changes.push({ ...version, edits: [] });
     if (cib === null) continue;
@@ -69,10 +75,15 @@ export function historyOf(
     const edits = settings === null ? [] : editsBetween(settings, next, changedUnseen);
     const mayHideEdits = settings !== null && witness === undefined && hasSecrets(next);
     if (edits.length > 0 || mayHideEdits)
-      changes.push({ ...version, who: [...authors].join(" or "), edits });
+      changes.push({
+        ...version,
+        who: [...authors].join(" or "),
+        edits,
+        ...(before && { before }),
+      });
     for (const primitive of cib.descendants("primitive"))
       places.set(primitive.id, placeOf(primitive, places.get(primitive.id), version.atMs));
-    [settings, earlier] = [next, variants];
+    [settings, earlier, before] = [next, variants, saved];
     authors.clear();
   }
   return {
@@ -162,10 +173,10 @@ function headOf({ xml }: Saved): { number: string; who: string } | null {
   return { number: `${admin ?? 0}.${epoch ?? 0}`, who: user ? `${user} on ${origin}` : "" };
 }
 
-function firstReadable(copies: Saved[]): Element | null {
-  for (const { xml } of copies) {
-    const parsed = parseXml(xml);
-    if (parsed.ok) return parsed.value;
+function firstReadable(copies: Saved[]): { cib: Element; saved: Saved } | null {
+  for (const saved of copies) {
+    const parsed = parseXml(saved.xml);
+    if (parsed.ok) return { cib: parsed.value, saved };
   }
   return null;
 }

@@ -1,6 +1,6 @@
 /** Which parts of a change can have to do with a service: one push may hold many that have not. */
 import type { Change, ConfigurationHistory } from "./changes.ts";
-import type { Edit, Ties } from "./settings.ts";
+import { type Edit, isLink, type Ties } from "./settings.ts";
 
 /** `ordered` has the nearest edits first; `suspects` are those that may be worth taking back. */
 export function editsConcerning(
@@ -17,7 +17,11 @@ export function editsConcerning(
   const tied = touching(reach(ids, [...links, ...links.map(({ of, on }) => ({ of: on, on: of }))]));
   const general = edits.filter(({ ties }) => ties === null);
   const suspects = [...own, ...general, ...(own.length === 0 ? tied : [])];
-  const restricting = suspects.filter(({ setting }) => setting?.undo);
+  const distance = (edit: Edit): number =>
+    isLink(edit) ? 2 : Number(!edit.ties?.of.some((id) => ids.includes(id)));
+  const restricting = suspects
+    .filter(({ setting }) => setting?.undo)
+    .sort((a, b) => distance(a) - distance(b));
   return { ordered: [...new Set([...restricting, ...suspects, ...tied, ...edits])], suspects };
 }
 

@@ -7,6 +7,7 @@ import type { Facts } from "./facts.ts";
 import { failureRemedy } from "./failure-remedy.ts";
 import { type Gap, gapsOf } from "./gaps.ts";
 import { byTime } from "./log-lines.ts";
+import { Prover } from "./proof.ts";
 import { rejoinedMs } from "./rejoining.ts";
 import { hasGuest } from "./settings.ts";
 import type { Absence, Outage } from "./types.ts";
@@ -29,13 +30,15 @@ export function outagesOf(facts: Facts, sinceMs: number): Outage[] {
   const lastMs = (gap: Gap): number => gap.toMs ?? (isDeleted(gap, facts) ? gap.fromMs : Infinity);
   const urgency = ({ cause, gaps }: Episode): number =>
     Number(cause.isFault && gaps.some((gap) => lastMs(gap) === Infinity));
+  const prover = new Prover(facts.decisions);
   return episodesOf(facts)
     .filter(({ gaps }) => gaps.some((gap) => lastMs(gap) >= sinceMs))
     .reverse()
     .sort((a, b) => urgency(b) - urgency(a))
     .slice(0, MOST_OUTAGES)
     .map((episode) => {
-      const cause = toldFor(episode.cause, idsOf(episode, facts), facts);
+      const away = { gaps: episode.gaps, ids: idsOf(episode, facts) };
+      const cause = toldFor(episode.cause, away, facts, prover);
       return outageOf({ ...episode, cause }, facts);
     });
 }

@@ -24,9 +24,13 @@ export interface Setting {
 export type Settings = Map<string, Setting>;
 
 export interface Edit {
+  /** That of its setting. */
+  key: string;
   text: string;
   /** Null: it was removed. */
   setting: Setting | null;
+  /** Null: it was added. */
+  old: Setting | null;
   ties: Ties | null;
 }
 
@@ -42,9 +46,18 @@ export function settingsOf(cib: Element): Settings {
   for (const element of cib.first("configuration")?.walk() ?? []) {
     const setting = settingOf(element);
     if (setting === null) continue;
-    settings.set(`${element.name} ${element.id}`, { ...setting, ties: tiesOf(element) });
+    settings.set(keyOf(element), { ...setting, ties: tiesOf(element) });
   }
   return settings;
+}
+
+export function keyOf({ name, id }: Element): string {
+  return `${name} ${id}`;
+}
+
+/** It makes one resource depend on another. */
+export function isLink({ ties }: Edit): boolean {
+  return ties !== null && ties.on.length > 0;
 }
 
 export function hasGuest(settings: Settings, node: string): boolean {
@@ -135,22 +148,23 @@ export function editsBetween(
   const edits: Edit[] = [];
   for (const [key, setting] of after) {
     const { name, value, ties } = setting;
-    const old = before.get(key)?.value;
+    const edit = { key, setting, old: before.get(key) ?? null, ties };
+    const old = edit.old?.value;
     if (old === value && changedUnseen(key))
-      edits.push({ text: `changed ${name} (secret, not shown)`, setting, ties });
+      edits.push({ ...edit, text: `changed ${name} (secret, not shown)` });
     if (old === value) continue;
     const added = key.startsWith("nvpair ")
       ? `set ${name} to ${value}`
       : `added ${name} (${value})`;
     const text = old === undefined ? added : `changed ${name} from '${old}' to '${value}'`;
     edits.push({
+      ...edit,
       text: name === CLEANUP_MARK ? "cleaned up or refreshed resources" : text,
-      setting,
-      ties,
     });
   }
-  for (const [key, { name, ties }] of before) {
-    if (!after.has(key)) edits.push({ text: `removed ${name}`, setting: null, ties });
+  for (const [key, old] of before) {
+    if (!after.has(key))
+      edits.push({ key, text: `removed ${old.name}`, setting: null, old, ties: old.ties });
   }
   return edits;
 }
