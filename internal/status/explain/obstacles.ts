@@ -22,6 +22,7 @@ import {
   forget,
   obtainTicket,
   prefer,
+  type Remedy,
   removeConstraint,
   setCapacity,
   startNode,
@@ -153,9 +154,14 @@ function location(spot: Spot, id: string, why: string): Cause {
   const named = why.replace(`'${id}'`, `'${constraint?.id ?? id}'`) + valuesText(spot, attributes);
   // A copy runs no agents, so it would blame the rule for what the agent's start mends.
   const awaitsAgent = attributes.some((name) => awaitedSetter(working, node, name) !== null);
+  // The rule may be right, as when the gateway is silent.
+  const doubted = (remedy: Remedy): Remedy =>
+    attributes.length === 0 || remedy.first === undefined
+      ? remedy
+      : { ...remedy, first: `check first what sets ${attributes.join(", ")}; ${remedy.first}` };
   return {
     why: end === null ? named : `${named}, which ends at ${end}`,
-    remedies: awaitsAgent ? [] : removeConstraint(working.cib, id),
+    remedies: awaitsAgent ? [] : removeConstraint(working.cib, id).map(doubted),
   };
 }
 

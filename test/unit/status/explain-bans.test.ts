@@ -48,3 +48,11 @@ test("a colocation by site is not told as one on a node", () => {
   const { working } = schedule(cib, { ...TIME, explain: true });
   expect(explainResource(working, "a", null)[0]?.chain).toEqual([]);
 });
+
+test("before a rule is to be deleted, what its attribute measures is to be checked", () => {
+  const rule =
+    '<rule id="r" score="-INFINITY"><expression id="e" attribute="pingd" operation="not_defined"/></rule>';
+  expect(explained(`<rsc_location id="l" rsc="a">${rule}</rsc_location>`)).toContain(
+    "check first what sets pingd; if the constraint is not needed: 'pcs constraint delete l'",
+  );
+});
