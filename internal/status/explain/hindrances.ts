@@ -192,8 +192,10 @@ function awaitedFencing({ cib, options, resources }: WorkingSet, node: Node): Ca
   const disabled = resources
     .flatMap(primitivesOf)
     .filter((each) => each.cls === "stonith" && isDisabled(each));
+  const begun =
+    disabled.length > 0 ? " (a fencing that has begun goes on: see 'pcs stonith history')" : "";
   return {
-    why: `${why}, and no enabled fence device can do that`,
+    why: `${why}, and no enabled fence device can do that${begun}`,
     remedies: [...disabled.flatMap((each) => resetMeta(cib, each, TARGET_ROLE)), confirmDown(node)],
   };
 }

@@ -30,6 +30,15 @@ export function membersCanFence(
   return canBeFenced(cib, node, members, now, action);
 }
 
+/** No CIB shows a fencing that has begun. It goes on, whatever becomes of its device. */
+export function* underWayDoubts(before: WorkingSet, after: WorkingSet): Iterable<string> {
+  for (const { name } of before.nodes) {
+    const reaches = ({ cib, options }: WorkingSet): boolean => membersCanFence(cib, name, options);
+    if (awaitsFencing(before, name) && reaches(before) && !reaches(after))
+      yield `Whether a fencing of ${name} is under way, and still succeeds: see 'pcs stonith history'.`;
+  }
+}
+
 /** Nodes that a change leaves without another node that could fence them. */
 export function* reachWarnings(before: WorkingSet, after: WorkingSet): Iterable<string> {
   if (!after.config.fencingEnabled || !after.nodes.some(({ online }) => online)) return;

@@ -1,7 +1,7 @@
 import type { WorkingSet } from "../../scheduler/mod.ts";
 import { attributeDoubts } from "./agent-attributes.ts";
 import { ClusterCopy } from "./cluster-copy.ts";
-import { isLost, watchdogWarnings } from "./fencing.ts";
+import { isLost, underWayDoubts, watchdogWarnings } from "./fencing.ts";
 import { findOrderLoop } from "./order-loop.ts";
 import { placementOf, primitivesOf, serviceName } from "./placement.ts";
 import {
@@ -93,6 +93,7 @@ function* unknowns(
 ): Iterable<string> {
   yield* attributeDoubts(copy.original, atRest, steps);
   yield* returnDoubts(copy.original, atRest);
+  yield* underWayDoubts(copy.original, atRest);
   const promotable = atRest.resources.flatMap(primitivesOf).filter((each) => each.top().promotable);
   const scored = new Set(promotable.map(serviceName));
   const failed = new Set(copy.original.failedOps.map(({ xml }) => xml.parent?.id));
