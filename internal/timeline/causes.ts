@@ -7,9 +7,11 @@ import type { Facts } from "./facts.ts";
 import type { Gap } from "./gaps.ts";
 import { byTime, type Line } from "./log-lines.ts";
 import type { Loss } from "./losses.ts";
+import { ticketText } from "./lost-ticket.ts";
 import { type Operation, operationText } from "./operations.ts";
 import type { Prover } from "./proof.ts";
 import { rejoinedMs } from "./rejoining.ts";
+import { isRemoved } from "./removals.ts";
 import { hasGuest } from "./settings.ts";
 import { type Doubling, doublingsOf, twiceText } from "./twice.ts";
 import { durationText } from "./words.ts";
@@ -199,11 +201,19 @@ function ofLoss(loss: Loss, facts: Facts): Cause {
   const backMs = rejoinedMs(last, facts) === null ? null : rejoinedMs(loss, facts);
   const start = howToStart(node, remote === true);
   const noticed = atMs > silentMs ? `; given up after ${durationText(atMs - silentMs)}` : "";
+  const out = isRemoved(node, facts)
+    ? `${node} was removed from the cluster`
+    : `if ${node} is still out, check its power and network, then ${start}`;
   const state =
     backMs === null
-      ? `if ${node} is still out, check its power and network, then ${start}`
+      ? out
       : `nothing urgent for ${node}: it was back ${durationText(backMs - silentMs)} later`;
-  return { atMs, text: text + noticed, remedy: [state, askJournal(node)], isFault: true };
+  const forTicket = ticketText(loss, facts);
+  const inquiry =
+    forTicket === null
+      ? askJournal(node)
+      : "'crm_ticket --info' shows whether the ticket is granted now";
+  return { atMs, text: (forTicket ?? text) + noticed, remedy: [state, inquiry], isFault: true };
 }
 
 function ofChange(change: Change): Cause {
@@ -236,7 +246,7 @@ function ofNews(atMs: number, text: string, facts: Facts): Cause {
 
 function* newsRemedy(text: string, facts: Facts): Iterable<string> {
   const stopped = /told to stop on (.*)/.exec(text)?.[1];
-  if (stopped !== undefined)
+  if (stopped !== undefined && !isRemoved(stopped, facts))
     yield `if ${stopped} is still out: ${howToStart(stopped, isRemote(stopped, facts))}`;
   if (text.endsWith(" joined the cluster"))
     yield "if services should stay where they are, set resource-stickiness and lower their preferences";

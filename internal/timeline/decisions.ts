@@ -36,6 +36,8 @@ interface Replayed {
   disturbed: string[];
   /** Resources that it finds active on several nodes. */
   twice: { resource: string; nodes: string[] }[];
+  /** By the node that it fences for one. */
+  lostTickets: Map<string, string>;
   snapshot: Snapshot;
 }
 
@@ -161,6 +163,13 @@ function replay(input: Saved, byFirstRelease: boolean): Replayed {
     summary: summaryOf(working),
     disturbed,
     twice: doubleRuns(working).map(({ resource, nodes }) => ({ resource: idOf(resource), nodes })),
+    lostTickets: new Map(
+      working.actions.flatMap(({ node, reason }) =>
+        node !== null && reason?.kind === "ticket-lost"
+          ? [[node.name, reason.ticket] as const]
+          : [],
+      ),
+    ),
     snapshot,
   });
 }

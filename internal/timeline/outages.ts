@@ -9,6 +9,7 @@ import { type Gap, gapsOf } from "./gaps.ts";
 import { byTime } from "./log-lines.ts";
 import { Prover } from "./proof.ts";
 import { rejoinedMs } from "./rejoining.ts";
+import { isRemoved, unfencedRemoval } from "./removals.ts";
 import { hasGuest } from "./settings.ts";
 import type { Absence, Outage } from "./types.ts";
 import { someOf } from "./words.ts";
@@ -80,10 +81,14 @@ function outageOf(episode: Episode, facts: Facts): Outage {
       ({ phase, resource }) => phase === "failed" && gaps.some((gap) => gap.resource === resource),
     )
     .map(ofFailure);
+  const removal = unfencedRemoval(gaps, facts);
   const remedy = [
+    ...(removal?.remedy ?? []),
     ...fencingRemedy(episode, facts),
     ...[cause, ...failures].flatMap(({ failure, remedy: own }) =>
-      failure ? [failureRemedy(failure, episode.endMs === Infinity, facts), ...own] : own,
+      failure && !isRemoved(failure.resource, facts)
+        ? [failureRemedy(failure, episode.endMs === Infinity, facts), ...own]
+        : own,
     ),
     ...openRemedy(episode, facts),
   ];
@@ -91,7 +96,7 @@ function outageOf(episode: Episode, facts: Facts): Outage {
     atMs: Math.min(cause.atMs, gaps[0]!.fromMs),
     cause: cause.text,
     absences: absencesOf(gaps, facts),
-    response: responseOf(episode, failures, facts),
+    response: responseOf(episode, [...failures, ...(removal?.steps ?? [])], facts),
     remedy: [...new Set(remedy)],
   };
 }
@@ -100,7 +105,11 @@ function during<T extends { atMs: number }>({ cause, endMs }: Episode, all: T[])
   return all.filter(({ atMs }) => atMs >= cause.atMs && atMs <= endMs);
 }
 
-function responseOf(episode: Episode, failures: Cause[], facts: Facts): string[] {
+function responseOf(
+  episode: Episode,
+  known: Pick<Cause, "atMs" | "text">[],
+  facts: Facts,
+): string[] {
   const { cause, gaps } = episode;
   const ids = new Set(gaps.flatMap(({ resource }) => facts.places.get(resource)?.ids ?? resource));
   const concerns = (text: string): boolean => text.split(/[^\w.-]+/).some((word) => ids.has(word));
@@ -119,7 +128,7 @@ function responseOf(episode: Episode, failures: Cause[], facts: Facts): string[]
     })
     .filter(({ atMs, text }) => atMs > cause.atMs && concerns(text));
   const news = during(episode, facts.news).filter(({ text }) => concerns(text));
-  const steps = [...failures, ...changes, ...news, ...decided, ...fencings].sort(byTime);
+  const steps = [...known, ...changes, ...news, ...decided, ...fencings].sort(byTime);
   return [...new Set(steps.map(({ text }) => text))].filter((text) => !cause.text.endsWith(text));
 }
 
@@ -128,7 +137,7 @@ function fencingRemedy(episode: Episode, facts: Facts): string[] {
   if (ending.how !== "loss" || ending.loss.fenced || episode.endMs !== Infinity) return [];
   const { node } = ending.loss;
   const last = facts.losses.findLast((loss) => loss.node === node) ?? ending.loss;
-  if (rejoinedMs(last, facts) !== null) return [];
+  if (rejoinedMs(last, facts) !== null || isRemoved(node, facts)) return [];
   const tried = during(episode, facts.lines).some(({ text }) =>
     fencingText(text)?.includes(`) of ${node} failed`),
   );

@@ -31,7 +31,7 @@ function told(outage: Outage, clock: Timeline["clock"], nowMs: number): string[]
     `  ${stamp(outage.atMs, clock).slice(0, 19)}`,
     ...labelled("Cause", [outage.cause]),
     ...labelled("Away", awayLines(outage.absences, clock, nowMs)),
-    ...labelled("Then", shortened(outage.response)),
+    ...labelled("Then", shortened(outage.response, weightOf)),
     ...labelled(
       "To do",
       outage.remedy.length > 0 ? shortened(outage.remedy) : ["nothing, if this was intended"],
@@ -53,10 +53,20 @@ function awayLines(absences: Absence[], clock: Timeline["clock"], nowMs: number)
   ];
 }
 
-/** Of many lines, the first ones and the last. */
-function shortened(lines: string[]): string[] {
+/** Of many lines, the last and those of most weight; of equal ones the first. */
+function shortened(lines: string[], weight: (line: string) => number = () => 0): string[] {
   const hidden = lines.length - MOST_LINES + 1;
-  return hidden > 1 ? lines.toSpliced(MOST_LINES - 2, hidden, `(${hidden} more)`) : lines;
+  if (hidden <= 1) return lines;
+  const kept = [...lines.slice(0, -1).keys()]
+    .sort((a, b) => weight(lines[b]!) - weight(lines[a]!))
+    .slice(0, MOST_LINES - 2);
+  return [...lines.filter((_, i) => kept.includes(i)), `(${hidden} more)`, lines.at(-1)!];
+}
+
+/** What went wrong tells more than what was decided. */
+function weightOf(step: string): number {
+  if (/ from the cluster$| without a fencing /.test(step)) return 2;
+  return Number(!step.startsWith("decided: ") && / failed\b/.test(step));
 }
 
 function labelled(label: string, lines: string[]): string[] {

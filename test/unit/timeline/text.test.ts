@@ -14,3 +14,18 @@ test.each([[["s4", "s5"]], [ALL.slice(1)]])("of many services, %j are seen to be
   const open = lines.filter((line) => line.includes("STILL AWAY")).join();
   expect(ALL.filter((id) => open.includes(id))).toEqual(down);
 });
+
+test("a failed start and its reason are not among the lines that are left out", () => {
+  const failed = "the start of fs on b failed: Error occurred, reason: disk full";
+  const decided = ALL.map((id) => `decided: Start fs (${id})`);
+  const response = decided.toSpliced(4, 0, failed);
+  const outages = [{ atMs: NOW_MS, cause: "", absences: [], response, remedy: [] }];
+  const lines = outageLines({ ...timeline(records("a", [])), outages }, NOW_MS);
+  const first = lines.findIndex((line) => line.includes("Then:"));
+  expect(lines.slice(first, -1).map((line) => line.slice(11))).toEqual([
+    ...decided.slice(0, 2),
+    failed,
+    "(4 more)",
+    decided[6]!,
+  ]);
+});
