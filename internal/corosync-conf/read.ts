@@ -38,7 +38,6 @@ export function readConf(
   }
   const crypto = readCrypto(totem, transport as Transport);
   if (!crypto.ok) return crypto;
-  const ipVersion = totem("ip_version");
   const linkMode = totem("link_mode") ?? "passive";
   if (!["active", "passive", "rr"].includes(linkMode)) {
     return refuse(
@@ -68,7 +67,7 @@ export function readConf(
     clusterUuid: totem("cluster_uuid"),
     configVersion: BigInt(totem("config_version") ?? "0"),
     transport: transport as Transport,
-    ipVersion: (ipVersion ?? (transport === "udp" ? "ipv4" : "ipv6-4")) as IpVersion,
+    ipVersion: ipVersionOf(root) as IpVersion,
     netMtu: readMtu(root, "netmtu") || (transport === "knet" ? 65536 : 1500),
     linkMode: (links.value.length > 1 ? linkMode : "passive") as CorosyncConfig["linkMode"],
     crypto: { ...crypto.value, keyFile: totem("keyfile"), key: totem("key") },
@@ -89,6 +88,11 @@ export function readConf(
     stateDir: lastValue(root, "system", "state_dir") ?? "/var/lib/corosync",
     warnings: [...quorum.value.warnings, ...sharedNames(nodes.value), ...notInEffect(root)],
   });
+}
+
+export function ipVersionOf(root: ConfSection): string {
+  const multicast = lastValue(root, "totem", "transport") === "udp";
+  return lastValue(root, "totem", "ip_version") || (multicast ? "ipv4" : "ipv6-4");
 }
 
 /** For those who look up no names: each gets an address, and so an id, that no machine has. */

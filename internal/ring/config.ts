@@ -7,7 +7,9 @@ import {
   type ConfNode,
   type ConfSection,
   findLocalNode,
+  ipVersionOf,
   parseConf,
+  type Resolved,
 } from "../corosync-conf/mod.ts";
 import { errnoOf, errnoText } from "../host/errno-text.ts";
 import { givenMachineName } from "../host/machine-name.ts";
@@ -28,7 +30,7 @@ export interface ConfigError {
 export async function loadConfig(path: string): Promise<Result<RingConfig, ConfigError>> {
   const tree = await readTree(path);
   if (!tree.ok) return tree;
-  const read = interpret(path, tree.value, await resolveAll(addressNames(tree.value)));
+  const read = interpret(path, tree.value, await resolveNodes(tree.value));
   if (!read.ok) return refusal(path, read.error);
   const me = await localNode(read.value);
   if (me === null) return logged("parse error in config: No valid name found for local host");
@@ -39,7 +41,11 @@ export async function loadConfig(path: string): Promise<Result<RingConfig, Confi
 export async function rereadFile(path: string): Promise<Result<ConfFile>> {
   const tree = await readTree(path);
   if (!tree.ok) return err(tree.error.message);
-  return ok({ tree: tree.value, resolved: await resolveAll(addressNames(tree.value)) });
+  return ok({ tree: tree.value, resolved: await resolveNodes(tree.value) });
+}
+
+function resolveNodes(tree: ConfSection): Promise<Resolved> {
+  return resolveAll(addressNames(tree), ipVersionOf(tree));
 }
 
 export async function readTree(path: string): Promise<Result<ConfSection, ConfigError>> {

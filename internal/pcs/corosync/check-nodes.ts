@@ -1,9 +1,9 @@
-import type { ConfSection } from "../../corosync-conf/mod.ts";
+import { type ConfSection, ipVersionOf } from "../../corosync-conf/mod.ts";
 import { isIpv4, isIpv6 } from "../checks/mod.ts";
 import { error, forceable, type Report } from "../frame/report.ts";
 import { formatList, plural } from "../frame/text.ts";
 import { checkFileValue } from "./check-options.ts";
-import { addressesOnLink, ipVersionOf, linksOf } from "./model.ts";
+import { addressesOnLink, linksOf } from "./model.ts";
 import { LINKS_MAX, TRANSPORTS, UDP_TRANSPORTS } from "./tables.ts";
 
 /** A node as the user describes it. */

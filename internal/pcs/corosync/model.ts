@@ -46,12 +46,6 @@ export function transportOf(conf: ConfSection): string {
   return lastValue(conf, "totem", "transport") || "knet";
 }
 
-export function ipVersionOf(conf: ConfSection): string {
-  return (
-    lastValue(conf, "totem", "ip_version") || (transportOf(conf) === "udp" ? "ipv4" : "ipv6-4")
-  );
-}
-
 /** The numbers of the links in use, rising. */
 export function linksOf(conf: ConfSection): number[] {
   const all = nodesOf(conf).flatMap((node) => node.addresses.map(({ link }) => link));

@@ -1,6 +1,7 @@
 /** What the ring makes of its machine at the start. */
 
 import { afterEach, expect, mock, spyOn, test } from "bun:test";
+import * as dns from "node:dns/promises";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -35,6 +36,22 @@ test("a node is found by any address that its name has", async () => {
   const hosts = { ring71: ["192.0.2.1"], ring72: ["fe80::9%4", "127.0.1.1", "192.0.2.2"] };
   spyOn(resolver, "resolveAll").mockResolvedValue(new Map(Object.entries(hosts)));
   expect(await nodeAt("192.0.2.2", TEXT.replaceAll("10.0.0.", "ring"))).toBe(72);
+});
+
+test.each([
+  ["ip_version: ipv4", 4],
+  ["transport: udp", 4],
+  ["ip_version: ipv6", 6],
+])("with %s, a name's address of the other family hides none", async (option, wanted) => {
+  const addressOf = (name: string, family: number): string =>
+    `${family === 4 ? "192.0.2." : "2001:db8::"}${name.slice(-2)}`;
+  // As the C library, which stops at the first source that knows the name.
+  const lookup = async (name: string, { family }: { family?: number }) => [
+    { address: addressOf(name, family || (wanted === 4 ? 6 : 4)) },
+  ];
+  spyOn(dns, "lookup").mockImplementation(lookup as never);
+  const text = `${TEXT.replaceAll("10.0.0.", "node")}\ntotem {\n${option}\n}`;
+  expect(await nodeAt(addressOf("node72", wanted), text)).toBe(72);
 });
 
 test("bindnetaddr names the node only on the machine that has this address", async () => {
