@@ -29,6 +29,7 @@ import {
   leavingThrough,
   recordedMonitor,
   renewalChanges,
+  staleFailureChanges,
   supersededConnections,
   unfinishedChanges,
 } from "./takeover.ts";
@@ -204,6 +205,7 @@ export class RemoteLinks {
     if (!keepsAttributes) this.#options.forgetAttributes(link.name);
     const cib = this.#options.cib();
     this.#options.change([
+      ...staleFailureChanges(cib, link.name),
       ...upChanges(cib, link, keepsAttributes),
       ...leftoversOfRemote(cib, link.name, this.#options.startupProbes()),
     ]);

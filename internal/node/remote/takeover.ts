@@ -1,9 +1,12 @@
-import { statesOf, usualNvpairs } from "../../cib/mod.ts";
+import { historiesOf, statesOf, usualNvpairs } from "../../cib/mod.ts";
 import {
   type CibChange,
   findNodeState,
+  lastOperation,
   nodeStatePath,
+  operationKey,
   parseTransitionKey,
+  showsStopped,
 } from "../../controller/mod.ts";
 import { type AgentId, isConnection, type OperationResult, OpStatus } from "../../executor/mod.ts";
 import { type Element, xpathLiteral } from "../../xml/mod.ts";
@@ -34,6 +37,28 @@ export function leavingThrough(cib: Element, member: string): string[] {
   if (state === undefined) return [];
   const taken = heldByOthers(cib, state.id);
   return heldBy(state).filter((id) => !taken.has(id) && isLeaving(findNodeState(cib, id)));
+}
+
+/**
+ * Forgets how a connection failed on members that have stopped since, and cannot clear that themselves.
+ * With a reconnect interval it would count again once the node is back, and get it fenced.
+ */
+export function staleFailureChanges(cib: Element, name: string): CibChange[] {
+  const running = new Set(runningMembers(cib).map(({ id }) => id));
+  const failure = operationKey(name, "last_failure", 0);
+  const isStale = (history: Element): boolean => {
+    const last = lastOperation(history);
+    return (
+      history.child("lrm_rsc_op", failure) !== null && last !== undefined && showsStopped(last)
+    );
+  };
+  return statesOf(cib)
+    .filter((state) => !running.has(state.id) && historiesOf(state, name).some(isStale))
+    .map((state) => ({
+      operation: "delete",
+      scope: "status",
+      xpath: `${nodeStatePath({ name: state.get("uname") ?? "" })}//lrm_resource[@id=${xpathLiteral(name)}]`,
+    }));
 }
 
 function isLeaving(state: Element | null): boolean {

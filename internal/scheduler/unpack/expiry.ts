@@ -33,6 +33,9 @@ export function checkExpiry(ws: WorkingSet, op: HistoryOp): boolean {
     unexpired = count.count;
     const end = count.lastFailure + timeout + 1;
     if (unexpired > 0 && end > ws.nowSeconds) ws.updateRecheck(end);
+    // The count goes when its node stops, but the failure still holds the connection back.
+    if (ws.options.forController && resource.remoteReconnectMs > 0 && isLast && unexpired === 0)
+      ws.updateRecheck(lastRun + timeout + 1);
   }
   if (expired) {
     if (failCount(ws, node, resource, { effective: false }, xml).count > 0) {

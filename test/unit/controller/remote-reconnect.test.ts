@@ -1,0 +1,36 @@
+import { expect, test } from "bun:test";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, pairs, service, settle } from "./stage.ts";
+
+const LIMIT_MS = 60_000;
+
+/** node3 drives far1, where `app` runs. */
+function site(monitor: string): Site {
+  const interval = pairs("instance_attributes", "i", { reconnect_interval: "25s" });
+  const connection = service("far1", [`name="monitor" ${monitor}`], interval);
+  const resources = service("app") + connection.replace("Dummy", "remote");
+  const constraints = place("app", "far1") + place("far1", "node3");
+  const device = { pcmk_host_list: "node1 node2 node3 far1" };
+  const cluster = new Site(1, cibOf({ resources, constraints, device }));
+  settle(cluster);
+  return cluster;
+}
+
+test(
+  "a failure left by a stopped driver neither delays the reconnect nor gets the node fenced again",
+  () => {
+    const cluster = site('interval="30s"');
+    const far = cluster.remotes[0]!;
+    far.hurt = true;
+    far.killDaemon();
+    cluster.run(3_000);
+    far.hurt = false;
+    cluster.machine("node3").shutDown();
+    cluster.run(20_000);
+    expect(cluster.world.activeOn("far1")).toEqual([]);
+    cluster.run(10_000);
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
+  },
+  LIMIT_MS,
+);
