@@ -149,6 +149,7 @@ export class RemoteLifecycle {
       if (!which(waiting)) continue;
       link.runs.delete(run);
       this.#output.clearTimer(`run:${link.name}:${run}`);
+      link.overdue = false;
       waiting.done(succeeded);
     }
   }
@@ -186,7 +187,8 @@ export class RemoteLifecycle {
     const waiting = link.runs.get(run);
     if (waiting === undefined) return;
     link.runs.delete(run);
-    if (waiting.operation !== "monitor") {
+    if (waiting.operation === "monitor") link.overdue = true;
+    else {
       this.drop(link);
       this.#options.abandoned(link);
     }

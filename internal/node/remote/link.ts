@@ -39,6 +39,8 @@ export interface RemoteLink {
   handedOver: boolean;
   /** The cluster hears of its loss, or has heard of it. */
   watched: boolean;
+  /** Its last monitor has timed out: to stop it now is no orderly end. */
+  overdue: boolean;
   resources: LocalResources;
   /** Last pings sent and answered. */
   asked: number;
@@ -67,6 +69,7 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     runs: new Map(),
     handedOver: false,
     watched: false,
+    overdue: false,
     resources: new LocalResources({ uuid: name, name, remote: true }),
     asked: 0,
     silentSinceMs: null,

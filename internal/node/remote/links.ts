@@ -191,7 +191,7 @@ export class RemoteLinks {
   #stop(name: string): void {
     const link = this.#links.get(name);
     if (link === undefined) return;
-    const inOrder = link.phase === "up";
+    const inOrder = link.phase === "up" && !link.overdue;
     if (inOrder && !link.handedOver) this.#output.tell(link, { kind: "bye" });
     this.#lifecycle.drop(link);
     this.#links.delete(name);

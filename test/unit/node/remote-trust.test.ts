@@ -101,3 +101,14 @@ test("it still counts when the node was lost, or had nothing running", async () 
   expect(await countsAfter("start", isLost)).toBe(true);
   expect(await countsAfter("stop", isStopped)).toBe(true);
 });
+
+test("it still counts when the connection is stopped because its monitor has timed out", async () => {
+  const timesOut = (wire: Wire): void => {
+    wire.reachable = false;
+    wire.operate("monitor", 60_000);
+    const timer = wire.effects.findLast((each) => "id" in each && /^r:run:/.test(String(each.id)));
+    wire.links.timer((timer as { id: string }).id.slice("r:".length));
+    wire.operate("stop");
+  };
+  expect(await countsAfter("start", timesOut)).toBe(true);
+});
