@@ -162,6 +162,8 @@ export class Resource {
   dangling: Node[] = [];
   partialSource: Node | null = null;
   partialTarget: Node | null = null;
+  /** Of a migration that is given up half-way. */
+  abandonedSource: Node | null = null;
   pendingTask: string | null = null;
   pendingNode: Node | null = null;
   known = new NodeSet();

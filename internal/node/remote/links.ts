@@ -26,6 +26,7 @@ import {
   connectionsToResume,
   isRecorded,
   lastParameters,
+  leavesFromHere,
   leavingThrough,
   recordedMonitor,
   renewalChanges,
@@ -191,6 +192,8 @@ export class RemoteLinks {
   #stop(name: string): void {
     const link = this.#links.get(name);
     if (link === undefined) return;
+    // A migration was given up for its shutdown: nobody else would end that.
+    link.handedOver &&= !leavesFromHere(this.#options.cib(), this.#options.uuid, name);
     const inOrder = link.phase === "up" && !link.overdue;
     if (inOrder && !link.handedOver) this.#output.tell(link, { kind: "bye" });
     this.#lifecycle.drop(link);

@@ -61,6 +61,11 @@ export function staleFailureChanges(cib: Element, name: string): CibChange[] {
     }));
 }
 
+/** It has asked to shut down, and no other member than this one (`uuid`) has taken its connection over. */
+export function leavesFromHere(cib: Element, uuid: string, name: string): boolean {
+  return isLeaving(findNodeState(cib, name)) && !heldByOthers(cib, uuid).has(name);
+}
+
 function isLeaving(state: Element | null): boolean {
   const pairs = state?.descendants("nvpair") ?? [];
   return pairs.some((pair) => pair.get("name") === "shutdown" && pair.get("value") !== "0");

@@ -52,6 +52,7 @@ export function createPrimitiveActions(ws: WorkingSet, resource: Resource): void
     target === partial;
   if (!continues && (source !== null || partial !== null)) {
     needStop = true;
+    if (ws.options.forController) resource.abandonedSource = source;
     resource.partialSource = null;
     resource.partialTarget = null;
     migrate = false;

@@ -91,7 +91,8 @@ function routerNode(action: Action): Node | null {
   const node = action.node!;
   if (!node.isRemote || node.connection === null) return null;
   const connection = node.connection;
-  const began = currentNode(connection);
+  // The target of such a migration counts as a current node too, but has never connected.
+  const began = connection.abandonedSource ?? currentNode(connection);
   const ended = connection.assignedTo;
   if (began === null || ended === null || began === ended) return began ?? ended;
   let task = action.task;

@@ -34,3 +34,28 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "a remote node that shuts down half-way through its connection's migration is let go, and comes back",
+  () => {
+    const cluster = site('interval="30s"');
+    const far = cluster.remotes[0]!;
+    const input = place("far1", "node1");
+    cluster
+      .machine("node1")
+      .request("cib", { operation: "modify", scope: "constraints", input }, () => {});
+    cluster.run(3);
+    far.step({ type: "stop" });
+    cluster.run(3_000);
+    const log = cluster.log.join();
+    expect([log.includes("far1_migrate_to_0"), log.includes("far1_migrate_from_0")]).toEqual([
+      true,
+      false,
+    ]);
+    expect([cluster.world.activeOn("far1"), far.listens]).toEqual([[], false]);
+    far.powerOn();
+    cluster.run(12_000);
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
+  },
+  LIMIT_MS,
+);
