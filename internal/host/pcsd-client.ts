@@ -21,7 +21,7 @@ export interface PcsdTarget {
 
 /** The layer that failed, so that the user is told what to look at. */
 export type PcsdFailure =
-  | { layer: "name" | "tcp" | "tls" | "timeout" | "protocol"; message: string }
+  | { layer: "name" | "tcp" | "tls" | "silent" | "timeout" | "protocol"; message: string }
   | { layer: "authentication" | "permission" | "unsupported" | "refused"; message: string };
 
 export type PcsdAnswer = { ok: true; body: string } | { ok: false; failure: PcsdFailure };
@@ -54,7 +54,7 @@ export async function callPcsd(
       const headers = { host: authority(destination), ...cookies(target) };
       return await inTime(timeoutMs, socket, exchange(socket, path, headers, form));
     } catch (error) {
-      failure = classify(error as NodeJS.ErrnoException, destination);
+      failure = classify(error as NodeJS.ErrnoException, destination, socket !== null);
       if (socket !== null) break;
     } finally {
       socket?.destroy();
@@ -134,11 +134,15 @@ function judge(status: number, body: string): PcsdAnswer {
   return fail("protocol", `HTTP error: ${status}`);
 }
 
-function classify(error: NodeJS.ErrnoException, { addr, port }: Destination): PcsdFailure {
+function classify(
+  error: NodeJS.ErrnoException,
+  { addr, port }: Destination,
+  sent: boolean,
+): PcsdFailure {
   const code = error.code ?? error.name;
   const where = `${addr}:${port}`;
   if (error.name === "TimeoutError")
-    return { layer: "timeout", message: `${where} does not answer` };
+    return { layer: sent ? "timeout" : "silent", message: `${where} does not answer` };
   if (/ENOTFOUND|EAI_|DNS/i.test(code)) {
     return { layer: "name", message: `the name ${addr} cannot be resolved` };
   }

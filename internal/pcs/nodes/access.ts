@@ -15,6 +15,9 @@ export type FailureLayer =
   | "name"
   | "tcp"
   | "tls"
+  /** No connection came about in time: the machine may be off. */
+  | "silent"
+  /** The node has the request, and may still be at it. */
   | "timeout"
   | "protocol"
   | "authentication"
@@ -58,6 +61,7 @@ export function explainFailure(name: string, answer: Extract<NodeAnswer, { ok: f
       return `${name}: Unsupported command - (${answer.message}), try upgrading pcsd`;
     case "refused":
       return `${name}: ${answer.message}`;
+    case "silent":
     case "timeout":
       return (
         `${name}: Connection timeout, try setting higher timeout in --request-timeout option ` +

@@ -46,7 +46,7 @@ export async function targets(context: PcsContext, names: readonly string[]): Pr
 
 /**
  * Asks all targets at once; `heard` is called as answers come. Answers in the order of targets. One
- * that does not answer in time is asked up to `patience` more times.
+ * that has the request and does not answer in time is asked up to `patience` more times.
  */
 export async function askAll(
   context: PcsContext,

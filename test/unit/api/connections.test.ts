@@ -298,6 +298,16 @@ describe("the client", () => {
     expect(answer).toEqual({ ok: true, body: "CIB_user=ann;CIB_user_groups=YSBi;token=t a=1" });
   });
 
+  test("tells a node that is still at work from one that never took the request", async () => {
+    const busy = await secure(() => new Promise<Response>(() => {}));
+    const silent = { addr, port: await listen(() => {}) };
+    const layers = [busy, silent].map(async (node) => {
+      const answer = await callPcsd({ destinations: [node] }, "x", {}, 3_000);
+      return answer.ok || answer.failure.layer;
+    });
+    expect(await Promise.all(layers)).toEqual(["timeout", "silent"]);
+  });
+
   test("gives up an answer without end, and does not ask again elsewhere", async () => {
     const block = new Uint8Array(1 << 20);
     const endless = () =>

@@ -1,7 +1,11 @@
 /** Verbs that go to several nodes, when one of them is off. */
 import { describe, expect, test } from "bun:test";
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
+import { nodeAccess } from "../../../cmd/pcs/nodes.ts";
 import { ok } from "../../../internal/base/mod.ts";
 import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
+import type { NodeAnswer } from "../../../internal/pcs/nodes/access.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 import { CIB, COROSYNC, pcsInWorld, votesText, type WorldRun } from "../../harness/pcs-world.ts";
 
@@ -9,6 +13,7 @@ import { CIB, COROSYNC, pcsInWorld, votesText, type WorldRun } from "../../harne
 async function withNodeOff(
   line: string,
   votes = votesText(false, 2, 1),
+  off: () => Promise<NodeAnswer> = async () => ({ ok: false, layer: "tcp", message: "off" }),
 ): Promise<WorldRun & { asked: string[] }> {
   const asked: string[] = [];
   const readings: Record<string, string> = {
@@ -18,8 +23,7 @@ async function withNodeOff(
     "remote/pacemaker_node_status": '{"status":"success","data":{"online":true}}',
   };
   const call: PcsEnvironment["nodes"]["call"] = async (host, path, form) => {
-    if (host.destinations[0]?.addr === "192.0.2.2")
-      return { ok: false, layer: "tcp", message: "off" };
+    if (host.destinations[0]?.addr === "192.0.2.2") return off();
     if (!(path in readings)) asked.push(form?.["component"] ?? path);
     const done = '{"code":"reloaded","files":{"corosync authkey":{"code":"written"}}}';
     return { ok: true, body: readings[path] ?? done };
@@ -39,6 +43,20 @@ describe("with a node off", () => {
   test("stop --all names it, and the others stop whole", async () => {
     const run = await withNodeOff("cluster stop --all");
     expect(run).toMatchObject({ code: 1, asked: ["pacemaker", "corosync"] });
+    expect(run.stderr).toContain("node2: Not stopping cluster - node is unreachable");
+  });
+
+  test("stop --all asks only once where no connection comes about", async () => {
+    const silent = createServer((socket) => socket.on("error", () => {}).resume());
+    await once(silent.listen(0, "127.0.0.1"), "listening");
+    const destinations = [{ addr: "127.0.0.1", port: (silent.address() as AddressInfo).port }];
+    let calls = 0;
+    const run = await withNodeOff("cluster stop --all", undefined, () => {
+      calls += 1;
+      return nodeAccess(100).call({ destinations, token: "" }, "remote/cluster_stop");
+    }).finally(() => silent.close());
+    expect({ ...run, calls }).toMatchObject({ calls: 1, asked: ["pacemaker", "corosync"] });
+    expect(run.stderr).toContain("node2: Connection timeout");
     expect(run.stderr).toContain("node2: Not stopping cluster - node is unreachable");
   });
 
