@@ -6,6 +6,7 @@ import type { Service } from "./recipes.ts";
 
 const LIMIT_S = 300;
 const SLOWEST_MONITOR_MS = 12_000;
+const GATHERINGS = 3;
 
 export interface Scene {
   nodes: string[];
@@ -47,14 +48,20 @@ function slowly(what: string, test: () => boolean): Promise<number> {
 export async function gather(nodes: string[], services: Service[]): Promise<Scene> {
   const victim = holderOf(`${services[0]!.name}-ip`, "node1")!;
   const scene = { nodes, services, victim, other: nodes.find((node) => node !== victim)! };
-  forEach(scene, ({ movable }) => `crm_resource --move -r ${movable} -N ${victim} || [ $? = 108 ]`);
-  await whole(scene);
-  // Redis would go back at once, by the scores from before the move.
-  await Bun.sleep(SLOWEST_MONITOR_MS);
-  forEach(scene, ({ movable }) => `crm_resource --clear -r ${movable}`);
-  await whole(scene);
-  for (const { name } of services)
-    ensure(holderOf(`${name}-ip`, victim) === victim, `${name} did not stay on ${victim}`);
+  const strays = (): string[] =>
+    services.map(({ name }) => name).filter((name) => holderOf(`${name}-ip`, victim) !== victim);
+  for (let tries = 1; tries <= GATHERINGS && strays().length > 0; tries++) {
+    forEach(
+      scene,
+      ({ movable }) => `crm_resource --move -r ${movable} -N ${victim} || [ $? = 108 ]`,
+    );
+    await whole(scene);
+    // Redis would go back at once, by the scores from before the move. Under load its monitors are late.
+    await Bun.sleep(tries * SLOWEST_MONITOR_MS);
+    forEach(scene, ({ movable }) => `crm_resource --clear -r ${movable}`);
+    await whole(scene);
+  }
+  ensure(strays().length === 0, `${strays().join(", ")} did not stay on ${victim}`);
   return scene;
 }
 
