@@ -8,6 +8,7 @@ import { linkActions } from "./links.ts";
 import { orderProbes } from "./probe-orderings.ts";
 import type { Resource } from "./resource.ts";
 import { roleOf } from "./resource-state.ts";
+import { requireRestartedPromotions } from "./restarted-promotions.ts";
 import { updateAction } from "./update-flags.ts";
 import type { WorkingSet } from "./working-set.ts";
 
@@ -20,7 +21,8 @@ export function applyOrderings(ws: WorkingSet): void {
   };
   newestFirst((action) => blockDependents(ws, action));
   orderProbes(ws);
-  newestFirst((action) => updateAction(ws, action));
+  do newestFirst((action) => updateAction(ws, action));
+  while (ws.options.forController && requireRestartedPromotions(ws));
   newestFirst((action) => disableInvalid(ws, action));
 }
 
