@@ -178,7 +178,7 @@ function sortByPromotion(ws: WorkingSet, clone: Resource): void {
 
 function finalPriority(ws: WorkingSet, clone: Resource, instance: Resource): void {
   const node = singleNode(instance, false);
-  if (!instance.managed && instance.nextRole === Role.promoted) {
+  if ((!instance.managed && instance.nextRole === Role.promoted) || isHeld(ws, instance)) {
     instance.promotionPriority = INFINITY_SCORE;
   } else if (node === null) {
     instance.promotionPriority = -INFINITY_SCORE;
@@ -227,6 +227,13 @@ function chooseRole(
     instance.currentRole < Role.promoted &&
     !ws.haveQuorum &&
     ws.config.noQuorumPolicy === QuorumPolicy.freeze;
+  if (chosen === null && isHeld(ws, instance)) {
+    for (const member of instance.children) {
+      if (member.currentRole === Role.promoted) setPromoted(member);
+      else setUnpromoted(member);
+    }
+    return true;
+  }
   if (chosen === null || frozen) {
     setUnpromoted(instance);
     return false;
@@ -234,6 +241,12 @@ function chooseRole(
   clone.allowed.addCount(chosen, 1);
   setPromoted(instance);
   return true;
+}
+
+/** A group with a member that nobody will demote. The original promotes another one beside it. */
+function isHeld(ws: WorkingSet, { children }: Resource): boolean {
+  if (ws.options.forController !== true) return false;
+  return children.some((member) => !member.managed && member.currentRole === Role.promoted);
 }
 
 function setUnpromoted(resource: Resource): void {
