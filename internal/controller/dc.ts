@@ -365,6 +365,10 @@ export class DesignatedController {
       const text = `Transition ${transition.id} (Complete=${done}, Failed=${failed}, Total=${total})`;
       this.#log("notice", `${text}: ${how}`);
     }
+    if (!transition.aborted && failed === 0 && done < total) {
+      const text = `${total - done} actions of transition ${transition.id} never ran`;
+      this.#log("warning", `${text}: they wait for each other. Check the order constraints`);
+    }
     this.#transition = null;
     if (this.#leaving) this.#out.push({ type: "shutdown", node: this.#options.nodeName });
     this.#settle(view);
