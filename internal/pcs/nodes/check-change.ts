@@ -24,6 +24,8 @@ export const AUTHKEY = "/etc/corosync/authkey";
 
 /** The nodes keep a file that they refuse to reload. One that is bad already may be mended in steps. */
 export async function requireStartable(context: PcsContext, changed: ConfSection): Promise<void> {
+  // A node that removes itself was checked before it lost its file and its key.
+  if (!(await context.env.corosyncConf.read()).ok) return;
   for (const whyNot of [
     (_: PcsContext, conf: ConfSection) => whyNoStart(conf),
     whyNoLibrary,

@@ -1,6 +1,6 @@
 /** Verbs that change the corosync.conf of a cluster. */
 import { expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
+import { err, ok } from "../../../internal/base/mod.ts";
 import { COROSYNC, pcsInWorld, type WorldRun } from "../../harness/pcs-world.ts";
 
 const IPV4 = COROSYNC.replace("ipv4-6", "ipv4");
@@ -197,3 +197,26 @@ test.each(["config update", "config update --dry-run", "setup c node1 node2 tran
     expect((await run("zstd")).stderr).not.toContain("library");
   },
 );
+
+test("a node that removes itself sends the new file, though its own file and key are gone by then", async () => {
+  const conf = COROSYNC.replace("totem {", "totem {\ncrypto_hash: sha256");
+  const asked: string[] = [];
+  const isDestroyed = () => asked.includes("remote/cluster_destroy");
+  await pcsInWorld("cluster node remove node1 --force", false, (env) => ({
+    ...env,
+    corosyncConf: {
+      ...env.corosyncConf,
+      read: async () => (isDestroyed() ? err("No such file or directory") : ok(conf)),
+    },
+    systemBytes: async () => (isDestroyed() ? null : new Uint8Array(256)),
+    nodes: {
+      ...env.nodes,
+      call: (host, path, form) => {
+        asked.push(path);
+        return env.nodes.call(host, path, form);
+      },
+    },
+  }));
+  expect(isDestroyed()).toBe(true);
+  expect(asked).toContain("remote/reload_corosync_conf");
+});
