@@ -220,7 +220,7 @@ export class Checkers {
       if (node === null) continue;
       if (node.dcName === name) {
         const other = dcs.get(side);
-        if (other !== undefined) pairs.add(`${other} and ${name}`);
+        if (other !== undefined && !this.#stalls(nodeId)) pairs.add(`${other} and ${name}`);
         dcs.set(side, name);
         if (quorate && node.synced) {
           this.#failCounts.look(name, node.cib);
@@ -245,6 +245,14 @@ export class Checkers {
     const { side } = ring.view(nodeId);
     const peers = machines.filter((m) => m.node !== null && ring.view(m.nodeId).side === side);
     return peers.every((peer) => peer.node?.synced && !peer.engine?.paused);
+  }
+
+  /** Its ring counts on a member that has ended: until the token is given up, nobody hears anybody. */
+  #stalls(nodeId: number): boolean {
+    const { ring, machines } = this.#cluster;
+    const { side, members } = ring.view(nodeId);
+    const others = machines.filter((m) => m.ringRuns && ring.view(m.nodeId).side === side);
+    return others.length < members;
   }
 
   #pairs(pairs: Set<string>, now: number): void {
