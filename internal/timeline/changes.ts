@@ -93,6 +93,18 @@ export function historyOf(
   };
 }
 
+/** The configuration just after `atMs`: the newest, with the later edits undone. */
+export function settingsAt(atMs: number, { settings, changes }: ConfigurationHistory): Settings {
+  const earlier = new Map(settings);
+  for (const { edits } of changes.filter((change) => change.atMs > atMs).reverse()) {
+    for (const { key, old } of edits) {
+      if (old === null) earlier.delete(key);
+      else earlier.set(key, old);
+    }
+  }
+  return earlier;
+}
+
 export function changeText({ who, edits }: Change, most: number): string {
   const texts = edits.map(({ text }) => text);
   return `${who} ${someOf(texts, most) || "changed the configuration (no copy tells how)"}`;

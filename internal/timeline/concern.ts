@@ -1,6 +1,6 @@
 /** Which parts of a change can have to do with a service: one push may hold many that have not. */
 import type { Change, ConfigurationHistory } from "./changes.ts";
-import { type Edit, isLink, type Ties } from "./settings.ts";
+import { type Edit, isLink, type Settings, type Ties } from "./settings.ts";
 
 /** `ordered` has the nearest edits first; `suspects` are those that may be worth taking back. */
 export function editsConcerning(
@@ -23,6 +23,14 @@ export function editsConcerning(
     .filter(({ setting }) => setting?.undo)
     .sort((a, b) => distance(a) - distance(b));
   return { ordered: [...new Set([...restricting, ...suspects, ...tied, ...edits])], suspects };
+}
+
+/** These resources, and all that they depend on in this configuration. */
+export function neededBy(ids: string[], settings: Settings): Set<string> {
+  return reach(
+    ids,
+    [...settings.values()].flatMap(({ ties }) => ties ?? []),
+  );
 }
 
 /** These, and all that they depend on. */

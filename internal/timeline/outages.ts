@@ -2,6 +2,13 @@
 import { type Cause, Causes, ofFailure, toldFor } from "./causes.ts";
 import { changeText } from "./changes.ts";
 import { wasNotBegun } from "./decisions.ts";
+import {
+  blockingFailures,
+  deviceSteps,
+  maintenanceSteps,
+  missingDevice,
+  type Span,
+} from "./delays.ts";
 import { decisionItems, fencingText } from "./events.ts";
 import type { Facts } from "./facts.ts";
 import { failureRemedy } from "./failure-remedy.ts";
@@ -76,11 +83,12 @@ function continues({ cause, gaps }: Episode, next: Cause): boolean {
 
 function outageOf(episode: Episode, facts: Facts): Outage {
   const { cause, gaps } = episode;
-  const failures = during(episode, facts.operations)
-    .filter(
-      ({ phase, resource }) => phase === "failed" && gaps.some((gap) => gap.resource === resource),
-    )
-    .map(ofFailure);
+  const failed = during(episode, facts.operations).filter(
+    ({ phase, resource }) => phase === "failed" && gaps.some((gap) => gap.resource === resource),
+  );
+  const failures = [...new Set([...failed, ...blockingFailures(spanOf(episode), facts)])].map(
+    ofFailure,
+  );
   const removal = unfencedRemoval(gaps, facts);
   const remedy = [
     ...(removal?.remedy ?? []),
@@ -101,6 +109,10 @@ function outageOf(episode: Episode, facts: Facts): Outage {
   };
 }
 
+function spanOf({ cause, gaps, endMs }: Episode): Span {
+  return { fromMs: cause.atMs, endMs, gaps };
+}
+
 function during<T extends { atMs: number }>({ cause, endMs }: Episode, all: T[]): T[] {
   return all.filter(({ atMs }) => atMs >= cause.atMs && atMs <= endMs);
 }
@@ -119,8 +131,16 @@ function responseOf(
     return items.length === 0 ? [] : [{ atMs, text: `decided: ${someOf(items, 2)}` }];
   });
   const fencings = during(episode, facts.lines)
-    .map(({ atMs, text }) => ({ atMs, text: fencingText(text) ?? "" }))
-    .filter(({ text }) => gaps.some(({ node }) => text.split(/[ :]/).includes(node)));
+    .map((line) => ({ line, text: fencingText(line.text) ?? "" }))
+    .filter(({ text }) => gaps.some(({ node }) => text.split(/[ :]/).includes(node)))
+    .map(({ line, text }) => ({ atMs: line.atMs, text: text + missingDevice(line, facts) }));
+  const failedMs = fencings.find(({ text }) => / failed\b/.test(text))?.atMs ?? Infinity;
+  // What was stopped on purpose, and still is, waits for nothing.
+  const waited = cause.isFault || episode.endMs !== Infinity;
+  const span = spanOf(episode);
+  const delays = waited
+    ? [...maintenanceSteps(span, facts), ...deviceSteps(span, failedMs, facts)]
+    : [];
   const changes = during(episode, facts.changes)
     .map((change) => {
       const edits = change.edits.toSorted((a, b) => +concerns(b.text) - +concerns(a.text));
@@ -128,7 +148,7 @@ function responseOf(
     })
     .filter(({ atMs, text }) => atMs > cause.atMs && concerns(text));
   const news = during(episode, facts.news).filter(({ text }) => concerns(text));
-  const steps = [...known, ...changes, ...news, ...decided, ...fencings].sort(byTime);
+  const steps = [...known, ...delays, ...changes, ...news, ...decided, ...fencings].sort(byTime);
   return [...new Set(steps.map(({ text }) => text))].filter((text) => !cause.text.endsWith(text));
 }
 

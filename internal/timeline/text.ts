@@ -66,7 +66,7 @@ function shortened(lines: string[], weight: (line: string) => number = () => 0):
 /** What went wrong tells more than what was decided. */
 function weightOf(step: string): number {
   if (/ from the cluster$| without a fencing /.test(step)) return 2;
-  return Number(!step.startsWith("decided: ") && / failed\b/.test(step));
+  return Number(!step.startsWith("decided: ") && / (failed|maintenance)\b/.test(step));
 }
 
 function labelled(label: string, lines: string[]): string[] {
