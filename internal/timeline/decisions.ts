@@ -113,7 +113,9 @@ function loggedRuns(lines: Line[]): Map<string, Logged> {
     if (fenced !== null) current?.started.push(`${fenced[1]} fencing of ${fenced[2]}`);
     const ended = ENDED.exec(text);
     if (ended !== null && current?.run === Number(ended[1])) {
-      current.outcome = ended[2]!;
+      // What waits for a failed action is never started, also where nothing aborts the transition.
+      const hasFailed = ended[2] === "Complete" && /\bFailed=[1-9]/.test(text);
+      current.outcome = hasFailed ? "Ended after a failure" : ended[2]!;
       current = null;
     }
   }

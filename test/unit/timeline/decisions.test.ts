@@ -64,3 +64,21 @@ test.each([
   const [outage] = timeline({ ...records("node1", said), history }).outages;
   expect(outage?.remedy[0]).toStartWith(remedy);
 });
+
+test("what waits behind a fencing that was given up is not missed", () => {
+  const cib = paperCluster({
+    resources: `${service("db")}<primitive id="f" class="stonith" type="fence_test"/>`,
+    properties: "stonith-enabled=true",
+  });
+  cib.descendants("node_state")[0]!.set("in_ccm", "false").set("crmd", "offline");
+  const absent = (failed: number): string[] | undefined => {
+    const part = decidedOn(cib, [
+      CALCULATED,
+      [11, "Requesting fencing (reboot) of node node1"],
+      [12, `Transition 1 (Complete=0, Failed=${failed}, Total=7): Complete`],
+    ]);
+    return factsOf([part], NOW_MS).decisions[0]?.absent;
+  };
+  expect(absent(0)?.join()).toContain("start db_start_0");
+  expect(absent(1)).toEqual([]);
+});
