@@ -98,6 +98,7 @@ export const Timeline = z
             before: z.string(),
             after: z.string().nullable(),
             neverRan: z.boolean().optional().describe("`before` is where it failed to come up"),
+            deletedMs: Moment.optional().describe("When it was deleted, if it has not run since"),
             mayRun: z
               .boolean()
               .optional()

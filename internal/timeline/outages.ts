@@ -65,7 +65,7 @@ function episodesOf(facts: Facts): Episode[] {
   for (const gap of gapsOf(facts)) {
     if (facts.places.get(gap.resource)?.isFenceDevice) continue;
     const cause = causes.of(gap);
-    const endMs = gap.toMs ?? Infinity;
+    const endMs = gap.toMs ?? endOfDeleted(gap, facts) ?? Infinity;
     const same = episodes.findLast((episode) => episode.cause.text === cause.text);
     if (same !== undefined && continues(same, cause)) {
       same.gaps.push(gap);
@@ -171,6 +171,25 @@ function isDeleted({ resource }: Gap, { settings }: Facts): boolean {
   return !hasGuest(settings, resource);
 }
 
+/** When what is still away was deleted, if a change tells that and it cannot be running. */
+function deletedMs(gap: Gap, facts: Facts): number | undefined {
+  if (gap.toMs !== null || gap.mayRun || !isDeleted(gap, facts)) return undefined;
+  const keys = [`primitive ${gap.resource}`, `bundle ${gap.resource.replace(BUNDLE_PART, "")}`];
+  return facts.changes.findLast(({ edits }) =>
+    edits.some(({ key, setting }) => setting === null && keys.includes(key)),
+  )?.atMs;
+}
+
+/** After this, nothing concerns it any more. Its stop may come after its deletion. */
+function endOfDeleted(gap: Gap, facts: Facts): number | undefined {
+  const atMs = deletedMs(gap, facts);
+  if (atMs === undefined) return undefined;
+  const stop = facts.operations.findLast(
+    ({ resource, task }) => resource === gap.resource && task === "stop",
+  );
+  return Math.max(atMs, gap.fromMs, stop?.atMs ?? atMs);
+}
+
 function openRemedy({ gaps }: Episode, facts: Facts): string[] {
   const open = gaps.findLast(({ toMs }) => toMs === null);
   if (open === undefined) return [];
@@ -182,7 +201,8 @@ function openRemedy({ gaps }: Episode, facts: Facts): string[] {
 }
 
 /** A group stands for its members when all of them were away. */
-function absencesOf(gaps: Gap[], { places }: Facts): Absence[] {
+function absencesOf(gaps: Gap[], facts: Facts): Absence[] {
+  const { places } = facts;
   const away = new Set(gaps.map(({ resource }) => resource));
   const partly = new Set([...places].flatMap(([id, { group }]) => (away.has(id) ? [] : [group])));
   const serviceOf = ({ resource, promoted }: Gap): string => {
@@ -195,6 +215,8 @@ function absencesOf(gaps: Gap[], { places }: Facts): Absence[] {
     const first = own[0]!;
     const last = own.reduce((a, b) => ((a.toMs ?? Infinity) > (b.toMs ?? Infinity) ? a : b));
     const times = own.filter(({ resource }) => resource === first.resource).length;
+    const deletions = own.filter(({ toMs }) => toMs === null).map((gap) => deletedMs(gap, facts));
+    const deleted = deletions.includes(undefined) ? undefined : deletions.at(-1);
     return {
       service,
       fromMs: first.fromMs,
@@ -202,6 +224,7 @@ function absencesOf(gaps: Gap[], { places }: Facts): Absence[] {
       before: first.node,
       after: last.after,
       times,
+      ...(deleted !== undefined && { deletedMs: deleted }),
       ...(first.neverRan && { neverRan: true as const }),
       ...(last.toMs === null && own.every(({ mayRun }) => mayRun) && { mayRun: true as const }),
     };

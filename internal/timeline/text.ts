@@ -42,14 +42,16 @@ function told(outage: Outage, clock: Timeline["clock"], nowMs: number): string[]
 /** What is still away comes first, and all of it is named. */
 function awayLines(absences: Absence[], clock: Timeline["clock"], nowMs: number): string[] {
   const text = (absence: Absence): string => absenceText(absence, clock, nowMs);
-  const open = absences.filter(({ toMs, mayRun }) => toMs === null && !mayRun);
+  const isOver = ({ toMs, deletedMs }: Absence): boolean =>
+    toMs !== null || deletedMs !== undefined;
+  const open = absences.filter((absence) => !isOver(absence) && !absence.mayRun);
   const others = open.length > MOST_LINES ? open.splice(MOST_LINES - 1) : [];
   const names = others.map(({ service }) => service).join(", ");
   return [
     ...open.map(text),
     ...(others.length > 0 ? [`STILL AWAY too: ${names}`] : []),
     ...absences.filter(({ mayRun }) => mayRun).map(text),
-    ...shortened(absences.filter(({ toMs }) => toMs !== null).map(text)),
+    ...shortened(absences.filter(isOver).map(text)),
   ];
 }
 
@@ -80,6 +82,8 @@ function absenceText(absence: Absence, clock: Timeline["clock"], nowMs: number):
   if (absence.mayRun)
     return `${service} MAY STILL RUN on ${before}: the cluster has failed to end it since ${from}`;
   const was = absence.neverRan ? "did not come up" : "was";
+  if (absence.deletedMs !== undefined)
+    return `${service} since ${from} (${was} on ${before}); DELETED at ${stamp(absence.deletedMs, clock).slice(11, 21)}`;
   if (toMs === null)
     return `${service} ${long} and STILL AWAY, since ${from} (${was} on ${before})`;
   return `${service} ${long}, ${from} to ${to} (${before === after ? `on ${before}` : `${before} -> ${after}`})`;

@@ -53,6 +53,8 @@ export interface Absence {
   mayRun?: true;
   /** It is not known to have run before: `before` is where it failed to come up. */
   neverRan?: true;
+  /** When it was deleted from the configuration, if it has not run since. */
+  deletedMs?: number;
 }
 
 /**

@@ -286,6 +286,7 @@ export const CHINESE = {
   "This node's files tell of none.": "此节点的文件中没有记录。",
   "Events, newest first": "事件（最新在前）",
   "still away": "仍未恢复",
+  deleted: "已删除",
   "may still run": "可能仍在运行",
   "away for {0}": "中断 {0}",
 

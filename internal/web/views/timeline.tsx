@@ -80,9 +80,11 @@ function outage({ atMs, cause, absences, response, remedy }: Timeline["outages"]
             <Said text={cause} />
           </h3>
         )}
-        {absences.map(({ service, fromMs, toMs, before, after, mayRun }) => (
+        {absences.map(({ service, fromMs, toMs, before, after, mayRun, deletedMs }) => (
           <p class="row">
-            {toMs === null ? (
+            {deletedMs !== undefined ? (
+              <Chip tone="warning">{t("deleted")}</Chip>
+            ) : toMs === null ? (
               <Chip tone="critical">{mayRun ? t("may still run") : t("still away")}</Chip>
             ) : (
               <Chip tone="warning">{t("away for {0}", duration(toMs - fromMs))}</Chip>
