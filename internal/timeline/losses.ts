@@ -124,8 +124,35 @@ function absentSinceStart(report: Line, node: string, all: Line[]): Loss | null 
     .filter((line) => line.atMs >= start.atMs && line.atMs < atMs + SAME_SPLIT_MS)
     .some((line) => signs.some((sign) => line.text.includes(sign)));
   if (seen) return null;
+  const aliveMs = lastSignOf(node, report, all);
+  if (aliveMs > start.atMs) {
+    const text = `${node} fell silent while ${report.node} was cut off; the time counts from the last line that shows it alive, so it may be too long`;
+    return { atMs, silentMs: aliveMs, node, text, fenced: true, backMs: null };
+  }
   const text = `${node} was gone when ${report.node} started (a power cut?); the time before that is NOT counted below`;
   return { atMs, silentMs: start.atMs, node, text, fenced: true, backMs: null };
+}
+
+/** The last line before `report` of another node that had seen this one work, and not lost it since. */
+function lastSignOf(node: string, report: Line, all: Line[]): number {
+  const witnesses = new Set<string>();
+  let lastMs = -Infinity;
+  for (const line of all) {
+    const { atMs, node: writer, text } = line;
+    if (atMs >= report.atMs) break;
+    // After a boot, the ring writes before the engine tells of its start.
+    if (writer === report.node || line.ofRing) continue;
+    const isOut = text.startsWith("Quorum lost") || nodeIn(BACK, line) === writer;
+    if (isOut || nodeIn(LOST, line) === node) witnesses.delete(writer);
+    else if (
+      text.includes(` on ${node} [`) ||
+      (writer === node && text.startsWith("Quorum acquired"))
+    )
+      witnesses.add(writer);
+    if (witnesses.has(writer)) lastMs = atMs;
+    if (RING_ENDED.test(text)) witnesses.delete(writer);
+  }
+  return lastMs;
 }
 
 function around(lines: Line[], { atMs }: Line | Loss): Line[] {
