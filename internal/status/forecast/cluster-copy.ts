@@ -14,7 +14,7 @@ import { Element } from "../../xml/mod.ts";
 import { AmbiguousNode, StatusWriter } from "../simulate/status-writer.ts";
 import { restartDoubts } from "./agent-attributes.ts";
 import { awaitsFencing, membersCanFence } from "./fencing.ts";
-import { Journal } from "./journal.ts";
+import { idleDemotions, Journal } from "./journal.ts";
 import {
   healthyCode,
   isFoundAgain,
@@ -304,13 +304,14 @@ export class ClusterCopy {
   /** False when the status section is too damaged to take the results. */
   #carryOut(actions: readonly OrderedAction[], working: WorkingSet): boolean {
     const writer = this.#writer();
+    const idle = idleDemotions(working);
     try {
       for (const { action } of actions) this.#record(writer, action, working);
     } catch (error) {
       if (error instanceof AmbiguousNode) return false;
       throw error;
     } finally {
-      this.journal.transition(actions, working);
+      this.journal.transition(actions, working, idle);
     }
     return true;
   }

@@ -1,4 +1,6 @@
-import type { GraphAction } from "../../controller/mod.ts";
+import { withoutInstance } from "../../base/mod.ts";
+import { statesOf } from "../../cib/mod.ts";
+import { type GraphAction, servicesOf } from "../../controller/mod.ts";
 import { type Node, type Resource, Role, type WorkingSet } from "../../scheduler/mod.ts";
 import { liveNodes, serviceName } from "./placement.ts";
 import type { Duration, ForecastOutage, ForecastStep } from "./types.ts";
@@ -55,7 +57,12 @@ export class Journal {
     this.elapsed = { ...this.elapsed, longestMs: this.elapsed.longestMs + timeoutMs };
   }
 
-  transition(actions: readonly OrderedAction[], working: WorkingSet): void {
+  /** `idle`: actions that take nothing away. */
+  transition(
+    actions: readonly OrderedAction[],
+    working: WorkingSet,
+    idle: ReadonlySet<number>,
+  ): void {
     this.#transition += 1;
     const begun = delayed(this.elapsed, working.properties.get("transition-delay"));
     const owners = new Map(working.actions.map(({ id, resource }) => [id, resource]));
@@ -75,7 +82,7 @@ export class Journal {
       if (action.kind !== "pseudo_event" && TOLD.test(task)) {
         steps = [this.#step(task, resource && serviceName(resource), node, steps)];
         if (task === "migrate_from") migrated.add(resource);
-        if (resource !== null && !migrated.has(resource)) {
+        if (resource !== null && !migrated.has(resource) && !idle.has(action.id)) {
           this.#operate(task, resource, node, start, end);
           if (task === "demote" && recoversByDemotion(resource))
             this.#turn("start", resource, node, end);
@@ -121,6 +128,23 @@ export class Journal {
       at,
     });
   }
+}
+
+/**
+ * What is active on several nodes has one role for all, so it is demoted on each. These are the
+ * demotions on nodes where it is not promoted; they show only until the transition is recorded.
+ */
+export function idleDemotions({ actions, cib }: WorkingSet): Set<number> {
+  const idle = actions.filter(({ task, resource, node }) => {
+    if (task !== "demote" || node === null || resource === null || resource.activeOn.length < 2)
+      return false;
+    const isPromotedOn = ({ name }: Node): boolean =>
+      statesOf(cib, name)
+        .flatMap(servicesOf)
+        .includes(`${withoutInstance(resource.id)} (promoted)`);
+    return !isPromotedOn(node) && resource.activeOn.some(isPromotedOn);
+  });
+  return new Set(idle.map(({ id }) => id));
 }
 
 /** With on-fail=demote, a failed instance is neither stopped nor started. */
