@@ -1,8 +1,10 @@
 /** Why a resource ran nowhere, and what a person can do about that. */
+import { withoutInstance } from "../base/mod.ts";
 import { blame } from "./blame.ts";
 import { type Change, changeText, MOST_EDITS } from "./changes.ts";
 import type { Decision } from "./decisions.ts";
 import { type Due, dueAnyway } from "./due-anyway.ts";
+import { decisionItems } from "./events.ts";
 import type { Facts } from "./facts.ts";
 import type { Gap } from "./gaps.ts";
 import { byTime, type Line } from "./log-lines.ts";
@@ -64,8 +66,13 @@ export class Causes {
   /** What was new in the first of the decisions that wanted this stop. */
   #ofStop(gap: Gap): Cause {
     const decisions = this.#facts.decisions.filter(({ atMs }) => atMs <= gap.fromMs);
+    const fate = fateIn(decisions.at(-1), gap);
+    // What a stalled transition wanted was never done, so it is no cause of something else.
     const content = decisions.findLastIndex(
-      ({ atMs, disturbed }) => atMs < gap.upMs || !disturbed.includes(gap.resource),
+      (each) =>
+        each.atMs < gap.upMs ||
+        !each.disturbed.includes(gap.resource) ||
+        (each.stalled === true && fateIn(each, gap) !== fate),
     );
     const decidedMs = decisions[content + 1]?.atMs;
     const untilMs = decidedMs ?? gap.fromMs;
@@ -137,6 +144,14 @@ export class Causes {
     };
     return causes.toSorted((a, b) => weight(a) - weight(b)).at(-1);
   }
+}
+
+/** What a decision does to the resource: `Move`, `Restart`, `Stop`. */
+function fateIn(decision: Decision | undefined, { resource }: Gap): string {
+  return decisionItems(decision?.summary ?? [])
+    .map((item) => item.split(" "))
+    .flatMap(([change = "", id = ""]) => (withoutInstance(id) === resource ? change : []))
+    .join();
 }
 
 function ofUnseen({ node, fromMs }: Gap): Cause {

@@ -19,6 +19,8 @@ interface Logged {
   run: number | null;
   /** How the transition ended; null when the log does not say. */
   outcome: string | null;
+  /** It ended with actions that waited for each other. */
+  stalled?: boolean;
   /** Actions that the DC started, each as `OPERATION KEY on NODE`. */
   started: string[];
   /** Its scheduler passed over changed private parameters, and had no rules for a live DC. */
@@ -57,6 +59,7 @@ const CALCULATED = /^Calculated transition (\d+)(?:.*saving inputs in .*\/(pe-[a
 const INITIATING = /^Initiating (\S+) operation (\S+) (?:locally )?on (\S+)/;
 const FENCING = /^Requesting fencing \((\S+)\) (?:of|targeting) node (\S+)/;
 const ENDED = /^Transition (\d+) \(.*?\): (.*)$/;
+const UNFAILED = /\(Complete=(\d+), Failed=0, Total=(\d+)\): Complete$/;
 
 /** Times are by the node's own clock. `remark` is told of inputs that cannot be read. */
 export function decisionsOf(
@@ -116,6 +119,8 @@ function loggedRuns(lines: Line[]): Map<string, Logged> {
       // What waits for a failed action is never started, also where nothing aborts the transition.
       const hasFailed = ended[2] === "Complete" && /\bFailed=[1-9]/.test(text);
       current.outcome = hasFailed ? "Ended after a failure" : ended[2]!;
+      const [, done, total] = UNFAILED.exec(text) ?? [];
+      current.stalled = Number(done) < Number(total);
       current = null;
     }
   }
