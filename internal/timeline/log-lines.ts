@@ -11,6 +11,8 @@ export interface Line {
   setBackMs?: number;
   /** Not of the engine's log. */
   ofRing?: true;
+  /** Other nodes whose copy of it was dropped when the logs were merged. */
+  alsoBy?: string[];
 }
 
 const STAMP = String.raw`^(\w{3}) +(\d+) (\d\d):(\d\d):(\d\d(?:\.\d+)?)`;

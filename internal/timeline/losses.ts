@@ -113,17 +113,17 @@ function wasBack(all: Line[], { node, atMs: lostMs }: Loss, fencing: Line): bool
   return worked || around(all, fencing).some(lostAgain);
 }
 
-/** A node that is fenced because it never came: nobody has lost it, and it has done nothing. */
+/** A node that is fenced because it never came: nobody has lost it, and it was not at work. */
 function absentSinceStart(report: Line, node: string, all: Line[]): Loss | null {
   const { atMs } = report;
   const start = all.findLast((line) => line.atMs < atMs && nodeIn(BACK, line) === report.node);
   const wasDue = / by a human | for pacemaker-controld/.test(report.text);
   if (start === undefined || report.node === node || !wasDue) return null;
-  const signs = [`Lost ${node}: `, ` on ${node} [`, `Operation ${node}_`];
-  const seen = all
-    .filter((line) => line.atMs >= start.atMs && line.atMs < atMs + SAME_SPLIT_MS)
-    .some((line) => signs.some((sign) => line.text.includes(sign)));
-  if (seen) return null;
+  const signs = [`Lost ${node}: `, `Operation ${node}_`];
+  // Its loss may be logged after the fencing.
+  const since = all.filter((line) => line.atMs >= start.atMs && line.atMs < atMs + SAME_SPLIT_MS);
+  const seen = since.some((line) => signs.some((sign) => line.text.includes(sign)));
+  if (seen || wasAtWork(node, report, since)) return null;
   const aliveMs = lastSignOf(node, report, all);
   if (aliveMs > start.atMs) {
     const text = `${node} fell silent while ${report.node} was cut off; the time counts from the last line that shows it alive, so it may be too long`;
@@ -133,24 +133,40 @@ function absentSinceStart(report: Line, node: string, all: Line[]): Loss | null 
   return { atMs, silentMs: start.atMs, node, text, fenced: true, backMs: null };
 }
 
+/** Neither work of its next boot counts, nor what it did unseen while the reporter waited for quorum. */
+function wasAtWork(node: string, report: Line, sinceStart: Line[]): boolean {
+  const before = sinceStart.filter(({ atMs }) => atMs <= report.atMs);
+  const isOwn = (line: Line): boolean => writersOf(line).includes(report.node);
+  const quorum = before.find((line) => isOwn(line) && line.text.startsWith("Quorum acquired"));
+  return before
+    .filter(({ text }) => text.includes(` on ${node} [`))
+    .some((line) => isOwn(line) || line.atMs > (quorum?.atMs ?? Infinity));
+}
+
+function writersOf({ node, alsoBy = [] }: Line): string[] {
+  return [node, ...alsoBy];
+}
+
 /** The last line before `report` of another node that had seen this one work, and not lost it since. */
 function lastSignOf(node: string, report: Line, all: Line[]): number {
   const witnesses = new Set<string>();
   let lastMs = -Infinity;
   for (const line of all) {
-    const { atMs, node: writer, text } = line;
+    const { atMs, text } = line;
     if (atMs >= report.atMs) break;
     // After a boot, the ring writes before the engine tells of its start.
-    if (writer === report.node || line.ofRing) continue;
-    const isOut = text.startsWith("Quorum lost") || nodeIn(BACK, line) === writer;
-    if (isOut || nodeIn(LOST, line) === node) witnesses.delete(writer);
-    else if (
-      text.includes(` on ${node} [`) ||
-      (writer === node && text.startsWith("Quorum acquired"))
-    )
-      witnesses.add(writer);
-    if (witnesses.has(writer)) lastMs = atMs;
-    if (RING_ENDED.test(text)) witnesses.delete(writer);
+    if (line.ofRing) continue;
+    for (const writer of writersOf(line).filter((each) => each !== report.node)) {
+      const isOut = text.startsWith("Quorum lost") || nodeIn(BACK, line) === writer;
+      if (isOut || nodeIn(LOST, line) === node) witnesses.delete(writer);
+      else if (
+        text.includes(` on ${node} [`) ||
+        (writer === node && text.startsWith("Quorum acquired"))
+      )
+        witnesses.add(writer);
+      if (witnesses.has(writer)) lastMs = atMs;
+      if (RING_ENDED.test(text)) witnesses.delete(writer);
+    }
   }
   return lastMs;
 }

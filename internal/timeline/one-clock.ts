@@ -32,10 +32,13 @@ export class MergedLog {
     this.#anchors.set(node, anchors);
     const doubt = this.#lines.length > 0 && lines.length > 0 ? clockRemark(node, anchors) : null;
     if (doubt !== null) remark(doubt);
-    const isCopy = ({ text, atMs }: Line): boolean =>
-      known.get(text)?.some((other) => Math.abs(other.atMs - atMs) <= NEAR_MS) === true;
-    const moved = lines.map((line) => ({ ...line, atMs: this.commonTime(node, line.atMs) }));
-    this.#lines = this.#lines.concat(moved.filter((line) => !isCopy(line))).sort(byTime);
+    for (const line of lines) {
+      const atMs = this.commonTime(node, line.atMs);
+      const first = known.get(line.text)?.find((other) => Math.abs(other.atMs - atMs) <= NEAR_MS);
+      if (first === undefined) this.#lines.push({ ...line, atMs });
+      else first.alsoBy = [...(first.alsoBy ?? []), node];
+    }
+    this.#lines.sort(byTime);
   }
 
   /** Goes by the nearer anchor, and never passes one: a cause stays before its effect. */

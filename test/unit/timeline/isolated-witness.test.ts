@@ -31,3 +31,49 @@ test.each<[string, Said]>([
   expect(absences(told).join()).not.toContain("db 31-");
   expect(told.outages[0]?.cause).not.toContain("while a was cut off");
 });
+
+const BACK_AT_ONCE: Said[] = [operation(53, "db_stop_0", "a"), operation(55, "db_start_0", "b")];
+
+test("what b does right after its fencing does not show that it was there before", () => {
+  const own: Said[] = [WORKED, LAST, [51, "Engine of node b (2) started"], ...BACK_AT_ONCE];
+  const told = timeline(records("a", [...ALONE, ...BACK_AT_ONCE]), records("b", own));
+  expect(absences(told)).toContain("db 31-50");
+  expect(told.outages.at(-1)?.cause).toStartWith("b fell silent while a was cut off");
+});
+
+test("nor does it without the log of b", () => {
+  const told = timeline(records("a", [...ALONE, ...BACK_AT_ONCE]));
+  expect(told.outages.at(-1)?.cause).toStartWith("b was gone when a started");
+});
+
+test("what b did out of the sight of a does not make the fencing the cause", () => {
+  const unseen = operation(20, "db_monitor_10000", "b");
+  const told = timeline(records("a", ALONE), records("b", [WORKED, unseen, LAST]));
+  expect(absences(told)).toEqual(["db 31-50"]);
+  expect(told.outages[0]?.cause).toStartWith("b fell silent while a was cut off");
+});
+
+test("a node that a saw at work is away from its fencing", () => {
+  const seen = operation(20, "db_monitor_10000", "b");
+  const told = timeline(records("a", ALONE.toSpliced(2, 0, seen)), records("b", [WORKED, seen]));
+  expect(absences(told)).toEqual(["db 48-50"]);
+  expect(told.outages[0]?.cause).toStartWith("b was fenced");
+});
+
+test("so is one that worked on when a had a quorum of its own", () => {
+  const said = ALONE.toSpliced(2, 0, [11, "Quorum acquired (2 members)"]);
+  const unseen = operation(20, "db_monitor_10000", "b");
+  const told = timeline(records("a", said), records("b", [WORKED, unseen]));
+  expect(absences(told)).toEqual(["db 48-50"]);
+});
+
+test("c is a witness though its line of the work is a copy of that of b", () => {
+  const told = timeline(records("a", ALONE), records("b", [WORKED]), records("c", [WORKED, LAST]));
+  expect(absences(told)).toEqual(["db 31-50"]);
+});
+
+test("a saw it at work though its line is a copy of that of b", () => {
+  const seen = operation(20, "db_monitor_10000", "b");
+  const told = timeline(records("b", [WORKED, seen]), records("a", ALONE.toSpliced(2, 0, seen)));
+  expect(absences(told)).toEqual(["db 48-50"]);
+});
