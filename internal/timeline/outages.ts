@@ -130,9 +130,11 @@ function responseOf(
     const items = decisionItems(summary).filter(concerns);
     return items.length === 0 ? [] : [{ atMs, text: `decided: ${someOf(items, 2)}` }];
   });
+  // The fencing for a failure can stop what ran elsewhere, as by the loss of quorum.
+  const nodes = [...gaps, ...(cause.failure ? [cause.failure] : [])].map(({ node }) => node);
   const fencings = during(episode, facts.lines)
     .map((line) => ({ line, text: fencingText(line.text) ?? "" }))
-    .filter(({ text }) => gaps.some(({ node }) => text.split(/[ :]/).includes(node)))
+    .filter(({ text }) => text.split(/[ :]/).some((word) => nodes.includes(word)))
     .map(({ line, text }) => ({ atMs: line.atMs, text: text + missingDevice(line, facts) }));
   const failedMs = fencings.find(({ text }) => / failed\b/.test(text))?.atMs ?? Infinity;
   // What was stopped on purpose, and still is, waits for nothing.

@@ -31,7 +31,10 @@ function told(outage: Outage, clock: Timeline["clock"], nowMs: number): string[]
     `  ${stamp(outage.atMs, clock).slice(0, 19)}`,
     ...labelled("Cause", [outage.cause]),
     ...labelled("Away", awayLines(outage.absences, clock, nowMs)),
-    ...labelled("Then", shortened(outage.response, weightOf)),
+    ...labelled(
+      "Then",
+      shortened(outage.response, (step) => weightOf(step, outage.response)),
+    ),
     ...labelled(
       "To do",
       outage.remedy.length > 0 ? shortened(outage.remedy) : ["nothing, if this was intended"],
@@ -65,9 +68,11 @@ function shortened(lines: string[], weight: (line: string) => number = () => 0):
   return [...lines.filter((_, i) => kept.includes(i)), `(${hidden} more)`, lines.at(-1)!];
 }
 
-/** What went wrong tells more than what was decided. */
-function weightOf(step: string): number {
+/** What went wrong, and a fencing, tell more than what was decided. */
+function weightOf(step: string, all: string[]): number {
   if (/ from the cluster$| without a fencing /.test(step)) return 2;
+  // Of several tries, the first and its repair tell more than the last.
+  if (step === all.find((each) => each.startsWith("fencing ("))) return 1;
   return Number(!step.startsWith("decided: ") && / (failed|maintenance)\b/.test(step));
 }
 

@@ -53,3 +53,16 @@ test("a split that healed long ago does not hide the loss of the majority", () =
   expect(told.outages.map(({ cause }) => cause)).toEqual([SILENT]);
   expect(absences(told)).toEqual(["db 300-410"]);
 });
+
+test("the fencing for a failed stop is told in the outage of what it stopped elsewhere", () => {
+  const said: Said[] = [
+    operation(1, "db_start_0", "a"),
+    operation(9, "vm_stop_0", "b", "failed: Error occurred"),
+    operation(10, "db_stop_0", "a", "began"),
+    ended(20, DC),
+  ];
+  const told = timeline(records("a", said));
+  const outage = told.outages.find((each) => each.absences.some(({ service }) => service === "db"));
+  expect(outage?.cause).toContain("the stop of vm on b failed");
+  expect(outage?.response).toContain("fencing (reboot) of b succeeded");
+});

@@ -29,3 +29,19 @@ test("a failed start and its reason are not among the lines that are left out", 
     decided[6]!,
   ]);
 });
+
+test("nor is a fencing", () => {
+  const fenced = "fencing (reboot) of b succeeded";
+  const response = ALL.map((id) => `decided: Start fs (${id})`).toSpliced(4, 0, fenced);
+  const outages = [{ atMs: NOW_MS, cause: "", absences: [], response, remedy: [] }];
+  expect(outageLines({ ...timeline(records("a", [])), outages }, NOW_MS).join()).toContain(fenced);
+});
+
+test("after a failed fencing, its repair is kept rather than the next try", () => {
+  const repair = "root on a removed target-role of fence";
+  const [failed, fenced] = ["fencing (reboot) of b failed", "fencing (reboot) of b succeeded"];
+  const decided = ALL.map((id) => `decided: Start fs (${id})`);
+  const response = decided.toSpliced(1, 0, failed, repair, fenced);
+  const outages = [{ atMs: NOW_MS, cause: "", absences: [], response, remedy: [] }];
+  expect(outageLines({ ...timeline(records("a", [])), outages }, NOW_MS).join()).toContain(repair);
+});
