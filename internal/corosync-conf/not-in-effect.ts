@@ -58,11 +58,10 @@ export function notInEffect(root: ConfSection): string[] {
 
 function* ofQuorum(root: ConfSection): Generator<Notice> {
   const value = (option: string): string | null => lastValue(root, "quorum", option);
-  const options = sectionsNamed(root, "quorum").flatMap((section) => section.options);
   yield [
-    !value("provider") && options.some((option) => !isOff(option.value)),
+    !value("provider"),
     "quorum",
-    "without 'provider: corosync_votequorum' every partition has quorum",
+    "without 'provider: corosync_votequorum' every partition has quorum, and services can run twice",
   ];
   yield [Number(value("votes") ?? 1) !== 1, "quorum.votes", "a node has its 'quorum_votes'"];
   yield [

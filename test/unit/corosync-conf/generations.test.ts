@@ -20,7 +20,10 @@ async function read(
   nodes = [1, 2].map(node),
 ): Promise<Omit<RingConfig, "me">> {
   const list = nodes.map((text) => `node {\n${text}\n}\n`).join("");
-  const tree = parseConf(`totem {\nversion: 2\n${totem}\n}\nnodelist {\n${list}}\n${rest}`);
+  const quorum = rest.includes("quorum") ? "" : "quorum {\nprovider: corosync_votequorum\n}\n";
+  const tree = parseConf(
+    `totem {\nversion: 2\n${totem}\n}\nnodelist {\n${list}}\n${quorum}${rest}`,
+  );
   const config = tree.ok
     ? interpret("file", tree.value, await resolveAll(addressNames(tree.value)))
     : tree;
@@ -79,7 +82,7 @@ test("a hold of 14 ms is the least, and a knet_pmtud_interval of 0 is the defaul
 });
 
 test.each([
-  ["quorum {\ndevice {\nmodel: net\n}\n}", "quorum.device"],
+  ["quorum {\nprovider: corosync_votequorum\ndevice {\nmodel: net\n}\n}", "quorum.device"],
   ["resources {\nwatchdog_device: /dev/watchdog\n}", "resources.watchdog_device"],
   ["nozzle {\nname: n0\n}", "nozzle"],
   ["totem {\nsecauth: yes\n}", "totem.secauth"],
@@ -166,4 +169,10 @@ test.each([
   const quorum = `quorum {\nprovider: corosync_votequorum\nauto_tie_breaker: 1\n${line}\n}`;
   const { settings } = await read("", quorum, [1, 2, 3, 4].slice(0, count).map(node));
   expect(settings.quorum).toMatchObject(meaning);
+});
+
+test("a file without a quorum section is warned of", () => {
+  const list = [1, 2].map((id) => `node {\n${node(id)}\n}\n`).join("");
+  const tree = parseConf(`totem {\nversion: 2\n}\nnodelist {\n${list}}\n`);
+  expect(tree.ok && confWarnings(tree.value)).toEqual([expect.stringContaining("can run twice")]);
 });
