@@ -22,7 +22,7 @@ interface Step {
 
 const NO_DEVICE = /^No fence device can (?:reboot|off) (\S+)$/;
 
-function within<T extends { atMs: number }>({ fromMs, endMs }: Span, all: T[]): T[] {
+export function within<T extends { atMs: number }>({ fromMs, endMs }: Span, all: T[]): T[] {
   return all.filter(({ atMs }) => atMs >= fromMs && atMs <= endMs);
 }
 

@@ -8,6 +8,7 @@ import {
   maintenanceSteps,
   missingDevice,
   type Span,
+  within,
 } from "./delays.ts";
 import { decisionItems, fencingText } from "./events.ts";
 import type { Facts } from "./facts.ts";
@@ -83,7 +84,7 @@ function continues({ cause, gaps }: Episode, next: Cause): boolean {
 
 function outageOf(episode: Episode, facts: Facts): Outage {
   const { cause, gaps } = episode;
-  const failed = during(episode, facts.operations).filter(
+  const failed = within(spanOf(episode), facts.operations).filter(
     ({ phase, resource }) => phase === "failed" && gaps.some((gap) => gap.resource === resource),
   );
   const failures = [...new Set([...failed, ...blockingFailures(spanOf(episode), facts)])].map(
@@ -113,10 +114,6 @@ function spanOf({ cause, gaps, endMs }: Episode): Span {
   return { fromMs: cause.atMs, endMs, gaps };
 }
 
-function during<T extends { atMs: number }>({ cause, endMs }: Episode, all: T[]): T[] {
-  return all.filter(({ atMs }) => atMs >= cause.atMs && atMs <= endMs);
-}
-
 function responseOf(
   episode: Episode,
   known: Pick<Cause, "atMs" | "text">[],
@@ -125,14 +122,14 @@ function responseOf(
   const { cause, gaps } = episode;
   const ids = new Set(gaps.flatMap(({ resource }) => facts.places.get(resource)?.ids ?? resource));
   const concerns = (text: string): boolean => text.split(/[^\w.-]+/).some((word) => ids.has(word));
-  const begun = during(episode, facts.decisions).filter((each) => !wasNotBegun(each));
+  const begun = within(spanOf(episode), facts.decisions).filter((each) => !wasNotBegun(each));
   const decided = begun.flatMap(({ atMs, summary }) => {
     const items = decisionItems(summary).filter(concerns);
     return items.length === 0 ? [] : [{ atMs, text: `decided: ${someOf(items, 2)}` }];
   });
   // The fencing for a failure can stop what ran elsewhere, as by the loss of quorum.
   const nodes = [...gaps, ...(cause.failure ? [cause.failure] : [])].map(({ node }) => node);
-  const fencings = during(episode, facts.lines)
+  const fencings = within(spanOf(episode), facts.lines)
     .map((line) => ({ line, text: fencingText(line.text) ?? "" }))
     .filter(({ text }) => text.split(/[ :]/).some((word) => nodes.includes(word)))
     .map(({ line, text }) => ({ atMs: line.atMs, text: text + missingDevice(line, facts) }));
@@ -143,13 +140,13 @@ function responseOf(
   const delays = waited
     ? [...maintenanceSteps(span, facts), ...deviceSteps(span, failedMs, facts)]
     : [];
-  const changes = during(episode, facts.changes)
+  const changes = within(spanOf(episode), facts.changes)
     .map((change) => {
       const edits = change.edits.toSorted((a, b) => +concerns(b.text) - +concerns(a.text));
       return { atMs: change.atMs, text: changeText({ ...change, edits }, 2) };
     })
     .filter(({ atMs, text }) => atMs > cause.atMs && concerns(text));
-  const news = during(episode, facts.news).filter(({ text }) => concerns(text));
+  const news = within(spanOf(episode), facts.news).filter(({ text }) => concerns(text));
   const steps = [...known, ...delays, ...changes, ...news, ...decided, ...fencings].sort(byTime);
   return [...new Set(steps.map(({ text }) => text))].filter((text) => !cause.text.endsWith(text));
 }
@@ -160,7 +157,7 @@ function fencingRemedy(episode: Episode, facts: Facts): string[] {
   const { node } = ending.loss;
   const last = facts.losses.findLast((loss) => loss.node === node) ?? ending.loss;
   if (rejoinedMs(last, facts) !== null || isRemoved(node, facts)) return [];
-  const tried = during(episode, facts.lines).some(({ text }) =>
+  const tried = within(spanOf(episode), facts.lines).some(({ text }) =>
     fencingText(text)?.includes(`) of ${node} failed`),
   );
   const confirm = `switch ${node} off by hand and only then 'pcs stonith confirm ${node}'`;
