@@ -20,7 +20,7 @@ export function remoteState(node: Node): RemoteState {
     return waiting ? "unknown" : "failed";
   }
   if (host === null) return "unknown";
-  if (host.unclean || !host.online) return "resting";
+  if (host.unclean || !host.online || connection.unclaimed) return "resting";
   const migrating =
     connection.activeOn.length > 1 &&
     connection.partialSource !== null &&

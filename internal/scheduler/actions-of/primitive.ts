@@ -32,7 +32,7 @@ export function createPrimitiveActions(ws: WorkingSet, resource: Resource): void
     action(ws, resource, "stop", node, false).flags |= A.migrationAbort;
   }
   const target = resource.assignedTo;
-  let needStop = false;
+  let needStop = resource.unclaimed;
   let moving = false;
   let migrate = false;
   if (current !== null && target !== null && current !== target && resource.nextRole >= started) {

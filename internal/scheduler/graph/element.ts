@@ -95,6 +95,7 @@ function routerNode(action: Action): Node | null {
   const began = connection.abandonedSource ?? currentNode(connection);
   const ended = connection.assignedTo;
   if (began === null || ended === null || began === ended) return began ?? ended;
+  if (connection.unclaimed && node.isBareRemote) return ended;
   let task = action.task;
   if (task === "notify") task = action.meta.get("notify_operation") ?? task;
   const before = ["cancel", "stop", "demote", "migrate_from", "migrate_to"].includes(task);

@@ -133,7 +133,15 @@ export function migratedTo(ws: WorkingSet, op: HistoryOp): void {
     else recoverWithoutMigration(op);
     return;
   }
-  if (isOnline(ws, targetNode) && unknownOn(ws, resource.id, target)) return;
+  const unprobed = isOnline(ws, targetNode) && unknownOn(ws, resource.id, target);
+  const arriving = unprobed ? from !== null : activeOnTarget;
+  if (ws.options.forController && resource.isConnection && !sourceNewer && !arriving) {
+    // It is made anew. The original counts it as failed, and fences a node that is well.
+    resource.unclaimed = true;
+    resource.allowMigrate = false;
+    return;
+  }
+  if (unprobed) return;
   if (activeOnTarget) {
     addActiveNode(ws, resource, targetNode!, false);
     const sourceNode = ws.findNode(source);

@@ -1,0 +1,57 @@
+/** A connection has left its driver, and the member that was to take it over does not. */
+import { expect, test } from "bun:test";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, deeds, service, settle } from "./stage.ts";
+
+const LIMIT_MS = 60_000;
+
+function prefer(cluster: Site, resource: string, node: string): void {
+  const input = place(resource, node);
+  cluster.cib("node1", { operation: "modify", scope: "constraints", input });
+}
+
+/** node2 drives far1, where `app` runs, and is about to hand it to node3. */
+function site(): Site {
+  const resources = service("app") + service("far1").replace("Dummy", "remote");
+  const constraints = place("app", "far1") + place("far1", "node2");
+  const cluster = new Site(1, cibOf({ resources, constraints }));
+  settle(cluster);
+  return cluster;
+}
+
+test.each(["killEngine", "powerOff"] as const)(
+  "the remote node runs on when the next driver suffers %s",
+  (fault) => {
+    const cluster = site();
+    const done = deeds(cluster);
+    cluster.machine("node3").pauseEngine();
+    prefer(cluster, "far1", "node3");
+    cluster.run(200);
+    cluster.machine("node3")[fault]();
+    if (fault === "killEngine") cluster.machine("node3").startEngine();
+    cluster.run(60_000);
+    expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["far1"]]);
+    expect(done.filter((deed) => /^(start|stop) far1/.test(deed))).toEqual([]);
+    expect(cluster.log.filter((line) => line.includes("far1 will be fenced"))).toEqual([]);
+  },
+  LIMIT_MS,
+);
+
+test.each(["killEngine", "powerOff"] as const)(
+  "a service is stopped there although the next driver had connected before its %s",
+  (fault) => {
+    const cluster = site();
+    const far = cluster.remotes[0]!;
+    prefer(cluster, "far1", "node3");
+    cluster.runUntil(() => far.connections.size === 2, 1_000, 1);
+    cluster.machine("node3")[fault]();
+    prefer(cluster, "far1", "node2");
+    prefer(cluster, "app", "node1");
+    if (fault === "killEngine") cluster.machine("node3").startEngine();
+    cluster.run(15_000);
+    expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["node1"]]);
+    expect(cluster.log.filter((line) => line.includes("far1 will be fenced"))).toEqual([]);
+  },
+  LIMIT_MS,
+);
