@@ -8,7 +8,7 @@ import { fenceNode } from "./fence-node.ts";
 import { guestConnectionOf } from "./internal-orderings.ts";
 import type { Node } from "./node.ts";
 import { newOrdering, orderBeforeTask } from "./orderings.ts";
-import { remoteState } from "./remote-state.ts";
+import { isLeaving, remoteState } from "./remote-state.ts";
 import type { BundleReplica, Resource } from "./resource.ts";
 import { roleOf } from "./resource-state.ts";
 import type { WorkingSet } from "./working-set.ts";
@@ -194,7 +194,7 @@ function probePrimitive(ws: WorkingSet, resource: Resource, node: Node): boolean
  */
 function orderBeforePromotion(ws: WorkingSet, made: Action, clone: Resource, node: Node): void {
   // A connection that has yet to start may itself wait for the promotion.
-  if (node.connection !== null && remoteState(node) !== "alive") return;
+  if (node.connection !== null && remoteState(node) !== "alive" && !isLeaving(node)) return;
   let flags = O.ordered as number;
   if (node.pending && roleOf(clone, true) !== Role.promoted) flags |= O.unrunnableFirstBlocks;
   orderBeforeTask(ws, made, clone, clone.key("promote"), flags);

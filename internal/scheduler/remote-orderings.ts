@@ -3,9 +3,8 @@ import { isRecurring } from "./actions.ts";
 import { O, Role } from "./constants.ts";
 import { fenceNode } from "./fence-node.ts";
 import { newOrdering } from "./orderings.ts";
-import { remoteState } from "./remote-state.ts";
+import { isLeaving, remoteState } from "./remote-state.ts";
 import type { Resource } from "./resource.ts";
-import { currentNode } from "./resource-state.ts";
 import type { WorkingSet } from "./working-set.ts";
 
 /** Orders what happens on remote and guest nodes against their connections. */
@@ -105,11 +104,15 @@ function onRemote(ws: WorkingSet, connection: Resource, action: Action): void {
     const reason = { kind: "connection-lost", resources: "unknown" } as const;
     fenceNode(ws, node, reason, false);
   }
-  if (currentNode(connection) !== null && state === "stopped") {
+  if (isLeaving(node)) {
     thenStop(ws, action, connection, O.unrunnableFirstBlocks);
   } else {
     startThen(ws, connection, action, O.none);
   }
+}
+
+function isProbe(action: Action): boolean {
+  return action.task === "monitor" && !isRecurring(action);
 }
 
 function onGuest(ws: WorkingSet, connection: Resource, container: Resource, action: Action): void {
@@ -134,6 +137,9 @@ function onGuest(ws: WorkingSet, connection: Resource, container: Resource, acti
       // Nothing to wait for: what is not monitored any more when the connection is lost.
       return;
     default:
-      startThen(ws, connection, action, isRecurring(action) ? O.firstImpliesThen : O.none);
+      // The original never runs this probe, and starts elsewhere what may run on in the guest.
+      if (ws.options.forController && isProbe(action) && isLeaving(action.node!))
+        thenStop(ws, action, connection, O.none);
+      else startThen(ws, connection, action, isRecurring(action) ? O.firstImpliesThen : O.none);
   }
 }

@@ -27,3 +27,8 @@ export function remoteState(node: Node): RemoteState {
     connection.partialTarget !== null;
   return migrating ? "resting" : "alive";
 }
+
+/** Its connection works, and is to be stopped. */
+export function isLeaving(node: Node): boolean {
+  return currentNode(node.connection!) !== null && remoteState(node) === "stopped";
+}
