@@ -22,12 +22,21 @@ export function scheduleProbes(ws: WorkingSet): void {
       if (ws.options.forController && (node.fencedRemote || node.leftRemote)) continue;
       if (node.isBareRemote && node.connection !== null && remoteState(node) === "failed") {
         fenceNode(ws, node, { kind: "connection-lost", resources: "unprobed" }, false);
-      }
+      } else if (node.isBareRemote && node.connection?.assignedTo === null)
+        awaitLeftovers(ws, node);
       continue;
     }
     if (node.unclean || !node.probesAllowed) continue;
     for (const resource of ws.resources) probe(ws, resource, node);
   }
+}
+
+/** Nobody can look for what ran on this remote node: probes that cannot run hold back its starts elsewhere. */
+function awaitLeftovers(ws: WorkingSet, node: Node): void {
+  if (!ws.config.fencingEnabled || node.leftovers.size === 0) return;
+  const ranThere = (resource: Resource): boolean =>
+    node.leftovers.has(resource.configId) || resource.children.some(ranThere);
+  for (const resource of ws.resources) if (ranThere(resource)) probe(ws, resource, node);
 }
 
 /** True when a probe was made. */

@@ -81,7 +81,6 @@ export class Wire {
       stop: () => this.operate("stop"),
       result: () => {},
       stopsOrphans: () => true,
-      startupProbes: () => true,
       isMonitored: () => this.#executor.recurring().length > 0,
       isDeleted: () => false,
       change: (changes) => this.changes.push(...changes),

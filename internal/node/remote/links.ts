@@ -61,7 +61,6 @@ export interface RemoteLinksOptions
   /** Its connection has a recurring monitor at present. */
   isMonitored(node: string): boolean;
   stopsOrphans(node: string): boolean;
-  startupProbes(): boolean;
   /** These operations wait for their turn on a remote node. */
   queued(transitionKeys: string[]): void;
   /** The DC breaks its transition off for it, unless the reason is `state`. */
@@ -210,7 +209,7 @@ export class RemoteLinks {
     this.#options.change([
       ...staleFailureChanges(cib, link.name),
       ...upChanges(cib, link, keepsAttributes),
-      ...leftoversOfRemote(cib, link.name, this.#options.startupProbes()),
+      ...leftoversOfRemote(cib, link.name),
     ]);
   }
 
@@ -342,6 +341,8 @@ export class RemoteLinks {
   order(node: string, order: LocalOrder, done: (error: string | null) => void): boolean {
     const link = this.#links.get(node);
     if (link === undefined) return false;
+    const leftovers = leftoversOfRemote(this.#options.cib(), node);
+    if (leftovers.length > 0) this.#options.change(leftovers, "state");
     this.#carryOut(link, link.resources.order(order, this.#options.now().wallMs), done);
     this.#probeDeleted(link, !this.#options.stopsOrphans(node));
     return true;

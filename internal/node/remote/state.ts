@@ -46,7 +46,7 @@ export function upChanges(
 }
 
 /** What ran there by the history that is void now, or by an earlier one and was not probed since. */
-export function leftoversOfRemote(cib: Element, name: string, probes: boolean): CibChange[] {
+export function leftoversOfRemote(cib: Element, name: string): CibChange[] {
   const state = findNodeState(cib, name);
   const ids = state?.get("in_ccm") === "true" ? leftoversOf(state) : new Set<string>();
   for (const history of state?.descendants("lrm_resource") ?? []) {
@@ -54,7 +54,8 @@ export function leftoversOfRemote(cib: Element, name: string, probes: boolean): 
     if (last !== undefined && showsStopped(last)) ids.delete(history.id);
     else ids.add(history.id);
   }
-  return leftoverChanges(cib, { uuid: name, name, remote: true }, [...ids], probes);
+  // Its probes cannot be counted on: they need the connection.
+  return leftoverChanges(cib, { uuid: name, name, remote: true }, [...ids], false);
 }
 
 export function watchdogChecked(name: string, waitMs: number): CibChange {

@@ -1,4 +1,3 @@
-import { propertiesOf } from "../../cib/mod.ts";
 import { stopsOrphans } from "../deleted-resources.ts";
 import type { Parts } from "../parts.ts";
 import { RemoteLinks } from "../remote/links.ts";
@@ -36,7 +35,6 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     stop: (node) => executor.apply(executor.local.disconnect(node, parts.nowMs)),
     result: (node, result) => executor.alert(node, result),
     stopsOrphans: (node) => stopsOrphans(parts, node),
-    startupProbes: () => propertiesOf(parts).get("enable-startup-probes"),
     isMonitored: (node) => executor.isMonitored(node),
     isDeleted: (resource) => executor.deleted.has(resource),
     queued: (transitionKeys) => effects.send({ kind: "queued", transitionKeys }),

@@ -89,3 +89,25 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "what a refresh has made unknown is not started elsewhere while no member may connect",
+  () => {
+    const cluster = site(service("app"));
+    cluster.machine("node1").request("reprobe", {}, () => {});
+    cluster.run(9);
+    cluster.machine("node3").powerOff();
+    const setRole = (role: string) => {
+      const meta = pairs("meta_attributes", "m", { "target-role": role });
+      const input = `<primitive id="far1">${meta}</primitive>`;
+      cluster.cib("node1", { operation: "modify", scope: "resources", input });
+      cluster.run(10_000);
+    };
+    setRole("Stopped");
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
+    prefer(cluster, "app", "node2");
+    setRole("Started");
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["node2"], []]);
+  },
+  LIMIT_MS,
+);
