@@ -1,4 +1,5 @@
 import type { LocalCommand } from "../../node/mod.ts";
+import { meta } from "../configuration.ts";
 import type { Machine } from "../machine.ts";
 import { place, REMOTES, SERVICES } from "./configuration.ts";
 import type { RemoteMachine } from "./machine.ts";
@@ -17,6 +18,16 @@ function ask(site: Site, command: LocalCommand, body: object): void {
   if (up.length > 0) site.random.pick(up).request(command, body, () => {});
 }
 
+function setMeta(site: Site, resource: string, values: Record<string, string>): void {
+  const input = `<primitive id="${resource}">${meta(resource, values)}</primitive>`;
+  ask(site, "cib", { operation: "modify", scope: "resources", input });
+}
+
+/** Takes back what faults have set. */
+export function enableAll(site: Site): void {
+  for (const id of [...REMOTES, "vm"]) setMeta(site, id, { "target-role": "Started" });
+}
+
 function cutFor(site: Site, outpost: RemoteMachine, ms: number): void {
   outpost.cut = true;
   site.queue.after(ms, () => {
@@ -28,8 +39,7 @@ function restartDaemon(site: Site, outpost: RemoteMachine, afterMs: number): voi
   site.queue.after(afterMs, () => outpost.powered && outpost.powerOn());
 }
 
-/** None of these is a reason to fence a remote node. */
-export const HARMLESS: Record<string, Fault> = {
+const OF_MEMBER: Record<string, Fault> = {
   "kill-engine"(_, { member }) {
     member.killEngine();
     member.respawn();
@@ -40,9 +50,24 @@ export const HARMLESS: Record<string, Fault> = {
     member.pause();
     site.queue.after(site.random.between(500, 10_000), () => member.resume());
   },
+  "split-member"(site, { member }) {
+    const others = site.machines.filter((each) => each !== member);
+    site.ring.partition([[member.nodeId], others.map(({ nodeId }) => nodeId)]);
+    site.queue.after(site.random.between(500, 10_000), () => site.ring.heal());
+  },
+};
+
+/** None of these alone is a reason to fence a remote node. */
+const HARMLESS: Record<string, Fault> = {
   "move-connection"(site) {
     const input = place(site.random.pick(REMOTES), site.random.pick(site.machines).name);
     ask(site, "cib", { operation: "modify", scope: "constraints", input });
+  },
+  disable(site, { outpost }) {
+    setMeta(site, REMOTES.includes(outpost.name) ? outpost.name : "vm", {
+      "target-role": "Stopped",
+    });
+    site.queue.after(site.random.between(10, 20_000), () => enableAll(site));
   },
   hiccup: (site, { outpost }) => cutFor(site, outpost, site.random.between(500, 4_000)),
   "kill-service"({ world, random }, { outpost }) {
@@ -56,7 +81,7 @@ export const HARMLESS: Record<string, Fault> = {
   "refresh-all": (site) => ask(site, "reprobe", {}),
 };
 
-export const HARMFUL: Record<string, Fault> = {
+const HARMFUL: Record<string, Fault> = {
   "kill-daemon"(site, { outpost }) {
     outpost.killDaemon();
     restartDaemon(site, outpost, 200);
@@ -68,3 +93,10 @@ export const HARMFUL: Record<string, Fault> = {
   "power-off": (_, { outpost }) => outpost.powerOff(),
   cut: (site, { outpost }) => cutFor(site, outpost, site.random.between(15_000, 60_000)),
 };
+
+export const FAULTS = Object.entries({ ...OF_MEMBER, ...HARMLESS, ...HARMFUL });
+
+/** Whether these faults together are a reason to fence a node. No other member may make a disabled connection. */
+export function hurts(names: string[]): boolean {
+  return names.some((name) => name in HARMFUL || (name in OF_MEMBER && names.includes("disable")));
+}

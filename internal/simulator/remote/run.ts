@@ -1,9 +1,8 @@
 /** Bursts of random faults on a {@link Site}; after each, all has to come right. */
 import { GUESTS, PROMOTABLE, SERVICES } from "./configuration.ts";
-import { HARMFUL, HARMLESS } from "./faults.ts";
+import { enableAll, FAULTS, hurts } from "./faults.ts";
 import { Site } from "./site.ts";
 
-const FAULTS = Object.entries({ ...HARMLESS, ...HARMFUL });
 const GAPS_MS = [10, 60, 300, 2_000, 10_000];
 /** Longer than any fault lasts. */
 const AFTERMATH_MS = 100_000;
@@ -40,11 +39,13 @@ export function simulateRemotes(seed: number, bursts: number): Site {
 function burst(site: Site): void {
   const { random } = site;
   const victims = { member: random.pick(site.machines), outpost: random.pick(site.outposts) };
+  const names: string[] = [];
   for (let left = random.between(1, 3); left > 0; left--) {
     const [name, fault] = random.pick(FAULTS);
     const { member, outpost } = victims;
     site.note("-", "FAULT", `${name}: ${member.name}, ${outpost.name} (${outpost.dialect})`);
-    outpost.hurt ||= name in HARMFUL;
+    names.push(name);
+    outpost.hurt ||= hurts(names);
     fault(site, victims);
     site.run(random.between(0, random.pick(GAPS_MS)));
   }
@@ -57,6 +58,7 @@ function repair(site: Site): void {
   for (const machine of [...site.machines, ...site.remotes]) machine.powerOn();
   for (const machine of site.machines) machine.startAgain();
   site.runUntil(() => site.settled(), RECOVERY_MS, 1_000);
+  enableAll(site);
   for (const resource of GUESTS.flatMap(({ name, container }) => [name, container]))
     site.call("node1", "attributeClearFailures", { resource });
 }

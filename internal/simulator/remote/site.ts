@@ -43,7 +43,11 @@ export class Site extends SimulatedCluster {
   #fence(remote: RemoteMachine): void {
     if (!remote.hurt) this.wrong(`${remote.name} was fenced although it was well`);
     remote.powerOff();
-    this.queue.after(REBOOT_MS, () => remote.powerOn());
+    this.queue.after(REBOOT_MS, () => {
+      // What was done to it before is no reason for a second fencing.
+      if (!remote.powered) remote.hurt = remote.cut;
+      remote.powerOn();
+    });
   }
 
   #done({ node, resource, action, rc }: Deed): void {

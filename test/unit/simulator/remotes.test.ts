@@ -7,9 +7,16 @@ const LIMIT_MS = 300_000;
 test(
   "remote nodes, a guest and a bundle outlast a member that wakes up without quorum",
   () => {
-    const { log, world } = simulateRemotes(109, 1);
-    expect(log.join()).toContain("Quorum lost");
-    expect(world.violations).toEqual([]);
+    const site = simulateRemotes(109, 0);
+    const member = site.machine("node3");
+    member.pause();
+    site.run(259);
+    member.shutDown();
+    site.run(1_211);
+    member.resume();
+    site.run(100_000);
+    expect(site.log.join()).toContain("Quorum lost");
+    expect([site.world.violations, site.world.where("db").length]).toEqual([[], 2]);
   },
   LIMIT_MS,
 );
