@@ -247,6 +247,27 @@ describe("a connection that changes hands", () => {
     ]);
   });
 
+  test("a stop has the parameters that a probe has found the service with since a cleanup", async () => {
+    const before = new Wire();
+    const order = async (wire: Wire, operation: string, ip: string): Promise<void> => {
+      const xml = `<rsc_op id="7" operation="${operation}" on_node="r1" on_node_uuid="r1">
+        <primitive id="d" class="ocf" provider="pacemaker" type="Dummy"/>
+        <attributes CRM_meta_timeout="20000" ip="${ip}"/></rsc_op>`;
+      wire.links.execute("r1", xml, KEY);
+      await wire.settle();
+    };
+    await before.start();
+    await order(before, "start", "old");
+    before.links.reprobe();
+    await order(before, "monitor", "new");
+    const wire = new Wire();
+    wire.remoted = before.remoted;
+    wire.operate("migrate_from");
+    await wire.settle();
+    await order(wire, "stop", "new");
+    expect(wire.sent().find((each) => each.includes('action="stop"'))).toContain('ip="new"');
+  });
+
   test("behind a daemon that was started again all is probed", async () => {
     const wire = new Wire();
     wire.operate("migrate_from");

@@ -150,7 +150,9 @@ export class DaemonSession implements Session<FromRemote> {
 
   #unregister({ kind, lrmd_rsc_id: resource }: LrmdRequest<"lrmd_rsc_unregister">): void {
     const { registry } = this.#ends;
-    for (const each of registry.recurring(resource)) this.#order({ ...each, type: "cancel" });
+    if (this.stock) {
+      for (const each of registry.recurring(resource)) this.#order({ ...each, type: "cancel" });
+    } else this.#order({ type: "forget", resource });
     registry.remove(resource);
     this.#replyAndNotify(registry.isBusy(resource) ? Rc.inProgress : Rc.ok, kind, resource);
   }
