@@ -7,6 +7,7 @@ import { OPTIONS } from "../../harness/remote-wire.ts";
 const PROVIDER = { lrmd_protocol_version: "1.2", lrmd_is_ipc_provider: true };
 const AGENT = { lrmd_rsc_id: "d", lrmd_class: "lsb", lrmd_type: "d" };
 const START = { lrmd_rsc_id: "d", lrmd_rsc_action: "start" };
+const ROOT = { user: "root", pid: 1 };
 
 /** Driven over connection 1. */
 class Daemon {
@@ -35,6 +36,21 @@ class Daemon {
       peer,
       payload: tag("lrmd_command", { lrmd_op }, callData),
     });
+  }
+
+  /** What the cluster says in a tool's session. */
+  forward(lrmd_ipc_op: string, lrmd_ipc_session: string, xml = ""): string {
+    const head = { lrmd_op: "ipc_fwd", lrmd_ipc_op, lrmd_ipc_session };
+    const payload = tag("lrmd_command", head, tag("lrmd_ipc_msg", {}, xml));
+    return this.step({ type: "message", peer: 1, payload });
+  }
+
+  /** All timers that are set go off. */
+  wait(): string {
+    return this.timers
+      .splice(0)
+      .map((id) => this.step({ type: "timer", id }))
+      .join("");
   }
 }
 
@@ -106,4 +122,29 @@ test("a replaced driver, whose monitor runs until its stop, is kept until the ne
   for (const id of daemon.timers.splice(0)) daemon.step({ type: "timer", id });
   expect(daemon.ask("lrmd_rsc_poke")).toContain("1 <lrmd_notify");
   expect(takeOver(3)).toContainEqual({ type: "close", peer: 1 });
+});
+
+/** Of the last request among what was sent. */
+function sessionIn(sent: string): string {
+  return sent.match(/(?<="request" lrmd_ipc_session=")[^"]+/g)!.at(-1)!;
+}
+
+test("a watch is begun anew when the cluster has ended its session", () => {
+  const daemon = new Daemon();
+  const watch = sessionIn(daemon.step({ type: "watch", id: 1, what: { cib: true }, peer: ROOT }));
+  // Once for the session and once for its request, when the server cannot be reached.
+  for (const _ of [1, 2]) daemon.forward("destroy", watch);
+  const again = daemon.wait();
+  expect(again.match(/cib_notify_activate/g)?.length).toBe(1);
+  expect(daemon.forward("response", sessionIn(again), "<ack/>")).toContain("cib_query");
+  daemon.forward("destroy", sessionIn(again));
+  daemon.step({ type: "watch-gone", id: 1 });
+  expect(daemon.wait()).toBe("");
+});
+
+test("a watch that could not read a change reads again", () => {
+  const daemon = new Daemon();
+  const watch = sessionIn(daemon.step({ type: "watch", id: 1, what: { cib: true }, peer: ROOT }));
+  daemon.forward("destroy", sessionIn(daemon.forward("response", watch, "<ack/>")));
+  expect(daemon.wait()).toContain("cib_query");
 });

@@ -108,6 +108,7 @@ export class ProxyClient {
       if (reading) return;
       reading = true;
       this.#converse(tool, watched(what), (lines) => {
+        if (lines === null) stale = true;
         for (const line of lines ?? [])
           this.#ends.deliver({ kind: "watch-line", id: tool.id, line });
         this.#ends.after(GATHER_MS, () => {
@@ -117,8 +118,18 @@ export class ProxyClient {
       });
     };
     // Its acknowledgement brings the first lines.
-    this.#put(tool, FOLLOW_CIB, changed);
-    if (what.fencing === true) this.#put(tool, fencer.FOLLOW_FENCING, changed);
+    this.#follow(tool, FOLLOW_CIB, changed);
+    if (what.fencing === true) this.#follow(tool, fencer.FOLLOW_FENCING, changed);
+  }
+
+  /** For as long as the tool watches: Pacemaker's daemons restart, and evict a client that lags. */
+  #follow(tool: Asking, subscription: Question, changed: () => void): void {
+    if (!this.#tools.has(tool.id)) return;
+    const session = this.#put(tool, subscription, (news) => {
+      if (news !== null) return changed();
+      this.#close(session);
+      this.#ends.after(GATHER_MS, () => this.#follow(tool, subscription, changed));
+    });
   }
 
   #put(tool: Asking, { server, xml, oneWay }: Question, listener: Listener): string {
