@@ -78,6 +78,12 @@ export class DaemonTools {
     this.#earlierWatches = [...this.#watches.keys()];
   }
 
+  /** Else a tool that watches would go on showing the last state as the present one. */
+  driverLost(): void {
+    this.driverChanged();
+    for (const id of this.#watches.keys()) this.line(id, { type: "lost" });
+  }
+
   /** One at a time: each costs the driver a whole CIB. False when none was left. */
   renewWatch(): boolean {
     this.#earlierWatches = this.#earlierWatches.filter((id) => this.#watches.has(id));

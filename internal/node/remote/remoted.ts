@@ -216,7 +216,7 @@ export class Remoted {
 
   #lost(): void {
     this.#peers.driver = null;
-    this.#tools.driverChanged();
+    this.#tools.driverLost();
     this.#log("warning", "No cluster node is connected");
     if (this.#stopping) this.#exit("the cluster has let this node go");
   }

@@ -154,5 +154,7 @@ export type WatchLine =
   | { type: "patch"; xml: string }
   | { type: "fencing"; entries: FenceHistoryEntry[] }
   | { type: "cluster"; info: ClusterInfo }
+  /** On a remote node: no cluster node is connected. First lines follow when one is. */
+  | { type: "lost" }
   /** Nothing happened for a while: the connection lives. */
   | { type: "alive" };

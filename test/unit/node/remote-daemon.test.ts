@@ -148,3 +148,14 @@ test("a watch that could not read a change reads again", () => {
   daemon.forward("destroy", sessionIn(daemon.forward("response", watch, "<ack/>")));
   expect(daemon.wait()).toContain("cib_query");
 });
+
+test("a tool that watches is told when the cluster is gone", () => {
+  const daemon = new Daemon();
+  daemon.step({ type: "watch", id: 1, what: { cib: true }, peer: ROOT });
+  daemon.step({ type: "closed", peer: 1 });
+  expect<unknown>(daemon.effects).toContainEqual({
+    type: "watch-line",
+    id: 1,
+    line: { type: "lost" },
+  });
+});
