@@ -114,7 +114,7 @@ const command = text
 export const FROM_REMOTE = [
   message("welcome", "key", "The answer to hello", {
     startState: text.optional(),
-    /** No cluster node has driven this daemon before: it has none of the monitors. */
+    /** No cluster node has driven this daemon, or the last said bye: it has none of the monitors. */
     restarted: z.boolean().optional(),
     /** Last results of the monitors that fail: whoever was told may not have lived to record them. */
     failing: z.array(result).optional(),

@@ -62,7 +62,7 @@ export class Remoted {
   readonly #lastResults = new WeakMap<OperationRequest, OperationResult>();
   /** For the next driver. */
   readonly #running = new RunningParameters();
-  /** A cluster node has heard this daemon's welcome. */
+  /** A cluster node has heard this daemon's welcome, and the monitors have not been ended since. */
   #known = false;
   readonly #drops = new Complaints((line) => this.#log("warning", line));
   readonly #timers = new Map<string, () => void>();
@@ -105,9 +105,7 @@ export class Remoted {
       case "message":
         return this.#peers.receive(event.peer, event.payload);
       case "closed":
-        this.#peers.closed(event.peer);
-        if (event.peer === this.#peers.driver) this.#lost();
-        return;
+        return this.#closed(event.peer);
       case "run-done":
       case "unit-changed":
         return this.#execute(event);
@@ -160,6 +158,7 @@ export class Remoted {
       case "bye":
         this.#log("notice", "The cluster ends its connection");
         for (const { resource } of this.#running.all) this.#running.drop(resource);
+        this.#endMonitors();
         this.#lost();
         return;
     }
@@ -212,6 +211,20 @@ export class Remoted {
         "(leave it out of the pcmk_host_list of a fence_watchdog device)",
     );
     this.#out.push({ type: "exit", code: ExitCode.FATAL, clean: false });
+  }
+
+  /** Our cluster counts on monitors to outlive a connection that breaks; Pacemaker on their end. */
+  #closed(peer: number): void {
+    const { driver, drivenByPacemaker } = this.#peers;
+    this.#peers.closed(peer);
+    if (peer !== driver) return;
+    if (drivenByPacemaker) this.#endMonitors();
+    this.#lost();
+  }
+
+  #endMonitors(): void {
+    this.#known = false;
+    for (const each of this.#executor.recurring()) this.#execute({ ...each, type: "cancel" });
   }
 
   #lost(): void {

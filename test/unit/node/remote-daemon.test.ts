@@ -159,3 +159,11 @@ test("a tool that watches is told when the cluster is gone", () => {
     line: { type: "lost" },
   });
 });
+
+test("monitors end with Pacemaker's connection", () => {
+  const daemon = new Daemon();
+  daemon.ask("lrmd_rsc_exec", { ...START, lrmd_rsc_action: "monitor", lrmd_rsc_interval: 10_000 });
+  const { run } = daemon.effects.find((each) => each.type === "run")!;
+  daemon.step({ type: "closed", peer: 1 });
+  expect(daemon.effects).toContainEqual({ type: "kill", run });
+});

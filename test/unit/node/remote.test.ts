@@ -268,6 +268,23 @@ describe("a connection that changes hands", () => {
     expect(wire.sent().find((each) => each.includes('action="stop"'))).toContain('ip="new"');
   });
 
+  test("after a goodbye no monitor is left, and whoever counts on them probes all", async () => {
+    const before = new Wire();
+    await before.start();
+    before.order("monitor", KEY, 10_000);
+    await before.settle();
+    before.operate("stop");
+    await before.settle();
+    // That of the executor's first job.
+    before.toRemote({ type: "timer", id: "x1" });
+    expect(before.runs).toEqual(["monitor d"]);
+    const wire = new Wire();
+    wire.remoted = before.remoted;
+    wire.operate("migrate_from");
+    await wire.settle();
+    expect(wire.changes[0]?.xpath).toBe("//node_state[@uname='r1']/lrm");
+  });
+
   test("behind a daemon that was started again all is probed", async () => {
     const wire = new Wire();
     wire.operate("migrate_from");
