@@ -167,3 +167,9 @@ test("monitors end with Pacemaker's connection", () => {
   daemon.step({ type: "closed", peer: 1 });
   expect(daemon.effects).toContainEqual({ type: "kill", run });
 });
+
+test("a wait for the cluster asks again when there was no DC to answer", () => {
+  const daemon = new Daemon();
+  daemon.step({ type: "request", id: 1, command: "waitIdle", body: {}, peer: ROOT });
+  expect(daemon.wait() + daemon.wait()).toMatch(/"destroy".*crm_task="ping"/s);
+});

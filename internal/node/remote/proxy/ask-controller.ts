@@ -11,6 +11,8 @@ import { findInCib } from "./ask-cib.ts";
 import type { Asker, Conversation, Question } from "./conversation.ts";
 
 const IDLE_POLL_MS = 500;
+/** A ping that finds no DC is dropped without a word. */
+const DC_PATIENCE_MS = 5_000;
 /** The form of a transition key, for what belongs to no transition. */
 const NO_TRANSITION = "0:0:0:00000000-0000-0000-0000-000000000000";
 
@@ -67,9 +69,17 @@ export const info: Asker<"info"> = function* () {
   });
 };
 
+function ping(node?: string): Question {
+  return question("ping", node ? { crm_host_to: node } : { crm_sys_to: "dc" });
+}
+
+function stateIn(reply: Element): string {
+  return reply.descendants("ping_response")[0]?.get("crmd_state") ?? "";
+}
+
 export const controllerStatus: Asker<"controllerStatus"> = function* ({ node }) {
-  const reply = yield question("ping", node ? { crm_host_to: node } : { crm_sys_to: "dc" });
-  const state = reply.descendants("ping_response")[0]?.get("crmd_state") ?? "";
+  const reply = yield ping(node);
+  const state = stateIn(reply);
   const isDc = /IDLE|ENGINE|INTEGRATION|FINALIZE/.test(state);
   return ok({ node: reply.get("src") ?? node ?? "", state, isDc });
 };
@@ -78,8 +88,9 @@ export const controllerStatus: Asker<"controllerStatus"> = function* ({ node }) 
 export const waitIdle: Asker<"waitIdle"> = function* ({ timeoutMs }) {
   let wasIdle = false;
   for (let leftMs = timeoutMs || PEER_TIMEOUT_MS; leftMs >= 0; leftMs -= IDLE_POLL_MS) {
-    const status = yield* controllerStatus({});
-    const idle = status.ok && status.value.state === "S_IDLE";
+    const state = stateIn(yield { ...ping(), patienceMs: DC_PATIENCE_MS });
+    if (state === "") leftMs -= DC_PATIENCE_MS;
+    const idle = state === "S_IDLE";
     if (idle && wasIdle) return DONE;
     wasIdle = idle;
     yield IDLE_POLL_MS;

@@ -1,5 +1,5 @@
 import { ExitCode } from "../../../base/mod.ts";
-import { type Element, printXml } from "../../../xml/mod.ts";
+import { Element, printXml } from "../../../xml/mod.ts";
 import { failed, NOT_CONNECTED } from "../../tools/asked.ts";
 import type { LocalAnswer, LocalCommand, WatchCall, WatchLine } from "../../tools/local.ts";
 import type { LrmdRequest } from "../lrmd/messages.ts";
@@ -97,6 +97,9 @@ export class ProxyClient {
         if (answer === null) done(null);
         else proceed(talk.next(answer));
       });
+      const { patienceMs } = step.value;
+      const giveUp = (): void => this.#sessions.get(session)?.listener(new Element("silence"));
+      if (patienceMs !== undefined) this.#ends.after(patienceMs, giveUp);
     };
     proceed(talk.next());
   }

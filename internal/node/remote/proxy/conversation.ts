@@ -7,6 +7,8 @@ export interface Question {
   xml: string;
   /** The daemon sends no answer to it. */
   oneWay?: true;
+  /** An answer may never come: after this long an empty element stands for it. */
+  patienceMs?: number;
 }
 
 /** Yields questions and gets their answers; or it yields a pause, in milliseconds. */
