@@ -102,7 +102,8 @@ export const Limits = {
   transactionSteps: 32,
   /** Connections to a remote node that have not shown the key; the address with most loses one. */
   remoteStrangers: 128,
-  remoteGreetingMs: 5_000,
+  /** As Pacemaker's daemon: its controller may be late, and never repeats a handshake that failed. */
+  remoteGreetingMs: 10_000,
   /** Connections to a remote node that have shown it. */
   remotePeers: 32,
   /** Time for which one of them may stay without driving the node. */

@@ -8,6 +8,8 @@ import { type Stream, StreamError } from "./stream.ts";
 const KEEP_ALIVE_MS = 600_000;
 /** Far more than a handshake with a chain of certificates takes. */
 const GREETING_BYTES = 256 * 1024;
+/** For the connection and the handshake together; a cluster node tries again. */
+const CONNECT_MS = 5_000;
 const CLOSED = "the connection was closed";
 export const HUNG_UP = "the peer hung up without a word";
 
@@ -41,7 +43,7 @@ export class RemoteSocket {
     this.#handler = handler;
     this.#greeting = setTimeout(
       () => this.#end("the greeting took too long"),
-      Limits.remoteGreetingMs,
+      typeof stream === "function" ? Limits.remoteGreetingMs : CONNECT_MS,
     );
   }
 

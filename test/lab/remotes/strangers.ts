@@ -31,5 +31,5 @@ for (const byte of hello.subarray(0, 7)) {
   await Bun.sleep(1_000);
 }
 await Promise.allSettled(Array.from({ length: 200 }, plain));
-await Bun.sleep(7_000);
+await Bun.sleep(12_000);
 process.exit(0);

@@ -55,6 +55,8 @@ test("remotePeers, also when they come all at once", async () => {
 });
 
 test("remoteGreetingMs", async () => {
+  // What Pacemaker's own daemon allows a busy controller.
+  expect(Limits.remoteGreetingMs).toBeGreaterThanOrEqual(10_000);
   const { port, logged } = start();
   const timers = spyOn(globalThis, "setTimeout");
   const deadline = () => timers.mock.calls.find(([, ms]) => ms === Limits.remoteGreetingMs)?.[0];
