@@ -43,13 +43,7 @@ export function fenceNode(
 /** A guest whose container is gone from the configuration. */
 function isDanglingGuest(node: Node): boolean {
   const connection = node.connection;
-  return (
-    node.isRemote &&
-    connection !== null &&
-    connection.launcher === null &&
-    connection.orphan &&
-    connection.internal
-  );
+  return node.isRemote && connection?.launcher === null && connection.hadContainer;
 }
 
 /** Whether the cluster is able and allowed to fence this node. */

@@ -123,8 +123,8 @@ export class Resource {
   exclusiveDiscovery = false;
   fenceDevice = false;
   isConnection = false;
-  /** Connection of a guest or remote node that this program made up itself. */
-  internal = false;
+  /** An orphan whose history names a container, whether or not that is still known. */
+  hadContainer = false;
   removed = false;
   startPending = false;
   promotePending = false;

@@ -241,6 +241,7 @@ function createOrphan(ws: WorkingSet, entry: Element, id: string): Resource | nu
     node.unseen = true;
   }
   orphan.orphan = true;
+  orphan.hadContainer = entry.has("container");
   ws.resources.push(orphan);
   if (!ws.config.stopOrphanResources) orphan.managed = false;
   else resourceLocation(ws, orphan, null, -INFINITY_SCORE, { kind: "orphan" });
