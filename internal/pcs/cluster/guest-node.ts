@@ -16,7 +16,7 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, forceable, LibraryError, type Report } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
-import { nodesInCib } from "../resource/remote-nodes.ts";
+import { type KnownNodes, nodesInUse } from "../resource/remote-nodes.ts";
 import { expectState } from "../resource/wait.ts";
 import { knownAddress, readKnownHosts } from "./known-hosts.ts";
 import {
@@ -48,7 +48,7 @@ export async function nodeAddGuest(
   if (!given.has("remote-addr")) {
     given.set("remote-addr", knownAddress(context, await readKnownHosts(context), node));
   }
-  context.report.all(checkGuest(cib, node, given));
+  context.report.all(checkGuest(cib, await nodesInUse(context, cib), node, given));
   const found = findElement(resourcesOf(cib), ["primitive"], resource);
   if (found.element === null) context.report.all(found.reports);
   else if (nvsetValue(found.element, "meta_attributes", "remote-node")) {
@@ -63,13 +63,12 @@ export async function nodeAddGuest(
   if (wait >= 0) await expectState(context, [resource], true);
 }
 
-function checkGuest(cib: Element, node: string, given: Pairs): Report[] {
+function checkGuest(cib: Element, existing: KnownNodes, node: string, given: Pairs): Report[] {
   const reports = [
     ...checkNames(given, GUEST_OPTIONS, "guest"),
     ...checkValues(given, { "remote-connect-timeout": timeInterval, "remote-port": portNumber }),
   ];
   if (node.trim() === "") reports.push(emptyValue("node name", ""));
-  const existing = nodesInCib(cib);
   const address = given.get("remote-addr");
   if (idExists(cib, node) || existing.names.includes(node)) reports.push(idTaken(node));
   if (address === undefined && existing.addresses.includes(node)) reports.push(idTaken(node));

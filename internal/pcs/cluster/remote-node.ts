@@ -1,4 +1,3 @@
-import type { Element } from "../../xml/mod.ts";
 import { unknownOptions } from "../checks/mod.ts";
 import { IdProvider, idTaken } from "../cib/ids.ts";
 import { applyRemoval, planRemoval, removalReports } from "../cib/remove.ts";
@@ -11,7 +10,12 @@ import { chooseAgent } from "../resource/agent-choice.ts";
 import { requiredVersion } from "../resource/create.ts";
 import { type PrimitiveArguments, parsePrimitive } from "../resource/create-arguments.ts";
 import { createPrimitive, currentAttributes } from "../resource/primitive.ts";
-import { isRemoteConnection, nodesInCib, REMOTE_AGENT } from "../resource/remote-nodes.ts";
+import {
+  isRemoteConnection,
+  type KnownNodes,
+  nodesInUse,
+  REMOTE_AGENT,
+} from "../resource/remote-nodes.ts";
 import { stopFirst } from "../resource/remove.ts";
 import { expectState } from "../resource/wait.ts";
 import { knownAddress, readKnownHosts } from "./known-hosts.ts";
@@ -44,7 +48,7 @@ export async function nodeAddRemote(
   const address = hasAddress ? second : knownAddress(context, await readKnownHosts(context), node);
   checkRemote(
     context,
-    cib,
+    await nodesInUse(context, cib),
     node,
     address,
     parts,
@@ -69,16 +73,16 @@ export async function nodeAddRemote(
 
 function checkRemote(
   context: PcsContext,
-  cib: Element,
+  existing: KnownNodes,
   node: string,
   address: string,
   parts: PrimitiveArguments,
   parameters: readonly string[],
 ): void {
-  const existing = nodesInCib(cib);
-  if (existing.names.includes(node)) context.report.add(idTaken(node));
-  if (address !== node && existing.addresses.includes(address))
-    context.report.add(idTaken(address));
+  const taken = new Set<string>();
+  if (existing.names.includes(node)) taken.add(node);
+  if (existing.addresses.includes(address)) taken.add(address);
+  context.report.all([...taken].map((each) => idTaken(each)));
   if (parts.instance.has("server")) {
     const allowed = parameters.filter((name) => name !== "server").sort();
     context.report.add(unknownOptions(["server"], allowed, "resource"));

@@ -21,7 +21,7 @@ import {
 } from "./create-arguments.ts";
 import { checkIntoGroup } from "./group-checks.ts";
 import { createPrimitive, type NewPrimitive } from "./primitive.ts";
-import { checkSpecialNodes, nodesInCib, REMOTE_AGENT } from "./remote-nodes.ts";
+import { checkSpecialNodes, namesInUse, REMOTE_AGENT } from "./remote-nodes.ts";
 import { disable, isBundle, isDisabledByMeta, isRemoteAccessible, moveIntoGroup } from "./tree.ts";
 import { deprecateWait, expectState } from "./wait.ts";
 
@@ -58,7 +58,7 @@ export async function createVerb(
   context.requireWaitable(wait);
   const resources = resourcesOf(await context.cib(requiredVersion(parts.primitive.operations)));
   const ids = new IdProvider(resources);
-  checkNodes(context, resources, id, agent, parts, options.force);
+  await checkNodes(context, resources, id, agent, parts, options.force);
   const wanted: NewPrimitive = {
     ...parts.primitive,
     id,
@@ -144,14 +144,14 @@ function checkCloneOfAgent(
   context.report.stopOnErrors();
 }
 
-function checkNodes(
+async function checkNodes(
   context: PcsContext,
   resources: Element,
   id: string,
   agent: AgentMetadata,
   { primitive }: CreateArguments,
   force: boolean,
-): void {
+): Promise<void> {
   if (fullName(agent.name) !== REMOTE_AGENT && !primitive.meta.has("remote-node")) return;
   context.report.all(
     checkSpecialNodes(
@@ -160,7 +160,7 @@ function checkNodes(
       id,
       primitive.instance,
       primitive.meta,
-      nodesInCib(resources),
+      await namesInUse(context, resources),
       force,
     ),
   );

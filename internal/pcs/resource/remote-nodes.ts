@@ -1,6 +1,9 @@
+import { parseConf } from "../../corosync-conf/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { type AgentName, fullName } from "../agent/name.ts";
 import { idExists, idTaken } from "../cib/ids.ts";
+import { nodesOf } from "../corosync/model.ts";
+import type { PcsContext } from "../frame/context.ts";
 import { forceable, type Report } from "../frame/report.ts";
 import { currentAttributes } from "./primitive.ts";
 
@@ -35,6 +38,24 @@ export function nodesInCib(within: Element): KnownNodes {
     }
   }
   return { names, addresses };
+}
+
+/** Those, and in a running cluster the members. A remote node has no corosync.conf to tell of them. */
+export async function nodesInUse(context: PcsContext, within: Element): Promise<KnownNodes> {
+  const known = nodesInCib(within);
+  if (!context.cibIsInEffect) return known;
+  const text = await context.env.corosyncConf.read();
+  const conf = text.ok ? parseConf(text.value) : text;
+  for (const { name, addresses } of conf.ok ? nodesOf(conf.value) : []) {
+    if (name !== null) known.names.push(name);
+    known.addresses.push(...addresses.map(({ address }) => address));
+  }
+  return known;
+}
+
+/** Without the members' addresses: by force, a container may be reached at a port of its host. */
+export async function namesInUse(context: PcsContext, within: Element): Promise<KnownNodes> {
+  return { ...nodesInCib(within), names: (await nodesInUse(context, within)).names };
 }
 
 export function isRemoteConnection(primitive: Element): boolean {

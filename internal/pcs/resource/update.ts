@@ -19,7 +19,7 @@ import {
 import { putOperation } from "./op.ts";
 import { roleForCib } from "./operations.ts";
 import { checkChangedAttributes, knowsNewRoles } from "./primitive.ts";
-import { checkGuestChange, isRemoteConnection, nodesInCib } from "./remote-nodes.ts";
+import { checkGuestChange, isRemoteConnection, namesInUse } from "./remote-nodes.ts";
 import { refuseStonith } from "./sort.ts";
 import { innerResource, masterToClone } from "./tree.ts";
 
@@ -83,7 +83,8 @@ export async function updateResource(
   updateSetInOrder(primitive, "instance_attributes", changes);
   const oldName = remoteNodeName(primitive);
   const meta = keyValues(words.meta);
-  if (oldName !== (meta.get("remote-node") ?? null)) checkGuest(context, cib, meta, options.force);
+  if (oldName !== (meta.get("remote-node") ?? null))
+    await checkGuest(context, cib, meta, options.force);
   updateSetInOrder(primitive, "meta_attributes", looseOptions(words.meta));
   updateOperations(context, cib, primitive, words.operations, options.force);
   await context.pushCibPlainly();
@@ -136,14 +137,14 @@ function remoteNodeName(element: Element): string | null {
   return null;
 }
 
-function checkGuest(
+async function checkGuest(
   context: PcsContext,
   cib: Element,
   meta: ReadonlyMap<string, string>,
   force: boolean,
-): void {
+): Promise<void> {
   if (!meta.has("remote-node")) return;
-  const reports = checkGuestChange(cib, meta, nodesInCib(cib), force, true);
+  const reports = checkGuestChange(cib, meta, await namesInUse(context, cib), force, true);
   context.report.all(reports);
   if (reports.some(({ severity }) => severity === "error")) throw new LibraryError();
 }
@@ -231,7 +232,7 @@ export async function updateMeta(
   if (id === undefined || words.length === 0) throw new CommandLineError();
   const meta = keyValues(words);
   const cib = await context.cib();
-  checkGuest(context, cib, meta, options.force);
+  await checkGuest(context, cib, meta, options.force);
   const resources = resourcesOf(cib);
   const master = resources.byId(id, "master");
   const element = master === null ? anyResource(resources, id) : masterToClone(master);

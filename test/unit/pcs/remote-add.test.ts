@@ -1,0 +1,39 @@
+/** What is looked at before a machine becomes a remote or guest node. */
+import { expect, test } from "bun:test";
+import { err } from "../../../internal/base/mod.ts";
+import { pcsInWorld } from "../../harness/pcs-world.ts";
+
+test.each([
+  ["cluster node add-remote far 192.0.2.1 --skip-offline", "192.0.2.1"],
+  ["cluster node add-remote far 203.0.113.2 --skip-offline", "203.0.113.2"],
+  ["cluster node add-guest far off remote-addr=192.0.2.2 --skip-offline", "192.0.2.2"],
+  ["resource create vm2 ocf:test:Dummy meta remote-node=node2", "node2"],
+  ["resource meta off remote-node=node2", "node2"],
+  ["resource update off meta remote-node=node2", "node2"],
+])("a member's name or address is taken: %s", async (line, taken) => {
+  const { code, changes, stderr } = await pcsInWorld(`${line} --force`);
+  expect([code, changes]).toEqual([1, []]);
+  expect(stderr).toContain(`'${taken}' already exists`);
+});
+
+test("a remote node's address is taken, also as the name of another", async () => {
+  const { code, stderr } = await pcsInWorld("cluster node add-remote 192.0.2.7", true);
+  expect([code, stderr]).toEqual([1, expect.stringContaining("'192.0.2.7' already exists")]);
+});
+
+test("by force, a guest is reached at a port of a member", async () => {
+  const line = "resource meta off remote-node=far remote-addr=192.0.2.1 remote-port=3888 --force";
+  expect((await pcsInWorld(line)).code).toBe(0);
+});
+
+test("a file is not compared with this machine's cluster", async () => {
+  expect((await pcsInWorld("cluster node add-remote far 192.0.2.1", true)).code).toBe(0);
+});
+
+test("a machine without corosync.conf, as a remote node is, can make a guest", async () => {
+  const { code } = await pcsInWorld("resource meta off remote-node=far --force", false, (env) => ({
+    ...env,
+    corosyncConf: { ...env.corosyncConf, read: async () => err("No such file or directory") },
+  }));
+  expect(code).toBe(0);
+});
