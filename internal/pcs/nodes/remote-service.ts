@@ -1,5 +1,6 @@
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
+import { forceable } from "../frame/report.ts";
 import { explainFailure } from "./access.ts";
 import { askAll, reachable, reportOffline, type Target } from "./everywhere.ts";
 import { parse, removeFile, sendFiles } from "./files.ts";
@@ -38,7 +39,10 @@ export async function prepareRemote(
       : nodes;
   const content = known ?? context.env.nodes.randomKey(KEY_BYTES);
   await sendFiles(context, holders, [{ id: KEY_ID, type: KEY_TYPE, content }]);
-  await manage(context, nodes, ["enable", "start"], skipOffline);
+  // Its connection would fail, and the machine be fenced for it.
+  await manage(context, nodes, ["enable", "start"], skipOffline, (text) =>
+    context.report.add(forceable(options.force, text)),
+  );
 }
 
 /** Those of some remote or guest nodes that can be released; one that pcs never knew is passed over. */
@@ -65,10 +69,9 @@ export async function releaseRemotes(
   skipOffline: boolean,
 ): Promise<void> {
   if (nodes.length === 0) return;
-  await manage(context, nodes, ["disable", "stop"], skipOffline);
-  await removeFile(context, nodes, { id: KEY_ID, type: KEY_TYPE }, (reason) =>
-    reportOffline(context, reason, skipOffline),
-  );
+  const failed = (text: string): void => reportOffline(context, text, skipOffline);
+  await manage(context, nodes, ["disable", "stop"], skipOffline, failed);
+  await removeFile(context, nodes, { id: KEY_ID, type: KEY_TYPE }, failed);
 }
 
 async function manage(
@@ -76,6 +79,7 @@ async function manage(
   nodes: readonly Target[],
   commands: readonly string[],
   skipOffline: boolean,
+  failed: (text: string) => void,
 ): Promise<void> {
   const ids = commands.map((command) => `pacemaker_remote ${command}`);
   const what = ids.map((id) => `'${id}'`).join(", ");
@@ -104,8 +108,7 @@ async function manage(
           continue;
         }
         const why = outcome?.message ?? "the node's answer is not understood";
-        const text = `${target.name}: service command failed: ${id}: Operation failed: ${why}`;
-        reportOffline(context, text, skipOffline);
+        failed(`${target.name}: service command failed: ${id}: Operation failed: ${why}`);
       }
     },
   );

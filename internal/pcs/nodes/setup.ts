@@ -79,6 +79,11 @@ export async function checkHosts(
         .filter(([name, service]) => service?.running === true && conflicts(name))
         .map(([name]) => name);
       const { name } = target;
+      if (role === "remote" && state.services?.["pacemaker_remote"]?.installed === false) {
+        context.report.error(
+          `${name}: Required cluster services not installed: 'pacemaker_remote'`,
+        );
+      }
       const complaints = [];
       if (running.length > 0) {
         complaints.push(

@@ -1,7 +1,8 @@
 /** What is looked at before a machine becomes a remote or guest node. */
 import { expect, test } from "bun:test";
 import { err } from "../../../internal/base/mod.ts";
-import { pcsInWorld } from "../../harness/pcs-world.ts";
+import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
+import { pcsInWorld, type WorldRun } from "../../harness/pcs-world.ts";
 
 test.each([
   ["cluster node add-remote far 192.0.2.1 --skip-offline", "192.0.2.1"],
@@ -37,3 +38,60 @@ test("a machine without corosync.conf, as a remote node is, can make a guest", a
   }));
   expect(code).toBe(0);
 });
+
+const STARTED = {
+  "remote/put_file": { files: { "pacemaker authkey": { code: "written" } } },
+  "remote/manage_services": {
+    actions: {
+      "pacemaker_remote enable": { code: "success" },
+      "pacemaker_remote start": { code: "success" },
+    },
+  },
+};
+
+/** `answers`: what the pcsd of the host `far` says otherwise, by path. */
+function addFar(
+  words: string,
+  answers: Record<string, object>,
+  more: Partial<PcsEnvironment> = {},
+): Promise<WorldRun> {
+  const bodies: Record<string, object> = { ...STARTED, ...answers };
+  const far = { destinations: [{ addr: "far", port: 2224 }], token: "t" };
+  return pcsInWorld(`cluster node ${words}`, false, (env) => ({
+    ...env,
+    ...more,
+    nodes: {
+      ...env.nodes,
+      known: async () => new Map([["far", far], ...(await env.nodes.known())]),
+      async call(host, path, form) {
+        const usual = await env.nodes.call(host, path, form);
+        return path in bodies ? { ok: true, body: JSON.stringify(bodies[path]) } : usual;
+      },
+    },
+  }));
+}
+
+test.each(["add-remote far", "add-guest far off"])(
+  "a host without the daemon gets no key: %s",
+  async (words) => {
+    const services = { pacemaker_remote: { installed: false, running: false } };
+    const run = await addFar(`${words} --skip-offline`, { "remote/check_host": { services } });
+    expect([run.code, run.changes]).toEqual([1, []]);
+    expect(run.stderr).toContain("far: Required cluster services not installed");
+  },
+);
+
+test.each([
+  ["--skip-offline", false],
+  ["--force", true],
+])(
+  "a host that answers and whose daemon does not start, with %s: added %p",
+  async (flag, added) => {
+    const { actions } = STARTED["remote/manage_services"];
+    const failed = { ...actions, "pacemaker_remote start": { code: "fail", message: "masked" } };
+    const run = await addFar(`add-remote far ${flag}`, {
+      "remote/manage_services": { actions: failed },
+    });
+    expect([run.code === 0, run.changes.includes("the CIB")]).toEqual([added, added]);
+  },
+);
