@@ -31,7 +31,7 @@ export async function prepareRemote(
     return;
   }
   await checkHosts(context, nodes, options.force, "remote");
-  const known = await context.env.systemBytes(AUTHKEY);
+  const known = await clusterKey(context);
   // A cluster that has no key yet gets one, on all members.
   const holders =
     known === null
@@ -43,6 +43,15 @@ export async function prepareRemote(
   await manage(context, nodes, ["enable", "start"], skipOffline, (text) =>
     context.report.add(forceable(options.force, text)),
   );
+}
+
+/** Null only if there is none: a new key in place of one that is in use would lock all remote nodes out. */
+async function clusterKey(context: PcsContext): Promise<Uint8Array | null> {
+  const key = await context.env.systemBytes(AUTHKEY);
+  if (key !== null) return key;
+  const read = await context.env.systemFile(AUTHKEY);
+  if (!read.ok && read.error === "No such file or directory") return null;
+  return context.die(`Unable to read ${AUTHKEY}${read.ok ? "" : `: ${read.error}`}`);
 }
 
 /** Those of some remote or guest nodes that can be released; one that pcs never knew is passed over. */

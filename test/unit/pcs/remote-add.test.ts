@@ -95,3 +95,12 @@ test.each([
     expect([run.code === 0, run.changes.includes("the CIB")]).toEqual([added, added]);
   },
 );
+
+test.each([
+  ["Permission denied", false],
+  ["No such file or directory", true],
+])("the cluster's key is not to be had (%s): a new one is made: %p", async (reason, made) => {
+  const disk = { systemBytes: async () => null, systemFile: async () => err(reason) };
+  const { code, changes } = await addFar("add-remote far --force", {}, disk);
+  expect([code === 0, changes.includes("request remote/put_file")]).toEqual([made, made]);
+});
