@@ -1,5 +1,5 @@
 import type { LocalCommand } from "../../node/mod.ts";
-import { meta } from "../configuration.ts";
+import { meta, nvpair } from "../configuration.ts";
 import type { Machine } from "../machine.ts";
 import { place, REMOTES, SERVICES } from "./configuration.ts";
 import type { RemoteMachine } from "./machine.ts";
@@ -23,8 +23,14 @@ function setMeta(site: Site, resource: string, values: Record<string, string>): 
   ask(site, "cib", { operation: "modify", scope: "resources", input });
 }
 
+function setMaintenance(site: Site, on: boolean): void {
+  const input = `<cluster_property_set id="options">${nvpair("options", "maintenance-mode", String(on))}</cluster_property_set>`;
+  ask(site, "cib", { operation: "modify", scope: "crm_config", input, allowCreate: true });
+}
+
 /** Takes back what faults have set. */
 export function enableAll(site: Site): void {
+  setMaintenance(site, false);
   for (const id of [...REMOTES, "vm"]) setMeta(site, id, { "target-role": "Started" });
 }
 
@@ -68,6 +74,13 @@ const HARMLESS: Record<string, Fault> = {
       "target-role": "Stopped",
     });
     site.queue.after(site.random.between(10, 20_000), () => enableAll(site));
+  },
+  maintenance(site) {
+    setMaintenance(site, true);
+    site.queue.after(site.random.between(10, 40_000), () => enableAll(site));
+  },
+  "refresh-connection"(site, { member, outpost }) {
+    ask(site, "historyDelete", { node: member.name, resource: outpost.name });
   },
   hiccup: (site, { outpost }) => cutFor(site, outpost, site.random.between(500, 4_000)),
   "kill-service"({ world, random }, { outpost }) {

@@ -1,5 +1,5 @@
 /** Bursts of random faults on a {@link Site}; after each, all has to come right. */
-import { GUESTS, PROMOTABLE, SERVICES } from "./configuration.ts";
+import { GUESTS, PROMOTABLE, REMOTES, SERVICES } from "./configuration.ts";
 import { enableAll, FAULTS, hurts } from "./faults.ts";
 import { Site } from "./site.ts";
 
@@ -83,5 +83,13 @@ function amiss(site: Site): string[] {
   if (world.where(PROMOTABLE).length !== 2) found.push("a replica is missing");
   if (promoted.size !== 1) found.push(`${promoted.size} are promoted`);
   if (!site.settled()) found.push("the cluster does not rest");
+  if (isBarred(site)) found.push("a member may not connect to a remote node");
   return found;
+}
+
+/** A start that failed there is not forgotten yet. */
+function isBarred({ machines }: Site): boolean {
+  const counts = new Set(REMOTES.map((name) => `fail-count-${name}#start_0`));
+  const pairs = machines[0]!.node?.cib.descendants("nvpair") ?? [];
+  return pairs.some((pair) => counts.has(pair.get("name") ?? ""));
 }
