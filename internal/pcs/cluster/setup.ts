@@ -71,7 +71,7 @@ export async function clusterSetup(
     await storeNew(context, options, text);
     return;
   }
-  const { whyNoLibrary, whyNoStart } = await import("../nodes/check-change.ts");
+  const { whyNoLibrary, whyNoStart } = await import("../nodes/check-startable.ts");
   const why = whyNoStart(conf) ?? (await whyNoLibrary(context, conf));
   if (why !== null) context.report.error(`Corosync would not start with these options: ${why}`);
   context.report.stopOnErrors();

@@ -2,12 +2,13 @@ import type { PcsContext } from "../frame/context.ts";
 import type { ArchiveEntry } from "../frame/environment.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
+import { REMOTE_KEY, RING_KEY, readIfThere } from "../nodes/key-files.ts";
 
 /** What a backup holds: names in the archive and where the files belong. */
 const FILES = [
   { name: "cib.xml", path: "/var/lib/pacemaker/cib/cib.xml", required: true },
-  { name: "corosync_authkey", path: "/etc/corosync/authkey", required: false },
-  { name: "pacemaker_authkey", path: "/etc/pacemaker/authkey", required: false },
+  { name: "corosync_authkey", path: RING_KEY, required: false },
+  { name: "pacemaker_authkey", path: REMOTE_KEY, required: false },
   { name: "corosync.conf", path: "/etc/corosync/corosync.conf", required: true },
   { name: "pcs_settings.conf", path: "/var/lib/pcsd/pcs_settings.conf", required: false },
 ];
@@ -38,7 +39,7 @@ async function collect(context: PcsContext): Promise<ArchiveEntry[]> {
   const version = new TextEncoder().encode(String(VERSION));
   const entries: ArchiveEntry[] = [{ name: VERSION_FILE, content: version }];
   for (const { name, path, required } of FILES) {
-    const content = await context.env.systemBytes(path);
+    const content = await (required ? context.env.systemBytes(path) : readIfThere(context, path));
     if (content !== null) entries.push({ name, content });
     else if (required) context.die(`unable to create the backup: '${path}' cannot be read`);
   }

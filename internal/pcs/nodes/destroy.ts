@@ -5,6 +5,7 @@ import { CommandLineError } from "../frame/report.ts";
 import { nodesInCib } from "../resource/remote-nodes.ts";
 import { explainFailure } from "./access.ts";
 import { askAll, type Target, targets } from "./everywhere.ts";
+import { REMOTE_KEY, RING_KEY } from "./key-files.ts";
 import { memberNames } from "./members.ts";
 import { reachableRemotes, releaseRemotes } from "./remote-service.ts";
 import { stopComponent } from "./stop.ts";
@@ -12,8 +13,8 @@ import { stopComponent } from "./stop.ts";
 /** Files that make a machine a member. */
 const FILES = [
   "/etc/corosync/corosync.conf",
-  "/etc/corosync/authkey",
-  "/etc/pacemaker/authkey",
+  RING_KEY,
+  REMOTE_KEY,
   "/var/lib/pcsd/disaster-recovery",
 ];
 

@@ -3,7 +3,7 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
 import { explainFailure } from "./access.ts";
-import { requireStartable, whyNoStart } from "./check-change.ts";
+import { requireStartable, whyNoStart } from "./check-startable.ts";
 import { askAll, onAll, reachable, reportOffline, type Target } from "./everywhere.ts";
 import { parse } from "./files.ts";
 import { memberNames, namesIn } from "./members.ts";

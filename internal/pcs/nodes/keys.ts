@@ -4,11 +4,12 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, forceable } from "../frame/report.ts";
 import { explainFailure } from "./access.ts";
-import { AUTHKEY, keySource } from "./check-change.ts";
+import { keySource } from "./check-startable.ts";
 import { reloadOnOne } from "./distribute.ts";
 import { askAll, reachable, targets } from "./everywhere.ts";
 import { sendFiles } from "./files.ts";
 import { authenticate, credentials } from "./host.ts";
+import { RING_KEY } from "./key-files.ts";
 import { allNamesIn, memberNames } from "./members.ts";
 
 /** Length that Corosync's own tool gives a key, and all that is used of one. */
@@ -37,10 +38,10 @@ export async function authkeyCorosync(
     content = given;
   }
   const conf = await readCorosyncConf(context);
-  const source = keySource(conf) ?? AUTHKEY;
-  if (source !== AUTHKEY)
+  const source = keySource(conf) ?? RING_KEY;
+  if (source !== RING_KEY)
     context.report.warning(
-      `Corosync reads ${source}, not ${AUTHKEY}, so it goes on with its old key`,
+      `Corosync reads ${source}, not ${RING_KEY}, so it goes on with its old key`,
     );
   const names = allNamesIn(context, conf);
   const nodes = await reachable(context, names, options.has("--skip-offline"));

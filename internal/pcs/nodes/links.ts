@@ -19,7 +19,7 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
 import { formatList, plural } from "../frame/text.ts";
-import { remoteAndGuestNodes } from "./check-change.ts";
+import { remoteAndGuestNodes } from "./check-cib.ts";
 import { allNamesIn } from "./members.ts";
 import { requireStopped } from "./stopped.ts";
 

@@ -17,17 +17,13 @@ import { CommandLineError, forceable } from "../frame/report.ts";
 import { formatList, plural } from "../frame/text.ts";
 import { quorateVotes, takeQuorumAlong } from "../quorum/votes.ts";
 import { explainFailure } from "./access.ts";
-import {
-  AUTHKEY,
-  checkNewWatchdog,
-  refusePairUnderWatchdogs,
-  remoteAndGuestNodes,
-  requireStartable,
-  warnOfUnmanaged,
-} from "./check-change.ts";
+import { remoteAndGuestNodes, warnOfUnmanaged } from "./check-cib.ts";
+import { requireStartable } from "./check-startable.ts";
+import { checkNewWatchdog, refusePairUnderWatchdogs } from "./check-watchdogs.ts";
 import { destroyClusters } from "./destroy.ts";
 import { askAll, onAll, reachable, type Target, targets } from "./everywhere.ts";
 import { type NodeFile, parse, sendFiles } from "./files.ts";
+import { REMOTE_KEY, RING_KEY, readIfThere } from "./key-files.ts";
 import { allNamesIn } from "./members.ts";
 import { ReloadIncomplete } from "./reload-state.ts";
 import { checkHosts, shareKnownHosts } from "./setup.ts";
@@ -38,8 +34,8 @@ const SPREADING = ["--request-timeout", "--skip-offline"];
 
 /** Keys that all nodes of a cluster share, as far as this one has them. */
 const KEYS: readonly { id: string; type: string; path: string }[] = [
-  { id: "corosync authkey", type: "corosync_authkey", path: AUTHKEY },
-  { id: "pacemaker authkey", type: "pcmk_remote_authkey", path: "/etc/pacemaker/authkey" },
+  { id: "corosync authkey", type: "corosync_authkey", path: RING_KEY },
+  { id: "pacemaker authkey", type: "pcmk_remote_authkey", path: REMOTE_KEY },
 ];
 
 /** `cluster node add NODE [addr=ADDRESS]... [--start [--wait]] [--enable]`. */
@@ -88,6 +84,7 @@ export async function nodeAdd(
   addNodes(conf, [{ name, addresses }]);
   await requireStartable(context, conf);
   await refusePairUnderWatchdogs(context, conf, options.force);
+  const files = await sharedFiles(context);
 
   const node = await targets(context, [name]);
   const others = await reachable(context, names, options.has("--skip-offline"));
@@ -112,7 +109,6 @@ export async function nodeAdd(
     () => ({}),
     (target) => context.report.info(`${target.name}: sbd disabled`),
   );
-  const files = await sharedFiles(context);
   if (files.length > 0) await sendFiles(context, node, files);
   await writeCorosyncConf(context, conf, options.has("--skip-offline"));
   await afterwards(context, node, options, wait);
@@ -170,7 +166,7 @@ async function checkNewMember(
 async function sharedFiles(context: PcsContext): Promise<NodeFile[]> {
   const files: NodeFile[] = [];
   for (const { id, type, path } of KEYS) {
-    const content = await context.env.systemBytes(path);
+    const content = await readIfThere(context, path);
     if (content !== null) files.push({ id, type, content });
   }
   // Without them the new node would let all of haclient change the cluster.

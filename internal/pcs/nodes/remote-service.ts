@@ -4,10 +4,10 @@ import { forceable } from "../frame/report.ts";
 import { explainFailure } from "./access.ts";
 import { askAll, reachable, reportOffline, type Target } from "./everywhere.ts";
 import { parse, removeFile, sendFiles } from "./files.ts";
+import { REMOTE_KEY, readIfThere } from "./key-files.ts";
 import { memberNames } from "./members.ts";
 import { checkHosts } from "./setup.ts";
 
-const AUTHKEY = "/etc/pacemaker/authkey";
 const KEY_ID = "pacemaker authkey";
 const KEY_TYPE = "pcmk_remote_authkey";
 const KEY_BYTES = 256;
@@ -26,12 +26,12 @@ export async function prepareRemote(
   const nodes = await reachable(context, [name], skipOffline);
   if (nodes.length === 0) {
     context.report.warning(
-      `${name}: copy ${AUTHKEY} there, then enable and start pacemaker_remote`,
+      `${name}: copy ${REMOTE_KEY} there, then enable and start pacemaker_remote`,
     );
     return;
   }
   await checkHosts(context, nodes, options.force, "remote");
-  const known = await clusterKey(context);
+  const known = await readIfThere(context, REMOTE_KEY);
   // A cluster that has no key yet gets one, on all members.
   const holders =
     known === null
@@ -43,15 +43,6 @@ export async function prepareRemote(
   await manage(context, nodes, ["enable", "start"], skipOffline, (text) =>
     context.report.add(forceable(options.force, text)),
   );
-}
-
-/** Null only if there is none: a new key in place of one that is in use would lock all remote nodes out. */
-async function clusterKey(context: PcsContext): Promise<Uint8Array | null> {
-  const key = await context.env.systemBytes(AUTHKEY);
-  if (key !== null) return key;
-  const read = await context.env.systemFile(AUTHKEY);
-  if (!read.ok && read.error === "No such file or directory") return null;
-  return context.die(`Unable to read ${AUTHKEY}${read.ok ? "" : `: ${read.error}`}`);
 }
 
 /** Those of some remote or guest nodes that can be released; one that pcs never knew is passed over. */

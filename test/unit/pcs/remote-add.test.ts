@@ -104,3 +104,17 @@ test.each([
   const { code, changes } = await addFar("add-remote far --force", {}, disk);
   expect([code === 0, changes.includes("request remote/put_file")]).toEqual([made, made]);
 });
+
+test.each(["cluster node add node3 addr=192.0.2.3 addr=203.0.113.3 --force", "config backup"])(
+  "%s does not leave out a key that it may not read",
+  async (line) => {
+    const isKey = (path: string) => path === "/etc/pacemaker/authkey";
+    const { code, changes, stderr } = await pcsInWorld(line, false, (env) => ({
+      ...env,
+      systemBytes: async (path) => (isKey(path) ? null : new Uint8Array(256)),
+      systemFile: async (path) => (isKey(path) ? err("Permission denied") : env.systemFile(path)),
+    }));
+    expect([code, changes]).toEqual([1, []]);
+    expect(stderr).toContain("Unable to read /etc/pacemaker/authkey: Permission denied");
+  },
+);

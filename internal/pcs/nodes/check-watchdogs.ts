@@ -1,0 +1,64 @@
+/** What a change of the members means for their watchdogs. */
+import { fromEpoch, propertiesAt } from "../../cib/mod.ts";
+import { type ConfSection, lastValue } from "../../corosync-conf/mod.ts";
+import { parseXml } from "../../xml/mod.ts";
+import type { PcsContext } from "../frame/context.ts";
+import { forceable } from "../frame/report.ts";
+import { readSbdConfig } from "../stonith/sbd-config.ts";
+import type { Target } from "./everywhere.ts";
+import { runsSomewhere } from "./stopped.ts";
+
+/** A reload would put `two_node` into effect at once, and a tie breaker needs a stopped cluster. */
+export async function refusePairUnderWatchdogs(
+  context: PcsContext,
+  changed: ConfSection,
+  forced: boolean,
+): Promise<void> {
+  if (lastValue(changed, "quorum", "two_node") !== "1") return;
+  if (!(await runsWithWatchdogs(context))) return;
+  const text =
+    "This makes a cluster of two nodes: when one is without the other, its watchdog resets it. " +
+    "Stop the cluster, repeat this command, then run 'pcs quorum update auto_tie_breaker=1'";
+  context.report.add(forceable(forced, text));
+  context.report.stopOnErrors();
+}
+
+async function runsWithWatchdogs(context: PcsContext): Promise<boolean> {
+  const known = await knownProperties(context);
+  if (known === null || !known.properties.get("have-watchdog")) return false;
+  return known.live || (await runsSomewhere(context));
+}
+
+/** This node may be stopped while the others run; then its stored CIB tells of the watchdogs. */
+async function knownProperties(
+  context: PcsContext,
+): Promise<{ properties: ReturnType<typeof propertiesAt>; live: boolean } | null> {
+  const now = fromEpoch(Math.floor(context.env.nowMs / 1000));
+  const live = await context.env.cib.read();
+  if (live.ok) return { properties: propertiesAt(live.value, now), live: true };
+  const text = await context.env.systemFile("/var/lib/pacemaker/cib/cib.xml");
+  const stored = text.ok ? parseXml(text.value) : text;
+  return stored.ok ? { properties: propertiesAt(stored.value, now), live: false } : null;
+}
+
+/**
+ * pcs sets up no watchdog, also when one was `asked` for. With a negative timeout the node's engine
+ * would run without one, and the others would count it as fenced by waiting.
+ */
+export async function checkNewWatchdog(
+  context: PcsContext,
+  { name, host }: Target,
+  asked: boolean,
+  forced: boolean,
+): Promise<void> {
+  const timeout = (await knownProperties(context))?.properties.get("stonith-watchdog-timeout") ?? 0;
+  if (timeout === 0 && !asked) return;
+  const answer = await context.env.nodes.call(host, "remote/get_sbd_config");
+  if (answer.ok && readSbdConfig(answer.body)["SBD_WATCHDOG_DEV"]) return;
+  const text =
+    `${name}: The node has no watchdog, and pcs sets up none. Name it as SBD_WATCHDOG_DEV in ` +
+    "/etc/default/sbd there before the node starts";
+  if (timeout >= 0) context.report.warning(text);
+  else context.report.add(forceable(forced, `${text}, or its services could run twice`));
+  context.report.stopOnErrors();
+}

@@ -1,0 +1,13 @@
+import type { PcsContext } from "../frame/context.ts";
+
+export const RING_KEY = "/etc/corosync/authkey";
+export const REMOTE_KEY = "/etc/pacemaker/authkey";
+
+/** Null only if there is none: one that is taken for missing would be replaced, or left out of a copy. */
+export async function readIfThere(context: PcsContext, path: string): Promise<Uint8Array | null> {
+  const bytes = await context.env.systemBytes(path);
+  if (bytes !== null) return bytes;
+  const read = await context.env.systemFile(path);
+  if (!read.ok && read.error === "No such file or directory") return null;
+  return context.die(`Unable to read ${path}${read.ok ? "" : `: ${read.error}`}`);
+}
