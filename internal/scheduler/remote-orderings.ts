@@ -2,8 +2,8 @@ import type { Action } from "./action.ts";
 import { isRecurring } from "./actions.ts";
 import { O, Role } from "./constants.ts";
 import { fenceNode } from "./fence-node.ts";
-import { newOrdering } from "./orderings.ts";
-import { isLeaving, remoteState } from "./remote-state.ts";
+import { newOrdering, orderBeforeTask } from "./orderings.ts";
+import { isLeaving, isProbedFirst, remoteState } from "./remote-state.ts";
 import type { Resource } from "./resource.ts";
 import type { WorkingSet } from "./working-set.ts";
 
@@ -31,6 +31,7 @@ export function orderRemoteActions(ws: WorkingSet): void {
     if (connection === null) continue;
     if (action.task === "start") orderStopsElsewhere(ws, connection, action);
     if (connection.launcher !== null) onGuest(ws, connection, connection.launcher, action);
+    else if (isProbedFirst(ws, action)) thenMove(ws, action, connection);
     else onRemote(ws, connection, action);
   }
 }
@@ -69,6 +70,11 @@ function thenStop(ws: WorkingSet, action: Action, connection: Resource, flags: n
     thenTask: connection.key("stop"),
     flags: flags | O.guestAllowed,
   });
+}
+
+function thenMove(ws: WorkingSet, action: Action, connection: Resource): void {
+  for (const task of ["migrate_to", "stop"])
+    orderBeforeTask(ws, action, connection, connection.key(task), O.ordered);
 }
 
 function onRemote(ws: WorkingSet, connection: Resource, action: Action): void {

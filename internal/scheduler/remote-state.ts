@@ -1,7 +1,9 @@
+import type { Action } from "./action.ts";
 import { Role } from "./constants.ts";
 import type { Node } from "./node.ts";
 import { currentNode } from "./resource-state.ts";
 import { shutdownRequested } from "./unpack/status.ts";
+import type { WorkingSet } from "./working-set.ts";
 
 export type RemoteState = "alive" | "resting" | "stopped" | "failed" | "unknown";
 
@@ -31,4 +33,15 @@ export function remoteState(node: Node): RemoteState {
 /** Its connection works, and is to be stopped. */
 export function isLeaving(node: Node): boolean {
   return currentNode(node.connection!) !== null && remoteState(node) === "stopped";
+}
+
+/**
+ * A probe that goes over a working connection before that moves or restarts. In the original it comes
+ * afterwards, but stops wait for the probe and the connection for them, so that nothing happens.
+ */
+export function isProbedFirst(ws: WorkingSet, { task, intervalMs, node }: Action): boolean {
+  if (!ws.options.forController || task !== "monitor" || intervalMs > 0) return false;
+  if (node?.isBareRemote !== true || node.connection === null) return false;
+  const { activeOn, failed, startPending } = node.connection;
+  return activeOn.length === 1 && !failed && !startPending && remoteState(node) === "alive";
 }

@@ -4,6 +4,7 @@ import { opKey } from "../actions.ts";
 import { prioritySettlesSplit } from "../fence-node.ts";
 import type { Node } from "../node.ts";
 import { notifyKey } from "../notify/pseudo-actions.ts";
+import { isProbedFirst } from "../remote-state.ts";
 import type { Resource } from "../resource.ts";
 import { currentNode } from "../resource-state.ts";
 import type { WorkingSet } from "../working-set.ts";
@@ -26,7 +27,7 @@ export function writeAction(
   if (node !== null && isLocated(action)) {
     writer.set("on_node", node.name);
     writer.set("on_node_uuid", node.id);
-    const router = resource === null ? null : routerNode(action);
+    const router = resource === null ? null : routerNode(ws, action);
     if (router !== null) writer.set("router_node", router.name);
   }
   if (maintenance !== null) {
@@ -87,7 +88,7 @@ export function historyKey(action: Action, name: string): string {
 }
 
 /** The node whose executor is to be asked: for remote nodes, where their connection is. */
-function routerNode(action: Action): Node | null {
+function routerNode(ws: WorkingSet, action: Action): Node | null {
   const node = action.node!;
   if (!node.isRemote || node.connection === null) return null;
   const connection = node.connection;
@@ -99,6 +100,7 @@ function routerNode(action: Action): Node | null {
   let task = action.task;
   if (task === "notify") task = action.meta.get("notify_operation") ?? task;
   const before = ["cancel", "stop", "demote", "migrate_from", "migrate_to"].includes(task);
+  if (isProbedFirst(ws, action)) return began;
   return before && connection.partialTarget === null ? began : ended;
 }
 

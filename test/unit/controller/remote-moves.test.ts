@@ -1,0 +1,40 @@
+/** What else happens while the connection to a remote node moves or is lost. */
+import { expect, test } from "bun:test";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, pairs, service, settle } from "./stage.ts";
+
+const LIMIT_MS = 60_000;
+
+/** node3 drives far1, where `app` runs after `base`. */
+function site(meta: Record<string, string> = {}, monitor = ""): Site {
+  const operations = [`name="monitor" interval="30s" ${monitor}`];
+  const connection = service("far1", operations, pairs("meta_attributes", "m", meta));
+  const resources = service("base") + service("app") + connection.replace("Dummy", "remote");
+  const order = '<rsc_order id="o" first="base" then="app"/>';
+  const constraints = place("base", "far1") + place("app", "far1") + place("far1", "node3") + order;
+  const device = { pcmk_host_list: "node1 node2 node3 far1" };
+  const cluster = new Site(1, cibOf({ resources, constraints, device }));
+  settle(cluster);
+  return cluster;
+}
+
+function modify(cluster: Site, scope: string, input: string): void {
+  cluster.machine("node1").request("cib", { operation: "modify", scope, input }, () => {});
+}
+
+test.each(["true", "false"])(
+  "a connection moves although a service behind it is to be probed (allow-migrate=%s)",
+  (migrates) => {
+    const cluster = site({ "allow-migrate": migrates });
+    cluster.machine("node1").schedulerLagMs = 200;
+    modify(cluster, "constraints", place("far1", "node2"));
+    cluster.call("node1", "historyDelete", { node: "far1", resource: "base" });
+    cluster.run(5_000);
+    expect(cluster.log.join()).toMatch(/node2 +notice +Connected to remote node far1/);
+    const { world } = cluster;
+    expect([world.activeOn("far1").sort(), world.violations]).toEqual([["app", "base"], []]);
+    expect(world.trace.filter(({ action }) => action === "stop")).toEqual([]);
+  },
+  LIMIT_MS,
+);
