@@ -191,7 +191,7 @@ export class RemoteLinks {
   #stop(name: string): void {
     const link = this.#links.get(name);
     if (link === undefined) return;
-    // A migration was given up for its shutdown: nobody else would end that.
+    // A migration was given up: nobody else would record the end, or finish its shutdown.
     link.handedOver &&= !leavesFromHere(this.#options.cib(), this.#options.uuid, name);
     const inOrder = link.phase === "up" && !link.overdue;
     if (inOrder && !link.handedOver) this.#output.tell(link, { kind: "bye" });

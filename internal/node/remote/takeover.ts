@@ -3,6 +3,7 @@ import {
   type CibChange,
   findNodeState,
   lastOperation,
+  leftRunning,
   nodeStatePath,
   operationKey,
   parseTransitionKey,
@@ -61,9 +62,22 @@ export function staleFailureChanges(cib: Element, name: string): CibChange[] {
     }));
 }
 
-/** It has asked to shut down, and no other member than this one (`uuid`) has taken its connection over. */
+/**
+ * It has asked to shut down or was emptied, and no other member than this one (`uuid`) has taken its
+ * connection over or ended it.
+ */
 export function leavesFromHere(cib: Element, uuid: string, name: string): boolean {
-  return isLeaving(findNodeState(cib, name)) && !heldByOthers(cib, uuid).has(name);
+  const state = findNodeState(cib, name);
+  if (isLeaving(state)) return !heldByOthers(cib, uuid).has(name);
+  const others = runningMembers(cib).filter(({ id }) => id !== uuid);
+  const inUse = others.some((other) => historiesOf(other, name).some(mayBeOpen));
+  return state?.get("in_ccm") === "true" && !leftRunning(state) && !inUse;
+}
+
+/** Also while it moves on to a third member. */
+function mayBeOpen(connection: Element): boolean {
+  const last = lastOperation(connection);
+  return last !== undefined && (!showsStopped(last) || last.get("operation") === "migrate_to");
 }
 
 function isLeaving(state: Element | null): boolean {

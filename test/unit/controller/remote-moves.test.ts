@@ -38,3 +38,24 @@ test.each(["true", "false"])(
   },
   LIMIT_MS,
 );
+
+test(
+  "a connection that is disabled half-way through its migration ends in order",
+  () => {
+    const cluster = site({ "target-role": "Started" });
+    cluster.call("node1", "attributeUpdate", { name: "ready", value: "1", node: "far1" });
+    settle(cluster);
+    modify(cluster, "constraints", place("far1", "node2"));
+    cluster.runUntil(() => cluster.log.join().includes("far1_migrate_to_0"), 1_000, 1);
+    modify(cluster, "resources", pairs("meta_attributes", "m", { "target-role": "Stopped" }));
+    settle(cluster);
+    expect(cluster.log.join()).not.toContain("far1_migrate_from_0");
+    const { output } = cluster.cib("node1", {
+      operation: "query",
+      xpath: "//node_state[@id='far1']",
+    });
+    expect(output).toMatch(/in_ccm="false".*node_left="1"/);
+    expect(output).not.toContain("ready");
+  },
+  LIMIT_MS,
+);
