@@ -39,6 +39,8 @@ export interface RemoteLink {
   handedOver: boolean;
   /** The cluster hears of its loss, or has heard of it. */
   watched: boolean;
+  /** Since when actions are refused because it is lost. */
+  refusingSinceMs: number | null;
   /** Its last monitor has timed out: to stop it now is no orderly end. */
   overdue: boolean;
   resources: LocalResources;
@@ -69,6 +71,7 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     runs: new Map(),
     handedOver: false,
     watched: false,
+    refusingSinceMs: null,
     overdue: false,
     resources: new LocalResources({ uuid: name, name, remote: true }),
     asked: 0,

@@ -40,6 +40,9 @@ import { checkWatchdog, type WatchdogCheckOptions } from "./watchdog-check.ts";
 type RemoteEffect = Extract<ExecutorEffect, { type: "remote" }>;
 type RemoteEvent = Extract<NodeEvent, { type: "remote" }>["event"];
 
+/** A DC that has sent actions over a lost connection for this long does not go by its failure. */
+const UNHEEDED_MS = 5_000;
+
 export interface RemoteLinksOptions
   extends RemoteToolsOptions,
     AbsentOptions,
@@ -326,15 +329,24 @@ export class RemoteLinks {
   /** Carries out an action for a remote node; false when it is not connected to here. */
   execute(node: string, xml: string, transitionKey: string): boolean {
     const link = this.#links.get(node);
-    // A connection that is due to stop gets no monitor: the DC would send this action for ever.
-    if (link?.phase === "lost" && !link.watched && !link.handedOver) {
-      link.watched = true;
-      this.#options.fail(node);
-    }
+    if (link?.phase === "lost" && !link.handedOver) this.#reportLoss(link);
     if (link?.phase !== "up") return false;
     const outcome = link.resources.execute(xml, transitionKey, this.#options.now().wallMs);
     this.#carryOut(link, outcome, null);
     return true;
+  }
+
+  /**
+   * The DC would send an action for ever: a connection that is due to stop gets no monitor, and the
+   * failure of a monitor may be ignored.
+   */
+  #reportLoss(link: RemoteLink): void {
+    const nowMs = this.#options.now().monotonicMs;
+    link.refusingSinceMs ??= nowMs;
+    if (link.watched && nowMs - link.refusingSinceMs < UNHEEDED_MS) return;
+    link.watched = true;
+    link.refusingSinceMs = nowMs;
+    this.#options.fail(link.name);
   }
 
   /** What a tool asks of a remote node; false when it is not connected to here. */

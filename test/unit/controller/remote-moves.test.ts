@@ -59,3 +59,19 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "a lost connection whose monitor is ignored is recovered once actions need it",
+  () => {
+    const cluster = site({}, 'on-fail="ignore"');
+    const far = cluster.remotes[0]!;
+    far.hurt = true;
+    far.killDaemon();
+    cluster.run(30_000);
+    expect(far.powered).toBe(true);
+    modify(cluster, "constraints", place("app", "node2"));
+    cluster.run(15_000);
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["node2"], []]);
+  },
+  LIMIT_MS,
+);
