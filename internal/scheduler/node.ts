@@ -37,6 +37,8 @@ export class Node {
   fencedRemote = false;
   /** Its connection was stopped in order. */
   leftRemote = false;
+  /** By its own state some member is connected to it. */
+  connectedRemote = false;
   remoteReset = false;
   remoteMaintenance = false;
 

@@ -29,6 +29,24 @@ export function scheduleProbes(ws: WorkingSet): void {
     if (node.unclean || !node.probesAllowed) continue;
     for (const resource of ws.resources) probe(ws, resource, node);
   }
+  if (ws.options.forController) for (const node of ws.nodes) awaitConnection(ws, node);
+}
+
+/**
+ * After a refresh, a connection that is unmanaged or due to stop counts as stopped until its probe.
+ * Its node is not probed meanwhile, and what runs there would be started a second time.
+ */
+function awaitConnection(ws: WorkingSet, node: Node): void {
+  const { connection } = node;
+  if (node.online || !node.isBareRemote || !node.connectedRemote || connection === null) return;
+  const hold = (made: Action, resource: Resource): void => {
+    if (resource.fenceDevice || resource.isConnection) return;
+    for (const task of ["start", "promote"])
+      orderBeforeTask(ws, made, resource, resource.key(task), O.ordered);
+    if (resource.variant === 1) for (const member of resource.children) hold(made, member);
+  };
+  for (const made of connection.actionsByKey.get(connection.key("monitor")) ?? [])
+    for (const resource of ws.resources) hold(made, resource);
 }
 
 /** Nobody can look for what ran on this remote node: probes that cannot run hold back its starts elsewhere. */

@@ -75,6 +75,7 @@ function unpackNodeState(ws: WorkingSet, state: Element): void {
     // Its online state follows from its connection, which is known only later.
     node.fencedRemote = Number.parseInt(state.get("node_fenced") ?? "0", 10) !== 0;
     node.leftRemote = state.get("node_left") === "1" && state.get("in_ccm") === "false";
+    node.connectedRemote = state.get("in_ccm") === "true";
     return;
   }
   mergeTransientAttributes(ws, node, state);

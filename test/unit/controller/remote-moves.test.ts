@@ -75,3 +75,17 @@ test(
   },
   LIMIT_MS,
 );
+
+test.each([{ "is-managed": "false" }, { "target-role": "Stopped" }])(
+  "after a refresh nothing starts elsewhere before a connection with %o is probed",
+  (meta) => {
+    const cluster = site();
+    cluster.machine("node1").schedulerLagMs = 200;
+    modify(cluster, "resources", pairs("meta_attributes", "m", meta));
+    cluster.call("node1", "reprobe", { node: "far1" });
+    cluster.call("node1", "historyDelete", { node: "node3", resource: "far1" });
+    cluster.run(10_000);
+    expect([cluster.world.where("base").length, cluster.world.violations]).toEqual([1, []]);
+  },
+  LIMIT_MS,
+);
