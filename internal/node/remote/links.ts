@@ -126,11 +126,7 @@ export class RemoteLinks {
         this.#finish(run, succeeded);
         return;
       case "probe":
-        if (link?.phase === "lost") {
-          // With the history the cluster has forgotten the loss. "Not running" would mean an orderly end.
-          link.watched = false;
-          this.#finish(run, connectionLost);
-        } else this.#finish(run, link === undefined ? ended(Ocf.notRunning, "") : succeeded);
+        this.#finish(run, this.#probe(link));
         return;
       case "monitor":
         if (link === undefined) this.#finish(run, ended(Ocf.notRunning, ""));
@@ -168,6 +164,19 @@ export class RemoteLinks {
     this.#links.set(resource, link);
     this.#wait(link, run, operation === "start" ? "start" : "migrate_from", patience.ms);
     this.#lifecycle.connect(link);
+  }
+
+  /** With the history the cluster has forgotten a loss or a migration. */
+  #probe(link: RemoteLink | undefined): RunOutcome {
+    // The daemon has hung up for its next driver.
+    const replaced = link?.phase === "lost" && link.handedOver;
+    if (replaced) this.#links.delete(link.name);
+    if (link === undefined || replaced) return ended(Ocf.notRunning, "");
+    link.handedOver = false;
+    if (link.phase !== "lost") return succeeded;
+    // "Not running" would mean an orderly end.
+    link.watched = false;
+    return connectionLost;
   }
 
   #monitor(link: RemoteLink, run: string, timeoutMs: number): void {

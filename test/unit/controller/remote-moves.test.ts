@@ -7,14 +7,14 @@ import { cibOf, pairs, service, settle } from "./stage.ts";
 const LIMIT_MS = 60_000;
 
 /** node3 drives far1, where `app` runs after `base`. */
-function site(meta: Record<string, string> = {}, monitor = ""): Site {
+function site(meta: Record<string, string> = {}, monitor = "", seed = 1): Site {
   const operations = [`name="monitor" interval="30s" ${monitor}`];
   const connection = service("far1", operations, pairs("meta_attributes", "m", meta));
   const resources = service("base") + service("app") + connection.replace("Dummy", "remote");
   const order = '<rsc_order id="o" first="base" then="app"/>';
   const constraints = place("base", "far1") + place("app", "far1") + place("far1", "node3") + order;
   const device = { pcmk_host_list: "node1 node2 node3 far1" };
-  const cluster = new Site(1, cibOf({ resources, constraints, device }));
+  const cluster = new Site(seed, cibOf({ resources, constraints, device }));
   settle(cluster);
   return cluster;
 }
@@ -86,6 +86,26 @@ test.each([{ "is-managed": "false" }, { "target-role": "Stopped" }])(
     cluster.call("node1", "historyDelete", { node: "node3", resource: "far1" });
     cluster.run(10_000);
     expect([cluster.world.where("base").length, cluster.world.violations]).toEqual([1, []]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a refresh while a connection migrates does not get its node fenced",
+  () => {
+    const cluster = site({}, "", 3);
+    const far = cluster.remotes[0]!;
+    // Pacemaker's daemon does not hang up on its former driver.
+    expect(far.dialect).toBe("own");
+    far.cut = true;
+    modify(cluster, "constraints", place("far1", "node2"));
+    cluster.run(500);
+    for (const { name: node } of cluster.machines)
+      cluster.call("node1", "historyDelete", { node, resource: "far1" });
+    far.cut = false;
+    cluster.machine("node1").schedulerLagMs = 1_000;
+    cluster.run(15_000);
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
   },
   LIMIT_MS,
 );
