@@ -37,7 +37,13 @@ export function leavingThrough(cib: Element, member: string): string[] {
   const state = statesOf(cib).find((each) => each.get("uname") === member);
   if (state === undefined) return [];
   const taken = heldByOthers(cib, state.id);
-  return heldBy(state).filter((id) => !taken.has(id) && isLeaving(findNodeState(cib, id)));
+  const held = new Set(heldBy(state));
+  // A refresh may have erased that it was the driver.
+  const mayHold = (id: string): boolean => held.has(id) || historiesOf(state, id).length === 0;
+  return statesOf(cib)
+    .filter((each) => each.get("remote_node") === "true" && isLeaving(each))
+    .map(({ id }) => id)
+    .filter((id) => mayHold(id) && !taken.has(id));
 }
 
 /**

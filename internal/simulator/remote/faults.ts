@@ -45,7 +45,7 @@ function restartDaemon(site: Site, outpost: RemoteMachine, afterMs: number): voi
   site.queue.after(afterMs, () => outpost.powered && outpost.powerOn());
 }
 
-const OF_MEMBER: Record<string, Fault> = {
+export const OF_MEMBER: Record<string, Fault> = {
   "kill-engine"(_, { member }) {
     member.killEngine();
     member.respawn();

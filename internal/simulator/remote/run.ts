@@ -1,6 +1,6 @@
 /** Bursts of random faults on a {@link Site}; after each, all has to come right. */
 import { GUESTS, PROMOTABLE, REMOTES, SERVICES } from "./configuration.ts";
-import { enableAll, FAULTS, hurts } from "./faults.ts";
+import { enableAll, FAULTS, hurts, OF_MEMBER } from "./faults.ts";
 import { Site } from "./site.ts";
 
 const GAPS_MS = [10, 60, 300, 2_000, 10_000];
@@ -45,6 +45,7 @@ function burst(site: Site): void {
     const { member, outpost } = victims;
     site.note("-", "FAULT", `${name}: ${member.name}, ${outpost.name} (${outpost.dialect})`);
     names.push(name);
+    site.membersWell = !names.some((each) => each in OF_MEMBER);
     outpost.hurt ||= hurts(names);
     fault(site, victims);
     site.run(random.between(0, random.pick(GAPS_MS)));

@@ -16,6 +16,8 @@ export class Site extends SimulatedCluster {
   readonly guests = GUESTS.map((guest) => ({ ...guest, machine: this.#build(guest.name) }));
   /** The node of each promoted instance. */
   readonly promoted = new Set<string>();
+  /** Else the result of a fencing may be lost with a member, and it is rightly done again. */
+  membersWell = true;
   readonly #hosts = new Map<RemoteMachine, Machine | RemoteMachine>();
   readonly #links = new Map<Engine, { member: Machine; byId: Map<string, Connection> }>();
 
@@ -45,7 +47,7 @@ export class Site extends SimulatedCluster {
     remote.powerOff();
     this.queue.after(REBOOT_MS, () => {
       // What was done to it before is no reason for a second fencing.
-      if (!remote.powered) remote.hurt = remote.cut;
+      if (!remote.powered && this.membersWell) remote.hurt = remote.cut;
       remote.powerOn();
     });
   }

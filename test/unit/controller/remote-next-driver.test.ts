@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, crash, pairs, service, setProperty, settle } from "./stage.ts";
+import { cibOf, crash, pairs, service, setProperty, settle, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -108,6 +108,27 @@ test(
     prefer(cluster, "app", "node2");
     setRole("Started");
     expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["node2"], []]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a node comes back whose shutdown was finished by a driver that a refresh had made unknown",
+  () => {
+    const cluster = site(service("app"));
+    const far = cluster.remotes[0]!;
+    cluster.world.script("*/app/stop", { takesMs: 100 });
+    far.step({ type: "stop" });
+    cluster.run(3);
+    cluster.machine("node3").request("reprobe", {}, () => {});
+    cluster.run(8);
+    cluster.ring.partition([[3], [1, 2]]);
+    cluster.run(3_000);
+    cluster.ring.heal();
+    far.powerOn();
+    cluster.run(40_000);
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
+    expect(status(cluster)).not.toMatch(/name="shutdown" value="[1-9]/);
   },
   LIMIT_MS,
 );
