@@ -270,6 +270,10 @@ export class RemoteLinks {
       wallMs: () => now().wallMs,
       recorded: (key: string) =>
         link.handedOver ? null : recordedMonitor(this.#stateOf(link), key),
+      // Pacemaker's daemon leaves it to the old driver to hang up.
+      newClient: () => {
+        if (link.handedOver) this.#lifecycle.lost(link, "its next driver has connected");
+      },
       refused: (why: string) => {
         this.#output.close(link);
         this.#lifecycle.closed(link, why);

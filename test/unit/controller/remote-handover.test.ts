@@ -55,3 +55,20 @@ test.each(["killEngine", "powerOff"] as const)(
   },
   LIMIT_MS,
 );
+
+test(
+  "a refresh does not make the former driver of Pacemaker's daemon its driver again",
+  () => {
+    const cluster = site();
+    expect(cluster.remotes[0]!.dialect).toBe("stock");
+    prefer(cluster, "far1", "node3");
+    cluster.runUntil(() => cluster.remotes[0]!.connections.size === 2, 1_000, 1);
+    cluster.run(6);
+    cluster.machine("node3").powerOff();
+    cluster.machine("node1").request("reprobe", {}, () => {});
+    cluster.run(15_000);
+    expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["far1"]]);
+    expect(cluster.log.filter((line) => line.includes("far1 will be fenced"))).toEqual([]);
+  },
+  LIMIT_MS,
+);

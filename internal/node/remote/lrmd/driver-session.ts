@@ -21,13 +21,15 @@ const MARK = {
   agent: { class: "ocf", provider: "pacemaker", type: "remote" },
 };
 
-/** Told to all clients. Another client is no reason to give a node up: it may be anybody's check. */
-const OF_NO_INTEREST = /^lrmd_rsc_(poke|register|unregister|new_client)$/;
+/** Told to all clients. */
+const OF_NO_INTEREST = /^lrmd_rsc_(poke|register|unregister)$/;
 
 export interface DriverEnds extends SessionEnds<FromRemote> {
   wallMs(): number;
   /** Of a monitor that an earlier driver asked for; null when the node's history lacks it. */
   recorded(transitionKey: string): Origin | null;
+  /** Somebody else has connected to the daemon: its next driver, or anybody's check. */
+  newClient(): void;
   /** The daemon will not be driven. */
   refused(why: string): void;
 }
@@ -69,6 +71,7 @@ export class DriverSession implements Session<ToRemote> {
     const isReply = xml.get("lrmd_remote_msg_type") === "reply";
     const kind = isReply ? "reply" : (xml.get("lrmd_ipc_op") ?? xml.get("lrmd_op") ?? "");
     if (OF_NO_INTEREST.test(kind)) return;
+    if (kind === "lrmd_rsc_new_client") return this.#ends.newClient();
     const read = readAs(LRMD_NEWS, kind, attributesOf(xml));
     if (read.ok) this.#take(read.value, xml);
     else this.#ends.drop(read.error);
