@@ -60,6 +60,10 @@ async function run(tool: ToolRun): Promise<number> {
     throw new ToolError(ExitCode.USAGE, message, true);
   }
   if (command.name === "remove") return remove(tool, command.value!);
+  const ownName = command.name === "name" || Number(command.value ?? Number.NaN) === 0;
+  const agentsNode = process.env["OCF_RESKEY_CRM_meta_on_node"];
+  // Agents ask in every monitor, also while their remote node has no driver to answer.
+  if (ownName && agentsNode) return showName(tool, agentsNode, command.name === "name" ? null : 0);
   const answer = await callEngine("info", {});
   if (!answer.ok) {
     if (answer.error.code !== ExitCode.DISCONNECT) {
@@ -85,9 +89,7 @@ function show(tool: ToolRun, command: string, info: ClusterInfo): number {
       output.add(new Element("node-info", { nodeid: String(info.nodeId) }));
       return ExitCode.OK;
     case "name":
-      output.info(info.nodeName);
-      output.add(new Element("node-info", { uname: info.nodeName }));
-      return ExitCode.OK;
+      return showName(tool, info.nodeName, null);
     case "quorum":
       output.info(info.quorate ? "1" : "0");
       output.add(new Element("cluster-info", { quorum: String(info.quorate) }));
@@ -121,12 +123,16 @@ function partition({ output }: ToolRun, info: ClusterInfo): number {
   return ExitCode.OK;
 }
 
-function nameForId({ output, options }: ToolRun, info: ClusterInfo): number {
-  const id = Number(lastValue(options, "name-for-id"));
+function nameForId(tool: ToolRun, info: ClusterInfo): number {
+  const id = Number(lastValue(tool.options, "name-for-id"));
   const name = id === 0 ? info.nodeName : info.peers.find((peer) => peer.nodeId === id)?.name;
   if (name === undefined) throw new ToolError(ExitCode.NOSUCH, "Node is not known to cluster");
-  output.info(name);
-  output.add(new Element("node-info", { nodeid: String(id), uname: name }));
+  return showName(tool, name, id);
+}
+
+function showName({ output }: ToolRun, uname: string, id: number | null): number {
+  output.info(uname);
+  output.add(new Element("node-info", id === null ? { uname } : { nodeid: String(id), uname }));
   return ExitCode.OK;
 }
 

@@ -1,7 +1,11 @@
 import { expect, test } from "bun:test";
 import type { CibSource } from "../../../cmd/crm/cib-source.ts";
+import { main as crmNode } from "../../../cmd/crm/crm_node.ts";
+import { standIn } from "../../../cmd/crm/engine.ts";
 import { findNode } from "../../../cmd/crm/node-names.ts";
+import { capturing } from "../../../cmd/io.ts";
 import { applyCibRequest } from "../../../internal/cib/mod.ts";
+import { NOT_CONNECTED } from "../../../internal/node/tools/asked.ts";
 import { isPlain } from "../../../internal/node/tools/search.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 
@@ -26,4 +30,23 @@ test.each([
     return applyCibRequest(cib.value, asked);
   };
   expect(await findNode({ request } as CibSource, name)).toEqual(known);
+});
+
+test.each([
+  ["-n", 0, "far\n"],
+  ["-N 0", 0, "far\n"],
+  ["-N 1", 102, ""],
+  ["-q", 102, ""],
+])("an agent's crm_node %s, with no cluster to ask, ends with %d", async (line, code, stdout) => {
+  const said = { stdout: "", stderr: "" };
+  const run = () => capturing(said, () => crmNode(line.split(" ")));
+  process.env["OCF_RESKEY_CRM_meta_on_node"] = "far";
+  try {
+    expect([await standIn.run(async () => NOT_CONNECTED, run), said.stdout]).toEqual([
+      code,
+      stdout,
+    ]);
+  } finally {
+    delete process.env["OCF_RESKEY_CRM_meta_on_node"];
+  }
 });
