@@ -136,3 +136,13 @@ test("the news of a fencing that no device could do says so", () => {
   tool.cluster.ask("root", "fence", { node: "nobody", action: "off" });
   expect(tool.hear()).toContain('op-status="10"');
 });
+
+test.each([
+  ["st_fence_history", {}, "root", 0],
+  ["st_fence", { st_target: "nobody", st_device_action: "off" }, "root", -19],
+  ["st_fence", { st_target: "node2", st_device_action: "off" }, "reader", -13],
+  ["st_device_register", {}, "root", -95],
+])("a tool of Pacemaker 2.1.2 learns how %s of %j by %s went", (st_op, data, user, rc) => {
+  const request = tag("n", { st_op }, tag("st_calldata", {}, tag("data", data)));
+  expect(new StockTool("stonith-ng").say(request, user).hear()).toContain(`st_rc="${rc}"`);
+});

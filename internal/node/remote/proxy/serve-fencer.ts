@@ -6,18 +6,19 @@ import { type Attributes, orZero, tag, word } from "../lrmd/xml.ts";
 import { FORGET_NODE, formality, type Service, served, type Tool } from "./service.ts";
 import { FenceOption, FenceState } from "./words.ts";
 
-const SUCCESS = { "rc-code": ExitCode.OK, "op-status": OpStatus.DONE };
-const STATUS_BY_CODE: Record<number, OpStatus> = {
-  [ExitCode.NOSUCH]: OpStatus.NO_FENCE_DEVICE,
-  [ExitCode.TIMEOUT]: OpStatus.TIMEOUT,
-  [ExitCode.INSUFFICIENT_PRIV]: OpStatus.INVALID,
-  [ExitCode.UNIMPLEMENT_FEATURE]: OpStatus.NOT_SUPPORTED,
+/** Tools up to Pacemaker 2.1.2 read only `st_rc`, a negative errno. */
+const SUCCESS = { "rc-code": ExitCode.OK, "op-status": OpStatus.DONE, st_rc: 0 };
+const FAILURE = { "op-status": OpStatus.ERROR, st_rc: -201 };
+const FAILURE_BY_CODE: Record<number, Attributes> = {
+  [ExitCode.NOSUCH]: { "op-status": OpStatus.NO_FENCE_DEVICE, st_rc: -19 },
+  [ExitCode.TIMEOUT]: { "op-status": OpStatus.TIMEOUT, st_rc: -62 },
+  [ExitCode.INSUFFICIENT_PRIV]: { "op-status": OpStatus.INVALID, st_rc: -13 },
+  [ExitCode.UNIMPLEMENT_FEATURE]: { "op-status": OpStatus.NOT_SUPPORTED, st_rc: -95 },
 };
 
 function outcome(code: number, reason: string | null): Attributes {
   if (code === ExitCode.OK) return SUCCESS;
-  const status = STATUS_BY_CODE[code] ?? OpStatus.ERROR;
-  return { "rc-code": code, "op-status": status, "exit-reason": reason };
+  return { "rc-code": code, ...(FAILURE_BY_CODE[code] ?? FAILURE), "exit-reason": reason };
 }
 
 function reply(tool: Tool, result: Attributes = SUCCESS, data = ""): void {
