@@ -26,7 +26,7 @@ withKey(Buffer.from("a wrong key"));
 withKey(key);
 withKey(key, "<cut", '<a lrmd_op="lrmd_rsc_unregister" lrmd_rsc_id="node5-s0"/>');
 const slow = await plain();
-for (const byte of hello.subarray(0, 7)) {
+for (const byte of hello.subarray(0, 12)) {
   slow.write(Uint8Array.of(byte));
   await Bun.sleep(1_000);
 }
