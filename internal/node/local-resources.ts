@@ -301,13 +301,19 @@ export class LocalResources {
     };
   }
 
+  /** Marks a monitor of the CIB's history and its adopted failure as cancelled. Nothing without one. */
+  cancelBesideFailure(monitor: Element): CibChange[] {
+    return this.#markCancelled(monitor.parent?.id ?? "", monitor.id, [monitor.clone()]);
+  }
+
   /** A monitor's failure stays on record, where it would pass for the monitor itself. */
-  #markCancelled(resource: string, key: string): CibChange[] {
+  #markCancelled(resource: string, key: string, others: Element[] = []): CibChange[] {
     const known = this.#known.get(resource);
     const failure = known?.entries.get(operationKey(resource, "last_failure", 0));
     if (known === undefined || failure?.get("operation_key") !== key) return [];
-    const entry = failure.set("cancelled", "true").clone();
-    const input = historyUpdate(this.#node, { id: resource, ...known.agent }, [entry], ORIGIN);
+    for (const entry of others) known.entries.set(entry.id, entry);
+    const marked = [failure, ...others].map((entry) => entry.set("cancelled", "true").clone());
+    const input = historyUpdate(this.#node, { id: resource, ...known.agent }, marked, ORIGIN);
     return [{ operation: "modify", scope: "status", input, allowCreate: true }];
   }
 

@@ -11,6 +11,7 @@ import {
 } from "../../controller/mod.ts";
 import { type AgentId, isConnection, type OperationResult, OpStatus } from "../../executor/mod.ts";
 import { type Element, xpathLiteral } from "../../xml/mod.ts";
+import type { RemoteLink } from "./link.ts";
 import type { Origin } from "./lrmd/operation.ts";
 
 /**
@@ -160,17 +161,21 @@ export function unfinishedChanges(name: string, state: Element | null): CibChang
 /**
  * Pacemaker's daemon tells a monitor's failure once, even if nobody listens. So the monitors that
  * were well are struck from the history: the DC asks for them again, and they tell how things are.
+ * One that has also failed stays, marked as cancelled: without it the failure would count again.
  */
-export function renewalChanges(name: string, state: Element | null): CibChange[] {
+export function renewalChanges(
+  { name, resources }: RemoteLink,
+  state: Element | null,
+): CibChange[] {
   const wasWell = (op: Element): boolean =>
     Number(op.get("rc-code")) === parseTransitionKey(op.get("transition-key") ?? "")?.targetRc;
   return monitorsOf(state)
     .filter(wasWell)
-    .map(({ id }) => ({
-      operation: "delete",
-      scope: "status",
-      xpath: `${nodeStatePath({ name })}//lrm_rsc_op[@id=${xpathLiteral(id)}]`,
-    }));
+    .flatMap((op): CibChange[] => {
+      const marks = resources.cancelBesideFailure(op);
+      const xpath = `${nodeStatePath({ name })}//lrm_rsc_op[@id=${xpathLiteral(op.id)}]`;
+      return marks.length > 0 ? marks : [{ operation: "delete", scope: "status", xpath }];
+    });
 }
 
 /** Agent and call id of a monitor in a node's history. */
