@@ -229,6 +229,7 @@ export class RemoteLinks {
     const state = this.#stateOf(link);
     link.resources.adoptFailures(state);
     const changes = unfinishedChanges(link.name, state);
+    if (changes.length > 0) changes.push(...leftoversOfRemote(this.#options.cib(), link.name));
     if (link.session?.stock === true) changes.push(...renewalChanges(link, state));
     if (changes.length > 0) this.#options.change(changes);
   }

@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, crash, deeds, pairs, service, settle } from "./stage.ts";
+import { cibOf, crash, deeds, pairs, service, setProperty, settle } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -64,6 +64,25 @@ test(
       cluster.run(5_000);
     });
     expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a start whose result is lost with the engine is looked for, also where probes are off",
+  () => {
+    const cluster = site();
+    setProperty(cluster, "enable-startup-probes", "false");
+    cluster.world.script("far1/app/start", { takesMs: 1_000 });
+    prefer(cluster, "app", "node2");
+    settle(cluster);
+    prefer(cluster, "app", "far1");
+    cluster.run(500);
+    prefer(cluster, "app", "node2");
+    cluster.run(100);
+    cluster.machine("node1").schedulerLagMs = 200;
+    crash(cluster, "node3");
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["node2"], []]);
   },
   LIMIT_MS,
 );

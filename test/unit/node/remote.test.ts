@@ -244,7 +244,9 @@ describe("a connection that changes hands", () => {
     const { changes } = await moved(0, { "op-status": "-1" });
     expect(changes).toMatchObject([
       { operation: "delete", xpath: "//node_state[@uname='r1']//lrm_resource[@id='d']" },
+      { operation: "modify" },
     ]);
+    expect(changes[1]!.input!.first("node_state")!.get("leftovers")).toBe("d");
   });
 
   test("a stop has the parameters that a probe has found the service with since a cleanup", async () => {
