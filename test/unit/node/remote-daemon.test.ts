@@ -173,3 +173,33 @@ test("a wait for the cluster asks again when there was no DC to answer", () => {
   daemon.step({ type: "request", id: 1, command: "waitIdle", body: {}, peer: ROOT });
   expect(daemon.wait() + daemon.wait()).toMatch(/"destroy".*crm_task="ping"/s);
 });
+
+const MONITOR = { ...START, lrmd_rsc_action: "monitor", lrmd_rsc_interval: 10_000 };
+
+/** Gives what ends the agent that the last step has started. */
+function agentOf(daemon: Daemon): (code: number) => string {
+  const { run } = daemon.effects.find((each) => each.type === "run")!;
+  const outcome = { outcome: "exited", stdout: "", stderr: "", runMs: 1 } as const;
+  return (code) => daemon.step({ type: "run-done", run, outcome: { ...outcome, code } });
+}
+
+test.each([
+  ["a monitor's first run", MONITOR],
+  ["a start", START],
+])("a cleanup during %s is complete with its result, which a transition awaits", (_, operation) => {
+  const daemon = new Daemon();
+  daemon.ask("lrmd_rsc_exec", operation);
+  const end = agentOf(daemon);
+  expect(daemon.ask("lrmd_rsc_unregister", START)).toContain('lrmd_rc="-115"');
+  daemon.ask("lrmd_rsc_register", AGENT);
+  expect(end(0)).toContain('deleted="1"');
+});
+
+test("a cleanup is answered before the end of a monitor is told", () => {
+  const daemon = new Daemon();
+  daemon.ask("lrmd_rsc_exec", MONITOR);
+  agentOf(daemon)(0);
+  expect(daemon.ask("lrmd_rsc_unregister", START)).toMatch(
+    /^1 <lrmd_reply lrmd_rc="0".*op_status="1".*deleted="0"/s,
+  );
+});

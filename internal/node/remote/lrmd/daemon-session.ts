@@ -150,11 +150,11 @@ export class DaemonSession implements Session<FromRemote> {
 
   #unregister({ kind, lrmd_rsc_id: resource }: LrmdRequest<"lrmd_rsc_unregister">): void {
     const { registry } = this.#ends;
+    // First: while Pacemaker's controller handles a result that came before a reply, it loses messages.
+    this.#replyAndNotify(registry.remove(resource) ? Rc.inProgress : Rc.ok, kind, resource);
     if (this.stock) {
       for (const each of registry.recurring(resource)) this.#order({ ...each, type: "cancel" });
     } else this.#order({ type: "forget", resource });
-    registry.remove(resource);
-    this.#replyAndNotify(registry.isBusy(resource) ? Rc.inProgress : Rc.ok, kind, resource);
   }
 
   #execute(fields: LrmdRequest<"lrmd_rsc_exec">, data: Element | null): void {
@@ -185,8 +185,8 @@ export class DaemonSession implements Session<FromRemote> {
   /** With the parameters as they came: Pacemaker makes the history's digests of them. */
   #result(result: OperationResult): void {
     const { request, metadata, errno } = result;
-    const { agent, callId, intervalMs, resource } = request;
-    const deleted = intervalMs === 0 && this.#ends.registry.agentOf(resource) === undefined;
+    const { agent, callId } = request;
+    const deleted = this.#ends.registry.report(request);
     const origin = this.stock ? "" : extension({ kind: "origin", agent, callId, metadata, errno });
     const fields = { ...resultFields(result), lrmd_rsc_deleted: Number(deleted) };
     this.#notify(fields, parametersXml(request) + origin);

@@ -10,6 +10,10 @@ const LAST_CALL_ID = 2 ** 31 - 1;
 export class Registry {
   readonly #executor: Pick<Executor, "busy" | "recurring">;
   readonly #agents = new Map<string, AgentId>();
+  /** Operations that have given a result. */
+  readonly #reported = new WeakSet<OperationRequest>();
+  /** Those whose resource was removed before they had. */
+  readonly #orphans = new WeakSet<OperationRequest>();
   #callId = 0;
 
   constructor(executor: Pick<Executor, "busy" | "recurring">) {
@@ -32,19 +36,26 @@ export class Registry {
     return Rc.ok;
   }
 
-  remove(resource: string): void {
+  /** True when a result is still due: a transition may wait for it, also for a monitor's first. */
+  remove(resource: string): boolean {
     this.#agents.delete(resource);
+    const once = this.#executor.busy().filter(({ intervalMs }) => intervalMs === 0);
+    const due = [...once, ...this.#executor.recurring()].filter(
+      (each) => each.resource === resource && !this.#reported.has(each),
+    );
+    for (const each of due) this.#orphans.add(each);
+    return due.length > 0;
+  }
+
+  /** Notes a result. True when its resource was removed meanwhile, even if it is back by now. */
+  report(request: OperationRequest): boolean {
+    this.#reported.add(request);
+    const gone = request.intervalMs === 0 && !this.#agents.has(request.resource);
+    return this.#orphans.delete(request) || gone;
   }
 
   recurring(resource: string): OperationRequest[] {
     return this.#executor.recurring().filter((each) => each.resource === resource);
-  }
-
-  /** An operation on it runs, or waits to. */
-  isBusy(resource: string): boolean {
-    return this.#executor
-      .busy()
-      .some((each) => each.resource === resource && each.intervalMs === 0);
   }
 
   /** One resource or all, each with its recurring operations. */
