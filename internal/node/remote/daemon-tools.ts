@@ -52,6 +52,11 @@ export class DaemonTools {
     }
   }
 
+  /** Some tool waits for its answer. */
+  get waiting(): boolean {
+    return this.#requests.size > 0;
+  }
+
   /** Requests and watches that are on their way to the cluster and back. */
   backlog(monotonicMs: number): number {
     for (const [id, sentMs] of this.#underWay) {

@@ -60,6 +60,8 @@ export class Remoted {
   readonly #tools: DaemonTools;
   #results: OperationResult[] = [];
   readonly #lastResults = new WeakMap<OperationRequest, OperationResult>();
+  /** Monitors that ran while a tool asked a driver that has not been heard since. */
+  readonly #doubted = new Set<OperationRequest>();
   /** For the next driver. */
   readonly #running = new RunningParameters();
   /** A cluster node has heard this daemon's welcome, and the monitors have not been ended since. */
@@ -117,6 +119,7 @@ export class Remoted {
       case "stop":
         return this.#stop();
       default:
+        if (event.type === "request") this.#doubtMonitors();
         return this.#tools.take(event, this.#now.monotonicMs);
     }
   }
@@ -140,6 +143,11 @@ export class Remoted {
     // One that was replaced has no more to say.
     if (peer !== this.#peers.driver) return;
     this.#known = true;
+    this.#follow(message);
+    if (!this.#tools.waiting) this.#doubted.clear();
+  }
+
+  #follow(message: Exclude<ToRemote, { kind: "hello" }>): void {
     switch (message.kind) {
       case "order":
         for (const event of message.events) {
@@ -175,6 +183,9 @@ export class Remoted {
       this.#execute({ type: "forget-all" });
       for (const { resource } of this.#running.all) this.#running.doubt(resource);
     }
+    const doubted = this.#executor.recurring().filter((each) => this.#doubted.has(each));
+    this.#doubted.clear();
+    for (const request of doubted) this.#repeat(request);
     this.#peers.tell({
       kind: "welcome",
       startState: this.#startState,
@@ -188,6 +199,21 @@ export class Remoted {
     const { drivenByPacemaker } = this.#peers;
     this.#execute({ type: "limit", operations: drivenByPacemaker ? PACEMAKER_OPERATIONS : 0 });
     if (drivenByPacemaker) this.#renewWatches();
+  }
+
+  /** Agents such as ping fail when a tool does, which says nothing of their service. */
+  #doubtMonitors(): void {
+    for (const request of this.#executor.busy()) {
+      const last = this.#lastResults.get(request);
+      if (request.intervalMs > 0 && (!last || wentAsHoped(last))) this.#doubted.add(request);
+    }
+  }
+
+  /** What the monitor has found, or is about to, is void. */
+  #repeat(request: OperationRequest): void {
+    this.#lastResults.delete(request);
+    this.#results = this.#results.filter((result) => result.request !== request);
+    this.#execute({ type: "execute", request });
   }
 
   /** Without those that have yet to be sent. */

@@ -203,3 +203,36 @@ test("a cleanup is answered before the end of a monitor is told", () => {
     /^1 <lrmd_reply lrmd_rc="0".*op_status="1".*deleted="0"/s,
   );
 });
+
+const UPDATE = {
+  type: "request",
+  id: 1,
+  command: "attributeUpdate",
+  body: { name: "pingd", value: "1" },
+  peer: ROOT,
+} as const;
+
+test.each([
+  ["still waits", false],
+  ["has failed", true],
+])("a monitor that %s for a tool that no driver answers is run again", (_, failed) => {
+  const daemon = new Daemon();
+  daemon.ask("lrmd_rsc_exec", MONITOR);
+  const end = agentOf(daemon);
+  daemon.step(UPDATE);
+  if (failed) end(1);
+  daemon.step({ type: "opened", peer: 2, protocol: "lrmd" });
+  daemon.ask("register", PROVIDER, "", 2);
+  if (!failed) expect(end(1)).toBe("");
+  expect(agentOf(daemon)(0)).toMatch(/^2 .*lrmd_exec_rc="0"/);
+});
+
+test("a monitor whose tools were answered is left alone by a takeover", () => {
+  const daemon = new Daemon();
+  daemon.ask("lrmd_rsc_exec", MONITOR);
+  const end = agentOf(daemon);
+  daemon.forward("response", sessionIn(daemon.step(UPDATE)), "<ack/>");
+  daemon.step({ type: "opened", peer: 2, protocol: "lrmd" });
+  daemon.ask("register", PROVIDER, "", 2);
+  expect(end(3)).toMatch(/^2 .*lrmd_exec_rc="7"/);
+});

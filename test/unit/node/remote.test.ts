@@ -240,6 +240,26 @@ describe("a connection that changes hands", () => {
     expect((await moved(0, {})).outcomes).toEqual([]);
   });
 
+  test.each([0, 7])("a monitor that failed for want of a driver runs again: %d", async (code) => {
+    const before = new Wire();
+    await before.start();
+    before.order("monitor", KEY, 10_000);
+    await before.settle();
+    before.toRemote({ type: "closed", peer: before.peer });
+    before.code = 1;
+    // That of the executor's first job.
+    before.toRemote({ type: "timer", id: "x1" });
+    const peer = { user: "root", pid: 4 };
+    before.toRemote({ type: "request", id: 1, command: "info", body: {}, peer });
+    await before.settle();
+    const wire = new Wire(knowing({}));
+    wire.remoted = before.remoted;
+    wire.code = code;
+    wire.operate("migrate_from");
+    await wire.settle();
+    expect(wire.outcomes.map(({ result }) => result?.rc)).toEqual([code]);
+  });
+
   test("what was under way is probed", async () => {
     const { changes } = await moved(0, { "op-status": "-1" });
     expect(changes).toMatchObject([
