@@ -30,6 +30,12 @@ export async function findNode(source: CibSource, name: string): Promise<KnownNo
   const lower = name.toLowerCase();
   for (const [xpath, attribute] of NAMED) {
     const result = await source.request({ operation: "query", xpath, noChildren: true });
+    // To an agent "no such node" has the exit code of an attribute that is not set.
+    if (!result.ok && result.error.code === ExitCode.DISCONNECT)
+      throw new ToolError(
+        result.error.code,
+        `Could not connect to the CIB: ${result.error.message}`,
+      );
     if (!result.ok && result.error.code !== ExitCode.NOSUCH) return null;
     const output = result.ok ? result.value.output : null;
     if (output === null) continue;

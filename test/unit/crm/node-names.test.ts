@@ -1,5 +1,6 @@
 import { expect, test } from "bun:test";
 import type { CibSource } from "../../../cmd/crm/cib-source.ts";
+import { main as crmAttribute } from "../../../cmd/crm/crm_attribute.ts";
 import { main as crmNode } from "../../../cmd/crm/crm_node.ts";
 import { standIn } from "../../../cmd/crm/engine.ts";
 import { findNode } from "../../../cmd/crm/node-names.ts";
@@ -49,4 +50,11 @@ test.each([
   } finally {
     delete process.env["OCF_RESKEY_CRM_meta_on_node"];
   }
+});
+
+test("with no cluster to ask, crm_attribute does not say that there is no such thing", async () => {
+  const said = { stdout: "", stderr: "" };
+  const run = () => capturing(said, () => crmAttribute("-N far -l reboot -n a -G".split(" ")));
+  expect(await standIn.run(async () => NOT_CONNECTED, run)).toBe(102);
+  expect(said.stderr).toContain("not connected");
 });
