@@ -236,3 +236,30 @@ test("a monitor whose tools were answered is left alone by a takeover", () => {
   daemon.ask("register", PROVIDER, "", 2);
   expect(end(3)).toMatch(/^2 .*lrmd_exec_rc="7"/);
 });
+
+test("a question that Pacemaker has lost is put again, and the first answer counts", () => {
+  const daemon = new Daemon();
+  const first = sessionIn(daemon.step(UPDATE));
+  const last = sessionIn(daemon.wait());
+  expect(daemon.forward("response", last, "<ack/>").match(/"destroy"/g)?.length).toBe(3);
+  expect(daemon.effects).toContainEqual(expect.objectContaining({ type: "answer", id: 1 }));
+  daemon.forward("response", first, "<ack/>");
+  expect(daemon.effects.map(({ type }) => type)).toEqual(["send"]);
+  expect(daemon.wait()).toBe("");
+});
+
+test.each([
+  ["attributeUpdate", { name: "n", value: "1" }, 2],
+  ["attributeQuery", { name: "n", allNodes: true }, 2],
+  ["info", {}, 2],
+  ["cib", { operation: "query" }, 2],
+  ["fenceHistory", {}, 2],
+  ["attributeUpdate", { name: "n", value: "value++" }, 0],
+  ["cib", { operation: "bump" }, 0],
+  ["fence", { node: "n", action: "reboot" }, 0],
+] as const)("unanswered, %s of %j is repeated %d times", (command, body, times) => {
+  const daemon = new Daemon();
+  expect(daemon.step({ ...UPDATE, command, body })).toContain('"request"');
+  const sent = [1, 2, 3, 4].map(() => daemon.wait()).join("");
+  expect(sent.match(/ipc_op="request"/g)?.length ?? 0).toBe(times);
+});

@@ -8,7 +8,9 @@ import type { Asker, Conversation, Question } from "./conversation.ts";
 import { ATTRIBUTE_TASKS } from "./words.ts";
 
 function question(task: string, fields: Attributes): Question {
-  return { server: "attrd", xml: tag("attrd", { t: "attrd", src: "muster", task, ...fields }) };
+  const xml = tag("attrd", { t: "attrd", src: "muster", task, ...fields });
+  const counts = /\+[+=]|-[-=]/.test(String(fields["attr_value"]));
+  return { server: "attrd", xml, repeatable: !counts && task !== "clear-failure" };
 }
 
 function* remoteFlag(node: string | undefined): Conversation<number> {

@@ -42,7 +42,8 @@ function question({ operation, ...call }: CibCall, input?: Element): Question {
     cib_callopt: options,
   };
   const data = input === undefined ? "" : tag("cib_calldata", {}, printXml(input));
-  return { server: "cib_rw", xml: tag("cib_command", head, data) };
+  const xml = tag("cib_command", head, data);
+  return { server: "cib_rw", xml, repeatable: operation === "query" };
 }
 
 /** Null when there is none, or this node may not read it. */

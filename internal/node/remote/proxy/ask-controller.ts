@@ -20,7 +20,8 @@ export function question(task: string, fields: Attributes = {}, data = ""): Ques
   const head = { t: "crmd", subt: "request", version: CRM_FEATURE_SET, reference: task };
   const route = { crm_sys_from: "muster", crm_sys_to: "crmd", crm_task: task };
   const inner = data === "" ? "" : tag("crm_xml", {}, data);
-  return { server: "crmd", xml: tag("message", { ...head, ...route, ...fields }, inner) };
+  const xml = tag("message", { ...head, ...route, ...fields }, inner);
+  return { server: "crmd", xml, repeatable: task === "node-info" || task === "list-nodes" };
 }
 
 /** Of this node, unless another is named. */

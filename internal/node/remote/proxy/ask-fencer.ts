@@ -60,7 +60,7 @@ export const fenceConfirm: Asker<"fenceConfirm"> = function* ({ node }) {
 };
 
 export const fenceHistory: Asker<"fenceHistory"> = function* ({ node }) {
-  const reply = yield question("st_fence_history", { st_target: node });
+  const reply = yield { ...question("st_fence_history", { st_target: node }), repeatable: true };
   const entries = reply.descendants("st_execute").map(historyEntry);
   const date = ({ completedMs }: FenceHistoryEntry) => completedMs ?? Number.MAX_VALUE;
   return failureOf(reply) ?? ok({ entries: entries.toSorted((a, b) => date(b) - date(a)) });

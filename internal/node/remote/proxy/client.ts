@@ -15,6 +15,8 @@ import { IpcFlag } from "./words.ts";
 
 /** A watch reads all anew when something has changed, but no more often than this. */
 const GATHER_MS = 1_000;
+/** Pacemaker's controller loses messages that come while it is busy with a cleanup. */
+const REPEAT_AFTER_MS = [3_000, 10_000];
 
 const ASKERS: { [K in LocalCommand]?: Asker<K> } = {
   ...attributes,
@@ -92,16 +94,29 @@ export class ProxyClient {
         this.#put(tool, step.value, () => {});
         return proceed(talk.next());
       }
-      const session = this.#put(tool, step.value, (answer) => {
-        this.#close(session);
-        if (answer === null) done(null);
-        else proceed(talk.next(answer));
-      });
-      const { patienceMs } = step.value;
-      const giveUp = (): void => this.#sessions.get(session)?.listener(new Element("silence"));
-      if (patienceMs !== undefined) this.#ends.after(patienceMs, giveUp);
+      this.#await(tool, step.value, (answer) =>
+        answer === null ? done(null) : proceed(talk.next(answer)),
+      );
     };
     proceed(talk.next());
+  }
+
+  /** The first answer counts: the question that was repeated may only have been slow. */
+  #await(tool: Asking, question: Question, listener: Listener): void {
+    const sessions: string[] = [];
+    const end: Listener = (answer) => {
+      for (const session of sessions) this.#close(session);
+      listener(answer);
+    };
+    const put = (): void => void sessions.push(this.#put(tool, question, end));
+    const ifSilent = (delayMs: number, due: () => void): void =>
+      this.#ends.after(delayMs, () => {
+        if (this.#sessions.has(sessions[0]!)) due();
+      });
+    put();
+    const { patienceMs, repeatable } = question;
+    if (patienceMs !== undefined) ifSilent(patienceMs, () => end(new Element("silence")));
+    for (const delayMs of repeatable === true ? REPEAT_AFTER_MS : []) ifSilent(delayMs, put);
   }
 
   #watch(tool: Asking, what: WatchCall): void {

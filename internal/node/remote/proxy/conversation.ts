@@ -7,6 +7,8 @@ export interface Question {
   xml: string;
   /** The daemon sends no answer to it. */
   oneWay?: true;
+  /** It does no harm to ask twice. */
+  repeatable?: boolean;
   /** An answer may never come: after this long an empty element stands for it. */
   patienceMs?: number;
 }
