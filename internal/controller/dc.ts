@@ -1,7 +1,7 @@
 import { INFINITY_SCORE, Limits } from "../base/mod.ts";
 import { propertiesOf, recordedNodeName } from "../cib/mod.ts";
 import { bootstrapChanges } from "./bootstrap.ts";
-import { ActionRunner, endsRemote } from "./dc-actions.ts";
+import { ActionRunner, endsRemote, movesRemote } from "./dc-actions.ts";
 import type {
   ChangeReason,
   DcEffect,
@@ -357,6 +357,7 @@ export class DesignatedController {
       }
       // Once they are free, resources may belong elsewhere.
       if (start.some((action) => endsLock(action) || endsRemote(action))) this.#wanted = true;
+      if (start.some(movesRemote)) this.#wanted = true;
     }
     if (!transition.over) return;
     const { total, done, failed } = transition.counts();

@@ -1,4 +1,5 @@
 import type { RunOutcome } from "../../executor/mod.ts";
+import type { Element } from "../../xml/mod.ts";
 import { LocalResources } from "../local-resources.ts";
 import type { ToRemote } from "./messages.ts";
 import type { Session } from "./session.ts";
@@ -44,6 +45,8 @@ export interface RemoteLink {
   /** Its last monitor has timed out: to stop it now is no orderly end. */
   overdue: boolean;
   resources: LocalResources;
+  /** The history as its last driver left it: those monitors run on until they are renewed. */
+  inherited: Element | null;
   /** Last pings sent and answered. */
   asked: number;
   /** When the first ping since its last word was sent: a pause of ours is no silence of its. */
@@ -74,6 +77,7 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     refusingSinceMs: null,
     overdue: false,
     resources: new LocalResources({ uuid: name, name, remote: true }),
+    inherited: null,
     asked: 0,
     silentSinceMs: null,
     patienceMs: PATIENCE_MS,

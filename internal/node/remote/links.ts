@@ -229,9 +229,16 @@ export class RemoteLinks {
     const state = this.#stateOf(link);
     link.resources.adoptFailures(state);
     const changes = unfinishedChanges(link.name, state);
-    if (changes.length > 0) changes.push(...leftoversOfRemote(this.#options.cib(), link.name));
-    if (link.session?.stock === true) changes.push(...renewalChanges(link, state));
-    if (changes.length > 0) this.#options.change(changes);
+    const unfinished = changes.length > 0;
+    if (unfinished) changes.push(...leftoversOfRemote(this.#options.cib(), link.name));
+    if (link.session?.stock === true) {
+      link.inherited = state?.clone() ?? null;
+      changes.push(...renewalChanges(link, state));
+    }
+    // The DC decides anew after a migration. To break that off would restart guests that have no driver.
+    const migrates = link.runs.values().some(({ operation }) => operation === "migrate_from");
+    if (changes.length > 0)
+      this.#options.change(changes, migrates && !unfinished ? "state" : undefined);
   }
 
   #stateOf({ name }: RemoteLink): Element | null {
@@ -270,7 +277,9 @@ export class RemoteLinks {
         this.#drops.tell(`Dropped a message of ${link.name}: ${why}`, now().monotonicMs),
       wallMs: () => now().wallMs,
       recorded: (key: string) =>
-        link.handedOver ? null : recordedMonitor(this.#stateOf(link), key),
+        link.handedOver
+          ? null
+          : (recordedMonitor(this.#stateOf(link), key) ?? recordedMonitor(link.inherited, key)),
       // Pacemaker's daemon leaves it to the old driver to hang up.
       newClient: () => {
         if (link.handedOver) this.#lifecycle.lost(link, "its next driver has connected");
