@@ -1,12 +1,13 @@
 /** Finds out whether a remote node fences itself, before the cluster counts on that. */
 import type { CibChange } from "../../controller/mod.ts";
+import { checkedWatchdogs } from "../../fencer/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { RemoteLink } from "./link.ts";
 import { watchdogChecked } from "./state.ts";
 
 export interface WatchdogCheckOptions {
   cib(): Element;
-  change(changes: CibChange[]): void;
+  change(changes: CibChange[], reason?: "state"): void;
   /** How long the cluster would wait for that node's watchdog; null when it is not to have one. */
   watchdogWaitMs(node: string): number | null;
 }
@@ -18,5 +19,9 @@ export function checkWatchdog(link: RemoteLink, options: WatchdogCheckOptions): 
   link.watchdogWaitMs = waitMs;
   const isGuest = options.cib().first("configuration")?.byId(link.name, "primitive") == null;
   if (waitMs === null || isGuest) return;
-  link.session?.checkWatchdog?.(waitMs, () => options.change([watchdogChecked(link.name, waitMs)]));
+  link.session?.checkWatchdog?.(waitMs, () => {
+    // No news when the connection has only moved: the transition, with its migrations, goes on.
+    const known = checkedWatchdogs(options.cib()).get(link.name) === waitMs;
+    options.change([watchdogChecked(link.name, waitMs)], known ? "state" : undefined);
+  });
 }

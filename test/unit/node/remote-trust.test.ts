@@ -112,3 +112,24 @@ test("it still counts when the connection is stopped because its monitor has tim
   };
   expect(await countsAfter("start", timesOut)).toBe(true);
 });
+
+test.each([
+  ["0", undefined],
+  ["10000", "state"],
+])("only a check with news breaks a transition off (on record: %s)", async (recorded, reason) => {
+  const configuration = new Element("configuration", {}, [new Element("primitive", { id: "r1" })]);
+  const state = new Element("node_state", { id: "r1", uname: "r1", watchdog_checked: recorded });
+  const cib = new Element("cib", {}, [configuration, new Element("status", {}, [state])]);
+  const reasons: (string | undefined)[] = [];
+  const wire = new Wire({
+    cib: () => cib,
+    watchdogWaitMs: () => 10_000,
+    change: ([first], why) => {
+      if (first?.input?.first("node_state")?.get("watchdog_checked") === "10000") reasons.push(why);
+    },
+  });
+  wire.stock = true;
+  wire.alter = (payload) => payload.replace('lrmd_watchdog="10000ms"', "");
+  await wire.start();
+  expect(reasons).toStrictEqual([reason]);
+});
