@@ -204,6 +204,24 @@ test("a cleanup is answered before the end of a monitor is told", () => {
   );
 });
 
+test.each([
+  [0, "1:1:0:00000000-0000-0000-0000-000000000000"],
+  [8, "1:1:8:00000000-0000-0000-0000-000000000000"],
+])("a monitor that a cleanup cuts short has code %d: any other counts as a failure", (rc, key) => {
+  const daemon = new Daemon();
+  daemon.ask("lrmd_rsc_exec", { ...MONITOR, lrmd_rsc_userdata_str: key });
+  const end = agentOf(daemon);
+  daemon.ask("lrmd_rsc_unregister", START);
+  expect(end(137)).toContain(`lrmd_exec_rc="${rc}" lrmd_exec_op_status="1"`);
+});
+
+test("a start that never ran does not have the code of a success", () => {
+  const daemon = new Daemon();
+  daemon.ask("lrmd_rsc_exec", { ...START, lrmd_rsc_start_delay: 10_000 });
+  const stop = { ...START, lrmd_rsc_action: "stop" };
+  expect(daemon.ask("lrmd_rsc_exec", stop)).toContain('lrmd_exec_rc="193"');
+});
+
 const UPDATE = {
   type: "request",
   id: 1,

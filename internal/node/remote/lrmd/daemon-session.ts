@@ -1,5 +1,6 @@
 import { isTrue } from "../../../base/mod.ts";
-import type { OperationResult } from "../../../executor/mod.ts";
+import { parseTransitionKey } from "../../../controller/mod.ts";
+import { type OperationResult, OpStatus } from "../../../executor/mod.ts";
 import type { Element } from "../../../xml/mod.ts";
 import { type ExecutorOrder, type FromRemote, readToRemote, type ToRemote } from "../messages.ts";
 import { ProxyClient } from "../proxy/client.ts";
@@ -188,7 +189,8 @@ export class DaemonSession implements Session<FromRemote> {
     const { agent, callId } = request;
     const deleted = this.#ends.registry.report(request);
     const origin = this.stock ? "" : extension({ kind: "origin", agent, callId, metadata, errno });
-    const fields = { ...resultFields(result), lrmd_rsc_deleted: Number(deleted) };
+    const rc = this.stock ? codeForPacemaker(result) : result.rc;
+    const fields = { ...resultFields({ ...result, rc }), lrmd_rsc_deleted: Number(deleted) };
     this.#notify(fields, parametersXml(request) + origin);
   }
 
@@ -207,6 +209,12 @@ export class DaemonSession implements Session<FromRemote> {
     const envelope = { lrmd_remote_msg_id: 0, lrmd_remote_msg_type: "notify" };
     this.#ends.write(tag(name, { ...attributes, ...envelope }, inner));
   }
+}
+
+/** Its DC counts any but the expected code as a failure, also that of a cancelled monitor. */
+function codeForPacemaker({ request, status, rc }: OperationResult): number {
+  if (status !== OpStatus.CANCELLED || request.intervalMs === 0) return rc;
+  return parseTransitionKey(request.userData)?.targetRc ?? 0;
 }
 
 function dataOf(request: Element): Element | null {
