@@ -62,6 +62,10 @@ export class Remoted {
   readonly #lastResults = new WeakMap<OperationRequest, OperationResult>();
   /** Monitors that ran while a tool asked a driver that has not been heard since. */
   readonly #doubted = new Set<OperationRequest>();
+  /** Monitors that have gone well before. */
+  readonly #proven = new WeakSet<OperationRequest>();
+  /** Those of them that are run again: another success is no news. */
+  readonly #repeated = new WeakSet<OperationRequest>();
   /** For the next driver. */
   readonly #running = new RunningParameters();
   /** A cluster node has heard this daemon's welcome, and the monitors have not been ended since. */
@@ -212,6 +216,7 @@ export class Remoted {
   /** What the monitor has found, or is about to, is void. */
   #repeat(request: OperationRequest): void {
     this.#lastResults.delete(request);
+    if (this.#proven.has(request)) this.#repeated.add(request);
     this.#results = this.#results.filter((result) => result.request !== request);
     this.#execute({ type: "execute", request });
   }
@@ -287,12 +292,7 @@ export class Remoted {
         this.#out.push({ ...effect, type: "run-unit" });
         return;
       case "result":
-        this.#running.note(effect.result);
-        this.#lastResults.set(effect.result.request, effect.result);
-        if (this.#peers.driver !== null)
-          this.#peers.tell({ kind: "result", result: effect.result });
-        else if (this.#results.length < MOST_RESULTS) this.#results.push(effect.result);
-        return;
+        return this.#report(effect.result);
       case "queued":
         this.#peers.tell({ kind: "queued", transitionKeys: effect.transitionKeys });
         return;
@@ -307,6 +307,20 @@ export class Remoted {
       default:
         this.#out.push(effect);
     }
+  }
+
+  #report(result: OperationResult): void {
+    const { request } = result;
+    this.#running.note(result);
+    this.#lastResults.set(request, result);
+    const repeated = this.#repeated.delete(request);
+    if (wentAsHoped(result)) {
+      this.#proven.add(request);
+      // In the history that Pacemaker has just erased, it would take the place of the probe.
+      if (repeated && this.#peers.drivenByPacemaker) return;
+    }
+    if (this.#peers.driver !== null) this.#peers.tell({ kind: "result", result });
+    else if (this.#results.length < MOST_RESULTS) this.#results.push(result);
   }
 
   #log(level: LogLevel, message: string): void {

@@ -245,6 +245,27 @@ test.each([
   expect(agentOf(daemon)(0)).toMatch(/^2 .*lrmd_exec_rc="0"/);
 });
 
+test.each([
+  ["still waits", false],
+  ["has failed", true],
+])("Pacemaker is told only of a change when a monitor that %s is run again", (_, failed) => {
+  const repeated = (code: number): string => {
+    const daemon = new Daemon();
+    daemon.ask("lrmd_rsc_exec", MONITOR);
+    agentOf(daemon)(0);
+    daemon.step({ type: "timer", id: daemon.timers.at(-1)! });
+    const end = agentOf(daemon);
+    daemon.step(UPDATE);
+    if (failed) end(1);
+    daemon.step({ type: "opened", peer: 2, protocol: "lrmd" });
+    daemon.ask("register", PROVIDER, "", 2);
+    if (!failed) end(1);
+    return agentOf(daemon)(code);
+  };
+  expect(repeated(0)).toBe("");
+  expect(repeated(1)).toMatch(/^2 .*lrmd_exec_op_status="0"/);
+});
+
 test("a monitor whose tools were answered is left alone by a takeover", () => {
   const daemon = new Daemon();
   daemon.ask("lrmd_rsc_exec", MONITOR);
