@@ -109,6 +109,17 @@ async function strangers(): Promise<void> {
   }
 }
 
+/** Each falls into the probes or the first monitors that the one before has caused. */
+async function refreshes(): Promise<void> {
+  for (const node of REMOTES) must(node, `touch /run/asks.${node}-s1 /run/asks.${node}-s2`);
+  for (const pauseS of [1, 2, 3, 4, 5, 6, 8]) {
+    for (const node of REMOTES) on("node1", `timeout 60 crm_resource -R -N ${node}`);
+    await Bun.sleep(pauseS * 1_000);
+  }
+  await rest("node1");
+  for (const node of REMOTES) must(node, "rm /run/asks.*");
+}
+
 /** Pacemaker's daemon loses the CIB's schema, and is sent ours when it connects again. */
 async function schemas(): Promise<void> {
   for (const node of REMOTES.filter(isStock)) {
@@ -144,6 +155,7 @@ await runChecks({ nodes: 3, prepare: (cluster) => addRemotes(cluster, roots, deb
   harmless("reload", async () => {
     for (const node of REMOTES) must("node1", `crm_resource -r ${node}-s0 -p note -v $$`);
   }),
+  harmless("refresh", refreshes),
   harmless("strangers", strangers),
   harmless("rolling-restart", async ({ nodes }) => {
     for (const member of nodes) {

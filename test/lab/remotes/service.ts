@@ -5,7 +5,7 @@ export const AGENT_PATH = "/usr/lib/ocf/resource.d/lab/sole";
 
 /**
  * Holds a lock in /lab, which all machines share: it ends with the service or with its machine. A
- * promotable one holds it while it is promoted.
+ * promotable one holds it while it is promoted. With a file /run/asks.NAME its monitor is slow and needs a tool, as ping's does.
  */
 export const AGENT = `#!/bin/sh
 name=$OCF_RESOURCE_INSTANCE node=$OCF_RESKEY_CRM_meta_on_node state=/run/sole.$OCF_RESOURCE_INSTANCE
@@ -29,7 +29,9 @@ case $1 in
   promote) take;;
   demote) give;;
   stop) give; rm -f $state;;
-  monitor) [ -e $state ] || exit 7; [ "$promotable" -a -s $state ] && exit 8; exit 0;;
+  monitor) [ -e $state ] || exit 7
+    if [ -e /run/asks.$name ]; then sleep 1; attrd_updater -n ran-$name -U yes || exit 1; fi
+    [ "$promotable" -a -s $state ] && exit 8; exit 0;;
 esac
 `;
 
