@@ -107,12 +107,12 @@ export class LocalResources {
     return this.#running.unchecked;
   }
 
-  /** The executor is out of reach: what was asked of it has failed. */
+  /** The executor is out of reach: what was asked of it has failed, but for notifications. */
   abandon(): LocalOutcome[] {
     this.#toForget.clear();
     return this.#awaited.all.map((request) => {
       this.#awaited.end(request);
-      return acknowledged(request.userData, false);
+      return acknowledged(request.userData, request.action === "notify");
     });
   }
 

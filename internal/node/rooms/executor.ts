@@ -104,7 +104,9 @@ export class ExecutorRoom {
       this.apply(this.local.execute(xml, transitionKey, nowMs));
     } else if (!remotes.execute(target, xml, transitionKey)) {
       effects.log("warning", `${target} is not connected to here`);
-      effects.send({ kind: "acknowledge", transitionKey, ok: false });
+      // Notifications cannot fail, and nothing orders them against the move of a connection.
+      const ok = parsed.ok && parsed.value.get("operation") === "notify";
+      effects.send({ kind: "acknowledge", transitionKey, ok });
     }
   }
 
