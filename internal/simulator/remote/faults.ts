@@ -69,6 +69,14 @@ const HARMLESS: Record<string, Fault> = {
     const input = place(site.random.pick(REMOTES), site.random.pick(site.machines).name);
     ask(site, "cib", { operation: "modify", scope: "constraints", input });
   },
+  "move-guest"(site) {
+    const { random, world } = site;
+    for (const step of ["to", "from"])
+      world.script(`*/vm/migrate_${step}`, { takesMs: random.pick([50, 3_000]) });
+    setMeta(site, "vm", { "allow-migrate": random.pick(["true", "true", "false"]) });
+    const input = place("vm", random.pick(site.machines).name);
+    ask(site, "cib", { operation: "modify", scope: "constraints", input, allowCreate: true });
+  },
   disable(site, { outpost }) {
     setMeta(site, REMOTES.includes(outpost.name) ? outpost.name : "vm", {
       "target-role": "Stopped",

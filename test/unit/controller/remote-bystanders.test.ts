@@ -8,7 +8,11 @@ const LIMIT_MS = 60_000;
 
 /** node3 drives far1 and has gone into standby: its guest migrates for ten seconds. */
 function draining(): Site {
-  const meta = pairs("meta_attributes", "m", { "remote-node": "guest", "allow-migrate": "true" });
+  const meta = pairs("meta_attributes", "m", {
+    "remote-node": "guest",
+    "allow-migrate": "true",
+    "remote-allow-migrate": "false",
+  });
   const app = service("app", ['name="monitor" interval="2s"']);
   const resources =
     service("far1").replace("Dummy", "remote") + app + service("vm", [], meta) + service("inner");

@@ -8,7 +8,11 @@ const LIMIT_MS = 60_000;
 
 /** The guest's machine needs a clone that runs on far1 too. It and the connection prefer node3. */
 function site(): Site {
-  const meta = pairs("meta_attributes", "m", { "remote-node": "guest", "allow-migrate": "true" });
+  const meta = pairs("meta_attributes", "m", {
+    "remote-node": "guest",
+    "allow-migrate": "true",
+    "remote-allow-migrate": "false",
+  });
   const options = pairs("meta_attributes", "c", { notify: "true", interleave: "true" });
   const resources =
     service("far1").replace("Dummy", "remote") +

@@ -48,3 +48,25 @@ test(
   },
   LIMIT_MS,
 );
+
+test.each([1, 2, 3].flatMap((seed) => [0, 30, 1_000, 2_500, 4_050].map((ms) => [seed, ms])))(
+  "and when the cluster decides anew meanwhile (seed %d, after %d ms)",
+  (seed, afterMs) => {
+    const guest = nvpair("vm", "remote-node", "guest");
+    const site = new Site(seed, CIB.replace(guest, guest + nvpair("vm", "allow-migrate", "true")));
+    site.run(5_000);
+    for (const step of ["to", "from"])
+      site.world.script(`*/vm/migrate_${step}`, { takesMs: 2_000 });
+    const before = site.world.trace.length;
+    site.cib("node3", { operation: "modify", scope: "constraints", input: place("vm", "node2") });
+    site.run(afterMs);
+    site.call("node3", "attributeUpdate", { name: "news", value: "1" });
+    site.run(8_000);
+    const deeds = site.world.trace.slice(before).filter(({ action }) => action !== "monitor");
+    expect([
+      deeds.map(({ action, resource }) => `${action} ${resource}`),
+      site.world.violations,
+    ]).toEqual([["migrate_to vm", "migrate_from vm", "stop vm"], []]);
+  },
+  LIMIT_MS,
+);
