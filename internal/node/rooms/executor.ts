@@ -1,4 +1,4 @@
-import { holdsGuestConnection } from "../../cib/mod.ts";
+import { holdsGuestConnection, stopsOrphans } from "../../cib/mod.ts";
 import { type ChangeReason, parseTransitionKey } from "../../controller/mod.ts";
 import {
   Executor,
@@ -9,7 +9,7 @@ import {
 } from "../../executor/mod.ts";
 import { parseXml, printXml } from "../../xml/mod.ts";
 import { CutOffOperations } from "../cut-off.ts";
-import { DeletedResources, stopsOrphans } from "../deleted-resources.ts";
+import { DeletedResources } from "../deleted-resources.ts";
 import type { LocalOrder } from "../group/messages.ts";
 import { type LocalOutcome, LocalResources } from "../local-resources.ts";
 import type { Parts } from "../parts.ts";

@@ -1,4 +1,4 @@
-import { stopsOrphans } from "../deleted-resources.ts";
+import { stopsOrphans } from "../../cib/mod.ts";
 import type { Parts } from "../parts.ts";
 import { RemoteLinks } from "../remote/links.ts";
 import { startStateChanges } from "../start-state.ts";

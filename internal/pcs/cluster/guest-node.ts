@@ -1,3 +1,4 @@
+import { stopsOrphans } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import {
   checkNames,
@@ -121,5 +122,7 @@ export async function nodeRemoveGuest(
       }
     }
   }
-  await removeNodes(context, names, options, () => context.pushCib(wait));
+  // A removed guest's connection is an orphan. If those are left alone, so are the guest's services.
+  const daemonsFirst = names.some((name) => !stopsOrphans({ cib, nowMs: context.env.nowMs }, name));
+  await removeNodes(context, names, options, () => context.pushCib(wait), daemonsFirst);
 }

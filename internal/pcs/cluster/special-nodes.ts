@@ -60,20 +60,22 @@ export async function addedNode(
 
 /**
  * Has `unconfigure` take nodes out of the CIB, once they are known to answer, and ends their daemons;
- * on a file, says what is left to the user to do.
+ * on a file, says what is left to the user to do. `daemonsFirst` turns that order round.
  */
 export async function removeNodes(
   context: PcsContext,
   nodes: readonly string[],
   options: Options,
   unconfigure: () => Promise<void>,
+  daemonsFirst = false,
 ): Promise<void> {
   if (context.cibIsInEffect) {
     const skipOffline = options.has("--skip-offline");
     const online = await reachableRemotes(context, nodes, skipOffline);
     await warnOfUnfenced(context, nodes);
-    await unconfigure();
+    if (!daemonsFirst) await unconfigure();
     await releaseRemotes(context, online, skipOffline);
+    if (daemonsFirst) await unconfigure();
     for (const node of nodes) await context.env.tool(["crm_node", "--force", "--remove", node]);
     return;
   }
