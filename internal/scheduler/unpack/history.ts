@@ -239,6 +239,11 @@ function createOrphan(ws: WorkingSet, entry: Element, id: string): Resource | nu
     node.shutdown = true;
     node.unclean = ws.config.startupFencing;
     node.unseen = true;
+    // It was removed with its state, which told that it had been fenced or let go.
+    if (ws.options.forController && ws.cib.first("status")?.child("node_state", id) == null) {
+      node.unclean = false;
+      node.leftRemote = true;
+    }
   }
   orphan.orphan = true;
   orphan.hadContainer = entry.has("container");

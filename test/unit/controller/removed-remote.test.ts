@@ -1,0 +1,26 @@
+import { expect, test } from "bun:test";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, service, settle } from "./stage.ts";
+
+test("a fenced remote node that is removed while its connection is tried is not fenced again", () => {
+  const resources = service("app") + service("far1", ['name="monitor" interval="10s"']);
+  const cluster = new Site(
+    1,
+    cibOf({ resources: resources.replace(/(id="far1".*?)Dummy/, "$1remote") }),
+  );
+  settle(cluster);
+  const verdicts = () => cluster.log.filter((line) => line.includes("far1 will be fenced")).length;
+  cluster.remotes[0]!.powerOff();
+  cluster.runUntil(() => verdicts() > 0, 60_000);
+  cluster.call("node1", "fenceConfirm", { node: "far1" });
+  cluster.runUntil(() => cluster.log.at(-1)!.includes("No connection to remote node"), 60_000, 5);
+  const before = verdicts();
+  cluster.cib("node1", {
+    operation: "delete",
+    scope: "resources",
+    input: '<primitive id="far1"/>',
+  });
+  cluster.call("node1", "removeNode", { node: "far1" });
+  cluster.run(30_000);
+  expect(verdicts()).toBe(before);
+}, 60_000);
