@@ -125,6 +125,8 @@ async function isOfCluster(
   if (!theirs.ok) return false;
   const same = (key: string): boolean =>
     lastValue(theirs.value, "totem", key) === lastValue(ours, "totem", key);
+  // It was removed while it was away, and has kept its file.
+  if (nodesOf(theirs.value).some((each) => each.name === name)) return false;
   const members = nodesOf(ours).filter((member) => member.name !== name);
   const shared = nodesOf(theirs.value).some((each) => members.some((m) => m.name === each.name));
   return same("cluster_name") && same("cluster_uuid") && shared;

@@ -54,6 +54,12 @@ test.each([
   ["another uuid", CONFIGURED, COROSYNC.replace("{", "{\ncluster_uuid: 1"), true],
   ["a ring that runs", RUNNING, ANOTHER, true],
   ["this cluster, under its other name", CONFIGURED, COROSYNC, false],
+  [
+    "the file from before its removal",
+    RUNNING,
+    COROSYNC.replace("name: node2", "name: node3"),
+    true,
+  ],
   ["nothing", { cluster_configuration_exists: false }, "", false],
 ])("what becomes of a host with %s that is added by force", async (_, state, conf, destroyed) => {
   const { changes } = await addByForce(state, conf);
