@@ -42,7 +42,7 @@ export class RemoteSocket {
     this.#stream = stream;
     this.#handler = handler;
     this.#greeting = setTimeout(
-      () => this.#end("the greeting took too long"),
+      () => this.#end(this.#socket === null ? "no answer" : "the greeting took too long"),
       typeof stream === "function" ? Limits.remoteGreetingMs : CONNECT_MS,
     );
   }
