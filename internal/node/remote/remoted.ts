@@ -4,16 +4,15 @@ import {
   type ExecutorEffect,
   type ExecutorEvent,
   type ExecutorOptions,
-  type OperationRequest,
   type OperationResult,
   type RunOutcome,
 } from "../../executor/mod.ts";
 import type { LogLevel } from "../../ports/mod.ts";
 import { Complaints } from "../complaints.ts";
-import { wentAsHoped } from "../local-resources.ts";
 import { RunningParameters } from "../running-parameters.ts";
 import { START_STATE } from "../start-state.ts";
 import type { NodeEffect } from "../types.ts";
+import { DaemonMonitors } from "./daemon-monitors.ts";
 import { DaemonPeers, type PeerEffect } from "./daemon-peers.ts";
 import { DaemonTools, type ToolEffect, type ToolEvent } from "./daemon-tools.ts";
 import { Registry } from "./lrmd/registry.ts";
@@ -59,13 +58,7 @@ export class Remoted {
   readonly #peers: DaemonPeers;
   readonly #tools: DaemonTools;
   #results: OperationResult[] = [];
-  readonly #lastResults = new WeakMap<OperationRequest, OperationResult>();
-  /** Monitors that ran while a tool asked a driver that has not been heard since. */
-  readonly #doubted = new Set<OperationRequest>();
-  /** Monitors that have gone well before. */
-  readonly #proven = new WeakSet<OperationRequest>();
-  /** Those of them that are run again: another success is no news. */
-  readonly #repeated = new WeakSet<OperationRequest>();
+  readonly #monitors: DaemonMonitors;
   /** For the next driver. */
   readonly #running = new RunningParameters();
   /** A cluster node has heard this daemon's welcome, and the monitors have not been ended since. */
@@ -82,6 +75,7 @@ export class Remoted {
   constructor(options: RemotedOptions) {
     this.#startState = options.env[START_STATE];
     this.#executor = new Executor(options);
+    this.#monitors = new DaemonMonitors(this.#executor);
     const emit = (effect: RemotedEffect): void => void this.#out.push(effect);
     this.#peers = new DaemonPeers({
       registry: new Registry(this.#executor),
@@ -123,7 +117,7 @@ export class Remoted {
       case "stop":
         return this.#stop();
       default:
-        if (event.type === "request") this.#doubtMonitors();
+        if (event.type === "request") this.#monitors.toolAsks();
         return this.#tools.take(event, this.#now.monotonicMs);
     }
   }
@@ -148,7 +142,7 @@ export class Remoted {
     if (peer !== this.#peers.driver) return;
     this.#known = true;
     this.#follow(message);
-    if (!this.#tools.waiting) this.#doubted.clear();
+    if (!this.#tools.waiting) this.#monitors.toolsAnswered();
   }
 
   #follow(message: Exclude<ToRemote, { kind: "hello" }>): void {
@@ -187,14 +181,16 @@ export class Remoted {
       this.#execute({ type: "forget-all" });
       for (const { resource } of this.#running.all) this.#running.doubt(resource);
     }
-    const doubted = this.#executor.recurring().filter((each) => this.#doubted.has(each));
-    this.#doubted.clear();
-    for (const request of doubted) this.#repeat(request);
+    for (const request of this.#monitors.takeDoubted()) {
+      this.#results = this.#results.filter((result) => result.request !== request);
+      this.#execute({ type: "execute", request });
+    }
     this.#peers.tell({
       kind: "welcome",
       startState: this.#startState,
       restarted: !this.#known,
-      failing: this.#failing(),
+      // Without those that have yet to be sent.
+      failing: this.#monitors.failing.filter((result) => !this.#results.includes(result)),
       running: this.#running.all,
     });
     for (const result of this.#results) this.#peers.tell({ kind: "result", result });
@@ -203,30 +199,6 @@ export class Remoted {
     const { drivenByPacemaker } = this.#peers;
     this.#execute({ type: "limit", operations: drivenByPacemaker ? PACEMAKER_OPERATIONS : 0 });
     if (drivenByPacemaker) this.#renewWatches();
-  }
-
-  /** Agents such as ping fail when a tool does, which says nothing of their service. */
-  #doubtMonitors(): void {
-    for (const request of this.#executor.busy()) {
-      const last = this.#lastResults.get(request);
-      if (request.intervalMs > 0 && (!last || wentAsHoped(last))) this.#doubted.add(request);
-    }
-  }
-
-  /** What the monitor has found, or is about to, is void. */
-  #repeat(request: OperationRequest): void {
-    this.#lastResults.delete(request);
-    if (this.#proven.has(request)) this.#repeated.add(request);
-    this.#results = this.#results.filter((result) => result.request !== request);
-    this.#execute({ type: "execute", request });
-  }
-
-  /** Without those that have yet to be sent. */
-  #failing(): OperationResult[] {
-    return this.#executor
-      .recurring()
-      .flatMap((request) => this.#lastResults.get(request) ?? [])
-      .filter((result) => !wentAsHoped(result) && !this.#results.includes(result));
   }
 
   /** By the clock: Pacemaker's pings are a minute apart. */
@@ -310,15 +282,9 @@ export class Remoted {
   }
 
   #report(result: OperationResult): void {
-    const { request } = result;
     this.#running.note(result);
-    this.#lastResults.set(request, result);
-    const repeated = this.#repeated.delete(request);
-    if (wentAsHoped(result)) {
-      this.#proven.add(request);
-      // In the history that Pacemaker has just erased, it would take the place of the probe.
-      if (repeated && this.#peers.drivenByPacemaker) return;
-    }
+    // In the history that Pacemaker has just erased, it would take the place of the probe.
+    if (!this.#monitors.isNews(result) && this.#peers.drivenByPacemaker) return;
     if (this.#peers.driver !== null) this.#peers.tell({ kind: "result", result });
     else if (this.#results.length < MOST_RESULTS) this.#results.push(result);
   }

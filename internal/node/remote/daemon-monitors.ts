@@ -1,0 +1,58 @@
+import type { Executor, OperationRequest, OperationResult } from "../../executor/mod.ts";
+import { wentAsHoped } from "../local-resources.ts";
+
+/** What a remote node's next driver is to hear of its monitors. */
+export class DaemonMonitors {
+  readonly #executor: Pick<Executor, "busy" | "recurring">;
+  readonly #lastResults = new WeakMap<OperationRequest, OperationResult>();
+  /** Those that ran while a tool asked a driver that has not been heard since. */
+  readonly #doubted = new Set<OperationRequest>();
+  /** Those that have gone well before. */
+  readonly #proven = new WeakSet<OperationRequest>();
+  /** Those of them that are run again. */
+  readonly #repeated = new WeakSet<OperationRequest>();
+
+  constructor(executor: Pick<Executor, "busy" | "recurring">) {
+    this.#executor = executor;
+  }
+
+  /** Agents such as ping fail when a tool does, which says nothing of their service. */
+  toolAsks(): void {
+    for (const request of this.#executor.busy()) {
+      const last = this.#lastResults.get(request);
+      if (request.intervalMs > 0 && (!last || wentAsHoped(last))) this.#doubted.add(request);
+    }
+  }
+
+  toolsAnswered(): void {
+    this.#doubted.clear();
+  }
+
+  /** What these have found, or are about to, is void: they are to run again. */
+  takeDoubted(): OperationRequest[] {
+    const doubted = this.#executor.recurring().filter((each) => this.#doubted.has(each));
+    this.#doubted.clear();
+    for (const request of doubted) {
+      this.#lastResults.delete(request);
+      if (this.#proven.has(request)) this.#repeated.add(request);
+    }
+    return doubted;
+  }
+
+  /** Notes a result. False when it is only one more success of a monitor that was run again. */
+  isNews(result: OperationResult): boolean {
+    const { request } = result;
+    this.#lastResults.set(request, result);
+    const repeated = this.#repeated.delete(request);
+    if (!wentAsHoped(result)) return true;
+    this.#proven.add(request);
+    return !repeated;
+  }
+
+  get failing(): OperationResult[] {
+    return this.#executor
+      .recurring()
+      .flatMap((request) => this.#lastResults.get(request) ?? [])
+      .filter((result) => !wentAsHoped(result));
+  }
+}
