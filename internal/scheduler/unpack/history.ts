@@ -155,6 +155,9 @@ function findResource(ws: WorkingSet, node: Node, id: string): Resource | null {
   if (resource === null || resource.orphan) {
     resource = ws.resourcesByHistoryId.get(id) ?? resource;
   }
+  // The orphan is that of a replica that was dropped. The original takes all replicas' services for it.
+  if (ws.options.forController && resource?.orphan && node.connection?.bundle() != null)
+    resource = ws.resourcesById.has(`${id}:0`) ? null : resource;
   let parent: Resource;
   if (resource === null) {
     const zero = ws.resourcesById.get(`${withoutInstance(id)}:0`);
