@@ -8,7 +8,7 @@ import { fenceNode } from "./fence-node.ts";
 import { guestConnectionOf } from "./internal-orderings.ts";
 import type { Node } from "./node.ts";
 import { newOrdering, orderBeforeTask } from "./orderings.ts";
-import { isLeaving, remoteState } from "./remote-state.ts";
+import { isLeaving, mayMigrateLive, remoteState } from "./remote-state.ts";
 import type { BundleReplica, Resource } from "./resource.ts";
 import { roleOf } from "./resource-state.ts";
 import type { WorkingSet } from "./working-set.ts";
@@ -242,6 +242,8 @@ function guestPrevents(ws: WorkingSet, top: Resource, node: Node): boolean {
     if (guest.assignedTo !== null && !guest.known.has(guest.assignedTo)) startAfter("monitor");
     return true;
   }
+  // The original takes every move for a restart, and starts elsewhere what runs on in the guest.
+  if (ws.options.forController && mayMigrateLive(node)) return false;
   const moving =
     guest.currentRole > Role.stopped &&
     guest.assignedTo !== null &&

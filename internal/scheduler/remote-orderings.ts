@@ -30,8 +30,8 @@ export function orderRemoteActions(ws: WorkingSet): void {
     const connection = node.connection;
     if (connection === null) continue;
     if (action.task === "start") orderStopsElsewhere(ws, connection, action);
-    if (connection.launcher !== null) onGuest(ws, connection, connection.launcher, action);
-    else if (isProbedFirst(ws, action)) thenMove(ws, action, connection);
+    if (isProbedFirst(ws, action)) thenMove(ws, action, connection);
+    else if (connection.launcher !== null) onGuest(ws, connection, connection.launcher, action);
     else onRemote(ws, connection, action);
   }
 }

@@ -41,7 +41,18 @@ export function isLeaving(node: Node): boolean {
  */
 export function isProbedFirst(ws: WorkingSet, { task, intervalMs, node }: Action): boolean {
   if (!ws.options.forController || task !== "monitor" || intervalMs > 0) return false;
-  if (node?.isBareRemote !== true || node.connection === null) return false;
-  const { activeOn, failed, startPending } = node.connection;
+  if (node === null || node.connection === null) return false;
+  return node.isBareRemote ? isUsable(node) : mayMigrateLive(node);
+}
+
+/** A guest that moves, and whose services may outlive that. Its connection still works. */
+export function mayMigrateLive(node: Node): boolean {
+  if (!node.isGuest || node.remoteReset || !isUsable(node)) return false;
+  const { launcher, activeOn, assignedTo } = node.connection!;
+  return launcher!.allowMigrate && !launcher!.failed && assignedTo !== activeOn[0];
+}
+
+function isUsable(node: Node): boolean {
+  const { activeOn, failed, startPending } = node.connection!;
   return activeOn.length === 1 && !failed && !startPending && remoteState(node) === "alive";
 }

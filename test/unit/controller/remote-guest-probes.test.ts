@@ -1,0 +1,46 @@
+/** A guest that may migrate live, when the cluster has forgotten what runs in it or where it runs. */
+import { expect, test } from "bun:test";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, expectUnharmed, pairs, service, settle } from "./stage.ts";
+
+const LIMIT_MS = 60_000;
+const STICKY = { "resource-stickiness": "500" };
+
+function prefer(cluster: Site, resource: string, node: string): void {
+  const input = place(resource, node);
+  cluster.cib("node1", { operation: "modify", scope: "constraints", input });
+}
+
+/** The machine runs on node3. Only its stickiness keeps `inner` in the guest. */
+function site(machine: Record<string, string>): Site {
+  const meta = { "remote-node": "guest", "allow-migrate": "true", ...machine };
+  const resources =
+    service("vm", [], pairs("meta_attributes", "m", meta)) +
+    service("inner", [], pairs("meta_attributes", "i", STICKY)) +
+    service("outer");
+  const constraints =
+    place("vm", "node3") +
+    place("inner", "guest") +
+    place("outer", "node1") +
+    '<rsc_order id="o" first="vm" then="outer"/>';
+  const cluster = new Site(1, cibOf({ resources, constraints }));
+  settle(cluster);
+  prefer(cluster, "inner", "node1");
+  settle(cluster);
+  expect(cluster.world.where("inner")).toEqual(["guest"]);
+  return cluster;
+}
+
+test(
+  "its services are probed before it migrates",
+  () => {
+    const cluster = site({});
+    prefer(cluster, "vm", "node2");
+    cluster.call("node1", "reprobe", {});
+    settle(cluster);
+    expectUnharmed(cluster);
+    expect(["vm", "inner"].flatMap((id) => cluster.world.where(id))).toEqual(["node2", "guest"]);
+  },
+  LIMIT_MS,
+);
