@@ -6,6 +6,7 @@ import { linkActions } from "./links.ts";
 import type { Node } from "./node.ts";
 import { announceAfterFencing } from "./notify/after-fencing.ts";
 import { newOrdering } from "./orderings.ts";
+import { isProbedFirst } from "./remote-state.ts";
 import type { Resource } from "./resource.ts";
 import type { WorkingSet } from "./working-set.ts";
 
@@ -111,8 +112,17 @@ function fenceGuest(ws: WorkingSet, node: Node): void {
   } else {
     stop = findFirst(connection.actions, null, "stop", null);
     if (stop !== null) linkActions(stop, fence, O.ordered);
+    if (ws.options.forController) awaitProbes(ws, container, fence);
   }
   orderVsFencing(ws, fence);
+}
+
+/** A container whose history was erased only counts as stopped: its probes may find it running. */
+function awaitProbes(ws: WorkingSet, container: Resource, fence: Action): void {
+  for (const probe of container.actionsByKey.get(container.key("monitor")) ?? []) {
+    // A connection that has yet to start may itself wait for the fencing.
+    if (!probe.node?.isRemote || isProbedFirst(ws, probe)) linkActions(probe, fence, O.ordered);
+  }
 }
 
 /** Orders everything that matters against the fencing of a node. */

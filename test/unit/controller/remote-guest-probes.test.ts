@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, expectUnharmed, pairs, service, settle } from "./stage.ts";
+import { cibOf, deeds, expectUnharmed, pairs, service, settle, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 const STICKY = { "resource-stickiness": "500" };
@@ -41,6 +41,22 @@ test(
     settle(cluster);
     expectUnharmed(cluster);
     expect(["vm", "inner"].flatMap((id) => cluster.world.where(id))).toEqual(["node2", "guest"]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "it does not count as fenced before its machine is probed",
+  () => {
+    const cluster = site(STICKY);
+    prefer(cluster, "vm", "node2");
+    cluster.call("node1", "attributeUpdate", { name: "ready", value: "1", node: "guest" });
+    settle(cluster);
+    const done = deeds(cluster);
+    cluster.call("node1", "historyDelete", { node: "node3", resource: "vm" });
+    settle(cluster);
+    expect(status(cluster).match(/node_fenced="1"|name="ready"/g)).toEqual(['name="ready"']);
+    expect(done).toEqual(["monitor node3"]);
   },
   LIMIT_MS,
 );
