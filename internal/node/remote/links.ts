@@ -196,7 +196,10 @@ export class RemoteLinks {
     operation: "start" | "migrate_from" | "monitor",
     timeoutMs: number,
   ): void {
-    const done = (outcome: RunOutcome): void => this.#finish(run, outcome);
+    const beganMs = this.#options.now().monotonicMs;
+    // The DC dates an operation by how long it took: a failed migration is older than the stops it causes.
+    const done = (outcome: RunOutcome): void =>
+      this.#finish(run, { ...outcome, runMs: this.#options.now().monotonicMs - beganMs });
     this.#lifecycle.wait(link, run, operation, timeoutMs, done);
   }
 
