@@ -41,18 +41,20 @@ export function isLeaving(node: Node): boolean {
  */
 export function isProbedFirst(ws: WorkingSet, { task, intervalMs, node }: Action): boolean {
   if (!ws.options.forController || task !== "monitor" || intervalMs > 0) return false;
-  if (node === null || node.connection === null) return false;
-  return node.isBareRemote ? isUsable(node) : mayMigrateLive(node);
+  return node !== null && isReachable(node);
 }
 
 /** A guest that moves, and whose services may outlive that. Its connection still works. */
 export function mayMigrateLive(node: Node): boolean {
-  if (!node.isGuest || node.remoteReset || !isUsable(node)) return false;
+  if (!node.isGuest || !isReachable(node)) return false;
   const { launcher, activeOn, assignedTo } = node.connection!;
-  return launcher!.allowMigrate && !launcher!.failed && assignedTo !== activeOn[0];
+  return launcher!.allowMigrate && assignedTo !== activeOn[0];
 }
 
-function isUsable(node: Node): boolean {
-  const { activeOn, failed, startPending } = node.connection!;
+/** A remote or guest node whose connection works, and is not to stay stopped. */
+function isReachable(node: Node): boolean {
+  if (node.connection === null || node.isBundle) return false;
+  const { launcher, activeOn, failed, startPending } = node.connection;
+  if (launcher !== null && (launcher.failed || node.remoteReset)) return false;
   return activeOn.length === 1 && !failed && !startPending && remoteState(node) === "alive";
 }
