@@ -13,7 +13,7 @@ import type { Node } from "./node.ts";
 import { newOrdering, orderResourceActions } from "./orderings.ts";
 import type { Resource } from "./resource.ts";
 import { clearFailCount, failCount } from "./unpack/fail-count.ts";
-import { activeRange } from "./unpack/history.ts";
+import { activeRange, isOwnInstance } from "./unpack/history.ts";
 import { compareAge } from "./unpack/op-age.ts";
 import { intervalOf } from "./unpack/op-interval.ts";
 import type { WorkingSet } from "./working-set.ts";
@@ -61,7 +61,7 @@ export function primitivesById(
 function checkHistory(ws: WorkingSet, entry: Element, resource: Resource, node: Node): void {
   if (resource.orphan) {
     const top = resource.top();
-    if (top.variant === 2 && !top.unique) return;
+    if ((top.variant === 2 && !top.unique) || isOwnInstance(ws, node, resource.id)) return;
     scheduleCleanup(ws, resource, node);
     return;
   }

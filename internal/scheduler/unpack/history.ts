@@ -148,6 +148,11 @@ function unpackShutdownLock(ws: WorkingSet, entry: Element, resource: Resource, 
   resource.lockTime = time;
 }
 
+/** In a replica, this id is its own service. The original may take that for the orphan of a dropped replica. */
+export function isOwnInstance(ws: WorkingSet, node: Node, id: string): boolean {
+  return ws.options.forController === true && node.isBundle && ws.resourcesById.has(`${id}:0`);
+}
+
 /** The resource a history entry speaks of; orphan instances are made as needed. */
 function findResource(ws: WorkingSet, node: Node, id: string): Resource | null {
   let resource = ws.resourcesById.get(id) ?? null;
@@ -155,9 +160,7 @@ function findResource(ws: WorkingSet, node: Node, id: string): Resource | null {
   if (resource === null || resource.orphan) {
     resource = ws.resourcesByHistoryId.get(id) ?? resource;
   }
-  // The orphan is that of a replica that was dropped. The original takes all replicas' services for it.
-  if (ws.options.forController && resource?.orphan && node.connection?.bundle() != null)
-    resource = ws.resourcesById.has(`${id}:0`) ? null : resource;
+  if (resource?.orphan && isOwnInstance(ws, node, id)) resource = null;
   let parent: Resource;
   if (resource === null) {
     const zero = ws.resourcesById.get(`${withoutInstance(id)}:0`);

@@ -1,18 +1,20 @@
 import { expect, test } from "bun:test";
+import { schedule } from "../../../internal/scheduler/mod.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { settle } from "./stage.ts";
 
-test("a replica that stays is no orphan, also when the one that goes stands first in the status", () => {
+test("a replica that stays has no orphan, also when the one that goes stands first in the status", () => {
   const site = new Site(1);
-  site.world.script("*/box-podman-0/start", { takesMs: 3_000 });
-  site.run(15_000);
-  const input = '<bundle id="box"><podman image="box" replicas="1" promoted-max="1"/></bundle>';
-  site.cib("node1", { operation: "modify", scope: "resources", input });
-  settle(site);
-  // Its container restarts, for the shorter list of hosts: as the instance db:0, not as the orphan db.
-  const stops = site.log.flatMap(
-    (line) => /Initiating stop operation (db\S*)_stop/.exec(line)?.[1] ?? [],
-  );
-  expect(stops.toSorted()).toEqual(["db", "db:0"]);
-  expect([site.world.where("db"), site.world.violations]).toEqual([["box-0"], []]);
+  site.run(12_000);
+  const cib = site.machine("node1").node!.cib.clone();
+  const stays = cib.first("status")!.child("node_state", "box-0")!;
+  stays.remove();
+  cib.first("status")!.append(stays);
+  cib.descendants("podman")[0]!.set("replicas", "1");
+  const { graph } = schedule(cib, { nowSeconds: site.queue.nowMs / 1000, forController: true });
+  const ofOrphan = graph
+    .descendants("rsc_op")
+    .filter((op) => op.child("primitive", "db")?.has("long-id") === false)
+    .map((op) => `${op.get("operation")} ${op.get("on_node")}`);
+  expect(ofOrphan).toContain("stop box-1");
+  expect(ofOrphan.filter((each) => each.endsWith("box-0"))).toEqual([]);
 }, 120_000);
