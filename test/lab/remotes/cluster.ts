@@ -45,7 +45,7 @@ export async function addRemotes({ nodes }: Cluster, roots: string[], deb?: stri
   const all = [...nodes, ...roots.map((root) => addMachine(root, deb))];
   install(all, AGENT_PATH, AGENT);
   must("node1", `crm_resource -r fence -p pcmk_host_list -v "${all.join(" ")}"`);
-  must("node1", "crm_attribute -t op_defaults -n timeout -v 60s");
+  must("node1", "pcs resource op defaults update timeout=60s");
   for (const node of REMOTES) {
     await authenticate(node);
     const options = "op monitor interval=10s timeout=15s meta resource-stickiness=1";

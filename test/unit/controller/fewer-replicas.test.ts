@@ -10,7 +10,7 @@ test("a replica that stays has no orphan, also when the one that goes stands fir
   stays.remove();
   cib.first("status")!.append(stays);
   cib.descendants("podman")[0]!.set("replicas", "1");
-  const { graph } = schedule(cib, { nowSeconds: site.queue.nowMs / 1000, forController: true });
+  const { graph } = schedule(cib, { nowMs: site.queue.nowMs, forController: true });
   const ofOrphan = graph
     .descendants("rsc_op")
     .filter((op) => op.child("primitive", "db")?.has("long-id") === false)
