@@ -279,6 +279,7 @@ export class Membership {
     const changes = [
       ...joinChanges(cib, self, this.#joinedAt, history, first, this.#quorumSeen),
       ...leftoverChanges(cib, self, executor.local.leftovers, probes),
+      ...remotes.missedHistory(cib),
     ];
     this.#takeStartState(self);
     this.#parts.changes.own("join", changes, null, null);

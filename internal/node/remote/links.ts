@@ -21,7 +21,7 @@ import { DriverSession } from "./lrmd/driver-session.ts";
 import { type FromRemote, readFromRemote } from "./messages.ts";
 import { RemoteOutput } from "./output.ts";
 import { type RemoteProtocol, sealedSession } from "./session.ts";
-import { downChanges, leftoversOfRemote, upChanges } from "./state.ts";
+import { downChanges, leftoversOfRemote, missedChanges, upChanges } from "./state.ts";
 import {
   connectionsToResume,
   isRecorded,
@@ -348,6 +348,14 @@ export class RemoteLinks {
       if (link !== undefined) this.#lifecycle.drop(link);
       this.#links.delete(name);
     }
+  }
+
+  /** Back from a split: what was done on the nodes that are still driven from here. */
+  missedHistory(cib: Element): CibChange[] {
+    const driven = [...this.#links.values()].filter(
+      ({ phase, handedOver }) => phase === "up" && !handedOver,
+    );
+    return driven.flatMap((link) => missedChanges(cib, link));
   }
 
   // --- Operations on the remote node ----------------------------------------------------------

@@ -58,6 +58,22 @@ export function leftoversOfRemote(cib: Element, name: string): CibChange[] {
   return leftoverChanges(cib, { uuid: name, name, remote: true }, [...ids], false);
 }
 
+/** The results that this driver has had after the last one in the CIB, which is another partition's. */
+export function missedChanges(cib: Element, { name, resources }: RemoteLink): CibChange[] {
+  const state = findNodeState(cib, name);
+  if (state?.get("in_ccm") !== "true") return [];
+  const callId = (op: Element): number => Number(op.get("call-id"));
+  const last = state.descendants("lrm_rsc_op").reduce((most, op) => Math.max(most, callId(op)), 0);
+  const history = resources.history();
+  for (const op of history.descendants("lrm_rsc_op")) if (!(callId(op) > last)) op.remove();
+  for (const each of history.descendants("lrm_resource")) if (each.first() === null) each.remove();
+  if (history.descendants("lrm_resource").length === 0) return [];
+  const input = nodeStateUpdate({ uuid: name, name, remote: true }, {}, "do_state_transition", [
+    history,
+  ]);
+  return [{ operation: "modify", scope: "status", input, allowCreate: true }];
+}
+
 export function watchdogChecked(name: string, waitMs: number): CibChange {
   return stateChange(name, true, { [WATCHDOG_CHECKED]: String(waitMs) });
 }

@@ -132,3 +132,31 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "what a driver has stopped during a split is started again when it is back unfenced",
+  () => {
+    const cluster = site(
+      service("app", ['name="monitor" interval="5s"']) + service("slow") + service("last"),
+    );
+    cluster.cib("node1", {
+      operation: "create",
+      scope: "constraints",
+      input: place("last", "far1"),
+    });
+    settle(cluster);
+    // The driver does not get as far as to stop the connection, and the others decide nothing meanwhile.
+    cluster.world.script("*/last/stop", { takesMs: 3_000 });
+    cluster.world.script("*/slow/stop", { takesMs: 8_000 });
+    const input = `<primitive id="slow">${pairs("meta_attributes", "m", { "target-role": "Stopped" })}</primitive>`;
+    cluster.cib("node1", { operation: "modify", scope: "resources", input });
+    cluster.run(1_000);
+    cluster.ring.partition([[3], [1, 2]]);
+    expect(cluster.runUntil(() => cluster.world.where("app").length === 0, 3_000)).toBe(true);
+    cluster.run(300);
+    cluster.ring.heal();
+    cluster.run(30_000);
+    expect([cluster.world.where("app"), cluster.fenced]).toEqual([["far1"], []]);
+  },
+  LIMIT_MS,
+);
