@@ -9,21 +9,24 @@ import type { WorkingSet } from "./working-set.ts";
 
 const ROLE_CHANGES = new Set(["demote", "demoted", "promote", "promoted"]);
 
-/** Requires the promotions that must follow such restarts; false when there are none left. */
+/** Requires the role changes that go with such restarts; false when there are none left. */
 export function requireRestartedPromotions(ws: WorkingSet): boolean {
-  const skipped = ws.actions.filter(isSkippedPromotion);
-  for (const { resource } of skipped) {
-    // Other resources are ordered with the role changes of its group, clone or bundle.
-    for (let each: Resource | null = resource; each !== null; each = each.parent) {
-      for (const action of each.actions)
-        if (ROLE_CHANGES.has(action.task)) action.flags &= ~A.optional;
-    }
-  }
+  const skipped = ws.actions.filter(isRestartedPromotion).flatMap(optionalRoleChanges);
+  for (const action of skipped) action.flags &= ~A.optional;
   return skipped.length > 0;
 }
 
-function isSkippedPromotion({ task, optional, runnable, resource }: Action): boolean {
-  if (task !== "promote" || !optional || !runnable || resource?.isPrimitive !== true) return false;
+/** Other resources are ordered with those of its group, clone or bundle. */
+function optionalRoleChanges({ resource }: Action): Action[] {
+  const found: Action[] = [];
+  for (let each: Resource | null = resource; each !== null; each = each.parent)
+    found.push(...each.actions.filter(({ task, optional }) => optional && ROLE_CHANGES.has(task)));
+  return found;
+}
+
+/** In a replica it is required already, by the start of the container, but those of its bundle are not. */
+function isRestartedPromotion({ task, runnable, resource }: Action): boolean {
+  if (task !== "promote" || !runnable || resource?.isPrimitive !== true) return false;
   if (resource.currentRole !== Role.promoted || resource.nextRole !== Role.promoted) return false;
   return resource.actions.some((each) => each.task === "demote" && !each.optional && each.runnable);
 }
