@@ -56,9 +56,20 @@ function stopHandlings(resources: Element | null): Map<string, string | null> {
     for (const resource of resources?.descendants(kind) ?? []) {
       const inherited = handlings.get(resource.get("template") ?? "") ?? null;
       handlings.set(resource.id, stopHandling(resource) ?? inherited);
+      if (kind === "bundle") for (const id of containersOf(resource)) handlings.set(id, null);
     }
   }
   return handlings;
+}
+
+/** One is deleted when `replicas` is lowered. */
+function containersOf(bundle: Element): string[] {
+  const container = bundle.first("podman") ?? bundle.first("docker");
+  if (container === null) return [];
+  const given =
+    container.get("replicas") ?? container.get("promoted-max") ?? container.get("masters");
+  const length = Math.min(Number(given) || 1, MOST_DELETED);
+  return Array.from({ length }, (_, index) => `${bundle.id}-${container.name}-${index}`);
 }
 
 function stopHandling(resource: Element): string | null {

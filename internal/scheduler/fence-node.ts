@@ -41,7 +41,7 @@ export function fenceNode(
 }
 
 /** A guest whose container is gone from the configuration. */
-function isDanglingGuest(node: Node): boolean {
+export function isDanglingGuest(node: Node): boolean {
   const connection = node.connection;
   return node.isRemote && connection?.launcher === null && connection.hadContainer;
 }

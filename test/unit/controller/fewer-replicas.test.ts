@@ -18,3 +18,30 @@ test("a replica that stays has no orphan, also when the one that goes stands fir
   expect(ofOrphan).toContain("stop box-1");
   expect(ofOrphan.filter((each) => each.endsWith("box-0"))).toEqual([]);
 }, 120_000);
+
+test.each([0, 5, 40, 3_000])(
+  "a replica that is dropped %d ms after a refresh is stopped, and takes no probes of others",
+  (afterMs) => {
+    const site = new Site(1);
+    const master =
+      '<rsc_location id="master" rsc="box" role="Promoted" node="box-1" score="1000"/>';
+    site.run(3_000);
+    site.cib("node1", { operation: "create", scope: "constraints", input: master });
+    site.run(10_000);
+    expect(site.promoted).toContain("box-1");
+    site.world.script("*/box-podman-1/stop", { takesMs: 2_000 });
+    const probed: string[] = [];
+    site.world.listeners.push(
+      ({ node, resource }) => node === "box-1" && resource !== "db" && probed.push(resource),
+    );
+    site.machine("node1").request("reprobe", {}, () => {});
+    site.run(afterMs);
+    const input = '<bundle id="box"><podman image="box" replicas="1" promoted-max="1"/></bundle>';
+    site.cib("node1", { operation: "modify", scope: "resources", input });
+    site.run(10_000);
+    expect([site.world.where("box-podman-1"), site.world.where("db")]).toEqual([[], ["box-0"]]);
+    expect(site.world.violations).toEqual([]);
+    expect(probed).toEqual([]);
+  },
+  120_000,
+);
