@@ -232,6 +232,14 @@ function findAnonymous(ws: WorkingSet, node: Node, clone: Resource, id: string):
   return orphan === null ? null : member(orphan, id);
 }
 
+/** A remote node that could not be connected to has lost its state, which told of its fencing or leave. */
+function wasRemovedWhileDown(ws: WorkingSet, connection: Element): boolean {
+  const last = connection.child("lrm_rsc_op", `${connection.id}_last_0`);
+  const down = last?.get("operation") === "stop" || last?.get("rc-code") !== "0";
+  const state = ws.cib.first("status")?.child("node_state", connection.id);
+  return state == null && down;
+}
+
 /** A resource that history knows and the configuration does not. */
 function createOrphan(ws: WorkingSet, entry: Element, id: string): Resource | null {
   const xml = new Element("primitive", entry.attributes.slice());
@@ -245,8 +253,7 @@ function createOrphan(ws: WorkingSet, entry: Element, id: string): Resource | nu
     node.shutdown = true;
     node.unclean = ws.config.startupFencing;
     node.unseen = true;
-    // It was removed with its state, which told that it had been fenced or let go.
-    if (ws.options.forController && ws.cib.first("status")?.child("node_state", id) == null) {
+    if (ws.options.forController && wasRemovedWhileDown(ws, entry)) {
       node.unclean = false;
       node.leftRemote = true;
     }
