@@ -19,16 +19,25 @@ test("a replica that stays has no orphan, also when the one that goes stands fir
   expect(ofOrphan.filter((each) => each.endsWith("box-0"))).toEqual([]);
 }, 120_000);
 
+function promotedInLast(): Site {
+  const site = new Site(1);
+  const master = '<rsc_location id="master" rsc="box" role="Promoted" node="box-1" score="1000"/>';
+  site.run(3_000);
+  site.cib("node1", { operation: "create", scope: "constraints", input: master });
+  site.run(10_000);
+  expect(site.promoted).toContain("box-1");
+  return site;
+}
+
+function dropLast(site: Site): void {
+  const input = '<bundle id="box"><podman image="box" replicas="1" promoted-max="1"/></bundle>';
+  site.cib("node1", { operation: "modify", scope: "resources", input });
+}
+
 test.each([0, 5, 40, 3_000])(
   "a replica that is dropped %d ms after a refresh is stopped, and takes no probes of others",
   (afterMs) => {
-    const site = new Site(1);
-    const master =
-      '<rsc_location id="master" rsc="box" role="Promoted" node="box-1" score="1000"/>';
-    site.run(3_000);
-    site.cib("node1", { operation: "create", scope: "constraints", input: master });
-    site.run(10_000);
-    expect(site.promoted).toContain("box-1");
+    const site = promotedInLast();
     site.world.script("*/box-podman-1/stop", { takesMs: 2_000 });
     const probed: string[] = [];
     site.world.listeners.push(
@@ -36,12 +45,33 @@ test.each([0, 5, 40, 3_000])(
     );
     site.machine("node1").request("reprobe", {}, () => {});
     site.run(afterMs);
-    const input = '<bundle id="box"><podman image="box" replicas="1" promoted-max="1"/></bundle>';
-    site.cib("node1", { operation: "modify", scope: "resources", input });
+    dropLast(site);
     site.run(10_000);
     expect([site.world.where("box-podman-1"), site.world.where("db")]).toEqual([[], ["box-0"]]);
     expect(site.world.violations).toEqual([]);
     expect(probed).toEqual([]);
+  },
+  120_000,
+);
+
+test.each([0, 1_000, 3_500])(
+  "a dropped replica is stopped though its host's engine dies after %d ms",
+  (afterMs) => {
+    const site = promotedInLast();
+    const host = site.machine(site.world.where("box-podman-1")[0]!);
+    site.world.script("box-1/db/demote", { takesMs: 3_000 });
+    site.world.script("*/box-podman-1/stop", { takesMs: 2_000 });
+    dropLast(site);
+    site.run(afterMs);
+    host.killEngine();
+    host.respawn();
+    site.run(15_000);
+    const { world } = site;
+    expect([world.where("box-podman-1"), world.where("db"), world.violations]).toEqual([
+      [],
+      ["box-0"],
+      [],
+    ]);
   },
   120_000,
 );
