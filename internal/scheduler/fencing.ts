@@ -137,6 +137,8 @@ function orderResource(ws: WorkingSet, resource: Resource, fence: Action): void 
   }
   if (!resource.managed) return;
   const node = fence.node!;
+  // It never runs in a guest, and a container on its remote node can only be stopped once it has started.
+  if (ws.options.forController && node.isGuest && resource.connectionOf?.isBareRemote) return;
   for (let i = resource.actions.length - 1; i >= 0; i--) {
     const action = resource.actions[i]!;
     if (action.needs === Needs.fencing) {

@@ -70,3 +70,28 @@ test.each([1, 2, 3].flatMap((seed) => [0, 30, 1_000, 2_500, 4_050].map((ms) => [
   },
   LIMIT_MS,
 );
+
+test(
+  "replicas on remote nodes come back when the member that drives those nodes and them dies",
+  () => {
+    const site = new Site(2, CIB.replace(/(rsc="box" node="far\d" score=)"-INFINITY"/g, '$1"100"'));
+    site.run(15_000);
+    // As after an attribute was set on the replica: only then is it among the connections' nodes.
+    const input = '<node id="box-0" uname="box-0" type="remote"/>';
+    site.cib("node3", { operation: "modify", scope: "nodes", input, allowCreate: true });
+    const driver = /(node\d) +notice +Connected to remote node box-0/.exec(
+      site.log.join("\n"),
+    )![1]!;
+    for (const far of ["far1", "far2"]) deedsOfMove(site, far, driver);
+    site.machine(driver).powerOff();
+    site.run(18_000);
+    expect(site.log.filter((line) => line.includes("never ran"))).toEqual([]);
+    const { world } = site;
+    expect([world.where("db").length, world.where("far1-a"), world.violations]).toEqual([
+      2,
+      ["far1"],
+      [],
+    ]);
+  },
+  LIMIT_MS,
+);
