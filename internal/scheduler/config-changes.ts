@@ -58,11 +58,20 @@ export function primitivesById(
   return into;
 }
 
+/**
+ * Only its connection's history tells that a removed node was a guest. Without it, a service that is
+ * still recorded there would wait for a fencing that no device can do.
+ */
+function tiesLostGuest(ws: WorkingSet, { connectionOf: guest }: Resource): boolean {
+  if (!ws.options.forController || !guest?.isGuest) return false;
+  return guest.remoteReset && guest.active.length > 0;
+}
+
 function checkHistory(ws: WorkingSet, entry: Element, resource: Resource, node: Node): void {
   if (resource.orphan) {
     const top = resource.top();
     if ((top.variant === 2 && !top.unique) || isOwnInstance(ws, node, resource.id)) return;
-    scheduleCleanup(ws, resource, node);
+    if (!tiesLostGuest(ws, resource)) scheduleCleanup(ws, resource, node);
     return;
   }
   if (!resource.activeOn.includes(node)) {

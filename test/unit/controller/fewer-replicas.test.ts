@@ -75,3 +75,38 @@ test.each([0, 1_000, 3_500])(
   },
   120_000,
 );
+
+test.each([
+  ["box-1", "box-podman-1"],
+  ["guest", "vm"],
+])(
+  "the history that ties a lost %s to its deleted container stays until its services are written off",
+  (name, container) => {
+    const site = promotedInLast();
+    const cib = site.machine("node1").node!.cib.clone();
+    const resources = cib.first("configuration")!.first("resources")!;
+    if (name === "guest") resources.child("primitive", container)!.remove();
+    else resources.descendants("podman")[0]!.set("replicas", "1");
+    const recordStop = (id: string): void => {
+      for (const op of cib.descendants("lrm_rsc_op")) {
+        if (op.id === `${id}_last_0` && op.get("operation") === "start")
+          op.set("operation", "stop").set("operation_key", `${id}_stop_0`).set("call-id", "999");
+      }
+    };
+    const planned = (): string[] => {
+      const { graph } = schedule(cib, { nowMs: site.queue.nowMs, forController: true });
+      const actions = graph.descendants("action_set").flatMap((set) => set.elements());
+      return actions.map((action) => `${action.name} ${action.get("operation_key")}`);
+    };
+    const deletes = [`rsc_op ${name}_delete_0`, `rsc_op ${container}_delete_0`];
+    // A transition may end after either stop, before the fencing that the second implies.
+    for (const id of [name, container]) {
+      recordStop(id);
+      expect(planned()).toContain(`pseudo_event stonith-${name}-off`);
+      expect(planned().filter((action) => deletes.includes(action))).toEqual([]);
+    }
+    cib.first("status")!.child("node_state", name)!.first("lrm")!.remove();
+    expect(planned()).toEqual(expect.arrayContaining(deletes));
+  },
+  120_000,
+);
