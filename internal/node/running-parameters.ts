@@ -192,9 +192,18 @@ export class RunningParameters {
   }
 
   #asRunning(sent: OperationRequest): OperationRequest {
-    const running = this.#byResource.get(sent.resource);
+    const running = this.#byResource.get(sent.resource) ?? this.#asProbed(sent);
     if (running === undefined) return sent;
     return withSettingsOf(running, sent);
+  }
+
+  /** A deleted resource's stop has no parameters, and a migration may have brought it here without a start. */
+  #asProbed(sent: OperationRequest): OperationRequest | undefined {
+    const bare = Object.keys(sent.parameters).every((name) =>
+      /^(CRM_meta_|crm_feature_set$)/.test(name),
+    );
+    const probed = this.#accepted.get(sent.resource);
+    return sent.action === "stop" && bare && probed && sameAgent(probed, sent) ? probed : undefined;
   }
 }
 
