@@ -356,8 +356,8 @@ export class DesignatedController {
         else this.#actions.start(action, transition, view);
       }
       // Once they are free, resources may belong elsewhere.
-      if (start.some((action) => endsLock(action) || endsRemote(action))) this.#wanted = true;
-      if (start.some(movesRemote)) this.#wanted = true;
+      if (start.some((action) => endsLock(action) || endsRemote(action) || movesRemote(action)))
+        this.#wanted = true;
     }
     if (!transition.over) return;
     const { total, done, failed } = transition.counts();

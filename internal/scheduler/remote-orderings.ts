@@ -3,7 +3,7 @@ import { isRecurring } from "./actions.ts";
 import { O, Role } from "./constants.ts";
 import { fenceNode } from "./fence-node.ts";
 import { newOrdering, orderBeforeTask, orderResourceActions } from "./orderings.ts";
-import { isLeaving, isProbedFirst, remoteState } from "./remote-state.ts";
+import { isLeaving, isProbe, isProbedFirst, remoteState } from "./remote-state.ts";
 import type { Resource } from "./resource.ts";
 import type { WorkingSet } from "./working-set.ts";
 
@@ -125,10 +125,6 @@ function onRemote(ws: WorkingSet, connection: Resource, action: Action): void {
   } else {
     startThen(ws, connection, action, O.none);
   }
-}
-
-function isProbe(action: Action): boolean {
-  return action.task === "monitor" && !isRecurring(action);
 }
 
 function onGuest(ws: WorkingSet, connection: Resource, container: Resource, action: Action): void {

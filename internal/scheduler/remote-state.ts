@@ -39,9 +39,13 @@ export function isLeaving(node: Node): boolean {
  * A probe that goes over a working connection before that moves or restarts. In the original it comes
  * afterwards, but stops wait for the probe and the connection for them, so that nothing happens.
  */
-export function isProbedFirst(ws: WorkingSet, { task, intervalMs, node }: Action): boolean {
-  if (!ws.options.forController || task !== "monitor" || intervalMs > 0) return false;
-  return node !== null && isReachable(node);
+export function isProbedFirst(ws: WorkingSet, action: Action): boolean {
+  if (!ws.options.forController || !isProbe(action)) return false;
+  return action.node !== null && isReachable(action.node);
+}
+
+export function isProbe({ task, intervalMs }: Action): boolean {
+  return task === "monitor" && intervalMs === 0;
 }
 
 /** A guest that moves, and whose services may outlive that. Its connection still works. */

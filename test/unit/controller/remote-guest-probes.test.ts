@@ -2,15 +2,10 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, deeds, expectUnharmed, pairs, service, settle, status } from "./stage.ts";
+import { cibOf, deeds, expectUnharmed, pairs, prefer, service, settle, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 const STICKY = { "resource-stickiness": "500" };
-
-function prefer(cluster: Site, resource: string, node: string): void {
-  const input = place(resource, node);
-  cluster.cib("node1", { operation: "modify", scope: "constraints", input });
-}
 
 /** The machine runs on node3. Only its stickiness keeps `inner` in the guest. */
 function site(machine: Record<string, string>): Site {

@@ -2,14 +2,9 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, deeds, service, settle } from "./stage.ts";
+import { cibOf, deeds, prefer, service, settle } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
-
-function prefer(cluster: Site, resource: string, node: string): void {
-  const input = place(resource, node);
-  cluster.cib("node1", { operation: "modify", scope: "constraints", input });
-}
 
 /** node2 drives far1, where `app` runs, and is about to hand it to node3. */
 function site(): Site {

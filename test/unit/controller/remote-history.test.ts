@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, crash, deeds, pairs, service, setProperty, settle } from "./stage.ts";
+import { cibOf, crash, deeds, pairs, prefer, service, setProperty, settle } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -16,11 +16,6 @@ function site(): Site {
   settle(cluster);
   expect(cluster.remotes[0]!.dialect).toBe("stock");
   return cluster;
-}
-
-function prefer(cluster: Site, resource: string, node: string): void {
-  const input = place(resource, node);
-  cluster.cib("node1", { operation: "modify", scope: "constraints", input });
 }
 
 function manage(cluster: Site, value: string): void {

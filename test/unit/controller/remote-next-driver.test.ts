@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, crash, pairs, service, setProperty, settle, status } from "./stage.ts";
+import { cibOf, crash, pairs, prefer, service, setProperty, settle, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -13,11 +13,6 @@ function site(app: string, seed = 1): Site {
   const cluster = new Site(seed, cibOf({ resources, constraints }));
   settle(cluster);
   return cluster;
-}
-
-function prefer(cluster: Site, resource: string, node: string): void {
-  const input = place(resource, node);
-  cluster.cib("node1", { operation: "modify", scope: "constraints", input });
 }
 
 test(

@@ -3,6 +3,7 @@
 import { expect } from "bun:test";
 import { type ClusterNode, DesignatedController } from "../../../internal/controller/mod.ts";
 import { type ClusterOptions, SimulatedCluster } from "../../../internal/simulator/mod.ts";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
 
 type Values = Record<string, string>;
 
@@ -63,6 +64,11 @@ export function running(setting: Setting): SimulatedCluster {
 export function settle(cluster: SimulatedCluster, limitMs = 30_000): void {
   cluster.run(1_000);
   expect(cluster.runUntil(() => cluster.settled(), limitMs)).toBe(true);
+}
+
+export function prefer(cluster: SimulatedCluster, resource: string, node: string): void {
+  const input = place(resource, node);
+  cluster.cib("node1", { operation: "modify", scope: "constraints", input });
 }
 
 export function standby(cluster: SimulatedCluster, nodeId: number): void {
