@@ -163,6 +163,7 @@ export class Transition {
     if (this.#behindFailure.has(synapse)) return false;
     // They lead on to the notifications of what was done before the abort.
     if (actions.every(isMilestone)) return true;
+    if (reconnectsGuest(this.graph, synapse)) return true;
     return this.#abortPriority === null || priority >= this.#abortPriority;
   }
 }
@@ -174,4 +175,15 @@ function isMilestone(action: GraphAction): boolean {
 
 function onlyTells(action: GraphAction): boolean {
   return isMilestone(action) || action.operation === "notify";
+}
+
+/** A guest that runs on while its connection restarts. Without one, the next decision would restart it. */
+function reconnectsGuest(graph: Graph, { actions, inputs }: Synapse): boolean {
+  const { operation, resource, parameters } = actions[0]!;
+  const container = parameters["CRM_meta_container"];
+  if (operation !== "start" || resource?.type !== "remote" || container === undefined) return false;
+  const before = inputs.map((id) => graph.actions.get(id));
+  const follows = (task: string, id: string): boolean =>
+    before.some((input) => input?.operation === task && input.resource?.id === id);
+  return follows("stop", resource.id) && !follows("start", container);
 }

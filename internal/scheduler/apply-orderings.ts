@@ -29,7 +29,7 @@ export function applyOrderings(ws: WorkingSet): void {
 function applyOrdering(ws: WorkingSet, keys: Keys, ordering: Ordering): void {
   if (ordering.firstResource !== null) orderFrom(ws, keys, ordering.firstResource, ordering);
   else if (ordering.thenResource !== null) {
-    orderTo(keys, ordering.first!, ordering.thenResource, ordering);
+    orderTo(ws, keys, ordering.first!, ordering.thenResource, ordering);
   } else {
     linkActions(ordering.first!, ordering.then!, ordering.flags);
   }
@@ -83,11 +83,11 @@ function parseKey(key: string): TaskOfKey {
 
 function orderFrom(ws: WorkingSet, keys: Keys, firstResource: Resource, ordering: Ordering): void {
   if (ordering.first !== null) {
-    orderAfter(keys, ordering.first, ordering);
+    orderAfter(ws, keys, ordering.first, ordering);
     return;
   }
   const firsts = keys.actions(firstResource, ordering.firstTask ?? "");
-  for (const first of firsts) orderAfter(keys, first, ordering);
+  for (const first of firsts) orderAfter(ws, keys, first, ordering);
   if (firsts.length > 0 || firstResource === ordering.thenResource) return;
   const { task, intervalMs } = keys.parse(ordering.firstTask ?? "");
   const role = roleOf(firstResource, true);
@@ -95,24 +95,37 @@ function orderFrom(ws: WorkingSet, keys: Keys, firstResource: Resource, ordering
   if (role === Role.unpromoted && task === "demote") return;
   const key = opKey(firstResource.id, task, intervalMs);
   const first = resourceAction(ws, firstResource, key, task, null, true, intervalMs);
-  orderAfter(keys, first, ordering);
+  orderAfter(ws, keys, first, ordering);
 }
 
 /** Orders what an ordering has after an action. */
-function orderAfter(keys: Keys, first: Action, ordering: Ordering): void {
+function orderAfter(ws: WorkingSet, keys: Keys, first: Action, ordering: Ordering): void {
   const { then } = ordering;
   const thenResource = ordering.thenResource ?? then?.resource ?? null;
-  if (thenResource !== null) orderTo(keys, first, thenResource, ordering);
+  if (thenResource !== null) orderTo(ws, keys, first, thenResource, ordering);
   else if (then !== null) linkActions(first, then, ordering.flags);
 }
 
-function orderTo(keys: Keys, first: Action, thenResource: Resource, ordering: Ordering): void {
+function orderTo(
+  ws: WorkingSet,
+  keys: Keys,
+  first: Action,
+  thenResource: Resource,
+  ordering: Ordering,
+): void {
   const thens =
     ordering.then !== null ? [ordering.then] : keys.actions(thenResource, ordering.thenTask ?? "");
   let flags = ordering.flags;
   // The stop on the source of a finished migration is no reason to start again.
   if (first.resource === thenResource && first.has(A.migrationAbort)) flags &= ~O.firstImpliesThen;
-  for (const then of thens) linkActions(first, then, flags);
+  for (const then of thens)
+    linkActions(first, then, leavesGuestAlone(ws, first, then) ? O.ordered : flags);
+}
+
+/** Nor does it end the guest, which has arrived. The original restarts the guest's connection. */
+function leavesGuestAlone(ws: WorkingSet, first: Action, then: Action): boolean {
+  if (!ws.options.forController || !then.has(A.migrationAbort)) return false;
+  return first.resource?.isConnection === true && first.resource.launcher === then.resource;
 }
 
 function disableInvalid(ws: WorkingSet, action: Action): void {

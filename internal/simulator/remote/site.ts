@@ -1,4 +1,5 @@
 import { SimulatedCluster } from "../cluster.ts";
+import { meta } from "../configuration.ts";
 import type { Engine } from "../engine.ts";
 import type { Machine, RemoteEffect } from "../machine.ts";
 import type { Deed } from "../world.ts";
@@ -18,6 +19,10 @@ export class Site extends SimulatedCluster {
   readonly promoted = new Set<string>();
   /** Else the result of a fencing may be lost with a member, and it is rightly done again. */
   membersWell = true;
+  /** Nothing has happened for which the guest's machine may be restarted. */
+  guestWell = false;
+  /** Whether the transition is aborted while this operation is on its way. */
+  interrupts: (operationKey: string) => boolean = () => false;
   readonly #hosts = new Map<RemoteMachine, Machine | RemoteMachine>();
   readonly #links = new Map<Engine, { member: Machine; byId: Map<string, Connection> }>();
 
@@ -36,6 +41,15 @@ export class Site extends SimulatedCluster {
 
   get outposts(): RemoteMachine[] {
     return [...this.remotes, ...this.guests.map(({ machine }) => machine)];
+  }
+
+  override note(who: string, kind: string, text: string): void {
+    super.note(who, kind, text);
+    const key = /^Initiating \w+ operation (\S+)/.exec(text)?.[1];
+    if (key === undefined || !this.interrupts(key)) return;
+    const set = `<rsc_defaults>${meta("news", { news: String(this.log.length) })}</rsc_defaults>`;
+    const change = { operation: "modify", scope: "configuration", input: set, allowCreate: true };
+    this.queue.after(0, () => this.machine(who).request("cib", change, () => {}));
   }
 
   #build(name: string): RemoteMachine {
@@ -64,7 +78,11 @@ export class Site extends SimulatedCluster {
     if (action === "start" || action === "migrate_from") {
       this.#hosts.set(guest, this.remotes.find(({ name }) => name === node) ?? this.machine(node));
       guest.powerOn();
-    } else if (action === "stop" && this.#hosts.get(guest)?.name === node) guest.powerOff();
+    } else if (action === "stop" && this.#hosts.get(guest)?.name === node) {
+      if (resource === "vm" && this.guestWell)
+        this.wrong("the guest was stopped although it was well");
+      guest.powerOff();
+    }
   }
 
   /** Guests go with their host's power, and connections with their engine. */
