@@ -358,6 +358,8 @@ export class DesignatedController {
       // Once they are free, resources may belong elsewhere.
       if (start.some((action) => endsLock(action) || endsRemote(action) || movesRemote(action)))
         this.#wanted = true;
+      if (transition.graph.interim && start.some(({ kind }) => kind === "rsc_op"))
+        this.#wanted = true;
     }
     if (!transition.over) return;
     const { total, done, failed } = transition.counts();

@@ -60,6 +60,8 @@ export interface Graph {
   failedStopOffset: string;
   /** Seconds since 1970 at which time alone changes the outcome; null when it does not. */
   recheckBy: number | null;
+  /** What it leads to is not final: the scheduler has to run again. */
+  interim: boolean;
 }
 
 /** Reads a `<transition_graph>`. The element is not changed and stays referenced. */
@@ -78,6 +80,7 @@ export function readGraph(root: Element): Graph {
     failedStartOffset: root.get("failed-start-offset") ?? "INFINITY",
     failedStopOffset: root.get("failed-stop-offset") ?? "INFINITY",
     recheckBy: recheck === null ? null : integer(recheck, 0),
+    interim: root.has("interim"),
   };
 }
 

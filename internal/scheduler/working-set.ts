@@ -87,6 +87,8 @@ export class WorkingSet {
   haveTickets = false;
   /** -1 without bans; the earliest time the result may change, epoch seconds. */
   recheckBy = 0;
+  /** A resource is assigned for this transition only. */
+  interim = false;
 
   /** Sorted by name (numeric runs compared as numbers). */
   nodes: Node[] = [];

@@ -9,6 +9,7 @@ import { currentNode } from "../resource-state.ts";
 import { resourceLocation } from "../score-tables.ts";
 import { banInsufficientCapacity, consume, release } from "../utilization.ts";
 import type { WorkingSet } from "../working-set.ts";
+import { arrivingAt } from "./arriving.ts";
 import { assign } from "./assign.ts";
 import { anyAvailable } from "./colocation-apply.ts";
 import { applyColocation } from "./colocation-variants.ts";
@@ -140,7 +141,9 @@ function assignBest(ws: WorkingSet, resource: Resource, prefer: Node | null, fin
       }
     }
   }
-  place(ws, resource, chosen, false, final);
+  const arriving = arrivingAt(ws, resource);
+  if (arriving !== null && arriving !== chosen) ws.interim = true;
+  place(ws, resource, arriving ?? chosen, false, final);
 }
 
 /** Assigns to a node (null: to none), or refuses one that cannot run it. True when it changed. */

@@ -45,6 +45,7 @@ function writeHead(ws: WorkingSet, writer: GraphWriter): void {
   writer.set("transition_id", "1");
   if (Number(config.migrationLimit) > 0) writer.set("migration-limit", config.migrationLimit);
   if (ws.recheckBy > 0) writer.set("recheck-by", String(ws.recheckBy));
+  if (ws.interim) writer.set("interim", "true");
 }
 
 function writeSynapse(ws: WorkingSet, writer: GraphWriter, synapse: Synapse, id: number): void {

@@ -1,7 +1,7 @@
 /** After `migrate_to` a virtual machine runs on its target, and only the source's record says so. */
 import { expect, test } from "bun:test";
 import type { SimulatedCluster } from "../../../internal/simulator/mod.ts";
-import { crash, fenced, pairs, running, service, settle, standby } from "./stage.ts";
+import { crash, deeds, fenced, pairs, running, service, settle, standby } from "./stage.ts";
 
 /** `svm` has left node3 for node2, which is busy with a slow stop. `done` fills with what follows. */
 function halfMigrated(): { cluster: SimulatedCluster; done: string[] } {
@@ -69,4 +69,20 @@ test.each([
     cluster.cib(target, { operation: "delete", scope: "constraints", input });
   });
   expect([cluster.world.violations, cluster.world.where("vm").length]).toEqual([[], 1]);
+});
+
+test("a migration ends before the next, when the constraint that began it is removed meanwhile", () => {
+  const meta = pairs("meta_attributes", "m", { "allow-migrate": "true" });
+  const cluster = running({ resources: service("svm", [], meta) });
+  cluster.world.script("*/svm/migrate_to", { takesMs: 5_000 });
+  const done = deeds(cluster);
+  const input = '<rsc_location id="move" rsc="svm" node="node3" score="INFINITY"/>';
+  cluster.cib("node1", { operation: "create", scope: "constraints", input });
+  cluster.run(1_000);
+  cluster.cib("node1", { operation: "delete", scope: "constraints", input });
+  settle(cluster);
+  expect(done).toEqual([
+    ...["migrate_to node2", "migrate_from node3", "stop node2"],
+    ...["migrate_to node3", "migrate_from node2", "stop node3"],
+  ]);
 });

@@ -61,3 +61,58 @@ test.each([
   },
   LIMIT_MS,
 );
+
+test.each(
+  ["node1", "node3"].flatMap((next) =>
+    STEPS.flatMap((step) => [
+      [next, step, "100"],
+      [next, step, "INFINITY"],
+    ]),
+  ),
+)(
+  "a guest that is wanted on %s from %s on (score %s) arrives first, and migrates again",
+  (next, step, score) => {
+    const cluster = site({ "allow-migrate": "true" });
+    cluster.interrupts = () => true;
+    prefer(cluster, "vm", "node2");
+    cluster.runUntil(() => cluster.log.join().includes(`${step}_0`), 5_000, 1);
+    const input = place("vm", next).replace("100", score);
+    cluster.cib("node1", { operation: "modify", scope: "constraints", input });
+    settle(cluster);
+    const deeds = cluster.world.trace.filter(({ action }) => /^(migrate|stop)/.test(action));
+    expect(deeds.map(({ action, node }) => `${action} ${node}`)).toEqual([
+      ...["migrate_to node3", "migrate_from node2", "stop node3"],
+      ...["migrate_to node2", `migrate_from ${next}`, "stop node2"],
+    ]);
+    expect(cluster.world.where("inner")).toEqual(["guest"]);
+    expectUnharmed(cluster);
+  },
+  LIMIT_MS,
+);
+
+test.each(STEPS)(
+  "a guest that is banned from its target from %s on is not stopped where it ends up",
+  (step) => {
+    const cluster = site({ "allow-migrate": "true" });
+    cluster.interrupts = () => true;
+    prefer(cluster, "vm", "node2");
+    cluster.runUntil(() => cluster.log.join().includes(`${step}_0`), 5_000, 1);
+    const input = `<constraints>${place("vm", "node3")}<rsc_location id="ban" rsc="vm" node="node2" score="-INFINITY"/></constraints>`;
+    cluster.cib("node1", {
+      operation: "replace",
+      scope: "constraints",
+      input: input.replace("</c", `${place("inner", "guest")}</c`),
+    });
+    settle(cluster);
+    const last = cluster.world.trace.findLast(
+      ({ node, resource, action }) => node === "node3" && resource === "vm" && action !== "monitor",
+    );
+    expect(["start", "migrate_from"]).toContain(last!.action);
+    expect([cluster.world.where("vm"), cluster.world.where("inner")]).toEqual([
+      ["node3"],
+      ["guest"],
+    ]);
+    expectUnharmed(cluster);
+  },
+  LIMIT_MS,
+);

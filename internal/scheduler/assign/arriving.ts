@@ -1,0 +1,24 @@
+import type { Node } from "../node.ts";
+import type { Resource } from "../resource.ts";
+import type { WorkingSet } from "../working-set.ts";
+import { availableIn } from "./nodes.ts";
+
+/**
+ * The target of a live migration that has not ended, if the resource may run there. Assigned to any
+ * other node it would be restarted, as it is by the original.
+ */
+export function arrivingAt(ws: WorkingSet, resource: Resource): Node | null {
+  if (!ws.options.forController || !resource.allowMigrate || resource.failed) return null;
+  if (resource.isConnection || resource.top().variant === 2) return null;
+  const target = resource.partialTarget ?? justArrivedAt(resource);
+  return target !== null && availableIn(resource.allowed, target) ? target : null;
+}
+
+/** The source still has something to stop: the resource, or the connection to its guest. */
+function justArrivedAt(resource: Resource): Node | null {
+  if (resource.activeOn.length !== 1) return null;
+  const here = resource.activeOn[0]!;
+  const parts = [resource, ...resource.launched.filter((each) => each.isConnection)];
+  const left = parts.flatMap(({ dangling, activeOn }) => [...dangling, ...activeOn]);
+  return left.some((node) => node !== here && node.online) ? here : null;
+}
