@@ -23,6 +23,10 @@ function setMeta(site: Site, resource: string, values: Record<string, string>): 
   ask(site, "cib", { operation: "modify", scope: "resources", input });
 }
 
+export function setMigratable(site: Site, on: boolean): void {
+  setMeta(site, "vm", { "allow-migrate": String(on) });
+}
+
 function setMaintenance(site: Site, on: boolean): void {
   const input = `<cluster_property_set id="options">${nvpair("options", "maintenance-mode", String(on))}</cluster_property_set>`;
   ask(site, "cib", { operation: "modify", scope: "crm_config", input, allowCreate: true });
@@ -43,6 +47,13 @@ function cutFor(site: Site, outpost: RemoteMachine, ms: number): void {
 
 function restartDaemon(site: Site, outpost: RemoteMachine, afterMs: number): void {
   site.queue.after(afterMs, () => outpost.powered && outpost.powerOn());
+}
+
+/** For a while transitions are aborted at each operation, or at every other. */
+export function interrupt(site: Site): void {
+  const untilMs = site.elapsedMs + 20_000;
+  const odds = site.random.pick([[true], [true, false]]);
+  site.interrupts = () => site.elapsedMs < untilMs && site.random.pick(odds);
 }
 
 export const OF_MEMBER: Record<string, Fault> = {
@@ -73,7 +84,7 @@ const HARMLESS: Record<string, Fault> = {
     const { random, world } = site;
     for (const step of ["to", "from"])
       world.script(`*/vm/migrate_${step}`, { takesMs: random.pick([50, 3_000]) });
-    setMeta(site, "vm", { "allow-migrate": random.pick(["true", "true", "false"]) });
+    if (!site.guestWell) setMigratable(site, random.pick([true, true, false]));
     const input = place("vm", random.pick(site.machines).name);
     ask(site, "cib", { operation: "modify", scope: "constraints", input, allowCreate: true });
   },
@@ -120,4 +131,12 @@ export const FAULTS = Object.entries({ ...OF_MEMBER, ...HARMLESS, ...HARMFUL });
 /** Whether these faults together are a reason to fence a node. No other member may make a disabled connection. */
 export function hurts(names: string[]): boolean {
   return names.some((name) => name in HARMFUL || (name in OF_MEMBER && names.includes("disable")));
+}
+
+/** Whether a guest that can migrate has to outlive this fault. */
+export function sparesGuest(name: string): boolean {
+  return (
+    !(name in HARMFUL) &&
+    !["disable", "kill-member", "freeze-member", "split-member"].includes(name)
+  );
 }

@@ -1,6 +1,14 @@
 /** Bursts of random faults on a {@link Site}; after each, all has to come right. */
 import { GUESTS, PROMOTABLE, REMOTES, SERVICES } from "./configuration.ts";
-import { enableAll, FAULTS, hurts, OF_MEMBER } from "./faults.ts";
+import {
+  enableAll,
+  FAULTS,
+  hurts,
+  interrupt,
+  OF_MEMBER,
+  setMigratable,
+  sparesGuest,
+} from "./faults.ts";
 import { Site } from "./site.ts";
 
 const GAPS_MS = [10, 60, 300, 2_000, 10_000];
@@ -23,6 +31,9 @@ export function simulateRemotes(seed: number, bursts: number): Site {
   recovers(site, "the start");
   for (const remote of absent) remote.hurt = false;
   for (let i = 0; i < bursts && site.world.violations.length === 0; i++) {
+    site.guestWell = site.random.pick([true, false]);
+    if (site.guestWell) setMigratable(site, true);
+    site.run(1_000);
     burst(site);
     repair(site);
     if (!recovers(site, "the faults")) break;
@@ -40,12 +51,15 @@ function burst(site: Site): void {
   const { random } = site;
   const victims = { member: random.pick(site.machines), outpost: random.pick(site.outposts) };
   const names: string[] = [];
-  for (let left = random.between(1, 3); left > 0; left--) {
-    const [name, fault] = random.pick(FAULTS);
+  const faults = Array.from({ length: random.between(1, 3) }, () => random.pick(FAULTS));
+  // It matters only beside another fault.
+  if (random.between(0, 3) === 0) faults.unshift(["interrupt", interrupt]);
+  for (const [name, fault] of faults) {
     const { member, outpost } = victims;
     site.note("-", "FAULT", `${name}: ${member.name}, ${outpost.name} (${outpost.dialect})`);
     names.push(name);
     site.membersWell = !names.some((each) => each in OF_MEMBER);
+    site.guestWell &&= sparesGuest(name);
     outpost.hurt ||= hurts(names);
     fault(site, victims);
     site.run(random.between(0, random.pick(GAPS_MS)));
