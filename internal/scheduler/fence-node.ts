@@ -30,6 +30,8 @@ export function fenceNode(
     return;
   }
   if (node.isRemote) {
+    // Its daemon was stopped in maintenance. The original fences it when nobody can connect.
+    if (ws.options.forController && node.maintenance && node.leftRemote) return;
     if (connection === null || connection.managed) node.remoteReset = true;
     node.unclean = true;
     fencingAction(ws, node, null, true, reason, false);

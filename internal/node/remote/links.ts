@@ -21,7 +21,13 @@ import { DriverSession } from "./lrmd/driver-session.ts";
 import { type FromRemote, readFromRemote } from "./messages.ts";
 import { RemoteOutput } from "./output.ts";
 import { type RemoteProtocol, sealedSession } from "./session.ts";
-import { downChanges, leftoversOfRemote, missedChanges, upChanges } from "./state.ts";
+import {
+  downChanges,
+  leftoversOfRemote,
+  leftWithServices,
+  missedChanges,
+  upChanges,
+} from "./state.ts";
 import {
   connectionsToResume,
   isRecorded,
@@ -386,7 +392,7 @@ export class RemoteLinks {
   /** What a tool asks of a remote node; false when it is not connected to here. */
   order(node: string, order: LocalOrder, done: (error: string | null) => void): boolean {
     const link = this.#links.get(node);
-    if (link === undefined) return false;
+    if (link === undefined || leftWithServices(this.#options.cib(), node)) return false;
     const leftovers = leftoversOfRemote(this.#options.cib(), node);
     if (leftovers.length > 0) this.#options.change(leftovers, "state");
     this.#carryOut(link, link.resources.order(order, this.#options.now().wallMs), done);
