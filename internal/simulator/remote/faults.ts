@@ -84,7 +84,7 @@ const HARMLESS: Record<string, Fault> = {
     const { random, world } = site;
     for (const step of ["to", "from"])
       world.script(`*/vm/migrate_${step}`, { takesMs: random.pick([50, 3_000]) });
-    if (!site.guestWell) setMigratable(site, random.pick([true, true, false]));
+    if (!site.undisturbed) setMigratable(site, random.pick([true, true, false]));
     const input = place("vm", random.pick(site.machines).name);
     ask(site, "cib", { operation: "modify", scope: "constraints", input, allowCreate: true });
   },
@@ -133,10 +133,10 @@ export function hurts(names: string[]): boolean {
   return names.some((name) => name in HARMFUL || (name in OF_MEMBER && names.includes("disable")));
 }
 
-/** Whether a guest that can migrate has to outlive this fault. */
-export function sparesGuest(name: string): boolean {
+/** Whether services, and a guest that can migrate, have to run on through this fault. */
+export function goesUnnoticed(name: string): boolean {
   return (
     !(name in HARMFUL) &&
-    !["disable", "kill-member", "freeze-member", "split-member"].includes(name)
+    !["disable", "kill-service", "kill-member", "freeze-member", "split-member"].includes(name)
   );
 }

@@ -3,11 +3,11 @@ import { GUESTS, PROMOTABLE, REMOTES, SERVICES } from "./configuration.ts";
 import {
   enableAll,
   FAULTS,
+  goesUnnoticed,
   hurts,
   interrupt,
   OF_MEMBER,
   setMigratable,
-  sparesGuest,
 } from "./faults.ts";
 import { Site } from "./site.ts";
 
@@ -31,13 +31,14 @@ export function simulateRemotes(seed: number, bursts: number): Site {
   recovers(site, "the start");
   for (const remote of absent) remote.hurt = false;
   for (let i = 0; i < bursts && site.world.violations.length === 0; i++) {
-    site.guestWell = site.random.pick([true, false]);
-    if (site.guestWell) setMigratable(site, true);
+    site.undisturbed = site.random.pick([true, false]);
+    if (site.undisturbed) setMigratable(site, true);
     site.run(1_000);
     burst(site);
     repair(site);
     if (!recovers(site, "the faults")) break;
     for (const outpost of site.outposts) outpost.hurt = false;
+    site.undisturbed = false;
     // Shows whether the monitors have outlived it all.
     for (const { id, home } of SERVICES) site.world.kill(home, id);
     recovers(site, "the death of all services");
@@ -59,7 +60,7 @@ function burst(site: Site): void {
     site.note("-", "FAULT", `${name}: ${member.name}, ${outpost.name} (${outpost.dialect})`);
     names.push(name);
     site.membersWell = !names.some((each) => each in OF_MEMBER);
-    site.guestWell &&= sparesGuest(name);
+    site.undisturbed &&= goesUnnoticed(name);
     outpost.hurt ||= hurts(names);
     fault(site, victims);
     site.run(random.between(0, random.pick(GAPS_MS)));

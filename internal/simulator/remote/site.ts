@@ -3,7 +3,7 @@ import { meta } from "../configuration.ts";
 import type { Engine } from "../engine.ts";
 import type { Machine, RemoteEffect } from "../machine.ts";
 import type { Deed } from "../world.ts";
-import { GUESTS, PROMOTABLE, REMOTES, remoteCib } from "./configuration.ts";
+import { GUESTS, PROMOTABLE, REMOTES, remoteCib, SERVICES } from "./configuration.ts";
 import { Connection, DIALECTS, type Tell } from "./connection.ts";
 import { RemoteMachine } from "./machine.ts";
 
@@ -19,8 +19,8 @@ export class Site extends SimulatedCluster {
   readonly promoted = new Set<string>();
   /** Else the result of a fencing may be lost with a member, and it is rightly done again. */
   membersWell = true;
-  /** Nothing has happened for which the guest's machine may be restarted. */
-  guestWell = false;
+  /** Nothing has happened for which the guest, or a service on it or on a remote node, may be stopped. */
+  undisturbed = false;
   /** Whether the transition is aborted while this operation is on its way. */
   interrupts: (operationKey: string) => boolean = () => false;
   readonly #hosts = new Map<RemoteMachine, Machine | RemoteMachine>();
@@ -73,16 +73,20 @@ export class Site extends SimulatedCluster {
       replica?.setAttribute(`master-${PROMOTABLE}`, "10");
       if (rc === 8) this.promoted.add(node);
     }
+    if (action === "stop" && SERVICES.some(({ id }) => id === resource)) this.#stopped(resource);
     const guest = this.guests.find(({ container }) => container === resource)?.machine;
     if (guest === undefined || rc !== 0) return;
     if (action === "start" || action === "migrate_from") {
       this.#hosts.set(guest, this.remotes.find(({ name }) => name === node) ?? this.machine(node));
       guest.powerOn();
     } else if (action === "stop" && this.#hosts.get(guest)?.name === node) {
-      if (resource === "vm" && this.guestWell)
-        this.wrong("the guest was stopped although it was well");
+      if (resource === "vm") this.#stopped("the guest");
       guest.powerOff();
     }
+  }
+
+  #stopped(what: string): void {
+    if (this.undisturbed) this.wrong(`${what} was stopped although it was well`);
   }
 
   /** Guests go with their host's power, and connections with their engine. */
