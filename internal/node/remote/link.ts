@@ -34,6 +34,8 @@ export interface RemoteLink {
   attemptsLeft: number;
   /** The first word will be that the cluster knows nothing of what runs there. */
   fresh: boolean;
+  /** Which of its node's connections it is or continues; null until it is up. */
+  serial: number | null;
   /** By run id: what waits for the connection, or for an answer. */
   runs: Map<string, LinkRun>;
   /** Another node takes the connection over. */
@@ -71,6 +73,7 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     obstacle: "",
     attemptsLeft: Infinity,
     fresh,
+    serial: null,
     runs: new Map(),
     handedOver: false,
     watched: false,

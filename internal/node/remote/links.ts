@@ -22,6 +22,7 @@ import { type FromRemote, readFromRemote } from "./messages.ts";
 import { RemoteOutput } from "./output.ts";
 import { type RemoteProtocol, sealedSession } from "./session.ts";
 import {
+  connectionSerial,
   downChanges,
   leftoversOfRemote,
   leftWithServices,
@@ -346,7 +347,7 @@ export class RemoteLinks {
 
   /** Back from a split: to have lost a connection to its next driver is no failure of that node. */
   giveWay(cib: Element, forget: (resource: string) => void): void {
-    for (const name of supersededConnections(cib, this.#options.uuid)) {
+    for (const name of supersededConnections(cib, this.#options.uuid, [...this.#links.values()])) {
       this.#output.log("notice", `Another node drives remote node ${name} now`);
       // First, to call off the monitor that would fail.
       forget(name);
@@ -470,7 +471,9 @@ export class RemoteLinks {
     link.resources.inherit(welcome.running ?? []);
     // Only the node that drove it has died: what agents have set, promotion scores too, still holds.
     const ranOn = welcome.restarted === false && state?.get("in_ccm") === "true";
-    if (link.fresh || welcome.restarted === true) this.#appeared(link, ranOn);
+    const anew = link.fresh || welcome.restarted === true;
+    link.serial = connectionSerial(state) + Number(anew);
+    if (anew) this.#appeared(link, ranOn);
     else this.#resumed(link);
     this.#lifecycle.welcome(link);
     for (const result of welcome.failing ?? []) {

@@ -24,10 +24,15 @@ function stateChange(name: string, up: boolean, more: Record<string, string> = {
   return { operation: "modify", scope: "status", input, allowCreate: true };
 }
 
+/** How often a node's connection was made anew. Unlike the history, this outlasts a refresh. */
+export function connectionSerial(state: Element | null): number {
+  return Number(state?.get("connection_serial")) || 0;
+}
+
 /** A remote node is connected: its history is void, it will be probed. */
 export function upChanges(
   cib: Element,
-  { name, address }: RemoteLink,
+  { name, address, serial }: RemoteLink,
   keepsAttributes: boolean,
 ): CibChange[] {
   // For the next engine: a bundle's addresses stand nowhere in the configuration.
@@ -40,6 +45,7 @@ export function upChanges(
       node_left: "0",
       node_in_maintenance: "0",
       ...where,
+      connection_serial: String(serial),
       ...(checkedWatchdogs(cib).has(name) && { [WATCHDOG_CHECKED]: "0" }),
     }),
   ];

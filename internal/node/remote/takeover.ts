@@ -13,6 +13,7 @@ import { type AgentId, isConnection, type OperationResult, OpStatus } from "../.
 import { type Element, xpathLiteral } from "../../xml/mod.ts";
 import type { RemoteLink } from "./link.ts";
 import type { Origin } from "./lrmd/operation.ts";
+import { connectionSerial } from "./state.ts";
 
 /**
  * The history of the connections that an earlier engine of this node (`uuid`) held. Without those that
@@ -27,10 +28,14 @@ export function connectionsToResume(cib: Element, uuid: string): Element[] {
 }
 
 /** Connections of this node that others have made anew while they took it for lost. */
-export function supersededConnections(cib: Element, uuid: string): string[] {
+export function supersededConnections(cib: Element, uuid: string, links: RemoteLink[]): string[] {
   if (runningMembers(cib).some(({ id }) => id === uuid)) return [];
   const taken = heldByOthers(cib, uuid);
-  return heldBy(findNodeState(cib, uuid)).filter((id) => taken.has(id));
+  const byHistory = heldBy(findNodeState(cib, uuid)).filter((id) => taken.has(id));
+  const bySerial = links
+    .filter(({ name, serial }) => connectionSerial(findNodeState(cib, name)) > (serial ?? Infinity))
+    .map(({ name }) => name);
+  return [...new Set([...byHistory, ...bySerial])];
 }
 
 /** Remote nodes that have asked to shut down, and that no other member than this one drives. */

@@ -1,0 +1,32 @@
+/** A driver comes back from a split before it is fenced, and another member has connected meanwhile. */
+import { expect, test } from "bun:test";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, service, settle } from "./stage.ts";
+
+const LIMIT_MS = 60_000;
+
+test(
+  "it gives way although a refresh has erased who drives the node",
+  () => {
+    const far = service("far1", ['name="monitor" interval="30s"']).replace("Dummy", "remote");
+    const resources = service("app", ['name="monitor" interval="10s"']) + far;
+    const constraints = place("app", "far1") + place("far1", "node1");
+    const device = { pcmk_host_list: "node1 node2 node3 far1" };
+    const cluster = new Site(1, cibOf({ resources, constraints, device }));
+    // muster's daemon hangs up on its former driver.
+    Object.assign(cluster.remotes[0]!, { dialect: "own" });
+    settle(cluster);
+    cluster.ring.partition([[1], [2, 3]]);
+    cluster.run(50);
+    cluster.machine("node2").request("reprobe", {}, () => {});
+    cluster.run(250);
+    cluster.ring.heal();
+    cluster.run(10_000);
+    expect(cluster.log.filter((line) => line.includes("far1 will be fenced"))).toEqual([]);
+    const state = cluster.cib("node2", { operation: "query", xpath: "//node_state[@id='far1']" });
+    expect(state.output).toContain('in_ccm="true"');
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
+  },
+  LIMIT_MS,
+);
