@@ -368,9 +368,9 @@ export class RemoteLinks {
   // --- Operations on the remote node ----------------------------------------------------------
 
   /** Carries out an action for a remote node; false when it is not connected to here. */
-  execute(node: string, xml: string, transitionKey: string): boolean {
+  execute(node: string, xml: string, transitionKey: string, notifies = false): boolean {
     const link = this.#links.get(node);
-    if (link?.phase === "lost" && !link.handedOver) this.#reportLoss(link);
+    if (link?.phase === "lost" && !(link.handedOver && notifies)) this.#reportLoss(link);
     if (link?.phase !== "up") return false;
     const outcome = link.resources.execute(xml, transitionKey, this.#options.now().wallMs);
     this.#carryOut(link, outcome, null);
@@ -378,13 +378,13 @@ export class RemoteLinks {
   }
 
   /**
-   * The DC would send an action for ever: a connection that is due to stop gets no monitor, and the
-   * failure of a monitor may be ignored.
+   * The DC would send an action for ever: a connection that is due to stop gets no monitor, the
+   * failure of a monitor may be ignored, and a migration may have lost its target.
    */
   #reportLoss(link: RemoteLink): void {
     const nowMs = this.#options.now().monotonicMs;
     link.refusingSinceMs ??= nowMs;
-    if (link.watched && nowMs - link.refusingSinceMs < UNHEEDED_MS) return;
+    if ((link.watched || link.handedOver) && nowMs - link.refusingSinceMs < UNHEEDED_MS) return;
     link.watched = true;
     link.refusingSinceMs = nowMs;
     this.#options.fail(link.name);

@@ -100,13 +100,13 @@ export class ExecutorRoom {
     const xml =
       parsed.ok && this.deleted.restoreOnFail(parsed.value) ? printXml(parsed.value) : sent;
     const target = parsed.ok ? parsed.value.get("on_node") : null;
+    const notifies = parsed.ok && parsed.value.get("operation") === "notify";
     if (target === null || target === options.nodeName) {
       this.apply(this.local.execute(xml, transitionKey, nowMs));
-    } else if (!remotes.execute(target, xml, transitionKey)) {
+    } else if (!remotes.execute(target, xml, transitionKey, notifies)) {
       effects.log("warning", `${target} is not connected to here`);
       // Notifications cannot fail, and nothing orders them against the move of a connection.
-      const ok = parsed.ok && parsed.value.get("operation") === "notify";
-      effects.send({ kind: "acknowledge", transitionKey, ok });
+      effects.send({ kind: "acknowledge", transitionKey, ok: notifies });
     }
   }
 

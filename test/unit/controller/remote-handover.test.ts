@@ -2,15 +2,15 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, deeds, prefer, service, settle } from "./stage.ts";
+import { cibOf, deeds, prefer, type Setting, service, settle, standby } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
 /** node2 drives far1, where `app` runs, and is about to hand it to node3. */
-function site(): Site {
+function site(setting: Partial<Setting> = {}): Site {
   const resources = service("app") + service("far1").replace("Dummy", "remote");
   const constraints = place("app", "far1") + place("far1", "node2");
-  const cluster = new Site(1, cibOf({ resources, constraints }));
+  const cluster = new Site(1, cibOf({ resources, constraints, ...setting }));
   settle(cluster);
   return cluster;
 }
@@ -64,6 +64,27 @@ test(
     cluster.run(15_000);
     expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["far1"]]);
     expect(cluster.log.filter((line) => line.includes("far1 will be fenced"))).toEqual([]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a node that dies with its next driver is fenced, also when no other member may connect",
+  () => {
+    const ban = '<rsc_location id="not" rsc="far1" node="node1" score="-INFINITY"/>';
+    const cluster = site({
+      constraints: place("app", "far1") + place("far1", "node2") + ban,
+      device: { pcmk_host_list: "node1 node2 node3 far1" },
+    });
+    const far = cluster.remotes[0]!;
+    far.hurt = true;
+    standby(cluster, 2);
+    cluster.runUntil(() => far.connections.size === 2, 1_000, 1);
+    cluster.machine("node3").powerOff();
+    standby(cluster, 3);
+    far.powerOff();
+    cluster.run(60_000);
+    expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["node1"]]);
   },
   LIMIT_MS,
 );
