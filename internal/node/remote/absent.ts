@@ -22,8 +22,8 @@ export interface AbsentOptions {
 }
 
 /**
- * Remote nodes whose connection failed to start here, which bars it from this node. Each is knocked
- * at, with a handshake and no more, until its daemon is back.
+ * Remote nodes whose connection failed to start or arrive here, which bars it from this node. Each is
+ * knocked at, with a handshake and no more, until its daemon is back.
  */
 export class AbsentNodes {
   readonly #options: AbsentOptions;
@@ -82,7 +82,7 @@ export class AbsentNodes {
       /^fail-count-(.+)#start_0$/.exec(pair.get("name") ?? ""),
     );
     const recorded = (state?.descendants("lrm_rsc_op") ?? [])
-      .filter((op) => op.get("operation") === "start")
+      .filter((op) => /^(start|migrate_from)$/.test(op.get("operation") ?? ""))
       .map(({ id }) => /^(.+)_last_failure_0$/.exec(id));
     return [...counted, ...recorded]
       .flatMap((match) => match?.[1] ?? [])

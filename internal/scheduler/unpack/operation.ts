@@ -10,6 +10,7 @@ import type { Resource } from "../resource.ts";
 import { resourceLocation } from "../score-tables.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { checkExpiry, restartDigestOfExpired } from "./expiry.ts";
+import { barTarget, isFailedHandover, reclaim } from "./failed-handover.ts";
 import { failedMigrateFrom, failedMigrateTo, migratedTo } from "./migration-history.ts";
 import { intervalOf } from "./op-interval.ts";
 import { banForFailure, banForResult, isMaskedProbe, Status, wasUnstartable } from "./results.ts";
@@ -120,7 +121,9 @@ export function applyOperation(
   if (op.status === Status.pending) return processPending(ws, op, state);
   if (op.status === Status.done) return updateState(ws, op, op.rc, state);
   if (wasUnstartable(op)) return blockUnstartable(ws, op, top, state);
-  processFailure(ws, op, top, state);
+  if (!isFailedHandover(ws, op)) return processFailure(ws, op, top, state);
+  recordFailed(ws, op);
+  barTarget(ws, op);
 }
 
 /** Nothing was done, so the resource is as it was; nothing more is tried until a cleanup. */
@@ -281,7 +284,7 @@ function updateState(ws: WorkingSet, op: HistoryOp, rc: number, state: HistorySt
         clear = true;
         break;
       case "migrate_to":
-        migratedTo(ws, op);
+        if (!reclaim(ws, op)) migratedTo(ws, op);
         break;
       default:
         if (resource.currentRole < Role.started) setActive(resource);
