@@ -469,6 +469,7 @@ export class Fencer {
     }
     for (const operation of this.#operations.values()) {
       if (come.includes(operation.request.target)) operation.returned();
+      else if (come.length > 0) operation.joined();
       for (const name of left) operation.left(name);
     }
     const stayed = before.filter((name) => names.includes(name)).sort();

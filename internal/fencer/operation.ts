@@ -31,6 +31,8 @@ interface Attempt {
   action: FenceAction;
 }
 
+/** A member that keeps coming and going must not put the fencing off for good. */
+const MOST_NEW_WAITS = 3;
 const EXIT_ERROR = 1;
 const EXIT_NO_DEVICE = 105;
 const EXIT_TIMEOUT = 124;
@@ -68,6 +70,7 @@ export class Operation {
   /** The target is back, or known to be off: after a failure nothing more is tried. */
   #spared = false;
   #targetReturned = false;
+  #newWaits = 0;
 
   constructor(
     context: Context,
@@ -133,6 +136,15 @@ export class Operation {
     this.#targetReturned = true;
     this.spare();
     if (this.#steps[0]?.watchdog === true) this.#callOff();
+  }
+
+  /** An engine that was started again connects to its remote nodes, and sbd there would recover. */
+  joined(): void {
+    const isRemote = this.#context.options.nodeIdOf(this.request.target) === undefined;
+    if (this.#over || !isRemote || this.#steps[0]?.watchdog !== true) return;
+    this.#newWaits += 1;
+    if (this.#newWaits <= MOST_NEW_WAITS) this.#waitForWatchdog();
+    else this.#cutOff();
   }
 
   spare(): void {
@@ -258,14 +270,19 @@ export class Operation {
     const { target, action } = this.request;
     const waitMs = this.#watchdogMs ?? 0;
     this.#context.log("notice", `Waiting ${waitMs}ms for ${target} to self-fence (${action})`);
-    // One that is still with us would feed its device on.
-    const message: FenceMessage = { kind: "self-fence", operation: this.id, target };
-    this.#context.emit({ type: "send", to: null, message });
+    this.#cutOff();
     this.#context.setTimer(this.#timer("watchdog"), waitMs, () => {
       this.#context.log("notice", `Self-fencing (${action}) by ${target} assumed complete`);
       this.#steps.shift();
       this.#nextStep();
     });
+  }
+
+  /** One that is still with us would feed its device on. */
+  #cutOff(): void {
+    const { target } = this.request;
+    const message: FenceMessage = { kind: "self-fence", operation: this.id, target };
+    this.#context.emit({ type: "send", to: null, message });
   }
 
   #nextAttempt(): void {

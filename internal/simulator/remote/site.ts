@@ -26,8 +26,12 @@ export class Site extends SimulatedCluster {
   readonly #hosts = new Map<RemoteMachine, Machine | RemoteMachine>();
   readonly #links = new Map<Engine, { member: Machine; byId: Map<string, Connection> }>();
 
-  constructor(seed: number, cib = remoteCib(MEMBERS, seed % 4 === 0 ? "30s" : "0")) {
-    super({ nodes: MEMBERS.length, seed, rebootMs: REBOOT_MS, cib });
+  constructor(
+    seed: number,
+    cib = remoteCib(MEMBERS, seed % 4 === 0 ? "30s" : "0"),
+    watchdogMs: number | null = null,
+  ) {
+    super({ nodes: MEMBERS.length, seed, rebootMs: REBOOT_MS, cib, watchdogMs });
     this.world.clones.add(PROMOTABLE);
     this.world.listeners.push((deed) => this.#done(deed));
     this.queue.afterEach = () => this.#followMembers();
