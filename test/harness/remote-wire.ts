@@ -3,7 +3,8 @@ import { Executor, type ExecutorEvent, type RunOutcome } from "../../internal/ex
 import type { LocalOutcome } from "../../internal/node/local-resources.ts";
 import type { LocalAnswer, NodeEffect, RemoteProtocol } from "../../internal/node/mod.ts";
 import { Remoted } from "../../internal/node/mod.ts";
-import { RemoteLinks, type RemoteLinksOptions } from "../../internal/node/remote/links.ts";
+import { RemoteLinks } from "../../internal/node/remote/links.ts";
+import type { RemoteLinksOptions } from "../../internal/node/remote/options.ts";
 import { asFromPacemaker } from "../../internal/simulator/remote/connection.ts";
 import { Element, printXml } from "../../internal/xml/mod.ts";
 

@@ -1,0 +1,140 @@
+import { Ocf } from "../../base/mod.ts";
+import type { ExecutorEffect, RunOutcome } from "../../executor/mod.ts";
+import type { AbsentNodes } from "./absent.ts";
+import type { RemoteLifecycle } from "./lifecycle.ts";
+import { connectionLost, ended, linkAddress, newLink, type RemoteLink, succeeded } from "./link.ts";
+import type { RemoteLinksOptions } from "./options.ts";
+import type { RemoteOutput } from "./output.ts";
+import { downChanges } from "./state.ts";
+import { leavesFromHere } from "./takeover.ts";
+
+export type RemoteEffect = Extract<ExecutorEffect, { type: "remote" }>;
+
+/** A connection as a resource: what ocf:pacemaker:remote stands for. */
+export class ConnectionAgent {
+  readonly #options: RemoteLinksOptions;
+  readonly #output: RemoteOutput;
+  readonly #links: Map<string, RemoteLink>;
+  readonly #lifecycle: RemoteLifecycle;
+  readonly #absent: AbsentNodes;
+
+  constructor(
+    options: RemoteLinksOptions,
+    output: RemoteOutput,
+    links: Map<string, RemoteLink>,
+    lifecycle: RemoteLifecycle,
+    absent: AbsentNodes,
+  ) {
+    this.#options = options;
+    this.#output = output;
+    this.#links = links;
+    this.#lifecycle = lifecycle;
+    this.#absent = absent;
+  }
+
+  /** An operation on the connection. Its end is told to the executor. */
+  operate(effect: RemoteEffect): void {
+    const { run, resource, parameters, timeoutMs } = effect;
+    const link = this.#links.get(resource);
+    switch (effect.operation) {
+      case "start":
+      case "migrate_from":
+        this.#start(effect);
+        return;
+      case "stop":
+        this.#stop(resource);
+        this.#finish(run, succeeded);
+        return;
+      case "probe":
+        this.#finish(run, this.#probe(link));
+        return;
+      case "monitor":
+        if (link === undefined) this.#finish(run, ended(Ocf.notRunning, ""));
+        else this.#monitor(link, run, timeoutMs);
+        return;
+      case "migrate_to":
+        if (link !== undefined) link.handedOver = true;
+        this.#finish(run, succeeded);
+        return;
+      case "reload":
+        if (link !== undefined)
+          link.address = linkAddress(resource, parameters, this.#options.port);
+        this.#finish(run, succeeded);
+        return;
+    }
+  }
+
+  #finish(run: string, outcome: RunOutcome): void {
+    this.#options.execute({ type: "run-done", run, outcome });
+  }
+
+  #start({ run, resource, operation, parameters, timeoutMs }: RemoteEffect): void {
+    const known = this.#links.get(resource);
+    if (known?.phase === "up") {
+      this.#finish(run, succeeded);
+      return;
+    }
+    const link = newLink(
+      resource,
+      linkAddress(resource, parameters, this.#options.port),
+      operation === "start",
+    );
+    const patience = this.#absent.patience(resource, timeoutMs);
+    link.attemptsLeft = patience.attempts;
+    this.#links.set(resource, link);
+    this.#wait(link, run, operation === "start" ? "start" : "migrate_from", patience.ms);
+    this.#lifecycle.connect(link);
+  }
+
+  /** With the history the cluster has forgotten a loss or a migration. */
+  #probe(link: RemoteLink | undefined): RunOutcome {
+    // The daemon has hung up for its next driver.
+    const replaced = link?.phase === "lost" && link.handedOver;
+    if (replaced) this.#links.delete(link.name);
+    if (link === undefined || replaced) return ended(Ocf.notRunning, "");
+    link.handedOver = false;
+    if (link.phase !== "lost") return succeeded;
+    // "Not running" would mean an orderly end.
+    link.watched = false;
+    return connectionLost;
+  }
+
+  #monitor(link: RemoteLink, run: string, timeoutMs: number): void {
+    link.watched = true;
+    if (link.phase === "lost") {
+      this.#finish(run, connectionLost);
+      return;
+    }
+    link.patienceMs = timeoutMs;
+    this.#wait(link, run, "monitor", timeoutMs);
+    if (link.phase === "up") this.#lifecycle.ping(link, true);
+  }
+
+  #wait(
+    link: RemoteLink,
+    run: string,
+    operation: "start" | "migrate_from" | "monitor",
+    timeoutMs: number,
+  ): void {
+    const beganMs = this.#options.now().monotonicMs;
+    // The DC dates an operation by how long it took: a failed migration is older than the stops it causes.
+    const done = (outcome: RunOutcome): void =>
+      this.#finish(run, { ...outcome, runMs: this.#options.now().monotonicMs - beganMs });
+    this.#lifecycle.wait(link, run, operation, timeoutMs, done);
+  }
+
+  #stop(name: string): void {
+    const link = this.#links.get(name);
+    if (link === undefined) return;
+    // A migration was given up: nobody else would record the end, or finish its shutdown.
+    link.handedOver &&= !leavesFromHere(this.#options.cib(), this.#options.uuid, name);
+    const inOrder = link.phase === "up" && !link.overdue;
+    if (inOrder && !link.handedOver) this.#output.tell(link, { kind: "bye" });
+    this.#lifecycle.drop(link);
+    this.#links.delete(name);
+    if (link.handedOver) return;
+    this.#options.forgetAttributes(name);
+    // The transition may go on to connect elsewhere. A new one would restart a guest that has no driver.
+    this.#options.change(downChanges(this.#options.cib(), name, inOrder), "state");
+  }
+}

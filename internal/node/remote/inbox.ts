@@ -1,0 +1,163 @@
+import { findNodeState } from "../../controller/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+import { Complaints } from "../complaints.ts";
+import { RECEIPT } from "./flow.ts";
+import type { RemoteLifecycle } from "./lifecycle.ts";
+import type { RemoteLink } from "./link.ts";
+import { DriverSession } from "./lrmd/driver-session.ts";
+import { type FromRemote, readFromRemote } from "./messages.ts";
+import type { RemoteOperations } from "./operations.ts";
+import type { RemoteLinksOptions } from "./options.ts";
+import type { RemoteOutput } from "./output.ts";
+import { type RemoteProtocol, sealedSession } from "./session.ts";
+import { connectionSerial, leftoversOfRemote, upChanges } from "./state.ts";
+import {
+  isRecorded,
+  recordedMonitor,
+  renewalChanges,
+  staleFailureChanges,
+  unfinishedChanges,
+} from "./takeover.ts";
+import type { RemoteTools } from "./tools.ts";
+import { checkWatchdog } from "./watchdog-check.ts";
+
+/** What a remote node says over its connection, from its welcome on. */
+export class RemoteInbox {
+  readonly #options: RemoteLinksOptions;
+  readonly #output: RemoteOutput;
+  readonly #lifecycle: RemoteLifecycle;
+  readonly #operations: RemoteOperations;
+  readonly #tools: RemoteTools;
+  readonly #drops = new Complaints((line) => this.#output.log("warning", line));
+
+  constructor(
+    options: RemoteLinksOptions,
+    output: RemoteOutput,
+    lifecycle: RemoteLifecycle,
+    operations: RemoteOperations,
+    tools: RemoteTools,
+  ) {
+    this.#options = options;
+    this.#output = output;
+    this.#lifecycle = lifecycle;
+    this.#operations = operations;
+    this.#tools = tools;
+  }
+
+  /** The handshake is done. */
+  opened(link: RemoteLink, protocol: RemoteProtocol): void {
+    const { now } = this.#options;
+    const ends = {
+      write: (payload: string) => this.#output.write(link, payload),
+      deliver: (message: FromRemote) => this.#message(link, message),
+      drop: (why: string) =>
+        this.#drops.tell(`Dropped a message of ${link.name}: ${why}`, now().monotonicMs),
+      wallMs: () => now().wallMs,
+      recorded: (key: string) =>
+        link.handedOver
+          ? null
+          : (recordedMonitor(this.#stateOf(link), key) ?? recordedMonitor(link.inherited, key)),
+      // Pacemaker's daemon leaves it to the old driver to hang up.
+      newClient: () => {
+        if (link.handedOver) this.#lifecycle.lost(link, "its next driver has connected");
+      },
+      refused: (why: string) => {
+        this.#output.close(link);
+        this.#lifecycle.closed(link, why);
+      },
+    };
+    const sealed = protocol === "sealed";
+    link.session = sealed ? sealedSession(readFromRemote, ends) : new DriverSession(ends);
+    this.#lifecycle.opened(link);
+  }
+
+  #message(link: RemoteLink, message: FromRemote): void {
+    this.#lifecycle.heard(link);
+    switch (message.kind) {
+      case "welcome":
+        this.#welcome(link, message);
+        return;
+      case "pong":
+        if (message.number === RECEIPT) this.#tools.receipt(link);
+        else this.#lifecycle.pong(link, message.number);
+        checkWatchdog(link, this.#options);
+        return;
+      case "result":
+        this.#operations.result(link, message.result);
+        return;
+      case "queued":
+        this.#options.queued([
+          ...link.resources.awaitedKeys.intersection(new Set(message.transitionKeys)),
+        ]);
+        return;
+      case "stopping": {
+        this.#output.log("notice", `Remote node ${link.name} asks to be shut down`);
+        if (this.mayGo(link)) return this.#options.stop(link.name);
+        const now = String(Math.floor(this.#options.now().wallMs / 1000));
+        this.#options.setAttribute(link.name, "shutdown", now);
+        return;
+      }
+      case "request":
+      case "watch":
+      case "request-gone":
+      case "watch-gone":
+        this.#tools.message(link, message);
+        return;
+    }
+  }
+
+  #welcome(link: RemoteLink, welcome: Extract<FromRemote, { kind: "welcome" }>): void {
+    if (link.phase !== "connecting") return;
+    if (link.fresh) this.#options.startState?.(link.name, welcome.startState);
+    const state = this.#stateOf(link);
+    // The scheduler reads what stays of its history in the order of the call ids.
+    link.resources.continueAfter(state);
+    link.resources.inherit(welcome.running ?? []);
+    // Only the node that drove it has died: what agents have set, promotion scores too, still holds.
+    const ranOn = welcome.restarted === false && state?.get("in_ccm") === "true";
+    const anew = link.fresh || welcome.restarted === true;
+    link.serial = connectionSerial(state) + Number(anew);
+    if (anew) this.#appeared(link, ranOn);
+    else this.#resumed(link);
+    this.#lifecycle.welcome(link);
+    for (const result of welcome.failing ?? []) {
+      if (!isRecorded(state, result)) this.#operations.result(link, result);
+    }
+    this.#operations.probeDeletedOn(link);
+  }
+
+  #appeared(link: RemoteLink, keepsAttributes: boolean): void {
+    if (!keepsAttributes) this.#options.forgetAttributes(link.name);
+    const cib = this.#options.cib();
+    this.#options.change([
+      ...staleFailureChanges(cib, link.name),
+      ...upChanges(cib, link, keepsAttributes),
+      ...leftoversOfRemote(cib, link.name),
+    ]);
+  }
+
+  #resumed(link: RemoteLink): void {
+    const state = this.#stateOf(link);
+    link.resources.adoptFailures(state);
+    const changes = unfinishedChanges(link.name, state);
+    const unfinished = changes.length > 0;
+    if (unfinished) changes.push(...leftoversOfRemote(this.#options.cib(), link.name));
+    if (link.session?.stock === true) {
+      link.inherited = state?.clone() ?? null;
+      changes.push(...renewalChanges(link, state));
+    }
+    // The DC decides anew after a migration. To break that off would restart guests that have no driver.
+    const migrates = link.runs.values().some(({ operation }) => operation === "migrate_from");
+    if (changes.length > 0)
+      this.#options.change(changes, migrates && !unfinished ? "state" : undefined);
+  }
+
+  #stateOf({ name }: RemoteLink): Element | null {
+    return findNodeState(this.#options.cib(), name);
+  }
+
+  /** In maintenance a node goes as it likes: nothing is moved first, and it is no failure. */
+  mayGo(link: RemoteLink): boolean {
+    return !link.handedOver && this.#stateOf(link)?.get("node_in_maintenance") === "1";
+  }
+}

@@ -1,0 +1,93 @@
+import { type OperationResult, OpStatus } from "../../executor/mod.ts";
+import type { LocalOrder } from "../group/messages.ts";
+import type { LocalOutcome } from "../local-resources.ts";
+import type { RemoteLink } from "./link.ts";
+import type { RemoteLinksOptions } from "./options.ts";
+import type { RemoteOutput } from "./output.ts";
+import { leftoversOfRemote, leftWithServices } from "./state.ts";
+
+/** A DC that has sent actions over a lost connection for this long does not go by its failure. */
+const UNHEEDED_MS = 5_000;
+
+/** Operations on the remote nodes that are connected to here, and their results. */
+export class RemoteOperations {
+  readonly #options: RemoteLinksOptions;
+  readonly #output: RemoteOutput;
+  readonly #links: ReadonlyMap<string, RemoteLink>;
+
+  constructor(
+    options: RemoteLinksOptions,
+    output: RemoteOutput,
+    links: ReadonlyMap<string, RemoteLink>,
+  ) {
+    this.#options = options;
+    this.#output = output;
+    this.#links = links;
+  }
+
+  /** Carries out an action for a remote node; false when it is not connected to here. */
+  execute(node: string, xml: string, transitionKey: string, notifies: boolean): boolean {
+    const link = this.#links.get(node);
+    if (link?.phase === "lost" && !(link.handedOver && notifies)) this.#reportLoss(link);
+    if (link?.phase !== "up") return false;
+    const outcome = link.resources.execute(xml, transitionKey, this.#options.now().wallMs);
+    this.#carryOut(link, outcome, null);
+    return true;
+  }
+
+  /**
+   * The DC would send an action for ever: a connection that is due to stop gets no monitor, the
+   * failure of a monitor may be ignored, and a migration may have lost its target.
+   */
+  #reportLoss(link: RemoteLink): void {
+    const nowMs = this.#options.now().monotonicMs;
+    link.refusingSinceMs ??= nowMs;
+    if ((link.watched || link.handedOver) && nowMs - link.refusingSinceMs < UNHEEDED_MS) return;
+    link.watched = true;
+    link.refusingSinceMs = nowMs;
+    this.#options.fail(link.name);
+  }
+
+  /** What a tool asks of a remote node; false when it is not connected to here. */
+  order(node: string, order: LocalOrder, done: (error: string | null) => void): boolean {
+    const link = this.#links.get(node);
+    if (link === undefined || leftWithServices(this.#options.cib(), node)) return false;
+    const leftovers = leftoversOfRemote(this.#options.cib(), node);
+    if (leftovers.length > 0) this.#options.change(leftovers, "state");
+    this.#carryOut(link, link.resources.order(order, this.#options.now().wallMs), done);
+    this.probeDeletedOn(link, !this.#options.stopsOrphans(node));
+    return true;
+  }
+
+  /** Everything on the nodes that are connected to here is probed again. */
+  reprobe(): void {
+    for (const name of this.#links.keys()) this.order(name, { order: "reprobe" }, () => {});
+  }
+
+  /** Looks for deleted resources on the nodes that are connected to here. */
+  probeDeleted(): void {
+    for (const link of this.#links.values()) this.probeDeletedOn(link);
+  }
+
+  probeDeletedOn(link: RemoteLink, letGo = false): void {
+    if (link.phase !== "up" || link.handedOver) return;
+    const outcome = link.resources.probeDeleted(this.#options.isDeleted, letGo);
+    if (outcome.executor.length > 0) this.#carryOut(link, outcome, null);
+  }
+
+  #carryOut(
+    link: RemoteLink,
+    outcome: LocalOutcome,
+    done: ((error: string | null) => void) | null,
+  ): void {
+    const { executor: events } = outcome;
+    this.#options.record({ ...outcome, executor: [] }, done);
+    if (events.length > 0) this.#output.tell(link, { kind: "order", events });
+  }
+
+  result(link: RemoteLink, result: OperationResult): void {
+    const deleted = this.#options.isDeleted(result.request.resource);
+    this.#carryOut(link, link.resources.result(result, deleted), null);
+    if (result.status !== OpStatus.CANCELLED) this.#options.result(link.name, result);
+  }
+}

@@ -1,0 +1,39 @@
+import type { Instant } from "../../base/mod.ts";
+import type { CibChange } from "../../controller/mod.ts";
+import type { ExecutorEvent, OperationResult } from "../../executor/mod.ts";
+import type { LocalOutcome } from "../local-resources.ts";
+import type { NodeEffect } from "../types.ts";
+import type { AbsentOptions } from "./absent.ts";
+import type { RemoteToolsOptions } from "./tools.ts";
+import type { WatchdogCheckOptions } from "./watchdog-check.ts";
+
+/** What the connections to remote nodes need of their node. */
+export interface RemoteLinksOptions
+  extends RemoteToolsOptions,
+    AbsentOptions,
+    WatchdogCheckOptions {
+  nodeName: string;
+  /** A remote node that joins wants to be in standby, or online. */
+  startState?(node: string, state: string | undefined): void;
+  now(): Instant;
+  emit(effect: NodeEffect): void;
+  execute(event: ExecutorEvent): void;
+  /** Records an outcome; orders to the executor inside it were taken out before. */
+  record(outcome: LocalOutcome, done: ((error: string | null) => void) | null): void;
+  /** Stops a connection, and records that, without the DC having asked. */
+  stop(node: string): void;
+  /** Records a connection as failed. */
+  fail(node: string): void;
+  result(node: string, result: OperationResult): void;
+  isDeleted(resource: string): boolean;
+  /** Its connection has a recurring monitor at present. */
+  isMonitored(node: string): boolean;
+  stopsOrphans(node: string): boolean;
+  /** These operations wait for their turn on a remote node. */
+  queued(transitionKeys: string[]): void;
+  /** The DC breaks its transition off for it, unless the reason is `state`. */
+  change(changes: CibChange[], reason?: "state"): void;
+  /** Forgets the node's transient attributes everywhere. */
+  forgetAttributes(node: string): void;
+  setAttribute(node: string, name: string, value: string): void;
+}
