@@ -31,7 +31,7 @@ interface Attempt {
   action: FenceAction;
 }
 
-/** A member that keeps coming and going must not put the fencing off for good. */
+/** A member that keeps coming and going makes the fencing fail. */
 const MOST_NEW_WAITS = 3;
 const EXIT_ERROR = 1;
 const EXIT_NO_DEVICE = 105;
@@ -144,7 +144,7 @@ export class Operation {
     if (this.#over || !isRemote || this.#steps[0]?.watchdog !== true) return;
     this.#newWaits += 1;
     if (this.#newWaits <= MOST_NEW_WAITS) this.#waitForWatchdog();
-    else this.#cutOff();
+    else this.#callOff(`members keep joining, and may have connected to ${this.request.target}`);
   }
 
   spare(): void {
@@ -152,8 +152,8 @@ export class Operation {
   }
 
   /** A node that is back feeds its watchdog again: waiting would prove nothing. */
-  #callOff(): void {
-    const reason = `called off, since ${this.request.target} is back`;
+  #callOff(since = `${this.request.target} is back`): void {
+    const reason = `called off, since ${since}`;
     this.#finish({
       ok: false,
       exitStatus: EXIT_ERROR,
@@ -270,19 +270,14 @@ export class Operation {
     const { target, action } = this.request;
     const waitMs = this.#watchdogMs ?? 0;
     this.#context.log("notice", `Waiting ${waitMs}ms for ${target} to self-fence (${action})`);
-    this.#cutOff();
+    // One that is still with us would feed its device on.
+    const message: FenceMessage = { kind: "self-fence", operation: this.id, target };
+    this.#context.emit({ type: "send", to: null, message });
     this.#context.setTimer(this.#timer("watchdog"), waitMs, () => {
       this.#context.log("notice", `Self-fencing (${action}) by ${target} assumed complete`);
       this.#steps.shift();
       this.#nextStep();
     });
-  }
-
-  /** One that is still with us would feed its device on. */
-  #cutOff(): void {
-    const { target } = this.request;
-    const message: FenceMessage = { kind: "self-fence", operation: this.id, target };
-    this.#context.emit({ type: "send", to: null, message });
   }
 
   #nextAttempt(): void {

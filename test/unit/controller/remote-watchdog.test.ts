@@ -23,26 +23,29 @@ function site(): Site {
   return cluster;
 }
 
-test(
-  "it has been alone for the whole wait, although its driver's engine was started again",
-  () => {
+test.each([1, 4])(
+  "it counts as fenced only after a whole wait alone, with %d restarts of its driver's engine",
+  (restarts) => {
     const cluster = site();
     let spokenMs = 0;
-    let aloneMs = 0;
+    let outcome = "none";
     const carry = cluster.onRemote!;
     cluster.onRemote = (member, effect) => {
       spokenMs = cluster.queue.nowMs;
       carry(member, effect);
     };
     cluster.machine("node3").request("fence", { node: "far1", action: "reboot" }, ({ ok }) => {
-      if (ok) aloneMs = cluster.queue.nowMs - spokenMs;
+      const aloneMs = cluster.queue.nowMs - spokenMs;
+      outcome = !ok ? "failed" : aloneMs > WAIT_MS - 100 ? "fenced" : "too early";
     });
-    cluster.run(2_000);
-    cluster.machine("node2").killEngine();
-    cluster.run(200);
-    cluster.machine("node2").startEngine();
+    for (let i = 0; i < restarts; i++) {
+      cluster.run(2_000);
+      cluster.machine("node2").killEngine();
+      cluster.run(200);
+      cluster.machine("node2").startEngine();
+    }
     cluster.run(15_000);
-    expect(aloneMs).toBeGreaterThan(WAIT_MS - 100);
+    expect(outcome).toBe(restarts === 1 ? "fenced" : "failed");
   },
   LIMIT_MS,
 );
