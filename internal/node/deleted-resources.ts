@@ -1,13 +1,18 @@
 import { z } from "zod";
 import { withoutInstance } from "../base/mod.ts";
-import { resolveReference, usualNvpairs } from "../cib/mod.ts";
+import {
+  bundleOfPart,
+  bundleSize,
+  containerId,
+  containerOf,
+  resolveReference,
+  usualNvpairs,
+} from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Journal, Notes } from "./journal.ts";
 
 /** Beyond so many, those that were deleted first are forgotten. */
 const MOST_DELETED = 10_000;
-/** What a bundle appends to its id for its containers and addresses. */
-const BUNDLE_PART = /-(docker|podman|ip)-[\d.]+$/;
 
 type Handling = [id: string, onFail: string | null];
 const handlingList = z.array(z.tuple([z.string(), z.string().nullable()]));
@@ -38,7 +43,7 @@ export class DeletedResources {
   has(resource: string): boolean {
     const id = withoutInstance(resource);
     if (this.#configured.has(id)) return false;
-    return this.#onFail.has(id) || this.#onFail.has(id.replace(BUNDLE_PART, ""));
+    return this.#onFail.has(id) || this.#onFail.has(bundleOfPart(id) ?? id);
   }
 
   /** Gives the stop of a deleted resource its `on-fail` back; false for any other action. */
@@ -64,12 +69,10 @@ function stopHandlings(resources: Element | null): Map<string, string | null> {
 
 /** One is deleted when `replicas` is lowered. */
 function containersOf(bundle: Element): string[] {
-  const container = bundle.first("podman") ?? bundle.first("docker");
+  const container = containerOf(bundle);
   if (container === null) return [];
-  const given =
-    container.get("replicas") ?? container.get("promoted-max") ?? container.get("masters");
-  const length = Math.min(Number(given) || 1, MOST_DELETED);
-  return Array.from({ length }, (_, index) => `${bundle.id}-${container.name}-${index}`);
+  const length = Math.min(bundleSize(container).replicas, MOST_DELETED);
+  return Array.from({ length }, (_, index) => containerId(bundle.id, container.name, index));
 }
 
 function stopHandling(resource: Element): string | null {

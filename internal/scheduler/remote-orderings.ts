@@ -1,3 +1,4 @@
+import { replicaOfContainer } from "../cib/mod.ts";
 import type { Action } from "./action.ts";
 import { isRecurring } from "./actions.ts";
 import { O, Role } from "./constants.ts";
@@ -39,9 +40,7 @@ export function orderRemoteActions(ws: WorkingSet): void {
 
 /** The promoted instance may be in it. The original orders nothing against an orphan. */
 function orderDroppedReplica(ws: WorkingSet, container: Resource): void {
-  const bundle = container.orphan
-    ? /^(.+)-(?:podman|docker)-\d+$/.exec(container.id)?.[1]
-    : undefined;
+  const bundle = container.orphan ? replicaOfContainer(container.id)?.bundle : undefined;
   const inside = ws.resourcesById.get(bundle ?? "")?.bundleData?.child;
   if (inside?.promotable) orderResourceActions(ws, container, "stop", inside, "promote", O.ordered);
 }

@@ -1,16 +1,23 @@
 import { INFINITY_SCORE, Limits, parseBoolean } from "../../base/mod.ts";
+import {
+  addressId,
+  bundleSize,
+  containerId,
+  containerOf,
+  NO_ADDRESS,
+  replicaAddresses,
+  replicaName,
+} from "../../cib/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { Discovery } from "../constants.ts";
 import type { BundleData, BundleReplica, Resource } from "../resource.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { connectionXml, operation } from "./connections.ts";
-import { type Mount, nextAddress, type Port, runOptions } from "./container-options.ts";
+import { type Mount, type Port, runOptions } from "./container-options.ts";
 import { createNode } from "./nodes.ts";
 import { unpackResource } from "./resources.ts";
 
 const REMOTE_PORT = "3121";
-/** How the lack of an address stands in names and options, which history knows containers by. */
-const NO_ADDRESS = "(null)";
 const AUTHKEY = "/etc/pacemaker/authkey";
 
 /** The container part of a bundle's configuration. */
@@ -33,22 +40,16 @@ export interface BundleSpec {
 /** Makes a bundle's containers, addresses, connections, guest nodes and the clone inside. */
 export function unpackBundle(ws: WorkingSet, bundle: Resource): boolean {
   const xml = bundle.xml;
-  const container = xml.first("docker") ?? xml.first("podman");
+  const container = containerOf(xml);
   if (container === null) return false;
-  const number = (name: string, old: string) => {
-    const text = container.get(name) ?? container.get(old);
-    return text !== null && /^\s*[+-]?\d+\s*$/.test(text) ? Number(text) : null;
-  };
-  const promotedMax = Math.max(0, number("promoted-max", "masters") ?? 0);
-  const replicas = container.has("replicas")
-    ? Math.max(1, number("replicas", "replicas") ?? 1)
-    : Math.max(1, promotedMax);
+  const size = bundleSize(container);
+  const { replicas, promotedMax } = size;
   if (replicas > Limits.instances) {
     const text = `${bundle.id} asks for ${replicas} replicas (the limit is ${Limits.instances})`;
     ws.messages.push({ level: "error", text });
     return false;
   }
-  let perHost = Math.max(1, number("replicas-per-host", "replicas-per-host") ?? 1);
+  let perHost = size.perHost;
   const spec = readSpec(bundle, container);
   bundle.unique = perHost > 1;
   const primitive = xml.first("primitive");
@@ -186,21 +187,16 @@ function makeNakedReplicas(data: BundleData, count: number): void {
   for (let i = 0; i < count; i++) data.replicas.push(emptyReplica(i, null));
 }
 
-/**
- * Gives each replica its address; returns the container options that name them all. What cannot be
- * counted on from (an IPv6 address, the end of the range, no address at all) gives one replica none,
- * and the next the first address again.
- */
+/** Gives each replica its address; returns the container options that name them all. */
 function assignAddresses(ws: WorkingSet, spec: BundleSpec, data: BundleData): string {
   if (spec.ipRangeStart === null) return "";
   let hosts = "";
-  let last: string | null = null;
+  const addresses = replicaAddresses(spec.ipRangeStart, data.replicas.length);
   for (const replica of data.replicas) {
-    last = last === null ? spec.ipRangeStart : nextAddress(last);
-    replica.ipAddress = last;
-    if (last === null) sayNoAddress(ws, spec, replica);
-    const name = `${spec.name}-${replica.index}`;
-    const address = last ?? NO_ADDRESS;
+    replica.ipAddress = addresses[replica.index] ?? null;
+    if (replica.ipAddress === null) sayNoAddress(ws, spec, replica);
+    const name = replicaName(spec.name, replica.index);
+    const address = replica.ipAddress ?? NO_ADDRESS;
     hosts += spec.addHost ? ` --add-host=${name}:${address}` : ` --hosts-entry=${address}=${name}`;
   }
   return hosts;
@@ -253,7 +249,7 @@ function parameters(xml: Element, replica: BundleReplica, values: [string, strin
 }
 
 function containerXml(spec: BundleSpec, replica: BundleReplica, hosts: string): Element {
-  const id = `${spec.name}-${spec.agent}-${replica.index}`;
+  const id = containerId(spec.name, spec.agent, replica.index);
   const attributes = { id, class: "ocf", provider: "heartbeat", type: spec.agent };
   const xml = new Element("primitive", attributes);
   const { options, mountPoints } = runOptions(spec, replica, hosts);
@@ -276,8 +272,7 @@ function containerXml(spec: BundleSpec, replica: BundleReplica, hosts: string): 
 }
 
 function addressXml(spec: BundleSpec, replica: BundleReplica): Element {
-  const address = replica.ipAddress ?? NO_ADDRESS;
-  const id = `${spec.name}-ip-${address.replace(/[^A-Za-z0-9._:-]/g, ".")}`;
+  const id = addressId(spec.name, replica.ipAddress);
   const attributes = { id, class: "ocf", provider: "heartbeat", type: "IPaddr2" };
   const xml = new Element("primitive", attributes);
   const values: [string, string][] = [];
@@ -296,7 +291,7 @@ function makeConnection(
   replica: BundleReplica,
 ): boolean {
   const child = replica.child!;
-  let name = `${spec.name}-${replica.index}`;
+  let name = replicaName(spec.name, replica.index);
   if (ws.resourcesById.has(name)) name = `pcmk-internal-${child.id}-remote-${replica.index}`;
   const xml = connectionXml({
     name,

@@ -1,3 +1,4 @@
+import { replicaName } from "../../cib/mod.ts";
 import type { BundleReplica } from "../resource.ts";
 import type { BundleSpec } from "./bundles.ts";
 
@@ -23,7 +24,7 @@ export function runOptions(
   replica: BundleReplica,
   hosts: string,
 ): { options: string; mountPoints: string } {
-  const name = `${spec.name}-${replica.index}`;
+  const name = replicaName(spec.name, replica.index);
   const out: string[] = [];
   if (spec.agent === "docker") out.push(" --restart=no");
   if (spec.ipRangeStart !== null) out.push(` -h ${name}`);
@@ -46,27 +47,4 @@ export function runOptions(
   if (spec.options !== null) out.push(` ${spec.options}`);
   out.push(` ${hosts}`);
   return { options: out.join(""), mountPoints: points.join(",") };
-}
-
-/**
- * The IPv4 address after this one; null past the end of the range that can be counted. Numbers are
- * read as loosely as in the original, whatever follows the last of them.
- */
-export function nextAddress(address: string): string | null {
-  const match = /^\s*([+-]?\d+)\.\s*([+-]?\d+)\.\s*([+-]?\d+)\.\s*([+-]?\d+)/.exec(address);
-  if (match === null) return null;
-  const [first, second, third, fourth] = match.slice(1).map(unsigned) as [
-    bigint,
-    bigint,
-    bigint,
-    bigint,
-  ];
-  if (third > 253n) return null;
-  const tail = fourth > 253n ? `${third + 1n}.1` : `${third}.${fourth + 1n}`;
-  return `${first}.${second}.${tail}`;
-}
-
-/** As 32 bits hold it, whatever its sign. */
-function unsigned(text: string): bigint {
-  return BigInt.asUintN(32, BigInt(text));
 }
