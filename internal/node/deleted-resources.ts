@@ -1,10 +1,12 @@
 import { z } from "zod";
 import { withoutInstance } from "../base/mod.ts";
 import {
+  addressId,
   bundleOfPart,
   bundleSize,
   containerId,
   containerOf,
+  replicaAddresses,
   resolveReference,
   usualNvpairs,
 } from "../cib/mod.ts";
@@ -61,18 +63,24 @@ function stopHandlings(resources: Element | null): Map<string, string | null> {
     for (const resource of resources?.descendants(kind) ?? []) {
       const inherited = handlings.get(resource.get("template") ?? "") ?? null;
       handlings.set(resource.id, stopHandling(resource) ?? inherited);
-      if (kind === "bundle") for (const id of containersOf(resource)) handlings.set(id, null);
+      if (kind === "bundle") for (const id of partsOf(resource)) handlings.set(id, null);
     }
   }
   return handlings;
 }
 
-/** One is deleted when `replicas` is lowered. */
-function containersOf(bundle: Element): string[] {
+/** Some are deleted when `replicas` is lowered or the range of addresses moves. */
+function partsOf(bundle: Element): string[] {
   const container = containerOf(bundle);
   if (container === null) return [];
   const length = Math.min(bundleSize(container).replicas, MOST_DELETED);
-  return Array.from({ length }, (_, index) => containerId(bundle.id, container.name, index));
+  const start = bundle.first("network")?.get("ip-range-start") ?? null;
+  const addresses = start === null ? [] : replicaAddresses(start, length);
+  return [
+    ...Array.from({ length }, (_, index) => containerId(bundle.id, container.name, index)),
+    // As `has` looks them up: an IPv6 address may end like an instance's number.
+    ...addresses.map((address) => withoutInstance(addressId(bundle.id, address))),
+  ];
 }
 
 function stopHandling(resource: Element): string | null {

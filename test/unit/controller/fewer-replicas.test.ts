@@ -110,3 +110,24 @@ test.each([
   },
   120_000,
 );
+
+test.each([
+  ["its range moves", '<network ip-range-start="10.0.1.1"/>'],
+  ["its replica is dropped", '<podman replicas="1"/>'],
+])(
+  "an address is taken down when %s and its host's engine dies",
+  (_, part) => {
+    const site = promotedInLast();
+    const address = "box-ip-10.0.0.2";
+    const host = site.machine(site.world.where(address)[0]!);
+    site.world.script("box-1/db/demote", { takesMs: 3_000 });
+    const input = `<bundle id="box">${part}</bundle>`;
+    site.cib("node1", { operation: "modify", scope: "resources", input });
+    site.run(1_000);
+    host.killEngine();
+    host.respawn();
+    site.run(30_000);
+    expect([site.world.where(address), site.world.violations]).toEqual([[], []]);
+  },
+  120_000,
+);
