@@ -37,9 +37,11 @@ export function containerId(bundle: string, agent: string, index: number): strin
 }
 
 /** The replica whose container would have this id. */
-export function replicaOfContainer(id: string): { bundle: string; index: number } | null {
-  const match = /^(.+)-(?:docker|podman)-(\d+)$/.exec(id);
-  return match && { bundle: match[1]!, index: Number(match[2]) };
+export function replicaOfContainer(
+  id: string,
+): { bundle: string; agent: string; index: number } | null {
+  const match = /^(.+)-(docker|podman)-(\d+)$/.exec(id);
+  return match && { bundle: match[1]!, agent: match[2]!, index: Number(match[3]) };
 }
 
 export function addressId(bundle: string, address: string | null): string {

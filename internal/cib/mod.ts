@@ -25,7 +25,7 @@ export { longParameters, mayBeTooLong, refuseLongParameters } from "./long-param
 export * from "./mistakes/mod.ts";
 export { hasOnlyDisabledMonitors, monitorsOf } from "./monitors.ts";
 export { recordedNodeName } from "./node-name.ts";
-export { historiesOf, leftoversOf, statesOf } from "./node-states.ts";
+export { historiesOf, leftoversOf, MAY_RUN, statesOf } from "./node-states.ts";
 export { type ApplyOptions, applyCibRequest, type CibCheck } from "./operation.ts";
 export * from "./options/mod.ts";
 export { patchCib } from "./patch.ts";

@@ -1,5 +1,8 @@
 import type { Element } from "../xml/mod.ts";
 
+/** Marks the history of a bundle's container that ran on the node when its results were forgotten. */
+export const MAY_RUN = "may-run";
+
 /** The state of a node, or those of all. */
 export function statesOf(cib: Element, node?: string): Element[] {
   const states = cib.first("status")?.elements("node_state") ?? [];

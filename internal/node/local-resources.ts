@@ -1,4 +1,5 @@
 import { parseBoolean } from "../base/mod.ts";
+import { MAY_RUN, replicaOfContainer } from "../cib/mod.ts";
 import {
   type CibChange,
   type GraphAction,
@@ -156,8 +157,15 @@ export class LocalResources {
     for (const running of this.#running.all) {
       const { resource } = running;
       if (this.#known.has(resource) || !isDeleted(resource) || this.#awaited.on(resource)) continue;
-      if (letGo) this.#running.drop(resource);
-      else outcome.executor.push(this.#ownProbe(running));
+      if (!letGo) {
+        outcome.executor.push(this.#ownProbe(running));
+        continue;
+      }
+      this.#running.drop(resource);
+      if (!isContainer(running)) continue;
+      const { executor, changes } = this.forget(resource);
+      outcome.executor.push(...executor);
+      outcome.changes.push(...changes);
     }
     return outcome;
   }
@@ -190,7 +198,20 @@ export class LocalResources {
       });
       list.append(lrmResource({ id, ...agent, container }, told));
     }
+    for (const { resource: id, agent } of this.#running.all.filter(isContainer)) {
+      const told = list.child("lrm_resource", id) ?? list.append(lrmResource({ id, ...agent }, []));
+      if (told.elements().every(isPending)) told.set(MAY_RUN, "true");
+    }
     return new Element("lrm", { id: this.#node.uuid }, [list]);
+  }
+
+  /** Its replica may be dropped before the next probe, and no other may be promoted while it runs. */
+  #markContainer(id: string): CibChange[] {
+    const running = this.#running.get(id);
+    if (running === undefined || !isContainer(running)) return [];
+    const input = historyUpdate(this.#node, { id, ...running.agent }, [], ORIGIN);
+    input.descendants("lrm_resource")[0]!.set(MAY_RUN, "true");
+    return [{ operation: "modify", scope: "status", input, allowCreate: true }];
   }
 
   /** Carries out an action that the DC sent. */
@@ -333,7 +354,7 @@ export class LocalResources {
     return {
       ...nothing(),
       executor: [{ type: "forget", resource }],
-      changes: [{ operation: "delete", scope: "status", xpath }],
+      changes: [{ operation: "delete", scope: "status", xpath }, ...this.#markContainer(resource)],
     };
   }
 
@@ -359,8 +380,9 @@ export class LocalResources {
     }
     const xpath = `${nodeStatePath(this.#node)}/lrm`;
     const changes: CibChange[] = [{ operation: "delete", scope: "status", xpath }];
-    if (this.#known.size > 0) {
-      const input = nodeStateUpdate(this.#node, {}, ORIGIN, [this.history()]);
+    const history = this.history();
+    if (history.descendants("lrm_resource").length > 0) {
+      const input = nodeStateUpdate(this.#node, {}, ORIGIN, [history]);
       changes.push({ operation: "modify", scope: "status", input, allowCreate: true });
     }
     return { ...nothing(), executor, changes };
@@ -414,7 +436,9 @@ export class LocalResources {
     // On a remote node another engine may have asked for it: what follows has to sort behind it.
     this.#callId = Math.max(this.#callId, result.request.callId);
     // A failure on record would get the node fenced, for a service that may be uninstalled by now.
-    if (deleted && result.request.userData.endsWith(OWN_PROBE) && !isActive(result)) {
+    // But a container counts as running until a result is on record.
+    const own = deleted && result.request.userData.endsWith(OWN_PROBE);
+    if (own && !isActive(result) && !isContainer(result.request)) {
       this.#running.drop(result.request.resource);
       return nothing();
     }
@@ -547,6 +571,10 @@ function pendingRecord(request: OperationRequest, nowMs: number): OperationRecor
     metadata: null,
     origin: ORIGIN,
   };
+}
+
+function isContainer({ resource, agent }: OperationRequest): boolean {
+  return replicaOfContainer(resource)?.agent === agent.type;
 }
 
 function isPending(entry: Element): boolean {

@@ -52,6 +52,10 @@ export class RunningParameters {
     return this.#byResource.has(resource);
   }
 
+  get(resource: string): OperationRequest | undefined {
+    return this.#byResource.get(resource);
+  }
+
   inherit(running: Iterable<OperationRequest>): void {
     for (const request of running) {
       this.#byResource.set(request.resource, request);

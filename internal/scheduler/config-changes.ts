@@ -6,6 +6,7 @@ import { action, opKey, resourceAction, setReason } from "./actions.ts";
 import { configuredOp } from "./configured-ops.ts";
 import { A, O } from "./constants.ts";
 import { compareOpDigest, needsRemoteName, onlyPrivateChanged } from "./digests.ts";
+import { isPresumedRunning } from "./dropped-replicas.ts";
 import { fencingAction } from "./fence-node.ts";
 import { linkActions } from "./links.ts";
 import { mergeSort } from "./merge-sort.ts";
@@ -31,7 +32,7 @@ export function handleConfigChanges(ws: WorkingSet): void {
     const state = states.get(node.name);
     const entries = state?.first("lrm")?.first("lrm_resources")?.elements("lrm_resource") ?? [];
     for (const entry of entries) {
-      if (entry.children.length === 0) continue;
+      if (entry.children.length === 0 && !isPresumedRunning(ws, node, entry)) continue;
       const matching = byId.get(entry.id);
       if (matching === undefined) continue;
       for (let i = matching.length - 1; i >= 0; i--) checkHistory(ws, entry, matching[i]!, node);

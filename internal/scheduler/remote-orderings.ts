@@ -1,9 +1,8 @@
-import { replicaOfContainer } from "../cib/mod.ts";
 import type { Action } from "./action.ts";
 import { isRecurring } from "./actions.ts";
 import { O, Role } from "./constants.ts";
 import { fenceNode } from "./fence-node.ts";
-import { newOrdering, orderBeforeTask, orderResourceActions } from "./orderings.ts";
+import { newOrdering, orderBeforeTask } from "./orderings.ts";
 import { isLeaving, isProbe, isProbedFirst, remoteState } from "./remote-state.ts";
 import type { Resource } from "./resource.ts";
 import type { WorkingSet } from "./working-set.ts";
@@ -11,7 +10,6 @@ import type { WorkingSet } from "./working-set.ts";
 /** Orders what happens on remote and guest nodes against their connections. */
 export function orderRemoteActions(ws: WorkingSet): void {
   if (!ws.haveRemoteNodes) return;
-  if (ws.options.forController) for (const each of ws.resources) orderDroppedReplica(ws, each);
   const actions = ws.actions.slice();
   for (let i = actions.length - 1; i >= 0; i--) {
     const action = actions[i]!;
@@ -36,13 +34,6 @@ export function orderRemoteActions(ws: WorkingSet): void {
     else if (connection.launcher !== null) onGuest(ws, connection, connection.launcher, action);
     else onRemote(ws, connection, action);
   }
-}
-
-/** The promoted instance may be in it. The original orders nothing against an orphan. */
-function orderDroppedReplica(ws: WorkingSet, container: Resource): void {
-  const bundle = container.orphan ? replicaOfContainer(container.id)?.bundle : undefined;
-  const inside = ws.resourcesById.get(bundle ?? "")?.bundleData?.child;
-  if (inside?.promotable) orderResourceActions(ws, container, "stop", inside, "promote", O.ordered);
 }
 
 /** If the connection cannot be made the resource had better stay where it was. */

@@ -7,6 +7,7 @@ import { checkDeferred, handleConfigChanges } from "./config-changes.ts";
 import { O } from "./constants.ts";
 import { unpackConstraints } from "./constraints/unpack.ts";
 import { applyHealth, applyNodeCriteria } from "./criteria.ts";
+import { orderDroppedReplicas } from "./dropped-replicas.ts";
 import { scheduleFencingAndShutdowns } from "./fencing.ts";
 import { dotText } from "./graph/dot.ts";
 import { createGraph } from "./graph/graph.ts";
@@ -73,6 +74,7 @@ export function decide(ws: WorkingSet): ScheduleResult {
   scheduleProbes(ws);
   if (ws.config.stopOrphanResources) clearOrphanFailCounts(ws);
   for (const resource of ws.resources) createActions(ws, resource);
+  orderDroppedReplicas(ws);
   orderRemoteActions(ws);
   scheduleFencingAndShutdowns(ws);
   applyOrderings(ws);

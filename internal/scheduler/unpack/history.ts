@@ -3,6 +3,7 @@ import { historiesOf } from "../../cib/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { action, opKey, resourceAction } from "../actions.ts";
 import { OnFail, Role } from "../constants.ts";
+import { isPresumedRunning } from "../dropped-replicas.ts";
 import { mergeSort } from "../merge-sort.ts";
 import type { Node } from "../node.ts";
 import type { Resource } from "../resource.ts";
@@ -96,10 +97,12 @@ function unpackEntry(ws: WorkingSet, node: Node, entry: Element): Resource | nul
   for (const child of entry.children) {
     if (child instanceof Element && child.name === "lrm_rsc_op") ops.push(child);
   }
-  if (!ws.config.shutdownLock && ops.length === 0) return null;
+  const presumed = isPresumedRunning(ws, node, entry);
+  const empty = ops.length === 0 && !presumed;
+  if (!ws.config.shutdownLock && empty) return null;
   let resource = findResource(ws, node, id);
   if (resource === null) {
-    if (ops.length === 0) return null;
+    if (empty) return null;
     resource = createOrphan(ws, entry, id);
     if (resource === null) return null;
   }
@@ -112,6 +115,7 @@ function unpackEntry(ws: WorkingSet, node: Node, entry: Element): Resource | nul
   }
   const state: HistoryState = { lastFailure: null, onFail: OnFail.ignore };
   for (const op of ops) applyOperation(ws, resource, node, op, state);
+  if (presumed && resource.currentRole === Role.unknown) resource.currentRole = Role.started;
   makeRecurring(ws, resource, node, ops);
   processState(ws, resource, node, state.onFail);
   const wanted = targetRole(resource);
