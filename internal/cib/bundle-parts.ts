@@ -44,6 +44,14 @@ export function replicaOfContainer(
   return match && { bundle: match[1]!, agent: match[2]!, index: Number(match[3]) };
 }
 
+/** Whether this is or was a container or address of a configured bundle that promotes replicas. */
+export function isOfPromotableBundle(cib: Element, id: string): boolean {
+  const resources = cib.first("configuration")?.first("resources");
+  const bundle = resources?.child("bundle", bundleOfPart(id) ?? "");
+  const container = bundle && containerOf(bundle);
+  return container != null && bundleSize(container).promotedMax > 0;
+}
+
 export function addressId(bundle: string, address: string | null): string {
   return `${bundle}-ip-${(address ?? NO_ADDRESS).replace(/[^A-Za-z0-9._:-]/g, ".")}`;
 }

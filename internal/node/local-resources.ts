@@ -150,14 +150,18 @@ export class LocalResources {
 
   /**
    * Probes deleted resources that ran here and have lost their history: no DC would look for them.
-   * With `letGo` they are forgotten for good instead.
+   * With `letGo` they are forgotten for good instead, all but the `kept`.
    */
-  probeDeleted(isDeleted: (resource: string) => boolean, letGo: boolean): LocalOutcome {
+  probeDeleted(
+    isDeleted: (resource: string) => boolean,
+    letGo: boolean,
+    kept = (_id: string): boolean => false,
+  ): LocalOutcome {
     const outcome = nothing();
     for (const running of this.#running.all) {
       const { resource } = running;
       if (this.#known.has(resource) || !isDeleted(resource) || this.#awaited.on(resource)) continue;
-      if (!letGo) {
+      if (!letGo || kept(resource)) {
         outcome.executor.push(this.#ownProbe(running));
         continue;
       }

@@ -2,9 +2,9 @@
  * A replica that left the configuration may hold the promoted instance. To the original it is a few
  * orphans that have nothing to do with the bundle.
  */
-import { MAY_RUN, replicaOfContainer } from "../cib/mod.ts";
+import { MAY_RUN, replicaName, replicaOfContainer } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import { O } from "./constants.ts";
+import { O, Role } from "./constants.ts";
 import type { Node } from "./node.ts";
 import { orderResourceActions } from "./orderings.ts";
 import type { Resource } from "./resource.ts";
@@ -17,14 +17,42 @@ function formerClone(ws: WorkingSet, id: string): Resource | null {
   return inside?.promotable ? inside : null;
 }
 
+export function isDroppedReplica({ connection }: Node): boolean {
+  const container = connection?.launcher;
+  return container?.orphan === true && replicaOfContainer(container.id) !== null;
+}
+
 /** Orphans are not probed, so such a container counts as running until a result says otherwise. */
 export function isPresumedRunning(ws: WorkingSet, node: Node, history: Element): boolean {
   return history.has(MAY_RUN) && node.online && formerClone(ws, history.id) !== null;
 }
 
+/** It is, unless the history of its service in that replica says otherwise. */
+function mayBePromoted(ws: WorkingSet, container: Resource, clone: Resource): boolean {
+  if (container.activeOn.length === 0) return false;
+  const { bundle, index } = replicaOfContainer(container.id)!;
+  const service = clone.children[0]!.configId;
+  return ws.findNode(replicaName(bundle, index))?.unpromotedOrphans.has(service) !== true;
+}
+
+/** How many of the clone's promotions are taken by dropped replicas that nobody will stop. */
+export function heldPromotions(ws: WorkingSet, clone: Resource): number {
+  if (clone.parent === null) return 0;
+  return ws.resources.filter(
+    (each) => !each.managed && formerClone(ws, each.id) === clone && mayBePromoted(ws, each, clone),
+  ).length;
+}
+
 export function orderDroppedReplicas(ws: WorkingSet): void {
   for (const container of ws.resources) {
     const clone = formerClone(ws, container.id);
-    if (clone !== null) orderResourceActions(ws, container, "stop", clone, "promote", O.ordered);
+    if (clone === null) continue;
+    orderResourceActions(ws, container, "stop", clone, "promote", O.ordered);
+    if (!container.managed || !mayBePromoted(ws, container, clone)) continue;
+    // Its host may be out of reach.
+    for (const instance of clone.children) {
+      if (instance.currentRole === Role.promoted) continue;
+      orderResourceActions(ws, container, "stop", instance, "promote", O.unrunnableFirstBlocks);
+    }
   }
 }

@@ -4,6 +4,7 @@ import { orderVsUnfence } from "./actions-of/primitive.ts";
 import { singleNode } from "./assign/compatible.ts";
 import { compareInstanceNumbers } from "./assign/instances.ts";
 import { A, Discovery, O, Role } from "./constants.ts";
+import { isDroppedReplica } from "./dropped-replicas.ts";
 import { fenceNode, isDanglingGuest } from "./fence-node.ts";
 import { guestConnectionOf } from "./internal-orderings.ts";
 import type { Node } from "./node.ts";
@@ -28,7 +29,7 @@ export function scheduleProbes(ws: WorkingSet): void {
     }
     if (node.unclean || !node.probesAllowed) continue;
     // The original probes everything in it, as on a remote node, and what is not installed there fails.
-    if (ws.options.forController && isDanglingGuest(node)) continue;
+    if (ws.options.forController && (isDanglingGuest(node) || isDroppedReplica(node))) continue;
     for (const resource of ws.resources) probe(ws, resource, node);
   }
   if (ws.options.forController) for (const node of ws.nodes) awaitConnection(ws, node);

@@ -1,4 +1,4 @@
-import { holdsGuestConnection, stopsOrphans } from "../../cib/mod.ts";
+import { holdsGuestConnection, isOfPromotableBundle, stopsOrphans } from "../../cib/mod.ts";
 import { type ChangeReason, parseTransitionKey } from "../../controller/mod.ts";
 import {
   Executor,
@@ -43,7 +43,9 @@ export class ExecutorRoom {
   }
 
   #probeDeleted(letGo = false): void {
-    this.apply(this.local.probeDeleted((resource) => this.deleted.has(resource), letGo));
+    // Forgotten, it would run on beside the replica that is promoted next.
+    const kept = (id: string): boolean => isOfPromotableBundle(this.#parts.cib, id);
+    this.apply(this.local.probeDeleted((id) => this.deleted.has(id), letGo, kept));
   }
 
   isMonitored(resource: string): boolean {

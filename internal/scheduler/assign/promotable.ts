@@ -1,6 +1,7 @@
 import { addScores, formatScore, INFINITY_SCORE } from "../../base/mod.ts";
 import { QuorumPolicy, Role } from "../constants.ts";
 import type { LocationConstraint } from "../constraint.ts";
+import { heldPromotions } from "../dropped-replicas.ts";
 import { mergeSort } from "../merge-sort.ts";
 import type { Node } from "../node.ts";
 import type { Resource } from "../resource.ts";
@@ -91,9 +92,15 @@ export function setInstanceRoles(ws: WorkingSet, clone: Resource): void {
   clone.allowed.resetCounts();
   for (const instance of clone.children) setPriority(ws, clone, instance);
   sortByPromotion(ws, clone);
+  const held = heldPromotions(ws, clone);
+  // Beside a dropped replica that may be promoted, those that are promoted keep their places.
+  const keeps = (instance: Resource): boolean => held > 0 && instance.currentRole === Role.promoted;
   let promoted = 0;
-  for (const instance of clone.children) {
+  for (const instance of clone.children.filter(keeps)) {
     if (chooseRole(ws, clone, instance, promoted)) promoted += 1;
+  }
+  for (const instance of clone.children) {
+    if (!keeps(instance) && chooseRole(ws, clone, instance, promoted + held)) promoted += 1;
   }
   clone.clone!.promotedCount = promoted;
 }

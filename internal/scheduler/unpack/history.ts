@@ -116,6 +116,8 @@ function unpackEntry(ws: WorkingSet, node: Node, entry: Element): Resource | nul
   const state: HistoryState = { lastFailure: null, onFail: OnFail.ignore };
   for (const op of ops) applyOperation(ws, resource, node, op, state);
   if (presumed && resource.currentRole === Role.unknown) resource.currentRole = Role.started;
+  if (resource.orphan && showsUnpromoted(resource, state))
+    node.unpromotedOrphans.add(withoutInstance(id));
   makeRecurring(ws, resource, node, ops);
   processState(ws, resource, node, state.onFail);
   const wanted = targetRole(resource);
@@ -124,6 +126,11 @@ function unpackEntry(ws: WorkingSet, node: Node, entry: Element): Resource | nul
   }
   if (before > resource.currentRole) resource.currentRole = before;
   return resource;
+}
+
+/** A failed demotion or stop leaves a lower role on record than the service may have. */
+function showsUnpromoted({ currentRole }: Resource, { onFail }: HistoryState): boolean {
+  return onFail === OnFail.ignore && currentRole !== Role.unknown && currentRole !== Role.promoted;
 }
 
 function warnOfDuplicates(ws: WorkingSet, ops: readonly Element[]): void {

@@ -46,6 +46,7 @@ function expectOnlyFirst(site: Site): void {
   const { world } = site;
   expect(world.violations).toEqual([]);
   expect([world.where(CONTAINER), promoted(site)]).toEqual([[], ["box-0"]]);
+  expect(world.where("box-ip-10.0.0.2")).toEqual([]);
   expect(site.machine("node1").node!.cib.first("status")!.byId(CONTAINER)).toBeNull();
 }
 
@@ -93,3 +94,123 @@ function killLast(site: Site, host: Machine): void {
   site.world.kill(host.name, CONTAINER);
   site.outposts.find(({ name }) => name === "box-1")!.powerOff();
 }
+
+function pair(set: string, name: string, value: boolean): string {
+  return `<${set} id="hold"><nvpair id="hold-it" name="${name}" value="${value}"/></${set}>`;
+}
+
+type Hold = (site: Site, host: Machine, on: boolean) => void;
+const inMaintenance: Hold = (site, { nodeId }, on) =>
+  change(
+    site,
+    "nodes",
+    `<node id="${nodeId}">${pair("instance_attributes", "maintenance", on)}</node>`,
+  );
+const keptAsOrphan: Hold = (site, _, on) =>
+  change(
+    site,
+    "crm_config",
+    `<crm_config>${pair("cluster_property_set", "stop-orphan-resources", !on)}</crm_config>`,
+  );
+
+for (const [how, hold] of [
+  ["in maintenance", inMaintenance],
+  ["with stop-orphan-resources=false", keptAsOrphan],
+] as const) {
+  test.each<[string, Loss]>([["nothing else", () => {}], ...LOSSES])(
+    `none is promoted beside a replica that is dropped ${how}, after %s`,
+    (_, lose) => {
+      const { site, host } = promotedIn("box-1");
+      hold(site, host, true);
+      site.run(1_000);
+      dropLast(site);
+      site.run(3_000);
+      lose(site, host);
+      site.run(15_000);
+      expect(promoted(site)).toEqual(["box-1"]);
+      hold(site, host, false);
+      site.run(15_000);
+      expectOnlyFirst(site);
+    },
+    LIMIT_MS,
+  );
+
+  test(
+    `a replica dropped ${how} and stopped by hand holds back nothing after a refresh`,
+    () => {
+      const { site, host } = promotedIn("box-1");
+      hold(site, host, true);
+      dropLast(site);
+      site.run(3_000);
+      killLast(site, host);
+      refresh(site);
+      site.run(15_000);
+      expect([promoted(site), site.world.violations]).toEqual([["box-0"], []]);
+    },
+    LIMIT_MS,
+  );
+
+  test(
+    `an unpromoted replica that is dropped ${how} holds back no promotion`,
+    () => {
+      const { site, host } = promotedIn("box-0");
+      hold(site, host, true);
+      dropLast(site);
+      site.run(3_000);
+      site.world.kill("box-0", "db");
+      site.run(20_000);
+      expect([promoted(site), site.world.where(CONTAINER)]).toEqual([["box-0"], [host.name]]);
+    },
+    LIMIT_MS,
+  );
+
+  test(
+    `the promoted replica stays so when a refresh forgets the role of one dropped ${how}`,
+    () => {
+      const { site, host } = promotedIn("box-0");
+      hold(site, host, true);
+      dropLast(site);
+      site.run(3_000);
+      const before = site.world.trace.length;
+      refresh(site);
+      site.run(15_000);
+      const since = site.world.trace.slice(before);
+      expect(since.filter((each) => each.resource === "db" && each.action !== "monitor")).toEqual(
+        [],
+      );
+    },
+    LIMIT_MS,
+  );
+}
+
+test(
+  "a dropped replica in maintenance holds back no promotion once its host is fenced",
+  () => {
+    const { site, host } = promotedIn("box-1");
+    inMaintenance(site, host, true);
+    dropLast(site);
+    site.run(3_000);
+    host.powerOff();
+    site.run(60_000);
+    expect([promoted(site), site.world.violations]).toEqual([["box-0"], []]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "none is promoted beside a dropped replica whose stops fail and that cannot be fenced",
+  () => {
+    const { site } = promotedIn("box-1");
+    change(
+      site,
+      "crm_config",
+      `<crm_config>${pair("cluster_property_set", "stonith-enabled", false)}</crm_config>`,
+    );
+    for (const key of ["box-1/db/demote", "box-1/db/stop", `*/${CONTAINER}/stop`])
+      site.world.script(key, { rc: 1 });
+    dropLast(site);
+    site.run(20_000);
+    expect([site.world.where("db"), site.world.violations]).toEqual([["box-0", "box-1"], []]);
+  },
+  LIMIT_MS,
+);
