@@ -6,7 +6,7 @@ import { action, opKey, resourceAction, setReason } from "./actions.ts";
 import { configuredOp } from "./configured-ops.ts";
 import { A, O } from "./constants.ts";
 import { compareOpDigest, needsRemoteName, onlyPrivateChanged } from "./digests.ts";
-import { isPresumedRunning } from "./dropped-replicas.ts";
+import { isDroppedLeftover, isPresumedRunning } from "./dropped-replicas.ts";
 import { fencingAction } from "./fence-node.ts";
 import { linkActions } from "./links.ts";
 import { mergeSort } from "./merge-sort.ts";
@@ -72,6 +72,7 @@ function checkHistory(ws: WorkingSet, entry: Element, resource: Resource, node: 
   if (resource.orphan) {
     const top = resource.top();
     if ((top.variant === 2 && !top.unique) || isOwnInstance(ws, node, resource.id)) return;
+    if (isDroppedLeftover(ws, node, resource.id)) return;
     if (!tiesLostGuest(ws, resource)) scheduleCleanup(ws, resource, node);
     return;
   }

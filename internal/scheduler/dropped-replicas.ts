@@ -2,8 +2,8 @@
  * A replica that left the configuration may hold the promoted instance. To the original it is a few
  * orphans that have nothing to do with the bundle.
  */
-import { MAY_RUN, replicaName, replicaOfContainer } from "../cib/mod.ts";
-import type { Element } from "../xml/mod.ts";
+import { MAY_RUN, replicaName, replicaOfContainer, stopsOrphans } from "../cib/mod.ts";
+import { Element } from "../xml/mod.ts";
 import { O, Role } from "./constants.ts";
 import type { Node } from "./node.ts";
 import { orderResourceActions } from "./orderings.ts";
@@ -24,7 +24,28 @@ export function isDroppedReplica({ connection }: Node): boolean {
 
 /** Orphans are not probed, so such a container counts as running until a result says otherwise. */
 export function isPresumedRunning(ws: WorkingSet, node: Node, history: Element): boolean {
+  if (isDroppedLeftover(ws, node, history.id)) return true;
   return history.has(MAY_RUN) && node.online && formerClone(ws, history.id) !== null;
+}
+
+/**
+ * A new driver may not know what runs on a remote node, and then only `leftovers` tells. That list
+ * outlasts a stop, so the stop must stay on record. Where none is made, nothing would ever refute it.
+ */
+export function isDroppedLeftover(ws: WorkingSet, node: Node, id: string): boolean {
+  if (!node.isRemote || !node.online || node.maintenance || !node.leftovers.has(id)) return false;
+  const view = { cib: ws.cib, nowMs: ws.options.nowMs };
+  return formerClone(ws, id) !== null && stopsOrphans(view, node.name);
+}
+
+/** Empty histories for those of them that have none among the `recorded`. */
+export function leftoverHistories(ws: WorkingSet, node: Node, recorded: Element[]): Element[] {
+  return [...node.leftovers]
+    .filter((id) => isDroppedLeftover(ws, node, id) && !recorded.some((each) => each.id === id))
+    .map((id) => {
+      const type = replicaOfContainer(id)!.agent;
+      return new Element("lrm_resource", { id, class: "ocf", provider: "heartbeat", type });
+    });
 }
 
 /** It is, unless the history of its service in that replica says otherwise. */

@@ -3,7 +3,7 @@ import { historiesOf } from "../../cib/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { action, opKey, resourceAction } from "../actions.ts";
 import { OnFail, Role } from "../constants.ts";
-import { isPresumedRunning } from "../dropped-replicas.ts";
+import { isPresumedRunning, leftoverHistories } from "../dropped-replicas.ts";
 import { mergeSort } from "../merge-sort.ts";
 import type { Node } from "../node.ts";
 import type { Resource } from "../resource.ts";
@@ -65,6 +65,7 @@ function historyIsDue(ws: WorkingSet, node: Node): boolean {
 
 function unpackNodeHistory(ws: WorkingSet, node: Node, state: Element): void {
   const entries = historiesOf(state);
+  entries.push(...leftoverHistories(ws, node, entries));
   let orphanedFillers = false;
   for (const entry of entries) {
     const resource = unpackEntry(ws, node, entry);

@@ -1,5 +1,6 @@
 import { expect, test } from "bun:test";
 import type { Machine } from "../../../internal/simulator/machine.ts";
+import { remoteCib } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 
 const LIMIT_MS = 120_000;
@@ -8,12 +9,16 @@ const CONTAINER = "box-podman-1";
 /** With `replica` promoted; `host` runs the one that will be dropped. */
 function promotedIn(replica: string): { site: Site; host: Machine } {
   const site = new Site(1);
+  promote(site, replica);
+  return { site, host: site.machine(site.world.where(CONTAINER)[0]!) };
+}
+
+function promote(site: Site, replica: string): void {
   const input = `<rsc_location id="master" rsc="box" role="Promoted" node="${replica}" score="1000"/>`;
   site.run(3_000);
   site.cib("node1", { operation: "create", scope: "constraints", input });
   site.run(10_000);
   expect(promoted(site)).toEqual([replica]);
-  return { site, host: site.machine(site.world.where(CONTAINER)[0]!) };
 }
 
 function promoted({ world }: Site): string[] {
@@ -211,6 +216,39 @@ test(
     dropLast(site);
     site.run(20_000);
     expect([site.world.where("db"), site.world.violations]).toEqual([["box-0", "box-1"], []]);
+  },
+  LIMIT_MS,
+);
+
+test.each([230, 270, 310])(
+  "a replica on a remote node is stopped, once, when dropped and refreshed %d ms after its driver died",
+  (afterMs) => {
+    const bans = ["node2", "node3"].map(
+      (node) => `<rsc_location id="not-${node}" rsc="box" node="${node}" score="-INFINITY"/>`,
+    );
+    const cib = remoteCib(["node1", "node2", "node3"], "0");
+    const site = new Site(7, cib.replace(/<rsc_location id="not-far1"[^>]*>/, bans.join("")));
+    promote(site, "box-1");
+    // Unlike ours, that daemon does not tell a new driver what runs.
+    expect([site.world.where(CONTAINER), site.remotes[0]!.dialect]).toEqual([["far1"], "stock"]);
+    const before = site.world.trace.length;
+    restartEngine(site.machine("node1"));
+    site.run(afterMs);
+    const input = '<bundle id="box"><podman replicas="1"/></bundle>';
+    // At once, before the new driver's first monitor has found the container.
+    site
+      .machine("node2")
+      .request("cib", { operation: "modify", scope: "resources", input }, () => {});
+    site.run(3);
+    refresh(site);
+    for (let i = 0; i < 3; i++) {
+      site.run(10_000);
+      change(site, "constraints", `<rsc_location id="master" score="${i + 1}"/>`);
+    }
+    const { world } = site;
+    expect([world.violations, world.where(CONTAINER), promoted(site)]).toEqual([[], [], ["box-0"]]);
+    const stops = world.trace.slice(before).filter(({ action }) => action === "stop");
+    expect(stops.filter(({ resource }) => resource === CONTAINER)).toHaveLength(1);
   },
   LIMIT_MS,
 );
