@@ -1,5 +1,5 @@
 import { INFINITY_SCORE, timeoutSeconds, withoutInstance } from "../../base/mod.ts";
-import { historiesOf } from "../../cib/mod.ts";
+import { historiesOf, statesOf } from "../../cib/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { action, opKey, resourceAction } from "../actions.ts";
 import { OnFail, Role } from "../constants.ts";
@@ -72,6 +72,9 @@ function unpackNodeHistory(ws: WorkingSet, node: Node, state: Element): void {
     if (resource?.orphan && entry.has("container")) orphanedFillers = true;
   }
   if (orphanedFillers) linkOrphanedFillers(ws, entries);
+  // The connections into a remote node's containers are the members'. The original leaves them untied.
+  if (ws.options.forController && node.isBareRemote && node.active.some(({ orphan }) => orphan))
+    for (const each of statesOf(ws.cib)) linkOrphanedFillers(ws, historiesOf(each));
 }
 
 /** A connection whose container left the configuration with it still belongs to the container. */

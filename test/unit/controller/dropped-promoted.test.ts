@@ -220,17 +220,22 @@ test(
   LIMIT_MS,
 );
 
+function promotedOnRemote(): Site {
+  const bans = ["node2", "node3"].map(
+    (node) => `<rsc_location id="not-${node}" rsc="box" node="${node}" score="-INFINITY"/>`,
+  );
+  const cib = remoteCib(["node1", "node2", "node3"], "0");
+  const site = new Site(7, cib.replace(/<rsc_location id="not-far1"[^>]*>/, bans.join("")));
+  promote(site, "box-1");
+  // Unlike ours, that daemon does not tell a new driver what runs.
+  expect([site.world.where(CONTAINER), site.remotes[0]!.dialect]).toEqual([["far1"], "stock"]);
+  return site;
+}
+
 test.each([230, 270, 310])(
   "a replica on a remote node is stopped, once, when dropped and refreshed %d ms after its driver died",
   (afterMs) => {
-    const bans = ["node2", "node3"].map(
-      (node) => `<rsc_location id="not-${node}" rsc="box" node="${node}" score="-INFINITY"/>`,
-    );
-    const cib = remoteCib(["node1", "node2", "node3"], "0");
-    const site = new Site(7, cib.replace(/<rsc_location id="not-far1"[^>]*>/, bans.join("")));
-    promote(site, "box-1");
-    // Unlike ours, that daemon does not tell a new driver what runs.
-    expect([site.world.where(CONTAINER), site.remotes[0]!.dialect]).toEqual([["far1"], "stock"]);
+    const site = promotedOnRemote();
     const before = site.world.trace.length;
     restartEngine(site.machine("node1"));
     site.run(afterMs);
@@ -249,6 +254,30 @@ test.each([230, 270, 310])(
     expect([world.violations, world.where(CONTAINER), promoted(site)]).toEqual([[], [], ["box-0"]]);
     const stops = world.trace.slice(before).filter(({ action }) => action === "stop");
     expect(stops.filter(({ resource }) => resource === CONTAINER)).toHaveLength(1);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a dropped replica's container on a remote node outlasts the stop of its service",
+  () => {
+    const site = promotedOnRemote();
+    site.world.script("box-1/db/stop", { takesMs: 2_000 });
+    const before = site.world.trace.length;
+    // As a refresh leaves it: no member has a history of the container.
+    const cib = site.machine("node1").node!.cib;
+    for (const { id } of cib.first("configuration")!.first("nodes")!.elements()) {
+      const xpath = `//node_state[@id="${id}"]//lrm_resource[@id="${CONTAINER}"]`;
+      site.machine("node3").request("cib", { operation: "delete", xpath }, () => {});
+    }
+    dropLast(site);
+    site.run(15_000);
+    const steps = site.world.trace
+      .slice(before)
+      .filter(({ node, resource }) => node === "box-1" || resource === CONTAINER)
+      .map(({ resource, action }) => `${action} ${resource}`);
+    expect(steps).toEqual(["demote db", "stop db", `stop ${CONTAINER}`]);
+    expectOnlyFirst(site);
   },
   LIMIT_MS,
 );
