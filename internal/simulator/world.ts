@@ -101,6 +101,11 @@ export class World {
     return keys.map((key) => key.slice(prefix.length));
   }
 
+  /** A resource is handed to a node whose agent has done nothing yet. */
+  arrive(node: string, resource: string, nowMs: number): void {
+    this.#effect(node, resource, "start", nowMs);
+  }
+
   /** A resource dies by itself. */
   kill(node: string, resource: string): void {
     this.#active.delete(`${node}/${resource}`);

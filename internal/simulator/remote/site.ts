@@ -70,7 +70,8 @@ export class Site extends SimulatedCluster {
     });
   }
 
-  #done({ node, resource, action, rc }: Deed): void {
+  #done(deed: Deed): void {
+    const { node, resource, action, rc } = deed;
     if (rc === null) return;
     if (resource === PROMOTABLE && action !== "stop" && (rc === 0 || rc === 8)) {
       const replica = this.outposts.find(({ name }) => name === node);
@@ -80,7 +81,12 @@ export class Site extends SimulatedCluster {
     if (action === "stop" && SERVICES.some(({ id }) => id === resource)) this.#stopped(resource);
     const guest = this.guests.find(({ container }) => container === resource)?.machine;
     if (guest === undefined || rc !== 0) return;
-    if (action === "start" || action === "migrate_from") {
+    if (action === "migrate_to") {
+      // As with libvirt, the machine runs on its target from now on.
+      const target = this.machine(deed.meta("migrate_target")!);
+      this.#hosts.set(guest, target);
+      if (target.powered) this.world.arrive(target.name, resource, deed.atMs);
+    } else if (action === "start" || action === "migrate_from") {
       this.#hosts.set(guest, this.remotes.find(({ name }) => name === node) ?? this.machine(node));
       guest.powerOn();
     } else if (action === "stop" && this.#hosts.get(guest)?.name === node) {
