@@ -1,3 +1,4 @@
+import { isOfPromotableBundle } from "../../cib/mod.ts";
 import { type OperationResult, OpStatus } from "../../executor/mod.ts";
 import type { LocalOrder } from "../group/messages.ts";
 import type { LocalOutcome } from "../local-resources.ts";
@@ -71,7 +72,8 @@ export class RemoteOperations {
 
   probeDeletedOn(link: RemoteLink, letGo = false): void {
     if (link.phase !== "up" || link.handedOver) return;
-    const outcome = link.resources.probeDeleted(this.#options.isDeleted, letGo);
+    const kept = (id: string): boolean => isOfPromotableBundle(this.#options.cib(), id);
+    const outcome = link.resources.probeDeleted(this.#options.isDeleted, letGo, kept);
     if (outcome.executor.length > 0) this.#carryOut(link, outcome, null);
   }
 

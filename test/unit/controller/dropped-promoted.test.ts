@@ -281,3 +281,25 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "none is promoted beside a replica that is dropped and kept on a remote node, after a refresh",
+  () => {
+    const site = promotedOnRemote();
+    keptAsOrphan(site, site.machine("node1"), true);
+    site.run(1_000);
+    dropLast(site);
+    site.run(3_000);
+    refresh(site);
+    site.run(15_000);
+    expect(promoted(site)).toEqual(["box-1"]);
+    keptAsOrphan(site, site.machine("node1"), false);
+    site.run(15_000);
+    expect([site.world.violations, site.world.where(CONTAINER), promoted(site)]).toEqual([
+      [],
+      [],
+      ["box-0"],
+    ]);
+  },
+  LIMIT_MS,
+);
