@@ -116,6 +116,13 @@ export function routerOf(cib: Element, node: string): string | undefined {
   return runningMembers(cib).find(holds)?.get("uname") ?? undefined;
 }
 
+/** Recorded as a member that does not run, or as a remote node that nobody drives. */
+export function isDown(cib: Element, node: string): boolean {
+  const state = statesOf(cib).find((each) => each.get("uname") === node);
+  if (state === undefined) return false;
+  return !runningMembers(cib).includes(state) && routerOf(cib, node) === undefined;
+}
+
 function runningMembers(cib: Element): Element[] {
   return statesOf(cib).filter((state) => !/^(0|offline)$/.test(state.get("crmd") ?? "0"));
 }

@@ -42,3 +42,8 @@ export function stillMember(node: string) {
   const message = `Node ${node} is a member of the cluster`;
   return failed({ code: ExitCode.UNSAFE, message, legacy: -1 });
 }
+
+export function noMember(node: string): { ok: false; error: LocalFailure } {
+  const message = `Node ${node} is not a member of the cluster`;
+  return failed({ code: ExitCode.NOHOST, message, legacy: -113 });
+}

@@ -8,7 +8,7 @@ import { type LocalOrder, toWire } from "../group/messages.ts";
 import type { Parts } from "../parts.ts";
 import { routerOf } from "../remote/takeover.ts";
 import type { Peer } from "../types.ts";
-import { type Asked, failed, type Handler } from "./asked.ts";
+import { type Asked, failed, type Handler, noMember } from "./asked.ts";
 
 export const historyDelete: Handler<"historyDelete"> = (parts, call, asked) => {
   const { node, resource, router } = call;
@@ -57,10 +57,7 @@ function send(
 ): void {
   const to = node && (routerOf(cib, node) ?? node);
   const running = membership.nodes().map(({ name }) => name);
-  if (to !== null && !running.includes(to)) {
-    const message = `Node ${to} is not a member of the cluster`;
-    return asked.answer(failed({ code: ExitCode.NOHOST, message, legacy: -113 }));
-  }
+  if (to !== null && !running.includes(to)) return asked.answer(noMember(to));
   const wait = to === null ? { succeeded, from: running } : { succeeded };
   waiting.add(asked, wait, (token) => effects.send({ kind: "local", to, token, order }));
 }

@@ -302,3 +302,56 @@ test.each([
   const sent = [1, 2, 3, 4].map(() => daemon.wait()).join("");
   expect(sent.match(/ipc_op="request"/g)?.length ?? 0).toBe(times);
 });
+
+/** The CIB's answer to the last question among what was sent. */
+function found(daemon: Daemon, sent: string, xml: string): string {
+  const reply = tag("cib-reply", { cib_rc: 0 }, tag("cib_calldata", {}, xml));
+  return daemon.forward("response", sessionIn(sent), reply);
+}
+
+/** Asks about node `n`, where the last operation of `d` was `operation`. */
+function askedOf(
+  state: Attributes,
+  operation: string,
+  command: "historyDelete" | "reprobe",
+  others = "",
+): { sent: string; answer: unknown } {
+  const last = { id: "d_last_0", operation, "call-id": 2, "rc-code": 0, "op-status": 0 };
+  const history = tag("lrm_resource", { id: "d" }, tag("lrm_rsc_op", { ...last, interval: 0 }));
+  const lrm = tag("lrm", {}, tag("lrm_resources", {}, history));
+  const status = tag(
+    "status",
+    {},
+    tag("node_state", { id: 2, uname: "n", ...state }, lrm) + others,
+  );
+  const daemon = new Daemon();
+  const query = daemon.step({ ...UPDATE, command, body: { node: "n", resource: "d" } });
+  const sent = found(daemon, query, tag("cib", {}, status));
+  return { sent, answer: daemon.effects.find((each) => each.type === "answer")?.answer };
+}
+
+test.each([[{ crmd: 0 }], [{ id: "n", remote_node: true }]])(
+  "no answer is awaited from a node that is down (%j), and only what has stopped is forgotten",
+  (down) => {
+    expect(askedOf(down, "stop", "historyDelete").sent).toMatch(/lrm_delete.*mode="cib"/);
+    for (const command of ["historyDelete", "reprobe"] as const)
+      expect(askedOf(down, "start", command).answer).toMatchObject({ error: { legacy: -113 } });
+  },
+);
+
+test("a remote node's history is deleted by its driver, whatever Pacemaker's in_ccm says", () => {
+  const start = { id: "n_last_0", operation: "start", "call-id": 2, "rc-code": 0 };
+  const agent = { id: "n", class: "ocf", provider: "pacemaker", type: "remote" };
+  const lrm = tag("lrm", {}, tag("lrm_resource", agent, tag("lrm_rsc_op", start)));
+  const driver = tag("node_state", { id: 1, uname: "node1", crmd: 1_797_553_555 }, lrm);
+  const remote = { id: "n", remote_node: true, in_ccm: 0 };
+  const { sent } = askedOf(remote, "start", "historyDelete", driver);
+  expect(sent).toMatch(/crm_task="lrm_delete".*crm_host_to="node1"/);
+  expect(sent).not.toContain("mode=");
+});
+
+test("a node that is up deletes its history itself", () => {
+  const { sent } = askedOf({ crmd: 1_797_553_555 }, "stop", "historyDelete");
+  expect(sent).toMatch(/crm_task="lrm_delete".*crm_host_to="n"/);
+  expect(sent).not.toContain("mode=");
+});

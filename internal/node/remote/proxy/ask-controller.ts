@@ -1,12 +1,13 @@
 /** Questions to pacemaker-controld. */
 import { CRM_FEATURE_SET, ExitCode, isTrue, ok } from "../../../base/mod.ts";
 import { CibFailures, cibVersion, formatVersion } from "../../../cib/mod.ts";
+import { lastOperation, showsStopped } from "../../../controller/mod.ts";
 import { Element } from "../../../xml/mod.ts";
-import { DONE, failed } from "../../tools/asked.ts";
+import { DONE, failed, noMember } from "../../tools/asked.ts";
 import type { ClusterInfo } from "../../tools/local.ts";
 import { PEER_TIMEOUT_MS } from "../../tools/waiting.ts";
 import { type Attributes, attributesOf, tag } from "../lrmd/xml.ts";
-import { routerOf } from "../takeover.ts";
+import { isDown, routerOf } from "../takeover.ts";
 import { findInCib } from "./ask-cib.ts";
 import type { Asker, Conversation, Question } from "./conversation.ts";
 
@@ -100,7 +101,9 @@ export const waitIdle: Asker<"waitIdle"> = function* ({ timeoutMs }) {
 };
 
 export const reprobe: Asker<"reprobe"> = function* ({ node }) {
-  const router = node && routerOf((yield* findInCib({})) ?? new Element("cib"), node);
+  const cib = (node ? yield* findInCib({}) : null) ?? new Element("cib");
+  if (node && isDown(cib, node)) return noMember(node);
+  const router = node && routerOf(cib, node);
   const data = tag("data_for_probe_again", { on_node: node, router_node: router });
   yield question("probe_again", { crm_host_to: router ?? node }, data);
   return DONE;
@@ -112,10 +115,14 @@ export const historyDelete: Asker<"historyDelete"> = function* ({ node, resource
   const state = cib.descendants("node_state").find((each) => each.get("uname") === node);
   const history = state?.byId(resource, "lrm_resource");
   if (history == null) return DONE;
+  // A node that is down gives no answer. Nobody can probe there, so what may still run is not forgotten.
+  const mode = isDown(cib, node) ? "cib" : null;
+  const last = lastOperation(history);
+  if (mode !== null && last !== undefined && !showsStopped(last)) return noMember(node);
   const router = routerOf(cib, node);
   const operation = tag(
     "rsc_op",
-    { "transition-key": NO_TRANSITION, on_node: node, router_node: router },
+    { "transition-key": NO_TRANSITION, on_node: node, router_node: router, mode },
     tag("primitive", attributesOf(history)) +
       tag("attributes", { crm_feature_set: CRM_FEATURE_SET, CRM_meta_timeout: 60_000 }),
   );
