@@ -1,0 +1,65 @@
+/** The daemon as a container runs it. */
+import { expect, test } from "bun:test";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { Paths } from "../../internal/host/paths.ts";
+import { RemoteSocket } from "../../internal/host/remote/socket.ts";
+import { TlsStream } from "../../internal/host/remote/tls-stream.ts";
+import { type Attributes, tag } from "../../internal/node/remote/lrmd/xml.ts";
+import { musterBinary, until } from "../harness/sandbox-fixture.ts";
+
+const [host, port, KEY] = ["127.88.0.91", 3121, "the key"];
+const AGENT = { lrmd_class: "ocf", lrmd_provider: "test", lrmd_type: "Tell" };
+
+/** Has the daemon stop a resource, as a Pacemaker cluster would. */
+function drive(): RemoteSocket {
+  const ask = (lrmd_op: string, data: Attributes): void => {
+    const callData = tag("lrmd_calldata", {}, tag("lrmd_rsc", { lrmd_rsc_id: "d", ...data }));
+    socket.send(Buffer.from(tag("lrmd_command", { lrmd_op }, callData)));
+  };
+  const stream = new TlsStream("client", { key: Buffer.from(KEY) });
+  const socket = RemoteSocket.connect({ host, port }, stream, {
+    opened() {
+      ask("register", { lrmd_protocol_version: "1.2", lrmd_is_ipc_provider: true });
+      ask("lrmd_rsc_register", AGENT);
+      ask("lrmd_rsc_exec", { lrmd_rsc_action: "stop", lrmd_timeout: 20_000 });
+    },
+    frame() {},
+    closed() {},
+  });
+  return socket;
+}
+
+test.each(["full", "vars"])(
+  "with PCMK_remote_pid1=%s agents get the variables of pcmk-init.env that are not set yet",
+  async (PCMK_remote_pid1) => {
+    const root = mkdtempSync(join(tmpdir(), "remote-container-"));
+    const [told, log] = [join(root, "told"), join(root, Paths.logFolder, "pacemaker.log")];
+    const files = {
+      "etc/pacemaker/authkey": KEY,
+      "etc/pacemaker/pcmk-init.env": "PGDATA=/srv/db\nGIVEN=file\n",
+      [`${Paths.ocfRoot}/resource.d/test/Tell`]: `#!/bin/sh\necho "$PGDATA $GIVEN" >${told}.new\nmv ${told}.new ${told}\n`,
+      [`${Paths.logFolder}/pacemaker.log`]: "",
+    };
+    for (const [path, text] of Object.entries(files)) {
+      mkdirSync(dirname(join(root, path)), { recursive: true });
+      writeFileSync(join(root, path), text, { mode: 0o700 });
+    }
+    const env = { MUSTER_ROOT: root, PCMK_remote_address: host, PCMK_remote_pid1, GIVEN: "bundle" };
+    const daemon = Bun.spawn([musterBinary, "remoted"], { env, stdout: "ignore" });
+    let driver: RemoteSocket | undefined;
+    try {
+      await until("it listens", 30_000, () => readFileSync(log, "utf8").includes("is ready"));
+      driver = drive();
+      await until("the agent has run", 30_000, () => existsSync(told));
+      expect(readFileSync(told, "utf8")).toBe("/srv/db bundle\n");
+    } finally {
+      driver?.close();
+      daemon.kill("SIGTERM");
+      await daemon.exited;
+      rmSync(root, { recursive: true });
+    }
+  },
+  90_000,
+);
