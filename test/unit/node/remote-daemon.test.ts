@@ -355,3 +355,22 @@ test("a node that is up deletes its history itself", () => {
   expect(sent).toMatch(/crm_task="lrm_delete".*crm_host_to="n"/);
   expect(sent).not.toContain("mode=");
 });
+
+test.each([
+  ["", 2],
+  ['<nvpair name="transition-delay" value="3s"/>', 8],
+])("a wait outlasts the delay %p, in which Pacemaker's DC calls itself idle", (delay, pings) => {
+  const daemon = new Daemon();
+  const idle = '<message><ping_response crmd_state="S_IDLE"/></message>';
+  let sent = daemon.step({ ...UPDATE, command: "waitIdle", body: {} });
+  let asked = 0;
+  while (!daemon.effects.some(({ type }) => type === "answer")) {
+    if (sent.includes("cib_query")) sent = found(daemon, sent, delay);
+    else if (sent.includes('crm_task="ping"')) {
+      asked += 1;
+      sent = daemon.forward("event", sessionIn(sent), idle);
+    } else sent = daemon.step({ type: "timer", id: daemon.timers.pop()! });
+  }
+  expect(daemon.effects).toContainEqual({ type: "answer", id: 1, answer: { ok: true, value: {} } });
+  expect(asked).toBe(pings);
+});

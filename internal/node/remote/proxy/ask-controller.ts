@@ -1,6 +1,6 @@
 /** Questions to pacemaker-controld. */
 import { CRM_FEATURE_SET, ExitCode, isTrue, ok } from "../../../base/mod.ts";
-import { CibFailures, cibVersion, formatVersion } from "../../../cib/mod.ts";
+import { CibFailures, ClusterProperties, cibVersion, formatVersion } from "../../../cib/mod.ts";
 import { lastOperation, showsStopped } from "../../../controller/mod.ts";
 import { Element } from "../../../xml/mod.ts";
 import { DONE, failed, noMember } from "../../tools/asked.ts";
@@ -86,15 +86,28 @@ export const controllerStatus: Asker<"controllerStatus"> = function* ({ node }) 
   return ok({ node: reply.get("src") ?? node ?? "", state, isDc });
 };
 
-/** Twice in a row: the DC may not yet have heard of the last change. */
+/** The longest of them, if sets with rules give several. */
+function* transitionDelayMs(): Conversation<number> {
+  const name = "transition-delay";
+  const xpath = `/cib/configuration/crm_config//nvpair[@name='${name}']`;
+  const delays = [...((yield* findInCib({ xpath }))?.walk() ?? [])].map((pair) =>
+    new ClusterProperties(new Map([[name, pair.get("value") ?? ""]])).get(name),
+  );
+  return Math.max(0, ...delays);
+}
+
+/** Idle for a while: the DC may not yet have heard of the last change, or be sitting out its delay. */
 export const waitIdle: Asker<"waitIdle"> = function* ({ timeoutMs }) {
-  let wasIdle = false;
+  let idleMs = 0;
+  let delayMs: number | undefined;
   for (let leftMs = timeoutMs || PEER_TIMEOUT_MS; leftMs >= 0; leftMs -= IDLE_POLL_MS) {
     const state = stateIn(yield { ...ping(), patienceMs: DC_PATIENCE_MS });
     if (state === "") leftMs -= DC_PATIENCE_MS;
-    const idle = state === "S_IDLE";
-    if (idle && wasIdle) return DONE;
-    wasIdle = idle;
+    if (state === "S_IDLE") {
+      delayMs ??= yield* transitionDelayMs();
+      if (idleMs > delayMs) return DONE;
+      idleMs += IDLE_POLL_MS;
+    } else idleMs = 0;
     yield IDLE_POLL_MS;
   }
   return failed({ code: ExitCode.TIMEOUT, message: "Timer expired", legacy: -62 });
