@@ -181,6 +181,8 @@ export function failedMigrateFrom(ws: WorkingSet, op: HistoryOp): void {
   const resource = op.resource;
   resource.currentRole = Role.started;
   const to = findOp(ws, resource.id, "migrate_to", source, target, "0");
+  // What has replaced the source's record is newer, whatever the two clocks say, and speaks for itself.
+  if (ws.options.forController && to === null) return;
   if (
     !unknownOn(ws, resource.id, source) &&
     !newerThanMigration(ws, resource.id, source, to, op.xml)
