@@ -4,7 +4,7 @@ import type { Node } from "../node.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { addActiveNode } from "./active-nodes.ts";
 import { opsOf } from "./history-index.ts";
-import { compareAge } from "./op-age.ts";
+import { compareAge, compareTransitions } from "./op-age.ts";
 import type { HistoryOp } from "./operation.ts";
 
 /**
@@ -31,10 +31,16 @@ function findOp(
 
 const STATE_TASKS = new Set(["start", "stop", "migrate_to", "migrate_from"]);
 
+/** Between two nodes the original goes by their clocks, in whole seconds. */
+function isNewer(ws: WorkingSet, a: Element, b: Element): boolean {
+  const apart = ws.options.forController && a.get("on_node") !== b.get("on_node");
+  return ((apart ? compareTransitions(a, b) : 0) || compareAge(a, b)) > 0;
+}
+
 function newerStateThan(ws: WorkingSet, resource: string, node: string, op: Element): boolean {
   for (const other of opsOf(ws, node, resource)) {
     if (other === op) continue;
-    if (STATE_TASKS.has(other.get("operation") ?? "") && compareAge(other, op) > 0) return true;
+    if (STATE_TASKS.has(other.get("operation") ?? "") && isNewer(ws, other, op)) return true;
   }
   return false;
 }
@@ -50,7 +56,7 @@ function newerThanMigration(
   let op = (from ?? to)!;
   if (to !== null && isNode(op.get("migrate_source"), node)) op = to;
   const monitor = findOp(ws, resource, "monitor", node, null, "7");
-  if (monitor !== null && compareAge(monitor, op) > 0) return true;
+  if (monitor !== null && isNewer(ws, monitor, op)) return true;
   return newerStateThan(ws, resource, node, op);
 }
 

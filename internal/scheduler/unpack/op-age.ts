@@ -42,6 +42,13 @@ export function compareAge(a: Element, b: Element): number {
   return comparePending(a, b, callA, callB);
 }
 
+/** The same by the transitions that asked for them, if one DC did: no clock has a say. */
+export function compareTransitions(a: Element, b: Element): number {
+  const [first, second] = [magicOf(a), magicOf(b)];
+  if (first === null || first.uuid !== second?.uuid) return 0;
+  return first.transition < 0 || second.transition < 0 ? 0 : first.transition - second.transition;
+}
+
 /**
  * A monitor that succeeds and fails within one second leaves two entries of the same age. If the
  * success counted as the later one, the failure would seem healed, and it is never reported again.

@@ -1,7 +1,17 @@
 /** After `migrate_to` a virtual machine runs on its target, and only the source's record says so. */
 import { expect, test } from "bun:test";
 import type { SimulatedCluster } from "../../../internal/simulator/mod.ts";
-import { crash, deeds, fenced, pairs, running, service, setProperty, settle, standby } from "./stage.ts";
+import {
+  crash,
+  deeds,
+  fenced,
+  pairs,
+  running,
+  service,
+  setProperty,
+  settle,
+  standby,
+} from "./stage.ts";
 
 /** `svm` has left node3 for node2, which is busy with a slow stop. `done` fills with what follows. */
 function halfMigrated(): { cluster: SimulatedCluster; done: string[] } {
@@ -98,4 +108,19 @@ test("a failed migrate_from is recovered once, though the source stops within th
   const done = deeds(cluster);
   setProperty(cluster, "batch-limit", "50");
   expect([cluster.world.where("svm"), done]).toEqual([["node3"], []]);
+});
+
+test("so is a failed migrate_to, though the target stops within the same second", () => {
+  const meta = pairs("meta_attributes", "m", { "allow-migrate": "true" });
+  const cluster = running({ resources: service("svm", [], meta) });
+  cluster.world.script("*/svm/migrate_to", { rc: 1, takesMs: 200 });
+  cluster.run(1_000 - (cluster.queue.nowMs % 1_000));
+  const input = '<rsc_location id="move" rsc="svm" node="node3" score="INFINITY"/>';
+  cluster.cib("node1", { operation: "create", scope: "constraints", input });
+  cluster.run(100);
+  cluster.cib("node1", { operation: "delete", scope: "constraints", input });
+  settle(cluster);
+  const done = deeds(cluster);
+  setProperty(cluster, "batch-limit", "50");
+  expect([cluster.world.where("svm"), done]).toEqual([["node2"], []]);
 });
