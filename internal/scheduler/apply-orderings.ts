@@ -118,8 +118,21 @@ function orderTo(
   let flags = ordering.flags;
   // The stop on the source of a finished migration is no reason to start again.
   if (first.resource === thenResource && first.has(A.migrationAbort)) flags &= ~O.firstImpliesThen;
-  for (const then of thens)
-    linkActions(first, then, leavesGuestAlone(ws, first, then) ? O.ordered : flags);
+  for (const then of thens) {
+    if (leavesGuestAlone(ws, first, then)) linkActions(first, then, O.ordered);
+    else linkActions(first, then, sparingMigration(ws, first, then, flags));
+  }
+}
+
+/**
+ * A remote node's connection ends after what migrates away from the node. The original turns the
+ * migration into a restart, and the connection waits in vain for the migrate_to that was dropped.
+ */
+function sparingMigration(ws: WorkingSet, first: Action, then: Action, flags: number): number {
+  if (!ws.options.forController || !first.has(A.migratable) || then.task !== "stop") return flags;
+  if (!first.node?.isBareRemote || first.node.connection !== then.resource) return flags;
+  if (first.task === "migrate_to") return O.ordered;
+  return first.task === "stop" ? O.ordered | O.unrunnableFirstBlocks : flags;
 }
 
 /** Nor does it end the guest, which has arrived. The original restarts the guest's connection. */

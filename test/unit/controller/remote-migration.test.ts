@@ -1,0 +1,34 @@
+/** Live migrations between remote nodes. A hypervisor takes a machine in, whether or not the cluster is connected. */
+import { expect, test } from "bun:test";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, deeds, pairs, service, settle } from "./stage.ts";
+
+const LIMIT_MS = 120_000;
+
+/** `vm` prefers far1 to far2. */
+function site(): Site {
+  const vm = service("vm", [], pairs("meta_attributes", "m", { "allow-migrate": "true" }));
+  const remotes = (service("far1") + service("far2")).replaceAll("Dummy", "remote");
+  const second = '<rsc_location id="second" rsc="vm" node="far2" score="50"/>';
+  const device = { pcmk_host_list: "node1 node2 node3 far1 far2" };
+  const constraints = place("vm", "far1") + second;
+  const cluster = new Site(1, cibOf({ resources: vm + remotes, constraints, device }));
+  settle(cluster);
+  return cluster;
+}
+
+test(
+  "a remote node whose connection is disabled is let go after the migration",
+  () => {
+    const cluster = site();
+    const done = deeds(cluster);
+    const off = pairs("meta_attributes", "off", { "target-role": "Stopped" });
+    const input = `<primitive id="far1">${off}</primitive>`;
+    cluster.cib("node1", { operation: "modify", scope: "resources", input });
+    settle(cluster);
+    expect(done).toEqual(["migrate_to far1", "migrate_from far2", "stop far1"]);
+    expect(cluster.log.join()).toContain("Initiating stop operation far1_stop_0");
+  },
+  LIMIT_MS,
+);
