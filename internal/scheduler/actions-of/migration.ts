@@ -7,7 +7,11 @@ import type { Resource } from "../resource.ts";
 import type { WorkingSet } from "../working-set.ts";
 
 /** Whether a resource may move from its current node to the new one while it runs. */
-export function canMigrate(resource: Resource, current: Node): boolean {
+export function canMigrate(ws: WorkingSet, resource: Resource, current: Node): boolean {
+  // A hypervisor takes a machine in though the cluster cannot connect, and nothing would stop it there.
+  // A plain move waits for the connection instead, whose start ends the transition either way.
+  const begins = resource.partialTarget === null;
+  if (ws.options.forController && begins && resource.assignedTo?.awaitsConnection) return false;
   return (
     resource.allowMigrate &&
     resource.managed &&

@@ -37,7 +37,7 @@ export function createPrimitiveActions(ws: WorkingSet, resource: Resource): void
   let migrate = false;
   if (current !== null && target !== null && current !== target && resource.nextRole >= started) {
     moving = true;
-    migrate = canMigrate(resource, current);
+    migrate = canMigrate(ws, resource, current);
     needStop = true;
   }
   let multiply = false;

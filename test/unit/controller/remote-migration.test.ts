@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, deeds, pairs, service, settle } from "./stage.ts";
+import { cibOf, deeds, fenced, pairs, service, settle } from "./stage.ts";
 
 const LIMIT_MS = 120_000;
 
@@ -17,6 +17,23 @@ function site(): Site {
   settle(cluster);
   return cluster;
 }
+
+test(
+  "nothing migrates to a remote node before it is connected",
+  () => {
+    const cluster = site();
+    const done = deeds(cluster);
+    const moves = (): string[] => done.splice(0).filter((deed) => !deed.startsWith("monitor"));
+    cluster.remotes[0]!.step({ type: "stop" });
+    cluster.run(30_000);
+    expect(moves()).toEqual(["migrate_to far1", "migrate_from far2", "stop far1"]);
+    cluster.remotes[0]!.powerOn();
+    cluster.run(30_000);
+    expect(moves()).toEqual(["migrate_to far2", "migrate_from far1", "stop far2"]);
+    expect(fenced(cluster)).toEqual([]);
+  },
+  LIMIT_MS,
+);
 
 test(
   "a remote node whose connection is disabled is let go after the migration",
