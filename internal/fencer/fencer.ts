@@ -76,6 +76,11 @@ export class Fencer {
     return this.#history.list(target);
   }
 
+  /** An operation that is to switch it off or reboot it is under way. */
+  isFencing(target: string): boolean {
+    return this.#history.pending().some((each) => each.target === target && each.action !== "on");
+  }
+
   /** Ids of this node's devices; with a target, of those known to fence it. */
   devices(target: string | null): string[] {
     const found = target === null ? this.#devices.all() : this.#devices.known(target);

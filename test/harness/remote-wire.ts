@@ -84,6 +84,7 @@ export class Wire {
       result: () => {},
       stopsOrphans: () => true,
       isMonitored: () => this.#executor.recurring().length > 0,
+      isBeingFenced: () => false,
       isDeleted: () => false,
       forgetAttributes: (node) => this.attributes.push(["forget", node]),
       setAttribute: (...words) => this.attributes.push(["set", ...words]),

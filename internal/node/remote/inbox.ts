@@ -66,6 +66,8 @@ export class RemoteInbox {
         this.#lifecycle.closed(link, why);
       },
     };
+    // sbd would feed its watchdog again, and what is started there would count as stopped afterwards.
+    if (this.#options.isBeingFenced(link.name)) return ends.refused("it is being fenced");
     const sealed = protocol === "sealed";
     link.session = sealed ? sealedSession(readFromRemote, ends) : new DriverSession(ends);
     this.#lifecycle.opened(link);

@@ -25,6 +25,8 @@ export interface RemoteLinksOptions
   /** Records a connection as failed. */
   fail(node: string): void;
   result(node: string, result: OperationResult): void;
+  /** Somebody has asked to fence it, and that has not ended. */
+  isBeingFenced(node: string): boolean;
   isDeleted(resource: string): boolean;
   /** Its connection has a recurring monitor at present. */
   isMonitored(node: string): boolean;

@@ -57,6 +57,10 @@ export class FencerRoom {
     return this.#fencer.devices(target);
   }
 
+  isFencing(target: string): boolean {
+    return this.#fencer.isFencing(target);
+  }
+
   watchdogWaitMs(target: string): number | null {
     return this.#fencer.watchdogWaitMs(target);
   }

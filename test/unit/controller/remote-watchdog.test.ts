@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, service, settle } from "./stage.ts";
+import { cibOf, pairs, service, settle } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 const WAIT_MS = 10_000;
@@ -46,6 +46,22 @@ test.each([1, 4])(
     }
     cluster.run(15_000);
     expect(outcome).toBe(restarts === 1 ? "fenced" : "failed");
+  },
+  LIMIT_MS,
+);
+
+test(
+  "in maintenance nobody connects to it while its watchdog is waited for",
+  () => {
+    const cluster = site();
+    const set = pairs("instance_attributes", "a", { maintenance: "true" });
+    const input = `<node id="far1" uname="far1" type="remote">${set}</node>`;
+    cluster.cib("node1", { operation: "modify", scope: "nodes", input, allowCreate: true });
+    settle(cluster);
+    const from = cluster.log.length;
+    cluster.call("node3", "fence", { node: "far1", action: "reboot" });
+    const log = cluster.log.slice(from).join();
+    expect(log.match(/Connected to remote|assumed complete/g)).toEqual(["assumed complete"]);
   },
   LIMIT_MS,
 );
