@@ -69,7 +69,15 @@ export class Wire {
       request: (...words) => this.asked.push(words),
       queued: () => {},
       watchdogWaitMs: () => null,
-      change: (changes) => this.changes.push(...changes),
+      change: (changes) => {
+        this.changes.push(...changes);
+        // The driver tells by the serial that its connection has reached the CIB.
+        const state = options.cib?.().first("status")?.first("node_state");
+        for (const { input } of changes) {
+          const serial = input?.first("node_state")?.get("connection_serial");
+          if (serial) state?.set("connection_serial", serial);
+        }
+      },
       ...options,
       uuid: "1",
       nodeName: "node1",

@@ -10,7 +10,7 @@ import type { RemoteOperations } from "./operations.ts";
 import type { RemoteLinksOptions } from "./options.ts";
 import type { RemoteOutput } from "./output.ts";
 import { type RemoteProtocol, sealedSession } from "./session.ts";
-import { connectionSerial, leftoversOfRemote, upChanges } from "./state.ts";
+import { awaitsProbes, connectionSerial, leftoversOfRemote, upChanges } from "./state.ts";
 import {
   isRecorded,
   recordedMonitor,
@@ -83,6 +83,7 @@ export class RemoteInbox {
         if (message.number === RECEIPT) this.#tools.receipt(link);
         else this.#lifecycle.pong(link, message.number);
         checkWatchdog(link, this.#options);
+        if (link.leaving && this.mayGo(link)) this.#options.stop(link.name);
         return;
       case "result":
         this.#operations.result(link, message.result);
@@ -95,6 +96,7 @@ export class RemoteInbox {
       case "stopping": {
         this.#output.log("notice", `Remote node ${link.name} asks to be shut down`);
         if (this.mayGo(link)) return this.#options.stop(link.name);
+        link.leaving = this.#inMaintenance(link);
         const now = String(Math.floor(this.#options.now().wallMs / 1000));
         this.#options.setAttribute(link.name, "shutdown", now);
         return;
@@ -158,8 +160,16 @@ export class RemoteInbox {
     return findNodeState(this.#options.cib(), name);
   }
 
-  /** In maintenance a node goes as it likes: nothing is moved first, and it is no failure. */
+  #inMaintenance(link: RemoteLink): boolean {
+    return this.#stateOf(link)?.get("node_in_maintenance") === "1";
+  }
+
+  /**
+   * In maintenance a node goes as it likes: nothing is moved first, and it is no failure. But only its
+   * history keeps its services from being started a second time.
+   */
   mayGo(link: RemoteLink): boolean {
-    return !link.handedOver && this.#stateOf(link)?.get("node_in_maintenance") === "1";
+    if (link.handedOver || !this.#inMaintenance(link)) return false;
+    return !awaitsProbes(this.#options.cib(), link);
   }
 }

@@ -40,6 +40,10 @@ export interface RemoteLink {
   runs: Map<string, LinkRun>;
   /** Another node takes the connection over. */
   handedOver: boolean;
+  /** It has asked to shut down in maintenance, and goes once it is probed. */
+  leaving: boolean;
+  /** Cleanups and refreshes whose changes have not reached the CIB. */
+  erasures: number;
   /** The cluster hears of its loss, or has heard of it. */
   watched: boolean;
   /** Since when actions are refused because it is lost. */
@@ -76,6 +80,8 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     serial: null,
     runs: new Map(),
     handedOver: false,
+    leaving: false,
+    erasures: 0,
     watched: false,
     refusingSinceMs: null,
     overdue: false,

@@ -55,7 +55,11 @@ export class RemoteOperations {
     if (link === undefined || leftWithServices(this.#options.cib(), node)) return false;
     const leftovers = leftoversOfRemote(this.#options.cib(), node);
     if (leftovers.length > 0) this.#options.change(leftovers, "state");
-    this.#carryOut(link, link.resources.order(order, this.#options.now().wallMs), done);
+    link.erasures += 1;
+    this.#carryOut(link, link.resources.order(order, this.#options.now().wallMs), (error) => {
+      link.erasures -= 1;
+      done(error);
+    });
     this.probeDeletedOn(link, !this.#options.stopsOrphans(node));
     return true;
   }

@@ -1,4 +1,5 @@
-import { leftoversOf } from "../../cib/mod.ts";
+import { withoutInstance } from "../../base/mod.ts";
+import { historiesOf, leftoversOf } from "../../cib/mod.ts";
 import {
   type CibChange,
   findNodeState,
@@ -9,6 +10,7 @@ import {
   showsStopped,
   transientAttributesPath,
 } from "../../controller/mod.ts";
+import { OpStatus } from "../../executor/mod.ts";
 import { checkedWatchdogs, WATCHDOG_CHECKED } from "../../fencer/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { leftoverChanges } from "../join.ts";
@@ -62,6 +64,19 @@ export function leftoversOfRemote(cib: Element, name: string): CibChange[] {
   }
   // Its probes cannot be counted on: they need the connection.
   return leftoverChanges(cib, { uuid: name, name, remote: true }, [...ids], false);
+}
+
+/** Its history was erased, or is about to be, and does not tell again yet of all that ran there. */
+export function awaitsProbes(cib: Element, { name, serial, erasures }: RemoteLink): boolean {
+  const state = findNodeState(cib, name);
+  if (state === null || erasures > 0 || connectionSerial(state) < (serial ?? 0)) return true;
+  const isConfigured = (id: string): boolean =>
+    cib.first("configuration")?.byId(withoutInstance(id), "primitive") != null;
+  const hasResult = (history: Element): boolean =>
+    history.elements("lrm_rsc_op").some((op) => op.get("op-status") !== String(OpStatus.PENDING));
+  return [...leftoversOf(state)].some(
+    (id) => isConfigured(id) && !historiesOf(state, id).some(hasResult),
+  );
 }
 
 /** The results that this driver has had after the last one in the CIB, which is another partition's. */

@@ -1,5 +1,8 @@
 /** A remote node's daemon is stopped in maintenance, as for an upgrade. Its service runs on. */
 import { expect, test } from "bun:test";
+import { historiesOf } from "../../../internal/cib/mod.ts";
+import { findNodeState } from "../../../internal/controller/mod.ts";
+import { routerOf } from "../../../internal/node/remote/takeover.ts";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { cibOf, pairs, service, settle } from "./stage.ts";
@@ -16,7 +19,7 @@ function maintain(cluster: Site, maintenance: string): void {
   cluster.run(3_000);
 }
 
-function withoutDaemon(interval = "0"): Site {
+function inMaintenance(interval = "0"): Site {
   const parameters = pairs("instance_attributes", "p", { reconnect_interval: interval });
   const connection = service("far1", MONITOR, parameters).replace("Dummy", "remote");
   const resources = service("app", MONITOR) + connection;
@@ -24,6 +27,11 @@ function withoutDaemon(interval = "0"): Site {
   const cluster = new Site(1, cibOf({ resources, constraints: place("app", "far1"), device }));
   settle(cluster);
   maintain(cluster, "true");
+  return cluster;
+}
+
+function withoutDaemon(interval = "0"): Site {
+  const cluster = inMaintenance(interval);
   cluster.remotes[0]!.step({ type: "stop" });
   cluster.run(15_000);
   return cluster;
@@ -72,6 +80,34 @@ test(
     const cluster = withoutDaemon();
     cluster.call("node1", "reprobe", {});
     cluster.run(TRIES_MS);
+    expectRecovery(cluster);
+  },
+  LIMIT_MS,
+);
+
+const erasures: Record<string, (cluster: Site) => void> = {
+  "a new connection": (cluster) => {
+    const driver = routerOf(cluster.machine("node1").node!.cib, "far1")!;
+    cluster.machine(driver).powerOff();
+  },
+  "a refresh that is on its way": (cluster) => {
+    cluster.machine("node1").request("reprobe", {}, () => {});
+  },
+  "a refresh": (cluster) => {
+    cluster.machine("node1").request("reprobe", {}, () => {});
+    const state = () => findNodeState(cluster.machine("node1").node!.cib, "far1")!;
+    cluster.runUntil(() => historiesOf(state(), "app").length === 0, 1_000, 1);
+  },
+};
+
+test.each(Object.keys(erasures))(
+  "its service is not forgotten when %s erases its history just then",
+  (cause) => {
+    const cluster = inMaintenance();
+    erasures[cause]!(cluster);
+    cluster.remotes[0]!.step({ type: "stop" });
+    cluster.run(TRIES_MS);
+    expect(cluster.remotes[0]!.listens).toBe(false);
     expectRecovery(cluster);
   },
   LIMIT_MS,
