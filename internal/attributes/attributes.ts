@@ -11,6 +11,8 @@ import type {
 
 /** A write that the CIB refused is tried again after this long. */
 const RETRY_MS = 1000;
+/** Only those just after a join matter. */
+const MOST_REMOVALS = 1000;
 
 /**
  * The attribute manager of one node. Changes are sent to all managers and take effect when they
@@ -30,6 +32,8 @@ export class Attributes {
   readonly #writing = new Map<number, { name: string; node: string }[]>();
   /** Nodes whose engine died: what was held of them is given to the one that comes back. */
   readonly #kept = new Set<string>();
+  /** Since somebody last joined: they are newer than what the others tell of remote nodes then. */
+  #removals: AttributeRequest[] = [];
   /** This manager has said what it holds of its own node before. */
   #said = false;
   /** What others kept for this node was taken. */
@@ -111,6 +115,10 @@ export class Attributes {
       if (this.#isWriter()) this.#writeAll();
       return;
     }
+    const removes =
+      request.task === "peer-remove" ||
+      (/^update(-both)?$/.test(request.task) && request.value === null);
+    if (removes && this.#removals.length < MOST_REMOVALS) this.#removals.push(request);
     if (request.task === "peer-remove") {
       for (const node of request.nodes) {
         this.#forget(node, request.sparesPrivate);
@@ -161,7 +169,9 @@ export class Attributes {
   }
 
   #remotes(entries: Entry[]): void {
-    const fresh = entries.filter((entry) => this.#table.query(entry.name, entry.node).length === 0);
+    const fresh = entries
+      .filter((entry) => this.#table.query(entry.name, entry.node).length === 0)
+      .filter((entry) => !this.#removals.some((removal) => isRemovedBy(removal, entry)));
     this.#changed(this.#table.replace(fresh, () => false));
   }
 
@@ -182,6 +192,7 @@ export class Attributes {
     }
     for (const { name, id } of members) this.#learn(name, id);
     if (this.#members.every((name) => before.includes(name))) return;
+    this.#removals = [];
     this.#sayOwn();
     // Private values may be of any name: OpenStack notes there which host is to be evacuated.
     const remotes = this.#table.entries({ beside: this.#ids });
@@ -316,4 +327,12 @@ function sameEntries(a: Entry[], b: Entry[]): boolean {
   const key = (entry: Entry): string => `${entry.name}\n${entry.value}`;
   const known = new Set(b.map(key));
   return a.length === b.length && a.every((entry) => known.has(key(entry)));
+}
+
+function isRemovedBy(
+  { task, nodes, name, sparesPrivate }: AttributeRequest,
+  entry: Entry,
+): boolean {
+  if (!nodes.includes(entry.node)) return false;
+  return task === "peer-remove" ? !(sparesPrivate && entry.private) : name === entry.name;
 }

@@ -16,6 +16,7 @@ import {
   connectionsToResume,
   lastParameters,
   leavingThrough,
+  leavingUnstarted,
   supersededConnections,
 } from "./takeover.ts";
 import { RemoteTools } from "./tools.ts";
@@ -122,6 +123,9 @@ export class RemoteLinks {
       this.#links.set(id, link);
       this.#lifecycle.takeOver(link);
     }
+    // Nobody would end their shutdown either.
+    for (const name of leavingUnstarted(cib, uuid))
+      if (!this.#links.has(name)) this.#options.forgetAttributes(name);
   }
 
   /** Back from a split: to have lost a connection to its next driver is no failure of that node. */

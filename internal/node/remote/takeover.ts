@@ -52,6 +52,15 @@ export function leavingThrough(cib: Element, member: string): string[] {
     .filter((id) => mayHold(id) && !taken.has(id));
 }
 
+/** Those that asked while an earlier engine of this node started their connection, which nobody resumes. */
+export function leavingUnstarted(cib: Element, uuid: string): string[] {
+  const taken = heldByOthers(cib, uuid);
+  return connectionsOf(findNodeState(cib, uuid))
+    .filter((each) => isStarting(each) && !taken.has(each.id))
+    .map(({ id }) => id)
+    .filter((id) => isLeaving(findNodeState(cib, id)));
+}
+
 /**
  * Forgets how a connection failed on members that have stopped since, and cannot clear that themselves.
  * With a reconnect interval it would count again once the node is back, and get it fenced.

@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, expectUnharmed, pairs, prefer, service, settle } from "./stage.ts";
+import { cibOf, crash, expectUnharmed, pairs, prefer, service, settle } from "./stage.ts";
 
 const LIMIT_MS = 120_000;
 const DEVICE = { pcmk_host_list: "node1 node2 node3 far1" };
@@ -113,6 +113,23 @@ test.each(STEPS)(
       ["guest"],
     ]);
     expectUnharmed(cluster);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a guest comes back that asked to shut down while its connection started, when that engine dies",
+  () => {
+    const cluster = site({});
+    const guest = cluster.guests[0]!.machine;
+    prefer(cluster, "vm", "node2");
+    const connected = (): boolean =>
+      /node2 +notice +Connected to remote node guest/.test(cluster.log.join());
+    cluster.runUntil(connected, 5_000, 1);
+    guest.step({ type: "stop" });
+    cluster.run(10);
+    crash(cluster, "node2", () => guest.powerOn());
+    expect([cluster.world.where("inner"), cluster.world.violations]).toEqual([["guest"], []]);
   },
   LIMIT_MS,
 );
