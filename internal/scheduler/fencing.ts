@@ -28,6 +28,12 @@ export function scheduleFencingAndShutdowns(ws: WorkingSet): void {
       ws.messages.push({ level: "log", origin: "schedule_fencing", text });
       const fence = fencingAction(ws, node, null, false, { kind: "node-unclean" }, false);
       orderVsFencing(ws, fence);
+      if (
+        ws.options.forController &&
+        node.connectedRemote &&
+        node.connection?.activeOn.length === 0
+      )
+        awaitProbes(ws, node.connection, fence);
       if (node.isDc) {
         dcDown = fence;
       } else {
@@ -117,9 +123,9 @@ function fenceGuest(ws: WorkingSet, node: Node): void {
   orderVsFencing(ws, fence);
 }
 
-/** A container whose history was erased only counts as stopped: its probes may find it running. */
-function awaitProbes(ws: WorkingSet, container: Resource, fence: Action): void {
-  for (const probe of container.actionsByKey.get(container.key("monitor")) ?? []) {
+/** A container or connection whose history was erased only counts as stopped: its probes may find it running. */
+function awaitProbes(ws: WorkingSet, resource: Resource, fence: Action): void {
+  for (const probe of resource.actionsByKey.get(resource.key("monitor")) ?? []) {
     // A connection that has yet to start may itself wait for the fencing.
     if (!probe.node?.isRemote || isProbedFirst(ws, probe)) linkActions(probe, fence, O.ordered);
   }

@@ -133,3 +133,20 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "a remote node is not fenced before the probe of its connection, which is refreshed and disabled at once",
+  () => {
+    const cluster = site({});
+    const input = `<primitive id="far1">${pairs("meta_attributes", "off", { "target-role": "Stopped" })}</primitive>`;
+    cluster.machine("node1").schedulerLagMs = 200;
+    cluster
+      .machine("node1")
+      .request("historyDelete", { node: "node3", resource: "far1" }, () => {});
+    modify(cluster, input);
+    settle(cluster);
+    expect(cluster.world.activeOn("far1")).toEqual([]);
+    expectUnharmed(cluster);
+  },
+  LIMIT_MS,
+);
