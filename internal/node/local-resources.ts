@@ -98,6 +98,10 @@ export class LocalResources {
     return this.#awaited.all.some((request) => request.intervalMs === 0);
   }
 
+  isAwaited(resource: string): boolean {
+    return this.#awaited.on(resource);
+  }
+
   /** The transition keys of the operations that have yet to give a result. */
   get awaitedKeys(): Set<string> {
     return new Set(this.#awaited.all.map(({ userData }) => userData));

@@ -1,7 +1,7 @@
 import { isOfPromotableBundle } from "../../cib/mod.ts";
 import { type OperationResult, OpStatus } from "../../executor/mod.ts";
 import type { LocalOrder } from "../group/messages.ts";
-import type { LocalOutcome } from "../local-resources.ts";
+import { type LocalOutcome, wentAsHoped } from "../local-resources.ts";
 import type { RemoteLink } from "./link.ts";
 import type { RemoteLinksOptions } from "./options.ts";
 import type { RemoteOutput } from "./output.ts";
@@ -53,15 +53,25 @@ export class RemoteOperations {
   order(node: string, order: LocalOrder, done: (error: string | null) => void): boolean {
     const link = this.#links.get(node);
     if (link === undefined || leftWithServices(this.#options.cib(), node)) return false;
-    const leftovers = leftoversOfRemote(this.#options.cib(), node);
+    this.#erase(link, order, done);
+    this.probeDeletedOn(link, !this.#options.stopsOrphans(node));
+    return true;
+  }
+
+  /** `running`: what runs there although the CIB may not say so. */
+  #erase(
+    link: RemoteLink,
+    order: LocalOrder,
+    done: (error: string | null) => void,
+    running: string[] = [],
+  ): void {
+    const leftovers = leftoversOfRemote(this.#options.cib(), link.name, running);
     if (leftovers.length > 0) this.#options.change(leftovers, "state");
     link.erasures += 1;
     this.#carryOut(link, link.resources.order(order, this.#options.now().wallMs), (error) => {
       link.erasures -= 1;
       done(error);
     });
-    this.probeDeletedOn(link, !this.#options.stopsOrphans(node));
-    return true;
   }
 
   /** Everything on the nodes that are connected to here is probed again. */
@@ -92,8 +102,28 @@ export class RemoteOperations {
   }
 
   result(link: RemoteLink, result: OperationResult): void {
-    const deleted = this.#options.isDeleted(result.request.resource);
-    this.#carryOut(link, link.resources.result(result, deleted), null);
+    const { resource } = result.request;
+    const deleted = this.#options.isDeleted(resource);
+    const probes = !deleted && outlastedItsDriver(link, result);
+    const outcome = link.resources.result(result, deleted);
+    if (probes)
+      this.#erase(link, { order: "history-delete", node: link.name, resource }, () => {}, [
+        resource,
+      ]);
+    else this.#carryOut(link, outcome, null);
     if (result.status !== OpStatus.CANCELLED) this.#options.result(link.name, result);
   }
+}
+
+/**
+ * Another engine asked for it, so its agent's tools had no cluster for a while. Its success must not
+ * stand in for the probe, in which agents such as redis put their attributes right.
+ */
+function outlastedItsDriver(
+  { resources, handedOver }: RemoteLink,
+  result: OperationResult,
+): boolean {
+  const { action, resource } = result.request;
+  if (handedOver || !/^(start|promote|demote)$/.test(action)) return false;
+  return wentAsHoped(result) && !resources.isAwaited(resource);
 }

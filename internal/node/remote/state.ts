@@ -54,7 +54,7 @@ export function upChanges(
 }
 
 /** What ran there by the history that is void now, or by an earlier one and was not probed since. */
-export function leftoversOfRemote(cib: Element, name: string): CibChange[] {
+export function leftoversOfRemote(cib: Element, name: string, also: string[] = []): CibChange[] {
   const state = findNodeState(cib, name);
   const ids = state?.get("in_ccm") === "true" ? leftoversOf(state) : new Set<string>();
   for (const history of state?.descendants("lrm_resource") ?? []) {
@@ -62,6 +62,7 @@ export function leftoversOfRemote(cib: Element, name: string): CibChange[] {
     if (last !== undefined && showsStopped(last)) ids.delete(history.id);
     else ids.add(history.id);
   }
+  for (const id of also) ids.add(id);
   // Its probes cannot be counted on: they need the connection.
   return leftoverChanges(cib, { uuid: name, name, remote: true }, [...ids], false);
 }

@@ -2,6 +2,7 @@
 import { expect, test } from "bun:test";
 import type { AgentScript } from "../../../internal/simulator/mod.ts";
 import { REMOTES } from "../../../internal/simulator/remote/configuration.ts";
+import { DIALECTS, type Dialect } from "../../../internal/simulator/remote/connection.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { cibOf, crash, deeds, pairs, service, settle } from "./stage.ts";
 
@@ -10,14 +11,16 @@ function location(resource: string, node: string, score: string): string {
 }
 
 /** `app` prefers `home`, then far2; node3 drives the remote nodes. */
-function site(home = "far1"): Site {
+function site(home = "far1", dialect?: Dialect): Site {
   const meta = pairs("meta_attributes", "m", { "allow-migrate": "true" });
   const connections = REMOTES.map((name) => service(name).replace("Dummy", "remote"));
   const drivers = REMOTES.map((name) => location(name, "node3", "50"));
   const resources = service("app", [], meta) + connections.join("");
   const constraints =
     location("app", home, "500") + location("app", "far2", "9") + drivers.join("");
-  return new Site(1, cibOf({ resources, constraints }));
+  const cluster = new Site(1, cibOf({ resources, constraints }));
+  for (const remote of cluster.remotes) Object.assign(remote, dialect && { dialect });
+  return cluster;
 }
 
 function migrating(from: string, script: AgentScript = { takesMs: 15_000 }): Site {
@@ -65,4 +68,34 @@ test("a remote node that is connected while a member joins is recorded", () => {
   cluster.run(30_000);
   const state = cluster.machine("node1").node!.cib.first("status")!.child("node_state", "far1");
   expect([state?.get("in_ccm"), cluster.world.where("app")]).toEqual(["true", ["far1"]]);
+});
+
+test.each(
+  DIALECTS.flatMap((dialect) =>
+    (["killEngine", "powerOff"] as const).map((loss) => [dialect, loss] as const),
+  ),
+)("a start that outlasts its driver is followed by a probe (%s, %s)", (dialect, loss) => {
+  const cluster = site("node2", dialect);
+  settle(cluster);
+  cluster.cib("node1", {
+    operation: "modify",
+    scope: "resources",
+    input: pairs("meta_attributes", "m", { "allow-migrate": "false" }),
+  });
+  cluster.world.script("far2/app/start", { takesMs: 8_000 });
+  const input = location("app", "node2", "-INFINITY");
+  cluster.cib("node1", { operation: "create", scope: "constraints", input });
+  cluster.run(1_000);
+  const done = deeds(cluster);
+  cluster.machine("node3")[loss]();
+  if (loss === "killEngine") cluster.machine("node3").respawn();
+  cluster.runUntil(
+    () => /notice +Connected to remote node far2/.test(cluster.log.slice(-5).join()),
+    7_000,
+    1,
+  );
+  // The DC is busy until the result has come.
+  cluster.machine("node1").schedulerLagMs = 9_000;
+  cluster.run(40_000);
+  expect(done.filter((deed) => deed.endsWith("far2"))).toEqual(["start far2", "monitor far2"]);
 });
