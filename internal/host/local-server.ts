@@ -110,5 +110,10 @@ class Clients implements Door {
 function giveToGroup(path: string): void {
   chmodSync(path, SOCKET_MODE);
   const gid = process.geteuid?.() === 0 ? idOf("group", "haclient") : null;
-  if (gid !== null) chownSync(path, 0, gid);
+  try {
+    if (gid !== null) chownSync(path, 0, gid);
+  } catch (error) {
+    // In a container without CAP_CHOWN the socket stays root's.
+    if ((error as NodeJS.ErrnoException).code !== "EPERM") throw error;
+  }
 }

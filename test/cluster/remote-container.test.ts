@@ -11,6 +11,20 @@ import { musterBinary, until } from "../harness/sandbox-fixture.ts";
 
 const [host, port, KEY] = ["127.88.0.91", 3121, "the key"];
 const AGENT = { lrmd_class: "ocf", lrmd_provider: "test", lrmd_type: "Tell" };
+const LOG = `${Paths.logFolder}/pacemaker.log`;
+
+function rootWith(files: Record<string, string>): string {
+  const root = mkdtempSync(join(tmpdir(), "remote-container-"));
+  for (const [path, text] of Object.entries({
+    "etc/pacemaker/authkey": KEY,
+    [LOG]: "",
+    ...files,
+  })) {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), text, { mode: 0o700 });
+  }
+  return root;
+}
 
 /** Has the daemon stop a resource, as a Pacemaker cluster would. */
 function drive(): RemoteSocket {
@@ -34,18 +48,11 @@ function drive(): RemoteSocket {
 test.each(["full", "vars"])(
   "with PCMK_remote_pid1=%s agents get the variables of pcmk-init.env that are not set yet",
   async (PCMK_remote_pid1) => {
-    const root = mkdtempSync(join(tmpdir(), "remote-container-"));
-    const [told, log] = [join(root, "told"), join(root, Paths.logFolder, "pacemaker.log")];
-    const files = {
-      "etc/pacemaker/authkey": KEY,
+    const root = rootWith({
       "etc/pacemaker/pcmk-init.env": "PGDATA=/srv/db\nGIVEN=file\n",
-      [`${Paths.ocfRoot}/resource.d/test/Tell`]: `#!/bin/sh\necho "$PGDATA $GIVEN" >${told}.new\nmv ${told}.new ${told}\n`,
-      [`${Paths.logFolder}/pacemaker.log`]: "",
-    };
-    for (const [path, text] of Object.entries(files)) {
-      mkdirSync(dirname(join(root, path)), { recursive: true });
-      writeFileSync(join(root, path), text, { mode: 0o700 });
-    }
+      [`${Paths.ocfRoot}/resource.d/test/Tell`]: `#!/bin/sh\ncd "\${0%/*}"\necho "$PGDATA $GIVEN" >told.new\nmv told.new told\n`,
+    });
+    const [told, log] = [join(root, Paths.ocfRoot, "resource.d/test/told"), join(root, LOG)];
     const env = { MUSTER_ROOT: root, PCMK_remote_address: host, PCMK_remote_pid1, GIVEN: "bundle" };
     const daemon = Bun.spawn([musterBinary, "remoted"], { env, stdout: "ignore" });
     let driver: RemoteSocket | undefined;
@@ -56,6 +63,32 @@ test.each(["full", "vars"])(
       expect(readFileSync(told, "utf8")).toBe("/srv/db bundle\n");
     } finally {
       driver?.close();
+      daemon.kill("SIGTERM");
+      await daemon.exited;
+      rmSync(root, { recursive: true });
+    }
+  },
+  90_000,
+);
+
+const WITHOUT_CHOWN = "setpriv --bounding-set=-chown";
+const canConfine = Bun.spawnSync(["sh", "-c", `unshare --mount ${WITHOUT_CHOWN} true`]).success;
+if (!canConfine)
+  console.log("SKIPPED: the daemon without CAP_CHOWN needs root, unshare and setpriv");
+
+test.skipIf(!canConfine)(
+  "it listens without the right to change owners",
+  async () => {
+    const root = rootWith({ group: "haclient:x:189:\n" });
+    const env = { MUSTER_ROOT: root, PCMK_remote_address: host, PATH: process.env["PATH"] };
+    const script = `mount --bind "$0" /etc/group && exec ${WITHOUT_CHOWN} "$1" remoted`;
+    const command = ["unshare", "--mount", "sh", "-c", script, join(root, "group"), musterBinary];
+    const daemon = Bun.spawn(command, { env, stdout: "ignore" });
+    try {
+      const listens = (): boolean => readFileSync(join(root, LOG), "utf8").includes("is ready");
+      await until("it listens or ends", 30_000, () => listens() || daemon.exitCode !== null);
+      expect(listens()).toBe(true);
+    } finally {
       daemon.kill("SIGTERM");
       await daemon.exited;
       rmSync(root, { recursive: true });
