@@ -83,16 +83,20 @@ export class Site extends SimulatedCluster {
     if (guest === undefined || rc !== 0) return;
     if (action === "migrate_to") {
       // As with libvirt, the machine runs on its target from now on.
-      const target = this.machine(deed.meta("migrate_target")!);
+      const target = this.#host(deed.meta("migrate_target")!);
       this.#hosts.set(guest, target);
       if (target.powered) this.world.arrive(target.name, resource, deed.atMs);
     } else if (action === "start" || action === "migrate_from") {
-      this.#hosts.set(guest, this.remotes.find(({ name }) => name === node) ?? this.machine(node));
+      this.#hosts.set(guest, this.#host(node));
       guest.powerOn();
     } else if (action === "stop" && this.#hosts.get(guest)?.name === node) {
       if (resource === "vm") this.#stopped("the guest");
       guest.powerOff();
     }
+  }
+
+  #host(node: string): Machine | RemoteMachine {
+    return this.remotes.find(({ name }) => name === node) ?? this.machine(node);
   }
 
   #stopped(what: string): void {
