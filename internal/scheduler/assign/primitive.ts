@@ -143,7 +143,19 @@ function assignBest(ws: WorkingSet, resource: Resource, prefer: Node | null, fin
   }
   const arriving = arrivingAt(ws, resource);
   if (arriving !== null && arriving !== chosen) ws.interim = true;
-  place(ws, resource, arriving ?? chosen, false, final);
+  place(ws, resource, arriving ?? waitingAt(ws, resource, chosen) ?? chosen, false, final);
+}
+
+/**
+ * Nothing migrates to a node that has yet to be connected. A plain move would wait too, but what is
+ * ordered after the resource would be stopped meanwhile. The connection's start brings a new decision.
+ */
+function waitingAt(ws: WorkingSet, resource: Resource, chosen: Node | null): Node | null {
+  if (!ws.options.forController || !chosen?.awaitsConnection) return null;
+  if (!resource.allowMigrate || resource.failed || resource.top().variant > 1) return null;
+  const [current, second] = resource.activeOn;
+  if (current === undefined || second !== undefined || current.awaitsConnection) return null;
+  return availableIn(resource.allowed, current) ? current : null;
 }
 
 /** Assigns to a node (null: to none), or refuses one that cannot run it. True when it changed. */

@@ -7,13 +7,13 @@ import { cibOf, deeds, fenced, pairs, service, settle } from "./stage.ts";
 const LIMIT_MS = 120_000;
 
 /** `vm` prefers far1 to far2. */
-function site(): Site {
+function site(others = "", orders = ""): Site {
   const vm = service("vm", [], pairs("meta_attributes", "m", { "allow-migrate": "true" }));
   const remotes = (service("far1") + service("far2")).replaceAll("Dummy", "remote");
   const second = '<rsc_location id="second" rsc="vm" node="far2" score="50"/>';
   const device = { pcmk_host_list: "node1 node2 node3 far1 far2" };
-  const constraints = place("vm", "far1") + second;
-  const cluster = new Site(1, cibOf({ resources: vm + remotes, constraints, device }));
+  const constraints = place("vm", "far1") + second + orders;
+  const cluster = new Site(1, cibOf({ resources: vm + remotes + others, constraints, device }));
   settle(cluster);
   return cluster;
 }
@@ -46,6 +46,26 @@ test(
     settle(cluster);
     expect(done).toEqual(["migrate_to far1", "migrate_from far2", "stop far1"]);
     expect(cluster.log.join()).toContain("Initiating stop operation far1_stop_0");
+  },
+  LIMIT_MS,
+);
+
+test(
+  "what is ordered after a virtual machine runs on while that waits for a connection",
+  () => {
+    const order = '<rsc_order id="order" first="vm" then="user"/>';
+    const cluster = site(service("user"), order + place("user", "node1"));
+    const seen: string[] = [];
+    cluster.world.listeners.push(({ resource, action }) => {
+      if (resource === "user") seen.push(action);
+    });
+    cluster.remotes[0]!.step({ type: "stop" });
+    cluster.run(30_000);
+    expect(cluster.world.where("vm")).toEqual(["far2"]);
+    cluster.remotes[0]!.powerOn();
+    cluster.run(30_000);
+    expect(cluster.world.where("vm")).toEqual(["far1"]);
+    expect(seen).not.toContain("stop");
   },
   LIMIT_MS,
 );
