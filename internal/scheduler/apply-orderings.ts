@@ -132,7 +132,11 @@ function sparingMigration(ws: WorkingSet, first: Action, then: Action, flags: nu
   if (!ws.options.forController || !first.has(A.migratable) || then.task !== "stop") return flags;
   if (!first.node?.isBareRemote || first.node.connection !== then.resource) return flags;
   if (first.task === "migrate_to") return O.ordered;
-  return first.task === "stop" ? O.ordered | O.unrunnableFirstBlocks : flags;
+  // The migration may be ordered after the connection's next start, which follows this stop.
+  const restarts = then.resource!.actions.some(
+    ({ task, optional, pseudo, node }) => task === "start" && !optional && !pseudo && node !== null,
+  );
+  return first.task === "stop" && !restarts ? O.ordered | O.unrunnableFirstBlocks : flags;
 }
 
 /** Nor does it end the guest, which has arrived. The original restarts the guest's connection. */
@@ -161,6 +165,12 @@ function disableInvalid(ws: WorkingSet, action: Action): void {
       const text = `Invalid ordering constraint between ${input.resource!.id} and ${action.resource!.id}`;
       ws.messages.push({ level: "warning", text });
     }
-    if (ownGuest || loops) link.flags = O.none;
+    // An optional order's twin. The original waits for a start that is not in the graph.
+    const vain =
+      ws.options.forController &&
+      link.flags === (O.ordered | O.ifFirstUnmigratable) &&
+      input.task === "start" &&
+      !input.runnable;
+    if (ownGuest || loops || vain) link.flags = O.none;
   }
 }

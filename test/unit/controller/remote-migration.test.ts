@@ -69,3 +69,26 @@ test(
   },
   LIMIT_MS,
 );
+
+test("an optional order after its connection does not hold a machine on a leaving node", () => {
+  const cluster = site("", '<rsc_order id="order" first="far1" then="vm" kind="Optional"/>');
+  const done = deeds(cluster);
+  cluster.remotes[0]!.step({ type: "stop" });
+  cluster.run(1_000);
+  expect(done).toEqual(["migrate_to far1", "migrate_from far2", "stop far1"]);
+  expect(cluster.log.join()).toContain("Initiating stop operation far1_stop_0");
+});
+
+test.each(["Optional", "Mandatory"])(
+  "a machine leaves a node whose connection restarts, and after which it is ordered (%s)",
+  (kind) => {
+    const cluster = site("", `<rsc_order id="order" first="far1" then="vm" kind="${kind}"/>`);
+    const port = pairs("instance_attributes", "p", { port: "3121" });
+    const resources = `<resources><primitive id="far1">${port}</primitive></resources>`;
+    const input = `<configuration>${resources}<constraints>${place("vm", "far2")}</constraints></configuration>`;
+    cluster.cib("node1", { operation: "modify", scope: "configuration", input, allowCreate: true });
+    cluster.run(5_000);
+    expect(cluster.world.where("vm")).toEqual(["far2"]);
+    expect(cluster.log.join()).not.toContain("never ran");
+  },
+);
