@@ -8,7 +8,7 @@ import { isDroppedReplica } from "./dropped-replicas.ts";
 import { fenceNode, isDanglingGuest } from "./fence-node.ts";
 import { guestConnectionOf } from "./internal-orderings.ts";
 import type { Node } from "./node.ts";
-import { newOrdering, orderBeforeTask } from "./orderings.ts";
+import { newOrdering, orderBeforeTask, orderResourceActions } from "./orderings.ts";
 import { isLeaving, mayMigrateLive, remoteState } from "./remote-state.ts";
 import type { BundleReplica, Resource } from "./resource.ts";
 import { roleOf } from "./resource-state.ts";
@@ -19,6 +19,7 @@ export function scheduleProbes(ws: WorkingSet): void {
   for (const node of ws.nodes) {
     if (!ws.config.startupProbes && node.leftovers.size === 0) continue;
     if (!node.online) {
+      if (ws.options.forController && node.isGuest) awaitGuestStop(ws, node);
       // The original fences even these, in the middle of their reboot or maintenance.
       if (ws.options.forController && (node.fencedRemote || node.leftRemote)) continue;
       if (node.isBareRemote && node.connection !== null && remoteState(node) === "failed") {
@@ -55,9 +56,25 @@ function awaitConnection(ws: WorkingSet, node: Node): void {
 /** Nobody can look for what ran on this remote node: probes that cannot run hold back its starts elsewhere. */
 function awaitLeftovers(ws: WorkingSet, node: Node): void {
   if (!ws.config.fencingEnabled || node.leftovers.size === 0) return;
-  const ranThere = (resource: Resource): boolean =>
-    node.leftovers.has(resource.configId) || resource.children.some(ranThere);
-  for (const resource of ws.resources) if (ranThere(resource)) probe(ws, resource, node);
+  for (const resource of ws.resources) if (isLeftover(resource, node)) probe(ws, resource, node);
+}
+
+/** The same in a guest, where it ends with the machine. A bundle orders its replicas itself. */
+function awaitGuestStop(ws: WorkingSet, node: Node): void {
+  const guest = node.connection!.launcher!;
+  if (node.isBundle || node.leftovers.size === 0 || guest.activeOn.length === 0) return;
+  for (const resource of ws.resources) {
+    if (!isLeftover(resource, node)) continue;
+    for (const task of ["start", "promote"])
+      orderResourceActions(ws, guest, "stop", resource, task, O.ordered);
+  }
+}
+
+function isLeftover(resource: Resource, node: Node): boolean {
+  return (
+    node.leftovers.has(resource.configId) ||
+    resource.children.some((child) => isLeftover(child, node))
+  );
 }
 
 /** True when a probe was made. */

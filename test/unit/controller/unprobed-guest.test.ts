@@ -1,5 +1,6 @@
 /** A guest or replica goes down just when a refresh has made the cluster forget what runs there. */
 import { expect, test } from "bun:test";
+import { meta } from "../../../internal/simulator/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 
 const LIMIT_MS = 120_000;
@@ -19,6 +20,30 @@ test.each(["guest", "promoted replica"])(
     site.outposts.find((each) => each.name === name)!.step({ type: "stop" });
     site.run(8_000);
     expect([site.world.violations, site.world.activeOn(name!)]).toEqual([[], []]);
+  },
+  LIMIT_MS,
+);
+
+test.each([-3, 0, 3].flatMap((ms) => [[ms, false] as const, [ms, true] as const]))(
+  "a guest's services wait for the stop of its machine, when its daemon dies %d ms after a refresh (aborts: %p)",
+  (afterMs, aborts) => {
+    const site = new Site(1);
+    site.run(12_000);
+    site.world.script("*/vm/stop", { takesMs: 3_000 });
+    site.interrupts = () => aborts;
+    site.machine("node1").schedulerLagMs = 100;
+    const input = `<primitive id="vm">${meta("vm", { "target-role": "Stopped" })}</primitive>`;
+    site.cib("node1", { operation: "modify", scope: "resources", input });
+    const steps = [
+      () => site.machine("node1").request("reprobe", { node: "guest" }, () => {}),
+      () => site.guests[0]!.machine.killDaemon(),
+    ];
+    for (const step of afterMs < 0 ? steps.reverse() : steps) {
+      step();
+      site.run(Math.abs(afterMs));
+    }
+    site.run(8_000);
+    expect([site.world.violations, site.world.where("guest-a").length]).toEqual([[], 1]);
   },
   LIMIT_MS,
 );
