@@ -3,6 +3,7 @@ import { opKey, resourceAction } from "./actions.ts";
 import { blockDependents } from "./block-dependents.ts";
 import { A, O, Role } from "./constants.ts";
 import type { Ordering } from "./constraint.ts";
+import { startAfterReconnection } from "./dropped-migrations.ts";
 import { graphHasLoop } from "./graph/inputs.ts";
 import { linkActions } from "./links.ts";
 import { orderProbes } from "./probe-orderings.ts";
@@ -24,6 +25,7 @@ export function applyOrderings(ws: WorkingSet): void {
   do newestFirst((action) => updateAction(ws, action));
   while (ws.options.forController && requireRestartedPromotions(ws));
   newestFirst((action) => disableInvalid(ws, action));
+  if (ws.options.forController) startAfterReconnection(ws);
 }
 
 function applyOrdering(ws: WorkingSet, keys: Keys, ordering: Ordering): void {

@@ -43,7 +43,10 @@ export function createMigration(ws: WorkingSet, resource: Resource, current: Nod
     to.flags |= A.migratable;
     to.needs = start.needs;
     order("monitor", "migrate_to", O.ordered);
-    order("migrate_to", "migrate_from", O.ordered | O.unmigratableThenBlocks);
+    // The original may drop the migrate_to alone, as when the target's connection restarts.
+    const needed = ws.options.forController && !resource.isConnection;
+    const blocks = O.unmigratableThenBlocks | (needed ? O.unrunnableFirstBlocks : O.none);
+    order("migrate_to", "migrate_from", O.ordered | blocks);
   }
   order("migrate_from", "stop", O.ordered | O.unmigratableThenBlocks);
   order("migrate_from", "start", O.ordered | O.unmigratableThenBlocks | O.firstElseThen);

@@ -92,3 +92,28 @@ test.each(["Optional", "Mandatory"])(
     expect(cluster.log.join()).not.toContain("never ran");
   },
 );
+
+/** Moves `vm` to far2, and with it a service after which a connection is ordered. */
+function moveWithGateway(connection: string, orders = ""): { cluster: Site; done: string[] } {
+  const bans = ["far1", "far2"].map(
+    (node) =>
+      `<rsc_location id="no-${node}" rsc="gate" node="${node}" score="-INFINITY" resource-discovery="never"/>`,
+  );
+  const home = '<rsc_location id="first" rsc="gate" node="node1" score="10"/>';
+  const order = `<rsc_order id="gated" first="gate" then="${connection}"/>`;
+  const cluster = site(service("gate"), bans.join("") + home + order + orders);
+  const done = deeds(cluster);
+  const input = `<constraints>${place("vm", "far2")}${place("gate", "node2")}</constraints>`;
+  cluster.cib("node1", { operation: "modify", scope: "constraints", input, allowCreate: true });
+  cluster.run(5_000);
+  return { cluster, done };
+}
+
+test("no migrate_from runs without its migrate_to when the target's connection restarts", () => {
+  const { cluster, done } = moveWithGateway("far2");
+  expect(done.includes("migrate_from far2")).toBe(done.includes("migrate_to far1"));
+  expect(cluster.world.violations).toEqual([]);
+  expect(cluster.world.where("gate")).toEqual(["node2"]);
+  expect(cluster.log.join()).not.toContain("never ran");
+  expect(cluster.world.where("vm")).toEqual(["far2"]);
+});

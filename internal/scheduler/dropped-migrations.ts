@@ -1,0 +1,30 @@
+/** Live migrations from or to a remote node that become plain moves because of its connection. */
+import type { Action } from "./action.ts";
+import { O } from "./constants.ts";
+import { linkActions } from "./links.ts";
+import type { WorkingSet } from "./working-set.ts";
+
+/**
+ * The restart of the target's connection has ruled out the migration, and would wait in vain for its
+ * migrate_from. The start that takes its place comes after that restart.
+ */
+export function startAfterReconnection(ws: WorkingSet): void {
+  for (const from of ws.actions) {
+    if (from.task !== "migrate_from" || from.runnable || !from.node?.isBareRemote) continue;
+    const connection = from.node.connection!;
+    const reconnect = connection.actions.find(isDueStart);
+    const start = from.resource!.actions.find(isDueStart);
+    if (reconnect === undefined || start === undefined) continue;
+    for (const link of from.after)
+      if (link.action.resource === connection) unlink(from, link.action);
+    linkActions(reconnect, start, O.ordered);
+  }
+}
+
+function isDueStart({ task, optional, runnable }: Action): boolean {
+  return task === "start" && !optional && runnable;
+}
+
+function unlink(first: Action, then: Action): void {
+  for (const link of then.before) if (link.action === first) link.flags = O.none;
+}
