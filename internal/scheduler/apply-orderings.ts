@@ -3,7 +3,7 @@ import { opKey, resourceAction } from "./actions.ts";
 import { blockDependents } from "./block-dependents.ts";
 import { A, O, Role } from "./constants.ts";
 import type { Ordering } from "./constraint.ts";
-import { startAfterReconnection } from "./dropped-migrations.ts";
+import { dropCircularMigration, startAfterReconnection } from "./dropped-migrations.ts";
 import { graphHasLoop } from "./graph/inputs.ts";
 import { linkActions } from "./links.ts";
 import { orderProbes } from "./probe-orderings.ts";
@@ -22,9 +22,11 @@ export function applyOrderings(ws: WorkingSet): void {
   };
   newestFirst((action) => blockDependents(ws, action));
   orderProbes(ws);
-  do newestFirst((action) => updateAction(ws, action));
-  while (ws.options.forController && requireRestartedPromotions(ws));
-  newestFirst((action) => disableInvalid(ws, action));
+  do {
+    do newestFirst((action) => updateAction(ws, action));
+    while (ws.options.forController && requireRestartedPromotions(ws));
+    newestFirst((action) => disableInvalid(ws, action));
+  } while (ws.options.forController && dropCircularMigration(ws));
   if (ws.options.forController) startAfterReconnection(ws);
 }
 
@@ -134,11 +136,7 @@ function sparingMigration(ws: WorkingSet, first: Action, then: Action, flags: nu
   if (!ws.options.forController || !first.has(A.migratable) || then.task !== "stop") return flags;
   if (!first.node?.isBareRemote || first.node.connection !== then.resource) return flags;
   if (first.task === "migrate_to") return O.ordered;
-  // The migration may be ordered after the connection's next start, which follows this stop.
-  const restarts = then.resource!.actions.some(
-    ({ task, optional, pseudo, node }) => task === "start" && !optional && !pseudo && node !== null,
-  );
-  return first.task === "stop" && !restarts ? O.ordered | O.unrunnableFirstBlocks : flags;
+  return first.task === "stop" ? O.ordered | O.unrunnableFirstBlocks : flags;
 }
 
 /** Nor does it end the guest, which has arrived. The original restarts the guest's connection. */

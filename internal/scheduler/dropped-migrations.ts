@@ -1,8 +1,26 @@
 /** Live migrations from or to a remote node that become plain moves because of its connection. */
 import type { Action } from "./action.ts";
-import { O } from "./constants.ts";
+import { A, O } from "./constants.ts";
+import { graphHasLoop } from "./graph/inputs.ts";
 import { linkActions } from "./links.ts";
 import type { WorkingSet } from "./working-set.ts";
+
+/**
+ * A connection's stop waits for the migration away from its node, which may be ordered after the
+ * connection's next start. True when such a migration was ruled out.
+ */
+export function dropCircularMigration(ws: WorkingSet): boolean {
+  const circular = ws.actions.find(
+    (to) =>
+      to.task === "migrate_to" &&
+      to.runnable &&
+      to.node?.isBareRemote &&
+      to.node.connection!.actions.some(isDueStart) &&
+      to.before.some((link) => graphHasLoop(to, to, link)),
+  );
+  if (circular !== undefined) circular.flags &= ~A.runnable;
+  return circular !== undefined;
+}
 
 /**
  * The restart of the target's connection has ruled out the migration, and would wait in vain for its

@@ -117,3 +117,11 @@ test("no migrate_from runs without its migrate_to when the target's connection r
   expect(cluster.log.join()).not.toContain("never ran");
   expect(cluster.world.where("vm")).toEqual(["far2"]);
 });
+
+test("a machine leaves a node whose connection restarts because of another order", () => {
+  const order = '<rsc_order id="order" first="far1" then="vm" kind="Optional"/>';
+  const { cluster } = moveWithGateway("far1", order);
+  expect(cluster.world.where("vm")).toEqual(["far2"]);
+  expect(cluster.world.where("gate")).toEqual(["node2"]);
+  expect(cluster.log.join()).not.toContain("never ran");
+});
