@@ -147,12 +147,13 @@ function assignBest(ws: WorkingSet, resource: Resource, prefer: Node | null, fin
 }
 
 /**
- * Nothing migrates to a node that has yet to be connected. A plain move would wait too, but what is
- * ordered after the resource would be stopped meanwhile. The connection's start brings a new decision.
+ * Nothing moves to a remote node that has yet to be connected, nor migrates to such a guest. The move
+ * would wait, but what is ordered after it would be stopped. The connection's start brings a new decision.
  */
 function waitingAt(ws: WorkingSet, resource: Resource, chosen: Node | null): Node | null {
   if (!ws.options.forController || !chosen?.awaitsConnection) return null;
-  if (!resource.allowMigrate || resource.failed || resource.top().variant > 1) return null;
+  if (!resource.allowMigrate && !chosen.isBareRemote) return null;
+  if (resource.failed || resource.top().variant > 1) return null;
   const [current, second] = resource.activeOn;
   if (current === undefined || second !== undefined || current.awaitsConnection) return null;
   return availableIn(resource.allowed, current) ? current : null;

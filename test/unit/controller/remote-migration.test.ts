@@ -125,3 +125,23 @@ test("a machine leaves a node whose connection restarts because of another order
   expect(cluster.world.where("gate")).toEqual(["node2"]);
   expect(cluster.log.join()).not.toContain("never ran");
 });
+
+test(
+  "a machine runs on while what it is ordered after waits for a connection",
+  () => {
+    const order = '<rsc_order id="order" first="disk" then="vm"/>';
+    const spare = '<rsc_location id="spare" rsc="disk" node="node2" score="50"/>';
+    const cluster = site(service("disk"), order + place("disk", "far1") + spare);
+    const seen: string[] = [];
+    cluster.world.listeners.push(({ resource, action, node, rc }) => {
+      if (resource === "vm" && action === "stop" && rc !== null) seen.push(node);
+    });
+    cluster.remotes[0]!.step({ type: "stop" });
+    cluster.run(30_000);
+    expect(seen).toEqual(["far1"]);
+    cluster.remotes[0]!.powerOn();
+    cluster.run(30_000);
+    expect(["disk", "vm"].flatMap((id) => cluster.world.where(id))).toEqual(["far1", "far1"]);
+  },
+  LIMIT_MS,
+);
