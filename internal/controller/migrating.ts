@@ -25,14 +25,14 @@ export function stillMigrating(cib: Element, members: ClusterNode[], dcUuid: str
 /** Keeps where services were migrating to: a cleanup, or a new engine or connection, erases the source's history. */
 export class MigrationTargets {
   /** By source and resource. */
-  readonly #targets = new Map<string, string>();
+  readonly #targets = new Map<string, Migration>();
   /** The same where the service was still found on its source: a hypervisor goes on without the agent. */
   readonly #unsettled = new Map<string, Set<string>>();
 
   note(cib: Element): void {
     for (const state of statesOf(cib)) {
-      for (const { resource, target } of migrationsFrom(state))
-        this.#targets.set(`${state.get("uname")} ${resource}`, target);
+      for (const migration of migrationsFrom(state))
+        this.#targets.set(`${state.get("uname")} ${migration.resource}`, migration);
     }
   }
 
@@ -40,15 +40,16 @@ export class MigrationTargets {
   reprobeAfter(result: HistoryResult, cib: Element): CibChange[] {
     const { node, resource, task, intervalMs, rc } = result;
     if (task === "migrate_to") this.note(cib);
-    if (rc === Ocf.none) return [];
     const key = `${node} ${resource}`;
+    if (task === "stop") this.#noteOvertaken(key);
+    if (rc === Ocf.none) return [];
     if (task === "migrate_to") {
       if (rc === Ocf.ok) this.#unsettled.delete(key);
       return [];
     }
     const probed = task === "monitor" && intervalMs === 0;
     const targets = new Set(this.#unsettled.get(key));
-    const target = this.#targets.get(key);
+    const target = this.#targets.get(key)?.target;
     this.#targets.delete(key);
     if (target !== undefined && task === "monitor") targets.add(target);
     const gone = task === "stop" || (probed && rc === Ocf.notRunning);
@@ -57,6 +58,13 @@ export class MigrationTargets {
     const failed = task === "monitor" && rc !== Ocf.ok && (probed || target !== undefined);
     if (!gone && !failed) return [];
     return [...targets].flatMap((name) => reprobe(cib, { resource, target: name }) ?? []);
+  }
+
+  /** A new driver may be asked for a stop while the migration goes on, whose record it overwrites. */
+  #noteOvertaken(key: string): void {
+    const migration = this.#targets.get(key);
+    if (migration?.pending)
+      this.#unsettled.set(key, new Set(this.#unsettled.get(key)).add(migration.target));
   }
 }
 
@@ -69,18 +77,24 @@ export function reprobeTargetsOf(cib: Element, source: string): CibChange[] {
 interface Migration {
   resource: string;
   target: string;
+  pending: boolean;
 }
 
 function migrationsFrom(state: Element): Migration[] {
   return historiesOf(state).flatMap((history) => {
     const last = lastOperation(history);
     const target = last?.get("operation") === "migrate_to" ? last.get("migrate_target") : null;
-    return target === null ? [] : [{ resource: history.id, target }];
+    return target === null
+      ? []
+      : [{ resource: history.id, target, pending: isPendingMigration(last!) }];
   });
 }
 
 /** Null unless the target's history says that the service is not there. */
-function reprobe(cib: Element, { resource, target: name }: Migration): CibChange | null {
+function reprobe(
+  cib: Element,
+  { resource, target: name }: Omit<Migration, "pending">,
+): CibChange | null {
   const [state] = statesOf(cib, name);
   const history = state && historiesOf(state).find(({ id }) => id === resource);
   const last = history && lastOperation(history);
