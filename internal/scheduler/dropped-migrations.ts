@@ -7,7 +7,8 @@ import type { WorkingSet } from "./working-set.ts";
 
 /**
  * A connection's stop waits for the migration away from its node, which may be ordered after the
- * connection's next start. True when such a migration was ruled out.
+ * connection's next start. True when such a migration was ruled out. A connection that migrates is
+ * left to do so, which brings a new decision: it would wait for a plain stop, and so join the loop.
  */
 export function dropCircularMigration(ws: WorkingSet): boolean {
   const circular = ws.actions.find(
@@ -15,7 +16,7 @@ export function dropCircularMigration(ws: WorkingSet): boolean {
       to.task === "migrate_to" &&
       to.runnable &&
       to.node?.isBareRemote &&
-      to.node.connection!.actions.some(isDueStart) &&
+      to.node.connection!.actions.some((start) => isDueStart(start) && !start.has(A.pseudo)) &&
       to.before.some((link) => graphHasLoop(to, to, link)),
   );
   if (circular !== undefined) circular.flags &= ~A.runnable;

@@ -145,3 +145,19 @@ test(
   },
   LIMIT_MS,
 );
+
+test("a machine makes room on a node whose connection moves meanwhile", () => {
+  const prefer = (id: string, node: string, score: number): string =>
+    `<rsc_location id="${id}-${node}" rsc="${id}" node="${node}" score="${score}"/>`;
+  const cluster = site(
+    service("user"),
+    `${prefer("far1", "node3", 50)}${prefer("user", "node3", 900)}${prefer("user", "far1", 600)}
+    <rsc_order id="order" first="vm" then="user"/>
+    <rsc_colocation id="apart" rsc="vm" with-rsc="user" score="-INFINITY"/>`,
+  );
+  const input = `<node id="3">${pairs("instance_attributes", "rest", { standby: "on" })}</node>`;
+  cluster.cib("node1", { operation: "modify", scope: "nodes", input, allowCreate: true });
+  cluster.run(5_000);
+  expect(["vm", "user"].flatMap((id) => cluster.world.where(id))).toEqual(["far2", "far1"]);
+  expect(cluster.world.violations).toEqual([]);
+});
