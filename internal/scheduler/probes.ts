@@ -56,7 +56,10 @@ function awaitConnection(ws: WorkingSet, node: Node): void {
 /** Nobody can look for what ran on this remote node: probes that cannot run hold back its starts elsewhere. */
 function awaitLeftovers(ws: WorkingSet, node: Node): void {
   if (!ws.config.fencingEnabled || node.leftovers.size === 0) return;
-  for (const resource of ws.resources) if (isLeftover(resource, node)) probe(ws, resource, node);
+  const probed = ws.resources.filter((each) => isLeftover(each, node) && probe(ws, each, node));
+  // It was lost, so no probe will ever come.
+  if (probed.length > 0 && !node.connectedRemote)
+    fenceNode(ws, node, { kind: "connection-lost", resources: "unprobed" }, false);
 }
 
 /** The same in a guest, where it ends with the machine. A bundle orders its replicas itself. */

@@ -5,7 +5,7 @@ import { type LocalOutcome, wentAsHoped } from "../local-resources.ts";
 import type { RemoteLink } from "./link.ts";
 import type { RemoteLinksOptions } from "./options.ts";
 import type { RemoteOutput } from "./output.ts";
-import { leftoversOfRemote, leftWithServices } from "./state.ts";
+import { leftoversOfRemote } from "./state.ts";
 
 /** A DC that has sent actions over a lost connection for this long does not go by its failure. */
 const UNHEEDED_MS = 5_000;
@@ -52,7 +52,10 @@ export class RemoteOperations {
   /** What a tool asks of a remote node; false when it is not connected to here. */
   order(node: string, order: LocalOrder, done: (error: string | null) => void): boolean {
     const link = this.#links.get(node);
-    if (link === undefined || leftWithServices(this.#options.cib(), node)) return false;
+    if (link === undefined) return false;
+    // Nobody can probe there, and only its state tells of its services.
+    const erases = order.order === "reprobe" || order.order === "history-delete";
+    if (erases && link.phase !== "up") return false;
     this.#erase(link, order, done);
     this.probeDeletedOn(link, !this.#options.stopsOrphans(node));
     return true;

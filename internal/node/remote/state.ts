@@ -110,12 +110,6 @@ export function isKnownDown(state: Element | null): boolean {
   return empty && (state.get("node_left") === "1" || state.get("node_fenced") === "1");
 }
 
-/** It was let go while its services ran on. Only its history tells of them. */
-export function leftWithServices(cib: Element, name: string): boolean {
-  const state = findNodeState(cib, name);
-  return state?.get("node_left") === "1" && state.get("in_ccm") === "false" && leftRunning(state);
-}
-
 /** A remote node's connection was stopped; `inOrder`: it had not been lost before. */
 export function downChanges(cib: Element, name: string, inOrder: boolean): CibChange[] {
   // sbd may be stopped with the daemon, unseen from here, while the services run on.

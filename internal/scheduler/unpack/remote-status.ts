@@ -13,8 +13,9 @@ export function unpackRemoteAttributes(ws: WorkingSet, node: Node, state: Elemen
   // A node whose state is not reached counts as never told.
   const told = state.get("node_in_maintenance") ?? "0";
   node.remoteMaintenance = Number.parseInt(told, 10) > 0;
-  if (node.connectedRemote || (node.isGuest && !node.fencedRemote))
-    node.leftovers = leftoversOf(state);
+  // A guest's machine runs on when its connection has ended in order.
+  const emptied = node.fencedRemote || (node.leftRemote && !node.isGuest);
+  if (node.connectedRemote || !emptied) node.leftovers = leftoversOf(state);
   // Its state says that it has been there; whether it is now, its connection decides.
   if (!node.remoteReset) {
     node.unclean = false;

@@ -6,13 +6,14 @@ import { cibOf, service, settle } from "./stage.ts";
 
 const MONITOR = ['name="monitor" interval="10s"'];
 
-function lost(): Site {
+function lost(unnoticed = (_: Site): void => {}): Site {
   const resources = service("app", MONITOR) + service("far1", MONITOR).replace("Dummy", "remote");
   const device = { pcmk_host_list: "node1 node2 node3" };
   const cluster = new Site(1, cibOf({ resources, constraints: place("app", "far1"), device }));
   settle(cluster);
   cluster.remotes[0]!.hurt = true;
   cluster.remotes[0]!.cut = true;
+  unnoticed(cluster);
   cluster.run(60_000);
   return cluster;
 }
@@ -37,6 +38,27 @@ test.each(["cleanup", "refresh"])(
     cluster.run(20_000);
     expect(cluster.world.where("app")).toHaveLength(1);
     expect(cluster.world.violations).toEqual([]);
+  },
+  60_000,
+);
+
+const refresh = (cluster: Site): void => void cluster.call("node1", "reprobe", {});
+
+test.each([
+  ["after its loss", undefined],
+  ["before and after its loss is noticed", refresh],
+])(
+  "a refresh %s does not forget its service",
+  (_, unnoticed) => {
+    const cluster = lost(unnoticed);
+    refresh(cluster);
+    cluster.call("node1", "attributeClearFailures", { resource: "far1" });
+    cluster.run(120_000);
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
+    cluster.remotes[0]!.powerOff();
+    cluster.call("node2", "fenceConfirm", { node: "far1" });
+    cluster.run(20_000);
+    expect([cluster.world.where("app").length, cluster.world.violations]).toEqual([1, []]);
   },
   60_000,
 );
