@@ -68,6 +68,8 @@ function awaitGuestStop(ws: WorkingSet, node: Node): void {
   if (node.isBundle || node.leftovers.size === 0 || guest.activeOn.length === 0) return;
   for (const resource of ws.resources) {
     if (!isLeftover(resource, node)) continue;
+    // It would outlive a migration.
+    if (!knownBelow(resource, node)) guest.allowMigrate = false;
     for (const task of ["start", "promote"])
       orderResourceActions(ws, guest, "stop", resource, task, O.ordered);
   }

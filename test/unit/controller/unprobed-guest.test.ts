@@ -1,6 +1,7 @@
 /** A guest or replica goes down just when a refresh has made the cluster forget what runs there. */
 import { expect, test } from "bun:test";
 import { meta } from "../../../internal/simulator/configuration.ts";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 
 const LIMIT_MS = 120_000;
@@ -43,6 +44,31 @@ test.each([-3, 0, 3].flatMap((ms) => [[ms, false] as const, [ms, true] as const]
       site.run(Math.abs(afterMs));
     }
     site.run(8_000);
+    expect([site.world.violations, site.world.where("guest-a").length]).toEqual([[], 1]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a guest that is lost with forgotten services is restarted, not migrated",
+  () => {
+    const site = new Site(1);
+    const input = `<primitive id="vm">${meta("vm", { "allow-migrate": "true" })}</primitive>`;
+    site.run(12_000);
+    site.cib("node1", { operation: "modify", scope: "resources", input });
+    site.run(1_000);
+    const { machine } = site.guests[0]!;
+    const target = site.machines.find(({ name }) => name !== site.world.where("vm")[0])!.name;
+    const move = { operation: "create", scope: "constraints", input: place("vm", target) };
+    site.world.script("guest/guest-a/monitor", { takesMs: 2_000 });
+    site.machine("node1").request("reprobe", { node: "guest" }, () => {});
+    site.run(3);
+    machine.step({ type: "stop" });
+    site.run(3);
+    site.machine("node1").request("cib", move, () => {});
+    site.run(3);
+    machine.killDaemon();
+    site.run(30_000);
     expect([site.world.violations, site.world.where("guest-a").length]).toEqual([[], 1]);
   },
   LIMIT_MS,
