@@ -5,7 +5,7 @@ import { Role } from "../constants.ts";
 import type { Node } from "../node.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { addNodeAttributes } from "./nodes.ts";
-import { shutdownRequested } from "./status.ts";
+import { connectionFacts, shutdownRequested } from "./status.ts";
 
 /** Attributes of a remote node that arrive with its state. */
 export function unpackRemoteAttributes(ws: WorkingSet, node: Node, state: Element): void {
@@ -13,9 +13,11 @@ export function unpackRemoteAttributes(ws: WorkingSet, node: Node, state: Elemen
   // A node whose state is not reached counts as never told.
   const told = state.get("node_in_maintenance") ?? "0";
   node.remoteMaintenance = Number.parseInt(told, 10) > 0;
+  // Not from the node: one whose connection was removed is made only after the states are read.
+  const { fencedRemote, leftRemote, connectedRemote } = connectionFacts(state);
   // A guest's machine runs on when its connection has ended in order.
-  const emptied = node.fencedRemote || (node.leftRemote && !node.isGuest);
-  if (node.connectedRemote || !emptied) node.leftovers = leftoversOf(state);
+  const emptied = fencedRemote || (leftRemote && !node.isGuest);
+  if (connectedRemote || !emptied) node.leftovers = leftoversOf(state);
   // Its state says that it has been there; whether it is now, its connection decides.
   if (!node.remoteReset) {
     node.unclean = false;

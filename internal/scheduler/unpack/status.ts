@@ -73,9 +73,7 @@ function unpackNodeState(ws: WorkingSet, state: Element): void {
   if (node === null) return;
   if (node.isRemote) {
     // Its online state follows from its connection, which is known only later.
-    node.fencedRemote = Number.parseInt(state.get("node_fenced") ?? "0", 10) !== 0;
-    node.leftRemote = state.get("node_left") === "1" && state.get("in_ccm") === "false";
-    node.connectedRemote = state.get("in_ccm") === "true";
+    Object.assign(node, connectionFacts(state));
     return;
   }
   mergeTransientAttributes(ws, node, state);
@@ -87,6 +85,17 @@ function unpackNodeState(ws: WorkingSet, state: Element): void {
   if (!ws.haveQuorum && node.online && ws.config.noQuorumPolicy === QuorumPolicy.fence) {
     fenceNode(ws, node, { kind: "cluster-inquorate" }, false);
   }
+}
+
+type ConnectionFacts = Pick<Node, "fencedRemote" | "leftRemote" | "connectedRemote">;
+
+/** What a remote node's state says of its connection. */
+export function connectionFacts(state: Element): ConnectionFacts {
+  return {
+    fencedRemote: Number.parseInt(state.get("node_fenced") ?? "0", 10) !== 0,
+    leftRemote: state.get("node_left") === "1" && state.get("in_ccm") === "false",
+    connectedRemote: state.get("in_ccm") === "true",
+  };
 }
 
 function mergeTransientAttributes(ws: WorkingSet, node: Node, state: Element): void {
