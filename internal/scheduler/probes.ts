@@ -56,7 +56,7 @@ function awaitConnection(ws: WorkingSet, node: Node): void {
 /** Nobody can look for what ran on this remote node: probes that cannot run hold back its starts elsewhere. */
 function awaitLeftovers(ws: WorkingSet, node: Node): void {
   if (!ws.config.fencingEnabled || node.leftovers.size === 0) return;
-  const probed = ws.resources.filter((each) => isLeftover(each, node) && probe(ws, each, node));
+  const probed = ws.resources.filter((each) => isForgotten(each, node) && probe(ws, each, node));
   // It was lost, so no probe will ever come.
   if (probed.length > 0 && !node.connectedRemote)
     fenceNode(ws, node, { kind: "connection-lost", resources: "unprobed" }, false);
@@ -67,7 +67,7 @@ function awaitGuestStop(ws: WorkingSet, node: Node): void {
   const guest = node.connection!.launcher!;
   if (node.isBundle || node.leftovers.size === 0 || guest.activeOn.length === 0) return;
   for (const resource of ws.resources) {
-    if (!isLeftover(resource, node)) continue;
+    if (!isAmong(resource, node.leftovers)) continue;
     // It would outlive a migration.
     if (!knownBelow(resource, node)) guest.allowMigrate = false;
     for (const task of ["start", "promote"])
@@ -75,11 +75,19 @@ function awaitGuestStop(ws: WorkingSet, node: Node): void {
   }
 }
 
-function isLeftover(resource: Resource, node: Node): boolean {
-  return (
-    node.leftovers.has(resource.configId) ||
-    resource.children.some((child) => isLeftover(child, node))
-  );
+function isAmong(resource: Resource, ids: ReadonlySet<string>): boolean {
+  return ids.has(resource.configId) || resource.children.some((child) => isAmong(child, ids));
+}
+
+/** The list outlasts the probes. A member or replica that was added since has never run there. */
+function isForgotten(resource: Resource, node: Node): boolean {
+  const unknown = new Set(node.leftovers);
+  const strike = (each: Resource): void => {
+    if (each.known.has(node)) unknown.delete(each.configId);
+    each.children.forEach(strike);
+  };
+  strike(resource);
+  return isAmong(resource, unknown);
 }
 
 /** True when a probe was made. */
