@@ -88,15 +88,11 @@ export class ConnectionAgent {
 
   /** With the history the cluster has forgotten a loss or a migration. */
   #probe(link: RemoteLink | undefined): RunOutcome {
-    // The daemon has hung up for its next driver.
-    const replaced = link?.phase === "lost" && link.handedOver;
-    if (replaced) this.#links.delete(link.name);
-    if (link === undefined || replaced) return ended(Ocf.notRunning, "");
+    // A lost one may be made anew. If that fails, what the node's state tells of gets it fenced.
+    if (link?.phase === "lost") this.#links.delete(link.name);
+    if (link === undefined || link.phase === "lost") return ended(Ocf.notRunning, "");
     link.handedOver = false;
-    if (link.phase !== "lost") return succeeded;
-    // "Not running" would mean an orderly end.
-    link.watched = false;
-    return connectionLost;
+    return succeeded;
   }
 
   #monitor(link: RemoteLink, run: string, timeoutMs: number): void {

@@ -62,3 +62,22 @@ test.each([
   },
   60_000,
 );
+
+test.each([
+  ["historyDelete", { node: "each", resource: "far1" }],
+  ["reprobe", {}],
+] as const)(
+  "when it is back, %s has it connected again without a fencing",
+  (command, body) => {
+    const cluster = lost();
+    cluster.remotes[0]!.cut = false;
+    cluster.run(5_000);
+    for (const { name: node } of cluster.machines)
+      cluster.call(node, command, "node" in body ? { ...body, node } : body);
+    cluster.run(15_000);
+    cluster.world.kill("far1", "app");
+    cluster.run(15_000);
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
+  },
+  60_000,
+);

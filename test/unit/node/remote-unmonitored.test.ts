@@ -22,15 +22,15 @@ function keepSilent(wire: Wire, seconds: number): void {
   }
 }
 
-test("its loss is recorded at the next action: once, and again after a cleanup", async () => {
+test("its loss is recorded at the next action: once, and after a cleanup it counts as stopped", async () => {
   const { wire, failed } = await unmonitored();
   wire.links.event(wire.connected!, { type: "closed", reason: "reset" });
   wire.order("stop", KEY);
   wire.order("stop", KEY);
   expect(failed).toEqual(["r1"]);
   wire.operate("monitor");
-  wire.order("stop", KEY);
-  expect(failed).toEqual(["r1", "r1"]);
+  await wire.settle();
+  expect([wire.told.at(-1), wire.order("stop", KEY)]).toEqual(["monitor 0: 7/0", false]);
 });
 
 test("silence counts only from when an action waits, and no pings pile up", async () => {
