@@ -150,6 +150,11 @@ export class RemoteLinks {
 
   // --- What the other parts of this node ask --------------------------------------------------
 
+  isLost(node: string): boolean {
+    const link = this.#links.get(node);
+    return link?.phase === "lost" && !link.handedOver;
+  }
+
   operate(effect: RemoteEffect): void {
     this.#agent.operate(effect);
   }

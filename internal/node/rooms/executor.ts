@@ -120,8 +120,12 @@ export class ExecutorRoom {
     if (node === undefined || node === options.nodeName) {
       // What the DC orders is part of its own transition.
       const reason = order.order === "failure-clear" ? "state" : "client";
-      const spared = (id: string) => holdsGuestConnection(this.#parts.cib, options.nodeName, id);
-      this.apply(this.local.order(order, nowMs, spared), reason, done);
+      // The CIB may not show a loss yet, and a monitor tells its failure only once.
+      const spared = (id: string) =>
+        holdsGuestConnection(this.#parts.cib, options.nodeName, id) && !remotes.isLost(id);
+      const hidesLoss = order.order === "failure-clear" && remotes.isLost(order.resource);
+      if (hidesLoss) done(null);
+      else this.apply(this.local.order(order, nowMs, spared), reason, done);
       this.#probeDeleted(!stopsOrphans(this.#parts, options.nodeName));
     } else if (!remotes.order(node, order, done)) done(`${node} is not connected to here`);
   }

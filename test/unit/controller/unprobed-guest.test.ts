@@ -73,3 +73,21 @@ test(
   },
   LIMIT_MS,
 );
+
+test.each([0, 1, 2, 3].flatMap((ms) => [["historyDelete", ms] as const, ["reprobe", ms] as const]))(
+  "a replica is recovered when %s comes %d ms after its daemon's death",
+  (command, afterMs) => {
+    const site = new Site(1);
+    site.run(12_000);
+    const [resource] = site.promoted;
+    site.guests.find(({ name }) => name === resource)!.machine.killDaemon();
+    site.run(afterMs);
+    for (const { name: node } of site.machines)
+      site.machine("node1").request(command, { node, resource }, () => {});
+    site.run(90_000);
+    site.promoted.clear();
+    site.run(12_000);
+    expect([site.world.violations, site.promoted.size]).toEqual([[], 1]);
+  },
+  LIMIT_MS,
+);
