@@ -62,7 +62,12 @@ export const OF_MEMBER: Record<string, Fault> = {
     member.respawn();
   },
   "kill-member": (_, { member }) => member.powerOff(),
-  "stop-member": (_, { member }) => member.shutDown(),
+  "stop-member"(site, { member }) {
+    site.leaving = member;
+    // The guest may be half-way through its migration to here.
+    if (site.world.where("vm").includes(member.name) && !site.settled()) site.undisturbed = false;
+    member.shutDown();
+  },
   "freeze-member"(site, { member }) {
     member.pause();
     site.queue.after(site.random.between(500, 10_000), () => member.resume());

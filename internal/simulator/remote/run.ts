@@ -71,6 +71,7 @@ function burst(site: Site): void {
 /** As an administrator would. Remote nodes need no cleanup; a guest that failed to start does. */
 function repair(site: Site): void {
   site.world.clearScripts();
+  site.leaving = null;
   for (const machine of [...site.machines, ...site.remotes]) machine.powerOn();
   for (const machine of site.machines) machine.startAgain();
   site.runUntil(() => site.settled(), RECOVERY_MS, 1_000);

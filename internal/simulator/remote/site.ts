@@ -21,6 +21,8 @@ export class Site extends SimulatedCluster {
   membersWell = true;
   /** Nothing has happened for which the guest, or a service on it or on a remote node, may be stopped. */
   undisturbed = false;
+  /** Has been told to stop. A migration to it is given up half-way, as by the original. */
+  leaving: Machine | null = null;
   /** Whether the transition is aborted while this operation is on its way. */
   interrupts: (operationKey: string) => boolean = () => false;
   readonly #hosts = new Map<RemoteMachine, Machine | RemoteMachine>();
@@ -85,6 +87,7 @@ export class Site extends SimulatedCluster {
       // As with libvirt, the machine runs on its target from now on.
       const target = this.#host(deed.meta("migrate_target")!);
       this.#hosts.set(guest, target);
+      if (target === this.leaving) this.undisturbed = false;
       if (target.powered) this.world.arrive(target.name, resource, deed.atMs);
     } else if (action === "start" || action === "migrate_from") {
       this.#hosts.set(guest, this.#host(node));
