@@ -190,6 +190,9 @@ export class Membership {
     }
     const first = this.#joinedAt === 0;
     if (first) this.#joinedAt = this.#nowS();
+    // The end of a connection that another member has made anew would get the remote node fenced.
+    else
+      for (const id of this.#parts.remotes.superseded(group.replica.cib)) group.outbox.withdraw(id);
     if (replaced) watchers.replaced();
     if (replaced) this.#logInstances();
     this.#parts.jobLimits.membersJoined();

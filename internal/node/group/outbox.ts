@@ -106,6 +106,13 @@ export class Outbox {
     else sent.done?.({ failure: NOT_CONNECTED });
   }
 
+  /** The results of a resource that were held back are out of date. */
+  withdraw(resource: string): void {
+    const stale = this.#held.filter(({ message }) => message.result?.resource === resource);
+    this.#held = this.#held.filter((sent) => !stale.includes(sent));
+    for (const { done } of stale) done?.({ failure: NOT_CONNECTED });
+  }
+
   /** The members agree: what was held back is to be multicast. */
   release(): ChangeMessage[] {
     // One that came back unapplied is older than those that were held back meanwhile.

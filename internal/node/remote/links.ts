@@ -128,9 +128,13 @@ export class RemoteLinks {
       if (!this.#links.has(name)) this.#options.forgetAttributes(name);
   }
 
+  superseded(cib: Element): string[] {
+    return supersededConnections(cib, this.#options.uuid, [...this.#links.values()]);
+  }
+
   /** Back from a split: to have lost a connection to its next driver is no failure of that node. */
   giveWay(cib: Element, forget: (resource: string) => void): void {
-    for (const name of supersededConnections(cib, this.#options.uuid, [...this.#links.values()])) {
+    for (const name of this.superseded(cib)) {
       this.#output.log("notice", `Another node drives remote node ${name} now`);
       // First, to call off the monitor that would fail.
       forget(name);

@@ -30,3 +30,26 @@ test(
   },
   LIMIT_MS,
 );
+
+test.each([0, 2, 4])(
+  "it does not report the end of its connection, which it hears of %d ms after the others are back",
+  (afterMs) => {
+    const far = service("far1", ['name="monitor" interval="30s"']).replace("Dummy", "remote");
+    const constraints = place("app", "far1") + place("far1", "node2");
+    // No device can fence the driver.
+    const device = { pcmk_host_list: "far1" };
+    const cluster = new Site(1, cibOf({ resources: service("app") + far, constraints, device }));
+    // That daemon leaves the moment to this test.
+    Object.assign(cluster.remotes[0]!, { dialect: "stock" });
+    settle(cluster);
+    cluster.ring.partition([[2], [1, 3]]);
+    cluster.run(5_000);
+    cluster.ring.heal();
+    cluster.run(afterMs);
+    const event = { type: "closed", reason: "the connection was closed" } as const;
+    cluster.machine("node2").engine!.step({ type: "remote", link: "far1#1", event });
+    cluster.run(10_000);
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
+  },
+  LIMIT_MS,
+);
