@@ -138,10 +138,13 @@ export function hurts(names: string[]): boolean {
   return names.some((name) => name in HARMFUL || (name in OF_MEMBER && names.includes("disable")));
 }
 
-/** Whether services, and a guest that can migrate, have to run on through this fault. */
-export function goesUnnoticed(name: string): boolean {
-  return (
-    !(name in HARMFUL) &&
-    !["disable", "kill-service", "kill-member", "freeze-member", "split-member"].includes(name)
-  );
+const NOTICED = ["disable", "kill-service", "kill-member", "freeze-member", "split-member"];
+
+/**
+ * Whether services, and a guest that can migrate, have to run on through these faults. A member that
+ * stops in maintenance leaves its resources behind, and is fenced afterwards.
+ */
+export function goUnnoticed(names: string[]): boolean {
+  if (names.includes("maintenance") && names.includes("stop-member")) return false;
+  return !names.some((name) => name in HARMFUL || NOTICED.includes(name));
 }

@@ -3,7 +3,7 @@ import { GUESTS, PROMOTABLE, REMOTES, SERVICES } from "./configuration.ts";
 import {
   enableAll,
   FAULTS,
-  goesUnnoticed,
+  goUnnoticed,
   hurts,
   interrupt,
   OF_MEMBER,
@@ -60,7 +60,7 @@ function burst(site: Site): void {
     site.note("-", "FAULT", `${name}: ${member.name}, ${outpost.name} (${outpost.dialect})`);
     names.push(name);
     site.membersWell = !names.some((each) => each in OF_MEMBER);
-    site.undisturbed &&= goesUnnoticed(name);
+    site.undisturbed &&= goUnnoticed(names);
     outpost.hurt ||= hurts(names);
     fault(site, victims);
     site.run(random.between(0, random.pick(GAPS_MS)));
