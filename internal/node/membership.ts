@@ -190,7 +190,7 @@ export class Membership {
     }
     const first = this.#joinedAt === 0;
     if (first) this.#joinedAt = this.#nowS();
-    // The end of a connection that another member has made anew would get the remote node fenced.
+    // Sent now, these results would overwrite the next driver's, or get the remote node fenced.
     else
       for (const id of this.#parts.remotes.superseded(group.replica.cib)) group.outbox.withdraw(id);
     if (replaced) watchers.replaced();

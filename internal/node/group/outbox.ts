@@ -106,9 +106,11 @@ export class Outbox {
     else sent.done?.({ failure: NOT_CONNECTED });
   }
 
-  /** The results of a resource that were held back are out of date. */
-  withdraw(resource: string): void {
-    const stale = this.#held.filter(({ message }) => message.result?.resource === resource);
+  /** What was held back of a remote node is out of date: the results on it and of its connection. */
+  withdraw(remote: string): void {
+    const stale = this.#held.filter(
+      ({ message: { result } }) => result?.resource === remote || result?.node === remote,
+    );
     this.#held = this.#held.filter((sent) => !stale.includes(sent));
     for (const { done } of stale) done?.({ failure: NOT_CONNECTED });
   }

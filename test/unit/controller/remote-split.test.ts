@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, service, settle } from "./stage.ts";
+import { cibOf, pairs, service, settle } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -49,6 +49,39 @@ test.each([0, 2, 4])(
     const event = { type: "closed", reason: "the connection was closed" } as const;
     cluster.machine("node2").engine!.step({ type: "remote", link: "far1#1", event });
     cluster.run(10_000);
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a start that ended while it was paused does not overwrite the next driver's stop",
+  () => {
+    const role = (value: string): string => pairs("meta_attributes", "m", { "target-role": value });
+    const far = service("far1", ['name="monitor" interval="30s"']).replace("Dummy", "remote");
+    const resources = service("app", ['name="monitor" interval="10s"'], role("Stopped")) + far;
+    const constraints = place("app", "far1") + place("far1", "node2");
+    const cluster = new Site(
+      1,
+      cibOf({ resources, constraints, device: { pcmk_host_list: "far1" } }),
+    );
+    const want = (value: string, ms: number): void => {
+      cluster.cib("node3", { operation: "modify", scope: "resources", input: role(value) });
+      cluster.run(ms);
+    };
+    Object.assign(cluster.remotes[0]!, { dialect: "own" });
+    settle(cluster);
+    cluster.world.script("far1/app/start", { takesMs: 300 });
+    want("Started", 200);
+    cluster.machine("node2").pauseEngine();
+    cluster.run(200);
+    cluster.ring.partition([[2], [1, 3]]);
+    cluster.run(4_000);
+    want("Stopped", 4_000);
+    want("Started", 2_000);
+    cluster.ring.heal();
+    cluster.machine("node2").resumeEngine();
+    cluster.run(30_000);
     expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
   },
   LIMIT_MS,
