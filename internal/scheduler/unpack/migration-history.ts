@@ -140,7 +140,11 @@ export function migratedTo(ws: WorkingSet, op: HistoryOp): void {
     return;
   }
   const unprobed = isOnline(ws, targetNode) && unknownOn(ws, resource.id, target);
-  const arriving = unprobed ? from !== null : activeOnTarget;
+  const sourceNode = ws.findNode(source);
+  // No migration is finished for a source that is lost.
+  const arriving = unprobed
+    ? from !== null
+    : activeOnTarget && (from !== null || sourceNode?.online);
   if (ws.options.forController && resource.isConnection && !sourceNewer && !arriving) {
     // It is made anew. The original counts it as failed, and fences a node that is well.
     resource.unclaimed = true;
@@ -150,7 +154,6 @@ export function migratedTo(ws: WorkingSet, op: HistoryOp): void {
   if (unprobed) return;
   if (activeOnTarget) {
     addActiveNode(ws, resource, targetNode!, false);
-    const sourceNode = ws.findNode(source);
     if (sourceNode?.online) {
       resource.partialTarget = targetNode!;
       resource.partialSource = sourceNode;

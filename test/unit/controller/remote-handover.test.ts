@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, deeds, prefer, type Setting, service, settle, standby } from "./stage.ts";
+import { cibOf, deeds, pairs, prefer, type Setting, service, settle, standby } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -85,6 +85,27 @@ test(
     far.powerOff();
     cluster.run(60_000);
     expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["node1"]]);
+  },
+  LIMIT_MS,
+);
+
+test.each(["0", "30s"])(
+  "a connection is made anew when its driver is lost before the next connects (reconnect_interval=%s)",
+  (interval) => {
+    const parameters = pairs("instance_attributes", "p", { reconnect_interval: interval });
+    const far = service("far1", ['name="monitor" interval="30s"'], parameters);
+    const cluster = site({ resources: service("app") + far.replace("Dummy", "remote") });
+    const done = deeds(cluster);
+    cluster.interrupts = (key) => key.startsWith("far1_migrate_to");
+    prefer(cluster, "far1", "node3");
+    cluster.runUntil(() => /far1_migrate_to_0.* ended/.test(cluster.log.join("\n")), 1_000, 1);
+    cluster.machine("node2").powerOff();
+    cluster.run(40_000);
+    cluster.machine("node2").powerOn();
+    cluster.run(10_000);
+    expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["far1"]]);
+    expect(done.filter((deed) => /^(start|stop) far1/.test(deed))).toEqual([]);
+    expect(cluster.log.filter((line) => /far1 will be fenced|failcount/.test(line))).toEqual([]);
   },
   LIMIT_MS,
 );
