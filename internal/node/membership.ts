@@ -190,15 +190,13 @@ export class Membership {
     }
     const first = this.#joinedAt === 0;
     if (first) this.#joinedAt = this.#nowS();
-    // Sent now, these results would overwrite the next driver's, or get the remote node fenced.
-    else
-      for (const id of this.#parts.remotes.superseded(group.replica.cib)) group.outbox.withdraw(id);
     if (replaced) watchers.replaced();
     if (replaced) this.#logInstances();
     this.#parts.jobLimits.membersJoined();
     inbox.configurationChanged();
     if (group.outvoted) effects.toAttributes({ type: "outvoted" });
     this.#tellRooms();
+    if (!first) this.#giveWay();
     effects.afterwards(() => leadership.elect({ fresh, joining: true }));
     effects.afterwards(() => {
       if (first) this.#parts.absentPeers.recall();
@@ -274,7 +272,6 @@ export class Membership {
     const { cib } = group.replica;
     const self = names.byId(options.nodeId);
     if (first) remotes.takeOver(cib, self.uuid, (resource) => executor.local.adopt(resource));
-    else remotes.giveWay(cib, (resource) => this.#forget(resource));
     const history = executor.local.history();
     const properties = propertiesOf(this.#parts);
     if (properties.get("shutdown-lock")) keepLocks(history, cib);
@@ -290,10 +287,15 @@ export class Membership {
     if (!leaving.stopping) attributes.set("shutdown", null);
   }
 
-  #forget(resource: string): void {
-    const { attributes, executor, options } = this.#parts;
-    executor.apply(executor.local.forget(resource));
-    attributes.request({ task: "clear-failure", nodes: [options.nodeName], resource });
+  /** Ends and forgets the connections that others have made anew, before the join tells of them. */
+  #giveWay(): void {
+    const { attributes, executor, group, options, remotes } = this.#parts;
+    remotes.giveWay(group.replica.cib, (resource) => {
+      // Sent now, these results would overwrite the next driver's, or get the remote node fenced.
+      group.outbox.withdraw(resource);
+      executor.apply(executor.local.forget(resource));
+      attributes.request({ task: "clear-failure", nodes: [options.nodeName], resource });
+    });
   }
 
   /**

@@ -123,6 +123,12 @@ export class RemoteLifecycle {
     this.#options.dropped(link);
   }
 
+  /** Its history is to be forgotten, which a failure of what waits would outlast. */
+  giveUp(link: RemoteLink): void {
+    this.#succeed(link, () => true);
+    this.drop(link);
+  }
+
   // --- Operations that wait for the connection ------------------------------------------------
 
   wait(

@@ -128,18 +128,14 @@ export class RemoteLinks {
       if (!this.#links.has(name)) this.#options.forgetAttributes(name);
   }
 
-  superseded(cib: Element): string[] {
-    return supersededConnections(cib, this.#options.uuid, [...this.#links.values()]);
-  }
-
   /** Back from a split: to have lost a connection to its next driver is no failure of that node. */
   giveWay(cib: Element, forget: (resource: string) => void): void {
-    for (const name of this.superseded(cib)) {
+    for (const name of supersededConnections(cib, this.#options.uuid, [...this.#links.values()])) {
       this.#output.log("notice", `Another node drives remote node ${name} now`);
       // First, to call off the monitor that would fail.
       forget(name);
       const link = this.#links.get(name);
-      if (link !== undefined) this.#lifecycle.drop(link);
+      if (link !== undefined) this.#lifecycle.giveUp(link);
       this.#links.delete(name);
     }
   }

@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, pairs, service, settle } from "./stage.ts";
+import { cibOf, pairs, prefer, service, settle, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -83,6 +83,42 @@ test(
     cluster.machine("node2").resumeEngine();
     cluster.run(30_000);
     expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
+  },
+  LIMIT_MS,
+);
+
+test.each(["start", "migrate_from"])(
+  "the connection's %s, which it was waiting for, leaves no record",
+  (operation) => {
+    const far = service("far1", ['name="monitor" interval="30s" timeout="30s"']);
+    const meta = pairs("meta_attributes", "m", { "allow-migrate": String(operation !== "start") });
+    const resources = service("app") + far.replace("Dummy", "remote").replace("<op", `${meta}<op`);
+    const constraints = place("app", "far1") + place("far1", "node3");
+    const cluster = new Site(
+      1,
+      cibOf({ resources, constraints, device: { pcmk_host_list: "far1" } }),
+    );
+    Object.assign(cluster.remotes[0]!, { dialect: "stock" });
+    settle(cluster);
+    // From that operation on, node2 hears nothing from the remote node.
+    const [carry, since] = [cluster.onRemote!, cluster.log.length];
+    const logged = (text: RegExp): boolean =>
+      cluster.log.slice(since).some((line) => text.test(line));
+    cluster.onRemote = (member, effect) => {
+      const deaf = member.name === "node2" && logged(new RegExp(`Initiating ${operation} .*far1`));
+      if (!deaf) carry(member, effect);
+    };
+    prefer(cluster, "far1", "node2");
+    cluster.run(200);
+    expect(logged(new RegExp(`far1_${operation}_\\d+ on node2 .* began`))).toBe(true);
+    cluster.ring.partition([[2], [1, 3]]);
+    cluster.run(100);
+    prefer(cluster, "far1", "node3");
+    cluster.run(5_000);
+    cluster.ring.heal();
+    cluster.run(40_000);
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
+    expect(status(cluster).match(/op-status="-1"|fail-count[^"]*/g)).toBeNull();
   },
   LIMIT_MS,
 );
