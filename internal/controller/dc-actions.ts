@@ -5,7 +5,6 @@ import type { CibChange, DcEffect, DcOptions, DcView, HistoryResult } from "./dc
 import { effectiveRc, failCountChange, failureAttribute } from "./fail-count.ts";
 import type { GraphAction } from "./graph.ts";
 import { historyEntries, operationKey } from "./history.ts";
-import { reprobeTargetsOf } from "./migrating.ts";
 import {
   findNodeState,
   historyUpdate,
@@ -204,8 +203,8 @@ export class ActionRunner {
     }
   }
 
-  /** Records that a node was fenced. */
-  onFenced(target: string, action: string, view: DcView): void {
+  /** Records that a node was fenced, in one change with `reprobes`. */
+  onFenced(target: string, action: string, reprobes: CibChange[], view: DcView): void {
     if (action === "on") {
       const value = String(Math.floor(view.nowMs / 1000));
       const name = "#node-unfenced";
@@ -221,8 +220,7 @@ export class ActionRunner {
     const uuid = this.#uuidOf(target, view);
     const remote = isRemoteNode(view.cib, uuid);
     const changes = fencedChanges({ uuid, name: target, remote }, "send_stonith_update");
-    changes.unshift(...reprobeTargetsOf(view.cib, target));
-    this.#emit({ type: "change", reason: "fenced", changes });
+    this.#emit({ type: "change", reason: "fenced", changes: [...reprobes, ...changes] });
     // The fence agent may have just noted there that the node's virtual machines are to be rebuilt.
     if (remote) this.#emit({ type: "forget-attributes", node: target, sparesPrivate: true });
   }

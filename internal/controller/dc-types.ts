@@ -72,6 +72,8 @@ export type DcEvent =
   | { type: "cib-changed"; reason: ChangeReason; by: string }
   | { type: "scheduled"; run: number; graph: Element | null; error: string | null }
   | { type: "result"; result: HistoryResult }
+  /** Some node was told to run this `migrate_to`. */
+  | { type: "migration-ordered"; action: GraphAction }
   /** A node did (or could not do) something that leaves no history: cancel, delete. */
   | { type: "acknowledged"; node: string; transitionKey: string; ok: boolean }
   /** These operations still wait for their turn on their node: their time has not begun. */

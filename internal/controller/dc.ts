@@ -4,6 +4,7 @@ import { bootstrapChanges } from "./bootstrap.ts";
 import { ActionRunner, endsRemote, movesRemote } from "./dc-actions.ts";
 import type {
   ChangeReason,
+  CibChange,
   DcEffect,
   DcEvent,
   DcOptions,
@@ -115,7 +116,15 @@ export class DesignatedController {
       this.#onElected(event, view);
       return;
     }
-    if (this.#state === "S_NOT_DC") return;
+    if (event.type === "migration-ordered") {
+      this.#targets.ordered(event.action);
+      return;
+    }
+    if (this.#state === "S_NOT_DC") {
+      // To keep up: the DC has them probed.
+      if (event.type === "result") this.#targets.reprobeAfter(event.result, view.cib);
+      return;
+    }
     switch (event.type) {
       case "deposed":
         this.#onDeposed();
@@ -440,7 +449,10 @@ export class DesignatedController {
       this.#abort(`${target} was fenced`);
       this.#wanted = true;
     }
-    this.#actions.onFenced(target, action, view);
+    const reprobes = action === "on" ? [] : this.#targets.reprobeAfterFencing(target, view.cib);
+    // The starts that waited for the fencing have to wait for these probes too.
+    if (reprobes.length > 0) this.#abort(`services may have migrated from ${target}`);
+    this.#actions.onFenced(target, action, reprobes, view);
     this.#roster.endWaitFor(target);
     if (action !== "on") {
       this.#holds.add("fenced", FENCED_MS);
@@ -484,7 +496,7 @@ export class DesignatedController {
     for (const node of late) this.#log("error", `${node.name} did not join in time`);
   }
 
-  #change(reason: ChangeReason, changes: Extract<DcEffect, { type: "change" }>["changes"]): void {
+  #change(reason: ChangeReason, changes: CibChange[]): void {
     this.#out.push({ type: "change", reason, changes });
   }
 

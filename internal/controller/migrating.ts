@@ -4,8 +4,12 @@ import { Ocf } from "../base/mod.ts";
 import { historiesOf, statesOf } from "../cib/mod.ts";
 import { type Element, xpathLiteral } from "../xml/mod.ts";
 import type { CibChange, ClusterNode, HistoryResult } from "./dc-types.ts";
+import type { GraphAction } from "./graph.ts";
 import { lastOperation, showsStopped } from "./left-running.ts";
 import { nodeStatePath } from "./node-state.ts";
+
+/** Its `migrate_to` does nothing on the target. */
+const CONNECTION = "remote";
 
 /** Resources that still migrate for a former DC. Any further operation would overwrite that record. */
 export function stillMigrating(cib: Element, members: ClusterNode[], dcUuid: string): Set<string> {
@@ -22,7 +26,10 @@ export function stillMigrating(cib: Element, members: ClusterNode[], dcUuid: str
   return new Set(migrating.map(({ id }) => id));
 }
 
-/** Keeps where services were migrating to: a cleanup, or a new engine or connection, erases the source's history. */
+/**
+ * Keeps where services were migrating to: a cleanup, a fencing, or a new engine or connection erases the
+ * source's history. Every member keeps it, as each may be the next DC.
+ */
 export class MigrationTargets {
   /** By source and resource. */
   readonly #targets = new Map<string, Migration>();
@@ -34,6 +41,29 @@ export class MigrationTargets {
       for (const migration of migrationsFrom(state))
         this.#targets.set(`${state.get("uname")} ${migration.resource}`, migration);
     }
+  }
+
+  /** The source may be lost before its record is in the CIB. */
+  ordered({ node, resource, parameters }: GraphAction): void {
+    const target = parameters["CRM_meta_migrate_target"];
+    if (resource === null || target === undefined || resource.type === CONNECTION) return;
+    this.#targets.set(`${node} ${resource.id}`, { resource: resource.id, target, pending: true });
+  }
+
+  /** A fenced source loses its history and is not probed: the changes that have its targets probed. */
+  reprobeAfterFencing(source: string, cib: Element): CibChange[] {
+    this.note(cib);
+    const prefix = `${source} `;
+    const keys = new Set([...this.#targets.keys(), ...this.#unsettled.keys()]);
+    return [...keys]
+      .filter((key) => key.startsWith(prefix))
+      .flatMap((key) => reprobe(cib, key.slice(prefix.length), this.#targetsOf(key)));
+  }
+
+  #targetsOf(key: string): Set<string> {
+    const targets = new Set(this.#unsettled.get(key));
+    const latest = this.#targets.get(key);
+    return latest === undefined ? targets : targets.add(latest.target);
   }
 
   /** When the service may have left its source unseen: the changes that have its targets probed too. */
@@ -57,7 +87,7 @@ export class MigrationTargets {
     else if (targets.size > 0) this.#unsettled.set(key, targets);
     const failed = task === "monitor" && rc !== Ocf.ok && (probed || target !== undefined);
     if (!gone && !failed) return [];
-    return [...targets].flatMap((name) => reprobe(cib, { resource, target: name }) ?? []);
+    return reprobe(cib, resource, targets);
   }
 
   /** A new driver may be asked for a stop while the migration goes on, whose record it overwrites. */
@@ -66,12 +96,6 @@ export class MigrationTargets {
     if (migration?.pending)
       this.#unsettled.set(key, new Set(this.#unsettled.get(key)).add(migration.target));
   }
-}
-
-/** A fenced source loses its history and is not probed: the changes that have its targets probed. */
-export function reprobeTargetsOf(cib: Element, source: string): CibChange[] {
-  const migrations = statesOf(cib, source).flatMap(migrationsFrom);
-  return migrations.flatMap((migration) => reprobe(cib, migration) ?? []);
 }
 
 interface Migration {
@@ -84,23 +108,22 @@ function migrationsFrom(state: Element): Migration[] {
   return historiesOf(state).flatMap((history) => {
     const last = lastOperation(history);
     const target = last?.get("operation") === "migrate_to" ? last.get("migrate_target") : null;
-    return target === null
+    return target === null || history.get("type") === CONNECTION
       ? []
       : [{ resource: history.id, target, pending: isPendingMigration(last!) }];
   });
 }
 
-/** Null unless the target's history says that the service is not there. */
-function reprobe(
-  cib: Element,
-  { resource, target: name }: Omit<Migration, "pending">,
-): CibChange | null {
-  const [state] = statesOf(cib, name);
-  const history = state && historiesOf(state).find(({ id }) => id === resource);
-  const last = history && lastOperation(history);
-  if (last === undefined || !showsStopped(last)) return null;
-  const xpath = `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(resource)}]`;
-  return { operation: "delete", scope: "status", xpath };
+/** Erases the histories that say that the service is not there. */
+function reprobe(cib: Element, resource: string, targets: Set<string>): CibChange[] {
+  return [...targets].flatMap((name): CibChange[] => {
+    const [state] = statesOf(cib, name);
+    const history = state && historiesOf(state).find(({ id }) => id === resource);
+    const last = history && lastOperation(history);
+    if (last === undefined || !showsStopped(last)) return [];
+    const xpath = `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(resource)}]`;
+    return [{ operation: "delete", scope: "status", xpath }];
+  });
 }
 
 function isPendingMigration(entry: Element): boolean {

@@ -1,5 +1,6 @@
 import type { AttributeMessage } from "../../attributes/mod.ts";
 import { ExitCode } from "../../base/mod.ts";
+import { readAction } from "../../controller/mod.ts";
 import { parseXml } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
 import { remoteArrivals } from "../remote/state.ts";
@@ -73,6 +74,7 @@ export class Inbox {
   message(from: number, message: OuterMessage): void {
     const { effects, executor, leaving, names, options, waiting } = this.#parts;
     const sender = names.byId(from).name;
+    if (message.kind === "execute") this.#noteMigration(message.action);
     if ("to" in message && message.to !== null && message.to !== options.nodeName) return;
     switch (message.kind) {
       case "attributes":
@@ -123,6 +125,16 @@ export class Inbox {
         effects.toFencer({ type: "history-cleanup", target: message.node });
         return;
     }
+  }
+
+  #noteMigration(xml: string): void {
+    // Most actions are spared the parser.
+    const parsed = xml.includes('"migrate_to"') ? parseXml(xml) : null;
+    if (!parsed?.ok || parsed.value.get("operation") !== "migrate_to") return;
+    this.#parts.effects.toController({
+      type: "migration-ordered",
+      action: readAction(parsed.value),
+    });
   }
 
   #tellStatus(to: string | null, token: string): void {

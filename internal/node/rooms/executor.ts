@@ -1,5 +1,5 @@
 import { holdsGuestConnection, isOfPromotableBundle, stopsOrphans } from "../../cib/mod.ts";
-import { type ChangeReason, parseTransitionKey } from "../../controller/mod.ts";
+import { type ChangeReason, parseTransitionKey, readAction } from "../../controller/mod.ts";
 import {
   Executor,
   type ExecutorEffect,
@@ -7,13 +7,14 @@ import {
   type OperationResult,
   OpStatus,
 } from "../../executor/mod.ts";
-import { parseXml, printXml } from "../../xml/mod.ts";
+import { type Element, parseXml, printXml } from "../../xml/mod.ts";
 import { CutOffOperations } from "../cut-off.ts";
 import { DeletedResources } from "../deleted-resources.ts";
 import type { LocalOrder } from "../group/messages.ts";
 import { type LocalOutcome, LocalResources } from "../local-resources.ts";
 import type { Parts } from "../parts.ts";
 import { operationRequest } from "../remote/messages.ts";
+import { routerOf } from "../remote/takeover.ts";
 
 type OrderDone = (error: string | null) => void;
 
@@ -103,13 +104,29 @@ export class ExecutorRoom {
       parsed.ok && this.deleted.restoreOnFail(parsed.value) ? printXml(parsed.value) : sent;
     const target = parsed.ok ? parsed.value.get("on_node") : null;
     const notifies = parsed.ok && parsed.value.get("operation") === "notify";
-    if (target === null || target === options.nodeName) {
+    if (parsed.ok && this.#migratesOutOfReach(parsed.value)) {
+      effects.log(
+        "warning",
+        `${parsed.value.get("operation_key")} is not begun: its target is lost`,
+      );
+      effects.send({ kind: "acknowledge", transitionKey, ok: false });
+    } else if (target === null || target === options.nodeName) {
       this.apply(this.local.execute(xml, transitionKey, nowMs));
     } else if (!remotes.execute(target, xml, transitionKey, notifies)) {
       effects.log("warning", `${target} is not connected to here`);
       // Notifications cannot fail, and nothing orders them against the move of a connection.
       effects.send({ kind: "acknowledge", transitionKey, ok: notifies });
     }
+  }
+
+  /** The order has reached only this side of a split: the other would not look for the service. */
+  #migratesOutOfReach(action: Element): boolean {
+    if (action.get("operation") !== "migrate_to") return false;
+    const { cib, membership, names } = this.#parts;
+    const target = readAction(action).parameters["CRM_meta_migrate_target"] ?? "";
+    const member = routerOf(cib, target) ?? target;
+    const isIt = ({ name }: { name: string }): boolean => name === member;
+    return names.configured.some(isIt) && !membership.nodes().some(isIt);
   }
 
   /** Does what a tool asks of this node or of a remote node connected to here. */

@@ -124,3 +124,32 @@ test("so is a failed migrate_to, though the target stops within the same second"
   setProperty(cluster, "batch-limit", "50");
   expect([cluster.world.where("svm"), done]).toEqual([["node2"], []]);
 });
+
+const MOMENTS = ["node1", "node2"].flatMap((source) =>
+  [0, 1, 2, 3, 4, 6].map((afterMs) => [source, afterMs] as const),
+);
+
+test.each(MOMENTS)("%s is split off %d ms after it was told to migrate", (source, afterMs) => {
+  const meta = pairs("meta_attributes", "m", { "allow-migrate": "true" });
+  const other = source === "node1" ? "node2" : "node1";
+  const cluster = running({
+    resources: service("vm", [], meta),
+    constraints: `<rsc_location id="l" rsc="vm" node="${source}" score="50"/>`,
+  });
+  cluster.world.listeners.push((deed) => {
+    if (deed.action === "migrate_to" && deed.rc === 0)
+      cluster.world.arrive(deed.meta("migrate_target")!, "vm", deed.atMs);
+  });
+  const input = '<rsc_location id="move" rsc="vm" node="node3" score="100"/>';
+  cluster
+    .machine(other)
+    .request("cib", { operation: "create", scope: "constraints", input }, () => {});
+  cluster.runUntil(() => cluster.log.some((line) => line.includes("Initiating migrate_to")), 99, 1);
+  cluster.run(afterMs);
+  cluster.ring.partition([[cluster.machine(other).nodeId, 3]]);
+  cluster.run(100);
+  const elsewhere = input.replace("node3", other);
+  cluster.cib(other, { operation: "modify", scope: "constraints", input: elsewhere });
+  cluster.run(10_000);
+  expect([cluster.world.violations, cluster.world.where("vm")]).toEqual([[], [other]]);
+});

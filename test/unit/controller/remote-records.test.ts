@@ -39,7 +39,7 @@ test("the maintenance of a remote node is recorded", () => {
 test("its unfencing is recorded as that of a remote node: no other would be written", () => {
   const { effects, runner, view } = started(`<crm_event id="1" operation="stonith" on_node="r1">
     <attributes CRM_meta_stonith_action="on" CRM_meta_digests_all="x"/></crm_event>`);
-  runner.onFenced("r1", "on", view);
+  runner.onFenced("r1", "on", [], view);
   runner.onFenceReply({ requestId: "controller:1:1", ok: true, reason: "" }, null, view);
   expect(effects.filter(({ type }) => type === "set-attribute")).toMatchObject([
     { name: "#node-unfenced", remote: true },
