@@ -118,12 +118,22 @@ export function applyOperation(
     resourceLocation(ws, top, node, -INFINITY_SCORE, reason);
     return;
   }
+  if (replacesRecovery(op, state)) clearPastFailure(resource, state);
   if (op.status === Status.pending) return processPending(ws, op, state);
   if (op.status === Status.done) return updateState(ws, op, op.rc, state);
   if (wasUnstartable(op)) return blockUnstartable(ws, op, top, state);
   if (!isFailedHandover(ws, op)) return processFailure(ws, op, top, state);
   recordFailed(ws, op);
   barTarget(ws, op);
+}
+
+/** In muster's history a migration takes the entry of the start that made up for an earlier failure. */
+function replacesRecovery(
+  { task, status, xml }: HistoryOp,
+  { lastFailure }: HistoryState,
+): boolean {
+  if (task !== "migrate_to" || status > Status.done || !xml.id.endsWith("_last_0")) return false;
+  return lastFailure?.get("interval") === "0" && lastFailure.get("operation") !== task;
 }
 
 /** Nothing was done, so the resource is as it was; nothing more is tried until a cleanup. */

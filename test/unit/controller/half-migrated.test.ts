@@ -5,12 +5,14 @@ import {
   crash,
   deeds,
   fenced,
+  machines,
   pairs,
   running,
   service,
   setProperty,
   settle,
   standby,
+  status,
 } from "./stage.ts";
 
 /** `svm` has left node3 for node2, which is busy with a slow stop. `done` fills with what follows. */
@@ -152,4 +154,27 @@ test.each(MOMENTS)("%s is split off %d ms after it was told to migrate", (source
   cluster.cib(other, { operation: "modify", scope: "constraints", input: elsewhere });
   cluster.run(10_000);
   expect([cluster.world.violations, cluster.world.where("vm")]).toEqual([[], [other]]);
+});
+
+test("an interrupted migration goes on although the start before the last had failed", () => {
+  const meta = pairs("meta_attributes", "m", { "allow-migrate": "true" });
+  const properties = { "start-failure-is-fatal": "false" };
+  const cluster = machines({ resources: service("svm", [], meta), properties });
+  cluster.world.script("node2/svm/start", { rc: 1 });
+  cluster.powerOn();
+  cluster.runUntil(
+    () => cluster.log.some((line) => line.includes("Updating failcount")),
+    30_000,
+    1,
+  );
+  cluster.world.clearScripts();
+  settle(cluster);
+  expect(status(cluster)).toContain("svm_last_failure_0");
+  cluster.world.script("*/svm/migrate_to", { takesMs: 5_000 });
+  const done = deeds(cluster);
+  const input = '<rsc_location id="move" rsc="svm" node="node3" score="INFINITY"/>';
+  cluster.cib("node1", { operation: "create", scope: "constraints", input });
+  cluster.run(1_000);
+  setProperty(cluster, "batch-limit", "50");
+  expect(done).toEqual(["migrate_to node2", "migrate_from node3", "stop node2"]);
 });
