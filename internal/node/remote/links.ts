@@ -13,6 +13,7 @@ import type { RemoteLinksOptions } from "./options.ts";
 import { RemoteOutput } from "./output.ts";
 import { missedChanges } from "./state.ts";
 import {
+  connectionsHandedOver,
   connectionsToResume,
   lastParameters,
   leavingThrough,
@@ -123,6 +124,7 @@ export class RemoteLinks {
       this.#links.set(id, link);
       this.#lifecycle.takeOver(link);
     }
+    for (const resource of connectionsHandedOver(cib, uuid)) adopt(resource);
     // Nobody would end their shutdown either.
     for (const name of leavingUnstarted(cib, uuid))
       if (!this.#links.has(name)) this.#options.forgetAttributes(name);

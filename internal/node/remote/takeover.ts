@@ -27,6 +27,20 @@ export function connectionsToResume(cib: Element, uuid: string): Element[] {
     .filter(({ id }) => !taken.has(id));
 }
 
+/**
+ * The history of guests' connections that such an engine had let go of for a migration. Without it nobody
+ * would finish that, and a guest without a driver is restarted.
+ */
+export function connectionsHandedOver(cib: Element, uuid: string): Element[] {
+  const taken = heldByOthers(cib, uuid);
+  return connectionsOf(findNodeState(cib, uuid)).filter((history) => {
+    const last = lastOperation(history);
+    if (last?.get("operation") !== "migrate_to" || !showsStopped(last)) return false;
+    const isUp = findNodeState(cib, history.id)?.get("in_ccm") === "true";
+    return history.has("container") && isUp && !taken.has(history.id);
+  });
+}
+
 /** Connections of this node that others have made anew while they took it for lost. */
 export function supersededConnections(cib: Element, uuid: string, links: RemoteLink[]): string[] {
   if (runningMembers(cib).some(({ id }) => id === uuid)) return [];

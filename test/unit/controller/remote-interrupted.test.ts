@@ -150,3 +150,17 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "a guest outlives the engine that has just let go of its connection",
+  () => {
+    const cluster = site({ "allow-migrate": "true" });
+    cluster.interrupts = (key) => key.startsWith("guest_migrate_to");
+    prefer(cluster, "vm", "node2");
+    cluster.runUntil(() => /guest_migrate_to_0.* ended/.test(cluster.log.join("\n")), 5_000, 1);
+    crash(cluster, "node3");
+    expect([cluster.world.where("vm"), stops(cluster)]).toEqual([["node2"], []]);
+    expectUnharmed(cluster);
+  },
+  LIMIT_MS,
+);
