@@ -102,16 +102,16 @@ function checkRemoval(cib: Element, removal: Removal): Report[] {
   for (const id of [...removal.ids].sort(byCodePoint)) {
     const element = elementsById(cib, id)[0];
     if (element?.name !== "primitive") continue;
-    // The quote that is never closed is the original's.
-    const command = (kind: string) =>
+    const command = (kind: string, quoted: string) =>
       error(
-        `this command is not sufficient for removing a ${kind} node: '${id}, use 'pcs cluster ` +
+        `this command is not sufficient for removing a ${kind} node: ${quoted}, use 'pcs cluster ` +
           `node remove-${kind}'`,
       );
     if ((nvsetValue(element, "meta_attributes", "remote-node") ?? "") !== "") {
-      reports.push(command("guest"));
+      // The quote that is never closed is the original's.
+      reports.push(command("guest", `'${id}`));
     }
-    if (isRemoteConnection(element)) reports.push(command("remote"));
+    if (isRemoteConnection(element)) reports.push(command("remote", `'${id}'`));
   }
   return reports;
 }

@@ -15,6 +15,11 @@ test("remove-remote removes the connection and the node's entry", async () => {
   expect([code, cib.byId("far")?.name]).toEqual([0, undefined]);
 });
 
+test("resource delete points to remove-remote, in the original's words", async () => {
+  const { stderr } = await pcs(cibOf(CONNECTION), "resource", "delete", "far");
+  expect(stderr).toContain("removing a remote node: 'far', use 'pcs cluster node remove-remote'");
+});
+
 test.each([
   "constraint ticket add T far",
   "constraint order set far web",
