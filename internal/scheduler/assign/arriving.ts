@@ -22,3 +22,16 @@ function justArrivedAt(resource: Resource): Node | null {
   const left = parts.flatMap(({ dangling, activeOn }) => [...dangling, ...activeOn]);
   return left.some((node) => node !== here && node.online) ? here : null;
 }
+
+/**
+ * Nothing moves to a remote node that has yet to be connected, nor migrates to such a guest. The move
+ * would wait, but what is ordered after it would be stopped. The connection's start brings a new decision.
+ */
+export function waitingAt(ws: WorkingSet, resource: Resource, chosen: Node | null): Node | null {
+  if (!ws.options.forController || !chosen?.awaitsConnection) return null;
+  if (!resource.allowMigrate && !chosen.isBareRemote) return null;
+  if (resource.failed || resource.top().variant > 1) return null;
+  const [current, second] = resource.activeOn;
+  if (current === undefined || second !== undefined || current.awaitsConnection) return null;
+  return availableIn(resource.allowed, current) ? current : null;
+}

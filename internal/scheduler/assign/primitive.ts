@@ -9,7 +9,7 @@ import { currentNode } from "../resource-state.ts";
 import { resourceLocation } from "../score-tables.ts";
 import { banInsufficientCapacity, consume, release } from "../utilization.ts";
 import type { WorkingSet } from "../working-set.ts";
-import { arrivingAt } from "./arriving.ts";
+import { arrivingAt, waitingAt } from "./arriving.ts";
 import { assign } from "./assign.ts";
 import { anyAvailable } from "./colocation-apply.ts";
 import { applyColocation } from "./colocation-variants.ts";
@@ -144,19 +144,6 @@ function assignBest(ws: WorkingSet, resource: Resource, prefer: Node | null, fin
   const arriving = arrivingAt(ws, resource);
   if (arriving !== null && arriving !== chosen) ws.interim = true;
   place(ws, resource, arriving ?? waitingAt(ws, resource, chosen) ?? chosen, false, final);
-}
-
-/**
- * Nothing moves to a remote node that has yet to be connected, nor migrates to such a guest. The move
- * would wait, but what is ordered after it would be stopped. The connection's start brings a new decision.
- */
-function waitingAt(ws: WorkingSet, resource: Resource, chosen: Node | null): Node | null {
-  if (!ws.options.forController || !chosen?.awaitsConnection) return null;
-  if (!resource.allowMigrate && !chosen.isBareRemote) return null;
-  if (resource.failed || resource.top().variant > 1) return null;
-  const [current, second] = resource.activeOn;
-  if (current === undefined || second !== undefined || current.awaitsConnection) return null;
-  return availableIn(resource.allowed, current) ? current : null;
 }
 
 /** Assigns to a node (null: to none), or refuses one that cannot run it. True when it changed. */
