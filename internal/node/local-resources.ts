@@ -3,7 +3,6 @@ import { MAY_RUN, replicaOfContainer } from "../cib/mod.ts";
 import {
   type CibChange,
   type GraphAction,
-  type HistoryResult,
   historyEntries,
   historyUpdate,
   lrmResource,
@@ -27,26 +26,20 @@ import { Awaited } from "./awaited.ts";
 import type { CountedResult, CutOffOperations } from "./cut-off.ts";
 import type { LocalOrder } from "./group/messages.ts";
 import type { Notes } from "./journal.ts";
+import { acknowledged, type LocalOutcome, nothing } from "./local-outcome.ts";
+import {
+  ORIGIN,
+  pendingRecord,
+  resultRecord,
+  simulatedFailure,
+  UNASKED,
+  wentAsHoped,
+} from "./operation-records.ts";
 import type { ExecutorOrder } from "./remote/messages.ts";
 import { isActive, RunningParameters } from "./running-parameters.ts";
 
-/** What is to be done after one of the calls below. */
-export interface LocalOutcome {
-  executor: ExecutorOrder[];
-  changes: CibChange[];
-  /** With `changes`: the result that they record. */
-  result: HistoryResult | null;
-  /** No result is to be awaited for the action of this key; the DC is told that it is done. */
-  acknowledge: { transitionKey: string; ok: boolean } | null;
-}
-
-const ORIGIN = "controld_update_resource_history";
-/** The transition key of what no DC asked for. */
-const UNASKED = "0:0:0:00000000-0000-0000-0000-000000000000";
-/** That of such a probe, behind its number. Like any probe it expects "not running". */
+/** The transition key of a probe that no DC asked for, behind its number. Like any probe it expects "not running". */
 const OWN_PROBE = ":0:7:00000000-0000-0000-0000-000000000000";
-/** No exit code yet. */
-const NO_RC = 193;
 /** Under way, these tell that the resource is active; anything else under way tells nothing of it. */
 const TELLING = new Set(["start", "promote", "migrate_to", "migrate_from"]);
 
@@ -372,7 +365,8 @@ export class LocalResources {
       case "history-delete":
         return this.forget(order.resource);
       case "fail":
-        return this.#fail(order, nowMs);
+        this.#callId += 1;
+        return this.#record(simulatedFailure(order, this.#callId, nowMs));
       case "failure-clear":
         return this.#clearFailure(order);
       case "reprobe":
@@ -410,30 +404,6 @@ export class LocalResources {
     const path = `${nodeStatePath(this.#node)}//lrm_resource[@id=${xpathLiteral(resource)}]`;
     const xpath = `${path}/lrm_rsc_op[@id=${xpathLiteral(id)}]`;
     return { ...nothing(), changes: [{ operation: "delete", scope: "status", xpath }] };
-  }
-
-  #fail(order: Extract<LocalOrder, { order: "fail" }>, nowMs: number): LocalOutcome {
-    this.#callId += 1;
-    const seconds = Math.floor(nowMs / 1000);
-    return this.#record({
-      resource: order.resource,
-      agent: order,
-      task: "asyncmon",
-      intervalMs: 0,
-      callId: this.#callId,
-      status: OpStatus.DONE,
-      rc: 1,
-      targetRc: 0,
-      exitReason: "Simulated failure",
-      transitionKey: UNASKED,
-      parameters: {},
-      lastRun: seconds,
-      lastRcChange: seconds,
-      execTimeMs: 0,
-      queueTimeMs: 0,
-      metadata: null,
-      origin: ORIGIN,
-    });
   }
 
   /** An operation ended. `deleted`: its resource is configured no more. */
@@ -484,27 +454,7 @@ export class LocalResources {
     }
     // They cannot fail: their result decides nothing.
     if (request.action === "notify") return acknowledged(request.userData, true);
-    return this.#record({
-      resource: request.resource,
-      agent: request.agent,
-      task: request.action,
-      intervalMs: request.intervalMs,
-      callId: request.callId,
-      status: result.status,
-      rc: result.rc,
-      targetRc: parseTransitionKey(request.userData)?.targetRc ?? 0,
-      exitReason: result.exitReason,
-      errno: this.#running.recordedErrno(result),
-      onFail: result.onFail,
-      transitionKey: request.userData,
-      parameters: request.parameters,
-      lastRun: Math.floor(result.lastRunMs / 1000),
-      lastRcChange: Math.floor(result.lastRcChangeMs / 1000),
-      execTimeMs: result.execTimeMs,
-      queueTimeMs: result.queueTimeMs,
-      metadata: result.metadata,
-      origin: ORIGIN,
-    });
+    return this.#record({ ...resultRecord(result), errno: this.#running.recordedErrno(result) });
   }
 
   #record(told: OperationRecord): LocalOutcome {
@@ -557,46 +507,10 @@ export class LocalResources {
   }
 }
 
-/** The entry that says an operation is under way; its call id is not known yet. */
-function pendingRecord(request: OperationRequest, nowMs: number): OperationRecord {
-  const seconds = Math.floor(nowMs / 1000);
-  return {
-    resource: request.resource,
-    agent: request.agent,
-    task: request.action,
-    intervalMs: request.intervalMs,
-    callId: -1,
-    status: OpStatus.PENDING,
-    rc: NO_RC,
-    targetRc: parseTransitionKey(request.userData)?.targetRc ?? 0,
-    exitReason: "",
-    transitionKey: request.userData,
-    parameters: request.parameters,
-    lastRun: seconds,
-    lastRcChange: seconds,
-    execTimeMs: 0,
-    queueTimeMs: 0,
-    metadata: null,
-    origin: ORIGIN,
-  };
-}
-
 function isContainer({ resource, agent }: OperationRequest): boolean {
   return replicaOfContainer(resource)?.agent === agent.type;
 }
 
 function isPending(entry: Element): boolean {
   return entry.get("op-status") === String(OpStatus.PENDING);
-}
-
-export function wentAsHoped({ request, status, rc }: OperationResult): boolean {
-  return status === OpStatus.DONE && rc === (parseTransitionKey(request.userData)?.targetRc ?? 0);
-}
-
-function acknowledged(transitionKey: string, ok: boolean): LocalOutcome {
-  return { ...nothing(), acknowledge: { transitionKey, ok } };
-}
-
-function nothing(): LocalOutcome {
-  return { executor: [], changes: [], result: null, acknowledge: null };
 }

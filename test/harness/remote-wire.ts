@@ -1,6 +1,6 @@
 import type { CibChange } from "../../internal/controller/mod.ts";
 import { Executor, type ExecutorEvent, type RunOutcome } from "../../internal/executor/mod.ts";
-import type { LocalOutcome } from "../../internal/node/local-resources.ts";
+import type { LocalOutcome } from "../../internal/node/local-outcome.ts";
 import type { LocalAnswer, NodeEffect, RemoteProtocol } from "../../internal/node/mod.ts";
 import { Remoted } from "../../internal/node/mod.ts";
 import { RemoteLinks } from "../../internal/node/remote/links.ts";

@@ -1,5 +1,5 @@
 import type { Executor, OperationRequest, OperationResult } from "../../executor/mod.ts";
-import { wentAsHoped } from "../local-resources.ts";
+import { wentAsHoped } from "../operation-records.ts";
 
 /** What a remote node's next driver is to hear of its monitors. */
 export class DaemonMonitors {

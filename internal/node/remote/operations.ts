@@ -1,7 +1,8 @@
 import { isOfPromotableBundle } from "../../cib/mod.ts";
 import { type OperationResult, OpStatus } from "../../executor/mod.ts";
 import type { LocalOrder } from "../group/messages.ts";
-import { type LocalOutcome, wentAsHoped } from "../local-resources.ts";
+import type { LocalOutcome } from "../local-outcome.ts";
+import { wentAsHoped } from "../operation-records.ts";
 import type { RemoteLink } from "./link.ts";
 import type { RemoteLinksOptions } from "./options.ts";
 import type { RemoteOutput } from "./output.ts";
