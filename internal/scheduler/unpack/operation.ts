@@ -118,7 +118,7 @@ export function applyOperation(
     resourceLocation(ws, top, node, -INFINITY_SCORE, reason);
     return;
   }
-  if (replacesRecovery(op, state)) clearPastFailure(resource, state);
+  if (ws.options.forController && replacesRecovery(op, state)) clearPastFailure(resource, state);
   if (op.status === Status.pending) return processPending(ws, op, state);
   if (op.status === Status.done) return updateState(ws, op, op.rc, state);
   if (wasUnstartable(op)) return blockUnstartable(ws, op, top, state);
@@ -132,8 +132,11 @@ function replacesRecovery(
   { task, status, xml }: HistoryOp,
   { lastFailure }: HistoryState,
 ): boolean {
-  if (task !== "migrate_to" || status > Status.done || !xml.id.endsWith("_last_0")) return false;
-  return lastFailure?.get("interval") === "0" && lastFailure.get("operation") !== task;
+  if (task !== "migrate_to" || status > Status.done || lastFailure === null) return false;
+  if (!xml.id.endsWith("_last_0")) return false;
+  // A monitor may have failed after the migration was decided.
+  const when = (op: Element): number => wholeNumber(op.get("last-rc-change"));
+  return lastFailure.get("interval") === "0" || when(lastFailure) < when(xml);
 }
 
 /** Nothing was done, so the resource is as it was; nothing more is tried until a cleanup. */

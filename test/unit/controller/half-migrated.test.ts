@@ -156,6 +156,21 @@ test.each(MOMENTS)("%s is split off %d ms after it was told to migrate", (source
   expect([cluster.world.violations, cluster.world.where("vm")]).toEqual([[], [other]]);
 });
 
+const MIGRATION = ["migrate_to node2", "migrate_from node3", "stop node2"];
+
+/** What is done to `svm`, which has a failure on record, when a new decision falls into its move. */
+function interruptedMove(cluster: SimulatedCluster, begin: () => unknown = () => {}): string[] {
+  expect(status(cluster)).toContain("svm_last_failure_0");
+  cluster.world.script("*/svm/migrate_to", { takesMs: 5_000 });
+  const done = deeds(cluster);
+  const input = '<rsc_location id="move" rsc="svm" node="node3" score="INFINITY"/>';
+  cluster.cib("node1", { operation: "create", scope: "constraints", input });
+  begin();
+  cluster.run(1_000);
+  setProperty(cluster, "batch-limit", "50");
+  return done.filter((deed) => !deed.startsWith("monitor"));
+}
+
 test("an interrupted migration goes on although the start before the last had failed", () => {
   const meta = pairs("meta_attributes", "m", { "allow-migrate": "true" });
   const properties = { "start-failure-is-fatal": "false" };
@@ -169,12 +184,29 @@ test("an interrupted migration goes on although the start before the last had fa
   );
   cluster.world.clearScripts();
   settle(cluster);
-  expect(status(cluster)).toContain("svm_last_failure_0");
-  cluster.world.script("*/svm/migrate_to", { takesMs: 5_000 });
-  const done = deeds(cluster);
-  const input = '<rsc_location id="move" rsc="svm" node="node3" score="INFINITY"/>';
+  expect(interruptedMove(cluster)).toEqual(MIGRATION);
+});
+
+test("so it does after a failure of a monitor that maintenance has cancelled since", () => {
+  const meta = pairs("meta_attributes", "m", { "allow-migrate": "true" });
+  const cluster = running({ resources: service("svm", ['name="monitor" interval="5s"'], meta) });
+  cluster.world.kill("node2", "svm");
+  cluster.run(6_000);
+  setProperty(cluster, "maintenance-mode", "true");
+  const input = pairs("cluster_property_set", "options", { "maintenance-mode": "false" });
+  const end = () => cluster.cib("node1", { operation: "modify", scope: "crm_config", input });
+  expect(interruptedMove(cluster, end)).toEqual(MIGRATION);
+});
+
+test("so it does after an earlier migration has failed", () => {
+  const meta = pairs("meta_attributes", "m", { "allow-migrate": "true" });
+  const cluster = running({ resources: service("svm", [], meta) });
+  cluster.world.script("*/svm/migrate_to", { rc: 1 });
+  const input = '<rsc_location id="try" rsc="svm" node="node3" score="INFINITY"/>';
   cluster.cib("node1", { operation: "create", scope: "constraints", input });
-  cluster.run(1_000);
-  setProperty(cluster, "batch-limit", "50");
-  expect(done).toEqual(["migrate_to node2", "migrate_from node3", "stop node2"]);
+  settle(cluster);
+  cluster.world.clearScripts();
+  cluster.cib("node1", { operation: "delete", scope: "constraints", input });
+  settle(cluster);
+  expect(interruptedMove(cluster)).toEqual(MIGRATION);
 });
