@@ -253,6 +253,7 @@ export class DesignatedController {
 
   #onJoined(node: string, view: DcView): void {
     this.#joined.add(node);
+    this.#reprobe(this.#targets.reprobeAfterJoin(view.cib), "a service", view);
     if (!this.#holds.has("integration")) {
       this.#evaluate(`${node} joined`, view);
       return;
@@ -410,7 +411,7 @@ export class DesignatedController {
 
   #onResult(result: HistoryResult, view: DcView): void {
     const outcome = this.#actions.onResult(result, this.#transition, view);
-    this.#followMigration(result, view);
+    this.#reprobe(this.#targets.reprobeAfter(result, view.cib), result.resource, view);
     // The scheduler needs the fail count too, which is on its way into the CIB.
     if (outcome === "failed") this.#holds.add("fail-count", FAIL_COUNT_MS);
     if (outcome === "failed") this.#wanted = true;
@@ -419,12 +420,11 @@ export class DesignatedController {
     this.#startRun(view);
   }
 
-  #followMigration(result: HistoryResult, view: DcView): void {
-    const reprobes = this.#targets.reprobeAfter(result, view.cib);
+  #reprobe(reprobes: CibChange[], what: string, view: DcView): void {
     if (reprobes.length === 0) return;
     this.#change("membership", reprobes);
     this.#holds.add("loss", LOSS_MS);
-    this.#evaluate(`${result.resource} may have migrated`, view);
+    this.#evaluate(`${what} may have migrated`, view);
   }
 
   // --- Fencing --------------------------------------------------------------------------------

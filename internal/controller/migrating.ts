@@ -35,19 +35,32 @@ export class MigrationTargets {
   readonly #targets = new Map<string, Migration>();
   /** The same where the service was still found on its source: a hypervisor goes on without the agent. */
   readonly #unsettled = new Map<string, Set<string>>();
+  /** By target and resource, until something is done or found there. */
+  readonly #expected = new Map<string, Migration>();
 
   note(cib: Element): void {
-    for (const state of statesOf(cib)) {
-      for (const migration of migrationsFrom(state))
-        this.#targets.set(`${state.get("uname")} ${migration.resource}`, migration);
-    }
+    for (const migration of statesOf(cib).flatMap(migrationsFrom)) this.#keep(migration);
+  }
+
+  #keep(migration: Migration): void {
+    const { resource, source, target } = migration;
+    this.#targets.set(`${source} ${resource}`, migration);
+    this.#expected.set(`${target} ${resource}`, migration);
   }
 
   /** The source may be lost before its record is in the CIB. */
   ordered({ node, resource, parameters }: GraphAction): void {
     const target = parameters["CRM_meta_migrate_target"];
-    if (resource === null || target === undefined || resource.type === CONNECTION) return;
-    this.#targets.set(`${node} ${resource.id}`, { resource: resource.id, target, pending: true });
+    if (node === null || resource === null || target === undefined) return;
+    if (resource.type !== CONNECTION)
+      this.#keep({ resource: resource.id, source: node, target, pending: true });
+  }
+
+  /** A target that was away while the source was stopped tells on its return that it runs nothing. */
+  reprobeAfterJoin(cib: Element): CibChange[] {
+    return [...this.#expected.values()]
+      .filter((migration) => !isOnRecord(cib, migration))
+      .flatMap(({ resource, target }) => reprobe(cib, resource, new Set([target])));
   }
 
   /** A fenced source loses its history and is not probed: the changes that have its targets probed. */
@@ -73,6 +86,7 @@ export class MigrationTargets {
     const key = `${node} ${resource}`;
     if (task === "stop") this.#noteOvertaken(key);
     if (rc === Ocf.none) return [];
+    if (intervalMs === 0) this.#noteArrival(key, task, cib);
     if (task === "migrate_to") {
       if (rc === Ocf.ok) this.#unsettled.delete(key);
       return [];
@@ -90,6 +104,13 @@ export class MigrationTargets {
     return reprobe(cib, resource, targets);
   }
 
+  /** While the migration goes on, a probe of its target proves nothing. */
+  #noteArrival(key: string, task: string, cib: Element): void {
+    const migration = this.#expected.get(key);
+    if (migration !== undefined && !(task === "monitor" && isOnRecord(cib, migration)))
+      this.#expected.delete(key);
+  }
+
   /** A new driver may be asked for a stop while the migration goes on, whose record it overwrites. */
   #noteOvertaken(key: string): void {
     const migration = this.#targets.get(key);
@@ -100,6 +121,7 @@ export class MigrationTargets {
 
 interface Migration {
   resource: string;
+  source: string;
   target: string;
   pending: boolean;
 }
@@ -110,8 +132,20 @@ function migrationsFrom(state: Element): Migration[] {
     const target = last?.get("operation") === "migrate_to" ? last.get("migrate_target") : null;
     return target === null || history.get("type") === CONNECTION
       ? []
-      : [{ resource: history.id, target, pending: isPendingMigration(last!) }];
+      : [
+          {
+            resource: history.id,
+            source: state.get("uname") ?? "",
+            target,
+            pending: isPendingMigration(last!),
+          },
+        ];
   });
+}
+
+function isOnRecord(cib: Element, { resource, source, target }: Migration): boolean {
+  const recorded = statesOf(cib, source).flatMap(migrationsFrom);
+  return recorded.some((each) => each.resource === resource && each.target === target);
 }
 
 /** Erases the histories that say that the service is not there. */

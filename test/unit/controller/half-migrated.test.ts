@@ -210,3 +210,28 @@ test("so it does after an earlier migration has failed", () => {
   settle(cluster);
   expect(interruptedMove(cluster)).toEqual(MIGRATION);
 });
+
+test.each([
+  ["the target is split off", [[1, 2], [3]]],
+  ["no side has quorum", [[1], [2], [3]]],
+])("a target that returns unfenced is probed, after %s", (_, sides) => {
+  const meta = pairs("meta_attributes", "m", { "allow-migrate": "true" });
+  const cluster = running({ resources: service("svm", [], meta) });
+  cluster.fencing = "fails";
+  cluster.world.script("*/svm/migrate_to", { takesMs: 3_000 });
+  cluster.world.listeners.push((deed) => {
+    if (deed.action === "migrate_to" && deed.rc === 0)
+      cluster.world.arrive(deed.meta("migrate_target")!, "svm", deed.atMs);
+  });
+  const input = '<rsc_location id="move" rsc="svm" node="node3" score="INFINITY"/>';
+  cluster.cib("node1", { operation: "create", scope: "constraints", input });
+  cluster.run(1_000);
+  cluster.cib("node1", { operation: "delete", scope: "constraints", input });
+  cluster.machine("node3").pauseEngine();
+  cluster.ring.partition(sides);
+  cluster.run(10_000);
+  cluster.ring.heal();
+  cluster.machine("node3").resumeEngine();
+  cluster.run(30_000);
+  expect([cluster.world.violations, cluster.world.where("svm")]).toEqual([[], ["node2"]]);
+});
