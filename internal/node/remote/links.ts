@@ -119,15 +119,24 @@ export class RemoteLinks {
       if (this.#links.has(id)) continue;
       adopt(resource);
       this.#output.log("notice", `Taking over the connection to remote node ${id}`);
-      const link = newLink(id, linkAddress(id, lastParameters(cib, id), this.#options.port), false);
+      const link = this.#lastLink(cib, id);
       link.resources.continueAfter(findNodeState(cib, id));
       this.#links.set(id, link);
       this.#lifecycle.takeOver(link);
     }
-    for (const resource of connectionsHandedOver(cib, uuid)) adopt(resource);
+    for (const resource of connectionsHandedOver(cib, uuid)) {
+      adopt(resource);
+      // Should the DC go on sending actions for the guest here, it is told of the loss.
+      const link = this.#lastLink(cib, resource.id);
+      this.#links.set(resource.id, { ...link, phase: "lost", handedOver: true });
+    }
     // Nobody would end their shutdown either.
     for (const name of leavingUnstarted(cib, uuid))
       if (!this.#links.has(name)) this.#options.forgetAttributes(name);
+  }
+
+  #lastLink(cib: Element, id: string): RemoteLink {
+    return newLink(id, linkAddress(id, lastParameters(cib, id), this.#options.port), false);
   }
 
   /** Back from a split: to have lost a connection to its next driver is no failure of that node. */

@@ -101,7 +101,10 @@ function routerNode(ws: WorkingSet, action: Action): Node | null {
   if (task === "notify") task = action.meta.get("notify_operation") ?? task;
   const before = ["cancel", "stop", "demote", "migrate_from", "migrate_to"].includes(task);
   if (isProbedFirst(ws, action)) return began;
-  return before && connection.partialTarget === null ? began : ended;
+  // What stops in a guest comes before the rest of its connection's migration.
+  const arrivesFirst =
+    connection.partialTarget !== null && !(ws.options.forController && node.isGuest);
+  return before && !arrivesFirst ? began : ended;
 }
 
 /**

@@ -164,3 +164,26 @@ test(
   },
   LIMIT_MS,
 );
+
+test.each(["", "node3"])(
+  "a service in a guest is stopped while the connection is half-way (engine killed: '%s')",
+  (crashes) => {
+    const cluster = site({ "allow-migrate": "true" });
+    const logged = (text: RegExp): boolean => cluster.log.some((line) => text.test(line));
+    prefer(cluster, "vm", "node2");
+    cluster.runUntil(() => logged(/Initiating migrate_to operation guest/), 5_000, 1);
+    const input = place("inner", "node1");
+    const change = { operation: "modify", scope: "constraints", input };
+    cluster.machine("node1").request("cib", change, () => {});
+    cluster.runUntil(() => logged(/guest_migrate_to_0.* ended/), 5_000, 1);
+    if (crashes === "") cluster.run(60_000);
+    else crash(cluster, crashes);
+    const { world } = cluster;
+    expect([world.violations, world.where("inner"), world.where("vm")]).toEqual([
+      [],
+      ["node1"],
+      ["node2"],
+    ]);
+  },
+  LIMIT_MS,
+);
