@@ -161,6 +161,18 @@ function orderResource(ws: WorkingSet, resource: Resource, fence: Action): void 
     }
   }
   orderImpliedStops(ws, resource, fence, node);
+  if (ws.options.forController && resource.lostEnd === node) holdOtherEnd(resource, fence);
+}
+
+/**
+ * The lost end of a migration may return unfenced, with the service or still sending it. A stop at the
+ * other end would by then be the newest record, and say that it runs nowhere.
+ */
+function holdOtherEnd(resource: Resource, fence: Action): void {
+  if (resource.isConnection || fence.pseudo) return;
+  for (const stop of resource.actions)
+    if (stop.task === "stop" && stop.node !== fence.node && !stop.pseudo)
+      linkActions(fence, stop, O.ordered);
 }
 
 /** Never probed there, since it cannot run there: it need not stop while the guest cannot be fenced. */

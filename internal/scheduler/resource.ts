@@ -164,6 +164,8 @@ export class Resource {
   partialTarget: Node | null = null;
   /** Of a migration that is given up half-way. */
   abandonedSource: Node | null = null;
+  /** The end of an unfinished migration that is out of reach. */
+  lostEnd: Node | null = null;
   /** A connection that its driver has given up, and that no other member has now. */
   unclaimed = false;
   pendingTask: string | null = null;

@@ -159,6 +159,7 @@ export function migratedTo(ws: WorkingSet, op: HistoryOp): void {
       resource.partialSource = sourceNode;
     }
   } else if (!sourceNewer) {
+    if (!targetNewer) resource.lostEnd = targetNode;
     recoverWithoutMigration(op);
   }
 }

@@ -246,6 +246,7 @@ function processPending(ws: WorkingSet, op: HistoryOp, state: HistoryState): voi
   } else if (op.task === "migrate_to" && op.node.unclean) {
     const target = ws.findNode(op.xml.get("migrate_target") ?? "");
     if (target !== null) action(ws, resource, "stop", target, false);
+    resource.lostEnd = op.node;
   }
   if (resource.pendingTask === null && !op.probe) {
     resource.pendingTask = op.task;

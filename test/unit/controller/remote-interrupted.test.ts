@@ -187,3 +187,23 @@ test.each(["", "node3"])(
   },
   LIMIT_MS,
 );
+
+test(
+  "a guest's service starts nowhere else while its machine may run on a target that is not fenced",
+  () => {
+    const cluster = site({ "allow-migrate": "true" });
+    cluster.fencing = "fails";
+    cluster.world.script("*/vm/migrate_to", { takesMs: 3_000 });
+    prefer(cluster, "vm", "node2");
+    cluster.run(1_000);
+    prefer(cluster, "inner", "node1");
+    prefer(cluster, "vm", "node3");
+    cluster.ring.partition([[1, 3], [2]]);
+    cluster.run(7_000);
+    cluster.ring.heal();
+    cluster.run(40_000);
+    const { world } = cluster;
+    expect([world.violations, world.where("inner")]).toEqual([[], ["node1"]]);
+  },
+  LIMIT_MS,
+);
