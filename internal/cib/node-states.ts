@@ -1,6 +1,9 @@
 import type { Element } from "../xml/mod.ts";
 
-/** Marks the history of a bundle's container that ran on the node when its results were forgotten. */
+/**
+ * Marks the history of what may run on the node although its results were forgotten: a bundle's container
+ * that ran there, or a service that was migrating there.
+ */
 export const MAY_RUN = "may-run";
 
 /** The state of a node, or those of all. */

@@ -1,12 +1,12 @@
 /** Until a migration has ended, only its record on the source tells that the service is on the target. */
 
 import { Ocf } from "../base/mod.ts";
-import { historiesOf, statesOf } from "../cib/mod.ts";
-import { type Element, xpathLiteral } from "../xml/mod.ts";
+import { historiesOf, MAY_RUN, statesOf } from "../cib/mod.ts";
+import { Element, xpathLiteral } from "../xml/mod.ts";
 import type { CibChange, ClusterNode, HistoryResult } from "./dc-types.ts";
 import type { GraphAction } from "./graph.ts";
 import { lastOperation, showsStopped } from "./left-running.ts";
-import { nodeStatePath } from "./node-state.ts";
+import { nodeStatePath, nodeStateUpdate } from "./node-state.ts";
 
 /** Its `migrate_to` does nothing on the target. */
 const CONNECTION = "remote";
@@ -148,15 +148,21 @@ function isOnRecord(cib: Element, { resource, source, target }: Migration): bool
   return recorded.some((each) => each.resource === resource && each.target === target);
 }
 
-/** Erases the histories that say that the service is not there. */
+/** Empties the histories that say that the service is not there. The mark has it probed where probes are off. */
 function reprobe(cib: Element, resource: string, targets: Set<string>): CibChange[] {
   return [...targets].flatMap((name): CibChange[] => {
     const [state] = statesOf(cib, name);
-    const history = state && historiesOf(state).find(({ id }) => id === resource);
+    const [history] = state === undefined ? [] : historiesOf(state, resource);
     const last = history && lastOperation(history);
-    if (last === undefined || !showsStopped(last)) return [];
+    if (history === undefined || last === undefined || !showsStopped(last)) return [];
     const xpath = `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(resource)}]`;
-    return [{ operation: "delete", scope: "status", xpath }];
+    const marked = new Element("lrm_resource", history.attributes.slice()).set(MAY_RUN, "true");
+    const lrm = new Element("lrm", { id: state!.id }, [new Element("lrm_resources", {}, [marked])]);
+    const input = nodeStateUpdate({ uuid: state!.id, name }, {}, "reprobe", [lrm]);
+    return [
+      { operation: "delete", scope: "status", xpath },
+      { operation: "modify", scope: "status", input, allowCreate: true },
+    ];
   });
 }
 

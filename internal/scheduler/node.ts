@@ -34,6 +34,8 @@ export class Node {
   probesAllowed = true;
   /** What ran here when the history was lost with an engine or a connection, by its id there. */
   leftovers: ReadonlySet<string> = new Set();
+  /** What may have come here unseen, by the same id. */
+  readonly suspects = new Set<string>();
   /** Orphans that by their history here are not promoted, without instance numbers. */
   readonly unpromotedOrphans = new Set<string>();
   fencedRemote = false;

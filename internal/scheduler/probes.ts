@@ -17,7 +17,8 @@ import type { WorkingSet } from "./working-set.ts";
 /** Probes of every resource wherever its state is not known. */
 export function scheduleProbes(ws: WorkingSet): void {
   for (const node of ws.nodes) {
-    if (!ws.config.startupProbes && node.leftovers.size === 0) continue;
+    const suspected = node.online && node.suspects.size > 0;
+    if (!ws.config.startupProbes && node.leftovers.size === 0 && !suspected) continue;
     if (!node.online) {
       if (ws.options.forController && node.isGuest) awaitGuestStop(ws, node);
       // The original fences even these, in the middle of their reboot or maintenance.
@@ -219,7 +220,8 @@ function isPointless(ws: WorkingSet, resource: Resource, node: Node): boolean {
   if (resource.launcher !== null && !resource.isConnection) return true;
   if (resource.orphan || resource.known.has(node)) return true;
   // Whatever the configuration says: overlooked, it would be started a second time.
-  if (node.leftovers.has(resource.unique ? resource.id : resource.configId)) return false;
+  const id = resource.unique ? resource.id : resource.configId;
+  if (node.leftovers.has(id) || node.suspects.has(id)) return false;
   if (!ws.config.startupProbes) return true;
   const table = resource.allowed;
   const top = resource.top();

@@ -1,5 +1,5 @@
 import { INFINITY_SCORE, timeoutSeconds, withoutInstance } from "../../base/mod.ts";
-import { historiesOf, statesOf } from "../../cib/mod.ts";
+import { historiesOf, MAY_RUN, statesOf } from "../../cib/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { action, opKey, resourceAction } from "../actions.ts";
 import { OnFail, Role } from "../constants.ts";
@@ -101,6 +101,7 @@ function unpackEntry(ws: WorkingSet, node: Node, entry: Element): Resource | nul
   for (const child of entry.children) {
     if (child instanceof Element && child.name === "lrm_rsc_op") ops.push(child);
   }
+  if (ops.length === 0 && entry.has(MAY_RUN)) node.suspects.add(id);
   const presumed = isPresumedRunning(ws, node, entry);
   const empty = ops.length === 0 && !presumed;
   if (!ws.config.shutdownLock && empty) return null;

@@ -212,11 +212,13 @@ test("so it does after an earlier migration has failed", () => {
 });
 
 test.each([
-  ["the target is split off", [[1, 2], [3]]],
-  ["no side has quorum", [[1], [2], [3]]],
-])("a target that returns unfenced is probed, after %s", (_, sides) => {
+  ["the target was split off", [[1, 2], [3]], "true"],
+  ["no side had quorum", [[1], [2], [3]], "true"],
+  ["no side had quorum, and probes are off", [[1], [2], [3]], "false"],
+])("a target that returns unfenced is not overlooked: %s", (_, sides, probes) => {
   const meta = pairs("meta_attributes", "m", { "allow-migrate": "true" });
   const cluster = running({ resources: service("svm", [], meta) });
+  setProperty(cluster, "enable-startup-probes", probes);
   cluster.fencing = "fails";
   cluster.world.script("*/svm/migrate_to", { takesMs: 3_000 });
   cluster.world.listeners.push((deed) => {
@@ -234,4 +236,39 @@ test.each([
   cluster.machine("node3").resumeEngine();
   cluster.run(30_000);
   expect([cluster.world.violations, cluster.world.where("svm")]).toEqual([[], ["node2"]]);
+});
+
+test("the target of a fenced source is probed although probes are off", () => {
+  const meta = (id: string) => pairs("meta_attributes", id, { "allow-migrate": "true" });
+  const cluster = running({
+    resources: service("svm", [], meta("m")) + service("sdep", [], meta("n")),
+    constraints: '<rsc_order id="o" first="svm" then="sdep"/>',
+  });
+  setProperty(cluster, "enable-startup-probes", "false");
+  cluster.world.script("*/svm/migrate_to", { takesMs: 3_000 });
+  for (const node of ["node3", "node1"]) {
+    const input = `<rsc_location id="move" rsc="svm" node="${node}" score="500"/>`;
+    cluster.cib("node1", { operation: "modify", scope: "constraints", input, allowCreate: true });
+    cluster.run(1_000);
+  }
+  cluster.machine("node2").powerOff();
+  cluster.world.arrive("node3", "svm", cluster.queue.nowMs);
+  cluster.run(30_000);
+  expect([cluster.world.violations, cluster.world.where("svm")]).toEqual([[], ["node1"]]);
+});
+
+test("a source that returns unfenced finishes its migration", () => {
+  const meta = pairs("meta_attributes", "m", { "allow-migrate": "true" });
+  const cluster = running({ resources: service("svm", [], meta) });
+  cluster.fencing = "fails";
+  cluster.world.script("*/svm/migrate_to", { takesMs: 3_000 });
+  const input = '<rsc_location id="move" rsc="svm" node="node3" score="INFINITY"/>';
+  cluster.cib("node1", { operation: "create", scope: "constraints", input });
+  cluster.run(1_000);
+  const done = deeds(cluster);
+  cluster.ring.partition([[1, 3], [2]]);
+  cluster.run(500);
+  cluster.ring.heal();
+  cluster.run(30_000);
+  expect(done).toEqual(MIGRATION);
 });

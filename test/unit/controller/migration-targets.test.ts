@@ -29,7 +29,7 @@ test("the target is probed after a stop that overtook the migration", () => {
   const targets = new MigrationTargets();
   targets.reprobeAfter(result("migrate_to", Ocf.none), cibWith(PENDING));
   const changes = targets.reprobeAfter(result("stop", Ocf.ok), cibWith(STOPPED));
-  expect(changes.map(({ xpath }) => xpath)).toEqual([expect.stringContaining("far2")]);
+  expect(changes.flatMap(({ xpath }) => xpath ?? [])).toEqual([expect.stringContaining("far2")]);
 });
 
 test("it is not after a stop that followed the migration's result", () => {
