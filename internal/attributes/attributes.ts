@@ -60,6 +60,8 @@ export class Attributes {
       case "outvoted":
         // The others drove the remote nodes meanwhile: what failed for us says nothing of these.
         this.#table.dropRemoteFailures();
+        // A node that they have let go since would be kept away for good.
+        this.#table.dropRemoteShutdowns(event.driven);
         break;
       case "gone":
         if (this.#kept.delete(event.name)) this.#forget(event.name);

@@ -100,6 +100,12 @@ export class Table {
     }
   }
 
+  dropRemoteShutdowns(spared: string[]): void {
+    const values = this.attributes.get("shutdown")?.values;
+    for (const [node, { remote }] of values ?? [])
+      if (remote && !spared.includes(node)) values!.delete(node);
+  }
+
   apply(request: AttributeRequest): Change[] {
     const change = request.task === "clear-failure" ? { ...request, value: null } : request;
     return this.meant(request).flatMap(({ name, node }) => this.#update(change, name, node));

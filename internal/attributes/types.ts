@@ -22,7 +22,11 @@ export type AttributesEvent =
       crashed: string[];
     }
   /** This node had no quorum, and meets members that went on with it. Comes before `members`. */
-  | { type: "outvoted" }
+  | {
+      type: "outvoted";
+      /** The remote nodes that it still drives. */
+      driven: string[];
+    }
   /** A node whose engine had died is gone too. */
   | { type: "gone"; name: string }
   /** The node that writes to the CIB (the DC). Null while there is none. */

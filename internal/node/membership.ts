@@ -194,9 +194,10 @@ export class Membership {
     if (replaced) this.#logInstances();
     this.#parts.jobLimits.membersJoined();
     inbox.configurationChanged();
-    if (group.outvoted) effects.toAttributes({ type: "outvoted" });
-    this.#tellRooms();
     if (!first) this.#giveWay();
+    if (group.outvoted)
+      effects.toAttributes({ type: "outvoted", driven: this.#parts.remotes.driven });
+    this.#tellRooms();
     effects.afterwards(() => leadership.elect({ fresh, joining: true }));
     effects.afterwards(() => {
       if (first) this.#parts.absentPeers.recall();

@@ -153,10 +153,15 @@ export class RemoteLinks {
 
   /** Back from a split: what was done on the nodes that are still driven from here. */
   missedHistory(cib: Element): CibChange[] {
-    const driven = [...this.#links.values()].filter(
-      ({ phase, handedOver }) => phase === "up" && !handedOver,
-    );
-    return driven.flatMap((link) => missedChanges(cib, link));
+    return this.driven.flatMap((name) => missedChanges(cib, this.#links.get(name)!));
+  }
+
+  /** The remote nodes that are driven from here. */
+  get driven(): string[] {
+    const links = [...this.#links.values()];
+    return links
+      .filter(({ phase, handedOver }) => phase === "up" && !handedOver)
+      .map(({ name }) => name);
   }
 
   // --- What the other parts of this node ask --------------------------------------------------

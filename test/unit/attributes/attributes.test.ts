@@ -229,7 +229,7 @@ describe("membership", () => {
     ring.update("n3", "fail-count-db#stop_0", "INFINITY");
     ring.update("n3", "pingd", "1", far);
     ring.membership(["n1", "n2"]);
-    ring.send("n3", { type: "outvoted" });
+    ring.send("n3", { type: "outvoted", driven: [] });
     ring.membership(["n1", "n2", "n3"]);
     for (const node of ["n1", "n3"]) {
       expect(ring.values(node)).toEqual([
@@ -238,6 +238,19 @@ describe("membership", () => {
         "pingd@far=1",
       ]);
     }
+  });
+
+  test("nor is the wish of a remote node to leave, unless that side still drives it", () => {
+    const ring = new Ring();
+    ring.join("n1", "n2", "n3");
+    ring.update("n1", "shutdown", "5", { nodes: ["gone"], remote: true });
+    ring.membership(["n3"]);
+    ring.update("n3", "shutdown", "6", { nodes: ["far"], remote: true });
+    ring.membership(["n1", "n2"]);
+    ring.update("n1", "", null, { task: "peer-remove", nodes: ["gone"] });
+    ring.send("n3", { type: "outvoted", driven: ["far"] });
+    ring.membership(["n1", "n2", "n3"]);
+    for (const node of ["n1", "n3"]) expect(ring.values(node)).toEqual(["shutdown@far=6"]);
   });
 
   test("private values of a host that is no node reach newcomers", () => {
