@@ -2,11 +2,11 @@
 
 import { Ocf } from "../base/mod.ts";
 import { historiesOf, MAY_RUN, statesOf } from "../cib/mod.ts";
-import { Element, xpathLiteral } from "../xml/mod.ts";
+import { type Element, xpathLiteral } from "../xml/mod.ts";
 import type { CibChange, ClusterNode, HistoryResult } from "./dc-types.ts";
 import type { GraphAction } from "./graph.ts";
 import { lastOperation, showsStopped } from "./left-running.ts";
-import { nodeStatePath, nodeStateUpdate } from "./node-state.ts";
+import { historyUpdate, nodeStatePath, type RecordedResource } from "./node-state.ts";
 
 /** Its `migrate_to` does nothing on the target. */
 const CONNECTION = "remote";
@@ -37,6 +37,8 @@ export class MigrationTargets {
   readonly #unsettled = new Map<string, Set<string>>();
   /** By target and resource, until something is done or found there. */
   readonly #expected = new Map<string, Migration>();
+  /** By id: a target may have no history that names the agent. */
+  readonly #resources = new Map<string, RecordedResource>();
 
   note(cib: Element): void {
     for (const migration of statesOf(cib).flatMap(migrationsFrom)) this.#keep(migration);
@@ -44,23 +46,24 @@ export class MigrationTargets {
 
   #keep(migration: Migration): void {
     const { resource, source, target } = migration;
-    this.#targets.set(`${source} ${resource}`, migration);
-    this.#expected.set(`${target} ${resource}`, migration);
+    if (resource.type === CONNECTION) return;
+    this.#resources.set(resource.id, resource);
+    this.#targets.set(`${source} ${resource.id}`, migration);
+    this.#expected.set(`${target} ${resource.id}`, migration);
   }
 
   /** The source may be lost before its record is in the CIB. */
   ordered({ node, resource, parameters }: GraphAction): void {
     const target = parameters["CRM_meta_migrate_target"];
     if (node === null || resource === null || target === undefined) return;
-    if (resource.type !== CONNECTION)
-      this.#keep({ resource: resource.id, source: node, target, pending: true });
+    this.#keep({ resource, source: node, target, pending: true });
   }
 
   /** A target that was away while the source was stopped tells on its return that it runs nothing. */
   reprobeAfterJoin(cib: Element): CibChange[] {
     return [...this.#expected.values()]
       .filter((migration) => !isOnRecord(cib, migration))
-      .flatMap(({ resource, target }) => reprobe(cib, resource, new Set([target])));
+      .flatMap(({ resource, target }) => reprobe(cib, resource, target));
   }
 
   /** A fenced source loses its history and is not probed: the changes that have its targets probed. */
@@ -70,7 +73,7 @@ export class MigrationTargets {
     const keys = new Set([...this.#targets.keys(), ...this.#unsettled.keys()]);
     return [...keys]
       .filter((key) => key.startsWith(prefix))
-      .flatMap((key) => reprobe(cib, key.slice(prefix.length), this.#targetsOf(key)));
+      .flatMap((key) => this.#reprobe(cib, key.slice(prefix.length), this.#targetsOf(key)));
   }
 
   #targetsOf(key: string): Set<string> {
@@ -101,7 +104,11 @@ export class MigrationTargets {
     else if (targets.size > 0) this.#unsettled.set(key, targets);
     const failed = task === "monitor" && rc !== Ocf.ok && (probed || target !== undefined);
     if (!gone && !failed) return [];
-    return reprobe(cib, resource, targets);
+    return this.#reprobe(cib, resource, targets);
+  }
+
+  #reprobe(cib: Element, id: string, targets: Set<string>): CibChange[] {
+    return [...targets].flatMap((name) => reprobe(cib, this.#resources.get(id)!, name));
   }
 
   /** While the migration goes on, a probe of its target proves nothing. */
@@ -120,50 +127,53 @@ export class MigrationTargets {
 }
 
 interface Migration {
-  resource: string;
+  resource: RecordedResource;
   source: string;
   target: string;
   pending: boolean;
 }
 
 function migrationsFrom(state: Element): Migration[] {
+  const source = state.get("uname") ?? "";
   return historiesOf(state).flatMap((history) => {
     const last = lastOperation(history);
     const target = last?.get("operation") === "migrate_to" ? last.get("migrate_target") : null;
-    return target === null || history.get("type") === CONNECTION
-      ? []
-      : [
-          {
-            resource: history.id,
-            source: state.get("uname") ?? "",
-            target,
-            pending: isPendingMigration(last!),
-          },
-        ];
+    if (target === null) return [];
+    return [
+      { resource: recordedResource(history), source, target, pending: isPendingMigration(last!) },
+    ];
   });
+}
+
+function recordedResource(history: Element): RecordedResource {
+  const [provider, type] = [history.get("provider"), history.get("type") ?? ""];
+  return { id: history.id, class: history.get("class") ?? "", provider, type };
 }
 
 function isOnRecord(cib: Element, { resource, source, target }: Migration): boolean {
   const recorded = statesOf(cib, source).flatMap(migrationsFrom);
-  return recorded.some((each) => each.resource === resource && each.target === target);
+  return recorded.some((each) => each.resource.id === resource.id && each.target === target);
 }
 
-/** Empties the histories that say that the service is not there. The mark has it probed where probes are off. */
-function reprobe(cib: Element, resource: string, targets: Set<string>): CibChange[] {
-  return [...targets].flatMap((name): CibChange[] => {
-    const [state] = statesOf(cib, name);
-    const [history] = state === undefined ? [] : historiesOf(state, resource);
-    const last = history && lastOperation(history);
-    if (history === undefined || last === undefined || !showsStopped(last)) return [];
-    const xpath = `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(resource)}]`;
-    const marked = new Element("lrm_resource", history.attributes.slice()).set(MAY_RUN, "true");
-    const lrm = new Element("lrm", { id: state!.id }, [new Element("lrm_resources", {}, [marked])]);
-    const input = nodeStateUpdate({ uuid: state!.id, name }, {}, "reprobe", [lrm]);
-    return [
-      { operation: "delete", scope: "status", xpath },
-      { operation: "modify", scope: "status", input, allowCreate: true },
-    ];
-  });
+/** Empties a history that says that the service is not there. The mark has it probed where probes are off. */
+function reprobe(cib: Element, resource: RecordedResource, name: string): CibChange[] {
+  const [state] = statesOf(cib, name);
+  if (state === undefined || !overlooks(state, resource.id)) return [];
+  const xpath = `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(resource.id)}]`;
+  const input = historyUpdate({ uuid: state.id, name }, resource, [], "reprobe");
+  input.descendants("lrm_resource")[0]!.set(MAY_RUN, "true");
+  return [
+    { operation: "delete", scope: "status", xpath },
+    { operation: "modify", scope: "status", input, allowCreate: true },
+  ];
+}
+
+function overlooks(state: Element, resource: string): boolean {
+  const [history] = historiesOf(state, resource);
+  // A node that is away is seen to when it joins.
+  if (history === undefined) return !/^(0|false)$/.test(state.get("in_ccm") ?? "0");
+  const last = lastOperation(history);
+  return last !== undefined && showsStopped(last);
 }
 
 function isPendingMigration(entry: Element): boolean {

@@ -63,7 +63,7 @@ export function isRemoteNode(cib: Element, name: string): boolean {
   return agent?.get("provider") === "pacemaker" && agent.get("type") === "remote";
 }
 
-interface RecordedResource {
+export interface RecordedResource {
   id: string;
   class: string;
   provider: string | null;

@@ -166,12 +166,12 @@ function orderResource(ws: WorkingSet, resource: Resource, fence: Action): void 
 
 /**
  * The lost end of a migration may return unfenced, with the service or still sending it. A stop at the
- * other end would by then be the newest record, and say that it runs nowhere.
+ * other end would by then be the newest record, and say that it runs nowhere. A shutdown cannot wait for that.
  */
 function holdOtherEnd(resource: Resource, fence: Action): void {
   if (resource.isConnection || fence.pseudo) return;
   for (const stop of resource.actions)
-    if (stop.task === "stop" && stop.node !== fence.node && !stop.pseudo)
+    if (stop.task === "stop" && stop.node !== fence.node && !stop.pseudo && !stop.node?.shutdown)
       linkActions(fence, stop, O.ordered);
 }
 

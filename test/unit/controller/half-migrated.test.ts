@@ -272,3 +272,39 @@ test("a source that returns unfenced finishes its migration", () => {
   cluster.run(30_000);
   expect(done).toEqual(MIGRATION);
 });
+
+/** `svm` is being sent from node2 to node3, where it is never probed, when node2 dies. */
+function sourceDies(): SimulatedCluster {
+  const cluster = running({
+    resources: service("svm", [], pairs("meta_attributes", "m", { "allow-migrate": "true" })),
+    properties: { "enable-startup-probes": "false" },
+  });
+  cluster.world.script("*/svm/migrate_to", { takesMs: 3_000 });
+  for (const node of ["node3", "node1"]) {
+    const input = `<rsc_location id="move" rsc="svm" node="${node}" score="500"/>`;
+    cluster.cib("node1", { operation: "modify", scope: "constraints", input, allowCreate: true });
+    cluster.run(1_000);
+  }
+  cluster.machine("node2").powerOff();
+  cluster.world.arrive("node3", "svm", cluster.queue.nowMs);
+  return cluster;
+}
+
+test("a target without history is probed when the transition ends with the source's fencing", () => {
+  const cluster = sourceDies();
+  cluster.run(100);
+  setProperty(cluster, "batch-limit", "50");
+  expect([cluster.world.violations, cluster.world.where("svm")]).toEqual([[], ["node1"]]);
+});
+
+test("a target can shut down while its source cannot be fenced", () => {
+  const cluster = sourceDies();
+  cluster.fencing = "fails";
+  cluster.run(100);
+  cluster.machine("node3").shutDown();
+  cluster.run(30_000);
+  expect([cluster.machine("node3").engine === null, cluster.world.where("svm")]).toEqual([
+    true,
+    [],
+  ]);
+});
