@@ -423,7 +423,7 @@ export class ActionRunner {
 }
 
 /** The fencing of a guest node, for which the stop of its container stands. */
-function endsGuest({ kind, operation }: GraphAction): boolean {
+export function endsGuest({ kind, operation }: GraphAction): boolean {
   return kind === "pseudo_event" && operation === "stonith";
 }
 

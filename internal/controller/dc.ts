@@ -1,7 +1,7 @@
 import { INFINITY_SCORE, Limits } from "../base/mod.ts";
 import { propertiesOf, recordedNodeName } from "../cib/mod.ts";
 import { bootstrapChanges } from "./bootstrap.ts";
-import { ActionRunner, endsRemote, movesRemote } from "./dc-actions.ts";
+import { ActionRunner, endsGuest, endsRemote, movesRemote } from "./dc-actions.ts";
 import type {
   ChangeReason,
   CibChange,
@@ -11,7 +11,7 @@ import type {
   DcView,
   HistoryResult,
 } from "./dc-types.ts";
-import { readGraph } from "./graph.ts";
+import { type GraphAction, readGraph } from "./graph.ts";
 import { Holds } from "./holds.ts";
 import { MigrationTargets, stillMigrating } from "./migrating.ts";
 import { findNodeState, isRemoteNode } from "./node-state.ts";
@@ -72,6 +72,8 @@ export class DesignatedController {
   #recheckBy: number | null = null;
   /** The transition leaves these resources alone; the end of their migration brings the next one. */
   #migrating = new Set<string>();
+  /** It starts none of these: they may have migrated, and are probed first. */
+  readonly #sought = new Set<string>();
   readonly #targets = new MigrationTargets();
   /** The transition has let this node go, which stays until the rest of it is done. */
   #leaving = false;
@@ -351,6 +353,7 @@ export class DesignatedController {
     this.#transition = new Transition(event.run, readGraph(event.graph), this.#options.jobLimit);
     this.#recheckBy = this.#transition.graph.recheckBy;
     this.#migrating = stillMigrating(view.cib, this.#roster.members, this.#options.uuid);
+    this.#sought.clear();
     this.#leaving = false;
     this.#state = "S_TRANSITION_ENGINE";
     this.#pump(view);
@@ -361,10 +364,7 @@ export class DesignatedController {
     const transition = this.#transition;
     if (transition === null) return;
     for (let start = transition.next(); start.length > 0; start = transition.next()) {
-      for (const action of start) {
-        if (this.#migrating.has(action.resource?.id ?? "")) transition.end(action.id, false);
-        else this.#actions.start(action, transition, view);
-      }
+      for (const action of start) this.#begin(action, transition, view);
       // Once they are free, resources may belong elsewhere.
       if (start.some((action) => endsLock(action) || endsRemote(action) || movesRemote(action)))
         this.#wanted = true;
@@ -385,6 +385,21 @@ export class DesignatedController {
     this.#transition = null;
     if (this.#leaving) this.#out.push({ type: "shutdown", node: this.#options.nodeName });
     this.#settle(view);
+  }
+
+  #begin(action: GraphAction, transition: Transition, view: DcView): void {
+    const id = action.resource?.id ?? "";
+    if (this.#migrating.has(id) || (action.operation === "start" && this.#sought.has(id))) {
+      transition.end(action.id, false);
+      return;
+    }
+    const guests = endsGuest(action) ? action.downed : [];
+    const reprobes = guests.flatMap((guest) => this.#lookForMigrated(guest, view));
+    if (reprobes.length > 0) {
+      this.#change("fenced", reprobes);
+      this.#holds.add("fenced", FENCED_MS);
+    }
+    this.#actions.start(action, transition, view);
   }
 
   #settle(view: DcView): void {
@@ -449,9 +464,7 @@ export class DesignatedController {
       this.#abort(`${target} was fenced`);
       this.#wanted = true;
     }
-    const reprobes = action === "on" ? [] : this.#targets.reprobeAfterFencing(target, view.cib);
-    // The starts that waited for the fencing have to wait for these probes too.
-    if (reprobes.length > 0) this.#abort(`services may have migrated from ${target}`);
+    const reprobes = action === "on" ? [] : this.#lookForMigrated(target, view);
     this.#actions.onFenced(target, action, reprobes, view);
     this.#roster.endWaitFor(target);
     if (action !== "on") {
@@ -460,6 +473,13 @@ export class DesignatedController {
       this.#wanted = true;
     }
     this.#startRun(view);
+  }
+
+  /** The changes that have a fenced source's targets probed. The transition must not start those services. */
+  #lookForMigrated(source: string, view: DcView): CibChange[] {
+    const sought = this.#targets.reprobeAfterFencing(source, view.cib);
+    for (const resource of sought.keys()) this.#sought.add(resource);
+    return [...sought.values()].flat();
   }
 
   #isNode(name: string, { cib }: DcView): boolean {

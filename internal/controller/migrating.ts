@@ -66,14 +66,15 @@ export class MigrationTargets {
       .flatMap(({ resource, target }) => reprobe(cib, resource, target));
   }
 
-  /** A fenced source loses its history and is not probed: the changes that have its targets probed. */
-  reprobeAfterFencing(source: string, cib: Element): CibChange[] {
+  /** A fenced source loses its history and is not probed: by resource, the changes that have its targets probed. */
+  reprobeAfterFencing(source: string, cib: Element): Map<string, CibChange[]> {
     this.note(cib);
-    const prefix = `${source} `;
-    const keys = new Set([...this.#targets.keys(), ...this.#unsettled.keys()]);
-    return [...keys]
-      .filter((key) => key.startsWith(prefix))
-      .flatMap((key) => this.#reprobe(cib, key.slice(prefix.length), this.#targetsOf(key)));
+    const sought = new Map<string, CibChange[]>();
+    for (const id of this.#resources.keys()) {
+      const changes = this.#reprobe(cib, id, this.#targetsOf(`${source} ${id}`));
+      if (changes.length > 0) sought.set(id, changes);
+    }
+    return sought;
   }
 
   #targetsOf(key: string): Set<string> {

@@ -308,3 +308,27 @@ test("a target can shut down while its source cannot be fenced", () => {
     [],
   ]);
 });
+
+test("the peers of a promoted instance on a fenced source are told of its stop", () => {
+  const options = pairs("meta_attributes", "c", { promotable: "true", notify: "true" });
+  const instance = service("db").replace("Dummy", "Stateful");
+  const meta = pairs("meta_attributes", "m", { "allow-migrate": "true" });
+  const cluster = running({
+    resources: `${service("svm", [], meta)}<clone id="dbs">${options}${instance}</clone>`,
+  });
+  for (const [node, value] of Object.entries({ node1: "5", node2: "10" }))
+    cluster.call("node1", "attributeUpdate", { name: "master-db", value, node });
+  settle(cluster);
+  const told: string[] = [];
+  cluster.world.listeners.push((deed) => {
+    if (deed.action === "notify" && deed.node === "node1" && deed.rc !== null)
+      told.push(`${deed.meta("notify_type")}-${deed.meta("notify_operation")}`);
+  });
+  cluster.world.script("*/svm/migrate_to", { takesMs: 3_000 });
+  const input = '<rsc_location id="move" rsc="svm" node="node3" score="500"/>';
+  cluster.cib("node1", { operation: "create", scope: "constraints", input });
+  cluster.run(1_000);
+  cluster.machine("node2").powerOff();
+  cluster.run(30_000);
+  expect(told).toContain("post-stop");
+});

@@ -207,3 +207,28 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "a service that was migrating out of a guest that is lost is looked for on its target",
+  () => {
+    const meta = pairs("meta_attributes", "n", { "allow-migrate": "true" });
+    const guest = pairs("meta_attributes", "m", { "remote-node": "guest" });
+    const resources =
+      service("vm", ['name="monitor" interval="10s"'], guest) + service("app", [], meta);
+    const constraints = place("vm", "node2") + place("app", "guest");
+    const cluster = new Site(1, cibOf({ resources, constraints }));
+    settle(cluster);
+    expect(cluster.world.where("app")).toEqual(["guest"]);
+    cluster.world.script("*/app/migrate_to", { takesMs: 3_000 });
+    for (const node of ["node3", "node1"]) {
+      prefer(cluster, "app", node);
+      cluster.run(1_000);
+    }
+    cluster.guests[0]!.machine.powerOff();
+    cluster.world.kill("node2", "vm");
+    cluster.world.arrive("node3", "app", cluster.queue.nowMs);
+    cluster.run(60_000);
+    expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["node1"]]);
+  },
+  LIMIT_MS,
+);
