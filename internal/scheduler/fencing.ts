@@ -170,9 +170,11 @@ function orderResource(ws: WorkingSet, resource: Resource, fence: Action): void 
  */
 function holdOtherEnd(resource: Resource, fence: Action): void {
   if (resource.isConnection || fence.pseudo) return;
-  for (const stop of resource.actions)
-    if (stop.task === "stop" && stop.node !== fence.node && !stop.pseudo && !stop.node?.shutdown)
-      linkActions(fence, stop, O.ordered);
+  for (const stop of resource.actions) {
+    if (stop.task !== "stop" || stop.node === fence.node || stop.pseudo) continue;
+    const hosts = stop.node?.connection?.launcher?.activeOn ?? [];
+    if (![stop.node, ...hosts].some((node) => node?.shutdown)) linkActions(fence, stop, O.ordered);
+  }
 }
 
 /** Never probed there, since it cannot run there: it need not stop while the guest cannot be fenced. */
