@@ -166,7 +166,7 @@ export class Resource {
   abandonedSource: Node | null = null;
   /** The end of an unfinished migration that is out of reach. */
   lostEnd: Node | null = null;
-  /** A connection that its driver has given up, and that no other member has now. */
+  /** A connection that its driver has given up or lost, and that no other member has now. */
   unclaimed = false;
   pendingTask: string | null = null;
   pendingNode: Node | null = null;

@@ -29,6 +29,9 @@ export function processState(ws: WorkingSet, resource: Resource, node: Node, onF
     addActiveNode(ws, resource, node, failed);
     if (handling === OnFail.demote || handling === OnFail.block) resource.failed = true;
     else if (handling !== OnFail.ignore) markFailed(resource);
+    // No fencing will stand in for the stops on its node, and a lost connection carries none.
+    if (ws.options.forController && !ws.config.fencingEnabled && resource.stopIfFailed)
+      resource.unclaimed ||= resource.connectionOf?.isBareRemote === true;
   } else if (resource.historyId?.includes(":")) {
     // Histories of old had instance numbers; a stopped instance must not look like an orphan.
     resource.historyId = null;

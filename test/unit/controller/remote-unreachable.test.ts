@@ -77,3 +77,24 @@ test.each([
   },
   LIMIT_MS,
 );
+
+test(
+  "without fencing, a lost connection is made anew before anything is stopped over it",
+  () => {
+    const far = service("far1", ['name="monitor" interval="30s"']).replace("Dummy", "remote");
+    const resources = service("app") + far;
+    const properties = { "stonith-enabled": "false" };
+    const cluster = new Site(
+      1,
+      cibOf({ resources, constraints: place("app", "far1"), properties }),
+    );
+    settle(cluster);
+    cluster.remotes[0]!.killDaemon();
+    prefer(cluster, "app", "node1");
+    cluster.run(1_000);
+    cluster.remotes[0]!.powerOn();
+    cluster.run(60_000);
+    expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["node1"]]);
+  },
+  LIMIT_MS,
+);
