@@ -236,7 +236,7 @@ export class EngineHost {
         this.#options.remotes.send(effect.link, effect.payload);
         return;
       case "remote-close":
-        this.#options.remotes.close(effect.link);
+        this.#options.remotes.close(effect.link, effect.discards);
         return;
       case "expel":
         this.#expelling = this.#expel(effect.nodeId, effect.reason);

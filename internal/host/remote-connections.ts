@@ -69,8 +69,10 @@ export class RemoteConnections {
     this.#sockets.get(link)?.send(Buffer.from(payload));
   }
 
-  close(link: string): void {
-    this.#sockets.get(link)?.close();
+  close(link: string, discards = false): void {
+    const socket = this.#sockets.get(link);
+    if (discards) socket?.reset();
+    else socket?.close();
     this.#sockets.delete(link);
   }
 

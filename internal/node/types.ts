@@ -91,7 +91,8 @@ export type NodeEffect =
   /** Connect to a remote node's daemon, with the cluster's key. */
   | { type: "remote-connect"; link: string; host: string; port: number }
   | { type: "remote-send"; link: string; payload: string }
-  | { type: "remote-close"; link: string }
+  /** `discards`: what has not arrived yet must not arrive any more. */
+  | { type: "remote-close"; link: string; discards: boolean }
   | { type: "kill"; run: string }
   /** End the ring of that node, which may be this one; it stays down. */
   | { type: "expel"; nodeId: number; reason: string }

@@ -101,6 +101,11 @@ export class RemoteSocket {
     if (this.#finish()) this.#socket?.end();
   }
 
+  /** After `close` the kernel goes on sending what the peer has not acknowledged. */
+  reset(): void {
+    if (this.#finish()) this.#socket?.terminate();
+  }
+
   #began(socket: Socket<RemoteSocket>): void {
     this.#socket = socket;
     this.#address = socket.remoteAddress;

@@ -109,15 +109,16 @@ export class RemoteLifecycle {
     link.phase = "lost";
     // First, so that a stop can call off the monitor that would fail.
     this.#options.lost(link);
-    this.drop(link);
+    this.drop(link, true);
   }
 
-  drop(link: RemoteLink): void {
+  /** `discards`: orders that are stuck in the network would hit what the next driver has started. */
+  drop(link: RemoteLink, discards = false): void {
     link.phase = "lost";
     for (const what of ["retry", "ping", "takeover"]) {
       this.#output.clearTimer(`${what}:${link.name}`);
     }
-    this.#output.close(link);
+    this.#output.close(link, discards);
     link.id = "";
     link.session = null;
     this.#options.dropped(link);
@@ -126,7 +127,7 @@ export class RemoteLifecycle {
   /** Its history is to be forgotten, which a failure of what waits would outlast. */
   giveUp(link: RemoteLink): void {
     this.#succeed(link, () => true);
-    this.drop(link);
+    this.drop(link, true);
   }
 
   // --- Operations that wait for the connection ------------------------------------------------

@@ -15,8 +15,8 @@ export class RemoteOutput {
     this.#emit({ type: "remote-connect", link: link.id, ...link.address });
   }
 
-  close(link: Pick<RemoteLink, "id">): void {
-    if (link.id !== "") this.#emit({ type: "remote-close", link: link.id });
+  close(link: Pick<RemoteLink, "id">, discards = false): void {
+    if (link.id !== "") this.#emit({ type: "remote-close", link: link.id, discards });
   }
 
   write({ id }: RemoteLink, payload: string): void {

@@ -122,3 +122,28 @@ test.each(["start", "migrate_from"])(
   },
   LIMIT_MS,
 );
+
+test(
+  "what it had asked of the remote node without quorum is not sent after it has given way",
+  () => {
+    const resources = service("app") + service("far1").replace("Dummy", "remote");
+    const constraints = place("app", "far1") + place("far1", "node2");
+    const cluster = new Site(
+      1,
+      cibOf({ resources, constraints, device: { pcmk_host_list: "far1" } }),
+    );
+    settle(cluster);
+    const carry = cluster.onRemote!;
+    const closed: object[] = [];
+    cluster.onRemote = (member, effect) => {
+      if (member.name !== "node2") carry(member, effect);
+      else if (effect.type === "remote-close") closed.push(effect);
+    };
+    cluster.ring.partition([[2], [1, 3]]);
+    cluster.run(5_000);
+    cluster.ring.heal();
+    cluster.run(1_000);
+    expect(closed).toMatchObject([{ discards: true }]);
+  },
+  LIMIT_MS,
+);
