@@ -475,10 +475,13 @@ export class DesignatedController {
     this.#startRun(view);
   }
 
-  /** The changes that have a fenced source's targets probed. The transition must not start those services. */
+  /** The changes that have a fenced source's targets probed. A start that no stop there precedes is dropped. */
   #lookForMigrated(source: string, view: DcView): CibChange[] {
     const sought = this.#targets.reprobeAfterFencing(source, view.cib);
-    for (const resource of sought.keys()) this.#sought.add(resource);
+    const actions = [...(this.#transition?.graph.actions.values() ?? [])];
+    const stops = actions.filter(({ operation, node }) => operation === "stop" && node !== source);
+    for (const id of sought.keys())
+      if (!stops.some(({ resource }) => resource?.id === id)) this.#sought.add(id);
     return [...sought.values()].flat();
   }
 

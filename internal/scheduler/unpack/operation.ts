@@ -243,7 +243,7 @@ function processPending(ws: WorkingSet, op: HistoryOp, state: HistoryState): voi
   } else if (op.task === "promote") {
     resource.promotePending = true;
     resource.currentRole = Role.promoted;
-  } else if (op.task === "migrate_to" && op.node.unclean) {
+  } else if (op.task === "migrate_to" && isLost(ws, op.node)) {
     const target = ws.findNode(op.xml.get("migrate_target") ?? "");
     if (target !== null) action(ws, resource, "stop", target, false);
     resource.lostEnd = op.node;
@@ -252,6 +252,11 @@ function processPending(ws: WorkingSet, op: HistoryOp, state: HistoryState): voi
     resource.pendingTask = op.task;
     resource.pendingNode = op.node;
   }
+}
+
+/** A guest becomes unclean only after its history is read. */
+function isLost(ws: WorkingSet, node: Node): boolean {
+  return node.unclean || (ws.options.forController === true && node.isGuest && node.remoteReset);
 }
 
 /** Whether a failure is that of a recurring operation which its own entry shows as pending. */

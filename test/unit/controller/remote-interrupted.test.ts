@@ -208,9 +208,9 @@ test(
   LIMIT_MS,
 );
 
-test(
-  "a service that was migrating out of a guest that is lost is looked for on its target",
-  () => {
+test.each([true, false])(
+  "a service that was migrating out of a lost guest runs once before the guest is back (arrived: %p)",
+  (arrived) => {
     const meta = pairs("meta_attributes", "n", { "allow-migrate": "true" });
     const guest = pairs("meta_attributes", "m", { "remote-node": "guest" });
     const resources =
@@ -226,8 +226,14 @@ test(
     }
     cluster.guests[0]!.machine.powerOff();
     cluster.world.kill("node2", "vm");
-    cluster.world.arrive("node3", "app", cluster.queue.nowMs);
-    cluster.run(60_000);
+    cluster.world.script("*/vm/start", { takesMs: 15_000 });
+    if (arrived) cluster.world.arrive("node3", "app", cluster.queue.nowMs);
+    const since = cluster.log.length;
+    cluster.runUntil(
+      () => cluster.log.slice(since).some((line) => line.includes("vm_start_0")),
+      60_000,
+    );
+    cluster.run(5_000);
     expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["node1"]]);
   },
   LIMIT_MS,
