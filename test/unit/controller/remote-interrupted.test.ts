@@ -238,3 +238,30 @@ test.each([true, false])(
   },
   LIMIT_MS,
 );
+
+test(
+  "so it does when a guest that is cut off hands the service over while its machine stops",
+  () => {
+    const meta = pairs("meta_attributes", "n", { "allow-migrate": "true" });
+    const guest = pairs("meta_attributes", "m", { "remote-node": "guest" });
+    const resources = service("vm", [], guest) + service("ahead") + service("app", [], meta);
+    const constraints = place("vm", "node2") + place("ahead", "guest") + place("app", "guest");
+    const cluster = new Site(1, cibOf({ resources, constraints }));
+    settle(cluster);
+    cluster.world.script("*/app/migrate_to", { takesMs: 3_000 });
+    cluster.world.script("*/vm/stop", { takesMs: 6_000 });
+    for (const node of ["node3", "node1"]) {
+      prefer(cluster, "app", node);
+      cluster.run(1_000);
+    }
+    cluster.guests[0]!.machine.powerOff();
+    const since = cluster.log.length;
+    const stopping = () => cluster.log.slice(since).some((line) => line.includes("vm_stop_0"));
+    expect(cluster.runUntil(stopping, 60_000)).toBe(true);
+    cluster.run(3_000);
+    cluster.world.arrive("node3", "app", cluster.queue.nowMs);
+    cluster.run(60_000);
+    expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["node1"]]);
+  },
+  LIMIT_MS,
+);
