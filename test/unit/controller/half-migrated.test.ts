@@ -238,13 +238,8 @@ test.each([
   expect([cluster.world.violations, cluster.world.where("svm")]).toEqual([[], ["node2"]]);
 });
 
-test("the target of a fenced source is probed although probes are off", () => {
-  const meta = (id: string) => pairs("meta_attributes", id, { "allow-migrate": "true" });
-  const cluster = running({
-    resources: service("svm", [], meta("m")) + service("sdep", [], meta("n")),
-    constraints: '<rsc_order id="o" first="svm" then="sdep"/>',
-  });
-  setProperty(cluster, "enable-startup-probes", "false");
+/** node2 dies when `svm` has reached node3, and is by then to run on node1. */
+function loseSourceMidway(cluster: SimulatedCluster): void {
   cluster.world.script("*/svm/migrate_to", { takesMs: 3_000 });
   for (const node of ["node3", "node1"]) {
     const input = `<rsc_location id="move" rsc="svm" node="${node}" score="500"/>`;
@@ -253,6 +248,16 @@ test("the target of a fenced source is probed although probes are off", () => {
   }
   cluster.machine("node2").powerOff();
   cluster.world.arrive("node3", "svm", cluster.queue.nowMs);
+}
+
+test("the target of a fenced source is probed although probes are off", () => {
+  const meta = (id: string) => pairs("meta_attributes", id, { "allow-migrate": "true" });
+  const cluster = running({
+    resources: service("svm", [], meta("m")) + service("sdep", [], meta("n")),
+    constraints: '<rsc_order id="o" first="svm" then="sdep"/>',
+  });
+  setProperty(cluster, "enable-startup-probes", "false");
+  loseSourceMidway(cluster);
   cluster.run(30_000);
   expect([cluster.world.violations, cluster.world.where("svm")]).toEqual([[], ["node1"]]);
 });
@@ -279,14 +284,7 @@ function sourceDies(): SimulatedCluster {
     resources: service("svm", [], pairs("meta_attributes", "m", { "allow-migrate": "true" })),
     properties: { "enable-startup-probes": "false" },
   });
-  cluster.world.script("*/svm/migrate_to", { takesMs: 3_000 });
-  for (const node of ["node3", "node1"]) {
-    const input = `<rsc_location id="move" rsc="svm" node="${node}" score="500"/>`;
-    cluster.cib("node1", { operation: "modify", scope: "constraints", input, allowCreate: true });
-    cluster.run(1_000);
-  }
-  cluster.machine("node2").powerOff();
-  cluster.world.arrive("node3", "svm", cluster.queue.nowMs);
+  loseSourceMidway(cluster);
   return cluster;
 }
 
