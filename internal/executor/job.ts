@@ -82,7 +82,7 @@ export function poolOf(job: Job): Pool {
 }
 
 /** Actions that change what a resource is doing: its monitors end before them. */
-export function changesState(request: OperationRequest): boolean {
+export function changesState(request: Pick<OperationRequest, "action" | "intervalMs">): boolean {
   return request.intervalMs === 0 && !["monitor", "notify", "meta-data"].includes(request.action);
 }
 

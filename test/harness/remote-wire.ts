@@ -93,6 +93,7 @@ export class Wire {
       stopsOrphans: () => true,
       isMonitored: () => this.#executor.recurring().length > 0,
       isBeingFenced: () => false,
+      hasQuorum: () => true,
       isDeleted: () => false,
       forgetAttributes: (node) => this.attributes.push(["forget", node]),
       setAttribute: (...words) => this.attributes.push(["set", ...words]),

@@ -61,6 +61,7 @@ export class RemoteInbox {
       newClient: () => {
         if (link.handedOver) this.#lifecycle.lost(link, "its next driver has connected");
       },
+      foreign: (resource: string) => this.#operations.noteForeign(link, resource),
       refused: (why: string) => {
         this.#output.close(link);
         this.#lifecycle.closed(link, why);
@@ -83,6 +84,7 @@ export class RemoteInbox {
         if (message.number === RECEIPT) this.#tools.receipt(link);
         else this.#lifecycle.pong(link, message.number);
         checkWatchdog(link, this.#options);
+        this.#operations.probeForeign(link);
         if (link.leaving && this.mayGo(link)) this.#options.stop(link.name);
         return;
       case "result":

@@ -53,6 +53,10 @@ export interface RemoteLink {
   resources: LocalResources;
   /** The history as its last driver left it: those monitors run on until they are renewed. */
   inherited: Element | null;
+  /** Resources that another client has operated on, until they are probed for that. */
+  foreign: Set<string>;
+  /** When that was last done. */
+  foreignProbedMs: number;
   /** Last pings sent and answered. */
   asked: number;
   /** When the first ping since its last word was sent: a pause of ours is no silence of its. */
@@ -87,6 +91,8 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     overdue: false,
     resources: new LocalResources({ uuid: name, name, remote: true }),
     inherited: null,
+    foreign: new Set(),
+    foreignProbedMs: -Infinity,
     asked: 0,
     silentSinceMs: null,
     patienceMs: PATIENCE_MS,

@@ -10,6 +10,9 @@ import { leftoversOfRemote } from "./state.ts";
 
 /** A DC that has sent actions over a lost connection for this long does not go by its failure. */
 const UNHEEDED_MS = 5_000;
+/** Two drivers that both have quorum renew their monitors against each other, but no faster. */
+const FOREIGN_PAUSE_MS = 5_000;
+const MOST_FOREIGN = 10_000;
 
 /** Operations on the remote nodes that are connected to here, and their results. */
 export class RemoteOperations {
@@ -95,6 +98,38 @@ export class RemoteOperations {
     if (outcome.executor.length > 0) this.#carryOut(link, outcome, null);
   }
 
+  noteForeign(link: RemoteLink, resource: string): void {
+    // Only its history gets a deleted resource stopped.
+    if (this.#options.isDeleted(resource) || link.foreign.size >= MOST_FOREIGN) return;
+    link.foreign.add(resource);
+  }
+
+  /**
+   * What a former driver sent while it was cut off arrives when the network heals, and makes the
+   * history untrue. Without quorum this node may itself be that driver.
+   */
+  probeForeign(link: RemoteLink): void {
+    if (link.foreign.size === 0 || link.handedOver || !this.#options.hasQuorum()) return;
+    const nowMs = this.#options.now().monotonicMs;
+    if (nowMs - link.foreignProbedMs < FOREIGN_PAUSE_MS) return;
+    link.foreignProbedMs = nowMs;
+    const resources = [...link.foreign];
+    link.foreign.clear();
+    const text = `Another node has operated on ${resources.join(", ")} on ${link.name}`;
+    this.#output.log("warning", `${text}: probing again`);
+    this.#probeAgain(link, resources);
+  }
+
+  #probeAgain(link: RemoteLink, resources: string[]): void {
+    for (const resource of resources)
+      this.#erase(
+        link,
+        { order: "history-delete", node: link.name, resource },
+        () => {},
+        resources,
+      );
+  }
+
   #carryOut(
     link: RemoteLink,
     outcome: LocalOutcome,
@@ -110,10 +145,7 @@ export class RemoteOperations {
     const deleted = this.#options.isDeleted(resource);
     const probes = !deleted && outlastedItsDriver(link, result);
     const outcome = link.resources.result(result, deleted);
-    if (probes)
-      this.#erase(link, { order: "history-delete", node: link.name, resource }, () => {}, [
-        resource,
-      ]);
+    if (probes) this.#probeAgain(link, [resource]);
     else this.#carryOut(link, outcome, null);
     if (result.status !== OpStatus.CANCELLED) this.#options.result(link.name, result);
   }

@@ -27,6 +27,7 @@ export interface RemoteLinksOptions
   result(node: string, result: OperationResult): void;
   /** Somebody has asked to fence it, and that has not ended. */
   isBeingFenced(node: string): boolean;
+  hasQuorum(): boolean;
   isDeleted(resource: string): boolean;
   /** Its connection has a recurring monitor at present. */
   isMonitored(node: string): boolean;

@@ -29,6 +29,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     cib: () => parts.cib,
     watchdogWaitMs: (node) => parts.fencer.watchdogWaitMs(node),
     isBeingFenced: (node) => parts.fencer.isFencing(node),
+    hasQuorum: () => parts.membership.quorum?.quorate === true,
     now: () => parts.now,
     emit: (effect) => effects.emit(effect),
     execute: (event) => effects.toExecutor(event),

@@ -1,5 +1,6 @@
 /** A driver comes back from a split before it is fenced, and another member has connected meanwhile. */
 import { expect, test } from "bun:test";
+import { LrmdRequests } from "../../../internal/node/remote/lrmd/requests.ts";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { cibOf, pairs, prefer, service, settle, status } from "./stage.ts";
@@ -144,6 +145,75 @@ test(
     cluster.ring.heal();
     cluster.run(1_000);
     expect(closed).toMatchObject([{ discards: true }]);
+  },
+  LIMIT_MS,
+);
+
+/** Has the daemon obey what another client asks for, as Pacemaker's does. */
+function orderAsAnother(cluster: Site, ask: (requests: LrmdRequests) => void): void {
+  const far = cluster.remotes[0]!;
+  const peer = [...far.connections.keys()].at(-1)!;
+  ask(new LrmdRequests((payload) => far.step({ type: "message", peer, payload })));
+}
+
+const MONITOR = { resource: "app", action: "monitor", intervalMs: 10_000 };
+const late = (operation: object) => (requests: LrmdRequests) => {
+  const agent = { class: "ocf", provider: "pacemaker", type: "Dummy" };
+  const times = { timeoutMs: 20_000, startDelayMs: 0 };
+  const rest = { callId: 1, agent, parameters: {}, userData: "7:3:0:former" };
+  requests.execute({ ...MONITOR, ...times, ...rest, ...operation }, () => {});
+};
+
+function drivenByNode2(properties = {}): Site {
+  const app = service("app", ['name="monitor" interval="10s"']);
+  const resources = app + service("far1").replace("Dummy", "remote");
+  const constraints = place("app", "far1") + place("far1", "node2");
+  const device = { pcmk_host_list: "far1" };
+  const cluster = new Site(1, cibOf({ resources, constraints, device, properties }));
+  Object.assign(cluster.remotes[0]!, { dialect: "stock" });
+  settle(cluster);
+  return cluster;
+}
+
+function expectWatched(cluster: Site): void {
+  expect(cluster.world.where("app")).toEqual(["far1"]);
+  cluster.world.kill("far1", "app");
+  cluster.run(15_000);
+  expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
+}
+
+test.each([
+  ["stop", late({ action: "stop", intervalMs: 0 }), {}],
+  [
+    "stop, with probes off,",
+    late({ action: "stop", intervalMs: 0 }),
+    { "enable-startup-probes": "false" },
+  ],
+  ["cancellation", (requests: LrmdRequests) => requests.cancel(MONITOR), {}],
+  ["monitor", late({}), {}],
+])(
+  "after its late %s the service runs and is watched",
+  (_, ask, properties) => {
+    const cluster = drivenByNode2(properties);
+    orderAsAnother(cluster, ask);
+    cluster.run(5_000);
+    expectWatched(cluster);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "without quorum it does not look into what the next driver does",
+  () => {
+    const cluster = drivenByNode2({ "no-quorum-policy": "freeze" });
+    // The others are kept from connecting, so that only node2 hears of the operation.
+    const carry = cluster.onRemote!;
+    cluster.onRemote = (member, effect) => member.name === "node2" && carry(member, effect);
+    cluster.ring.partition([[2], [1, 3]]);
+    cluster.run(1_000);
+    orderAsAnother(cluster, (requests) => requests.cancel(MONITOR));
+    cluster.run(5_000);
+    expect(cluster.log.filter((line) => line.includes("Another node has operated"))).toEqual([]);
   },
   LIMIT_MS,
 );

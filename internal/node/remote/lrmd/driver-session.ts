@@ -30,6 +30,8 @@ export interface DriverEnds extends SessionEnds<FromRemote> {
   recorded(transitionKey: string): Origin | null;
   /** Somebody else has connected to the daemon: its next driver, or anybody's check. */
   newClient(): void;
+  /** Another client has operated on this resource, which Pacemaker's daemon allows. */
+  foreign(resource: string): void;
   /** The daemon will not be driven. */
   refused(why: string): void;
 }
@@ -167,8 +169,10 @@ export class DriverSession implements Session<ToRemote> {
   }
 
   #stockResult(news: LrmdNews<"lrmd_rsc_exec">, xml: Element): void {
-    const request =
-      this.#executor.requestOf(news.lrmd_rsc_userdata_str) ?? this.#earlier(news, xml);
+    const { lrmd_rsc_id: resource, lrmd_rsc_userdata_str: key } = news;
+    const ran = { resource, action: news.lrmd_rsc_action, intervalMs: news.lrmd_rsc_interval };
+    if (this.#executor.isForeign(ran, key, news.lrmd_exec_op_status)) this.#ends.foreign(resource);
+    const request = this.#executor.requestOf(key) ?? this.#earlier(news, xml);
     if (request !== null) this.#executor.ended(readResult(news, request, this.#ends.wallMs()));
   }
 

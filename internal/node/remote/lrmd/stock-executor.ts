@@ -31,7 +31,7 @@ export class StockExecutor {
   /** What may still give a result, by transition key. */
   readonly #asked = new Map<string, OperationRequest>();
   /** Those of earlier drivers too. */
-  #recurring: (Recurring & { userData?: string })[] = [];
+  #recurring: (Recurring & { userData?: string; answered?: boolean })[] = [];
   readonly #metadata = new Map<string, AgentMetadata | null>();
   /** What waits for meta-data, by agent. */
   readonly #held = new Map<string, (() => void)[]>();
@@ -65,9 +65,25 @@ export class StockExecutor {
     return this.#asked.get(transitionKey);
   }
 
+  /** Whether this result shows that another client has changed a resource, or ended or taken our monitor. */
+  isForeign(operation: Recurring, userData: string, status: OpStatus): boolean {
+    if (operation.intervalMs === 0) {
+      if (!changesState(operation) || this.#asked.has(userData)) return false;
+      // A probe that waits behind it will tell.
+      const probe = { resource: operation.resource, action: "monitor", intervalMs: 0 };
+      return !this.#asked.values().some((each) => same(each, probe));
+    }
+    const own = this.#recurring.find((each) => same(each, operation));
+    if (own?.userData === userData) return status === OpStatus.CANCELLED;
+    // Until ours has answered, the one that it replaces may.
+    return own?.answered === true;
+  }
+
   ended(result: OperationResult): void {
     const { action, agent, intervalMs, userData } = result.request;
     const cancelled = result.status === OpStatus.CANCELLED;
+    const own = this.#recurring.find((each) => each.userData === userData);
+    if (own !== undefined) own.answered = true;
     if (intervalMs === 0 || cancelled) this.#asked.delete(userData);
     // It ran a last time while its cancellation was on the way.
     else if (!this.#recurring.some((each) => same(each, result.request))) return;
@@ -95,7 +111,7 @@ export class StockExecutor {
       this.#asked.delete(replaced?.userData ?? "");
       // The daemon would merge the two, and keep the old timeout and parameters.
       if (replaced !== undefined) this.#daemon.cancel(replaced);
-      this.#recurring.push(request);
+      this.#recurring.push({ ...request });
     }
     this.#asked.set(request.userData, request);
     this.#daemon.execute(request);
