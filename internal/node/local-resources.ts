@@ -79,6 +79,8 @@ export class LocalResources {
    * monitors were dropped for that.
    */
   readonly #forgotten = new Map<string, string | null>();
+  /** By entry: how a monitor's end was recorded, until it is asked for again. */
+  readonly #cancellations = new Map<string, CibChange[]>();
 
   constructor(node: NodeName, running?: Notes<OperationRequest>, cutOff?: CutOffOperations) {
     this.#node = node;
@@ -308,19 +310,22 @@ export class LocalResources {
     const key = operationKey(resource, task, intervalMs);
     this.#known.get(resource)?.entries.delete(key);
     const path = `${nodeStatePath(this.#node)}//lrm_resource[@id=${xpathLiteral(resource)}]`;
+    const xpath = `${path}/lrm_rsc_op[@id=${xpathLiteral(key)}]`;
+    const changes: CibChange[] = [
+      { operation: "delete", scope: "status", xpath },
+      ...this.#markCancelled(resource, key),
+    ];
+    this.#cancellations.set(key, changes);
     return {
+      ...acknowledged(transitionKey, true),
       executor: [{ type: "cancel", resource, action: task, intervalMs }],
-      changes: [
-        {
-          operation: "delete",
-          scope: "status",
-          xpath: `${path}/lrm_rsc_op[@id=${xpathLiteral(key)}]`,
-        },
-        ...this.#markCancelled(resource, key),
-      ],
-      result: null,
-      acknowledge: { transitionKey, ok: true },
+      changes,
     };
+  }
+
+  /** The ends of those monitors that another partition's history of this node still has. */
+  missedCancellations(state: Element): CibChange[] {
+    return state.descendants("lrm_rsc_op").flatMap(({ id }) => this.#cancellations.get(id) ?? []);
   }
 
   /** Marks a monitor of the CIB's history and its adopted failure as cancelled. Nothing without one. */
@@ -480,6 +485,7 @@ export class LocalResources {
     if (told.status !== OpStatus.PENDING) known.latest = record.lastRcChange;
     const entries = historyEntries(record, this.#node.name);
     for (const entry of entries) {
+      this.#cancellations.delete(entry.id);
       const last = known.entries.get(entry.id);
       // The CIB merges an entry into the last one.
       for (const mark of FAILURE_MARKS)

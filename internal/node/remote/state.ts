@@ -80,7 +80,7 @@ export function awaitsProbes(cib: Element, { name, serial, erasures }: RemoteLin
   );
 }
 
-/** The results that this driver has had after the last one in the CIB, which is another partition's. */
+/** What this driver has cancelled, and heard after the last result in the CIB, which is another partition's. */
 export function missedChanges(cib: Element, { name, resources }: RemoteLink): CibChange[] {
   const state = findNodeState(cib, name);
   if (state?.get("in_ccm") !== "true") return [];
@@ -89,11 +89,12 @@ export function missedChanges(cib: Element, { name, resources }: RemoteLink): Ci
   const history = resources.history();
   for (const op of history.descendants("lrm_rsc_op")) if (!(callId(op) > last)) op.remove();
   for (const each of history.descendants("lrm_resource")) if (each.first() === null) each.remove();
-  if (history.descendants("lrm_resource").length === 0) return [];
+  const cancellations = resources.missedCancellations(state);
+  if (history.descendants("lrm_resource").length === 0) return cancellations;
   const input = nodeStateUpdate({ uuid: name, name, remote: true }, {}, "do_state_transition", [
     history,
   ]);
-  return [{ operation: "modify", scope: "status", input, allowCreate: true }];
+  return [...cancellations, { operation: "modify", scope: "status", input, allowCreate: true }];
 }
 
 export function watchdogChecked(name: string, waitMs: number): CibChange {

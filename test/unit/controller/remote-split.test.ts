@@ -1,9 +1,9 @@
 /** A driver comes back from a split before it is fenced, and another member has connected meanwhile. */
 import { expect, test } from "bun:test";
 import { LrmdRequests } from "../../../internal/node/remote/lrmd/requests.ts";
-import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { PROMOTABLE, place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, pairs, prefer, service, settle, status } from "./stage.ts";
+import { cibOf, deeds, pairs, prefer, service, settle, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -214,6 +214,40 @@ test(
     orderAsAnother(cluster, (requests) => requests.cancel(MONITOR));
     cluster.run(5_000);
     expect(cluster.log.filter((line) => line.includes("Another node has operated"))).toEqual([]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a monitor that a replica's host cancelled without quorum is asked for again",
+  () => {
+    const roles = ['interval="7s" role="Promoted"', 'interval="11s" role="Unpromoted"'];
+    const inner = service(
+      PROMOTABLE,
+      roles.map((each) => `name="monitor" ${each}`),
+    );
+    const resources = `${service("app")}<bundle id="box"><podman image="i" replicas="2" promoted-max="1"/>
+      <network ip-range-start="10.0.0.1"/>${inner.replace("Dummy", "Stateful")}</bundle>`;
+    const constraints = `${place("app", "node3")}<rsc_order id="o" first="box" then="app"/>`;
+    const cluster = new Site(
+      1,
+      cibOf({ resources, constraints, device: { pcmk_host_list: "none" } }),
+    );
+    settle(cluster);
+    const replica = cluster.world.where(PROMOTABLE).find((name) => !cluster.promoted.has(name))!;
+    const [host] = cluster.world.where(replica.replace("box", "box-podman"));
+    prefer(cluster, "app", host!);
+    settle(cluster);
+    // The replica's stop waits for this one, the cancellation does not.
+    cluster.world.script(`${host}/app/stop`, { takesMs: 3_000 });
+    const id = Number(host!.slice(-1));
+    cluster.ring.partition([[id], [1, 2, 3].filter((other) => other !== id)]);
+    cluster.run(1_000);
+    cluster.ring.heal();
+    cluster.run(20_000);
+    const done = deeds(cluster);
+    cluster.run(12_000);
+    expect(done).toContain(`monitor ${replica}`);
   },
   LIMIT_MS,
 );
