@@ -11,7 +11,7 @@ import type {
   DcView,
   HistoryResult,
 } from "./dc-types.ts";
-import { type GraphAction, readGraph } from "./graph.ts";
+import { type Graph, type GraphAction, readGraph } from "./graph.ts";
 import { Holds } from "./holds.ts";
 import { MigrationTargets, stillMigrating } from "./migrating.ts";
 import { findNodeState, isRemoteNode } from "./node-state.ts";
@@ -364,6 +364,8 @@ export class DesignatedController {
     const transition = this.#transition;
     if (transition === null) return;
     for (let start = transition.next(); start.length > 0; start = transition.next()) {
+      for (const guest of start.filter(endsGuest).flatMap(({ downed }) => downed))
+        this.#onGuestFenced(guest, transition, view);
       for (const action of start) this.#begin(action, transition, view);
       // Once they are free, resources may belong elsewhere.
       if (start.some((action) => endsLock(action) || endsRemote(action) || movesRemote(action)))
@@ -392,12 +394,6 @@ export class DesignatedController {
     if (this.#migrating.has(id) || (action.operation === "start" && this.#sought.has(id))) {
       transition.end(action.id, false);
       return;
-    }
-    const guests = endsGuest(action) ? action.downed : [];
-    const reprobes = guests.flatMap((guest) => this.#lookForMigrated(guest, view));
-    if (reprobes.length > 0) {
-      this.#change("fenced", reprobes);
-      this.#holds.add("fenced", FENCED_MS);
     }
     this.#actions.start(action, transition, view);
   }
@@ -485,6 +481,19 @@ export class DesignatedController {
     return [...sought.values()].flat();
   }
 
+  /**
+   * Until now the guest could hand a service over, whatever was stopped on the target. Its machine starts
+   * with the next transition too: this one would else wait for its boot, and the probes with it.
+   */
+  #onGuestFenced(guest: string, { graph }: Transition, view: DcView): void {
+    const sought = this.#targets.reprobeAfterFencing(guest, view.cib);
+    this.#targets.forgetSource(guest);
+    if (sought.size === 0) return;
+    for (const id of [...sought.keys(), ...containersOf(graph, guest)]) this.#sought.add(id);
+    this.#change("fenced", [...sought.values()].flat());
+    this.#holds.add("fenced", FENCED_MS);
+  }
+
   #isNode(name: string, { cib }: DcView): boolean {
     const configured = this.#options.configured.some((node) => node.name === name);
     return configured || recordedNodeName(cib, name) !== null || isRemoteNode(cib, name);
@@ -526,6 +535,12 @@ export class DesignatedController {
   #log(level: Extract<DcEffect, { type: "log" }>["level"], message: string): void {
     this.#out.push({ type: "log", level, message });
   }
+}
+
+function containersOf({ actions }: Graph, guest: string): string[] {
+  return [...actions.values()]
+    .filter(({ resource }) => resource?.id === guest)
+    .flatMap(({ parameters }) => parameters["CRM_meta_container"] ?? []);
 }
 
 function integrationMs(view: DcView): number {

@@ -77,6 +77,14 @@ export class MigrationTargets {
     return sought;
   }
 
+  /** Nothing leaves a guest that was stopped. One that does not boot is fenced again and again. */
+  forgetSource(guest: string): void {
+    for (const id of this.#resources.keys()) {
+      this.#targets.delete(`${guest} ${id}`);
+      this.#unsettled.delete(`${guest} ${id}`);
+    }
+  }
+
   #targetsOf(key: string): Set<string> {
     const targets = new Set(this.#unsettled.get(key));
     const latest = this.#targets.get(key);

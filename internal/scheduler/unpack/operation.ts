@@ -11,9 +11,7 @@ import { resourceLocation } from "../score-tables.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { checkExpiry, restartDigestOfExpired } from "./expiry.ts";
 import { barTarget, isFailedHandover, reclaim } from "./failed-handover.ts";
-import { opsOf } from "./history-index.ts";
 import { failedMigrateFrom, failedMigrateTo, migratedTo } from "./migration-history.ts";
-import { compareAge } from "./op-age.ts";
 import { intervalOf } from "./op-interval.ts";
 import { banForFailure, banForResult, isMaskedProbe, Status, wasUnstartable } from "./results.ts";
 
@@ -245,28 +243,18 @@ function processPending(ws: WorkingSet, op: HistoryOp, state: HistoryState): voi
   } else if (op.task === "promote") {
     resource.promotePending = true;
     resource.currentRole = Role.promoted;
-  } else if (op.task === "migrate_to" && (op.node.unclean || isDeadGuest(ws, op.node))) {
+  } else if (op.task === "migrate_to" && op.node.unclean) {
     const target = ws.findNode(op.xml.get("migrate_target") ?? "");
     if (target !== null) action(ws, resource, "stop", target, false);
     resource.lostEnd = op.node;
   }
+  // It has taken the entry of the start, and the resource may have no monitor to tell of that.
+  if (ws.options.forController && op.task === "migrate_to" && resource.currentRole < Role.started)
+    setActive(resource);
   if (resource.pendingTask === null && !op.probe) {
     resource.pendingTask = op.task;
     resource.pendingNode = op.node;
   }
-}
-
-/** A guest whose machine was found dead. One that may live could still hand a service over after its stop. */
-function isDeadGuest(ws: WorkingSet, node: Node): boolean {
-  const machine = node.connection?.launcher;
-  const host = machine?.activeOn[0];
-  if (!ws.options.forController || !machine?.failed || host === undefined) return false;
-  const ops = opsOf(ws, host.name, machine.id);
-  const [failure, last] = ["last_failure_0", "last_0"].map((end) =>
-    ops.find(({ id }) => id.endsWith(end)),
-  );
-  if (failure?.get("rc-code") !== String(Ocf.notRunning) || last === undefined) return false;
-  return compareAge(failure, last) > 0;
 }
 
 /** Whether a failure is that of a recurring operation which its own entry shows as pending. */

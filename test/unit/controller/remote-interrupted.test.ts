@@ -234,7 +234,8 @@ test.each([true, false])(
       60_000,
     );
     cluster.run(5_000);
-    expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["node1"]]);
+    const home = arrived ? "node3" : "node1";
+    expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], [home]]);
   },
   LIMIT_MS,
 );
@@ -262,6 +263,32 @@ test(
     cluster.world.arrive("node3", "app", cluster.queue.nowMs);
     cluster.run(60_000);
     expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["node1"]]);
+  },
+  LIMIT_MS,
+);
+
+test.each([false, true])(
+  "it does not wait for a guest that hangs and never answers again (aborted: %p)",
+  (aborted) => {
+    const meta = pairs("meta_attributes", "n", { "allow-migrate": "true" });
+    const guest = pairs("meta_attributes", "m", { "remote-node": "guest" });
+    const resources = service("vm", [], guest) + service("app", [], meta);
+    const constraints = place("vm", "node2") + place("app", "guest");
+    const properties = { "start-failure-is-fatal": "false" };
+    const cluster = new Site(1, cibOf({ resources, constraints, properties }));
+    settle(cluster);
+    cluster.world.script("*/app/migrate_to", { takesMs: 3_000 });
+    prefer(cluster, "app", "node3");
+    cluster.run(1_000);
+    const { machine } = cluster.guests[0]!;
+    machine.cut = true;
+    machine.powerOff();
+    cluster.interrupts = (key) => aborted && key === "vm_stop_0";
+    const since = cluster.log.length;
+    const booting = () => cluster.log.slice(since).some((line) => line.includes("vm_start_0"));
+    expect(cluster.runUntil(booting, 60_000)).toBe(true);
+    cluster.run(2_000);
+    expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["node3"]]);
   },
   LIMIT_MS,
 );
