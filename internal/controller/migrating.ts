@@ -1,12 +1,12 @@
 /** Until a migration has ended, only its record on the source tells that the service is on the target. */
 
 import { Ocf } from "../base/mod.ts";
-import { historiesOf, MAY_RUN, statesOf } from "../cib/mod.ts";
+import { historiesOf, statesOf } from "../cib/mod.ts";
 import { type Element, xpathLiteral } from "../xml/mod.ts";
 import type { CibChange, ClusterNode, HistoryResult } from "./dc-types.ts";
 import type { GraphAction } from "./graph.ts";
 import { lastOperation, showsStopped } from "./left-running.ts";
-import { historyUpdate, nodeStatePath, type RecordedResource } from "./node-state.ts";
+import { mayRunChange, nodeStatePath, type RecordedResource, recordedAgent } from "./node-state.ts";
 
 /** Its `migrate_to` does nothing on the target. */
 const CONNECTION = "remote";
@@ -148,15 +148,9 @@ function migrationsFrom(state: Element): Migration[] {
     const last = lastOperation(history);
     const target = last?.get("operation") === "migrate_to" ? last.get("migrate_target") : null;
     if (target === null) return [];
-    return [
-      { resource: recordedResource(history), source, target, pending: isPendingMigration(last!) },
-    ];
+    const resource = { id: history.id, ...recordedAgent(history) };
+    return [{ resource, source, target, pending: isPendingMigration(last!) }];
   });
-}
-
-function recordedResource(history: Element): RecordedResource {
-  const [provider, type] = [history.get("provider"), history.get("type") ?? ""];
-  return { id: history.id, class: history.get("class") ?? "", provider, type };
 }
 
 function isOnRecord(cib: Element, { resource, source, target }: Migration): boolean {
@@ -169,11 +163,9 @@ function reprobe(cib: Element, resource: RecordedResource, name: string): CibCha
   const [state] = statesOf(cib, name);
   if (state === undefined || !overlooks(state, resource.id)) return [];
   const xpath = `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(resource.id)}]`;
-  const input = historyUpdate({ uuid: state.id, name }, resource, [], "reprobe");
-  input.descendants("lrm_resource")[0]!.set(MAY_RUN, "true");
   return [
     { operation: "delete", scope: "status", xpath },
-    { operation: "modify", scope: "status", input, allowCreate: true },
+    mayRunChange({ uuid: state.id, name }, resource, "reprobe"),
   ];
 }
 

@@ -14,9 +14,11 @@ export {
   findNodeState,
   historyUpdate,
   lrmResource,
+  mayRunChange,
   type NodeName,
   nodeStatePath,
   nodeStateUpdate,
+  recordedAgent,
   transientAttributesPath,
 } from "./node-state.ts";
 export { overwrittenMembers, restoredStates, staleAttributes } from "./overwritten.ts";

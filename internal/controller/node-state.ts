@@ -1,4 +1,6 @@
+import { MAY_RUN } from "../cib/mod.ts";
 import { Element, xpathLiteral } from "../xml/mod.ts";
+import type { CibChange } from "./dc-types.ts";
 
 /** A cluster node as the CIB knows it. */
 export interface NodeName {
@@ -70,6 +72,23 @@ export interface RecordedResource {
   type: string;
   /** Of a guest's connection: once both are deleted, nothing else orders their stops. */
   container?: string | undefined;
+}
+
+/** The agent that an `<lrm_resource>` names. */
+export function recordedAgent(history: Element): Omit<RecordedResource, "id" | "container"> {
+  const [provider, type] = [history.get("provider"), history.get("type") ?? ""];
+  return { class: history.get("class") ?? "", provider, type };
+}
+
+/** Has a resource without history count as one that may run on the node, until it is probed there. */
+export function mayRunChange(
+  node: NodeName,
+  resource: RecordedResource,
+  origin: string,
+): CibChange {
+  const input = historyUpdate(node, resource, [], origin);
+  input.descendants("lrm_resource")[0]!.set(MAY_RUN, "true");
+  return { operation: "modify", scope: "status", input, allowCreate: true };
 }
 
 /** A `<status>` fragment that adds history entries of one resource to a node. */

@@ -6,6 +6,7 @@ import {
   historyEntries,
   historyUpdate,
   lrmResource,
+  mayRunChange,
   type NodeName,
   nodeStatePath,
   nodeStateUpdate,
@@ -13,6 +14,7 @@ import {
   operationKey,
   parseTransitionKey,
   readAction,
+  recordedAgent,
   ShutdownLocks,
 } from "../controller/mod.ts";
 import {
@@ -118,12 +120,7 @@ export class LocalResources {
 
   /** Takes over an entry of the CIB's history: the resource is known to be started here. */
   adopt(resource: Element): void {
-    const provider = resource.get("provider");
-    const agent = {
-      class: resource.get("class") ?? "",
-      provider,
-      type: resource.get("type") ?? "",
-    };
+    const agent = recordedAgent(resource);
     const last = resource.elements("lrm_rsc_op").find((op) => op.id === `${resource.id}_last_0`);
     const entries = new Map(last === undefined ? [] : [[last.id, last.clone()]]);
     const latest = Number(last?.get("last-rc-change") ?? 0) || 0;
@@ -212,9 +209,7 @@ export class LocalResources {
   #markContainer(id: string): CibChange[] {
     const running = this.#running.get(id);
     if (running === undefined || !isContainer(running)) return [];
-    const input = historyUpdate(this.#node, { id, ...running.agent }, [], ORIGIN);
-    input.descendants("lrm_resource")[0]!.set(MAY_RUN, "true");
-    return [{ operation: "modify", scope: "status", input, allowCreate: true }];
+    return [mayRunChange(this.#node, { id, ...running.agent }, ORIGIN)];
   }
 
   /** Carries out an action that the DC sent. */

@@ -7,9 +7,10 @@ import {
   nodeStatePath,
   operationKey,
   parseTransitionKey,
+  recordedAgent,
   showsStopped,
 } from "../../controller/mod.ts";
-import { type AgentId, isConnection, type OperationResult, OpStatus } from "../../executor/mod.ts";
+import { isConnection, type OperationResult, OpStatus } from "../../executor/mod.ts";
 import { type Element, xpathLiteral } from "../../xml/mod.ts";
 import type { RemoteLink } from "./link.ts";
 import type { Origin } from "./lrmd/operation.ts";
@@ -152,7 +153,7 @@ function runningMembers(cib: Element): Element[] {
 
 function connectionsOf(state: Element | null): Element[] {
   const resources = state?.first("lrm")?.descendants("lrm_resource") ?? [];
-  return resources.filter((resource) => isConnection(agentOf(resource)));
+  return resources.filter((resource) => isConnection(recordedAgent(resource)));
 }
 
 function isPending(op: Element): boolean {
@@ -163,11 +164,6 @@ function isStarting(resource: Element): boolean {
   return resource
     .elements("lrm_rsc_op")
     .some((op) => isPending(op) && /^(start|migrate_from)$/.test(op.get("operation") ?? ""));
-}
-
-function agentOf(resource: Element): AgentId {
-  const provider = resource.get("provider");
-  return { class: resource.get("class") ?? "", provider, type: resource.get("type") ?? "" };
 }
 
 /** Whether the last that was recorded of a connection left it up. */
@@ -217,7 +213,8 @@ export function renewalChanges(
 export function recordedMonitor(state: Element | null, transitionKey: string): Origin | null {
   for (const resource of state?.descendants("lrm_resource") ?? []) {
     const op = monitorsOf(resource).find((each) => each.get("transition-key") === transitionKey);
-    if (op !== undefined) return { agent: agentOf(resource), callId: Number(op.get("call-id")) };
+    if (op !== undefined)
+      return { agent: recordedAgent(resource), callId: Number(op.get("call-id")) };
   }
   return null;
 }
