@@ -11,7 +11,7 @@ import type {
   DcView,
   HistoryResult,
 } from "./dc-types.ts";
-import { type Graph, type GraphAction, readGraph } from "./graph.ts";
+import { readGraph } from "./graph.ts";
 import { Holds } from "./holds.ts";
 import { MigrationTargets, stillMigrating } from "./migrating.ts";
 import { findNodeState, isRemoteNode } from "./node-state.ts";
@@ -19,6 +19,7 @@ import { renumberChanges } from "./renumber.ts";
 import { LOSS_MS, Roster } from "./roster.ts";
 import { endsLock } from "./shutdown-lock.ts";
 import { Transition } from "./transition.ts";
+import { WithheldActions } from "./withheld.ts";
 
 /** How long members may take to join before the DC goes on without them, unless configured. */
 const INTEGRATION_MS = 30_000;
@@ -70,10 +71,7 @@ export class DesignatedController {
   #transition: Transition | null = null;
   /** When time alone changes what the scheduler decides, seconds since 1970. */
   #recheckBy: number | null = null;
-  /** The transition leaves these resources alone; the end of their migration brings the next one. */
-  #migrating = new Set<string>();
-  /** It starts none of these: they may have migrated, and are probed first. */
-  readonly #sought = new Set<string>();
+  #withheld: WithheldActions | null = null;
   readonly #targets = new MigrationTargets();
   /** The transition has let this node go, which stays until the rest of it is done. */
   #leaving = false;
@@ -352,8 +350,8 @@ export class DesignatedController {
     }
     this.#transition = new Transition(event.run, readGraph(event.graph), this.#options.jobLimit);
     this.#recheckBy = this.#transition.graph.recheckBy;
-    this.#migrating = stillMigrating(view.cib, this.#roster.members, this.#options.uuid);
-    this.#sought.clear();
+    const migrating = stillMigrating(view.cib, this.#roster.members, this.#options.uuid);
+    this.#withheld = new WithheldActions(this.#transition.graph, migrating);
     this.#leaving = false;
     this.#state = "S_TRANSITION_ENGINE";
     this.#pump(view);
@@ -365,8 +363,11 @@ export class DesignatedController {
     if (transition === null) return;
     for (let start = transition.next(); start.length > 0; start = transition.next()) {
       for (const guest of start.filter(endsGuest).flatMap(({ downed }) => downed))
-        this.#onGuestFenced(guest, transition, view);
-      for (const action of start) this.#begin(action, transition, view);
+        this.#onGuestFenced(guest, view);
+      for (const action of start) {
+        if (this.#withheld?.has(action)) transition.end(action.id, false);
+        else this.#actions.start(action, transition, view);
+      }
       // Once they are free, resources may belong elsewhere.
       if (start.some((action) => endsLock(action) || endsRemote(action) || movesRemote(action)))
         this.#wanted = true;
@@ -387,15 +388,6 @@ export class DesignatedController {
     this.#transition = null;
     if (this.#leaving) this.#out.push({ type: "shutdown", node: this.#options.nodeName });
     this.#settle(view);
-  }
-
-  #begin(action: GraphAction, transition: Transition, view: DcView): void {
-    const id = action.resource?.id ?? "";
-    if (this.#migrating.has(id) || (action.operation === "start" && this.#sought.has(id))) {
-      transition.end(action.id, false);
-      return;
-    }
-    this.#actions.start(action, transition, view);
   }
 
   #settle(view: DcView): void {
@@ -471,25 +463,18 @@ export class DesignatedController {
     this.#startRun(view);
   }
 
-  /** The changes that have a fenced source's targets probed. A start that no stop there precedes is dropped. */
+  /** The changes that have a fenced source's targets probed. */
   #lookForMigrated(source: string, view: DcView): CibChange[] {
     const sought = this.#targets.reprobeAfterFencing(source, view.cib);
-    const actions = [...(this.#transition?.graph.actions.values() ?? [])];
-    const stops = actions.filter(({ operation, node }) => operation === "stop" && node !== source);
-    for (const id of sought.keys())
-      if (!stops.some(({ resource }) => resource?.id === id)) this.#sought.add(id);
+    this.#withheld?.afterFencing(source, [...sought.keys()]);
     return [...sought.values()].flat();
   }
 
-  /**
-   * Until now the guest could hand a service over, whatever was stopped on the target. Its machine starts
-   * with the next transition too: this one would else wait for its boot, and the probes with it.
-   */
-  #onGuestFenced(guest: string, { graph }: Transition, view: DcView): void {
+  #onGuestFenced(guest: string, view: DcView): void {
     const sought = this.#targets.reprobeAfterFencing(guest, view.cib);
     this.#targets.forgetSource(guest);
     if (sought.size === 0) return;
-    for (const id of [...sought.keys(), ...containersOf(graph, guest)]) this.#sought.add(id);
+    this.#withheld?.afterGuestFencing(guest, [...sought.keys()]);
     this.#change("fenced", [...sought.values()].flat());
     this.#holds.add("fenced", FENCED_MS);
   }
@@ -535,12 +520,6 @@ export class DesignatedController {
   #log(level: Extract<DcEffect, { type: "log" }>["level"], message: string): void {
     this.#out.push({ type: "log", level, message });
   }
-}
-
-function containersOf({ actions }: Graph, guest: string): string[] {
-  return [...actions.values()]
-    .filter(({ resource }) => resource?.id === guest)
-    .flatMap(({ parameters }) => parameters["CRM_meta_container"] ?? []);
 }
 
 function integrationMs(view: DcView): number {
