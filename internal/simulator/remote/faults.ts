@@ -13,6 +13,9 @@ export interface Victims {
 
 type Fault = (site: Site, victims: Victims) => void;
 
+/** Longer than a member is frozen or split off. */
+const SLOW_FENCING_MS = 15_000;
+
 function ask(site: Site, command: LocalCommand, body: object): void {
   const up = site.machines.filter(({ engine }) => engine !== null);
   if (up.length > 0) site.random.pick(up).request(command, body, () => {});
@@ -130,6 +133,17 @@ const HARMFUL: Record<string, Fault> = {
   "power-off": (_, { outpost }) => outpost.powerOff(),
   cut: (site, { outpost }) => cutFor(site, outpost, site.random.between(15_000, 60_000)),
 };
+
+/** Lets the next fault hit in the middle of a move, and its member return before it is fenced. */
+export function ambush(site: Site, victims: Victims): void {
+  const { random, log } = site;
+  const [since, operations] = [log.length, random.between(1, 6)];
+  site.fencingMs = SLOW_FENCING_MS;
+  HARMLESS[random.pick(["move-guest", "move-connection"])]!(site, victims);
+  const begun = (): string[] => log.slice(since).filter((line) => line.includes("Initiating"));
+  site.runUntil(() => begun().length >= operations, 4_000, 1);
+  site.run(random.pick([0, 1, 2, 3, 4, 6, 30]));
+}
 
 export const FAULTS = Object.entries({ ...OF_MEMBER, ...HARMLESS, ...HARMFUL });
 

@@ -1,6 +1,7 @@
 /** Bursts of random faults on a {@link Site}; after each, all has to come right. */
 import { GUESTS, PROMOTABLE, REMOTES, SERVICES } from "./configuration.ts";
 import {
+  ambush,
   enableAll,
   FAULTS,
   goUnnoticed,
@@ -52,6 +53,7 @@ function burst(site: Site): void {
   const { random } = site;
   const victims = { member: random.pick(site.machines), outpost: random.pick(site.outposts) };
   const names: string[] = [];
+  const { fencingMs } = site;
   const faults = Array.from({ length: random.between(1, 3) }, () => random.pick(FAULTS));
   // It matters only beside another fault.
   if (random.between(0, 3) === 0) faults.unshift(["interrupt", interrupt]);
@@ -62,10 +64,12 @@ function burst(site: Site): void {
     site.membersWell = !names.some((each) => each in OF_MEMBER);
     site.undisturbed &&= goUnnoticed(names);
     outpost.hurt ||= hurts(names);
+    if (name in OF_MEMBER && random.between(0, 2) === 0) ambush(site, victims);
     fault(site, victims);
     site.run(random.between(0, random.pick(GAPS_MS)));
   }
   site.run(AFTERMATH_MS);
+  site.fencingMs = fencingMs;
 }
 
 /** As an administrator would. Remote nodes need no cleanup; a guest that failed to start does. */
