@@ -2,7 +2,7 @@ import { findNodeState } from "../../controller/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { linkAddress } from "./link.ts";
 import type { RemoteOutput } from "./output.ts";
-import { isKnownDown } from "./state.ts";
+import { isGuest, isKnownDown } from "./state.ts";
 import { configuredParameters } from "./takeover.ts";
 
 const KNOCK_MS = 10_000;
@@ -71,7 +71,7 @@ export class AbsentNodes {
   /** A guest comes back with its container, and an interval is the administrator's own rule. */
   #isKnockedAt(name: string): boolean {
     const cib = this.#options.cib();
-    if (cib.first("configuration")?.byId(name, "primitive") == null) return false;
+    if (isGuest(cib, name)) return false;
     return !/[1-9]/.test(configuredParameters(cib, name)["reconnect_interval"] ?? "");
   }
 

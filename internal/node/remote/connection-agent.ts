@@ -1,11 +1,12 @@
-import { Ocf } from "../../base/mod.ts";
+import { isTrue, Ocf } from "../../base/mod.ts";
+import { propertiesOf } from "../../cib/mod.ts";
 import type { ExecutorEffect, RunOutcome } from "../../executor/mod.ts";
 import type { AbsentNodes } from "./absent.ts";
 import type { RemoteLifecycle } from "./lifecycle.ts";
 import { connectionLost, ended, linkAddress, newLink, type RemoteLink, succeeded } from "./link.ts";
 import type { RemoteLinksOptions } from "./options.ts";
 import type { RemoteOutput } from "./output.ts";
-import { downChanges } from "./state.ts";
+import { downChanges, isGuest } from "./state.ts";
 import { leavesFromHere } from "./takeover.ts";
 
 export type RemoteEffect = Extract<ExecutorEffect, { type: "remote" }>;
@@ -79,11 +80,21 @@ export class ConnectionAgent {
       linkAddress(resource, parameters, this.#options.port),
       operation === "start",
     );
+    link.needsQuorum = this.#needsQuorum(resource);
     const patience = this.#absent.patience(resource, timeoutMs);
     link.attemptsLeft = patience.attempts;
     this.#links.set(resource, link);
     this.#wait(link, run, operation === "start" ? "start" : "migrate_from", patience.ms);
     this.#lifecycle.connect(link);
+  }
+
+  /** Not a guest's: the stop of its machine would wait for it. */
+  #needsQuorum(name: string): boolean {
+    const cib = this.#options.cib();
+    const ignored =
+      propertiesOf({ cib, nowMs: this.#options.now().wallMs }).get("no-quorum-policy") === "ignore";
+    // As the DC saw it: this node may know better by now.
+    return isTrue(cib.get("have-quorum")) && !ignored && !isGuest(cib, name);
   }
 
   /** With the history the cluster has forgotten a loss or a migration. */

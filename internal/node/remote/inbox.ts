@@ -69,6 +69,8 @@ export class RemoteInbox {
     };
     // sbd would feed its watchdog again, and what is started there would count as stopped afterwards.
     if (this.#options.isBeingFenced(link.name)) return ends.refused("it is being fenced");
+    // The greeting would throw out that driver, whose loss gets the healthy node fenced.
+    if (link.needsQuorum && !this.#options.hasQuorum()) return ends.refused("quorum was lost");
     const sealed = protocol === "sealed";
     link.session = sealed ? sealedSession(readFromRemote, ends) : new DriverSession(ends);
     this.#lifecycle.opened(link);

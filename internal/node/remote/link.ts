@@ -34,6 +34,8 @@ export interface RemoteLink {
   attemptsLeft: number;
   /** The first word will be that the cluster knows nothing of what runs there. */
   fresh: boolean;
+  /** It was ordered with quorum. Once that is lost, the other side may have ordered another. */
+  needsQuorum: boolean;
   /** Which of its node's connections it is or continues; null until it is up. */
   serial: number | null;
   /** By run id: what waits for the connection, or for an answer. */
@@ -81,6 +83,7 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     obstacle: "",
     attemptsLeft: Infinity,
     fresh,
+    needsQuorum: false,
     serial: null,
     runs: new Map(),
     handedOver: false,

@@ -47,9 +47,10 @@ export function supersededConnections(cib: Element, uuid: string, links: RemoteL
   if (runningMembers(cib).some(({ id }) => id === uuid)) return [];
   const taken = heldByOthers(cib, uuid);
   const byHistory = heldBy(findNodeState(cib, uuid)).filter((id) => taken.has(id));
-  const bySerial = links
-    .filter(({ name, serial }) => connectionSerial(findNodeState(cib, name)) > (serial ?? Infinity))
-    .map(({ name }) => name);
+  // The others may not even know of one that has yet to come up.
+  const isOutdated = ({ name, serial }: RemoteLink): boolean =>
+    serial === null ? taken.has(name) : connectionSerial(findNodeState(cib, name)) > serial;
+  const bySerial = links.filter(isOutdated).map(({ name }) => name);
   return [...new Set([...byHistory, ...bySerial])];
 }
 

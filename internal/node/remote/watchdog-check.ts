@@ -3,7 +3,7 @@ import type { CibChange } from "../../controller/mod.ts";
 import { checkedWatchdogs } from "../../fencer/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { RemoteLink } from "./link.ts";
-import { watchdogChecked } from "./state.ts";
+import { isGuest, watchdogChecked } from "./state.ts";
 
 export interface WatchdogCheckOptions {
   cib(): Element;
@@ -17,8 +17,7 @@ export function checkWatchdog(link: RemoteLink, options: WatchdogCheckOptions): 
   const waitMs = options.watchdogWaitMs(link.name);
   if (link.phase !== "up" || waitMs === link.watchdogWaitMs) return;
   link.watchdogWaitMs = waitMs;
-  const isGuest = options.cib().first("configuration")?.byId(link.name, "primitive") == null;
-  if (waitMs === null || isGuest) return;
+  if (waitMs === null || isGuest(options.cib(), link.name)) return;
   link.session?.checkWatchdog?.(waitMs, () => {
     // No news when the connection has only moved: the transition, with its migrations, goes on.
     const known = checkedWatchdogs(options.cib()).get(link.name) === waitMs;

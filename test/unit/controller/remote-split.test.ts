@@ -251,3 +251,19 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "an order to connect that it reads when it thaws does not throw the next driver out",
+  () => {
+    const cluster = drivenByNode2();
+    cluster.machine("node3").pause();
+    prefer(cluster, "far1", "node3");
+    cluster.run(5_000);
+    prefer(cluster, "far1", "node2");
+    cluster.machine("node3").resume();
+    cluster.run(60_000);
+    expect(cluster.log.filter((line) => line.endsWith("as muster-node3"))).toEqual([]);
+    expectWatched(cluster);
+  },
+  LIMIT_MS,
+);
