@@ -288,10 +288,18 @@ function guestPrevents(ws: WorkingSet, top: Resource, node: Node): boolean {
     node.unclean ||
     guest.failed ||
     guest.nextRole === Role.stopped ||
-    moving
+    moving ||
+    (ws.options.forController && restartsForConnection(node))
   ) {
     startAfter("stop");
     return true;
   }
   return false;
+}
+
+/** The original probes in such a guest after its boot. If it never answers, nothing starts anywhere. */
+function restartsForConnection({ connection, isBundle }: Node): boolean {
+  const guest = connection!.launcher!;
+  if (isBundle || !connection!.failed || !guest.managed) return false;
+  return guest.actions.some(({ task, optional }) => task === "stop" && !optional);
 }

@@ -292,3 +292,22 @@ test.each([false, true])(
   },
   LIMIT_MS,
 );
+
+test(
+  "a guest that is restarted again and again does not keep other services from starting",
+  () => {
+    const guest = pairs("meta_attributes", "m", { "remote-node": "guest" });
+    const properties = { "start-failure-is-fatal": "false" };
+    const resources = service("vm", [], guest);
+    const cluster = new Site(1, cibOf({ resources, properties }));
+    settle(cluster);
+    const { machine } = cluster.guests[0]!;
+    machine.cut = true;
+    cluster.run(60_000);
+    // Its name gives it a place on node2.
+    cluster.cib("node1", { operation: "create", scope: "resources", input: service("shop") });
+    cluster.run(120_000);
+    expect([cluster.world.violations, cluster.world.where("shop")]).toEqual([[], ["node2"]]);
+  },
+  LIMIT_MS,
+);
