@@ -162,3 +162,29 @@ test("a monitor that is asked for again is cancelled first, or it would keep its
   await wire.settle();
   expect(wire.outcomes.at(-1)?.result).toMatchObject({ transitionKey: "8:2:0:uuid", rc: 0 });
 });
+
+test("only what a next driver has to hear goes to the connections of dead ones", async () => {
+  const wire = await connected();
+  wire.order("monitor", "1:1:7:uuid");
+  wire.order("start", "2:1:0:uuid");
+  wire.order("monitor", "3:1:0:uuid", 10_000);
+  wire.order("notify", "4:1:0:uuid");
+  await wire.settle();
+  const toAll = wire
+    .sent()
+    .filter((each) => each.includes("lrmd_rsc_exec") && !each.includes('lrmd_callopt="2"'))
+    .map((each) => /lrmd_rsc_userdata_str="(\d?)/.exec(each)?.[1]);
+  expect(toAll).toEqual(["2", "3"]);
+});
+
+test("what an earlier driver has registered is not registered again", async () => {
+  const wire = await connected();
+  wire.order("start", KEY);
+  await wire.settle();
+  await wire.operate("stop");
+  await wire.start();
+  wire.order("monitor", "8:2:7:uuid");
+  await wire.settle();
+  const registrations = wire.sent().filter((each) => /lrmd_rsc_register.*"d"/.test(each));
+  expect(registrations.length).toBe(1);
+});

@@ -127,8 +127,10 @@ export class DriverSession implements Session<ToRemote> {
   /** Finds out what our own daemon says in its welcome. */
   #lookAround(fresh: boolean, startState: string | undefined): void {
     this.#requests.send("lrmd_get_recurring", {}, "", (_, xml) => {
-      const known = xml.elements().some((each) => each.get("lrmd_rsc_id") === MARK.resource);
+      const registered = xml.elements().flatMap((each) => each.get("lrmd_rsc_id") ?? []);
+      const known = registered.includes(MARK.resource);
       this.#requests.register(MARK);
+      for (const resource of registered) this.#requests.inherit(resource);
       this.#executor.inherit(xml);
       if (fresh) this.#executor.cancel(() => true);
       this.#welcomed = true;

@@ -1,4 +1,4 @@
-import { agentName, type OperationRequest } from "../../../executor/mod.ts";
+import { agentName, changesState, type OperationRequest } from "../../../executor/mod.ts";
 import type { Element } from "../../../xml/mod.ts";
 import type { LrmdNews } from "./messages.ts";
 import {
@@ -10,12 +10,17 @@ import {
 } from "./operation.ts";
 import { type Attributes, tag } from "./xml.ts";
 
-/** Call option: a recurring operation tells only of changes. */
+/** Call options: the result goes to no other client; a recurring operation tells only of changes. */
+const ASKER_ONLY = 2;
 const CHANGES_ONLY = 4;
 
 type OnReply = (reply: LrmdNews<"reply">, xml: Element) => void;
 
-/** The requests of a cluster node to a daemon, which answers them in order. None waits for another. */
+/**
+ * The requests of a cluster node to a daemon, which answers them in order. None waits for another.
+ * Pacemaker's daemon tells results and registrations to all its connections, and stands still when that
+ * of a dead driver is full. So as little as possible is asked that way.
+ */
 export class LrmdRequests {
   readonly #write: (payload: string) => void;
   readonly #awaited = new Map<number, OnReply>();
@@ -51,6 +56,18 @@ export class LrmdRequests {
     this.about("lrmd_rsc_register", agentFields(resource, agent));
   }
 
+  /** Learns with which agent an earlier driver has registered a resource. */
+  inherit(resource: string): void {
+    this.about("lrmd_rsc_info", { lrmd_rsc_id: resource }, ({ lrmd_rc: rc }, xml) => {
+      if (rc < 0 || this.#registered.has(resource)) return;
+      const [provider, type] = [xml.get("lrmd_provider"), xml.get("lrmd_type") ?? ""];
+      this.#registered.set(
+        resource,
+        agentName({ class: xml.get("lrmd_class") ?? "", provider, type }),
+      );
+    });
+  }
+
   unregister(resource: string): void {
     this.#registered.delete(resource);
     this.about("lrmd_rsc_unregister", { lrmd_rsc_id: resource });
@@ -58,7 +75,10 @@ export class LrmdRequests {
 
   execute(request: OperationRequest, refused: (rc: number) => void): void {
     this.register(request);
-    const options = { lrmd_callopt: CHANGES_ONLY, muster_callid: request.callId };
+    // The next driver has to hear of these.
+    const shared = request.intervalMs > 0 || changesState(request);
+    const callOptions = shared ? CHANGES_ONLY : ASKER_ONLY;
+    const options = { lrmd_callopt: callOptions, muster_callid: request.callId };
     const data = callData(operationFields(request), parametersXml(request));
     this.send("lrmd_rsc_exec", options, data, ({ lrmd_rc: rc }) => {
       if (rc >= 0) return;
