@@ -131,3 +131,14 @@ test.each([
   },
   120_000,
 );
+
+test("the replicas of a bundle whose service is deleted take no probes of others", () => {
+  const site = promotedInLast();
+  const others: string[] = [];
+  site.world.listeners.push(
+    ({ node, resource }) => node.startsWith("box-") && resource !== "db" && others.push(resource),
+  );
+  site.cib("node1", { operation: "delete", xpath: "//bundle/primitive" });
+  site.run(10_000);
+  expect([others, site.world.where("db"), site.world.violations]).toEqual([[], [], []]);
+}, 120_000);
