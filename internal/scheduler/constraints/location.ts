@@ -1,4 +1,4 @@
-import { INFINITY_SCORE, PosixPattern } from "../../base/mod.ts";
+import { PosixPattern } from "../../base/mod.ts";
 import { evaluateRule, resolveReference } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { Discovery, parseRole, Role } from "../constants.ts";
@@ -104,17 +104,23 @@ function unpackRule(
       continue;
     }
     const name = matches === null ? attribute : substitute(attribute, matches);
-    const value = attributeScore(ws, node, name);
+    const value = attributeScore(ws, resource, node, name);
     if (value !== null) nodes.push({ node, score: value });
   }
   addLocation(ws, xml, resource, role, nodes);
 }
 
-function attributeScore(ws: WorkingSet, node: Node, name: string): number | null {
-  const text = node.attributes.get(name);
-  if (text === undefined) return null;
-  const value = scoreOf(ws, text, Number.NaN);
-  return Number.isNaN(value) ? -INFINITY_SCORE : value;
+/** Null where the attribute is missing, or no score. */
+function attributeScore(
+  ws: WorkingSet,
+  resource: Resource,
+  node: Node,
+  name: string,
+): number | null {
+  const target = resource.meta.get("container-attribute-target")?.toLowerCase();
+  const holder = node.isGuest && target === "host" ? node.connection!.launcher!.activeOn[0] : node;
+  const value = scoreOf(ws, holder?.attributes.get(name) || null, Number.NaN);
+  return Number.isNaN(value) ? null : value;
 }
 
 /** %0 to %9 stand for what rsc-pattern matched. */
