@@ -31,6 +31,7 @@ const FAIL_COUNT_MS = 2_000;
 const REFUSED_RETRY_S = 2;
 /** Pauses after the scheduler has failed: it may have lacked memory, but so may the input be wrong. */
 const SCHEDULER_RETRY_S = [2, 4, 8, 16, 32, 64];
+const STALL_RETRIES = 3;
 
 /** Changes of the CIB after which the scheduler runs again, with what the log says. */
 const DECIDE_ANEW: Partial<Record<ChangeReason, string>> = {
@@ -66,6 +67,8 @@ export class DesignatedController {
   #runPending = false;
   /** Runs in a row that gave no graph. */
   #failedRuns = 0;
+  /** Transitions in a row that did a part of their work and stalled. */
+  #stalls = 0;
   /** Something changed since the last run was asked for. */
   #wanted = false;
   #transition: Transition | null = null;
@@ -381,13 +384,19 @@ export class DesignatedController {
       const text = `Transition ${transition.id} (Complete=${done}, Failed=${failed}, Total=${total})`;
       this.#log("notice", `${text}: ${how}`);
     }
-    if (!transition.aborted && failed === 0 && done < total) {
-      const text = `${total - done} actions of transition ${transition.id} never ran`;
-      this.#log("warning", `${text}: they wait for each other. Check the order constraints`);
-    }
+    if (!transition.aborted && failed === 0 && done < total) this.#onStalled(transition);
+    else if (!transition.aborted) this.#stalls = 0;
     this.#transition = null;
     if (this.#leaving) this.#out.push({ type: "shutdown", node: this.#options.nodeName });
     this.#settle(view);
+  }
+
+  /** What was done before may have broken the loop, and only the next recheck would find that out. */
+  #onStalled(transition: Transition): void {
+    const { total, done } = transition.counts();
+    const text = `${total - done} actions of transition ${transition.id} never ran`;
+    this.#log("warning", `${text}: they wait for each other. Check the order constraints`);
+    if (transition.operated && this.#stalls++ < STALL_RETRIES) this.#wanted = true;
   }
 
   #settle(view: DcView): void {

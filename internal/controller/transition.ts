@@ -73,6 +73,11 @@ export class Transition {
     return this.#done.size === this.graph.actions.size;
   }
 
+  /** An operation on a resource has ended well. */
+  get operated(): boolean {
+    return this.#done.values().some((id) => this.action(id)?.kind === "rsc_op");
+  }
+
   get over(): boolean {
     return this.#pending.size === 0 && this.#ready.empty;
   }
