@@ -23,6 +23,13 @@ export function lastOperation(history: Element): Element | undefined {
   return history.elements("lrm_rsc_op").find((op) => op.id === `${history.id}_last_0`);
 }
 
+/** An operation other than a recurring one has not ended. */
+export function isUnderWay(history: Element): boolean {
+  return history
+    .elements("lrm_rsc_op")
+    .some((op) => op.get("op-status") === "-1" && !(Number(op.get("interval")) > 0));
+}
+
 export function showsStopped(op: Element): boolean {
   const operation = op.get("operation");
   const code = op.get("rc-code");

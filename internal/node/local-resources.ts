@@ -5,6 +5,7 @@ import {
   type GraphAction,
   historyEntries,
   historyUpdate,
+  isUnderWay,
   lrmResource,
   mayRunChange,
   type NodeName,
@@ -129,11 +130,12 @@ export class LocalResources {
     this.continueAfter(resource);
   }
 
-  /** Takes over the failures in a remote node's history, whose marks are this node's to change now. */
-  adoptFailures(state: Element | null): void {
+  /** Takes over a remote node's history: its agents, and its failures, whose marks are this node's to change now. */
+  resume(state: Element | null): void {
     for (const resource of state?.descendants("lrm_resource") ?? []) {
+      this.#running.inheritAgent(resource.id, recordedAgent(resource));
       const failure = resource.child("lrm_rsc_op", operationKey(resource.id, "last_failure", 0));
-      if (failure === null || resource.elements().some(isPending)) continue;
+      if (failure === null || isUnderWay(resource)) continue;
       this.adopt(resource);
       this.#known.get(resource.id)!.entries.set(failure.id, failure.clone());
     }

@@ -1,5 +1,6 @@
 import { Ocf } from "../base/mod.ts";
 import {
+  type AgentId,
   agentName,
   isConnection,
   type OperationRequest,
@@ -31,6 +32,8 @@ export class RunningParameters {
   readonly #accepted = new Map<string, OperationRequest>();
   /** The exit code of a start or probe that has failed since. */
   readonly #failedSince = new Map<string, number>();
+  /** By another driver's history, until one is used here: Pacemaker's daemon does not tell what it runs. */
+  readonly #formerAgents = new Map<string, AgentId>();
   readonly #notes: Notes<OperationRequest> | undefined;
 
   constructor(notes?: Notes<OperationRequest>) {
@@ -65,6 +68,10 @@ export class RunningParameters {
     }
   }
 
+  inheritAgent(resource: string, agent: AgentId): void {
+    this.#formerAgents.set(resource, agent);
+  }
+
   note(result: OperationResult): void {
     const { request, status, errno } = result;
     const { resource, action } = request;
@@ -79,6 +86,8 @@ export class RunningParameters {
   #learn(result: OperationResult): void {
     const { request, rc } = result;
     const { resource, action } = request;
+    if (STARTS.has(action) || isProbe(request) || (action === "stop" && rc === 0))
+      this.#formerAgents.delete(resource);
     const gone = this.#inherited.delete(resource) && isProbe(request) && !mayRun(result);
     if (this.#doubted.delete(resource) || gone) this.#byResource.delete(resource);
     const found = action === "monitor" && ACTIVE.has(rc) && !this.#byResource.has(resource);
@@ -109,6 +118,7 @@ export class RunningParameters {
     this.#doubted.delete(resource);
     this.#inherited.delete(resource);
     this.#accepted.delete(resource);
+    this.#formerAgents.delete(resource);
     this.#failedSince.delete(resource);
     if (this.#byResource.delete(resource)) this.#write(resource);
   }
@@ -197,8 +207,8 @@ export class RunningParameters {
 
   #asRunning(sent: OperationRequest): OperationRequest {
     const running = this.#byResource.get(sent.resource) ?? this.#asProbed(sent);
-    if (running === undefined) return sent;
-    return withSettingsOf(running, sent);
+    if (running !== undefined) return withSettingsOf(running, sent);
+    return { ...sent, agent: this.#formerAgents.get(sent.resource) ?? sent.agent };
   }
 
   /** A deleted resource's stop has no parameters, and a migration may have brought it here without a start. */

@@ -188,11 +188,12 @@ export class Wire {
     await this.settle();
   }
 
-  order(operation: string, transitionKey: string, intervalMs = 0): boolean {
+  order(operation: string, transitionKey: string, intervalMs = 0, delayMs = 0): boolean {
     const xml =
       `<rsc_op id="7" operation="${operation}" operation_key="d_${operation}_0" on_node="r1" ` +
       'on_node_uuid="r1" router_node="node1"><primitive id="d" class="ocf" provider="pacemaker" ' +
       `type="Dummy"/><attributes CRM_meta_interval="${intervalMs}" ` +
+      (delayMs > 0 ? `CRM_meta_start_delay="${delayMs}" ` : "") +
       'CRM_meta_timeout="20000" CRM_meta_on_node="r1"/></rsc_op>';
     return this.links.execute("r1", xml, transitionKey);
   }

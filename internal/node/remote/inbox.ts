@@ -52,7 +52,7 @@ export class RemoteInbox {
       deliver: (message: FromRemote) => this.#message(link, message),
       drop: (why: string) =>
         this.#drops.tell(`Dropped a message of ${link.name}: ${why}`, now().monotonicMs),
-      wallMs: () => now().wallMs,
+      now,
       recorded: (key: string) =>
         link.handedOver
           ? null
@@ -146,7 +146,7 @@ export class RemoteInbox {
 
   #resumed(link: RemoteLink): void {
     const state = this.#stateOf(link);
-    link.resources.adoptFailures(state);
+    link.resources.resume(state);
     const changes = unfinishedChanges(link.name, state);
     const unfinished = changes.length > 0;
     if (unfinished) changes.push(...leftoversOfRemote(this.#options.cib(), link.name));

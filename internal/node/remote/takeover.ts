@@ -2,6 +2,7 @@ import { historiesOf, statesOf, usualNvpairs } from "../../cib/mod.ts";
 import {
   type CibChange,
   findNodeState,
+  isUnderWay,
   lastOperation,
   leftRunning,
   nodeStatePath,
@@ -179,15 +180,16 @@ function wasStarted(resource: Element): boolean {
   return ["start", "monitor", "migrate_from"].includes(last.get("operation") ?? "");
 }
 
-/** Of what was under way on a remote node the order or the result may be lost: it is probed. */
+/**
+ * Of what was under way on a remote node the order or the result may be lost: it is probed. A monitor
+ * that has yet to answer is asked for again anyway.
+ */
 export function unfinishedChanges(name: string, state: Element | null): CibChange[] {
-  return [...(state?.descendants("lrm_resource") ?? [])]
-    .filter((resource) => resource.elements("lrm_rsc_op").some(isPending))
-    .map(({ id }) => ({
-      operation: "delete",
-      scope: "status",
-      xpath: `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(id)}]`,
-    }));
+  return [...(state?.descendants("lrm_resource") ?? [])].filter(isUnderWay).map(({ id }) => ({
+    operation: "delete",
+    scope: "status",
+    xpath: `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(id)}]`,
+  }));
 }
 
 /**

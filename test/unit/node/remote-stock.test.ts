@@ -4,6 +4,7 @@ import { Limits } from "../../../internal/base/mod.ts";
 import { agentEnvironment } from "../../../internal/executor/mod.ts";
 import type { LocalCommand } from "../../../internal/node/mod.ts";
 import { type Attributes, tag } from "../../../internal/node/remote/lrmd/xml.ts";
+import { parseXml } from "../../../internal/xml/mod.ts";
 import { SECRET } from "../../harness/guarded-cib.ts";
 import { GuardedCluster } from "../../harness/guarded-cluster.ts";
 import { OPTIONS, Wire } from "../../harness/remote-wire.ts";
@@ -187,4 +188,57 @@ test("what an earlier driver has registered is not registered again", async () =
   await wire.settle();
   const registrations = wire.sent().filter((each) => /lrmd_rsc_register.*"d"/.test(each));
   expect(registrations.length).toBe(1);
+});
+
+/** The monitors that have gone to the daemon when that much more time has passed: key and delay. */
+async function monitorsAfter(wire: Wire, ms: number): Promise<string[]> {
+  wire.nowMs += ms;
+  wire.links.timer("ping:r1");
+  await wire.settle();
+  const fields = /action="monitor".*start_delay="(\d+)" lrmd_rsc_userdata_str="(\d+)/;
+  return wire.sent().flatMap((each) => fields.exec(each)?.slice(1).reverse().join(" ") ?? []);
+}
+
+test("a monitor's delay is spent here, where it holds nothing up, and only once", async () => {
+  const wire = await connected();
+  wire.order("monitor", "1:1:0:uuid", 10_000, 600_000);
+  expect(await monitorsAfter(wire, 400_000)).toEqual([]);
+  wire.order("monitor", "2:2:0:uuid", 10_000, 600_000);
+  expect(await monitorsAfter(wire, 200_000)).toEqual(["2 0"]);
+  wire.order("monitor", "3:3:0:uuid", 10_000, 600_000);
+  expect(await monitorsAfter(wire, 0)).toEqual(["2 0", "3 0"]);
+});
+
+test("a stop ends a monitor that is still in its delay", async () => {
+  const wire = await connected();
+  wire.order("monitor", KEY, 10_000, 60_000);
+  wire.order("stop", "8:2:0:uuid");
+  expect(await monitorsAfter(wire, 60_000)).toEqual([]);
+  expect(wire.outcomes.map(({ acknowledge }) => acknowledge?.transitionKey)).toContain(KEY);
+});
+
+/** The connection has moved here, and `d` has this history. */
+async function movedWith(type: string, entries: string): Promise<Wire> {
+  const parsed =
+    parseXml(`<cib><status><node_state id="r1" uname="r1" in_ccm="true"><lrm><lrm_resources>
+    <lrm_resource id="d" class="ocf" provider="pacemaker" type="${type}">${entries}</lrm_resource>
+    </lrm_resources></lrm></node_state></status></cib>`);
+  if (!parsed.ok) throw new Error("no XML");
+  const first = await connected();
+  const wire = new Wire({ cib: () => parsed.value });
+  Object.assign(wire, { stock: true, remoted: first.remoted });
+  wire.operate("migrate_from");
+  await wire.settle();
+  return wire;
+}
+
+test("a monitor that has yet to answer does not get its service probed by the next driver", async () => {
+  const pending = '<lrm_rsc_op id="d_monitor_9" interval="9" call-id="-1" op-status="-1"/>';
+  expect((await movedWith("Dummy", pending)).changes).toEqual([]);
+});
+
+test("the next driver stops a service with the agent that its history names", async () => {
+  const wire = await movedWith("Former", "");
+  wire.order("stop", KEY);
+  expect(wire.sent().slice(-2).join()).toMatch(/lrmd_type="Former".*"stop"/);
 });

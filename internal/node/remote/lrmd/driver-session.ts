@@ -1,4 +1,5 @@
-import { type OperationRequest, type OperationResult, OpStatus } from "../../../executor/mod.ts";
+import type { Instant } from "../../../base/mod.ts";
+import { type OperationRequest, OpStatus } from "../../../executor/mod.ts";
 import type { Element } from "../../../xml/mod.ts";
 import {
   type ExecutorOrder,
@@ -10,7 +11,7 @@ import {
 import { ProxyServer } from "../proxy/server.ts";
 import { pass, type Session, type SessionEnds } from "../session.ts";
 import { LRMD_NEWS, type LrmdNews, PROTOCOL_VERSION } from "./messages.ts";
-import { type Origin, readOperation, readResult } from "./operation.ts";
+import { type Origin, readOperation, readResult, unrunResult } from "./operation.ts";
 import { LrmdRequests } from "./requests.ts";
 import { StockExecutor } from "./stock-executor.ts";
 import { attributesOf, extension, extensionOf, parseMessage, readAs, tag } from "./xml.ts";
@@ -25,7 +26,7 @@ const MARK = {
 const OF_NO_INTEREST = /^lrmd_rsc_(poke|register|unregister)$/;
 
 export interface DriverEnds extends SessionEnds<FromRemote> {
-  wallMs(): number;
+  now(): Instant;
   /** Of a monitor that an earlier driver asked for; null when the node's history lacks it. */
   recorded(transitionKey: string): Origin | null;
   /** Somebody else has connected to the daemon: its next driver, or anybody's check. */
@@ -51,7 +52,11 @@ export class DriverSession implements Session<ToRemote> {
     this.#ends = ends;
     this.#requests = requests;
     this.#executor = new StockExecutor(
-      { execute: (request) => this.#execute(request), cancel: (which) => requests.cancel(which) },
+      {
+        execute: (request) => this.#execute(request),
+        cancel: (which) => requests.cancel(which),
+        now: ends.now,
+      },
       (result) => ends.deliver({ kind: "result", result }),
     );
     this.#proxy = new ProxyServer(ends, (head, inner) => requests.send("ipc_fwd", head, inner));
@@ -147,6 +152,7 @@ export class DriverSession implements Session<ToRemote> {
     const pong = (): void => this.#ends.deliver({ kind: "pong", number });
     const op = monitor === true || !this.stock ? "lrmd_rsc_poke" : "lrmd_rsc_info";
     this.#requests.about(op, { lrmd_rsc_id: MARK.resource }, pong);
+    this.#executor.sendDue();
   }
 
   #letGo(): void {
@@ -164,7 +170,8 @@ export class DriverSession implements Session<ToRemote> {
 
   #execute(request: OperationRequest): void {
     this.#requests.execute(request, (rc) => {
-      const result = refusal(request, rc, this.#ends.wallMs());
+      const why = `The remote node refused the operation with error ${-rc}`;
+      const result = unrunResult(request, OpStatus.ERROR, why, this.#ends.now().wallMs);
       if (this.stock) this.#executor.ended(result);
       else this.#ends.deliver({ kind: "result", result });
     });
@@ -175,7 +182,7 @@ export class DriverSession implements Session<ToRemote> {
     const ran = { resource, action: news.lrmd_rsc_action, intervalMs: news.lrmd_rsc_interval };
     if (this.#executor.isForeign(ran, key, news.lrmd_exec_op_status)) this.#ends.foreign(resource);
     const request = this.#executor.requestOf(key) ?? this.#earlier(news, xml);
-    if (request !== null) this.#executor.ended(readResult(news, request, this.#ends.wallMs()));
+    if (request !== null) this.#executor.ended(readResult(news, request, this.#ends.now().wallMs));
   }
 
   #earlier(news: LrmdNews<"lrmd_rsc_exec">, xml: Element): OperationRequest | null {
@@ -186,22 +193,12 @@ export class DriverSession implements Session<ToRemote> {
   #ownResult(news: LrmdNews<"lrmd_rsc_exec">, xml: Element): void {
     const origin = readOrigin(extensionOf(xml) ?? "");
     if (!origin.ok) return this.#ends.drop(origin.error);
-    const result = readResult(news, readOperation(news, xml, origin.value), this.#ends.wallMs());
+    const result = readResult(
+      news,
+      readOperation(news, xml, origin.value),
+      this.#ends.now().wallMs,
+    );
     const { metadata, errno } = origin.value;
     this.#ends.deliver({ kind: "result", result: { ...result, metadata, errno } });
   }
-}
-
-function refusal(request: OperationRequest, rc: number, nowMs: number): OperationResult {
-  const times = { queueTimeMs: 0, execTimeMs: 0, lastRunMs: nowMs, lastRcChangeMs: nowMs };
-  const exitReason = `The remote node refused the operation with error ${-rc}`;
-  return {
-    request,
-    status: OpStatus.ERROR,
-    rc: 1,
-    exitReason,
-    output: "",
-    metadata: null,
-    ...times,
-  };
 }

@@ -1,6 +1,11 @@
 /** Operations and their results in Pacemaker's words. */
 import { plainText } from "../../../base/mod.ts";
-import type { AgentId, OperationRequest, OperationResult } from "../../../executor/mod.ts";
+import type {
+  AgentId,
+  OperationRequest,
+  OperationResult,
+  OpStatus,
+} from "../../../executor/mod.ts";
 import type { Element } from "../../../xml/mod.ts";
 import type { LrmdNews, OperationFields } from "./messages.ts";
 import { type Attributes, attributesOf, tag } from "./xml.ts";
@@ -12,6 +17,21 @@ const REASON_CHARACTERS = 256;
 /** What the protocol leaves out of an operation. */
 export type Origin = Pick<OperationRequest, "agent" | "callId">;
 export type Recurring = Pick<OperationRequest, "resource" | "action" | "intervalMs">;
+
+export function sameOperation(a: Recurring, b: Recurring): boolean {
+  return a.resource === b.resource && a.action === b.action && a.intervalMs === b.intervalMs;
+}
+
+/** Of an operation for which no agent has run. */
+export function unrunResult(
+  request: OperationRequest,
+  status: OpStatus,
+  exitReason: string,
+  nowMs: number,
+): OperationResult {
+  const times = { queueTimeMs: 0, execTimeMs: 0, lastRunMs: nowMs, lastRcChangeMs: nowMs };
+  return { request, status, rc: 1, exitReason, output: "", metadata: null, ...times };
+}
 
 export function agentFields(resource: string, agent: AgentId): Attributes {
   return {

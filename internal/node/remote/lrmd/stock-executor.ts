@@ -1,3 +1,4 @@
+import type { Instant } from "../../../base/mod.ts";
 import {
   type AgentId,
   type AgentMetadata,
@@ -12,13 +13,15 @@ import {
 } from "../../../executor/mod.ts";
 import type { Element } from "../../../xml/mod.ts";
 import type { ExecutorOrder } from "../messages.ts";
-import type { Recurring } from "./operation.ts";
+import { DelayedMonitors } from "./delayed-monitors.ts";
+import { type Recurring, sameOperation, unrunResult } from "./operation.ts";
 
 const METADATA_TIMEOUT_MS = 30_000;
 
 interface Daemon {
   execute(request: OperationRequest): void;
   cancel(operation: Recurring): void;
+  now(): Instant;
 }
 
 /**
@@ -32,6 +35,7 @@ export class StockExecutor {
   readonly #asked = new Map<string, OperationRequest>();
   /** Those of earlier drivers too. */
   #recurring: (Recurring & { userData?: string; answered?: boolean })[] = [];
+  readonly #delayed = new DelayedMonitors();
   readonly #metadata = new Map<string, AgentMetadata | null>();
   /** What waits for meta-data, by agent. */
   readonly #held = new Map<string, (() => void)[]>();
@@ -52,13 +56,21 @@ export class StockExecutor {
 
   /** Nothing is unregistered: a probe would then overtake an operation that still runs. */
   order(order: ExecutorOrder): void {
-    if (order.type === "execute") this.#execute(order.request);
-    else if (order.type === "cancel") this.cancel((each) => same(each, order));
+    if (order.type === "execute") this.#begin(order.request);
+    else if (order.type === "cancel") this.cancel((each) => sameOperation(each, order));
     else this.cancel(({ resource }) => resource === order.resource);
   }
 
   cancel(which: (operation: Recurring) => boolean): void {
     for (const operation of this.#takeRecurring(which)) this.#daemon.cancel(operation);
+    for (const request of this.#delayed.take(which))
+      this.#report(unrunResult(request, OpStatus.CANCELLED, "", this.#daemon.now().wallMs));
+  }
+
+  /** Called about once a second. */
+  sendDue(): void {
+    for (const request of this.#delayed.takeDue(this.#daemon.now().monotonicMs))
+      this.#execute({ ...request, startDelayMs: 0 });
   }
 
   requestOf(transitionKey: string): OperationRequest | undefined {
@@ -71,9 +83,9 @@ export class StockExecutor {
       if (!changesState(operation) || this.#asked.has(userData)) return false;
       // A probe that waits behind it will tell.
       const probe = { resource: operation.resource, action: "monitor", intervalMs: 0 };
-      return !this.#asked.values().some((each) => same(each, probe));
+      return !this.#asked.values().some((each) => sameOperation(each, probe));
     }
-    const own = this.#recurring.find((each) => same(each, operation));
+    const own = this.#recurring.find((each) => sameOperation(each, operation));
     if (own?.userData === userData) return status === OpStatus.CANCELLED;
     // Until ours has answered, the one that it replaces may.
     return own?.answered === true;
@@ -86,12 +98,24 @@ export class StockExecutor {
     if (own !== undefined) own.answered = true;
     if (intervalMs === 0 || cancelled) this.#asked.delete(userData);
     // It ran a last time while its cancellation was on the way.
-    else if (!this.#recurring.some((each) => same(each, result.request))) return;
+    else if (!this.#recurring.some((each) => sameOperation(each, result.request))) return;
     const name = agentName(agent);
     if (action === "meta-data") this.#learn(name, result.output);
     else if (this.#held.has(name))
       this.#held.get(name)!.push(() => this.#reportWithMetadata(result));
     else this.#reportWithMetadata(result);
+  }
+
+  #begin(request: OperationRequest): void {
+    if (request.intervalMs === 0) return this.#execute(request);
+    const isIt = (each: Recurring): boolean => sameOperation(each, request);
+    // One that runs already has had its delay, unless that is to keep it to a time of day.
+    const renews =
+      this.#recurring.some(isIt) && !("CRM_meta_interval_origin" in request.parameters);
+    if (request.startDelayMs > 0 && !renews)
+      return this.#delayed.add(request, this.#daemon.now().monotonicMs);
+    this.#delayed.take(isIt);
+    this.#execute({ ...request, startDelayMs: 0 });
   }
 
   #execute(request: OperationRequest): void {
@@ -107,7 +131,7 @@ export class StockExecutor {
     const { action, agent } = request;
     if (changesState(request)) this.cancel(({ resource }) => resource === request.resource);
     if (request.intervalMs > 0) {
-      const [replaced] = this.#takeRecurring((each) => same(each, request));
+      const [replaced] = this.#takeRecurring((each) => sameOperation(each, request));
       this.#asked.delete(replaced?.userData ?? "");
       // The daemon would merge the two, and keep the old timeout and parameters.
       if (replaced !== undefined) this.#daemon.cancel(replaced);
@@ -148,8 +172,4 @@ export class StockExecutor {
     const known = this.#metadata.get(agentName(agent)) ?? null;
     this.#report({ ...result, metadata: needsMetadata(agent.class, action) ? known : null });
   }
-}
-
-function same(a: Recurring, b: Recurring): boolean {
-  return a.resource === b.resource && a.action === b.action && a.intervalMs === b.intervalMs;
 }

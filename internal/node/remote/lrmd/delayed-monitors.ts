@@ -1,0 +1,33 @@
+import type { OperationRequest } from "../../../executor/mod.ts";
+import { type Recurring, sameOperation } from "./operation.ts";
+
+/**
+ * Monitors in their start delay. In Pacemaker's daemon one would hold up all else of its resource, and a
+ * next driver could not see it there.
+ */
+export class DelayedMonitors {
+  #waiting: { request: OperationRequest; dueMs: number }[] = [];
+
+  /** One that is asked for again keeps its time. */
+  add(request: OperationRequest, nowMs: number): void {
+    const known = this.#waiting.find((each) => sameOperation(each.request, request));
+    if (known === undefined) this.#waiting.push({ request, dueMs: nowMs + request.startDelayMs });
+    else known.request = request;
+  }
+
+  take(which: (operation: Recurring) => boolean): OperationRequest[] {
+    return this.#take(({ request }) => which(request));
+  }
+
+  takeDue(nowMs: number): OperationRequest[] {
+    return this.#take(({ dueMs }) => dueMs <= nowMs);
+  }
+
+  #take(
+    which: (entry: { request: OperationRequest; dueMs: number }) => boolean,
+  ): OperationRequest[] {
+    const taken = this.#waiting.filter(which);
+    this.#waiting = this.#waiting.filter((each) => !taken.includes(each));
+    return taken.map(({ request }) => request);
+  }
+}
