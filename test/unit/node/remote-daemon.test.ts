@@ -374,3 +374,11 @@ test.each([
   expect(daemon.effects).toContainEqual({ type: "answer", id: 1, answer: { ok: true, value: {} } });
   expect(asked).toBe(pings);
 });
+
+test("a result is never the last message: the controller would lose those that come next", () => {
+  const daemon = new Daemon();
+  daemon.ask("lrmd_rsc_exec", MONITOR);
+  agentOf(daemon)(0);
+  const told = daemon.ask("lrmd_rsc_unregister", START).match(/lrmd_op="\w+"/g);
+  expect(told?.slice(-2)).toEqual(['lrmd_op="lrmd_rsc_exec"', 'lrmd_op="lrmd_rsc_register"']);
+});

@@ -151,7 +151,6 @@ export class DaemonSession implements Session<FromRemote> {
 
   #unregister({ kind, lrmd_rsc_id: resource }: LrmdRequest<"lrmd_rsc_unregister">): void {
     const { registry } = this.#ends;
-    // First: while Pacemaker's controller handles a result that came before a reply, it loses messages.
     this.#replyAndNotify(registry.remove(resource) ? Rc.inProgress : Rc.ok, kind, resource);
     if (this.stock) {
       for (const each of registry.recurring(resource)) this.#order({ ...each, type: "cancel" });
@@ -192,6 +191,9 @@ export class DaemonSession implements Session<FromRemote> {
     const rc = this.stock ? codeForPacemaker(result) : result.rc;
     const fields = { ...resultFields({ ...result, rc }), lrmd_rsc_deleted: Number(deleted) };
     this.#notify(fields, parametersXml(request) + origin);
+    // Pacemaker's controller queues what comes before a reply. If a result is the last of that queue, all
+    // that arrives while it is handled is lost. So news that mean nothing go behind it.
+    if (this.stock) this.#notify({ lrmd_op: "lrmd_rsc_register", lrmd_rsc_id: request.resource });
   }
 
   #reply(rc: number, attributes: Attributes = {}, inner = ""): void {
