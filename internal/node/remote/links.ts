@@ -38,6 +38,8 @@ export class RemoteLinks {
   readonly #operations: RemoteOperations;
   readonly #inbox: RemoteInbox;
   readonly #links = new Map<string, RemoteLink>();
+  /** The serial of each node's last connection that was lost: its failure outlasts the link. */
+  readonly #lostSerials = new Map<string, number>();
 
   constructor(options: RemoteLinksOptions) {
     this.#options = options;
@@ -51,6 +53,7 @@ export class RemoteLinks {
       isAwaited: ({ name, resources }: RemoteLink) =>
         resources.awaitedKeys.size > 0 || options.isMonitored(name),
       lost: (link: RemoteLink) => {
+        if (link.serial !== null && !link.handedOver) this.#lostSerials.set(link.name, link.serial);
         link.watched &&= options.isMonitored(link.name);
         if (this.#inbox.mayGo(link)) options.stop(link.name);
         else options.execute({ type: "recheck", resource: link.name });
@@ -141,7 +144,10 @@ export class RemoteLinks {
 
   /** Back from a split: to have lost a connection to its next driver is no failure of that node. */
   giveWay(cib: Element, forget: (resource: string) => void): void {
-    for (const name of supersededConnections(cib, this.#options.uuid, [...this.#links.values()])) {
+    const ended = [...this.#lostSerials].filter(([name]) => !this.#links.has(name));
+    const had = [...this.#links.values(), ...ended.map(([name, serial]) => ({ name, serial }))];
+    for (const name of supersededConnections(cib, this.#options.uuid, had)) {
+      this.#lostSerials.delete(name);
       this.#output.log("notice", `Another node drives remote node ${name} now`);
       // First, to call off the monitor that would fail.
       forget(name);

@@ -43,13 +43,15 @@ export function connectionsHandedOver(cib: Element, uuid: string): Element[] {
   });
 }
 
+type Serial = Pick<RemoteLink, "name" | "serial">;
+
 /** Connections of this node that others have made anew while they took it for lost. */
-export function supersededConnections(cib: Element, uuid: string, links: RemoteLink[]): string[] {
+export function supersededConnections(cib: Element, uuid: string, links: Serial[]): string[] {
   if (runningMembers(cib).some(({ id }) => id === uuid)) return [];
   const taken = heldByOthers(cib, uuid);
   const byHistory = heldBy(findNodeState(cib, uuid)).filter((id) => taken.has(id));
   // The others may not even know of one that has yet to come up.
-  const isOutdated = ({ name, serial }: RemoteLink): boolean =>
+  const isOutdated = ({ name, serial }: Serial): boolean =>
     serial === null ? taken.has(name) : connectionSerial(findNodeState(cib, name)) > serial;
   const bySerial = links.filter(isOutdated).map(({ name }) => name);
   return [...new Set([...byHistory, ...bySerial])];

@@ -267,3 +267,32 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "the loss of a connection that it has stopped since is forgotten too, also after a refresh",
+  () => {
+    const interval = pairs("instance_attributes", "i", { reconnect_interval: "30s" });
+    const far = service("far1", ['name="monitor" interval="30s"'], interval).replace(
+      "Dummy",
+      "remote",
+    );
+    const constraints = place("app", "far1") + place("far1", "node1");
+    const device = { pcmk_host_list: "far1 node1" };
+    const cluster = new Site(1, cibOf({ resources: service("app") + far, constraints, device }));
+    Object.assign(cluster.remotes[0]!, { dialect: "own" });
+    settle(cluster);
+    // It is still at this when the next driver throws it out.
+    cluster.world.script("far1/app/stop", { takesMs: 500 });
+    // No probe follows the refresh while this goes on.
+    cluster.fencingMs = 15_000;
+    cluster.ring.partition([[1], [2, 3]]);
+    cluster.run(2_000);
+    cluster.machine("node3").request("reprobe", {}, () => {});
+    cluster.run(2_000);
+    cluster.ring.heal();
+    cluster.run(60_000);
+    expect(cluster.log.filter((line) => line.includes("far1 will be fenced"))).toEqual([]);
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
+  },
+  LIMIT_MS,
+);
