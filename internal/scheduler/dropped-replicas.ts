@@ -17,11 +17,9 @@ function formerClone(ws: WorkingSet, id: string): Resource | null {
   return inside?.promotable ? inside : null;
 }
 
-/** Its container may stay: a bundle whose service is deleted has no nodes any more. */
 export function isDroppedReplica({ connection }: Node): boolean {
   const container = connection?.launcher;
-  if (container == null || replicaOfContainer(container.id) === null) return false;
-  return container.orphan || connection!.orphan;
+  return container?.orphan === true && replicaOfContainer(container.id) !== null;
 }
 
 /** Orphans are not probed, so such a container counts as running until a result says otherwise. */

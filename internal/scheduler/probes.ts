@@ -223,6 +223,8 @@ function isPointless(ws: WorkingSet, resource: Resource, node: Node): boolean {
   const id = resource.unique ? resource.id : resource.configId;
   if (node.leftovers.has(id) || node.suspects.has(id)) return false;
   if (!ws.config.startupProbes) return true;
+  // What kept probes out of it may have left the configuration with it. The original makes none there.
+  if (ws.options.forController && node.isGuest && node.connection!.orphan) return true;
   const table = resource.allowed;
   const top = resource.top();
   if (resource.exclusiveDiscovery || top.exclusiveDiscovery) {

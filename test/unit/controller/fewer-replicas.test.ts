@@ -1,6 +1,7 @@
 import { expect, test } from "bun:test";
 import { schedule } from "../../../internal/scheduler/mod.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, deeds, pairs, service, settle } from "./stage.ts";
 
 test("a replica that stays has no orphan, also when the one that goes stands first in the status", () => {
   const site = new Site(1);
@@ -141,4 +142,21 @@ test("the replicas of a bundle whose service is deleted take no probes of others
   site.cib("node1", { operation: "delete", xpath: "//bundle/primitive" });
   site.run(10_000);
   expect([others, site.world.where("db"), site.world.violations]).toEqual([[], [], []]);
+}, 120_000);
+
+test("nor does a guest that leaves the configuration together with the constraint that forbade them", () => {
+  const vm = (inside: string) => service("vm", [], inside);
+  const never =
+    '<rsc_location id="no" rsc="app" node="guest" score="-INFINITY" resource-discovery="never"/>';
+  const guest = pairs("meta_attributes", "m", { "remote-node": "guest" });
+  const site = new Site(1, cibOf({ resources: vm(guest) + service("app"), constraints: never }));
+  settle(site);
+  const done = deeds(site);
+  const input = /<configuration>.*<\/configuration>/s.exec(
+    cibOf({ resources: vm("") + service("app") }),
+  )![0];
+  site.cib("node1", { operation: "replace", scope: "configuration", input });
+  site.run(10_000);
+  expect(site.log.join()).toContain("guest_stop_0");
+  expect(done.filter((each) => each.endsWith(" guest"))).toEqual([]);
 }, 120_000);
