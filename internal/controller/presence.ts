@@ -21,9 +21,9 @@ export function unseenChange(node: ClusterNode): CibChange {
   return { operation: "delete", scope: "status", xpath: `${nodeStatePath(node)}[not(@expected)]` };
 }
 
-/** A tool removes it. Without its history, what runs on a `connected` remote node would be started elsewhere too. */
-export function removalChanges(name: string, connected: boolean): CibChange[] {
-  const paths = ["configuration/nodes/node", ...(connected ? [] : ["status/node_state"])];
+/** A tool removes it. Without its history, what runs on a remote node that is `inUse` would be started elsewhere too. */
+export function removalChanges(name: string, inUse: boolean): CibChange[] {
+  const paths = ["configuration/nodes/node", ...(inUse ? [] : ["status/node_state"])];
   return paths.map((path) => ({
     operation: "delete",
     xpath: `/cib/${path}[@uname=${xpathLiteral(name)}]`,

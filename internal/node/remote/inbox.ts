@@ -12,8 +12,8 @@ import type { RemoteOutput } from "./output.ts";
 import { type RemoteProtocol, sealedSession } from "./session.ts";
 import { awaitsProbes, connectionSerial, leftoversOfRemote, upChanges } from "./state.ts";
 import {
+  inheritedMonitor,
   isRecorded,
-  recordedMonitor,
   renewalChanges,
   staleFailureChanges,
   unfinishedChanges,
@@ -53,10 +53,7 @@ export class RemoteInbox {
       drop: (why: string) =>
         this.#drops.tell(`Dropped a message of ${link.name}: ${why}`, now().monotonicMs),
       now,
-      recorded: (key: string) =>
-        link.handedOver
-          ? null
-          : (recordedMonitor(this.#stateOf(link), key) ?? recordedMonitor(link.inherited, key)),
+      recorded: (key: string) => inheritedMonitor(link, this.#stateOf(link), key),
       // Pacemaker's daemon leaves it to the old driver to hang up.
       newClient: () => {
         if (link.handedOver) this.#lifecycle.lost(link, "its next driver has connected");
@@ -150,12 +147,12 @@ export class RemoteInbox {
     const changes = unfinishedChanges(link.name, state);
     const unfinished = changes.length > 0;
     if (unfinished) changes.push(...leftoversOfRemote(this.#options.cib(), link.name));
+    const migrates = link.runs.values().some(({ operation }) => operation === "migrate_from");
     if (link.session?.stock === true) {
-      link.inherited = state?.clone() ?? null;
+      if (migrates) link.inherited = state?.clone() ?? null;
       changes.push(...renewalChanges(link, state));
     }
     // The DC decides anew after a migration. To break that off would restart guests that have no driver.
-    const migrates = link.runs.values().some(({ operation }) => operation === "migrate_from");
     if (changes.length > 0)
       this.#options.change(changes, migrates && !unfinished ? "state" : undefined);
   }

@@ -53,7 +53,7 @@ export interface RemoteLink {
   /** Its last monitor has timed out: to stop it now is no orderly end. */
   overdue: boolean;
   resources: LocalResources;
-  /** The history as its last driver left it: those monitors run on until they are renewed. */
+  /** The history as it was when the connection moved here: those monitors run on until they are renewed. */
   inherited: Element | null;
   /** Resources that another client has operated on, until they are probed for that. */
   foreign: Set<string>;

@@ -144,6 +144,13 @@ export function routerOf(cib: Element, node: string): string | undefined {
   return runningMembers(cib).find(holds)?.get("uname") ?? undefined;
 }
 
+/** A remote node that was let go while services ran on, as in maintenance, and that the scheduler still knows. */
+export function leftWithoutStopping(cib: Element, node: string): boolean {
+  const state = findNodeState(cib, node);
+  if (state?.get("node_left") !== "1" || !leftRunning(state)) return false;
+  return statesOf(cib).some((member) => historiesOf(member, node).length > 0);
+}
+
 /** Recorded as a member that does not run, or as a remote node that nobody drives. */
 export function isDown(cib: Element, node: string): boolean {
   const state = statesOf(cib).find((each) => each.get("uname") === node);
@@ -203,8 +210,6 @@ export function renewalChanges(
   { name, resources }: RemoteLink,
   state: Element | null,
 ): CibChange[] {
-  const wasWell = (op: Element): boolean =>
-    Number(op.get("rc-code")) === parseTransitionKey(op.get("transition-key") ?? "")?.targetRc;
   return monitorsOf(state)
     .filter(wasWell)
     .flatMap((op): CibChange[] => {
@@ -214,14 +219,26 @@ export function renewalChanges(
     });
 }
 
-/** Agent and call id of a monitor in a node's history. */
-export function recordedMonitor(state: Element | null, transitionKey: string): Origin | null {
-  for (const resource of state?.descendants("lrm_resource") ?? []) {
-    const op = monitorsOf(resource).find((each) => each.get("transition-key") === transitionKey);
-    if (op !== undefined)
-      return { agent: recordedAgent(resource), callId: Number(op.get("call-id")) };
-  }
-  return null;
+function wasWell(op: Element): boolean {
+  return Number(op.get("rc-code")) === parseTransitionKey(op.get("transition-key") ?? "")?.targetRc;
+}
+
+/**
+ * Agent and call id of an earlier driver's monitor whose results count. One that was well is renewed.
+ * Until then it counts only after a move: without a driver it may have failed for want of the cluster's tools.
+ */
+export function inheritedMonitor(
+  link: RemoteLink,
+  state: Element | null,
+  transitionKey: string,
+): Origin | null {
+  const monitors = [
+    ...monitorsOf(state).filter((op) => !wasWell(op)),
+    ...monitorsOf(link.inherited),
+  ];
+  const op = monitors.find((each) => each.get("transition-key") === transitionKey);
+  if (op === undefined || link.handedOver) return null;
+  return { agent: recordedAgent(op.parent!), callId: Number(op.get("call-id")) };
 }
 
 function monitorsOf(history: Element | null): Element[] {

@@ -2,7 +2,7 @@
 import { ExitCode } from "../../base/mod.ts";
 import { removalChanges } from "../../controller/mod.ts";
 import { toWire } from "../group/messages.ts";
-import { routerOf } from "../remote/takeover.ts";
+import { leftWithoutStopping, routerOf } from "../remote/takeover.ts";
 import { DONE, failed, type Handler, stillMember } from "./asked.ts";
 import { clusterInfo } from "./info.ts";
 import { viewFor } from "./views.ts";
@@ -34,7 +34,8 @@ export const removeNode: Handler<"removeNode"> = (parts, { node }, { peer, answe
   if (membership.nodes().some(({ name }) => name === node)) return answer(stillMember(node));
   const connected = routerOf(parts.cib, node) !== undefined;
   if (!connected) attributes.request({ task: "peer-remove", nodes: [node], user: peer.user });
-  const requests = removalChanges(node, connected).map(toWire);
+  const inUse = connected || leftWithoutStopping(parts.cib, node);
+  const requests = removalChanges(node, inUse).map(toWire);
   changes.ofClient(requests, peer, (result) =>
     answer("failure" in result ? failed(result.failure) : DONE),
   );

@@ -1,6 +1,7 @@
 import { expect, test } from "bun:test";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, service, settle } from "./stage.ts";
+import { cibOf, service, setProperty, settle } from "./stage.ts";
 
 test("a fenced remote node that is removed while its connection is tried is not fenced again", () => {
   const resources = service("app") + service("far1", ['name="monitor" interval="10s"']);
@@ -23,4 +24,22 @@ test("a fenced remote node that is removed while its connection is tried is not 
   cluster.call("node1", "removeNode", { node: "far1" });
   cluster.run(30_000);
   expect(verdicts()).toBe(before);
+}, 60_000);
+
+test("one that is removed in maintenance, with its services running, is fenced before they start elsewhere", () => {
+  const resources = service("app") + service("far1").replace("Dummy", "remote");
+  const device = { pcmk_host_list: "far1" };
+  const cluster = new Site(1, cibOf({ resources, constraints: place("app", "far1"), device }));
+  settle(cluster);
+  setProperty(cluster, "maintenance-mode", "true");
+  const far = cluster.remotes[0]!;
+  far.hurt = true;
+  far.step({ type: "stop" });
+  cluster.run(5_000);
+  const input = '<primitive id="far1"/>';
+  cluster.cib("node1", { operation: "delete", scope: "resources", input });
+  cluster.call("node1", "removeNode", { node: "far1" });
+  setProperty(cluster, "maintenance-mode", "false");
+  cluster.run(10_000);
+  expect([cluster.world.where("app").length, cluster.world.violations]).toEqual([1, []]);
 }, 60_000);

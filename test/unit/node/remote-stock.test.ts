@@ -217,17 +217,23 @@ test("a stop ends a monitor that is still in its delay", async () => {
   expect(wire.outcomes.map(({ acknowledge }) => acknowledge?.transitionKey)).toContain(KEY);
 });
 
-/** The connection has moved here, and `d` has this history. */
-async function movedWith(type: string, entries: string): Promise<Wire> {
+/** The connection has moved here, or is taken over from an earlier engine, and `d` has this history. */
+async function movedWith(type: string, entries: string, moves = true): Promise<Wire> {
   const parsed =
     parseXml(`<cib><status><node_state id="r1" uname="r1" in_ccm="true"><lrm><lrm_resources>
     <lrm_resource id="d" class="ocf" provider="pacemaker" type="${type}">${entries}</lrm_resource>
+    </lrm_resources></lrm></node_state><node_state id="1" crmd="1"><lrm><lrm_resources>
+    <lrm_resource id="r1" class="ocf" provider="pacemaker" type="remote">
+    <lrm_rsc_op id="r1_last_0" operation="start" rc-code="0"/></lrm_resource>
     </lrm_resources></lrm></node_state></status></cib>`);
   if (!parsed.ok) throw new Error("no XML");
   const first = await connected();
+  first.order("monitor", KEY, 9);
+  await first.settle();
   const wire = new Wire({ cib: () => parsed.value });
   Object.assign(wire, { stock: true, remoted: first.remoted });
-  wire.operate("migrate_from");
+  if (moves) wire.operate("migrate_from");
+  else wire.links.takeOver(parsed.value, "1", () => {});
   await wire.settle();
   return wire;
 }
@@ -241,4 +247,18 @@ test("the next driver stops a service with the agent that its history names", as
   const wire = await movedWith("Former", "");
   wire.order("stop", KEY);
   expect(wire.sent().slice(-2).join()).toMatch(/lrmd_type="Former".*"stop"/);
+});
+
+test.each([
+  ["counts after a move", true, [1]],
+  ["is left to its renewal after a time without a driver", false, []],
+])("the failure of an earlier driver's monitor %s", async (_, moves, recorded) => {
+  const key = "1:1:0:00000000-0000-0000-0000-000000000000";
+  const well = `<lrm_rsc_op id="d_monitor_9" interval="9" call-id="4" rc-code="0" transition-key="${key}"/>`;
+  const wire = await movedWith("Dummy", well, moves);
+  expect(wire.links.driven).toEqual(["r1"]);
+  const monitor = { lrmd_rsc_id: "d", lrmd_rsc_action: "monitor", lrmd_rsc_interval: 9 };
+  const failed = { lrmd_rsc_userdata_str: key, lrmd_exec_rc: 1, lrmd_exec_op_status: 0 };
+  hear(wire, { lrmd_op: "lrmd_rsc_exec", ...monitor, ...failed });
+  expect(wire.outcomes.flatMap(({ result }) => result?.rc ?? [])).toEqual(recorded);
 });

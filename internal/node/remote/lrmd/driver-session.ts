@@ -27,7 +27,7 @@ const OF_NO_INTEREST = /^lrmd_rsc_(poke|register|unregister)$/;
 
 export interface DriverEnds extends SessionEnds<FromRemote> {
   now(): Instant;
-  /** Of a monitor that an earlier driver asked for; null when the node's history lacks it. */
+  /** Of a monitor that an earlier driver asked for; null when its results do not count. */
   recorded(transitionKey: string): Origin | null;
   /** Somebody else has connected to the daemon: its next driver, or anybody's check. */
   newClient(): void;
