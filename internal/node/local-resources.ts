@@ -82,8 +82,8 @@ export class LocalResources {
    * monitors were dropped for that.
    */
   readonly #forgotten = new Map<string, string | null>();
-  /** By entry: how a monitor's end was recorded, until it is asked for again. */
-  readonly #cancellations = new Map<string, CibChange[]>();
+  /** By the id of an entry or a whole history: how it was erased, until it is recorded again. */
+  readonly #erasures = new Map<string, CibChange[]>();
 
   constructor(node: NodeName, running?: Notes<OperationRequest>, cutOff?: CutOffOperations) {
     this.#node = node;
@@ -312,7 +312,7 @@ export class LocalResources {
       { operation: "delete", scope: "status", xpath },
       ...this.#markCancelled(resource, key),
     ];
-    this.#cancellations.set(key, changes);
+    this.#erasures.set(key, changes);
     return {
       ...acknowledged(transitionKey, true),
       executor: [{ type: "cancel", resource, action: task, intervalMs }],
@@ -320,9 +320,10 @@ export class LocalResources {
     };
   }
 
-  /** The ends of those monitors that another partition's history of this node still has. */
-  missedCancellations(state: Element): CibChange[] {
-    return state.descendants("lrm_rsc_op").flatMap(({ id }) => this.#cancellations.get(id) ?? []);
+  /** Cancellations and refreshes that another partition's history of this node lacks. Both end monitors. */
+  missedErasures(state: Element): CibChange[] {
+    const recorded = [...state.descendants("lrm_rsc_op"), ...state.descendants("lrm_resource")];
+    return recorded.flatMap(({ id }) => this.#erasures.get(id) ?? []);
   }
 
   /** Marks a monitor of the CIB's history and its adopted failure as cancelled. Nothing without one. */
@@ -354,11 +355,12 @@ export class LocalResources {
     this.#running.doubt(resource);
     if (this.#known.delete(resource)) this.#forgotten.set(resource, null);
     const xpath = `${nodeStatePath(this.#node)}//lrm_resource[@id=${xpathLiteral(resource)}]`;
-    return {
-      ...nothing(),
-      executor: [{ type: "forget", resource }],
-      changes: [{ operation: "delete", scope: "status", xpath }, ...this.#markContainer(resource)],
-    };
+    const changes: CibChange[] = [
+      { operation: "delete", scope: "status", xpath },
+      ...this.#markContainer(resource),
+    ];
+    this.#erasures.set(resource, changes);
+    return { ...nothing(), executor: [{ type: "forget", resource }], changes };
   }
 
   /** What a tool asked for, maybe from another node. Of the `spared`, a refresh forgets only failures. */
@@ -461,6 +463,7 @@ export class LocalResources {
 
   #record(told: OperationRecord): LocalOutcome {
     this.#forgotten.delete(told.resource);
+    this.#erasures.delete(told.resource);
     let known = this.#known.get(told.resource);
     if (known === undefined) {
       const { class: agentClass, provider, type } = told.agent;
@@ -482,7 +485,7 @@ export class LocalResources {
     if (told.status !== OpStatus.PENDING) known.latest = record.lastRcChange;
     const entries = historyEntries(record, this.#node.name);
     for (const entry of entries) {
-      this.#cancellations.delete(entry.id);
+      this.#erasures.delete(entry.id);
       const last = known.entries.get(entry.id);
       // The CIB merges an entry into the last one.
       for (const mark of FAILURE_MARKS)

@@ -85,7 +85,7 @@ export function awaitsProbes(cib: Element, { name, serial, erasures }: RemoteLin
   );
 }
 
-/** What this driver has cancelled, and heard after the last result in the CIB, which is another partition's. */
+/** What this driver has erased, and heard after the last result in the CIB, which is another partition's. */
 export function missedChanges(cib: Element, { name, resources }: RemoteLink): CibChange[] {
   const state = findNodeState(cib, name);
   if (state?.get("in_ccm") !== "true") return [];
@@ -94,12 +94,13 @@ export function missedChanges(cib: Element, { name, resources }: RemoteLink): Ci
   const history = resources.history();
   for (const op of history.descendants("lrm_rsc_op")) if (!(callId(op) > last)) op.remove();
   for (const each of history.descendants("lrm_resource")) if (each.first() === null) each.remove();
-  const cancellations = resources.missedCancellations(state);
-  if (history.descendants("lrm_resource").length === 0) return cancellations;
+  const erasures = resources.missedErasures(state);
+  if (erasures.length > 0) erasures.unshift(...leftoversOfRemote(cib, name));
+  if (history.descendants("lrm_resource").length === 0) return erasures;
   const input = nodeStateUpdate({ uuid: name, name, remote: true }, {}, "do_state_transition", [
     history,
   ]);
-  return [...cancellations, { operation: "modify", scope: "status", input, allowCreate: true }];
+  return [...erasures, { operation: "modify", scope: "status", input, allowCreate: true }];
 }
 
 export function watchdogChecked(name: string, waitMs: number): CibChange {

@@ -296,3 +296,22 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "a refresh that it has carried out without quorum does not leave a service unwatched",
+  () => {
+    const cluster = drivenByNode2();
+    // The others wait for this, and make no connection of their own.
+    cluster.world.script("*/busy/start", { takesMs: 10_000 });
+    cluster.cib("node1", { operation: "create", scope: "resources", input: service("busy") });
+    cluster.run(1_000);
+    expect(cluster.log.at(-1)).toMatch(/busy_start_0 on node[13]/);
+    cluster.ring.partition([[2], [1, 3]]);
+    cluster.machine("node2").request("reprobe", { node: "far1" }, () => {});
+    cluster.run(5);
+    cluster.ring.heal();
+    cluster.run(20_000);
+    expectWatched(cluster);
+  },
+  LIMIT_MS,
+);
