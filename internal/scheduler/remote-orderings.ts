@@ -1,4 +1,4 @@
-import type { Action } from "./action.ts";
+import type { Action, Link } from "./action.ts";
 import { isRecurring } from "./actions.ts";
 import { O, Role } from "./constants.ts";
 import { fenceNode } from "./fence-node.ts";
@@ -42,6 +42,10 @@ function orderStopsElsewhere(ws: WorkingSet, connection: Resource, start: Action
   for (let i = actions.length - 1; i >= 0; i--) {
     const other = actions[i]!;
     if (other.node === start.node || other.task !== "stop") continue;
+    // The target of a migration that is given up is stopped before its source, and so before the connection.
+    const isStopThere = ({ action }: Link): boolean =>
+      action.resource === start.resource && action.task === "stop" && action.node === start.node;
+    if (ws.options.forController && other.after.some(isStopThere)) continue;
     newOrdering(ws, {
       firstResource: connection,
       firstTask: connection.key("start"),

@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, crash, expectUnharmed, pairs, prefer, service, settle } from "./stage.ts";
+import { cibOf, crash, expectUnharmed, pairs, prefer, service, settle, standby } from "./stage.ts";
 
 const LIMIT_MS = 120_000;
 const DEVICE = { pcmk_host_list: "node1 node2 node3 far1" };
@@ -308,6 +308,26 @@ test(
     cluster.cib("node1", { operation: "create", scope: "resources", input: service("shop") });
     cluster.run(120_000);
     expect([cluster.world.violations, cluster.world.where("shop")]).toEqual([[], ["node2"]]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a migration whose target goes into standby returns to its remote node, though that target drives it",
+  () => {
+    const meta = pairs("meta_attributes", "n", { "allow-migrate": "true" });
+    const resources = service("app", [], meta) + service("far1").replace("Dummy", "remote");
+    const stay = '<rsc_location id="stay" rsc="app" node="far1" score="50"/>';
+    const constraints = stay + place("app", "far1") + place("far1", "node1");
+    const cluster = new Site(1, cibOf({ resources, constraints }));
+    settle(cluster);
+    cluster.world.script("*/app/migrate_to", { takesMs: 3_000 });
+    prefer(cluster, "app", "node1");
+    cluster.run(1_000);
+    standby(cluster, 1);
+    cluster.run(20_000);
+    expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["far1"]]);
+    expect(cluster.log.join()).not.toContain("never ran");
   },
   LIMIT_MS,
 );
