@@ -220,8 +220,7 @@ function isPointless(ws: WorkingSet, resource: Resource, node: Node): boolean {
   if (resource.launcher !== null && !resource.isConnection) return true;
   if (resource.orphan || resource.known.has(node)) return true;
   // Whatever the configuration says: overlooked, it would be started a second time.
-  const id = resource.unique ? resource.id : resource.configId;
-  if (node.leftovers.has(id) || node.suspects.has(id)) return false;
+  if (node.leftovers.has(resource.probedId) || node.suspects.has(resource.probedId)) return false;
   if (!ws.config.startupProbes) return true;
   // What kept probes out of it may have left the configuration with it. The original makes none there.
   if (ws.options.forController && node.isGuest && node.connection!.orphan) return true;
@@ -240,6 +239,9 @@ function probePrimitive(ws: WorkingSet, resource: Resource, node: Node): boolean
   if (node.isGuest && guestPrevents(ws, top, node)) return false;
   const made = action(ws, resource, "monitor", node, false);
   made.flags &= ~A.optional;
+  // After a migration, to find nothing there is news too.
+  if (ws.options.forController && made.runnable && node.suspects.has(resource.probedId))
+    ws.interim = true;
   orderVsUnfence(ws, resource, node, made, O.ordered);
   if (!resource.activeOn.includes(node)) made.meta.set("op_target_rc", "7");
   else if (resource.currentRole === Role.promoted) made.meta.set("op_target_rc", "8");

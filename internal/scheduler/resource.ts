@@ -204,6 +204,11 @@ export class Resource {
     this.#allowed.owner = this;
   }
 
+  /** Instances of an anonymous clone share one history on a node. */
+  get probedId(): string {
+    return this.unique ? this.id : this.configId;
+  }
+
   /** Scores by node. */
   get allowed(): NodeTable {
     return this.#allowed;

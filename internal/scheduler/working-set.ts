@@ -87,7 +87,7 @@ export class WorkingSet {
   haveTickets = false;
   /** -1 without bans; the earliest time the result may change, epoch seconds. */
   recheckBy = 0;
-  /** A resource is assigned for this transition only. */
+  /** Another transition has to follow, whatever the results of this one are. */
   interim = false;
 
   /** Sorted by name (numeric runs compared as numbers). */

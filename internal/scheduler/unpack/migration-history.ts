@@ -151,7 +151,10 @@ export function migratedTo(ws: WorkingSet, op: HistoryOp): void {
     resource.allowMigrate = false;
     return;
   }
-  if (unprobed) return;
+  if (unprobed) {
+    if (ws.options.forController) targetNode!.suspects.add(resource.probedId);
+    return;
+  }
   if (activeOnTarget) {
     addActiveNode(ws, resource, targetNode!, false);
     if (sourceNode?.online) {

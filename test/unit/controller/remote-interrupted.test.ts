@@ -331,3 +331,25 @@ test(
   },
   LIMIT_MS,
 );
+
+test.each(["guest", "node3"])(
+  "a service that was handed to %s is recovered when the probe there finds nothing",
+  (target) => {
+    const meta = pairs("meta_attributes", "n", { "allow-migrate": "true" });
+    const guest = pairs("meta_attributes", "m", { "remote-node": "guest" });
+    const resources =
+      service("vm", [], guest) + service("app", ['name="monitor" interval="10s"'], meta);
+    const constraints = place("vm", "node1") + place("app", "node2");
+    const cluster = new Site(1, cibOf({ resources, constraints }));
+    settle(cluster);
+    cluster.world.script("*/app/migrate_to", { takesMs: 3_000 });
+    for (const node of [target, "node2"]) {
+      prefer(cluster, "app", node);
+      cluster.run(1_000);
+    }
+    cluster.machine("node1").request("historyDelete", { node: target, resource: "app" }, () => {});
+    cluster.run(20_000);
+    expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["node2"]]);
+  },
+  LIMIT_MS,
+);
