@@ -1,4 +1,4 @@
-import type { Instant } from "../../../base/mod.ts";
+import { type Instant, Ocf } from "../../../base/mod.ts";
 import {
   type AgentId,
   type AgentMetadata,
@@ -17,6 +17,8 @@ import { DelayedMonitors } from "./delayed-monitors.ts";
 import { type Recurring, sameOperation, unrunResult } from "./operation.ts";
 
 const METADATA_TIMEOUT_MS = 30_000;
+/** How often `sendDue` is called. */
+const ASK_AGAIN_MS = 1_000;
 
 interface Daemon {
   execute(request: OperationRequest): void;
@@ -67,7 +69,6 @@ export class StockExecutor {
       this.#report(unrunResult(request, OpStatus.CANCELLED, "", this.#daemon.now().wallMs));
   }
 
-  /** Called about once a second. */
   sendDue(): void {
     for (const request of this.#delayed.takeDue(this.#daemon.now().monotonicMs))
       this.#execute({ ...request, startDelayMs: 0 });
@@ -99,11 +100,23 @@ export class StockExecutor {
     if (intervalMs === 0 || cancelled) this.#asked.delete(userData);
     // It ran a last time while its cancellation was on the way.
     else if (!this.#recurring.some((each) => sameOperation(each, result.request))) return;
+    if (intervalMs === 0 && result.status === OpStatus.PENDING) return this.#askAgain(result);
     const name = agentName(agent);
     if (action === "meta-data") this.#learn(name, result.output);
     else if (this.#held.has(name))
       this.#held.get(name)!.push(() => this.#reportWithMetadata(result));
     else this.#reportWithMetadata(result);
+  }
+
+  /** The probe of a systemd unit that is starting or stopping: the daemon will say no more. */
+  #askAgain(result: OperationResult): void {
+    const timeoutMs = result.request.timeoutMs - ASK_AGAIN_MS;
+    if (timeoutMs <= 0) this.#report({ ...result, status: OpStatus.TIMEOUT, rc: Ocf.error });
+    else
+      this.#delayed.add(
+        { ...result.request, timeoutMs, startDelayMs: 0 },
+        this.#daemon.now().monotonicMs,
+      );
   }
 
   #begin(request: OperationRequest): void {
