@@ -6,6 +6,7 @@ import {
   historyEntries,
   historyUpdate,
   isUnderWay,
+  lastOperation,
   lrmResource,
   mayRunChange,
   type NodeName,
@@ -17,6 +18,7 @@ import {
   readAction,
   recordedAgent,
   ShutdownLocks,
+  showsStopped,
 } from "../controller/mod.ts";
 import {
   type AgentId,
@@ -130,10 +132,9 @@ export class LocalResources {
     this.continueAfter(resource);
   }
 
-  /** Takes over a remote node's history: its agents, and its failures, whose marks are this node's to change now. */
-  resume(state: Element | null): void {
+  /** Takes over the failures in a remote node's history, whose marks are this node's to change now. */
+  adoptFailures(state: Element | null): void {
     for (const resource of state?.descendants("lrm_resource") ?? []) {
-      this.#running.inheritAgent(resource.id, recordedAgent(resource));
       const failure = resource.child("lrm_rsc_op", operationKey(resource.id, "last_failure", 0));
       if (failure === null || isUnderWay(resource)) continue;
       this.adopt(resource);
@@ -141,9 +142,14 @@ export class LocalResources {
     }
   }
 
-  /** Takes over how a remote node's services were started. */
-  inherit(running: OperationRequest[]): void {
+  /** Takes over how a remote node's services were started, as far as its daemon and its history tell. */
+  inherit(running: OperationRequest[], state: Element | null): void {
     this.#running.inherit(running);
+    for (const history of state?.descendants("lrm_resource") ?? []) {
+      const last = lastOperation(history);
+      if (last === undefined || !showsStopped(last))
+        this.#running.inheritAgent(history.id, recordedAgent(history));
+    }
   }
 
   /**
@@ -463,7 +469,9 @@ export class LocalResources {
 
   #record(told: OperationRecord): LocalOutcome {
     this.#forgotten.delete(told.resource);
-    this.#erasures.delete(told.resource);
+    // Only its result tells that the monitors on an older record have ended.
+    const probing = told.status === OpStatus.PENDING && told.task === "monitor";
+    if (!probing) this.#erasures.delete(told.resource);
     let known = this.#known.get(told.resource);
     if (known === undefined) {
       const { class: agentClass, provider, type } = told.agent;

@@ -117,7 +117,7 @@ export class RemoteInbox {
     const state = this.#stateOf(link);
     // The scheduler reads what stays of its history in the order of the call ids.
     link.resources.continueAfter(state);
-    link.resources.inherit(welcome.running ?? []);
+    link.resources.inherit(welcome.running ?? [], state);
     // Only the node that drove it has died: what agents have set, promotion scores too, still holds.
     const ranOn = welcome.restarted === false && state?.get("in_ccm") === "true";
     const anew = link.fresh || welcome.restarted === true;
@@ -143,7 +143,7 @@ export class RemoteInbox {
 
   #resumed(link: RemoteLink): void {
     const state = this.#stateOf(link);
-    link.resources.resume(state);
+    link.resources.adoptFailures(state);
     const changes = unfinishedChanges(link.name, state);
     const unfinished = changes.length > 0;
     if (unfinished) changes.push(...leftoversOfRemote(this.#options.cib(), link.name));

@@ -297,9 +297,9 @@ test(
   LIMIT_MS,
 );
 
-test(
-  "a refresh that it has carried out without quorum does not leave a service unwatched",
-  () => {
+test.each([5, 1_500])(
+  "a refresh that it has carried out without quorum does not leave a service unwatched (%d ms)",
+  (splitMs) => {
     const cluster = drivenByNode2();
     // The others wait for this, and make no connection of their own.
     cluster.world.script("*/busy/start", { takesMs: 10_000 });
@@ -308,7 +308,8 @@ test(
     expect(cluster.log.at(-1)).toMatch(/busy_start_0 on node[13]/);
     cluster.ring.partition([[2], [1, 3]]);
     cluster.machine("node2").request("reprobe", { node: "far1" }, () => {});
-    cluster.run(5);
+    cluster.world.script("far1/app/monitor", { takesMs: 2_000 });
+    cluster.run(splitMs);
     cluster.ring.heal();
     cluster.run(20_000);
     expectWatched(cluster);

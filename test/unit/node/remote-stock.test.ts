@@ -217,8 +217,8 @@ test("a stop ends a monitor that is still in its delay", async () => {
   expect(wire.outcomes.map(({ acknowledge }) => acknowledge?.transitionKey)).toContain(KEY);
 });
 
-/** The connection has moved here, or is taken over from an earlier engine, and `d` has this history. */
-async function movedWith(type: string, entries: string, moves = true): Promise<Wire> {
+/** The connection has come here from another driver, and `d` has this history. */
+async function movedWith(type: string, entries: string, how = "migrate_from"): Promise<Wire> {
   const parsed =
     parseXml(`<cib><status><node_state id="r1" uname="r1" in_ccm="true"><lrm><lrm_resources>
     <lrm_resource id="d" class="ocf" provider="pacemaker" type="${type}">${entries}</lrm_resource>
@@ -232,8 +232,8 @@ async function movedWith(type: string, entries: string, moves = true): Promise<W
   await first.settle();
   const wire = new Wire({ cib: () => parsed.value });
   Object.assign(wire, { stock: true, remoted: first.remoted });
-  if (moves) wire.operate("migrate_from");
-  else wire.links.takeOver(parsed.value, "1", () => {});
+  if (how === "takeover") wire.links.takeOver(parsed.value, "1", () => {});
+  else wire.operate(how);
   await wire.settle();
   return wire;
 }
@@ -250,15 +250,45 @@ test("the next driver stops a service with the agent that its history names", as
 });
 
 test.each([
-  ["counts after a move", true, [1]],
-  ["is left to its renewal after a time without a driver", false, []],
-])("the failure of an earlier driver's monitor %s", async (_, moves, recorded) => {
+  ["counts after a move", "migrate_from", [1]],
+  ["is left to its renewal after a time without a driver", "takeover", []],
+])("the failure of an earlier driver's monitor %s", async (_, how, recorded) => {
   const key = "1:1:0:00000000-0000-0000-0000-000000000000";
   const well = `<lrm_rsc_op id="d_monitor_9" interval="9" call-id="4" rc-code="0" transition-key="${key}"/>`;
-  const wire = await movedWith("Dummy", well, moves);
+  const wire = await movedWith("Dummy", well, how);
   expect(wire.links.driven).toEqual(["r1"]);
   const monitor = { lrmd_rsc_id: "d", lrmd_rsc_action: "monitor", lrmd_rsc_interval: 9 };
   const failed = { lrmd_rsc_userdata_str: key, lrmd_exec_rc: 1, lrmd_exec_op_status: 0 };
   hear(wire, { lrmd_op: "lrmd_rsc_exec", ...monitor, ...failed });
   expect(wire.outcomes.flatMap(({ result }) => result?.rc ?? [])).toEqual(recorded);
+});
+
+test("after a driver's death a service is looked for with the agent that it ran with", async () => {
+  const wire = await movedWith("Former", "", "start");
+  wire.order("monitor", "1:1:7:uuid");
+  await wire.settle();
+  expect(wire.outcomes.at(-1)?.changes[0]?.input?.descendants("lrm_resource")[0]?.get("type")).toBe(
+    "Former",
+  );
+});
+
+test("a probe that finds a unit on its way is repeated, for as long as its timeout", async () => {
+  const wire = await connected();
+  wire.reachable = false;
+  wire.order("monitor", KEY);
+  const probe = { lrmd_rsc_id: "d", lrmd_rsc_action: "monitor", lrmd_rsc_userdata_str: KEY };
+  const name = "ocf:pacemaker:Dummy";
+  const ended = { lrmd_op: "lrmd_rsc_exec", lrmd_exec_rc: 0, lrmd_exec_op_status: 0 };
+  hear(wire, {
+    ...ended,
+    lrmd_rsc_id: name,
+    lrmd_rsc_action: "meta-data",
+    lrmd_rsc_userdata_str: name,
+  });
+  for (let i = 0; i < 25; i++) {
+    hear(wire, { ...ended, ...probe, lrmd_exec_rc: 193, lrmd_exec_op_status: -1 });
+    wire.links.timer("ping:r1");
+  }
+  expect(wire.sent().filter((each) => each.includes(KEY)).length).toBe(20);
+  expect(wire.outcomes.at(-1)?.result).toMatchObject({ rc: 1, status: 2 });
 });
