@@ -11,7 +11,7 @@ import type {
   DcView,
   HistoryResult,
 } from "./dc-types.ts";
-import { readGraph } from "./graph.ts";
+import { type GraphAction, readGraph } from "./graph.ts";
 import { Holds } from "./holds.ts";
 import { MigrationTargets, stillMigrating } from "./migrating.ts";
 import { findNodeState, isRemoteNode } from "./node-state.ts";
@@ -369,13 +369,8 @@ export class DesignatedController {
         this.#onGuestFenced(guest, view);
       for (const action of start) {
         if (this.#withheld?.has(action)) transition.end(action.id, false);
-        else this.#actions.start(action, transition, view);
+        else this.#begin(action, transition, view);
       }
-      // Once they are free, resources may belong elsewhere.
-      if (start.some((action) => endsLock(action) || endsRemote(action) || movesRemote(action)))
-        this.#wanted = true;
-      if (transition.graph.interim && start.some(({ kind }) => kind === "rsc_op"))
-        this.#wanted = true;
     }
     if (!transition.over) return;
     const { total, done, failed } = transition.counts();
@@ -389,6 +384,13 @@ export class DesignatedController {
     this.#transition = null;
     if (this.#leaving) this.#out.push({ type: "shutdown", node: this.#options.nodeName });
     this.#settle(view);
+  }
+
+  #begin(action: GraphAction, transition: Transition, view: DcView): void {
+    // Once they are free, resources may belong elsewhere.
+    if (endsLock(action) || endsRemote(action) || movesRemote(action)) this.#wanted = true;
+    if (transition.graph.interim && action.kind === "rsc_op") this.#wanted = true;
+    this.#actions.start(action, transition, view);
   }
 
   /** What was done before may have broken the loop, and only the next recheck would find that out. */
