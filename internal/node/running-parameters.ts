@@ -189,7 +189,8 @@ export class RunningParameters {
   adapt(sent: OperationRequest): OperationRequest {
     // A start that is cut short may have done its work.
     if (STARTS.has(sent.action)) this.#write(sent.resource, sent);
-    const isInherited = this.#inherited.has(sent.resource) || this.#formerAgents.has(sent.resource);
+    const onlyAgentKnown = this.#formerAgents.has(sent.resource) && !this.has(sent.resource);
+    const isInherited = onlyAgentKnown || this.#inherited.has(sent.resource);
     if (isProbe(sent) && isInherited) return this.#formerProbe(sent);
     if (sent.action !== "stop" && sent.action !== "demote") return sent;
     const running = this.#asRunning(sent);

@@ -2,7 +2,18 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, crash, expectUnharmed, pairs, prefer, service, settle, standby } from "./stage.ts";
+import {
+  cibOf,
+  crash,
+  deeds,
+  expectUnharmed,
+  pairs,
+  prefer,
+  service,
+  setProperty,
+  settle,
+  standby,
+} from "./stage.ts";
 
 const LIMIT_MS = 120_000;
 const DEVICE = { pcmk_host_list: "node1 node2 node3 far1" };
@@ -350,6 +361,46 @@ test.each(["guest", "node3"])(
     cluster.machine("node1").request("historyDelete", { node: target, resource: "app" }, () => {});
     cluster.run(20_000);
     expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["node2"]]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a new DC does not decide again and again while it waits for a migration",
+  () => {
+    const meta = pairs("meta_attributes", "n", { "allow-migrate": "true" });
+    const resources = service("app", [], meta);
+    const cluster = new Site(1, cibOf({ resources, constraints: place("app", "node2") }));
+    settle(cluster);
+    cluster.world.script("*/app/migrate_from", { takesMs: 5_000 });
+    prefer(cluster, "app", "node3");
+    cluster.run(1_000);
+    crash(cluster, "node1");
+    expect(cluster.log.filter((line) => /Transition \d+ \(/.test(line)).length).toBeLessThan(20);
+    expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["node3"]]);
+  },
+  LIMIT_MS,
+);
+
+test.each(["own", "stock"])(
+  "a refresh accepts a changed parameter also after the connection has moved (%s)",
+  (dialect) => {
+    const parameter = (x: string) => pairs("instance_attributes", "p", { x });
+    const app = service("app", ['name="monitor" interval="10s"'], parameter("1"));
+    const resources = app + service("far1").replace("Dummy", "remote");
+    const constraints = place("app", "far1") + place("far1", "node2");
+    const cluster = new Site(1, cibOf({ resources, constraints }));
+    Object.assign(cluster.remotes[0]!, { dialect });
+    settle(cluster);
+    prefer(cluster, "far1", "node3");
+    cluster.run(20_000);
+    const done = deeds(cluster);
+    setProperty(cluster, "maintenance-mode", "true");
+    cluster.cib("node1", { operation: "modify", scope: "resources", input: parameter("2") });
+    cluster.call("node1", "historyDelete", { node: "far1", resource: "app" });
+    settle(cluster);
+    setProperty(cluster, "maintenance-mode", "false");
+    expect(done).not.toContain("stop far1");
   },
   LIMIT_MS,
 );

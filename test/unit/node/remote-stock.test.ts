@@ -292,3 +292,14 @@ test("a probe that finds a unit on its way is repeated, for as long as its timeo
   expect(wire.sent().filter((each) => each.includes(KEY)).length).toBe(20);
   expect(wire.outcomes.at(-1)?.result).toMatchObject({ rc: 1, status: 2 });
 });
+
+test("two such probes are both repeated", async () => {
+  const wire = await connected();
+  wire.reachable = false;
+  const keys = ["1:1:7:uuid", "1:2:7:uuid"];
+  for (const key of keys) wire.order("monitor", key);
+  const pending = { lrmd_op: "lrmd_rsc_exec", lrmd_exec_rc: 193, lrmd_exec_op_status: -1 };
+  for (const lrmd_rsc_userdata_str of keys)
+    hear(wire, { ...pending, lrmd_rsc_id: "d", lrmd_rsc_action: "monitor", lrmd_rsc_userdata_str });
+  expect(await monitorsAfter(wire, 1_000)).toEqual(["1 0", "1 0", "1 0", "1 0"]);
+});

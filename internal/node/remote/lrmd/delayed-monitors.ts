@@ -8,9 +8,11 @@ import { type Recurring, sameOperation } from "./operation.ts";
 export class DelayedMonitors {
   #waiting: { request: OperationRequest; dueMs: number }[] = [];
 
-  /** One that is asked for again keeps its time. */
+  /** A recurring one that is asked for again keeps its time. Each probe is owed a result of its own. */
   add(request: OperationRequest, nowMs: number): void {
-    const known = this.#waiting.find((each) => sameOperation(each.request, request));
+    const known = this.#waiting.find(
+      (each) => request.intervalMs > 0 && sameOperation(each.request, request),
+    );
     if (known === undefined) this.#waiting.push({ request, dueMs: nowMs + request.startDelayMs });
     else known.request = request;
   }
