@@ -6,7 +6,6 @@ import {
   historyEntries,
   historyUpdate,
   isUnderWay,
-  lastOperation,
   lrmResource,
   mayRunChange,
   type NodeName,
@@ -18,7 +17,6 @@ import {
   readAction,
   recordedAgent,
   ShutdownLocks,
-  showsStopped,
 } from "../controller/mod.ts";
 import {
   type AgentId,
@@ -142,14 +140,14 @@ export class LocalResources {
     }
   }
 
-  /** Takes over how a remote node's services were started, as far as its daemon and its history tell. */
-  inherit(running: OperationRequest[], state: Element | null): void {
+  /** Takes over how a remote node's services were started. */
+  inherit(running: OperationRequest[]): void {
     this.#running.inherit(running);
-    for (const history of state?.descendants("lrm_resource") ?? []) {
-      const last = lastOperation(history);
-      if (last === undefined || !showsStopped(last))
-        this.#running.inheritAgent(history.id, recordedAgent(history));
-    }
+  }
+
+  /** Pacemaker's daemon tells no more than these. */
+  inheritAgents(agents: Map<string, AgentId>): void {
+    this.#running.inheritAgents(agents);
   }
 
   /**
@@ -390,6 +388,9 @@ export class LocalResources {
       if (spared(id)) entries.delete(operationKey(id, "last_failure", 0));
       else executor.push(...this.forget(id).executor);
     }
+    // A next driver may have no history of its own yet.
+    for (const id of this.#node.remote === true ? this.#running.ids : [])
+      if (!this.#known.has(id)) executor.push(...this.forget(id).executor);
     const xpath = `${nodeStatePath(this.#node)}/lrm`;
     const changes: CibChange[] = [{ operation: "delete", scope: "status", xpath }];
     const history = this.history();

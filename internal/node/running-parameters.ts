@@ -32,7 +32,7 @@ export class RunningParameters {
   readonly #accepted = new Map<string, OperationRequest>();
   /** The exit code of a start or probe that has failed since. */
   readonly #failedSince = new Map<string, number>();
-  /** By another driver's history, until one is used here: Pacemaker's daemon does not tell what it runs. */
+  /** As another driver has registered them, until one is used here. */
   readonly #formerAgents = new Map<string, AgentId>();
   readonly #notes: Notes<OperationRequest> | undefined;
 
@@ -49,6 +49,11 @@ export class RunningParameters {
   /** What another engine has left, and this one has not looked at yet. */
   get unchecked(): string[] {
     return [...this.#inherited];
+  }
+
+  /** All resources of which anything is known. */
+  get ids(): Set<string> {
+    return new Set([...this.#byResource.keys(), ...this.#formerAgents.keys()]);
   }
 
   has(resource: string): boolean {
@@ -68,8 +73,8 @@ export class RunningParameters {
     }
   }
 
-  inheritAgent(resource: string, agent: AgentId): void {
-    this.#formerAgents.set(resource, agent);
+  inheritAgents(agents: Map<string, AgentId>): void {
+    for (const [resource, agent] of agents) this.#formerAgents.set(resource, agent);
   }
 
   note(result: OperationResult): void {
@@ -125,14 +130,16 @@ export class RunningParameters {
 
   doubt(resource: string): void {
     this.#inherited.delete(resource);
-    if (this.#byResource.has(resource)) this.#doubted.add(resource);
+    if (this.has(resource) || this.#formerAgents.has(resource)) this.#doubted.add(resource);
   }
 
   /** The operation that must follow before there is a result to record; mostly none. */
   repeat(result: OperationResult, callId: number): OperationRequest | null {
     const sent = this.#replaced.get(result.request.callId);
     this.#replaced.delete(result.request.callId);
-    if (sent !== undefined && isProbe(sent) && result.errno === undefined && !mayRun(result)) {
+    // With another's parameters, a former agent's error tells nothing.
+    const found = this.has(result.request.resource) ? mayRun(result) : isActive(result);
+    if (sent !== undefined && isProbe(sent) && result.errno === undefined && !found) {
       this.drop(sent.resource);
       return { ...sent, callId };
     }
@@ -189,14 +196,18 @@ export class RunningParameters {
   adapt(sent: OperationRequest): OperationRequest {
     // A start that is cut short may have done its work.
     if (STARTS.has(sent.action)) this.#write(sent.resource, sent);
-    const onlyAgentKnown = this.#formerAgents.has(sent.resource) && !this.has(sent.resource);
-    const isInherited = onlyAgentKnown || this.#inherited.has(sent.resource);
-    if (isProbe(sent) && isInherited) return this.#formerProbe(sent);
+    if (isProbe(sent) && this.#isInherited(sent.resource)) return this.#formerProbe(sent);
     if (sent.action !== "stop" && sent.action !== "demote") return sent;
     const running = this.#asRunning(sent);
     if (sameAgent(running, sent)) return sent.action === "stop" ? running : sent;
     this.#replaced.set(sent.callId, sent);
     return running;
+  }
+
+  /** After a refresh the configuration is asked first. */
+  #isInherited(resource: string): boolean {
+    if (this.#inherited.has(resource)) return true;
+    return this.#formerAgents.has(resource) && !this.has(resource) && !this.#doubted.has(resource);
   }
 
   /** What is found with the former parameters is recorded with them: the DC sees that a restart is due. */

@@ -1,4 +1,5 @@
 import { findNodeState } from "../../controller/mod.ts";
+import type { AgentId } from "../../executor/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { Complaints } from "../complaints.ts";
 import { RECEIPT } from "./flow.ts";
@@ -54,6 +55,7 @@ export class RemoteInbox {
         this.#drops.tell(`Dropped a message of ${link.name}: ${why}`, now().monotonicMs),
       now,
       recorded: (key: string) => inheritedMonitor(link, this.#stateOf(link), key),
+      formerAgents: (agents: Map<string, AgentId>) => link.resources.inheritAgents(agents),
       // Pacemaker's daemon leaves it to the old driver to hang up.
       newClient: () => {
         if (link.handedOver) this.#lifecycle.lost(link, "its next driver has connected");
@@ -117,7 +119,7 @@ export class RemoteInbox {
     const state = this.#stateOf(link);
     // The scheduler reads what stays of its history in the order of the call ids.
     link.resources.continueAfter(state);
-    link.resources.inherit(welcome.running ?? [], state);
+    link.resources.inherit(welcome.running ?? []);
     // Only the node that drove it has died: what agents have set, promotion scores too, still holds.
     const ranOn = welcome.restarted === false && state?.get("in_ccm") === "true";
     const anew = link.fresh || welcome.restarted === true;

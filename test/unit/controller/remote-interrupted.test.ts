@@ -382,9 +382,14 @@ test(
   LIMIT_MS,
 );
 
-test.each(["own", "stock"])(
-  "a refresh accepts a changed parameter also after the connection has moved (%s)",
-  (dialect) => {
+test.each([
+  ["own", "app"],
+  ["own", "all"],
+  ["stock", "app"],
+  ["stock", "all"],
+])(
+  "a refresh accepts a changed parameter also after the connection has moved (%s, %s)",
+  (dialect, what) => {
     const parameter = (x: string) => pairs("instance_attributes", "p", { x });
     const app = service("app", ['name="monitor" interval="10s"'], parameter("1"));
     const resources = app + service("far1").replace("Dummy", "remote");
@@ -397,7 +402,8 @@ test.each(["own", "stock"])(
     const done = deeds(cluster);
     setProperty(cluster, "maintenance-mode", "true");
     cluster.cib("node1", { operation: "modify", scope: "resources", input: parameter("2") });
-    cluster.call("node1", "historyDelete", { node: "far1", resource: "app" });
+    if (what === "all") cluster.call("node1", "reprobe", { node: "far1" });
+    else cluster.call("node1", "historyDelete", { node: "far1", resource: what });
     settle(cluster);
     setProperty(cluster, "maintenance-mode", "false");
     expect(done).not.toContain("stop far1");

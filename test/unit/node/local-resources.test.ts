@@ -43,6 +43,6 @@ test.each([
     return executor.flatMap((order) => (order.type === "execute" ? [order.request] : []));
   };
   for (const id of given.known) local.adopt(new Element("lrm_resource", { id }));
-  for (const id of given.running) local.inherit(requests("start", `id="${id}"`), null);
+  for (const id of given.running) local.inherit(requests("start", `id="${id}"`));
   expect(requests("stop", 'id="u" long-id="u:1"')).toMatchObject([{ resource: given.name }]);
 });

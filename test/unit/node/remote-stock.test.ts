@@ -217,17 +217,18 @@ test("a stop ends a monitor that is still in its delay", async () => {
   expect(wire.outcomes.map(({ acknowledge }) => acknowledge?.transitionKey)).toContain(KEY);
 });
 
-/** The connection has come here from another driver, and `d` has this history. */
+/** The connection has come here from another driver, which has run `d` with this agent and history. */
 async function movedWith(type: string, entries: string, how = "migrate_from"): Promise<Wire> {
   const parsed =
     parseXml(`<cib><status><node_state id="r1" uname="r1" in_ccm="true"><lrm><lrm_resources>
-    <lrm_resource id="d" class="ocf" provider="pacemaker" type="${type}">${entries}</lrm_resource>
+    <lrm_resource id="d" class="ocf" provider="pacemaker" type="Dummy">${entries}</lrm_resource>
     </lrm_resources></lrm></node_state><node_state id="1" crmd="1"><lrm><lrm_resources>
     <lrm_resource id="r1" class="ocf" provider="pacemaker" type="remote">
     <lrm_rsc_op id="r1_last_0" operation="start" rc-code="0"/></lrm_resource>
     </lrm_resources></lrm></node_state></status></cib>`);
   if (!parsed.ok) throw new Error("no XML");
   const first = await connected();
+  first.alter = (payload) => payload.replace('lrmd_type="Dummy"', `lrmd_type="${type}"`);
   first.order("monitor", KEY, 9);
   await first.settle();
   const wire = new Wire({ cib: () => parsed.value });
@@ -243,10 +244,11 @@ test("a monitor that has yet to answer does not get its service probed by the ne
   expect((await movedWith("Dummy", pending)).changes).toEqual([]);
 });
 
-test("the next driver stops a service with the agent that its history names", async () => {
+test("the next driver stops a service with the agent that the daemon has for it", async () => {
   const wire = await movedWith("Former", "");
   wire.order("stop", KEY);
-  expect(wire.sent().slice(-2).join()).toMatch(/lrmd_type="Former".*"stop"/);
+  expect(wire.sent().at(-1)).toContain('"stop"');
+  expect(wire.sent().join()).not.toContain('lrmd_type="Dummy"');
 });
 
 test.each([
@@ -302,4 +304,22 @@ test("two such probes are both repeated", async () => {
   for (const lrmd_rsc_userdata_str of keys)
     hear(wire, { ...pending, lrmd_rsc_id: "d", lrmd_rsc_action: "monitor", lrmd_rsc_userdata_str });
   expect(await monitorsAfter(wire, 1_000)).toEqual(["1 0", "1 0", "1 0", "1 0"]);
+});
+
+test("but after a refresh first with the one that is configured", async () => {
+  const wire = await movedWith("Former", "");
+  wire.links.order("r1", { order: "reprobe" }, () => {});
+  wire.order("monitor", "1:1:7:uuid");
+  await wire.settle();
+  const recorded = wire.outcomes.at(-1)?.changes[0]?.input?.descendants("lrm_resource")[0];
+  expect(recorded?.get("type")).toBe("Dummy");
+});
+
+test("a former agent that only fails does not decide: the name may have been given anew", async () => {
+  const wire = await movedWith("Former", "", "start");
+  wire.code = 1;
+  wire.order("monitor", "1:1:7:uuid");
+  await wire.settle();
+  await wire.settle();
+  expect(wire.runs).toEqual(["monitor d", "monitor d"]);
 });

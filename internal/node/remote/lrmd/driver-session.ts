@@ -1,5 +1,5 @@
 import type { Instant } from "../../../base/mod.ts";
-import { type OperationRequest, OpStatus } from "../../../executor/mod.ts";
+import { type AgentId, type OperationRequest, OpStatus } from "../../../executor/mod.ts";
 import type { Element } from "../../../xml/mod.ts";
 import {
   type ExecutorOrder,
@@ -29,6 +29,8 @@ export interface DriverEnds extends SessionEnds<FromRemote> {
   now(): Instant;
   /** Of a monitor that an earlier driver asked for; null when its results do not count. */
   recorded(transitionKey: string): Origin | null;
+  /** With which agents earlier drivers have registered the resources. */
+  formerAgents(agents: Map<string, AgentId>): void;
   /** Somebody else has connected to the daemon: its next driver, or anybody's check. */
   newClient(): void;
   /** Another client has operated on this resource, which Pacemaker's daemon allows. */
@@ -135,12 +137,14 @@ export class DriverSession implements Session<ToRemote> {
       const registered = xml.elements().flatMap((each) => each.get("lrmd_rsc_id") ?? []);
       const known = registered.includes(MARK.resource);
       this.#requests.register(MARK);
-      for (const resource of registered) this.#requests.inherit(resource);
       this.#executor.inherit(xml);
       if (fresh) this.#executor.cancel(() => true);
-      this.#welcomed = true;
-      this.#ends.deliver({ kind: "welcome", startState, restarted: !known });
-      if (this.#leaving) this.#ends.deliver({ kind: "stopping" });
+      this.#requests.inherit(registered, (agents) => {
+        this.#ends.formerAgents(agents);
+        this.#welcomed = true;
+        this.#ends.deliver({ kind: "welcome", startState, restarted: !known });
+        if (this.#leaving) this.#ends.deliver({ kind: "stopping" });
+      });
     });
   }
 

@@ -1,4 +1,9 @@
-import { agentName, changesState, type OperationRequest } from "../../../executor/mod.ts";
+import {
+  type AgentId,
+  agentName,
+  changesState,
+  type OperationRequest,
+} from "../../../executor/mod.ts";
 import type { Element } from "../../../xml/mod.ts";
 import type { LrmdNews } from "./messages.ts";
 import {
@@ -56,16 +61,21 @@ export class LrmdRequests {
     this.about("lrmd_rsc_register", agentFields(resource, agent));
   }
 
-  /** Learns with which agent an earlier driver has registered a resource. */
-  inherit(resource: string): void {
-    this.about("lrmd_rsc_info", { lrmd_rsc_id: resource }, ({ lrmd_rc: rc }, xml) => {
-      if (rc < 0 || this.#registered.has(resource)) return;
-      const [provider, type] = [xml.get("lrmd_provider"), xml.get("lrmd_type") ?? ""];
-      this.#registered.set(
-        resource,
-        agentName({ class: xml.get("lrmd_class") ?? "", provider, type }),
-      );
-    });
+  /** Learns with which agents earlier drivers have registered these resources. */
+  inherit(resources: string[], done: (agents: Map<string, AgentId>) => void): void {
+    const agents = new Map<string, AgentId>();
+    if (resources.length === 0) done(agents);
+    for (const [at, resource] of resources.entries()) {
+      this.about("lrmd_rsc_info", { lrmd_rsc_id: resource }, ({ lrmd_rc: rc }, xml) => {
+        const [provider, type] = [xml.get("lrmd_provider"), xml.get("lrmd_type") ?? ""];
+        const agent = { class: xml.get("lrmd_class") ?? "", provider, type };
+        if (rc >= 0) {
+          agents.set(resource, agent);
+          this.#registered.set(resource, agentName(agent));
+        }
+        if (at === resources.length - 1) done(agents);
+      });
+    }
   }
 
   unregister(resource: string): void {
