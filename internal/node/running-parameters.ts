@@ -197,6 +197,9 @@ export class RunningParameters {
     // A start that is cut short may have done its work.
     if (STARTS.has(sent.action)) this.#write(sent.resource, sent);
     if (isProbe(sent) && this.#isInherited(sent.resource)) return this.#formerProbe(sent);
+    // Pacemaker's daemon would forget the former agent over these.
+    if (sent.intervalMs > 0 || sent.action === "notify")
+      return { ...sent, agent: this.#asRunning(sent).agent };
     if (sent.action !== "stop" && sent.action !== "demote") return sent;
     const running = this.#asRunning(sent);
     if (sameAgent(running, sent)) return sent.action === "stop" ? running : sent;

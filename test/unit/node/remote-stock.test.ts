@@ -323,3 +323,12 @@ test("a former agent that only fails does not decide: the name may have been giv
   await wire.settle();
   expect(wire.runs).toEqual(["monitor d", "monitor d"]);
 });
+
+test("a monitor or a notification does not replace the agent that a service runs with", async () => {
+  const wire = await movedWith("Former", "");
+  wire.order("monitor", "1:1:0:uuid", 10_000);
+  await wire.settle();
+  wire.order("notify", "2:1:0:uuid");
+  wire.order("stop", "3:1:0:uuid");
+  expect(wire.sent().join()).not.toContain('lrmd_type="Dummy"');
+});
