@@ -50,8 +50,10 @@ export class AbsentNodes {
     for (const name of this.#barred()) this.expect(name);
   }
 
-  knock(name: string): void {
+  /** `inUse`: a later start is under way or has succeeded. Its history must stay until it has ended. */
+  knock(name: string, inUse: boolean): void {
     if (!this.#isKnockedAt(name) || !this.#barred().includes(name)) return;
+    if (inUse) return this.expect(name);
     const parameters = configuredParameters(this.#options.cib(), name);
     const address = linkAddress(name, parameters, this.#options.port);
     this.#output.close({ id: KNOCK + name });

@@ -91,8 +91,8 @@ export class RemoteLinks {
   timer(id: string): void {
     const [what, name = "", run = ""] = id.split(":");
     const link = this.#links.get(name);
-    if (link !== undefined) this.#lifecycle.timer(link, what, run);
-    else if (what === "knock") this.#absent.knock(name);
+    if (what === "knock") this.#absent.knock(name, link !== undefined);
+    else if (link !== undefined) this.#lifecycle.timer(link, what, run);
   }
 
   /** A node was fenced: whatever its connection looks like, nobody is there any more. */

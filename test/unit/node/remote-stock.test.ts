@@ -332,3 +332,13 @@ test("a monitor or a notification does not replace the agent that a service runs
   wire.order("stop", "3:1:0:uuid");
   expect(wire.sent().join()).not.toContain('lrmd_type="Dummy"');
 });
+
+test("a failed start is still forgotten when another start has succeeded meanwhile", async () => {
+  const parsed =
+    parseXml(`<cib><configuration><primitive id="r1"/></configuration><status><node_state id="1">
+    <nvpair name="fail-count-r1#start_0"/><lrm_resource id="r1" type="remote"/></node_state></status></cib>`);
+  if (!parsed.ok) throw new Error("no XML");
+  const wire = await connected({ cib: () => parsed.value });
+  wire.links.timer("knock:r1");
+  expect(wire.effects.at(-1)).toMatchObject({ type: "set-timer", id: "r:knock:r1" });
+});
