@@ -42,10 +42,7 @@ function orderStopsElsewhere(ws: WorkingSet, connection: Resource, start: Action
   for (let i = actions.length - 1; i >= 0; i--) {
     const other = actions[i]!;
     if (other.node === start.node || other.task !== "stop") continue;
-    // The target of a migration that is given up is stopped before its source, and so before the connection.
-    const isStopThere = ({ action }: Link): boolean =>
-      action.resource === start.resource && action.task === "stop" && action.node === start.node;
-    if (ws.options.forController && other.after.some(isStopThere)) continue;
+    if (ws.options.forController && endsMigration(other, start)) continue;
     newOrdering(ws, {
       firstResource: connection,
       firstTask: connection.key("start"),
@@ -54,6 +51,16 @@ function orderStopsElsewhere(ws: WorkingSet, connection: Resource, start: Action
       flags: O.ordered,
     });
   }
+}
+
+/**
+ * The stop on the source of a migration that has arrived, or on the target of one that is given up.
+ * Nothing could stay there, and the connection may have to wait for it.
+ */
+function endsMigration(stop: Action, { resource, node }: Action): boolean {
+  const isStopThere = ({ action }: Link): boolean =>
+    action.resource === resource && action.task === "stop" && action.node === node;
+  return resource!.dangling.includes(stop.node!) || stop.after.some(isStopThere);
 }
 
 function startThen(ws: WorkingSet, first: Resource, action: Action, flags: number): void {

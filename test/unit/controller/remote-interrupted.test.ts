@@ -410,3 +410,23 @@ test.each([
   },
   LIMIT_MS,
 );
+
+test(
+  "a migration between two remote nodes is finished although their driver goes into standby",
+  () => {
+    const meta = pairs("meta_attributes", "n", { "allow-migrate": "true" });
+    const far = (name: string) => service(name).replace("Dummy", "remote");
+    const resources = service("app", [], meta) + far("far1") + far("far2");
+    const constraints = place("app", "far1") + place("far1", "node2") + place("far2", "node2");
+    const cluster = new Site(1, cibOf({ resources, constraints }));
+    settle(cluster);
+    cluster.world.script("*/app/migrate_from", { takesMs: 3_000 });
+    prefer(cluster, "app", "far2");
+    cluster.run(1_000);
+    standby(cluster, 2);
+    cluster.run(20_000);
+    expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["far2"]]);
+    expect(cluster.log.join()).not.toContain("never ran");
+  },
+  LIMIT_MS,
+);
