@@ -376,8 +376,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "stopped-with-new-parameters",
     file: "node/running-parameters.ts",
-    from: "if (running === undefined) return sent;",
-    to: "return sent;",
+    from: "if (running !== undefined) return withSettingsOf(running, sent);",
+    to: "if (running !== undefined) return sent;",
     kinds: ["new-address"],
     faults: 1,
     says: "stopped with",
