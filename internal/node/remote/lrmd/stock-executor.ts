@@ -13,7 +13,7 @@ import {
 } from "../../../executor/mod.ts";
 import type { Element } from "../../../xml/mod.ts";
 import type { ExecutorOrder } from "../messages.ts";
-import { DelayedMonitors } from "./delayed-monitors.ts";
+import { DelayedOperations } from "./delayed-operations.ts";
 import { type Recurring, sameOperation, unrunResult } from "./operation.ts";
 
 const METADATA_TIMEOUT_MS = 30_000;
@@ -37,7 +37,7 @@ export class StockExecutor {
   readonly #asked = new Map<string, OperationRequest>();
   /** Those of earlier drivers too. */
   #recurring: (Recurring & { userData?: string; answered?: boolean })[] = [];
-  readonly #delayed = new DelayedMonitors();
+  readonly #delayed = new DelayedOperations();
   readonly #metadata = new Map<string, AgentMetadata | null>();
   /** What waits for meta-data, by agent. */
   readonly #held = new Map<string, (() => void)[]>();

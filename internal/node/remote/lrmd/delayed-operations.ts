@@ -2,10 +2,10 @@ import type { OperationRequest } from "../../../executor/mod.ts";
 import { type Recurring, sameOperation } from "./operation.ts";
 
 /**
- * Monitors in their start delay. In Pacemaker's daemon one would hold up all else of its resource, and a
- * next driver could not see it there.
+ * Monitors in their start delay, and probes that are to be repeated. In Pacemaker's daemon one would hold
+ * up all else of its resource, and a next driver could not see it there.
  */
-export class DelayedMonitors {
+export class DelayedOperations {
   #waiting: { request: OperationRequest; dueMs: number }[] = [];
 
   /** A recurring one that is asked for again keeps its time. Each probe is owed a result of its own. */
