@@ -1,6 +1,9 @@
 import { addScores, INFINITY_SCORE, PosixPattern, parseScore } from "../base/mod.ts";
 import {
   evaluateRule,
+  familyOf,
+  holdersOf,
+  inherited,
   isOldFenceParameter,
   propertiesAt,
   type RuleInput,
@@ -9,7 +12,6 @@ import {
   upgradeCib,
 } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import { familyOf, holdersOf, inherited } from "./inheritance.ts";
 import type { FenceDevice, FenceLevel } from "./types.ts";
 import {
   type OwnWatchdog,

@@ -1,7 +1,6 @@
-import { propertiesAt, type RuleInput, unpackNvpairs } from "../cib/mod.ts";
+import { holdersOf, inherited, propertiesAt, type RuleInput, unpackNvpairs } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { hasHost, parseHostList } from "./device-parameters.ts";
-import { holdersOf, inherited } from "./inheritance.ts";
 import type { FencerOptions } from "./types.ts";
 
 /** The name that self-fencing has in the topology and for the tools. */

@@ -9,6 +9,7 @@ import {
   replicaAddresses,
   resolveReference,
   usualNvpairs,
+  usualParameters,
 } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Journal, Notes } from "./journal.ts";
@@ -19,9 +20,14 @@ const MOST_DELETED = 10_000;
 type Handling = [id: string, onFail: string | null];
 const handlingList = z.array(z.tuple([z.string(), z.string().nullable()]));
 
-/** Keeps the `on-fail` of stops beyond a deletion: what was to block must not fence instead. */
+/**
+ * Keeps the `on-fail` of stops beyond a deletion: what was to block must not fence instead. And the
+ * parameters, for a driver that is not told how a service was started.
+ */
 export class DeletedResources {
+  #resources: Element | null = null;
   #configured = new Map<string, string | null>();
+  readonly #parameters = new Map<string, Record<string, string>>();
   readonly #onFail: Map<string, string | null>;
   readonly #notes: Notes<Handling[]>;
 
@@ -31,13 +37,21 @@ export class DeletedResources {
   }
 
   configure(cib: Element): void {
-    const before = this.#configured;
-    this.#configured = stopHandlings(cib.first("configuration")?.first("resources") ?? null);
+    const [before, primitives] = [
+      this.#configured,
+      this.#resources?.descendants("primitive") ?? [],
+    ];
+    this.#resources = cib.first("configuration")?.first("resources") ?? null;
+    this.#configured = stopHandlings(this.#resources);
     const deleted = [...before].filter(([id]) => !this.#configured.has(id));
     for (const [id, onFail] of deleted) this.#onFail.set(id, onFail);
+    for (const each of primitives)
+      if (!this.#configured.has(each.id)) this.#parameters.set(each.id, usualParameters(each));
     for (const id of this.#onFail.keys()) {
       const superfluous = this.#onFail.size > MOST_DELETED || this.#configured.has(id);
-      if (superfluous) this.#onFail.delete(id);
+      if (!superfluous) continue;
+      this.#onFail.delete(id);
+      this.#parameters.delete(id);
     }
     if (deleted.length > 0) this.#notes.set("all", [...this.#onFail]);
   }
@@ -46,6 +60,11 @@ export class DeletedResources {
     const id = withoutInstance(resource);
     if (this.#configured.has(id)) return false;
     return this.#onFail.has(id) || this.#onFail.has(bundleOfPart(id) ?? id);
+  }
+
+  /** As they were configured last; undefined unless this engine has seen the primitive deleted. */
+  parametersOf(resource: string): Record<string, string> | undefined {
+    return this.#parameters.get(withoutInstance(resource));
   }
 
   /** Gives the stop of a deleted resource its `on-fail` back; false for any other action. */

@@ -150,6 +150,10 @@ export class LocalResources {
     this.#running.inheritAgents(agents);
   }
 
+  presume(resource: string, parameters: Record<string, string>): void {
+    this.#running.presume(resource, parameters);
+  }
+
   /**
    * Probes deleted resources that ran here and have lost their history: no DC would look for them.
    * With `letGo` they are forgotten for good instead, all but the `kept`.

@@ -16,6 +16,15 @@ const ACTIVE = new Set<number>([Ocf.ok, Ocf.promoted, Ocf.degraded, Ocf.degraded
 const FAILED = new Set<number>([Ocf.error, Ocf.failedPromoted]);
 /** The agent will not work with these parameters. */
 const REFUSED = new Set<number>([Ocf.invalidParam, Ocf.notInstalled, Ocf.notConfigured]);
+/** Its timeout is that of the probe, which may have to wait for a systemd unit's start. */
+const PRESUMED_START = {
+  action: "start",
+  intervalMs: 0,
+  timeoutMs: 120_000,
+  startDelayMs: 0,
+  callId: 0,
+  userData: "",
+};
 
 /** A stop must take away the address or the mount that is there, not the one that is wanted now. */
 export class RunningParameters {
@@ -75,6 +84,13 @@ export class RunningParameters {
 
   inheritAgents(agents: Map<string, AgentId>): void {
     for (const [resource, agent] of agents) this.#formerAgents.set(resource, agent);
+  }
+
+  /** Where only the agent is known and nothing was heard since, it counts as started with these. */
+  presume(resource: string, parameters: Record<string, string>): void {
+    const agent = this.#formerAgents.get(resource);
+    if (agent === undefined || this.has(resource)) return;
+    this.inherit([{ ...PRESUMED_START, resource, agent, parameters }]);
   }
 
   note(result: OperationResult): void {

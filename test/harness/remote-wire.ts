@@ -95,6 +95,7 @@ export class Wire {
       isBeingFenced: () => false,
       hasQuorum: () => true,
       isDeleted: () => false,
+      deletedParameters: () => undefined,
       forgetAttributes: (node) => this.attributes.push(["forget", node]),
       setAttribute: (...words) => this.attributes.push(["set", ...words]),
       requestGone: () => {},

@@ -11,7 +11,7 @@ import type { RemoteOperations } from "./operations.ts";
 import type { RemoteLinksOptions } from "./options.ts";
 import type { RemoteOutput } from "./output.ts";
 import { type RemoteProtocol, sealedSession } from "./session.ts";
-import { awaitsProbes, connectionSerial, leftoversOfRemote, upChanges } from "./state.ts";
+import { awaitsProbes, connectionSerial, leftoversOfRemote, mayRun, upChanges } from "./state.ts";
 import {
   inheritedMonitor,
   isRecorded,
@@ -120,6 +120,7 @@ export class RemoteInbox {
     // The scheduler reads what stays of its history in the order of the call ids.
     link.resources.continueAfter(state);
     link.resources.inherit(welcome.running ?? []);
+    link.ranBefore = (state?.descendants("lrm_resource") ?? []).filter(mayRun).map(({ id }) => id);
     // Only the node that drove it has died: what agents have set, promotion scores too, still holds.
     const ranOn = welcome.restarted === false && state?.get("in_ccm") === "true";
     const anew = link.fresh || welcome.restarted === true;

@@ -55,6 +55,8 @@ export interface RemoteLink {
   resources: LocalResources;
   /** The history as it was when the connection moved here: those monitors run on until they are renewed. */
   inherited: Element | null;
+  /** What may have run there by the history, when the connection came up. */
+  ranBefore: string[];
   /** Resources that another client has operated on, until they are probed for that. */
   foreign: Set<string>;
   /** When that was last done. */
@@ -94,6 +96,7 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     overdue: false,
     resources: new LocalResources({ uuid: name, name, remote: true }),
     inherited: null,
+    ranBefore: [],
     foreign: new Set(),
     foreignProbedMs: -Infinity,
     asked: 0,

@@ -93,6 +93,10 @@ export class RemoteOperations {
 
   probeDeletedOn(link: RemoteLink, letGo = false): void {
     if (link.phase !== "up" || link.handedOver) return;
+    for (const id of link.ranBefore) {
+      const parameters = this.#options.deletedParameters(id);
+      if (parameters !== undefined) link.resources.presume(id, parameters);
+    }
     const kept = (id: string): boolean => isOfPromotableBundle(this.#options.cib(), id);
     const outcome = link.resources.probeDeleted(this.#options.isDeleted, letGo, kept);
     if (outcome.executor.length > 0) this.#carryOut(link, outcome, null);

@@ -29,6 +29,7 @@ export interface RemoteLinksOptions
   isBeingFenced(node: string): boolean;
   hasQuorum(): boolean;
   isDeleted(resource: string): boolean;
+  deletedParameters(resource: string): Record<string, string> | undefined;
   /** Its connection has a recurring monitor at present. */
   isMonitored(node: string): boolean;
   stopsOrphans(node: string): boolean;

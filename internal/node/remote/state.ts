@@ -58,14 +58,18 @@ export function upChanges(
   ];
 }
 
+export function mayRun(history: Element): boolean {
+  const last = lastOperation(history);
+  return last === undefined || !showsStopped(last);
+}
+
 /** What ran there by the history that is void now, or by an earlier one and was not probed since. */
 export function leftoversOfRemote(cib: Element, name: string, also: string[] = []): CibChange[] {
   const state = findNodeState(cib, name);
   const ids = state?.get("in_ccm") === "true" ? leftoversOf(state) : new Set<string>();
   for (const history of state?.descendants("lrm_resource") ?? []) {
-    const last = lastOperation(history);
-    if (last !== undefined && showsStopped(last)) ids.delete(history.id);
-    else ids.add(history.id);
+    if (mayRun(history)) ids.add(history.id);
+    else ids.delete(history.id);
   }
   for (const id of also) ids.add(id);
   // Its probes cannot be counted on: they need the connection.

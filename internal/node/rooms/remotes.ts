@@ -39,6 +39,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     stopsOrphans: (node) => stopsOrphans(parts, node),
     isMonitored: (node) => executor.isMonitored(node),
     isDeleted: (resource) => executor.deleted.has(resource),
+    deletedParameters: (resource) => executor.deleted.parametersOf(resource),
     queued: (transitionKeys) => effects.send({ kind: "queued", transitionKeys }),
     change: (wanted, reason) => changes.ofRemote(wanted, reason),
     forgetAttributes: (node) => attributes.request({ task: "peer-remove", ...of(node) }),

@@ -1,5 +1,5 @@
-import { type RuleInput, unpackNvpairs } from "../cib/mod.ts";
 import { Element } from "../xml/mod.ts";
+import { type RuleInput, unpackNvpairs, usualNvpairs } from "./rules/mod.ts";
 
 /** Where a primitive's settings come from: itself with its template, then what it is in. */
 export function holdersOf(primitive: Element): [Element, ...Element[]] {
@@ -26,7 +26,13 @@ export function inherited(
   return new Map(holders.toReversed().flatMap((at) => [...unpackNvpairs(at, setName, input)]));
 }
 
-/** The device and what it is in, from the inside out. */
+/** A primitive's parameters for a reader that cannot evaluate rules. */
+export function usualParameters(primitive: Element): Record<string, string> {
+  const holders = holdersOf(primitive).toReversed();
+  return Object.fromEntries(holders.flatMap((at) => [...usualNvpairs(at, "instance_attributes")]));
+}
+
+/** The primitive and what it is in, from the inside out. */
 export function familyOf(primitive: Element): Element[] {
   const family: Element[] = [];
   for (let at: Element | null = primitive; at !== null && at.name !== "resources"; at = at.parent) {
