@@ -23,11 +23,15 @@ export function lastOperation(history: Element): Element | undefined {
   return history.elements("lrm_rsc_op").find((op) => op.id === `${history.id}_last_0`);
 }
 
+export function isPending(op: Element): boolean {
+  return op.get("op-status") === "-1";
+}
+
 /** An operation other than a recurring one has not ended. */
 export function isUnderWay(history: Element): boolean {
   return history
     .elements("lrm_rsc_op")
-    .some((op) => op.get("op-status") === "-1" && !(Number(op.get("interval")) > 0));
+    .some((op) => isPending(op) && !(Number(op.get("interval")) > 0));
 }
 
 export function showsStopped(op: Element): boolean {

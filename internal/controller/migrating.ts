@@ -5,7 +5,7 @@ import { historiesOf, statesOf } from "../cib/mod.ts";
 import { type Element, xpathLiteral } from "../xml/mod.ts";
 import type { CibChange, ClusterNode, HistoryResult } from "./dc-types.ts";
 import type { GraphAction } from "./graph.ts";
-import { lastOperation, showsStopped } from "./left-running.ts";
+import { isPending, lastOperation, showsStopped } from "./left-running.ts";
 import { mayRunChange, nodeStatePath, type RecordedResource, recordedAgent } from "./node-state.ts";
 
 /** Its `migrate_to` does nothing on the target. */
@@ -178,5 +178,5 @@ function overlooks(state: Element, resource: string): boolean {
 }
 
 function isPendingMigration(entry: Element): boolean {
-  return entry.get("operation")?.startsWith("migrate_") === true && entry.get("op-status") === "-1";
+  return entry.get("operation")?.startsWith("migrate_") === true && isPending(entry);
 }

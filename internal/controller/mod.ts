@@ -9,7 +9,7 @@ export {
   operationKey,
   type RecordedMetadata,
 } from "./history.ts";
-export { isUnderWay, lastOperation, leftRunning, showsStopped } from "./left-running.ts";
+export { isPending, isUnderWay, lastOperation, leftRunning, showsStopped } from "./left-running.ts";
 export {
   findNodeState,
   historyUpdate,

@@ -5,6 +5,7 @@ import {
   type GraphAction,
   historyEntries,
   historyUpdate,
+  isPending,
   isUnderWay,
   lrmResource,
   mayRunChange,
@@ -528,8 +529,4 @@ export class LocalResources {
 
 function isContainer({ resource, agent }: OperationRequest): boolean {
   return replicaOfContainer(resource)?.agent === agent.type;
-}
-
-function isPending(entry: Element): boolean {
-  return entry.get("op-status") === String(OpStatus.PENDING);
 }

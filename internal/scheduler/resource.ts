@@ -272,6 +272,11 @@ export class Resource {
     return false;
   }
 
+  /** In a guest, its node attributes are those of the guest's host. */
+  get usesHostAttributes(): boolean {
+    return this.meta.get("container-attribute-target")?.toLowerCase() === "host";
+  }
+
   /** The id that history uses. */
   get nameInHistory(): string {
     return this.historyId ?? this.id;

@@ -4,13 +4,13 @@ import {
   type CibChange,
   findNodeState,
   forgetUnlocked,
+  isPending,
   lastOperation,
   leftRunning,
   nodeStateUpdate,
   showsStopped,
   transientAttributesPath,
 } from "../../controller/mod.ts";
-import { OpStatus } from "../../executor/mod.ts";
 import { checkedWatchdogs, WATCHDOG_CHECKED } from "../../fencer/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { leftoverChanges } from "../join.ts";
@@ -83,7 +83,7 @@ export function awaitsProbes(cib: Element, { name, serial, erasures }: RemoteLin
   const isConfigured = (id: string): boolean =>
     cib.first("configuration")?.byId(withoutInstance(id), "primitive") != null;
   const hasResult = (history: Element): boolean =>
-    history.elements("lrm_rsc_op").some((op) => op.get("op-status") !== String(OpStatus.PENDING));
+    history.elements("lrm_rsc_op").some((op) => !isPending(op));
   return [...leftoversOf(state)].some(
     (id) => isConfigured(id) && !historiesOf(state, id).some(hasResult),
   );

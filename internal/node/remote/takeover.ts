@@ -2,6 +2,7 @@ import { historiesOf, statesOf, usualNvpairs } from "../../cib/mod.ts";
 import {
   type CibChange,
   findNodeState,
+  isPending,
   isUnderWay,
   lastOperation,
   leftRunning,
@@ -11,7 +12,7 @@ import {
   recordedAgent,
   showsStopped,
 } from "../../controller/mod.ts";
-import { isConnection, type OperationResult, OpStatus } from "../../executor/mod.ts";
+import { isConnection, type OperationResult } from "../../executor/mod.ts";
 import { type Element, xpathLiteral } from "../../xml/mod.ts";
 import type { RemoteLink } from "./link.ts";
 import type { Origin } from "./lrmd/operation.ts";
@@ -167,10 +168,6 @@ function connectionsOf(state: Element | null): Element[] {
   return resources.filter((resource) => isConnection(recordedAgent(resource)));
 }
 
-function isPending(op: Element): boolean {
-  return op.get("op-status") === String(OpStatus.PENDING);
-}
-
 function isStarting(resource: Element): boolean {
   return resource
     .elements("lrm_rsc_op")
@@ -232,12 +229,13 @@ export function inheritedMonitor(
   state: Element | null,
   transitionKey: string,
 ): Origin | null {
+  if (link.handedOver) return null;
   const monitors = [
     ...monitorsOf(state).filter((op) => !wasWell(op)),
     ...monitorsOf(link.inherited),
   ];
   const op = monitors.find((each) => each.get("transition-key") === transitionKey);
-  if (op === undefined || link.handedOver) return null;
+  if (op === undefined) return null;
   return { agent: recordedAgent(op.parent!), callId: Number(op.get("call-id")) };
 }
 

@@ -50,9 +50,7 @@ export function attributeOf(
 ): string | null {
   let host = false;
   if (resource !== null && node.isGuest) {
-    host =
-      (node.isBundle && isBundled(resource)) ||
-      resource.meta.get("container-attribute-target")?.toLowerCase() === "host";
+    host = (node.isBundle && isBundled(resource)) || resource.usesHostAttributes;
   }
   const where = host ? node.connection!.launcher!.assignedTo : node;
   return where?.attributes.get(attribute)?.toLowerCase() ?? null;

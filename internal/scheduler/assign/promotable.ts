@@ -55,7 +55,7 @@ function promotionScore(ws: WorkingSet, resource: Resource, node: Node): number 
 
 function promotionAttribute(resource: Resource, node: Node, name: string): string | undefined {
   let where: Node | null = node;
-  if (node.isGuest && resource.meta.get("container-attribute-target")?.toLowerCase() === "host") {
+  if (node.isGuest && resource.usesHostAttributes) {
     const container = node.connection!.launcher!;
     where = resource.unassigned ? (container.activeOn[0] ?? null) : container.assignedTo;
   }

@@ -117,8 +117,8 @@ function attributeScore(
   node: Node,
   name: string,
 ): number | null {
-  const target = resource.meta.get("container-attribute-target")?.toLowerCase();
-  const holder = node.isGuest && target === "host" ? node.connection!.launcher!.activeOn[0] : node;
+  const holder =
+    node.isGuest && resource.usesHostAttributes ? node.connection!.launcher!.activeOn[0] : node;
   const value = scoreOf(ws, holder?.attributes.get(name) || null, Number.NaN);
   return Number.isNaN(value) ? null : value;
 }

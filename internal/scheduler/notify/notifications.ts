@@ -98,7 +98,7 @@ function addKeys(ws: WorkingSet, resource: Resource, notice: Notice): void {
   keys.set("notify_available_uname", available.map((n) => n.name).join(" ") || " ");
   const nodes = ws.nodes;
   keys.set("notify_all_uname", nodes.map((n) => n.name).join(" ") || " ");
-  if (resource.meta.get("container-attribute-target")?.toLowerCase() === "host") {
+  if (resource.usesHostAttributes) {
     keys.set("notify_all_hosts", nodes.map(hostName).join(" ") || " ");
   }
   const required = (notice.lists[notice.task] ?? []).length > 0;
