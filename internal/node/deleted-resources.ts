@@ -18,6 +18,7 @@ import type { Journal, Notes } from "./journal.ts";
 const MOST_DELETED = 10_000;
 
 type Handling = [id: string, onFail: string | null];
+type Settings = [id: string, parameters: Record<string, string>];
 const handlingList = z.array(z.tuple([z.string(), z.string().nullable()]));
 
 /**
@@ -37,23 +38,21 @@ export class DeletedResources {
   }
 
   configure(cib: Element): void {
-    const [before, primitives] = [
-      this.#configured,
-      this.#resources?.descendants("primitive") ?? [],
-    ];
+    const [before, former] = [this.#configured, this.#resources];
     this.#resources = cib.first("configuration")?.first("resources") ?? null;
     this.#configured = stopHandlings(this.#resources);
     const deleted = [...before].filter(([id]) => !this.#configured.has(id));
     for (const [id, onFail] of deleted) this.#onFail.set(id, onFail);
-    for (const each of primitives)
-      if (!this.#configured.has(each.id)) this.#parameters.set(each.id, usualParameters(each));
     for (const id of this.#onFail.keys()) {
       const superfluous = this.#onFail.size > MOST_DELETED || this.#configured.has(id);
-      if (!superfluous) continue;
-      this.#onFail.delete(id);
-      this.#parameters.delete(id);
+      if (superfluous) this.#onFail.delete(id);
     }
-    if (deleted.length > 0) this.#notes.set("all", [...this.#onFail]);
+    if (former !== null && deleted.length > 0) {
+      this.#notes.set("all", [...this.#onFail]);
+      for (const [id, parameters] of settingsOf(former)) this.#parameters.set(id, parameters);
+    }
+    for (const id of this.#parameters.keys())
+      if (!this.#onFail.has(withoutInstance(id))) this.#parameters.delete(id);
   }
 
   has(resource: string): boolean {
@@ -62,9 +61,9 @@ export class DeletedResources {
     return this.#onFail.has(id) || this.#onFail.has(bundleOfPart(id) ?? id);
   }
 
-  /** As they were configured last; undefined unless this engine has seen the primitive deleted. */
+  /** As they were configured last; undefined unless this engine has seen it deleted. */
   parametersOf(resource: string): Record<string, string> | undefined {
-    return this.#parameters.get(withoutInstance(resource));
+    return this.#parameters.get(resource) ?? this.#parameters.get(withoutInstance(resource));
   }
 
   /** Gives the stop of a deleted resource its `on-fail` back; false for any other action. */
@@ -82,23 +81,39 @@ function stopHandlings(resources: Element | null): Map<string, string | null> {
     for (const resource of resources?.descendants(kind) ?? []) {
       const inherited = handlings.get(resource.get("template") ?? "") ?? null;
       handlings.set(resource.id, stopHandling(resource) ?? inherited);
-      if (kind === "bundle") for (const id of partsOf(resource)) handlings.set(id, null);
+      // As `has` looks them up: an IPv6 address may end like an instance's number.
+      if (kind === "bundle")
+        for (const [id] of partsOf(resource)) handlings.set(withoutInstance(id), null);
     }
   }
   return handlings;
 }
 
-/** Some are deleted when `replicas` is lowered or the range of addresses moves. */
-function partsOf(bundle: Element): string[] {
+function settingsOf(resources: Element): Settings[] {
+  return [
+    ...resources.descendants("primitive").map((each): Settings => [each.id, usualParameters(each)]),
+    ...resources.descendants("bundle").flatMap(partsOf),
+  ];
+}
+
+/**
+ * With what their agents need to find and stop them. Some are deleted when `replicas` is lowered or the
+ * range of addresses moves.
+ */
+function partsOf(bundle: Element): Settings[] {
   const container = containerOf(bundle);
   if (container === null) return [];
   const length = Math.min(bundleSize(container).replicas, MOST_DELETED);
-  const start = bundle.first("network")?.get("ip-range-start") ?? null;
-  const addresses = start === null ? [] : replicaAddresses(start, length);
+  const network = bundle.first("network");
+  const [start, nic] = [network?.get("ip-range-start"), network?.get("host-interface")];
+  const link = { cidr_netmask: network?.get("host-netmask") ?? "32", ...(nic && { nic }) };
+  const addresses = start ? replicaAddresses(start, length) : [];
   return [
-    ...Array.from({ length }, (_, index) => containerId(bundle.id, container.name, index)),
-    // As `has` looks them up: an IPv6 address may end like an instance's number.
-    ...addresses.map((address) => withoutInstance(addressId(bundle.id, address))),
+    ...Array.from(
+      { length },
+      (_, at): Settings => [containerId(bundle.id, container.name, at), {}],
+    ),
+    ...addresses.map((ip): Settings => [addressId(bundle.id, ip), { ...(ip && { ip }), ...link }]),
   ];
 }
 

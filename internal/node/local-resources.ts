@@ -40,7 +40,7 @@ import {
   wentAsHoped,
 } from "./operation-records.ts";
 import type { ExecutorOrder } from "./remote/messages.ts";
-import { isActive, RunningParameters } from "./running-parameters.ts";
+import { isActive, lackedParameters, RunningParameters } from "./running-parameters.ts";
 
 /** The transition key of a probe that no DC asked for, behind its number. Like any probe it expects "not running". */
 const OWN_PROBE = ":0:7:00000000-0000-0000-0000-000000000000";
@@ -76,8 +76,8 @@ export class LocalResources {
   readonly #locks = new ShutdownLocks();
   readonly #running: RunningParameters;
   readonly #cutOff: CutOffOperations | undefined;
-  /** Resources whose history goes as soon as what is under way has ended. */
-  readonly #toForget = new Set<string>();
+  /** Resources whose history goes as soon as what is under way has ended; true if they are let go then. */
+  readonly #toForget = new Map<string, boolean>();
   /**
    * Resources whose history went, and of which nothing was recorded since; with the transition whose
    * monitors were dropped for that.
@@ -165,6 +165,8 @@ export class LocalResources {
     kept = (_id: string): boolean => false,
   ): LocalOutcome {
     const outcome = nothing();
+    for (const id of letGo ? this.#toForget.keys() : [])
+      if (isDeleted(id) && !kept(id)) this.#toForget.set(id, true);
     for (const running of this.#running.all) {
       const { resource } = running;
       if (this.#known.has(resource) || !isDeleted(resource) || this.#awaited.on(resource)) continue;
@@ -357,7 +359,7 @@ export class LocalResources {
    */
   forget(resource: string): LocalOutcome {
     if (this.#awaited.on(resource)) {
-      this.#toForget.add(resource);
+      this.#toForget.set(resource, false);
       return nothing();
     }
     this.#toForget.delete(resource);
@@ -424,16 +426,18 @@ export class LocalResources {
 
   /** An operation ended. `deleted`: its resource is configured no more. */
   result(result: OperationResult, deleted: boolean): LocalOutcome {
+    const { resource, action } = result.request;
+    const sought = deleted && this.#toForget.get(resource) !== true;
     // No probe would find it again: only its history gets it stopped.
-    if (deleted && result.request.action !== "stop") this.#toForget.delete(result.request.resource);
+    if (sought && action !== "stop") this.#toForget.delete(resource);
     const awaited = this.#awaited.end(result.request);
     // On a remote node another engine may have asked for it: what follows has to sort behind it.
     this.#callId = Math.max(this.#callId, result.request.callId);
     // A failure on record would get the node fenced, for a service that may be uninstalled by now.
     // But a container counts as running until a result is on record.
-    const own = deleted && result.request.userData.endsWith(OWN_PROBE);
+    const own = sought && result.request.userData.endsWith(OWN_PROBE);
     if (own && !isActive(result) && !isContainer(result.request)) {
-      this.#running.drop(result.request.resource);
+      this.#running.drop(resource);
       return nothing();
     }
     // Not acknowledged: the key may be that of another node's action.
@@ -456,9 +460,12 @@ export class LocalResources {
     const due =
       this.#toForget.has(resource) && !this.#awaited.on(resource) && action !== "migrate_to";
     if (!due) return this.#ended(result, awaited);
+    const letGo = this.#toForget.get(resource) === true;
+    if (letGo) this.#running.drop(resource);
     const { executor, changes } = this.forget(resource);
+    const ok = wentAsHoped(result);
     // A failure is newer than the wish to forget: the new history begins with it.
-    const rest = wentAsHoped(result) ? acknowledged(userData, true) : this.#ended(result, awaited);
+    const rest = ok || letGo ? acknowledged(userData, ok) : this.#ended(result, awaited);
     return { ...rest, executor, changes: [...changes, ...rest.changes] };
   }
 
@@ -470,7 +477,11 @@ export class LocalResources {
     }
     // They cannot fail: their result decides nothing.
     if (request.action === "notify") return acknowledged(request.userData, true);
-    return this.#record({ ...resultRecord(result), errno: this.#running.recordedErrno(result) });
+    const record = { ...resultRecord(result), errno: this.#running.recordedErrno(result) };
+    // A next driver may not know them, which is no fault of the node. It counts only for an orphan.
+    if (this.#node.remote === true && lackedParameters(result))
+      record.parameters = { CRM_meta_on_fail: "block", ...record.parameters };
+    return this.#record(record);
   }
 
   #record(told: OperationRecord): LocalOutcome {

@@ -127,3 +127,17 @@ describe.each<[string, (cluster: SimulatedCluster) => void]>([
     expect([cluster.world.where("s"), fenced(cluster)]).toEqual([[], []]);
   });
 });
+
+test("a service that is let go in maintenance while it still starts runs on", () => {
+  const cluster = machines({ resources: service("s") });
+  cluster.world.script("*/s/start", { takesMs: 15_000 });
+  cluster.powerOn();
+  cluster.run(3_000);
+  const maintenance = pairs("cluster_property_set", "options", { "maintenance-mode": "true" });
+  cluster.cib("node1", { operation: "modify", scope: "crm_config", input: maintenance });
+  remove(cluster);
+  cluster.call("node1", "historyDelete", { resource: "s", node: "node2" });
+  cluster.run(30_000);
+  setProperty(cluster, "maintenance-mode", "false");
+  expect(cluster.world.where("s")).toEqual(["node2"]);
+});

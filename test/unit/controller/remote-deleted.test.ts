@@ -2,7 +2,7 @@
 import { describe, expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, crash, fenced, pairs, prefer, service, setProperty, settle } from "./stage.ts";
+import { cibOf, crash, pairs, prefer, service, setProperty, settle } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 const IP = pairs("instance_attributes", "address", { ip: "192.0.2.1" });
@@ -24,14 +24,15 @@ function site(resources = service("app", [], IP)): Site {
 }
 
 /** The addresses that the service's stops were given. */
-function stops(cluster: Site): (string | undefined)[] {
+function stops(cluster: Site, id = "app"): (string | undefined)[] {
   const given: (string | undefined)[] = [];
   cluster.world.listeners.push(({ resource, action, rc, parameter }) => {
-    if (resource === "app" && action === "stop" && rc !== null) given.push(parameter("ip"));
+    if (resource === id && action === "stop" && rc !== null) given.push(parameter("ip"));
   });
   return given;
 }
 
+const isFenced = (cluster: Site) => cluster.log.join().includes("fencing (reboot) of node far1");
 const remove = (cluster: Site, id = "app") =>
   cluster.cib("node3", { operation: "delete", xpath: `//resources/*[@id="${id}"]` });
 const refresh = (cluster: Site) =>
@@ -59,7 +60,7 @@ test.each<[string, ((cluster: Site) => void)[]]>([
     for (const step of steps) step(cluster);
     cluster.run(60_000);
     expect([cluster.world.where("app"), given]).toEqual([[], ["192.0.2.1"]]);
-    expect(fenced(cluster)).not.toContain("far1");
+    expect(isFenced(cluster)).toBe(false);
   },
   LIMIT_MS,
 );
@@ -81,14 +82,15 @@ describe.each<[string, (cluster: Site) => void, string]>([
   ["its first driver", () => {}, "node2"],
   ["a later one", move, "node1"],
 ])("let go in maintenance by %s", (_, before, driver) => {
-  test(
-    "it runs on under the next",
-    () => {
+  test.each([1_000, 5_000])(
+    "%d ms after its deletion: it runs on under the next",
+    (pauseMs) => {
       const cluster = site();
       before(cluster);
       setProperty(cluster, "maintenance-mode", "true");
+      cluster.world.script("far1/app/monitor", { takesMs: 3_000 });
       remove(cluster);
-      cluster.run(5_000);
+      cluster.run(pauseMs);
       refresh(cluster);
       setProperty(cluster, "maintenance-mode", "false");
       cluster.run(5_000);
@@ -99,3 +101,50 @@ describe.each<[string, (cluster: Site) => void, string]>([
     LIMIT_MS,
   );
 });
+
+test.each([
+  [6, false],
+  [1, true],
+])(
+  "a stop whose parameters nobody knows ends with %d; the node is fenced: %j",
+  (rc, expected) => {
+    const cluster = site();
+    setProperty(cluster, "maintenance-mode", "true");
+    remove(cluster);
+    cluster.run(5_000);
+    crash(cluster, "node2");
+    cluster.world.script("far1/app/stop", { rc });
+    setProperty(cluster, "maintenance-mode", "false");
+    cluster.run(20_000);
+    expect(isFenced(cluster)).toBe(expected);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a configured service that refuses its stop gets the node fenced",
+  () => {
+    const cluster = site(service("app"));
+    cluster.world.script("far1/app/stop", { rc: 6 });
+    setProperty(cluster, "stop-all-resources", "true");
+    cluster.run(20_000);
+    expect(isFenced(cluster)).toBe(true);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "the container and the address of a bundle that is deleted without a driver are stopped",
+  () => {
+    const bundle = `<bundle id="app-box"><podman image="box"/><network ip-range-start="192.0.2.9"/></bundle>`;
+    const cluster = site(service("app") + bundle);
+    const parts = () => cluster.world.activeOn("far1").filter((id) => id.startsWith("app-box"));
+    expect(parts()).toHaveLength(2);
+    const given = stops(cluster, "app-box-ip-192.0.2.9");
+    powerOff(cluster);
+    remove(cluster, "app-box");
+    cluster.run(60_000);
+    expect([parts(), given]).toEqual([[], ["192.0.2.9"]]);
+  },
+  LIMIT_MS,
+);

@@ -30,7 +30,7 @@ test(
     cluster.remotes[0]!.powerOn();
     cluster.run(30_000);
     expect(moves()).toEqual(["migrate_to far2", "migrate_from far1", "stop far2"]);
-    expect(fenced(cluster)).toEqual([]);
+    expect([fenced(cluster), cluster.world.violations]).toEqual([[], []]);
   },
   LIMIT_MS,
 );
