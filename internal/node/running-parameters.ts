@@ -245,8 +245,11 @@ export class RunningParameters {
 
   /** A deleted resource's stop has no parameters, and a migration may have brought it here without a start. */
   #asProbed(sent: OperationRequest): OperationRequest | undefined {
+    const bare = Object.keys(sent.parameters).every((name) =>
+      /^(CRM_meta_|crm_feature_set$)/.test(name),
+    );
     const probed = this.#accepted.get(sent.resource);
-    return isBareStop(sent) && probed && sameAgent(probed, sent) ? probed : undefined;
+    return sent.action === "stop" && bare && probed && sameAgent(probed, sent) ? probed : undefined;
   }
 }
 
@@ -258,16 +261,6 @@ function withSettingsOf(earlier: OperationRequest, sent: OperationRequest): Oper
     ...Object.entries(sent.parameters).filter(isMeta),
   ]);
   return { ...sent, agent: earlier.agent, parameters };
-}
-
-function isBareStop({ action, parameters }: OperationRequest): boolean {
-  const isMeta = (name: string): boolean => /^(CRM_meta_|crm_feature_set$)/.test(name);
-  return action === "stop" && Object.keys(parameters).every(isMeta);
-}
-
-/** The agent has refused a stop that came without parameters. */
-export function lackedParameters({ request, rc }: OperationResult): boolean {
-  return isBareStop(request) && (rc === Ocf.invalidParam || rc === Ocf.notConfigured);
 }
 
 /** Whether a monitor has found something that needs a stop. */

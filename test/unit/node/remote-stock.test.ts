@@ -46,6 +46,24 @@ test("a result counts whatever the agent has printed", async () => {
   expect(wire.outcomes.at(-1)?.result).toMatchObject({ task: "stop", rc: 0 });
 });
 
+test.each([
+  'lrmd_rsc_output="Men\ufffd & mehr &amp; "',
+  'lrmd_rsc_exit_reason="kein &quot;Gr\ufffd"" lrmd_rsc_output="\ufffd<a>"',
+  'lrmd_rsc_exit_reason="\ufffd&&lt;&#x0A;"',
+])(
+  "a result counts although bytes that are no UTF-8 have spoilt its escapes: %s",
+  async (texts) => {
+    const wire = await connected();
+    wire.order("stop", KEY);
+    hear(
+      wire,
+      `<n lrmd_op="lrmd_rsc_exec" lrmd_rsc_id="d" lrmd_rsc_action="stop" lrmd_rsc_userdata_str="${KEY}"
+      lrmd_exec_rc="0" lrmd_exec_op_status="0" ${texts} lrmd_remote_msg_id="0"/>`,
+    );
+    expect(wire.outcomes.at(-1)?.result).toMatchObject({ task: "stop", rc: 0 });
+  },
+);
+
 test("another client of the daemon does not end the connection, and destroy is not answered", async () => {
   const wire = await connected();
   hear(wire, { lrmd_op: "lrmd_rsc_new_client" });

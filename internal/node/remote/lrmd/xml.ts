@@ -24,12 +24,27 @@ export function tag(name: string, attributes: Attributes = {}, inner = ""): stri
 }
 
 const CONTROL_REFERENCE = /&#x0*(?:[0-8BCEF]|1[0-9A-F]);/gi;
+const AGENT_TEXTS = ["lrmd_rsc_exit_reason", "lrmd_rsc_output"];
+const AFTER_AGENT_TEXT = /" lrmd_(?:rsc_output|remote_msg_id)="/;
+const UNESCAPED = /["<]|&(?!(?:amp|lt|gt|quot|#x[0-7][0-9A-F]);)/g;
 
 /** Pacemaker passes on whatever an agent prints, also what XML cannot hold. */
 export function parseMessage(payload: string): Result<Element> {
   if (payload === "") return err("it is empty, damaged or too large");
-  const parsed = parseXml(xmlSafe(payload).replace(CONTROL_REFERENCE, "\ufffd"));
+  const text = xmlSafe(payload).replace(CONTROL_REFERENCE, "\ufffd");
+  const first = parseXml(text);
+  const parsed = first.ok ? first : parseXml(AGENT_TEXTS.reduce(escapeAnew, text));
   return parsed.ok ? parsed : err(parsed.error.message);
+}
+
+/** After a byte that is no UTF-8, Pacemaker leaves the next few unescaped. Only what follows ends such a value. */
+function escapeAnew(text: string, name: string): string {
+  const opening = ` ${name}="`;
+  const from = text.indexOf(opening) + opening.length;
+  const length = from < opening.length ? -1 : text.slice(from).search(AFTER_AGENT_TEXT);
+  if (length < 0) return text;
+  const value = text.slice(from, from + length).replace(UNESCAPED, (odd) => escapeAttribute(odd));
+  return text.slice(0, from) + value + text.slice(from + length);
 }
 
 /** The attributes of several elements together; a later one's win. */
