@@ -40,7 +40,7 @@ import {
   wentAsHoped,
 } from "./operation-records.ts";
 import type { ExecutorOrder } from "./remote/messages.ts";
-import { isActive, lackedParameters, RunningParameters } from "./running-parameters.ts";
+import { isActive, RunningParameters } from "./running-parameters.ts";
 
 /** The transition key of a probe that no DC asked for, behind its number. Like any probe it expects "not running". */
 const OWN_PROBE = ":0:7:00000000-0000-0000-0000-000000000000";
@@ -477,11 +477,7 @@ export class LocalResources {
     }
     // They cannot fail: their result decides nothing.
     if (request.action === "notify") return acknowledged(request.userData, true);
-    const record = { ...resultRecord(result), errno: this.#running.recordedErrno(result) };
-    // A next driver may not know them, which is no fault of the node. It counts only for an orphan.
-    if (this.#node.remote === true && lackedParameters(result))
-      record.parameters = { CRM_meta_on_fail: "block", ...record.parameters };
-    return this.#record(record);
+    return this.#record({ ...resultRecord(result), errno: this.#running.recordedErrno(result) });
   }
 
   #record(told: OperationRecord): LocalOutcome {

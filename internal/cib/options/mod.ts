@@ -1,5 +1,5 @@
 export { FENCING_OPTIONS } from "./fencing.ts";
-export { stopsOrphans } from "./orphans.ts";
+export { stopsOrphans, stopsOrphansNow } from "./orphans.ts";
 export {
   BOOTSTRAP_SET,
   ClusterProperties,

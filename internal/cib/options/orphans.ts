@@ -1,5 +1,6 @@
 import { isTrue, parseBoolean } from "../../base/mod.ts";
 import type { Element } from "../../xml/mod.ts";
+import { statesOf } from "../node-states.ts";
 import { usualNvpairs } from "../rules/mod.ts";
 import { propertiesOf, type TimedCib } from "./properties.ts";
 
@@ -22,4 +23,12 @@ export function stopsOrphans(view: TimedCib, node: string): boolean {
   const managed =
     defaults.get("is-managed") ?? old.get("is-managed-default") ?? old.get("is_managed_default");
   return !maintenance.some(isTrue) && parseBoolean(managed) !== false;
+}
+
+/** The same where the status counts too: a remote node is in maintenance with its connection or its driver. */
+export function stopsOrphansNow(view: TimedCib, node: string): boolean {
+  const [state] = statesOf(view.cib, node);
+  const transient = state?.first("transient_attributes");
+  const own = transient && usualNvpairs(transient, "instance_attributes").get("maintenance");
+  return stopsOrphans(view, node) && ![own, state?.get("node_in_maintenance")].some(isTrue);
 }

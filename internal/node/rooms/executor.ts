@@ -1,4 +1,4 @@
-import { holdsGuestConnection, isOfPromotableBundle, stopsOrphans } from "../../cib/mod.ts";
+import { holdsGuestConnection, isOfPromotableBundle, stopsOrphansNow } from "../../cib/mod.ts";
 import { type ChangeReason, parseTransitionKey, readAction } from "../../controller/mod.ts";
 import {
   Executor,
@@ -144,7 +144,7 @@ export class ExecutorRoom {
       const hidesLoss = order.order === "failure-clear" && remotes.isLost(order.resource);
       if (hidesLoss) done(null);
       else this.apply(this.local.order(order, nowMs, spared), reason, done);
-      this.#probeDeleted(!stopsOrphans(this.#parts, options.nodeName));
+      this.#probeDeleted(!stopsOrphansNow(this.#parts, options.nodeName));
     } else if (!remotes.order(node, order, done)) done(`${node} is not connected to here`);
   }
 

@@ -1,4 +1,4 @@
-import { stopsOrphans } from "../../cib/mod.ts";
+import { stopsOrphansNow } from "../../cib/mod.ts";
 import type { Parts } from "../parts.ts";
 import { RemoteLinks } from "../remote/links.ts";
 import { startStateChanges } from "../start-state.ts";
@@ -36,7 +36,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     record: (outcome, done) => executor.apply(outcome, "client", done),
     stop: (node) => executor.apply(executor.local.disconnect(node, parts.nowMs)),
     result: (node, result) => executor.alert(node, result),
-    stopsOrphans: (node) => stopsOrphans(parts, node),
+    stopsOrphans: (node) => stopsOrphansNow(parts, node),
     isMonitored: (node) => executor.isMonitored(node),
     isDeleted: (resource) => executor.deleted.has(resource),
     deletedParameters: (resource) => executor.deleted.parametersOf(resource),

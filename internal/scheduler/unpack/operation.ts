@@ -9,6 +9,7 @@ import { actionMeta, onFailOf, roleAfterFailure } from "../operation-meta.ts";
 import type { Resource } from "../resource.ts";
 import { resourceLocation } from "../score-tables.ts";
 import type { WorkingSet } from "../working-set.ts";
+import { isRefusedBareStop } from "./bare-stop.ts";
 import { checkExpiry, restartDigestOfExpired } from "./expiry.ts";
 import { barTarget, isFailedHandover, reclaim } from "./failed-handover.ts";
 import { failedMigrateFrom, failedMigrateTo, migratedTo } from "./migration-history.ts";
@@ -340,7 +341,8 @@ function handlingOf(ws: WorkingSet, op: HistoryOp): { onFail: OnFail; role: Role
   const xml = configuredOp(resource, task, intervalMs, true);
   const meta = actionMeta(ws, resource, node, task, intervalMs, xml);
   const recorded = resource.orphan || op.probe ? op.xml.get("on-fail") : null;
-  const onFail = onFailOf(ws, resource, task, intervalMs, recorded || meta.get("on-fail"));
+  const asked = onFailOf(ws, resource, task, intervalMs, recorded || meta.get("on-fail"));
+  const onFail = asked === OnFail.fence && isRefusedBareStop(ws, op) ? OnFail.block : asked;
   return { onFail, role: roleAfterFailure(resource, task, onFail) };
 }
 

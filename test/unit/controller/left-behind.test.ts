@@ -141,3 +141,18 @@ test("a service that is let go in maintenance while it still starts runs on", ()
   setProperty(cluster, "maintenance-mode", "false");
   expect(cluster.world.where("s")).toEqual(["node2"]);
 });
+
+test("a member's maintenance until its reboot lets a service go too", () => {
+  const cluster = running({ resources: service("s") });
+  const set = (maintenance: string): void => {
+    const attributes = pairs("instance_attributes", "status-2", { maintenance });
+    const input = `<node_state id="2"><transient_attributes id="2">${attributes}</transient_attributes></node_state>`;
+    cluster.cib("node1", { operation: "modify", scope: "status", input, allowCreate: true });
+    settle(cluster);
+  };
+  set("true");
+  remove(cluster);
+  cluster.call("node1", "historyDelete", { resource: "s", node: "node2" });
+  set("false");
+  expect(cluster.world.where("s")).toEqual(["node2"]);
+});

@@ -106,7 +106,7 @@ test.each([
   [6, false],
   [1, true],
 ])(
-  "a stop whose parameters nobody knows ends with %d; the node is fenced: %j",
+  "a stop whose parameters nobody knows ends with %d, and the service is put back; the node is fenced: %j",
   (rc, expected) => {
     const cluster = site();
     setProperty(cluster, "maintenance-mode", "true");
@@ -117,14 +117,18 @@ test.each([
     setProperty(cluster, "maintenance-mode", "false");
     cluster.run(20_000);
     expect(isFenced(cluster)).toBe(expected);
+    const input = service("app", [], IP);
+    cluster.cib("node3", { operation: "create", scope: "resources", input });
+    cluster.run(20_000);
+    expect(isFenced(cluster)).toBe(expected);
   },
   LIMIT_MS,
 );
 
-test(
-  "a configured service that refuses its stop gets the node fenced",
-  () => {
-    const cluster = site(service("app"));
+test.each(["", IP])(
+  "a configured service that refuses its stop gets the node fenced: %s",
+  (parameters) => {
+    const cluster = site(service("app", [], parameters));
     cluster.world.script("far1/app/stop", { rc: 6 });
     setProperty(cluster, "stop-all-resources", "true");
     cluster.run(20_000);
@@ -145,6 +149,40 @@ test(
     remove(cluster, "app-box");
     cluster.run(60_000);
     expect([parts(), given]).toEqual([[], ["192.0.2.9"]]);
+  },
+  LIMIT_MS,
+);
+
+const maintenance = (value: string) => pairs("instance_attributes", "mm", { maintenance: value });
+
+test.each<[string, string, (value: string) => string]>([
+  ["its driver", "nodes", (value) => `<node id="2">${maintenance(value)}</node>`],
+  [
+    "its connection",
+    "resources",
+    (value) =>
+      `<primitive id="far1">${pairs("meta_attributes", "mm", { maintenance: value })}</primitive>`,
+  ],
+  [
+    "its node, until a reboot",
+    "status",
+    (value) =>
+      `<node_state id="far1"><transient_attributes id="far1">${maintenance(value)}</transient_attributes></node_state>`,
+  ],
+])(
+  "let go in the maintenance of %s, it runs on",
+  (_, scope, change) => {
+    const cluster = site();
+    const set = (value: string): void => {
+      cluster.cib("node1", { operation: "modify", scope, input: change(value), allowCreate: true });
+      cluster.run(10_000);
+    };
+    set("true");
+    remove(cluster);
+    refresh(cluster);
+    cluster.run(10_000);
+    set("false");
+    expect(cluster.world.where("app")).toEqual(["far1"]);
   },
   LIMIT_MS,
 );
