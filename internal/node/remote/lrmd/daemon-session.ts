@@ -13,9 +13,9 @@ import {
   attributesOf,
   extension,
   extensionOf,
+  messageText,
   parseMessage,
   readAs,
-  tag,
 } from "./xml.ts";
 
 export interface DaemonEnds extends SessionEnds<ToRemote> {
@@ -198,7 +198,7 @@ export class DaemonSession implements Session<FromRemote> {
 
   #reply(rc: number, attributes: Attributes = {}, inner = ""): void {
     const envelope = { ...this.#call, lrmd_remote_msg_type: "reply" };
-    this.#ends.write(tag("lrmd_reply", { lrmd_rc: rc, ...attributes, ...envelope }, inner));
+    this.#ends.write(messageText("lrmd_reply", { lrmd_rc: rc, ...attributes, ...envelope }, inner));
   }
 
   #replyAndNotify(rc: number, op: string, resource?: string): void {
@@ -209,7 +209,7 @@ export class DaemonSession implements Session<FromRemote> {
 
   #notify(attributes: Attributes, inner = "", name = "lrmd_notify"): void {
     const envelope = { lrmd_remote_msg_id: 0, lrmd_remote_msg_type: "notify" };
-    this.#ends.write(tag(name, { ...attributes, ...envelope }, inner));
+    this.#ends.write(messageText(name, { ...attributes, ...envelope }, inner));
   }
 }
 

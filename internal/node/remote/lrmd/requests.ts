@@ -13,7 +13,7 @@ import {
   type Recurring,
   recurringFields,
 } from "./operation.ts";
-import { type Attributes, tag } from "./xml.ts";
+import { type Attributes, messageText, tag } from "./xml.ts";
 
 /** Call options: the result goes to no other client; a recurring operation tells only of changes. */
 const ASKER_ONLY = 2;
@@ -40,7 +40,9 @@ export class LrmdRequests {
   send(op: string, attributes: Attributes = {}, inner = "", onReply?: OnReply): void {
     const id = ++this.#counter;
     const envelope = { lrmd_remote_msg_id: id, lrmd_remote_msg_type: "request" };
-    this.#write(tag("lrmd_command", { t: "lrmd", lrmd_op: op, ...attributes, ...envelope }, inner));
+    this.#write(
+      messageText("lrmd_command", { t: "lrmd", lrmd_op: op, ...attributes, ...envelope }, inner),
+    );
     if (onReply !== undefined) this.#awaited.set(id, onReply);
   }
 

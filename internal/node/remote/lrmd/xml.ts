@@ -23,6 +23,16 @@ export function tag(name: string, attributes: Attributes = {}, inner = ""): stri
   return inner === "" ? `<${start}/>` : `<${start}>${inner}</${name}>`;
 }
 
+const COMMENT_OR_CDATA = /<!--(.*?)-->|<!\[CDATA\[.*?\]\]>/gs;
+
+/** A whole message. Our CIB may hold what Pacemaker's parser refuses, such as `--` in a comment. */
+export function messageText(name: string, attributes: Attributes, inner: string): string {
+  const wellFormed = xmlSafe(inner).replace(COMMENT_OR_CDATA, (all, comment?: string) =>
+    comment === undefined ? all : `<!--${comment.replace(/-(?=-|$)/g, "- ")}-->`,
+  );
+  return tag(name, attributes, wellFormed);
+}
+
 const CONTROL_REFERENCE = /&#x0*(?:[0-8BCEF]|1[0-9A-F]);/gi;
 const AGENT_TEXTS = ["lrmd_rsc_exit_reason", "lrmd_rsc_output"];
 const AFTER_AGENT_TEXT = /" lrmd_(?:rsc_output|remote_msg_id)="/;
