@@ -303,6 +303,25 @@ test.each([
   expect(sent.match(/ipc_op="request"/g)?.length ?? 0).toBe(times);
 });
 
+test("a question whose session could not be opened is put again, though not for ever", () => {
+  const daemon = new Daemon();
+  const refuse = (sent: string): string =>
+    [1, 2].map(() => daemon.forward("destroy", sessionIn(sent))).join("");
+  const again = refuse(daemon.step({ ...UPDATE, body: { name: "n", value: "value++" } }));
+  expect(again).toContain("value++");
+  daemon.forward("response", sessionIn(again), "<ack/>");
+  expect(daemon.effects.at(-1)).toMatchObject({ type: "answer", answer: { ok: true } });
+  expect(refuse(refuse(refuse(daemon.step({ ...UPDATE, id: 2 }))))).not.toContain('"request"');
+  expect(daemon.effects.at(-1)).toMatchObject({ type: "answer", answer: { ok: false } });
+});
+
+test("a question whose session ended after it was taken fails", () => {
+  const daemon = new Daemon();
+  const sent = daemon.step({ ...UPDATE, body: { name: "n", value: "value++" } });
+  expect(daemon.forward("destroy", sessionIn(sent)) + daemon.wait()).not.toContain('"request"');
+  expect(daemon.effects.at(-1)).toMatchObject({ type: "answer", answer: { ok: false } });
+});
+
 /** The CIB's answer to the last question among what was sent. */
 function found(daemon: Daemon, sent: string, xml: string): string {
   const reply = tag("cib-reply", { cib_rc: 0 }, tag("cib_calldata", {}, xml));

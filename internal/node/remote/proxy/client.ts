@@ -17,6 +17,9 @@ import { IpcFlag } from "./words.ts";
 const GATHER_MS = 1_000;
 /** Pacemaker's controller loses messages that come while it is busy with a cleanup. */
 const REPEAT_AFTER_MS = [3_000, 10_000];
+/** Its connection to a daemon can fail for a moment. It then ends the session twice, in quick succession. */
+const SECOND_END_MS = 1_000;
+const MOST_REFUSALS = 3;
 
 const ASKERS: { [K in LocalCommand]?: Asker<K> } = {
   ...attributes,
@@ -108,11 +111,22 @@ export class ProxyClient {
       for (const session of sessions) this.#close(session);
       listener(answer);
     };
-    const put = (): void => void sessions.push(this.#put(tool, question, end));
     const ifSilent = (delayMs: number, due: () => void): void =>
       this.#ends.after(delayMs, () => {
         if (this.#sessions.has(sessions[0]!)) due();
       });
+    let refusals = 0;
+    const put = (): void => {
+      let ends = 0;
+      const heard: Listener = (answer) => {
+        if (answer !== null) end(answer);
+        else if (++ends === 1) ifSilent(SECOND_END_MS, () => ends === 1 && end(null));
+        // The second end answers the question itself, so no daemon has taken that.
+        else if (++refusals < MOST_REFUSALS) put();
+        else end(null);
+      };
+      sessions.push(this.#put(tool, question, heard));
+    };
     put();
     const { patienceMs, repeatable } = question;
     if (patienceMs !== undefined) ifSilent(patienceMs, () => end(new Element("silence")));
