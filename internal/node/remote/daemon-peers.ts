@@ -23,7 +23,7 @@ export interface DaemonPeersOptions {
 export class DaemonPeers {
   readonly #options: DaemonPeersOptions;
   readonly #sessions = new Map<number, Session<FromRemote>>();
-  /** The cluster node that said hello last; only it is obeyed. */
+  /** The cluster node that said hello last. */
   driver: number | null = null;
   /** Pacemaker monitors a migrated connection until its stop, which may come minutes later. */
   #predecessor: number | null = null;
@@ -44,6 +44,7 @@ export class DaemonPeers {
       write: (text: string) => options.emit({ type: "send", peer, payload: withinFrame(text) }),
       deliver: (message: ToRemote) => options.deliver(peer, message),
       driver: () => this.#driverSeenBy(peer),
+      stillOperates: () => this.stillOperates(peer),
     };
     const sealed = protocol === "sealed";
     this.#sessions.set(peer, sealed ? sealedSession(readToRemote, ends) : new DaemonSession(ends));
@@ -72,6 +73,11 @@ export class DaemonPeers {
       if (this.#predecessor !== null && this.#predecessor !== peer) this.#close(this.#predecessor);
       this.#predecessor = before;
     } else this.#close(before);
+  }
+
+  /** Pacemaker has the former driver finish what migrates to or from this node along with the connection. */
+  stillOperates(peer: number): boolean {
+    return peer === this.#predecessor && this.drivenByPacemaker;
   }
 
   tell(message: FromRemote): void {

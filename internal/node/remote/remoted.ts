@@ -138,7 +138,8 @@ export class Remoted {
       this.#greet(peer, message);
       return;
     }
-    // One that was replaced has no more to say.
+    if (message.kind === "order" && this.#peers.stillOperates(peer)) return this.#follow(message);
+    // Else one that was replaced has no more to say.
     if (peer !== this.#peers.driver) return;
     this.#known = true;
     this.#follow(message);

@@ -1,7 +1,7 @@
 /** Our daemon as a Pacemaker cluster sees it. */
 import { expect, test } from "bun:test";
 import { Remoted, type RemotedEffect, type RemotedEvent } from "../../../internal/node/mod.ts";
-import { type Attributes, tag } from "../../../internal/node/remote/lrmd/xml.ts";
+import { type Attributes, extension, tag } from "../../../internal/node/remote/lrmd/xml.ts";
 import { OPTIONS } from "../../harness/remote-wire.ts";
 
 const PROVIDER = { lrmd_protocol_version: "1.2", lrmd_is_ipc_provider: true };
@@ -82,6 +82,23 @@ test("the driver hears of another connection only when that takes over", () => {
   expect(daemon.ask("lrmd_rsc_exec", START, "", 2)).toMatch(/^2 .*lrmd_rc="-13".*$/);
   expect(daemon.ask("register", PROVIDER, "", 2)).toMatch(/^1 .*new_client.*\n2 .*uptime="57"/);
   expect(daemon.effects.map(({ type }) => type)).not.toContain("close");
+});
+
+test("Pacemaker's former driver finishes a service's migration, and the next one hears the result", () => {
+  const daemon = new Daemon();
+  daemon.step({ type: "opened", peer: 2, protocol: "lrmd" });
+  daemon.ask("register", PROVIDER, "", 2);
+  daemon.ask("lrmd_rsc_exec", { ...START, lrmd_rsc_action: "migrate_from" });
+  expect(agentOf(daemon)(0)).toMatch(/^2 .*lrmd_rsc_action="migrate_from"/);
+  expect(daemon.forward("shutdown_nack", "0")).toContain('lrmd_rc="-13"');
+});
+
+test("it is not obeyed once a muster cluster drives the node", () => {
+  const daemon = new Daemon();
+  daemon.step({ type: "opened", peer: 2, protocol: "lrmd" });
+  const hello = extension({ kind: "hello", remote: "far", from: "node1", fresh: false });
+  const payload = tag("lrmd_command", { lrmd_op: "register", ...PROVIDER }, hello);
+  expect(daemon.step({ type: "message", peer: 2, payload })).toContain("welcome");
   expect(daemon.ask("lrmd_rsc_exec", START)).toContain('lrmd_rc="-13"');
 });
 

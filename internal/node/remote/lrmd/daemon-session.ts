@@ -24,6 +24,8 @@ export interface DaemonEnds extends SessionEnds<ToRemote> {
   id: string;
   /** Who drives the node. */
   driver(): "this" | "another" | "none";
+  /** This connection drove it last, and may still operate on resources. */
+  stillOperates(): boolean;
   uptimeS(): number;
   after(delayMs: number, due: () => void): void;
   /** The cluster takes this node for fenced when it has been lost for that long. */
@@ -81,8 +83,13 @@ export class DaemonSession implements Session<FromRemote> {
     if (!read.ok) {
       this.#ends.drop(read.error);
       this.#reply(right === undefined ? Rc.unsupported : Rc.invalid);
-    } else if (right === "key" || this.#ends.driver() === "this") this.#obey(read.value, xml);
+    } else if (right === "key" || this.#mayDrive(read.value)) this.#obey(read.value, xml);
     else if (kind !== "lrmd_check") this.#reply(Rc.denied);
+  }
+
+  #mayDrive({ kind }: LrmdRequest): boolean {
+    if (this.#ends.driver() === "this") return true;
+    return kind.startsWith("lrmd_rsc_") && this.#ends.stillOperates();
   }
 
   #obey(request: LrmdRequest, xml: Element): void {
