@@ -16,6 +16,8 @@ const ACTIVE = new Set<number>([Ocf.ok, Ocf.promoted, Ocf.degraded, Ocf.degraded
 const FAILED = new Set<number>([Ocf.error, Ocf.failedPromoted]);
 /** The agent will not work with these parameters. */
 const REFUSED = new Set<number>([Ocf.invalidParam, Ocf.notInstalled, Ocf.notConfigured]);
+/** A dropped instance's stop lacks them. IPaddr2 derives its address from them. */
+const INSTANCE_META = new Set(["CRM_meta_clone", "CRM_meta_globally_unique"]);
 /** Its timeout is that of the probe, which may have to wait for a systemd unit's start. */
 const PRESUMED_START = {
   action: "start",
@@ -256,8 +258,10 @@ export class RunningParameters {
 /** The agent and the resource's own parameters of an earlier operation, and the meta-attributes that the DC sent. */
 function withSettingsOf(earlier: OperationRequest, sent: OperationRequest): OperationRequest {
   const isMeta = ([name]: [string, string]): boolean => name.startsWith("CRM_meta_");
+  const isKept = (entry: [string, string]): boolean =>
+    !isMeta(entry) || (sent.action === "stop" && INSTANCE_META.has(entry[0]));
   const parameters = Object.fromEntries([
-    ...Object.entries(earlier.parameters).filter((entry) => !isMeta(entry)),
+    ...Object.entries(earlier.parameters).filter(isKept),
     ...Object.entries(sent.parameters).filter(isMeta),
   ]);
   return { ...sent, agent: earlier.agent, parameters };

@@ -156,3 +156,22 @@ test("a member's maintenance until its reboot lets a service go too", () => {
   set("false");
   expect(cluster.world.where("s")).toEqual(["node2"]);
 });
+
+test.each([
+  [
+    "dropped",
+    { operation: "modify", scope: "resources", input: '<nvpair id="m-clone-max" value="1"/>' },
+  ],
+  ["deleted", { operation: "delete", xpath: "//clone" }],
+] as const)("a %s instance of a unique clone is stopped as that instance", (_, change) => {
+  const meta = pairs("meta_attributes", "m", { "globally-unique": "true", "clone-max": "2" });
+  const cluster = running({ resources: `<clone id="c">${meta}${service("s")}</clone>` });
+  const told: string[] = [];
+  cluster.world.listeners.push(({ resource, action, rc, meta }) => {
+    if (resource === "s:1" && action === "stop" && rc !== null)
+      told.push(`${meta("globally_unique")} ${meta("clone")}`);
+  });
+  cluster.cib("node1", change);
+  settle(cluster);
+  expect(told).toEqual(["true 1"]);
+});
