@@ -3,10 +3,17 @@ import type { GraphAction, Synapse } from "./graph.ts";
 /** How many operations a cluster node may be given at a time. */
 export type JobLimit = (node: string) => number;
 
+/**
+ * A connection that moves gives up what is under way on its remote node, so the two take turns. An
+ * ordering in the graph would make loops.
+ */
+type Claim = [connection: string, use: "move" | "work"];
+
 /** Synapses that need the same of the same nodes: when the first has to wait, all have. */
 interface Lane {
   nodes: string[];
   migrates: boolean;
+  claims: Claim[];
   /** The one whose turn is first is at the end. */
   synapses: Synapse[];
 }
@@ -20,6 +27,8 @@ export class ReadyQueue {
   /** In flight, by node. */
   readonly #jobs = new Map<string, number>();
   readonly #migrations = new Map<string, number>();
+  /** In flight, by connection. */
+  readonly #uses = { move: new Map<string, number>(), work: new Map<string, number>() };
 
   constructor(jobLimit: JobLimit, migrationLimit: number, rank: (synapse: Synapse) => number) {
     this.#rank = rank;
@@ -34,8 +43,9 @@ export class ReadyQueue {
   add(synapse: Synapse): void {
     const nodes = synapse.actions.flatMap(occupiedNodes);
     const migrates = synapse.actions.some(isMigration);
-    const key = `${migrates} ${nodes.join(" ")}`;
-    const lane = this.#lanes.get(key) ?? { nodes, migrates, synapses: [] };
+    const claims = synapse.actions.flatMap(claimsOf);
+    const key = `${migrates} ${nodes.join(" ")} ${claims.join(" ")}`;
+    const lane = this.#lanes.get(key) ?? { nodes, migrates, claims, synapses: [] };
     this.#lanes.set(key, lane);
     const later = lane.synapses.findLastIndex((other) => this.#rank(other) > this.#rank(synapse));
     lane.synapses.splice(later + 1, 0, synapse);
@@ -62,7 +72,10 @@ export class ReadyQueue {
     this.#count(action, -1);
   }
 
-  #hasRoom({ nodes, migrates }: Lane): boolean {
+  #hasRoom({ nodes, migrates, claims }: Lane): boolean {
+    const isTaken = ([connection, use]: Claim): boolean =>
+      (this.#uses[use === "move" ? "work" : "move"].get(connection) ?? 0) > 0;
+    if (claims.some(isTaken)) return false;
     return nodes.every(
       (node) =>
         (this.#jobs.get(node) ?? 0) < Math.max(1, this.#jobLimit(node)) &&
@@ -71,6 +84,8 @@ export class ReadyQueue {
   }
 
   #count(action: GraphAction, by: number): void {
+    for (const [connection, use] of claimsOf(action))
+      this.#uses[use].set(connection, (this.#uses[use].get(connection) ?? 0) + by);
     for (const node of occupiedNodes(action)) {
       this.#jobs.set(node, (this.#jobs.get(node) ?? 0) + by);
       if (isMigration(action)) this.#migrations.set(node, (this.#migrations.get(node) ?? 0) + by);
@@ -86,6 +101,14 @@ function occupiedNodes(action: GraphAction): string[] {
   const { CRM_meta_migrate_source: source = node, CRM_meta_migrate_target: target = node } =
     parameters;
   return [...new Set([router ?? node, source, target])];
+}
+
+/** A monitor is renewed after the move, and a notification may be left out. */
+function claimsOf(action: GraphAction): Claim[] {
+  const { kind, node, router, resource, intervalMs, operation } = action;
+  if (kind !== "rsc_op" || intervalMs > 0 || operation === "notify") return [];
+  if (onlyWaits(action) && isMigration(action)) return [[resource!.id, "move"]];
+  return router === null || node === null ? [] : [[node, "work"]];
 }
 
 /** A connection is no work, and may wait a minute for a remote node that is off. */

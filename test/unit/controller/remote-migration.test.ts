@@ -7,13 +7,14 @@ import { cibOf, deeds, fenced, pairs, service, settle } from "./stage.ts";
 const LIMIT_MS = 120_000;
 
 /** `vm` prefers far1 to far2. */
-function site(others = "", orders = ""): Site {
+function site(others = "", orders = "", dialect?: string): Site {
   const vm = service("vm", [], pairs("meta_attributes", "m", { "allow-migrate": "true" }));
   const remotes = (service("far1") + service("far2")).replaceAll("Dummy", "remote");
   const second = '<rsc_location id="second" rsc="vm" node="far2" score="50"/>';
   const device = { pcmk_host_list: "node1 node2 node3 far1 far2" };
   const constraints = place("vm", "far1") + second + orders;
   const cluster = new Site(1, cibOf({ resources: vm + remotes + others, constraints, device }));
+  if (dialect !== undefined) Object.assign(cluster.remotes[0]!, { dialect });
   settle(cluster);
   return cluster;
 }
@@ -161,3 +162,20 @@ test("a machine makes room on a node whose connection moves meanwhile", () => {
   expect(["vm", "user"].flatMap((id) => cluster.world.where(id))).toEqual(["far2", "far1"]);
   expect(cluster.world.violations).toEqual([]);
 });
+
+test.each(["own", "stock"])(
+  "a connection does not move while a machine migrates from its node (%s daemon)",
+  (dialect) => {
+    const cluster = site("", place("far1", "node2"), dialect);
+    const done = deeds(cluster);
+    cluster.world.script("far1/vm/migrate_to", { takesMs: 10_000 });
+    const input = `<constraints>${place("vm", "far2")}${place("far1", "node3")}</constraints>`;
+    cluster.cib("node1", { operation: "modify", scope: "constraints", input });
+    cluster.run(30_000);
+    const moves = done.filter((deed) => !deed.startsWith("monitor"));
+    expect(moves).toEqual(["migrate_to far1", "migrate_from far2", "stop far1"]);
+    expect(cluster.log.join()).toContain("Initiating stop operation far1_stop_0 on node2");
+    expect(cluster.world.violations).toEqual([]);
+  },
+  LIMIT_MS,
+);
