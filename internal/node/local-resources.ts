@@ -3,8 +3,6 @@ import { MAY_RUN, replicaOfContainer } from "../cib/mod.ts";
 import {
   type CibChange,
   type GraphAction,
-  historyEntries,
-  historyUpdate,
   isPending,
   isUnderWay,
   lrmResource,
@@ -14,9 +12,7 @@ import {
   nodeStateUpdate,
   type OperationRecord,
   operationKey,
-  parseTransitionKey,
   readAction,
-  recordedAgent,
   ShutdownLocks,
 } from "../controller/mod.ts";
 import {
@@ -25,11 +21,12 @@ import {
   type OperationResult,
   OpStatus,
 } from "../executor/mod.ts";
-import { Element, parseXml, xpathLiteral } from "../xml/mod.ts";
+import { Element, parseXml } from "../xml/mod.ts";
 import { Awaited } from "./awaited.ts";
 import type { CountedResult, CutOffOperations } from "./cut-off.ts";
 import type { LocalOrder } from "./group/messages.ts";
 import type { Notes } from "./journal.ts";
+import { failureId, LocalHistory } from "./local-history.ts";
 import { acknowledged, type LocalOutcome, nothing } from "./local-outcome.ts";
 import {
   ORIGIN,
@@ -44,50 +41,28 @@ import { isActive, RunningParameters } from "./running-parameters.ts";
 
 /** The transition key of a probe that no DC asked for, behind its number. Like any probe it expects "not running". */
 const OWN_PROBE = ":0:7:00000000-0000-0000-0000-000000000000";
-/** Under way, these tell that the resource is active; anything else under way tells nothing of it. */
-const TELLING = new Set(["start", "promote", "migrate_to", "migrate_from"]);
 
 /** While a transition waits, nothing is recovered: a monitor that begins later is not waited for. */
 const LONGEST_AWAITED_DELAY_MS = 300_000;
 
-/** Attributes that only some failed operations have. */
-const FAILURE_MARKS = ["errno", "on-fail", "cancelled"];
-
-interface KnownResource {
-  agent: AgentId;
-  container?: string | undefined;
-  entries: Map<string, Element>;
-  /** What ended last, by the id of the entry of what is under way since. */
-  before: Map<string, Element>;
-  /** When an operation last changed something, seconds since 1970. */
-  latest: number;
-}
-
 /**
  * The resources of this node as far as the cluster operated on them here: turns the DC's actions
- * into operations for the executor, and results into history. Keeps the history, so that the node
- * can write it anew when it joins.
+ * into operations for the executor, and results into history.
  */
 export class LocalResources {
-  #node: NodeName;
+  readonly #node: NodeName;
   #callId = 0;
-  #known = new Map<string, KnownResource>();
+  readonly #history: LocalHistory;
   readonly #awaited = new Awaited();
   readonly #locks = new ShutdownLocks();
   readonly #running: RunningParameters;
   readonly #cutOff: CutOffOperations | undefined;
-  /** Resources whose history goes as soon as what is under way has ended; true if they are let go then. */
-  readonly #toForget = new Map<string, boolean>();
-  /**
-   * Resources whose history went, and of which nothing was recorded since; with the transition whose
-   * monitors were dropped for that.
-   */
-  readonly #forgotten = new Map<string, string | null>();
-  /** By the id of an entry or a whole history: how it was erased, until it is recorded again. */
-  readonly #erasures = new Map<string, CibChange[]>();
+  /** Resources whose history goes as soon as what is under way has ended, and what follows for them. */
+  readonly #toForget = new Map<string, "probe" | "let-go">();
 
   constructor(node: NodeName, running?: Notes<OperationRequest>, cutOff?: CutOffOperations) {
     this.#node = node;
+    this.#history = new LocalHistory(node);
     this.#running = new RunningParameters(running);
     this.#cutOff = cutOff;
   }
@@ -121,23 +96,16 @@ export class LocalResources {
   }
 
   /** Takes over an entry of the CIB's history: the resource is known to be started here. */
-  adopt(resource: Element): void {
-    const agent = recordedAgent(resource);
-    const last = resource.elements("lrm_rsc_op").find((op) => op.id === `${resource.id}_last_0`);
-    const entries = new Map(last === undefined ? [] : [[last.id, last.clone()]]);
-    const latest = Number(last?.get("last-rc-change") ?? 0) || 0;
-    const container = resource.get("container") ?? undefined;
-    this.#known.set(resource.id, { agent, container, entries, before: new Map(), latest });
+  adopt(resource: Element, others: Element[] = []): void {
+    this.#history.adopt(resource, others);
     this.continueAfter(resource);
   }
 
   /** Takes over the failures in a remote node's history, whose marks are this node's to change now. */
   adoptFailures(state: Element | null): void {
     for (const resource of state?.descendants("lrm_resource") ?? []) {
-      const failure = resource.child("lrm_rsc_op", operationKey(resource.id, "last_failure", 0));
-      if (failure === null || isUnderWay(resource)) continue;
-      this.adopt(resource);
-      this.#known.get(resource.id)!.entries.set(failure.id, failure.clone());
+      const failure = resource.child("lrm_rsc_op", failureId(resource.id));
+      if (failure !== null && !isUnderWay(resource)) this.adopt(resource, [failure]);
     }
   }
 
@@ -166,10 +134,11 @@ export class LocalResources {
   ): LocalOutcome {
     const outcome = nothing();
     for (const id of letGo ? this.#toForget.keys() : [])
-      if (isDeleted(id) && !kept(id)) this.#toForget.set(id, true);
+      if (isDeleted(id) && !kept(id)) this.#toForget.set(id, "let-go");
     for (const running of this.#running.all) {
       const { resource } = running;
-      if (this.#known.has(resource) || !isDeleted(resource) || this.#awaited.on(resource)) continue;
+      if (this.#history.has(resource) || !isDeleted(resource) || this.#awaited.on(resource))
+        continue;
       if (!letGo || kept(resource)) {
         outcome.executor.push(this.#ownProbe(running));
         continue;
@@ -198,19 +167,9 @@ export class LocalResources {
     }
   }
 
-  /**
-   * The `<lrm>` element with everything that is known here. Whoever becomes DC does not know what the
-   * last one asked for: where a stop is under way it is told what ran until then.
-   */
+  /** The `<lrm>` element with everything that is known here. */
   history(): Element {
-    const list = new Element("lrm_resources");
-    for (const [id, { agent, container, entries, before }] of this.#known) {
-      const told = [...entries.values()].map((entry) => {
-        const silent = isPending(entry) && !TELLING.has(entry.get("operation") ?? "");
-        return ((silent ? before.get(entry.id) : undefined) ?? entry).clone();
-      });
-      list.append(lrmResource({ id, ...agent, container }, told));
-    }
+    const list = this.#history.toXml();
     for (const { resource: id, agent } of this.#running.all.filter(isContainer)) {
       const told = list.child("lrm_resource", id) ?? list.append(lrmResource({ id, ...agent }, []));
       if (told.elements().every(isPending)) told.set(MAY_RUN, "true");
@@ -252,7 +211,7 @@ export class LocalResources {
   #nameHere(id: string, longId: string | null): string {
     if (longId === null || this.#running.has(id)) return id;
     if (this.#running.has(longId)) return longId;
-    return this.#known.has(longId) && !this.#known.has(id) ? longId : id;
+    return this.#history.has(longId) && !this.#history.has(id) ? longId : id;
   }
 
   /** Stops the connection to a remote node, which takes no time. */
@@ -270,7 +229,7 @@ export class LocalResources {
   #operate(action: GraphAction, transitionKey: string, nowMs: number): LocalOutcome {
     const { id, class: agentClass, provider, type } = action.resource!;
     // Sent before the DC heard of the refresh: as the only history it would stand in for the probe.
-    if (action.intervalMs > 0 && this.#overtaken(id, transitionKey))
+    if (action.intervalMs > 0 && this.#history.overtaken(id, transitionKey))
       return acknowledged(transitionKey, true);
     const agent = { class: agentClass, provider, type };
     this.#callId += 1;
@@ -304,53 +263,23 @@ export class LocalResources {
     return { ...outcome, executor };
   }
 
-  /** Only one transition can be: where probes are turned off, the next begins with a monitor too. */
-  #overtaken(resource: string, transitionKey: string): boolean {
-    const key = parseTransitionKey(transitionKey);
-    const transition = `${key?.uuid} ${key?.transition}`;
-    if (this.#forgotten.get(resource) === null) this.#forgotten.set(resource, transition);
-    return this.#forgotten.get(resource) === transition;
-  }
-
   #cancel(action: GraphAction, resource: string, transitionKey: string): LocalOutcome {
     const task = action.parameters["CRM_meta_operation"] ?? "monitor";
     const { intervalMs } = action;
-    const key = operationKey(resource, task, intervalMs);
-    this.#known.get(resource)?.entries.delete(key);
-    const path = `${nodeStatePath(this.#node)}//lrm_resource[@id=${xpathLiteral(resource)}]`;
-    const xpath = `${path}/lrm_rsc_op[@id=${xpathLiteral(key)}]`;
-    const changes: CibChange[] = [
-      { operation: "delete", scope: "status", xpath },
-      ...this.#markCancelled(resource, key),
-    ];
-    this.#erasures.set(key, changes);
     return {
       ...acknowledged(transitionKey, true),
       executor: [{ type: "cancel", resource, action: task, intervalMs }],
-      changes,
+      changes: this.#history.eraseMonitor(resource, operationKey(resource, task, intervalMs)),
     };
   }
 
-  /** Cancellations and refreshes that another partition's history of this node lacks. Both end monitors. */
   missedErasures(state: Element): CibChange[] {
-    const recorded = [...state.descendants("lrm_rsc_op"), ...state.descendants("lrm_resource")];
-    return recorded.flatMap(({ id }) => this.#erasures.get(id) ?? []);
+    return this.#history.missedErasures(state);
   }
 
   /** Marks a monitor of the CIB's history and its adopted failure as cancelled. Nothing without one. */
   cancelBesideFailure(monitor: Element): CibChange[] {
-    return this.#markCancelled(monitor.parent?.id ?? "", monitor.id, [monitor.clone()]);
-  }
-
-  /** A monitor's failure stays on record, where it would pass for the monitor itself. */
-  #markCancelled(resource: string, key: string, others: Element[] = []): CibChange[] {
-    const known = this.#known.get(resource);
-    const failure = known?.entries.get(operationKey(resource, "last_failure", 0));
-    if (known === undefined || failure?.get("operation_key") !== key) return [];
-    for (const entry of others) known.entries.set(entry.id, entry);
-    const marked = [failure, ...others].map((entry) => entry.set("cancelled", "true").clone());
-    const input = historyUpdate(this.#node, { id: resource, ...known.agent }, marked, ORIGIN);
-    return [{ operation: "modify", scope: "status", input, allowCreate: true }];
+    return this.#history.markCancelled(monitor.parent?.id ?? "", monitor.id, [monitor.clone()]);
   }
 
   /**
@@ -359,18 +288,12 @@ export class LocalResources {
    */
   forget(resource: string): LocalOutcome {
     if (this.#awaited.on(resource)) {
-      this.#toForget.set(resource, false);
+      this.#toForget.set(resource, "probe");
       return nothing();
     }
     this.#toForget.delete(resource);
     this.#running.doubt(resource);
-    if (this.#known.delete(resource)) this.#forgotten.set(resource, null);
-    const xpath = `${nodeStatePath(this.#node)}//lrm_resource[@id=${xpathLiteral(resource)}]`;
-    const changes: CibChange[] = [
-      { operation: "delete", scope: "status", xpath },
-      ...this.#markContainer(resource),
-    ];
-    this.#erasures.set(resource, changes);
+    const changes = this.#history.erase(resource, this.#markContainer(resource));
     return { ...nothing(), executor: [{ type: "forget", resource }], changes };
   }
 
@@ -383,7 +306,7 @@ export class LocalResources {
         this.#callId += 1;
         return this.#record(simulatedFailure(order, this.#callId, nowMs));
       case "failure-clear":
-        return this.#clearFailure(order);
+        return { ...nothing(), changes: this.#history.eraseFailure(order) };
       case "reprobe":
         return this.#forgetAll(spared);
     }
@@ -391,13 +314,13 @@ export class LocalResources {
 
   #forgetAll(spared: (id: string) => boolean): LocalOutcome {
     const executor: ExecutorOrder[] = [];
-    for (const [id, { entries }] of this.#known) {
-      if (spared(id)) entries.delete(operationKey(id, "last_failure", 0));
+    for (const id of this.#history.ids) {
+      if (spared(id)) this.#history.dropFailure(id);
       else executor.push(...this.forget(id).executor);
     }
     // A next driver may have no history of its own yet.
     for (const id of this.#node.remote === true ? this.#running.ids : [])
-      if (!this.#known.has(id)) executor.push(...this.forget(id).executor);
+      if (!this.#history.has(id)) executor.push(...this.forget(id).executor);
     const xpath = `${nodeStatePath(this.#node)}/lrm`;
     const changes: CibChange[] = [{ operation: "delete", scope: "status", xpath }];
     const history = this.history();
@@ -408,26 +331,10 @@ export class LocalResources {
     return { ...nothing(), executor, changes };
   }
 
-  #clearFailure(order: Extract<LocalOrder, { order: "failure-clear" }>): LocalOutcome {
-    const { resource, operation, intervalMs } = order;
-    const id = operationKey(resource, "last_failure", 0);
-    const entries = this.#known.get(resource)?.entries;
-    const known = entries?.get(id);
-    const ofAnother =
-      operation !== null &&
-      known !== undefined &&
-      known.get("operation_key") !== operationKey(resource, operation, intervalMs ?? 0);
-    if (ofAnother) return nothing();
-    entries?.delete(id);
-    const path = `${nodeStatePath(this.#node)}//lrm_resource[@id=${xpathLiteral(resource)}]`;
-    const xpath = `${path}/lrm_rsc_op[@id=${xpathLiteral(id)}]`;
-    return { ...nothing(), changes: [{ operation: "delete", scope: "status", xpath }] };
-  }
-
   /** An operation ended. `deleted`: its resource is configured no more. */
   result(result: OperationResult, deleted: boolean): LocalOutcome {
     const { resource, action } = result.request;
-    const sought = deleted && this.#toForget.get(resource) !== true;
+    const sought = deleted && this.#toForget.get(resource) !== "let-go";
     // No probe would find it again: only its history gets it stopped.
     if (sought && action !== "stop") this.#toForget.delete(resource);
     const awaited = this.#awaited.end(result.request);
@@ -460,7 +367,7 @@ export class LocalResources {
     const due =
       this.#toForget.has(resource) && !this.#awaited.on(resource) && action !== "migrate_to";
     if (!due) return this.#ended(result, awaited);
-    const letGo = this.#toForget.get(resource) === true;
+    const letGo = this.#toForget.get(resource) === "let-go";
     if (letGo) this.#running.drop(resource);
     const { executor, changes } = this.forget(resource);
     const ok = wentAsHoped(result);
@@ -481,43 +388,7 @@ export class LocalResources {
   }
 
   #record(told: OperationRecord): LocalOutcome {
-    this.#forgotten.delete(told.resource);
-    // Only its result tells that the monitors on an older record have ended.
-    const probing = told.status === OpStatus.PENDING && told.task === "monitor";
-    if (!probing) this.#erasures.delete(told.resource);
-    let known = this.#known.get(told.resource);
-    if (known === undefined) {
-      const { class: agentClass, provider, type } = told.agent;
-      const agent = { class: agentClass, provider, type };
-      known = { agent, entries: new Map(), before: new Map(), latest: 0 };
-      this.#known.set(told.resource, known);
-    }
-    // The probe may have been repeated with the former agent.
-    if (told.task === "monitor" && told.intervalMs === 0) known.agent = told.agent;
-    // The scheduler takes a failure from before the last start for old news: a clock that was set
-    // back must not hide one.
-    const { latest } = known;
-    const after = (seconds: number): number => (seconds < latest ? latest + 1 : seconds);
-    const record = {
-      ...told,
-      lastRun: after(told.lastRun),
-      lastRcChange: after(told.lastRcChange),
-    };
-    if (told.status !== OpStatus.PENDING) known.latest = record.lastRcChange;
-    const entries = historyEntries(record, this.#node.name);
-    for (const entry of entries) {
-      this.#erasures.delete(entry.id);
-      const last = known.entries.get(entry.id);
-      // The CIB merges an entry into the last one.
-      for (const mark of FAILURE_MARKS)
-        if (last?.has(mark) && !entry.has(mark)) entry.set(mark, "");
-      if (!isPending(entry)) known.before.delete(entry.id);
-      else if (last !== undefined && !isPending(last)) known.before.set(entry.id, last);
-      known.entries.set(entry.id, entry.clone());
-    }
-    known.container = record.parameters["CRM_meta_container"] ?? known.container;
-    const resource = { id: record.resource, ...known.agent, container: known.container };
-    const input = historyUpdate(this.#node, resource, entries, record.origin);
+    const { record, input } = this.#history.record(told);
     this.#locks.mark(input, record);
     const result = {
       node: this.#node.name,
