@@ -49,7 +49,8 @@ export class DeletedResources {
     }
     if (former !== null && deleted.length > 0) {
       this.#notes.set("all", [...this.#onFail]);
-      for (const [id, parameters] of settingsOf(former)) this.#parameters.set(id, parameters);
+      const gone = new Set(deleted.map(([id]) => id));
+      for (const [id, settings] of settingsOf(former, gone)) this.#parameters.set(id, settings);
     }
     for (const id of this.#parameters.keys())
       if (!this.#onFail.has(withoutInstance(id))) this.#parameters.delete(id);
@@ -89,10 +90,12 @@ function stopHandlings(resources: Element | null): Map<string, string | null> {
   return handlings;
 }
 
-function settingsOf(resources: Element): Settings[] {
+function settingsOf(resources: Element, ids: Set<string>): Settings[] {
+  const primitives = resources.descendants("primitive").filter(({ id }) => ids.has(id));
+  const parts = resources.descendants("bundle").flatMap(partsOf);
   return [
-    ...resources.descendants("primitive").map((each): Settings => [each.id, usualParameters(each)]),
-    ...resources.descendants("bundle").flatMap(partsOf),
+    ...primitives.map((each): Settings => [each.id, usualParameters(each)]),
+    ...parts.filter(([id]) => ids.has(withoutInstance(id))),
   ];
 }
 

@@ -1,4 +1,4 @@
-import { historiesOf, statesOf, usualNvpairs } from "../../cib/mod.ts";
+import { historiesOf, statesOf, usualNvpairs, usualParameters } from "../../cib/mod.ts";
 import {
   type CibChange,
   findNodeState,
@@ -264,19 +264,12 @@ export function lastParameters(cib: Element, name: string): Record<string, strin
 
 /** Parameters of a connection as configured; a guest node's stand with its container. */
 export function configuredParameters(cib: Element, name: string): Record<string, string> {
-  const parameters: Record<string, string> = {};
-  const take = (holder: Element, set: string, from: string): void => {
-    for (const [key, value] of usualNvpairs(holder, set)) {
-      if (key.startsWith(from)) parameters[key.slice(from.length)] = value;
-    }
-  };
   const own = cib.byId(name, "primitive");
-  const template = own?.has("template") ? cib.byId(own.get("template")!, "template") : null;
-  if (template !== null) take(template, "instance_attributes", "");
-  if (own !== null) take(own, "instance_attributes", "");
-  for (const primitive of own === null ? cib.descendants("primitive") : []) {
-    const guest = usualNvpairs(primitive, "meta_attributes").get("remote-node") === name;
-    if (guest) take(primitive, "meta_attributes", "remote-");
-  }
-  return parameters;
+  if (own !== null) return usualParameters(own);
+  const meta = cib
+    .descendants("primitive")
+    .map((primitive) => usualNvpairs(primitive, "meta_attributes"))
+    .find((pairs) => pairs.get("remote-node") === name);
+  const remote = [...(meta ?? [])].filter(([key]) => key.startsWith("remote-"));
+  return Object.fromEntries(remote.map(([key, value]) => [key.slice("remote-".length), value]));
 }
