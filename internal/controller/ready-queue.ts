@@ -97,7 +97,8 @@ export class ReadyQueue {
 function occupiedNodes(action: GraphAction): string[] {
   const { kind, node, router, parameters } = action;
   if (kind !== "rsc_op" || node === null) return [];
-  if (!isMigration(action)) return onlyWaits(action) ? [] : [router ?? node];
+  // A connection is no work, and may wait a minute for a remote node that is off.
+  if (!isMigration(action)) return isOfConnection(action) ? [] : [router ?? node];
   const { CRM_meta_migrate_source: source = node, CRM_meta_migrate_target: target = node } =
     parameters;
   return [...new Set([router ?? node, source, target])];
@@ -107,12 +108,15 @@ function occupiedNodes(action: GraphAction): string[] {
 function claimsOf(action: GraphAction): Claim[] {
   const { kind, node, router, resource, intervalMs, operation } = action;
   if (kind !== "rsc_op" || intervalMs > 0 || operation === "notify") return [];
-  if (onlyWaits(action) && isMigration(action)) return [[resource!.id, "move"]];
+  if (isOfConnection(action) && isMigration(action)) return [[resource!.id, "move"]];
   return router === null || node === null ? [] : [[node, "work"]];
 }
 
-/** A connection is no work, and may wait a minute for a remote node that is off. */
-function onlyWaits({ resource }: GraphAction): boolean {
+export function takesConnectionOver(action: GraphAction): boolean {
+  return action.kind === "rsc_op" && action.operation === "migrate_from" && isOfConnection(action);
+}
+
+function isOfConnection({ resource }: GraphAction): boolean {
   return resource?.provider === "pacemaker" && resource.type === "remote";
 }
 

@@ -1,7 +1,7 @@
 import { INFINITY_SCORE } from "../base/mod.ts";
 import type { Graph, GraphAction, Synapse } from "./graph.ts";
 import { lastProbes } from "./last-probes.ts";
-import { type JobLimit, ReadyQueue } from "./ready-queue.ts";
+import { type JobLimit, ReadyQueue, takesConnectionOver } from "./ready-queue.ts";
 import { ranking } from "./urgency.ts";
 
 /** An action that was started and has not ended. */
@@ -32,6 +32,8 @@ export class Transition {
   /** Synapses that follow from a failed operation, directly or not. */
   #behindFailure = new Set<Synapse>();
   #ready: ReadyQueue;
+  /** The members that connections have moved to in this transition, by remote node. */
+  #drivers = new Map<string, string>();
 
   constructor(id: number, graph: Graph, jobLimit: JobLimit = () => Number.POSITIVE_INFINITY) {
     this.id = id;
@@ -109,12 +111,18 @@ export class Transition {
     const start: GraphAction[] = [];
     for (let synapse = this.#take(); synapse !== null; synapse = this.#take()) {
       this.#open.set(synapse, synapse.actions.length);
-      for (const action of synapse.actions) {
+      for (const action of synapse.actions.map((each) => this.#rerouted(each))) {
         this.#pending.set(action.id, { action, synapse });
         start.push(action);
       }
     }
     return start;
+  }
+
+  /** The graph may name a connection's former driver, which is cut off once the next one has connected. */
+  #rerouted(action: GraphAction): GraphAction {
+    const router = action.router === null ? undefined : this.#drivers.get(action.node ?? "");
+    return router === undefined ? action : { ...action, router };
   }
 
   isPending(actionId: number): boolean {
@@ -130,7 +138,9 @@ export class Transition {
     const entry = this.#pending.get(actionId);
     if (entry === undefined) return;
     this.#pending.delete(actionId);
-    this.#ready.release(entry.action);
+    const action = this.action(actionId)!;
+    this.#ready.release(action);
+    if (ok && takesConnectionOver(action)) this.#drivers.set(action.resource!.id, action.node!);
     (ok ? this.#done : this.#failed).add(actionId);
     const open = this.#open.get(entry.synapse)! - 1;
     this.#open.set(entry.synapse, open);

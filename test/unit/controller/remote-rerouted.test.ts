@@ -1,0 +1,48 @@
+/** Services migrate live while their node's connection moves, and outlast that move by different times. */
+import { expect, test } from "bun:test";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, pairs, service, status } from "./stage.ts";
+
+const SERVICES = { a: 3_000, b: 10_000 };
+const live = (id: string, meta = {}): string =>
+  service(id, [], pairs("meta_attributes", `${id}-m`, { "allow-migrate": "true", ...meta }));
+const placed = (node: string): string => place("a", node) + place("b", node);
+
+const CASES = ["own", "stock"].flatMap((dialect) =>
+  ["far1", "guest"].flatMap((node) => [
+    [dialect, "node1", node, "migrate_to"],
+    [dialect, node, "node1", "migrate_from"],
+  ]),
+);
+
+test.each(CASES)(
+  "the next driver does what is left of the migrations (%s daemon, %s to %s, slow %s)",
+  (dialect, from, to, slow) => {
+    const [moved, resource] = [from, to].includes("guest")
+      ? ["vm", live("vm", { "remote-node": "guest" })]
+      : ["far1", service("far1").replace("Dummy", "remote")];
+    const resources = live("a") + live("b") + resource;
+    const device = { pcmk_host_list: "node1 node2 node3 far1" };
+    const constraints = placed(from) + place(moved, "node2");
+    const cluster = new Site(1, cibOf({ resources, constraints, device }));
+    for (const outpost of cluster.outposts) Object.assign(outpost, { dialect });
+    cluster.run(10_000);
+    const { world } = cluster;
+    for (const [id, takesMs] of Object.entries(SERVICES))
+      world.script(`*/${id}/${slow}`, { takesMs });
+    const done: Record<string, string[]> = { a: [], b: [] };
+    world.listeners.push(({ resource, action, node, rc }) => {
+      if (rc === 0 && action !== "monitor") done[resource]?.push(`${action} ${node}`);
+    });
+    const input = `<constraints>${placed(to)}${place(moved, "node3")}</constraints>`;
+    cluster.cib("node1", { operation: "modify", scope: "constraints", input });
+    cluster.run(40_000);
+    const moves = [`migrate_to ${from}`, `migrate_from ${to}`, `stop ${from}`];
+    expect(done).toEqual({ a: moves, b: moves });
+    expect(cluster.log.filter((line) => /not connected to here|fencing/.test(line))).toEqual([]);
+    expect(status(cluster)).not.toContain("fail-count");
+    expect(world.violations).toEqual([]);
+  },
+  120_000,
+);
