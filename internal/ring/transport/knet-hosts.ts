@@ -19,6 +19,7 @@ export function arrangeHosts(state: KnetState, assemblies: Assemblies): void {
       receiver: before?.receiver ?? new KnetReceiver(nodeId, assemblies),
       bulk: before?.bulk ?? new BulkReceiver(),
       kin: before?.kin ?? false,
+      spokenTo: before?.spokenTo ?? false,
       turn: 0,
     });
   }

@@ -6,13 +6,15 @@ import {
   KNET_DATA_HEADER,
   KnetType,
 } from "../../wire/mod.ts";
-import type { Host, KnetState, Path } from "./knet-state.ts";
+import { type Host, type KnetState, type Path, reachable } from "./knet-state.ts";
 import type { KnetWatch } from "./knet-watch.ts";
 import { chooseLinks } from "./link-choice.ts";
 import { runPieces } from "./link-out.ts";
 
 /** libknet tells others where its numbering stands every so many packets. */
 const SEQ_REPORT = 8191;
+/** Twice the window in which a receiver takes a number for a copy. */
+const SEQ_LEAP = 8192;
 
 /** What goes out: links chosen, packets sealed and cut to the size of the way. */
 export class KnetSender {
@@ -49,6 +51,16 @@ export class KnetSender {
     if (state.seq % SEQ_REPORT === 0) {
       for (const path of [...kin, ...others]) this.#watch.ping(path, false);
     }
+    if (hosts.some((host) => !host.spokenTo && reachable(host))) this.#leap(hosts);
+  }
+
+  /**
+   * Our first number may lie just behind those of our last life. An older muster would take
+   * thousands of packets for copies; of two numbers this far apart, one is new to it.
+   */
+  #leap(hosts: Host[]): void {
+    for (const host of hosts) host.spokenTo ||= reachable(host);
+    this.#state.seq = (this.#state.seq + SEQ_LEAP) % 65535;
   }
 
   /** To our own kind: sealed whole, then cut. All of it is told apart by its pieces' headers. */

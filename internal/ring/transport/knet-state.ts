@@ -35,6 +35,8 @@ export interface Host {
   bulk: BulkReceiver;
   /** The host is of our kind and in our ring. */
   kin: boolean;
+  /** It was sent a packet in this life. */
+  spokenTo: boolean;
   /** For the rr policy. */
   turn: number;
 }
