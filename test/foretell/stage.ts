@@ -23,6 +23,8 @@ esac
 
 const SETUP = [
   "stonith create fence fence_sandbox pcmk_host_list=node1,node2,node3",
+  // A DC that misses a node before its device has answered fences it too, and must not boot it.
+  "property set stonith-action=off",
   "resource create ip ocf:test:svc --group shop",
   "resource create web ocf:test:svc --group shop",
   "resource create app ocf:test:svc op stop on-fail=block",
@@ -95,9 +97,7 @@ export class Stage {
   }
 
   async boot(node: string): Promise<void> {
-    // The DC reboots a node that was switched off, if it misses it before the device has answered.
-    const isUp = new RegExp(`^${node}\\b.* up `, "m").test(this.#cluster.sandbox("status"));
-    if (!isUp) this.#cluster.sandbox("boot", node);
+    this.#cluster.sandbox("boot", node);
     this.#down.delete(node);
     const joined = `cibadmin -Q --xpath "//node_state[@uname='${node}'][@join='member']"`;
     await until(`${node} has joined`, 120_000, () => this.shell(joined).code === 0);
