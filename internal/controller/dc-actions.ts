@@ -432,11 +432,6 @@ export function endsRemote(action: GraphAction): boolean {
   return endsGuest(action) || (action.operation === "stop" && action.downed.length > 0);
 }
 
-/** The next driver may strike monitors from the node's history, to have them asked for again. */
-export function movesRemote({ operation, resource }: GraphAction): boolean {
-  return operation === "migrate_from" && resource?.type === "remote";
-}
-
 /** What the CIB says of a node that was made sure to be down. */
 function fencedChanges(node: NodeName, origin: string): CibChange[] {
   const remote = node.remote === true;

@@ -1,7 +1,7 @@
 import { INFINITY_SCORE, Limits } from "../base/mod.ts";
 import { propertiesOf, recordedNodeName } from "../cib/mod.ts";
 import { bootstrapChanges } from "./bootstrap.ts";
-import { ActionRunner, endsGuest, endsRemote, movesRemote } from "./dc-actions.ts";
+import { ActionRunner, endsGuest, endsRemote } from "./dc-actions.ts";
 import type {
   ChangeReason,
   CibChange,
@@ -11,9 +11,9 @@ import type {
   DcView,
   HistoryResult,
 } from "./dc-types.ts";
-import { type GraphAction, readGraph } from "./graph.ts";
+import { type GraphAction, movesRemote, readGraph } from "./graph.ts";
 import { Holds } from "./holds.ts";
-import { MigrationTargets, stillMigrating } from "./migrating.ts";
+import { MigrationTargets, stillBusy, stillMigrating } from "./migrating.ts";
 import { findNodeState, isRemoteNode } from "./node-state.ts";
 import { renumberChanges } from "./renumber.ts";
 import { LOSS_MS, Roster } from "./roster.ts";
@@ -354,7 +354,8 @@ export class DesignatedController {
     this.#transition = new Transition(event.run, readGraph(event.graph), this.#options.jobLimit);
     this.#recheckBy = this.#transition.graph.recheckBy;
     const migrating = stillMigrating(view.cib, this.#roster.members, this.#options.uuid);
-    this.#withheld = new WithheldActions(this.#transition.graph, migrating);
+    const busy = stillBusy(view.cib, this.#options.uuid);
+    this.#withheld = new WithheldActions(this.#transition.graph, migrating, busy);
     this.#leaving = false;
     this.#state = "S_TRANSITION_ENGINE";
     this.#pump(view);

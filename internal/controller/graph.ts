@@ -141,6 +141,11 @@ export function readAction(element: Element): GraphAction {
   };
 }
 
+/** The next driver connects. It may strike monitors from the node's history, to have them asked for again. */
+export function movesRemote({ operation, resource }: GraphAction): boolean {
+  return operation === "migrate_from" && resource?.type === "remote";
+}
+
 function readResource(primitive: Element): GraphResource {
   return {
     id: primitive.id,

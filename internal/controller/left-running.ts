@@ -29,9 +29,11 @@ export function isPending(op: Element): boolean {
 
 /** An operation other than a recurring one has not ended. */
 export function isUnderWay(history: Element): boolean {
-  return history
-    .elements("lrm_rsc_op")
-    .some((op) => isPending(op) && !(Number(op.get("interval")) > 0));
+  return history.elements("lrm_rsc_op").some(isPendingOnce);
+}
+
+export function isPendingOnce(op: Element): boolean {
+  return isPending(op) && !(Number(op.get("interval")) > 0);
 }
 
 export function showsStopped(op: Element): boolean {

@@ -5,7 +5,7 @@ import { historiesOf, statesOf } from "../cib/mod.ts";
 import { type Element, xpathLiteral } from "../xml/mod.ts";
 import type { CibChange, ClusterNode, HistoryResult } from "./dc-types.ts";
 import type { GraphAction } from "./graph.ts";
-import { isPending, lastOperation, showsStopped } from "./left-running.ts";
+import { isPending, isPendingOnce, lastOperation, showsStopped } from "./left-running.ts";
 import { mayRunChange, nodeStatePath, type RecordedResource, recordedAgent } from "./node-state.ts";
 
 /** Its `migrate_to` does nothing on the target. */
@@ -15,8 +15,7 @@ const CONNECTION = "remote";
 export function stillMigrating(cib: Element, members: ClusterNode[], dcUuid: string): Set<string> {
   const goesOn = (state: Element, entry: Element): boolean => {
     if (state.get("remote_node") !== "true") return members.some(({ uuid }) => uuid === state.id);
-    // One of our own was left pending by a lost connection: no result will come.
-    return state.get("in_ccm") === "true" && !entry.get("transition-key")?.endsWith(dcUuid);
+    return goesOnRemotely(state, entry, dcUuid);
   };
   const migrating = statesOf(cib).flatMap((state) =>
     historiesOf(state).filter((history) =>
@@ -24,6 +23,21 @@ export function stillMigrating(cib: Element, members: ClusterNode[], dcUuid: str
     ),
   );
   return new Set(migrating.map(({ id }) => id));
+}
+
+/** Remote nodes on which a former DC's operation is under way. A move of their connection would give it up. */
+export function stillBusy(cib: Element, dcUuid: string): Set<string> {
+  const isBusy = (state: Element): boolean =>
+    state
+      .descendants("lrm_rsc_op")
+      .some((entry) => isPendingOnce(entry) && goesOnRemotely(state, entry, dcUuid));
+  const remotes = statesOf(cib).filter((state) => state.get("remote_node") === "true");
+  return new Set(remotes.filter(isBusy).map(({ id }) => id));
+}
+
+/** One of our own was left pending by a lost connection: no result will come. */
+function goesOnRemotely(state: Element, entry: Element, dcUuid: string): boolean {
+  return state.get("in_ccm") === "true" && !entry.get("transition-key")?.endsWith(dcUuid);
 }
 
 /**

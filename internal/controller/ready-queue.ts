@@ -112,10 +112,6 @@ function claimsOf(action: GraphAction): Claim[] {
   return router === null || node === null ? [] : [[node, "work"]];
 }
 
-export function takesConnectionOver(action: GraphAction): boolean {
-  return action.kind === "rsc_op" && action.operation === "migrate_from" && isOfConnection(action);
-}
-
 function isOfConnection({ resource }: GraphAction): boolean {
   return resource?.provider === "pacemaker" && resource.type === "remote";
 }

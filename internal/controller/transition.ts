@@ -1,7 +1,7 @@
 import { INFINITY_SCORE } from "../base/mod.ts";
-import type { Graph, GraphAction, Synapse } from "./graph.ts";
+import { type Graph, type GraphAction, movesRemote, type Synapse } from "./graph.ts";
 import { lastProbes } from "./last-probes.ts";
-import { type JobLimit, ReadyQueue, takesConnectionOver } from "./ready-queue.ts";
+import { type JobLimit, ReadyQueue } from "./ready-queue.ts";
 import { ranking } from "./urgency.ts";
 
 /** An action that was started and has not ended. */
@@ -140,7 +140,7 @@ export class Transition {
     this.#pending.delete(actionId);
     const action = this.action(actionId)!;
     this.#ready.release(action);
-    if (ok && takesConnectionOver(action)) this.#drivers.set(action.resource!.id, action.node!);
+    if (ok && movesRemote(action)) this.#drivers.set(action.resource!.id, action.node!);
     (ok ? this.#done : this.#failed).add(actionId);
     const open = this.#open.get(entry.synapse)! - 1;
     this.#open.set(entry.synapse, open);

@@ -5,16 +5,20 @@ export class WithheldActions {
   readonly #actions: Graph["actions"];
   /** These resources are left alone; the end of their migration brings the next transition. */
   readonly #migrating: ReadonlySet<string>;
+  /** These connections do not move; the end of what keeps their node busy brings the next transition. */
+  readonly #busy: ReadonlySet<string>;
   /** These are not started before the next transition has probed. */
   readonly #unstarted = new Set<string>();
 
-  constructor({ actions }: Graph, migrating: ReadonlySet<string>) {
+  constructor({ actions }: Graph, migrating: ReadonlySet<string>, busy: ReadonlySet<string>) {
     this.#actions = actions;
     this.#migrating = migrating;
+    this.#busy = busy;
   }
 
   has({ resource, operation }: GraphAction): boolean {
     const id = resource?.id ?? "";
+    if (operation.startsWith("migrate_") && this.#busy.has(id)) return true;
     return this.#migrating.has(id) || (operation === "start" && this.#unstarted.has(id));
   }
 

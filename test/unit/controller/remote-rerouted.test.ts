@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, pairs, service, status } from "./stage.ts";
+import { cibOf, deeds, pairs, service, status } from "./stage.ts";
 
 const SERVICES = { a: 3_000, b: 10_000 };
 const live = (id: string, meta = {}): string =>
@@ -46,3 +46,26 @@ test.each(CASES)(
   },
   120_000,
 );
+
+test("a new DC moves no connection during a migration that the former one has begun", () => {
+  const resources = live("a") + service("far1").replace("Dummy", "remote");
+  const device = { pcmk_host_list: "node1 node2 node3 far1" };
+  const constraints = place("a", "far1") + place("far1", "node2");
+  const cluster = new Site(1, cibOf({ resources, constraints, device }));
+  Object.assign(cluster.remotes[0]!, { dialect: "stock" });
+  cluster.run(10_000);
+  cluster.world.script("far1/a/migrate_to", { takesMs: 15_000 });
+  const done = deeds(cluster);
+  for (const id of ["a", "far1"]) {
+    cluster.cib("node3", { operation: "modify", scope: "constraints", input: place(id, "node3") });
+    cluster.run(1_000);
+  }
+  const since = cluster.log.length;
+  cluster.machine("node1").powerOff();
+  cluster.run(60_000);
+  const told = cluster.log.slice(since).join("\n");
+  expect(told).toMatch(/Result of a_migrate_to_0 on far1: 0 .*far1_migrate_to_0.*far1_stop_0/s);
+  const moves = done.filter((deed) => !deed.startsWith("monitor"));
+  expect(moves).toEqual(["migrate_to far1", "migrate_from node3", "stop far1"]);
+  expect(cluster.world.violations).toEqual([]);
+});
