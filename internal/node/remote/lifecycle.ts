@@ -14,6 +14,8 @@ export interface LifecycleOptions {
   monotonicMs(): number;
   /** A monitor watches the connection, or an action waits for its node. */
   isAwaited(link: RemoteLink): boolean;
+  /** A guest may be suspended, or out of this host's reach, while its machine migrates. */
+  isMigrating(link: RemoteLink): boolean;
   /** Nothing comes over this connection any more: forget what waits for it. */
   dropped(link: RemoteLink): void;
   /** It was up and is no longer, or could not be had in time. */
@@ -183,7 +185,7 @@ export class RemoteLifecycle {
   #pingDue(link: RemoteLink): void {
     const nowMs = this.#options.monotonicMs();
     const silentMs = nowMs - (link.silentSinceMs ?? nowMs);
-    if (silentMs > 0 && !this.#options.isAwaited(link)) {
+    if (silentMs > 0 && (!this.#options.isAwaited(link) || this.#options.isMigrating(link))) {
       // A guest that is paused in maintenance would be restarted afterwards.
       link.silentSinceMs = nowMs;
       this.#output.setTimer(`ping:${link.name}`, PING_MS);
@@ -195,6 +197,10 @@ export class RemoteLifecycle {
     const waiting = link.runs.get(run);
     if (waiting === undefined) return;
     link.runs.delete(run);
+    if (waiting.operation === "monitor" && this.#options.isMigrating(link)) {
+      waiting.done(succeeded);
+      return;
+    }
     if (waiting.operation === "monitor") link.overdue = true;
     else {
       this.drop(link);

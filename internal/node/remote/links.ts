@@ -18,6 +18,7 @@ import {
   lastParameters,
   leavingThrough,
   leavingUnstarted,
+  machineMigratesFrom,
   supersededConnections,
 } from "./takeover.ts";
 import { RemoteTools } from "./tools.ts";
@@ -52,6 +53,7 @@ export class RemoteLinks {
       dropped: (link: RemoteLink) => this.#dropped(link),
       isAwaited: ({ name, resources }: RemoteLink) =>
         resources.awaitedKeys.size > 0 || options.isMonitored(name),
+      isMigrating: ({ name }: RemoteLink) => machineMigratesFrom(options.cib(), options.uuid, name),
       lost: (link: RemoteLink) => {
         if (link.serial !== null && !link.handedOver) this.#lostSerials.set(link.name, link.serial);
         link.watched &&= options.isMonitored(link.name);

@@ -44,6 +44,14 @@ export function connectionsHandedOver(cib: Element, uuid: string): Element[] {
   });
 }
 
+/** Whether a guest's machine is leaving this member, or has left and is not stopped here yet. */
+export function machineMigratesFrom(cib: Element, uuid: string, guest: string): boolean {
+  const state = findNodeState(cib, uuid);
+  const machine = state && historiesOf(state, guest)[0]?.get("container");
+  const last = machine ? historiesOf(state, machine).map(lastOperation)[0] : undefined;
+  return last?.get("operation") === "migrate_to" && (isPending(last) || showsStopped(last));
+}
+
 type Serial = Pick<RemoteLink, "name" | "serial">;
 
 /** Connections of this node that others have made anew while they took it for lost. */

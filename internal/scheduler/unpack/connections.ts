@@ -75,7 +75,11 @@ function makeGuest(ws: WorkingSet, xml: Element): void {
   }
   if (name === null) return;
   if (name === "") ws.problem("error", `Guest node of ${xml.id} has no name: remote-node is empty`);
-  ws.madeUpConnections.push(connectionXml({ ...spec, name }));
+  const connection = connectionXml({ ...spec, name });
+  // It takes the place of the original's start on the machine's next host.
+  const arrival = operation(name, "migrate_from", "0", spec.startTimeout ?? null);
+  if (ws.options.forController) connection.first("operations")!.append(arrival);
+  ws.madeUpConnections.push(connection);
   if (ws.findNode(name) === null) createNode(ws, name, name, "remote", 0);
 }
 

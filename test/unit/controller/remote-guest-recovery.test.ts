@@ -35,7 +35,7 @@ test(
     const before = cluster.log.length;
     const input = place("vm", "node2");
     cluster.cib("node1", { operation: "modify", scope: "constraints", input });
-    settle(cluster, 60_000);
+    settle(cluster, 100_000);
     const begun = cluster.log.slice(before).join();
     expect(begun.match(/(?<=Initiating start operation )\w+/g)).toEqual([
       "vm_start_0",
