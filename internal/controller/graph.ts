@@ -142,8 +142,22 @@ export function readAction(element: Element): GraphAction {
 }
 
 /** The next driver connects. It may strike monitors from the node's history, to have them asked for again. */
-export function movesRemote({ operation, resource }: GraphAction): boolean {
-  return operation === "migrate_from" && resource?.type === "remote";
+export function movesRemote(action: GraphAction): boolean {
+  return action.operation === "migrate_from" && isOfConnection(action);
+}
+
+/** For a step in the migration of a connection, or of a guest's machine: that connection. */
+export function connectionMovedBy(action: GraphAction): string | undefined {
+  if (!isMigration(action)) return undefined;
+  return isOfConnection(action) ? action.resource!.id : action.parameters["CRM_meta_remote_node"];
+}
+
+export function isOfConnection({ resource }: GraphAction): boolean {
+  return resource?.provider === "pacemaker" && resource.type === "remote";
+}
+
+export function isMigration({ operation }: GraphAction): boolean {
+  return operation === "migrate_to" || operation === "migrate_from";
 }
 
 function readResource(primitive: Element): GraphResource {

@@ -1,11 +1,17 @@
-import type { GraphAction, Synapse } from "./graph.ts";
+import {
+  connectionMovedBy,
+  type GraphAction,
+  isMigration,
+  isOfConnection,
+  type Synapse,
+} from "./graph.ts";
 
 /** How many operations a cluster node may be given at a time. */
 export type JobLimit = (node: string) => number;
 
 /**
- * A connection that moves gives up what is under way on its remote node, so the two take turns. An
- * ordering in the graph would make loops.
+ * A connection that moves gives up what is under way on its remote node, so the two take turns. A guest's
+ * move begins with that of its machine. An ordering in the graph would make loops.
  */
 type Claim = [connection: string, use: "move" | "work"];
 
@@ -27,7 +33,7 @@ export class ReadyQueue {
   /** In flight, by node. */
   readonly #jobs = new Map<string, number>();
   readonly #migrations = new Map<string, number>();
-  /** In flight, by connection. */
+  /** In flight, by connection; 0 once it has ended. */
   readonly #uses = { move: new Map<string, number>(), work: new Map<string, number>() };
 
   constructor(jobLimit: JobLimit, migrationLimit: number, rank: (synapse: Synapse) => number) {
@@ -74,13 +80,23 @@ export class ReadyQueue {
 
   #hasRoom({ nodes, migrates, claims }: Lane): boolean {
     const isTaken = ([connection, use]: Claim): boolean =>
-      (this.#uses[use === "move" ? "work" : "move"].get(connection) ?? 0) > 0;
+      use === "move" ? (this.#uses.work.get(connection) ?? 0) > 0 : this.#isMoving(connection);
     if (claims.some(isTaken)) return false;
     return nodes.every(
       (node) =>
         (this.#jobs.get(node) ?? 0) < Math.max(1, this.#jobLimit(node)) &&
         (!migrates || (this.#migrations.get(node) ?? 0) < this.#migrationLimit),
     );
+  }
+
+  /** Also between two of its steps: no work gets ahead of the next. */
+  #isMoving(connection: string): boolean {
+    const steps = this.#uses.move.get(connection);
+    if (steps === undefined) return false;
+    const isStep = ([id, use]: Claim): boolean => id === connection && use === "move";
+    const waits = ({ claims, synapses }: Lane): boolean =>
+      synapses.length > 0 && claims.some(isStep);
+    return steps > 0 || this.#lanes.values().some(waits);
   }
 
   #count(action: GraphAction, by: number): void {
@@ -106,16 +122,9 @@ function occupiedNodes(action: GraphAction): string[] {
 
 /** A monitor is renewed after the move, and a notification may be left out. */
 function claimsOf(action: GraphAction): Claim[] {
-  const { kind, node, router, resource, intervalMs, operation } = action;
+  const { kind, node, router, intervalMs, operation } = action;
   if (kind !== "rsc_op" || intervalMs > 0 || operation === "notify") return [];
-  if (isOfConnection(action) && isMigration(action)) return [[resource!.id, "move"]];
-  return router === null || node === null ? [] : [[node, "work"]];
-}
-
-function isOfConnection({ resource }: GraphAction): boolean {
-  return resource?.provider === "pacemaker" && resource.type === "remote";
-}
-
-function isMigration(action: GraphAction): boolean {
-  return action.operation === "migrate_to" || action.operation === "migrate_from";
+  const moved = connectionMovedBy(action);
+  const claims: Claim[] = moved === undefined ? [] : [[moved, "move"]];
+  return router === null || node === null ? claims : [...claims, [node, "work"]];
 }

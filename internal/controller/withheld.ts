@@ -1,4 +1,4 @@
-import type { Graph, GraphAction } from "./graph.ts";
+import { connectionMovedBy, type Graph, type GraphAction } from "./graph.ts";
 
 /** The actions of a transition that must not begin: a migration may have gone further than it knows. */
 export class WithheldActions {
@@ -16,9 +16,11 @@ export class WithheldActions {
     this.#busy = busy;
   }
 
-  has({ resource, operation }: GraphAction): boolean {
+  has(action: GraphAction): boolean {
+    const { resource, operation } = action;
     const id = resource?.id ?? "";
-    if (operation.startsWith("migrate_") && this.#busy.has(id)) return true;
+    // Not its migrate_from: a driver that has let go may never tell the result.
+    if (operation === "migrate_to" && this.#busy.has(connectionMovedBy(action) ?? "")) return true;
     return this.#migrating.has(id) || (operation === "start" && this.#unstarted.has(id));
   }
 

@@ -44,12 +44,15 @@ export function connectionsHandedOver(cib: Element, uuid: string): Element[] {
   });
 }
 
-/** Whether a guest's machine is leaving this member, or has left and is not stopped here yet. */
+/** Whether a guest's machine is leaving this member, and no other has taken it in yet. */
 export function machineMigratesFrom(cib: Element, uuid: string, guest: string): boolean {
   const state = findNodeState(cib, uuid);
   const machine = state && historiesOf(state, guest)[0]?.get("container");
-  const last = machine ? historiesOf(state, machine).map(lastOperation)[0] : undefined;
-  return last?.get("operation") === "migrate_to" && (isPending(last) || showsStopped(last));
+  if (!machine) return false;
+  const last = historiesOf(state, machine).map(lastOperation)[0];
+  if (last?.get("operation") !== "migrate_to") return false;
+  const arrived = runningMembers(cib).some((each) => historiesOf(each, machine).some(wasStarted));
+  return !arrived && (isPending(last) || showsStopped(last));
 }
 
 type Serial = Pick<RemoteLink, "name" | "serial">;

@@ -1,5 +1,6 @@
 /** Services migrate live while their node's connection moves, and outlast that move by different times. */
 import { expect, test } from "bun:test";
+import { WithheldActions } from "../../../internal/controller/withheld.ts";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { cibOf, deeds, pairs, service, status } from "./stage.ts";
@@ -68,4 +69,43 @@ test("a new DC moves no connection during a migration that the former one has be
   const moves = done.filter((deed) => !deed.startsWith("monitor"));
   expect(moves).toEqual(["migrate_to far1", "migrate_from node3", "stop far1"]);
   expect(cluster.world.violations).toEqual([]);
+});
+
+/** What the DC begins, in order, when `a` moves while the guest's machine migrates for 5 s. */
+function besideMachine(from: string, to: string, aTakesMs: number): string[] {
+  const resources = live("a") + live("vm", { "remote-node": "guest" });
+  const constraints = place("a", from) + place("vm", "node2");
+  const cluster = new Site(1, cibOf({ resources, constraints }));
+  cluster.run(10_000);
+  cluster.world.script("*/vm/migrate_to", { takesMs: 5_000 });
+  cluster.world.script("*/a/migrate_to", { takesMs: aTakesMs });
+  const since = cluster.log.length;
+  const input = `<constraints>${place("a", to)}${place("vm", "node3")}</constraints>`;
+  cluster.cib("node1", { operation: "modify", scope: "constraints", input });
+  cluster.run(30_000);
+  const told = cluster.log.slice(since).join();
+  return told.match(/(?<=Initiating migrate_\w+ operation )\w+(?=_0)/g) ?? [];
+}
+
+const GUEST_MOVE = ["vm_migrate_to", "vm_migrate_from", "guest_migrate_to", "guest_migrate_from"];
+
+test("nothing begins in a guest from its machine's departure until its next driver has connected", () => {
+  const begun = besideMachine("node1", "guest", 2_000);
+  expect(begun).toEqual(["a_migrate_to", ...GUEST_MOVE, "a_migrate_from"]);
+});
+
+test("a guest's machine waits for what is under way in it", () => {
+  const begun = besideMachine("guest", "node1", 10_000);
+  expect(begun).toEqual(["a_migrate_to", "a_migrate_from", ...GUEST_MOVE]);
+});
+
+test("a connection that has been let go of arrives whatever is pending on its node", () => {
+  const withheld = new WithheldActions(
+    { actions: new Map() } as never,
+    new Set(),
+    new Set(["far1"]),
+  );
+  const resource = { id: "far1", provider: "pacemaker", type: "remote" };
+  const steps = ["migrate_to", "migrate_from"].map((operation) => ({ operation, resource }));
+  expect(steps.map((step) => withheld.has(step as never))).toEqual([true, false]);
 });
