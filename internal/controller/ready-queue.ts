@@ -112,9 +112,9 @@ export class ReadyQueue {
 /** A migration is work for both of its ends; a remote node's work counts for who drives it. */
 function occupiedNodes(action: GraphAction): string[] {
   const { kind, node, router, parameters } = action;
-  if (kind !== "rsc_op" || node === null) return [];
   // A connection is no work, and may wait a minute for a remote node that is off.
-  if (!isMigration(action)) return isOfConnection(action) ? [] : [router ?? node];
+  if (kind !== "rsc_op" || node === null || isOfConnection(action)) return [];
+  if (!isMigration(action)) return [router ?? node];
   const { CRM_meta_migrate_source: source = node, CRM_meta_migrate_target: target = node } =
     parameters;
   return [...new Set([router ?? node, source, target])];

@@ -1,8 +1,9 @@
-import type { Graph, Synapse } from "./graph.ts";
+import { connectionMovedBy, type Graph, type GraphAction, type Synapse } from "./graph.ts";
 
 /**
  * The order in which a busy node is given its work, lowest first. Demotions and all that they wait for
  * go ahead: until they are done a database may be promoted twice. The rest keeps the graph's order.
+ * But first a connection ends a move that is begun: its former driver may not reach the node any more.
  */
 export function ranking(
   graph: Graph,
@@ -15,5 +16,12 @@ export function ranking(
   for (const { inputs } of urgent) {
     for (const input of inputs.flatMap((id) => synapseOf.get(id) ?? [])) urgent.add(input);
   }
-  return (synapse) => synapse.id - (urgent.has(synapse) ? graph.synapses.length : 0);
+  const ahead = (synapse: Synapse): number =>
+    synapse.actions.some(continuesMove) ? 2 : Number(urgent.has(synapse));
+  return (synapse) => synapse.id - ahead(synapse) * graph.synapses.length;
+}
+
+function continuesMove(action: GraphAction): boolean {
+  if (connectionMovedBy(action) === undefined) return false;
+  return action.operation === "migrate_from" || "CRM_meta_container" in action.parameters;
 }

@@ -1,4 +1,4 @@
-import { connectionMovedBy, type Graph, type GraphAction } from "./graph.ts";
+import { connectionMovedBy, type Graph, type GraphAction, isOfConnection } from "./graph.ts";
 
 /** The actions of a transition that must not begin: a migration may have gone further than it knows. */
 export class WithheldActions {
@@ -13,7 +13,11 @@ export class WithheldActions {
   constructor({ actions }: Graph, migrating: ReadonlySet<string>, busy: ReadonlySet<string>) {
     this.#actions = actions;
     this.#migrating = migrating;
-    this.#busy = busy;
+    // One that is stopped instead must get its start, which comes after its machine's migration.
+    const moves = actions
+      .values()
+      .filter((each) => each.operation === "migrate_to" && isOfConnection(each));
+    this.#busy = new Set(moves.map(({ resource }) => resource!.id)).intersection(busy);
   }
 
   has(action: GraphAction): boolean {

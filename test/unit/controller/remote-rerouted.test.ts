@@ -100,12 +100,9 @@ test("a guest's machine waits for what is under way in it", () => {
 });
 
 test("a connection that has been let go of arrives whatever is pending on its node", () => {
-  const withheld = new WithheldActions(
-    { actions: new Map() } as never,
-    new Set(),
-    new Set(["far1"]),
-  );
   const resource = { id: "far1", provider: "pacemaker", type: "remote" };
   const steps = ["migrate_to", "migrate_from"].map((operation) => ({ operation, resource }));
+  const graph = { actions: new Map(steps.entries()) };
+  const withheld = new WithheldActions(graph as never, new Set(), new Set(["far1"]));
   expect(steps.map((step) => withheld.has(step as never))).toEqual([true, false]);
 });
