@@ -57,3 +57,21 @@ test("a new DC does not hold the machine back between its connection's stop and 
   const machine = begun().filter((key) => key.startsWith("vm_"));
   expect(machine).toEqual(["vm_migrate_to", "vm_migrate_from", "vm_stop"]);
 });
+
+test.each(["", '<rsc_order id="order" first="a" then="other" kind="Optional"/>'])(
+  "the machine leaves after the stops in its guest that its connection waits for (%s)",
+  (order) => {
+    const resources = live("vm", { "remote-node": "guest" }) + service("a") + service("other");
+    const constraints =
+      place("a", "guest") + place("vm", "node2") + place("other", "node2") + order;
+    const cluster = new Site(1, cibOf({ resources, constraints }));
+    cluster.run(10_000);
+    cluster.world.script("*/other/stop", { takesMs: 5_000 });
+    const moved = ["a", "vm", "other"].map((id) => place(id, "node3")).join("");
+    const input = `<constraints>${moved}</constraints>`;
+    cluster.cib("node1", { operation: "modify", scope: "constraints", input });
+    cluster.run(30_000);
+    expect(cluster.log.join()).toMatch(/a_stop_0 on guest [^,]* ended.*operation vm_migrate_to_0/);
+    expect(cluster.world.where("vm")).toEqual(["node3"]);
+  },
+);
