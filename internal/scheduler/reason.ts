@@ -40,6 +40,7 @@ export type ScoreReason =
   | { kind: "promotion-order"; clone: string }
   | { kind: "bundle-node"; bundle: string }
   | { kind: "utilization"; attribute: string }
+  | { kind: "own-guest"; machine: string }
   | { kind: "remote-host" };
 
 export interface ScoreRecord {

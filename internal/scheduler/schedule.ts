@@ -12,6 +12,7 @@ import { scheduleFencingAndShutdowns } from "./fencing.ts";
 import { dotText } from "./graph/dot.ts";
 import { createGraph } from "./graph/graph.ts";
 import { graphElement, graphText } from "./graph/render.ts";
+import { keepOutOfOwnGuests } from "./guest-prerequisites.ts";
 import { createInternalOrderings } from "./internal-orderings.ts";
 import { newOrdering } from "./orderings.ts";
 import { scheduleProbes } from "./probes.ts";
@@ -67,6 +68,7 @@ export function decide(ws: WorkingSet): ScheduleResult {
   applyHealth(ws);
   unpackConstraints(ws);
   applyNodeCriteria(ws);
+  keepOutOfOwnGuests(ws);
   for (const resource of ws.resources) createInternalOrderings(ws, resource);
   handleConfigChanges(ws);
   assignAll(ws);

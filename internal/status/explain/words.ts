@@ -68,6 +68,8 @@ export function because(reason: ScoreReason): string {
       return `the node belongs to bundle '${reason.bundle}'`;
     case "utilization":
       return "the node has not enough capacity left (utilization)";
+    case "own-guest":
+      return `the guest's machine '${reason.machine}' is ordered after it`;
     case "remote-host":
       return "it must run where its connection runs";
   }

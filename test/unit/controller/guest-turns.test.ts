@@ -75,3 +75,27 @@ test.each(["", '<rsc_order id="order" first="a" then="other" kind="Optional"/>']
     expect(cluster.world.where("vm")).toEqual(["node3"]);
   },
 );
+
+test.each([
+  ["directly", ["a vm"]],
+  ["through another service", ["a b", "b vm"]],
+  ["with its group", ["both vm"]],
+])("a service that a machine is ordered after stays out of its guest (%s)", (how, orders) => {
+  const [a, b] = [service("a"), service("b")];
+  const resources =
+    service("vm", [], pairs("meta_attributes", "m", { "remote-node": "guest" })) +
+    (how === "with its group" ? `<group id="both">${a}${b}</group>` : a + b);
+  const constraints = orders
+    .map((order) => order.split(" "))
+    .map(([first, then]) => `<rsc_order id="o-${first}" first="${first}" then="${then}"/>`);
+  const cluster = new Site(1, cibOf({ resources, constraints: constraints.join("") }));
+  cluster.run(10_000);
+  const input = '<rsc_location id="inside" rsc="a" node="guest" score="1000"/>';
+  const since = cluster.log.length;
+  cluster.cib("node1", { operation: "create", scope: "constraints", input });
+  cluster.run(10_000);
+  expect(cluster.log.slice(since).filter((line) => /Initiating st|never ran/.test(line))).toEqual(
+    [],
+  );
+  expect(cluster.world.where("a")).toEqual([expect.stringMatching(/^node/)]);
+});

@@ -1,0 +1,48 @@
+import { INFINITY_SCORE } from "../base/mod.ts";
+import { O } from "./constants.ts";
+import type { Ordering } from "./constraint.ts";
+import type { Resource } from "./resource.ts";
+import type { WorkingSet } from "./working-set.ts";
+
+/**
+ * Keeps a service out of a guest whose machine cannot start before it: on its way there it would restart
+ * that machine again and again. One that runs there already is left alone, and so are clones.
+ */
+export function keepOutOfOwnGuests(ws: WorkingSet): void {
+  if (!ws.options.forController || !ws.haveGuests) return;
+  const required = Map.groupBy(ws.orderings.filter(requiresStart), (each) => each.thenResource);
+  for (const node of ws.nodes) {
+    if (!node.isGuest || node.isBundle) continue;
+    const machine = node.connection!.launcher!;
+    const needed = new Set([machine]);
+    // The loop also visits what it adds.
+    for (const resource of needed) {
+      for (const then of [resource, resource.parent])
+        for (const { firstResource } of required.get(then) ?? []) needed.add(firstResource!);
+      if (resource.variant === 1) for (const member of resource.children) needed.add(member);
+    }
+    needed.delete(machine);
+    for (const resource of needed) {
+      if (!isSingle(resource) || !resource.allowed.has(node)) continue;
+      if (resource.top().activeOn.includes(node)) continue;
+      resource.allowed.set(node, -INFINITY_SCORE);
+      ws.recordScore(resource, node, -INFINITY_SCORE, { kind: "own-guest", machine: machine.id });
+    }
+  }
+}
+
+function requiresStart({
+  firstResource,
+  firstTask,
+  thenResource,
+  thenTask,
+  flags,
+}: Ordering): boolean {
+  if (firstResource === null || thenResource === null || !(flags & O.firstImpliesThen))
+    return false;
+  return firstTask === firstResource.key("start") && thenTask === thenResource.key("start");
+}
+
+function isSingle(resource: Resource): boolean {
+  return resource.variant === 0 && resource.top(true).variant < 2;
+}
