@@ -93,10 +93,10 @@ export function awaitsProbes(cib: Element, { name, serial, erasures }: RemoteLin
 export function missedChanges(cib: Element, { name, resources }: RemoteLink): CibChange[] {
   const state = findNodeState(cib, name);
   if (state?.get("in_ccm") !== "true") return [];
-  const callId = (op: Element): number => Number(op.get("call-id"));
   const last = state.descendants("lrm_rsc_op").reduce((most, op) => Math.max(most, callId(op)), 0);
   const history = resources.history();
-  for (const op of history.descendants("lrm_rsc_op")) if (!(callId(op) > last)) op.remove();
+  for (const op of history.descendants("lrm_rsc_op"))
+    if (!(callId(op) > last) && !isMissedReport(state, op)) op.remove();
   for (const each of history.descendants("lrm_resource")) if (each.first() === null) each.remove();
   const erasures = resources.missedErasures(state);
   if (erasures.length > 0) erasures.unshift(...leftoversOfRemote(cib, name));
@@ -105,6 +105,22 @@ export function missedChanges(cib: Element, { name, resources }: RemoteLink): Ci
     history,
   ]);
   return [...erasures, { operation: "modify", scope: "status", input, allowCreate: true }];
+}
+
+/** A recurring monitor tells each change once, under its first call id. It counts while that monitor is in force. */
+function isMissedReport(state: Element, op: Element): boolean {
+  const [recorded] = historiesOf(state, op.parent!.id);
+  if (recorded === undefined || isPending(op) || !(Number(op.get("interval")) > 0)) return false;
+  const same = recorded.elements("lrm_rsc_op").filter((each) => callId(each) === callId(op));
+  const last = lastOperation(recorded);
+  const inForce =
+    same.length > 0 && last !== undefined && !isPending(last) && callId(last) < callId(op);
+  const changedAt = (each: Element): number => Number(each.get("last-rc-change"));
+  return inForce && !same.some((each) => each.id === op.id && changedAt(each) >= changedAt(op));
+}
+
+function callId(op: Element): number {
+  return Number(op.get("call-id"));
 }
 
 export function watchdogChecked(name: string, waitMs: number): CibChange {

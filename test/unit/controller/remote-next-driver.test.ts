@@ -155,3 +155,31 @@ test(
   },
   LIMIT_MS,
 );
+
+test.each(["own", "stock"])(
+  "each failure that a driver hears during a split is acted on when it has healed (%s daemon)",
+  (dialect) => {
+    // The order keeps the driver's side from stopping it.
+    const cluster = site(service("app", ['name="monitor" interval="5s"']) + service("web"));
+    Object.assign(cluster.remotes[0]!, { dialect });
+    const input = `<constraints>${place("web", "node1")}<rsc_order id="o" first="app" then="web"/></constraints>`;
+    cluster.cib("node1", { operation: "create", scope: "constraints", input });
+    settle(cluster);
+    const split = (meanwhile = (): void => {}): void => {
+      cluster.ring.partition([[1], [2], [3]]);
+      meanwhile();
+      cluster.run(20_000);
+      cluster.ring.heal();
+      cluster.run(30_000);
+    };
+    for (const _ of ["first", "second"]) {
+      split(() => cluster.world.kill("far1", "app"));
+      expect([cluster.world.where("app"), cluster.fenced]).toEqual([["far1"], []]);
+    }
+    const since = cluster.log.length;
+    split();
+    expect(cluster.log.slice(since).join()).not.toContain("Operation app_stop_0");
+    expect(cluster.world.violations).toEqual([]);
+  },
+  LIMIT_MS,
+);
