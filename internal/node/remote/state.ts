@@ -90,21 +90,26 @@ export function awaitsProbes(cib: Element, { name, serial, erasures }: RemoteLin
 }
 
 /** What this driver has erased, and heard after the last result in the CIB, which is another partition's. */
-export function missedChanges(cib: Element, { name, resources }: RemoteLink): CibChange[] {
+export function missedChanges(cib: Element, link: RemoteLink): CibChange[] {
+  const { name, resources } = link;
   const state = findNodeState(cib, name);
   if (state?.get("in_ccm") !== "true") return [];
   const last = state.descendants("lrm_rsc_op").reduce((most, op) => Math.max(most, callId(op)), 0);
   const history = resources.history();
+  const update = (): CibChange => {
+    const node = { uuid: name, name, remote: true };
+    const input = nodeStateUpdate(node, {}, "do_state_transition", [history]);
+    return { operation: "modify", scope: "status", input, allowCreate: true };
+  };
+  // The CIB tells of a former connection, whose call ids say nothing of ours.
+  if ((link.serial ?? 0) > connectionSerial(state))
+    return [...upChanges(cib, link, true), ...leftoversOfRemote(cib, name), update()];
   for (const op of history.descendants("lrm_rsc_op"))
     if (!(callId(op) > last) && !isMissedReport(state, op)) op.remove();
   for (const each of history.descendants("lrm_resource")) if (each.first() === null) each.remove();
   const erasures = resources.missedErasures(state);
   if (erasures.length > 0) erasures.unshift(...leftoversOfRemote(cib, name));
-  if (history.descendants("lrm_resource").length === 0) return erasures;
-  const input = nodeStateUpdate({ uuid: name, name, remote: true }, {}, "do_state_transition", [
-    history,
-  ]);
-  return [...erasures, { operation: "modify", scope: "status", input, allowCreate: true }];
+  return history.descendants("lrm_resource").length === 0 ? erasures : [...erasures, update()];
 }
 
 /** A recurring monitor tells each change once, under its first call id. It counts while that monitor is in force. */
