@@ -13,6 +13,7 @@ import type {
 const RETRY_MS = 1000;
 /** Only those just after a join matter. */
 const MOST_REMOVALS = 1000;
+const MOST_SETTLED = 10_000;
 
 /**
  * The attribute manager of one node. Changes are sent to all managers and take effect when they
@@ -34,6 +35,8 @@ export class Attributes {
   readonly #kept = new Set<string>();
   /** Since somebody last joined: they are newer than what the others tell of remote nodes then. */
   #removals: AttributeRequest[] = [];
+  /** The values that were changed or told since then: all members hold the same of these. */
+  readonly #settled = new Set<string>();
   /** This manager has said what it holds of its own node before. */
   #said = false;
   /** What others kept for this node was taken. */
@@ -60,8 +63,8 @@ export class Attributes {
       case "outvoted":
         // The others drove the remote nodes meanwhile: what failed for us says nothing of these.
         this.#table.dropRemoteFailures();
-        // A node that they have let go since would be kept away for good.
-        this.#table.dropRemoteShutdowns(event.driven);
+        // They know better, too. An old `shutdown` would keep a node away for good.
+        this.#table.dropRemotes(event.driven);
         break;
       case "gone":
         if (this.#kept.delete(event.name)) this.#forget(event.name);
@@ -106,7 +109,6 @@ export class Attributes {
         if (message.node === this.#self) this.#restore(message.entries);
         break;
       case "remotes":
-        // The sender's word counts for us only where we hold nothing: it may have come later.
         this.#remotes(message.entries);
         break;
     }
@@ -129,7 +131,14 @@ export class Attributes {
       }
       return;
     }
+    for (const value of this.#table.meant(request)) this.#settle(value);
     this.#changed(this.#table.apply(request));
+  }
+
+  /** True the first time since somebody joined. */
+  #settle({ name, node }: { name: string; node: string }): boolean {
+    const known = this.#settled.size;
+    return known < MOST_SETTLED && this.#settled.add(`${name}\n${node}`).size > known;
   }
 
   /** What a node says of itself replaces what was held of it. */
@@ -170,9 +179,11 @@ export class Attributes {
     this.#sayOwn(true);
   }
 
+  /** After a split the members may hold different values: the first word since the join counts for all. */
   #remotes(entries: Entry[]): void {
+    const isFirst = (entry: Entry): boolean => !entry.private && this.#settle(entry);
     const fresh = entries
-      .filter((entry) => this.#table.query(entry.name, entry.node).length === 0)
+      .filter((entry) => isFirst(entry) || this.#table.query(entry.name, entry.node).length === 0)
       .filter((entry) => !this.#removals.some((removal) => isRemovedBy(removal, entry)));
     this.#changed(this.#table.replace(fresh, () => false));
   }
@@ -195,6 +206,7 @@ export class Attributes {
     for (const { name, id } of members) this.#learn(name, id);
     if (this.#members.every((name) => before.includes(name))) return;
     this.#removals = [];
+    this.#settled.clear();
     this.#sayOwn();
     // Private values may be of any name: OpenStack notes there which host is to be evacuated.
     const remotes = this.#table.entries({ beside: this.#ids });

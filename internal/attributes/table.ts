@@ -100,10 +100,12 @@ export class Table {
     }
   }
 
-  dropRemoteShutdowns(spared: string[]): void {
-    const values = this.attributes.get("shutdown")?.values;
-    for (const [node, { remote }] of values ?? [])
-      if (remote && !spared.includes(node)) values!.delete(node);
+  /** Private values stay: nobody else may hold them. */
+  dropRemotes(spared: string[]): void {
+    for (const { private: isPrivate, values } of this.attributes.values()) {
+      for (const [node, { remote }] of isPrivate ? [] : values)
+        if (remote && !spared.includes(node)) values.delete(node);
+    }
   }
 
   apply(request: AttributeRequest): Change[] {

@@ -69,7 +69,7 @@ export class RemoteMachine {
   }
 
   /** As an agent does with attrd_updater. */
-  setAttribute(name: string, value: string): void {
+  setAttribute(name: string, value: string | null): void {
     const [id, peer] = [++this.#counter, { user: "root", pid: 1 }];
     this.step({ type: "request", id, command: "attributeUpdate", body: { name, value }, peer });
   }

@@ -229,7 +229,7 @@ describe("membership", () => {
     ring.update("n3", "fail-count-db#stop_0", "INFINITY");
     ring.update("n3", "pingd", "1", far);
     ring.membership(["n1", "n2"]);
-    ring.send("n3", { type: "outvoted", driven: [] });
+    ring.send("n3", { type: "outvoted", driven: ["far"] });
     ring.membership(["n1", "n2", "n3"]);
     for (const node of ["n1", "n3"]) {
       expect(ring.values(node)).toEqual([

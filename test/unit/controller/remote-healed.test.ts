@@ -1,0 +1,72 @@
+/** A split of 20 s heals without a fencing. node3 hosts the guest, where `app` runs. */
+import { expect, test } from "bun:test";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, pairs, service } from "./stage.ts";
+
+const LIMIT_MS = 120_000;
+
+function site(properties = {}) {
+  const watched = ['name="monitor" interval="5s"'];
+  const machine = service("vm", watched, pairs("meta_attributes", "m", { "remote-node": "guest" }));
+  const constraints = place("vm", "node3") + place("app", "guest");
+  const resources = machine + service("app", watched);
+  const cluster = new Site(1, cibOf({ resources, constraints, properties }));
+  cluster.run(10_000);
+  const split = (parts: number[][], meanwhile: () => void): void => {
+    cluster.run(3_000);
+    cluster.fencing = "fails";
+    cluster.ring.partition(parts);
+    cluster.run(5_000);
+    meanwhile();
+    cluster.run(15_000);
+    cluster.ring.heal();
+    cluster.run(30_000);
+  };
+  return { cluster, split, guest: cluster.outposts.find(({ name }) => name === "guest")! };
+}
+
+/** The guest's `score` as each member holds it. */
+function scores(cluster: Site): (string | undefined)[] {
+  return cluster.machines.map(({ name }) => {
+    try {
+      const answer = cluster.call(name, "attributeQuery", { name: "score", node: "guest" });
+      return /"value":"(\d)"/.exec(JSON.stringify(answer))![1];
+    } catch (error) {
+      expect(String(error)).toContain("No such device or address");
+      return undefined;
+    }
+  });
+}
+
+test.each(["2", null])(
+  "a member that was cut off learns what became of a guest's attribute (%p)",
+  (value) => {
+    const { cluster, split, guest } = site();
+    guest.setAttribute("score", "1");
+    split([[2], [1, 3]], () => guest.setAttribute("score", value));
+    expect(scores(cluster)).toEqual(Array(3).fill(value ?? undefined));
+  },
+  LIMIT_MS,
+);
+
+test(
+  "the members agree on a guest's attribute that changed while its host was cut off",
+  () => {
+    const { cluster, split, guest } = site({ "no-quorum-policy": "freeze" });
+    guest.setAttribute("score", "1");
+    split([[3], [1, 2]], () => guest.setAttribute("score", "2"));
+    expect([...new Set(scores(cluster))]).toEqual([expect.stringMatching(/[12]/)]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "the services of a guest that its host has restarted meanwhile are started again",
+  () => {
+    const { cluster, split, guest } = site({ "no-quorum-policy": "freeze" });
+    split([[3], [1, 2]], () => guest.killDaemon());
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["guest"], []]);
+  },
+  LIMIT_MS,
+);
