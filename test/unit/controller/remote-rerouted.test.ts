@@ -106,3 +106,33 @@ test("a connection that has been let go of arrives whatever is pending on its no
   const withheld = new WithheldActions(graph as never, new Set(), new Set(["far1"]));
   expect(steps.map((step) => withheld.has(step as never))).toEqual([true, false]);
 });
+
+test.each(["own", "stock"])(
+  "a stop may wait behind a long start that the former DC has begun (%s daemon)",
+  (dialect) => {
+    const resources =
+      service("a", ['name="start" interval="0" timeout="600s"']) +
+      service("far1").replace("Dummy", "remote");
+    const device = { pcmk_host_list: "node1 node2 node3 far1" };
+    const constraints = place("a", "node3") + place("far1", "node2");
+    const cluster = new Site(1, cibOf({ resources, constraints, device }));
+    Object.assign(cluster.remotes[0]!, { dialect });
+    cluster.run(10_000);
+    cluster.world.script("far1/a/start", { takesMs: 200_000 });
+    const done = deeds(cluster);
+    const move = (id: string, node: string, thenMs: number): void => {
+      cluster.cib("node3", { operation: "modify", scope: "constraints", input: place(id, node) });
+      cluster.run(thenMs);
+    };
+    move("a", "far1", 1_000);
+    move("far1", "node3", 1_000);
+    cluster.machine("node1").powerOff();
+    cluster.run(20_000);
+    move("a", "node3", 200_000);
+    expect(cluster.log.filter((line) => /in time|far1 will be fenced/.test(line))).toEqual([]);
+    const moves = done.filter((deed) => !deed.startsWith("monitor"));
+    expect(moves).toEqual(["stop node3", "start far1", "stop far1", "start node3"]);
+    expect(cluster.world.violations).toEqual([]);
+  },
+  120_000,
+);

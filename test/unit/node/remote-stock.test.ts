@@ -313,6 +313,24 @@ test("a probe that finds a unit on its way is repeated, for as long as its timeo
   expect(wire.outcomes.at(-1)?.result).toMatchObject({ rc: 1, status: 2 });
 });
 
+test("what waits in the daemon is excused while the daemon answers, and the one ahead is in time", async () => {
+  const excused: string[] = [];
+  const wire = await connected({ queued: (keys) => excused.push(...keys) });
+  wire.alter = (payload) =>
+    /lrmd_rsc_exec/.test(payload) ? tag("lrmd_notify", { lrmd_op: "lrmd_rsc_poke" }) : payload;
+  wire.order("start", "1:1:0:uuid");
+  wire.order("stop", KEY);
+  await monitorsAfter(wire, 19_000);
+  expect(excused.splice(0)).toEqual([KEY]);
+  wire.reachable = false;
+  await monitorsAfter(wire, 500);
+  expect(excused).toEqual([]);
+  wire.reachable = true;
+  await monitorsAfter(wire, 1_000);
+  expect(wire.sent().at(-1)).toContain("lrmd_rsc_info");
+  expect(excused).toEqual([]);
+});
+
 test("two such probes are both repeated", async () => {
   const wire = await connected();
   wire.reachable = false;

@@ -153,7 +153,12 @@ export class DriverSession implements Session<ToRemote> {
    * poke every second would soon fill that of a cluster node that died.
    */
   #ping({ number, monitor }: Extract<ToRemote, { kind: "ping" }>): void {
-    const pong = (): void => this.#ends.deliver({ kind: "pong", number });
+    const pong = (): void => {
+      // Only now: whatever is delivered counts as a sign of life.
+      const transitionKeys = this.#executor.queued();
+      if (transitionKeys.length > 0) this.#ends.deliver({ kind: "queued", transitionKeys });
+      this.#ends.deliver({ kind: "pong", number });
+    };
     const op = monitor === true || !this.stock ? "lrmd_rsc_poke" : "lrmd_rsc_info";
     this.#requests.about(op, { lrmd_rsc_id: MARK.resource }, pong);
     this.#executor.sendDue();

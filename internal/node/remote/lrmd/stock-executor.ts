@@ -13,6 +13,7 @@ import {
 } from "../../../executor/mod.ts";
 import type { Element } from "../../../xml/mod.ts";
 import type { ExecutorOrder } from "../messages.ts";
+import { Backlog } from "./backlog.ts";
 import { DelayedOperations } from "./delayed-operations.ts";
 import { type Recurring, sameOperation, unrunResult } from "./operation.ts";
 
@@ -38,6 +39,7 @@ export class StockExecutor {
   /** Those of earlier drivers too. */
   #recurring: (Recurring & { userData?: string; answered?: boolean })[] = [];
   readonly #delayed = new DelayedOperations();
+  readonly #backlog = new Backlog();
   readonly #metadata = new Map<string, AgentMetadata | null>();
   /** What waits for meta-data, by agent. */
   readonly #held = new Map<string, (() => void)[]>();
@@ -74,6 +76,11 @@ export class StockExecutor {
       this.#execute({ ...request, startDelayMs: 0 });
   }
 
+  /** The transition keys of what waits there for its turn. */
+  queued(): string[] {
+    return this.#backlog.waiting(this.#daemon.now().monotonicMs);
+  }
+
   requestOf(transitionKey: string): OperationRequest | undefined {
     return this.#asked.get(transitionKey);
   }
@@ -97,6 +104,7 @@ export class StockExecutor {
     const cancelled = result.status === OpStatus.CANCELLED;
     const own = this.#recurring.find((each) => each.userData === userData);
     if (own !== undefined) own.answered = true;
+    this.#backlog.remove(result.request, this.#daemon.now().monotonicMs);
     if (intervalMs === 0 || cancelled) this.#asked.delete(userData);
     // It ran a last time while its cancellation was on the way.
     else if (!this.#recurring.some((each) => sameOperation(each, result.request))) return;
@@ -149,7 +157,7 @@ export class StockExecutor {
       // The daemon would merge the two, and keep the old timeout and parameters.
       if (replaced !== undefined) this.#daemon.cancel(replaced);
       this.#recurring.push({ ...request });
-    }
+    } else this.#backlog.add(request, this.#daemon.now().monotonicMs);
     this.#asked.set(request.userData, request);
     this.#daemon.execute(request);
     // Anew at a start, as the agent may have been upgraded.
