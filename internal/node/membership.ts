@@ -231,7 +231,7 @@ export class Membership {
     }
     // The DC's own join comes behind what it writes: nothing is decided before that is there.
     if (leadership.isDc || nodes.includes(options.nodeName))
-      effects.afterwards(() => this.#join(false));
+      effects.afterwards(() => this.#join(false, { restoring: true }));
   }
 
   /** An engine that hears of its own fencing ends. If this one is recorded as down, it came after that. */
@@ -267,8 +267,11 @@ export class Membership {
     effects.toFencer({ type: "members", names: members.map((node) => node.name) });
   }
 
-  /** Writes this node's state and history into the CIB that was agreed on. */
-  #join(first: boolean): void {
+  /**
+   * Writes this node's state and history into the CIB that was agreed on. `restoring`: the states of
+   * remote nodes are a tool's, and the DC is putting the true ones back.
+   */
+  #join(first: boolean, { restoring = false } = {}): void {
     const { attributes, executor, group, leaving, names, options, remotes } = this.#parts;
     const { cib } = group.replica;
     const self = names.byId(options.nodeId);
@@ -280,7 +283,7 @@ export class Membership {
     const changes = [
       ...joinChanges(cib, self, this.#joinedAt, history, first, this.#quorumSeen),
       ...leftoverChanges(cib, self, executor.local.leftovers, probes),
-      ...remotes.missedHistory(cib),
+      ...(restoring ? [] : remotes.missedHistory(cib)),
     ];
     this.#takeStartState(self);
     this.#parts.changes.own("join", changes, null, null);

@@ -69,6 +69,8 @@ export interface RemoteLink {
   patienceMs: number;
   /** What its watchdog was last checked against. */
   watchdogWaitMs: number | null;
+  /** The last such check that it has passed. */
+  watchdogPassedMs: number | null;
 }
 
 export const REMOTE_PORT = 3121;
@@ -103,6 +105,7 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     silentSinceMs: null,
     patienceMs: PATIENCE_MS,
     watchdogWaitMs: null,
+    watchdogPassedMs: null,
   };
 }
 

@@ -91,7 +91,7 @@ export function awaitsProbes(cib: Element, { name, serial, erasures }: RemoteLin
 
 /** What this driver has erased, and heard after the last result in the CIB, which is another partition's. */
 export function missedChanges(cib: Element, link: RemoteLink): CibChange[] {
-  const { name, resources } = link;
+  const { name, resources, watchdogPassedMs } = link;
   const state = findNodeState(cib, name);
   if (state?.get("in_ccm") !== "true") return [];
   const last = state.descendants("lrm_rsc_op").reduce((most, op) => Math.max(most, callId(op)), 0);
@@ -102,8 +102,10 @@ export function missedChanges(cib: Element, link: RemoteLink): CibChange[] {
     return { operation: "modify", scope: "status", input, allowCreate: true };
   };
   // The CIB tells of a former connection, whose call ids say nothing of ours.
-  if ((link.serial ?? 0) > connectionSerial(state))
-    return [...upChanges(cib, link, true), ...leftoversOfRemote(cib, name), update()];
+  if ((link.serial ?? 0) > connectionSerial(state)) {
+    const check = watchdogPassedMs === null ? [] : [watchdogChecked(name, watchdogPassedMs)];
+    return [...upChanges(cib, link, true), ...check, ...leftoversOfRemote(cib, name), update()];
+  }
   for (const op of history.descendants("lrm_rsc_op"))
     if (!(callId(op) > last) && !isMissedReport(state, op)) op.remove();
   for (const each of history.descendants("lrm_resource")) if (each.first() === null) each.remove();

@@ -19,6 +19,7 @@ export function checkWatchdog(link: RemoteLink, options: WatchdogCheckOptions): 
   link.watchdogWaitMs = waitMs;
   if (waitMs === null || isGuest(options.cib(), link.name)) return;
   link.session?.checkWatchdog?.(waitMs, () => {
+    link.watchdogPassedMs = waitMs;
     // No news when the connection has only moved: the transition, with its migrations, goes on.
     const known = checkedWatchdogs(options.cib()).get(link.name) === waitMs;
     options.change([watchdogChecked(link.name, waitMs)], known ? "state" : undefined);

@@ -1,8 +1,11 @@
 /** sbd on a remote node feeds its watchdog for as long as it reaches the cluster. */
 import { expect, test } from "bun:test";
+import { newLink } from "../../../internal/node/remote/link.ts";
+import { missedChanges } from "../../../internal/node/remote/state.ts";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, pairs, service, settle } from "./stage.ts";
+import { parseXml } from "../../../internal/xml/mod.ts";
+import { cibOf, deeds, pairs, service, settle, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 const WAIT_MS = 10_000;
@@ -65,3 +68,36 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "a saved status from before its connection does not make the cluster forget the check",
+  () => {
+    const cluster = site();
+    const saved = cluster.cib("node1", { operation: "query" }).output!;
+    for (const role of ["Stopped", "Started"]) {
+      const meta = pairs("meta_attributes", "far1-m", { "target-role": role });
+      const input = `<primitive id="far1">${meta}</primitive>`;
+      cluster.cib("node1", { operation: "modify", scope: "resources", input, allowCreate: true });
+      settle(cluster);
+    }
+    const done = deeds(cluster);
+    const input = saved.replace(/ epoch="\d+"/, ' epoch="99"');
+    cluster.cib("node1", { operation: "replace", input });
+    settle(cluster);
+    expect(status(cluster)).toContain(`watchdog_checked="${WAIT_MS}"`);
+    expect(done.filter((deed) => deed.endsWith("far1"))).toEqual([]);
+  },
+  LIMIT_MS,
+);
+
+test("nor does a connection that was made anew during a split", () => {
+  const state = `<node_state id="far1" uname="far1" remote_node="true" in_ccm="true"
+    connection_serial="1" watchdog_checked="${WAIT_MS}"/>`;
+  const parsed = parseXml(`<cib><status>${state}</status></cib>`);
+  if (!parsed.ok) throw new Error(parsed.error.message);
+  const link = { ...newLink("far1", { host: "far1", port: 3121 }, true), serial: 2 };
+  const checks = missedChanges(parsed.value, { ...link, watchdogPassedMs: WAIT_MS }).flatMap(
+    ({ input }) => input?.first("node_state")?.get("watchdog_checked") ?? [],
+  );
+  expect(checks.at(-1)).toBe(String(WAIT_MS));
+});
