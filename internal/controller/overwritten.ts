@@ -31,7 +31,7 @@ function listedName(cib: Element, uuid: string): string | null {
 export function restoredStates(
   before: Element,
   after: Element,
-  members: ClusterNode[],
+  members: Pick<ClusterNode, "uuid">[],
 ): CibChange[] {
   const states = before.first("status")?.elements("node_state") ?? [];
   return states.flatMap((state): CibChange[] => {

@@ -237,7 +237,7 @@ export class Group {
       return;
     }
     const quorate = this.#parts.membership.quorum?.quorate ?? false;
-    const applied = this.replica.apply(message.requests, quorate);
+    const applied = this.replica.apply(message.requests, quorate, message.reason === "client");
     if (applied.changed && !quorate) this.#quorate = false;
     if (applied.changed && !this.#quorate && this.#hasOwnQuorum) {
       this.#quorate = true;

@@ -6,7 +6,7 @@ import type { Parts } from "../parts.ts";
 import { remoteArrivals } from "../remote/state.ts";
 import { configurationLine, leavingNodes, lostServicesLine, operationLine } from "./change-log.ts";
 import type { OuterMessage } from "./group.ts";
-import type { ChangeMessage, LocalOrder } from "./messages.ts";
+import { type ChangeMessage, isWholesale, type LocalOrder } from "./messages.ts";
 import type { Applied } from "./replica.ts";
 
 /** Changes that tell of what happens now; a join or a tool brings dates of any age. */
@@ -175,9 +175,4 @@ export class Inbox {
     const failure = { code: ExitCode.ERROR, message: error, legacy: -1 };
     waiting.arrived(token, { ok: false, error: failure });
   }
-}
-
-/** It may bring a saved CIB's status along. A patch holds all that two CIBs differ in. */
-function isWholesale({ operation, input }: ChangeMessage["requests"][number]): boolean {
-  return ["erase", "replace", "apply_patch"].includes(operation) || /^<cib[\s>]/.test(input ?? "");
 }

@@ -196,3 +196,8 @@ export function fromWire(wire: WireRequest): CibRequest | null {
 export function changeRequests(changes: CibChange[], stamp: CibStamp): WireRequest[] {
   return changes.map((change) => toWire({ ...change, stamp }));
 }
+
+/** It may bring a saved CIB's status along. A patch holds all that two CIBs differ in. */
+export function isWholesale({ operation, input }: WireRequest): boolean {
+  return ["erase", "replace", "apply_patch"].includes(operation) || /^<cib[\s>]/.test(input ?? "");
+}

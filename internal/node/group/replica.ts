@@ -8,11 +8,12 @@ import {
   cibVersion,
   diskDigest,
 } from "../../cib/mod.ts";
+import { restoredStates } from "../../controller/mod.ts";
 import type { RingMember } from "../../ports/mod.ts";
 import { Element, parseXml, printXml } from "../../xml/mod.ts";
 import { cibRules, firstEdition, RULES_EDITION } from "./cib-rules.ts";
 import { compareGrounds, type Ground, ownGround } from "./ground.ts";
-import { fromWire, type Offer, type WireRequest } from "./messages.ts";
+import { fromWire, isWholesale, type Offer, type WireRequest } from "./messages.ts";
 import { winningCopy } from "./winning-copy.ts";
 
 /** One member's process in the group: `NODEID:PID`. */
@@ -179,7 +180,7 @@ export class Replica {
   }
 
   /** Applies requests in order; a failing one is skipped, and told if it was the last. */
-  apply(requests: WireRequest[], quorate: boolean): Applied {
+  apply(requests: WireRequest[], quorate: boolean, byTool = false): Applied {
     const before = this.#cib;
     let output: Element | null = null;
     let failure: CibFailure | null = null;
@@ -197,6 +198,7 @@ export class Replica {
       this.#cib = result.value.cib;
       configChanged ||= result.value.configChanged;
     }
+    if (byTool && requests.some(isWholesale)) this.#restoreStates(before);
     const after = this.#cib;
     // These must outlast a restart too, also when nothing else has changed.
     configChanged ||= ["admin_epoch", "epoch", "validate-with"].some(
@@ -205,6 +207,16 @@ export class Replica {
     // Quorum may come back a moment before the members do: only their agreement confirms the copy.
     if (before !== after && !quorate) this.#ground ??= ownGround(before);
     return { before, after, changed: before !== after, configChanged, output, failure };
+  }
+
+  /** In the same step: a later repair would erase what is recorded of a remote node in between. */
+  #restoreStates(before: Element): void {
+    if (this.#cib === before || this.#rules() === firstEdition) return;
+    const members = this.#members.map((key) => ({ uuid: key.split(":")[0]! }));
+    for (const change of restoredStates(before, this.#cib, members)) {
+      const result = this.#applyOne(change);
+      if (result.ok) this.#cib = result.value.cib;
+    }
   }
 
   #rules(): ApplyOptions {
