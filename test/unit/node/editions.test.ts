@@ -1,8 +1,10 @@
-import { expect, test } from "bun:test";
+import { expect, spyOn, test } from "bun:test";
 import { decodeMessage, type WireRequest } from "../../../internal/node/group/messages.ts";
 import { Replica } from "../../../internal/node/group/replica.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 import { GUARDED_CIB } from "../../harness/guarded-cib.ts";
+import { cibOf, pairs, service } from "../controller/stage.ts";
 
 /** Agreed with a member of 0.1.0, whose offer names no edition. */
 function besideOlder(): Replica {
@@ -52,3 +54,30 @@ test("a change that 0.1.0 applies is not dropped for what its client added", () 
   const message = { kind: "change", serial: 1, reason: "client", requests };
   expect(decodeMessage(Buffer.from(JSON.stringify(message))).ok).toBe(true);
 });
+
+test.each([true, false])(
+  "only a DC of 0.1.0 is told to decide anew when a connection ends (%p)",
+  (isOlder) => {
+    const { describe } = Replica.prototype;
+    const offers = spyOn(Replica.prototype, "describe").mockImplementation(function (
+      this: Replica,
+    ) {
+      const { rules: _, ...older } = describe.call(this);
+      return isOlder ? older : describe.call(this);
+    });
+    try {
+      const cluster = new Site(1, cibOf({ resources: service("far1").replace("Dummy", "remote") }));
+      cluster.run(10_000);
+      const since = cluster.log.length;
+      const meta = pairs("meta_attributes", "m", { "target-role": "Stopped" });
+      const input = `<primitive id="far1">${meta}</primitive>`;
+      cluster.cib("node1", { operation: "modify", scope: "resources", input, allowCreate: true });
+      cluster.run(5_000);
+      const log = cluster.log.slice(since).join("\n");
+      expect(log).toMatch(/far1_stop_0 .* ended: OK/);
+      expect(log.includes("aborted: membership change")).toBe(isOlder);
+    } finally {
+      offers.mockRestore();
+    }
+  },
+);
