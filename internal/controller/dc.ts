@@ -369,7 +369,7 @@ export class DesignatedController {
       for (const guest of start.filter(endsGuest).flatMap(({ downed }) => downed))
         this.#onGuestFenced(guest, view);
       for (const action of start) {
-        if (this.#withheld?.has(action, view.cib)) transition.end(action.id, false);
+        if (this.#withheld?.has(action)) transition.end(action.id, false);
         else this.#begin(action, transition, view);
       }
     }

@@ -1,9 +1,6 @@
-import { historiesOf, statesOf } from "../cib/mod.ts";
-import type { Element } from "../xml/mod.ts";
 import { connectionMovedBy, type Graph, type GraphAction, isOfConnection } from "./graph.ts";
-import { isPending, lastOperation } from "./left-running.ts";
 
-/** The actions of a transition that must not begin: what is under way may have gone further than it knows. */
+/** The actions of a transition that must not begin: a migration may have gone further than it knows. */
 export class WithheldActions {
   readonly #actions: Graph["actions"];
   /** These resources are left alone; the end of their migration brings the next transition. */
@@ -23,9 +20,7 @@ export class WithheldActions {
     this.#busy = new Set(moves.map(({ resource }) => resource!.id)).intersection(busy);
   }
 
-  has(action: GraphAction, cib: Element): boolean {
-    if (action.intervalMs > 0 && action.operation !== "cancel" && isSteppingDown(action, cib))
-      return true;
+  has(action: GraphAction): boolean {
     const { resource, operation } = action;
     const id = resource?.id ?? "";
     // Not its migrate_from: a driver that has let go may never tell the result.
@@ -52,13 +47,4 @@ export class WithheldActions {
       .flatMap(({ parameters }) => parameters["CRM_meta_container"] ?? []);
     for (const id of [...sought, ...machines]) this.#unstarted.add(id);
   }
-}
-
-/** A monitor would run behind that stop or demotion, and fail. Its end brings the next transition. */
-function isSteppingDown({ node, resource }: GraphAction, cib: Element): boolean {
-  if (node === null || resource === null) return false;
-  return statesOf(cib, node)
-    .flatMap((state) => historiesOf(state, resource.id))
-    .flatMap((history) => lastOperation(history) ?? [])
-    .some((last) => isPending(last) && /^(stop|demote)$/.test(last.get("operation") ?? ""));
 }

@@ -13,6 +13,13 @@ export class Awaited {
     return this.#requests.values().some((request) => request.resource === resource);
   }
 
+  /** Its stop or demotion is under way. */
+  stepsDown(resource: string): boolean {
+    return this.all.some(
+      (each) => each.resource === resource && /^(stop|demote)$/.test(each.action),
+    );
+  }
+
   add(request: OperationRequest): void {
     // A recurring operation that is asked for again answers only once.
     const renewed = request.intervalMs > 0 ? this.all.find((old) => same(old, request)) : undefined;

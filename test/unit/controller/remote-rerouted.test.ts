@@ -3,7 +3,6 @@ import { expect, test } from "bun:test";
 import { WithheldActions } from "../../../internal/controller/withheld.ts";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { Element } from "../../../internal/xml/mod.ts";
 import { cibOf, deeds, pairs, service, status } from "./stage.ts";
 
 const SERVICES = { a: 3_000, b: 10_000 };
@@ -105,10 +104,7 @@ test("a connection that has been let go of arrives whatever is pending on its no
   const steps = ["migrate_to", "migrate_from"].map((operation) => ({ operation, resource }));
   const graph = { actions: new Map(steps.entries()) };
   const withheld = new WithheldActions(graph as never, new Set(), new Set(["far1"]));
-  expect(steps.map((step) => withheld.has(step as never, new Element("cib")))).toEqual([
-    true,
-    false,
-  ]);
+  expect(steps.map((step) => withheld.has(step as never))).toEqual([true, false]);
 });
 
 test.each(["own", "stock"])(

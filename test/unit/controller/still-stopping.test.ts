@@ -4,6 +4,13 @@ import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { cibOf, crash, deeds, pairs, service } from "./stage.ts";
 
+const RESTART = {
+  operation: "modify",
+  scope: "resources",
+  input: `<primitive id="app">${pairs("instance_attributes", "i", { x: "1" })}</primitive>`,
+  allowCreate: true,
+} as const;
+
 test.each([
   ["node3", "own", "node1"],
   ["far1", "own", "node1"],
@@ -22,8 +29,7 @@ test.each([
     Object.assign(cluster.remotes[0]!, { dialect });
     cluster.run(10_000);
     cluster.world.script(`${node}/app/stop`, { takesMs: 15_000 });
-    const input = `<primitive id="app">${pairs("instance_attributes", "i", { x: "1" })}</primitive>`;
-    cluster.cib("node3", { operation: "modify", scope: "resources", input, allowCreate: true });
+    cluster.cib("node3", RESTART);
     cluster.run(1_000);
     crash(cluster, victim);
     expect(cluster.log.filter((line) => /failcount|will be fenced/.test(line))).toEqual([]);
@@ -34,3 +40,19 @@ test.each([
   },
   60_000,
 );
+
+test("a remote node that is lost during that stop is fenced, although its connection has no monitor", () => {
+  const resources =
+    service("app", ['name="monitor" interval="5s"']) + service("far1").replace("Dummy", "remote");
+  const constraints = place("app", "far1") + place("far1", "node2");
+  const device = { pcmk_host_list: "node1 node2 node3 far1" };
+  const cluster = new Site(1, cibOf({ resources, constraints, device }));
+  cluster.run(10_000);
+  cluster.world.script("far1/app/stop", { takesMs: 15_000 });
+  cluster.cib("node3", RESTART);
+  cluster.run(1_000);
+  cluster.remotes[0]!.killDaemon();
+  cluster.run(120_000);
+  expect(cluster.log.join()).toContain("far1 will be fenced");
+  expect(cluster.world.where("app").length).toBe(1);
+}, 60_000);
