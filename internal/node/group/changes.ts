@@ -37,11 +37,7 @@ export class Changes {
   /** The state of a remote node. No join says it again, so it waits for the members to agree. */
   ofRemote(changes: CibChange[], reason: "membership" | "state" = "membership"): void {
     const requests = changeRequests(changes, this.#stamp("hacluster", "hacluster"));
-    // Unless it is told to, a DC of 0.1.0 does not decide anew when a connection has ended.
-    const { group, leadership } = this.#parts;
-    const dc = [...group.offers().values()].find(({ name }) => name === leadership.dcName);
-    const told = dc !== undefined && dc.rules === undefined ? "membership" : reason;
-    const message = { kind: "change", reason: told, requests } as const;
+    const message = { kind: "change", reason, requests } as const;
     this.#parts.effects.emit({ type: "change", message, done: null, lasting: true });
   }
 

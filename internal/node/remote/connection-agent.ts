@@ -142,6 +142,8 @@ export class ConnectionAgent {
     if (link.handedOver) return;
     this.#options.forgetAttributes(name);
     // The transition may go on to connect elsewhere. A new one would restart a guest that has no driver.
-    this.#options.change(downChanges(this.#options.cib(), name, inOrder), "state");
+    // But a DC of 0.1.0 does not by itself connect again to a node that has shut down.
+    const reason = link.stopping && this.#options.hasOlderDc() ? undefined : "state";
+    this.#options.change(downChanges(this.#options.cib(), name, inOrder), reason);
   }
 }

@@ -42,6 +42,8 @@ export interface RemoteLink {
   runs: Map<string, LinkRun>;
   /** Another node takes the connection over. */
   handedOver: boolean;
+  /** It has asked to shut down, so its daemon may be back soon. */
+  stopping: boolean;
   /** It has asked to shut down in maintenance, and goes once it is probed. */
   leaving: boolean;
   /** Cleanups and refreshes whose changes have not reached the CIB. */
@@ -91,6 +93,7 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     serial: null,
     runs: new Map(),
     handedOver: false,
+    stopping: false,
     leaving: false,
     erasures: 0,
     watched: false,

@@ -28,6 +28,8 @@ export interface RemoteLinksOptions
   /** Somebody has asked to fence it, and that has not ended. */
   isBeingFenced(node: string): boolean;
   hasQuorum(): boolean;
+  /** The DC runs version 0.1.0. */
+  hasOlderDc(): boolean;
   isDeleted(resource: string): boolean;
   deletedParameters(resource: string): Record<string, string> | undefined;
   /** Its connection has a recurring monitor at present. */

@@ -30,6 +30,10 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     watchdogWaitMs: (node) => parts.fencer.watchdogWaitMs(node),
     isBeingFenced: (node) => parts.fencer.isFencing(node),
     hasQuorum: () => parts.membership.quorum?.quorate === true,
+    hasOlderDc: () =>
+      [...parts.group.offers().values()].some(
+        ({ name, rules }) => name === parts.leadership.dcName && rules === undefined,
+      ),
     now: () => parts.now,
     emit: (effect) => effects.emit(effect),
     execute: (event) => effects.toExecutor(event),

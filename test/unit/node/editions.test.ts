@@ -55,9 +55,13 @@ test("a change that 0.1.0 applies is not dropped for what its client added", () 
   expect(decodeMessage(Buffer.from(JSON.stringify(message))).ok).toBe(true);
 });
 
-test.each([true, false])(
-  "only a DC of 0.1.0 is told to decide anew when a connection ends (%p)",
-  (isOlder) => {
+test.each([
+  [true, "shutdown", true],
+  [true, "disabling", false],
+  [false, "shutdown", false],
+])(
+  "only a DC of 0.1.0 is told to decide anew, and only after a remote node's shutdown (%p, %s)",
+  (isOlder, cause, told) => {
     const { describe } = Replica.prototype;
     const offers = spyOn(Replica.prototype, "describe").mockImplementation(function (
       this: Replica,
@@ -71,11 +75,13 @@ test.each([true, false])(
       const since = cluster.log.length;
       const meta = pairs("meta_attributes", "m", { "target-role": "Stopped" });
       const input = `<primitive id="far1">${meta}</primitive>`;
-      cluster.cib("node1", { operation: "modify", scope: "resources", input, allowCreate: true });
+      if (cause === "shutdown") cluster.remotes[0]!.step({ type: "stop" });
+      else
+        cluster.cib("node1", { operation: "modify", scope: "resources", input, allowCreate: true });
       cluster.run(5_000);
       const log = cluster.log.slice(since).join("\n");
       expect(log).toMatch(/far1_stop_0 .* ended: OK/);
-      expect(log.includes("aborted: membership change")).toBe(isOlder);
+      expect(log.includes("aborted: membership change")).toBe(told);
     } finally {
       offers.mockRestore();
     }
