@@ -164,13 +164,8 @@ async function query({ output, options }: ToolRun, name: string): Promise<number
       `Could not query value of ${name}: ${reason}`,
     );
   }
-  const values = answer.value.values.filter((each) => each.value !== null);
-  if (values.length === 0) {
-    const missing = `Could not query value of ${name}: attribute does not exist`;
-    throw new ToolError(ExitCode.NOSUCH, missing);
-  }
-  for (const { node: host, value } of values) {
-    output.info(`name="${name}" host="${host}" value="${value}"`);
+  for (const { node: host, value } of answer.value.values) {
+    output.info(`name="${name}" host="${host}" value="${value ?? ""}"`);
     output.add(new Element("attribute", { name, value: value ?? "", host }));
   }
   return ExitCode.OK;

@@ -99,6 +99,8 @@ test("services on a remote node: start, tools, failure, takeover, orderly stop",
       ok(remote.exec("attrd_updater", "-n", "colour", "-U", "red", "--wait=cluster"));
       const asked = cluster.exec("node2", "attrd_updater", "-n", "colour", "-N", NAME, "-Q");
       expect(asked.output).toContain(`host="${NAME}" value="red"`);
+      const unset = remote.exec("attrd_updater", "-n", "colour", "-N", "node2", "-Q");
+      expect(ok(unset).trim()).toBe('name="colour" host="node2" value=""');
 
       // What fails there is counted there, and started again.
       rmSync(join(remote.root, "run/Dummy-d.state"), { force: true });

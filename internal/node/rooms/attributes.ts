@@ -39,6 +39,11 @@ export class AttributesRoom {
     return this.#attributes.query(by);
   }
 
+  /** Some node has or had a value of it. */
+  knows(name: string): boolean {
+    return this.#attributes.table.attributes.has(name);
+  }
+
   meant(request: Partial<AttributeRequest>): { name: string; node: string }[] {
     return this.#attributes.table.meant({ ...PLAIN_UPDATE, ...request });
   }

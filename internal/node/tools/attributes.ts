@@ -7,7 +7,7 @@ import type { Peer } from "../types.ts";
 import { DONE, failed, type Handler } from "./asked.ts";
 import { clusterInfo } from "./info.ts";
 import type { AttributeUpdateCall } from "./local.ts";
-import { accessToValues } from "./rights.ts";
+import { accessToValues, type NodeAttribute } from "./rights.ts";
 import { viewFor } from "./views.ts";
 
 const TASKS = {
@@ -69,7 +69,10 @@ export const attributeQuery: Handler<"attributeQuery"> = (parts, call, { peer, a
   const { attributes, options } = parts;
   const { name } = call;
   const of = call.allNodes === true ? null : (call.node ?? peer.remote ?? options.nodeName);
-  const held = attributes.query({ name, node: of });
+  const held: Required<NodeAttribute>[] = attributes.query({ name, node: of });
+  // Agents take an error for a fault, also on a node that has only just joined.
+  if (held.length === 0 && of !== null && attributes.knows(name))
+    held.push({ name, node: of, value: null });
   const access = accessToValues(parts, peer, held);
   const values = held
     .filter((_, index) => access[index] !== "deny")

@@ -90,7 +90,7 @@ function transient(state: Element): Element {
   return state.first("transient_attributes") ?? state;
 }
 
-interface NodeAttribute {
+export interface NodeAttribute {
   node: string;
   name: string;
   value?: string | null;

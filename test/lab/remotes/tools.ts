@@ -12,6 +12,7 @@ const LINES = [
   "attrd_updater -n colour -Q -N HERE",
   "attrd_updater -n colour -B green -d 1s --wait=local; attrd_updater -n colour -QA | grep HERE",
   "attrd_updater -n hidden -p -U 1 -N node2 --wait=cluster; attrd_updater -n hidden -Q -N node2",
+  "attrd_updater -n hidden -Q -N HERE",
   "attrd_updater -n nothing -Q -N HERE",
   "attrd_updater -R",
   "crm_attribute -l reboot -n size -v 3; sleep 3; crm_attribute -l reboot -n size -G",

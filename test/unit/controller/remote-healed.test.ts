@@ -27,16 +27,11 @@ function site(properties = {}) {
 }
 
 /** The guest's `score` as each member holds it. */
-function scores(cluster: Site): (string | undefined)[] {
-  return cluster.machines.map(({ name }) => {
-    try {
-      const answer = cluster.call(name, "attributeQuery", { name: "score", node: "guest" });
-      return /"value":"(\d)"/.exec(JSON.stringify(answer))![1];
-    } catch (error) {
-      expect(String(error)).toContain("No such device or address");
-      return undefined;
-    }
-  });
+function scores(cluster: Site): (string | null)[] {
+  const asked = { name: "score", node: "guest" };
+  return cluster.machines.map(
+    ({ name }) => cluster.call(name, "attributeQuery", asked).values[0]!.value,
+  );
 }
 
 test.each(["2", null])(
@@ -45,7 +40,7 @@ test.each(["2", null])(
     const { cluster, split, guest } = site();
     guest.setAttribute("score", "1");
     split([[2], [1, 3]], () => guest.setAttribute("score", value));
-    expect(scores(cluster)).toEqual(Array(3).fill(value ?? undefined));
+    expect(scores(cluster)).toEqual(Array(3).fill(value));
   },
   LIMIT_MS,
 );
