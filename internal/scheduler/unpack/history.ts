@@ -22,6 +22,13 @@ import { nodeOf } from "./status.ts";
 
 /** Reads every node's history once, remote nodes' after that of their connections. */
 export function unpackHistories(ws: WorkingSet, states: Element[]): void {
+  // With shutdown locks a remote node does not wait for its connection. Read before its driver, it is taken for lost.
+  if (ws.options.forController && ws.config.shutdownLock)
+    historyPass(
+      ws,
+      states.filter((state) => nodeOf(ws, state)?.isRemote === false),
+      false,
+    );
   while (historyPass(ws, states, false));
   historyPass(ws, states, ws.config.fencingEnabled);
   for (const container of ws.stopNeeded) {

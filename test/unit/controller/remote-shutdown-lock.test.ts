@@ -1,0 +1,36 @@
+/** The state of a member that was added later stands behind those of the remote nodes. */
+import { expect, test } from "bun:test";
+import { readGraph } from "../../../internal/controller/mod.ts";
+import { schedule } from "../../../internal/scheduler/mod.ts";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { Element } from "../../../internal/xml/mod.ts";
+import { cibOf, service } from "./stage.ts";
+
+test("with shutdown-lock, the order of the states does not decide whether a leaving node is fenced", () => {
+  const resources = service("app") + service("far1").replace("Dummy", "remote");
+  const constraints = place("app", "far1") + place("far1", "node2");
+  const properties = { "shutdown-lock": "true" };
+  const device = { pcmk_host_list: "node1 node2 node3 far1" };
+  const cluster = new Site(1, cibOf({ resources, constraints, properties, device }));
+  cluster.run(10_000);
+  const cib = cluster.machine("node1").node!.cib.clone();
+  const leaves = new Element("nvpair", { id: "leaves", name: "shutdown", value: "1" });
+  const set = new Element("instance_attributes", { id: "status-far1" }, [leaves]);
+  const far = cib.first("status")!.child("node_state", "far1")!;
+  far.first("transient_attributes")?.remove();
+  far.append(new Element("transient_attributes", { id: "far1" }, [set]));
+  const actions = (): string[] => {
+    const { graph } = schedule(cib, {
+      nowMs: cluster.machine("node1").clockMs,
+      forController: true,
+    });
+    return [...readGraph(graph).actions.values()].map(({ operationKey }) => operationKey).sort();
+  };
+  const usual = actions();
+  expect(usual).toEqual(["app_stop_0", "far1_stop_0"]);
+  const driver = cib.first("status")!.child("node_state", "2")!;
+  driver.remove();
+  cib.first("status")!.append(driver);
+  expect(actions()).toEqual(usual);
+}, 60_000);
