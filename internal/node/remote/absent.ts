@@ -79,15 +79,17 @@ export class AbsentNodes {
 
   /** The history has a failure sooner than its count; the count outlives an engine. */
   #barred(): string[] {
-    const state = findNodeState(this.#options.cib(), this.#options.uuid);
+    const cib = this.#options.cib();
+    const state = findNodeState(cib, this.#options.uuid);
     const counted = (state?.descendants("nvpair") ?? []).map((pair) =>
       /^fail-count-(.+)#start_0$/.exec(pair.get("name") ?? ""),
     );
     const recorded = (state?.descendants("lrm_rsc_op") ?? [])
       .filter((op) => /^(start|migrate_from)$/.test(op.get("operation") ?? ""))
       .map(({ id }) => /^(.+)_last_failure_0$/.exec(id));
-    return [...counted, ...recorded]
-      .flatMap((match) => match?.[1] ?? [])
-      .filter((name) => state?.byId(name, "lrm_resource")?.get("type") === "remote");
+    // A refresh erases the history before the count.
+    const isConnection = (name: string): boolean =>
+      (state?.byId(name, "lrm_resource") ?? cib.byId(name, "primitive"))?.get("type") === "remote";
+    return [...counted, ...recorded].flatMap((match) => match?.[1] ?? []).filter(isConnection);
   }
 }

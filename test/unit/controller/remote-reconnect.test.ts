@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, pairs, service, settle } from "./stage.ts";
+import { cibOf, pairs, service, settle, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -56,6 +56,29 @@ test(
     far.powerOn();
     cluster.run(12_000);
     expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a failed start is forgotten although a refresh had only erased its record when the engine died",
+  () => {
+    const resources = service("far1", ['name="monitor" interval="30s"']).replace("Dummy", "remote");
+    const device = { pcmk_host_list: "node1 node2 node3 far1" };
+    const cluster = new Site(1, cibOf({ resources, device }));
+    settle(cluster);
+    const far = cluster.remotes[0]!;
+    far.step({ type: "stop" });
+    cluster.run(30_000);
+    expect(status(cluster).match(/name="fail-count-far1#start_0"/g)?.length).toBe(3);
+    const xpath = "//node_state[@uname='node2']//lrm_resource[@id='far1']";
+    cluster.machine("node2").killEngine();
+    cluster.cib("node1", { operation: "delete", xpath });
+    cluster.run(200);
+    cluster.machine("node2").startEngine();
+    far.powerOn();
+    cluster.run(60_000);
+    expect(status(cluster)).not.toContain("fail-count-far1#start_0");
   },
   LIMIT_MS,
 );
