@@ -21,6 +21,7 @@ import { byCodePoint, formatOptional } from "../frame/text.ts";
 import type { CloneArguments } from "./create-arguments.ts";
 import { dropReferences, leaveGroup } from "./group.ts";
 import { finishWait, legacyWait } from "./legacy.ts";
+import { checkMayBeWrapped } from "./remote-nodes.ts";
 import { refuseStonith } from "./sort.ts";
 import { innerResource, isAnyClone, isGroup, isStonithElement, parentClone } from "./tree.ts";
 
@@ -115,6 +116,7 @@ export async function cloneResource(
   if (parent.name === "bundle") context.die("cannot clone bundle resource");
   if (!how.existing) checkNotCloned(context, element, name);
   else if (parent.name !== "clone") context.die(`${name} is not currently a clone`);
+  say(context, checkMayBeWrapped(element));
   if (isGroup(parent) && parent.descendants("primitive").length <= 1) {
     parent.remove();
   }

@@ -13,6 +13,7 @@ import type { Options } from "../frame/options.ts";
 import { CommandLineError, LibraryError } from "../frame/report.ts";
 import { checkGroupsLeft, checkIntoGroup } from "./group-checks.ts";
 import { finishWait, legacyWait } from "./legacy.ts";
+import { checkMayBeWrapped } from "./remote-nodes.ts";
 import { isAnyClone, moveIntoGroup } from "./tree.ts";
 import { deprecateWait, reportState } from "./wait.ts";
 
@@ -67,6 +68,7 @@ export async function groupAddVerb(
     else elements.push(element);
   }
   report.all(checkIntoGroup(group, elements, adjacent));
+  report.all(elements.flatMap(checkMayBeWrapped));
   report.stopOnErrors();
   report.all(checkGroupsLeft(group, elements));
   report.stopOnErrors();

@@ -4,7 +4,7 @@ import { type AgentName, fullName } from "../agent/name.ts";
 import { idExists, idTaken } from "../cib/ids.ts";
 import { nodesOf } from "../corosync/model.ts";
 import type { PcsContext } from "../frame/context.ts";
-import { forceable, type Report } from "../frame/report.ts";
+import { error, forceable, type Report } from "../frame/report.ts";
 import { currentAttributes } from "./primitive.ts";
 
 type Values = ReadonlyMap<string, string>;
@@ -64,6 +64,16 @@ export function isRemoteConnection(primitive: Element): boolean {
     primitive.get("provider") === "pacemaker" &&
     primitive.get("type") === "remote"
   );
+}
+
+/** Only a connection that stands by itself makes a node. Else the cluster forgets what runs there. */
+export function checkMayBeWrapped(element: Element): Report[] {
+  if (!isRemoteConnection(element) || element.parent?.name !== "resources") return [];
+  return [
+    error(
+      `'${element.id}' connects to a remote node and cannot be grouped or cloned, use constraints instead`,
+    ),
+  ];
 }
 
 /** A resource that makes a remote or guest node is better made by the commands for those. */

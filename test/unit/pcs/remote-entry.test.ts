@@ -24,11 +24,18 @@ test.each([
   "constraint ticket add T far",
   "constraint order set far web",
   "constraint location far rule defined x",
-  "resource group add both far web",
   "resource relations far",
 ])("%s means the connection", async (line) => {
   expect((await pcs(CIB, ...line.split(" "))).code).toBe(0);
 });
+
+test.each(["resource group add both far web", "resource clone far"])(
+  "%s is refused: the node would be gone, with its services running",
+  async (line) => {
+    const { code, stderr } = await pcs(CIB, ...line.split(" "));
+    expect([code, stderr]).toEqual([1, expect.stringContaining("'far' connects to a remote node")]);
+  },
+);
 
 test("crm_resource shows the connection as configured", () => {
   const line = "CIB_file=far.xml crm_resource -r far --query-xml-raw";
