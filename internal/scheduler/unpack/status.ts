@@ -10,7 +10,7 @@ import { setNextRole } from "../roles.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { unpackHistories } from "./history.ts";
 import { addNodeAttributes } from "./nodes.ts";
-import { determineRemoteStatus } from "./remote-status.ts";
+import { determineRemoteStatus, isStranded } from "./remote-status.ts";
 
 /** The status section: tickets, node states, then what ran where. */
 export function unpackStatusSection(ws: WorkingSet): void {
@@ -26,6 +26,8 @@ export function unpackStatusSection(ws: WorkingSet): void {
   unpackHistories(ws, states);
   for (const node of ws.nodes) {
     if (!node.isRemote) continue;
+    // Only a connection's stop ends the shutdown. So one is made; if that fails, the node is fenced.
+    if (ws.options.forController && node.shutdown && isStranded(node)) node.shutdown = false;
     if (node.shutdown && node.connection !== null) setNextRole(node.connection, Role.stopped);
     if (!node.historyUnpacked) determineRemoteStatus(node);
   }

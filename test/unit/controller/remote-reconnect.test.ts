@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, pairs, service, settle, status } from "./stage.ts";
+import { cibOf, crash, pairs, service, settle, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -79,6 +79,37 @@ test(
     far.powerOn();
     cluster.run(60_000);
     expect(status(cluster)).not.toContain("fail-count-far1#start_0");
+  },
+  LIMIT_MS,
+);
+
+test.each(["daemon", "engine"])(
+  "a node that shuts down is not forgotten when a refresh and the death of its %s leave it without a connection",
+  (victim) => {
+    const connection = service("far1", ['name="monitor" interval="30s"']).replace(
+      "Dummy",
+      "remote",
+    );
+    const constraints = place("app", "far1") + place("far1", "node3");
+    const device = { pcmk_host_list: "node1 node2 node3 far1" };
+    const cluster = new Site(
+      1,
+      cibOf({ resources: service("app") + connection, constraints, device }),
+    );
+    const far = Object.assign(cluster.remotes[0]!, { dialect: "own" as const });
+    cluster.run(10_000);
+    cluster.world.script("far1/app/stop", { takesMs: 5_000 });
+    far.step({ type: "stop" });
+    // The refresh arrives just before the order to stop.
+    cluster.run(10);
+    cluster.machine("node1").request("reprobe", {}, () => {});
+    cluster.run(50);
+    far.hurt = true;
+    if (victim === "daemon") far.killDaemon();
+    else crash(cluster, "node3");
+    cluster.run(200_000);
+    expect(status(cluster)).not.toContain('name="shutdown"');
+    expect([cluster.world.where("app").length, cluster.world.violations]).toEqual([1, []]);
   },
   LIMIT_MS,
 );
