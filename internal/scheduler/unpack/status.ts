@@ -27,8 +27,9 @@ export function unpackStatusSection(ws: WorkingSet): void {
   for (const node of ws.nodes) {
     if (!node.isRemote) continue;
     // Only a connection's stop ends the shutdown. So one is made; if that fails, the node is fenced.
-    if (ws.options.forController && node.shutdown && isStranded(node)) node.shutdown = false;
-    if (node.shutdown && node.connection !== null) setNextRole(node.connection, Role.stopped);
+    const reconnects = ws.options.forController && isStranded(node);
+    if (node.shutdown && node.connection !== null && !reconnects)
+      setNextRole(node.connection, Role.stopped);
     if (!node.historyUnpacked) determineRemoteStatus(node);
   }
 }

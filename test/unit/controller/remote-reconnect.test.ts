@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, crash, pairs, service, settle, status } from "./stage.ts";
+import { cibOf, crash, deeds, pairs, service, settle, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -110,6 +110,27 @@ test.each(["daemon", "engine"])(
     cluster.run(200_000);
     expect(status(cluster)).not.toContain('name="shutdown"');
     expect([cluster.world.where("app").length, cluster.world.violations]).toEqual([1, []]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "meanwhile nothing is started on it, also where no probe finds its connection",
+  () => {
+    const resources = service("app") + service("db") + service("far1").replace("Dummy", "remote");
+    const constraints = place("app", "far1") + place("db", "far1") + place("far1", "node3");
+    const properties = { "enable-startup-probes": "false" };
+    const device = { pcmk_host_list: "node1 node2 node3 far1" };
+    const cluster = new Site(1, cibOf({ resources, constraints, properties, device }));
+    cluster.run(10_000);
+    cluster.world.script("far1/db/stop", { takesMs: 10_000 });
+    const done = deeds(cluster);
+    cluster.remotes[0]!.step({ type: "stop" });
+    cluster.run(2_000);
+    cluster.machine("node1").request("reprobe", { node: "node3" }, () => {});
+    cluster.run(30_000);
+    expect(done).toContain("stop far1");
+    expect(done).not.toContain("start far1");
   },
   LIMIT_MS,
 );
