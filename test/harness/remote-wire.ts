@@ -33,7 +33,7 @@ export class Wire {
   readonly outcomes: LocalOutcome[] = [];
   readonly changes: CibChange[] = [];
   readonly asked: unknown[][] = [];
-  readonly attributes: string[][] = [];
+  readonly attributes: (string | null)[][] = [];
   readonly answers: LocalAnswer[] = [];
   readonly runs: string[] = [];
   /** Results of operations on the connection, as the executor would tell them to the DC. */

@@ -100,7 +100,12 @@ export class ConnectionAgent {
   /** With the history the cluster has forgotten a loss or a migration. */
   #probe(link: RemoteLink | undefined): RunOutcome {
     // A lost one may be made anew. If that fails, what the node's state tells of gets it fenced.
-    if (link?.phase === "lost") this.#links.delete(link.name);
+    if (link?.phase === "lost") {
+      this.#links.delete(link.name);
+      // No stop will end its shutdown now, and while that lasts nobody connects.
+      if (link.stopping && !link.handedOver)
+        this.#options.setAttribute(link.name, "shutdown", null);
+    }
     if (link === undefined || link.phase === "lost") return ended(Ocf.notRunning, "");
     link.handedOver = false;
     return succeeded;

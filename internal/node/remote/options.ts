@@ -41,5 +41,5 @@ export interface RemoteLinksOptions
   change(changes: CibChange[], reason?: "state"): void;
   /** Forgets the node's transient attributes everywhere. */
   forgetAttributes(node: string): void;
-  setAttribute(node: string, name: string, value: string): void;
+  setAttribute(node: string, name: string, value: string | null): void;
 }

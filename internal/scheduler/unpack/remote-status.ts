@@ -67,13 +67,3 @@ export function determineRemoteStatus(node: Node): void {
     node.remoteReset = true;
   }
 }
-
-/** Its state says that it is connected, but no member's history has the connection, as after a refresh. */
-export function isStranded({ isBareRemote, connectedRemote, connection }: Node): boolean {
-  return (
-    isBareRemote &&
-    connectedRemote &&
-    connection?.orphan === false &&
-    connection.activeOn.length === 0
-  );
-}

@@ -10,7 +10,7 @@ import { setNextRole } from "../roles.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { unpackHistories } from "./history.ts";
 import { addNodeAttributes } from "./nodes.ts";
-import { determineRemoteStatus, isStranded } from "./remote-status.ts";
+import { determineRemoteStatus } from "./remote-status.ts";
 
 /** The status section: tickets, node states, then what ran where. */
 export function unpackStatusSection(ws: WorkingSet): void {
@@ -26,10 +26,7 @@ export function unpackStatusSection(ws: WorkingSet): void {
   unpackHistories(ws, states);
   for (const node of ws.nodes) {
     if (!node.isRemote) continue;
-    // Only a connection's stop ends the shutdown. So one is made; if that fails, the node is fenced.
-    const reconnects = ws.options.forController && isStranded(node);
-    if (node.shutdown && node.connection !== null && !reconnects)
-      setNextRole(node.connection, Role.stopped);
+    if (node.shutdown && node.connection !== null) setNextRole(node.connection, Role.stopped);
     if (!node.historyUnpacked) determineRemoteStatus(node);
   }
 }

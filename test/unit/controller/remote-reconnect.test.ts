@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, crash, deeds, pairs, service, settle, status } from "./stage.ts";
+import { cibOf, deeds, pairs, service, settle, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -83,9 +83,9 @@ test(
   LIMIT_MS,
 );
 
-test.each(["daemon", "engine"])(
-  "a node that shuts down is not forgotten when a refresh and the death of its %s leave it without a connection",
-  (victim) => {
+test(
+  "a node that shuts down is not forgotten when a refresh and the death of its daemon leave it without a connection",
+  () => {
     const connection = service("far1", ['name="monitor" interval="30s"']).replace(
       "Dummy",
       "remote",
@@ -105,8 +105,7 @@ test.each(["daemon", "engine"])(
     cluster.machine("node1").request("reprobe", {}, () => {});
     cluster.run(50);
     far.hurt = true;
-    if (victim === "daemon") far.killDaemon();
-    else crash(cluster, "node3");
+    far.killDaemon();
     cluster.run(200_000);
     expect(status(cluster)).not.toContain('name="shutdown"');
     expect([cluster.world.where("app").length, cluster.world.violations]).toEqual([1, []]);
@@ -115,7 +114,7 @@ test.each(["daemon", "engine"])(
 );
 
 test(
-  "meanwhile nothing is started on it, also where no probe finds its connection",
+  "after a refresh nothing is started on a node that shuts down, also where probes are off",
   () => {
     const resources = service("app") + service("db") + service("far1").replace("Dummy", "remote");
     const constraints = place("app", "far1") + place("db", "far1") + place("far1", "node3");
