@@ -94,6 +94,7 @@ export class Wire {
       isMonitored: () => this.#executor.recurring().length > 0,
       isBeingFenced: () => false,
       hasQuorum: () => true,
+      shutdowns: { inherited: new Map(), set() {} },
       hasOlderDc: () => false,
       isDeleted: () => false,
       deletedParameters: () => undefined,

@@ -136,6 +136,7 @@ export class ConnectionAgent {
   }
 
   #stop(name: string): void {
+    this.#options.shutdowns.set(name, null);
     const link = this.#links.get(name);
     if (link === undefined) return;
     // A migration was given up: nobody else would record the end, or finish its shutdown.

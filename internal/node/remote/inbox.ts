@@ -99,6 +99,7 @@ export class RemoteInbox {
       case "stopping": {
         this.#output.log("notice", `Remote node ${link.name} asks to be shut down`);
         link.stopping = true;
+        this.#options.shutdowns.set(link.name, true);
         if (this.mayGo(link)) return this.#options.stop(link.name);
         link.leaving = this.#inMaintenance(link);
         const now = String(Math.floor(this.#options.now().wallMs / 1000));

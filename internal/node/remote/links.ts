@@ -17,7 +17,7 @@ import {
   connectionsToResume,
   lastParameters,
   leavingThrough,
-  leavingUnstarted,
+  leavingUnresumed,
   machineMigratesFrom,
   supersededConnections,
 } from "./takeover.ts";
@@ -136,8 +136,11 @@ export class RemoteLinks {
       this.#links.set(resource.id, { ...link, phase: "lost", handedOver: true });
     }
     // Nobody would end their shutdown either.
-    for (const name of leavingUnstarted(cib, uuid))
+    const { shutdowns } = this.#options;
+    const noted = [...shutdowns.inherited.keys()];
+    for (const name of leavingUnresumed(cib, uuid, noted))
       if (!this.#links.has(name)) this.#options.forgetAttributes(name);
+    for (const name of noted) if (!this.#links.has(name)) shutdowns.set(name, null);
   }
 
   #lastLink(cib: Element, id: string): RemoteLink {

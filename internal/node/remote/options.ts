@@ -1,6 +1,7 @@
 import type { Instant } from "../../base/mod.ts";
 import type { CibChange } from "../../controller/mod.ts";
 import type { ExecutorEvent, OperationResult } from "../../executor/mod.ts";
+import type { Notes } from "../journal.ts";
 import type { LocalOutcome } from "../local-outcome.ts";
 import type { NodeEffect } from "../types.ts";
 import type { AbsentOptions } from "./absent.ts";
@@ -13,6 +14,8 @@ export interface RemoteLinksOptions
     AbsentOptions,
     WatchdogCheckOptions {
   nodeName: string;
+  /** Nodes that have asked this one to shut down: a refresh erases who drives them. */
+  shutdowns: Notes<boolean>;
   /** A remote node that joins wants to be in standby, or online. */
   startState?(node: string, state: string | undefined): void;
   now(): Instant;

@@ -77,19 +77,24 @@ export function leavingThrough(cib: Element, member: string): string[] {
   const held = new Set(heldBy(state));
   // A refresh may have erased that it was the driver.
   const mayHold = (id: string): boolean => held.has(id) || historiesOf(state, id).length === 0;
-  return statesOf(cib)
-    .filter((each) => each.get("remote_node") === "true" && isLeaving(each))
-    .map(({ id }) => id)
-    .filter((id) => mayHold(id) && !taken.has(id));
+  return leavingNodes(cib).filter((id) => mayHold(id) && !taken.has(id));
 }
 
-/** Those that asked while an earlier engine of this node started their connection, which nobody resumes. */
-export function leavingUnstarted(cib: Element, uuid: string): string[] {
+/**
+ * Those whose connection ended with an earlier engine of this node, and that nobody resumes: it was
+ * only starting, or a refresh had erased it. `noted`: those that had asked that engine.
+ */
+export function leavingUnresumed(cib: Element, uuid: string, noted: string[]): string[] {
   const taken = heldByOthers(cib, uuid);
-  return connectionsOf(findNodeState(cib, uuid))
-    .filter((each) => isStarting(each) && !taken.has(each.id))
-    .map(({ id }) => id)
-    .filter((id) => isLeaving(findNodeState(cib, id)));
+  const starting = connectionsOf(findNodeState(cib, uuid)).filter(isStarting);
+  const own = new Set([...noted, ...starting.map(({ id }) => id)]);
+  return leavingNodes(cib).filter((id) => own.has(id) && !taken.has(id));
+}
+
+function leavingNodes(cib: Element): string[] {
+  return statesOf(cib)
+    .filter((each) => each.get("remote_node") === "true" && isLeaving(each))
+    .map(({ id }) => id);
 }
 
 /**

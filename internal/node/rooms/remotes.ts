@@ -1,3 +1,4 @@
+import { z } from "zod";
 import { stopsOrphansNow } from "../../cib/mod.ts";
 import type { Parts } from "../parts.ts";
 import { RemoteLinks } from "../remote/links.ts";
@@ -11,6 +12,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     nodeName: parts.options.nodeName,
     uuid: String(parts.options.nodeId),
     port: parts.options.agentEnv["PCMK_remote_port"],
+    shutdowns: parts.journal.topic("remote-shutdown", z.boolean()),
     startState(name, state) {
       const wanted = startStateChanges(parts.cib, { uuid: name, name, remote: true }, state);
       if (wanted.length > 0) changes.own("client", wanted, null, null);

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, deeds, pairs, service, settle, status } from "./stage.ts";
+import { cibOf, crash, deeds, pairs, service, settle, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -83,9 +83,9 @@ test(
   LIMIT_MS,
 );
 
-test(
-  "a node that shuts down is not forgotten when a refresh and the death of its daemon leave it without a connection",
-  () => {
+test.each(["daemon", "driver's engine"])(
+  "a node that shuts down is not forgotten when a refresh and the death of its %s leave it without a connection",
+  (victim) => {
     const connection = service("far1", ['name="monitor" interval="30s"']).replace(
       "Dummy",
       "remote",
@@ -105,7 +105,8 @@ test(
     cluster.machine("node1").request("reprobe", {}, () => {});
     cluster.run(50);
     far.hurt = true;
-    far.killDaemon();
+    if (victim === "daemon") far.killDaemon();
+    else crash(cluster, "node3");
     cluster.run(200_000);
     expect(status(cluster)).not.toContain('name="shutdown"');
     expect([cluster.world.where("app").length, cluster.world.violations]).toEqual([1, []]);
@@ -130,6 +131,26 @@ test(
     cluster.run(30_000);
     expect(done).toContain("stop far1");
     expect(done).not.toContain("start far1");
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a refresh and the restart of another member's engine do not end a remote node's shutdown",
+  () => {
+    const cluster = site('interval="30s"');
+    cluster.world.script("far1/app/stop", { takesMs: 10_000 });
+    cluster.remotes[0]!.step({ type: "stop" });
+    cluster.run(1_000);
+    cluster.machine("node1").request("reprobe", { node: "node3" }, () => {});
+    cluster.run(100);
+    cluster.machine("node2").killEngine();
+    cluster.run(200);
+    cluster.machine("node2").startEngine();
+    cluster.run(5_000);
+    expect(status(cluster)).toContain('name="shutdown"');
+    cluster.run(20_000);
+    expect([cluster.remotes[0]!.listens, cluster.world.violations]).toEqual([false, []]);
   },
   LIMIT_MS,
 );
