@@ -1,4 +1,4 @@
-import { MAY_RUN } from "../cib/mod.ts";
+import { connectsToRemote, MAY_RUN } from "../cib/mod.ts";
 import { Element, xpathLiteral } from "../xml/mod.ts";
 import type { CibChange } from "./dc-types.ts";
 
@@ -59,10 +59,7 @@ export function findNodeState(cib: Element, uuid: string): Element | null {
 export function isRemoteNode(cib: Element, name: string): boolean {
   if (findNodeState(cib, name)?.get("remote_node") === "true") return true;
   const resources = cib.first("configuration")?.first("resources");
-  const connection = resources?.byId(name, "primitive");
-  const template = connection?.get("template");
-  const agent = template ? resources?.byId(template, "template") : connection;
-  return agent?.get("provider") === "pacemaker" && agent.get("type") === "remote";
+  return connectsToRemote(resources?.byId(name, "primitive"));
 }
 
 export interface RecordedResource {

@@ -1,4 +1,11 @@
-import { holdersOf, inherited, propertiesAt, type RuleInput, unpackNvpairs } from "../cib/mod.ts";
+import {
+  connectsToRemote,
+  holdersOf,
+  inherited,
+  propertiesAt,
+  type RuleInput,
+  unpackNvpairs,
+} from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { hasHost, parseHostList } from "./device-parameters.ts";
 import type { FencerOptions } from "./types.ts";
@@ -92,10 +99,7 @@ export function checkedWatchdogs(cib: Element): Map<string, number> {
 function readRemotes(configuration: Element, input: RuleInput): string[] {
   const primitives = configuration.first("resources")?.descendants("primitive") ?? [];
   const configured = primitives.flatMap((primitive) => {
-    const template = primitive.get("template");
-    const agent = template === null ? primitive : configuration.byId(template, "template");
-    if (agent?.get("provider") === "pacemaker" && agent.get("type") === "remote")
-      return primitive.id;
+    if (connectsToRemote(primitive)) return primitive.id;
     return unpackNvpairs(primitive, "meta_attributes", input).get("remote-node") ?? [];
   });
   // One whose connection was deleted may still have to be fenced.

@@ -1,3 +1,4 @@
+import { connectsToRemote } from "../../cib/mod.ts";
 import { findNodeState } from "../../controller/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { linkAddress } from "./link.ts";
@@ -89,7 +90,8 @@ export class AbsentNodes {
       .map(({ id }) => /^(.+)_last_failure_0$/.exec(id));
     // A refresh erases the history before the count.
     const isConnection = (name: string): boolean =>
-      (state?.byId(name, "lrm_resource") ?? cib.byId(name, "primitive"))?.get("type") === "remote";
+      state?.byId(name, "lrm_resource")?.get("type") === "remote" ||
+      connectsToRemote(cib.byId(name, "primitive"));
     return [...counted, ...recorded].flatMap((match) => match?.[1] ?? []).filter(isConnection);
   }
 }

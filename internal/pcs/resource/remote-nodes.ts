@@ -1,3 +1,4 @@
+import { connectsToRemote } from "../../cib/mod.ts";
 import { parseConf } from "../../corosync-conf/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { type AgentName, fullName } from "../agent/name.ts";
@@ -58,6 +59,7 @@ export async function namesInUse(context: PcsContext, within: Element): Promise<
   return { ...nodesInCib(within), names: (await nodesInUse(context, within)).names };
 }
 
+/** As the original sees it: one whose agent comes from a template is a resource like any other. */
 export function isRemoteConnection(primitive: Element): boolean {
   return (
     primitive.get("class") === "ocf" &&
@@ -68,7 +70,7 @@ export function isRemoteConnection(primitive: Element): boolean {
 
 /** Only a connection that stands by itself makes a node. Else the cluster forgets what runs there. */
 export function checkMayBeWrapped(element: Element): Report[] {
-  if (!isRemoteConnection(element) || element.parent?.name !== "resources") return [];
+  if (!connectsToRemote(element) || element.parent?.name !== "resources") return [];
   return [
     error(
       `'${element.id}' connects to a remote node and cannot be grouped or cloned, use constraints instead`,

@@ -41,3 +41,13 @@ test("crm_resource shows the connection as configured", () => {
   const line = "CIB_file=far.xml crm_resource -r far --query-xml-raw";
   expect(toolShell(line, { "far.xml": CIB })).toContain(CONNECTION);
 }, 120_000);
+
+test.each(["resource group add both far web", "resource clone far"])(
+  "%s is also refused where a template names the connection's agent",
+  async (line) => {
+    const template = '<template id="t" class="ocf" provider="pacemaker" type="remote"/>';
+    const cib = CIB.replace(CONNECTION, `${template}<primitive id="far" template="t"/>`);
+    const { code, stderr } = await pcs(cib, ...line.split(" "));
+    expect([code, stderr]).toEqual([1, expect.stringContaining("'far' connects to a remote node")]);
+  },
+);
