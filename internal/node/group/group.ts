@@ -12,7 +12,7 @@ import {
   type Offer,
 } from "./messages.ts";
 import { type ChangeDone, Outbox } from "./outbox.ts";
-import { type MemberKey, memberKey, Replica } from "./replica.ts";
+import { type MemberKey, memberKey, nodeIdOf, Replica } from "./replica.ts";
 
 /** How long changes wait for the members to agree before their clients are told. */
 const HELD_CHANGES_MS = 60_000;
@@ -80,7 +80,7 @@ export class Group {
   /** Offers of the members, by node id. */
   offers(): Map<number, Offer> {
     const byNode = new Map<number, Offer>();
-    for (const [key, offer] of this.replica.offers) byNode.set(Number.parseInt(key, 10), offer);
+    for (const [key, offer] of this.replica.offers) byNode.set(nodeIdOf(key), offer);
     return byNode;
   }
 

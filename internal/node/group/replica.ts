@@ -23,6 +23,10 @@ export function memberKey(member: RingMember): MemberKey {
   return `${member.nodeId}:${member.pid}`;
 }
 
+export function nodeIdOf(key: MemberKey): number {
+  return Number.parseInt(key, 10);
+}
+
 export interface Applied {
   before: Element;
   after: Element;
@@ -212,7 +216,7 @@ export class Replica {
   /** In the same step: a later repair would erase what is recorded of a remote node in between. */
   #restoreStates(before: Element): void {
     if (this.#cib === before || this.#rules() === firstEdition) return;
-    const members = this.#members.map((key) => ({ uuid: key.split(":")[0]! }));
+    const members = this.#members.map((key) => ({ uuid: String(nodeIdOf(key)) }));
     for (const change of restoredStates(before, this.#cib, members)) {
       const result = this.#applyOne(change);
       if (result.ok) this.#cib = result.value.cib;
