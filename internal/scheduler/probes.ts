@@ -39,19 +39,23 @@ export function scheduleProbes(ws: WorkingSet): void {
 
 /**
  * After a refresh, a connection that is unmanaged or due to stop counts as stopped until its probe.
- * Its node is not probed meanwhile, and what runs there would be started a second time.
+ * Its node is not probed meanwhile, and what runs there would be started a second time. So it is
+ * with a guest's machine. A bundle orders its replicas itself.
  */
 function awaitConnection(ws: WorkingSet, node: Node): void {
   const { connection } = node;
-  if (node.online || !node.isBareRemote || !node.connectedRemote || connection === null) return;
+  if (node.online || node.isBundle || !node.connectedRemote || connection === null) return;
   const hold = (made: Action, resource: Resource): void => {
     if (resource.fenceDevice || resource.isConnection) return;
     for (const task of ["start", "promote"])
       orderBeforeTask(ws, made, resource, resource.key(task), O.ordered);
     if (resource.variant === 1) for (const member of resource.children) hold(made, member);
   };
-  for (const made of connection.actionsByKey.get(connection.key("monitor")) ?? [])
-    for (const resource of ws.resources) hold(made, resource);
+  const { launcher } = connection;
+  const held = ws.resources.filter((each) => launcher === null || isAmong(each, node.leftovers));
+  for (const probed of launcher === null ? [connection] : [connection, launcher])
+    for (const made of probed.actionsByKey.get(probed.key("monitor")) ?? [])
+      for (const resource of held) hold(made, resource);
 }
 
 /** Nobody can look for what ran on this remote node: probes that cannot run hold back its starts elsewhere. */

@@ -55,3 +55,26 @@ test(
   },
   LIMIT_MS,
 );
+
+test.each(["its daemon is stopped", "its machine is disabled"])(
+  "after a refresh nothing starts elsewhere that still runs in a guest, when %s",
+  (how) => {
+    const machine = service("vm", [], pairs("meta_attributes", "m", { "remote-node": "guest" }));
+    const resources = `<group id="both">${service("app")}${service("db")}</group>${machine}`;
+    const constraints = place("both", "guest") + place("vm", "node3");
+    const cluster = new Site(1, cibOf({ resources, constraints }));
+    const guest = Object.assign(cluster.outposts.find(({ name }) => name === "guest")!, {
+      dialect: "own" as const,
+    });
+    settle(cluster);
+    cluster.world.script("guest/db/stop", { takesMs: 5_000 });
+    const input = `<primitive id="vm">${pairs("meta_attributes", "t", { "target-role": "Stopped" })}</primitive>`;
+    if (how === "its daemon is stopped") guest.step({ type: "stop" });
+    else cluster.cib("node1", { operation: "modify", scope: "resources", input });
+    cluster.run(2_000);
+    cluster.machine("node1").request("reprobe", {}, () => {});
+    cluster.run(20_000);
+    expect([cluster.world.where("app").length, cluster.world.violations]).toEqual([1, []]);
+  },
+  LIMIT_MS,
+);
