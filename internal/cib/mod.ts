@@ -23,6 +23,7 @@ export { freeId, idIndex, sanitizeId } from "./ids.ts";
 export { familyOf, holdersOf, inherited, usualParameters } from "./inheritance.ts";
 export { parseIntervalMs, parseTimeMs } from "./interval.ts";
 export { longParameters, mayBeTooLong, refuseLongParameters } from "./long-parameters.ts";
+export { memberRuleInput } from "./member-rules.ts";
 export * from "./mistakes/mod.ts";
 export { hasOnlyDisabledMonitors, monitorsOf } from "./monitors.ts";
 export { recordedNodeName } from "./node-name.ts";

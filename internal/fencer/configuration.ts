@@ -5,6 +5,7 @@ import {
   holdersOf,
   inherited,
   isOldFenceParameter,
+  memberRuleInput,
   propertiesAt,
   type RuleInput,
   resolveReference,
@@ -39,20 +40,11 @@ export function readConfiguration(
   now: RuleInput["now"],
   ownWatchdog: OwnWatchdog,
 ): FenceConfiguration {
-  const configuration = withCurrentNames(cib).first("configuration");
+  const current = withCurrentNames(cib);
+  const configuration = current.first("configuration");
   const nodeAttributes = readNodeAttributes(configuration, now);
-  const properties = propertiesAt(cib, now);
-  const own = nodeAttributes.get(nodeName);
-  const nodes = configuration?.first("nodes")?.elements("node");
-  const builtIn = new Map([
-    ["#uname", nodeName],
-    ["#id", nodes?.find((node) => node.get("uname") === nodeName)?.id],
-    ["#kind", "cluster"],
-    ["#cluster-name", properties.configured("cluster-name")],
-    ["#site-name", own?.get("site-name") ?? properties.configured("cluster-name")],
-  ]);
-  const input: RuleInput = { now, nodeAttribute: (name) => builtIn.get(name) ?? own?.get(name) };
-  const optIn = !properties.get("symmetric-cluster");
+  const input = memberRuleInput(current, nodeName, now);
+  const optIn = !propertiesAt(cib, now).get("symmetric-cluster");
   return {
     ...readDevices(configuration, nodeName, input, optIn),
     levels: readLevels(configuration),

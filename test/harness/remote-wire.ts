@@ -1,3 +1,5 @@
+import { localTime, UTC } from "../../internal/base/mod.ts";
+import { localDate } from "../../internal/cib/mod.ts";
 import type { CibChange } from "../../internal/controller/mod.ts";
 import { Executor, type ExecutorEvent, type RunOutcome } from "../../internal/executor/mod.ts";
 import type { LocalOutcome } from "../../internal/node/local-outcome.ts";
@@ -95,6 +97,7 @@ export class Wire {
       isBeingFenced: () => false,
       hasQuorum: () => true,
       shutdowns: { inherited: new Map(), set() {} },
+      ruleInput: () => ({ now: localDate(localTime(this.nowMs, UTC)) }),
       hasOlderDc: () => false,
       isDeleted: () => false,
       deletedParameters: () => undefined,

@@ -1,4 +1,4 @@
-import { connectsToRemote } from "../../cib/mod.ts";
+import { connectsToRemote, type RuleInput } from "../../cib/mod.ts";
 import { findNodeState } from "../../controller/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { linkAddress } from "./link.ts";
@@ -18,6 +18,8 @@ export interface AbsentOptions {
   /** PCMK_remote_port: for connections that name none. */
   port?: string | undefined;
   cib(): Element;
+  /** A rule may choose another address for each driver. */
+  ruleInput(): RuleInput;
   /** Forgets that a connection failed to start here: the cluster tries it again. */
   clearFailedStart(node: string): void;
 }
@@ -55,8 +57,7 @@ export class AbsentNodes {
   knock(name: string, inUse: boolean): void {
     if (!this.#isKnockedAt(name) || !this.#barred().includes(name)) return;
     if (inUse) return this.expect(name);
-    const parameters = configuredParameters(this.#options.cib(), name);
-    const address = linkAddress(name, parameters, this.#options.port);
+    const address = linkAddress(name, this.#parameters(name), this.#options.port);
     this.#output.close({ id: KNOCK + name });
     this.#output.connect({ id: KNOCK + name, address });
     this.expect(name);
@@ -73,9 +74,12 @@ export class AbsentNodes {
 
   /** A guest comes back with its container, and an interval is the administrator's own rule. */
   #isKnockedAt(name: string): boolean {
-    const cib = this.#options.cib();
-    if (isGuest(cib, name)) return false;
-    return !/[1-9]/.test(configuredParameters(cib, name)["reconnect_interval"] ?? "");
+    if (isGuest(this.#options.cib(), name)) return false;
+    return !/[1-9]/.test(this.#parameters(name)["reconnect_interval"] ?? "");
+  }
+
+  #parameters(name: string): Record<string, string> {
+    return configuredParameters(this.#options.cib(), name, this.#options.ruleInput());
   }
 
   /** The history has a failure sooner than its count; the count outlives an engine. */

@@ -144,7 +144,8 @@ export class RemoteLinks {
   }
 
   #lastLink(cib: Element, id: string): RemoteLink {
-    return newLink(id, linkAddress(id, lastParameters(cib, id), this.#options.port), false);
+    const parameters = lastParameters(cib, id, this.#options.ruleInput());
+    return newLink(id, linkAddress(id, parameters, this.#options.port), false);
   }
 
   /** Back from a split: to have lost a connection to its next driver is no failure of that node. */

@@ -1,4 +1,11 @@
-import { historiesOf, statesOf, usualNvpairs, usualParameters } from "../../cib/mod.ts";
+import {
+  historiesOf,
+  holdersOf,
+  inherited,
+  type RuleInput,
+  statesOf,
+  usualNvpairs,
+} from "../../cib/mod.ts";
 import {
   type CibChange,
   findNodeState,
@@ -99,7 +106,8 @@ function leavingNodes(cib: Element): string[] {
 
 /**
  * Forgets how a connection failed on members that have stopped since, and cannot clear that themselves.
- * With a reconnect interval it would count again once the node is back, and get it fenced.
+ * With a reconnect interval it would count again once the node is back, and get it fenced. The stop stays
+ * on record: a probe there could not run, and would hold up each later start.
  */
 export function staleFailureChanges(cib: Element, name: string): CibChange[] {
   const running = new Set(runningMembers(cib).map(({ id }) => id));
@@ -115,7 +123,7 @@ export function staleFailureChanges(cib: Element, name: string): CibChange[] {
     .map((state) => ({
       operation: "delete",
       scope: "status",
-      xpath: `${nodeStatePath({ name: state.get("uname") ?? "" })}//lrm_resource[@id=${xpathLiteral(name)}]`,
+      xpath: `${nodeStatePath({ name: state.get("uname") ?? "" })}//lrm_rsc_op[@id=${xpathLiteral(failure)}]`,
     }));
 }
 
@@ -272,16 +280,25 @@ export function isRecorded(
 }
 
 /** A connection's parameters as configured, else where the last engine found its node. */
-export function lastParameters(cib: Element, name: string): Record<string, string> {
+export function lastParameters(
+  cib: Element,
+  name: string,
+  rules: RuleInput,
+): Record<string, string> {
   const state = findNodeState(cib, name);
   const [addr, port] = [state?.get("connection_addr"), state?.get("connection_port")];
-  return { ...(addr && port && { addr, port }), ...configuredParameters(cib, name) };
+  return { ...(addr && port && { addr, port }), ...configuredParameters(cib, name, rules) };
 }
 
 /** Parameters of a connection as configured; a guest node's stand with its container. */
-export function configuredParameters(cib: Element, name: string): Record<string, string> {
+export function configuredParameters(
+  cib: Element,
+  name: string,
+  rules: RuleInput,
+): Record<string, string> {
   const own = cib.byId(name, "primitive");
-  if (own !== null) return usualParameters(own);
+  if (own !== null)
+    return Object.fromEntries(inherited(holdersOf(own), "instance_attributes", rules));
   const meta = cib
     .descendants("primitive")
     .map((primitive) => usualNvpairs(primitive, "meta_attributes"))

@@ -1,5 +1,6 @@
 import { z } from "zod";
-import { stopsOrphansNow } from "../../cib/mod.ts";
+import { localTime } from "../../base/mod.ts";
+import { localDate, memberRuleInput, stopsOrphansNow } from "../../cib/mod.ts";
 import type { Parts } from "../parts.ts";
 import { RemoteLinks } from "../remote/links.ts";
 import { startStateChanges } from "../start-state.ts";
@@ -29,6 +30,10 @@ export function remoteLinks(parts: Parts): RemoteLinks {
       attributes.request({ task: "clear-failure", nodes: [node], ...start });
     },
     cib: () => parts.cib,
+    ruleInput() {
+      const now = localDate(localTime(parts.nowMs, parts.timeZone));
+      return memberRuleInput(parts.cib, parts.options.nodeName, now);
+    },
     watchdogWaitMs: (node) => parts.fencer.watchdogWaitMs(node),
     isBeingFenced: (node) => parts.fencer.isFencing(node),
     hasQuorum: () => parts.membership.quorum?.quorate === true,

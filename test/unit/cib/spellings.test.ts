@@ -49,7 +49,10 @@ test("a connection that is taken over has the address of all its sets and its te
     </instance_attributes></template>
     <primitive id="r" template="t"><instance_attributes id="empty"/><instance_attributes id="ri">
       <nvpair id="rs" name="server" value="own"/></instance_attributes></primitive></resources>`);
-  expect(configuredParameters(cib, "r")).toEqual({ server: "own", port: "4000" });
+  expect(configuredParameters(cib, "r", { now: fromEpoch(0) })).toEqual({
+    server: "own",
+    port: "4000",
+  });
 });
 
 function options(values: Record<string, string>): string {

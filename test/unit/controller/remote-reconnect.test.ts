@@ -154,3 +154,68 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "a former driver that has stopped while its ring runs on holds up no later connection",
+  () => {
+    const cluster = site('interval="30s"');
+    const far = cluster.remotes[0]!;
+    far.hurt = true;
+    far.killDaemon();
+    cluster.run(3_000);
+    far.hurt = false;
+    cluster.machine("node3").shutDown();
+    cluster.run(40_000);
+    far.step({ type: "stop" });
+    cluster.run(3_000);
+    far.powerOn();
+    cluster.run(60_000);
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
+  },
+  LIMIT_MS,
+);
+
+/** Only node3 is to use the name that leads to far1. */
+function ruledSite(): Site {
+  const rule =
+    '<rule id="r"><expression id="e" attribute="#uname" operation="eq" value="node3"/></rule>';
+  const own = pairs("instance_attributes", "a", { server: "far1" }).replace(
+    ">",
+    ` score="2">${rule}`,
+  );
+  const others = pairs("instance_attributes", "b", { server: "other-net" });
+  const resources =
+    service("app") +
+    service("far1", ['name="monitor" interval="30s"'], own + others).replace("Dummy", "remote");
+  const constraints = place("app", "far1") + place("far1", "node3");
+  const device = { pcmk_host_list: "node1 node2 node3 far1" };
+  const cluster = new Site(1, cibOf({ resources, constraints, device }));
+  settle(cluster);
+  return cluster;
+}
+
+test(
+  "the next engine connects to the address that a rule chooses for its node",
+  () => {
+    const cluster = ruledSite();
+    const done = deeds(cluster);
+    crash(cluster, "node3");
+    expect(cluster.world.violations).toEqual([]);
+    expect(done).not.toContain("start far1");
+    expect(cluster.world.where("app")).toEqual(["far1"]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "an absent node is awaited at that address too",
+  () => {
+    const cluster = ruledSite();
+    cluster.remotes[0]!.step({ type: "stop" });
+    cluster.run(40_000);
+    cluster.remotes[0]!.powerOn();
+    cluster.run(30_000);
+    expect(cluster.world.where("app")).toEqual(["far1"]);
+  },
+  LIMIT_MS,
+);
