@@ -1,12 +1,12 @@
 /**
  * A bundle of three replicas with Pacemaker's daemon, a promotable service and an address, under faults;
  * then a guest node, and our own daemon in a container.
- * Usage: LAB_DEB=PACKAGE.deb bun test/lab/bundles.ts containers [CHECK …]
+ * Usage: [ENGINE=docker] LAB_DEB=PACKAGE.deb bun test/lab/bundles.ts containers|docker [CHECK …]
  */
 import { type Check, type Cluster, ensure, runChecks } from "./checks.ts";
 import { lab, must, on } from "./machines.ts";
 import { eventually, verdict } from "./remotes/cluster.ts";
-import { IMAGE, installImage, PACKAGES } from "./remotes/images.ts";
+import { ENGINE, IMAGE, installImage, PACKAGES } from "./remotes/images.ts";
 import { startsSince } from "./remotes/service.ts";
 import { allOnline, holderOf, rest, VIP } from "./services.ts";
 
@@ -14,8 +14,8 @@ process.env["LAB_PKGS"] ??= PACKAGES;
 const SHARE = "storage-map source-dir=/lab target-dir=/lab";
 const MONITORS = "op monitor interval=10s role=Promoted monitor interval=11s role=Unpromoted";
 /** The container on a node, and the processes in it. */
-const BOX = "$(podman ps -qf name=box)";
-const FIRST = `$(podman inspect -f '{{.State.Pid}}' ${BOX})`;
+const BOX = `$(${ENGINE} ps -qf name=box)`;
+const FIRST = `$(${ENGINE} inspect -f '{{.State.Pid}}' ${BOX})`;
 
 const pcs = (words: string): string => must("node1", `pcs ${words}`);
 const status = (): string => on("node1", "crm_mon -1r").out;
@@ -38,7 +38,7 @@ async function prepare({ nodes }: Cluster): Promise<void> {
   installImage(nodes);
   must("node1", "crm_attribute -t op_defaults -n timeout -v 90s");
   pcs(
-    `resource bundle create box container podman image=${IMAGE} replicas=3 promoted-max=1 ` +
+    `resource bundle create box container ${ENGINE} image=${IMAGE} replicas=3 promoted-max=1 ` +
       `network ip-range-start=10.77.0.131 host-netmask=24 port-map port=80 ${SHARE} ` +
       "storage-map source-dir-root=/srv/box target-dir=/srv --disabled",
   );
@@ -55,7 +55,7 @@ async function promoteOn(node: string): Promise<void> {
   await eventually("the master has moved", () => master() === node, 180);
   const replica = new RegExp(`(box-\\d).* ${node}`).exec(status())![1];
   // The constraint would make a recovery wait for this replica; a score ends with it.
-  must(node, `podman exec ${BOX} crm_attribute -N ${replica} -p db -v 100`);
+  must(node, `${ENGINE} exec ${BOX} crm_attribute -N ${replica} -p db -v 100`);
   must(node, "crm_resource --clear -r box");
   await whole();
 }
@@ -77,7 +77,7 @@ function fault(name: string, strike: () => unknown, fenced: string[] = [], moved
 async function stop(): Promise<string> {
   pcs("resource disable box");
   await rest("node1", 300);
-  const stops = must("node1", "cibadmin -Q").matchAll(/box-podman-\d_stop_0".* exec-time="(\d+)"/g);
+  const stops = must("node1", "cibadmin -Q").matchAll(/box-\w+-\d_stop_0".* exec-time="(\d+)"/g);
   const longestMs = Math.max(...stops.map((match) => Number(match[1])));
   ensure(longestMs > 0 && longestMs < 60_000, `a stop took ${longestMs} ms of 80 s of grace`);
   return `the slowest container took ${longestMs} ms`;
@@ -89,7 +89,7 @@ async function ownDaemon(): Promise<void> {
     (name) => `storage-map source-dir=/usr/sbin/muster target-dir=/usr/sbin/${name}`,
   );
   pcs(
-    "resource bundle create own container podman image=localhost/missing network=host " +
+    `resource bundle create own container ${ENGINE} image=localhost/missing network=host ` +
       `network control-port=3777 ${SHARE} ${mounts.join(" ")}`,
   );
   await shows(/failed to pull image/);
@@ -100,7 +100,7 @@ async function ownDaemon(): Promise<void> {
   await rest("node1", 300);
   must("node1", "attrd_updater -Q -N own-0 -n ran-inner | grep yes");
   const inside = "(sleep 1 &); sleep 5; ! ps ax | grep [d]efunct";
-  must(holderOf("own-podman-0", "node1")!, `podman exec own-podman-0 sh -c '${inside}'`);
+  must(holderOf(`own-${ENGINE}-0`, "node1")!, `${ENGINE} exec own-${ENGINE}-0 sh -c '${inside}'`);
   pcs("resource delete own");
 }
 
@@ -108,7 +108,7 @@ async function ownDaemon(): Promise<void> {
 async function guest(cluster: Cluster): Promise<string> {
   const options = "--net=host -v /lab:/lab -v /etc/pacemaker/authkey:/etc/pacemaker/authkey";
   pcs(
-    `resource create vm ocf:heartbeat:podman image=${IMAGE} run_cmd=/usr/sbin/pacemaker-remoted ` +
+    `resource create vm ocf:heartbeat:${ENGINE} image=${IMAGE} run_cmd=/usr/sbin/pacemaker-remoted ` +
       `run_opts="${options} -e PCMK_remote_port=3888" --disabled`,
   );
   pcs("constraint location vm prefers node2");
@@ -118,7 +118,7 @@ async function guest(cluster: Cluster): Promise<string> {
   await shows(/lodger.*Started guest/);
   await rest("node1");
   const sinceMs = Date.now();
-  must("node2", "podman kill vm");
+  must("node2", `${ENGINE} kill vm`);
   await eventually("its service runs again", () => startsSince(sinceMs).size > 0, 300);
   await shows(/lodger.*Started guest/);
   return verdict(cluster, sinceMs, [], 1);
@@ -129,7 +129,7 @@ const onNode3 = (line: string) => () => must("node3", line);
 await runChecks({ nodes: 3, prepare }, [
   fault("kill-engine", onNode3("kill -9 $(systemctl show -P MainPID pacemaker); sleep 20"), [], 0),
   fault("kill-daemon", onNode3(`kill -9 $(ps -o pid= --ppid ${FIRST})`)),
-  fault("kill-container", onNode3(`podman kill ${BOX}`)),
+  fault("kill-container", onNode3(`${ENGINE} kill ${BOX}`)),
   fault("hang", onNode3(`kill -STOP $(ps -o pid= --ppid ${FIRST})`)),
   fault("rolling-restart", () => {
     for (const node of ["node3", "node2", "node1"])

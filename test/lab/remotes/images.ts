@@ -1,13 +1,14 @@
-/** podman on the lab's machines, with images made of the lab's own roots: no registry is asked. */
+/** podman or docker on the lab's machines, with images made of the lab's own roots: no registry is asked. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { install, lab, must } from "../machines.ts";
 import { AGENT, AGENT_PATH } from "./service.ts";
 import { packStockTools, SHARED } from "./stock-tools.ts";
 
+export const ENGINE = process.env["ENGINE"] === "docker" ? "docker" : "podman";
 export const PACKAGES =
-  "resource-agents fence-agents-common iproute2 iptables curl netcat-openbsd python3 podman crun " +
-  "netavark libgnutls30t64";
+  "resource-agents fence-agents-common iproute2 iptables curl netcat-openbsd python3 " +
+  `${ENGINE === "docker" ? "docker.io docker-cli" : "podman crun netavark"} libgnutls30t64`;
 export const IMAGE = "localhost/stock";
 
 const UNUSED = [
@@ -20,10 +21,16 @@ const UNUSED = [
 ];
 
 /** The machines' own disks are overlays, which cannot carry another; nor have they cgroup controllers. */
-const SETTINGS = `
+const PODMAN_SETTINGS = `
 printf '[storage]\\ndriver="overlay"\\nrunroot="/run/containers/storage"\\ngraphroot="/lab/store-%s"\\n' $(hostname) >/etc/containers/storage.conf
 printf '[storage.options]\\nadditionalimagestores=["/lab/images"]\\n' >>/etc/containers/storage.conf
 printf '[containers]\\ncgroups="disabled"\\nkeyring=false\\ndefault_sysctls=[]\\ndefault_ulimits=[]\\n' >/etc/containers/containers.conf
+`;
+
+const DOCKER_SETTINGS = `set -e
+printf '{"data-root":"/lab/store-%s"}' $(hostname) >/etc/docker/daemon.json
+systemctl restart docker
+docker import /lab/image.tar ${IMAGE}
 `;
 
 export function installImage(nodes: string[]): void {
@@ -33,10 +40,8 @@ export function installImage(nodes: string[]): void {
   writeFileSync(join(own, AGENT_PATH), AGENT, { mode: 0o755 });
   const excluded = UNUSED.map((path) => `--exclude=${path}`);
   packStockTools("image.tar", [...excluded, "-C", root, ".", "-C", own, `.${AGENT_PATH}`]);
-  must(
-    "node1",
-    `podman --root /lab/images --runroot /run/import --tmpdir /run/import import /lab/image.tar ${IMAGE}`,
-  );
-  for (const node of nodes) must(node, SETTINGS);
+  const shared = "podman --root /lab/images --runroot /run/import --tmpdir /run/import";
+  if (ENGINE === "podman") must("node1", `${shared} import /lab/image.tar ${IMAGE}`);
+  for (const node of nodes) must(node, ENGINE === "podman" ? PODMAN_SETTINGS : DOCKER_SETTINGS);
   install(nodes, AGENT_PATH, AGENT);
 }
