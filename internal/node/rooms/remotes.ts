@@ -32,7 +32,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     cib: () => parts.cib,
     ruleInput() {
       const now = localDate(localTime(parts.nowMs, parts.timeZone));
-      return memberRuleInput(parts.cib, parts.options.nodeName, now);
+      return memberRuleInput(parts.cib, parts.options.nodeName, now, { transient: true });
     },
     watchdogWaitMs: (node) => parts.fencer.watchdogWaitMs(node),
     isBeingFenced: (node) => parts.fencer.isFencing(node),

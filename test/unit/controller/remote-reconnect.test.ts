@@ -175,10 +175,9 @@ test(
   LIMIT_MS,
 );
 
-/** Only node3 is to use the name that leads to far1. */
-function ruledSite(): Site {
-  const rule =
-    '<rule id="r"><expression id="e" attribute="#uname" operation="eq" value="node3"/></rule>';
+/** Only node3, known by this attribute, is to use the name that leads to far1. */
+function ruledSite(attribute: string): Site {
+  const rule = `<rule id="r"><expression id="e" attribute="${attribute}" operation="eq" value="node3"/></rule>`;
   const own = pairs("instance_attributes", "a", { server: "far1" }).replace(
     ">",
     ` score="2">${rule}`,
@@ -187,17 +186,23 @@ function ruledSite(): Site {
   const resources =
     service("app") +
     service("far1", ['name="monitor" interval="30s"'], own + others).replace("Dummy", "remote");
-  const constraints = place("app", "far1") + place("far1", "node3");
+  const elsewhere = `<expression id="x" attribute="${attribute}" operation="ne" value="node3"/>`;
+  const ban = `<rsc_location id="ban" rsc="far1"><rule id="y" score="-INFINITY">${elsewhere}</rule></rsc_location>`;
+  const constraints = place("app", "far1") + ban;
   const device = { pcmk_host_list: "node1 node2 node3 far1" };
-  const cluster = new Site(1, cibOf({ resources, constraints, device }));
+  const properties = { "startup-fencing": "false" };
+  const cluster = new Site(1, cibOf({ resources, constraints, properties, device }));
   settle(cluster);
+  cluster.call("node3", "attributeUpdate", { name: "transient", value: "node3" });
+  settle(cluster);
+  expect(cluster.world.where("app")).toEqual(["far1"]);
   return cluster;
 }
 
-test(
-  "the next engine connects to the address that a rule chooses for its node",
-  () => {
-    const cluster = ruledSite();
+test.each(["#uname", "transient"])(
+  "the next engine connects to the address that a rule chooses by its node's attribute %s",
+  (attribute) => {
+    const cluster = ruledSite(attribute);
     const done = deeds(cluster);
     crash(cluster, "node3");
     expect(cluster.world.violations).toEqual([]);
@@ -210,7 +215,7 @@ test(
 test(
   "an absent node is awaited at that address too",
   () => {
-    const cluster = ruledSite();
+    const cluster = ruledSite("#uname");
     cluster.remotes[0]!.step({ type: "stop" });
     cluster.run(40_000);
     cluster.remotes[0]!.powerOn();
