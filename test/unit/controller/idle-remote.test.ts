@@ -2,13 +2,13 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, pairs, service, settle } from "./stage.ts";
+import { cibOf, connectionTo, pairs, service, settle } from "./stage.ts";
 
 const MONITOR = ['name="monitor" interval="10s"'];
 
 test("a new member of a group that has left it starts, and gets nobody fenced", () => {
   const group = (member: string): string => `<group id="all">${service(member, MONITOR)}</group>`;
-  const resources = group("app") + service("far1", MONITOR).replace("Dummy", "remote");
+  const resources = group("app") + connectionTo("far1", MONITOR);
   const device = { pcmk_host_list: "node1 node2 node3" };
   const cluster = new Site(1, cibOf({ resources, constraints: place("app", "far1"), device }));
   const change = (scope: string, input: string): void => {

@@ -2,12 +2,12 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, service, settle } from "./stage.ts";
+import { cibOf, connectionTo, service, settle } from "./stage.ts";
 
 const MONITOR = ['name="monitor" interval="10s"'];
 
 function lost(unnoticed = (_: Site): void => {}): Site {
-  const resources = service("app", MONITOR) + service("far1", MONITOR).replace("Dummy", "remote");
+  const resources = service("app", MONITOR) + connectionTo("far1", MONITOR);
   const device = { pcmk_host_list: "node1 node2 node3" };
   const cluster = new Site(1, cibOf({ resources, constraints: place("app", "far1"), device }));
   settle(cluster);

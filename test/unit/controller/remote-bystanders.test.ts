@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, deeds, pairs, service, settle, standby, status } from "./stage.ts";
+import { cibOf, connectionTo, deeds, pairs, service, settle, standby, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -14,8 +14,7 @@ function draining(): Site {
     "remote-allow-migrate": "false",
   });
   const app = service("app", ['name="monitor" interval="2s"']);
-  const resources =
-    service("far1").replace("Dummy", "remote") + app + service("vm", [], meta) + service("inner");
+  const resources = connectionTo("far1") + app + service("vm", [], meta) + service("inner");
   const constraints =
     place("far1", "node3") + place("vm", "node3") + place("inner", "guest") + place("app", "far1");
   const cluster = new Site(1, cibOf({ resources, constraints }));

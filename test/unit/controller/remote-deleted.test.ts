@@ -2,7 +2,16 @@
 import { describe, expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, crash, pairs, prefer, service, setProperty, settle } from "./stage.ts";
+import {
+  cibOf,
+  connectionTo,
+  crash,
+  pairs,
+  prefer,
+  service,
+  setProperty,
+  settle,
+} from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 const IP = pairs("instance_attributes", "address", { ip: "192.0.2.1" });
@@ -11,7 +20,7 @@ function site(resources = service("app", [], IP)): Site {
   const cluster = new Site(
     1,
     cibOf({
-      resources: resources + service("far1").replace("Dummy", "remote"),
+      resources: resources + connectionTo("far1"),
       constraints: `${place("far1", "node2")}<rsc_location id="there" rsc-pattern="app" node="far1" score="100"/>`,
       properties: { "transition-delay": "2s" },
       device: { pcmk_host_list: "node1 node2 node3 far1" },

@@ -2,13 +2,23 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, deeds, pairs, prefer, type Setting, service, settle, standby } from "./stage.ts";
+import {
+  cibOf,
+  connectionTo,
+  deeds,
+  pairs,
+  prefer,
+  type Setting,
+  service,
+  settle,
+  standby,
+} from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
 /** node2 drives far1, where `app` runs, and is about to hand it to node3. */
 function site(setting: Partial<Setting> = {}): Site {
-  const resources = service("app") + service("far1").replace("Dummy", "remote");
+  const resources = service("app") + connectionTo("far1");
   const constraints = place("app", "far1") + place("far1", "node2");
   const cluster = new Site(1, cibOf({ resources, constraints, ...setting }));
   settle(cluster);

@@ -2,14 +2,24 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, crash, deeds, pairs, prefer, service, setProperty, settle } from "./stage.ts";
+import {
+  cibOf,
+  connectionTo,
+  crash,
+  deeds,
+  pairs,
+  prefer,
+  service,
+  setProperty,
+  settle,
+} from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
 /** node3 drives far1, which has Pacemaker's daemon and runs `app`. */
 function site(): Site {
   const app = service("app", ['name="monitor" interval="5s"']);
-  const resources = app + service("far1").replace("Dummy", "remote");
+  const resources = app + connectionTo("far1");
   const constraints = place("app", "far1") + place("far1", "node3");
   const device = { pcmk_host_list: "node1 node2 node3 far1" };
   const cluster = new Site(1, cibOf({ resources, constraints, device }));

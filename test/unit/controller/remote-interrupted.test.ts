@@ -4,6 +4,7 @@ import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import {
   cibOf,
+  connectionTo,
   crash,
   deeds,
   expectUnharmed,
@@ -327,7 +328,7 @@ test(
   "a migration whose target goes into standby returns to its remote node, though that target drives it",
   () => {
     const meta = pairs("meta_attributes", "n", { "allow-migrate": "true" });
-    const resources = service("app", [], meta) + service("far1").replace("Dummy", "remote");
+    const resources = service("app", [], meta) + connectionTo("far1");
     const stay = '<rsc_location id="stay" rsc="app" node="far1" score="50"/>';
     const constraints = stay + place("app", "far1") + place("far1", "node1");
     const cluster = new Site(1, cibOf({ resources, constraints }));
@@ -392,7 +393,7 @@ test.each([
   (dialect, what) => {
     const parameter = (x: string) => pairs("instance_attributes", "p", { x });
     const app = service("app", ['name="monitor" interval="10s"'], parameter("1"));
-    const resources = app + service("far1").replace("Dummy", "remote");
+    const resources = app + connectionTo("far1");
     const constraints = place("app", "far1") + place("far1", "node2");
     const cluster = new Site(1, cibOf({ resources, constraints }));
     Object.assign(cluster.remotes[0]!, { dialect });
@@ -415,7 +416,7 @@ test(
   "a migration between two remote nodes is finished although their driver goes into standby",
   () => {
     const meta = pairs("meta_attributes", "n", { "allow-migrate": "true" });
-    const far = (name: string) => service(name).replace("Dummy", "remote");
+    const far = (name: string) => connectionTo(name);
     const resources = service("app", [], meta) + far("far1") + far("far2");
     const constraints = place("app", "far1") + place("far1", "node2") + place("far2", "node2");
     const cluster = new Site(1, cibOf({ resources, constraints }));

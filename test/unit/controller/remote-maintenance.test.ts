@@ -5,7 +5,7 @@ import { findNodeState } from "../../../internal/controller/mod.ts";
 import { routerOf } from "../../../internal/node/remote/takeover.ts";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, pairs, service, settle } from "./stage.ts";
+import { cibOf, connectionTo, pairs, service, settle } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 const MONITOR = ['name="monitor" interval="10s"'];
@@ -21,7 +21,7 @@ function maintain(cluster: Site, maintenance: string): void {
 
 function inMaintenance(interval = "0"): Site {
   const parameters = pairs("instance_attributes", "p", { reconnect_interval: interval });
-  const connection = service("far1", MONITOR, parameters).replace("Dummy", "remote");
+  const connection = connectionTo("far1", MONITOR, parameters);
   const resources = service("app", MONITOR) + connection;
   const device = { pcmk_host_list: "node1 node2 node3 far1" };
   const cluster = new Site(1, cibOf({ resources, constraints: place("app", "far1"), device }));

@@ -4,7 +4,7 @@ import type { AgentScript } from "../../../internal/simulator/mod.ts";
 import { REMOTES } from "../../../internal/simulator/remote/configuration.ts";
 import { DIALECTS, type Dialect } from "../../../internal/simulator/remote/connection.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, crash, deeds, pairs, service, settle } from "./stage.ts";
+import { cibOf, connectionTo, crash, deeds, pairs, service, settle } from "./stage.ts";
 
 function location(resource: string, node: string, score: string): string {
   return `<rsc_location id="${resource}-${node}-${score}" rsc="${resource}" node="${node}" score="${score}"/>`;
@@ -13,7 +13,7 @@ function location(resource: string, node: string, score: string): string {
 /** `app` prefers `home`, then far2; node3 drives the remote nodes. */
 function site(home = "far1", dialect?: Dialect): Site {
   const meta = pairs("meta_attributes", "m", { "allow-migrate": "true" });
-  const connections = REMOTES.map((name) => service(name).replace("Dummy", "remote"));
+  const connections = REMOTES.map((name) => connectionTo(name));
   const drivers = REMOTES.map((name) => location(name, "node3", "50"));
   const resources = service("app", [], meta) + connections.join("");
   const constraints =

@@ -2,13 +2,23 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, crash, pairs, prefer, service, setProperty, settle, status } from "./stage.ts";
+import {
+  cibOf,
+  connectionTo,
+  crash,
+  pairs,
+  prefer,
+  service,
+  setProperty,
+  settle,
+  status,
+} from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
 /** node3 drives far1, where `app` runs. */
 function site(app: string, seed = 1): Site {
-  const resources = app + service("far1").replace("Dummy", "remote");
+  const resources = app + connectionTo("far1");
   const constraints = place("app", "far1") + place("far1", "node3");
   const cluster = new Site(seed, cibOf({ resources, constraints }));
   settle(cluster);

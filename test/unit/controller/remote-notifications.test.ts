@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, deeds, pairs, service, settle, standby } from "./stage.ts";
+import { cibOf, connectionTo, deeds, pairs, service, settle, standby } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -15,7 +15,7 @@ function site(): Site {
   });
   const options = pairs("meta_attributes", "c", { notify: "true", interleave: "true" });
   const resources =
-    service("far1").replace("Dummy", "remote") +
+    connectionTo("far1") +
     service("vm", [], meta) +
     service("inner") +
     `<clone id="disks">${options}${service("disk")}</clone>`;

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, crash, deeds, pairs, service, settle, status } from "./stage.ts";
+import { cibOf, connectionTo, crash, deeds, pairs, service, settle, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -63,7 +63,7 @@ test(
 test(
   "a failed start is forgotten although a refresh had only erased its record when the engine died",
   () => {
-    const resources = service("far1", ['name="monitor" interval="30s"']).replace("Dummy", "remote");
+    const resources = connectionTo("far1", ['name="monitor" interval="30s"']);
     const device = { pcmk_host_list: "node1 node2 node3 far1" };
     const cluster = new Site(1, cibOf({ resources, device }));
     settle(cluster);
@@ -86,10 +86,7 @@ test(
 test.each(["daemon", "driver's engine"])(
   "a node that shuts down is not forgotten when a refresh and the death of its %s leave it without a connection",
   (victim) => {
-    const connection = service("far1", ['name="monitor" interval="30s"']).replace(
-      "Dummy",
-      "remote",
-    );
+    const connection = connectionTo("far1", ['name="monitor" interval="30s"']);
     const constraints = place("app", "far1") + place("far1", "node3");
     const device = { pcmk_host_list: "node1 node2 node3 far1" };
     const cluster = new Site(
@@ -117,7 +114,7 @@ test.each(["daemon", "driver's engine"])(
 test(
   "after a refresh nothing is started on a node that shuts down, also where probes are off",
   () => {
-    const resources = service("app") + service("db") + service("far1").replace("Dummy", "remote");
+    const resources = service("app") + service("db") + connectionTo("far1");
     const constraints = place("app", "far1") + place("db", "far1") + place("far1", "node3");
     const properties = { "enable-startup-probes": "false" };
     const device = { pcmk_host_list: "node1 node2 node3 far1" };
@@ -184,8 +181,7 @@ function ruledSite(attribute: string): Site {
   );
   const others = pairs("instance_attributes", "b", { server: "other-net" });
   const resources =
-    service("app") +
-    service("far1", ['name="monitor" interval="30s"'], own + others).replace("Dummy", "remote");
+    service("app") + connectionTo("far1", ['name="monitor" interval="30s"'], own + others);
   const elsewhere = `<expression id="x" attribute="${attribute}" operation="ne" value="node3"/>`;
   const ban = `<rsc_location id="ban" rsc="far1"><rule id="y" score="-INFINITY">${elsewhere}</rule></rsc_location>`;
   const constraints = place("app", "far1") + ban;

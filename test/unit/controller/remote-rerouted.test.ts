@@ -3,7 +3,7 @@ import { expect, test } from "bun:test";
 import { WithheldActions } from "../../../internal/controller/withheld.ts";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, deeds, pairs, service, status } from "./stage.ts";
+import { cibOf, connectionTo, deeds, pairs, service, status } from "./stage.ts";
 
 const SERVICES = { a: 3_000, b: 10_000 };
 const live = (id: string, meta = {}): string =>
@@ -22,7 +22,7 @@ test.each(CASES)(
   (dialect, from, to, slow) => {
     const [moved, resource] = [from, to].includes("guest")
       ? ["vm", live("vm", { "remote-node": "guest" })]
-      : ["far1", service("far1").replace("Dummy", "remote")];
+      : ["far1", connectionTo("far1")];
     const resources = live("a") + live("b") + resource;
     const device = { pcmk_host_list: "node1 node2 node3 far1" };
     const constraints = placed(from) + place(moved, "node2");
@@ -49,7 +49,7 @@ test.each(CASES)(
 );
 
 test("a new DC moves no connection during a migration that the former one has begun", () => {
-  const resources = live("a") + service("far1").replace("Dummy", "remote");
+  const resources = live("a") + connectionTo("far1");
   const device = { pcmk_host_list: "node1 node2 node3 far1" };
   const constraints = place("a", "far1") + place("far1", "node2");
   const cluster = new Site(1, cibOf({ resources, constraints, device }));
@@ -111,8 +111,7 @@ test.each(["own", "stock"])(
   "a stop may wait behind a long start that the former DC has begun (%s daemon)",
   (dialect) => {
     const resources =
-      service("a", ['name="start" interval="0" timeout="600s"']) +
-      service("far1").replace("Dummy", "remote");
+      service("a", ['name="start" interval="0" timeout="600s"']) + connectionTo("far1");
     const device = { pcmk_host_list: "node1 node2 node3 far1" };
     const constraints = place("a", "node3") + place("far1", "node2");
     const cluster = new Site(1, cibOf({ resources, constraints, device }));

@@ -2,14 +2,11 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, service } from "./stage.ts";
+import { cibOf, connectionTo, service } from "./stage.ts";
 
 test("what a driver records before the DC has read that status still counts", () => {
   const watched = ['name="monitor" interval="1s"'];
-  const resources =
-    service("app", watched) +
-    service("other", watched) +
-    service("far1").replace("Dummy", "remote");
+  const resources = service("app", watched) + service("other", watched) + connectionTo("far1");
   const constraints = place("app", "far1") + place("other", "far1") + place("far1", "node3");
   const device = { pcmk_host_list: "node1 node2 node3 far1" };
   const cluster = new Site(1, cibOf({ resources, constraints, device }));

@@ -5,10 +5,10 @@ import { schedule } from "../../../internal/scheduler/mod.ts";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { Element } from "../../../internal/xml/mod.ts";
-import { cibOf, service } from "./stage.ts";
+import { cibOf, connectionTo, service } from "./stage.ts";
 
 test("with shutdown-lock, the order of the states does not decide whether a leaving node is fenced", () => {
-  const resources = service("app") + service("far1").replace("Dummy", "remote");
+  const resources = service("app") + connectionTo("far1");
   const constraints = place("app", "far1") + place("far1", "node2");
   const properties = { "shutdown-lock": "true" };
   const device = { pcmk_host_list: "node1 node2 node3 far1" };

@@ -3,14 +3,14 @@ import { expect, test } from "bun:test";
 import { LrmdRequests } from "../../../internal/node/remote/lrmd/requests.ts";
 import { PROMOTABLE, place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, deeds, pairs, prefer, service, settle, status } from "./stage.ts";
+import { cibOf, connectionTo, deeds, pairs, prefer, service, settle, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
 test(
   "it gives way although a refresh has erased who drives the node",
   () => {
-    const far = service("far1", ['name="monitor" interval="30s"']).replace("Dummy", "remote");
+    const far = connectionTo("far1", ['name="monitor" interval="30s"']);
     const resources = service("app", ['name="monitor" interval="10s"']) + far;
     const constraints = place("app", "far1") + place("far1", "node1");
     const device = { pcmk_host_list: "node1 node2 node3 far1" };
@@ -35,7 +35,7 @@ test(
 test.each([0, 2, 4])(
   "it does not report the end of its connection, which it hears of %d ms after the others are back",
   (afterMs) => {
-    const far = service("far1", ['name="monitor" interval="30s"']).replace("Dummy", "remote");
+    const far = connectionTo("far1", ['name="monitor" interval="30s"']);
     const constraints = place("app", "far1") + place("far1", "node2");
     // No device can fence the driver.
     const device = { pcmk_host_list: "far1" };
@@ -59,7 +59,7 @@ test(
   "a start that ended while it was paused does not overwrite the next driver's stop",
   () => {
     const role = (value: string): string => pairs("meta_attributes", "m", { "target-role": value });
-    const far = service("far1", ['name="monitor" interval="30s"']).replace("Dummy", "remote");
+    const far = connectionTo("far1", ['name="monitor" interval="30s"']);
     const resources = service("app", ['name="monitor" interval="10s"'], role("Stopped")) + far;
     const constraints = place("app", "far1") + place("far1", "node2");
     const cluster = new Site(
@@ -127,7 +127,7 @@ test.each(["start", "migrate_from"])(
 test(
   "what it had asked of the remote node without quorum is not sent after it has given way",
   () => {
-    const resources = service("app") + service("far1").replace("Dummy", "remote");
+    const resources = service("app") + connectionTo("far1");
     const constraints = place("app", "far1") + place("far1", "node2");
     const cluster = new Site(
       1,
@@ -166,7 +166,7 @@ const late = (operation: object) => (requests: LrmdRequests) => {
 
 function drivenByNode2(properties = {}): Site {
   const app = service("app", ['name="monitor" interval="10s"']);
-  const resources = app + service("far1").replace("Dummy", "remote");
+  const resources = app + connectionTo("far1");
   const constraints = place("app", "far1") + place("far1", "node2");
   const device = { pcmk_host_list: "far1" };
   const cluster = new Site(1, cibOf({ resources, constraints, device, properties }));
@@ -272,10 +272,7 @@ test(
   "the loss of a connection that it has stopped since is forgotten too, also after a refresh",
   () => {
     const interval = pairs("instance_attributes", "i", { reconnect_interval: "30s" });
-    const far = service("far1", ['name="monitor" interval="30s"'], interval).replace(
-      "Dummy",
-      "remote",
-    );
+    const far = connectionTo("far1", ['name="monitor" interval="30s"'], interval);
     const constraints = place("app", "far1") + place("far1", "node1");
     const device = { pcmk_host_list: "far1 node1" };
     const cluster = new Site(1, cibOf({ resources: service("app") + far, constraints, device }));

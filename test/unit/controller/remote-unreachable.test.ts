@@ -4,14 +4,14 @@ import { routerOf } from "../../../internal/node/remote/takeover.ts";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
-import { cibOf, deeds, prefer, service, settle, standby, status } from "./stage.ts";
+import { cibOf, connectionTo, deeds, prefer, service, settle, standby, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 const NOT_NODE1 = '<rsc_location id="not" rsc="far1" node="node1" score="-INFINITY"/>';
 
 /** node2 drives far1, where `app` runs. The members in `blind` have no route to it. */
 function site(blind: Set<string>, more = ""): Site {
-  const far = service("far1", ['name="monitor" interval="30s"']).replace("Dummy", "remote");
+  const far = connectionTo("far1", ['name="monitor" interval="30s"']);
   const constraints = place("app", "far1") + place("far1", "node2") + more;
   const device = { pcmk_host_list: "node1 node2 node3 far1" };
   const cluster = new Site(1, cibOf({ resources: service("app") + far, constraints, device }));
@@ -81,7 +81,7 @@ test.each([
 test(
   "without fencing, a lost connection is made anew before anything is stopped over it",
   () => {
-    const far = service("far1", ['name="monitor" interval="30s"']).replace("Dummy", "remote");
+    const far = connectionTo("far1", ['name="monitor" interval="30s"']);
     const resources = service("app") + far;
     const properties = { "stonith-enabled": "false" };
     const cluster = new Site(

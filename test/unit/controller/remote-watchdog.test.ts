@@ -5,14 +5,14 @@ import { missedChanges } from "../../../internal/node/remote/state.ts";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
-import { cibOf, deeds, pairs, service, settle, status } from "./stage.ts";
+import { cibOf, connectionTo, deeds, pairs, service, settle, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 const WAIT_MS = 10_000;
 
 /** node2 drives far1, whose daemon passes for Pacemaker's with sbd. */
 function site(): Site {
-  const far = service("far1", ['name="monitor" interval="30s"']).replace("Dummy", "remote");
+  const far = connectionTo("far1", ['name="monitor" interval="30s"']);
   const properties = { "stonith-watchdog-timeout": `${WAIT_MS}ms` };
   const constraints = place("app", "far1") + place("far1", "node2");
   const cib = cibOf({ resources: service("app") + far, constraints, properties });

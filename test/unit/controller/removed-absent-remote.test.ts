@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, service, settle } from "./stage.ts";
+import { cibOf, connectionTo, service, settle } from "./stage.ts";
 
 const MONITOR = ['name="monitor" interval="10s"'];
 
@@ -24,7 +24,7 @@ test.each([
 ])(
   "a node that %s is not fenced when it is removed",
   (_, goDown) => {
-    const resources = service("app", MONITOR) + service("far1", MONITOR).replace("Dummy", "remote");
+    const resources = service("app", MONITOR) + connectionTo("far1", MONITOR);
     const device = { pcmk_host_list: "node1 node2 node3" };
     const cluster = new Site(1, cibOf({ resources, constraints: place("app", "far1"), device }));
     settle(cluster);

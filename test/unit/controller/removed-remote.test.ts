@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, service, setProperty, settle } from "./stage.ts";
+import { cibOf, connectionTo, service, setProperty, settle } from "./stage.ts";
 
 test("a fenced remote node that is removed while its connection is tried is not fenced again", () => {
   const resources = service("app") + service("far1", ['name="monitor" interval="10s"']);
@@ -27,7 +27,7 @@ test("a fenced remote node that is removed while its connection is tried is not 
 }, 60_000);
 
 test("one that is removed in maintenance, with its services running, is fenced before they start elsewhere", () => {
-  const resources = service("app") + service("far1").replace("Dummy", "remote");
+  const resources = service("app") + connectionTo("far1");
   const device = { pcmk_host_list: "far1" };
   const cluster = new Site(1, cibOf({ resources, constraints: place("app", "far1"), device }));
   settle(cluster);

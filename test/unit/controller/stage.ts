@@ -21,6 +21,10 @@ export function service(id: string, operations: string[] = [], inside = ""): str
   return `<primitive id="${id}" ${agent}>${inside}<operations>${list}</operations></primitive>`;
 }
 
+export function connectionTo(node: string, operations: string[] = [], inside = ""): string {
+  return service(node, operations, inside).replace("Dummy", "remote");
+}
+
 export interface Setting extends Partial<ClusterOptions> {
   /** Those whose names begin with `s` prefer node2. */
   resources: string;

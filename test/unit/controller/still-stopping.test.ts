@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, crash, deeds, pairs, service } from "./stage.ts";
+import { cibOf, connectionTo, crash, deeds, pairs, service } from "./stage.ts";
 
 const RESTART = {
   operation: "modify",
@@ -21,8 +21,7 @@ test.each([
   "its monitor does not begin behind that stop (on %s, %s daemon, the engine of %s dies)",
   (node, dialect, victim) => {
     const resources =
-      service("app", ['name="monitor" interval="5s" on-fail="fence"']) +
-      service("far1").replace("Dummy", "remote");
+      service("app", ['name="monitor" interval="5s" on-fail="fence"']) + connectionTo("far1");
     const constraints = place("app", node) + place("far1", "node2");
     const device = { pcmk_host_list: "node1 node2 node3 far1" };
     const cluster = new Site(1, cibOf({ resources, constraints, device }));
@@ -42,8 +41,7 @@ test.each([
 );
 
 test("a remote node that is lost during that stop is fenced, although its connection has no monitor", () => {
-  const resources =
-    service("app", ['name="monitor" interval="5s"']) + service("far1").replace("Dummy", "remote");
+  const resources = service("app", ['name="monitor" interval="5s"']) + connectionTo("far1");
   const constraints = place("app", "far1") + place("far1", "node2");
   const device = { pcmk_host_list: "node1 node2 node3 far1" };
   const cluster = new Site(1, cibOf({ resources, constraints, device }));

@@ -2,13 +2,13 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, service, settle } from "./stage.ts";
+import { cibOf, connectionTo, service, settle } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 const MONITOR = ['name="monitor" interval="10s"'];
 
 function withoutFar1(hosts: string): Site {
-  const resources = service("app", MONITOR) + service("far1", MONITOR).replace("Dummy", "remote");
+  const resources = service("app", MONITOR) + connectionTo("far1", MONITOR);
   const device = { pcmk_host_list: hosts };
   const cluster = new Site(1, cibOf({ resources, constraints: place("app", "far1"), device }));
   cluster.remotes[0]!.hurt = true;

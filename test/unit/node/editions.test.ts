@@ -4,7 +4,7 @@ import { Replica } from "../../../internal/node/group/replica.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 import { GUARDED_CIB } from "../../harness/guarded-cib.ts";
-import { cibOf, pairs, service } from "../controller/stage.ts";
+import { cibOf, connectionTo, pairs } from "../controller/stage.ts";
 
 /** Agreed with a member of 0.1.0, whose offer names no edition. */
 function besideOlder(): Replica {
@@ -70,7 +70,7 @@ test.each([
       return isOlder ? older : describe.call(this);
     });
     try {
-      const cluster = new Site(1, cibOf({ resources: service("far1").replace("Dummy", "remote") }));
+      const cluster = new Site(1, cibOf({ resources: connectionTo("far1") }));
       cluster.run(10_000);
       const since = cluster.log.length;
       const meta = pairs("meta_attributes", "m", { "target-role": "Stopped" });
