@@ -38,8 +38,11 @@ export class AbsentNodes {
   }
 
   /** How long and how often a start tries. Services wait for it, so it is brief for a node that is down. */
-  patience(name: string, timeoutMs: number): { ms: number; attempts: number } {
-    const brief = isKnownDown(findNodeState(this.#options.cib(), name)) && this.#isKnockedAt(name);
+  patience(name: string, timeoutMs: number, onFail = "restart"): { ms: number; attempts: number } {
+    const cib = this.#options.cib();
+    // Its failure must harm nobody else.
+    const harmless = onFail.toLowerCase() === "restart" && !isColocated(cib, name);
+    const brief = harmless && isKnownDown(findNodeState(cib, name)) && this.#isKnockedAt(name);
     if (!brief) return { ms: timeoutMs, attempts: Infinity };
     return { ms: Math.min(timeoutMs, BRIEF_START_MS), attempts: BRIEF_ATTEMPTS };
   }
@@ -98,4 +101,21 @@ export class AbsentNodes {
       connectsToRemote(cib.byId(name, "primitive"));
     return [...counted, ...recorded].flatMap((match) => match?.[1] ?? []).filter(isConnection);
   }
+}
+
+/** Whether a colocation names this resource, its template or a tag of either. */
+function isColocated(cib: Element, name: string): boolean {
+  const configuration = cib.first("configuration");
+  const own = [name, configuration?.byId(name, "primitive")?.get("template")];
+  const tags = (configuration?.first("tags")?.elements("tag") ?? []).filter((tag) =>
+    tag.elements("obj_ref").some(({ id }) => own.includes(id)),
+  );
+  const names = new Set([...own, ...tags.map(({ id }) => id)]);
+  return (configuration?.first("constraints")?.elements("rsc_colocation") ?? [])
+    .flatMap((each) => [
+      each.get("rsc"),
+      each.get("with-rsc"),
+      ...each.descendants("resource_ref").map(({ id }) => id),
+    ])
+    .some((id) => id !== null && names.has(id));
 }

@@ -81,7 +81,7 @@ export class ConnectionAgent {
       operation === "start",
     );
     link.needsQuorum = this.#needsQuorum(resource);
-    const patience = this.#absent.patience(resource, timeoutMs);
+    const patience = this.#absent.patience(resource, timeoutMs, parameters["CRM_meta_on_fail"]);
     link.attemptsLeft = patience.attempts;
     this.#links.set(resource, link);
     this.#wait(link, run, operation === "start" ? "start" : "migrate_from", patience.ms);

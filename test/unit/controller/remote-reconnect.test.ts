@@ -1,7 +1,17 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, crash, deeds, pairs, service, settle, status } from "./stage.ts";
+import {
+  cibOf,
+  connectionTo,
+  crash,
+  deeds,
+  expectUnharmed,
+  pairs,
+  service,
+  settle,
+  status,
+} from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -217,6 +227,45 @@ test(
     cluster.remotes[0]!.powerOn();
     cluster.run(30_000);
     expect(cluster.world.where("app")).toEqual(["far1"]);
+  },
+  LIMIT_MS,
+);
+
+/** far1 shuts down in order, and is back after ten seconds. Tells what was done to the services. */
+function restartBriefly(resources: string, constraints: string): [Site, string[]] {
+  const device = { pcmk_host_list: "node1 node2 node3 far1" };
+  const cluster = new Site(1, cibOf({ resources, constraints, device }));
+  settle(cluster);
+  const done = deeds(cluster);
+  cluster.remotes[0]!.step({ type: "stop" });
+  cluster.run(10_000);
+  cluster.remotes[0]!.powerOn();
+  cluster.run(30_000);
+  return [cluster, done];
+}
+
+test.each(["fence", "standby", "ignore"])(
+  "a short absence fails no start of a connection that has on-fail=%s",
+  (onFail) => {
+    const start = `name="start" interval="0" timeout="60s" on-fail="${onFail}"`;
+    const resources = service("app") + connectionTo("far1", [start]);
+    const [cluster] = restartBriefly(resources, place("app", "far1"));
+    expect(cluster.log.join()).not.toMatch(/Result of far1_start_0/);
+    expectUnharmed(cluster);
+    expect(cluster.world.where("app")).toEqual(["far1"]);
+  },
+  LIMIT_MS,
+);
+
+test.each([
+  '<rsc_colocation id="c" rsc="far1" with-rsc="tunnel" score="INFINITY"/>',
+  '<rsc_colocation id="c" score="INFINITY"><resource_set id="s"><resource_ref id="tunnel"/><resource_ref id="far1"/></resource_set></rsc_colocation>',
+])(
+  "a short absence does not drag around what its connection is colocated with: %s",
+  (colocation) => {
+    const ban = '<rsc_location id="b" rsc="tunnel" node="far1" score="-INFINITY"/>';
+    const [, done] = restartBriefly(service("tunnel") + connectionTo("far1"), colocation + ban);
+    expect(done.filter((deed) => deed.startsWith("stop"))).toEqual([]);
   },
   LIMIT_MS,
 );
