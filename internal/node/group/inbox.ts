@@ -48,6 +48,7 @@ export class Inbox {
   #tellOfRemotes({ before, after }: Applied): void {
     for (const [name, state] of remoteArrivals(before, after)) {
       this.#parts.alerts.node({ name, uuid: "0" }, state);
+      if (state === "member") this.#parts.remotes.arrived(name);
       const services = state === "lost" && lostServicesLine(before, name);
       if (services) this.#parts.effects.log("info", services);
     }

@@ -97,6 +97,11 @@ export class RemoteLinks {
     else if (link !== undefined) this.#lifecycle.timer(link, what, run);
   }
 
+  /** A node is connected again. Were its driver lost now, a failed start here would get it fenced. */
+  arrived(name: string): void {
+    this.#absent.knock(name, this.#links.has(name));
+  }
+
   /** A node was fenced: whatever its connection looks like, nobody is there any more. */
   fenced(name: string): void {
     const link = this.#links.get(name);

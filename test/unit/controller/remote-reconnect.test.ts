@@ -269,3 +269,23 @@ test.each([
   },
   LIMIT_MS,
 );
+
+test(
+  "a node that is just back from a short absence survives the loss of its driver",
+  () => {
+    const resources = service("app") + connectionTo("far1", ['name="monitor" interval="30s"']);
+    const device = { pcmk_host_list: "node1 node2 node3 far1" };
+    const cluster = new Site(1, cibOf({ resources, constraints: place("app", "far1"), device }));
+    settle(cluster);
+    cluster.remotes[0]!.step({ type: "stop" });
+    cluster.run(3_000);
+    cluster.remotes[0]!.powerOn();
+    cluster.runUntil(() => cluster.world.where("app").join() === "far1", 30_000);
+    const connected = cluster.log.findLast((line) => line.includes("Connected to remote node"))!;
+    const driver = /node\d/.exec(connected)![0];
+    cluster.machine(driver).powerOff();
+    cluster.run(60_000);
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
+  },
+  LIMIT_MS,
+);
