@@ -64,7 +64,7 @@ async function prepare({ nodes }: Cluster): Promise<void> {
   await whole();
 }
 
-/** Strikes while node3 has the machine. Its service `goesOn` untouched, or `restarts`. */
+/** Strikes while node3 has the machine. `outcome` is what its service is to do. */
 function trial(
   name: string,
   outcome: "goes on" | "restarts",

@@ -8,6 +8,7 @@ import {
   deeds,
   expectUnharmed,
   pairs,
+  type Setting,
   service,
   settle,
   status,
@@ -15,28 +16,37 @@ import {
 
 const LIMIT_MS = 60_000;
 
+function siteOf(setting: Setting): Site {
+  return new Site(1, cibOf({ ...setting, device: { pcmk_host_list: "node1 node2 node3 far1" } }));
+}
+
 /** node3 drives far1, where `app` runs. */
 function site(monitor: string): Site {
   const interval = pairs("instance_attributes", "i", { reconnect_interval: "25s" });
-  const connection = service("far1", [`name="monitor" ${monitor}`], interval);
-  const resources = service("app") + connection.replace("Dummy", "remote");
+  const connection = connectionTo("far1", [`name="monitor" ${monitor}`], interval);
+  const resources = service("app") + connection;
   const constraints = place("app", "far1") + place("far1", "node3");
-  const device = { pcmk_host_list: "node1 node2 node3 far1" };
-  const cluster = new Site(1, cibOf({ resources, constraints, device }));
+  const cluster = siteOf({ resources, constraints });
   settle(cluster);
+  return cluster;
+}
+
+/** far1 is lost, and its driver stops with that failure on record. */
+function lostThenDriverStopped(): Site {
+  const cluster = site('interval="30s"');
+  const far = cluster.remotes[0]!;
+  far.hurt = true;
+  far.killDaemon();
+  cluster.run(3_000);
+  far.hurt = false;
+  cluster.machine("node3").shutDown();
   return cluster;
 }
 
 test(
   "a failure left by a stopped driver neither delays the reconnect nor gets the node fenced again",
   () => {
-    const cluster = site('interval="30s"');
-    const far = cluster.remotes[0]!;
-    far.hurt = true;
-    far.killDaemon();
-    cluster.run(3_000);
-    far.hurt = false;
-    cluster.machine("node3").shutDown();
+    const cluster = lostThenDriverStopped();
     cluster.run(20_000);
     expect(cluster.world.activeOn("far1")).toEqual([]);
     cluster.run(10_000);
@@ -74,8 +84,7 @@ test(
   "a failed start is forgotten although a refresh had only erased its record when the engine died",
   () => {
     const resources = connectionTo("far1", ['name="monitor" interval="30s"']);
-    const device = { pcmk_host_list: "node1 node2 node3 far1" };
-    const cluster = new Site(1, cibOf({ resources, device }));
+    const cluster = siteOf({ resources });
     settle(cluster);
     const far = cluster.remotes[0]!;
     far.step({ type: "stop" });
@@ -98,11 +107,7 @@ test.each(["daemon", "driver's engine"])(
   (victim) => {
     const connection = connectionTo("far1", ['name="monitor" interval="30s"']);
     const constraints = place("app", "far1") + place("far1", "node3");
-    const device = { pcmk_host_list: "node1 node2 node3 far1" };
-    const cluster = new Site(
-      1,
-      cibOf({ resources: service("app") + connection, constraints, device }),
-    );
+    const cluster = siteOf({ resources: service("app") + connection, constraints });
     const far = Object.assign(cluster.remotes[0]!, { dialect: "own" as const });
     cluster.run(10_000);
     cluster.world.script("far1/app/stop", { takesMs: 5_000 });
@@ -127,8 +132,7 @@ test(
     const resources = service("app") + service("db") + connectionTo("far1");
     const constraints = place("app", "far1") + place("db", "far1") + place("far1", "node3");
     const properties = { "enable-startup-probes": "false" };
-    const device = { pcmk_host_list: "node1 node2 node3 far1" };
-    const cluster = new Site(1, cibOf({ resources, constraints, properties, device }));
+    const cluster = siteOf({ resources, constraints, properties });
     cluster.run(10_000);
     cluster.world.script("far1/db/stop", { takesMs: 10_000 });
     const done = deeds(cluster);
@@ -165,13 +169,8 @@ test(
 test(
   "a former driver that has stopped while its ring runs on holds up no later connection",
   () => {
-    const cluster = site('interval="30s"');
+    const cluster = lostThenDriverStopped();
     const far = cluster.remotes[0]!;
-    far.hurt = true;
-    far.killDaemon();
-    cluster.run(3_000);
-    far.hurt = false;
-    cluster.machine("node3").shutDown();
     cluster.run(40_000);
     far.step({ type: "stop" });
     cluster.run(3_000);
@@ -195,9 +194,8 @@ function ruledSite(attribute: string): Site {
   const elsewhere = `<expression id="x" attribute="${attribute}" operation="ne" value="node3"/>`;
   const ban = `<rsc_location id="ban" rsc="far1"><rule id="y" score="-INFINITY">${elsewhere}</rule></rsc_location>`;
   const constraints = place("app", "far1") + ban;
-  const device = { pcmk_host_list: "node1 node2 node3 far1" };
   const properties = { "startup-fencing": "false" };
-  const cluster = new Site(1, cibOf({ resources, constraints, properties, device }));
+  const cluster = siteOf({ resources, constraints, properties });
   settle(cluster);
   cluster.call("node3", "attributeUpdate", { name: "transient", value: "node3" });
   settle(cluster);
@@ -233,8 +231,7 @@ test(
 
 /** far1 shuts down in order, and is back after ten seconds. Tells what was done to the services. */
 function restartBriefly(resources: string, constraints: string): [Site, string[]] {
-  const device = { pcmk_host_list: "node1 node2 node3 far1" };
-  const cluster = new Site(1, cibOf({ resources, constraints, device }));
+  const cluster = siteOf({ resources, constraints });
   settle(cluster);
   const done = deeds(cluster);
   cluster.remotes[0]!.step({ type: "stop" });
@@ -274,8 +271,7 @@ test(
   "a node that is just back from a short absence survives the loss of its driver",
   () => {
     const resources = service("app") + connectionTo("far1", ['name="monitor" interval="30s"']);
-    const device = { pcmk_host_list: "node1 node2 node3 far1" };
-    const cluster = new Site(1, cibOf({ resources, constraints: place("app", "far1"), device }));
+    const cluster = siteOf({ resources, constraints: place("app", "far1") });
     settle(cluster);
     cluster.remotes[0]!.step({ type: "stop" });
     cluster.run(3_000);
