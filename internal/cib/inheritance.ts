@@ -40,3 +40,14 @@ export function familyOf(primitive: Element): Element[] {
   }
   return family;
 }
+
+/** The ids by which a constraint may mean a primitive: those of its family, their tags, and its template. */
+export function namesOf(primitive: Element): string[] {
+  const ids = familyOf(primitive).map(({ id }) => id);
+  const tags = primitive.ancestor("configuration")?.first("tags")?.elements("tag") ?? [];
+  const own = tags.filter((tag) => tag.elements("obj_ref").some(({ id }) => ids.includes(id)));
+  return ids.concat(
+    own.map(({ id }) => id),
+    primitive.get("template") ?? [],
+  );
+}

@@ -20,7 +20,7 @@ export { Editor } from "./editor.ts";
 export { type CibFailure, CibFailures } from "./failure.ts";
 export { holdsGuestConnection } from "./guest-connection.ts";
 export { freeId, idIndex, sanitizeId } from "./ids.ts";
-export { familyOf, holdersOf, inherited, usualParameters } from "./inheritance.ts";
+export { familyOf, holdersOf, inherited, namesOf, usualParameters } from "./inheritance.ts";
 export { parseIntervalMs, parseTimeMs } from "./interval.ts";
 export { longParameters, mayBeTooLong, refuseLongParameters } from "./long-parameters.ts";
 export { memberRuleInput } from "./member-rules.ts";

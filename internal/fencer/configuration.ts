@@ -6,6 +6,7 @@ import {
   inherited,
   isOldFenceParameter,
   memberRuleInput,
+  namesOf,
   propertiesAt,
   type RuleInput,
   resolveReference,
@@ -119,7 +120,7 @@ function locationScore(
   optIn: boolean,
 ): number {
   const ids = familyOf(primitive).map(({ id }) => id);
-  const names = [...ids, ...aliasesOf(primitive, ids)];
+  const names = namesOf(primitive);
   let score = 0;
   let mentioned = false;
   const add = (text: string | null): void => {
@@ -140,13 +141,6 @@ function locationScore(
     }
   }
   return optIn && !mentioned ? -INFINITY_SCORE : score;
-}
-
-/** The template and the tags by which a constraint may mean a device of that family. */
-function aliasesOf(primitive: Element, ids: string[]): string[] {
-  const tags = primitive.ancestor("configuration")?.first("tags")?.elements("tag") ?? [];
-  const own = tags.filter((tag) => tag.elements("obj_ref").some(({ id }) => ids.includes(id)));
-  return own.map(({ id }) => id).concat(primitive.get("template") ?? []);
 }
 
 function concerns(constraint: Element, ids: string[], names: string[]): boolean {

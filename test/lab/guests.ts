@@ -4,7 +4,7 @@
  */
 import { type Check, type Cluster, ensure, runChecks } from "./checks.ts";
 import { lab, must, on } from "./machines.ts";
-import { eventually } from "./remotes/cluster.ts";
+import { eventually, victimsOf } from "./remotes/cluster.ts";
 import {
   DOMAIN_FILE,
   GUEST_ADDRESS,
@@ -79,7 +79,7 @@ function trial(
       await eventually("it runs anew", () => ![before, null].includes(life()), LIMIT_S);
     const tookS = Math.round((Date.now() - sinceMs) / 1000);
     await whole();
-    const victims = [...new Set(cluster.fenced().map((line) => line.split(" ")[1]))];
+    const victims = victimsOf(cluster);
     const hosts = hostsOf(cluster.nodes);
     const seen = `fenced ${victims.join(" ") || "none"}, on ${hosts.join(" and ")}, took ${tookS} s`;
     ensure(victims.join() === fenced.join() && hosts.length === 1, seen);

@@ -1,4 +1,4 @@
-import { connectsToRemote, type RuleInput } from "../../cib/mod.ts";
+import { connectsToRemote, namesOf, type RuleInput } from "../../cib/mod.ts";
 import { findNodeState } from "../../controller/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { linkAddress } from "./link.ts";
@@ -40,9 +40,9 @@ export class AbsentNodes {
   /** How long and how often a start tries. Services wait for it, so it is brief for a node that is down. */
   patience(name: string, timeoutMs: number, onFail = "restart"): { ms: number; attempts: number } {
     const cib = this.#options.cib();
+    const absent = isKnownDown(findNodeState(cib, name)) && this.#isKnockedAt(name);
     // Its failure must harm nobody else.
-    const harmless = onFail.toLowerCase() === "restart" && !isColocated(cib, name);
-    const brief = harmless && isKnownDown(findNodeState(cib, name)) && this.#isKnockedAt(name);
+    const brief = absent && onFail.toLowerCase() === "restart" && !isColocated(cib, name);
     if (!brief) return { ms: timeoutMs, attempts: Infinity };
     return { ms: Math.min(timeoutMs, BRIEF_START_MS), attempts: BRIEF_ATTEMPTS };
   }
@@ -103,19 +103,15 @@ export class AbsentNodes {
   }
 }
 
-/** Whether a colocation names this resource, its template or a tag of either. */
 function isColocated(cib: Element, name: string): boolean {
   const configuration = cib.first("configuration");
-  const own = [name, configuration?.byId(name, "primitive")?.get("template")];
-  const tags = (configuration?.first("tags")?.elements("tag") ?? []).filter((tag) =>
-    tag.elements("obj_ref").some(({ id }) => own.includes(id)),
-  );
-  const names = new Set([...own, ...tags.map(({ id }) => id)]);
+  const primitive = configuration?.byId(name, "primitive");
+  const names = primitive == null ? [] : namesOf(primitive);
   return (configuration?.first("constraints")?.elements("rsc_colocation") ?? [])
     .flatMap((each) => [
       each.get("rsc"),
       each.get("with-rsc"),
       ...each.descendants("resource_ref").map(({ id }) => id),
     ])
-    .some((id) => id !== null && names.has(id));
+    .some((id) => id !== null && names.includes(id));
 }

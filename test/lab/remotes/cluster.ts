@@ -6,6 +6,9 @@ import { rest } from "../services.ts";
 import { AGENT, AGENT_PATH, activeTwice, startsSince } from "./service.ts";
 import { packStockTools } from "./stock-tools.ts";
 
+/** What a member needs for our package and for `resource-agents`. */
+export const MEMBER_PACKAGES =
+  "resource-agents fence-agents-common iproute2 iptables curl netcat-openbsd python3 libgnutls30t64";
 export const REMOTES = ["node4", "node5"];
 const EACH = 10;
 
@@ -73,6 +76,10 @@ export async function atHome(): Promise<void> {
   await rest("node1");
 }
 
+export function victimsOf(cluster: Cluster): string[] {
+  return [...new Set(cluster.fenced().map((line) => line.split(" ")[1]!))];
+}
+
 /** Holds what happened since then against who was to be fenced and how many services to move. */
 export function verdict(
   cluster: Cluster,
@@ -80,7 +87,7 @@ export function verdict(
   fenced: string[],
   moved: number,
 ): string {
-  const victims = [...new Set(cluster.fenced().map((line) => line.split(" ")[1]))];
+  const victims = victimsOf(cluster);
   const starts = startsSince(sinceMs);
   const outageS = Math.max(0, ...starts.values()).toFixed(1);
   const seen = `fenced ${victims.join(" ") || "none"}, ${starts.size} moved, outage ${outageS} s`;

@@ -2,13 +2,12 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { install, lab, must } from "../machines.ts";
+import { MEMBER_PACKAGES } from "./cluster.ts";
 import { AGENT, AGENT_PATH } from "./service.ts";
 import { packStockTools, SHARED } from "./stock-tools.ts";
 
 export const ENGINE = process.env["ENGINE"] === "docker" ? "docker" : "podman";
-export const PACKAGES =
-  "resource-agents fence-agents-common iproute2 iptables curl netcat-openbsd python3 " +
-  `${ENGINE === "docker" ? "docker.io docker-cli" : "podman crun netavark"} libgnutls30t64`;
+export const PACKAGES = `${MEMBER_PACKAGES} ${ENGINE === "docker" ? "docker.io docker-cli" : "podman crun netavark"}`;
 export const IMAGE = "localhost/stock";
 
 const UNUSED = [

@@ -2,11 +2,10 @@
 import { join } from "node:path";
 import { ensure } from "../checks.ts";
 import { lab, must, on, type Ran } from "../machines.ts";
+import { MEMBER_PACKAGES } from "./cluster.ts";
 import { SHARED } from "./stock-tools.ts";
 
-export const HOST_PACKAGES =
-  "resource-agents fence-agents-common iproute2 iptables curl netcat-openbsd python3 libgnutls30t64 " +
-  "libvirt-daemon-system libvirt-clients qemu-system-x86 libxml2-utils";
+export const HOST_PACKAGES = `${MEMBER_PACKAGES} libvirt-daemon-system libvirt-clients qemu-system-x86 libxml2-utils`;
 const GUEST_PACKAGES =
   "pacemaker-remote pacemaker-cli-utils pacemaker-resource-agents iproute2 dbus udev linux-image-cloud-amd64";
 export const GUEST_ADDRESS = "10.77.0.50";
