@@ -1,22 +1,35 @@
 import type { Element } from "../xml/mod.ts";
+import { historiesOf, statesOf } from "./node-states.ts";
 
 const CONNECTING = /^(start|migrate_from|monitor)$/;
 
 /**
- * Whether `node` holds this connection to a guest or replica, with no failure since it was made. Its
- * history must outlast a cleanup: without it the scheduler takes the guest for lost, and restarts it.
+ * Whether this is a connection to a guest or replica whose history on `node` must outlast a cleanup: it is
+ * held there, with no failure since it was made, or is on its way. Without that history the scheduler takes
+ * the guest for lost, and restarts it.
  */
 export function holdsGuestConnection(cib: Element, node: string, resource: string): boolean {
-  const state = cib
-    .first("status")
-    ?.elements("node_state")
-    .find((each) => each.get("uname") === node);
-  const history = state?.first("lrm")?.first("lrm_resources")?.child("lrm_resource", resource);
+  const [history] = statesOf(cib, node).flatMap((state) => historiesOf(state, resource));
   if (history?.get("provider") !== "pacemaker" || history.get("type") !== "remote") return false;
   // Only a remote node's connection stands in the configuration.
   if (cib.first("configuration")?.first("resources")?.byId(resource)) return false;
-  const last = history.child("lrm_rsc_op", `${resource}_last_0`);
+  const last = lastOf(history);
+  if (last === null) return false;
+  const [operation, rc] = [last.get("operation") ?? "", last.get("rc-code")];
+  if (last.get("op-status") === "-1") return operation.startsWith("migrate_");
   const failure = history.child("lrm_rsc_op", `${resource}_last_failure_0`);
-  if (last?.get("rc-code") !== "0" || !CONNECTING.test(last.get("operation") ?? "")) return false;
-  return Number(failure?.get("call-id") ?? 0) <= Number(last.get("call-id"));
+  if (Number(failure?.get("call-id") ?? 0) > Number(last.get("call-id"))) return false;
+  if (rc === "0" && CONNECTING.test(operation)) return true;
+  // On its target too: a probe there would end the migration.
+  return (rc === "0" || (rc === "7" && operation === "monitor")) && isHandedOver(cib, resource);
+}
+
+function isHandedOver(cib: Element, resource: string): boolean {
+  return statesOf(cib)
+    .flatMap((state) => historiesOf(state, resource).map(lastOf))
+    .some((last) => last?.get("operation") === "migrate_to" && last.get("rc-code") === "0");
+}
+
+function lastOf(history: Element): Element | null {
+  return history.child("lrm_rsc_op", `${history.id}_last_0`);
 }
