@@ -44,6 +44,8 @@ export class LocalHistory {
   readonly #forgotten = new Map<string, string | null>();
   /** By the id of an entry or a whole history: how it was erased, until it is recorded again. */
   readonly #erasures = new Map<string, CibChange[]>();
+  /** Entries of another driver that bear our mark in the CIB. */
+  readonly #inherited = new Set<string>();
 
   constructor(node: NodeName) {
     this.#node = node;
@@ -112,6 +114,7 @@ export class LocalHistory {
     const entries = historyEntries(record, this.#node.name);
     for (const entry of entries) {
       this.#erasures.delete(entry.id);
+      if (this.#inherited.delete(entry.id)) entry.set("cancelled", "");
       const last = known.entries.get(entry.id);
       // The CIB merges an entry into the last one.
       for (const mark of FAILURE_MARKS)
@@ -171,6 +174,18 @@ export class LocalHistory {
     for (const entry of others) known.entries.set(entry.id, entry);
     const marked = [failure, ...others].map((entry) => entry.set("cancelled", "true").clone());
     const input = historyUpdate(this.#node, { id: resource, ...known.agent }, marked, ORIGIN);
+    return [{ operation: "modify", scope: "status", input, allowCreate: true }];
+  }
+
+  /** The same for a monitor of the CIB's history, with its adopted failure if it has one. */
+  markInherited(monitor: Element): CibChange[] {
+    const history = monitor.parent!;
+    const besideFailure = this.markCancelled(history.id, monitor.id, [monitor.clone()]);
+    if (besideFailure.length > 0) return besideFailure;
+    this.#inherited.add(monitor.id);
+    const marked = monitor.clone().set("cancelled", "true");
+    const resource = { id: history.id, ...recordedAgent(history) };
+    const input = historyUpdate(this.#node, resource, [marked], ORIGIN);
     return [{ operation: "modify", scope: "status", input, allowCreate: true }];
   }
 

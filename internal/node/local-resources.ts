@@ -280,9 +280,9 @@ export class LocalResources {
     return this.#history.missedErasures(state);
   }
 
-  /** Marks a monitor of the CIB's history and its adopted failure as cancelled. Nothing without one. */
-  cancelBesideFailure(monitor: Element): CibChange[] {
-    return this.#history.markCancelled(monitor.parent?.id ?? "", monitor.id, [monitor.clone()]);
+  /** Has the DC ask again for a monitor of the CIB's history. */
+  renew(monitor: Element): CibChange[] {
+    return this.#history.markInherited(monitor);
   }
 
   /**

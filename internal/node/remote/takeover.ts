@@ -224,20 +224,13 @@ export function unfinishedChanges(name: string, state: Element | null): CibChang
 
 /**
  * Pacemaker's daemon tells a monitor's failure once, even if nobody listens. So the monitors that
- * were well are struck from the history: the DC asks for them again, and they tell how things are.
- * One that has also failed stays, marked as cancelled: without it the failure would count again.
+ * were well are marked as cancelled: the DC asks for them again, and they tell how things are.
+ * They stay on record, for they run on until then: the DC has to end those that it no longer wants.
  */
-export function renewalChanges(
-  { name, resources }: RemoteLink,
-  state: Element | null,
-): CibChange[] {
+export function renewalChanges({ resources }: RemoteLink, state: Element | null): CibChange[] {
   return monitorsOf(state)
     .filter(wasWell)
-    .flatMap((op): CibChange[] => {
-      const marks = resources.cancelBesideFailure(op);
-      const xpath = `${nodeStatePath({ name })}//lrm_rsc_op[@id=${xpathLiteral(op.id)}]`;
-      return marks.length > 0 ? marks : [{ operation: "delete", scope: "status", xpath }];
-    });
+    .flatMap((op) => resources.renew(op));
 }
 
 function wasWell(op: Element): boolean {

@@ -2,7 +2,17 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, deeds, pairs, service, settle, standby, status } from "./stage.ts";
+import {
+  cibOf,
+  connectionTo,
+  deeds,
+  pairs,
+  service,
+  setProperty,
+  settle,
+  standby,
+  status,
+} from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -63,3 +73,25 @@ test(
   },
   LIMIT_MS,
 );
+
+test.each([
+  ["maintenance", (cluster: Site) => setProperty(cluster, "maintenance-mode", "true")],
+  ["being disabled", (cluster: Site) => disableMonitor(cluster)],
+])(
+  "a monitor that is due for renewal does not outlive %s",
+  (_, change) => {
+    const cluster = draining();
+    change(cluster);
+    settle(cluster);
+    cluster.run(3_000);
+    const done = deeds(cluster);
+    cluster.run(10_000);
+    expect(done).not.toContain("monitor far1");
+  },
+  LIMIT_MS,
+);
+
+function disableMonitor(cluster: Site): void {
+  const input = '<op id="app-op0" enabled="false"/>';
+  cluster.cib("node1", { operation: "modify", scope: "resources", input });
+}
