@@ -6,7 +6,7 @@ const RETRY_MS = 1_000;
 /** Pings while a connection is up, and the shortest silence after which it counts as lost. */
 const PING_MS = 1_000;
 const SILENCE_MS = 6_000;
-/** How long an engine that was started again tries to find the connection of the one before. */
+/** The least time that an engine which was started again has to find the connection of the one before. */
 const TAKE_OVER_MS = 15_000;
 
 export interface LifecycleOptions {
@@ -48,6 +48,7 @@ export class RemoteLifecycle {
   /** Makes a connection that an engine before this one held. */
   takeOver(link: RemoteLink): void {
     this.#output.setTimer(`takeover:${link.name}`, TAKE_OVER_MS);
+    link.silentSinceMs = this.#options.monotonicMs();
     this.connect(link);
   }
 
@@ -174,12 +175,23 @@ export class RemoteLifecycle {
         this.#pingDue(link);
         return;
       case "takeover":
-        if (link.phase !== "up") this.lost(link, "it could not be taken over in time");
+        if (link.phase !== "up") this.#takeOverDue(link);
         return;
       case "run":
         this.#timedOut(link, run);
         return;
     }
+  }
+
+  /** The node has as long as if the connection had stayed. */
+  #takeOverDue(link: RemoteLink): void {
+    const nowMs = this.#options.monotonicMs();
+    const awaited = link.missedAction || this.#options.isAwaited(link);
+    if (!awaited || this.#options.isMigrating(link)) link.silentSinceMs = nowMs;
+    link.silentSinceMs ??= nowMs;
+    if (nowMs - link.silentSinceMs < link.patienceMs)
+      this.#output.setTimer(`takeover:${link.name}`, PING_MS);
+    else this.lost(link, "it could not be taken over in time");
   }
 
   #pingDue(link: RemoteLink): void {

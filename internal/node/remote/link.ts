@@ -50,6 +50,8 @@ export interface RemoteLink {
   erasures: number;
   /** The cluster hears of its loss, or has heard of it. */
   watched: boolean;
+  /** An action came before it was up. */
+  missedAction: boolean;
   /** Since when actions are refused because it is lost. */
   refusingSinceMs: number | null;
   /** Its last monitor has timed out: to stop it now is no orderly end. */
@@ -97,6 +99,7 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     leaving: false,
     erasures: 0,
     watched: false,
+    missedAction: false,
     refusingSinceMs: null,
     overdue: false,
     resources: new LocalResources({ uuid: name, name, remote: true }),

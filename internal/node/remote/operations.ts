@@ -34,7 +34,9 @@ export class RemoteOperations {
   execute(node: string, xml: string, transitionKey: string, notifies: boolean): boolean {
     const link = this.#links.get(node);
     if (link?.phase === "lost" && !(link.handedOver && notifies)) this.#reportLoss(link);
-    if (link?.phase !== "up") return false;
+    if (link === undefined) return false;
+    link.missedAction ||= link.phase !== "up";
+    if (link.phase !== "up") return false;
     const outcome = link.resources.execute(xml, transitionKey, this.#options.now().wallMs);
     this.#carryOut(link, outcome, null);
     return true;

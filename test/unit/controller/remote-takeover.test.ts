@@ -1,0 +1,83 @@
+/** A driver's engine is started again while its node does not answer. */
+import { expect, test } from "bun:test";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import {
+  cibOf,
+  connectionTo,
+  deeds,
+  expectUnharmed,
+  pairs,
+  prefer,
+  service,
+  setProperty,
+  settle,
+} from "./stage.ts";
+
+const PATIENT = ['name="monitor" interval="60s" timeout="120s"'];
+
+/** node2 drives far1 and the guest; `app` runs on `home`. */
+function site(home: string, monitors: string[]): Site {
+  const vm = service("vm", [], pairs("meta_attributes", "m", { "remote-node": "guest" }));
+  const resources = connectionTo("far1", monitors) + vm + service("app");
+  const constraints = place("far1", "node2") + place("vm", "node2") + place("app", home);
+  const device = { pcmk_host_list: "node1 node2 node3 far1" };
+  const cluster = new Site(1, cibOf({ resources, constraints, device }));
+  settle(cluster);
+  return cluster;
+}
+
+function restartDuringCut(cluster: Site, home: string, cutMs: number): void {
+  const outpost = cluster.outposts.find(({ name }) => name === home)!;
+  outpost.cut = true;
+  cluster.queue.after(cutMs, () => {
+    outpost.cut = false;
+  });
+  cluster.machine("node2").killEngine();
+  cluster.machine("node2").respawn();
+}
+
+function stops(done: string[]): string[] {
+  return done.filter((deed) => deed.startsWith("stop"));
+}
+
+test.each([
+  ["its monitor's timeout", PATIENT, 100_000],
+  ["as long as nothing waits for it", [], 200_000],
+])("a node may be silent for %s", (_, monitors, cutMs) => {
+  const cluster = site("far1", monitors);
+  const done = deeds(cluster);
+  restartDuringCut(cluster, "far1", cutMs);
+  cluster.run(cutMs + 30_000);
+  expect(stops(done)).toEqual([]);
+  prefer(cluster, "app", "node1");
+  settle(cluster);
+  expect(cluster.world.where("app")).toEqual(["node1"]);
+  expectUnharmed(cluster);
+});
+
+test("a guest that is paused in maintenance runs on afterwards", () => {
+  const cluster = site("guest", PATIENT);
+  setProperty(cluster, "maintenance-mode", "true");
+  settle(cluster);
+  const done = deeds(cluster);
+  restartDuringCut(cluster, "guest", 100_000);
+  cluster.run(120_000);
+  setProperty(cluster, "maintenance-mode", "false");
+  cluster.run(60_000);
+  expect([stops(done), cluster.world.where("app")]).toEqual([[], ["guest"]]);
+});
+
+test.each([
+  ["its monitor times out", PATIENT, 130_000],
+  ["an action is due there", [], 45_000],
+])("a node that stays silent is fenced when %s", (_, monitors, withinMs) => {
+  const cluster = site("far1", monitors);
+  cluster.remotes[0]!.hurt = true;
+  restartDuringCut(cluster, "far1", 1_000_000);
+  cluster.run(monitors.length === 0 ? 60_000 : 0);
+  prefer(cluster, "app", "node1");
+  cluster.run(withinMs);
+  expect(cluster.log.join()).toContain("Remote node far1 will be fenced");
+  expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["node1"], []]);
+});
