@@ -48,6 +48,7 @@ export class RemoteLifecycle {
   /** Makes a connection that an engine before this one held. */
   takeOver(link: RemoteLink): void {
     this.#output.setTimer(`takeover:${link.name}`, TAKE_OVER_MS);
+    link.resuming = true;
     link.silentSinceMs = this.#options.monotonicMs();
     this.connect(link);
   }
@@ -60,6 +61,7 @@ export class RemoteLifecycle {
   welcome(link: RemoteLink): void {
     if (link.phase !== "connecting") return;
     link.phase = "up";
+    link.resuming = false;
     link.obstacle = "";
     this.#output.clearTimer(`takeover:${link.name}`);
     this.#output.log("notice", `Connected to remote node ${link.name}`);
@@ -118,6 +120,7 @@ export class RemoteLifecycle {
   /** `discards`: orders that are stuck in the network would hit what the next driver has started. */
   drop(link: RemoteLink, discards = false): void {
     link.phase = "lost";
+    link.resuming = false;
     for (const what of ["retry", "ping", "takeover"]) {
       this.#output.clearTimer(`${what}:${link.name}`);
     }

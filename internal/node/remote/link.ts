@@ -50,6 +50,8 @@ export interface RemoteLink {
   erasures: number;
   /** The cluster hears of its loss, or has heard of it. */
   watched: boolean;
+  /** An engine before this one held it, and it is not up again yet. */
+  resuming: boolean;
   /** An action came before it was up. */
   missedAction: boolean;
   /** Since when actions are refused because it is lost. */
@@ -99,6 +101,7 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     leaving: false,
     erasures: 0,
     watched: false,
+    resuming: false,
     missedAction: false,
     refusingSinceMs: null,
     overdue: false,

@@ -105,7 +105,7 @@ export class RemoteLinks {
   /** A node was fenced: whatever its connection looks like, nobody is there any more. */
   fenced(name: string): void {
     const link = this.#links.get(name);
-    if (link?.phase === "up") this.#lifecycle.lost(link, "it was fenced");
+    if (link?.phase === "up" || link?.resuming) this.#lifecycle.lost(link, "it was fenced");
     // Nobody is left to end their shutdown, which would keep them away for good.
     for (const remote of leavingThrough(this.#options.cib(), name))
       this.#options.forgetAttributes(remote);

@@ -226,10 +226,11 @@ export function unfinishedChanges(name: string, state: Element | null): CibChang
  * Pacemaker's daemon tells a monitor's failure once, even if nobody listens. So the monitors that
  * were well are marked as cancelled: the DC asks for them again, and they tell how things are.
  * They stay on record, for they run on until then: the DC has to end those that it no longer wants.
+ * A mark would bring back a history that {@link unfinishedChanges} erases.
  */
 export function renewalChanges({ resources }: RemoteLink, state: Element | null): CibChange[] {
   return monitorsOf(state)
-    .filter(wasWell)
+    .filter((op) => wasWell(op) && !isUnderWay(op.parent!))
     .flatMap((op) => resources.renew(op));
 }
 

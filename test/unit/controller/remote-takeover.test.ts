@@ -81,3 +81,32 @@ test.each([
   expect(cluster.log.join()).toContain("Remote node far1 will be fenced");
   expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["node1"], []]);
 });
+
+test("a node that is fenced meanwhile is not waited for", () => {
+  const cluster = site("far1", PATIENT);
+  cluster.remotes[0]!.hurt = true;
+  restartDuringCut(cluster, "far1", 1_000_000);
+  cluster.run(3_000);
+  cluster.machine("node1").request("fence", { node: "far1", action: "off" }, () => {});
+  cluster.run(15_000);
+  expect(cluster.world.where("app")).toHaveLength(1);
+});
+
+test("a start that is under way on Pacemaker's daemon is not taken for done", () => {
+  const app = service("app", ['name="monitor" interval="10s"']);
+  const order = '<rsc_order id="o" first="app" then="client"/>';
+  const resources = connectionTo("far1") + app + service("client");
+  const constraints = place("far1", "node2") + place("app", "far1") + place("client", "node1");
+  const cluster = new Site(1, cibOf({ resources, constraints: constraints + order }));
+  settle(cluster);
+  expect(cluster.remotes[0]!.dialect).toBe("stock");
+  cluster.world.script("far1/app/start", { takesMs: 15_000 });
+  const input = `<primitive id="app">${pairs("instance_attributes", "p", { x: "1" })}</primitive>`;
+  cluster.cib("node1", { operation: "modify", scope: "resources", input });
+  cluster.run(1_000);
+  restartDuringCut(cluster, "far1", 0);
+  cluster.run(10_000);
+  expect(cluster.world.where("client")).toEqual([]);
+  cluster.run(10_000);
+  expect(cluster.world.where("client")).toEqual(["node1"]);
+});
