@@ -86,10 +86,12 @@ export function historyEntries(record: OperationRecord, nodeName: string): Eleme
   return [entry(record.intervalMs > 0 ? key : last, key, task, record, nodeName)];
 }
 
-/** A reload leaves the resource as a start does, so it is recorded as one. */
+/** A reload is recorded as a start. That would make a promoted instance count as unpromoted. */
 function recordedTask(record: OperationRecord): string {
   if (record.task !== "reload" && record.task !== "reload-agent") return record.task;
-  return record.status === DONE ? "start" : "monitor";
+  if (record.status !== DONE) return "monitor";
+  const promoted = record.parameters["CRM_meta_reload_role"] === "Promoted";
+  return promoted && record.rc === 0 ? "promote" : "start";
 }
 
 function entry(

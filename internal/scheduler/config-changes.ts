@@ -4,7 +4,7 @@ import type { Action } from "./action.ts";
 import type { DeviceChange, FencingReason } from "./action-reason.ts";
 import { action, opKey, resourceAction, setReason } from "./actions.ts";
 import { configuredOp } from "./configured-ops.ts";
-import { A, O } from "./constants.ts";
+import { A, O, Role } from "./constants.ts";
 import { compareOpDigest, needsRemoteName, onlyPrivateChanged } from "./digests.ts";
 import { isDroppedLeftover, isPresumedRunning } from "./dropped-replicas.ts";
 import { fencingAction } from "./fence-node.ts";
@@ -188,6 +188,11 @@ function scheduleReload(ws: WorkingSet, resource: Resource, node: Node): void {
       flags: O.ordered | O.thenCancelsFirst,
     });
   }
+  if (!ws.options.forController) return;
+  // Its record replaces that of the last promotion, so it has to know the role.
+  if (resource.currentRole === Role.promoted) reload.meta.set("reload_role", "Promoted");
+  const promote = { thenResource: resource, thenTask: resource.key("promote") };
+  newOrdering(ws, { first: reload, ...promote, flags: O.ordered });
 }
 
 function agentChanged(

@@ -39,6 +39,12 @@ const AGENT_MS = 50;
 
 export type AgentRun = Pick<Extract<NodeEffect, { type: "run" }>, "action" | "env" | "timeoutMs">;
 
+/** The one parameter that agents declare where they can reload. */
+export const RELOADABLE = "note";
+const RELOADING =
+  `<resource-agent><version>1.1</version><parameters><parameter name="${RELOADABLE}" reloadable="1"/>` +
+  '</parameters><actions><action name="reload-agent"/></actions></resource-agent>';
+
 const RUNNING = 0;
 export const PROMOTED = 8;
 /** Reported to listeners for an operation that outlived its timeout; no agent's exit code. */
@@ -78,6 +84,8 @@ export class World {
   readonly clones = new Set<string>();
   /** Fence agents print what {@link AgentScript.babbles} does. */
   devicesBabble = false;
+  /** A changed parameter reloads a service, and does not restart it. */
+  agentsReload = false;
   /** Told of every operation. */
   readonly listeners: ((deed: Deed) => void)[] = [];
 
@@ -142,7 +150,12 @@ export class World {
     }
     if (takes > run.timeoutMs) return { ...this.timeOut(node, run, nowMs), ...text };
     if (run.action === "meta-data") {
-      return { outcome: "exited", code: 0, ...text, stdout: "<resource-agent/>" };
+      return {
+        outcome: "exited",
+        code: 0,
+        ...text,
+        stdout: this.agentsReload ? RELOADING : "<resource-agent/>",
+      };
     }
     const resource = run.env["OCF_RESOURCE_INSTANCE"] ?? "";
     const code = this.#outcome(script, node, resource, run.action, nowMs);

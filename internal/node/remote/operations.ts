@@ -38,7 +38,8 @@ export class RemoteOperations {
     link.missedAction ||= link.phase !== "up";
     if (link.phase !== "up") return false;
     const outcome = link.resources.execute(xml, transitionKey, this.#options.now().wallMs);
-    this.#carryOut(link, outcome, null);
+    // What the DC orders is part of its own transition.
+    this.#carryOut(link, outcome, null, "state");
     return true;
   }
 
@@ -140,9 +141,10 @@ export class RemoteOperations {
     link: RemoteLink,
     outcome: LocalOutcome,
     done: ((error: string | null) => void) | null,
+    reason?: "state",
   ): void {
     const { executor: events } = outcome;
-    this.#options.record({ ...outcome, executor: [] }, done);
+    this.#options.record({ ...outcome, executor: [] }, done, reason);
     if (events.length > 0) this.#output.tell(link, { kind: "order", events });
   }
 

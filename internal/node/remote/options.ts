@@ -22,7 +22,11 @@ export interface RemoteLinksOptions
   emit(effect: NodeEffect): void;
   execute(event: ExecutorEvent): void;
   /** Records an outcome; orders to the executor inside it were taken out before. */
-  record(outcome: LocalOutcome, done: ((error: string | null) => void) | null): void;
+  record(
+    outcome: LocalOutcome,
+    done: ((error: string | null) => void) | null,
+    reason?: "state",
+  ): void;
   /** Stops a connection, and records that, without the DC having asked. */
   stop(node: string): void;
   /** Records a connection as failed. */

@@ -44,7 +44,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     now: () => parts.now,
     emit: (effect) => effects.emit(effect),
     execute: (event) => effects.toExecutor(event),
-    record: (outcome, done) => executor.apply(outcome, "client", done),
+    record: (outcome, done, reason) => executor.apply(outcome, reason ?? "client", done),
     stop: (node) => executor.apply(executor.local.disconnect(node, parts.nowMs)),
     result: (node, result) => executor.alert(node, result),
     stopsOrphans: (node) => stopsOrphansNow(parts, node),

@@ -21,7 +21,7 @@ export const SERVICES = [...REMOTES, "guest"].flatMap((home) =>
 /** Inside the bundle. */
 export const PROMOTABLE = "db";
 
-function parameter(owner: string, name: string, value: string): string {
+export function parameter(owner: string, name: string, value: string): string {
   return `<instance_attributes id="${owner}-ia">${nvpair(owner, name, value)}</instance_attributes>`;
 }
 

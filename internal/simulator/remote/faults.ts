@@ -1,7 +1,8 @@
 import type { LocalCommand } from "../../node/mod.ts";
 import { meta, nvpair } from "../configuration.ts";
 import type { Machine } from "../machine.ts";
-import { place, REMOTES, SERVICES } from "./configuration.ts";
+import { RELOADABLE } from "../world.ts";
+import { PROMOTABLE, parameter, place, REMOTES, SERVICES } from "./configuration.ts";
 import type { RemoteMachine } from "./machine.ts";
 import type { Site } from "./site.ts";
 
@@ -116,6 +117,15 @@ const HARMLESS: Record<string, Fault> = {
   "slow-agents"({ world, random }) {
     for (const { id } of SERVICES)
       world.script(`*/${id}/${random.pick(["start", "stop"])}`, { takesMs: 4_000 });
+  },
+  reload(site) {
+    const id = site.random.pick([PROMOTABLE, ...SERVICES.map((each) => each.id)]);
+    const input = `<primitive id="${id}">${parameter(id, RELOADABLE, String(site.log.length))}</primitive>`;
+    ask(site, "cib", { operation: "modify", scope: "resources", input });
+  },
+  "move-promoted"({ guests, random }) {
+    const replicas = guests.filter(({ name }) => name !== "guest");
+    random.pick(replicas).machine.setAttribute(`master-${PROMOTABLE}`, "1000");
   },
   refresh: (site, { outpost }) => ask(site, "reprobe", { node: outpost.name }),
   "refresh-all": (site) => ask(site, "reprobe", {}),

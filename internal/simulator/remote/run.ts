@@ -24,6 +24,7 @@ const ABSENT_EVERY = 7;
 /** What went wrong stands in `world.violations`. */
 export function simulateRemotes(seed: number, bursts: number): Site {
   const site = new Site(seed);
+  site.world.agentsReload = true;
   const absent = seed % ABSENT_EVERY === 0 ? site.remotes.slice(0, 1) : [];
   for (const remote of absent) {
     remote.hurt = true;
