@@ -231,9 +231,10 @@ export class LocalResources {
     // Sent before the DC heard of the refresh: as the only history it would stand in for the probe.
     if (action.intervalMs > 0 && this.#history.overtaken(id, transitionKey))
       return acknowledged(transitionKey, true);
-    // A new DC takes the resource for what it was. Behind that operation the monitor would fail.
-    if (action.intervalMs > 0 && this.#awaited.stepsDown(id))
-      return acknowledged(transitionKey, false);
+    // A new DC takes the resource for what it was. Behind that operation a monitor would fail, and
+    // a reload would record the former role.
+    const keepsState = action.intervalMs > 0 || action.operation.startsWith("reload");
+    if (keepsState && this.#awaited.stepsDown(id)) return acknowledged(transitionKey, false);
     const agent = { class: agentClass, provider, type };
     this.#callId += 1;
     const request = this.#running.adapt({

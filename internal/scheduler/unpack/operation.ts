@@ -244,6 +244,9 @@ function processPending(ws: WorkingSet, op: HistoryOp, state: HistoryState): voi
   } else if (op.task === "promote") {
     resource.promotePending = true;
     resource.currentRole = Role.promoted;
+  } else if (op.task === "demote" && ws.options.forController) {
+    // It has taken the entry of the promotion: an older probe would tell another role.
+    if (resource.top().promotable) resource.currentRole = Role.promoted;
   } else if (op.task === "migrate_to" && op.node.unclean) {
     const target = ws.findNode(op.xml.get("migrate_target") ?? "");
     if (target !== null) action(ws, resource, "stop", target, false);

@@ -123,7 +123,8 @@ const HARMLESS: Record<string, Fault> = {
     const input = `<primitive id="${id}">${parameter(id, RELOADABLE, String(site.log.length))}</primitive>`;
     ask(site, "cib", { operation: "modify", scope: "resources", input });
   },
-  "move-promoted"({ guests, random }) {
+  "move-promoted"({ guests, random, world }) {
+    world.script(`*/${PROMOTABLE}/${random.pick(["demote", "promote"])}`, { takesMs: 4_000 });
     const replicas = guests.filter(({ name }) => name !== "guest");
     random.pick(replicas).machine.setAttribute(`master-${PROMOTABLE}`, "1000");
   },

@@ -1,4 +1,4 @@
-/** A reload is no change of role. */
+/** The history keeps the promoted role through reloads, and until a demotion has ended. */
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
@@ -41,6 +41,7 @@ function site(homes: string[]): Site {
   const clone = `<clone id="ms">${meta}${service("db", MONITORS, note("1"))}</clone>`;
   const resources = connectionTo("far1") + connectionTo("far2") + clone;
   const constraints = homes.map((home) => place("ms", home).replace("place-ms", `at-${home}`));
+  constraints.push(place("far1", "node2"), place("far2", "node3"));
   const cluster = new Site(1, cibOf({ resources, constraints: constraints.join("") }));
   cluster.world.agentsReload = true;
   // The site would give each instance the same score.
@@ -113,4 +114,40 @@ test("to cancel a monitor on a remote node aborts no transition", () => {
   settle(cluster);
   expect(cluster.log.slice(since).join()).toContain("db:1_promote_0");
   expect(cluster.log.slice(since).join()).not.toContain("aborted: configuration change");
+});
+
+/** The role moves from the first home to the second, and that demotion takes 15 s. */
+function demoteSlowly(cluster: Site, [from, to]: string[]): void {
+  cluster.world.script(`${from}/db/demote`, { takesMs: 15_000 });
+  score(cluster, to!, "1000");
+  cluster.run(1_000);
+}
+
+test.each(HOMES)("a reload that a new DC asks for does not hide a demotion on %s", (from, to) => {
+  const cluster = site([from, to]);
+  demoteSlowly(cluster, [from, to]);
+  score(cluster, from, "5000");
+  reload(cluster);
+  const done = deeds(cluster);
+  cluster.machine("node1").powerOff();
+  cluster.run(60_000);
+  const roles = changes(done).filter((deed) => !deed.startsWith("reload"));
+  expect(roles).toEqual([`demote ${from}`, `promote ${from}`]);
+});
+
+test("an old probe does not make an instance count as unpromoted while its demotion runs", () => {
+  const cluster = site(["far2", "far1"]);
+  cluster.call("node1", "reprobe", {});
+  settle(cluster);
+  score(cluster, "far1", "100");
+  settle(cluster);
+  demoteSlowly(cluster, ["far1", "far2"]);
+  const [far1, done] = [cluster.remotes[0]!, deeds(cluster)];
+  far1.cut = true;
+  cluster.machine("node2").killEngine();
+  cluster.machine("node2").respawn();
+  cluster.run(1_000);
+  far1.cut = false;
+  cluster.run(30_000);
+  expect(changes(done)).toEqual(["demote far1", "promote far2"]);
 });
