@@ -114,6 +114,9 @@ function startDelay(
   meta.set("start-delay", String(result * 1000));
 }
 
+/** Their failure leaves a connection down. With `asyncmon` a driver tells that actions wait for it. */
+const NO_CONNECTION = new Set(["start", "migrate_from", "asyncmon"]);
+
 /** Takes out what makes no sense; gives `demote` the handling of the promoted monitor. */
 function validateOnFail(
   ws: WorkingSet,
@@ -127,6 +130,12 @@ function validateOnFail(
     meta.delete("on-fail");
     const text = `Resetting 'on-fail' for ${resource.id} stop action to default value because '${value}' is not allowed for stop`;
     return ws.problem("error", text);
+  }
+  const ignored = value === "ignore" || value === "nothing";
+  if (ws.options.forController && ignored && resource.isConnection && NO_CONNECTION.has(task)) {
+    // Its node would count as online, and every action there would be refused for good.
+    meta.delete("on-fail");
+    return;
   }
   if (task === "demote" && value === undefined) {
     for (const other of configuredOps(resource)) {

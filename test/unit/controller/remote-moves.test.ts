@@ -60,10 +60,15 @@ test(
   LIMIT_MS,
 );
 
-test(
-  "a lost connection whose monitor is ignored is recovered once actions need it",
-  () => {
-    const cluster = site({}, 'on-fail="ignore"');
+test.each(["its monitor", "the defaults"])(
+  "a lost connection is recovered once actions need it, although on-fail=ignore stands in %s",
+  (where) => {
+    const cluster = site({}, where === "its monitor" ? 'on-fail="ignore"' : "");
+    if (where === "the defaults") {
+      const input = `<op_defaults>${pairs("meta_attributes", "d", { "on-fail": "ignore" })}</op_defaults>`;
+      cluster.cib("node1", { operation: "create", scope: "configuration", input });
+      settle(cluster);
+    }
     const far = cluster.remotes[0]!;
     far.hurt = true;
     far.killDaemon();

@@ -241,7 +241,24 @@ function restartBriefly(resources: string, constraints: string): [Site, string[]
   return [cluster, done];
 }
 
-test.each(["fence", "standby", "ignore"])(
+test(
+  "a failed start of a connection is not ignored: services leave its node, and return with it",
+  () => {
+    const start = 'name="start" interval="0" timeout="20s" on-fail="ignore"';
+    const resources = service("app") + connectionTo("far1", [start]);
+    const cluster = siteOf({ resources, constraints: place("app", "far1") });
+    settle(cluster);
+    cluster.remotes[0]!.step({ type: "stop" });
+    cluster.run(90_000);
+    expect(cluster.world.where("app")).toHaveLength(1);
+    cluster.remotes[0]!.powerOn();
+    cluster.run(30_000);
+    expect(cluster.world.where("app")).toEqual(["far1"]);
+  },
+  LIMIT_MS,
+);
+
+test.each(["fence", "standby"])(
   "a short absence fails no start of a connection that has on-fail=%s",
   (onFail) => {
     const start = `name="start" interval="0" timeout="60s" on-fail="${onFail}"`;
