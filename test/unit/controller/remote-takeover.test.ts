@@ -110,3 +110,18 @@ test("a start that is under way on Pacemaker's daemon is not taken for done", ()
   cluster.run(10_000);
   expect(cluster.world.where("client")).toEqual(["node1"]);
 });
+
+test("a start that is still in its delay does not run behind the next engine's probe", () => {
+  const delayed = 'name="start" interval="0" timeout="20s" start-delay="60s"';
+  const resources = connectionTo("far1") + service("app", [delayed]);
+  const constraints = place("far1", "node2") + place("app", "far1");
+  const cluster = new Site(1, cibOf({ resources, constraints }));
+  Object.assign(cluster.remotes[0]!, { dialect: "own" });
+  cluster.run(10_000);
+  prefer(cluster, "app", "node3");
+  restartDuringCut(cluster, "far1", 0);
+  const done = deeds(cluster);
+  cluster.run(200_000);
+  expect(done.filter((deed) => deed.startsWith("start"))).toEqual(["start node3"]);
+  expectUnharmed(cluster);
+});
