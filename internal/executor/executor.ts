@@ -148,12 +148,11 @@ export class Executor {
       this.#effects.push(...this.#metadata.ask(request));
     }
     const probes = request.action === "monitor" && request.intervalMs === 0;
-    if (changesState(request))
-      for (const job of [...queue.recurring.values()]) this.#cancelJob(queue, job, "told");
     if (changesState(request) || probes) {
       // A former DC's start that is still in its delay would run behind this stop, or belie this probe.
       const overtaken = [...queue.delayed].filter((job) => changesState(job.request));
-      for (const job of overtaken) this.#cancelJob(queue, job, "told");
+      const monitors = probes ? [] : queue.recurring.values();
+      for (const job of [...monitors, ...overtaken]) this.#cancelJob(queue, job, "told");
     }
     if (request.intervalMs > 0) {
       const known = queue.recurring.get(jobKey(request));

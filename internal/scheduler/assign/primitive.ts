@@ -60,7 +60,7 @@ export function* assignPrimitive(
     assignBest(ws, resource, prefer, final);
   }
   resource.assigning = false;
-  if (resource.isConnection) connectionAssigned(resource);
+  if (resource.isConnection) connectionAssigned(ws, resource);
   return resource.assignedTo;
 }
 
@@ -94,10 +94,12 @@ function noteUndone(
   }
 }
 
-function connectionAssigned(connection: Resource): void {
+function connectionAssigned(ws: WorkingSet, connection: Resource): void {
   const node = connection.connectionOf;
   if (node === null) return;
-  if (connection.assignedTo !== null && connection.nextRole !== Role.stopped) {
+  // Where orphans are left alone, one that failed to start counts as active. Nobody will connect it.
+  const dead = ws.options.forController && connection.orphan && connection.failed && !node.online;
+  if (connection.assignedTo !== null && connection.nextRole !== Role.stopped && !dead) {
     node.awaitsConnection ||= !node.online;
     node.online = true;
     if (node.unseen) node.unclean = false;

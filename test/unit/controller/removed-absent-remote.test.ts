@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, service, settle } from "./stage.ts";
+import { cibOf, connectionTo, pairs, service, settle } from "./stage.ts";
 
 const MONITOR = ['name="monitor" interval="10s"'];
 
@@ -43,3 +43,19 @@ test.each([
   },
   60_000,
 );
+
+test("no service waits for a dead node when its connection is removed during a start", () => {
+  const interval = pairs("instance_attributes", "p", { reconnect_interval: "60s" });
+  const resources = service("app", MONITOR) + connectionTo("far1", MONITOR, interval);
+  const properties = { "stop-orphan-resources": "false" };
+  const cluster = new Site(1, cibOf({ resources, constraints: place("app", "far1"), properties }));
+  settle(cluster);
+  confirmed(cluster);
+  const since = cluster.log.length;
+  cluster.runUntil(() => cluster.log.slice(since).join().includes("far1_start_0"), 200_000);
+  cluster.cib("node1", { operation: "delete", xpath: '//primitive[@id="far1"]' });
+  cluster.call("node1", "removeNode", { node: "far1" });
+  cluster.run(120_000);
+  expect(cluster.log.join()).not.toContain("far1 is not connected to here");
+  expect(cluster.world.where("app")).toHaveLength(1);
+}, 60_000);
