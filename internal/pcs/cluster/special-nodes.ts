@@ -73,10 +73,16 @@ export async function removeNodes(
     const skipOffline = options.has("--skip-offline");
     const online = await reachableRemotes(context, nodes, skipOffline);
     await warnOfUnfenced(context, nodes);
-    if (!daemonsFirst) await unconfigure();
-    await releaseRemotes(context, online, skipOffline);
-    if (daemonsFirst) await unconfigure();
-    for (const node of nodes) await context.env.tool(["crm_node", "--force", "--remove", node]);
+    const release = (): Promise<void> =>
+      releaseRemotes(context, online, skipOffline, options.force);
+    if (daemonsFirst) await release();
+    await unconfigure();
+    try {
+      if (!daemonsFirst) await release();
+    } finally {
+      // The command cannot be repeated: the node is no longer configured.
+      for (const node of nodes) await context.env.tool(["crm_node", "--force", "--remove", node]);
+    }
     return;
   }
   await unconfigure();

@@ -24,13 +24,7 @@ export async function prepareRemote(
 ): Promise<void> {
   const skipOffline = options.has("--skip-offline");
   const nodes = await reachable(context, [name], skipOffline);
-  if (nodes.length === 0) {
-    context.report.warning(
-      `${name}: copy ${REMOTE_KEY} there, then enable and start pacemaker_remote`,
-    );
-    return;
-  }
-  await checkHosts(context, nodes, options.force, "remote");
+  if (nodes.length > 0) await checkHosts(context, nodes, options.force, "remote");
   const known = await readIfThere(context, REMOTE_KEY);
   // A cluster that has no key yet gets one, on all members.
   const holders =
@@ -38,7 +32,14 @@ export async function prepareRemote(
       ? [...(await reachable(context, await memberNames(context), skipOffline)), ...nodes]
       : nodes;
   const content = known ?? context.env.nodes.randomKey(KEY_BYTES);
-  await sendFiles(context, holders, [{ id: KEY_ID, type: KEY_TYPE, content }]);
+  if (holders.length > 0)
+    await sendFiles(context, holders, [{ id: KEY_ID, type: KEY_TYPE, content }]);
+  if (nodes.length === 0) {
+    context.report.warning(
+      `${name}: copy ${REMOTE_KEY} there, then enable and start pacemaker_remote`,
+    );
+    return;
+  }
   // Its connection would fail, and the machine be fenced for it.
   await manage(context, nodes, ["enable", "start"], skipOffline, (text) =>
     context.report.add(forceable(options.force, text)),
@@ -67,9 +68,10 @@ export async function releaseRemotes(
   context: PcsContext,
   nodes: readonly Target[],
   skipOffline: boolean,
+  force = false,
 ): Promise<void> {
   if (nodes.length === 0) return;
-  const failed = (text: string): void => reportOffline(context, text, skipOffline);
+  const failed = (text: string): void => reportOffline(context, text, skipOffline || force);
   await manage(context, nodes, ["disable", "stop"], skipOffline, failed);
   await removeFile(context, nodes, { id: KEY_ID, type: KEY_TYPE }, failed);
 }
