@@ -7,7 +7,14 @@ export const REMOTE_KEY = "/etc/pacemaker/authkey";
 export async function readIfThere(context: PcsContext, path: string): Promise<Uint8Array | null> {
   const bytes = await context.env.systemBytes(path);
   if (bytes !== null) return bytes;
+  if (await isMissing(context, path)) return null;
   const read = await context.env.systemFile(path);
-  if (!read.ok && read.error === "No such file or directory") return null;
   return context.die(`Unable to read ${path}${read.ok ? "" : `: ${read.error}`}`);
+}
+
+/** False also for a file that may not be read. */
+export async function isMissing(context: PcsContext, path: string): Promise<boolean> {
+  if ((await context.env.systemBytes(path)) !== null) return false;
+  const read = await context.env.systemFile(path);
+  return !read.ok && read.error === "No such file or directory";
 }

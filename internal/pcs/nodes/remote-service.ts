@@ -4,7 +4,7 @@ import { forceable } from "../frame/report.ts";
 import { explainFailure } from "./access.ts";
 import { askAll, reachable, reportOffline, type Target } from "./everywhere.ts";
 import { parse, removeFile, sendFiles } from "./files.ts";
-import { REMOTE_KEY, readIfThere } from "./key-files.ts";
+import { isMissing, REMOTE_KEY, readIfThere } from "./key-files.ts";
 import { memberNames } from "./members.ts";
 import { checkHosts } from "./setup.ts";
 
@@ -25,15 +25,8 @@ export async function prepareRemote(
   const skipOffline = options.has("--skip-offline");
   const nodes = await reachable(context, [name], skipOffline);
   if (nodes.length > 0) await checkHosts(context, nodes, options.force, "remote");
-  const known = await readIfThere(context, REMOTE_KEY);
-  // A cluster that has no key yet gets one, on all members.
-  const holders =
-    known === null
-      ? [...(await reachable(context, await memberNames(context), skipOffline)), ...nodes]
-      : nodes;
-  const content = known ?? context.env.nodes.randomKey(KEY_BYTES);
-  if (holders.length > 0)
-    await sendFiles(context, holders, [{ id: KEY_ID, type: KEY_TYPE, content }]);
+  if (nodes.length > 0 || (await isMissing(context, REMOTE_KEY)))
+    await sendKey(context, nodes, skipOffline);
   if (nodes.length === 0) {
     context.report.warning(
       `${name}: copy ${REMOTE_KEY} there, then enable and start pacemaker_remote`,
@@ -44,6 +37,22 @@ export async function prepareRemote(
   await manage(context, nodes, ["enable", "start"], skipOffline, (text) =>
     context.report.add(forceable(options.force, text)),
   );
+}
+
+async function sendKey(
+  context: PcsContext,
+  nodes: readonly Target[],
+  skipOffline: boolean,
+): Promise<void> {
+  const known = await readIfThere(context, REMOTE_KEY);
+  // A cluster that has no key yet gets one, on all members.
+  const holders =
+    known === null
+      ? [...(await reachable(context, await memberNames(context), skipOffline)), ...nodes]
+      : nodes;
+  const content = known ?? context.env.nodes.randomKey(KEY_BYTES);
+  if (holders.length > 0)
+    await sendFiles(context, holders, [{ id: KEY_ID, type: KEY_TYPE, content }]);
 }
 
 /** Those of some remote or guest nodes that can be released; one that pcs never knew is passed over. */

@@ -1,5 +1,6 @@
 /** A remote node is added or removed, and its own machine does not go along. */
 import { expect, test } from "bun:test";
+import { err } from "../../../internal/base/mod.ts";
 import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
 import { pcsInWorld } from "../../harness/pcs-world.ts";
 
@@ -56,4 +57,15 @@ test("the members get a key although the new node is offline", async () => {
     0,
     ["192.0.2.1 remote/put_file", "192.0.2.2 remote/put_file"],
   ]);
+});
+
+test("a key that would be sent nowhere need not be readable", async () => {
+  const adapt = (env: PcsEnvironment): PcsEnvironment => ({
+    ...beside("far", false)(env),
+    systemBytes: async () => null,
+    systemFile: async (path) =>
+      path.endsWith("authkey") ? err("Permission denied") : env.systemFile(path),
+  });
+  const { code } = await pcsInWorld("cluster node add-remote far --skip-offline", false, adapt);
+  expect(code).toBe(0);
 });
