@@ -83,7 +83,8 @@ export class Alerts {
   attribute(node: { name: string; uuid: string }, name: string, value: string | null): void {
     this.#event("attribute", name, {
       node: node.name,
-      nodeid: node.uuid,
+      // A remote node's id is its name, and agents expect a number.
+      nodeid: /^\d+$/.test(node.uuid) ? node.uuid : "0",
       attribute_name: name,
       attribute_value: value ?? "",
     });

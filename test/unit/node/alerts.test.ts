@@ -79,6 +79,8 @@ describe("alerts", () => {
       CRM_alert_attribute_name: "wanted",
       CRM_alert_attribute_value: "",
     });
+    alerts.attribute({ name: "far1", uuid: "far1" }, "wanted", "1");
+    expect(calls().at(-1)!.env["CRM_alert_nodeid"]).toBe("0");
   });
 
   test("an operation's result, but no probe that found what was expected", () => {
