@@ -2,7 +2,10 @@ import { connectsToRemote, namesOf, type RuleInput } from "../../cib/mod.ts";
 import { findNodeState } from "../../controller/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { linkAddress } from "./link.ts";
+import { PROTOCOL_VERSION } from "./lrmd/messages.ts";
+import { LrmdRequests } from "./lrmd/requests.ts";
 import type { RemoteOutput } from "./output.ts";
+import type { RemoteProtocol } from "./session.ts";
 import { isGuest, isKnownDown } from "./state.ts";
 import { configuredParameters } from "./takeover.ts";
 
@@ -26,7 +29,7 @@ export interface AbsentOptions {
 
 /**
  * Remote nodes whose connection failed to start or arrive here, which bars it from this node. Each is
- * knocked at, with a handshake and no more, until its daemon is back.
+ * knocked at, with a greeting that drives nothing, until its daemon is back.
  */
 export class AbsentNodes {
   readonly #options: AbsentOptions;
@@ -67,7 +70,15 @@ export class AbsentNodes {
   }
 
   /** A connection that belongs to no link came about. */
-  opened(id: string): void {
+  opened(id: string, protocol: RemoteProtocol): void {
+    if (!id.startsWith(KNOCK) || protocol === "sealed") return this.answered(id);
+    // In TLS 1.3 a daemon refuses our certificate only after our side of the handshake is done.
+    const visitor = { lrmd_clientname: "muster-knock", lrmd_protocol_version: PROTOCOL_VERSION };
+    new LrmdRequests((payload) => this.#output.write({ id }, payload)).send("register", visitor);
+  }
+
+  /** The daemon has let such a connection in. */
+  answered(id: string): void {
     this.#output.close({ id });
     if (!id.startsWith(KNOCK)) return;
     const name = id.slice(KNOCK.length);

@@ -84,7 +84,8 @@ export class RemoteLinks {
   event(id: string, event: RemoteEvent): void {
     const link = [...this.#links.values()].find((each) => each.id === id);
     if (link === undefined) {
-      if (event.type === "opened") this.#absent.opened(id);
+      if (event.type === "opened") this.#absent.opened(id, event.protocol);
+      else if (event.type === "message") this.#absent.answered(id);
     } else if (event.type === "opened") this.#inbox.opened(link, event.protocol);
     else if (event.type === "message") link.session?.receive(event.payload);
     else this.#lifecycle.closed(link, event.reason);

@@ -19,7 +19,7 @@ export class RemoteOutput {
     if (link.id !== "") this.#emit({ type: "remote-close", link: link.id, discards });
   }
 
-  write({ id }: RemoteLink, payload: string): void {
+  write({ id }: Pick<RemoteLink, "id">, payload: string): void {
     if (id !== "") this.#emit({ type: "remote-send", link: id, payload: withinFrame(payload) });
   }
 

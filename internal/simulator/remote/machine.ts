@@ -12,6 +12,8 @@ export class RemoteMachine {
   cut = false;
   /** Something was done to it that is a reason to fence it. */
   hurt = false;
+  /** Members whose certificate it refuses. In TLS 1.3 they learn that only after their handshake. */
+  readonly distrusted = new Set<string>();
   readonly #cluster: SimulatedCluster;
   readonly #timers: Timers;
   /** What ends each agent at work. */

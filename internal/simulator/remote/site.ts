@@ -128,7 +128,12 @@ export class Site extends SimulatedCluster {
     const name = GUESTS.find(({ address }) => address === effect.host)?.name ?? effect.host;
     const remote = this.outposts.find((each) => each.name === name);
     const tell: Tell = (event) => engine.step({ type: "remote", link, event });
-    if (remote?.listens === true) byId.set(link, new Connection(this.queue, remote, tell));
-    else this.queue.after(REFUSAL_MS, () => tell({ type: "closed", reason: "no answer" }));
+    const refuse = (reason: string) =>
+      this.queue.after(REFUSAL_MS, () => tell({ type: "closed", reason }));
+    if (remote?.listens !== true) refuse("no answer");
+    else if (remote.distrusted.has(member.name)) {
+      this.queue.after(0, () => tell({ type: "opened", protocol: "lrmd" }));
+      refuse("bad certificate");
+    } else byId.set(link, new Connection(this.queue, remote, tell));
   }
 }

@@ -302,3 +302,22 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "members whose certificate is refused try once, and leave the connection to another",
+  () => {
+    const second = '<rsc_location id="second" rsc="far1" node="node3" score="50"/>';
+    const constraints = place("app", "far1") + place("far1", "node2") + second;
+    const cluster = siteOf({ resources: service("app") + connectionTo("far1"), constraints });
+    settle(cluster);
+    const far = cluster.remotes[0]!;
+    far.distrusted.add("node2").add("node3");
+    far.step({ type: "stop" });
+    cluster.run(1_000);
+    far.powerOn();
+    cluster.run(60_000);
+    expect(cluster.log.join()).not.toMatch(/node[23] +notice +Remote node far1 answers again/);
+    expect(cluster.world.where("app")).toEqual(["far1"]);
+  },
+  LIMIT_MS,
+);
