@@ -291,10 +291,12 @@ function guestPrevents(ws: WorkingSet, top: Resource, node: Node): boolean {
     guest.currentRole > Role.stopped &&
     guest.assignedTo !== null &&
     !guest.activeOn.includes(guest.assignedTo);
+  const restarts = node.remoteReset || node.unclean || guest.failed;
+  // Its services outlive the migration also when its connection ends first.
+  const letGo = ws.options.forController && isLeaving(node) && !node.connection!.failed;
+  if (letGo && moving && guest.allowMigrate && !restarts) return false;
   if (
-    node.remoteReset ||
-    node.unclean ||
-    guest.failed ||
+    restarts ||
     guest.nextRole === Role.stopped ||
     moving ||
     (ws.options.forController && restartsForConnection(node))

@@ -78,3 +78,19 @@ test.each(["its daemon is stopped", "its machine is disabled"])(
   },
   LIMIT_MS,
 );
+
+test.each(["true", "false"])(
+  "nor when its daemon is stopped while its machine is to move (remote-allow-migrate=%s)",
+  (migrates) => {
+    const cluster = site({ "remote-allow-migrate": migrates });
+    const done = deeds(cluster);
+    cluster.machine("node1").schedulerLagMs = 200;
+    cluster.machine("node1").request("reprobe", { node: "guest" }, () => {});
+    cluster.guests[0]!.machine.step({ type: "stop" });
+    prefer(cluster, "vm", "node2");
+    cluster.run(20_000);
+    expect([cluster.world.where("inner"), cluster.world.violations]).toEqual([["node1"], []]);
+    expect(done).toContain("stop guest");
+  },
+  LIMIT_MS,
+);
