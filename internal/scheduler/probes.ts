@@ -80,6 +80,20 @@ function awaitGuestStop(ws: WorkingSet, node: Node): void {
   }
 }
 
+/**
+ * A lost guest is restarted for the services that a refresh has forgotten, as for any that run there.
+ * Else its machine could migrate or run on with them.
+ */
+export function resetUnprobedGuests(ws: WorkingSet): void {
+  for (const node of ws.nodes) {
+    if (!node.isGuest || node.isBundle || node.maintenance || node.leftovers.size === 0) continue;
+    const { failed, launcher } = node.connection!;
+    if (!failed || launcher!.activeOn.length === 0) continue;
+    if (ws.resources.some((each) => each.managed && isForgotten(each, node)))
+      fenceNode(ws, node, { kind: "connection-lost", resources: "unprobed" }, false);
+  }
+}
+
 function isAmong(resource: Resource, ids: ReadonlySet<string>): boolean {
   return ids.has(resource.configId) || resource.children.some((child) => isAmong(child, ids));
 }
@@ -301,6 +315,8 @@ function guestPrevents(ws: WorkingSet, top: Resource, node: Node): boolean {
     moving ||
     (ws.options.forController && restartsForConnection(node))
   ) {
+    // Unprobed, it would outlive a migration.
+    if (ws.options.forController && isForgotten(top, node)) guest.allowMigrate = false;
     startAfter("stop");
     return true;
   }

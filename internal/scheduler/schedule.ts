@@ -15,7 +15,7 @@ import { graphElement, graphText } from "./graph/render.ts";
 import { keepOutOfOwnGuests } from "./guest-prerequisites.ts";
 import { createInternalOrderings } from "./internal-orderings.ts";
 import { newOrdering } from "./orderings.ts";
-import { scheduleProbes } from "./probes.ts";
+import { resetUnprobedGuests, scheduleProbes } from "./probes.ts";
 import { orderRemoteActions } from "./remote-orderings.ts";
 import { unpackRemoteNodes } from "./unpack/connections.ts";
 import { clearFailCount, failCount } from "./unpack/fail-count.ts";
@@ -63,6 +63,7 @@ export function schedule(cib: Element, options: ScheduleOptions): ScheduleResult
 
 /** {@link schedule}, going on from what {@link unpackStatus} read. */
 export function decide(ws: WorkingSet): ScheduleResult {
+  if (ws.options.forController) resetUnprobedGuests(ws);
   // What reading alone brought up is said by whoever shows the status.
   ws.notices = [];
   applyHealth(ws);

@@ -94,3 +94,27 @@ test.each(["true", "false"])(
   },
   LIMIT_MS,
 );
+
+test.each([
+  ["is to move", false],
+  ["has just moved", true],
+])(
+  "nor when its daemon dies and its machine %s",
+  (_, moved) => {
+    const cluster = site({});
+    cluster.interrupts = () => true;
+    cluster.machine("node1").schedulerLagMs = 2_000;
+    prefer(cluster, "vm", "node2");
+    if (moved) {
+      cluster.runUntil(() => /vm_migrate_to_0.* ended/.test(cluster.log.join("\n")), 10_000, 1);
+      cluster.guests[0]!.machine.step({ type: "stop" });
+      cluster.run(100);
+    }
+    cluster.machine("node1").request("reprobe", {}, () => {});
+    cluster.run(10);
+    cluster.guests[0]!.machine.killDaemon();
+    cluster.run(60_000);
+    expect([cluster.world.where("inner").length, cluster.world.violations]).toEqual([1, []]);
+  },
+  LIMIT_MS,
+);
