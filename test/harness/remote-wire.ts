@@ -96,6 +96,7 @@ export class Wire {
       isMonitored: () => this.#executor.recurring().length > 0,
       isBeingFenced: () => false,
       hasQuorum: () => true,
+      catchUp: (done) => done(),
       shutdowns: { inherited: new Map(), set() {} },
       ruleInput: () => ({ now: localDate(localTime(this.nowMs, UTC)) }),
       hasOlderDc: () => false,

@@ -41,6 +41,12 @@ export class Changes {
     this.#parts.effects.emit({ type: "change", message, done: null, lasting: true });
   }
 
+  /** Calls back once this node has heard all that the group has ordered until now, its own loss too. */
+  catchUp(done: () => void): void {
+    const message = { kind: "change" as const, reason: "state" as const, requests: [] };
+    this.#parts.effects.emit({ type: "change", message, done, lasting: true });
+  }
+
   ofClient(requests: WireRequest[], peer: Peer, done: ChangeDone): void {
     for (const request of requests) {
       const failure = refusalAtTheDoor(this.#parts.cib, request);

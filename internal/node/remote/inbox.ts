@@ -47,6 +47,15 @@ export class RemoteInbox {
 
   /** The handshake is done. */
   opened(link: RemoteLink, protocol: RemoteProtocol): void {
+    if (!link.needsQuorum) return this.#greet(link, protocol);
+    const { id } = link;
+    // After a pause of this machine its quorum may be long gone.
+    this.#options.catchUp(() => {
+      if (link.id === id && link.phase === "connecting") this.#greet(link, protocol);
+    });
+  }
+
+  #greet(link: RemoteLink, protocol: RemoteProtocol): void {
     const { now } = this.#options;
     const ends = {
       write: (payload: string) => this.#output.write(link, payload),

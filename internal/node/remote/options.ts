@@ -35,6 +35,8 @@ export interface RemoteLinksOptions
   /** Somebody has asked to fence it, and that has not ended. */
   isBeingFenced(node: string): boolean;
   hasQuorum(): boolean;
+  /** Calls back when what this node knows of the members is no older than the call. */
+  catchUp(done: () => void): void;
   /** The DC runs version 0.1.0. */
   hasOlderDc(): boolean;
   isDeleted(resource: string): boolean;

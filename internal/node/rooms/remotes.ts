@@ -37,6 +37,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     watchdogWaitMs: (node) => parts.fencer.watchdogWaitMs(node),
     isBeingFenced: (node) => parts.fencer.isFencing(node),
     hasQuorum: () => parts.membership.quorum?.quorate === true,
+    catchUp: (done) => changes.catchUp(done),
     hasOlderDc: () =>
       [...parts.group.offers().values()].some(
         ({ name, rules }) => name === parts.leadership.dcName && rules === undefined,
