@@ -41,10 +41,12 @@ export class Changes {
     this.#parts.effects.emit({ type: "change", message, done: null, lasting: true });
   }
 
-  /** Calls back once this node has heard all that the group has ordered until now, its own loss too. */
+  /**
+   * Calls back once this node has heard all that the ring has ordered until now, its own loss too.
+   * It does not wait for the members to agree, which one slow engine can hold up.
+   */
   catchUp(done: () => void): void {
-    const message = { kind: "change" as const, reason: "state" as const, requests: [] };
-    this.#parts.effects.emit({ type: "change", message, done, lasting: true });
+    this.own("state", [], null, done);
   }
 
   ofClient(requests: WireRequest[], peer: Peer, done: ChangeDone): void {

@@ -35,7 +35,7 @@ export interface RemoteLinksOptions
   /** Somebody has asked to fence it, and that has not ended. */
   isBeingFenced(node: string): boolean;
   hasQuorum(): boolean;
-  /** Calls back when what this node knows of the members is no older than the call. */
+  /** Calls back after a round of the ring; at once while the members do not agree. */
   catchUp(done: () => void): void;
   /** The DC runs version 0.1.0. */
   hasOlderDc(): boolean;

@@ -1,5 +1,6 @@
 /** A driver's engine is started again while its node does not answer. */
-import { expect, test } from "bun:test";
+import { expect, spyOn, test } from "bun:test";
+import { Engine } from "../../../internal/simulator/engine.ts";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import {
@@ -140,4 +141,26 @@ test("a member that wakes from a pause does not greet a node that another drives
   expect(cluster.log.slice(since).join()).not.toContain("Lost connection to remote node far1");
   cluster.run(60_000);
   expect(stops(done)).not.toContain("stop far1");
+});
+
+test("a connection moves although the members are slow to agree meanwhile", () => {
+  const cluster = site("far1", PATIENT);
+  const [far, node3] = [cluster.remotes[0]!, cluster.machine("node3")];
+  prefer(cluster, "far1", "node1");
+  cluster.runUntil(() => far.connections.size === 2, 1_000, 1);
+  far.cut = true;
+  node3.killEngine();
+  // It enters the group, and stands still before its offer.
+  const { join } = Engine.prototype;
+  const stalling = spyOn(Engine.prototype, "join").mockImplementation(function (this: Engine) {
+    this.pause();
+    join.call(this);
+  });
+  node3.startEngine();
+  stalling.mockRestore();
+  cluster.run(300);
+  far.cut = false;
+  const since = cluster.log.length;
+  cluster.run(3_000);
+  expect(cluster.log.slice(since).join()).toMatch(/node1 +notice +Connected to remote node far1/);
 });
