@@ -86,7 +86,7 @@ export function historyEntries(record: OperationRecord, nodeName: string): Eleme
   return [entry(record.intervalMs > 0 ? key : last, key, task, record, nodeName)];
 }
 
-/** A reload is recorded as a start. That would make a promoted instance count as unpromoted. */
+/** A reload is recorded as the operation that leaves the resource in its role: a start or a promotion. */
 function recordedTask(record: OperationRecord): string {
   if (record.task !== "reload" && record.task !== "reload-agent") return record.task;
   if (record.status !== DONE) return "monitor";
