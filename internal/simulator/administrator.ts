@@ -17,6 +17,8 @@ export class Administrator {
   #random: SeededRandom;
   /** The newest wish for each place that is changed. */
   #wishes = new Map<string, { body: object; answered: boolean; again: () => void }>();
+  /** For each place, the first change that a side without the last word has taken. */
+  #unbinding = new Map<string, object>();
   #count = 0;
   /** Names of properties whose change a quorate partition acknowledged. */
   readonly acknowledged: string[] = [];
@@ -160,6 +162,18 @@ export class Administrator {
     this.#insist("cib", { operation: "replace", scope: "resources", input }, "push");
   }
 
+  /**
+   * To take back what only the other side of a split has changes nothing, so that side's CIB stays the
+   * newest. It wins if the cluster is stopped before they meet, as with the original.
+   */
+  repeatRegrets(): void {
+    for (const [place, body] of this.#unbinding) {
+      const latest = this.#wishes.get(place)!;
+      if (latest.body !== body) latest.again();
+    }
+    this.#unbinding.clear();
+  }
+
   #note(who: string, text: string): void {
     this.#cluster.note(who, "admin", text);
   }
@@ -204,9 +218,11 @@ export class Administrator {
       this.#note(machine.name, `${what}: ${word}`);
       // What a side without quorum was told it may have to give up when it meets the others.
       if (!answer.ok || !this.#binding(machine) || this.#lacksPeer()) again();
+      if (command !== "cib" || !answer.ok) return;
+      if (!this.#binding(machine) && !this.#unbinding.has(place)) this.#unbinding.set(place, body);
       // It waited on its node, and has undone a later wish that another node was quicker with.
       const latest = this.#wishes.get(place)!;
-      if (command === "cib" && answer.ok && latest.body !== body && latest.answered) latest.again();
+      if (latest.body !== body && latest.answered) latest.again();
     });
   }
 }

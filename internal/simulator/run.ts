@@ -235,6 +235,7 @@ class Run {
       this.#checkers.lookClosely();
       for (const bad of unnoticed(cluster)) this.#checkers.fail(bad);
       restedMs = 0;
+      this.#admin.repeatRegrets();
       for (const resource of [...RESOURCES, BLOCKING, NIGHTLY, "fence"]) {
         for (const { name } of cluster.machines) this.#admin.cleanup(resource, name);
       }

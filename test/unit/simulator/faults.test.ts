@@ -239,6 +239,20 @@ describe("random faults", () => {
     ).toEqual([]);
   });
 
+  test("a change without quorum that outlives its deletion on the other side is deleted again", () => {
+    const lines = [
+      "seed 1798376155",
+      "reboot 7000",
+      "at 87859: meta p-clone target-role Unpromoted for 2000",
+      "at 168345: cut node2 node3 node4 node7 | node1 node5 node6 node8 node9 for 2611",
+      "at 168423: during u1/start+0 stop-cluster all for 38708",
+      "at 168423: meta u1 target-role Stopped for 2000",
+      "at 243131: end",
+    ];
+    const script = parseScript(lines.join("\n"), COMMAND_NAMES);
+    expect(simulate({ seed: script.seed, script }).violations).toEqual([]);
+  });
+
   test("the same seed gives the same log, byte for byte", () => {
     const [first, second] = [77, 77].map((seed) =>
       simulate({ seed, nodes: 3, storm: "model", faults: 12 }),
