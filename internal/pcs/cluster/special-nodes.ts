@@ -4,6 +4,7 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { LibraryError } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
+import { forgetNodes } from "../nodes/forget.ts";
 import { prepareRemote, reachableRemotes, releaseRemotes } from "../nodes/remote-service.ts";
 import { warnOfUnfenced } from "../nodes/unfenced.ts";
 
@@ -81,8 +82,9 @@ export async function removeNodes(
       if (!daemonsFirst) await release();
     } finally {
       // The command cannot be repeated: the node is no longer configured.
-      for (const node of nodes) await context.env.tool(["crm_node", "--force", "--remove", node]);
+      await forgetNodes(context, nodes, "error");
     }
+    context.report.stopOnErrors();
     return;
   }
   await unconfigure();

@@ -23,6 +23,7 @@ import { checkNewWatchdog, refusePairUnderWatchdogs } from "./check-watchdogs.ts
 import { destroyClusters } from "./destroy.ts";
 import { askAll, onAll, reachable, type Target, targets } from "./everywhere.ts";
 import { type NodeFile, parse, sendFiles } from "./files.ts";
+import { forgetNodes } from "./forget.ts";
 import { REMOTE_KEY, RING_KEY, readIfThere } from "./key-files.ts";
 import { allNamesIn } from "./members.ts";
 import { ReloadIncomplete } from "./reload-state.ts";
@@ -240,7 +241,7 @@ export async function nodeRemove(
   });
   // A node that stays in the CIB is fenced when the cluster next starts.
   const here = (await context.env.tool(["crm_node", "-n"])).stdout.trim();
-  if (staying.includes(here)) await forget(context, argv);
+  if (staying.includes(here)) await forgetNodes(context, argv, "warning");
   else await forgetElsewhere(context, argv, others);
   context.report.stopOnErrors();
 }
@@ -316,17 +317,6 @@ async function refuseRunning(
   context.report.stopOnErrors();
 }
 
-/** What the engine knows of nodes that are no longer there. */
-async function forget(context: PcsContext, names: readonly string[]): Promise<void> {
-  for (const name of names) {
-    const done = await context.env.tool(["crm_node", "--force", "--remove", name]);
-    if (done.code !== 0) {
-      const why = (done.stderr || done.stdout).trim();
-      context.report.warning(`Unable to remove node(s) '${name}' from pacemaker: ${why}`);
-    }
-  }
-}
-
 /** Without an engine here, each node that stays tells its own, or edits its file. */
 async function forgetElsewhere(
   context: PcsContext,
@@ -363,11 +353,6 @@ export async function nodeClear(
     context.report.stopOnErrors();
   }
   await warnOfUnfenced(context, [name]);
-  const done = await context.env.tool(["crm_node", "--force", "--remove", name]);
-  if (done.code !== 0) {
-    context.report.error(
-      `Unable to remove node '${name}' from pacemaker: ${(done.stderr || done.stdout).trim()}`,
-    );
-    context.report.stopOnErrors();
-  }
+  await forgetNodes(context, [name], "error");
+  context.report.stopOnErrors();
 }

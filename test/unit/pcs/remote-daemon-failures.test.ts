@@ -69,3 +69,17 @@ test("a key that would be sent nowhere need not be readable", async () => {
   const { code } = await pcsInWorld("cluster node add-remote far --skip-offline", false, adapt);
   expect(code).toBe(0);
 });
+
+test.each(["remove-guest guest1 --skip-offline", "clear guest1 --force"])(
+  "%s tells when the cluster does not forget the node",
+  async (line) => {
+    const adapt = (env: PcsEnvironment): PcsEnvironment => ({
+      ...beside("guest1", false)(env),
+      tool: async (argv, stdin) =>
+        argv.includes("--remove") ? { code: 1, stdout: "", stderr: "no\n" } : env.tool(argv, stdin),
+    });
+    const { code, stderr } = await pcsInWorld(`cluster node ${line}`, false, adapt);
+    expect(stderr).toContain("Error: Unable to remove node(s) 'guest1' from pacemaker: no\n");
+    expect(code).toBe(1);
+  },
+);
