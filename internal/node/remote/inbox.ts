@@ -93,7 +93,7 @@ export class RemoteInbox {
       case "pong":
         if (message.number === RECEIPT) this.#tools.receipt(link);
         else this.#lifecycle.pong(link, message.number);
-        checkWatchdog(link, this.#options);
+        checkWatchdog(link, this.#options, this.#output);
         this.#operations.probeForeign(link);
         if (link.leaving && this.mayGo(link)) this.#options.stop(link.name);
         return;

@@ -3,14 +3,20 @@ import type { Result } from "../../base/mod.ts";
 /** `lrmd`: Pacemaker's. `sealed`: that of muster 0.1.0, for the time of an upgrade. */
 export type RemoteProtocol = "lrmd" | "sealed";
 
+export interface WatchdogVerdict {
+  passed(): void;
+  /** sbd runs, but has not shown itself. It may still pass. */
+  overdue(): void;
+}
+
 /** Puts the messages of messages.ts into the words of one connection's protocol, and back. */
 export interface Session<Sent> {
   /** The peer is one of Pacemaker's programs; known once it has greeted. */
   readonly stock: boolean;
   send(message: Sent): void;
   receive(payload: string): void;
-  /** Calls `passed` if a watchdog resets the peer within that time of losing the cluster. */
-  checkWatchdog?(waitMs: number, passed: () => void): void;
+  /** Passes if a watchdog resets the peer within that time of losing the cluster. */
+  checkWatchdog?(waitMs: number, verdict: WatchdogVerdict): void;
 }
 
 /** What a session stands between. */

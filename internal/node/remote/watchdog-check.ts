@@ -3,6 +3,7 @@ import type { CibChange } from "../../controller/mod.ts";
 import { checkedWatchdogs } from "../../fencer/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { RemoteLink } from "./link.ts";
+import type { RemoteOutput } from "./output.ts";
 import { isGuest, watchdogChecked } from "./state.ts";
 
 export interface WatchdogCheckOptions {
@@ -13,15 +14,26 @@ export interface WatchdogCheckOptions {
 }
 
 /** Asks once for each connection and timeout. A guest is fenced by its container instead. */
-export function checkWatchdog(link: RemoteLink, options: WatchdogCheckOptions): void {
+export function checkWatchdog(
+  link: RemoteLink,
+  options: WatchdogCheckOptions,
+  output: RemoteOutput,
+): void {
   const waitMs = options.watchdogWaitMs(link.name);
   if (link.phase !== "up" || waitMs === link.watchdogWaitMs) return;
   link.watchdogWaitMs = waitMs;
   if (waitMs === null || isGuest(options.cib(), link.name)) return;
-  link.session?.checkWatchdog?.(waitMs, () => {
+  const passed = (): void => {
     link.watchdogPassedMs = waitMs;
     // No news when the connection has only moved: the transition, with its migrations, goes on.
     const known = checkedWatchdogs(options.cib()).get(link.name) === waitMs;
     options.change([watchdogChecked(link.name, waitMs)], known ? "state" : undefined);
-  });
+  };
+  const overdue = (): void =>
+    output.log(
+      "warning",
+      `sbd on remote node ${link.name} does not follow the CIB, so its watchdog would not reset it: ` +
+        "give the node a fence device",
+    );
+  link.session?.checkWatchdog?.(waitMs, { passed, overdue });
 }

@@ -5,13 +5,19 @@ import { missedChanges } from "../../../internal/node/remote/state.ts";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
+import { sbdWords } from "../../harness/sbd-words.ts";
 import { cibOf, connectionTo, deeds, pairs, service, settle, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 const WAIT_MS = 10_000;
 
+function watch(cluster: Site, name: string, user: string): void {
+  const connection = [...cluster.remotes[0]!.connections.values()].at(-1)!;
+  for (const payload of sbdWords(name, user)) connection.toEngine(payload);
+}
+
 /** node2 drives far1, whose daemon passes for Pacemaker's with sbd. */
-function site(): Site {
+function site(watcher = "sbd:pcmk", user = "root"): Site {
   const far = connectionTo("far1", ['name="monitor" interval="30s"']);
   const properties = { "stonith-watchdog-timeout": `${WAIT_MS}ms` };
   const constraints = place("app", "far1") + place("far1", "node2");
@@ -21,10 +27,43 @@ function site(): Site {
   cluster.onRemote = (member, effect) => {
     if (effect.type !== "remote-send" || !effect.payload.includes("lrmd_check"))
       carry(member, effect);
+    else watch(cluster, watcher, user);
   };
   settle(cluster);
   return cluster;
 }
+
+test.each([
+  ["crm_mon", "root", 0],
+  ["sbd:pcmk", "hacluster", 0],
+  ["sbd:pcmk", "root", 1],
+])(
+  "only an sbd that follows the CIB will reset a node that is cut off (%s of %s)",
+  (watcher, user, startsElsewhere) => {
+    const cluster = site(watcher, user);
+    cluster.fencing = "fails";
+    cluster.run(90_000);
+    const warnings = cluster.log.filter((line) => line.includes("does not follow the CIB"));
+    cluster.remotes[0]!.cut = true;
+    cluster.run(120_000);
+    const elsewhere = cluster.world.where("app").filter((node) => node !== "far1");
+    expect([elsewhere.length, warnings.length]).toEqual([startsElsewhere, 1 - startsElsewhere]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "an sbd that comes late counts from then on",
+  () => {
+    const cluster = site("crm_mon");
+    cluster.run(90_000);
+    expect(status(cluster)).not.toContain("watchdog_checked");
+    watch(cluster, "sbd:pcmk", "root");
+    cluster.run(2_000);
+    expect(status(cluster)).toContain(`watchdog_checked="${WAIT_MS}"`);
+  },
+  LIMIT_MS,
+);
 
 test.each([1, 4])(
   "it counts as fenced only after a whole wait alone, with %d restarts of its driver's engine",

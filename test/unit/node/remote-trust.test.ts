@@ -4,6 +4,7 @@ import { checkedWatchdogs } from "../../../internal/fencer/mod.ts";
 import { extension, tag } from "../../../internal/node/remote/lrmd/xml.ts";
 import { Element, printXml } from "../../../internal/xml/mod.ts";
 import { Wire } from "../../harness/remote-wire.ts";
+import { sbdWords } from "../../harness/sbd-words.ts";
 
 const [OWN, FOREIGN] = ["7:1:0:uuid", "8:1:0:uuid"];
 
@@ -37,6 +38,10 @@ function withWatchdog(id: string, stock: boolean): Wire {
   return wire;
 }
 
+function sbdSignsOn(wire: Wire): void {
+  for (const payload of sbdWords()) wire.links.event(wire.connected!, { type: "message", payload });
+}
+
 function isVouchedFor({ changes }: Wire): boolean {
   return changes.some(({ input }) => input && printXml(input).includes('watchdog_checked="10000"'));
 }
@@ -45,6 +50,8 @@ test("its watchdog counts once it has outlived the check, and then losing the cl
   const wire = withWatchdog("r1", true);
   wire.alter = (payload) => payload.replace('lrmd_watchdog="10000ms"', "");
   await wire.start();
+  expect(isVouchedFor(wire)).toBe(false);
+  sbdSignsOn(wire);
   expect([wire.exited, isVouchedFor(wire)]).toEqual([false, true]);
   wire.links.selfFence("r1");
   expect(wire.order("start", OWN)).toBe(false);
@@ -54,6 +61,7 @@ test("without a watchdog it ends at the check, and is not counted on", async () 
   const wire = withWatchdog("r1", true);
   wire.alter = (payload) => (wire.exited ? "" : payload);
   await wire.start();
+  sbdSignsOn(wire);
   expect([wire.exited, isVouchedFor(wire)]).toEqual([true, false]);
 });
 
@@ -63,6 +71,7 @@ test.each([
 ])("%s is neither checked nor counted on", async (_, resource, stock) => {
   const wire = withWatchdog(resource, stock);
   await wire.start();
+  sbdSignsOn(wire);
   expect([wire.exited, isVouchedFor(wire)]).toEqual([false, false]);
 });
 
@@ -131,5 +140,6 @@ test.each([
   wire.stock = true;
   wire.alter = (payload) => payload.replace('lrmd_watchdog="10000ms"', "");
   await wire.start();
+  sbdSignsOn(wire);
   expect(reasons).toStrictEqual([reason]);
 });

@@ -9,10 +9,11 @@ import {
   type ToRemote,
 } from "../messages.ts";
 import { ProxyServer } from "../proxy/server.ts";
-import { pass, type Session, type SessionEnds } from "../session.ts";
+import { pass, type Session, type SessionEnds, type WatchdogVerdict } from "../session.ts";
 import { LRMD_NEWS, type LrmdNews, PROTOCOL_VERSION } from "./messages.ts";
 import { type Origin, readOperation, readResult, unrunResult } from "./operation.ts";
 import { LrmdRequests } from "./requests.ts";
+import { SbdWatch } from "./sbd-watch.ts";
 import { StockExecutor } from "./stock-executor.ts";
 import { attributesOf, extension, extensionOf, parseMessage, readAs, tag } from "./xml.ts";
 
@@ -46,6 +47,7 @@ export class DriverSession implements Session<ToRemote> {
   readonly #requests: LrmdRequests;
   readonly #executor: StockExecutor;
   readonly #proxy: ProxyServer;
+  readonly #sbd = new SbdWatch();
   #leaving = false;
   #welcomed = false;
 
@@ -88,13 +90,15 @@ export class DriverSession implements Session<ToRemote> {
 
   /**
    * Pacemaker's daemon does not answer: it ends unless sbd runs there with a timeout that fits. So the
-   * answer to the next request is the proof. Our own daemon feeds no watchdog.
+   * answer to the next request proves that much. Our own daemon feeds no watchdog.
    */
-  checkWatchdog(waitMs: number, passed: () => void): void {
+  checkWatchdog(waitMs: number, verdict: WatchdogVerdict): void {
     if (!this.stock) return;
     const check = tag("lrmd_op", { lrmd_watchdog: `${waitMs}ms` });
     this.#requests.send("lrmd_check", {}, tag("lrmd_calldata", {}, check));
-    this.#requests.about("lrmd_rsc_info", { lrmd_rsc_id: MARK.resource }, passed);
+    this.#requests.about("lrmd_rsc_info", { lrmd_rsc_id: MARK.resource }, () =>
+      this.#sbd.expect(verdict, this.#ends.now().monotonicMs),
+    );
   }
 
   #take(news: LrmdNews, xml: Element): void {
@@ -111,6 +115,7 @@ export class DriverSession implements Session<ToRemote> {
       case "muster":
         return pass(readFromRemote(extensionOf(xml) ?? ""), this.#ends);
       default:
+        if (news.kind === "request") this.#sbd.overhear(news, xml);
         return this.#proxy.take(news, xml);
     }
   }
@@ -162,6 +167,7 @@ export class DriverSession implements Session<ToRemote> {
     const op = monitor === true || !this.stock ? "lrmd_rsc_poke" : "lrmd_rsc_info";
     this.#requests.about(op, { lrmd_rsc_id: MARK.resource }, pong);
     this.#executor.sendDue();
+    this.#sbd.tick(this.#ends.now().monotonicMs);
   }
 
   #letGo(): void {
