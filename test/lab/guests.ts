@@ -11,13 +11,12 @@ import {
   HOST_PACKAGES,
   inGuest,
   installMachine,
+  LIMIT_S,
+  QEMU,
 } from "./remotes/virtual-machine.ts";
 import { allOnline, holderOf, rest } from "./services.ts";
 
 process.env["LAB_PKGS"] ??= HOST_PACKAGES;
-const QEMU = "$(cat /run/libvirt/qemu/vm.pid)";
-/** An emulated machine boots slowly. */
-const LIMIT_S = 600;
 
 const pcs = (words: string): string => must("node1", `pcs ${words}`);
 const hostsOf = (nodes: string[]): string[] =>

@@ -7,9 +7,13 @@ import { SHARED } from "./stock-tools.ts";
 
 export const HOST_PACKAGES = `${MEMBER_PACKAGES} libvirt-daemon-system libvirt-clients qemu-system-x86 libxml2-utils`;
 const GUEST_PACKAGES =
-  "pacemaker-remote pacemaker-cli-utils pacemaker-resource-agents iproute2 dbus udev linux-image-cloud-amd64";
+  "pacemaker-remote pacemaker-cli-utils pacemaker-resource-agents iproute2 dbus udev linux-image-cloud-amd64 sbd";
 export const GUEST_ADDRESS = "10.77.0.50";
 export const DOMAIN_FILE = "/lab/vm.xml";
+/** Its process, for a shell on its host. */
+export const QEMU = "$(cat /run/libvirt/qemu/vm.pid)";
+/** An emulated machine boots slowly. */
+export const LIMIT_S = 600;
 const SHELL_PORT = 23;
 
 /** The machines have no cgroup controllers for libvirt, and must not be locked out of their own disk. */
@@ -35,6 +39,7 @@ cd etc/systemd/system
 printf '[Socket]\\nListenStream=${SHELL_PORT}\\nAccept=yes\\n[Install]\\nWantedBy=sockets.target\\n' >shell.socket
 printf '[Service]\\nExecStart=-/bin/sh\\nStandardInput=socket\\n' >shell@.service
 cd ../../..
+chroot . systemctl -q disable sbd sbd_remote
 chroot . systemctl -q enable shell.socket pacemaker_remote
 chroot . install -D -m 640 -g haclient /authkey /etc/pacemaker/authkey
 chroot . chgrp haclient /etc/pacemaker
@@ -51,14 +56,15 @@ const DOMAIN = `<domain type="qemu">
 <rng model="virtio"><backend model="random">/dev/urandom</backend></rng>
 <serial type="file"><source path="/var/log/vm-console.log"/></serial></devices></domain>`;
 
-export async function installMachine(nodes: string[]): Promise<void> {
+/** `more` is run in the guest's root too. */
+export async function installMachine(nodes: string[], more = ""): Promise<void> {
   for (const node of nodes) must(node, HOST);
   const root = lab("rootfs", "guest", ...GUEST_PACKAGES.split(" "))
     .out.trim()
     .split("\n")
     .at(-1);
   must("node1", "cp /etc/pacemaker/authkey /lab/authkey");
-  const script = `set -e; cp -a ${root} guest; mv authkey guest; cd guest; ${GUEST}
+  const script = `set -e; cp -a ${root} guest; mv authkey guest; cd guest; ${GUEST}${more}
     cp boot/vmlinuz-* ../vmlinuz; cp boot/initrd.img-* ../initrd.img
     cd ..; mke2fs -q -t ext4 -d guest vm.disk 2G; rm -r guest`;
   const made = Bun.spawnSync(["sh", "-c", script], { cwd: SHARED });
