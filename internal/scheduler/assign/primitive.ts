@@ -97,8 +97,9 @@ function noteUndone(
 function connectionAssigned(ws: WorkingSet, connection: Resource): void {
   const node = connection.connectionOf;
   if (node === null) return;
-  // Where orphans are left alone, one that failed to start counts as active. Nobody will connect it.
-  const dead = ws.options.forController && connection.orphan && connection.failed && !node.online;
+  // A failed connection that is left alone counts as active, but nobody will make it anew.
+  const leftAlone = connection.orphan || !connection.managed;
+  const dead = ws.options.forController && leftAlone && connection.failed && !node.online;
   if (connection.assignedTo !== null && connection.nextRole !== Role.stopped && !dead) {
     node.awaitsConnection ||= !node.online;
     node.online = true;
