@@ -27,6 +27,7 @@ const CALLS = {
   gnutls_certificate_set_x509_key_file: { args: ["ptr", "ptr", "ptr", "i32"], returns: "i32" },
   gnutls_certificate_server_set_request: { args: ["ptr", "i32"] },
   gnutls_session_set_verify_cert: { args: ["ptr", "ptr", "u32"] },
+  gnutls_session_get_verify_cert_status: { args: ["ptr"], returns: "u32" },
   gnutls_certificate_free_credentials: { args: ["ptr"] },
 
   gnutls_transport_set_push_function: { args: ["ptr", "ptr"] },

@@ -3,10 +3,11 @@ import type { Credentials } from "./credentials.ts";
 import { frameParts, RemoteFrameReader } from "./frames.ts";
 import { allocate, checkTls, gnutls } from "./gnutls.ts";
 import type { Stream } from "./stream.ts";
-import { type Side, trust } from "./tls-trust.ts";
+import { certificateFlaw, type Side, trust } from "./tls-trust.ts";
 
 const Flag = { server: 1, client: 2, nonBlocking: 8 } as const;
 const TLS_AGAIN = -28;
+const TLS_CERTIFICATE_REFUSED = -348;
 const EAGAIN = 11;
 const SHUT_WRITING = 1;
 const record = Buffer.alloc(16 * 1024);
@@ -109,7 +110,11 @@ export class TlsStream implements Stream {
     const code = this.#read(this.#tls.gnutls_handshake);
     if (code === TLS_AGAIN) return;
     if (code < 0) this.#tls.gnutls_alert_send_appropriate(this.#enter(), code);
-    checkTls("the TLS handshake failed (compare the keys or certificates of both sides)", code);
+    const hint =
+      code === TLS_CERTIFICATE_REFUSED
+        ? certificateFlaw(this.#enter())
+        : "compare the keys or certificates of both sides";
+    checkTls(`the TLS handshake failed (${hint})`, code);
     this.open = true;
   }
 

@@ -11,6 +11,14 @@ const RAW = 0;
 const CERTIFICATE_REQUIRED = 2;
 const IDENTITY = "lrmd";
 
+/** By the bit of gnutls_certificate_status_t. */
+const FLAWS = [
+  [5, "is revoked"],
+  [6, "is from another authority"],
+  [9, "is not valid yet"],
+  [10, "has expired"],
+] as const;
+
 const serverKeys = new Map<Pointer, Buffer>();
 let findKey: JSCallback | undefined;
 
@@ -30,6 +38,13 @@ export function trust(session: Pointer, side: Side, by: Credentials, held: Dispo
   if (side === "server") tls.gnutls_certificate_server_set_request(session, CERTIFICATE_REQUIRED);
   // As with Pacemaker the authority counts, and no host name.
   tls.gnutls_session_set_verify_cert(session, null, 0);
+}
+
+/** Why the other side's certificate was refused. */
+export function certificateFlaw(session: Pointer): string {
+  const status = gnutls().gnutls_session_get_verify_cert_status(session);
+  const flaws = FLAWS.filter(([bit]) => (status & (1 << bit)) !== 0).map(([, words]) => words);
+  return `the other side's certificate ${flaws.join(" and ") || "is not valid"}`;
 }
 
 /** A gnutls_datum_t with its data behind it, so that neither is collected without the other. */

@@ -42,10 +42,11 @@ test("the same key carries frames, also with TLS 1.2; another does not", () => {
 });
 
 test("with certificates each side checks the other's", async () => {
-  const make = async (value: string) => {
+  const make = async (value: string, dates = {}) => {
     const made = await generate([{ name: "commonName", value }], {
       keyType: "ec",
       algorithm: "sha256",
+      ...dates,
     });
     const certificate = file(`${value}.crt`, made.cert);
     const privateKey = file(`${value}.key`, made.private);
@@ -56,6 +57,9 @@ test("with certificates each side checks the other's", async () => {
   expect(() => carried(foreign, ours)).toThrow(StreamError);
   expect(() => carried(ours, foreign)).toThrow(StreamError);
   expect(() => carried({ key }, ours)).toThrow(StreamError);
+  expect(() => carried(ours, foreign)).toThrow("certificate is from another authority");
+  const old = await make("ours", { notBeforeDate: new Date(1e12), notAfterDate: new Date(1.1e12) });
+  expect(() => carried(old, old)).toThrow("certificate has expired");
 });
 
 test("a frame of the other byte order is read, and one that is too large is passed over", () => {
