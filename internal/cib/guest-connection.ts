@@ -1,5 +1,5 @@
 import type { Element } from "../xml/mod.ts";
-import { historiesOf, statesOf } from "./node-states.ts";
+import { historiesOf, isPending, lastOperation, statesOf } from "./node-states.ts";
 
 const CONNECTING = /^(start|migrate_from|monitor)$/;
 
@@ -13,10 +13,10 @@ export function holdsGuestConnection(cib: Element, node: string, resource: strin
   if (history?.get("provider") !== "pacemaker" || history.get("type") !== "remote") return false;
   // Only a remote node's connection stands in the configuration.
   if (cib.first("configuration")?.first("resources")?.byId(resource)) return false;
-  const last = lastOf(history);
-  if (last === null) return false;
+  const last = lastOperation(history);
+  if (last === undefined) return false;
   const [operation, rc] = [last.get("operation") ?? "", last.get("rc-code")];
-  if (last.get("op-status") === "-1") return operation.startsWith("migrate_");
+  if (isPending(last)) return operation.startsWith("migrate_");
   const failure = history.child("lrm_rsc_op", `${resource}_last_failure_0`);
   if (Number(failure?.get("call-id") ?? 0) > Number(last.get("call-id"))) return false;
   if (rc === "0" && CONNECTING.test(operation)) return true;
@@ -26,10 +26,6 @@ export function holdsGuestConnection(cib: Element, node: string, resource: strin
 
 function isHandedOver(cib: Element, resource: string): boolean {
   return statesOf(cib)
-    .flatMap((state) => historiesOf(state, resource).map(lastOf))
+    .flatMap((state) => historiesOf(state, resource).map(lastOperation))
     .some((last) => last?.get("operation") === "migrate_to" && last.get("rc-code") === "0");
-}
-
-function lastOf(history: Element): Element | null {
-  return history.child("lrm_rsc_op", `${history.id}_last_0`);
 }

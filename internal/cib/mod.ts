@@ -27,7 +27,14 @@ export { memberRuleInput } from "./member-rules.ts";
 export * from "./mistakes/mod.ts";
 export { hasOnlyDisabledMonitors, monitorsOf } from "./monitors.ts";
 export { recordedNodeName } from "./node-name.ts";
-export { historiesOf, leftoversOf, MAY_RUN, statesOf } from "./node-states.ts";
+export {
+  historiesOf,
+  isPending,
+  lastOperation,
+  leftoversOf,
+  MAY_RUN,
+  statesOf,
+} from "./node-states.ts";
 export { type ApplyOptions, applyCibRequest, type CibCheck } from "./operation.ts";
 export * from "./options/mod.ts";
 export { patchCib } from "./patch.ts";

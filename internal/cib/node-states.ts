@@ -20,6 +20,14 @@ export function historiesOf(state: Element, resource?: string): Element[] {
   return all.filter(({ id }) => resource === undefined || id === resource);
 }
 
+export function lastOperation(history: Element): Element | undefined {
+  return history.elements("lrm_rsc_op").find((op) => op.id === `${history.id}_last_0`);
+}
+
+export function isPending(op: Element): boolean {
+  return op.get("op-status") === "-1";
+}
+
 /** The resources that the node's engine found left behind, and must probe even with probes off. */
 export function leftoversOf(state: Element): Set<string> {
   return new Set(state.get("leftovers")?.match(/\S+/g));

@@ -1,4 +1,5 @@
 import { Ocf } from "../base/mod.ts";
+import { isPending, lastOperation } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /** As for the scheduler, any other result of a probe may be that of a service which runs. */
@@ -17,14 +18,6 @@ export function leftRunning(state: Element | null): boolean {
     const last = lastOperation(resource);
     return last !== undefined && !showsStopped(last);
   });
-}
-
-export function lastOperation(history: Element): Element | undefined {
-  return history.elements("lrm_rsc_op").find((op) => op.id === `${history.id}_last_0`);
-}
-
-export function isPending(op: Element): boolean {
-  return op.get("op-status") === "-1";
 }
 
 /** An operation other than a recurring one has not ended. */

@@ -1,11 +1,11 @@
 /** Until a migration has ended, only its record on the source tells that the service is on the target. */
 
 import { Ocf } from "../base/mod.ts";
-import { historiesOf, statesOf } from "../cib/mod.ts";
+import { historiesOf, isPending, lastOperation, statesOf } from "../cib/mod.ts";
 import { type Element, xpathLiteral } from "../xml/mod.ts";
 import type { CibChange, ClusterNode, HistoryResult } from "./dc-types.ts";
 import type { GraphAction } from "./graph.ts";
-import { isPending, isPendingOnce, lastOperation, showsStopped } from "./left-running.ts";
+import { isPendingOnce, showsStopped } from "./left-running.ts";
 import { mayRunChange, nodeStatePath, type RecordedResource, recordedAgent } from "./node-state.ts";
 
 /** Its `migrate_to` does nothing on the target. */

@@ -9,7 +9,7 @@ export {
   operationKey,
   type RecordedMetadata,
 } from "./history.ts";
-export { isPending, isUnderWay, lastOperation, leftRunning, showsStopped } from "./left-running.ts";
+export { isUnderWay, leftRunning, showsStopped } from "./left-running.ts";
 export {
   findNodeState,
   historyUpdate,

@@ -1,11 +1,12 @@
 /** With `shutdown-lock`, a resource's history on a node says since when it waits for that node. */
 
 import { Ocf } from "../base/mod.ts";
+import { lastOperation } from "../cib/mod.ts";
 import { Element, xpathLiteral } from "../xml/mod.ts";
 import type { CibChange } from "./dc-types.ts";
 import type { GraphAction } from "./graph.ts";
 import type { OperationRecord } from "./history.ts";
-import { lastOperation, showsStopped } from "./left-running.ts";
+import { showsStopped } from "./left-running.ts";
 import { findNodeState, type NodeName, nodeStatePath, nodeStateUpdate } from "./node-state.ts";
 import { isZero } from "./presence.ts";
 

@@ -1,7 +1,7 @@
 import { Ocf, withoutInstance } from "../base/mod.ts";
-import { statesOf } from "../cib/mod.ts";
+import { lastOperation, statesOf } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import { lastOperation, showsStopped } from "./left-running.ts";
+import { showsStopped } from "./left-running.ts";
 
 /** What runs on this node and on no other, by the history: `web`, or `db (promoted)` for that role. */
 export function soleServices(cib: Element, node: string): string[] {

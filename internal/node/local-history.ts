@@ -1,9 +1,8 @@
+import { isPending, lastOperation } from "../cib/mod.ts";
 import {
   type CibChange,
   historyEntries,
   historyUpdate,
-  isPending,
-  lastOperation,
   lrmResource,
   type NodeName,
   nodeStatePath,

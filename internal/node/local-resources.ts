@@ -1,9 +1,8 @@
 import { parseBoolean } from "../base/mod.ts";
-import { MAY_RUN, replicaOfContainer } from "../cib/mod.ts";
+import { isPending, MAY_RUN, replicaOfContainer } from "../cib/mod.ts";
 import {
   type CibChange,
   type GraphAction,
-  isPending,
   isUnderWay,
   lrmResource,
   mayRunChange,

@@ -1,11 +1,9 @@
 import { withoutInstance } from "../../base/mod.ts";
-import { historiesOf, leftoversOf } from "../../cib/mod.ts";
+import { historiesOf, isPending, lastOperation, leftoversOf } from "../../cib/mod.ts";
 import {
   type CibChange,
   findNodeState,
   forgetUnlocked,
-  isPending,
-  lastOperation,
   leftRunning,
   nodeStateUpdate,
   showsStopped,

@@ -2,6 +2,8 @@ import {
   historiesOf,
   holdersOf,
   inherited,
+  isPending,
+  lastOperation,
   type RuleInput,
   statesOf,
   usualNvpairs,
@@ -9,9 +11,7 @@ import {
 import {
   type CibChange,
   findNodeState,
-  isPending,
   isUnderWay,
-  lastOperation,
   leftRunning,
   nodeStatePath,
   operationKey,

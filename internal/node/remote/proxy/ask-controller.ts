@@ -1,7 +1,13 @@
 /** Questions to pacemaker-controld. */
 import { CRM_FEATURE_SET, ExitCode, isTrue, ok } from "../../../base/mod.ts";
-import { CibFailures, ClusterProperties, cibVersion, formatVersion } from "../../../cib/mod.ts";
-import { lastOperation, showsStopped } from "../../../controller/mod.ts";
+import {
+  CibFailures,
+  ClusterProperties,
+  cibVersion,
+  formatVersion,
+  lastOperation,
+} from "../../../cib/mod.ts";
+import { showsStopped } from "../../../controller/mod.ts";
 import { Element } from "../../../xml/mod.ts";
 import { DONE, failed, noMember } from "../../tools/asked.ts";
 import type { ClusterInfo } from "../../tools/local.ts";
