@@ -1,5 +1,6 @@
 import { findNodeState } from "../../controller/mod.ts";
 import type { AgentId } from "../../executor/mod.ts";
+import { checkedWatchdogs } from "../../fencer/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { Complaints } from "../complaints.ts";
 import { RECEIPT } from "./flow.ts";
@@ -134,6 +135,8 @@ export class RemoteInbox {
     link.ranBefore = (state?.descendants("lrm_resource") ?? []).filter(mayRun).map(({ id }) => id);
     // Only the node that drove it has died: what agents have set, promotion scores too, still holds.
     const ranOn = welcome.restarted === false && state?.get("in_ccm") === "true";
+    // sbd stays armed too, but clings to the dead driver for a while.
+    if (ranOn) link.watchdogPassedMs = checkedWatchdogs(this.#options.cib()).get(link.name) ?? null;
     const anew = link.fresh || welcome.restarted === true;
     link.serial = connectionSerial(state) + Number(anew);
     if (anew) this.#appeared(link, ranOn);

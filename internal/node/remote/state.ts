@@ -37,11 +37,12 @@ export function connectionSerial(state: Element | null): number {
 /** A remote node is connected: its history is void, it will be probed. */
 export function upChanges(
   cib: Element,
-  { name, address, serial }: RemoteLink,
+  { name, address, serial, watchdogPassedMs }: RemoteLink,
   keepsAttributes: boolean,
 ): CibChange[] {
   // For the next engine: a bundle's addresses stand nowhere in the configuration.
   const where = { connection_addr: address.host, connection_port: String(address.port) };
+  const checked = watchdogPassedMs !== null || checkedWatchdogs(cib).has(name);
   return [
     ...forgetUnlocked(cib, { uuid: name, name, remote: true }),
     ...(keepsAttributes ? [] : [forgetAttributes(name)]),
@@ -51,7 +52,7 @@ export function upChanges(
       node_in_maintenance: "0",
       ...where,
       connection_serial: String(serial),
-      ...(checkedWatchdogs(cib).has(name) && { [WATCHDOG_CHECKED]: "0" }),
+      ...(checked && { [WATCHDOG_CHECKED]: String(watchdogPassedMs ?? 0) }),
     }),
   ];
 }
@@ -89,7 +90,7 @@ export function awaitsProbes(cib: Element, { name, serial, erasures }: RemoteLin
 
 /** What this driver has erased, and heard after the last result in the CIB, which is another partition's. */
 export function missedChanges(cib: Element, link: RemoteLink): CibChange[] {
-  const { name, resources, watchdogPassedMs } = link;
+  const { name, resources } = link;
   const state = findNodeState(cib, name);
   if (state?.get("in_ccm") !== "true") return [];
   const last = state.descendants("lrm_rsc_op").reduce((most, op) => Math.max(most, callId(op)), 0);
@@ -101,8 +102,7 @@ export function missedChanges(cib: Element, link: RemoteLink): CibChange[] {
   };
   // The CIB tells of a former connection, whose call ids say nothing of ours.
   if ((link.serial ?? 0) > connectionSerial(state)) {
-    const check = watchdogPassedMs === null ? [] : [watchdogChecked(name, watchdogPassedMs)];
-    return [...upChanges(cib, link, true), ...check, ...leftoversOfRemote(cib, name), update()];
+    return [...upChanges(cib, link, true), ...leftoversOfRemote(cib, name), update()];
   }
   for (const op of history.descendants("lrm_rsc_op"))
     if (!(callId(op) > last) && !isMissedReport(state, op)) op.remove();

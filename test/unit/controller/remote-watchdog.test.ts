@@ -65,6 +65,25 @@ test(
   LIMIT_MS,
 );
 
+test.each([
+  ["ran on", WAIT_MS],
+  ["was started again", 0],
+])(
+  "before sbd has found the next driver, the check holds by whether the daemon %s",
+  (daemon, checkedMs) => {
+    const cluster = site("crm_mon");
+    watch(cluster, "sbd:pcmk", "root");
+    settle(cluster);
+    cluster.machine("node2").powerOff();
+    if (daemon !== "ran on") cluster.remotes[0]!.killDaemon();
+    cluster.remotes[0]!.powerOn();
+    cluster.run(15_000);
+    expect(status(cluster)).toContain('connection_serial="2"');
+    expect(status(cluster)).toContain(`watchdog_checked="${checkedMs}"`);
+  },
+  LIMIT_MS,
+);
+
 test.each([1, 4])(
   "it counts as fenced only after a whole wait alone, with %d restarts of its driver's engine",
   (restarts) => {
