@@ -25,7 +25,8 @@ const STATE = "/run/lodger";
 const { SBD } = process.env;
 
 const OTHER_SBD = `cp '${SBD}' usr/sbin/sbd; echo SBD_SYNC_RESOURCE_STARTUP=no >>etc/default/sbd`;
-const WITH_SBD = `echo softdog >etc/modules-load.d/softdog.conf
+const WITH_SBD = `mkdir etc/systemd/system/sbd_remote.service.d
+printf '[Service]\\nExecStartPre=modprobe softdog\\n' >etc/systemd/system/sbd_remote.service.d/softdog.conf
 echo SBD_WATCHDOG_TIMEOUT=${WATCHDOG_S} >>etc/default/sbd
 chroot . systemctl -q enable sbd_remote
 ${SBD === undefined ? "" : OTHER_SBD}`;
