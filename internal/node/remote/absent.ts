@@ -4,7 +4,7 @@ import type { Element } from "../../xml/mod.ts";
 import { linkAddress } from "./link.ts";
 import { PROTOCOL_VERSION } from "./lrmd/messages.ts";
 import { LrmdRequests } from "./lrmd/requests.ts";
-import type { RemoteOutput } from "./output.ts";
+import type { Attempt, RemoteOutput } from "./output.ts";
 import type { RemoteProtocol } from "./session.ts";
 import { isGuest, isKnownDown } from "./state.ts";
 import { configuredParameters } from "./takeover.ts";
@@ -34,6 +34,8 @@ export interface AbsentOptions {
 export class AbsentNodes {
   readonly #options: AbsentOptions;
   readonly #output: RemoteOutput;
+  /** By the id of their connection. */
+  readonly #knocks = new Map<string, Attempt>();
 
   constructor(options: AbsentOptions, output: RemoteOutput) {
     this.#options = options;
@@ -61,11 +63,16 @@ export class AbsentNodes {
 
   /** `inUse`: a later start is under way or has succeeded. Its history must stay until it has ended. */
   knock(name: string, inUse: boolean): void {
-    if (!this.#isKnockedAt(name) || !this.#barred().includes(name)) return;
+    const id = KNOCK + name;
+    if (!this.#isKnockedAt(name) || !this.#barred().includes(name)) {
+      this.#knocks.delete(id);
+      return;
+    }
     if (inUse) return this.expect(name);
     const address = linkAddress(name, this.#parameters(name), this.#options.port);
-    this.#output.close({ id: KNOCK + name });
-    this.#output.connect({ id: KNOCK + name, address });
+    this.#knocks.set(id, { name, address, obstacle: this.#knocks.get(id)?.obstacle ?? "" });
+    this.#output.close({ id });
+    this.#output.connect({ id, address });
     this.expect(name);
   }
 
@@ -75,6 +82,11 @@ export class AbsentNodes {
     // In TLS 1.3 a daemon refuses our certificate only after our side of the handshake is done.
     const visitor = { lrmd_clientname: "muster-knock", lrmd_protocol_version: PROTOCOL_VERSION };
     new LrmdRequests((payload) => this.#output.write({ id }, payload)).send("register", visitor);
+  }
+
+  closed(id: string, reason: string): void {
+    const knock = this.#knocks.get(id);
+    if (knock !== undefined) this.#output.hindered(knock, reason);
   }
 
   /** The daemon has let such a connection in. */

@@ -91,19 +91,16 @@ export class RemoteLifecycle {
   }
 
   closed(link: RemoteLink, reason: string): void {
-    const { name, host, port } = { ...link, ...link.address };
     if (link.phase === "up") {
       this.lost(link, reason);
       return;
     }
     if (link.phase === "lost") return;
-    const text = `No connection to remote node ${name} at ${host} port ${port}: ${reason}`;
-    if (reason !== link.obstacle) this.#output.log("notice", text);
-    link.obstacle = reason;
+    this.#output.hindered(link, reason);
     link.session = null;
     link.phase = "waiting";
     link.attemptsLeft -= 1;
-    if (link.attemptsLeft > 0) this.#output.setTimer(`retry:${name}`, RETRY_MS);
+    if (link.attemptsLeft > 0) this.#output.setTimer(`retry:${link.name}`, RETRY_MS);
     else for (const run of link.runs.keys()) this.#timedOut(link, run);
   }
 

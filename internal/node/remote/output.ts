@@ -3,6 +3,8 @@ import type { NodeEffect } from "../types.ts";
 import type { RemoteLink } from "./link.ts";
 import { BEYOND_FRAME, fitted, type ToRemote, withinFrame } from "./messages.ts";
 
+export type Attempt = Pick<RemoteLink, "name" | "address" | "obstacle">;
+
 /** What the connections to remote nodes have the host do. */
 export class RemoteOutput {
   readonly #emit: (effect: NodeEffect) => void;
@@ -35,6 +37,14 @@ export class RemoteOutput {
 
   clearTimer(id: string): void {
     this.#emit({ type: "clear-timer", id: `r:${id}` });
+  }
+
+  /** Notes why an attempt came to nothing, and logs that unless it was the last one's reason. */
+  hindered(attempt: Attempt, reason: string): void {
+    const { name, address } = attempt;
+    const text = `No connection to remote node ${name} at ${address.host} port ${address.port}: ${reason}`;
+    if (reason !== attempt.obstacle) this.log("notice", text);
+    attempt.obstacle = reason;
   }
 
   log(level: LogLevel, message: string): void {

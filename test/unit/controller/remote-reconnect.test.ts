@@ -321,3 +321,21 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "the log tells once when an absent node is refused for another reason",
+  () => {
+    const cluster = siteOf({ resources: connectionTo("far1") });
+    settle(cluster);
+    const far = cluster.remotes[0]!;
+    far.step({ type: "stop" });
+    cluster.run(60_000);
+    const since = cluster.log.length;
+    far.distrusted.add("node1").add("node2").add("node3");
+    far.powerOn();
+    cluster.run(60_000);
+    const told = cluster.log.slice(since).filter((line) => /node1 .*No connection to/.test(line));
+    expect(told).toEqual([expect.stringContaining("far1 at far1 port 3121: bad certificate")]);
+  },
+  LIMIT_MS,
+);
