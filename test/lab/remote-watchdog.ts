@@ -25,7 +25,9 @@ const STATE = "/run/lodger";
 const { SBD } = process.env;
 
 const OTHER_SBD = `cp '${SBD}' usr/sbin/sbd; echo SBD_SYNC_RESOURCE_STARTUP=no >>etc/default/sbd`;
-const WITH_SBD = `mkdir etc/systemd/system/sbd_remote.service.d
+/** systemd would restart sbd with a daemon that has crashed, and so disarm it. */
+const WITH_SBD = `mkdir etc/systemd/system/sbd_remote.service.d etc/systemd/system/pacemaker_remote.service.d
+printf '[Service]\\nRestart=no\\n' >etc/systemd/system/pacemaker_remote.service.d/once.conf
 printf '[Service]\\nExecStartPre=modprobe softdog\\n' >etc/systemd/system/sbd_remote.service.d/softdog.conf
 echo SBD_WATCHDOG_TIMEOUT=${WATCHDOG_S} >>etc/default/sbd
 chroot . systemctl -q enable sbd_remote
@@ -121,6 +123,7 @@ const isLost = SBD === undefined ? isWaitedFor : isReset;
 
 await runChecks({ nodes: 3, prepare }, [
   trial("cut", isLost, () => lab("cut", HOST)),
+  trial("kill-daemon", isLost, () => inGuest("systemctl kill -s KILL pacemaker_remote")),
   trial("hang-daemon", isLost, () => inGuest("systemctl kill -s STOP pacemaker_remote")),
   trial("stop", livesOn("moves"), () => inGuest("systemctl stop pacemaker_remote")),
   trial("restart-driver", livesOn("stays"), () => must("node3", "systemctl restart pacemaker")),
