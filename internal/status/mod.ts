@@ -13,6 +13,7 @@ export type { MissingQuorum } from "./forecast/quorum.ts";
 export { type Supposition, suppose } from "./forecast/suppose.ts";
 export { forecastParagraphs, paragraph } from "./forecast/text.ts";
 export type { Forecast, ForecastOutage, ForecastStep, Placement } from "./forecast/types.ts";
+export { unstoppableIn } from "./forecast/unstoppable.ts";
 export { walkGraph } from "./forecast/walk.ts";
 export { nodeSelected, SECTIONS, type Section, type ShowOptions } from "./options.ts";
 export { type HtmlOptions, htmlPage } from "./output/html-page.ts";

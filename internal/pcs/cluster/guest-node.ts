@@ -17,6 +17,7 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, forceable, LibraryError, type Report } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
+import { refuseStranding } from "../nodes/stranded.ts";
 import { type KnownNodes, nodesInUse } from "../resource/remote-nodes.ts";
 import { expectState } from "../resource/wait.ts";
 import { knownAddress, readKnownHosts } from "./known-hosts.ts";
@@ -115,6 +116,7 @@ export async function nodeRemoveGuest(
     context.report.stopOnErrors();
   }
   const names = guests.map((guest) => meta(guest, "remote-node"));
+  if (context.cibIsInEffect) await refuseStranding(context, cib, names, options.force);
   for (const guest of guests) {
     for (const set of guest.elements("meta_attributes")) {
       for (const pair of set.elements("nvpair")) {

@@ -1,0 +1,65 @@
+/** A guest's machine runs on after its removal, and so does whatever the cluster could not stop there. */
+import { expect, test } from "bun:test";
+import { ok } from "../../../internal/base/mod.ts";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { pcsInWorld } from "../../harness/pcs-world.ts";
+import { cibOf, pairs, service, settle } from "../controller/stage.ts";
+
+type Step = (cluster: Site) => unknown;
+
+const modify =
+  (scope: string, input: string): Step =>
+  (cluster) =>
+    cluster.cib("node2", { operation: "modify", scope, input, allowCreate: true });
+const meta = (id: string, values: Record<string, string>): Step =>
+  modify(
+    "resources",
+    `<primitive id="${id}">${pairs("meta_attributes", `${id}-x`, values)}</primitive>`,
+  );
+
+const MAINTENANCE = pairs("instance_attributes", "m", { maintenance: "true" });
+const STEPS: Record<string, Step> = {
+  "host in maintenance": modify("nodes", `<node id="1" uname="node1">${MAINTENANCE}</node>`),
+  "cluster in maintenance": modify(
+    "crm_config",
+    pairs("cluster_property_set", "m", { "maintenance-mode": "true" }),
+  ),
+  "service unmanaged": meta("app", { "is-managed": "false" }),
+  "service stopped": meta("app", { "target-role": "Stopped" }),
+  "machine unmanaged": meta("vm", { "is-managed": "false" }),
+  "daemon dead": (cluster) => cluster.guests[0]!.machine.killDaemon(),
+};
+
+test.each([
+  ["host in maintenance", true],
+  ["cluster in maintenance", true],
+  ["service unmanaged", true],
+  ["machine unmanaged, daemon dead", true],
+  ["machine unmanaged", true],
+  ["daemon dead", false],
+  ["service stopped, host in maintenance", false],
+])(
+  "%s: remove-guest needs force: %p",
+  async (steps, refused) => {
+    const machine = service("vm", [], pairs("meta_attributes", "g", { "remote-node": "guest" }));
+    const constraints = place("app", "guest") + place("vm", "node1");
+    const cluster = new Site(1, cibOf({ resources: machine + service("app"), constraints }));
+    settle(cluster);
+    for (const step of steps.split(", ")) {
+      STEPS[step]!(cluster);
+      cluster.run(5_000);
+    }
+    const { cib } = cluster.machine("node2").node!;
+    const remove = (more: string) =>
+      pcsInWorld(`cluster node remove-guest guest --skip-offline${more}`, false, (env) => ({
+        ...env,
+        cib: { ...env.cib, read: async () => ok(cib.clone()) },
+      }));
+    const { code, stderr, changes } = await remove("");
+    expect([code, changes.length === 0]).toEqual([Number(refused), refused]);
+    expect(stderr.includes("cannot stop 'app' on 'guest'")).toBe(refused);
+    expect((await remove(" --force")).code).toBe(0);
+  },
+  60_000,
+);
