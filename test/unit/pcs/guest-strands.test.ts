@@ -37,6 +37,7 @@ test.each([
   ["service unmanaged", true],
   ["machine unmanaged, daemon dead", true],
   ["machine unmanaged", true],
+  ["host in maintenance, daemon dead", true],
   ["daemon dead", false],
   ["service stopped, host in maintenance", false],
 ])(
