@@ -1,5 +1,6 @@
 import type { Element } from "../xml/mod.ts";
 import { historiesOf, isPending, lastOperation, statesOf } from "./node-states.ts";
+import { isGuest } from "./remote-connection.ts";
 
 const CONNECTING = /^(start|migrate_from|monitor)$/;
 
@@ -11,8 +12,7 @@ const CONNECTING = /^(start|migrate_from|monitor)$/;
 export function holdsGuestConnection(cib: Element, node: string, resource: string): boolean {
   const [history] = statesOf(cib, node).flatMap((state) => historiesOf(state, resource));
   if (history?.get("provider") !== "pacemaker" || history.get("type") !== "remote") return false;
-  // Only a remote node's connection stands in the configuration.
-  if (cib.first("configuration")?.first("resources")?.byId(resource)) return false;
+  if (!isGuest(cib, resource)) return false;
   const last = lastOperation(history);
   if (last === undefined) return false;
   const [operation, rc] = [last.get("operation") ?? "", last.get("rc-code")];

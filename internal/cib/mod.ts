@@ -40,7 +40,7 @@ export * from "./options/mod.ts";
 export { patchCib } from "./patch.ts";
 export { type Place, placesOf } from "./places.ts";
 export { elementPath } from "./query.ts";
-export { connectsToRemote } from "./remote-connection.ts";
+export { connectsToRemote, isGuest } from "./remote-connection.ts";
 export {
   type CibOperation,
   type CibOutcome,

@@ -1,4 +1,4 @@
-import { connectsToRemote, namesOf, type RuleInput } from "../../cib/mod.ts";
+import { connectsToRemote, isGuest, namesOf, type RuleInput } from "../../cib/mod.ts";
 import { findNodeState } from "../../controller/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { linkAddress } from "./link.ts";
@@ -6,7 +6,7 @@ import { PROTOCOL_VERSION } from "./lrmd/messages.ts";
 import { LrmdRequests } from "./lrmd/requests.ts";
 import type { Attempt, RemoteOutput } from "./output.ts";
 import type { RemoteProtocol } from "./session.ts";
-import { isGuest, isKnownDown } from "./state.ts";
+import { isKnownDown } from "./state.ts";
 import { configuredParameters } from "./takeover.ts";
 
 const KNOCK_MS = 10_000;

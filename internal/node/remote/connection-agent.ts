@@ -1,12 +1,12 @@
 import { isTrue, Ocf } from "../../base/mod.ts";
-import { propertiesOf } from "../../cib/mod.ts";
+import { isGuest, propertiesOf } from "../../cib/mod.ts";
 import type { ExecutorEffect, RunOutcome } from "../../executor/mod.ts";
 import type { AbsentNodes } from "./absent.ts";
 import type { RemoteLifecycle } from "./lifecycle.ts";
 import { connectionLost, ended, linkAddress, newLink, type RemoteLink, succeeded } from "./link.ts";
 import type { RemoteLinksOptions } from "./options.ts";
 import type { RemoteOutput } from "./output.ts";
-import { downChanges, isGuest } from "./state.ts";
+import { downChanges } from "./state.ts";
 import { leavesFromHere } from "./takeover.ts";
 
 export type RemoteEffect = Extract<ExecutorEffect, { type: "remote" }>;

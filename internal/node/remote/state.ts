@@ -24,11 +24,6 @@ function stateChange(name: string, up: boolean, more: Record<string, string> = {
   return { operation: "modify", scope: "status", input, allowCreate: true };
 }
 
-/** Its connection is not configured: it comes with a machine or a bundle. */
-export function isGuest(cib: Element, name: string): boolean {
-  return cib.first("configuration")?.byId(name, "primitive") == null;
-}
-
 /** How often a node's connection was made anew. Unlike the history, this outlasts a refresh. */
 export function connectionSerial(state: Element | null): number {
   return Number(state?.get("connection_serial")) || 0;

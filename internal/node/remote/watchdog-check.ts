@@ -1,10 +1,11 @@
 /** Finds out whether a remote node fences itself, before the cluster counts on that. */
+import { isGuest } from "../../cib/mod.ts";
 import type { CibChange } from "../../controller/mod.ts";
 import { checkedWatchdogs } from "../../fencer/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { RemoteLink } from "./link.ts";
 import type { RemoteOutput } from "./output.ts";
-import { isGuest, watchdogChecked } from "./state.ts";
+import { watchdogChecked } from "./state.ts";
 
 export interface WatchdogCheckOptions {
   cib(): Element;
