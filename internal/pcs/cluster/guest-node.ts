@@ -17,6 +17,7 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, forceable, LibraryError, type Report } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
+import { drainGuests, endStandby } from "../nodes/drain.ts";
 import { refuseStranding } from "../nodes/stranded.ts";
 import { type KnownNodes, nodesInUse } from "../resource/remote-nodes.ts";
 import { expectState } from "../resource/wait.ts";
@@ -117,14 +118,33 @@ export async function nodeRemoveGuest(
   }
   const names = guests.map((guest) => meta(guest, "remote-node"));
   if (context.cibIsInEffect) await refuseStranding(context, cib, names, options.force);
-  for (const guest of guests) {
-    for (const set of guest.elements("meta_attributes")) {
-      for (const pair of set.elements("nvpair")) {
-        if (GUEST_META.includes(pair.get("name") ?? "")) pair.remove();
-      }
+  // A removed guest's connection is an orphan. If those are left alone, only its daemon's end stops it.
+  const stays = names.some((name) => !stopsOrphans({ cib, nowMs: context.env.nowMs }, name));
+  try {
+    await removeNodes(context, names, options, {
+      async empty() {
+        const drained =
+          context.cibIsInEffect && (await drainGuests(context, names, wait, options.force));
+        return drained && !stays ? "configuration" : "daemons";
+      },
+      async unconfigure() {
+        const now = await context.cib();
+        for (const { id } of guests) unsetGuest(now.byId(id, "primitive"));
+        endStandby(now, names);
+        await context.pushCib(wait);
+      },
+    });
+  } catch (failure) {
+    context.forgetCib();
+    if (endStandby(await context.cib(), names)) await context.pushCib();
+    throw failure;
+  }
+}
+
+function unsetGuest(machine: Element | null): void {
+  for (const set of machine?.elements("meta_attributes") ?? []) {
+    for (const pair of set.elements("nvpair")) {
+      if (GUEST_META.includes(pair.get("name") ?? "")) pair.remove();
     }
   }
-  // A removed guest's connection is an orphan. If those are left alone, so are the guest's services.
-  const daemonsFirst = names.some((name) => !stopsOrphans({ cib, nowMs: context.env.nowMs }, name));
-  await removeNodes(context, names, options, () => context.pushCib(wait), daemonsFirst);
 }

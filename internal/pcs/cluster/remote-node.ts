@@ -117,11 +117,17 @@ export async function nodeRemoveRemote(
     );
     context.report.stopOnErrors();
   }
-  await removeNodes(context, ids, options, async () => {
-    const removal = planRemoval(cib, ids);
-    context.report.info(`Removing ${plural(ids, "resource")}: ${formatList(ids)}`);
-    context.report.all(removalReports(removal));
-    applyRemoval(await stopFirst(context, cib, remotes, options.force), removal);
-    await context.pushCib();
+  const removal = planRemoval(cib, ids);
+  await removeNodes(context, ids, options, {
+    async empty() {
+      context.report.info(`Removing ${plural(ids, "resource")}: ${formatList(ids)}`);
+      context.report.all(removalReports(removal));
+      await stopFirst(context, cib, remotes, options.force);
+      return "daemons";
+    },
+    async unconfigure() {
+      applyRemoval(await context.cib(), removal);
+      await context.pushCib();
+    },
   });
 }

@@ -59,16 +59,21 @@ export async function addedNode(
   sayActions(context, [node], ["enable", "start"]);
 }
 
+export interface RemovalSteps {
+  /** Moves services off the nodes, and says what goes first. A daemon's end moves those that are left. */
+  empty(): Promise<"daemons" | "configuration">;
+  unconfigure(): Promise<void>;
+}
+
 /**
- * Has `unconfigure` take nodes out of the CIB, once they are known to answer, and ends their daemons;
- * on a file, says what is left to the user to do. `daemonsFirst` turns that order round.
+ * Takes nodes out of the CIB, once they are known to answer, and ends their daemons; on a file, says
+ * what is left to the user to do.
  */
 export async function removeNodes(
   context: PcsContext,
   nodes: readonly string[],
   options: Options,
-  unconfigure: () => Promise<void>,
-  daemonsFirst = false,
+  { empty, unconfigure }: RemovalSteps,
 ): Promise<void> {
   if (context.cibIsInEffect) {
     const skipOffline = options.has("--skip-offline");
@@ -76,6 +81,7 @@ export async function removeNodes(
     await warnOfUnfenced(context, nodes);
     const release = (): Promise<void> =>
       releaseRemotes(context, online, skipOffline, options.force);
+    const daemonsFirst = (await empty()) === "daemons";
     if (daemonsFirst) await release();
     await unconfigure();
     try {
@@ -87,6 +93,7 @@ export async function removeNodes(
     context.report.stopOnErrors();
     return;
   }
+  await empty();
   await unconfigure();
   sayActions(context, nodes, ["disable", "stop"]);
   const list = formatList(nodes);

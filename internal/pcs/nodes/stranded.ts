@@ -11,10 +11,10 @@ export async function refuseStranding(
   guests: readonly string[],
   force: boolean,
 ): Promise<void> {
-  const { ClusterCopy, unstoppableIn } = await import("../../status/mod.ts");
+  const { ClusterCopy, servicesIn } = await import("../../status/mod.ts");
   const { original } = new ClusterCopy(cib, localNow(context.env));
   for (const guest of guests) {
-    const ids = unstoppableIn(original, guest);
+    const ids = servicesIn(original, guest, "unstoppable");
     if (ids.length === 0) continue;
     const text =
       `The cluster cannot stop ${formatList(ids)} on '${guest}', and could start a second copy once ` +

@@ -1,9 +1,8 @@
 /** A guest's machine runs on after its removal, and so does whatever the cluster could not stop there. */
 import { expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { pcsInWorld } from "../../harness/pcs-world.ts";
+import { pcsOnSite } from "../../harness/pcs-on-site.ts";
 import { cibOf, pairs, service, settle } from "../controller/stage.ts";
 
 type Step = (cluster: Site) => unknown;
@@ -51,16 +50,11 @@ test.each([
       STEPS[step]!(cluster);
       cluster.run(5_000);
     }
-    const { cib } = cluster.machine("node2").node!;
-    const remove = (more: string) =>
-      pcsInWorld(`cluster node remove-guest guest --skip-offline${more}`, false, (env) => ({
-        ...env,
-        cib: { ...env.cib, read: async () => ok(cib.clone()) },
-      }));
+    const remove = (more: string) => pcsOnSite(cluster, `cluster node remove-guest guest${more}`);
     const { code, stderr, changes } = await remove("");
     expect([code, changes.length === 0]).toEqual([Number(refused), refused]);
     expect(stderr.includes("cannot stop 'app' on 'guest'")).toBe(refused);
-    expect((await remove(" --force")).code).toBe(0);
+    if (refused) expect((await remove(" --force")).code).toBe(0);
   },
   60_000,
 );

@@ -1,0 +1,85 @@
+/** A remote node or guest is empty before it leaves the configuration. */
+import { expect, test } from "bun:test";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { printXml } from "../../../internal/xml/mod.ts";
+import { pcsOnSite } from "../../harness/pcs-on-site.ts";
+import { cibOf, connectionTo, pairs, service, settle } from "../controller/stage.ts";
+
+const LIMIT_MS = 120_000;
+const MONITOR = 'name="monitor" interval="10s"';
+const UNFENCED = { "stonith-enabled": "false" };
+
+/** `app` runs on the node that `line` removes, and a clone everywhere. far2 has come last. */
+function siteFor(line: string, { onFail = "", properties = {}, parameters = {} } = {}): Site {
+  const resources =
+    connectionTo("far1", [MONITOR], pairs("instance_attributes", "i", parameters)) +
+    service("vm", [], pairs("meta_attributes", "g", { "remote-node": "guest" })) +
+    service("app", [MONITOR, `name="stop" interval="0" ${onFail}`]) +
+    `<clone id="disks">${service("disk")}</clone>`;
+  const constraints = place("app", nodeIn(line)) + place("vm", "node1");
+  const device = { pcmk_host_list: "node1 node2 node3 far1 far2" };
+  const cluster = new Site(1, cibOf({ resources, constraints, properties, device }));
+  cluster.world.clones.add("disk");
+  settle(cluster);
+  const input = connectionTo("far2", [MONITOR]);
+  cluster.cib("node1", { operation: "create", scope: "resources", input });
+  settle(cluster);
+  return cluster;
+}
+
+const nodeIn = (line: string): string => line.split(" ")[1]!;
+const cibText = (cluster: Site): string => printXml(cluster.machine("node1").node!.cib);
+
+test.each([
+  ["remove-guest guest", {}],
+  ["remove-guest guest --force", {}],
+  ["remove-remote far1", {}],
+  ["remove-remote far1 --force", {}],
+  ["remove-remote far1 --force", { parameters: { reconnect_interval: "300s" } }],
+  ["remove-remote far1 --force", { properties: UNFENCED }],
+  ["remove-remote far1 --force", { properties: { "stop-orphan-resources": "false" } }],
+])(
+  "%s stops nothing on other nodes (%j)",
+  async (line, setting) => {
+    const [cluster, node] = [siteFor(line, setting), nodeIn(line)];
+    const before = cluster.world.trace.length;
+    expect((await pcsOnSite(cluster, `cluster node ${line}`)).code).toBe(0);
+    cluster.run(200_000);
+    const stops = cluster.world.trace.slice(before).filter(({ action }) => action === "stop");
+    expect(stops.map((stop) => stop.node)).toEqual([node, node]);
+    expect([cluster.world.where("app").length, cluster.fenced]).toEqual([1, []]);
+    expect(cibText(cluster)).not.toContain(`uname="${node}"`);
+  },
+  LIMIT_MS,
+);
+
+test.each([
+  ["remove-guest guest", { onFail: 'on-fail="block"' }],
+  ["remove-guest guest", { properties: UNFENCED }],
+  ["remove-remote far1 --force", { onFail: 'on-fail="block"' }],
+  ["remove-remote far1 --force", { properties: UNFENCED }],
+])(
+  "%s keeps a node where a stop fails (%j)",
+  async (line, setting) => {
+    const [cluster, node] = [siteFor(line, setting), nodeIn(line)];
+    cluster.world.script(`${node}/app/stop`, { rc: 1 });
+    const { code } = await pcsOnSite(cluster, `cluster node ${line}`);
+    cluster.run(200_000);
+    expect([code, cluster.world.where("app"), cluster.world.violations]).toEqual([1, [node], []]);
+    expect(cibText(cluster)).not.toContain("standby");
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a dry run of remove-guest expects nothing to stop on other nodes either",
+  async () => {
+    const line = "remove-guest guest --dry-run";
+    const { code, stdout, changes } = await pcsOnSite(siteFor(line), `cluster node ${line}`);
+    expect([code, changes]).toEqual([0, []]);
+    expect(stdout).toContain("app");
+    expect(stdout).not.toMatch(/disk.*far2/);
+  },
+  LIMIT_MS,
+);
