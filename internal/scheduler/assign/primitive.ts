@@ -138,7 +138,7 @@ function assignBest(ws: WorkingSet, resource: Resource, prefer: Node | null, fin
     // Zero is nothing to be kept for.
     if (!uniqueInstance && table.score(chosen) > 0 && chosen.available) {
       const running = active;
-      if (running !== null && running.available && running.score >= 0 && table.has(running)) {
+      if (running?.available && running.score >= 0 && table.has(running)) {
         const same = effectiveScore(table, running) === table.score(chosen);
         if (same) chosen = running;
       }
