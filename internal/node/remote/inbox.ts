@@ -165,7 +165,8 @@ export class RemoteInbox {
     const unfinished = changes.length > 0;
     if (unfinished) changes.push(...leftoversOfRemote(this.#options.cib(), link.name));
     const migrates = link.runs.values().some(({ operation }) => operation === "migrate_from");
-    if (link.session?.stock === true) {
+    // What the last engine has stopped in a minority may be in no CIB, and took its monitors along.
+    if (link.session?.stock === true || link.resuming) {
       if (migrates) link.inherited = state?.clone() ?? null;
       changes.push(...renewalChanges(link, state));
     }

@@ -3,7 +3,17 @@ import { expect, test } from "bun:test";
 import { LrmdRequests } from "../../../internal/node/remote/lrmd/requests.ts";
 import { PROMOTABLE, place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, deeds, pairs, prefer, service, settle, status } from "./stage.ts";
+import {
+  cibOf,
+  connectionTo,
+  crash,
+  deeds,
+  pairs,
+  prefer,
+  service,
+  settle,
+  status,
+} from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -310,6 +320,33 @@ test.each([5, 1_500])(
     cluster.ring.heal();
     cluster.run(20_000);
     expectWatched(cluster);
+  },
+  LIMIT_MS,
+);
+
+test.each(["stock", "own", "sealed"])(
+  "what it has stopped without quorum starts again, although its engine dies before it can tell (%s)",
+  (dialect) => {
+    const guest = pairs("meta_attributes", "m", { "remote-node": "guest" });
+    const resources =
+      service("vm", [], guest) +
+      service("app", ['name="monitor" interval="10s"']) +
+      service("slow");
+    const constraints = place("vm", "node2") + place("app", "guest") + place("slow", "guest");
+    const cluster = new Site(1, cibOf({ resources, constraints }));
+    Object.assign(cluster.guests[0]!.machine, { dialect });
+    settle(cluster);
+    // The others are too busy to fence it, and it does not get as far as the connection.
+    cluster.world.script("*/busy/start", { takesMs: 15_000 });
+    cluster.world.script("guest/slow/stop", { takesMs: 5_000 });
+    cluster.cib("node1", { operation: "create", scope: "resources", input: service("busy") });
+    cluster.run(1_000);
+    cluster.ring.partition([[2], [1, 3]]);
+    expect(cluster.runUntil(() => cluster.world.where("app").length === 0, 10_000)).toBe(true);
+    cluster.run(1_500);
+    crash(cluster, "node2", () => cluster.ring.heal());
+    cluster.run(60_000);
+    expect([cluster.world.where("app"), cluster.fenced]).toEqual([["guest"], []]);
   },
   LIMIT_MS,
 );
