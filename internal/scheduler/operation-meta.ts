@@ -137,6 +137,12 @@ function validateOnFail(
     meta.delete("on-fail");
     return;
   }
+  const hitsDriver = (value === "fence" || value === "standby") && op?.has("on-fail") !== true;
+  if (ws.options.forController && hitsDriver && resource.isConnection && task === "start") {
+    // Each member tries a node that is away. By a default meant for services they would all go in turn.
+    meta.delete("on-fail");
+    return;
+  }
   if (task === "demote" && value === undefined) {
     for (const other of configuredOps(resource)) {
       if (other.name !== "monitor" || other.intervalMs === 0 || !other.enabled) continue;

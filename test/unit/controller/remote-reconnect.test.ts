@@ -271,6 +271,21 @@ test.each(["fence", "standby"])(
   LIMIT_MS,
 );
 
+test.each(["fence", "standby"])(
+  "a long absence costs no member, although on-fail=%s is the default",
+  (onFail) => {
+    const resources = service("app") + connectionTo("far1");
+    const cluster = siteOf({ resources, constraints: place("app", "far1") });
+    settle(cluster);
+    const input = `<op_defaults>${pairs("meta_attributes", "d", { "on-fail": onFail })}</op_defaults>`;
+    cluster.cib("node1", { operation: "create", scope: "configuration", input });
+    cluster.remotes[0]!.step({ type: "stop" });
+    cluster.run(90_000);
+    expect([cluster.fenced, cluster.world.where("app").length]).toEqual([[], 1]);
+  },
+  LIMIT_MS,
+);
+
 test.each([
   '<rsc_colocation id="c" rsc="far1" with-rsc="tunnel" score="INFINITY"/>',
   '<rsc_colocation id="c" score="INFINITY"><resource_set id="s"><resource_ref id="tunnel"/><resource_ref id="far1"/></resource_set></rsc_colocation>',
