@@ -14,7 +14,12 @@ const RELEASED = JSON.stringify({
   files: { "pacemaker authkey": { code: "deleted" } },
 });
 
-export function pcsOnSite(cluster: Site, line: string): Promise<WorldRun> {
+/** `waited` runs at the end of each wait for the cluster, and gives its exit code. */
+export function pcsOnSite(
+  cluster: Site,
+  line: string,
+  waited = async (): Promise<number> => 0,
+): Promise<WorldRun> {
   const current = () => cluster.machine(HERE).node!.cib;
   const host = (addr: string) => ({ destinations: [{ addr, port: 2224 }], token: "t" });
   const adapt = (env: PcsEnvironment): PcsEnvironment => ({
@@ -47,7 +52,7 @@ export function pcsOnSite(cluster: Site, line: string): Promise<WorldRun> {
       if (argv.includes("--wait")) cluster.run(WAIT_MS);
       else if (argv.includes("--remove")) cluster.call(HERE, "removeNode", { node: argv.at(-1)! });
       else return env.toolOnCopy(printXml(current()), argv, stdin);
-      return { code: 0, stdout: "", stderr: "" };
+      return { code: argv.includes("--wait") ? await waited() : 0, stdout: "", stderr: "" };
     },
   });
   return pcsInWorld(line, false, adapt);

@@ -1,4 +1,3 @@
-import { stopsOrphans } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import {
   checkNames,
@@ -17,8 +16,7 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, forceable, LibraryError, type Report } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
-import { drainGuests, endStandby } from "../nodes/drain.ts";
-import { refuseStranding } from "../nodes/stranded.ts";
+import { unconfigureDrained } from "../nodes/drain.ts";
 import { type KnownNodes, nodesInUse } from "../resource/remote-nodes.ts";
 import { expectState } from "../resource/wait.ts";
 import { knownAddress, readKnownHosts } from "./known-hosts.ts";
@@ -117,28 +115,12 @@ export async function nodeRemoveGuest(
     context.report.stopOnErrors();
   }
   const names = guests.map((guest) => meta(guest, "remote-node"));
-  if (context.cibIsInEffect) await refuseStranding(context, cib, names, options.force);
-  // A removed guest's connection is an orphan. If those are left alone, only its daemon's end stops it.
-  const stays = names.some((name) => !stopsOrphans({ cib, nowMs: context.env.nowMs }, name));
-  try {
-    await removeNodes(context, names, options, {
-      async empty() {
-        const drained =
-          context.cibIsInEffect && (await drainGuests(context, names, wait, options.force));
-        return drained && !stays ? "configuration" : "daemons";
-      },
-      async unconfigure() {
-        const now = await context.cib();
-        for (const { id } of guests) unsetGuest(now.byId(id, "primitive"));
-        endStandby(now, names);
-        await context.pushCib(wait);
-      },
-    });
-  } catch (failure) {
-    context.forgetCib();
-    if (endStandby(await context.cib(), names)) await context.pushCib();
-    throw failure;
-  }
+  await removeNodes(context, names, options, () =>
+    unconfigureDrained(context, names, wait, (now) => {
+      for (const { id } of guests) unsetGuest(now.byId(id, "primitive"));
+    }),
+  );
+  await context.waitForIdle(wait);
 }
 
 function unsetGuest(machine: Element | null): void {

@@ -6,6 +6,7 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, forceable, LibraryError } from "../frame/report.ts";
 import { formatList, plural } from "../frame/text.ts";
+import { unconfigureDrained } from "../nodes/drain.ts";
 import { chooseAgent } from "../resource/agent-choice.ts";
 import { requiredVersion } from "../resource/create.ts";
 import { type PrimitiveArguments, parsePrimitive } from "../resource/create-arguments.ts";
@@ -117,17 +118,11 @@ export async function nodeRemoveRemote(
     );
     context.report.stopOnErrors();
   }
-  const removal = planRemoval(cib, ids);
-  await removeNodes(context, ids, options, {
-    async empty() {
-      context.report.info(`Removing ${plural(ids, "resource")}: ${formatList(ids)}`);
-      context.report.all(removalReports(removal));
-      await stopFirst(context, cib, remotes, options.force);
-      return "daemons";
-    },
-    async unconfigure() {
-      applyRemoval(await context.cib(), removal);
-      await context.pushCib();
-    },
+  await removeNodes(context, ids, options, async () => {
+    const removal = planRemoval(cib, ids);
+    context.report.info(`Removing ${plural(ids, "resource")}: ${formatList(ids)}`);
+    context.report.all(removalReports(removal));
+    await stopFirst(context, cib, remotes, options.force);
+    await unconfigureDrained(context, ids, -1, (now) => applyRemoval(now, removal));
   });
 }

@@ -6,6 +6,7 @@ import { LibraryError } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
 import { forgetNodes } from "../nodes/forget.ts";
 import { prepareRemote, reachableRemotes, releaseRemotes } from "../nodes/remote-service.ts";
+import { refuseStranding } from "../nodes/stranded.ts";
 import { warnOfUnfenced } from "../nodes/unfenced.ts";
 
 /** Options of the verbs that add and remove remote and guest nodes. */
@@ -59,33 +60,24 @@ export async function addedNode(
   sayActions(context, [node], ["enable", "start"]);
 }
 
-export interface RemovalSteps {
-  /** Moves services off the nodes, and says what goes first. A daemon's end moves those that are left. */
-  empty(): Promise<"daemons" | "configuration">;
-  unconfigure(): Promise<void>;
-}
-
 /**
- * Takes nodes out of the CIB, once they are known to answer, and ends their daemons; on a file, says
- * what is left to the user to do.
+ * Has `unconfigure` take nodes out of the CIB, once they are known to answer, and ends their daemons;
+ * on a file, says what is left to the user to do.
  */
 export async function removeNodes(
   context: PcsContext,
   nodes: readonly string[],
   options: Options,
-  { empty, unconfigure }: RemovalSteps,
+  unconfigure: () => Promise<void>,
 ): Promise<void> {
   if (context.cibIsInEffect) {
+    await refuseStranding(context, nodes, options.force);
     const skipOffline = options.has("--skip-offline");
     const online = await reachableRemotes(context, nodes, skipOffline);
     await warnOfUnfenced(context, nodes);
-    const release = (): Promise<void> =>
-      releaseRemotes(context, online, skipOffline, options.force);
-    const daemonsFirst = (await empty()) === "daemons";
-    if (daemonsFirst) await release();
     await unconfigure();
     try {
-      if (!daemonsFirst) await release();
+      await releaseRemotes(context, online, skipOffline, options.force);
     } finally {
       // The command cannot be repeated: the node is no longer configured.
       await forgetNodes(context, nodes, "error");
@@ -93,7 +85,6 @@ export async function removeNodes(
     context.report.stopOnErrors();
     return;
   }
-  await empty();
   await unconfigure();
   sayActions(context, nodes, ["disable", "stop"]);
   const list = formatList(nodes);

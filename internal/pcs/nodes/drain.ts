@@ -1,51 +1,57 @@
 /**
- * Guests are emptied before they leave the configuration. Else a clone's default size shrinks at
- * another node's cost, and a stop that fails is forgotten. Ending the daemon would do it too, but the
- * cluster restarts a guest that it cannot connect to again.
+ * Remote nodes and guests are emptied before they leave the configuration. Else a clone's default size
+ * shrinks at another node's cost, and a stop that fails is forgotten. The original ends the daemon first,
+ * but our DC would try to connect again at once, and that failure outlasts the node.
  */
 import { Element } from "../../xml/mod.ts";
 import { IdProvider } from "../cib/ids.ts";
 import { updateNvset } from "../cib/nvset.ts";
 import { nodesOf } from "../cib/sections.ts";
 import type { PcsContext } from "../frame/context.ts";
-import { localNow } from "../frame/local-time.ts";
-import { forceable } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
+import { occupancyOf, refuseLeftovers } from "./stranded.ts";
 
 /** A set of its own, so that the administrator's standby stays as it is. */
-const SET = "pcs-remove-guest";
+const SET = "pcs-remove-node";
+/** Force is also the way out of a cluster that never comes to rest. */
+const FORCED_WAIT_S = 120;
 
-/** Has those that are online go into standby, and waits. Whether they are empty; if not, that needs `force`. */
-export async function drainGuests(
+/** Empties the nodes that are online by a standby, then stores what `unconfigure` makes of the CIB. */
+export async function unconfigureDrained(
   context: PcsContext,
   names: readonly string[],
   waitSeconds: number,
-  force: boolean,
-): Promise<boolean> {
-  const { ClusterCopy, servicesIn } = await import("../../status/mod.ts");
-  const look = async () => new ClusterCopy(await context.cib(), localNow(context.env)).original;
-  const { nodesByName } = await look();
-  const online = names.filter((name) => {
-    const node = nodesByName.get(name);
-    return node?.online === true && !node.unclean;
-  });
-  if (online.length === 0) return true;
+  unconfigure: (cib: Element) => void,
+): Promise<void> {
+  try {
+    if (context.cibIsInEffect) await drain(context, names, waitSeconds);
+    const cib = await context.cib();
+    unconfigure(cib);
+    endStandby(cib, names);
+    await context.pushCib();
+  } catch (failure) {
+    context.forgetCib();
+    if (endStandby(await context.cib(), names)) await context.pushCib();
+    throw failure;
+  }
+}
+
+async function drain(
+  context: PcsContext,
+  names: readonly string[],
+  waitSeconds: number,
+): Promise<void> {
+  const { force } = context.options;
+  const before = (await occupancyOf(context, names)).filter(({ online }) => online);
+  if (before.length === 0) return;
+  const online = before.map(({ name }) => name);
   context.report.info(`Putting ${formatList(online)} in standby, and waiting for the cluster...`);
   beginStandby(await context.cib(), online);
   await context.pushCib();
-  // It may time out over other work. What counts is what is left in the guests.
-  const limit = waitSeconds > 0 ? [`--timeout=${waitSeconds}`] : [];
-  await context.env.tool(["crm_resource", "--wait", ...limit]);
-  const after = await look();
-  const occupied = online.filter((name) => servicesIn(after, name).length > 0);
-  for (const name of occupied) {
-    const text =
-      `The cluster has not stopped ${formatList(servicesIn(after, name))} on '${name}', and could ` +
-      "start a second copy once that node is removed. See 'pcs status' for the cause";
-    context.report.add(forceable(force, text));
-  }
-  context.report.stopOnErrors();
-  return occupied.length === 0;
+  const limit = waitSeconds < 0 && force ? FORCED_WAIT_S : waitSeconds;
+  // It may time out over other work. What counts is what is left on the nodes.
+  await context.env.tool(["crm_resource", "--wait", ...(limit > 0 ? [`--timeout=${limit}`] : [])]);
+  await refuseLeftovers(context, before, force);
 }
 
 function beginStandby(cib: Element, names: readonly string[]): void {
@@ -61,12 +67,15 @@ function beginStandby(cib: Element, names: readonly string[]): void {
   }
 }
 
-/** Takes back what {@link drainGuests} has put into a CIB; whether there was anything. */
-export function endStandby(cib: Element, names: readonly string[]): boolean {
+/** Whether there was any. What others have put into the set meanwhile stays. */
+function endStandby(cib: Element, names: readonly string[]): boolean {
   const sets = names
     .flatMap((name) => entryOf(cib, name)?.elements("instance_attributes") ?? [])
     .filter(({ id }) => id.startsWith(SET));
-  for (const set of sets) (set.parent!.elements().length === 1 ? set.parent! : set).remove();
+  for (const set of sets) {
+    for (const pair of set.elements("nvpair")) if (pair.get("name") === "standby") pair.remove();
+    for (const holder of [set, set.parent!]) if (holder.first() === null) holder.remove();
+  }
   return sets.length > 0;
 }
 

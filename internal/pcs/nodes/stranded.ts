@@ -1,25 +1,67 @@
-import type { Element } from "../../xml/mod.ts";
+/** What the cluster does not stop on a remote node or guest is forgotten with it, and started a second time. */
 import type { PcsContext } from "../frame/context.ts";
 import { localNow } from "../frame/local-time.ts";
 import { forceable } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
 
-/** What the cluster cannot stop in a guest is forgotten with it, and started a second time. */
+export interface Occupancy {
+  name: string;
+  online: boolean;
+  services: string[];
+  /** Those of them that are unmanaged or blocked. */
+  unstoppable: string[];
+}
+
+export async function occupancyOf(
+  context: PcsContext,
+  names: readonly string[],
+): Promise<Occupancy[]> {
+  const { ClusterCopy, servicesOn } = await import("../../status/mod.ts");
+  const { original } = new ClusterCopy(await context.cib(), localNow(context.env));
+  return names.map((name) => {
+    const node = original.nodesByName.get(name);
+    return {
+      name,
+      online: node?.online === true && !node.unclean,
+      services: servicesOn(original, name, "all"),
+      unstoppable: servicesOn(original, name, "unstoppable"),
+    };
+  });
+}
+
 export async function refuseStranding(
   context: PcsContext,
-  cib: Element,
-  guests: readonly string[],
+  names: readonly string[],
   force: boolean,
 ): Promise<void> {
-  const { ClusterCopy, servicesIn } = await import("../../status/mod.ts");
-  const { original } = new ClusterCopy(cib, localNow(context.env));
-  for (const guest of guests) {
-    const ids = servicesIn(original, guest, "unstoppable");
-    if (ids.length === 0) continue;
-    const text =
-      `The cluster cannot stop ${formatList(ids)} on '${guest}', and could start a second copy once ` +
-      "that node is removed. First end any maintenance, and manage the guest's machine and services";
-    context.report.add(forceable(force, text));
+  for (const { name, unstoppable } of await occupancyOf(context, names)) {
+    if (unstoppable.length === 0) continue;
+    const advice = "First end any maintenance, and manage or clean up that node's resources";
+    context.report.add(forceable(force, `${risk("cannot stop", unstoppable, name)} ${advice}`));
   }
   context.report.stopOnErrors();
+}
+
+/** Force does not cover a stop that has failed since `before`: the user could not know of it. */
+export async function refuseLeftovers(
+  context: PcsContext,
+  before: Occupancy[],
+  force: boolean,
+): Promise<void> {
+  const after = await occupancyOf(
+    context,
+    before.map(({ name }) => name),
+  );
+  for (const [at, { name, services, unstoppable }] of after.entries()) {
+    const left = services.filter((id) => !before[at]!.unstoppable.includes(id));
+    if (left.length === 0) continue;
+    const text = `${risk("has not stopped", left, name)} See 'pcs status' for the cause`;
+    if (left.some((id) => unstoppable.includes(id))) context.report.error(text);
+    else context.report.add(forceable(force, text));
+  }
+  context.report.stopOnErrors();
+}
+
+function risk(verb: string, ids: string[], node: string): string {
+  return `The cluster ${verb} ${formatList(ids)} on '${node}', and could start a second copy once that node is removed.`;
 }

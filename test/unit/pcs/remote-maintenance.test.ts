@@ -18,11 +18,12 @@ function farIn(maintenance: boolean): ClusterCopy {
 
 test.each([true, false])(
   "a dry run doubts the answer of a remote node only if it is fenced: %p",
-  async (maintenance) => {
-    const { cib } = farIn(maintenance);
-    const known = new Map([["far", { destinations: [{ addr: "far", port: 2224 }], token: "t" }]]);
+  async (disabled) => {
+    const { cib } = farIn(false);
+    setPair(cib.byId("f", "primitive")!, "instance_attributes", "pcmk_host_list", "new");
+    const known = new Map([["new", { destinations: [{ addr: "new", port: 2224 }], token: "t" }]]);
     const { stdout } = await pcsInWorld(
-      "cluster node remove-remote far --dry-run",
+      `cluster node add-remote new meta target-role=${disabled ? "Stopped" : "Started"} --dry-run`,
       false,
       (env) => ({
         ...env,
@@ -30,8 +31,8 @@ test.each([true, false])(
         nodes: { ...env.nodes, known: async () => known },
       }),
     );
-    expect(stdout).toContain("remove 'pacemaker authkey' on far");
-    expect(stdout.includes("Whether far answers")).toBe(maintenance);
+    expect(stdout).toContain("run 'pacemaker_remote start' on new");
+    expect(stdout.includes("Whether new answers")).toBe(disabled);
   },
   120_000,
 );

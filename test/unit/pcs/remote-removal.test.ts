@@ -34,6 +34,7 @@ const cibText = (cluster: Site): string => printXml(cluster.machine("node1").nod
 test.each([
   ["remove-guest guest", {}],
   ["remove-guest guest --force", {}],
+  ["remove-guest guest", { properties: { "stop-orphan-resources": "false" } }],
   ["remove-remote far1", {}],
   ["remove-remote far1 --force", {}],
   ["remove-remote far1 --force", { parameters: { reconnect_interval: "300s" } }],
@@ -43,13 +44,14 @@ test.each([
   "%s stops nothing on other nodes (%j)",
   async (line, setting) => {
     const [cluster, node] = [siteFor(line, setting), nodeIn(line)];
-    const before = cluster.world.trace.length;
+    const [before, logged] = [cluster.world.trace.length, cluster.log.length];
     expect((await pcsOnSite(cluster, `cluster node ${line}`)).code).toBe(0);
     cluster.run(200_000);
     const stops = cluster.world.trace.slice(before).filter(({ action }) => action === "stop");
     expect(stops.map((stop) => stop.node)).toEqual([node, node]);
     expect([cluster.world.where("app").length, cluster.fenced]).toEqual([1, []]);
     expect(cibText(cluster)).not.toContain(`uname="${node}"`);
+    expect(cluster.log.slice(logged).join()).not.toContain(`${node}_start_0`);
   },
   LIMIT_MS,
 );
@@ -72,14 +74,78 @@ test.each([
   LIMIT_MS,
 );
 
-test(
-  "a dry run of remove-guest expects nothing to stop on other nodes either",
-  async () => {
-    const line = "remove-guest guest --dry-run";
-    const { code, stdout, changes } = await pcsOnSite(siteFor(line), `cluster node ${line}`);
+test.each(["remove-guest guest", "remove-remote far1 --force"])(
+  "a dry run of %s expects nothing to stop on other nodes either",
+  async (line) => {
+    const { code, stdout, changes } = await pcsOnSite(
+      siteFor(line),
+      `cluster node ${line} --dry-run`,
+    );
     expect([code, changes]).toEqual([0, []]);
-    expect(stdout).toContain("app");
+    expect(stdout).toContain("stop app");
     expect(stdout).not.toMatch(/disk.*far2/);
+  },
+  LIMIT_MS,
+);
+
+test.each(["remove-guest guest", "remove-remote far1"])(
+  "%s leaves an unmanaged service behind only by force, and then harms no machine",
+  async (line) => {
+    const cluster = siteFor(line);
+    await pcsOnSite(cluster, "resource unmanage app");
+    const refused = await pcsOnSite(cluster, `cluster node ${line}`);
+    expect([refused.code, refused.changes]).toEqual([1, []]);
+    expect((await pcsOnSite(cluster, `cluster node ${line} --force`)).code).toBe(0);
+    cluster.run(200_000);
+    expect([cluster.world.where("app"), cluster.fenced]).toEqual([[nodeIn(line)], []]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "an attribute that was set during a failed removal stays",
+  async () => {
+    const cluster = siteFor("remove-guest guest", { properties: UNFENCED });
+    cluster.world.script("guest/app/stop", { rc: 1 });
+    await pcsOnSite(cluster, "cluster node remove-guest guest", async () => {
+      await pcsOnSite(cluster, "node maintenance guest");
+      return 0;
+    });
+    expect(cibText(cluster).match(/name="(standby|maintenance)"/g)).toEqual(['name="maintenance"']);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a guest's daemon ends although --wait times out",
+  async () => {
+    const cluster = siteFor("remove-guest guest");
+    const { code } = await pcsOnSite(
+      cluster,
+      "cluster node remove-guest guest --wait=5",
+      async () => 124,
+    );
+    expect([code, cluster.guests[0]!.machine.listens]).toEqual([1, false]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a guest is emptied where resources are unmanaged by default, as its connection then is",
+  async () => {
+    const cluster = siteFor("remove-guest guest");
+    for (const id of ["vm", "app", "disks"])
+      await pcsOnSite(cluster, `resource meta ${id} is-managed=true`);
+    await pcsOnSite(cluster, "resource defaults update is-managed=false");
+    expect((await pcsOnSite(cluster, "cluster node remove-guest guest")).code).toBe(0);
+    cluster.run(200_000);
+    const { world } = cluster;
+    expect([world.where("app").length, world.where("vm"), world.violations]).toEqual([
+      1,
+      ["node1"],
+      [],
+    ]);
+    expect(world.where("app")).not.toContain("guest");
   },
   LIMIT_MS,
 );

@@ -1,17 +1,17 @@
 import type { WorkingSet } from "../../scheduler/mod.ts";
 import { primitivesOf } from "./placement.ts";
 
-/** What may run in a guest: nothing while its machine is off. */
-export function servicesIn(
+/** What may run on a remote node or guest: nothing while a guest's machine is off. */
+export function servicesOn(
   { nodesByName, resources }: WorkingSet,
-  guest: string,
-  which: "all" | "unstoppable" = "all",
+  name: string,
+  which: "all" | "unstoppable",
 ): string[] {
-  const node = nodesByName.get(guest);
+  const node = nodesByName.get(name);
   const machine = node?.connection?.launcher;
-  if (node === undefined || machine == null || machine.activeOn.length === 0) return [];
+  if (node === undefined || machine?.activeOn.length === 0) return [];
   // Nothing can be stopped in a lost guest whose machine may not be.
-  const all = which === "all" || (!node.online && !machine.managed);
+  const all = which === "all" || (!node.online && machine?.managed === false);
   return resources
     .flatMap(primitivesOf)
     .filter(({ activeOn, managed }) => (all || !managed) && activeOn.includes(node))
