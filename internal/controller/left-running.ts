@@ -1,5 +1,5 @@
 import { Ocf } from "../base/mod.ts";
-import { isPending, lastOperation } from "../cib/mod.ts";
+import { historiesOf, isPending, lastOperation } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /** As for the scheduler, any other result of a probe may be that of a service which runs. */
@@ -18,6 +18,18 @@ export function leftRunning(state: Element | null): boolean {
     const last = lastOperation(resource);
     return last !== undefined && !showsStopped(last);
   });
+}
+
+/** The same, or a service has migrated to that member, of which only the source's history tells so far. */
+export function memberLeftRunning(state: Element): boolean {
+  const wasSentHere = (history: Element): boolean => {
+    const last = lastOperation(history);
+    if (last?.get("operation") !== "migrate_to" || !showsStopped(last)) return false;
+    return (
+      last.get("migrate_target") === state.get("uname") && historiesOf(state, history.id).length > 0
+    );
+  };
+  return leftRunning(state) || (state.parent?.descendants("lrm_resource") ?? []).some(wasSentHere);
 }
 
 /** An operation other than a recurring one has not ended. */

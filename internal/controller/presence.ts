@@ -2,7 +2,7 @@
 import { statesOf } from "../cib/mod.ts";
 import { type Element, xpathLiteral } from "../xml/mod.ts";
 import type { CibChange, ClusterNode } from "./dc-types.ts";
-import { leftRunning } from "./left-running.ts";
+import { memberLeftRunning } from "./left-running.ts";
 import { nodeStatePath, nodeStateUpdate, transientAttributesPath } from "./node-state.ts";
 
 /** In the ring, and so pending. Nothing else is said: its own join may overtake this. */
@@ -39,7 +39,7 @@ export function lostChanges(
   const orderly = state?.get("expected") === "down";
   // Whoever left services running is not to be taken for one that may come back any moment: while
   // it is in the ring the scheduler would promote another beside the instance that runs there.
-  const left = orderly && leftRunning(state);
+  const left = orderly && memberLeftRunning(state);
   // A time would count towards node-pending-timeout, which is not for a node that was let go.
   const stays = orderly && !isZero(state.get("in_ccm"));
   const lost = {
@@ -61,7 +61,7 @@ export function lostChanges(
 /** A member that was let go while services ran there, as in maintenance, and has not joined since. */
 export function leftWithServices(cib: Element, name: string): boolean {
   const [state] = statesOf(cib, name);
-  return state?.get("expected") === "down" && isZero(state.get("crmd")) && leftRunning(state);
+  return state?.get("expected") === "down" && isZero(state.get("crmd")) && memberLeftRunning(state);
 }
 
 /** It was let go, was fenced or is pending, and is not about to join: to lack an engine is no failure. */
@@ -83,7 +83,7 @@ export function recalledChanges(
   if (!sameRing || neverJoined(state)) return inRing ? [arrivedChange(node, nowMs)] : [];
   // The crash may have come before its leaving was recorded.
   const input = state.clone().set("crmd", "0").set("join", "down");
-  if (!inRing || leftRunning(state)) input.set("in_ccm", "0");
+  if (!inRing || memberLeftRunning(state)) input.set("in_ccm", "0");
   else if (!isZero(state.get("in_ccm"))) input.set("in_ccm", "true");
   input.first("transient_attributes")?.remove();
   // Fails, as it should, when the node's own join overtakes it.

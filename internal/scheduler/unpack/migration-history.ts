@@ -6,6 +6,7 @@ import { addActiveNode } from "./active-nodes.ts";
 import { opsOf } from "./history-index.ts";
 import { compareAge, compareTransitions } from "./op-age.ts";
 import type { HistoryOp } from "./operation.ts";
+import { fenceLostNode } from "./resulting-state.ts";
 
 /**
  * The one operation of a kind in a resource's history. Where several would fit there is none: the
@@ -163,8 +164,17 @@ export function migratedTo(ws: WorkingSet, op: HistoryOp): void {
     }
   } else if (!sourceNewer) {
     if (!targetNewer) resource.lostEnd = targetNode;
+    if (!targetNewer && targetNode !== null) noteLeftOn(ws, op, targetNode);
     recoverWithoutMigration(op);
   }
+}
+
+/** A member that has left without a stop, as in maintenance, runs on what was sent to it. A fenced one has no history. */
+function noteLeftOn(ws: WorkingSet, { resource }: HistoryOp, target: Node): void {
+  if (!ws.options.forController || target.isRemote || target.unclean) return;
+  if (resource.isConnection || unknownOn(ws, resource.id, target.name)) return;
+  if (target.maintenance) addActiveNode(ws, resource, target, false);
+  else fenceLostNode(ws, resource, target);
 }
 
 /** A migrate_to that failed (read on the source). */

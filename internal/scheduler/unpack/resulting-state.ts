@@ -53,7 +53,7 @@ function markFailed(resource: Resource): void {
 }
 
 /** A managed resource active on a node that is down: the node must be fenced. */
-function fenceLostNode(ws: WorkingSet, resource: Resource, node: Node): void {
+export function fenceLostNode(ws: WorkingSet, resource: Resource, node: Node): void {
   if (resource.currentRole <= Role.stopped || node.online || node.maintenance) return;
   if (!resource.managed) return;
   let revocable = false;
