@@ -13,5 +13,6 @@ export function connectsToRemote(primitive: Element | null | undefined): boolean
 export function isGuest(cib: Element, name: string): boolean {
   const primitive = cib.first("configuration")?.byId(name, "primitive");
   if (primitive == null) return true;
-  return usualNvpairs(holdersOf(primitive)[0], "meta_attributes").has("container");
+  const machine = usualNvpairs(holdersOf(primitive)[0], "meta_attributes").get("container");
+  return machine !== undefined && primitive.ancestor("resources")?.byId(machine) != null;
 }

@@ -1,6 +1,6 @@
 /** A guest whose connection is written out, with the meta attribute `container`, is a guest like any other. */
 import { expect, test } from "bun:test";
-import { holdsGuestConnection } from "../../../internal/cib/mod.ts";
+import { holdsGuestConnection, isGuest } from "../../../internal/cib/mod.ts";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { cibOf, connectionTo, pairs, service, settle } from "./stage.ts";
@@ -34,4 +34,10 @@ test("it has its start's whole timeout to boot", () => {
 
 test("its connection's history outlasts a cleanup", () => {
   expect(holdsGuestConnection(site().machine("node1").node!.cib, "node3", "guest")).toBe(true);
+}, 60_000);
+
+test("without its machine it is a remote node, as for the scheduler", () => {
+  const cib = site().machine("node1").node!.cib.clone();
+  cib.byId("vm", "primitive")!.remove();
+  expect(isGuest(cib, "guest")).toBe(false);
 }, 60_000);
