@@ -1,5 +1,5 @@
 import { timeoutSeconds } from "../base/mod.ts";
-import { parseDate, parseTimeMs, toEpoch } from "../cib/mod.ts";
+import { parseDate, parseTimeMs, toEpoch, usualNvpairs } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { configuredOps, fastestMonitor } from "./configured-ops.ts";
 import { OnFail, parseRole, Role } from "./constants.ts";
@@ -117,6 +117,15 @@ function startDelay(
 /** Their failure leaves a connection down. With `asyncmon` a driver tells that actions wait for it. */
 const NO_CONNECTION = new Set(["start", "migrate_from", "asyncmon"]);
 
+function misfitsConnection(onFail: string | undefined, op: Element | null): boolean {
+  // Its node would count as online, and every action there would be refused for good.
+  if (onFail === "ignore" || onFail === "nothing") return true;
+  // Each member tries a node that is away. By a default meant for services they would all go in turn.
+  const own =
+    op !== null && (op.has("on-fail") || usualNvpairs(op, "meta_attributes").has("on-fail"));
+  return !own && (onFail === "fence" || onFail === "standby");
+}
+
 /** Takes out what makes no sense; gives `demote` the handling of the promoted monitor. */
 function validateOnFail(
   ws: WorkingSet,
@@ -131,15 +140,8 @@ function validateOnFail(
     const text = `Resetting 'on-fail' for ${resource.id} stop action to default value because '${value}' is not allowed for stop`;
     return ws.problem("error", text);
   }
-  const ignored = value === "ignore" || value === "nothing";
-  if (ws.options.forController && ignored && resource.isConnection && NO_CONNECTION.has(task)) {
-    // Its node would count as online, and every action there would be refused for good.
-    meta.delete("on-fail");
-    return;
-  }
-  const hitsDriver = (value === "fence" || value === "standby") && op?.has("on-fail") !== true;
-  if (ws.options.forController && hitsDriver && resource.isConnection && task === "start") {
-    // Each member tries a node that is away. By a default meant for services they would all go in turn.
+  const connects = ws.options.forController && resource.isConnection && NO_CONNECTION.has(task);
+  if (connects && misfitsConnection(value, op)) {
     meta.delete("on-fail");
     return;
   }

@@ -49,7 +49,7 @@ test.each([
     cluster.run(200_000);
     const stops = cluster.world.trace.slice(before).filter(({ action }) => action === "stop");
     expect(stops.map((stop) => stop.node)).toEqual([node, node]);
-    expect([cluster.world.where("app").length, cluster.fenced]).toEqual([1, []]);
+    expect([cluster.world.where("app").length, cluster.world.violations]).toEqual([1, []]);
     expect(cibText(cluster)).not.toContain(`uname="${node}"`);
     expect(cluster.log.slice(logged).join()).not.toContain(`${node}_start_0`);
   },
@@ -97,7 +97,7 @@ test.each(["remove-guest guest", "remove-remote far1"])(
     expect([refused.code, refused.changes]).toEqual([1, []]);
     expect((await pcsOnSite(cluster, `cluster node ${line} --force`)).code).toBe(0);
     cluster.run(200_000);
-    expect([cluster.world.where("app"), cluster.fenced]).toEqual([[nodeIn(line)], []]);
+    expect([cluster.world.where("app"), cluster.world.violations]).toEqual([[nodeIn(line)], []]);
   },
   LIMIT_MS,
 );
