@@ -170,11 +170,12 @@ export function migratedTo(ws: WorkingSet, op: HistoryOp): void {
 }
 
 /** A member that has left without a stop, as in maintenance, runs on what was sent to it. A fenced one has no history. */
-function noteLeftOn(ws: WorkingSet, { resource }: HistoryOp, target: Node): void {
+function noteLeftOn(ws: WorkingSet, { resource, node: source }: HistoryOp, target: Node): void {
   if (!ws.options.forController || target.isRemote || target.unclean) return;
   if (resource.isConnection || unknownOn(ws, resource.id, target.name)) return;
   if (target.maintenance) addActiveNode(ws, resource, target, false);
-  else fenceLostNode(ws, resource, target);
+  // The resource learns of its source's maintenance only after this.
+  else if (!source.maintenance) fenceLostNode(ws, resource, target);
 }
 
 /** A migrate_to that failed (read on the source). */

@@ -9,6 +9,10 @@ const MAINTENANCE: Record<string, (on: string) => { scope: string; input: string
     scope: "crm_config",
     input: pairs("cluster_property_set", "m", { "maintenance-mode": on }),
   }),
+  source: (on) => ({
+    scope: "nodes",
+    input: `<node id="3">${pairs("instance_attributes", "m", { maintenance: on })}</node>`,
+  }),
   target: (on) => ({
     scope: "nodes",
     input: `<node id="2">${pairs("instance_attributes", "m", { maintenance: on })}</node>`,
@@ -17,6 +21,7 @@ const MAINTENANCE: Record<string, (on: string) => { scope: string; input: string
 
 test.each([
   ["cluster", ["node2"]],
+  ["source", ["node2"]],
   ["target", ["node2"]],
   ["nothing", []],
 ])(
