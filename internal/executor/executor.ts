@@ -181,15 +181,6 @@ export class Executor {
   #renew(queue: ResourceQueue, job: Job, request: OperationRequest): void {
     job.request = request;
     job.last = null;
-    // Only its timer ties it to its time of day.
-    if (
-      job.state === "idle" &&
-      request.startDelayMs > 0 &&
-      "CRM_meta_interval_origin" in request.parameters
-    ) {
-      this.#clearTimer(job);
-      this.#delay(queue, job);
-    }
     if (job.state !== "delayed") this.#unbegun.add(job);
     if (job.state === "running") job.again = true;
     else if (job.state === "idle") {

@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, crash, fenced, pairs, service, settle } from "./stage.ts";
+import { cibOf, fenced, pairs, service, settle } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -128,27 +128,6 @@ test.each(["app", "far1"])(
     cluster.run(200_000);
     expect([fenced(cluster), cluster.world.where("app").length]).toEqual([[], 1]);
     expect(cluster.log.join()).toMatch(/reboot of far1 [^,]* succeeded/);
-  },
-  LIMIT_MS,
-);
-
-test(
-  "a monitor keeps to its interval-origin when the driver's engine is started again",
-  () => {
-    const monitor = 'name="monitor" interval="600s" interval-origin="2020-01-01 00:02:00"';
-    const resources = service("app", [monitor]) + connectionTo("far1");
-    const constraints = place("app", "far1") + place("far1", "node3");
-    const cluster = new Site(1, cibOf({ resources, constraints }));
-    Object.assign(cluster.remotes[0]!, { dialect: "own" });
-    cluster.run(30_000);
-    const before = cluster.world.trace.length;
-    cluster.run(400_000);
-    crash(cluster, "node3");
-    cluster.run(1_000_000);
-    const runs = cluster.world.trace
-      .slice(before)
-      .filter(({ resource, node }) => resource === "app" && node === "far1");
-    expect(runs.map(({ atMs }) => Math.round(atMs / 60_000) % 10)).toEqual([2, 2, 2]);
   },
   LIMIT_MS,
 );
