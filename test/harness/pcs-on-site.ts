@@ -49,11 +49,18 @@ export function pcsOnSite(
       },
     },
     async tool(argv, stdin) {
-      if (argv.includes("--wait")) cluster.run(WAIT_MS);
+      let code = 0;
+      if (argv.includes("--wait")) code = Math.max(waitForIdle(cluster, argv), await waited());
       else if (argv.includes("--remove")) cluster.call(HERE, "removeNode", { node: argv.at(-1)! });
       else return env.toolOnCopy(printXml(current()), argv, stdin);
-      return { code: argv.includes("--wait") ? await waited() : 0, stdout: "", stderr: "" };
+      return { code, stdout: "", stderr: "" };
     },
   });
   return pcsInWorld(line, false, adapt);
+}
+
+function waitForIdle(cluster: Site, argv: readonly string[]): number {
+  const limitMs = Number(/--timeout=(\d+)/.exec(argv.join())?.[1] ?? 600) * 1_000;
+  cluster.run(STEP_MS);
+  return cluster.runUntil(() => cluster.settled(), limitMs) ? 0 : 124;
 }

@@ -3,6 +3,7 @@
  * shrinks at another node's cost, and a stop that fails is forgotten. The original ends the daemon first,
  * but our DC would try to connect again at once, and that failure outlasts the node.
  */
+import { ExitCode } from "../../base/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { IdProvider } from "../cib/ids.ts";
 import { updateNvset } from "../cib/nvset.ts";
@@ -15,8 +16,10 @@ import { occupancyOf, refuseLeftovers } from "./stranded.ts";
 const SET = "pcs-remove-node";
 /** Force is also the way out of a cluster that never comes to rest. */
 const FORCED_WAIT_S = 120;
+const LONGEST_WAIT_S = 3_600;
+const LOOK_S = 5;
 
-/** Empties the nodes that are online by a standby, then stores what `unconfigure` makes of the CIB. */
+/** Empties the nodes that are connected by a standby, then stores what `unconfigure` makes of the CIB. */
 export async function unconfigureDrained(
   context: PcsContext,
   names: readonly string[],
@@ -42,7 +45,7 @@ async function drain(
   waitSeconds: number,
 ): Promise<void> {
   const { force } = context.options;
-  const before = (await occupancyOf(context, names)).filter(({ online }) => online);
+  const before = (await occupancyOf(context, names)).filter(({ connected }) => connected);
   if (before.length === 0) return;
   const online = before.map(({ name }) => name);
   context.report.info(`Putting ${formatList(online)} in standby, and waiting for the cluster...`);
@@ -50,8 +53,23 @@ async function drain(
   await context.pushCib();
   const limit = waitSeconds < 0 && force ? FORCED_WAIT_S : waitSeconds;
   // It may time out over other work. What counts is what is left on the nodes.
-  await context.env.tool(["crm_resource", "--wait", ...(limit > 0 ? [`--timeout=${limit}`] : [])]);
+  await waitForRest(context, online, limit > 0 ? limit : LONGEST_WAIT_S);
   await refuseLeftovers(context, before, force);
+}
+
+/** Or until the nodes have gone, empty: a guest that cannot be connected to again would be restarted. */
+async function waitForRest(context: PcsContext, names: string[], limitS: number): Promise<void> {
+  for (let leftS = limitS; leftS > 0; leftS -= LOOK_S) {
+    const { code } = await context.env.tool([
+      "crm_resource",
+      "--wait",
+      `--timeout=${Math.min(leftS, LOOK_S)}`,
+    ]);
+    context.forgetCib();
+    if (code !== ExitCode.TIMEOUT) return;
+    const nodes = await occupancyOf(context, names);
+    if (nodes.every(({ connected, services }) => !connected && services.length === 0)) return;
+  }
 }
 
 function beginStandby(cib: Element, names: readonly string[]): void {

@@ -6,7 +6,8 @@ import { formatList } from "../frame/text.ts";
 
 export interface Occupancy {
   name: string;
-  online: boolean;
+  /** By its state, which outlasts a refresh. For the scheduler a connection that only tries to start counts too. */
+  connected: boolean;
   services: string[];
   /** Those of them that are unmanaged or blocked. */
   unstoppable: string[];
@@ -22,7 +23,8 @@ export async function occupancyOf(
     const node = original.nodesByName.get(name);
     return {
       name,
-      online: node?.online === true && !node.unclean,
+      connected:
+        node?.connectedRemote === true && !node.unclean && node.connection?.failed !== true,
       services: servicesOn(original, name, "all"),
       unstoppable: servicesOn(original, name, "unstoppable"),
     };

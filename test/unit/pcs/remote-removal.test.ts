@@ -149,3 +149,29 @@ test(
   },
   LIMIT_MS,
 );
+
+test.each([3_000, 25_000])(
+  "a guest's machine runs on if its daemon was told to end %d ms before",
+  async (agoMs) => {
+    const cluster = siteFor("remove-guest guest");
+    cluster.world.script("guest/app/stop", { takesMs: 15_000 });
+    cluster.guests[0]!.machine.step({ type: "stop" });
+    cluster.run(agoMs);
+    expect((await pcsOnSite(cluster, "cluster node remove-guest guest")).code).toBe(0);
+    cluster.run(200_000);
+    expect(cluster.log.filter((line) => line.includes("vm_stop_0"))).toEqual([]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a guest does not count as empty while a refresh has its machine probed",
+  async () => {
+    const cluster = siteFor("remove-guest guest");
+    await pcsOnSite(cluster, "resource unmanage app");
+    cluster.world.script("*/vm/monitor", { takesMs: 8_000 });
+    cluster.call("node1", "reprobe", {});
+    expect((await pcsOnSite(cluster, "cluster node remove-guest guest")).code).toBe(1);
+  },
+  LIMIT_MS,
+);
