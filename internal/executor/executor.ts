@@ -1,6 +1,7 @@
 import type { Instant } from "../base/mod.ts";
 import { agentName } from "./environment.ts";
 import {
+  awaitsOrigin,
   changesState,
   effectOf,
   isEmpty,
@@ -177,10 +178,14 @@ export class Executor {
     });
   }
 
-  /** A recurring operation is asked for again: it runs at once and reports under the new request. */
+  /** A recurring operation is asked for again: it runs at once, or at its time of day, and reports under the new request. */
   #renew(queue: ResourceQueue, job: Job, request: OperationRequest): void {
     job.request = request;
     job.last = null;
+    if (job.state === "idle" && awaitsOrigin(request)) {
+      this.#clearTimer(job);
+      this.#delay(queue, job);
+    }
     if (job.state !== "delayed") this.#unbegun.add(job);
     if (job.state === "running") job.again = true;
     else if (job.state === "idle") {

@@ -163,3 +163,8 @@ function deviceParameters(parameters: Record<string, string>): Record<string, st
     name.startsWith("CRM_meta_") || name === "crm_feature_set";
   return Object.fromEntries(Object.entries(parameters).filter(([name]) => !added(name)));
 }
+
+/** Its delay is to keep a recurring operation to a time of day. */
+export function awaitsOrigin({ startDelayMs, parameters }: OperationRequest): boolean {
+  return startDelayMs > 0 && "CRM_meta_interval_origin" in parameters;
+}

@@ -16,6 +16,7 @@ import {
 } from "../controller/mod.ts";
 import {
   type AgentId,
+  awaitsOrigin,
   type OperationRequest,
   type OperationResult,
   OpStatus,
@@ -259,7 +260,11 @@ export class LocalResources {
       action.operation === "notify" || unrecorded
         ? nothing()
         : this.#record(pendingRecord(request, nowMs));
-    if (request.intervalMs > 0 && request.startDelayMs > LONGEST_AWAITED_DELAY_MS) {
+    // A remote node's monitors are asked for again by each new driver, which may be amid a recovery.
+    const late =
+      request.startDelayMs > LONGEST_AWAITED_DELAY_MS ||
+      (this.#node.remote === true && awaitsOrigin(request));
+    if (request.intervalMs > 0 && late) {
       this.#awaited.end(request);
       outcome.acknowledge = { transitionKey, ok: true };
     }

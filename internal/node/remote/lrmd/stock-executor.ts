@@ -3,6 +3,7 @@ import {
   type AgentId,
   type AgentMetadata,
   agentName,
+  awaitsOrigin,
   changesState,
   declaredAction,
   needsMetadata,
@@ -131,8 +132,7 @@ export class StockExecutor {
     if (request.intervalMs === 0) return this.#execute(request);
     const isIt = (each: Recurring): boolean => sameOperation(each, request);
     // One that runs already has had its delay, unless that is to keep it to a time of day.
-    const renews =
-      this.#recurring.some(isIt) && !("CRM_meta_interval_origin" in request.parameters);
+    const renews = this.#recurring.some(isIt) && !awaitsOrigin(request);
     if (request.startDelayMs > 0 && !renews)
       return this.#delayed.add(request, this.#daemon.now().monotonicMs);
     this.#delayed.take(isIt);
