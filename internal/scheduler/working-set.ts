@@ -21,7 +21,10 @@ export interface ScheduleOptions {
   showScores?: boolean;
   /** Collect the utilization lines of `crm_simulate -U`. */
   showUtilization?: boolean;
-  /** For a live DC: fencing actions say more than the original's, and promotions await probes. */
+  /**
+   * For a live DC: fencing actions say more than the original's, and promotions await probes.
+   * When absent, `dc-version` tells whose rules hold for a connection's `on-fail`.
+   */
   forController?: boolean;
   /** Record the reason of every score. */
   explain?: boolean;

@@ -1,4 +1,5 @@
 import { expect, test } from "bun:test";
+import { unpackStatus } from "../../../internal/scheduler/mod.ts";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import {
@@ -282,6 +283,8 @@ test.each(["fence", "standby"])(
     cluster.remotes[0]!.step({ type: "stop" });
     cluster.run(90_000);
     expect([cluster.fenced, cluster.world.where("app").length]).toEqual([[], 1]);
+    const shown = unpackStatus(cluster.machine("node1").node!.cib, { nowMs: cluster.queue.nowMs });
+    expect(shown.nodes.filter((node) => !node.available).map(({ name }) => name)).toEqual(["far1"]);
   },
   LIMIT_MS,
 );
