@@ -7,7 +7,7 @@ export type { NodeExplanation } from "./explain/verdict.ts";
 export { ClusterCopy } from "./forecast/cluster-copy.ts";
 export { awaitsFencing, membersCanFence, reachWarnings } from "./forecast/fencing.ts";
 export { forecastOf } from "./forecast/forecast.ts";
-export { servicesOn } from "./forecast/node-services.ts";
+export { type NodeServices, servicesOn } from "./forecast/node-services.ts";
 export { transientPair } from "./forecast/node-states.ts";
 export { placementOf, primitivesNamed, primitivesOf } from "./forecast/placement.ts";
 export type { MissingQuorum } from "./forecast/quorum.ts";

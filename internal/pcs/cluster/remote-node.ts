@@ -1,3 +1,4 @@
+import type { Element } from "../../xml/mod.ts";
 import { unknownOptions } from "../checks/mod.ts";
 import { IdProvider, idTaken } from "../cib/ids.ts";
 import { applyRemoval, planRemoval, removalReports } from "../cib/remove.ts";
@@ -6,7 +7,7 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, forceable, LibraryError } from "../frame/report.ts";
 import { formatList, plural } from "../frame/text.ts";
-import { unconfigureDrained } from "../nodes/drain.ts";
+import { awaitProbes, unconfigureDrained } from "../nodes/drain.ts";
 import { chooseAgent } from "../resource/agent-choice.ts";
 import { requiredVersion } from "../resource/create.ts";
 import { type PrimitiveArguments, parsePrimitive } from "../resource/create-arguments.ts";
@@ -101,11 +102,12 @@ export async function nodeRemoveRemote(
   const wanted = argv[0];
   if (wanted === undefined || argv.length > 1) throw new CommandLineError();
   await requireFile(context);
+  if (context.cibIsInEffect && !options.force) {
+    const names = connectionsTo(await context.cib(), wanted).map(({ id }) => id);
+    await awaitProbes(context, names);
+  }
   const cib = await context.cib();
-  const remotes = resourcesOf(cib)
-    .descendants("primitive")
-    .filter(isRemoteConnection)
-    .filter((p) => p.id === wanted || currentAttributes(p).get("server") === wanted);
+  const remotes = connectionsTo(cib, wanted);
   if (remotes.length === 0) {
     throw new LibraryError(
       error(`remote node '${wanted}' does not appear to exist in configuration`),
@@ -125,4 +127,11 @@ export async function nodeRemoveRemote(
     await stopFirst(context, cib, remotes, options.force);
     await unconfigureDrained(context, ids, -1, (now) => applyRemoval(now, removal));
   });
+}
+
+function connectionsTo(cib: Element, nameOrAddress: string): Element[] {
+  return resourcesOf(cib)
+    .descendants("primitive")
+    .filter(isRemoteConnection)
+    .filter((p) => [p.id, currentAttributes(p).get("server")].includes(nameOrAddress));
 }

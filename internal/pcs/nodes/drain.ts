@@ -14,8 +14,8 @@ import { occupancyOf, refuseLeftovers } from "./stranded.ts";
 
 /** A set of its own, so that the administrator's standby stays as it is. */
 const SET = "pcs-remove-node";
-/** Force is also the way out of a cluster that never comes to rest. */
-const FORCED_WAIT_S = 120;
+/** A removal, above all a forced one, may be the way out of a cluster that never comes to rest. */
+const SHORT_WAIT_S = 120;
 const LONGEST_WAIT_S = 3_600;
 const LOOK_S = 5;
 
@@ -39,6 +39,12 @@ export async function unconfigureDrained(
   }
 }
 
+/** After a refresh only its probes tell what runs on the nodes. */
+export async function awaitProbes(context: PcsContext, names: string[]): Promise<void> {
+  const nodes = await occupancyOf(context, names);
+  if (nodes.some(({ connected }) => connected)) await waitForRest(context, names, SHORT_WAIT_S);
+}
+
 async function drain(
   context: PcsContext,
   names: readonly string[],
@@ -51,7 +57,7 @@ async function drain(
   context.report.info(`Putting ${formatList(online)} in standby, and waiting for the cluster...`);
   beginStandby(await context.cib(), online);
   await context.pushCib();
-  const limit = waitSeconds < 0 && force ? FORCED_WAIT_S : waitSeconds;
+  const limit = waitSeconds < 0 && force ? SHORT_WAIT_S : waitSeconds;
   // It may time out over other work. What counts is what is left on the nodes.
   await waitForRest(context, online, limit > 0 ? limit : LONGEST_WAIT_S);
   await refuseLeftovers(context, before, force);
@@ -73,6 +79,7 @@ async function waitForRest(context: PcsContext, names: string[], limitS: number)
 }
 
 function beginStandby(cib: Element, names: readonly string[]): void {
+  endStandby(cib, names);
   const ids = new IdProvider(cib);
   for (const name of names) {
     const node =
@@ -85,7 +92,7 @@ function beginStandby(cib: Element, names: readonly string[]): void {
   }
 }
 
-/** Whether there was any. What others have put into the set meanwhile stays. */
+/** Whether there was any. Other attributes that were put into the set meanwhile stay. */
 function endStandby(cib: Element, names: readonly string[]): boolean {
   const sets = names
     .flatMap((name) => entryOf(cib, name)?.elements("instance_attributes") ?? [])

@@ -1,16 +1,14 @@
 /** What the cluster does not stop on a remote node or guest is forgotten with it, and started a second time. */
+import type { NodeServices } from "../../status/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
 import { localNow } from "../frame/local-time.ts";
 import { forceable } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
 
-export interface Occupancy {
+export interface Occupancy extends NodeServices {
   name: string;
   /** By its state, which outlasts a refresh. For the scheduler a connection that only tries to start counts too. */
   connected: boolean;
-  services: string[];
-  /** Those of them that are unmanaged or blocked. */
-  unstoppable: string[];
 }
 
 export async function occupancyOf(
@@ -25,8 +23,7 @@ export async function occupancyOf(
       name,
       connected:
         node?.connectedRemote === true && !node.unclean && node.connection?.failed !== true,
-      services: servicesOn(original, name, "all"),
-      unstoppable: servicesOn(original, name, "unstoppable"),
+      ...servicesOn(original, node),
     };
   });
 }
@@ -36,15 +33,17 @@ export async function refuseStranding(
   names: readonly string[],
   force: boolean,
 ): Promise<void> {
-  for (const { name, unstoppable } of await occupancyOf(context, names)) {
+  for (const { name, connected, unstoppable } of await occupancyOf(context, names)) {
     if (unstoppable.length === 0) continue;
-    const advice = "First end any maintenance, and manage or clean up that node's resources";
+    const advice =
+      "First end any maintenance, and manage or clean up that node's resources" +
+      (connected ? "" : ". Wait until the cluster has recovered the node");
     context.report.add(forceable(force, `${risk("cannot stop", unstoppable, name)} ${advice}`));
   }
   context.report.stopOnErrors();
 }
 
-/** Force does not cover a stop that has failed since `before`: the user could not know of it. */
+/** Force does not cover what has become unstoppable since `before`: the user could not know of it. */
 export async function refuseLeftovers(
   context: PcsContext,
   before: Occupancy[],

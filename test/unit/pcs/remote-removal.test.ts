@@ -175,3 +175,78 @@ test(
   },
   LIMIT_MS,
 );
+
+test.each([
+  ["remove-remote far1", "node maintenance far1"],
+  ["remove-remote far1", "resource unmanage app"],
+  ["remove-guest guest", "node maintenance guest"],
+])(
+  "a refresh hides nothing from %s: %s",
+  async (line, before) => {
+    const cluster = siteFor(line);
+    await pcsOnSite(cluster, before);
+    cluster.world.script("*/app/monitor", { takesMs: 8_000 });
+    cluster.call("node1", "reprobe", {});
+    cluster.run(300);
+    const { code } = await pcsOnSite(cluster, `cluster node ${line}`);
+    cluster.run(200_000);
+    const { world } = cluster;
+    expect([code, world.where("app"), world.violations]).toEqual([1, [nodeIn(line)], []]);
+    expect(cibText(cluster)).not.toMatch(/standby|target-role/);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a lost guest is removed only when its machine has stopped",
+  async () => {
+    const cluster = siteFor("remove-guest guest");
+    const remove = () => pcsOnSite(cluster, "cluster node remove-guest guest");
+    cluster.world.script("*/vm/stop", { takesMs: 15_000 });
+    cluster.guests[0]!.machine.hurt = true;
+    cluster.guests[0]!.machine.killDaemon();
+    cluster.run(2_000);
+    const { code, changes, stderr } = await remove();
+    expect([code, changes]).toEqual([1, []]);
+    expect(stderr).toContain("Wait until the cluster has recovered");
+    cluster.run(100_000);
+    expect([(await remove()).code, cluster.world.violations]).toEqual([0, []]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "an unmanaged service in a replica keeps its remote node",
+  async () => {
+    const unmanaged = pairs("meta_attributes", "u", { "is-managed": "false" });
+    const resources = `${connectionTo("far1")}<bundle id="box"><podman image="box"/>
+      <network ip-range-start="10.0.0.1"/>${service("app")}</bundle>`;
+    const cluster = new Site(1, cibOf({ resources, constraints: place("box", "far1") }));
+    settle(cluster, 100_000);
+    const input = `<primitive id="app">${unmanaged}</primitive>`;
+    cluster.cib("node1", { operation: "modify", scope: "resources", input });
+    settle(cluster);
+    expect(cluster.world.where("box-podman-0")).toEqual(["far1"]);
+    const { code, changes } = await pcsOnSite(cluster, "cluster node remove-remote far1");
+    expect([code, changes]).toEqual([1, []]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a removal that is repeated has one standby, which `pcs node unstandby` can end",
+  async () => {
+    const cluster = siteFor("remove-guest guest");
+    const left = pairs("instance_attributes", "pcs-remove-node", { standby: "on" });
+    const input = `<node id="guest" uname="guest" type="remote">${left}</node>`;
+    cluster.cib("node1", { operation: "create", scope: "nodes", input });
+    settle(cluster);
+    let meanwhile = "";
+    await pcsOnSite(cluster, "cluster node remove-guest guest", async () => {
+      meanwhile ||= cibText(cluster);
+      return 0;
+    });
+    expect(meanwhile.match(/name="standby"/g)).toHaveLength(1);
+  },
+  LIMIT_MS,
+);
