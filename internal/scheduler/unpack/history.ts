@@ -18,7 +18,7 @@ import { applyOperation, type HistoryState } from "./operation.ts";
 import { determineRemoteStatus, unpackRemoteAttributes } from "./remote-status.ts";
 import { targetRole, unpackResource } from "./resources.ts";
 import { processState } from "./resulting-state.ts";
-import { nodeOf } from "./status.ts";
+import { connectionFacts, nodeOf } from "./status.ts";
 
 /** Reads every node's history once, remote nodes' after that of their connections. */
 export function unpackHistories(ws: WorkingSet, states: Element[]): void {
@@ -255,12 +255,16 @@ function findAnonymous(ws: WorkingSet, node: Node, clone: Resource, id: string):
   return orphan === null ? null : member(orphan, id);
 }
 
-/** A remote node that could not be connected to has lost its state, which told of its fencing or leave. */
-function wasRemovedWhileDown(ws: WorkingSet, connection: Element): boolean {
-  const last = connection.child("lrm_rsc_op", `${connection.id}_last_0`);
-  const down = last?.get("operation") === "stop" || last?.get("rc-code") !== "0";
+/** The node of a removed connection is made after the states are read: it learns here of its fencing or leave. */
+function recallRemoved(ws: WorkingSet, node: Node, connection: Element): void {
   const state = ws.cib.first("status")?.child("node_state", connection.id);
-  return state == null && down;
+  const last = connection.child("lrm_rsc_op", `${connection.id}_last_0`);
+  if (state != null) Object.assign(node, connectionFacts(state));
+  else if (last?.get("operation") === "stop" || last?.get("rc-code") !== "0") {
+    // It was down, and its state has been removed too.
+    node.unclean = false;
+    node.leftRemote = true;
+  }
 }
 
 /** A resource that history knows and the configuration does not. */
@@ -276,10 +280,7 @@ function createOrphan(ws: WorkingSet, entry: Element, id: string): Resource | nu
     node.shutdown = true;
     node.unclean = ws.config.startupFencing;
     node.unseen = true;
-    if (ws.options.forController && wasRemovedWhileDown(ws, entry)) {
-      node.unclean = false;
-      node.leftRemote = true;
-    }
+    if (ws.options.forController) recallRemoved(ws, node, entry);
   }
   orphan.orphan = true;
   orphan.hadContainer = entry.has("container");

@@ -250,3 +250,17 @@ test(
   },
   LIMIT_MS,
 );
+
+test.each([3_000, 9_000, 10_000, 11_000])(
+  "a remote node is not fenced if its daemon was told to end %d ms before a forced removal",
+  async (agoMs) => {
+    const cluster = siteFor("remove-remote far1");
+    cluster.world.script("far1/app/stop", { takesMs: 8_000 });
+    cluster.remotes[0]!.step({ type: "stop" });
+    cluster.run(agoMs);
+    const { code } = await pcsOnSite(cluster, "cluster node remove-remote far1 --force");
+    cluster.run(40_000);
+    expect([code, cluster.world.where("app").length, cluster.world.violations]).toEqual([0, 1, []]);
+  },
+  LIMIT_MS,
+);
