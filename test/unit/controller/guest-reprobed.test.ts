@@ -1,0 +1,57 @@
+/** While its machine is probed again, a connected guest or replica is not taken for down. */
+import { describe, expect, test } from "bun:test";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, crash, pairs, service, settle } from "./stage.ts";
+
+const MONITOR = ['name="monitor" interval="10s"'];
+const meta = (id: string, values: Record<string, string>): string =>
+  pairs("meta_attributes", `${id}-meta`, values);
+
+const RESOURCES = `${service("vm", MONITOR, meta("vm", { "remote-node": "guest" }))}
+  ${service("app", MONITOR)}${service("address", MONITOR)}
+  <bundle id="box"><podman image="box" replicas="2" promoted-max="1"/><network ip-range-start="10.0.0.1"/>
+  ${service("db", MONITOR, meta("db", { notify: "true" })).replace("Dummy", "Stateful")}</bundle>`;
+const CONSTRAINTS = `${place("vm", "node2")}${place("box", "node2")}${place("app", "guest")}
+  <rsc_location id="not" rsc="box" node="guest" score="-INFINITY"/>
+  <rsc_colocation id="with" rsc="address" with-rsc="box" with-rsc-role="Promoted" score="INFINITY"/>
+  <rsc_order id="after" first="box" first-action="promote" then="address" then-action="start"/>`;
+const MACHINES = ["vm", "box-podman-0"];
+
+const CAUSES: Record<string, (cluster: Site) => void> = {
+  "an engine's restart": (cluster) => crash(cluster, "node2"),
+  "a refresh of the host": (cluster) => cluster.call("node1", "reprobe", { node: "node2" }),
+  "a refresh of the machines": (cluster) => {
+    for (const resource of MACHINES)
+      cluster.call("node1", "historyDelete", { node: "node2", resource });
+  },
+};
+
+describe.each([
+  ["true", "false"],
+  ["true", "true"],
+  ["false", "false"],
+  ["false", "true"],
+])("fencing %s, machine in maintenance %s", (fencing, maintenance) => {
+  test.each(Object.keys(CAUSES))(
+    "%s stops, starts and announces nothing",
+    (cause) => {
+      const properties = { "stonith-enabled": fencing };
+      const cib = cibOf({ resources: RESOURCES, constraints: CONSTRAINTS, properties });
+      const cluster = new Site(1, cib);
+      const { world } = cluster;
+      settle(cluster);
+      const input = `<primitive id="vm">${meta("vm", { maintenance })}</primitive>`;
+      cluster.cib("node1", { operation: "modify", scope: "resources", input });
+      settle(cluster);
+      expect([world.where("app"), world.where("address")]).toEqual([["guest"], ["node2"]]);
+      for (const id of MACHINES) world.script(`node2/${id}/monitor`, { takesMs: 2_000 });
+      const before = world.trace.length;
+      CAUSES[cause]!(cluster);
+      cluster.run(30_000);
+      const done = world.trace.slice(before).filter(({ action }) => action !== "monitor");
+      expect(done.map(({ action, resource }) => `${action} ${resource}`)).toEqual([]);
+    },
+    120_000,
+  );
+});
