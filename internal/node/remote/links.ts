@@ -16,6 +16,7 @@ import {
   connectionsHandedOver,
   connectionsToResume,
   lastParameters,
+  leavingFrom,
   leavingThrough,
   leavingUnresumed,
   machineMigratesFrom,
@@ -157,6 +158,9 @@ export class RemoteLinks {
 
   /** Back from a split: to have lost a connection to its next driver is no failure of that node. */
   giveWay(cib: Element, forget: (resource: string) => void): void {
+    // The others have missed that it was let go, and connect to no node that is shutting down.
+    for (const name of leavingFrom(cib, this.#options.uuid))
+      if (!this.#links.has(name)) this.#options.forgetAttributes(name);
     const ended = [...this.#lostSerials].filter(([name]) => !this.#links.has(name));
     const had = [...this.#links.values(), ...ended.map(([name, serial]) => ({ name, serial }))];
     for (const name of supersededConnections(cib, this.#options.uuid, had)) {

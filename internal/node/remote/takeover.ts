@@ -98,6 +98,16 @@ export function leavingUnresumed(cib: Element, uuid: string, noted: string[]): s
   return leavingNodes(cib).filter((id) => own.has(id) && !taken.has(id));
 }
 
+/** Those that by the CIB, which may be another partition's, only this member is connected to. */
+export function leavingFrom(cib: Element, uuid: string): string[] {
+  const open = connectionsOf(findNodeState(cib, uuid)).filter(mayBeOpen);
+  return leavingUnresumed(
+    cib,
+    uuid,
+    open.map(({ id }) => id),
+  );
+}
+
 function leavingNodes(cib: Element): string[] {
   return statesOf(cib)
     .filter((each) => each.get("remote_node") === "true" && isLeaving(each))

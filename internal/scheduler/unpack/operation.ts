@@ -160,6 +160,9 @@ function skipExpired(ws: WorkingSet, op: HistoryOp, masked: boolean): boolean {
     return true;
   }
   if (op.rc === op.expected) return false;
+  // It never came up. The entry of a former connection's monitor would pass for its own.
+  const connects = resource.isConnection && (op.task === "start" || op.task === "migrate_from");
+  if (ws.options.forController && connects) resource.currentRole = Role.unknown;
   if (op.intervalMs === 0) return true;
   if (op.node.online && !op.node.unclean) {
     restartDigestOfExpired(ws, op.xml);
