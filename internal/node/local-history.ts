@@ -142,6 +142,17 @@ export class LocalHistory {
     return changes;
   }
 
+  /**
+   * Monitors that were confirmed ahead of their first run, and are called off. The DC cancels none that is
+   * pending, and beside such an entry it takes later ones for old too.
+   */
+  eraseUnbegun(resource: string, awaited: ReadonlySet<string>): CibChange[] {
+    return [...(this.#known.get(resource)?.entries.values() ?? [])]
+      .filter((entry) => isPending(entry) && Number(entry.get("interval")) > 0)
+      .filter((entry) => !awaited.has(entry.get("transition-key") ?? ""))
+      .flatMap(({ id }) => this.eraseMonitor(resource, id));
+  }
+
   eraseFailure(order: Extract<LocalOrder, { order: "failure-clear" }>): CibChange[] {
     const { resource, operation, intervalMs } = order;
     const known = this.#known.get(resource)?.entries.get(failureId(resource));

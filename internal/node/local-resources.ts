@@ -17,6 +17,8 @@ import {
 import {
   type AgentId,
   awaitsOrigin,
+  changesState,
+  isConnection,
   type OperationRequest,
   type OperationResult,
   OpStatus,
@@ -236,6 +238,8 @@ export class LocalResources {
     const keepsState = action.intervalMs > 0 || action.operation.startsWith("reload");
     if (keepsState && this.#awaited.stepsDown(id)) return acknowledged(transitionKey, false);
     const agent = { class: agentClass, provider, type };
+    // Only its monitor tells of a connection's loss, which must not wait.
+    const watchesNode = action.intervalMs > 0 && isConnection(agent);
     this.#callId += 1;
     const request = this.#running.adapt({
       callId: this.#callId,
@@ -244,7 +248,7 @@ export class LocalResources {
       action: action.operation,
       intervalMs: action.intervalMs,
       timeoutMs: action.timeoutMs,
-      startDelayMs: Number(action.parameters["CRM_meta_start_delay"] ?? 0),
+      startDelayMs: watchesNode ? 0 : Number(action.parameters["CRM_meta_start_delay"] ?? 0),
       parameters: action.parameters,
       userData: transitionKey,
     });
@@ -260,6 +264,8 @@ export class LocalResources {
       action.operation === "notify" || unrecorded
         ? nothing()
         : this.#record(pendingRecord(request, nowMs));
+    if (changesState(request))
+      outcome.changes.push(...this.#history.eraseUnbegun(id, this.awaitedKeys));
     // A remote node's monitors are asked for again by each new driver, which may be amid a recovery.
     const late =
       request.startDelayMs > LONGEST_AWAITED_DELAY_MS ||

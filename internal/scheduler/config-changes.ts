@@ -1,4 +1,5 @@
 import { readableInterval } from "../base/mod.ts";
+import { isPending } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Action } from "./action.ts";
 import type { DeviceChange, FencingReason } from "./action-reason.ts";
@@ -84,7 +85,16 @@ function checkHistory(ws: WorkingSet, entry: Element, resource: Resource, node: 
   const ops = mergeSort(entry.elements("lrm_rsc_op").reverse(), compareAge);
   const { start, stop } = activeRange(ops);
   if (start < stop) return;
-  for (let i = Math.max(0, start); i < ops.length; i++) checkOp(ws, ops[i]!, resource, node);
+  for (const [at, op] of ops.entries())
+    if (at >= start || isUnwantedUnbegun(ws, op, resource, node)) checkOp(ws, op, resource, node);
+}
+
+/** Pending entries all count as equally old, so a monitor that waits for its first run may sort before the start. */
+function isUnwantedUnbegun(ws: WorkingSet, op: Element, resource: Resource, node: Node): boolean {
+  const intervalMs = intervalOf(op);
+  if (!ws.options.forController || intervalMs <= 0 || !isPending(op)) return false;
+  if (resource.maintenance || node.maintenance) return true;
+  return configuredOp(resource, op.get("operation") ?? "", intervalMs, false) === null;
 }
 
 const CHECKED = new Set(["monitor", "start", "promote", "migrate_from"]);

@@ -2,7 +2,16 @@
 import { describe, expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, crash, prefer, service } from "./stage.ts";
+import {
+  cibOf,
+  connectionTo,
+  crash,
+  pairs,
+  prefer,
+  service,
+  setProperty,
+  status,
+} from "./stage.ts";
 
 const MONITOR = 'name="monitor" interval="600s" interval-origin="2020-01-01 00:02:00"';
 
@@ -44,3 +53,60 @@ describe.each(["own", "stock"])("with the %s daemon", (dialect) => {
     120_000,
   );
 });
+
+test.each(['interval-origin="2020-01-01 00:09:00"', 'start-delay="200s"'])(
+  "a node's loss is seen at once although its connection's monitor has %s",
+  (delay) => {
+    const resources =
+      service("app") + connectionTo("far1", [`name="monitor" interval="600s" ${delay}`]);
+    const device = { pcmk_host_list: "far1" };
+    const cluster = new Site(1, cibOf({ resources, constraints: place("app", "far1"), device }));
+    cluster.run(30_000);
+    expect(cluster.world.where("app")).toEqual(["far1"]);
+    cluster.remotes[0]!.hurt = true;
+    cluster.remotes[0]!.killDaemon();
+    cluster.run(10_000);
+    expect(cluster.log.join()).toMatch(/reboot of far1 [^,]* succeeded/);
+  },
+  120_000,
+);
+
+test("a monitor that a stop calls off before its time leaves no pending entry", () => {
+  const resources = service("app", [MONITOR]) + connectionTo("far1");
+  const cluster = new Site(1, cibOf({ resources, constraints: place("app", "far1") }));
+  const pending = /<lrm_rsc_op [^>]*on_node="far1"[^>]*op-status="-1"/;
+  cluster.run(30_000);
+  expect(status(cluster)).toMatch(pending);
+  const logged = cluster.log.length;
+  prefer(cluster, "app", "node1");
+  cluster.run(10_000);
+  expect(status(cluster)).not.toMatch(pending);
+  expect(cluster.log.slice(logged).join()).not.toContain("aborted");
+}, 120_000);
+
+test.each(["node3", "node2"])(
+  "maintenance calls off a timed monitor after a change of role, with %s as the next driver",
+  (driver) => {
+    const monitors = ["Unpromoted", "Promoted"].flatMap((role, at) =>
+      [600, 1200].map((s) => `${MONITOR.replace("600", String(s + at * 1200))} role="${role}"`),
+    );
+    const meta = (role: string): string =>
+      pairs("meta_attributes", "m", { promotable: "true", "clone-max": "1", "target-role": role });
+    const db = service("db", monitors).replace("Dummy", "Stateful");
+    const resources = `<clone id="dbs">${meta("Unpromoted")}${db}</clone>${connectionTo("far1")}`;
+    const constraints = place("dbs", "far1") + place("far1", "node3");
+    const cluster = new Site(1, cibOf({ resources, constraints }));
+    cluster.run(20_000);
+    const input = `<configuration><resources><clone id="dbs">${meta("Promoted")}</clone></resources>
+      <constraints>${place("far1", driver)}</constraints></configuration>`;
+    cluster.cib("node1", { operation: "modify", scope: "configuration", input });
+    cluster.run(10_000);
+    const { trace } = cluster.world;
+    expect(trace.at(-1)).toMatchObject({ action: "promote", node: "far1" });
+    setProperty(cluster, "maintenance-mode", "true");
+    const before = trace.length;
+    cluster.run(2_500_000);
+    expect(trace.slice(before)).toEqual([]);
+  },
+  120_000,
+);
