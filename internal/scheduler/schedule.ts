@@ -11,7 +11,7 @@ import { orderDroppedReplicas } from "./dropped-replicas.ts";
 import { scheduleFencingAndShutdowns } from "./fencing.ts";
 import { dotText } from "./graph/dot.ts";
 import { createGraph } from "./graph/graph.ts";
-import { probeMachinesFirst } from "./graph/machines-first.ts";
+import { probesFirst } from "./graph/probes-first.ts";
 import { graphElement, graphText } from "./graph/render.ts";
 import { keepOutOfOwnGuests } from "./guest-prerequisites.ts";
 import { createInternalOrderings } from "./internal-orderings.ts";
@@ -83,7 +83,7 @@ export function decide(ws: WorkingSet): ScheduleResult {
   scheduleFencingAndShutdowns(ws);
   applyOrderings(ws);
   adoptNodes(ws);
-  const synapses = probeMachinesFirst(ws, createGraph(ws));
+  const synapses = probesFirst(ws, createGraph(ws));
   let tree: Element | null = null;
   return {
     working: ws,

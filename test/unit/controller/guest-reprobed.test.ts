@@ -2,7 +2,7 @@
 import { describe, expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, crash, pairs, service, settle } from "./stage.ts";
+import { cibOf, connectionTo, crash, pairs, prefer, service, settle } from "./stage.ts";
 
 const MONITOR = ['name="monitor" interval="10s"'];
 const meta = (id: string, values: Record<string, string>): string =>
@@ -55,3 +55,38 @@ describe.each([
     120_000,
   );
 });
+
+test.each(Object.keys(CAUSES))(
+  "%s does not move a machine with what it follows, which is probed late",
+  (cause) => {
+    const others = Array.from({ length: 12 }, (_, at) => service(`s${at}`)).join("");
+    const resources = `${service("vm", MONITOR, meta("vm", { "remote-node": "guest" }))}${others}
+      ${service("disk", MONITOR, meta("disk", { "resource-stickiness": "INFINITY" }))}`;
+    const constraints = `${place("disk", "node2")}
+      <rsc_colocation id="with" rsc="vm" with-rsc="disk" score="INFINITY"/>`;
+    const cluster = new Site(1, cibOf({ resources, constraints }));
+    settle(cluster);
+    prefer(cluster, "disk", "node3");
+    settle(cluster);
+    const { world } = cluster;
+    world.script("node2/*/monitor", { takesMs: 1_000 });
+    const before = world.trace.length;
+    CAUSES[cause]!(cluster);
+    cluster.run(30_000);
+    expect(world.trace.slice(before).filter(({ action }) => action === "stop")).toEqual([]);
+  },
+  120_000,
+);
+
+test("a machine's probe that hangs and expires again and again holds up no fencing", () => {
+  const machine = meta("vm", { "remote-node": "guest", "failure-timeout": "15s" });
+  const resources = service("vm", MONITOR, machine) + connectionTo("far1", MONITOR);
+  const device = { pcmk_host_list: "far1" };
+  const cluster = new Site(1, cibOf({ resources, constraints: place("vm", "node2"), device }));
+  settle(cluster);
+  cluster.world.script("node2/vm/monitor", { takesMs: 1_000_000 });
+  CAUSES["a refresh of the machines"]!(cluster);
+  cluster.remotes[0]!.powerOff();
+  cluster.run(100_000);
+  expect(cluster.log.join()).toMatch(/reboot of far1 [^,]* succeeded/);
+}, 120_000);

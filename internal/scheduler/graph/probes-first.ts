@@ -1,0 +1,51 @@
+import { historiesOf, isPending, statesOf } from "../../cib/mod.ts";
+import { Role } from "../constants.ts";
+import type { Node } from "../node.ts";
+import { isProbe } from "../remote-state.ts";
+import type { WorkingSet } from "../working-set.ts";
+import type { Synapse } from "./graph.ts";
+
+/**
+ * After a refresh or an engine's restart, a connected guest counts as down until its machine is probed. All that
+ * follows from that is wrong, so only the members' probes run until then, unless a fencing is due.
+ */
+export function probesFirst(ws: WorkingSet, synapses: Synapse[]): Synapse[] {
+  const guests = ws.options.forController ? ws.nodes.filter(isConnectedWithoutMachine) : [];
+  if (guests.length === 0 || synapses.some(isDueFencing)) return synapses;
+  const hosts = new Map(
+    guests.map(({ connection }) => [connection!.launcher, connection!.activeOn]),
+  );
+  const { machines, others } = Object.groupBy(freeProbes(ws, synapses), ({ action }) =>
+    hosts.get(action.resource)?.includes(action.node!) ? "machines" : "others",
+  );
+  if (machines === undefined) return synapses;
+  ws.interim = true;
+  // A machine that is found first would move with what it follows, which counts as stopped.
+  return others ?? machines;
+}
+
+function isConnectedWithoutMachine({ connectedRemote, connection }: Node): boolean {
+  if (!connectedRemote || connection?.launcher?.activeOn.length !== 0) return false;
+  return connection.currentRole === Role.started && !connection.failed;
+}
+
+/** A remote node's may wait for the probes of its connection, which call it off. */
+function isDueFencing({ action: { task, node }, inputs }: Synapse): boolean {
+  if (task !== "stonith" || !node!.unclean || node!.isGuest) return false;
+  return !node!.isRemote || !inputs.some(isProbe);
+}
+
+/** Those on members that wait for nothing. One whose last result has expired may come again for ever. */
+function freeProbes(ws: WorkingSet, synapses: Synapse[]): Synapse[] {
+  const answered = new Set(
+    statesOf(ws.cib).flatMap((state) =>
+      historiesOf(state)
+        .filter((history) => !history.elements().every(isPending))
+        .map(({ id }) => `${state.id} ${id}`),
+    ),
+  );
+  return synapses.filter(({ action, inputs }) => {
+    if (!isProbe(action) || inputs.length > 0 || action.node!.isRemote) return false;
+    return !answered.has(`${action.node!.id} ${action.resource!.probedId}`);
+  });
+}
