@@ -7,6 +7,7 @@ import {
   isEmpty,
   type Job,
   jobKey,
+  keepsItsTime,
   newJob,
   newQueue,
   type Pool,
@@ -171,6 +172,7 @@ export class Executor {
 
   #delay(queue: ResourceQueue, job: Job): void {
     job.state = "delayed";
+    job.dueMs = this.#now.monotonicMs + job.request.startDelayMs;
     queue.delayed.add(job);
     this.#setTimer(job, job.request.startDelayMs, () => {
       queue.delayed.delete(job);
@@ -180,9 +182,10 @@ export class Executor {
 
   /** A recurring operation is asked for again: it runs at once, or at its time of day, and reports under the new request. */
   #renew(queue: ResourceQueue, job: Job, request: OperationRequest): void {
+    const edited = job.state === "delayed" && !keepsItsTime(job, request, this.#now.monotonicMs);
     job.request = request;
     job.last = null;
-    if (job.state === "idle" && awaitsOrigin(request)) {
+    if (edited || (job.state === "idle" && awaitsOrigin(request))) {
       this.#clearTimer(job);
       this.#delay(queue, job);
     }

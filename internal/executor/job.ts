@@ -17,6 +17,8 @@ export interface Job {
   request: OperationRequest;
   /** delayed: before the first run. idle: recurring, between two runs. */
   state: "delayed" | "queued" | "running" | "idle";
+  /** When its delay ends, on the monotonic clock. */
+  dueMs: number;
   /** When it was queued, and when the current or last run began. */
   queued: Instant;
   started: Instant;
@@ -51,6 +53,7 @@ export function newJob(serial: number, request: OperationRequest, now: Instant):
     serial,
     request,
     state: "queued",
+    dueMs: now.monotonicMs,
     queued: now,
     started: now,
     run: "",
@@ -164,7 +167,24 @@ function deviceParameters(parameters: Record<string, string>): Record<string, st
   return Object.fromEntries(Object.entries(parameters).filter(([name]) => !added(name)));
 }
 
+const INTERVAL_ORIGIN = "CRM_meta_interval_origin";
+
 /** Its delay is to keep a recurring operation to a time of day. */
 export function awaitsOrigin({ startDelayMs, parameters }: OperationRequest): boolean {
-  return startDelayMs > 0 && "CRM_meta_interval_origin" in parameters;
+  return startDelayMs > 0 && INTERVAL_ORIGIN in parameters;
+}
+
+/**
+ * Each transition asks again for a monitor that is in its delay. It keeps its time unless that was edited:
+ * the DC waits no longer than the new delay.
+ */
+export function keepsItsTime(
+  waiting: Pick<Job, "request" | "dueMs">,
+  request: OperationRequest,
+  nowMs: number,
+): boolean {
+  const origin = waiting.request.parameters[INTERVAL_ORIGIN];
+  return (
+    origin === request.parameters[INTERVAL_ORIGIN] && waiting.dueMs <= nowMs + request.startDelayMs
+  );
 }

@@ -13,7 +13,7 @@ export {
   parameterVariables,
 } from "./environment.ts";
 export { Executor } from "./executor.ts";
-export { awaitsOrigin, changesState, isConnection, unitName } from "./job.ts";
+export { awaitsOrigin, changesState, isConnection, keepsItsTime, unitName } from "./job.ts";
 export { agentMetadata, declaredAction, needsMetadata, parseAgentMetadata } from "./metadata.ts";
 export { judge, lsbResult, ocfResult, readableMs } from "./outcome.ts";
 export * from "./types.ts";

@@ -110,3 +110,36 @@ test.each(["node3", "node2"])(
   },
   120_000,
 );
+
+describe.each([
+  ["node2", "own"],
+  ["far1", "own"],
+  ["far1", "stock"],
+])("a monitor on %s (%s) that is edited before its first run", (node, dialect) => {
+  const origin = (minute: number): string => `interval-origin="2020-01-01 00:${minute}:00"`;
+  test.each([
+    [origin(10), "", 0],
+    [origin(10), origin(15), 15],
+    ['start-delay="10min"', "", 0],
+    ['start-delay="10min"', 'start-delay="60s"', 1],
+  ])(
+    "from %s to '%s' runs in minute %d",
+    (before, after, minute) => {
+      const app = (delay: string): string =>
+        service("app", [`name="monitor" interval="20min" ${delay}`]);
+      const resources = app(before) + connectionTo("far1");
+      const cluster = new Site(1, cibOf({ resources, constraints: place("app", node) }));
+      Object.assign(cluster.remotes[0]!, { dialect });
+      cluster.run(20_000);
+      const { trace } = cluster.world;
+      const from = trace.length;
+      cluster.cib("node1", { operation: "replace", scope: "resources", input: app(after) });
+      cluster.run(1_000_000);
+      const runs = trace.slice(from).filter(({ resource }) => resource === "app");
+      expect(runs.map(({ action, atMs }) => [action, Math.round(atMs / 60_000) % 60])).toEqual([
+        ["monitor", minute],
+      ]);
+    },
+    120_000,
+  );
+});

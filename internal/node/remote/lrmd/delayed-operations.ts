@@ -1,4 +1,4 @@
-import type { OperationRequest } from "../../../executor/mod.ts";
+import { keepsItsTime, type OperationRequest } from "../../../executor/mod.ts";
 import { type Recurring, sameOperation } from "./operation.ts";
 
 /**
@@ -8,13 +8,15 @@ import { type Recurring, sameOperation } from "./operation.ts";
 export class DelayedOperations {
   #waiting: { request: OperationRequest; dueMs: number }[] = [];
 
-  /** A recurring one that is asked for again keeps its time. Each probe is owed a result of its own. */
+  /** A recurring one that is asked for again waits once. Each probe is owed a result of its own. */
   add(request: OperationRequest, nowMs: number): void {
     const known = this.#waiting.find(
       (each) => request.intervalMs > 0 && sameOperation(each.request, request),
     );
-    if (known === undefined) this.#waiting.push({ request, dueMs: nowMs + request.startDelayMs });
-    else known.request = request;
+    const entry = { request, dueMs: nowMs + request.startDelayMs };
+    if (known === undefined) this.#waiting.push(entry);
+    else if (keepsItsTime(known, request, nowMs)) known.request = request;
+    else Object.assign(known, entry);
   }
 
   take(which: (operation: Recurring) => boolean): OperationRequest[] {
