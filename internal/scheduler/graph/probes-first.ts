@@ -1,13 +1,13 @@
 import { historiesOf, isPending, statesOf } from "../../cib/mod.ts";
 import { Role } from "../constants.ts";
 import type { Node } from "../node.ts";
-import { isProbe } from "../remote-state.ts";
+import { isProbe, isProbedFirst } from "../remote-state.ts";
 import type { WorkingSet } from "../working-set.ts";
 import type { Synapse } from "./graph.ts";
 
 /**
  * After a refresh or an engine's restart, a connected guest counts as down until its machine is probed. All that
- * follows from that is wrong, so only the members' probes run until then, unless a fencing is due.
+ * follows from that is wrong, so only probes run until then, unless a fencing is due.
  */
 export function probesFirst(ws: WorkingSet, synapses: Synapse[]): Synapse[] {
   const guests = ws.options.forController ? ws.nodes.filter(isConnectedWithoutMachine) : [];
@@ -35,7 +35,7 @@ function isDueFencing({ action: { task, node }, inputs }: Synapse): boolean {
   return !node!.isRemote || !inputs.some(isProbe);
 }
 
-/** Those on members that wait for nothing. One whose last result has expired may come again for ever. */
+/** Those that wait for nothing, not even a connection. One whose last result has expired may come again for ever. */
 function freeProbes(ws: WorkingSet, synapses: Synapse[]): Synapse[] {
   const answered = new Set(
     statesOf(ws.cib).flatMap((state) =>
@@ -45,7 +45,8 @@ function freeProbes(ws: WorkingSet, synapses: Synapse[]): Synapse[] {
     ),
   );
   return synapses.filter(({ action, inputs }) => {
-    if (!isProbe(action) || inputs.length > 0 || action.node!.isRemote) return false;
+    if (!isProbe(action) || inputs.length > 0) return false;
+    if (action.node!.isRemote && !isProbedFirst(ws, action)) return false;
     return !answered.has(`${action.node!.id} ${action.resource!.probedId}`);
   });
 }

@@ -69,7 +69,7 @@ test.each(Object.keys(CAUSES))(
     prefer(cluster, "disk", "node3");
     settle(cluster);
     const { world } = cluster;
-    world.script("node2/*/monitor", { takesMs: 1_000 });
+    for (const id of ["vm", "disk", "s*"]) world.script(`node2/${id}/monitor`, { takesMs: 1_000 });
     const before = world.trace.length;
     CAUSES[cause]!(cluster);
     cluster.run(30_000);
@@ -90,3 +90,46 @@ test("a machine's probe that hangs and expires again and again holds up no fenci
   cluster.run(100_000);
   expect(cluster.log.join()).toMatch(/reboot of far1 [^,]* succeeded/);
 }, 120_000);
+
+describe("a machine and the service on a remote node that it avoids are refreshed", () => {
+  function refreshed(): Site {
+    const resources = `${service("vm", MONITOR, meta("vm", { "remote-node": "guest" }))}${connectionTo("far1")}
+      ${service("nfs", MONITOR, meta("nfs", { "resource-stickiness": "INFINITY" }))}`;
+    const constraints = `${place("vm", "node2")}${place("nfs", "far1")}
+      <rsc_colocation id="apart" rsc="vm" with-rsc="nfs" score="-INFINITY"/>`;
+    const device = { pcmk_host_list: "far1" };
+    const cluster = new Site(1, cibOf({ resources, constraints, device }));
+    settle(cluster);
+    const input = place("nfs", "node2").replace("100", "5000");
+    cluster.cib("node1", { operation: "modify", scope: "constraints", input });
+    settle(cluster);
+    cluster.world.script("node2/vm/monitor", { takesMs: 500 });
+    cluster.world.script("far1/nfs/monitor", { takesMs: 2_000 });
+    cluster.call("node1", "reprobe", {});
+    return cluster;
+  }
+
+  test("nothing is stopped", () => {
+    const cluster = refreshed();
+    cluster.run(30_000);
+    expect(cluster.log.filter((line) => /(vm|nfs)_stop_0/.test(line))).toEqual([]);
+  }, 120_000);
+
+  test.each([0, 300])(
+    "both run in the end if that node falls silent after %d ms",
+    (afterMs) => {
+      const cluster = refreshed();
+      const { world, remotes } = cluster;
+      cluster.run(afterMs);
+      remotes[0]!.hurt = true;
+      remotes[0]!.powerOff();
+      cluster.run(100_000);
+      expect([world.where("nfs").length, world.where("vm").length, world.violations]).toEqual([
+        1,
+        1,
+        [],
+      ]);
+    },
+    120_000,
+  );
+});
