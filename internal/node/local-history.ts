@@ -142,10 +142,15 @@ export class LocalHistory {
     return changes;
   }
 
-  /**
-   * Monitors that were confirmed ahead of their first run, and are called off. The DC cancels none that is
-   * pending, and beside such an entry it takes later ones for old too.
-   */
+  /** Whether the entry of a monitor that is to be renewed is all that tells of the end of its failure. */
+  showsHealing(resource: string, key: string): boolean {
+    const entries = this.#known.get(resource)?.entries;
+    const callId = (id: string): number => Number(entries?.get(id)?.get("call-id") ?? 0);
+    const marked = entries?.get(key)?.get("cancelled") === "true";
+    return marked && callId(key) > callId(operationKey(resource, "last", 0));
+  }
+
+  /** Monitors that were confirmed ahead of their first run, and are called off: they would show as pending for good. */
   eraseUnbegun(resource: string, awaited: ReadonlySet<string>): CibChange[] {
     return [...(this.#known.get(resource)?.entries.values() ?? [])]
       .filter((entry) => isPending(entry) && Number(entry.get("interval")) > 0)

@@ -260,21 +260,27 @@ export class LocalResources {
     const unrecorded =
       this.#node.remote !== true &&
       parseBoolean(action.parameters["CRM_meta_record_pending"]) === false;
+    const late = this.#beginsLate(request);
+    const keepsEntry =
+      late && this.#history.showsHealing(id, operationKey(id, action.operation, action.intervalMs));
     const outcome =
-      action.operation === "notify" || unrecorded
+      action.operation === "notify" || unrecorded || keepsEntry
         ? nothing()
         : this.#record(pendingRecord(request, nowMs));
     if (changesState(request))
       outcome.changes.push(...this.#history.eraseUnbegun(id, this.awaitedKeys));
-    // A remote node's monitors are asked for again by each new driver, which may be amid a recovery.
-    const late =
-      request.startDelayMs > LONGEST_AWAITED_DELAY_MS ||
-      (this.#node.remote === true && awaitsOrigin(request));
-    if (request.intervalMs > 0 && late) {
+    if (late) {
       this.#awaited.end(request);
       outcome.acknowledge = { transitionKey, ok: true };
     }
     return { ...outcome, executor };
+  }
+
+  #beginsLate(request: OperationRequest): boolean {
+    if (request.intervalMs === 0) return false;
+    // A remote node's monitors are asked for again by each new driver, which may be amid a recovery.
+    if (this.#node.remote === true && awaitsOrigin(request)) return true;
+    return request.startDelayMs > LONGEST_AWAITED_DELAY_MS;
   }
 
   #cancel(action: GraphAction, resource: string, transitionKey: string): LocalOutcome {

@@ -1,5 +1,4 @@
 import { readableInterval } from "../base/mod.ts";
-import { isPending } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Action } from "./action.ts";
 import type { DeviceChange, FencingReason } from "./action-reason.ts";
@@ -10,13 +9,12 @@ import { compareOpDigest, needsRemoteName, onlyPrivateChanged } from "./digests.
 import { isDroppedLeftover, isPresumedRunning } from "./dropped-replicas.ts";
 import { fencingAction } from "./fence-node.ts";
 import { linkActions } from "./links.ts";
-import { mergeSort } from "./merge-sort.ts";
 import type { Node } from "./node.ts";
 import { newOrdering, orderResourceActions } from "./orderings.ts";
 import type { Resource } from "./resource.ts";
 import { clearFailCount, failCount } from "./unpack/fail-count.ts";
 import { activeRange, isOwnInstance } from "./unpack/history.ts";
-import { compareAge } from "./unpack/op-age.ts";
+import { isUnbegun, sortByAge } from "./unpack/op-age.ts";
 import { intervalOf } from "./unpack/op-interval.ts";
 import type { WorkingSet } from "./working-set.ts";
 
@@ -82,19 +80,17 @@ function checkHistory(ws: WorkingSet, entry: Element, resource: Resource, node: 
     return;
   }
   if (agentChanged(ws, resource, node, entry, true)) scheduleCleanup(ws, resource, node);
-  const ops = mergeSort(entry.elements("lrm_rsc_op").reverse(), compareAge);
+  const ops = sortByAge(ws, entry.elements("lrm_rsc_op"));
   const { start, stop } = activeRange(ops);
   if (start < stop) return;
-  for (const [at, op] of ops.entries())
-    if (at >= start || isUnwantedUnbegun(ws, op, resource, node)) checkOp(ws, op, resource, node);
+  for (const op of ops.slice(Math.max(0, start)))
+    if (!isAskedAnyway(ws, op, resource, node)) checkOp(ws, op, resource, node);
 }
 
-/** Pending entries all count as equally old, so a monitor that waits for its first run may sort before the start. */
-function isUnwantedUnbegun(ws: WorkingSet, op: Element, resource: Resource, node: Node): boolean {
-  const intervalMs = intervalOf(op);
-  if (!ws.options.forController || intervalMs <= 0 || !isPending(op)) return false;
-  if (resource.maintenance || node.maintenance) return true;
-  return configuredOp(resource, op.get("operation") ?? "", intervalMs, false) === null;
+/** An unbegun monitor is sent again if its role is due. If not, its digest is stale, and would clear each fail count. */
+function isAskedAnyway(ws: WorkingSet, op: Element, resource: Resource, node: Node): boolean {
+  if (!isUnbegun(op) || !ws.isOwnCluster || resource.maintenance || node.maintenance) return false;
+  return configuredOp(resource, op.get("operation") ?? "", intervalOf(op), false) !== null;
 }
 
 const CHECKED = new Set(["monitor", "start", "promote", "migrate_from"]);

@@ -117,11 +117,6 @@ function startDelay(
 /** Their failure leaves a connection down. With `asyncmon` a driver tells that actions wait for it. */
 const NO_CONNECTION = new Set(["start", "migrate_from", "asyncmon"]);
 
-/** The tools have to read a failure as the DC does, or they show members as unclean that are not. */
-function isForOwnCluster({ options, properties }: WorkingSet): boolean {
-  return options.forController ?? properties.configured("dc-version")?.endsWith("-muster") === true;
-}
-
 function misfitsConnection(onFail: string | undefined, op: Element | null): boolean {
   // Its node would count as online, and every action there would be refused for good.
   if (onFail === "ignore" || onFail === "nothing") return true;
@@ -145,7 +140,7 @@ function validateOnFail(
     const text = `Resetting 'on-fail' for ${resource.id} stop action to default value because '${value}' is not allowed for stop`;
     return ws.problem("error", text);
   }
-  const connects = resource.isConnection && NO_CONNECTION.has(task) && isForOwnCluster(ws);
+  const connects = resource.isConnection && NO_CONNECTION.has(task) && ws.isOwnCluster;
   if (connects && misfitsConnection(value, op)) {
     meta.delete("on-fail");
     return;

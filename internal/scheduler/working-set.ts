@@ -23,7 +23,7 @@ export interface ScheduleOptions {
   showUtilization?: boolean;
   /**
    * For a live DC: fencing actions say more than the original's, and promotions await probes.
-   * When absent, `dc-version` tells whose rules hold for a connection's `on-fail`.
+   * When absent, `dc-version` tells whether it is our own cluster.
    */
   forController?: boolean;
   /** Record the reason of every score. */
@@ -217,6 +217,14 @@ export class WorkingSet {
   updateRecheck(seconds: number): void {
     if (seconds <= this.nowSeconds) return;
     if (this.recheckBy === 0 || seconds < this.recheckBy) this.recheckBy = seconds;
+  }
+
+  /** The tools have to read the history as our DC does, or they show failures that it does not see. */
+  get isOwnCluster(): boolean {
+    return (
+      this.options.forController ??
+      this.properties.configured("dc-version")?.endsWith("-muster") === true
+    );
   }
 
   findNode(idOrName: string): Node | null {

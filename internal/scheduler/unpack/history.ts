@@ -4,7 +4,6 @@ import { Element } from "../../xml/mod.ts";
 import { action, opKey, resourceAction } from "../actions.ts";
 import { OnFail, Role } from "../constants.ts";
 import { isPresumedRunning, leftoverHistories } from "../dropped-replicas.ts";
-import { mergeSort } from "../merge-sort.ts";
 import type { Node } from "../node.ts";
 import type { Resource } from "../resource.ts";
 import { currentNode, locationNodes } from "../resource-state.ts";
@@ -12,7 +11,7 @@ import { resourceLocation } from "../score-tables.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { createInstance } from "./clones.ts";
 import { createNode } from "./nodes.ts";
-import { compareAge, compareAgeFailureLast } from "./op-age.ts";
+import { compareAge, compareAgeFailureLast, sortByAge } from "./op-age.ts";
 import { intervalOf } from "./op-interval.ts";
 import { applyOperation, type HistoryState } from "./operation.ts";
 import { determineRemoteStatus, unpackRemoteAttributes } from "./remote-status.ts";
@@ -104,7 +103,7 @@ function unpackEntry(ws: WorkingSet, node: Node, entry: Element): Resource | nul
     ws.messages.push({ level: "error", text: "Ignoring invalid lrm_resource entry: No id" });
     return null;
   }
-  const ops: Element[] = [];
+  let ops: Element[] = [];
   for (const child of entry.children) {
     if (child instanceof Element && child.name === "lrm_rsc_op") ops.push(child);
   }
@@ -123,7 +122,7 @@ function unpackEntry(ws: WorkingSet, node: Node, entry: Element): Resource | nul
   resource.currentRole = Role.unknown;
   if (ops.length > 1) {
     warnOfDuplicates(ws, ops);
-    mergeSort(ops.reverse(), ws.options.forController ? compareAgeFailureLast : compareAge);
+    ops = sortByAge(ws, ops, ws.options.forController ? compareAgeFailureLast : compareAge);
   }
   const state: HistoryState = { lastFailure: null, onFail: OnFail.ignore };
   for (const op of ops) applyOperation(ws, resource, node, op, state);

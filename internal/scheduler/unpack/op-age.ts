@@ -1,4 +1,7 @@
+import { isPending } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
+import { mergeSort } from "../merge-sort.ts";
+import type { WorkingSet } from "../working-set.ts";
 
 function integer(text: string | null, fallback: number): number {
   if (text === null || !/^\s*[+-]?\d+\s*$/.test(text)) return fallback;
@@ -59,6 +62,19 @@ export function compareAgeFailureLast(a: Element, b: Element): number {
 
 function isRecurringFailure(op: Element): boolean {
   return op.id.endsWith("_last_failure_0") && integer(op.get("interval"), 0) > 0;
+}
+
+/** A recurring operation that has yet to give its first result. */
+export function isUnbegun(op: Element): boolean {
+  return isPending(op) && integer(op.get("interval"), 0) > 0;
+}
+
+/** Oldest first. An unbegun monitor has no consistent age, and would upset the order of the rest: it comes last. */
+export function sortByAge(ws: WorkingSet, ops: Element[], compare = compareAge): Element[] {
+  const list = ops.toReversed();
+  if (!list.some(isUnbegun) || !ws.isOwnCluster) return mergeSort(list, compare);
+  const begun = list.filter((op) => !isUnbegun(op));
+  return [...mergeSort(begun, compare), ...list.filter(isUnbegun)];
 }
 
 /** One of the two is pending: the transition that asked for it tells its age. */

@@ -1,0 +1,83 @@
+/** A monitor may wait hours for its first run. Its pending entry must not change what the history tells. */
+import { expect, test } from "bun:test";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, connectionTo, pairs, prefer, service, setProperty } from "./stage.ts";
+
+const LIMIT_MS = 120_000;
+const ORIGIN = 'interval-origin="2020-01-01 00:01:00"';
+
+function siteOf(id: string, resource: string): Site {
+  const constraints = place("far1", "node3") + place(id, "far1");
+  return new Site(1, cibOf({ resources: resource + connectionTo("far1"), constraints }));
+}
+
+test.each([
+  [0, false],
+  [0, true],
+  [2, false],
+  [2, true],
+])(
+  "a former driver's and DC's hides no failure (operation %d, earlier failure %p)",
+  (at, earlier) => {
+    const monitors = ['interval="10s" role="Promoted"', 'interval="11s" role="Unpromoted"']
+      .toSpliced(at, 0, `interval="1h" role="Unpromoted" ${ORIGIN}`)
+      .map((text) => `name="monitor" ${text}`);
+    const clone = (role: string): string => `<clone id="dbs">
+      ${pairs("meta_attributes", "m", { promotable: "true", "clone-max": "1", "target-role": role })}
+      ${service("db", monitors).replace("Dummy", "Stateful")}</clone>`;
+    const cluster = siteOf("dbs", clone("Unpromoted"));
+    cluster.run(10_000);
+    if (earlier) cluster.world.kill("far1", "db");
+    cluster.run(90_000);
+    prefer(cluster, "far1", "node2");
+    cluster.run(20_000);
+    const input = `<configuration><resources>${clone("Promoted")}</resources>
+      <constraints>${place("far1", "node1")}</constraints></configuration>`;
+    cluster.cib("node1", { operation: "modify", scope: "configuration", input });
+    cluster.run(20_000);
+    const dc = cluster.machine(`node${cluster.machine("node1").node!.cib.get("dc-uuid")}`);
+    dc.shutDown();
+    cluster.run(15_000);
+    dc.startAgain();
+    cluster.run(20_000);
+    cluster.world.kill("far1", "db");
+    cluster.run(60_000);
+    expect(cluster.world.where("db")).toEqual(["far1"]);
+  },
+  LIMIT_MS,
+);
+
+test.each(["own", "stock"])(
+  "a renewal revives no failure that has healed, and tells the next (%s daemon)",
+  (dialect) => {
+    const app = (managed: boolean): string =>
+      service(
+        "app",
+        [`name="monitor" interval="120s" ${ORIGIN}`],
+        pairs("meta_attributes", "m", { "is-managed": String(managed) }),
+      );
+    const cluster = siteOf("app", app(true));
+    Object.assign(cluster.remotes[0]!, { dialect });
+    const { world } = cluster;
+    const manage = (managed: boolean) =>
+      cluster.cib("node1", { operation: "modify", scope: "resources", input: app(managed) });
+    cluster.run(70_000);
+    manage(false);
+    world.kill("far1", "app");
+    cluster.run(120_000);
+    world.arrive("far1", "app", 0);
+    cluster.run(120_000);
+    manage(true);
+    for (const driver of [2, 1]) {
+      prefer(cluster, "far1", `node${driver}`);
+      cluster.run(10_000);
+      setProperty(cluster, "batch-limit", `2${driver}`);
+    }
+    expect(cluster.log.filter((line) => line.includes("app_stop_0"))).toEqual([]);
+    world.kill("far1", "app");
+    cluster.run(130_000);
+    expect(world.where("app")).toEqual(["far1"]);
+  },
+  LIMIT_MS,
+);
