@@ -3,6 +3,7 @@ import {
   type CibChange,
   historyEntries,
   historyUpdate,
+  isUnderWay,
   lrmResource,
   type NodeName,
   nodeStatePath,
@@ -142,12 +143,16 @@ export class LocalHistory {
     return changes;
   }
 
-  /** Whether the entry of a monitor that is to be renewed is all that tells of the end of its failure. */
-  showsHealing(resource: string, key: string): boolean {
-    const entries = this.#known.get(resource)?.entries;
-    const callId = (id: string): number => Number(entries?.get(id)?.get("call-id") ?? 0);
-    const marked = entries?.get(key)?.get("cancelled") === "true";
-    return marked && callId(key) > callId(operationKey(resource, "last", 0));
+  /**
+   * Takes over the mark that any driver has put on a monitor in the CIB's `history`: its next record ends it.
+   * True if that monitor still runs.
+   */
+  adoptMark(history: Element | undefined, key: string): boolean {
+    const entry = history?.child("lrm_rsc_op", key);
+    if (history === undefined || entry?.get("cancelled") !== "true") return false;
+    this.#inherited.add(key);
+    const callId = (op?: Element): number => Number(op?.get("call-id") ?? 0);
+    return !isUnderWay(history) && callId(entry) > callId(lastOperation(history));
   }
 
   /** Monitors that were confirmed ahead of their first run, and are called off: they would show as pending for good. */

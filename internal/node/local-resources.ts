@@ -1,5 +1,5 @@
 import { parseBoolean } from "../base/mod.ts";
-import { isPending, MAY_RUN, replicaOfContainer } from "../cib/mod.ts";
+import { historiesOf, isPending, MAY_RUN, replicaOfContainer } from "../cib/mod.ts";
 import {
   type CibChange,
   type GraphAction,
@@ -186,8 +186,13 @@ export class LocalResources {
     return [mayRunChange(this.#node, { id, ...running.agent }, ORIGIN)];
   }
 
-  /** Carries out an action that the DC sent. */
-  execute(xml: string, transitionKey: string, nowMs: number): LocalOutcome {
+  /** Carries out an action that the DC sent. `state`: a remote node's, which other drivers have written too. */
+  execute(
+    xml: string,
+    transitionKey: string,
+    nowMs: number,
+    state: Element | null = null,
+  ): LocalOutcome {
     const parsed = parseXml(xml);
     if (!parsed.ok) return acknowledged(transitionKey, false);
     const action = readAction(parsed.value);
@@ -205,7 +210,7 @@ export class LocalResources {
         return { ...outcome, acknowledge: { transitionKey, ok: true } };
       }
       default:
-        return this.#operate(action, transitionKey, nowMs);
+        return this.#operate(action, transitionKey, nowMs, state);
     }
   }
 
@@ -228,7 +233,12 @@ export class LocalResources {
     return this.#operate(readAction(stop), UNASKED, nowMs);
   }
 
-  #operate(action: GraphAction, transitionKey: string, nowMs: number): LocalOutcome {
+  #operate(
+    action: GraphAction,
+    transitionKey: string,
+    nowMs: number,
+    state: Element | null = null,
+  ): LocalOutcome {
     const { id, class: agentClass, provider, type } = action.resource!;
     // Sent before the DC heard of the refresh: as the only history it would stand in for the probe.
     if (action.intervalMs > 0 && this.#history.overtaken(id, transitionKey))
@@ -260,27 +270,29 @@ export class LocalResources {
     const unrecorded =
       this.#node.remote !== true &&
       parseBoolean(action.parameters["CRM_meta_record_pending"]) === false;
-    const late = this.#beginsLate(request);
-    const keepsEntry =
-      late && this.#history.showsHealing(id, operationKey(id, action.operation, action.intervalMs));
+    const later = this.#renewsLater(request, state);
     const outcome =
-      action.operation === "notify" || unrecorded || keepsEntry
+      action.operation === "notify" || unrecorded || later
         ? nothing()
         : this.#record(pendingRecord(request, nowMs));
     if (changesState(request))
       outcome.changes.push(...this.#history.eraseUnbegun(id, this.awaitedKeys));
-    if (late) {
+    if (later || (request.intervalMs > 0 && request.startDelayMs > LONGEST_AWAITED_DELAY_MS)) {
       this.#awaited.end(request);
       outcome.acknowledge = { transitionKey, ok: true };
     }
     return { ...outcome, executor };
   }
 
-  #beginsLate(request: OperationRequest): boolean {
-    if (request.intervalMs === 0) return false;
-    // A remote node's monitors are asked for again by each new driver, which may be amid a recovery.
-    if (this.#node.remote === true && awaitsOrigin(request)) return true;
-    return request.startDelayMs > LONGEST_AWAITED_DELAY_MS;
+  /**
+   * A new driver is asked again for a monitor that runs on, and next at its time of day. Nothing waits for that,
+   * and its last result stays on record: it may be all that tells of the role, or of a failure's end.
+   */
+  #renewsLater(request: OperationRequest, state: Element | null): boolean {
+    const { resource, action, intervalMs } = request;
+    if (state === null || intervalMs === 0) return false;
+    const key = operationKey(resource, action, intervalMs);
+    return this.#history.adoptMark(historiesOf(state, resource)[0], key) && awaitsOrigin(request);
   }
 
   #cancel(action: GraphAction, resource: string, transitionKey: string): LocalOutcome {

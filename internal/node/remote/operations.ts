@@ -1,4 +1,5 @@
 import { isOfPromotableBundle } from "../../cib/mod.ts";
+import { findNodeState } from "../../controller/mod.ts";
 import { type OperationResult, OpStatus } from "../../executor/mod.ts";
 import type { LocalOrder } from "../group/messages.ts";
 import type { LocalOutcome } from "../local-outcome.ts";
@@ -37,7 +38,8 @@ export class RemoteOperations {
     if (link === undefined) return false;
     link.missedAction ||= link.phase !== "up";
     if (link.phase !== "up") return false;
-    const outcome = link.resources.execute(xml, transitionKey, this.#options.now().wallMs);
+    const state = findNodeState(this.#options.cib(), node);
+    const outcome = link.resources.execute(xml, transitionKey, this.#options.now().wallMs, state);
     // What the DC orders is part of its own transition.
     this.#carryOut(link, outcome, null, "state");
     return true;

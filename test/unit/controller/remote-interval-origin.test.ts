@@ -14,6 +14,8 @@ import {
 } from "./stage.ts";
 
 const MONITOR = 'name="monitor" interval="600s" interval-origin="2020-01-01 00:02:00"';
+/** So long after the start that nothing waits for it. */
+const LATE_MONITOR = MONITOR.replace("00:02", "00:09");
 
 function move(cluster: Site, driver: string): void {
   prefer(cluster, "far1", driver);
@@ -72,7 +74,7 @@ test.each(['interval-origin="2020-01-01 00:09:00"', 'start-delay="200s"'])(
 );
 
 test("a monitor that a stop calls off before its time leaves no pending entry", () => {
-  const resources = service("app", [MONITOR]) + connectionTo("far1");
+  const resources = service("app", [LATE_MONITOR]) + connectionTo("far1");
   const cluster = new Site(1, cibOf({ resources, constraints: place("app", "far1") }));
   const pending = /<lrm_rsc_op [^>]*on_node="far1"[^>]*op-status="-1"/;
   cluster.run(30_000);
@@ -88,7 +90,9 @@ test.each(["node3", "node2"])(
   "maintenance calls off a timed monitor after a change of role, with %s as the next driver",
   (driver) => {
     const monitors = ["Unpromoted", "Promoted"].flatMap((role, at) =>
-      [600, 1200].map((s) => `${MONITOR.replace("600", String(s + at * 1200))} role="${role}"`),
+      [600, 1200].map(
+        (s) => `${LATE_MONITOR.replace("600", String(s + at * 1200))} role="${role}"`,
+      ),
     );
     const meta = (role: string): string =>
       pairs("meta_attributes", "m", { promotable: "true", "clone-max": "1", "target-role": role });

@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, pairs, prefer, service, setProperty } from "./stage.ts";
+import { cibOf, connectionTo, crash, pairs, prefer, service, setProperty } from "./stage.ts";
 
 const LIMIT_MS = 120_000;
 const ORIGIN = 'interval-origin="2020-01-01 00:01:00"';
@@ -69,6 +69,7 @@ test.each(["own", "stock"])(
     world.arrive("far1", "app", 0);
     cluster.run(120_000);
     manage(true);
+    crash(cluster, "node3");
     for (const driver of [2, 1]) {
       prefer(cluster, "far1", `node${driver}`);
       cluster.run(10_000);
@@ -78,6 +79,26 @@ test.each(["own", "stock"])(
     world.kill("far1", "app");
     cluster.run(130_000);
     expect(world.where("app")).toEqual(["far1"]);
+  },
+  LIMIT_MS,
+);
+
+test.each(["own", "stock"])(
+  "a renewal keeps the entry that alone may tell the role, until its result comes (%s daemon)",
+  (dialect) => {
+    const monitor = `name="monitor" interval="10min" role="Promoted" ${ORIGIN}`;
+    const meta = pairs("meta_attributes", "m", { promotable: "true", "clone-max": "1" });
+    const db = service("db", [monitor]).replace("Dummy", "Stateful");
+    const cluster = siteOf("dbs", `<clone id="dbs">${meta}${db}</clone>`);
+    Object.assign(cluster.remotes[0]!, { dialect });
+    const entry = () => cluster.machine("node1").node!.cib.byId("db_monitor_600000", "lrm_rsc_op")!;
+    cluster.run(70_000);
+    crash(cluster, "node3");
+    prefer(cluster, "far1", "node2");
+    cluster.run(10_000);
+    expect([entry().get("rc-code"), entry().get("cancelled")]).toEqual(["8", "true"]);
+    cluster.run(600_000);
+    expect([entry().get("rc-code"), entry().get("cancelled")]).toEqual(["8", ""]);
   },
   LIMIT_MS,
 );
