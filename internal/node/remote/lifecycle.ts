@@ -6,6 +6,8 @@ const RETRY_MS = 1_000;
 /** Pings while a connection is up, and the shortest silence after which it counts as lost. */
 const PING_MS = 1_000;
 const SILENCE_MS = 6_000;
+/** TCP doubles its pauses, so the silence can last twice as long as the cut. */
+const BACKOFF = 2;
 /** The least time that an engine which was started again has to find the connection of the one before. */
 const TAKE_OVER_MS = 15_000;
 
@@ -183,7 +185,7 @@ export class RemoteLifecycle {
     }
   }
 
-  /** The node has as long as if the connection had stayed. */
+  /** The node may be away for as long as if the connection had stayed. */
   #takeOverDue(link: RemoteLink): void {
     const nowMs = this.#options.monotonicMs();
     const awaited = link.missedAction || this.#options.isAwaited(link);
@@ -201,7 +203,7 @@ export class RemoteLifecycle {
       // A guest that is paused in maintenance would be restarted afterwards.
       link.silentSinceMs = nowMs;
       this.#output.setTimer(`ping:${link.name}`, PING_MS);
-    } else if (silentMs < Math.max(SILENCE_MS, link.patienceMs)) this.ping(link);
+    } else if (silentMs < Math.max(SILENCE_MS, BACKOFF * link.patienceMs)) this.ping(link);
     else this.lost(link, `it kept silent for ${Math.round(silentMs / 1000)} s`);
   }
 

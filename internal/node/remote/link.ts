@@ -71,7 +71,7 @@ export interface RemoteLink {
   asked: number;
   /** When the first ping since its last word was sent: a pause of ours is no silence of its. */
   silentSinceMs: number | null;
-  /** How long it may be silent: the timeout of its monitor. */
+  /** How long it may be out of reach: the timeout of its monitor. */
   patienceMs: number;
   /** What its watchdog was last checked against. */
   watchdogWaitMs: number | null;

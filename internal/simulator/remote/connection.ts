@@ -7,7 +7,9 @@ export const DIALECTS = ["own", "stock", "sealed"] as const;
 export type Dialect = (typeof DIALECTS)[number];
 
 const LATENCY_MS = 2;
-const RETRANSMIT_MS = 500;
+/** TCP doubles its pause with each try. */
+const RETRANSMIT_MS = 250;
+const LONGEST_RETRANSMIT_MS = 120_000;
 
 export type Tell = (event: Extract<NodeEvent, { type: "remote" }>["event"]) => void;
 
@@ -62,8 +64,9 @@ export class Connection {
     if (this.#underWay.push(arrive) === 1) this.#queue.after(LATENCY_MS, () => this.#arrive());
   }
 
-  #arrive(): void {
-    if (this.#remote.cut) this.#queue.after(RETRANSMIT_MS, () => this.#arrive());
+  #arrive(pauseMs = RETRANSMIT_MS): void {
+    const nextMs = Math.min(2 * pauseMs, LONGEST_RETRANSMIT_MS);
+    if (this.#remote.cut) this.#queue.after(pauseMs, () => this.#arrive(nextMs));
     else for (const arrive of this.#underWay.splice(0)) arrive();
   }
 }

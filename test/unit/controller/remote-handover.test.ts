@@ -93,7 +93,7 @@ test(
     cluster.machine("node3").powerOff();
     standby(cluster, 3);
     far.powerOff();
-    cluster.run(60_000);
+    cluster.run(90_000);
     expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["node1"]]);
   },
   LIMIT_MS,

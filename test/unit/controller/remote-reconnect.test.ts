@@ -357,3 +357,21 @@ test(
   },
   LIMIT_MS,
 );
+
+test.each([
+  [15, 10, false],
+  [30, 20, false],
+  [20, 19, false],
+  [20, 50, true],
+])(
+  "between monitors with a timeout of %d s, a cut of %d s gets the node fenced: %p",
+  (timeoutS, cutS, expected) => {
+    const cluster = site(`interval="120s" timeout="${timeoutS}s"`);
+    cluster.remotes[0]!.cut = true;
+    cluster.run(cutS * 1_000);
+    cluster.remotes[0]!.cut = false;
+    cluster.run(40_000);
+    expect(cluster.log.join().includes("reboot of far1")).toBe(expected);
+  },
+  LIMIT_MS,
+);

@@ -44,7 +44,7 @@ describe("remote nodes", () => {
     wire.operate("monitor", 60_000);
     await wire.settle();
     wire.reachable = false;
-    for (let i = 0; i < 11; i++) {
+    for (let i = 0; i < 21; i++) {
       wire.nowMs += 2_000;
       wire.links.timer("ping:r1");
     }
@@ -93,7 +93,7 @@ describe("remote nodes", () => {
     wire.steppedMs = step;
     wire.links.timer("ping:r1");
     expect(wire.told.at(-1)).toBe("monitor 60000: 0/0");
-    wire.nowMs += 22_000;
+    wire.nowMs += 42_000;
     wire.links.timer("ping:r1");
     expect(wire.told.at(-1)).toBe("monitor 60000: 1/0");
   });
