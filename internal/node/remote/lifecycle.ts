@@ -197,19 +197,29 @@ export class RemoteLifecycle {
   }
 
   #pingDue(link: RemoteLink): void {
-    const nowMs = this.#options.monotonicMs();
-    const silentMs = nowMs - (link.silentSinceMs ?? nowMs);
+    const silentMs = this.#silentMs(link);
     if (silentMs > 0 && (!this.#options.isAwaited(link) || this.#options.isMigrating(link))) {
       // A guest that is paused in maintenance would be restarted afterwards.
-      link.silentSinceMs = nowMs;
+      link.silentSinceMs = this.#options.monotonicMs();
       this.#output.setTimer(`ping:${link.name}`, PING_MS);
     } else if (silentMs < Math.max(SILENCE_MS, BACKOFF * link.patienceMs)) this.ping(link);
-    else this.lost(link, `it kept silent for ${Math.round(silentMs / 1000)} s`);
+    else this.#lostInSilence(link);
+  }
+
+  #silentMs({ silentSinceMs }: RemoteLink): number {
+    return silentSinceMs === null ? 0 : this.#options.monotonicMs() - silentSinceMs;
+  }
+
+  #lostInSilence(link: RemoteLink): void {
+    this.lost(link, `it kept silent for ${Math.round(this.#silentMs(link) / 1000)} s`);
   }
 
   #timedOut(link: RemoteLink, run: string): void {
     const waiting = link.runs.get(run);
     if (waiting === undefined) return;
+    // Left open, the connection would hold up what waits for it, and its end would be a second failure.
+    const silent = link.phase === "up" && this.#silentMs(link) >= SILENCE_MS;
+    if (silent && !this.#options.isMigrating(link)) return this.#lostInSilence(link);
     link.runs.delete(run);
     if (waiting.operation === "monitor" && this.#options.isMigrating(link)) {
       waiting.done(succeeded);

@@ -270,7 +270,7 @@ test(
     cluster.guests[0]!.machine.powerOff();
     const since = cluster.log.length;
     const stopping = () => cluster.log.slice(since).some((line) => line.includes("vm_stop_0"));
-    expect(cluster.runUntil(stopping, 90_000)).toBe(true);
+    expect(cluster.runUntil(stopping, 60_000)).toBe(true);
     cluster.run(3_000);
     cluster.world.arrive("node3", "app", cluster.queue.nowMs);
     cluster.run(60_000);
@@ -298,7 +298,7 @@ test.each([false, true])(
     cluster.interrupts = (key) => aborted && key === "vm_stop_0";
     const since = cluster.log.length;
     const booting = () => cluster.log.slice(since).some((line) => line.includes("vm_start_0"));
-    expect(cluster.runUntil(booting, 90_000)).toBe(true);
+    expect(cluster.runUntil(booting, 60_000)).toBe(true);
     cluster.run(2_000);
     expect([cluster.world.violations, cluster.world.where("app")]).toEqual([[], ["node3"]]);
   },
