@@ -183,9 +183,13 @@ export class Executor {
   /** A recurring operation is asked for again: it runs at once, or at its time of day, and reports under the new request. */
   #renew(queue: ResourceQueue, job: Job, request: OperationRequest): void {
     const edited = job.state === "delayed" && !keepsItsTime(job, request, this.#now.monotonicMs);
+    // The same request comes again for a result that is doubted. Its delay is spent.
+    const timed = request !== job.request && awaitsOrigin(request);
     job.request = request;
     job.last = null;
-    if (edited || (job.state === "idle" && awaitsOrigin(request))) {
+    // Each transition asks until it has answered: begun anew each time, one that hangs would never fail.
+    if (timed && job.state === "running") return;
+    if (edited || (timed && job.state === "idle")) {
       this.#clearTimer(job);
       this.#delay(queue, job);
     }

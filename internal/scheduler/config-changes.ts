@@ -112,6 +112,8 @@ function checkOp(ws: WorkingSet, op: Element, resource: Resource, node: Node): v
 /** Clears the fail count where the definition of an operation changed. */
 export function checkDefinition(ws: WorkingSet, resource: Resource, node: Node, op: Element): void {
   if (!definitionChanged(ws, resource, node, op)) return;
+  // One that awaits its renewal keeps its old digest until its next result, whose failure has to count.
+  if (op.get("cancelled") === "true" && !op.id.endsWith("_last_failure_0")) return;
   if (failCount(ws, node, resource, { effective: true }, null).count === 0) return;
   clearFailCount(ws, resource, node, "action definition changed");
 }

@@ -2,7 +2,16 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, crash, pairs, prefer, service, setProperty } from "./stage.ts";
+import {
+  cibOf,
+  connectionTo,
+  crash,
+  pairs,
+  prefer,
+  service,
+  setProperty,
+  status,
+} from "./stage.ts";
 
 const LIMIT_MS = 120_000;
 const ORIGIN = 'interval-origin="2020-01-01 00:01:00"';
@@ -99,6 +108,43 @@ test.each(["own", "stock"])(
     expect([entry().get("rc-code"), entry().get("cancelled")]).toEqual(["8", "true"]);
     cluster.run(600_000);
     expect([entry().get("rc-code"), entry().get("cancelled")]).toEqual(["8", ""]);
+  },
+  LIMIT_MS,
+);
+
+const timed = (timeout: string): string =>
+  service("app", [`name="monitor" interval="120s" timeout="${timeout}" ${ORIGIN}`]);
+
+function renewed(): Site {
+  const cluster = siteOf("app", timed("60s"));
+  Object.assign(cluster.remotes[0]!, { dialect: "own" });
+  cluster.run(70_000);
+  crash(cluster, "node3");
+  return cluster;
+}
+
+test(
+  "a renewed monitor that hangs fails, although each transition asks for it again",
+  () => {
+    const cluster = renewed();
+    cluster.world.script("far1/app/monitor", { takesMs: 1_000_000 });
+    for (let load = 0; load < 5; load++) {
+      cluster.remotes[0]!.setAttribute("load", String(load));
+      cluster.run(45_000);
+    }
+    expect(cluster.log.some((line) => line.includes("app_stop_0"))).toBe(true);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "the failure of a monitor that was renewed and then edited counts",
+  () => {
+    const cluster = renewed();
+    cluster.cib("node1", { operation: "modify", scope: "resources", input: timed("50s") });
+    cluster.world.kill("far1", "app");
+    cluster.run(200_000);
+    expect(status(cluster).includes('name="fail-count-app#monitor_120000" value="1"')).toBe(true);
   },
   LIMIT_MS,
 );

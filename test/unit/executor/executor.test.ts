@@ -159,6 +159,17 @@ describe("one resource", () => {
     expect(bench.results).toHaveLength(2);
   });
 
+  test("the same request again does not wait for its interval-origin: that delay is spent", () => {
+    const bench = new Bench();
+    const parameters = { CRM_meta_interval_origin: "2020-01-01" };
+    const timed = request({ action: "monitor", intervalMs: 5000, startDelayMs: 700, parameters });
+    bench.send({ type: "execute", request: timed });
+    bench.fire();
+    bench.finish();
+    bench.send({ type: "execute", request: timed });
+    expect(bench.runs).toHaveLength(1);
+  });
+
   test("start delay, and cancelling within it", () => {
     const bench = new Bench();
     bench.execute({ action: "monitor", intervalMs: 5000, startDelayMs: 700 });
