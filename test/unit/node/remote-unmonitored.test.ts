@@ -38,7 +38,7 @@ test("silence counts only from when an action waits, and no pings pile up", asyn
   const before = wire.sent().length;
   keepSilent(wire, 100);
   expect([wire.sent().length - before, wire.order("stop", KEY)]).toEqual([1, true]);
-  keepSilent(wire, 15);
+  keepSilent(wire, 35);
   expect(wire.order("stop", KEY)).toBe(true);
   keepSilent(wire, 10);
   expect([wire.order("stop", KEY), failed]).toEqual([false, ["r1"]]);
