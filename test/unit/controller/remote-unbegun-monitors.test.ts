@@ -15,6 +15,8 @@ import {
 
 const LIMIT_MS = 120_000;
 const ORIGIN = 'interval-origin="2020-01-01 00:01:00"';
+/** After a test's end: only a monitor that has never run has a pending entry. */
+const LATE_ORIGIN = ORIGIN.replace("00:01", "00:50");
 
 function siteOf(id: string, resource: string): Site {
   const constraints = place("far1", "node3") + place(id, "far1");
@@ -22,15 +24,17 @@ function siteOf(id: string, resource: string): Site {
 }
 
 test.each([
-  [0, false],
-  [0, true],
-  [2, false],
-  [2, true],
+  [0, false, ORIGIN],
+  [0, true, ORIGIN],
+  [2, false, ORIGIN],
+  [2, true, ORIGIN],
+  [0, false, LATE_ORIGIN],
+  [2, false, LATE_ORIGIN],
 ])(
-  "a former driver's and DC's hides no failure (operation %d, earlier failure %p)",
-  (at, earlier) => {
+  "a former driver's and DC's hides no failure (operation %d, earlier failure %p, %s)",
+  (at, earlier, origin) => {
     const monitors = ['interval="10s" role="Promoted"', 'interval="11s" role="Unpromoted"']
-      .toSpliced(at, 0, `interval="1h" role="Unpromoted" ${ORIGIN}`)
+      .toSpliced(at, 0, `interval="1h" role="Unpromoted" ${origin}`)
       .map((text) => `name="monitor" ${text}`);
     const clone = (role: string): string => `<clone id="dbs">
       ${pairs("meta_attributes", "m", { promotable: "true", "clone-max": "1", "target-role": role })}
