@@ -50,6 +50,7 @@ export class Wire {
   /** By the daemon. */
   readonly logged: string[] = [];
   exited = false;
+  lastDaemonTimer = "";
   /** What agents on the remote node end with. */
   code = 0;
   connected: string | null = null;
@@ -175,6 +176,7 @@ export class Wire {
       }
       if (effect.type === "answer") this.answers.push(effect.answer);
       if (effect.type === "log") this.logged.push(effect.message);
+      if (effect.type === "set-timer") this.lastDaemonTimer = effect.id;
       if (effect.type === "exit") this.exited = true;
       if (effect.type === "run" && effect.action !== "meta-data") {
         this.runs.push(`${effect.action} ${effect.env["OCF_RESOURCE_INSTANCE"]}`);

@@ -70,6 +70,7 @@ export class RemoteInbox {
       newClient: () => {
         if (link.handedOver) this.#lifecycle.lost(link, "its next driver has connected");
       },
+      queued: (transitionKeys: string[]) => this.#queued(link, transitionKeys),
       foreign: (resource: string) => this.#operations.noteForeign(link, resource),
       refused: (why: string) => {
         this.#output.close(link);
@@ -94,18 +95,12 @@ export class RemoteInbox {
       case "pong":
         if (message.number === RECEIPT) this.#tools.receipt(link);
         else this.#lifecycle.pong(link, message.number);
-        checkWatchdog(link, this.#options, this.#output);
-        this.#operations.probeForeign(link);
-        if (link.leaving && this.mayGo(link)) this.#options.stop(link.name);
-        return;
+        return this.#attendTo(link);
       case "result":
         this.#operations.result(link, message.result);
         return;
       case "queued":
-        this.#options.queued([
-          ...link.resources.awaitedKeys.intersection(new Set(message.transitionKeys)),
-        ]);
-        return;
+        return this.#queued(link, message.transitionKeys);
       case "stopping": {
         this.#output.log("notice", `Remote node ${link.name} asks to be shut down`);
         link.stopping = true;
@@ -123,6 +118,22 @@ export class RemoteInbox {
         this.#tools.message(link, message);
         return;
     }
+  }
+
+  tick(link: RemoteLink): void {
+    link.session?.tick?.();
+    if (link.silentSinceMs === null) this.#attendTo(link);
+  }
+
+  /** What is due only on a node that answers. */
+  #attendTo(link: RemoteLink): void {
+    checkWatchdog(link, this.#options, this.#output);
+    this.#operations.probeForeign(link);
+    if (link.leaving && this.mayGo(link)) this.#options.stop(link.name);
+  }
+
+  #queued({ resources }: RemoteLink, transitionKeys: string[]): void {
+    this.#options.queued([...resources.awaitedKeys.intersection(new Set(transitionKeys))]);
   }
 
   #welcome(link: RemoteLink, welcome: Extract<FromRemote, { kind: "welcome" }>): void {

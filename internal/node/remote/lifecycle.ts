@@ -3,8 +3,8 @@ import { connectionLost, type LinkRun, type RemoteLink, succeeded } from "./link
 import type { RemoteOutput } from "./output.ts";
 
 const RETRY_MS = 1_000;
-/** Pings while a connection is up, and the shortest silence after which it counts as lost. */
-const PING_MS = 1_000;
+const TICK_MS = 1_000;
+/** The shortest silence after which a connection counts as lost. */
 const SILENCE_MS = 6_000;
 /** TCP doubles its pauses, so the silence can last twice as long as the cut. */
 const BACKOFF = 2;
@@ -18,6 +18,8 @@ export interface LifecycleOptions {
   isAwaited(link: RemoteLink): boolean;
   /** A guest may be suspended, or out of this host's reach, while its machine migrates. */
   isMigrating(link: RemoteLink): boolean;
+  /** Once a second while it is up. */
+  tick(link: RemoteLink): void;
   /** Nothing comes over this connection any more: forget what waits for it. */
   dropped(link: RemoteLink): void;
   /** It was up and is no longer, or could not be had in time. */
@@ -69,18 +71,23 @@ export class RemoteLifecycle {
     this.#output.log("notice", `Connected to remote node ${link.name}`);
     link.fresh = false;
     this.#succeed(link, ({ operation }) => operation !== "monitor");
+    this.#output.setTimer(`tick:${link.name}`, TICK_MS);
     this.ping(link);
   }
 
+  /**
+   * Only for a monitor, or along with an action. Whatever falls into a cut has TCP pause for up
+   * to two minutes, and the next monitor would wait behind it.
+   */
   ping(link: RemoteLink, monitor = false): void {
     link.asked += 1;
     link.silentSinceMs ??= this.#options.monotonicMs();
     this.#output.tell(link, { kind: "ping", number: link.asked, monitor });
-    this.#output.setTimer(`ping:${link.name}`, PING_MS);
   }
 
   /** The remote node answers, so its connection is well. */
   pong(link: RemoteLink, number: number): void {
+    if (number === link.asked) link.silentSinceMs = null;
     this.#succeed(
       link,
       ({ operation, afterPing }) => operation === "monitor" && number > afterPing,
@@ -89,7 +96,7 @@ export class RemoteLifecycle {
 
   /** Something came over the connection. */
   heard(link: RemoteLink): void {
-    link.silentSinceMs = null;
+    if (link.silentSinceMs !== null) link.silentSinceMs = this.#options.monotonicMs();
   }
 
   closed(link: RemoteLink, reason: string): void {
@@ -120,7 +127,7 @@ export class RemoteLifecycle {
   drop(link: RemoteLink, discards = false): void {
     link.phase = "lost";
     link.resuming = false;
-    for (const what of ["retry", "ping", "takeover"]) {
+    for (const what of ["retry", "tick", "takeover"]) {
       this.#output.clearTimer(`${what}:${link.name}`);
     }
     this.#output.close(link, discards);
@@ -173,8 +180,8 @@ export class RemoteLifecycle {
       case "retry":
         this.connect(link);
         return;
-      case "ping":
-        this.#pingDue(link);
+      case "tick":
+        if (link.phase === "up") this.#tick(link);
         return;
       case "takeover":
         if (link.phase !== "up") this.#takeOverDue(link);
@@ -187,23 +194,25 @@ export class RemoteLifecycle {
 
   /** The node may be away for as long as if the connection had stayed. */
   #takeOverDue(link: RemoteLink): void {
-    const nowMs = this.#options.monotonicMs();
-    const awaited = link.missedAction || this.#options.isAwaited(link);
-    if (!awaited || this.#options.isMigrating(link)) link.silentSinceMs = nowMs;
-    link.silentSinceMs ??= nowMs;
-    if (nowMs - link.silentSinceMs < link.patienceMs)
-      this.#output.setTimer(`takeover:${link.name}`, PING_MS);
+    this.#excuseSilence(link, link.missedAction);
+    if (this.#silentMs(link) < link.patienceMs)
+      this.#output.setTimer(`takeover:${link.name}`, TICK_MS);
     else this.lost(link, "it could not be taken over in time");
   }
 
-  #pingDue(link: RemoteLink): void {
-    const silentMs = this.#silentMs(link);
-    if (silentMs > 0 && (!this.#options.isAwaited(link) || this.#options.isMigrating(link))) {
-      // A guest that is paused in maintenance would be restarted afterwards.
-      link.silentSinceMs = this.#options.monotonicMs();
-      this.#output.setTimer(`ping:${link.name}`, PING_MS);
-    } else if (silentMs < Math.max(SILENCE_MS, BACKOFF * link.patienceMs)) this.ping(link);
-    else this.#lostInSilence(link);
+  #tick(link: RemoteLink): void {
+    this.#excuseSilence(link, false);
+    if (this.#silentMs(link) >= Math.max(SILENCE_MS, BACKOFF * link.patienceMs))
+      return this.#lostInSilence(link);
+    this.#output.setTimer(`tick:${link.name}`, TICK_MS);
+    this.#options.tick(link);
+  }
+
+  /** A guest that is paused in maintenance would be restarted afterwards. */
+  #excuseSilence(link: RemoteLink, missedAction: boolean): void {
+    if (link.silentSinceMs === null) return;
+    const awaited = missedAction || this.#options.isAwaited(link);
+    if (!awaited || this.#options.isMigrating(link)) this.heard(link);
   }
 
   #silentMs({ silentSinceMs }: RemoteLink): number {

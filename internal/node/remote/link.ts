@@ -67,9 +67,9 @@ export interface RemoteLink {
   foreign: Set<string>;
   /** When that was last done. */
   foreignProbedMs: number;
-  /** Last pings sent and answered. */
+  /** The number of the last ping. */
   asked: number;
-  /** When the first ping since its last word was sent: a pause of ours is no silence of its. */
+  /** Since when it owes an answer and has said nothing; null when it owes none. */
   silentSinceMs: number | null;
   /** How long it may be out of reach: the timeout of its monitor. */
   patienceMs: number;

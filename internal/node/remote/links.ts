@@ -51,6 +51,7 @@ export class RemoteLinks {
     const lifecycle = {
       nodeName: options.nodeName,
       monotonicMs: () => options.now().monotonicMs,
+      tick: (link: RemoteLink) => this.#inbox.tick(link),
       dropped: (link: RemoteLink) => this.#dropped(link),
       isAwaited: ({ name, resources }: RemoteLink) =>
         resources.awaitedKeys.size > 0 || options.isMonitored(name),
@@ -69,7 +70,7 @@ export class RemoteLinks {
     this.#lifecycle = new RemoteLifecycle(lifecycle, this.#output);
     const [output, links] = [this.#output, this.#links];
     this.#agent = new ConnectionAgent(options, output, links, this.#lifecycle, this.#absent);
-    this.#operations = new RemoteOperations(options, output, links);
+    this.#operations = new RemoteOperations(options, output, links, this.#lifecycle);
     this.#inbox = new RemoteInbox(options, output, this.#lifecycle, this.#operations, this.#tools);
   }
 

@@ -4,6 +4,7 @@ import { type OperationResult, OpStatus } from "../../executor/mod.ts";
 import type { LocalOrder } from "../group/messages.ts";
 import type { LocalOutcome } from "../local-outcome.ts";
 import { wentAsHoped } from "../operation-records.ts";
+import type { RemoteLifecycle } from "./lifecycle.ts";
 import type { RemoteLink } from "./link.ts";
 import type { RemoteLinksOptions } from "./options.ts";
 import type { RemoteOutput } from "./output.ts";
@@ -20,15 +21,18 @@ export class RemoteOperations {
   readonly #options: RemoteLinksOptions;
   readonly #output: RemoteOutput;
   readonly #links: ReadonlyMap<string, RemoteLink>;
+  readonly #lifecycle: RemoteLifecycle;
 
   constructor(
     options: RemoteLinksOptions,
     output: RemoteOutput,
     links: ReadonlyMap<string, RemoteLink>,
+    lifecycle: RemoteLifecycle,
   ) {
     this.#options = options;
     this.#output = output;
     this.#links = links;
+    this.#lifecycle = lifecycle;
   }
 
   /** Carries out an action for a remote node; false when it is not connected to here. */
@@ -40,6 +44,8 @@ export class RemoteOperations {
     if (link.phase !== "up") return false;
     const state = findNodeState(this.#options.cib(), node);
     const outcome = link.resources.execute(xml, transitionKey, this.#options.now().wallMs, state);
+    // Else the action would wait for a dead node until the next monitor, if there is one.
+    if (outcome.executor.length > 0) this.#lifecycle.ping(link);
     // What the DC orders is part of its own transition.
     this.#carryOut(link, outcome, null, "state");
     return true;

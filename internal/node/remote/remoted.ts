@@ -155,9 +155,7 @@ export class Remoted {
         }
         return;
       case "ping":
-        this.#peers.tell({ kind: "pong", number: message.number });
-        this.#tools.renewWatch();
-        return;
+        return this.#peers.tell({ kind: "pong", number: message.number });
       case "answer":
         return this.#tools.answer(message.id, message.answer);
       case "watch-line":
@@ -199,10 +197,9 @@ export class Remoted {
     if (this.#stopping) this.#peers.tell({ kind: "stopping" });
     const { drivenByPacemaker } = this.#peers;
     this.#execute({ type: "limit", operations: drivenByPacemaker ? PACEMAKER_OPERATIONS : 0 });
-    if (drivenByPacemaker) this.#renewWatches();
+    this.#renewWatches();
   }
 
-  /** By the clock: Pacemaker's pings are a minute apart. */
   #renewWatches(): void {
     if (this.#tools.renewWatch()) this.#after(RENEW_WATCH_MS, () => this.#renewWatches());
   }

@@ -15,6 +15,8 @@ export interface Session<Sent> {
   readonly stock: boolean;
   send(message: Sent): void;
   receive(payload: string): void;
+  /** To be called once a second. */
+  tick?(): void;
   /** Passes if a watchdog resets the peer within that time of losing the cluster. */
   checkWatchdog?(waitMs: number, verdict: WatchdogVerdict): void;
 }

@@ -123,7 +123,8 @@ describe("a machine and the service on a remote node that it avoids are refreshe
       cluster.run(afterMs);
       remotes[0]!.hurt = true;
       remotes[0]!.powerOff();
-      cluster.run(100_000);
+      // The connection has no monitor: only the action after the probe's timeout finds the loss.
+      cluster.run(160_000);
       expect([world.where("nfs").length, world.where("vm").length, world.violations]).toEqual([
         1,
         1,

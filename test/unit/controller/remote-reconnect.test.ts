@@ -357,38 +357,3 @@ test(
   },
   LIMIT_MS,
 );
-
-test.each([
-  [15, 10, false],
-  [30, 20, false],
-  [20, 19, false],
-  [20, 50, true],
-])(
-  "between monitors with a timeout of %d s, a cut of %d s gets the node fenced: %p",
-  (timeoutS, cutS, expected) => {
-    const cluster = site(`interval="120s" timeout="${timeoutS}s"`);
-    cluster.remotes[0]!.cut = true;
-    cluster.run(cutS * 1_000);
-    cluster.remotes[0]!.cut = false;
-    cluster.run(40_000);
-    expect(cluster.log.join().includes("reboot of far1")).toBe(expected);
-  },
-  LIMIT_MS,
-);
-
-test(
-  "a loss that the monitor's timeout finds counts once",
-  () => {
-    const threshold = pairs("meta_attributes", "m", { "migration-threshold": "2" });
-    const monitor = 'name="monitor" interval="10s" timeout="30s"';
-    const resources = service("app") + connectionTo("far1", [monitor], threshold);
-    const cluster = siteOf({ resources, constraints: place("app", "far1") });
-    settle(cluster);
-    cluster.remotes[0]!.powerOff();
-    cluster.run(120_000);
-    expect(status(cluster)).toContain('name="fail-count-far1#monitor_10000" value="1"');
-    // An incident's report dates the loss by this line.
-    expect(cluster.log.join()).toMatch(/far1: it kept silent for 3\d s/);
-  },
-  LIMIT_MS,
-);

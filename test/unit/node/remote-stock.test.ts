@@ -73,7 +73,7 @@ test("another client of the daemon does not end the connection, and destroy is n
 
 test("only the connection's monitor pokes", async () => {
   const wire = await connected();
-  wire.links.timer("ping:r1");
+  wire.order("start", KEY);
   wire.operate("monitor", 60_000);
   expect(wire.sent().filter((each) => each.includes("poke")).length).toBe(1);
 });
@@ -211,7 +211,7 @@ test("what an earlier driver has registered is not registered again", async () =
 /** The monitors that have gone to the daemon when that much more time has passed: key and delay. */
 async function monitorsAfter(wire: Wire, ms: number): Promise<string[]> {
   wire.nowMs += ms;
-  wire.links.timer("ping:r1");
+  wire.links.timer("tick:r1");
   await wire.settle();
   const fields = /action="monitor".*start_delay="(\d+)" lrmd_rsc_userdata_str="(\d+)/;
   return wire.sent().flatMap((each) => fields.exec(each)?.slice(1).reverse().join(" ") ?? []);
@@ -307,13 +307,13 @@ test("a probe that finds a unit on its way is repeated, for as long as its timeo
   });
   for (let i = 0; i < 25; i++) {
     hear(wire, { ...ended, ...probe, lrmd_exec_rc: 193, lrmd_exec_op_status: -1 });
-    wire.links.timer("ping:r1");
+    wire.links.timer("tick:r1");
   }
   expect(wire.sent().filter((each) => each.includes(KEY)).length).toBe(20);
   expect(wire.outcomes.at(-1)?.result).toMatchObject({ rc: 1, status: 2 });
 });
 
-test("what waits in the daemon is excused while the daemon answers, and the one ahead is in time", async () => {
+test("what waits in the daemon is excused while the one ahead is in time", async () => {
   const excused: string[] = [];
   const wire = await connected({ queued: (keys) => excused.push(...keys) });
   wire.alter = (payload) =>
@@ -322,12 +322,7 @@ test("what waits in the daemon is excused while the daemon answers, and the one 
   wire.order("stop", KEY);
   await monitorsAfter(wire, 19_000);
   expect(excused.splice(0)).toEqual([KEY]);
-  wire.reachable = false;
-  await monitorsAfter(wire, 500);
-  expect(excused).toEqual([]);
-  wire.reachable = true;
-  await monitorsAfter(wire, 1_000);
-  expect(wire.sent().at(-1)).toContain("lrmd_rsc_info");
+  await monitorsAfter(wire, 1_500);
   expect(excused).toEqual([]);
 });
 

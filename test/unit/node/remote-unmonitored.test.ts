@@ -18,7 +18,7 @@ function keepSilent(wire: Wire, seconds: number): void {
   wire.reachable = false;
   for (let i = 0; i < seconds; i++) {
     wire.nowMs += 1_000;
-    wire.links.timer("ping:r1");
+    wire.links.timer("tick:r1");
   }
 }
 
@@ -33,11 +33,11 @@ test("its loss is recorded at the next action: once, and after a cleanup it coun
   expect([wire.told.at(-1), wire.order("stop", KEY)]).toEqual(["monitor 0: 7/0", false]);
 });
 
-test("silence counts only from when an action waits, and no pings pile up", async () => {
+test("silence counts only from when an action waits, and nothing is sent before", async () => {
   const { wire, failed } = await unmonitored();
   const before = wire.sent().length;
   keepSilent(wire, 100);
-  expect([wire.sent().length - before, wire.order("stop", KEY)]).toEqual([1, true]);
+  expect([wire.sent().length - before, wire.order("stop", KEY)]).toEqual([0, true]);
   keepSilent(wire, 35);
   expect(wire.order("stop", KEY)).toBe(true);
   keepSilent(wire, 10);

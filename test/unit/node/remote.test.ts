@@ -44,9 +44,10 @@ describe("remote nodes", () => {
     wire.operate("monitor", 60_000);
     await wire.settle();
     wire.reachable = false;
+    wire.order("start", KEY);
     for (let i = 0; i < 21; i++) {
       wire.nowMs += 2_000;
-      wire.links.timer("ping:r1");
+      wire.links.timer("tick:r1");
     }
     expect(wire.told.at(-1)).toBe("monitor 60000: 1/0");
   });
@@ -56,8 +57,9 @@ describe("remote nodes", () => {
     await wire.start();
     wire.operate("monitor", 60_000);
     await wire.settle();
+    wire.order("stop", "6:1:0:uuid");
     wire.nowMs += 19_000;
-    wire.links.timer("ping:r1");
+    wire.links.timer("tick:r1");
     await wire.settle();
     expect([wire.told.at(-1), wire.order("start", KEY)]).toEqual(["monitor 60000: 0/0", true]);
   });
@@ -68,7 +70,7 @@ describe("remote nodes", () => {
     wire.operate("monitor", 60_000);
     await wire.settle();
     wire.nowMs += 40_000;
-    wire.links.timer("ping:r1");
+    wire.links.timer("tick:r1");
     expect(wire.told.at(-1)).toBe("monitor 60000: 0/0");
   });
 
@@ -90,11 +92,12 @@ describe("remote nodes", () => {
     wire.operate("monitor", 60_000);
     await wire.settle();
     wire.reachable = false;
+    wire.order("start", KEY);
     wire.steppedMs = step;
-    wire.links.timer("ping:r1");
+    wire.links.timer("tick:r1");
     expect(wire.told.at(-1)).toBe("monitor 60000: 0/0");
     wire.nowMs += 42_000;
-    wire.links.timer("ping:r1");
+    wire.links.timer("tick:r1");
     expect(wire.told.at(-1)).toBe("monitor 60000: 1/0");
   });
 
@@ -321,7 +324,7 @@ test("an answer that comes after the next ping is an answer", async () => {
   wire.reachable = false;
   wire.operate("monitor", 60_000);
   const poke = wire.sent().at(-1)!;
-  wire.links.timer("ping:r1");
+  wire.order("start", KEY);
   wire.reachable = true;
   wire.toRemote({ type: "message", peer: wire.peer, payload: poke });
   await wire.settle();
@@ -391,14 +394,14 @@ describe("tools do not crowd a remote node's connection", () => {
     expect(wire.asked.length).toBe(9);
   });
 
-  test("a new driver hears of the watches, one for each ping", async () => {
+  test("a new driver hears of the watches, one a second", async () => {
     const watched: unknown[] = [];
     const wire = new Wire({ watch: (_, what) => watched.push(what) });
     for (const id of [1, 2, 3]) wire.toRemote({ type: "watch", id, what: { cib: true }, peer });
     await wire.start();
     expect(watched).toEqual([{ cib: true }]);
     wire.toRemote({ type: "watch-gone", id: 2 });
-    for (let i = 0; i < 3; i++) wire.links.timer("ping:r1");
+    for (let i = 0; i < 3; i++) wire.toRemote({ type: "timer", id: wire.lastDaemonTimer });
     await wire.settle();
     expect(watched.length).toBe(2);
   });

@@ -34,6 +34,8 @@ export interface DriverEnds extends SessionEnds<FromRemote> {
   formerAgents(agents: Map<string, AgentId>): void;
   /** Somebody else has connected to the daemon: its next driver, or anybody's check. */
   newClient(): void;
+  /** These wait for their turn, by our own reckoning: it is no sign of life. */
+  queued(transitionKeys: string[]): void;
   /** Another client has operated on this resource, which Pacemaker's daemon allows. */
   foreign(resource: string): void;
   /** The daemon will not be driven. */
@@ -86,6 +88,13 @@ export class DriverSession implements Session<ToRemote> {
     const read = readAs(LRMD_NEWS, kind, attributesOf(xml));
     if (read.ok) this.#take(read.value, xml);
     else this.#ends.drop(read.error);
+  }
+
+  tick(): void {
+    this.#executor.sendDue();
+    this.#sbd.tick(this.#ends.now().monotonicMs);
+    const transitionKeys = this.#executor.queued();
+    if (transitionKeys.length > 0) this.#ends.queued(transitionKeys);
   }
 
   /**
@@ -155,19 +164,12 @@ export class DriverSession implements Session<ToRemote> {
 
   /**
    * Pacemaker's daemon tells each poke to all its connections, and stands still when one is full. A
-   * poke every second would soon fill that of a cluster node that died.
+   * poke with each action would soon fill that of a cluster node that died.
    */
   #ping({ number, monitor }: Extract<ToRemote, { kind: "ping" }>): void {
-    const pong = (): void => {
-      // Only now: whatever is delivered counts as a sign of life.
-      const transitionKeys = this.#executor.queued();
-      if (transitionKeys.length > 0) this.#ends.deliver({ kind: "queued", transitionKeys });
-      this.#ends.deliver({ kind: "pong", number });
-    };
+    const pong = (): void => this.#ends.deliver({ kind: "pong", number });
     const op = monitor === true || !this.stock ? "lrmd_rsc_poke" : "lrmd_rsc_info";
     this.#requests.about(op, { lrmd_rsc_id: MARK.resource }, pong);
-    this.#executor.sendDue();
-    this.#sbd.tick(this.#ends.now().monotonicMs);
   }
 
   #letGo(): void {
