@@ -28,8 +28,10 @@ export * from "./mistakes/mod.ts";
 export { hasOnlyDisabledMonitors, monitorsOf } from "./monitors.ts";
 export { recordedNodeName } from "./node-name.ts";
 export {
+  callIdOf,
   historiesOf,
   isPending,
+  isUnbegun,
   lastOperation,
   leftoversOf,
   MAY_RUN,

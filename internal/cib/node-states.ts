@@ -28,6 +28,16 @@ export function isPending(op: Element): boolean {
   return op.get("op-status") === "-1";
 }
 
+/** A recurring operation that has yet to give its first result. */
+export function isUnbegun(op: Element): boolean {
+  return isPending(op) && Number(op.get("interval")) > 0;
+}
+
+/** Zero where there is none, and negative while it is pending. */
+export function callIdOf(op: Element | null | undefined): number {
+  return Number(op?.get("call-id")) || 0;
+}
+
 /** The resources that the node's engine found left behind, and must probe even with probes off. */
 export function leftoversOf(state: Element): Set<string> {
   return new Set(state.get("leftovers")?.match(/\S+/g));

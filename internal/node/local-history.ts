@@ -1,4 +1,4 @@
-import { isPending, lastOperation } from "../cib/mod.ts";
+import { callIdOf, isPending, isUnbegun, lastOperation } from "../cib/mod.ts";
 import {
   type CibChange,
   historyEntries,
@@ -44,6 +44,8 @@ export class LocalHistory {
   readonly #forgotten = new Map<string, string | null>();
   /** By the id of an entry or a whole history: how it was erased, until it is recorded again. */
   readonly #erasures = new Map<string, CibChange[]>();
+  /** Resources that were recorded again after an erasure: they have no monitor that is unknown here. */
+  readonly #begunAnew = new Set<string>();
   /** Entries of another driver that bear our mark in the CIB. */
   readonly #inherited = new Set<string>();
 
@@ -89,9 +91,9 @@ export class LocalHistory {
   /** The record as it is kept, and the update that puts it into the CIB. */
   record(told: OperationRecord): { record: OperationRecord; input: Element } {
     this.#forgotten.delete(told.resource);
-    // Only its result tells that the monitors on an older record have ended.
+    // A probe under way is not told to the others, who would go by the older record.
     const probing = told.status === OpStatus.PENDING && told.task === "monitor";
-    if (!probing) this.#erasures.delete(told.resource);
+    if (!probing && this.#erasures.delete(told.resource)) this.#begunAnew.add(told.resource);
     let known = this.#known.get(told.resource);
     if (known === undefined) {
       const { class: agentClass, provider, type } = told.agent;
@@ -131,6 +133,7 @@ export class LocalHistory {
   /** `marks` belong to the erasure, and are repeated with it. */
   erase(resource: string, marks: CibChange[]): CibChange[] {
     if (this.#known.delete(resource)) this.#forgotten.set(resource, null);
+    this.#begunAnew.delete(resource);
     const changes = [this.#deletion(resource), ...marks];
     this.#erasures.set(resource, changes);
     return changes;
@@ -151,14 +154,13 @@ export class LocalHistory {
     const entry = history?.child("lrm_rsc_op", key);
     if (history === undefined || entry?.get("cancelled") !== "true") return false;
     this.#inherited.add(key);
-    const callId = (op?: Element): number => Number(op?.get("call-id") ?? 0);
-    return !isUnderWay(history) && callId(entry) > callId(lastOperation(history));
+    return !isUnderWay(history) && callIdOf(entry) > callIdOf(lastOperation(history));
   }
 
   /** Monitors that were confirmed ahead of their first run, and are called off: they would show as pending for good. */
   eraseUnbegun(resource: string, awaited: ReadonlySet<string>): CibChange[] {
     return [...(this.#known.get(resource)?.entries.values() ?? [])]
-      .filter((entry) => isPending(entry) && Number(entry.get("interval")) > 0)
+      .filter(isUnbegun)
       .filter((entry) => !awaited.has(entry.get("transition-key") ?? ""))
       .flatMap(({ id }) => this.eraseMonitor(resource, id));
   }
@@ -183,7 +185,16 @@ export class LocalHistory {
   /** Cancellations and refreshes that another partition's history of this node lacks. Both end monitors. */
   missedErasures(state: Element): CibChange[] {
     const recorded = [...state.descendants("lrm_rsc_op"), ...state.descendants("lrm_resource")];
-    return recorded.flatMap(({ id }) => this.#erasures.get(id) ?? []);
+    return recorded.flatMap((each) => this.#erasures.get(each.id) ?? this.#eraseIfEnded(each));
+  }
+
+  /** The scheduler takes a monitor from before a probe for one that still runs. */
+  #eraseIfEnded(entry: Element): CibChange[] {
+    const resource = entry.parent!.id;
+    if (!this.#begunAnew.has(resource) || !(Number(entry.get("interval")) > 0)) return [];
+    return this.#known.get(resource)?.entries.has(entry.id)
+      ? []
+      : [this.#deletion(resource, entry.id)];
   }
 
   /** A monitor's failure stays on record, where it would pass for the monitor itself. */

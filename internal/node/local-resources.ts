@@ -1,5 +1,5 @@
 import { parseBoolean } from "../base/mod.ts";
-import { historiesOf, isPending, MAY_RUN, replicaOfContainer } from "../cib/mod.ts";
+import { callIdOf, historiesOf, isPending, MAY_RUN, replicaOfContainer } from "../cib/mod.ts";
 import {
   type CibChange,
   type GraphAction,
@@ -165,7 +165,7 @@ export class LocalResources {
   /** Call ids go on after those recorded in a part of the CIB. */
   continueAfter(recorded: Element | null): void {
     for (const op of recorded?.descendants("lrm_rsc_op") ?? []) {
-      this.#callId = Math.max(this.#callId, Number(op.get("call-id") ?? 0) || 0);
+      this.#callId = Math.max(this.#callId, callIdOf(op));
     }
   }
 
@@ -270,7 +270,7 @@ export class LocalResources {
     const unrecorded =
       this.#node.remote !== true &&
       parseBoolean(action.parameters["CRM_meta_record_pending"]) === false;
-    const later = this.#renewsLater(request, state);
+    const later = this.#adoptRenewal(request, state);
     const outcome =
       action.operation === "notify" || unrecorded || later
         ? nothing()
@@ -285,10 +285,10 @@ export class LocalResources {
   }
 
   /**
-   * A new driver is asked again for a monitor that runs on, and next at its time of day. Nothing waits for that,
+   * A new driver is asked again for a monitor. True if it runs on, and next at its time of day. Nothing waits for that,
    * and its last result stays on record: it may be all that tells of the role, or of a failure's end.
    */
-  #renewsLater(request: OperationRequest, state: Element | null): boolean {
+  #adoptRenewal(request: OperationRequest, state: Element | null): boolean {
     const { resource, action, intervalMs } = request;
     if (state === null || intervalMs === 0) return false;
     const key = operationKey(resource, action, intervalMs);

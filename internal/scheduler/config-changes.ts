@@ -1,4 +1,5 @@
 import { readableInterval } from "../base/mod.ts";
+import { isUnbegun } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Action } from "./action.ts";
 import type { DeviceChange, FencingReason } from "./action-reason.ts";
@@ -14,7 +15,7 @@ import { newOrdering, orderResourceActions } from "./orderings.ts";
 import type { Resource } from "./resource.ts";
 import { clearFailCount, failCount } from "./unpack/fail-count.ts";
 import { activeRange, isOwnInstance } from "./unpack/history.ts";
-import { isUnbegun, sortByAge } from "./unpack/op-age.ts";
+import { sortByAge } from "./unpack/op-age.ts";
 import { intervalOf } from "./unpack/op-interval.ts";
 import type { WorkingSet } from "./working-set.ts";
 

@@ -1,5 +1,5 @@
 import { withoutInstance } from "../../base/mod.ts";
-import { historiesOf, isPending, lastOperation, leftoversOf } from "../../cib/mod.ts";
+import { callIdOf, historiesOf, isPending, lastOperation, leftoversOf } from "../../cib/mod.ts";
 import {
   type CibChange,
   findNodeState,
@@ -88,7 +88,9 @@ export function missedChanges(cib: Element, link: RemoteLink): CibChange[] {
   const { name, resources } = link;
   const state = findNodeState(cib, name);
   if (state?.get("in_ccm") !== "true") return [];
-  const last = state.descendants("lrm_rsc_op").reduce((most, op) => Math.max(most, callId(op)), 0);
+  const last = state
+    .descendants("lrm_rsc_op")
+    .reduce((most, op) => Math.max(most, callIdOf(op)), 0);
   const history = resources.history();
   const update = (): CibChange => {
     const node = { uuid: name, name, remote: true };
@@ -100,7 +102,7 @@ export function missedChanges(cib: Element, link: RemoteLink): CibChange[] {
     return [...upChanges(cib, link, true), ...leftoversOfRemote(cib, name), update()];
   }
   for (const op of history.descendants("lrm_rsc_op"))
-    if (!(callId(op) > last) && !isMissedReport(state, op)) op.remove();
+    if (!(callIdOf(op) > last) && !isMissedReport(state, op)) op.remove();
   for (const each of history.descendants("lrm_resource")) if (each.first() === null) each.remove();
   const erasures = resources.missedErasures(state);
   if (erasures.length > 0) erasures.unshift(...leftoversOfRemote(cib, name));
@@ -111,16 +113,12 @@ export function missedChanges(cib: Element, link: RemoteLink): CibChange[] {
 function isMissedReport(state: Element, op: Element): boolean {
   const [recorded] = historiesOf(state, op.parent!.id);
   if (recorded === undefined || isPending(op) || !(Number(op.get("interval")) > 0)) return false;
-  const same = recorded.elements("lrm_rsc_op").filter((each) => callId(each) === callId(op));
+  const same = recorded.elements("lrm_rsc_op").filter((each) => callIdOf(each) === callIdOf(op));
   const last = lastOperation(recorded);
   const inForce =
-    same.length > 0 && last !== undefined && !isPending(last) && callId(last) < callId(op);
+    same.length > 0 && last !== undefined && !isPending(last) && callIdOf(last) < callIdOf(op);
   const changedAt = (each: Element): number => Number(each.get("last-rc-change"));
   return inForce && !same.some((each) => each.id === op.id && changedAt(each) >= changedAt(op));
-}
-
-function callId(op: Element): number {
-  return Number(op.get("call-id"));
 }
 
 export function watchdogChecked(name: string, waitMs: number): CibChange {

@@ -1,4 +1,4 @@
-import { isPending } from "../../cib/mod.ts";
+import { isUnbegun } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { mergeSort } from "../merge-sort.ts";
 import type { WorkingSet } from "../working-set.ts";
@@ -62,11 +62,6 @@ export function compareAgeFailureLast(a: Element, b: Element): number {
 
 function isRecurringFailure(op: Element): boolean {
   return op.id.endsWith("_last_failure_0") && integer(op.get("interval"), 0) > 0;
-}
-
-/** A recurring operation that has yet to give its first result. */
-export function isUnbegun(op: Element): boolean {
-  return isPending(op) && integer(op.get("interval"), 0) > 0;
 }
 
 /** Oldest first. An unbegun monitor has no consistent age, and would upset the order of the rest: it comes last. */

@@ -13,7 +13,6 @@ export function unpackRemoteAttributes(ws: WorkingSet, node: Node, state: Elemen
   // A node whose state is not reached counts as never told.
   const told = state.get("node_in_maintenance") ?? "0";
   node.remoteMaintenance = Number.parseInt(told, 10) > 0;
-  // Not from the node: one whose connection was removed is made only after the states are read.
   const { fencedRemote, leftRemote, connectedRemote } = connectionFacts(state);
   // A guest's machine runs on when its connection has ended in order.
   const emptied = fencedRemote || (leftRemote && !node.isGuest);

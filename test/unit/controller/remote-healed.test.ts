@@ -65,3 +65,20 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "a service that was refreshed and probed meanwhile is monitored again",
+  () => {
+    const { cluster, split } = site({ "no-quorum-policy": "freeze" });
+    cluster.cib("node1", { operation: "create", scope: "resources", input: service("slow") });
+    split([[3], [1, 2]], () => {
+      // The split heals before this probe ends, so nobody has asked for a monitor yet.
+      cluster.world.script("guest/slow/monitor", { takesMs: 18_000 });
+      cluster.machine("node3").request("reprobe", { node: "guest" }, () => {});
+    });
+    cluster.world.kill("guest", "app");
+    cluster.run(30_000);
+    expect(cluster.world.where("app")).toEqual(["guest"]);
+  },
+  LIMIT_MS,
+);
