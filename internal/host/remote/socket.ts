@@ -4,8 +4,6 @@ import type { RemoteProtocol } from "../../node/mod.ts";
 import { SocketQueue } from "../socket-queue.ts";
 import { type Stream, StreamError } from "./stream.ts";
 
-/** The kernel gives up ten seconds after this; how long silence is borne is for the monitor to say. */
-const KEEP_ALIVE_MS = 600_000;
 /** Far more than a handshake with a chain of certificates takes. */
 const GREETING_BYTES = 256 * 1024;
 /** For the connection and the handshake together; a cluster node tries again. */
@@ -109,8 +107,8 @@ export class RemoteSocket {
   #began(socket: Socket<RemoteSocket>): void {
     this.#socket = socket;
     this.#address = socket.remoteAddress;
+    // No keepalive: its probes end a connection in a cut of ten seconds, which is for the monitor to judge.
     socket.setNoDelay(true);
-    socket.setKeepAlive(true, KEEP_ALIVE_MS);
   }
 
   #write(bytes: Uint8Array): void {

@@ -52,11 +52,13 @@ export class Connection {
     });
   }
 
-  /** A machine that has booted since answers with a reset. */
-  #reachDaemon(event: RemotedEvent): void {
+  /** A machine that has booted since answers with a reset. Until then TCP tries again. */
+  #reachDaemon(event: RemotedEvent, pauseMs = RETRANSMIT_MS): void {
     this.#travel(() => {
       if (this.#remote.connections.has(this.#peer)) this.#remote.step(event);
       else if (this.#remote.powered) this.daemonCloses();
+      else if (this.#tell !== null)
+        this.#queue.after(pauseMs, () => this.#reachDaemon(event, nextPause(pauseMs)));
     });
   }
 
@@ -65,10 +67,13 @@ export class Connection {
   }
 
   #arrive(pauseMs = RETRANSMIT_MS): void {
-    const nextMs = Math.min(2 * pauseMs, LONGEST_RETRANSMIT_MS);
-    if (this.#remote.cut) this.#queue.after(pauseMs, () => this.#arrive(nextMs));
+    if (this.#remote.cut) this.#queue.after(pauseMs, () => this.#arrive(nextPause(pauseMs)));
     else for (const arrive of this.#underWay.splice(0)) arrive();
   }
+}
+
+function nextPause(pauseMs: number): number {
+  return Math.min(2 * pauseMs, LONGEST_RETRANSMIT_MS);
 }
 
 /** A driver's message without that by which our programs know each other. */

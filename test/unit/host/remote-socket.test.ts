@@ -1,4 +1,5 @@
 import { expect, test } from "bun:test";
+import { readFileSync } from "node:fs";
 import { connect } from "node:net";
 import { Limits } from "../../../internal/base/mod.ts";
 import { RemoteSocket } from "../../../internal/host/remote/socket.ts";
@@ -59,4 +60,32 @@ test("a crowd from one address ends no handshake from another", async () => {
   for (const socket of sockets) socket.destroy();
   listener.stop();
   expect([...new Set(ended)]).toEqual([host]);
+});
+
+test("neither end has the kernel probe an idle connection", async () => {
+  const [host, key] = ["127.0.0.1", Buffer.alloc(32, 1)];
+  const quiet = { opened() {}, frame() {}, closed() {} };
+  const listener = RemoteSocket.listen(
+    { host, port: 0 },
+    () => new TlsStream("server", { key }),
+    () => quiet,
+  );
+  const { port } = listener;
+  const { promise, resolve: opened } = Promise.withResolvers<void>();
+  const peer = RemoteSocket.connect({ host, port }, new TlsStream("client", { key }), {
+    ...quiet,
+    opened,
+  });
+  await promise;
+  // The timer of each established end: 00 none, 01 retransmission, 02 keepalive.
+  const ends = new RegExp(
+    `:${port.toString(16).padStart(4, "0")} (?:\\S+ )?01 \\S+ (\\d\\d):`,
+    "gi",
+  );
+  const timers = () =>
+    [...readFileSync("/proc/net/tcp", "utf8").matchAll(ends)].map(([, timer]) => timer);
+  while (timers().includes("01")) await Bun.sleep(10);
+  expect(new Set(timers())).toEqual(new Set(["00"]));
+  peer.close();
+  listener.stop();
 });
