@@ -150,6 +150,6 @@ export class ConnectionAgent {
     // The transition may go on to connect elsewhere. A new one would restart a guest that has no driver.
     // But a DC of 0.1.0 does not by itself connect again to a node that has shut down.
     const reason = link.stopping && this.#options.hasOlderDc() ? undefined : "state";
-    this.#options.change(downChanges(this.#options.cib(), name, inOrder), reason);
+    this.#options.change(downChanges(this.#options.cib(), link, inOrder), reason);
   }
 }

@@ -135,11 +135,22 @@ export function isKnownDown(state: Element | null): boolean {
   return empty && (state.get("node_left") === "1" || state.get("node_fenced") === "1");
 }
 
+export function isLeaving(state: Element | null): boolean {
+  const pairs = state?.descendants("nvpair") ?? [];
+  return pairs.some((pair) => pair.get("name") === "shutdown" && pair.get("value") !== "0");
+}
+
 /** A remote node's connection was stopped; `inOrder`: it had not been lost before. */
-export function downChanges(cib: Element, name: string, inOrder: boolean): CibChange[] {
+export function downChanges(
+  cib: Element,
+  { name, stopping }: RemoteLink,
+  inOrder: boolean,
+): CibChange[] {
+  const state = findNodeState(cib, name);
   // sbd may be stopped with the daemon, unseen from here, while the services run on.
-  const disarmed =
-    inOrder && checkedWatchdogs(cib).has(name) && leftRunning(findNodeState(cib, name));
+  // To any other node the stop is like a cut, and it may be dead already.
+  const daemonEnds = stopping || isLeaving(state) || state?.get("node_in_maintenance") === "1";
+  const disarmed = inOrder && daemonEnds && checkedWatchdogs(cib).has(name) && leftRunning(state);
   const facts = { node_left: inOrder ? "1" : "0", ...(disarmed && { [WATCHDOG_CHECKED]: "0" }) };
   return [forgetAttributes(name), stateChange(name, false, facts)];
 }

@@ -23,7 +23,7 @@ import { isConnection, type OperationResult } from "../../executor/mod.ts";
 import { type Element, xpathLiteral } from "../../xml/mod.ts";
 import type { RemoteLink } from "./link.ts";
 import type { Origin } from "./lrmd/operation.ts";
-import { connectionSerial } from "./state.ts";
+import { connectionSerial, isLeaving } from "./state.ts";
 
 /**
  * The history of the connections that an earlier engine of this node (`uuid`) held. Without those that
@@ -153,11 +153,6 @@ export function leavesFromHere(cib: Element, uuid: string, name: string): boolea
 function mayBeOpen(connection: Element): boolean {
   const last = lastOperation(connection);
   return last !== undefined && (!showsStopped(last) || last.get("operation") === "migrate_to");
-}
-
-function isLeaving(state: Element | null): boolean {
-  const pairs = state?.descendants("nvpair") ?? [];
-  return pairs.some((pair) => pair.get("name") === "shutdown" && pair.get("value") !== "0");
 }
 
 function heldByOthers(cib: Element, uuid: string): Set<string> {

@@ -159,3 +159,17 @@ test("nor does a connection that was made anew during a split", () => {
   );
   expect(checks.at(-1)).toBe(String(WAIT_MS));
 });
+
+test(
+  "it still counts when the connection is restarted before the node's death is noticed",
+  () => {
+    const cluster = site();
+    cluster.remotes[0]!.hurt = true;
+    cluster.remotes[0]!.powerOff();
+    const input = `<primitive id="far1">${pairs("instance_attributes", "i", { port: "3121" })}</primitive>`;
+    cluster.cib("node1", { operation: "modify", scope: "resources", input, allowCreate: true });
+    cluster.run(300_000);
+    expect([cluster.world.where("app").length, cluster.world.violations]).toEqual([1, []]);
+  },
+  LIMIT_MS,
+);
