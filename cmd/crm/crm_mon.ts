@@ -120,6 +120,8 @@ async function run(tool: ToolRun, argv: string[]): Promise<number> {
   if (typeof file === "string") Object.assign(process.env, { CIB_file: file, CIB_shadow: "" });
   const legacy = isGiven(options, "as-xml");
   const format = legacy ? "xml" : output.format;
+  // A web server has to read the page.
+  if (format === "html") process.umask(0o022);
   let request: MonitorRequest;
   try {
     request = readRequest(tool, format);

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { musterBinary } from "../../harness/sandbox-fixture.ts";
@@ -30,3 +30,16 @@ test.each(["-d --output-as=xml", "-dr"])(
     }
   },
 );
+
+test.each([
+  ["html", 0o644],
+  ["xml", 0o640],
+])("only a page is for everybody to read: %s", (format, mode) => {
+  const cwd = mkdtempSync(join(tmpdir(), "muster-mon-"));
+  writeFileSync(join(cwd, "cib"), cibWith("alpha"));
+  const words = ["crm_mon", "-1", `--output-as=${format}`, "--output-to=page"];
+  Bun.spawnSync([musterBinary, ...words], { cwd, env: { ...process.env, CIB_file: "cib" } });
+  const page = statSync(join(cwd, "page"));
+  rmSync(cwd, { recursive: true });
+  expect(page.mode & 0o777).toBe(mode);
+});
