@@ -75,7 +75,7 @@ export function simulatedFailure(
     status: OpStatus.DONE,
     rc: 1,
     targetRc: 0,
-    exitReason: "Simulated failure",
+    exitReason: order.reason ?? "Simulated failure",
     transitionKey: UNASKED,
     parameters: {},
     lastRun: seconds,

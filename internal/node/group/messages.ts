@@ -88,6 +88,7 @@ const localOrder = z.discriminatedUnion("order", [
     class: text,
     provider: text.nullable(),
     type: text,
+    reason: text.exactOptional(),
   }),
   // Drops the record of a resource's last failure, as far as it is of this operation.
   z.object({

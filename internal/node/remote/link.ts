@@ -144,5 +144,6 @@ export function ended(code: number, error: string): RunOutcome {
   return { ...succeeded, code, error };
 }
 
+export const CONNECTION_LOST = "Lost connection to remote executor";
 /** What an operation on a connection hears that is there no more. */
-export const connectionLost = ended(1, "Lost connection to remote executor");
+export const connectionLost = ended(1, CONNECTION_LOST);

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { localTime } from "../../base/mod.ts";
 import { localDate, memberRuleInput, stopsOrphansNow } from "../../cib/mod.ts";
 import type { Parts } from "../parts.ts";
+import { CONNECTION_LOST } from "../remote/link.ts";
 import { RemoteLinks } from "../remote/links.ts";
 import { startStateChanges } from "../start-state.ts";
 
@@ -20,7 +21,11 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     },
     fail(resource) {
       const agent = { class: "ocf", provider: "pacemaker", type: "remote" };
-      executor.order({ order: "fail", node: parts.options.nodeName, resource, ...agent }, () => {});
+      const { nodeName: node } = parts.options;
+      executor.order(
+        { order: "fail", node, resource, ...agent, reason: CONNECTION_LOST },
+        () => {},
+      );
     },
     clearFailedStart(resource) {
       const { nodeName: node } = parts.options;

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, prefer, service, setProperty } from "./stage.ts";
+import { cibOf, connectionTo, prefer, service, setProperty, status } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -92,6 +92,18 @@ describe.each(["own", "stock"])("with the %s daemon", (dialect) => {
       prefer(cluster, "app", "node1");
       cluster.run(5_000);
       expect([fencedByCut(cluster, 400), cluster.world.where("app")]).toEqual([true, ["node1"]]);
+    },
+    LIMIT_MS,
+  );
+
+  test(
+    "a loss that no monitor tells of is shown as one",
+    () => {
+      const cluster = site([]);
+      cluster.remotes[0]!.killDaemon();
+      prefer(cluster, "app", "node1");
+      expect(cluster.runUntil(() => status(cluster).includes("asyncmon"), 10_000, 10)).toBe(true);
+      expect(status(cluster)).toContain('exit-reason="Lost connection to remote executor"');
     },
     LIMIT_MS,
   );
