@@ -1,5 +1,12 @@
 import { withoutInstance } from "../../base/mod.ts";
-import { callIdOf, historiesOf, isPending, lastOperation, leftoversOf } from "../../cib/mod.ts";
+import {
+  callIdOf,
+  historiesOf,
+  isPending,
+  lastOperation,
+  leftoversOf,
+  usualNvpairs,
+} from "../../cib/mod.ts";
 import {
   type CibChange,
   findNodeState,
@@ -148,11 +155,21 @@ export function downChanges(
 ): CibChange[] {
   const state = findNodeState(cib, name);
   // sbd may be stopped with the daemon, unseen from here, while the services run on.
-  // To any other node the stop is like a cut, and it may be dead already.
-  const daemonEnds = stopping || isLeaving(state) || state?.get("node_in_maintenance") === "1";
+  const daemonEnds = stopping || isSetAside(cib, name);
   const disarmed = inOrder && daemonEnds && checkedWatchdogs(cib).has(name) && leftRunning(state);
   const facts = { node_left: inOrder ? "1" : "0", ...(disarmed && { [WATCHDOG_CHECKED]: "0" }) };
   return [forgetAttributes(name), stateChange(name, false, facts)];
+}
+
+/** Any other stop of a connection is followed by a start. To its node, which may be dead already, that is a cut. */
+function isSetAside(cib: Element, name: string): boolean {
+  const state = findNodeState(cib, name);
+  if (isLeaving(state) || state?.get("node_in_maintenance") === "1") return true;
+  const connection = cib.byId(name, "primitive");
+  if (connection === null) return true;
+  return (
+    usualNvpairs(connection, "meta_attributes").get("target-role")?.toLowerCase() === "stopped"
+  );
 }
 
 function forgetAttributes(name: string): CibChange {

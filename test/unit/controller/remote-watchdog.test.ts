@@ -173,3 +173,18 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "it does not count once the connection is disabled under an unmanaged service",
+  () => {
+    const cluster = site();
+    const metas = { app: { "is-managed": "false" }, far1: { "target-role": "Stopped" } };
+    for (const [id, values] of Object.entries(metas)) {
+      const input = `<primitive id="${id}">${pairs("meta_attributes", `${id}-m`, values)}</primitive>`;
+      cluster.cib("node1", { operation: "modify", scope: "resources", input, allowCreate: true });
+      cluster.run(2_000);
+    }
+    expect(status(cluster)).toContain('watchdog_checked="0"');
+  },
+  LIMIT_MS,
+);

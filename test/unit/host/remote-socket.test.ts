@@ -71,7 +71,7 @@ test("neither end has the kernel probe an idle connection", async () => {
     () => quiet,
   );
   const { port } = listener;
-  const { promise, resolve: opened } = Promise.withResolvers<void>();
+  const { promise, resolve: opened } = Promise.withResolvers<unknown>();
   const peer = RemoteSocket.connect({ host, port }, new TlsStream("client", { key }), {
     ...quiet,
     opened,
