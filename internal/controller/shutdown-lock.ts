@@ -85,7 +85,10 @@ export function unlockChange(cib: Element, name: string, resource: string): CibC
   const isStopped = hasLeft && (!entry || endsStopped(entry));
   if ((entry?.get(LOCK) ?? "0") === "0" && !isStopped) return null;
   const xpath = `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(resource)}]`;
-  return { operation: "delete", scope: "status", xpath };
+  // A pending node cannot be probed, and that would hold up each start.
+  const keepsStop = !isZero(state.get("in_ccm")) && (entry?.get(LOCK) ?? "0") === "0";
+  const failure = `/lrm_rsc_op[@id=${xpathLiteral(`${resource}_last_failure_0`)}]`;
+  return { operation: "delete", scope: "status", xpath: keepsStop ? xpath + failure : xpath };
 }
 
 /** A refresh names every member of a group and every instance, also those that were only probed. */

@@ -25,7 +25,10 @@ export function scheduleProbes(ws: WorkingSet): void {
       if (ws.options.forController && (node.fencedRemote || node.leftRemote)) continue;
       if (node.isBareRemote && node.connection !== null && remoteState(node) === "failed") {
         fenceNode(ws, node, { kind: "connection-lost", resources: "unprobed" }, false);
-      } else if (node.isBareRemote && node.connection?.assignedTo === null)
+      } else if (
+        node.isBareRemote &&
+        (node.connection?.assignedTo === null || node.connection?.managed === false)
+      )
         awaitLeftovers(ws, node);
       continue;
     }
@@ -73,6 +76,8 @@ function awaitGuestStop(ws: WorkingSet, node: Node): void {
   if (node.isBundle || node.leftovers.size === 0 || guest.activeOn.length === 0) return;
   for (const resource of ws.resources) {
     if (!isAmong(resource, node.leftovers)) continue;
+    // Nobody stops an unmanaged machine: a probe that cannot run holds the start back.
+    if (!guest.managed && isForgotten(resource, node)) probe(ws, resource, node);
     // It would outlive a migration.
     if (!knownBelow(resource, node)) guest.allowMigrate = false;
     for (const task of ["start", "promote"])

@@ -161,7 +161,7 @@ export function downChanges(
   return [forgetAttributes(name), stateChange(name, false, facts)];
 }
 
-/** Any other stop of a connection is followed by a start. To its node, which may be dead already, that is a cut. */
+/** Other stops of a connection are taken for a cut: a start mostly follows, and the node may be dead already. */
 function isSetAside(cib: Element, name: string): boolean {
   const state = findNodeState(cib, name);
   if (isLeaving(state) || state?.get("node_in_maintenance") === "1") return true;
