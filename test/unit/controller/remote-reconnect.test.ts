@@ -357,3 +357,20 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "a loss that the monitor's timeout finds counts once",
+  () => {
+    const threshold = pairs("meta_attributes", "m", { "migration-threshold": "2" });
+    const monitor = 'name="monitor" interval="10s" timeout="30s"';
+    const resources = service("app") + connectionTo("far1", [monitor], threshold);
+    const cluster = siteOf({ resources, constraints: place("app", "far1") });
+    settle(cluster);
+    cluster.remotes[0]!.powerOff();
+    cluster.run(120_000);
+    expect(status(cluster)).toContain('name="fail-count-far1#monitor_10000" value="1"');
+    // An incident's report dates the loss by this line.
+    expect(cluster.log.join()).toMatch(/far1: it kept silent for 3\d s/);
+  },
+  LIMIT_MS,
+);
