@@ -8,6 +8,7 @@ import type { RemoteLinksOptions } from "./options.ts";
 import type { RemoteOutput } from "./output.ts";
 import { downChanges } from "./state.ts";
 import { leavesFromHere } from "./takeover.ts";
+import { mayBeDisarmed } from "./watchdog-check.ts";
 
 export type RemoteEffect = Extract<ExecutorEffect, { type: "remote" }>;
 
@@ -150,6 +151,8 @@ export class ConnectionAgent {
     // The transition may go on to connect elsewhere. A new one would restart a guest that has no driver.
     // But a DC of 0.1.0 does not by itself connect again to a node that has shut down.
     const reason = link.stopping && this.#options.hasOlderDc() ? undefined : "state";
-    this.#options.change(downChanges(this.#options.cib(), link, inOrder), reason);
+    const disarmed =
+      inOrder && mayBeDisarmed(this.#options.cib(), link, this.#options.now().monotonicMs);
+    this.#options.change(downChanges(name, inOrder, disarmed), reason);
   }
 }

@@ -12,7 +12,14 @@ import type { RemoteOperations } from "./operations.ts";
 import type { RemoteLinksOptions } from "./options.ts";
 import type { RemoteOutput } from "./output.ts";
 import { type RemoteProtocol, sealedSession } from "./session.ts";
-import { awaitsProbes, connectionSerial, leftoversOfRemote, mayRun, upChanges } from "./state.ts";
+import {
+  awaitsProbes,
+  connectionSerial,
+  inMaintenance,
+  leftoversOfRemote,
+  mayRun,
+  upChanges,
+} from "./state.ts";
 import {
   inheritedMonitor,
   isRecorded,
@@ -86,6 +93,11 @@ export class RemoteInbox {
     this.#lifecycle.opened(link);
   }
 
+  receive(link: RemoteLink, payload: string): void {
+    link.spokeMs = this.#options.now().monotonicMs;
+    link.session?.receive(payload);
+  }
+
   #message(link: RemoteLink, message: FromRemote): void {
     this.#lifecycle.heard(link);
     switch (message.kind) {
@@ -106,7 +118,7 @@ export class RemoteInbox {
         link.stopping = true;
         this.#options.shutdowns.set(link.name, true);
         if (this.mayGo(link)) return this.#options.stop(link.name);
-        link.leaving = this.#inMaintenance(link);
+        link.leaving = inMaintenance(this.#stateOf(link));
         const now = String(Math.floor(this.#options.now().wallMs / 1000));
         this.#options.setAttribute(link.name, "shutdown", now);
         return;
@@ -190,16 +202,12 @@ export class RemoteInbox {
     return findNodeState(this.#options.cib(), name);
   }
 
-  #inMaintenance(link: RemoteLink): boolean {
-    return this.#stateOf(link)?.get("node_in_maintenance") === "1";
-  }
-
   /**
    * In maintenance a node goes as it likes: nothing is moved first, and it is no failure. But only its
    * history keeps its services from being started a second time.
    */
   mayGo(link: RemoteLink): boolean {
-    if (link.handedOver || !this.#inMaintenance(link)) return false;
+    if (link.handedOver || !inMaintenance(this.#stateOf(link))) return false;
     return !awaitsProbes(this.#options.cib(), link);
   }
 }

@@ -69,6 +69,8 @@ export interface RemoteLink {
   foreignProbedMs: number;
   /** The number of the last ping. */
   asked: number;
+  /** When anything last came from it, the requests of its tools included. */
+  spokeMs: number;
   /** Since when it owes an answer and has said nothing; null when it owes none. */
   silentSinceMs: number | null;
   /** How long it may be out of reach: the timeout of its monitor. */
@@ -111,6 +113,7 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     foreign: new Set(),
     foreignProbedMs: -Infinity,
     asked: 0,
+    spokeMs: -Infinity,
     silentSinceMs: null,
     patienceMs: PATIENCE_MS,
     watchdogWaitMs: null,

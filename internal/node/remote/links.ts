@@ -90,7 +90,7 @@ export class RemoteLinks {
       else if (event.type === "message") this.#absent.answered(id);
       else this.#absent.closed(id, event.reason);
     } else if (event.type === "opened") this.#inbox.opened(link, event.protocol);
-    else if (event.type === "message") link.session?.receive(event.payload);
+    else if (event.type === "message") this.#inbox.receive(link, event.payload);
     else this.#lifecycle.closed(link, event.reason);
   }
 

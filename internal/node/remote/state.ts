@@ -1,17 +1,9 @@
 import { withoutInstance } from "../../base/mod.ts";
-import {
-  callIdOf,
-  historiesOf,
-  isPending,
-  lastOperation,
-  leftoversOf,
-  usualNvpairs,
-} from "../../cib/mod.ts";
+import { callIdOf, historiesOf, isPending, lastOperation, leftoversOf } from "../../cib/mod.ts";
 import {
   type CibChange,
   findNodeState,
   forgetUnlocked,
-  leftRunning,
   nodeStateUpdate,
   showsStopped,
   transientAttributesPath,
@@ -147,29 +139,14 @@ export function isLeaving(state: Element | null): boolean {
   return pairs.some((pair) => pair.get("name") === "shutdown" && pair.get("value") !== "0");
 }
 
-/** A remote node's connection was stopped; `inOrder`: it had not been lost before. */
-export function downChanges(
-  cib: Element,
-  { name, stopping }: RemoteLink,
-  inOrder: boolean,
-): CibChange[] {
-  const state = findNodeState(cib, name);
-  // sbd may be stopped with the daemon, unseen from here, while the services run on.
-  const daemonEnds = stopping || isSetAside(cib, name);
-  const disarmed = inOrder && daemonEnds && checkedWatchdogs(cib).has(name) && leftRunning(state);
-  const facts = { node_left: inOrder ? "1" : "0", ...(disarmed && { [WATCHDOG_CHECKED]: "0" }) };
-  return [forgetAttributes(name), stateChange(name, false, facts)];
+export function inMaintenance(state: Element | null): boolean {
+  return state?.get("node_in_maintenance") === "1";
 }
 
-/** Other stops of a connection are taken for a cut: a start mostly follows, and the node may be dead already. */
-function isSetAside(cib: Element, name: string): boolean {
-  const state = findNodeState(cib, name);
-  if (isLeaving(state) || state?.get("node_in_maintenance") === "1") return true;
-  const connection = cib.byId(name, "primitive");
-  if (connection === null) return true;
-  return (
-    usualNvpairs(connection, "meta_attributes").get("target-role")?.toLowerCase() === "stopped"
-  );
+/** A remote node's connection was stopped; `inOrder`: it had not been lost before. */
+export function downChanges(name: string, inOrder: boolean, disarmed: boolean): CibChange[] {
+  const facts = { node_left: inOrder ? "1" : "0", ...(disarmed && { [WATCHDOG_CHECKED]: "0" }) };
+  return [forgetAttributes(name), stateChange(name, false, facts)];
 }
 
 function forgetAttributes(name: string): CibChange {

@@ -1,11 +1,11 @@
 /** Finds out whether a remote node fences itself, before the cluster counts on that. */
-import { isGuest } from "../../cib/mod.ts";
-import type { CibChange } from "../../controller/mod.ts";
+import { isGuest, usualNvpairs } from "../../cib/mod.ts";
+import { type CibChange, findNodeState, leftRunning } from "../../controller/mod.ts";
 import { checkedWatchdogs } from "../../fencer/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { RemoteLink } from "./link.ts";
 import type { RemoteOutput } from "./output.ts";
-import { watchdogChecked } from "./state.ts";
+import { inMaintenance, isLeaving, watchdogChecked } from "./state.ts";
 
 export interface WatchdogCheckOptions {
   cib(): Element;
@@ -37,4 +37,22 @@ export function checkWatchdog(
         "give the node a fence device",
     );
   link.session?.checkWatchdog?.(waitMs, { passed, overdue });
+}
+
+/** Once this connection is stopped, sbd may be stopped with the daemon, unseen, while the services run on. */
+export function mayBeDisarmed(cib: Element, link: RemoteLink, nowMs: number): boolean {
+  const waitMs = checkedWatchdogs(cib).get(link.name);
+  const state = findNodeState(cib, link.name);
+  if (waitMs === undefined || !leftRunning(state)) return false;
+  if (link.stopping || isLeaving(state)) return true;
+  // sbd asks for the CIB each second: after so long without it, it has reset the node.
+  if (nowMs - link.spokeMs > waitMs) return false;
+  // Other stops are taken for a cut: a start mostly follows, and if that fails the node must be fenced.
+  return inMaintenance(state) || isDisabled(cib.byId(link.name, "primitive"));
+}
+
+function isDisabled(connection: Element | null): boolean {
+  if (connection === null) return true;
+  const role = usualNvpairs(connection, "meta_attributes").get("target-role");
+  return role?.toLowerCase() === "stopped";
 }

@@ -6,7 +6,16 @@ import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 import { sbdWords } from "../../harness/sbd-words.ts";
-import { cibOf, connectionTo, deeds, pairs, service, settle, status } from "./stage.ts";
+import {
+  cibOf,
+  connectionTo,
+  deeds,
+  pairs,
+  service,
+  setProperty,
+  settle,
+  status,
+} from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 const WAIT_MS = 10_000;
@@ -14,6 +23,11 @@ const WAIT_MS = 10_000;
 function watch(cluster: Site, name: string, user: string): void {
   const connection = [...cluster.remotes[0]!.connections.values()].at(-1)!;
   for (const payload of sbdWords(name, user)) connection.toEngine(payload);
+}
+
+/** A real sbd gives one each second. */
+function signOfLife(cluster: Site): void {
+  [...cluster.remotes[0]!.connections.values()].at(-1)!.toEngine(sbdWords().at(-1)!);
 }
 
 /** node2 drives far1, whose daemon passes for Pacemaker's with sbd. */
@@ -180,11 +194,32 @@ test(
     const cluster = site();
     const metas = { app: { "is-managed": "false" }, far1: { "target-role": "Stopped" } };
     for (const [id, values] of Object.entries(metas)) {
+      signOfLife(cluster);
       const input = `<primitive id="${id}">${pairs("meta_attributes", `${id}-m`, values)}</primitive>`;
       cluster.cib("node1", { operation: "modify", scope: "resources", input, allowCreate: true });
       cluster.run(2_000);
     }
     expect(status(cluster)).toContain('watchdog_checked="0"');
+  },
+  LIMIT_MS,
+);
+
+test(
+  "it still counts for a node that has died in maintenance, when its connection is restarted",
+  () => {
+    const cluster = site();
+    setProperty(cluster, "maintenance-mode", "true");
+    cluster.run(3_000);
+    signOfLife(cluster);
+    cluster.remotes[0]!.hurt = true;
+    cluster.remotes[0]!.powerOff();
+    cluster.run(WAIT_MS + 1_000);
+    const input = `<primitive id="far1">${pairs("instance_attributes", "i", { port: "3121" })}</primitive>`;
+    cluster.cib("node1", { operation: "modify", scope: "resources", input, allowCreate: true });
+    const over = pairs("cluster_property_set", "options", { "maintenance-mode": "false" });
+    cluster.cib("node1", { operation: "modify", scope: "crm_config", input: over });
+    cluster.run(300_000);
+    expect([cluster.world.where("app").length, cluster.world.violations]).toEqual([1, []]);
   },
   LIMIT_MS,
 );
