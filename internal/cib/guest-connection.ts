@@ -1,5 +1,5 @@
 import type { Element } from "../xml/mod.ts";
-import { historiesOf, isPending, lastOperation, statesOf } from "./node-states.ts";
+import { callIdOf, historiesOf, isPending, lastOperation, statesOf } from "./node-states.ts";
 import { isGuest } from "./remote-connection.ts";
 
 const CONNECTING = /^(start|migrate_from|monitor)$/;
@@ -18,7 +18,7 @@ export function holdsGuestConnection(cib: Element, node: string, resource: strin
   const [operation, rc] = [last.get("operation") ?? "", last.get("rc-code")];
   if (isPending(last)) return operation.startsWith("migrate_");
   const failure = history.child("lrm_rsc_op", `${resource}_last_failure_0`);
-  if (Number(failure?.get("call-id") ?? 0) > Number(last.get("call-id"))) return false;
+  if (callIdOf(failure) > callIdOf(last)) return false;
   if (rc === "0" && CONNECTING.test(operation)) return true;
   // On its target too: a probe there would end the migration.
   return (rc === "0" || (rc === "7" && operation === "monitor")) && isHandedOver(cib, resource);

@@ -5,7 +5,7 @@ import { lastOperation } from "../cib/mod.ts";
 import { Element, xpathLiteral } from "../xml/mod.ts";
 import type { CibChange } from "./dc-types.ts";
 import type { GraphAction } from "./graph.ts";
-import type { OperationRecord } from "./history.ts";
+import { type OperationRecord, operationKey } from "./history.ts";
 import { showsStopped } from "./left-running.ts";
 import { findNodeState, type NodeName, nodeStatePath, nodeStateUpdate } from "./node-state.ts";
 import { isZero } from "./presence.ts";
@@ -83,11 +83,12 @@ export function unlockChange(cib: Element, name: string, resource: string): CibC
   const hasLeft = state.get("expected") === "down" || state.get("node_left") === "1";
   // Nobody can probe there, so what may still run is not forgotten.
   const isStopped = hasLeft && (!entry || endsStopped(entry));
-  if ((entry?.get(LOCK) ?? "0") === "0" && !isStopped) return null;
+  const isLocked = (entry?.get(LOCK) ?? "0") !== "0";
+  if (!isLocked && !isStopped) return null;
   const xpath = `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(resource)}]`;
   // A pending node cannot be probed, and that would hold up each start.
-  const keepsStop = !isZero(state.get("in_ccm")) && (entry?.get(LOCK) ?? "0") === "0";
-  const failure = `/lrm_rsc_op[@id=${xpathLiteral(`${resource}_last_failure_0`)}]`;
+  const keepsStop = !isZero(state.get("in_ccm")) && !isLocked;
+  const failure = `/lrm_rsc_op[@id=${xpathLiteral(operationKey(resource, "last_failure", 0))}]`;
   return { operation: "delete", scope: "status", xpath: keepsStop ? xpath + failure : xpath };
 }
 

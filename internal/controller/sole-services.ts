@@ -1,5 +1,5 @@
 import { Ocf, withoutInstance } from "../base/mod.ts";
-import { lastOperation, statesOf } from "../cib/mod.ts";
+import { callIdOf, lastOperation, statesOf } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { showsStopped } from "./left-running.ts";
 
@@ -17,9 +17,7 @@ export function servicesOf(state: Element): string[] {
     const last = lastOperation(history);
     if (last === undefined || showsStopped(last)) return [];
     const id = withoutInstance(history.id);
-    const since = history
-      .elements()
-      .filter((op) => Number(op.get("call-id")) >= Number(last.get("call-id")));
+    const since = history.elements().filter((op) => callIdOf(op) >= callIdOf(last));
     const promoted =
       last.get("operation") === "promote" ||
       since.some((op) => Number(op.get("rc-code")) === Ocf.promoted);

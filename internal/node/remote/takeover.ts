@@ -1,4 +1,5 @@
 import {
+  callIdOf,
   historiesOf,
   holdersOf,
   inherited,
@@ -209,7 +210,7 @@ function wasStarted(resource: Element): boolean {
   const last = resource
     .elements("lrm_rsc_op")
     .filter(({ id }) => /_(last|migrate_from)_0$/.test(id))
-    .toSorted((a, b) => Number(a.get("call-id")) - Number(b.get("call-id")))
+    .toSorted((a, b) => callIdOf(a) - callIdOf(b))
     .at(-1);
   if (last == null || last.get("rc-code") !== "0") return false;
   return ["start", "monitor", "migrate_from"].includes(last.get("operation") ?? "");
@@ -259,12 +260,12 @@ export function inheritedMonitor(
   ];
   const op = monitors.find((each) => each.get("transition-key") === transitionKey);
   if (op === undefined) return null;
-  return { agent: recordedAgent(op.parent!), callId: Number(op.get("call-id")) };
+  return { agent: recordedAgent(op.parent!), callId: callIdOf(op) };
 }
 
 function monitorsOf(history: Element | null): Element[] {
   const operations = history?.descendants("lrm_rsc_op") ?? [];
-  return operations.filter((op) => Number(op.get("interval")) > 0 && Number(op.get("call-id")) > 0);
+  return operations.filter((op) => Number(op.get("interval")) > 0 && callIdOf(op) > 0);
 }
 
 /** Whether a node's history has this result. */

@@ -41,6 +41,18 @@ describe.each(["own", "stock"])("with the %s daemon", (dialect) => {
     LIMIT_MS,
   );
 
+  test.each([
+    [20, 10],
+    [40, 20],
+  ])(
+    "a monitor with a timeout of %d s outlasts a cut of %d s",
+    (timeoutS, cutS) => {
+      const cluster = site([`name="monitor" interval="5s" timeout="${timeoutS}s"`]);
+      expect(fencedByCut(cluster, cutS)).toBe(false);
+    },
+    LIMIT_MS,
+  );
+
   test(
     "a maintenance may end as soon as a long cut has",
     () => {

@@ -64,7 +64,7 @@ describe("remote nodes", () => {
     expect([wire.told.at(-1), wire.order("start", KEY)]).toEqual(["monitor 60000: 0/0", true]);
   });
 
-  test("a pause of the engine itself is no silence of the node", async () => {
+  test("a node that owes no answer is not silent, however long the engine pauses", async () => {
     const wire = new Wire();
     await wire.start();
     wire.operate("monitor", 60_000);
