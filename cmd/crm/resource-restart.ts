@@ -91,9 +91,12 @@ function requireRestartable(
   parts: readonly Resource[],
   node: Node | null,
 ): void {
-  if (parts.length === 0) {
+  // A ban from a replica would stop nothing.
+  if (parts.length === 0 || node?.isBundle) {
     const where = node === null ? "anywhere" : `on ${node.name}`;
     tool.output.err(`${resourceId(tool)} is not running ${where} and so cannot be restarted`);
+    const host = node?.isBundle ? node.connection?.launcher?.activeOn[0] : undefined;
+    if (host !== undefined) tool.output.err(`To restart a replica, name its host: ${host.name}`);
     throw plainFailure(ExitCode.NOSUCH);
   }
   if (parts.every((part) => part.managed)) return;

@@ -31,3 +31,10 @@ test("what has no roles is moved as a whole", () => {
     /^Ignoring --promoted option: a is not promotable\n.*"Started" node="node2"/,
   );
 });
+
+test("a replica is no node to restart its bundle on, but its host is named", () => {
+  const said = withBundle(`${SETTLE} -q true -u node1 -u node2 >/dev/null
+    sed -i '/<node .*"box-/d' cib.xml # crm_simulate has entered the replicas as members
+    crm_resource --restart -r box -N box-1; echo $?`);
+  expect(said).toMatch(/^box is not running on box-1 .*its host: node2\n.*\n105\n$/s);
+});
