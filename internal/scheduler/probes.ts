@@ -282,10 +282,13 @@ function probePrimitive(ws: WorkingSet, resource: Resource, node: Node): boolean
  * start, and none is planned on a node in maintenance or standby.
  */
 function orderBeforePromotion(ws: WorkingSet, made: Action, clone: Resource, node: Node): void {
+  const outOfReach = !node.online && node.connection?.managed === false;
   // A connection that has yet to start may itself wait for the promotion.
-  if (node.connection !== null && remoteState(node) !== "alive" && !isLeaving(node)) return;
+  const connected = node.connection === null || remoteState(node) === "alive" || isLeaving(node);
+  if (!connected && !outOfReach) return;
   let flags = O.ordered as number;
-  if (node.pending && roleOf(clone, true) !== Role.promoted) flags |= O.unrunnableFirstBlocks;
+  if ((node.pending || outOfReach) && roleOf(clone, true) !== Role.promoted)
+    flags |= O.unrunnableFirstBlocks;
   orderBeforeTask(ws, made, clone, clone.key("promote"), flags);
 }
 
@@ -320,8 +323,11 @@ function guestPrevents(ws: WorkingSet, top: Resource, node: Node): boolean {
     moving ||
     (ws.options.forController && restartsForConnection(node))
   ) {
-    // Unprobed, it would outlive a migration.
-    if (ws.options.forController && isForgotten(top, node)) guest.allowMigrate = false;
+    if (ws.options.forController && isForgotten(top, node)) {
+      // Unprobed, it would outlive a migration.
+      guest.allowMigrate = false;
+      if (top.promotable) orderResourceActions(ws, guest, "stop", top, "promote", O.ordered);
+    }
     startAfter("stop");
     return true;
   }
