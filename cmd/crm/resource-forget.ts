@@ -11,6 +11,7 @@ import { callEngine } from "./engine.ts";
 import { lastValue } from "./options.ts";
 import { notConnected, reportReplies } from "./resource-answers.ts";
 import {
+  failure,
   isForced,
   isQuiet,
   namedNode,
@@ -20,6 +21,9 @@ import {
 } from "./resource-context.ts";
 import { hindrances } from "./resource-query.ts";
 
+/** By node, why its history stays. One silent remote node must not keep the others from being cleaned. */
+type Refusals = Map<string, string>;
+
 /** `--cleanup` (only failures) and `--refresh` (all history): forget, and look again. */
 export async function forget(call: ResourceCall, onlyFailures: boolean): Promise<number> {
   const node = namedNode(call);
@@ -27,12 +31,14 @@ export async function forget(call: ResourceCall, onlyFailures: boolean): Promise
   if (typeof named !== "string") return forgetAll(call, node, onlyFailures);
   const forced = isForced(call.tool);
   const resource = forced ? requireResource(call) : requireResource(call).top();
+  const refusals: Refusals = new Map();
   let replies = 0;
   for (const [instance, where] of histories(call.working, resource, node, forced)) {
     const asked = !onlyFailures || failures(call, where, instance.nameInHistory).length > 0;
-    await forgetOne(call, instance, where, asked);
+    await forgetOne(call, instance, where, asked, refusals);
     if (asked) replies += 1;
   }
+  requireNone(refusals);
   if (!isQuiet(call.tool)) call.tool.output.add(hindrances(call, resource, false, node));
   reportReplies(call, replies);
   return ExitCode.OK;
@@ -92,6 +98,7 @@ async function forgetOne(
   resource: Resource,
   node: Node,
   withHistory: boolean,
+  refusals: Refusals,
 ): Promise<void> {
   const { output } = call.tool;
   if (call.source.kind === "file") {
@@ -106,13 +113,20 @@ async function forgetOne(
     output.err(`Unable to clean up ${resource.id} failures on ${node.name}: ${reason}`);
     throw plainFailure(cleared.error.code);
   }
-  if (withHistory) await forgetHistory(node.name, resource.nameInHistory);
-  output.info(`Cleaned up ${resource.id} on ${node.name}`);
+  if (withHistory) await forgetHistory(node.name, resource.nameInHistory, refusals);
+  if (!refusals.has(node.name)) output.info(`Cleaned up ${resource.id} on ${node.name}`);
 }
 
-async function forgetHistory(node: string, resource: string): Promise<void> {
+async function forgetHistory(node: string, resource: string, refusals: Refusals): Promise<void> {
+  if (refusals.has(node)) return;
   const history = await callEngine("historyDelete", { node, resource });
-  if (!history.ok) throw notConnected(history.error);
+  if (history.ok) return;
+  if (history.error.code !== ExitCode.ERROR) throw notConnected(history.error);
+  refusals.set(node, history.error.message);
+}
+
+function requireNone(refusals: Refusals): void {
+  if (refusals.size > 0) throw failure(ExitCode.ERROR, [...refusals.values()].join("\n"));
 }
 
 async function forgetAll(
@@ -134,13 +148,15 @@ async function forgetAll(
     throw plainFailure(cleared.error.code);
   }
   if (onlyFailures) {
+    const refusals: Refusals = new Map();
     let replies = 0;
     for (const each of node === null ? call.working.nodes : [node]) {
       // Each history once, however many of its operations failed.
       const resources = new Set(failures(call, each).map((xml) => xml.parent?.id ?? ""));
-      for (const resource of resources) await forgetHistory(each.name, resource);
+      for (const resource of resources) await forgetHistory(each.name, resource, refusals);
       replies += resources.size;
     }
+    requireNone(refusals);
     output.info(`Cleaned up all resources on ${where}`);
     reportReplies(call, replies);
     return ExitCode.OK;

@@ -49,8 +49,8 @@ class RemoteNode {
     return (await this.#daemon?.exited) ?? 0;
   }
 
-  kill(): void {
-    this.#daemon?.kill("SIGKILL");
+  kill(signal: NodeJS.Signals = "SIGKILL"): void {
+    this.#daemon?.kill(signal);
   }
 
   exec(...words: string[]): Outcome {
@@ -101,6 +101,14 @@ test("services on a remote node: start, tools, failure, takeover, orderly stop",
       expect(asked.output).toContain(`host="${NAME}" value="red"`);
       const unset = remote.exec("attrd_updater", "-n", "colour", "-N", "node2", "-Q");
       expect(ok(unset).trim()).toBe('name="colour" host="node2" value=""');
+
+      // A refresh passes over it while it is silent, and says so.
+      remote.kill("SIGSTOP");
+      const refresh = cluster.exec("node1", "crm_resource", "--refresh", "-r", "d");
+      remote.kill("SIGCONT");
+      expect([refresh.code, refresh.output.match(/Cleaned up d on/g)?.length]).toEqual([1, 3]);
+      expect(refresh.output).toContain(`${NAME} does not answer`);
+      ok(cluster.exec("node1", "crm_resource", "--wait"));
 
       // What fails there is counted there, and started again.
       rmSync(join(remote.root, "run/Dummy-d.state"), { force: true });

@@ -10,6 +10,8 @@ const SILENCE_MS = 6_000;
 const BACKOFF = 2;
 /** The least time that an engine which was started again has to find the connection of the one before. */
 const TAKE_OVER_MS = 15_000;
+/** How long a tool's request waits for a sign of life. */
+const ANSWER_MS = 10_000;
 
 export interface LifecycleOptions {
   nodeName: string;
@@ -76,7 +78,7 @@ export class RemoteLifecycle {
   }
 
   /**
-   * Only for a monitor, or along with an action. Whatever falls into a cut has TCP pause for up
+   * Only for a monitor, an action or a refresh. Whatever falls into a cut has TCP pause for up
    * to two minutes, and the next monitor would wait behind it.
    */
   ping(link: RemoteLink, monitor = false): void {
@@ -90,7 +92,8 @@ export class RemoteLifecycle {
     if (number === link.asked) link.silentSinceMs = null;
     this.#succeed(
       link,
-      ({ operation, afterPing }) => operation === "monitor" && number > afterPing,
+      ({ operation, afterPing }) =>
+        (operation === "monitor" || operation === "ping") && number > afterPing,
     );
   }
 
@@ -138,7 +141,7 @@ export class RemoteLifecycle {
 
   /** Its history is to be forgotten, which a failure of what waits would outlast. */
   giveUp(link: RemoteLink): void {
-    this.#succeed(link, () => true);
+    this.#succeed(link, ({ operation }) => operation !== "ping");
     this.drop(link, true);
   }
 
@@ -155,6 +158,14 @@ export class RemoteLifecycle {
     this.#output.setTimer(`run:${link.name}:${run}`, timeoutMs);
   }
 
+  /** A node can be silent for long before its connection counts as lost. */
+  askAlive(link: RemoteLink, done: (answers: boolean) => void): void {
+    this.wait(link, `ping-${link.asked}`, "ping", ANSWER_MS, (outcome) =>
+      done(outcome === succeeded),
+    );
+    this.ping(link);
+  }
+
   /** All that wait hear that there is no connection. */
   failWaiting(link: RemoteLink): void {
     for (const [run, { done }] of link.runs) {
@@ -169,7 +180,7 @@ export class RemoteLifecycle {
       if (!which(waiting)) continue;
       link.runs.delete(run);
       this.#output.clearTimer(`run:${link.name}:${run}`);
-      link.overdue = false;
+      if (waiting.operation !== "ping") link.overdue = false;
       waiting.done(succeeded);
     }
   }
@@ -226,6 +237,10 @@ export class RemoteLifecycle {
   #timedOut(link: RemoteLink, run: string): void {
     const waiting = link.runs.get(run);
     if (waiting === undefined) return;
+    if (waiting.operation === "ping") {
+      link.runs.delete(run);
+      return waiting.done(connectionLost);
+    }
     // Left open, the connection would hold up what waits for it, and its end would be a second failure.
     const silent = link.phase === "up" && this.#silentMs(link) >= SILENCE_MS;
     if (silent && !this.#options.isMigrating(link)) return this.#lostInSilence(link);

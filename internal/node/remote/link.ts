@@ -10,9 +10,9 @@ export interface RemoteAddress {
   port: number;
 }
 
-/** An operation on the connection that is under way. */
+/** An operation on the connection that is under way, or a wait for a mere sign of life. */
 export interface LinkRun {
-  operation: "start" | "migrate_from" | "monitor";
+  operation: "start" | "migrate_from" | "monitor" | "ping";
   /** The last ping before it began. */
   afterPing: number;
   done: (outcome: RunOutcome) => void;

@@ -68,11 +68,19 @@ export class RemoteOperations {
   order(node: string, order: LocalOrder, done: (error: string | null) => void): boolean {
     const link = this.#links.get(node);
     if (link === undefined) return false;
-    // Nobody can probe there, and only its state tells of its services.
-    const erases = order.order === "reprobe" || order.order === "history-delete";
-    if (erases && link.phase !== "up") return false;
-    this.#erase(link, order, done);
-    this.probeDeletedOn(link, !this.#options.stopsOrphans(node));
+    const obey = (): void => {
+      this.#erase(link, order, done);
+      this.probeDeletedOn(link, !this.#options.stopsOrphans(node));
+    };
+    const refuse = (): void => {
+      const why = `${node} does not answer, so its history is kept: try again when it is back`;
+      this.#output.log("warning", why);
+      done(why);
+    };
+    // Where nobody can probe, only the history tells of the services.
+    if (order.order !== "reprobe" && order.order !== "history-delete") obey();
+    else if (link.phase !== "up") return false;
+    else this.#lifecycle.askAlive(link, (answers) => (answers ? obey() : refuse()));
     return true;
   }
 

@@ -1,8 +1,8 @@
 /** A refresh names a node where no probe can run. */
-import { expect, test } from "bun:test";
+import { describe, expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, pairs, running, service, settle } from "./stage.ts";
+import { cibOf, connectionTo, pairs, running, service, setProperty, settle } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 
@@ -12,26 +12,85 @@ function setMeta(cluster: ReturnType<typeof running>, id: string, values: Record
   cluster.run(3_000);
 }
 
-test.each([
+const DB = `<clone id="dbs">${pairs("meta_attributes", "dbs-m", { promotable: "true" })}
+  ${service("db").replace("Dummy", "Stateful")}</clone>`;
+
+describe.each([
   ["far1", "far1", connectionTo("far1", ['name="monitor" interval="60s" timeout="30s"'])],
   ["guest", "vm", service("vm", [], pairs("meta_attributes", "m", { "remote-node": "guest" }))],
-])(
-  "a service on the silent %s is not started again while %s is unmanaged",
-  (node, id, xml) => {
-    const device = { pcmk_host_list: "node1 node2 node3 far1" };
-    const cluster = new Site(
-      1,
-      cibOf({ resources: service("app") + xml, constraints: place("app", node), device }),
-    );
+])("on %s", (node, id, xml) => {
+  function site(): Site {
+    const promoted = `<rsc_location id="p" rsc="dbs" role="Promoted" node="${node}" score="1000"/>`;
+    const cib = cibOf({
+      resources: service("app") + DB + xml,
+      constraints: place("app", node) + place(id, "node2") + promoted,
+      device: { pcmk_host_list: "node1 node2 node3 far1" },
+    });
+    const score = pairs("instance_attributes", "n3", { "master-db": "5" });
+    const cluster = new Site(1, cib.replace('uname="node3"/>', `uname="node3">${score}</node>`));
     settle(cluster);
-    setMeta(cluster, id, { "is-managed": "false" });
+    return cluster;
+  }
+
+  function silence(cluster: Site): void {
     Object.assign(cluster.outposts.find(({ name }) => name === node)!, { hurt: true, cut: true });
-    cluster.machine("node1").request("historyDelete", { node, resource: "app" }, () => {});
+  }
+
+  function refreshBeforeProbes(cluster: Site): void {
+    setProperty(cluster, "transition-delay", "1s");
+    cluster.call("node1", "reprobe", { node });
+  }
+
+  function expectNothingTwice(cluster: Site): void {
     cluster.run(200_000);
     expect([cluster.world.where("app").length, cluster.world.violations]).toEqual([1, []]);
-  },
-  LIMIT_MS,
-);
+  }
+
+  test.each([
+    ["historyDelete", { node, resource: "app" }, false],
+    ["historyDelete", { node, resource: "db" }, false],
+    ["reprobe", { node }, false],
+    ["reprobe", {}, true],
+  ] as const)(
+    `nothing is forgotten while it is silent and ${id} is unmanaged: %s %j`,
+    (command, body, succeeds) => {
+      const cluster = site();
+      setMeta(cluster, id, { "is-managed": "false" });
+      silence(cluster);
+      const answers: boolean[] = [];
+      cluster.machine("node1").request(command, body, ({ ok }) => answers.push(ok));
+      expectNothingTwice(cluster);
+      cluster.call("node1", "historyDelete", { node: "node2", resource: node });
+      expectNothingTwice(cluster);
+      expect(answers).toEqual([succeeds]);
+    },
+    LIMIT_MS,
+  );
+
+  test(
+    "nothing runs twice when it falls silent between a refresh and the probes",
+    () => {
+      const cluster = site();
+      setMeta(cluster, id, { "is-managed": "false" });
+      refreshBeforeProbes(cluster);
+      silence(cluster);
+      expectNothingTwice(cluster);
+    },
+    LIMIT_MS,
+  );
+
+  test(
+    `nor when ${id} is disabled just then`,
+    () => {
+      const cluster = site();
+      cluster.world.script("node2/vm/stop", { takesMs: 8_000 });
+      refreshBeforeProbes(cluster);
+      setMeta(cluster, id, { "target-role": "Stopped" });
+      expectNothingTwice(cluster);
+    },
+    LIMIT_MS,
+  );
+});
 
 test(
   "a member whose ring alone runs holds up no later start",

@@ -340,6 +340,7 @@ test("two such probes are both repeated", async () => {
 test("but after a refresh first with the one that is configured", async () => {
   const wire = await movedWith("Former", "");
   wire.links.order("r1", { order: "reprobe" }, () => {});
+  await wire.settle();
   wire.order("monitor", "1:1:7:uuid");
   await wire.settle();
   const recorded = wire.outcomes.at(-1)?.changes[0]?.input?.descendants("lrm_resource")[0];
