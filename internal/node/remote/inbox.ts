@@ -1,8 +1,10 @@
+import { aclEnabled } from "../../cib/mod.ts";
 import { findNodeState } from "../../controller/mod.ts";
 import type { AgentId } from "../../executor/mod.ts";
 import { checkedWatchdogs } from "../../fencer/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { Complaints } from "../complaints.ts";
+import { hasAclTarget } from "../tools/views.ts";
 import { RECEIPT } from "./flow.ts";
 import type { RemoteLifecycle } from "./lifecycle.ts";
 import type { RemoteLink } from "./link.ts";
@@ -165,10 +167,19 @@ export class RemoteInbox {
     if (anew) this.#appeared(link, ranOn);
     else this.#resumed(link);
     this.#lifecycle.welcome(link);
+    this.#warnOfRights(link);
     for (const result of welcome.failing ?? []) {
       if (!isRecorded(state, result)) this.#operations.result(link, result);
     }
     this.#operations.probeDeletedOn(link);
+  }
+
+  /** Pacemaker grants such a node nothing, so to take its cluster over widens rights. */
+  #warnOfRights({ name }: RemoteLink): void {
+    const cib = this.#options.cib();
+    if (!aclEnabled(cib) || hasAclTarget(cib, name)) return;
+    const advice = `limit it with "pcs acl user create ${name} ROLE"`;
+    this.#output.log("warning", `No ACL names ${name}, so its root may do everything: ${advice}`);
   }
 
   #appeared(link: RemoteLink, keepsAttributes: boolean): void {

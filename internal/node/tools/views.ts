@@ -14,9 +14,12 @@ const kept = new WeakMap<Element, Map<string, View | null>>();
 export function aclPeer(cib: Element, peer: Peer): Peer {
   const { remote, pid } = peer;
   if (remote === undefined) return peer;
+  return hasAclTarget(cib, remote) && aclEnabled(cib) ? { user: remote, pid, remote } : peer;
+}
+
+export function hasAclTarget(cib: Element, name: string): boolean {
   const targets = cib.first("configuration")?.first("acls")?.elements("acl_target") ?? [];
-  const named = targets.some((target) => (target.get("name") ?? target.id) === remote);
-  return named && aclEnabled(cib) ? { user: remote, pid, remote } : peer;
+  return targets.some((target) => (target.get("name") ?? target.id) === name);
 }
 
 /** What a caller sees of the node's present CIB; null when the ACLs do not concern the caller. */

@@ -1,6 +1,8 @@
 import { expect, test } from "bun:test";
+import { Site } from "../../../internal/simulator/remote/site.ts";
 import { SECRET } from "../../harness/guarded-cib.ts";
 import { GuardedCluster } from "../../harness/guarded-cluster.ts";
+import { cibOf, connectionTo, settle } from "../controller/stage.ts";
 
 const DENIED = "4 Permission denied";
 const QUERY = { operation: "query" };
@@ -61,4 +63,18 @@ test.each([
   expect(recorded()).toEqual([true, true]);
   cluster.ask(ROOT_THERE, command, call);
   expect(recorded()).toEqual([false, false]);
+});
+
+test.each([
+  ["true", "far1", false],
+  ["true", "another", true],
+  ["false", "another", false],
+])("with enable-acl=%s and an acl_target %s, the driver of far1 warns: %p", (on, id, warns) => {
+  const cib = cibOf({ resources: connectionTo("far1", []), properties: { "enable-acl": on } });
+  const cluster = new Site(
+    1,
+    cib.replace("</configuration>", `<acls><acl_target id="t" name="${id}"/></acls>$&`),
+  );
+  settle(cluster);
+  expect(cluster.log.join().includes("No ACL names far1")).toBe(warns);
 });
