@@ -32,6 +32,9 @@ import {
 import type { RemoteTools } from "./tools.ts";
 import { checkWatchdog } from "./watchdog-check.ts";
 
+/** Shorter than any pause that costs a machine its membership. */
+const PROMPT_MS = 250;
+
 /** What a remote node says over its connection, from its welcome on. */
 export class RemoteInbox {
   readonly #options: RemoteLinksOptions;
@@ -57,11 +60,19 @@ export class RemoteInbox {
 
   /** The handshake is done. */
   opened(link: RemoteLink, protocol: RemoteProtocol): void {
-    if (!link.needsQuorum) return this.#greet(link, protocol);
+    if (link.needsQuorum) this.#catchUp(link, () => this.#greet(link, protocol));
+    else this.#greet(link, protocol);
+  }
+
+  /** After a pause of this machine its quorum may be long gone. A late answer may be from before one. */
+  #catchUp(link: RemoteLink, done: () => void, mayRepeat = true): void {
     const { id } = link;
-    // After a pause of this machine its quorum may be long gone.
+    const askedMs = this.#options.now().monotonicMs;
     this.#options.catchUp(() => {
-      if (link.id === id && link.phase === "connecting") this.#greet(link, protocol);
+      if (link.id !== id || link.phase !== "connecting") return;
+      const late = this.#options.now().monotonicMs - askedMs > PROMPT_MS;
+      if (late && mayRepeat) this.#catchUp(link, done, false);
+      else done();
     });
   }
 

@@ -127,21 +127,26 @@ test("a start that is still in its delay does not run behind the next engine's p
   expectUnharmed(cluster);
 });
 
-test("a member that wakes from a pause does not greet a node that another drives by now", () => {
-  const cluster = site("far1", PATIENT);
-  const [done, node3] = [deeds(cluster), cluster.machine("node3")];
-  cluster.fencingMs = 15_000;
-  prefer(cluster, "far1", "node3");
-  cluster.runUntil(() => cluster.remotes[0]!.connections.size === 2, 1_000, 1);
-  node3.pause();
-  cluster.run(5_000);
-  const since = cluster.log.length;
-  node3.resume();
-  cluster.run(100);
-  expect(cluster.log.slice(since).join()).not.toContain("Lost connection to remote node far1");
-  cluster.run(60_000);
-  expect(stops(done)).not.toContain("stop far1");
-});
+// After 5 ms it has greeted, and is the driver.
+test.each([0, 1, 2, 3, 4])(
+  "a member that pauses %d ms into its handshake does not greet a node that another drives by then",
+  (afterMs) => {
+    const cluster = site("far1", PATIENT);
+    const [done, node3] = [deeds(cluster), cluster.machine("node3")];
+    cluster.fencingMs = 15_000;
+    prefer(cluster, "far1", "node3");
+    cluster.runUntil(() => cluster.remotes[0]!.connections.size === 2, 1_000, 1);
+    cluster.run(afterMs);
+    node3.pause();
+    cluster.run(5_000);
+    const since = cluster.log.length;
+    node3.resume();
+    cluster.run(100);
+    expect(cluster.log.slice(since).join()).not.toContain("Lost connection to remote node far1");
+    cluster.run(60_000);
+    expect(stops(done)).not.toContain("stop far1");
+  },
+);
 
 test("a connection moves although the members are slow to agree meanwhile", () => {
   const cluster = site("far1", PATIENT);
