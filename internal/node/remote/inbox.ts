@@ -147,6 +147,7 @@ export class RemoteInbox {
 
   tick(link: RemoteLink): void {
     link.session?.tick?.();
+    this.#warnOfRights(link);
     if (link.silentSinceMs === null) this.#attendTo(link);
   }
 
@@ -178,7 +179,6 @@ export class RemoteInbox {
     if (anew) this.#appeared(link, ranOn);
     else this.#resumed(link);
     this.#lifecycle.welcome(link);
-    this.#warnOfRights(link);
     for (const result of welcome.failing ?? []) {
       if (!isRecorded(state, result)) this.#operations.result(link, result);
     }
@@ -186,9 +186,11 @@ export class RemoteInbox {
   }
 
   /** Pacemaker grants such a node nothing, so to take its cluster over widens rights. */
-  #warnOfRights({ name }: RemoteLink): void {
+  #warnOfRights(link: RemoteLink): void {
+    const { name } = link;
     const cib = this.#options.cib();
-    if (!aclEnabled(cib) || hasAclTarget(cib, name)) return;
+    if (link.warnedOfRights || !aclEnabled(cib) || hasAclTarget(cib, name)) return;
+    link.warnedOfRights = true;
     const advice = `limit it with "pcs acl user create ${name} ROLE"`;
     this.#output.log("warning", `No ACL names ${name}, so its root may do everything: ${advice}`);
   }

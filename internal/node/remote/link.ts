@@ -75,6 +75,8 @@ export interface RemoteLink {
   silentSinceMs: number | null;
   /** How long it may be out of reach: the timeout of its monitor. */
   patienceMs: number;
+  /** The log has said that no ACL limits it. */
+  warnedOfRights: boolean;
   /** What its watchdog was last checked against. */
   watchdogWaitMs: number | null;
   /** The last such check that it has passed. */
@@ -116,6 +118,7 @@ export function newLink(name: string, address: RemoteAddress, fresh: boolean): R
     spokeMs: -Infinity,
     silentSinceMs: null,
     patienceMs: PATIENCE_MS,
+    warnedOfRights: false,
     watchdogWaitMs: null,
     watchdogPassedMs: null,
   };

@@ -2,7 +2,7 @@ import { expect, test } from "bun:test";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { SECRET } from "../../harness/guarded-cib.ts";
 import { GuardedCluster } from "../../harness/guarded-cluster.ts";
-import { cibOf, connectionTo, settle } from "../controller/stage.ts";
+import { cibOf, connectionTo, setProperty, settle } from "../controller/stage.ts";
 
 const DENIED = "4 Permission denied";
 const QUERY = { operation: "query" };
@@ -70,11 +70,15 @@ test.each([
   ["true", "another", true],
   ["false", "another", false],
 ])("with enable-acl=%s and an acl_target %s, the driver of far1 warns: %p", (on, id, warns) => {
-  const cib = cibOf({ resources: connectionTo("far1", []), properties: { "enable-acl": on } });
+  const cib = cibOf({ resources: connectionTo("far1", []) });
   const cluster = new Site(
     1,
     cib.replace("</configuration>", `<acls><acl_target id="t" name="${id}"/></acls>$&`),
   );
   settle(cluster);
-  expect(cluster.log.join().includes("No ACL names far1")).toBe(warns);
+  setProperty(cluster, "enable-acl", on);
+  cluster.run(5_000);
+  expect(cluster.log.filter((line) => line.includes("No ACL names far1")).length).toBe(
+    Number(warns),
+  );
 });
