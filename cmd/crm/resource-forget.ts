@@ -1,5 +1,6 @@
 import { ExitCode } from "../../internal/base/mod.ts";
 import { parseIntervalMs } from "../../internal/cib/mod.ts";
+import type { LocalFailure } from "../../internal/node/mod.ts";
 import {
   type Node,
   nodesByHash,
@@ -22,7 +23,7 @@ import {
 import { hindrances } from "./resource-query.ts";
 
 /** By node, why its history stays. One silent remote node must not keep the others from being cleaned. */
-type Refusals = Map<string, string>;
+type Refusals = Map<string, LocalFailure>;
 
 /** `--cleanup` (only failures) and `--refresh` (all history): forget, and look again. */
 export async function forget(call: ResourceCall, onlyFailures: boolean): Promise<number> {
@@ -121,12 +122,15 @@ async function forgetHistory(node: string, resource: string, refusals: Refusals)
   if (refusals.has(node)) return;
   const history = await callEngine("historyDelete", { node, resource });
   if (history.ok) return;
-  if (history.error.code !== ExitCode.ERROR) throw notConnected(history.error);
-  refusals.set(node, history.error.message);
+  const { code } = history.error;
+  if (code !== ExitCode.ERROR && code !== ExitCode.NOHOST) throw notConnected(history.error);
+  refusals.set(node, history.error);
 }
 
 function requireNone(refusals: Refusals): void {
-  if (refusals.size > 0) throw failure(ExitCode.ERROR, [...refusals.values()].join("\n"));
+  const all = [...refusals.values()];
+  if (all[0] !== undefined)
+    throw failure(all[0].code, all.map(({ message }) => message).join("\n"));
 }
 
 async function forgetAll(
