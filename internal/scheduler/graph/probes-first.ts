@@ -1,4 +1,5 @@
 import { historiesOf, isPending, statesOf } from "../../cib/mod.ts";
+import type { Action } from "../action.ts";
 import { Role } from "../constants.ts";
 import type { Node } from "../node.ts";
 import { isProbe, isProbedFirst } from "../remote-state.ts";
@@ -15,8 +16,13 @@ export function probesFirst(ws: WorkingSet, synapses: Synapse[]): Synapse[] {
   const hosts = new Map(
     guests.map(({ connection }) => [connection!.launcher, connection!.activeOn]),
   );
+  // A remote host holds no connection, but its state tells what ran there.
+  const findsMachine = ({ resource, node }: Action): boolean =>
+    node!.isRemote
+      ? hosts.has(resource) && node!.leftovers.has(resource!.probedId)
+      : hosts.get(resource)?.includes(node!) === true;
   const { machines, others } = Object.groupBy(freeProbes(ws, synapses), ({ action }) =>
-    hosts.get(action.resource)?.includes(action.node!) ? "machines" : "others",
+    findsMachine(action) ? "machines" : "others",
   );
   if (machines === undefined) return synapses;
   ws.interim = true;

@@ -134,3 +134,25 @@ describe("a machine and the service on a remote node that it avoids are refreshe
     120_000,
   );
 });
+
+test.each([{}, { node: "far1" }])(
+  "a refresh %j that a remote host answers late restarts nothing that follows its container",
+  (what) => {
+    const resources = `${connectionTo("far1", MONITOR)}${service("app", MONITOR)}
+      <bundle id="box"><podman image="box"/><network ip-range-start="10.0.0.1"/>${service("db", MONITOR)}</bundle>`;
+    const constraints = `${place("box", "far1")}${place("app", "node1")}
+      <rsc_order id="after" first="box" then="app"/>`;
+    const cluster = new Site(1, cibOf({ resources, constraints }));
+    settle(cluster);
+    const { world } = cluster;
+    expect([world.where("box-podman-0"), world.where("app")]).toEqual([["far1"], ["node1"]]);
+    const before = world.trace.length;
+    cluster.remotes[0]!.cut = true;
+    cluster.machine("node1").request("reprobe", what, () => {});
+    cluster.run(200);
+    cluster.remotes[0]!.cut = false;
+    cluster.run(30_000);
+    expect(world.trace.slice(before).filter(({ action }) => action === "stop")).toEqual([]);
+  },
+  120_000,
+);
