@@ -3,6 +3,6 @@ export function attributeNode(given: string | null): string | null {
   if (given !== null && given !== "" && given !== "auto" && given !== "localhost") return given;
   const target = process.env["OCF_RESKEY_CRM_meta_container_attribute_target"];
   const physical = process.env["OCF_RESKEY_CRM_meta_physical_host"];
-  if (target === "host" && physical !== undefined) return physical;
+  if (target?.toLowerCase() === "host" && physical !== undefined) return physical;
   return process.env["OCF_RESKEY_CRM_meta_on_node"] || null;
 }

@@ -102,10 +102,14 @@ test.each<Case>([
   expect([done.code, done.changed]).toEqual([code, changed]);
 });
 
-test.each(["", " -N auto"])("an agent in a container sets its host's attribute%s", async (node) => {
+test.each([
+  ["host", ""],
+  ["Host", ""],
+  ["host", " -N auto"],
+])("an agent in a container sets the attribute of its %s%s", async (target, node) => {
   const done = await run(attribute, `-p ip -v 5${node}`, {
     OCF_RESKEY_CRM_meta_on_node: "n1",
-    OCF_RESKEY_CRM_meta_container_attribute_target: "host",
+    OCF_RESKEY_CRM_meta_container_attribute_target: target,
     OCF_RESKEY_CRM_meta_physical_host: "n2",
   });
   expect(done.changed).toEqual({ "status-2-master-ip": "5" });
