@@ -1,6 +1,9 @@
+import { Role } from "../constants.ts";
 import type { Node } from "../node.ts";
 import type { Resource } from "../resource.ts";
+import { roleOf } from "../resource-state.ts";
 import type { WorkingSet } from "../working-set.ts";
+import { singleNode } from "./compatible.ts";
 import { availableIn } from "./nodes.ts";
 
 /**
@@ -34,4 +37,13 @@ export function waitingAt(ws: WorkingSet, resource: Resource, chosen: Node | nul
   const [current, second] = resource.activeOn;
   if (current === undefined || second !== undefined || current.awaitsConnection) return null;
   return availableIn(resource.allowed, current) ? current : null;
+}
+
+/** Nor does the promoted role: the original demotes at each attempt to connect, for as long as that lasts. */
+export function awaitsPromotion(ws: WorkingSet, clone: Resource, instance: Resource): boolean {
+  const node = ws.options.forController ? singleNode(instance, false) : null;
+  // One that is on record as connected may hold the role, forgotten by a refresh.
+  if (!node?.awaitsConnection || node.connectedRemote) return false;
+  if (roleOf(instance, true) > Role.stopped) return false;
+  return clone.children.some((each) => roleOf(each, true) === Role.promoted);
 }

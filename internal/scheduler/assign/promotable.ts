@@ -9,6 +9,7 @@ import { roleOf } from "../resource-state.ts";
 import { resourceLocation } from "../score-tables.ts";
 import { scoreOf } from "../unpack/options.ts";
 import type { WorkingSet } from "../working-set.ts";
+import { awaitsPromotion } from "./arriving.ts";
 import { hasInfluence, noteChanges } from "./colocation-apply.ts";
 import { applyColocation } from "./colocation-variants.ts";
 import { thisWithOf, withThisOf } from "./colocations-of.ts";
@@ -225,7 +226,7 @@ function chooseRole(
     ws.scoreLines.push(`${instance.id} promotion score ${where}: ${score}`);
   }
   let chosen: Node | null = null;
-  if (instance.promotionPriority >= 0) {
+  if (instance.promotionPriority >= 0 && !awaitsPromotion(ws, clone, instance)) {
     if (promoted < clone.clone!.promotedMax || !clone.managed) {
       chosen = promotionNode(clone, instance);
     }
