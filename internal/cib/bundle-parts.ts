@@ -46,10 +46,27 @@ export function replicaOfContainer(
 
 /** Whether this is or was a container or address of a configured bundle that promotes replicas. */
 export function isOfPromotableBundle(cib: Element, id: string): boolean {
-  const resources = cib.first("configuration")?.first("resources");
-  const bundle = resources?.child("bundle", bundleOfPart(id) ?? "");
+  const bundle = configuredBundleOf(cib, id);
   const container = bundle && containerOf(bundle);
   return container != null && bundleSize(container).promotedMax > 0;
+}
+
+/** Whether a configured bundle has a container or address of this id. */
+export function isBundlePart(cib: Element, id: string): boolean {
+  const bundle = configuredBundleOf(cib, id);
+  const container = bundle && containerOf(bundle);
+  if (bundle === null || container === null) return false;
+  const { replicas } = bundleSize(container);
+  const replica = replicaOfContainer(id);
+  if (replica !== null) return replica.agent === container.name && replica.index < replicas;
+  const start = bundle.first("network")?.get("ip-range-start");
+  const addresses = start ? replicaAddresses(start, replicas) : [];
+  return addresses.some((address) => addressId(bundle.id, address) === id);
+}
+
+function configuredBundleOf(cib: Element, partId: string): Element | null {
+  const resources = cib.first("configuration")?.first("resources");
+  return resources?.child("bundle", bundleOfPart(partId) ?? "") ?? null;
 }
 
 export function addressId(bundle: string, address: string | null): string {

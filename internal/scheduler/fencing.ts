@@ -2,6 +2,7 @@ import type { Action } from "./action.ts";
 import { findFirst, newNodeAction, taskActions } from "./actions.ts";
 import { A, Needs, O } from "./constants.ts";
 import { canFence, fencingAction } from "./fence-node.ts";
+import { hasForgottenMachine } from "./forgotten.ts";
 import { linkActions } from "./links.ts";
 import type { Node } from "./node.ts";
 import { announceAfterFencing } from "./notify/after-fencing.ts";
@@ -19,7 +20,8 @@ export function scheduleFencingAndShutdowns(ws: WorkingSet): void {
   let unsafe = false;
   for (const node of ws.nodes) {
     if (node.isGuest) {
-      if (node.remoteReset && managed && canFence(ws, node)) fenceGuest(ws, node);
+      const reset = node.remoteReset && managed && canFence(ws, node);
+      if (reset && !hasForgottenMachine(ws, node)) fenceGuest(ws, node);
       continue;
     }
     const fenced = node.unclean && managed && canFence(ws, node);

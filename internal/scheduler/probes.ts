@@ -6,10 +6,11 @@ import { compareInstanceNumbers } from "./assign/instances.ts";
 import { A, Discovery, O, Role } from "./constants.ts";
 import { isDroppedReplica } from "./dropped-replicas.ts";
 import { fenceNode, isDanglingGuest } from "./fence-node.ts";
+import { isAmong, isForgotten } from "./forgotten.ts";
 import { guestConnectionOf } from "./internal-orderings.ts";
 import type { Node } from "./node.ts";
 import { newOrdering, orderBeforeTask, orderResourceActions } from "./orderings.ts";
-import { isLeaving, mayMigrateLive, remoteState } from "./remote-state.ts";
+import { hasDriver, isLeaving, mayMigrateLive, remoteState } from "./remote-state.ts";
 import type { BundleReplica, Resource } from "./resource.ts";
 import { roleOf } from "./resource-state.ts";
 import type { WorkingSet } from "./working-set.ts";
@@ -29,7 +30,7 @@ export function scheduleProbes(ws: WorkingSet): void {
         node.isBareRemote &&
         (node.connection?.assignedTo === null || node.connection?.managed === false)
       )
-        awaitLeftovers(ws, node);
+        fenceForLeftovers(ws, node);
       continue;
     }
     if (node.unclean || !node.probesAllowed) continue;
@@ -61,57 +62,24 @@ function awaitConnection(ws: WorkingSet, node: Node): void {
       for (const resource of held) hold(made, resource);
 }
 
-/** Nobody can look for what ran on this remote node: probes that cannot run hold back its starts elsewhere. */
-function awaitLeftovers(ws: WorkingSet, node: Node): void {
-  if (!ws.config.fencingEnabled || node.leftovers.size === 0) return;
-  const probed = ws.resources.filter((each) => isForgotten(each, node) && probe(ws, each, node));
-  // It was lost, so no probe will ever come.
-  if (probed.length > 0 && !node.connectedRemote)
+/** Nobody can look for what ran on this remote node. If it was lost, no probe will ever come. */
+function fenceForLeftovers(ws: WorkingSet, node: Node): void {
+  if (!ws.config.fencingEnabled || node.leftovers.size === 0 || node.connectedRemote) return;
+  if (ws.resources.some((each) => isForgotten(each, node)))
     fenceNode(ws, node, { kind: "connection-lost", resources: "unprobed" }, false);
 }
 
-/** The same in a guest, where it ends with the machine. A bundle orders its replicas itself. */
+/** What ran in a guest ends with the machine. A bundle orders its replicas itself. */
 function awaitGuestStop(ws: WorkingSet, node: Node): void {
   const guest = node.connection!.launcher!;
   if (node.isBundle || node.leftovers.size === 0 || guest.activeOn.length === 0) return;
   for (const resource of ws.resources) {
     if (!isAmong(resource, node.leftovers)) continue;
-    // Nobody stops an unmanaged machine: a probe that cannot run holds the start back.
-    if (!guest.managed && isForgotten(resource, node)) probe(ws, resource, node);
     // It would outlive a migration.
-    if (!knownBelow(resource, node)) guest.allowMigrate = false;
+    if (isForgotten(resource, node)) guest.allowMigrate = false;
     for (const task of ["start", "promote"])
       orderResourceActions(ws, guest, "stop", resource, task, O.ordered);
   }
-}
-
-/**
- * A lost guest is restarted for the services that a refresh has forgotten, as for any that run there.
- * Else its machine could migrate or run on with them.
- */
-export function resetUnprobedGuests(ws: WorkingSet): void {
-  for (const node of ws.nodes) {
-    if (!node.isGuest || node.isBundle || node.maintenance || node.leftovers.size === 0) continue;
-    const { failed, launcher } = node.connection!;
-    if (!failed || launcher!.activeOn.length === 0) continue;
-    if (ws.resources.some((each) => each.managed && isForgotten(each, node)))
-      fenceNode(ws, node, { kind: "connection-lost", resources: "unprobed" }, false);
-  }
-}
-
-function isAmong(resource: Resource, ids: ReadonlySet<string>): boolean {
-  return ids.has(resource.configId) || resource.children.some((child) => isAmong(child, ids));
-}
-
-/** The list outlasts the probes. A member or replica that was added since has never run there. */
-function isForgotten(resource: Resource, node: Node): boolean {
-  const unknown = new Set(node.leftovers);
-  const strike = (each: Resource): void => {
-    if (each.known.has(node)) unknown.delete(each.configId);
-    each.children.forEach(strike);
-  };
-  strike(resource);
-  return isAmong(resource, unknown);
 }
 
 /** True when a probe was made. */
@@ -282,13 +250,10 @@ function probePrimitive(ws: WorkingSet, resource: Resource, node: Node): boolean
  * start, and none is planned on a node in maintenance or standby.
  */
 function orderBeforePromotion(ws: WorkingSet, made: Action, clone: Resource, node: Node): void {
-  const outOfReach = !node.online && node.connection?.managed === false;
   // A connection that has yet to start may itself wait for the promotion.
-  const connected = node.connection === null || remoteState(node) === "alive" || isLeaving(node);
-  if (!connected && !outOfReach) return;
+  if (node.connection !== null && !hasDriver(node)) return;
   let flags = O.ordered as number;
-  if ((node.pending || outOfReach) && roleOf(clone, true) !== Role.promoted)
-    flags |= O.unrunnableFirstBlocks;
+  if (node.pending && roleOf(clone, true) !== Role.promoted) flags |= O.unrunnableFirstBlocks;
   orderBeforeTask(ws, made, clone, clone.key("promote"), flags);
 }
 

@@ -35,6 +35,11 @@ export function isLeaving(node: Node): boolean {
   return currentNode(node.connection!) !== null && remoteState(node) === "stopped";
 }
 
+/** Its connection is active on a member that is well. */
+export function hasDriver(node: Node): boolean {
+  return remoteState(node) === "alive" || isLeaving(node);
+}
+
 /**
  * A probe that goes over a working connection before that moves or restarts. In the original it comes
  * afterwards, but stops wait for the probe and the connection for them, so that nothing happens.

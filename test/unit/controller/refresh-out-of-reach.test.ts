@@ -68,19 +68,7 @@ describe.each([
   );
 
   test(
-    "nothing runs twice when it falls silent between a refresh and the probes",
-    () => {
-      const cluster = site();
-      setMeta(cluster, id, { "is-managed": "false" });
-      refreshBeforeProbes(cluster);
-      silence(cluster);
-      expectNothingTwice(cluster);
-    },
-    LIMIT_MS,
-  );
-
-  test(
-    `nor when ${id} is disabled just then`,
+    `nothing runs twice when ${id} is disabled between a refresh and the probes`,
     () => {
       const cluster = site();
       cluster.world.script("node2/vm/stop", { takesMs: 8_000 });

@@ -1,0 +1,125 @@
+/**
+ * What ran on a remote node, guest or replica when its history was erased counts as running there
+ * until it is probed or that machine is down. The original takes it for stopped.
+ */
+import type { Action } from "./action.ts";
+import { findFirstByKey, newNodeAction } from "./actions.ts";
+import { A, O, Role } from "./constants.ts";
+import { canFence, fenceNode } from "./fence-node.ts";
+import type { Node } from "./node.ts";
+import { orderBeforeTask } from "./orderings.ts";
+import { hasDriver } from "./remote-state.ts";
+import type { Resource } from "./resource.ts";
+import type { WorkingSet } from "./working-set.ts";
+
+export function isAmong(resource: Resource, ids: ReadonlySet<string>): boolean {
+  return primitivesOf(resource).some(({ probedId }) => ids.has(probedId));
+}
+
+/** The list outlasts the probes. A member or replica that was added since has never run there. */
+export function isForgotten(resource: Resource, node: Node): boolean {
+  return forgottenOf(resource, node).length > 0;
+}
+
+/** Of an anonymous clone, all instances stand for the one that ran there. */
+function forgottenOf(resource: Resource, node: Node): Resource[] {
+  const left = primitivesOf(resource).filter(({ probedId }) => node.leftovers.has(probedId));
+  const known = new Set(left.filter((each) => each.known.has(node)).map((each) => each.probedId));
+  return left.filter(({ probedId, orphan }) => !orphan && !known.has(probedId));
+}
+
+function primitivesOf(resource: Resource): Resource[] {
+  return resource.variant === 0 ? [resource] : resource.children.flatMap(primitivesOf);
+}
+
+/**
+ * A lost guest is restarted for the services that a refresh has forgotten, as for any that run there.
+ * Else its machine could migrate or run on with them.
+ */
+export function resetUnprobedGuests(ws: WorkingSet): void {
+  for (const node of ws.nodes) {
+    if (!node.isGuest || node.isBundle || node.maintenance || node.leftovers.size === 0) continue;
+    const { failed, launcher } = node.connection!;
+    if (!failed || launcher!.activeOn.length === 0) continue;
+    if (ws.resources.some((each) => each.managed && isForgotten(each, node)))
+      fenceNode(ws, node, { kind: "connection-lost", resources: "unprobed" }, false);
+  }
+}
+
+/** Something ran there, and nobody is connected to it. */
+function isOutOfSight(ws: WorkingSet, node: Node): boolean {
+  if (!ws.options.forController || node.connection === null || node.leftovers.size === 0)
+    return false;
+  if (node.online && !node.awaitsConnection && hasDriver(node)) return false;
+  // Its fencing is waited for anyway, and without fencing a lost node counts as down.
+  return node.isGuest || (ws.config.fencingEnabled && !(node.unclean && canFence(ws, node)));
+}
+
+/** Such a guest or replica only seems to be down. To record it as fenced would erase what runs in it. */
+export function hasForgottenMachine(ws: WorkingSet, guest: Node): boolean {
+  const machine = guest.connection!.launcher!;
+  if (machine.activeOn.length > 0) return false;
+  return ws.nodes.some((host) => isOutOfSight(ws, host) && isForgotten(machine, host));
+}
+
+/** Holds back its starts and promotions while the node is not connected. Needs all actions made. */
+export function holdForgotten(ws: WorkingSet): void {
+  for (const node of ws.nodes) {
+    if (!isOutOfSight(ws, node)) continue;
+    for (const resource of ws.resources) {
+      const forgotten = forgottenOf(resource, node);
+      for (const alike of Map.groupBy(forgotten, ({ probedId }) => probedId).values()) {
+        const guest = ws.nodes.find(({ connection }) => connection?.launcher === alike[0]) ?? null;
+        const held = guest === null ? alike : [...alike, ...servicesOf(ws, guest)];
+        for (const proof of proofsOf(ws, alike, node))
+          for (const each of held) hold(ws, proof, each, guest);
+      }
+    }
+  }
+}
+
+/** What runs on in a guest or replica whose machine is forgotten, and so counts as down. */
+function servicesOf(ws: WorkingSet, guest: Node): Resource[] {
+  const active = new Set(guest.active.map(({ probedId }) => probedId));
+  return ws.resources.flatMap((resource) => [
+    ...forgottenOf(resource, guest),
+    ...primitivesOf(resource).filter(({ probedId }) => active.has(probedId)),
+  ]);
+}
+
+/** The actions after which the service is known not to run there, or the cluster decides anew. */
+function proofsOf(ws: WorkingSet, instances: Resource[], node: Node): Action[] {
+  const machine = node.connection!.launcher;
+  const due = (task: string): Action[] =>
+    machine?.actionsByKey.get(machine.key(task))?.filter(({ optional }) => !optional) ?? [];
+  if (machine?.activeOn.length === 0)
+    return due("monitor").filter((probe) => probe.runnable && !probe.node!.isRemote);
+  if (machine?.managed && due("stop").length > 0) return due("stop");
+  const probes = instances.flatMap((each) => findFirstByKey(each, each.key("monitor"), node) ?? []);
+  if (node.online && probes.length > 0) return probes;
+  const never = newNodeAction(ws, `unprobed-${node.name}`, "unprobed", null, true);
+  never.flags = (never.flags | A.pseudo) & ~A.runnable;
+  return [never];
+}
+
+function hold(ws: WorkingSet, proof: Action, resource: Resource, guest: Node | null): void {
+  const before = (then: Resource, task: string): void =>
+    orderBeforeTask(ws, proof, then, then.key(task), O.unrunnableFirstBlocks);
+  const runsElsewhere = ({ activeOn }: Resource): boolean => activeOn.some((on) => on !== guest);
+  if (guest !== null && resource.activeOn.includes(guest))
+    for (const task of ["demote", "stop"]) before(resource, task);
+  const top = resource.top();
+  // An anonymous instance may run beside its like, and a replica's service starts nowhere else.
+  const harmless =
+    top.variant === 2 && (top.parent !== null || (!top.unique && top.clone!.max > 1));
+  if (!harmless && !runsElsewhere(resource)) before(resource, "start");
+  if (!top.promotable) return;
+  const peers = primitivesOf(top).filter(({ configId }) => configId === resource.configId);
+  const promoted = peers.filter(
+    (each) => each.currentRole === Role.promoted && runsElsewhere(each),
+  );
+  if (promoted.length >= top.clone!.promotedMax) return;
+  // Of an anonymous clone, each instance is held in its own turn.
+  for (const each of top.unique ? peers : [resource])
+    if (!promoted.includes(each)) before(each, "promote");
+}
