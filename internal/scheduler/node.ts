@@ -41,6 +41,8 @@ export class Node {
   fencedRemote = false;
   /** Its connection was stopped in order. */
   leftRemote = false;
+  /** Its daemon has shut down, or has not answered since it was let go. */
+  goneRemote = false;
   /** By its own state some member is connected to it. */
   connectedRemote = false;
   remoteReset = false;

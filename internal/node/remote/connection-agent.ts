@@ -153,6 +153,6 @@ export class ConnectionAgent {
     const reason = link.stopping && this.#options.hasOlderDc() ? undefined : "state";
     const disarmed =
       inOrder && mayBeDisarmed(this.#options.cib(), link, this.#options.now().monotonicMs);
-    this.#options.change(downChanges(name, inOrder, disarmed), reason);
+    this.#options.change(downChanges(link, inOrder, disarmed), reason);
   }
 }

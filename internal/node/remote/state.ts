@@ -1,5 +1,12 @@
 import { withoutInstance } from "../../base/mod.ts";
-import { callIdOf, historiesOf, isPending, lastOperation, leftoversOf } from "../../cib/mod.ts";
+import {
+  callIdOf,
+  historiesOf,
+  isBundlePart,
+  isPending,
+  lastOperation,
+  leftoversOf,
+} from "../../cib/mod.ts";
 import {
   type CibChange,
   findNodeState,
@@ -74,7 +81,8 @@ export function awaitsProbes(cib: Element, { name, serial, erasures }: RemoteLin
   const state = findNodeState(cib, name);
   if (state === null || erasures > 0 || connectionSerial(state) < (serial ?? 0)) return true;
   const isConfigured = (id: string): boolean =>
-    cib.first("configuration")?.byId(withoutInstance(id), "primitive") != null;
+    cib.first("configuration")?.byId(withoutInstance(id), "primitive") != null ||
+    isBundlePart(cib, id);
   const hasResult = (history: Element): boolean =>
     history.elements("lrm_rsc_op").some((op) => !isPending(op));
   return [...leftoversOf(state)].some(
@@ -144,9 +152,26 @@ export function inMaintenance(state: Element | null): boolean {
 }
 
 /** A remote node's connection was stopped; `inOrder`: it had not been lost before. */
-export function downChanges(name: string, inOrder: boolean, disarmed: boolean): CibChange[] {
-  const facts = { node_left: inOrder ? "1" : "0", ...(disarmed && { [WATCHDOG_CHECKED]: "0" }) };
+export function downChanges(
+  { name, stopping }: RemoteLink,
+  inOrder: boolean,
+  disarmed: boolean,
+): CibChange[] {
+  const facts = {
+    node_left: inOrder ? "1" : "0",
+    node_gone: stopping ? "1" : "0",
+    ...(disarmed && { [WATCHDOG_CHECKED]: "0" }),
+  };
   return [forgetAttributes(name), stateChange(name, false, facts)];
+}
+
+/** A start has failed. Nothing else is touched: another member may be connecting by now. */
+export function unansweredChanges(cib: Element, name: string): CibChange[] {
+  const state = findNodeState(cib, name);
+  if (state?.get("node_left") !== "1" || state.get("node_gone") === "1") return [];
+  const input = nodeStateUpdate({ uuid: name, name, remote: true }, {}, "remote_node_down");
+  input.first("node_state")!.set("node_gone", "1");
+  return [{ operation: "modify", scope: "status", input }];
 }
 
 function forgetAttributes(name: string): CibChange {

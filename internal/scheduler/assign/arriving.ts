@@ -27,6 +27,21 @@ function justArrivedAt(resource: Resource): Node | null {
 }
 
 /**
+ * A node that is empty and known to be down stays offline while its connection is tried. The original
+ * plans with it at each try, which stops, demotes and holds up services on healthy nodes.
+ * One that the cluster has only let go, as without quorum, is expected back: its services wait for it.
+ */
+export function isAbsent(ws: WorkingSet, node: Node): boolean {
+  const { connection, fencedRemote, leftRemote, goneRemote } = node;
+  if (!ws.options.forController || connection === null || node.connectedRemote) return false;
+  if (node.unclean || node.active.length > 0) return false;
+  if (node.online && !connection.startPending) return false;
+  // A guest is expected back from its first restart.
+  if (node.isGuest) return !node.isBundle && fencedRemote && connection.failed;
+  return fencedRemote || (leftRemote && goneRemote);
+}
+
+/**
  * Nothing moves to a remote node that has yet to be connected, nor migrates to such a guest. The move
  * would wait, but what is ordered after it would be stopped. The connection's start brings a new decision.
  */

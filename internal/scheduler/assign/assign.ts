@@ -4,6 +4,7 @@ import type { Node } from "../node.ts";
 import type { Resource } from "../resource.ts";
 import { resetCapacities, showCapacities } from "../utilization.ts";
 import type { WorkingSet } from "../working-set.ts";
+import { isAbsent } from "./arriving.ts";
 import { assignBundle } from "./bundle.ts";
 import { assignClone } from "./clone.ts";
 import { showScores } from "./nodes.ts";
@@ -19,6 +20,11 @@ export function assignAll(ws: WorkingSet): void {
   if (ws.haveRemoteNodes) {
     for (const resource of ws.resources) {
       if (resource.isConnection) runNested(assign(ws, resource, resource.partialTarget, true));
+    }
+    // A try is no load. Counted, it would push services from member to member.
+    for (const node of ws.nodes) {
+      const driver = node.connection?.assignedTo;
+      if (driver && node.isBareRemote && isAbsent(ws, node)) driver.assignedCount -= 1;
     }
   }
   for (const resource of ws.resources) {

@@ -9,7 +9,7 @@ import { currentNode } from "../resource-state.ts";
 import { resourceLocation } from "../score-tables.ts";
 import { banInsufficientCapacity, consume, release } from "../utilization.ts";
 import type { WorkingSet } from "../working-set.ts";
-import { arrivingAt, waitingAt } from "./arriving.ts";
+import { arrivingAt, isAbsent, waitingAt } from "./arriving.ts";
 import { assign } from "./assign.ts";
 import { anyAvailable } from "./colocation-apply.ts";
 import { applyColocation } from "./colocation-variants.ts";
@@ -100,13 +100,14 @@ function connectionAssigned(ws: WorkingSet, connection: Resource): void {
   // A failed connection that is left alone counts as active, but nobody will make it anew.
   const leftAlone = connection.orphan || !connection.managed;
   const dead = ws.options.forController && leftAlone && connection.failed && !node.online;
-  if (connection.assignedTo !== null && connection.nextRole !== Role.stopped && !dead) {
-    node.awaitsConnection ||= !node.online;
-    node.online = true;
-    if (node.unseen) node.unclean = false;
-  } else {
+  if (connection.assignedTo === null || connection.nextRole === Role.stopped || dead) {
     node.shutdown = true;
+    return;
   }
+  if (node.unseen) node.unclean = false;
+  const absent = isAbsent(ws, node);
+  node.awaitsConnection ||= !node.online && !absent;
+  node.online = !absent;
 }
 
 function bestNode(ws: WorkingSet, resource: Resource, active: Node | null): Node | null {

@@ -87,13 +87,14 @@ function unpackNodeState(ws: WorkingSet, state: Element): void {
   }
 }
 
-type ConnectionFacts = Pick<Node, "fencedRemote" | "leftRemote" | "connectedRemote">;
+type ConnectionFacts = Pick<Node, "fencedRemote" | "leftRemote" | "goneRemote" | "connectedRemote">;
 
 /** What a remote node's state says of its connection. */
 export function connectionFacts(state: Element): ConnectionFacts {
   return {
     fencedRemote: Number.parseInt(state.get("node_fenced") ?? "0", 10) !== 0,
     leftRemote: state.get("node_left") === "1" && state.get("in_ccm") === "false",
+    goneRemote: state.get("node_gone") === "1",
     connectedRemote: state.get("in_ccm") === "true",
   };
 }
