@@ -246,6 +246,8 @@ export class ActionRunner {
       if (state === null || state.get(flag) === value) continue;
       const input = nodeStateUpdate({ uuid: node.id, name: node.id }, {}, "remote_ra_maintenance");
       input.first("node_state")!.set(flag, value);
+      // In maintenance it can return unseen.
+      input.first("node_state")!.set("node_gone", "0");
       this.#emit({
         type: "change",
         reason: "state",
@@ -437,7 +439,8 @@ function fencedChanges(node: NodeName, origin: string): CibChange[] {
   const remote = node.remote === true;
   const down = { inCcm: 0, crmd: 0, join: "down", expected: "down" } as const;
   const input = nodeStateUpdate(node, remote ? { inCcm: false } : down, origin);
-  if (remote) input.first("node_state")!.set("node_fenced", "1");
+  if (remote)
+    for (const flag of ["node_fenced", "node_gone"]) input.first("node_state")!.set(flag, "1");
   return [
     { operation: "modify", scope: "status", input, allowCreate: true },
     { operation: "delete", scope: "status", xpath: `${nodeStatePath(node)}/lrm` },

@@ -4,8 +4,9 @@
  */
 import type { Action } from "./action.ts";
 import { findFirstByKey, newNodeAction } from "./actions.ts";
+import { singleNode } from "./assign/compatible.ts";
 import { A, O, Role } from "./constants.ts";
-import { canFence, fenceNode } from "./fence-node.ts";
+import { fenceNode } from "./fence-node.ts";
 import type { Node } from "./node.ts";
 import { orderBeforeTask } from "./orderings.ts";
 import { hasDriver } from "./remote-state.ts";
@@ -51,8 +52,8 @@ function isOutOfSight(ws: WorkingSet, node: Node): boolean {
   if (!ws.options.forController || node.connection === null || node.leftovers.size === 0)
     return false;
   if (node.online && !node.awaitsConnection && hasDriver(node)) return false;
-  // Its fencing is waited for anyway, and without fencing a lost node counts as down.
-  return node.isGuest || (ws.config.fencingEnabled && !(node.unclean && canFence(ws, node)));
+  // Without fencing, a lost node counts as down.
+  return node.isGuest || ws.config.fencingEnabled;
 }
 
 /** Such a guest or replica only seems to be down. To record it as fenced would erase what runs in it. */
@@ -72,7 +73,7 @@ export function holdForgotten(ws: WorkingSet): void {
         const guest = ws.nodes.find(({ connection }) => connection?.launcher === alike[0]) ?? null;
         const held = guest === null ? alike : [...alike, ...servicesOf(ws, guest)];
         for (const proof of proofsOf(ws, alike, node))
-          for (const each of held) hold(ws, proof, each, guest);
+          for (const each of held) hold(ws, proof, each, guest ?? node);
       }
     }
   }
@@ -97,22 +98,20 @@ function proofsOf(ws: WorkingSet, instances: Resource[], node: Node): Action[] {
   if (machine?.managed && due("stop").length > 0) return due("stop");
   const probes = instances.flatMap((each) => findFirstByKey(each, each.key("monitor"), node) ?? []);
   if (node.online && probes.length > 0) return probes;
+  // A fencing brings a new decision too.
   const never = newNodeAction(ws, `unprobed-${node.name}`, "unprobed", null, true);
   never.flags = (never.flags | A.pseudo) & ~A.runnable;
   return [never];
 }
 
-function hold(ws: WorkingSet, proof: Action, resource: Resource, guest: Node | null): void {
+function hold(ws: WorkingSet, proof: Action, resource: Resource, node: Node): void {
   const before = (then: Resource, task: string): void =>
     orderBeforeTask(ws, proof, then, then.key(task), O.unrunnableFirstBlocks);
-  const runsElsewhere = ({ activeOn }: Resource): boolean => activeOn.some((on) => on !== guest);
-  if (guest !== null && resource.activeOn.includes(guest))
+  const runsElsewhere = ({ activeOn }: Resource): boolean => activeOn.some((on) => on !== node);
+  if (resource.activeOn.includes(node))
     for (const task of ["demote", "stop"]) before(resource, task);
   const top = resource.top();
-  // An anonymous instance may run beside its like, and a replica's service starts nowhere else.
-  const harmless =
-    top.variant === 2 && (top.parent !== null || (!top.unique && top.clone!.max > 1));
-  if (!harmless && !runsElsewhere(resource)) before(resource, "start");
+  if (isOneTooMany(resource, node) && !runsElsewhere(resource)) before(resource, "start");
   if (!top.promotable) return;
   const peers = primitivesOf(top).filter(({ configId }) => configId === resource.configId);
   const promoted = peers.filter(
@@ -122,4 +121,16 @@ function hold(ws: WorkingSet, proof: Action, resource: Resource, guest: Node | n
   // Of an anonymous clone, each instance is held in its own turn.
   for (const each of top.unique ? peers : [resource])
     if (!promoted.includes(each)) before(each, "promote");
+}
+
+/** A replica's service starts nowhere else, and an anonymous clone only has to keep one instance spare. */
+function isOneTooMany(resource: Resource, node: Node): boolean {
+  const top = resource.top();
+  if (top.variant !== 2) return true;
+  if (top.parent !== null) return false;
+  if (top.unique) return true;
+  const elsewhere = top.children.filter((each) => (singleNode(each, false) ?? node) !== node);
+  if (elsewhere.length < top.clone!.max) return false;
+  const spare = elsewhere.findLast(({ activeOn }) => activeOn.length === 0);
+  return spare === resource || spare === resource.parent;
 }

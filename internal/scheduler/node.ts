@@ -41,7 +41,7 @@ export class Node {
   fencedRemote = false;
   /** Its connection was stopped in order. */
   leftRemote = false;
-  /** Its daemon has shut down, or has not answered since it was let go. */
+  /** It was fenced, has shut down or failed to answer, and nothing since suggests that it is back. */
   goneRemote = false;
   /** By its own state some member is connected to it. */
   connectedRemote = false;

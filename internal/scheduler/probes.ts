@@ -33,7 +33,7 @@ export function scheduleProbes(ws: WorkingSet): void {
         fenceForLeftovers(ws, node);
       continue;
     }
-    if (node.unclean || !node.probesAllowed) continue;
+    if (node.unclean || !(node.probesAllowed || suspected || node.leftovers.size > 0)) continue;
     // The original probes everything in it, as on a remote node, and what is not installed there fails.
     if (ws.options.forController && (isDanglingGuest(node) || isDroppedReplica(node))) continue;
     for (const resource of ws.resources) probe(ws, resource, node);
@@ -212,7 +212,7 @@ function isPointless(ws: WorkingSet, resource: Resource, node: Node): boolean {
   if (resource.orphan || resource.known.has(node)) return true;
   // Whatever the configuration says: overlooked, it would be started a second time.
   if (node.leftovers.has(resource.probedId) || node.suspects.has(resource.probedId)) return false;
-  if (!ws.config.startupProbes) return true;
+  if (!ws.config.startupProbes || !node.probesAllowed) return true;
   // What kept probes out of it may have left the configuration with it. The original makes none there.
   if (ws.options.forController && node.isGuest && node.connection!.orphan) return true;
   const table = resource.allowed;

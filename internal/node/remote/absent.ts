@@ -1,12 +1,12 @@
 import { connectsToRemote, isGuest, namesOf, type RuleInput } from "../../cib/mod.ts";
-import { findNodeState } from "../../controller/mod.ts";
+import { type CibChange, findNodeState } from "../../controller/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { linkAddress } from "./link.ts";
 import { PROTOCOL_VERSION } from "./lrmd/messages.ts";
 import { LrmdRequests } from "./lrmd/requests.ts";
 import type { Attempt, RemoteOutput } from "./output.ts";
 import type { RemoteProtocol } from "./session.ts";
-import { isKnownDown } from "./state.ts";
+import { isKnownDown, presenceChanges } from "./state.ts";
 import { configuredParameters } from "./takeover.ts";
 
 const KNOCK_MS = 10_000;
@@ -21,6 +21,7 @@ export interface AbsentOptions {
   /** PCMK_remote_port: for connections that name none. */
   port?: string | undefined;
   cib(): Element;
+  change(changes: CibChange[], reason: "state"): void;
   /** A rule may choose another address for each driver. */
   ruleInput(): RuleInput;
   /** Forgets that a connection failed to start here: the cluster tries it again. */
@@ -52,13 +53,24 @@ export class AbsentNodes {
     return { ms: Math.min(timeoutMs, BRIEF_START_MS), attempts: BRIEF_ATTEMPTS };
   }
 
-  expect(name: string): void {
+  /** A try to connect has failed. */
+  missed(name: string): void {
+    this.#notePresence(name, false);
+    this.#expect(name);
+  }
+
+  #notePresence(name: string, answered: boolean): void {
+    const changes = presenceChanges(this.#options.cib(), name, answered);
+    if (changes.length > 0) this.#options.change(changes, "state");
+  }
+
+  #expect(name: string): void {
     this.#output.setTimer(KNOCK + name, KNOCK_MS);
   }
 
   /** Those that an engine before this one has missed. */
   recall(): void {
-    for (const name of this.#barred()) this.expect(name);
+    for (const name of this.#barred()) this.#expect(name);
   }
 
   /** `inUse`: a later start is under way or has succeeded. Its history must stay until it has ended. */
@@ -68,12 +80,12 @@ export class AbsentNodes {
       this.#knocks.delete(id);
       return;
     }
-    if (inUse) return this.expect(name);
+    if (inUse) return this.#expect(name);
     const address = linkAddress(name, this.#parameters(name), this.#options.port);
     this.#knocks.set(id, { name, address, obstacle: this.#knocks.get(id)?.obstacle ?? "" });
     this.#output.close({ id });
     this.#output.connect({ id, address });
-    this.expect(name);
+    this.#expect(name);
   }
 
   /** A connection that belongs to no link came about. */
@@ -95,6 +107,7 @@ export class AbsentNodes {
     if (!id.startsWith(KNOCK)) return;
     const name = id.slice(KNOCK.length);
     this.#output.log("notice", `Remote node ${name} answers again: its failed start is forgotten`);
+    this.#notePresence(name, true);
     this.#options.clearFailedStart(name);
   }
 

@@ -11,7 +11,7 @@ import { linkAddress, newLink, type RemoteLink } from "./link.ts";
 import { RemoteOperations } from "./operations.ts";
 import type { RemoteLinksOptions } from "./options.ts";
 import { RemoteOutput } from "./output.ts";
-import { missedChanges, unansweredChanges } from "./state.ts";
+import { missedChanges } from "./state.ts";
 import {
   connectionsHandedOver,
   connectionsToResume,
@@ -64,9 +64,7 @@ export class RemoteLinks {
       },
       abandoned: ({ name }: RemoteLink) => {
         this.#links.delete(name);
-        this.#absent.expect(name);
-        const changes = unansweredChanges(options.cib(), name);
-        if (changes.length > 0) options.change(changes, "state");
+        this.#absent.missed(name);
       },
     };
     this.#lifecycle = new RemoteLifecycle(lifecycle, this.#output);

@@ -165,12 +165,13 @@ export function downChanges(
   return [forgetAttributes(name), stateChange(name, false, facts)];
 }
 
-/** A start has failed. Nothing else is touched: another member may be connecting by now. */
-export function unansweredChanges(cib: Element, name: string): CibChange[] {
+/** Whether its daemon has answered a try. Nothing else is touched: another member may be connecting by now. */
+export function presenceChanges(cib: Element, name: string, answered: boolean): CibChange[] {
   const state = findNodeState(cib, name);
-  if (state?.get("node_left") !== "1" || state.get("node_gone") === "1") return [];
+  const gone = answered ? "0" : "1";
+  if (state?.get("in_ccm") !== "false" || (state.get("node_gone") ?? "0") === gone) return [];
   const input = nodeStateUpdate({ uuid: name, name, remote: true }, {}, "remote_node_down");
-  input.first("node_state")!.set("node_gone", "1");
+  input.first("node_state")!.set("node_gone", gone);
   return [{ operation: "modify", scope: "status", input }];
 }
 

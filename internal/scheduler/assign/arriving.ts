@@ -34,11 +34,12 @@ function justArrivedAt(resource: Resource): Node | null {
 export function isAbsent(ws: WorkingSet, node: Node): boolean {
   const { connection, fencedRemote, leftRemote, goneRemote } = node;
   if (!ws.options.forController || connection === null || node.connectedRemote) return false;
-  if (node.unclean || node.active.length > 0) return false;
+  // Without fencing, the history of a node that is not connected goes unread.
+  if (!node.historyUnpacked || node.unclean || node.active.length > 0) return false;
   if (node.online && !connection.startPending) return false;
   // A guest is expected back from its first restart.
   if (node.isGuest) return !node.isBundle && fencedRemote && connection.failed;
-  return fencedRemote || (leftRemote && goneRemote);
+  return goneRemote && (fencedRemote || leftRemote);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { INFINITY_SCORE, timeoutSeconds, withoutInstance } from "../../base/mod.ts";
+import { INFINITY_SCORE, isTrue, timeoutSeconds, withoutInstance } from "../../base/mod.ts";
 import { historiesOf, MAY_RUN, statesOf } from "../../cib/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { action, opKey, resourceAction } from "../actions.ts";
@@ -30,11 +30,21 @@ export function unpackHistories(ws: WorkingSet, states: Element[]): void {
     );
   while (historyPass(ws, states, false));
   historyPass(ws, states, ws.config.fencingEnabled);
+  // Without fencing the original takes even these for empty, and starts their services a second time.
+  const leftAlone = (): Element[] => states.filter((state) => isLeftAlone(nodeOf(ws, state)));
+  if (ws.options.forController) while (historyPass(ws, leftAlone(), true));
   for (const container of ws.stopNeeded) {
     const node = currentNode(container);
     if (node !== null) action(ws, container, "stop", node, false);
   }
   ws.stopNeeded.length = 0;
+}
+
+/** A remote node or guest that is unmanaged or in maintenance. */
+function isLeftAlone(node: Node | null): boolean {
+  if (node?.connection == null) return false;
+  const { managed, launcher } = node.connection;
+  return !managed || launcher?.managed === false || isTrue(node.attributes.get("maintenance"));
 }
 
 function historyPass(ws: WorkingSet, states: Element[], all: boolean): boolean {

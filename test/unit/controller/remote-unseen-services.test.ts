@@ -1,0 +1,157 @@
+/** A service runs on a remote node that the cluster does not look at just now. */
+import { expect, test } from "bun:test";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, connectionTo, pairs, prefer, service, setProperty, settle } from "./stage.ts";
+
+const LIMIT_MS = 60_000;
+const MONITOR = ['name="monitor" interval="10s"'];
+const ban = (id: string, node: string) =>
+  `<rsc_location id="no-${node}" rsc="${id}" node="${node}" score="-INFINITY"/>`;
+
+function siteWith(xml = service("app", MONITOR), placement = place("app", "far1")): Site {
+  const resources = connectionTo("far1", MONITOR) + xml;
+  const device = { pcmk_host_list: "node1 node2 node3 far1" };
+  const constraints = placement + place("far1", "node2");
+  const site = new Site(1, cibOf({ resources, constraints, device }));
+  settle(site);
+  return site;
+}
+
+function modify(site: Site, scope: string, input: string): void {
+  site.cib("node1", { operation: "modify", scope, input, allowCreate: true });
+  site.run(3_000);
+}
+
+const setMeta = (site: Site, id: string, values: Record<string, string>) =>
+  modify(
+    site,
+    "resources",
+    `<primitive id="${id}">${pairs("meta_attributes", `${id}-m`, values)}</primitive>`,
+  );
+const setAttributes = (site: Site, values: Record<string, string>) =>
+  modify(
+    site,
+    "nodes",
+    `<node id="far1" uname="far1" type="remote">${pairs("instance_attributes", "a", values)}</node>`,
+  );
+
+function shutDown(site: Site): void {
+  site.remotes[0]!.step({ type: "stop" });
+  site.run(5_000);
+}
+
+function expectOnlyThere(site: Site): void {
+  site.run(100_000);
+  expect([site.world.where("app"), site.world.violations]).toEqual([["far1"], []]);
+}
+
+test.each([
+  ["the cluster", (site: Site, on: string) => setProperty(site, "maintenance-mode", on)],
+  ["the node", (site: Site, maintenance: string) => setAttributes(site, { maintenance })],
+  ["the connection", (site: Site, maintenance: string) => setMeta(site, "far1", { maintenance })],
+])(
+  "without fencing, its daemon is restarted in the maintenance of %s",
+  (_, maintain) => {
+    const site = siteWith();
+    setProperty(site, "stonith-enabled", "false");
+    for (const end of [() => shutDown(site), () => site.remotes[0]!.killDaemon()]) {
+      maintain(site, "true");
+      end();
+      site.run(100_000);
+      site.remotes[0]!.powerOn();
+      site.run(20_000);
+      maintain(site, "false");
+      expectOnlyThere(site);
+    }
+  },
+  LIMIT_MS,
+);
+
+test(
+  "the node returns in maintenance, and the service is moved there by hand",
+  () => {
+    const site = siteWith();
+    shutDown(site);
+    setProperty(site, "maintenance-mode", "true");
+    site.world.kill(site.world.where("app")[0]!, "app");
+    site.call("node1", "attributeClearFailures", {});
+    site.call("node1", "reprobe", {});
+    site.remotes[0]!.powerOn();
+    site.world.arrive("far1", "app", site.queue.nowMs);
+    settle(site);
+    setProperty(site, "maintenance-mode", "false");
+    expectOnlyThere(site);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "the node returns while all is stopped, and a sticky service prefers it",
+  () => {
+    const site = siteWith();
+    setMeta(site, "app", { "resource-stickiness": "INFINITY" });
+    shutDown(site);
+    setProperty(site, "stop-all-resources", "true");
+    site.remotes[0]!.powerOn();
+    site.run(20_000);
+    setProperty(site, "stop-all-resources", "false");
+    expectOnlyThere(site);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "the node has resource-discovery-enabled=false, and its driver dies",
+  () => {
+    const site = siteWith();
+    setMeta(site, "app", { "resource-stickiness": "INFINITY" });
+    setAttributes(site, { "resource-discovery-enabled": "false" });
+    prefer(site, "app", "node1");
+    site.machine("node2").powerOff();
+    expectOnlyThere(site);
+  },
+  LIMIT_MS,
+);
+
+function loseAfterRefresh(site: Site): void {
+  setProperty(site, "transition-delay", "1s");
+  site.call("node1", "reprobe", { node: "far1" });
+  for (const each of site.outposts) each.hurt = true;
+  site.remotes[0]!.killDaemon();
+  site.run(3_000);
+}
+
+test(
+  "a forgotten instance counts against clone-max",
+  () => {
+    const meta = pairs("meta_attributes", "c", { "clone-max": "2" });
+    const site = siteWith(`<clone id="dbs">${meta}${service("db")}</clone>`, place("dbs", "far1"));
+    const before = site.world.where("db");
+    setMeta(site, "far1", { "is-managed": "false" });
+    loseAfterRefresh(site);
+    site.run(100_000);
+    expect(site.world.where("db")).toEqual(before);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a forgotten replica stays promoted alone when its host returns after a failed fencing",
+  () => {
+    const site = siteWith(
+      `<bundle id="box"><podman image="box" replicas="2" promoted-max="1"/>
+        <network ip-range-start="10.0.0.1"/>${service("db").replace("Dummy", "Stateful")}</bundle>`,
+      `${ban("box", "node1")}${ban("box", "node2")}${place("box", "far1")}
+        <rsc_location id="p" rsc="box" role="Promoted" node="box-1" score="1000"/>`,
+    );
+    setMeta(site, "fence", { "target-role": "Stopped" });
+    loseAfterRefresh(site);
+    modify(site, "constraints", ban("box", "far1"));
+    site.run(60_000);
+    site.remotes[0]!.powerOn();
+    site.run(100_000);
+    expect(site.world.violations).toEqual([]);
+  },
+  LIMIT_MS,
+);
