@@ -30,6 +30,7 @@ export { recordedNodeName } from "./node-name.ts";
 export {
   callIdOf,
   historiesOf,
+  isEmptied,
   isPending,
   isUnbegun,
   lastOperation,

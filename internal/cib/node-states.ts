@@ -42,3 +42,9 @@ export function callIdOf(op: Element | null | undefined): number {
 export function leftoversOf(state: Element): Set<string> {
   return new Set(state.get("leftovers")?.match(/\S+/g));
 }
+
+/** A remote node's leftovers are void. A guest's machine runs on when its connection has ended in order. */
+export function isEmptied(state: Element, guest: boolean): boolean {
+  if (state.get("in_ccm") === "true") return false;
+  return Number(state.get("node_fenced")) > 0 || (state.get("node_left") === "1" && !guest);
+}

@@ -95,7 +95,15 @@ function proofsOf(ws: WorkingSet, instances: Resource[], node: Node): Action[] {
     machine?.actionsByKey.get(machine.key(task))?.filter(({ optional }) => !optional) ?? [];
   if (machine?.activeOn.length === 0)
     return due("monitor").filter((probe) => probe.runnable && !probe.node!.isRemote);
-  if (machine?.managed && due("stop").length > 0) return due("stop");
+  // Its services outlive the stop that ends a migration.
+  const stops = due("stop").filter(
+    (stop) => !stop.has(A.migratable) && !stop.has(A.migrationAbort),
+  );
+  if (machine?.managed && stops.length > 0) {
+    // Recorded as a fencing, the stop also voids the list. Else it would hold against the next machine.
+    node.remoteReset = true;
+    return stops;
+  }
   const probes = instances.flatMap((each) => findFirstByKey(each, each.key("monitor"), node) ?? []);
   if (node.online && probes.length > 0) return probes;
   // A fencing brings a new decision too.

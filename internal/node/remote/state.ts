@@ -3,6 +3,8 @@ import {
   callIdOf,
   historiesOf,
   isBundlePart,
+  isEmptied,
+  isGuest,
   isPending,
   lastOperation,
   leftoversOf,
@@ -66,7 +68,8 @@ export function mayRun(history: Element): boolean {
 /** What ran there by the history that is void now, or by an earlier one and was not probed since. */
 export function leftoversOfRemote(cib: Element, name: string, also: string[] = []): CibChange[] {
   const state = findNodeState(cib, name);
-  const ids = state?.get("in_ccm") === "true" ? leftoversOf(state) : new Set<string>();
+  const ids =
+    state === null || isEmptied(state, isGuest(cib, name)) ? new Set<string>() : leftoversOf(state);
   for (const history of state?.descendants("lrm_resource") ?? []) {
     if (mayRun(history)) ids.add(history.id);
     else ids.delete(history.id);

@@ -18,6 +18,16 @@ function siteWith(xml = service("app", MONITOR), placement = place("app", "far1"
   return site;
 }
 
+/** Its promoted replica is on the remote node. */
+function bundleSite(): Site {
+  return siteWith(
+    `<bundle id="box"><podman image="box" replicas="2" promoted-max="1"/>
+        <network ip-range-start="10.0.0.1"/>${service("db", ['name="monitor" interval="7s" role="Promoted"']).replace("Dummy", "Stateful")}</bundle>`,
+    `${ban("box", "node1")}${ban("box", "node2")}${place("box", "far1")}
+        <rsc_location id="p" rsc="box" role="Promoted" node="box-1" score="1000"/>`,
+  );
+}
+
 function modify(site: Site, scope: string, input: string): void {
   site.cib("node1", { operation: "modify", scope, input, allowCreate: true });
   site.run(3_000);
@@ -29,11 +39,11 @@ const setMeta = (site: Site, id: string, values: Record<string, string>) =>
     "resources",
     `<primitive id="${id}">${pairs("meta_attributes", `${id}-m`, values)}</primitive>`,
   );
-const setAttributes = (site: Site, values: Record<string, string>) =>
+const setAttributes = (site: Site, values: Record<string, string>, node = "far1") =>
   modify(
     site,
     "nodes",
-    `<node id="far1" uname="far1" type="remote">${pairs("instance_attributes", "a", values)}</node>`,
+    `<node id="${node}" uname="${node}" type="remote">${pairs("instance_attributes", "a", values)}</node>`,
   );
 
 function shutDown(site: Site): void {
@@ -139,18 +149,73 @@ test(
 test(
   "a forgotten replica stays promoted alone when its host returns after a failed fencing",
   () => {
-    const site = siteWith(
-      `<bundle id="box"><podman image="box" replicas="2" promoted-max="1"/>
-        <network ip-range-start="10.0.0.1"/>${service("db").replace("Dummy", "Stateful")}</bundle>`,
-      `${ban("box", "node1")}${ban("box", "node2")}${place("box", "far1")}
-        <rsc_location id="p" rsc="box" role="Promoted" node="box-1" score="1000"/>`,
-    );
+    const site = bundleSite();
     setMeta(site, "fence", { "target-role": "Stopped" });
     loseAfterRefresh(site);
     modify(site, "constraints", ban("box", "far1"));
     site.run(60_000);
     site.remotes[0]!.powerOn();
     site.run(100_000);
+    expect(site.world.violations).toEqual([]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a replica is not forgotten when it is connected twice without a probe",
+  () => {
+    const site = bundleSite();
+    setProperty(site, "transition-delay", "1s");
+    setAttributes(site, { maintenance: "true" });
+    site.call("node1", "reprobe", { node: "far1" });
+    shutDown(site);
+    site.run(44_000);
+    setMeta(site, "far1", { "is-managed": "false" });
+    site.run(100_000);
+    expect(site.world.violations).toEqual([]);
+  },
+  LIMIT_MS,
+);
+
+test.each(["false", "true"])(
+  "a forgotten replica holds back no promotion once its container has ended (maintenance=%s)",
+  (maintenance) => {
+    const site = bundleSite();
+    setProperty(site, "transition-delay", "1s");
+    setAttributes(site, { maintenance }, "box-1");
+    site.call("node1", "reprobe", { node: "box-1" });
+    Object.assign(site.outposts.find(({ name }) => name === "box-1")!, { hurt: true, cut: true });
+    for (const role of ["Stopped", "Started"]) {
+      site.run(400_000);
+      modify(
+        site,
+        "resources",
+        `<bundle id="box">${pairs("meta_attributes", "b", { "target-role": role })}</bundle>`,
+      );
+    }
+    site.promoted.clear();
+    site.run(200_000);
+    expect([[...site.promoted], site.world.violations]).toEqual([["box-0"], []]);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "a replica whose host is fenced is sent no demotion",
+  () => {
+    const site = bundleSite();
+    const interval = pairs("instance_attributes", "i", { reconnect_interval: "240s" });
+    modify(site, "resources", `<primitive id="far1">${interval}</primitive>`);
+    for (const each of site.outposts) each.hurt = true;
+    const before = site.log.length;
+    site.remotes[0]!.killDaemon();
+    site.run(10_000);
+    expect(
+      site.log
+        .slice(before)
+        .join()
+        .match(/Initiating \w+mote/g),
+    ).toEqual(["Initiating promote"]);
     expect(site.world.violations).toEqual([]);
   },
   LIMIT_MS,
