@@ -231,7 +231,8 @@ export class ActionRunner {
       const state = findNodeState(view.cib, uuid);
       if (state?.get("remote_node") !== "true") continue;
       const node = { uuid, name: state.get("uname") ?? uuid, remote: true };
-      const changes = fencedChanges(node, "remote_node_down");
+      // A guest's services wait for its first restart.
+      const changes = fencedChanges(node, "remote_node_down", true);
       this.#emit({ type: "change", reason: "state", changes });
       this.#emit({ type: "forget-attributes", node: node.name, sparesPrivate: false });
     }
@@ -435,12 +436,12 @@ export function endsRemote(action: GraphAction): boolean {
 }
 
 /** What the CIB says of a node that was made sure to be down. */
-function fencedChanges(node: NodeName, origin: string): CibChange[] {
+function fencedChanges(node: NodeName, origin: string, expectedBack = false): CibChange[] {
   const remote = node.remote === true;
   const down = { inCcm: 0, crmd: 0, join: "down", expected: "down" } as const;
   const input = nodeStateUpdate(node, remote ? { inCcm: false } : down, origin);
-  if (remote)
-    for (const flag of ["node_fenced", "node_gone"]) input.first("node_state")!.set(flag, "1");
+  if (remote) input.first("node_state")!.set("node_fenced", "1");
+  if (remote && !expectedBack) input.first("node_state")!.set("node_gone", "1");
   return [
     { operation: "modify", scope: "status", input, allowCreate: true },
     { operation: "delete", scope: "status", xpath: `${nodeStatePath(node)}/lrm` },

@@ -52,6 +52,7 @@ export function upChanges(
     stateChange(name, true, {
       node_fenced: "0",
       node_left: "0",
+      node_gone: "0",
       node_in_maintenance: "0",
       ...where,
       connection_serial: String(serial),

@@ -37,9 +37,7 @@ export function isAbsent(ws: WorkingSet, node: Node): boolean {
   // Without fencing, the history of a node that is not connected goes unread.
   if (!node.historyUnpacked || node.unclean || node.active.length > 0) return false;
   if (node.online && !connection.startPending) return false;
-  // A guest is expected back from its first restart.
-  if (node.isGuest) return !node.isBundle && fencedRemote && connection.failed;
-  return goneRemote && (fencedRemote || leftRemote);
+  return goneRemote && !node.isBundle && (fencedRemote || (leftRemote && !node.isGuest));
 }
 
 /**

@@ -120,3 +120,21 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "nor does a later start wait for that guest, once its failed connection is stopped",
+  () => {
+    const vm = service("vm", [], pairs("meta_attributes", "m", { "remote-node": "guest" }));
+    const cluster = site(vm + service("app"), place("app", "guest"));
+    Object.assign(cluster.outposts.find(({ name }) => name === "guest")!, {
+      hurt: true,
+      cut: true,
+    });
+    cluster.run(400_000);
+    setProperty(cluster, "stop-all-resources", "true");
+    cluster.call("node1", "attributeClearFailures", {});
+    resume(cluster);
+    expect(changesWithin(cluster, 5_000)).toContainValues(["start vm", "start app"]);
+  },
+  LIMIT_MS,
+);
