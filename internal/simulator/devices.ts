@@ -68,7 +68,7 @@ export class Devices {
     if (action === "status") return fencing === "fails" ? 1 : named?.powered === false ? IS_OFF : 0;
     if (!acts(order)) return 0;
     if (this.others.has(target)) {
-      this.others.get(target)!();
+      if (action !== "on") this.others.get(target)!();
       return 0;
     }
     if (named === undefined || fencing === "fails") return 1;

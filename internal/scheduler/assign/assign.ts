@@ -17,20 +17,23 @@ export function assignAll(ws: WorkingSet): void {
   resetCapacities(ws);
   if (ws.config.placementStrategy !== "default") sortResources(ws);
   showCapacities(ws, "Original");
-  if (ws.haveRemoteNodes) {
-    for (const resource of ws.resources) {
-      if (resource.isConnection) runNested(assign(ws, resource, resource.partialTarget, true));
-    }
-    // A try is no load. Counted, it would push services from member to member.
-    for (const node of ws.nodes) {
-      const driver = node.connection?.assignedTo;
-      if (driver && node.isBareRemote && isAbsent(ws, node)) driver.assignedCount -= 1;
-    }
-  }
+  if (ws.haveRemoteNodes) assignConnections(ws);
   for (const resource of ws.resources) {
     if (!resource.isConnection) runNested(assign(ws, resource, null, true));
   }
   showCapacities(ws, "Remaining");
+}
+
+/** A try to reach an absent node is no load. Counted, it would push services from member to member. */
+function assignConnections(ws: WorkingSet): void {
+  const { tries = [], others = [] } = Object.groupBy(
+    ws.resources.filter(({ isConnection }) => isConnection),
+    ({ connectionOf: node }) => (node !== null && isAbsent(ws, node) ? "tries" : "others"),
+  );
+  for (const each of [...others, ...tries]) runNested(assign(ws, each, each.partialTarget, true));
+  for (const each of tries)
+    for (const host of [each.assignedTo, each.launcher?.assignedTo])
+      if (host) host.assignedCount -= 1;
 }
 
 /**

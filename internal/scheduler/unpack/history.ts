@@ -40,9 +40,9 @@ export function unpackHistories(ws: WorkingSet, states: Element[]): void {
   ws.stopNeeded.length = 0;
 }
 
-/** A remote node or guest that is unmanaged or in maintenance. */
+/** A remote node or guest that has been unmanaged or in maintenance ever since its history was last read. */
 function isLeftAlone(node: Node | null): boolean {
-  if (node?.connection == null) return false;
+  if (node?.connection == null || !node.remoteMaintenance) return false;
   const { managed, launcher } = node.connection;
   return !managed || launcher?.managed === false || isTrue(node.attributes.get("maintenance"));
 }
@@ -54,7 +54,7 @@ function historyPass(ws: WorkingSet, states: Element[], all: boolean): boolean {
     if (node === null || node.historyUnpacked) continue;
     if (!all && !historyIsDue(ws, node)) continue;
     if (node.isRemote) {
-      determineRemoteStatus(ws, node);
+      determineRemoteStatus(node);
       unpackRemoteAttributes(ws, node, state);
     }
     node.historyUnpacked = true;

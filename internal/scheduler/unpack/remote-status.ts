@@ -3,17 +3,18 @@ import { isEmptied, leftoversOf } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { Role } from "../constants.ts";
 import type { Node } from "../node.ts";
-import type { Resource } from "../resource.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { addNodeAttributes } from "./nodes.ts";
 import { shutdownRequested } from "./status.ts";
 
+export function wasToldOfMaintenance(state: Element): boolean {
+  return Number.parseInt(state.get("node_in_maintenance") ?? "0", 10) > 0;
+}
+
 /** Attributes of a remote node that arrive with its state. */
 export function unpackRemoteAttributes(ws: WorkingSet, node: Node, state: Element): void {
   if (!node.isRemote) return;
-  // A node whose state is not reached counts as never told.
-  const told = state.get("node_in_maintenance") ?? "0";
-  node.remoteMaintenance = Number.parseInt(told, 10) > 0;
+  node.remoteMaintenance = wasToldOfMaintenance(state);
   if (!isEmptied(state, node.isGuest)) node.leftovers = leftoversOf(state);
   // Its state says that it has been there; whether it is now, its connection decides.
   if (!node.remoteReset) {
@@ -35,7 +36,7 @@ export function unpackRemoteAttributes(ws: WorkingSet, node: Node, state: Elemen
 }
 
 /** A remote or guest node is what its connection (and container) make of it. */
-export function determineRemoteStatus(ws: WorkingSet, node: Node): void {
+export function determineRemoteStatus(node: Node): void {
   const connection = node.connection;
   if (connection === null) {
     node.online = false;
@@ -59,16 +60,8 @@ export function determineRemoteStatus(ws: WorkingSet, node: Node): void {
   ) {
     node.online = false;
     node.remoteReset = false;
-  } else if ((host !== null && !host.online && host.unclean) || diesWithHost(ws, container)) {
+  } else if (host !== null && !host.online && host.unclean) {
     node.online = false;
     node.remoteReset = true;
   }
-}
-
-/** Its remote host is to be fenced. The original demotes it afterwards, and waits for that to time out. */
-function diesWithHost(ws: WorkingSet, container: Resource | null): boolean {
-  if (!ws.options.forController || !container?.managed) return false;
-  return container.activeOn.some(
-    (host) => host.unclean && host.connection?.failed === true && !host.unseen,
-  );
 }

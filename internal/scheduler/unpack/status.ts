@@ -10,7 +10,7 @@ import { setNextRole } from "../roles.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { unpackHistories } from "./history.ts";
 import { addNodeAttributes } from "./nodes.ts";
-import { determineRemoteStatus } from "./remote-status.ts";
+import { determineRemoteStatus, wasToldOfMaintenance } from "./remote-status.ts";
 
 /** The status section: tickets, node states, then what ran where. */
 export function unpackStatusSection(ws: WorkingSet): void {
@@ -27,7 +27,7 @@ export function unpackStatusSection(ws: WorkingSet): void {
   for (const node of ws.nodes) {
     if (!node.isRemote) continue;
     if (node.shutdown && node.connection !== null) setNextRole(node.connection, Role.stopped);
-    if (!node.historyUnpacked) determineRemoteStatus(ws, node);
+    if (!node.historyUnpacked) determineRemoteStatus(node);
   }
 }
 
@@ -74,6 +74,8 @@ function unpackNodeState(ws: WorkingSet, state: Element): void {
   if (node.isRemote) {
     // Its online state follows from its connection, which is known only later.
     Object.assign(node, connectionFacts(state));
+    // To the original, a node whose history goes unread was never told.
+    if (ws.options.forController) node.remoteMaintenance = wasToldOfMaintenance(state);
     return;
   }
   mergeTransientAttributes(ws, node, state);

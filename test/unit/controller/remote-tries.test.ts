@@ -109,13 +109,14 @@ test(
   "the services of a guest that stays silent wait for one restart only",
   () => {
     const vm = service("vm", [], pairs("meta_attributes", "m", { "remote-node": "guest" }));
-    const cluster = site(vm + service("app"), place("app", "guest"));
+    const cluster = site(vm + service("app"), place("app", "guest") + place("vm", "node2"));
     Object.assign(cluster.outposts.find(({ name }) => name === "guest")!, {
       hurt: true,
       cut: true,
     });
     const starts = changesWithin(cluster, 400_000).filter((each) => each.startsWith("start"));
     expect(starts.indexOf("start app")).toBeWithin(1, 3);
+    expect(starts.lastIndexOf("start app")).toBe(starts.indexOf("start app"));
     expect(cluster.world.violations).toEqual([]);
   },
   LIMIT_MS,

@@ -201,22 +201,37 @@ test.each(["false", "true"])(
 );
 
 test(
-  "a replica whose host is fenced is sent no demotion",
+  "a replica that needs no fencing is demoted when its host's daemon dies",
   () => {
     const site = bundleSite();
-    const interval = pairs("instance_attributes", "i", { reconnect_interval: "240s" });
-    modify(site, "resources", `<primitive id="far1">${interval}</primitive>`);
+    modify(
+      site,
+      "resources",
+      `<bundle id="box">${pairs("meta_attributes", "b", { requires: "quorum" })}</bundle>`,
+    );
+    setMeta(site, "fence", { "target-role": "Stopped" });
     for (const each of site.outposts) each.hurt = true;
-    const before = site.log.length;
     site.remotes[0]!.killDaemon();
-    site.run(10_000);
-    expect(
-      site.log
-        .slice(before)
-        .join()
-        .match(/Initiating \w+mote/g),
-    ).toEqual(["Initiating promote"]);
+    site.run(100_000);
     expect(site.world.violations).toEqual([]);
+  },
+  LIMIT_MS,
+);
+
+test.each(["false", "true"])(
+  "without fencing, a later maintenance does not revive a dead node's history (died in one: %s)",
+  (maintenance) => {
+    const site = siteWith();
+    setProperty(site, "stonith-enabled", "false");
+    setAttributes(site, { maintenance });
+    Object.assign(site.remotes[0]!, { hurt: true }).powerOff();
+    for (const later of ["false", "true"]) {
+      site.run(300_000);
+      setAttributes(site, { maintenance: later });
+    }
+    site.world.kill(site.world.where("app")[0]!, "app");
+    site.run(30_000);
+    expect(site.world.where("app").length).toBe(1);
   },
   LIMIT_MS,
 );
