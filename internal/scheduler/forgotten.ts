@@ -29,7 +29,7 @@ function forgottenOf(resource: Resource, node: Node): Resource[] {
   return left.filter(({ probedId, orphan }) => !orphan && !known.has(probedId));
 }
 
-function primitivesOf(resource: Resource): Resource[] {
+export function primitivesOf(resource: Resource): Resource[] {
   return resource.variant === 0 ? [resource] : resource.children.flatMap(primitivesOf);
 }
 
@@ -65,15 +65,17 @@ export function hasForgottenMachine(ws: WorkingSet, guest: Node): boolean {
 
 /** Holds back its starts and promotions while the node is not connected. Needs all actions made. */
 export function holdForgotten(ws: WorkingSet): void {
-  for (const node of ws.nodes) {
-    if (!isOutOfSight(ws, node)) continue;
-    for (const resource of ws.resources) {
+  const unseen = ws.nodes.filter((node) => isOutOfSight(ws, node));
+  for (const resource of ws.resources) {
+    const nodes = unseen.filter((node) => isForgotten(resource, node));
+    const spare = spareInstances(resource, nodes);
+    for (const node of nodes) {
       const forgotten = forgottenOf(resource, node);
       for (const alike of Map.groupBy(forgotten, ({ probedId }) => probedId).values()) {
         const guest = ws.nodes.find(({ connection }) => connection?.launcher === alike[0]) ?? null;
         const held = guest === null ? alike : [...alike, ...servicesOf(ws, guest)];
         for (const proof of proofsOf(ws, alike, node))
-          for (const each of held) hold(ws, proof, each, guest ?? node);
+          for (const each of held) hold(ws, proof, each, guest ?? node, spare);
       }
     }
   }
@@ -93,14 +95,17 @@ function proofsOf(ws: WorkingSet, instances: Resource[], node: Node): Action[] {
   const machine = node.connection!.launcher;
   const due = (task: string): Action[] =>
     machine?.actionsByKey.get(machine.key(task))?.filter(({ optional }) => !optional) ?? [];
-  if (machine?.activeOn.length === 0)
+  if (machine?.activeOn.length === 0) {
+    // Recorded as a fencing, the machine's end voids the list. Else it would hold against the next one.
+    const certain = due("monitor").length === 0 && !ws.nodes.some(({ unclean }) => unclean);
+    if (certain && node.leftRemote && node.active.length === 0) node.remoteReset = true;
     return due("monitor").filter((probe) => probe.runnable && !probe.node!.isRemote);
+  }
   // Its services outlive the stop that ends a migration.
   const stops = due("stop").filter(
     (stop) => !stop.has(A.migratable) && !stop.has(A.migrationAbort),
   );
   if (machine?.managed && stops.length > 0) {
-    // Recorded as a fencing, the stop also voids the list. Else it would hold against the next machine.
     node.remoteReset = true;
     return stops;
   }
@@ -112,14 +117,22 @@ function proofsOf(ws: WorkingSet, instances: Resource[], node: Node): Action[] {
   return [never];
 }
 
-function hold(ws: WorkingSet, proof: Action, resource: Resource, node: Node): void {
+function hold(
+  ws: WorkingSet,
+  proof: Action,
+  resource: Resource,
+  node: Node,
+  spare: Resource[],
+): void {
   const before = (then: Resource, task: string): void =>
     orderBeforeTask(ws, proof, then, then.key(task), O.unrunnableFirstBlocks);
-  const runsElsewhere = ({ activeOn }: Resource): boolean => activeOn.some((on) => on !== node);
+  // A probe that has failed makes a service count as active too.
+  const runsElsewhere = ({ activeOn, failed }: Resource): boolean =>
+    !failed && activeOn.some((on) => on !== node);
   if (resource.activeOn.includes(node))
     for (const task of ["demote", "stop"]) before(resource, task);
   const top = resource.top();
-  if (isOneTooMany(resource, node) && !runsElsewhere(resource)) before(resource, "start");
+  if (!runsElsewhere(resource) && isOneTooMany(resource, spare)) before(resource, "start");
   if (!top.promotable) return;
   const peers = primitivesOf(top).filter(({ configId }) => configId === resource.configId);
   const promoted = peers.filter(
@@ -131,14 +144,25 @@ function hold(ws: WorkingSet, proof: Action, resource: Resource, node: Node): vo
     if (!promoted.includes(each)) before(each, "promote");
 }
 
-/** A replica's service starts nowhere else, and an anonymous clone only has to keep one instance spare. */
-function isOneTooMany(resource: Resource, node: Node): boolean {
+/** A replica's service starts nowhere else. */
+function isOneTooMany(resource: Resource, spare: Resource[]): boolean {
   const top = resource.top();
   if (top.variant !== 2) return true;
   if (top.parent !== null) return false;
   if (top.unique) return true;
-  const elsewhere = top.children.filter((each) => (singleNode(each, false) ?? node) !== node);
-  if (elsewhere.length < top.clone!.max) return false;
-  const spare = elsewhere.findLast(({ activeOn }) => activeOn.length === 0);
-  return spare === resource || spare === resource.parent;
+  return spare.includes(resource) || spare.includes(resource.parent!);
+}
+
+/** Those whose start would exceed `clone-max`, if an instance runs on each of these nodes. */
+function spareInstances({ clone, children }: Resource, nodes: Node[]): Resource[] {
+  if (clone === null || nodes.length === 0) return [];
+  const elsewhere = children.filter((each) => {
+    const node = singleNode(each, false);
+    return node !== null && !nodes.includes(node);
+  });
+  const excess = elsewhere.length + nodes.length - clone.max;
+  const starting = elsewhere.filter((each) =>
+    primitivesOf(each).some(({ activeOn, failed }) => failed || activeOn.length === 0),
+  );
+  return excess > 0 ? starting.slice(-excess) : [];
 }

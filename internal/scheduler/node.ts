@@ -43,6 +43,8 @@ export class Node {
   leftRemote = false;
   /** It was fenced, has shut down or failed to answer, and nothing since suggests that it is back. */
   goneRemote = false;
+  /** It has been connected or fenced since the cluster started. Else anything may run there. */
+  recordedRemote = false;
   /** By its own state some member is connected to it. */
   connectedRemote = false;
   remoteReset = false;

@@ -6,7 +6,7 @@ import { compareInstanceNumbers } from "./assign/instances.ts";
 import { A, Discovery, O, Role } from "./constants.ts";
 import { isDroppedReplica } from "./dropped-replicas.ts";
 import { fenceNode, isDanglingGuest } from "./fence-node.ts";
-import { isAmong, isForgotten } from "./forgotten.ts";
+import { isAmong, isForgotten, primitivesOf } from "./forgotten.ts";
 import { guestConnectionOf } from "./internal-orderings.ts";
 import type { Node } from "./node.ts";
 import { newOrdering, orderBeforeTask, orderResourceActions } from "./orderings.ts";
@@ -72,9 +72,11 @@ function fenceForLeftovers(ws: WorkingSet, node: Node): void {
 /** What ran in a guest ends with the machine. A bundle orders its replicas itself. */
 function awaitGuestStop(ws: WorkingSet, node: Node): void {
   const guest = node.connection!.launcher!;
-  if (node.isBundle || node.leftovers.size === 0 || guest.activeOn.length === 0) return;
+  if (node.isBundle || guest.activeOn.length === 0) return;
+  const mayRunUnseen = (resource: Resource): boolean =>
+    !node.recordedRemote && primitivesOf(resource).every((each) => !isPointless(ws, each, node));
   for (const resource of ws.resources) {
-    if (!isAmong(resource, node.leftovers)) continue;
+    if (!isAmong(resource, node.leftovers) && !mayRunUnseen(resource)) continue;
     // It would outlive a migration.
     if (isForgotten(resource, node)) guest.allowMigrate = false;
     for (const task of ["start", "promote"])
@@ -251,7 +253,7 @@ function probePrimitive(ws: WorkingSet, resource: Resource, node: Node): boolean
  */
 function orderBeforePromotion(ws: WorkingSet, made: Action, clone: Resource, node: Node): void {
   // A connection that has yet to start may itself wait for the promotion.
-  if (node.connection !== null && !hasDriver(node)) return;
+  if (node.connection !== null && node.recordedRemote && !hasDriver(node)) return;
   let flags = O.ordered as number;
   if (node.pending && roleOf(clone, true) !== Role.promoted) flags |= O.unrunnableFirstBlocks;
   orderBeforeTask(ws, made, clone, clone.key("promote"), flags);
@@ -279,16 +281,18 @@ function guestPrevents(ws: WorkingSet, top: Resource, node: Node): boolean {
     guest.assignedTo !== null &&
     !guest.activeOn.includes(guest.assignedTo);
   const restarts = node.remoteReset || node.unclean || guest.failed;
-  // Its services outlive the migration also when its connection ends first.
+  // Its services outlive the migration also when its connection ends first, or was never made.
   const letGo = ws.options.forController && isLeaving(node) && !node.connection!.failed;
-  if (letGo && moving && guest.allowMigrate && !restarts) return false;
+  const unseen = ws.options.forController && !node.recordedRemote && !node.isBundle;
+  const outlives = letGo || (unseen && !node.connection!.failed);
+  if (outlives && moving && guest.allowMigrate && !restarts) return false;
   if (
     restarts ||
     guest.nextRole === Role.stopped ||
     moving ||
     (ws.options.forController && restartsForConnection(node))
   ) {
-    if (ws.options.forController && isForgotten(top, node)) {
+    if (unseen || (ws.options.forController && isForgotten(top, node))) {
       // Unprobed, it would outlive a migration.
       guest.allowMigrate = false;
       if (top.promotable) orderResourceActions(ws, guest, "stop", top, "promote", O.ordered);

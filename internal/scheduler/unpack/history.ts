@@ -44,6 +44,7 @@ export function unpackHistories(ws: WorkingSet, states: Element[]): void {
 function isLeftAlone(node: Node | null): boolean {
   if (node?.connection == null || !node.remoteMaintenance) return false;
   const { managed, launcher } = node.connection;
+  if (launcher?.activeOn.length === 0) return false;
   return !managed || launcher?.managed === false || isTrue(node.attributes.get("maintenance"));
 }
 

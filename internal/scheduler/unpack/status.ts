@@ -89,7 +89,10 @@ function unpackNodeState(ws: WorkingSet, state: Element): void {
   }
 }
 
-type ConnectionFacts = Pick<Node, "fencedRemote" | "leftRemote" | "goneRemote" | "connectedRemote">;
+type ConnectionFacts = Pick<
+  Node,
+  "fencedRemote" | "leftRemote" | "goneRemote" | "recordedRemote" | "connectedRemote"
+>;
 
 /** What a remote node's state says of its connection. */
 export function connectionFacts(state: Element): ConnectionFacts {
@@ -97,6 +100,7 @@ export function connectionFacts(state: Element): ConnectionFacts {
     fencedRemote: Number.parseInt(state.get("node_fenced") ?? "0", 10) !== 0,
     leftRemote: state.get("node_left") === "1" && state.get("in_ccm") === "false",
     goneRemote: state.get("node_gone") === "1",
+    recordedRemote: state.has("in_ccm"),
     connectedRemote: state.get("in_ccm") === "true",
   };
 }
