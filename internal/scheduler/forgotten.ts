@@ -22,6 +22,12 @@ export function isForgotten(resource: Resource, node: Node): boolean {
   return forgottenOf(resource, node).length > 0;
 }
 
+/** A restart of the whole cluster erases the list too. What such nodes wait for must not wait for them. */
+export function mayRunUnseen(ws: WorkingSet, resource: Resource, node: Node): boolean {
+  if (!ws.options.forController || node.recordedRemote) return false;
+  return !ws.prerequisitesOfNodes.has(resource.top(true));
+}
+
 /** Of an anonymous clone, all instances stand for the one that ran there. */
 function forgottenOf(resource: Resource, node: Node): Resource[] {
   const left = primitivesOf(resource).filter(({ probedId }) => node.leftovers.has(probedId));

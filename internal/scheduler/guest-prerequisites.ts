@@ -1,4 +1,5 @@
 import { INFINITY_SCORE } from "../base/mod.ts";
+import type { Action } from "./action.ts";
 import { O } from "./constants.ts";
 import type { Ordering } from "./constraint.ts";
 import type { Resource } from "./resource.ts";
@@ -29,6 +30,24 @@ export function keepOutOfOwnGuests(ws: WorkingSet): void {
       ws.recordScore(resource, node, -INFINITY_SCORE, { kind: "own-guest", machine: machine.id });
     }
   }
+}
+
+/** The top-level resources whose start or promotion some connection or guest's machine may wait for. */
+export function prerequisitesOfNodes(ws: WorkingSet): ReadonlySet<Resource | Action> {
+  const rising = ws.orderings.filter(
+    ({ firstTask }) => !/_(stop|stopped|demote|demoted|monitor)_0$/.test(firstTask ?? ""),
+  );
+  // Some sets are ordered by way of an action that belongs to no resource.
+  const before = Map.groupBy(rising, (each) => each.thenResource?.top(true) ?? each.then);
+  const needed = new Set<Resource | Action>();
+  for (const { connection, isBundle } of ws.nodes) {
+    if (connection === null || isBundle) continue;
+    needed.add(connection.top(true)).add((connection.launcher ?? connection).top(true));
+  }
+  for (const then of needed)
+    for (const each of before.get(then) ?? [])
+      needed.add(each.firstResource?.top(true) ?? each.first!);
+  return needed;
 }
 
 function requiresStart({

@@ -6,7 +6,8 @@ import { compareInstanceNumbers } from "./assign/instances.ts";
 import { A, Discovery, O, Role } from "./constants.ts";
 import { isDroppedReplica } from "./dropped-replicas.ts";
 import { fenceNode, isDanglingGuest } from "./fence-node.ts";
-import { isAmong, isForgotten, primitivesOf } from "./forgotten.ts";
+import { isAmong, isForgotten, mayRunUnseen, primitivesOf } from "./forgotten.ts";
+import { prerequisitesOfNodes } from "./guest-prerequisites.ts";
 import { guestConnectionOf } from "./internal-orderings.ts";
 import type { Node } from "./node.ts";
 import { newOrdering, orderBeforeTask, orderResourceActions } from "./orderings.ts";
@@ -17,11 +18,14 @@ import type { WorkingSet } from "./working-set.ts";
 
 /** Probes of every resource wherever its state is not known. */
 export function scheduleProbes(ws: WorkingSet): void {
+  if (ws.options.forController && ws.nodes.some((node) => node.isRemote && !node.recordedRemote))
+    ws.prerequisitesOfNodes = prerequisitesOfNodes(ws);
   for (const node of ws.nodes) {
     const suspected = node.online && node.suspects.size > 0;
     if (!ws.config.startupProbes && node.leftovers.size === 0 && !suspected) continue;
+    if (ws.options.forController && node.isGuest && !(node.online && node.recordedRemote))
+      awaitGuestStop(ws, node);
     if (!node.online) {
-      if (ws.options.forController && node.isGuest) awaitGuestStop(ws, node);
       // The original fences even these, in the middle of their reboot or maintenance.
       if (ws.options.forController && (node.fencedRemote || node.leftRemote)) continue;
       if (node.isBareRemote && node.connection !== null && remoteState(node) === "failed") {
@@ -73,10 +77,11 @@ function fenceForLeftovers(ws: WorkingSet, node: Node): void {
 function awaitGuestStop(ws: WorkingSet, node: Node): void {
   const guest = node.connection!.launcher!;
   if (node.isBundle || guest.activeOn.length === 0) return;
-  const mayRunUnseen = (resource: Resource): boolean =>
-    !node.recordedRemote && primitivesOf(resource).every((each) => !isPointless(ws, each, node));
   for (const resource of ws.resources) {
-    if (!isAmong(resource, node.leftovers) && !mayRunUnseen(resource)) continue;
+    const unseen =
+      mayRunUnseen(ws, resource, node) &&
+      primitivesOf(resource).every((each) => !isPointless(ws, each, node));
+    if (!isAmong(resource, node.leftovers) && !unseen) continue;
     // It would outlive a migration.
     if (isForgotten(resource, node)) guest.allowMigrate = false;
     for (const task of ["start", "promote"])
@@ -253,7 +258,7 @@ function probePrimitive(ws: WorkingSet, resource: Resource, node: Node): boolean
  */
 function orderBeforePromotion(ws: WorkingSet, made: Action, clone: Resource, node: Node): void {
   // A connection that has yet to start may itself wait for the promotion.
-  if (node.connection !== null && node.recordedRemote && !hasDriver(node)) return;
+  if (node.connection !== null && !hasDriver(node) && !mayRunUnseen(ws, clone, node)) return;
   let flags = O.ordered as number;
   if (node.pending && roleOf(clone, true) !== Role.promoted) flags |= O.unrunnableFirstBlocks;
   orderBeforeTask(ws, made, clone, clone.key("promote"), flags);
@@ -283,7 +288,7 @@ function guestPrevents(ws: WorkingSet, top: Resource, node: Node): boolean {
   const restarts = node.remoteReset || node.unclean || guest.failed;
   // Its services outlive the migration also when its connection ends first, or was never made.
   const letGo = ws.options.forController && isLeaving(node) && !node.connection!.failed;
-  const unseen = ws.options.forController && !node.recordedRemote && !node.isBundle;
+  const unseen = !node.isBundle && mayRunUnseen(ws, top, node);
   const outlives = letGo || (unseen && !node.connection!.failed);
   if (outlives && moving && guest.allowMigrate && !restarts) return false;
   if (

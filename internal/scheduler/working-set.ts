@@ -92,6 +92,8 @@ export class WorkingSet {
   recheckBy = 0;
   /** Another transition has to follow, whatever the results of this one are. */
   interim = false;
+  /** What remote nodes and guests wait for. Worked out only while one of them was never connected. */
+  prerequisitesOfNodes: ReadonlySet<Resource | Action> = new Set();
 
   /** Sorted by name (numeric runs compared as numbers). */
   nodes: Node[] = [];

@@ -5,17 +5,20 @@ import { Site } from "../../../internal/simulator/remote/site.ts";
 import { cibOf, pairs, prefer, service, setProperty, settle } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
+const STORAGE_FIRST = `<rsc_order id="o" first="disk" then="vm"/>
+  <rsc_location id="host-only" rsc="disk" node="guest" score="-INFINITY"/>`;
 
-function guestSite(): Site {
-  const resources = `${service("app")}
+function guestSite(storage = ""): Site {
+  const resources = `${storage}${service("app")}
     ${service("vm", [], pairs("meta_attributes", "m", { "remote-node": "guest" }))}
     <clone id="dbs">${pairs("meta_attributes", "c", { promotable: "true" })}
     ${service("db").replace("Dummy", "Stateful")}</clone>`;
   const constraints = `${place("app", "guest")}${place("vm", "node2")}
     <rsc_location id="p" rsc="dbs" role="Promoted" node="guest" score="1000"/>`;
   const score = pairs("instance_attributes", "n3", { "master-db": "5" });
-  const cib = cibOf({ resources, constraints });
+  const cib = cibOf({ resources, constraints: constraints + (storage && STORAGE_FIRST) });
   const site = new Site(1, cib.replace('uname="node3"/>', `uname="node3">${score}</node>`));
+  site.world.clones.add("mount");
   settle(site);
   site.world.script("node2/vm/stop", { takesMs: 8_000 });
   return site;
@@ -25,6 +28,17 @@ function setMeta(site: Site, id: string, values: Record<string, string>): void {
   const input = `<primitive id="${id}">${pairs("meta_attributes", `${id}-set`, values)}</primitive>`;
   site.cib("node1", { operation: "modify", scope: "resources", input, allowCreate: true });
   site.run(20_000);
+}
+
+/** The services are banned from the guest meanwhile. */
+function restartInMaintenance(site: Site): void {
+  setProperty(site, "maintenance-mode", "true");
+  for (const machine of site.machines) machine.shutDown();
+  site.run(30_000);
+  for (const machine of site.machines) machine.startAgain();
+  site.run(40_000);
+  const input = '<rsc_location id="out" rsc-pattern="^(app|dbs)$" node="guest" score="-INFINITY"/>';
+  site.cib("node1", { operation: "create", scope: "constraints", input });
 }
 
 function expectOnce(site: Site): void {
@@ -41,16 +55,9 @@ test.each([
   "the cluster is restarted in maintenance, the services are banned and the machine is %s",
   (_, meta, host) => {
     const site = guestSite();
-    setProperty(site, "maintenance-mode", "true");
-    for (const machine of site.machines) machine.shutDown();
-    site.run(30_000);
-    for (const machine of site.machines) machine.startAgain();
-    site.run(40_000);
+    restartInMaintenance(site);
     setMeta(site, "vm", meta);
     prefer(site, "vm", host);
-    const input =
-      '<rsc_location id="out" rsc-pattern="^(app|dbs)$" node="guest" score="-INFINITY"/>';
-    site.cib("node1", { operation: "create", scope: "constraints", input });
     setProperty(site, "maintenance-mode", "false");
     expectOnce(site);
   },
@@ -96,6 +103,33 @@ test(
     setMeta(site, "vm", { "is-managed": "false" });
     site.machine("node2").powerOff();
     expectOnce(site);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "after such a restart, the machine stops because its storage does",
+  () => {
+    const site = guestSite(service("disk"));
+    restartInMaintenance(site);
+    setMeta(site, "disk", { "target-role": "Stopped" });
+    setProperty(site, "maintenance-mode", "false");
+    expectOnce(site);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "after such a restart, the machine migrates to where its storage has yet to start",
+  () => {
+    const site = guestSite(`<clone id="disk">${service("mount")}</clone>`);
+    setMeta(site, "vm", { "allow-migrate": "true" });
+    site.world.kill("node1", "mount");
+    restartInMaintenance(site);
+    prefer(site, "vm", "node1");
+    setProperty(site, "maintenance-mode", "false");
+    expectOnce(site);
+    expect([site.world.where("vm"), site.world.where("mount").length]).toEqual([["node1"], 3]);
   },
   LIMIT_MS,
 );
