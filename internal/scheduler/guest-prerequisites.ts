@@ -2,6 +2,7 @@ import { INFINITY_SCORE } from "../base/mod.ts";
 import type { Action } from "./action.ts";
 import { O } from "./constants.ts";
 import type { Ordering } from "./constraint.ts";
+import type { Node } from "./node.ts";
 import type { Resource } from "./resource.ts";
 import type { WorkingSet } from "./working-set.ts";
 
@@ -32,22 +33,28 @@ export function keepOutOfOwnGuests(ws: WorkingSet): void {
   }
 }
 
-/** The top-level resources whose start or promotion some connection or guest's machine may wait for. */
-export function prerequisitesOfNodes(ws: WorkingSet): ReadonlySet<Resource | Action> {
+/** By top-level resource, the nodes whose connection or machine may wait for its start or promotion. */
+export function prerequisitesOfNodes(ws: WorkingSet): Map<Resource | Action, Set<Node>> {
   const rising = ws.orderings.filter(
     ({ firstTask }) => !/_(stop|stopped|demote|demoted|monitor)_0$/.test(firstTask ?? ""),
   );
   // Some sets are ordered by way of an action that belongs to no resource.
   const before = Map.groupBy(rising, (each) => each.thenResource?.top(true) ?? each.then);
-  const needed = new Set<Resource | Action>();
-  for (const { connection, isBundle } of ws.nodes) {
-    if (connection === null || isBundle) continue;
-    needed.add(connection.top(true)).add((connection.launcher ?? connection).top(true));
+  const waiting = new Map<Resource | Action, Set<Node>>();
+  for (const node of ws.nodes) {
+    const { connection } = node;
+    if (connection === null || node.isBundle) continue;
+    const needed = new Set<Resource | Action>([
+      connection.top(true),
+      (connection.launcher ?? connection).top(true),
+    ]);
+    for (const then of needed) {
+      waiting.set(then, (waiting.get(then) ?? new Set<Node>()).add(node));
+      for (const each of before.get(then) ?? [])
+        needed.add(each.firstResource?.top(true) ?? each.first!);
+    }
   }
-  for (const then of needed)
-    for (const each of before.get(then) ?? [])
-      needed.add(each.firstResource?.top(true) ?? each.first!);
-  return needed;
+  return waiting;
 }
 
 function requiresStart({

@@ -48,11 +48,13 @@ export function scheduleProbes(ws: WorkingSet): void {
 /**
  * After a refresh, a connection that is unmanaged or due to stop counts as stopped until its probe.
  * Its node is not probed meanwhile, and what runs there would be started a second time. So it is
- * with a guest's machine. A bundle orders its replicas itself.
+ * with a guest's machine, also if the guest was never connected. A bundle orders its replicas itself.
  */
 function awaitConnection(ws: WorkingSet, node: Node): void {
   const { connection } = node;
-  if (node.online || node.isBundle || !node.connectedRemote || connection === null) return;
+  if (node.isBundle || connection === null) return;
+  const unseen = !node.recordedRemote && connection.launcher?.activeOn.length === 0;
+  if (!unseen && (node.online || !node.connectedRemote)) return;
   const hold = (made: Action, resource: Resource): void => {
     if (resource.fenceDevice || resource.isConnection) return;
     for (const task of ["start", "promote"])
@@ -60,10 +62,13 @@ function awaitConnection(ws: WorkingSet, node: Node): void {
     if (resource.variant === 1) for (const member of resource.children) hold(made, member);
   };
   const { launcher } = connection;
-  const held = ws.resources.filter((each) => launcher === null || isAmong(each, node.leftovers));
+  const held = ws.resources.filter(
+    (each) => launcher === null || isAmong(each, node.leftovers) || mayRunUnseen(ws, each, node),
+  );
   for (const probed of launcher === null ? [connection] : [connection, launcher])
     for (const made of probed.actionsByKey.get(probed.key("monitor")) ?? [])
-      for (const resource of held) hold(made, resource);
+      if (!unseen || (probed === launcher && !made.node!.isRemote))
+        for (const resource of held) hold(made, resource);
 }
 
 /** Nobody can look for what ran on this remote node. If it was lost, no probe will ever come. */
@@ -80,7 +85,7 @@ function awaitGuestStop(ws: WorkingSet, node: Node): void {
   for (const resource of ws.resources) {
     const unseen =
       mayRunUnseen(ws, resource, node) &&
-      primitivesOf(resource).every((each) => !isPointless(ws, each, node));
+      primitivesOf(resource).some((each) => !isPointless(ws, each, node));
     if (!isAmong(resource, node.leftovers) && !unseen) continue;
     // It would outlive a migration.
     if (isForgotten(resource, node)) guest.allowMigrate = false;
@@ -258,7 +263,8 @@ function probePrimitive(ws: WorkingSet, resource: Resource, node: Node): boolean
  */
 function orderBeforePromotion(ws: WorkingSet, made: Action, clone: Resource, node: Node): void {
   // A connection that has yet to start may itself wait for the promotion.
-  if (node.connection !== null && !hasDriver(node) && !mayRunUnseen(ws, clone, node)) return;
+  const unseen = !node.recordedRemote && !ws.prerequisitesOfNodes.get(clone.top(true))?.has(node);
+  if (node.connection !== null && !hasDriver(node) && !unseen) return;
   let flags = O.ordered as number;
   if (node.pending && roleOf(clone, true) !== Role.promoted) flags |= O.unrunnableFirstBlocks;
   orderBeforeTask(ws, made, clone, clone.key("promote"), flags);

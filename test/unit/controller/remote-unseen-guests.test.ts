@@ -133,3 +133,39 @@ test(
   },
   LIMIT_MS,
 );
+
+test(
+  "after such a restart, the machine is not probed yet when the maintenance ends",
+  () => {
+    const site = guestSite();
+    restartInMaintenance(site);
+    setProperty(site, "transition-delay", "1s");
+    site.call("node1", "historyDelete", { node: "node2", resource: "vm" });
+    setProperty(site, "maintenance-mode", "false");
+    expectOnce(site);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "after such a restart, another guest is ordered after the clone",
+  () => {
+    const site = guestSite();
+    restartInMaintenance(site);
+    const other = service(
+      "vm2",
+      [],
+      pairs("meta_attributes", "m2", { "remote-node": "other", "target-role": "Stopped" }),
+    );
+    site.cib("node1", { operation: "create", scope: "resources", input: other });
+    site.cib("node1", {
+      operation: "create",
+      scope: "constraints",
+      input: '<rsc_order id="o" first="dbs" then="vm2"/>',
+    });
+    settle(site);
+    setProperty(site, "maintenance-mode", "false");
+    expectOnce(site);
+  },
+  LIMIT_MS,
+);
