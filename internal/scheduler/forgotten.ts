@@ -25,7 +25,9 @@ export function isForgotten(resource: Resource, node: Node): boolean {
 /** A restart of the whole cluster erases the list too. What such nodes wait for must not wait for them. */
 export function mayRunUnseen(ws: WorkingSet, resource: Resource, node: Node): boolean {
   if (!ws.options.forController || node.recordedRemote) return false;
-  return !ws.prerequisitesOfNodes.has(resource.top(true));
+  const isFound = ({ activeOn, failed }: Resource): boolean => activeOn.length > 0 && !failed;
+  if (resource.variant < 2 && primitivesOf(resource).every(isFound)) return false;
+  return !ws.nodeNeeds.needed.has(resource.top(true));
 }
 
 /** Of an anonymous clone, all instances stand for the one that ran there. */

@@ -33,28 +33,26 @@ export function keepOutOfOwnGuests(ws: WorkingSet): void {
   }
 }
 
-/** By top-level resource, the nodes whose connection or machine may wait for its start or promotion. */
-export function prerequisitesOfNodes(ws: WorkingSet): Map<Resource | Action, Set<Node>> {
+/** The nodes whose connection or machine is ordered after something, and the top-level resources that nodes need. */
+export function needsOfNodes(ws: WorkingSet): WorkingSet["nodeNeeds"] {
   const rising = ws.orderings.filter(
     ({ firstTask }) => !/_(stop|stopped|demote|demoted|monitor)_0$/.test(firstTask ?? ""),
   );
   // Some sets are ordered by way of an action that belongs to no resource.
   const before = Map.groupBy(rising, (each) => each.thenResource?.top(true) ?? each.then);
-  const waiting = new Map<Resource | Action, Set<Node>>();
+  const [needed, waiting] = [new Set<Resource | Action>(), new Set<Node>()];
   for (const node of ws.nodes) {
     const { connection } = node;
     if (connection === null || node.isBundle) continue;
-    const needed = new Set<Resource | Action>([
-      connection.top(true),
-      (connection.launcher ?? connection).top(true),
-    ]);
-    for (const then of needed) {
-      waiting.set(then, (waiting.get(then) ?? new Set<Node>()).add(node));
+    const own = [connection.top(true), (connection.launcher ?? connection).top(true)];
+    const reached = new Set<Resource | Action>(own);
+    for (const then of reached)
       for (const each of before.get(then) ?? [])
-        needed.add(each.firstResource?.top(true) ?? each.first!);
-    }
+        reached.add(each.firstResource?.top(true) ?? each.first!);
+    if (reached.size > new Set(own).size) waiting.add(node);
+    for (const each of reached) needed.add(each);
   }
-  return waiting;
+  return { needed, waiting };
 }
 
 function requiresStart({

@@ -7,7 +7,7 @@ import { A, Discovery, O, Role } from "./constants.ts";
 import { isDroppedReplica } from "./dropped-replicas.ts";
 import { fenceNode, isDanglingGuest } from "./fence-node.ts";
 import { isAmong, isForgotten, mayRunUnseen, primitivesOf } from "./forgotten.ts";
-import { prerequisitesOfNodes } from "./guest-prerequisites.ts";
+import { needsOfNodes } from "./guest-prerequisites.ts";
 import { guestConnectionOf } from "./internal-orderings.ts";
 import type { Node } from "./node.ts";
 import { newOrdering, orderBeforeTask, orderResourceActions } from "./orderings.ts";
@@ -19,7 +19,7 @@ import type { WorkingSet } from "./working-set.ts";
 /** Probes of every resource wherever its state is not known. */
 export function scheduleProbes(ws: WorkingSet): void {
   if (ws.options.forController && ws.nodes.some((node) => node.isRemote && !node.recordedRemote))
-    ws.prerequisitesOfNodes = prerequisitesOfNodes(ws);
+    ws.nodeNeeds = needsOfNodes(ws);
   for (const node of ws.nodes) {
     const suspected = node.online && node.suspects.size > 0;
     if (!ws.config.startupProbes && node.leftovers.size === 0 && !suspected) continue;
@@ -63,7 +63,7 @@ function awaitConnection(ws: WorkingSet, node: Node): void {
   };
   const { launcher } = connection;
   const held = ws.resources.filter(
-    (each) => launcher === null || isAmong(each, node.leftovers) || mayRunUnseen(ws, each, node),
+    (each) => launcher === null || unseen || isAmong(each, node.leftovers),
   );
   for (const probed of launcher === null ? [connection] : [connection, launcher])
     for (const made of probed.actionsByKey.get(probed.key("monitor")) ?? [])
@@ -263,7 +263,8 @@ function probePrimitive(ws: WorkingSet, resource: Resource, node: Node): boolean
  */
 function orderBeforePromotion(ws: WorkingSet, made: Action, clone: Resource, node: Node): void {
   // A connection that has yet to start may itself wait for the promotion.
-  const unseen = !node.recordedRemote && !ws.prerequisitesOfNodes.get(clone.top(true))?.has(node);
+  const unseen =
+    mayRunUnseen(ws, clone, node) || (!node.recordedRemote && !ws.nodeNeeds.waiting.has(node));
   if (node.connection !== null && !hasDriver(node) && !unseen) return;
   let flags = O.ordered as number;
   if (node.pending && roleOf(clone, true) !== Role.promoted) flags |= O.unrunnableFirstBlocks;

@@ -93,7 +93,7 @@ export class WorkingSet {
   /** Another transition has to follow, whatever the results of this one are. */
   interim = false;
   /** What remote nodes and guests wait for. Worked out only while one of them was never connected. */
-  prerequisitesOfNodes = new Map<Resource | Action, Set<Node>>();
+  nodeNeeds = { needed: new Set<Resource | Action>(), waiting: new Set<Node>() };
 
   /** Sorted by name (numeric runs compared as numbers). */
   nodes: Node[] = [];

@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, pairs, prefer, service, setProperty, settle } from "./stage.ts";
+import { cibOf, deeds, pairs, prefer, service, setProperty, settle } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 const STORAGE_FIRST = `<rsc_order id="o" first="disk" then="vm"/>
@@ -147,9 +147,9 @@ test(
   LIMIT_MS,
 );
 
-test(
-  "after such a restart, another guest is ordered after the clone",
-  () => {
+test.each([false, true])(
+  "after such a restart, another guest is ordered after the clone (machine refreshed: %p)",
+  (refreshed) => {
     const site = guestSite();
     restartInMaintenance(site);
     const other = service(
@@ -163,9 +163,53 @@ test(
       scope: "constraints",
       input: '<rsc_order id="o" first="dbs" then="vm2"/>',
     });
-    settle(site);
+    setProperty(site, "transition-delay", "1s");
+    if (refreshed) site.call("node1", "historyDelete", { node: "node2", resource: "vm" });
     setProperty(site, "maintenance-mode", "false");
     expectOnce(site);
+  },
+  LIMIT_MS,
+);
+
+test(
+  "after such a restart, two machines each wait for the promotion of their own storage",
+  () => {
+    const site = guestSite();
+    restartInMaintenance(site);
+    const create = (scope: string, input: string) =>
+      site.cib("node1", { operation: "create", scope, input });
+    site.world.arrive("node2", "vm2", site.queue.nowMs);
+    create(
+      "resources",
+      service("vm2", [], pairs("meta_attributes", "m2", { "remote-node": "other" })),
+    );
+    create("constraints", place("vm2", "node2"));
+    for (const vm of ["vm", "vm2"]) {
+      const [disk, id] = [`${vm}-disk`, `${vm}-disks`];
+      const meta = pairs("meta_attributes", `${id}-m`, { promotable: "true", "clone-max": "1" });
+      const score = pairs("instance_attributes", `${id}-s`, { [`master-${disk}`]: "5" });
+      site.world.arrive("node2", disk, site.queue.nowMs);
+      site.cib("node1", {
+        operation: "modify",
+        scope: "nodes",
+        input: `<node id="2">${score}</node>`,
+      });
+      create(
+        "resources",
+        `<clone id="${id}">${meta}${service(disk).replace("Dummy", "Stateful")}</clone>`,
+      );
+      create("constraints", place(id, "node2"));
+      create(
+        "constraints",
+        `<rsc_order id="${id}-o" first="${id}" first-action="promote" then="${vm}" then-action="start"/>`,
+      );
+    }
+    settle(site);
+    const done = deeds(site);
+    const input = pairs("cluster_property_set", "options", { "maintenance-mode": "false" });
+    site.cib("node1", { operation: "modify", scope: "crm_config", input });
+    site.run(40_000);
+    expect(done.filter((each) => each === "promote node2").length).toBe(2);
   },
   LIMIT_MS,
 );
