@@ -3,12 +3,13 @@ import {
   configuredOps,
   type Node,
   parseRole,
+  primitivesOf,
   type Resource,
   Role,
   runsInRole,
   type WorkingSet,
 } from "../scheduler/mod.ts";
-import { agentName, displayedRole, failCount, isDisabled, primitivesOf } from "../status/mod.ts";
+import { agentName, displayedRole, failCount, isDisabled } from "../status/mod.ts";
 import type { Instance, ResourceState } from "./model.ts";
 
 const PENDING: Record<string, Instance["state"]> = {

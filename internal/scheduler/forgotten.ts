@@ -11,6 +11,7 @@ import type { Node } from "./node.ts";
 import { orderBeforeTask } from "./orderings.ts";
 import { hasDriver } from "./remote-state.ts";
 import type { Resource } from "./resource.ts";
+import { primitivesOf } from "./resource-state.ts";
 import type { WorkingSet } from "./working-set.ts";
 
 export function isAmong(resource: Resource, ids: ReadonlySet<string>): boolean {
@@ -35,10 +36,6 @@ function forgottenOf(resource: Resource, node: Node): Resource[] {
   const left = primitivesOf(resource).filter(({ probedId }) => node.leftovers.has(probedId));
   const known = new Set(left.filter((each) => each.known.has(node)).map((each) => each.probedId));
   return left.filter(({ probedId, orphan }) => !orphan && !known.has(probedId));
-}
-
-export function primitivesOf(resource: Resource): Resource[] {
-  return resource.variant === 0 ? [resource] : resource.children.flatMap(primitivesOf);
 }
 
 /**

@@ -16,6 +16,7 @@ export { actionMeta } from "./operation-meta.ts";
 export { withReadingMarks } from "./reading-marks.ts";
 export * from "./reason.ts";
 export { type BundleReplica, Resource } from "./resource.ts";
+export { primitivesOf } from "./resource-state.ts";
 export { decide, type ScheduleResult, schedule, unpackStatus } from "./schedule.ts";
 export { failCount } from "./unpack/fail-count.ts";
 export { resourceParameters } from "./unpack/meta.ts";

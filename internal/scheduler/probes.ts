@@ -6,14 +6,14 @@ import { compareInstanceNumbers } from "./assign/instances.ts";
 import { A, Discovery, O, Role } from "./constants.ts";
 import { isDroppedReplica } from "./dropped-replicas.ts";
 import { fenceNode, isDanglingGuest } from "./fence-node.ts";
-import { isAmong, isForgotten, mayRunUnseen, primitivesOf } from "./forgotten.ts";
+import { isAmong, isForgotten, mayRunUnseen } from "./forgotten.ts";
 import { needsOfNodes } from "./guest-prerequisites.ts";
 import { guestConnectionOf } from "./internal-orderings.ts";
 import type { Node } from "./node.ts";
 import { newOrdering, orderBeforeTask, orderResourceActions } from "./orderings.ts";
 import { hasDriver, isLeaving, mayMigrateLive, remoteState } from "./remote-state.ts";
 import type { BundleReplica, Resource } from "./resource.ts";
-import { roleOf } from "./resource-state.ts";
+import { primitivesOf, roleOf } from "./resource-state.ts";
 import type { WorkingSet } from "./working-set.ts";
 
 /** Probes of every resource wherever its state is not known. */

@@ -129,3 +129,8 @@ function collectLocations(resource: Resource, which: string, out: Node[]): void 
   if (which === "assigned" && resource.assignedTo !== null) add(resource.assignedTo);
   if (which === "pending" && resource.pendingNode !== null) add(resource.pendingNode);
 }
+
+/** The primitives that a resource consists of. */
+export function primitivesOf(resource: Resource): Resource[] {
+  return resource.isPrimitive ? [resource] : resource.children.flatMap(primitivesOf);
+}

@@ -1,6 +1,6 @@
 /** Which parts of a change took services away: they are undone on a copy, and the scheduler is asked. */
-import { type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
-import { plannedChanges, primitivesOf } from "../status/mod.ts";
+import { primitivesOf, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
+import { plannedChanges } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Change } from "./changes.ts";
 import { cibOf, type Decision, scheduleAt } from "./decisions.ts";

@@ -1,7 +1,6 @@
 /** The state of the cluster that one input of the scheduler holds, small enough to keep. */
 import { withoutInstance } from "../base/mod.ts";
-import { type Node, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
-import { primitivesOf } from "../status/mod.ts";
+import { type Node, primitivesOf, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 export interface Instance {

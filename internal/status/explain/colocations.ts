@@ -1,7 +1,13 @@
 /** What other resources have to do with a ban. */
 import { INFINITY_SCORE } from "../../base/mod.ts";
-import { type Node, type Resource, Role, type ScoreReason } from "../../scheduler/mod.ts";
-import { lineage, primitivesOf } from "../forecast/placement.ts";
+import {
+  type Node,
+  primitivesOf,
+  type Resource,
+  Role,
+  type ScoreReason,
+} from "../../scheduler/mod.ts";
+import { lineage } from "../forecast/placement.ts";
 import { type Cause, nodeList, type Spot } from "./cause.ts";
 import { removeConstraint } from "./remedies.ts";
 import { because, isInternal } from "./words.ts";

@@ -1,9 +1,9 @@
 /** What holds a resource back whichever node it might use. */
 import { isTrue } from "../../base/mod.ts";
-import type { Node, Resource, WorkingSet } from "../../scheduler/mod.ts";
+import { type Node, primitivesOf, type Resource, type WorkingSet } from "../../scheduler/mod.ts";
 import { membersCanFence } from "../forecast/fencing.ts";
 import { pairsOf } from "../forecast/pairs.ts";
-import { lineage, primitivesOf } from "../forecast/placement.ts";
+import { lineage } from "../forecast/placement.ts";
 import { type Cause, nodeList } from "./cause.ts";
 import {
   cleanUp,

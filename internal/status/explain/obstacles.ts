@@ -3,6 +3,7 @@
 import { INFINITY_SCORE } from "../../base/mod.ts";
 import {
   type Node,
+  primitivesOf,
   type Resource,
   type ScoreReason,
   scoreOf,
@@ -11,7 +12,7 @@ import {
 import type { Element } from "../../xml/mod.ts";
 import { awaitedSetter } from "../forecast/agent-attributes.ts";
 import { isLost } from "../forecast/fencing.ts";
-import { lineage, primitivesNamed, primitivesOf, serviceName } from "../forecast/placement.ts";
+import { lineage, primitivesNamed, serviceName } from "../forecast/placement.ts";
 import type { Cause, Spot } from "./cause.ts";
 import { colocationCause } from "./colocations.ts";
 import { targetRole } from "./hindrances.ts";

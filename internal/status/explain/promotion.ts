@@ -1,6 +1,12 @@
 import { INFINITY_SCORE } from "../../base/mod.ts";
-import { type Node, type Resource, Role, type WorkingSet } from "../../scheduler/mod.ts";
-import { lineage, primitivesOf, serviceName } from "../forecast/placement.ts";
+import {
+  type Node,
+  primitivesOf,
+  type Resource,
+  Role,
+  type WorkingSet,
+} from "../../scheduler/mod.ts";
+import { lineage, serviceName } from "../forecast/placement.ts";
 import { type Cause, nodeList } from "./cause.ts";
 import { targetRole } from "./hindrances.ts";
 import {

@@ -10,13 +10,19 @@ import {
   UPGRADE_ID_PREFIX,
 } from "../../cib/mod.ts";
 import { unlockChange } from "../../controller/mod.ts";
-import type { Node, Resource, Ticket, WorkingSet } from "../../scheduler/mod.ts";
+import {
+  type Node,
+  primitivesOf,
+  type Resource,
+  type Ticket,
+  type WorkingSet,
+} from "../../scheduler/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { clearCommand } from "../clear-command.ts";
 import type { ClusterCopy } from "../forecast/cluster-copy.ts";
 import { transientPair } from "../forecast/node-states.ts";
 import { pairsOf, setNodePair, setPair } from "../forecast/pairs.ts";
-import { lineage, primitivesOf, serviceName } from "../forecast/placement.ts";
+import { lineage, serviceName } from "../forecast/placement.ts";
 import type { MissingQuorum } from "../forecast/quorum.ts";
 
 export interface Remedy {

@@ -1,6 +1,13 @@
-import { type Action, O, type Resource, Role, type WorkingSet } from "../../scheduler/mod.ts";
+import {
+  type Action,
+  O,
+  primitivesOf,
+  type Resource,
+  Role,
+  type WorkingSet,
+} from "../../scheduler/mod.ts";
 import { ordersBetween } from "../forecast/order-loop.ts";
-import { lineage, primitivesOf } from "../forecast/placement.ts";
+import { lineage } from "../forecast/placement.ts";
 import type { Cause } from "./cause.ts";
 
 /** Actions of other resources that must come before its own, and cannot be done. */

@@ -1,7 +1,7 @@
 /** Node attributes that agents keep, and that a copy therefore cannot follow. */
-import type { Node, Resource, WorkingSet } from "../../scheduler/mod.ts";
+import { type Node, primitivesOf, type Resource, type WorkingSet } from "../../scheduler/mod.ts";
 import { parametersOn } from "../section/attributes.ts";
-import { primitivesOf, serviceName } from "./placement.ts";
+import { serviceName } from "./placement.ts";
 import type { ForecastStep } from "./types.ts";
 
 /** A sentence for each service with a location rule that goes by an agent which these steps touch. */

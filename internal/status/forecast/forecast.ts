@@ -1,9 +1,9 @@
-import type { WorkingSet } from "../../scheduler/mod.ts";
+import { primitivesOf, type WorkingSet } from "../../scheduler/mod.ts";
 import { attributeDoubts } from "./agent-attributes.ts";
 import { ClusterCopy } from "./cluster-copy.ts";
 import { isLost, underWayDoubts, watchdogWarnings } from "./fencing.ts";
 import { findOrderLoop } from "./order-loop.ts";
-import { placementOf, primitivesOf, serviceName } from "./placement.ts";
+import { placementOf, serviceName } from "./placement.ts";
 import {
   forgottenWarnings,
   minorityWarnings,

@@ -1,5 +1,4 @@
-import type { Node, Resource, WorkingSet } from "../../scheduler/mod.ts";
-import { primitivesOf } from "./placement.ts";
+import { type Node, primitivesOf, type Resource, type WorkingSet } from "../../scheduler/mod.ts";
 
 export interface NodeServices {
   services: string[];

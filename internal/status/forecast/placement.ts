@@ -1,11 +1,12 @@
 import { withoutInstance } from "../../base/mod.ts";
-import { type Node, type Resource, Role, type WorkingSet } from "../../scheduler/mod.ts";
+import {
+  type Node,
+  primitivesOf,
+  type Resource,
+  Role,
+  type WorkingSet,
+} from "../../scheduler/mod.ts";
 import type { Placement } from "./types.ts";
-
-/** The primitives that a resource consists of. */
-export function primitivesOf(resource: Resource): Resource[] {
-  return resource.isPrimitive ? [resource] : resource.children.flatMap(primitivesOf);
-}
 
 /** The resource and what it is part of, from the inside out. */
 export function lineage(resource: Resource): Resource[] {

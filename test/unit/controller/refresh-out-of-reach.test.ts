@@ -2,15 +2,18 @@
 import { describe, expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, pairs, running, service, setProperty, settle } from "./stage.ts";
+import {
+  cibOf,
+  connectionTo,
+  pairs,
+  running,
+  service,
+  setMeta,
+  setProperty,
+  settle,
+} from "./stage.ts";
 
 const LIMIT_MS = 60_000;
-
-function setMeta(cluster: ReturnType<typeof running>, id: string, values: Record<string, string>) {
-  const input = `<primitive id="${id}">${pairs("meta_attributes", `${id}-set`, values)}</primitive>`;
-  cluster.cib("node1", { operation: "modify", scope: "resources", input, allowCreate: true });
-  cluster.run(3_000);
-}
 
 const DB = `<clone id="dbs">${pairs("meta_attributes", "dbs-m", { promotable: "true" })}
   ${service("db").replace("Dummy", "Stateful")}</clone>`;

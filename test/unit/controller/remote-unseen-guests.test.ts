@@ -2,9 +2,11 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, deeds, pairs, prefer, service, setProperty, settle } from "./stage.ts";
+import { cibOf, deeds, pairs, prefer, service, setMeta, setProperty, settle } from "./stage.ts";
 
 const LIMIT_MS = 60_000;
+/** Longer than the machine's stop. */
+const STEP_MS = 20_000;
 const STORAGE_FIRST = `<rsc_order id="o" first="disk" then="vm"/>
   <rsc_location id="host-only" rsc="disk" node="guest" score="-INFINITY"/>`;
 
@@ -22,12 +24,6 @@ function guestSite(storage = ""): Site {
   settle(site);
   site.world.script("node2/vm/stop", { takesMs: 8_000 });
   return site;
-}
-
-function setMeta(site: Site, id: string, values: Record<string, string>): void {
-  const input = `<primitive id="${id}">${pairs("meta_attributes", `${id}-set`, values)}</primitive>`;
-  site.cib("node1", { operation: "modify", scope: "resources", input, allowCreate: true });
-  site.run(20_000);
 }
 
 /** The services are banned from the guest meanwhile. */
@@ -56,7 +52,7 @@ test.each([
   (_, meta, host) => {
     const site = guestSite();
     restartInMaintenance(site);
-    setMeta(site, "vm", meta);
+    setMeta(site, "vm", meta, STEP_MS);
     prefer(site, "vm", host);
     setProperty(site, "maintenance-mode", "false");
     expectOnce(site);
@@ -68,7 +64,7 @@ test(
   "a forgotten service is not recovered from a probe that fails elsewhere",
   () => {
     const site = guestSite();
-    setMeta(site, "vm", { "is-managed": "false" });
+    setMeta(site, "vm", { "is-managed": "false" }, STEP_MS);
     setProperty(site, "transition-delay", "1s");
     site.world.script("node3/app/monitor", { rc: 1 });
     site.call("node1", "reprobe", {});
@@ -85,11 +81,12 @@ test(
     const site = guestSite();
     setProperty(site, "transition-delay", "1s");
     site.call("node1", "reprobe", { node: "guest" });
-    setMeta(site, "vm", { "target-role": "Stopped" });
-    setMeta(site, "vm", { "is-managed": "false" });
+    setMeta(site, "vm", { "target-role": "Stopped" }, STEP_MS);
+    setMeta(site, "vm", { "is-managed": "false" }, STEP_MS);
     site.world.arrive("node2", "vm", site.queue.nowMs);
     site.call("node1", "historyDelete", { node: "node2", resource: "vm" });
-    for (const role of ["Stopped", "Started"]) setMeta(site, "app", { "target-role": role });
+    for (const role of ["Stopped", "Started"])
+      setMeta(site, "app", { "target-role": role }, STEP_MS);
     expectOnce(site);
   },
   LIMIT_MS,
@@ -100,7 +97,7 @@ test(
   () => {
     const site = guestSite();
     setProperty(site, "stonith-enabled", "false");
-    setMeta(site, "vm", { "is-managed": "false" });
+    setMeta(site, "vm", { "is-managed": "false" }, STEP_MS);
     site.machine("node2").powerOff();
     expectOnce(site);
   },
@@ -112,7 +109,7 @@ test(
   () => {
     const site = guestSite(service("disk"));
     restartInMaintenance(site);
-    setMeta(site, "disk", { "target-role": "Stopped" });
+    setMeta(site, "disk", { "target-role": "Stopped" }, STEP_MS);
     setProperty(site, "maintenance-mode", "false");
     expectOnce(site);
   },
@@ -123,7 +120,7 @@ test(
   "after such a restart, the machine migrates to where its storage has yet to start",
   () => {
     const site = guestSite(`<clone id="disk">${service("mount")}</clone>`);
-    setMeta(site, "vm", { "allow-migrate": "true" });
+    setMeta(site, "vm", { "allow-migrate": "true" }, STEP_MS);
     site.world.kill("node1", "mount");
     restartInMaintenance(site);
     prefer(site, "vm", "node1");

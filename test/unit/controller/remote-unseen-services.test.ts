@@ -2,7 +2,16 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, pairs, prefer, service, setProperty, settle } from "./stage.ts";
+import {
+  cibOf,
+  connectionTo,
+  pairs,
+  prefer,
+  service,
+  setMeta,
+  setProperty,
+  settle,
+} from "./stage.ts";
 
 const LIMIT_MS = 60_000;
 const MONITOR = ['name="monitor" interval="10s"'];
@@ -33,12 +42,6 @@ function modify(site: Site, scope: string, input: string): void {
   site.run(3_000);
 }
 
-const setMeta = (site: Site, id: string, values: Record<string, string>) =>
-  modify(
-    site,
-    "resources",
-    `<primitive id="${id}">${pairs("meta_attributes", `${id}-m`, values)}</primitive>`,
-  );
 const setAttributes = (site: Site, values: Record<string, string>, node = "far1") =>
   modify(
     site,

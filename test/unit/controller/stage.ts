@@ -133,3 +133,14 @@ export function setProperty(cluster: SimulatedCluster, name: string, value: stri
   cluster.cib("node1", { operation: "modify", scope: "crm_config", input });
   settle(cluster);
 }
+
+export function setMeta(
+  cluster: SimulatedCluster,
+  id: string,
+  values: Values,
+  runMs = 3_000,
+): void {
+  const input = `<primitive id="${id}">${pairs("meta_attributes", `${id}-set`, values)}</primitive>`;
+  cluster.cib("node1", { operation: "modify", scope: "resources", input, allowCreate: true });
+  cluster.run(runMs);
+}
