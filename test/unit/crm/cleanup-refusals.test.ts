@@ -22,11 +22,13 @@ test.each(["--cleanup", "--cleanup -r web", "--refresh -r web"])(
   async (words) => {
     using opened = new DisposableStack();
     mkdirSync(inRoot("run/muster"), { recursive: true });
-    const asked = [];
+    const asked: string[] = [];
     const server = listenLocal(inRoot("run/muster/engine.sock"), {
       request(id, command, body) {
-        const refused = command === "historyDelete" && asked.push(body.node) === 1;
-        server.answer(id, refused ? noMember(body.node) : { ok: true, value: { output } });
+        const { node } = body as { node: string };
+        const refused = command === "historyDelete" && asked.push(node) === 1;
+        const value = { output, changed: false, version: "0.1.0" };
+        server.answer(id, refused ? noMember(node) : { ok: true, value });
       },
       requestGone() {},
       watch() {},
