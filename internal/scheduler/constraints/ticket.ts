@@ -45,6 +45,8 @@ function addTicket(
     lossPolicy: policyOf(ws, ticketId, xml.get("loss-policy"), role),
   };
   resource.tickets.unshift(constraint);
+  // Promotions are chosen by the clone inside. The original promotes a bundle without its ticket.
+  if (ws.options.forController) resource.bundleData?.child?.tickets.unshift(constraint);
   restrict(ws, resource, constraint);
 }
 
