@@ -3,7 +3,7 @@
 import type { LocalTime } from "../../internal/base/mod.ts";
 import { upgradeCib } from "../../internal/cib/mod.ts";
 import { serveJobs } from "../../internal/host/thread.ts";
-import { doubleRuns, schedule } from "../../internal/scheduler/mod.ts";
+import { doubleRuns, droppedMigrations, schedule } from "../../internal/scheduler/mod.ts";
 import { parseXml } from "../../internal/xml/mod.ts";
 
 export interface ScheduleJob {
@@ -34,8 +34,9 @@ function decide({ cib: text, time }: ScheduleJob): ScheduleDone {
     const result = schedule(upgraded.value, { ...time, forController: true });
     for (const piece of result.graphText(false)) graph += decoder.decode(piece, { stream: true });
     const alarms = doubleRuns(result.working)
-      .slice(0, MOST_ALARMS)
-      .map(({ resource, nodes }) => `${resource.id} is active on ${nodes.join(" and ")} at once`);
+      .map(({ resource, nodes }) => `${resource.id} is active on ${nodes.join(" and ")} at once`)
+      .concat(droppedMigrations(result.working))
+      .slice(0, MOST_ALARMS);
     return { graph: graph + decoder.decode(), error: null, alarms };
   } catch (error) {
     const why = error instanceof Error ? (error.stack ?? error.message) : String(error);

@@ -18,6 +18,7 @@ export * from "./reason.ts";
 export { type BundleReplica, Resource } from "./resource.ts";
 export { primitivesOf } from "./resource-state.ts";
 export { decide, type ScheduleResult, schedule, unpackStatus } from "./schedule.ts";
+export { droppedMigrations } from "./standstill.ts";
 export { failCount } from "./unpack/fail-count.ts";
 export { resourceParameters } from "./unpack/meta.ts";
 export { compareAge } from "./unpack/op-age.ts";

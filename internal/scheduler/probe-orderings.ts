@@ -16,7 +16,7 @@ function operations(resource: Resource, task: string): readonly Action[] {
 
 /** Orders probes before whatever their results may cause to happen again. */
 export function orderProbes(ws: WorkingSet): void {
-  const leading = leadingToRestarts(ws);
+  const leading = ws.concessions.fewerOrders ? new Set<Action>() : leadingToRestarts(ws);
   for (const resource of ws.resources) ofResource(ws, resource, leading);
   for (const ordering of ws.orderings) afterStops(ordering);
 }

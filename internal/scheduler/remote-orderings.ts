@@ -29,7 +29,8 @@ export function orderRemoteActions(ws: WorkingSet): void {
     if (node === null || !node.isRemote || action.pseudo) continue;
     const connection = node.connection;
     if (connection === null) continue;
-    if (action.task === "start") orderStopsElsewhere(ws, connection, action);
+    if (action.task === "start" && !ws.concessions.fewerOrders)
+      orderStopsElsewhere(ws, connection, action);
     if (isProbedFirst(ws, action)) thenMove(ws, action, connection);
     else if (connection.launcher !== null) onGuest(ws, connection, connection.launcher, action);
     else onRemote(ws, connection, action);

@@ -120,6 +120,8 @@ export class Resource {
   promotable = false;
   critical = true;
   allowMigrate = false;
+  /** An instance whose node cannot be connected: its start does not count as one of its clone or bundle. */
+  stranded = false;
   exclusiveDiscovery = false;
   fenceDevice = false;
   isConnection = false;

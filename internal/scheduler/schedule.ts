@@ -19,6 +19,8 @@ import { createInternalOrderings } from "./internal-orderings.ts";
 import { newOrdering } from "./orderings.ts";
 import { scheduleProbes } from "./probes.ts";
 import { orderRemoteActions } from "./remote-orderings.ts";
+import { avoidStandstill, type Plan } from "./standstill.ts";
+import { markStranded, strandedInstances } from "./stranded.ts";
 import { unpackRemoteNodes } from "./unpack/connections.ts";
 import { clearFailCount, failCount } from "./unpack/fail-count.ts";
 import { unpackNodes } from "./unpack/nodes.ts";
@@ -26,7 +28,7 @@ import { unpackOptions } from "./unpack/options.ts";
 import { unpackResources } from "./unpack/resources.ts";
 import { unpackStatusSection } from "./unpack/status.ts";
 import { unpackTags } from "./unpack/tags.ts";
-import { type ScheduleOptions, WorkingSet } from "./working-set.ts";
+import { type Concessions, type ScheduleOptions, WorkingSet } from "./working-set.ts";
 
 /** What a run of the scheduler yields. */
 export interface ScheduleResult {
@@ -60,11 +62,23 @@ export function unpackStatus(cib: Element, options: ScheduleOptions): WorkingSet
 
 /** Decides what the cluster is to do. Pure: the CIB (already upgraded) is not changed. */
 export function schedule(cib: Element, options: ScheduleOptions): ScheduleResult {
-  return decide(unpackStatus(cib, options));
+  const planWith = (concessions: Concessions): Plan => {
+    const ws = unpackStatus(cib, options);
+    ws.concessions = concessions;
+    return plan(ws);
+  };
+  const first = plan(unpackStatus(cib, options));
+  const stranded = new Set(strandedInstances(first.ws).map(({ id }) => id));
+  const second = stranded.size === 0 ? first : planWith({ ...first.ws.concessions, stranded });
+  return resultOf(avoidStandstill(second, planWith));
 }
 
-/** {@link schedule}, going on from what {@link unpackStatus} read. */
+/** {@link schedule} for the tools, going on from what {@link unpackStatus} read. */
 export function decide(ws: WorkingSet): ScheduleResult {
+  return resultOf(plan(ws));
+}
+
+function plan(ws: WorkingSet): Plan {
   if (ws.options.forController) resetUnprobedGuests(ws);
   // What reading alone brought up is said by whoever shows the status.
   ws.notices = [];
@@ -78,6 +92,7 @@ export function decide(ws: WorkingSet): ScheduleResult {
   checkDeferred(ws);
   scheduleProbes(ws);
   if (ws.config.stopOrphanResources) clearOrphanFailCounts(ws);
+  markStranded(ws);
   for (const resource of ws.resources) createActions(ws, resource);
   orderDroppedReplicas(ws);
   orderRemoteActions(ws);
@@ -85,7 +100,10 @@ export function decide(ws: WorkingSet): ScheduleResult {
   scheduleFencingAndShutdowns(ws);
   applyOrderings(ws);
   adoptNodes(ws);
-  const synapses = probesFirst(ws, createGraph(ws));
+  return { ws, synapses: probesFirst(ws, createGraph(ws)) };
+}
+
+function resultOf({ ws, synapses }: Plan): ScheduleResult {
   let tree: Element | null = null;
   return {
     working: ws,

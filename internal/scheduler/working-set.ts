@@ -47,6 +47,19 @@ export interface DeferredCheck {
   node: Node;
 }
 
+/** What a decision gives up, because an earlier one on the same input could not be carried out. */
+export interface Concessions {
+  /** Ids of the instances that cannot start, so that nothing is restarted for them. */
+  stranded: ReadonlySet<string>;
+  /**
+   * Orders that only spare needless work are left out. A stop waits neither for the connection to the service's
+   * next node nor for the probes of what it follows, and a probe does not wait for a repeated unfencing.
+   */
+  fewerOrders: boolean;
+  /** Ids of the resources that are stopped and started instead. */
+  migrations: ReadonlySet<string>;
+}
+
 /** Cluster options with their defaults applied. */
 export interface ClusterOptions {
   noQuorumPolicy: QuorumPolicy;
@@ -92,6 +105,7 @@ export class WorkingSet {
   recheckBy = 0;
   /** Another transition has to follow, whatever the results of this one are. */
   interim = false;
+  concessions: Concessions = { stranded: new Set(), fewerOrders: false, migrations: new Set() };
   /** What remote nodes and guests wait for. Worked out only while one of them was never connected. */
   nodeNeeds = { needed: new Set<Resource | Action>(), waiting: new Set<Node>() };
 

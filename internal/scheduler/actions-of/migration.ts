@@ -12,6 +12,8 @@ export function canMigrate(ws: WorkingSet, resource: Resource, current: Node): b
   // A plain move waits for the connection instead, whose start ends the transition either way.
   const begins = resource.partialTarget === null;
   if (ws.options.forController && begins && resource.assignedTo?.awaitsConnection) return false;
+  if (ws.options.forController && begins && isRestartedElsewhere(resource.assignedTo)) return false;
+  if (ws.concessions.migrations.has(resource.id)) return false;
   return (
     resource.allowMigrate &&
     resource.managed &&
@@ -21,6 +23,12 @@ export function canMigrate(ws: WorkingSet, resource: Resource, current: Node): b
     resource.assignedTo !== null &&
     !resource.assignedTo.unclean
   );
+}
+
+/** A guest that would take the service in, and be switched off with it. */
+function isRestartedElsewhere(node: Node | null): boolean {
+  const machine = node?.connection?.launcher;
+  return machine != null && !machine.allowMigrate && machine.assignedTo !== machine.activeOn[0];
 }
 
 /** Turns the stop and start of a move into a live migration. */

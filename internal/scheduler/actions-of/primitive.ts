@@ -228,9 +228,10 @@ export function orderVsUnfence(
   if (!(resource.fenceDevice && ws.unfencingEnabled) && !resource.needsUnfencing) return;
   if (node === null) return;
   const unfence = fencingAction(ws, node, "on", true, null, false);
+  const unfenced = (node.attributes.get("#node-unfenced") ?? "0") !== "0";
+  if (unfenced && then.task === "monitor" && ws.concessions.fewerOrders) return;
   linkActions(unfence, then, flags);
-  const unfenced = node.attributes.get("#node-unfenced");
-  if (unfenced === undefined || unfenced === "0") {
+  if (!unfenced) {
     const reason = { kind: "needs-unfencing", resource: resource.id, task: then.task } as const;
     triggerUnfencing(ws, null, node, reason, null);
   }

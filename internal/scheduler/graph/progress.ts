@@ -1,0 +1,51 @@
+/** How far a graph gets if every action succeeds. */
+import type { Action } from "../action.ts";
+import type { Synapse } from "./graph.ts";
+
+/** The actions that run, in an order in which they can. Lazy: most callers need only the first few. */
+export function* runOrder(synapses: readonly Synapse[]): Generator<Action> {
+  const ready = synapses.filter(({ inputs }) => inputs.length === 0).map(({ action }) => action);
+  yield* ready;
+  const free = ready.length;
+  const missing = new Map(synapses.map(({ action, inputs }) => [action, inputs.length]));
+  const waiting = Map.groupBy(
+    synapses.flatMap(({ action, inputs }) => inputs.map((input) => ({ input, action }))),
+    ({ input }) => input,
+  );
+  for (const done of ready) {
+    for (const { action } of waiting.get(done) ?? []) {
+      const left = missing.get(action)! - 1;
+      missing.set(action, left);
+      if (left === 0) ready.push(action);
+    }
+  }
+  yield* ready.slice(free);
+}
+
+/** Those whose action never runs. */
+export function stuckOf(synapses: readonly Synapse[]): Synapse[] {
+  const run = new Set(runOrder(synapses));
+  return synapses.filter(({ action }) => !run.has(action));
+}
+
+/** Those that others wait for and that wait for others, or for an action that is not in the graph. */
+export function causesOf(stuck: readonly Synapse[], all: readonly Synapse[]): Action[] {
+  const present = new Set(all.map(({ action }) => action));
+  const inputs = new Map(stuck.map(({ action, inputs }) => [action, inputs]));
+  const followers = new Map<Action, number>();
+  for (const input of stuck.flatMap((each) => each.inputs))
+    followers.set(input, (followers.get(input) ?? 0) + 1);
+  const lacksInput = (action: Action): boolean =>
+    inputs.get(action)!.some((input) => !present.has(input));
+  const last = [...inputs.keys()].filter((action) => !followers.has(action));
+  for (const action of last) {
+    if (!inputs.has(action) || lacksInput(action)) continue;
+    for (const input of inputs.get(action)!) {
+      const left = followers.get(input)! - 1;
+      followers.set(input, left);
+      if (left === 0) last.push(input);
+    }
+    inputs.delete(action);
+  }
+  return [...inputs.keys()];
+}

@@ -1,0 +1,133 @@
+/** The orders that a guest implies close a circle with the configured ones. Pacemaker stands still in each. */
+import { expect, test } from "bun:test";
+import { droppedMigrations, schedule } from "../../../internal/scheduler/mod.ts";
+import { meta } from "../../../internal/simulator/configuration.ts";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, expectUnharmed, pairs, service, settle, standby } from "./stage.ts";
+
+const vm = (values = {}) => service("vm", [], meta("vm", { "remote-node": "guest", ...values }));
+const migrating = (id: string) => service(id, [], meta(id, { "allow-migrate": "true" }));
+const order = (first: string, then: string) =>
+  `<rsc_order id="${first}-${then}" first="${first}" then="${then}"/>`;
+const score = (id: string, node: string, value: string) =>
+  `<rsc_location id="${id}-${node}" rsc="${id}" node="${node}" score="${value}"/>`;
+
+/** The site at rest, and `RESOURCE ACTION` for each operation that ends from then on. */
+function atRest(cib: string) {
+  const site = new Site(1, cib);
+  site.world.clones.add("mount");
+  site.devices.others.set("guest", () => {});
+  settle(site);
+  const done: string[] = [];
+  site.world.listeners.push(({ resource, action, rc }) => {
+    if (rc !== null) done.push(`${resource} ${action}`);
+  });
+  return { site, done };
+}
+
+test.each(["Started", "Stopped"])(
+  "one push changes the device that unfences, and adds a guest's machine that is %s",
+  (role) => {
+    const provides = meta("fence", { provides: "unfencing" });
+    const cib = cibOf({ resources: service("app"), constraints: place("app", "node1") });
+    const { site } = atRest(cib.replace('type="fence_sim">', `$&${provides}`));
+    const values = { devices: "a,b", pcmk_host_list: "node1 node2 node3 guest" };
+    const device = `<primitive id="fence">${pairs("instance_attributes", "device", values)}</primitive>`;
+    const input = `<resources>${device}${vm({ "target-role": role })}</resources>`;
+    site.cib("node1", { operation: "modify", scope: "resources", input });
+    site.run(60_000);
+    standby(site, 1);
+    site.run(60_000);
+    expect(site.world.activeOn("node1")).toEqual([]);
+    expect(site.world.where("app")).toHaveLength(1);
+    expect(site.world.where("vm")).toHaveLength(role === "Started" ? 1 : 0);
+  },
+);
+
+test("one push changes that device, and adds a service after a running group", () => {
+  const provides = meta("fence", { provides: "unfencing" });
+  const cib = cibOf({ resources: `<group id="group">${service("disk")}</group>` });
+  const { site } = atRest(cib.replace('type="fence_sim">', `$&${provides}`));
+  const device = `<primitive id="fence">${pairs("instance_attributes", "device", { devices: "a,b" })}</primitive>`;
+  const input = `<configuration><resources>${device}${service("app")}</resources>
+    <constraints>${order("group", "app")}</constraints></configuration>`;
+  site.cib("node1", { operation: "modify", scope: "configuration", input });
+  site.run(60_000);
+  expect(site.world.where("app")).toHaveLength(1);
+});
+
+const afterClone = cibOf({
+  resources: `<clone id="mounts">${service("mount")}</clone>${vm()}${migrating("app")}${migrating("other")}`,
+  constraints:
+    ["vm", "app", "other"].map((id) => place(id, "node2")).join("") +
+    ["app", "other"].map((id) => score(id, "guest", "-INFINITY")).join("") +
+    order("mounts", "app"),
+});
+
+test.each(["standby", "shutdown"])(
+  "%s of the host of a guest and of a service that would migrate after a clone in that guest",
+  (how) => {
+    const { site, done } = atRest(afterClone);
+    if (how === "standby") standby(site, 2);
+    else site.machine("node2").shutDown();
+    site.run(60_000);
+    expect(site.world.activeOn("node2")).toEqual([]);
+    expect(site.world.activeOn("guest")).toEqual(["mount"]);
+    expect(done).toContain("app start");
+    expect(done).toContain("other migrate_from");
+    expect(done).not.toContain("other start");
+    expectUnharmed(site);
+  },
+);
+
+test("the migration that is given up is named for the log", () => {
+  const { site } = atRest(afterClone.replace(place("other", "node2"), place("other", "node1")));
+  const cib = site.machine("node1").node!.cib.clone();
+  for (const id of ["vm", "app"]) cib.byId(`place-${id}`, "rsc_location")!.set("node", "node3");
+  const { working } = schedule(cib, { nowMs: site.lastDecision.clockMs, forController: true });
+  expect(droppedMigrations(working)).toEqual([expect.stringMatching(/^app is restarted/)]);
+});
+
+test.each([
+  ["true", true],
+  ["false", true],
+  ["false", false],
+])(
+  "a service migrates into a guest that leaves its host, live: %s, followed: %p",
+  (live, followed) => {
+    const follower = `${order("app", "web")}<rsc_colocation id="with" rsc="web" with-rsc="app" score="INFINITY"/>`;
+    const { site, done } = atRest(
+      cibOf({
+        resources: vm({ "allow-migrate": live }) + migrating("app") + service("web"),
+        constraints:
+          place("vm", "node2") +
+          place("app", "node2") +
+          score("app", "guest", "50") +
+          (followed ? follower : place("web", "node1")),
+      }),
+    );
+    standby(site, 2);
+    site.run(60_000);
+    expect(site.world.activeOn("node2")).toEqual([]);
+    expect(site.world.where("app")).toEqual(["guest"]);
+    expect(done).toContain("app migrate_from");
+    expect(done).not.toContain("app start");
+    expectUnharmed(site);
+  },
+);
+
+test("a circle among the configured orders stops nothing", () => {
+  const { site, done } = atRest(
+    cibOf({
+      resources: vm() + migrating("a") + migrating("b"),
+      constraints: place("a", "node2") + place("b", "node2") + place("vm", "node1"),
+    }),
+  );
+  const input = `<constraints>${order("a", "b")}${order("b", "a")}</constraints>`;
+  site.cib("node1", { operation: "modify", scope: "constraints", input });
+  standby(site, 2);
+  site.run(60_000);
+  expect(done.filter((each) => /^[ab] /.test(each))).toEqual([]);
+  expect(site.log.join("\n")).toContain("never ran");
+});
