@@ -1,0 +1,12 @@
+import { expect, test } from "bun:test";
+import { simulateLayout } from "../../../internal/simulator/remote/rearrange.ts";
+
+test.each([27, 45, 50])(
+  "random orders around a remote node and a guest hold up no change: seed %d",
+  (seed) => {
+    const { world, log } = simulateLayout(seed, 6);
+    expect(log.filter((line) => line.includes("CHANGE"))).not.toEqual([]);
+    expect(world.violations).toEqual([]);
+  },
+  120_000,
+);
