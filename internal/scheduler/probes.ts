@@ -218,7 +218,8 @@ function orderOtherReplicas(
 function isPointless(ws: WorkingSet, resource: Resource, node: Node): boolean {
   if (node.isRemote) {
     if (resource.fenceDevice || resource.isConnection) return true;
-    if (node.isGuest && guestConnectionOf(resource) !== null) return true;
+    if (node.isGuest && guestConnectionOf(resource) !== null && !mayBeNested(ws, resource, node))
+      return true;
   }
   if (resource.launcher !== null && !resource.isConnection) return true;
   if (resource.orphan || resource.known.has(node)) return true;
@@ -234,6 +235,12 @@ function isPointless(ws: WorkingSet, resource: Resource, node: Node): boolean {
   }
   const mode = table.has(node) ? table.mode(node) : node.discovery;
   return mode === Discovery.never;
+}
+
+/** A replica's container can run in a guest. The original never probes it there, and starts a second one. */
+function mayBeNested(ws: WorkingSet, { parent, probedId }: Resource, guest: Node): boolean {
+  if (!ws.options.forController || !parent?.isBundle) return false;
+  return guest.leftovers.has(probedId) || parent.allowed.score(guest, -1) >= 0;
 }
 
 function probePrimitive(ws: WorkingSet, resource: Resource, node: Node): boolean {

@@ -42,7 +42,7 @@ function changesService({ action }: Synapse): boolean {
   return isWork(action) && action.task !== "monitor";
 }
 
-/** Without its migration, a guest's machine or connection would take a whole node down. */
+/** Without its migration, a guest's machine or connection would take a whole node down. A remote node's does not. */
 function isDispensableMigration({ task, resource }: Action): boolean {
   return task === "migrate_to" && resource!.launcher === null && resource!.launched.length === 0;
 }

@@ -81,7 +81,7 @@ export function* updating(ws: WorkingSet, then: Action): Nested<void> {
       first.resource !== then.resource &&
       !isAncestor(first.resource, then.resource)
     ) {
-      first = completionOf(first);
+      first = completionOf(ws, first);
     }
     if (first === link.action) {
       const firstFlags = flagsForOrdering(first, thenNode);
@@ -165,12 +165,14 @@ const COMPLETION: Record<string, string> = {
 };
 
 /** Of a collective resource what counts for others is when it has completed. */
-function completionOf(action: Action): Action {
+function completionOf(ws: WorkingSet, action: Action): Action {
   const resource = action.resource!;
   if (resource.variant < 1 || action.key.includes("notify")) return action;
   const task = COMPLETION[action.task];
   if (task === undefined || action.intervalMs > 0) return action;
-  const announced = resource.notify && (resource.variant === 2 || resource.bundle() !== null);
+  // A bundle has no notifications of its own. The original looks for them, and then waits for nothing.
+  const bundled = !ws.options.forController && resource.bundle() !== null;
+  const announced = resource.notify && (resource.variant === 2 || bundled);
   const key = announced ? notifyKey(resource.id, "confirmed-post", task) : resource.key(task);
   return findFirst(resource.actionsByKey.get(key) ?? [], key, null, null) ?? action;
 }

@@ -114,7 +114,9 @@ function withCompatible(
   other: Resource,
   c: Colocation,
 ): number {
-  const instance = findCompatible(ws, dependent, other, Role.unknown, false, other.isBundle);
+  // The original looks for a clone's instance inside the replica, and so stops the service there.
+  const byHost = other.isBundle || ws.options.forController;
+  const instance = findCompatible(ws, dependent, other, Role.unknown, false, byHost);
   if (instance !== null) return applyColocation(ws, dependent, instance, c, true);
   if (c.score >= INFINITY_SCORE) place(ws, dependent, null, true, true);
   return 0;
@@ -122,8 +124,13 @@ function withCompatible(
 
 function withBundle(ws: WorkingSet, dependent: Resource, bundle: Resource, c: Colocation): number {
   if (bundle.unassigned) return 0;
-  if (c.dependent.variant > 1) return withCompatible(ws, dependent, bundle, c);
-  const { replicas } = bundle.bundleData!;
+  const { replicas, child: inside } = bundle.bundleData!;
+  const live = ws.options.forController === true;
+  const byRole = live && inside?.promotable === true && c.primaryRole !== Role.unknown;
+  // The original pairs an instance with one replica whatever its role, and keeps it away from only that one.
+  const withAll = dependent.unassigned && (byRole || (live && c.score < 0));
+  if (c.dependent.variant > 1 && !(withAll && c.dependentRole === Role.unknown))
+    return withCompatible(ws, dependent, bundle, c);
   if (c.score < INFINITY_SCORE) {
     const containers = replicas.map((replica) => replica.container);
     return withEach(ws, dependent, containers, c);
@@ -135,7 +142,7 @@ function withBundle(ws: WorkingSet, dependent: Resource, bundle: Resource, c: Co
     if (c.primaryRole >= Role.promoted && (child === null || child.nextRole < Role.promoted)) {
       continue;
     }
-    nodes.add(chosen);
+    if (!byRole || child!.nextRole === c.primaryRole) nodes.add(chosen);
   }
   intersectNodes(ws, dependent, bundle, c, nodes, null);
   return 0;

@@ -65,7 +65,9 @@ export function updateDependentPriority(
   clone: Resource,
   c: Colocation,
 ): number {
-  if (findCompatible(ws, dependent, clone, c.primaryRole, false) !== null) {
+  // The original looks for the clone's instance inside the replica, and so never promotes a bundle.
+  const byHost = ws.options.forController && clone.parent === null;
+  if (findCompatible(ws, dependent, clone, c.primaryRole, false, byHost) !== null) {
     dependent.priority = addScores(dependent.priority, c.score);
     return c.score;
   }

@@ -1,4 +1,4 @@
-import { parseBoolean } from "../../base/mod.ts";
+import { isTrue, parseBoolean } from "../../base/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { pseudoAction } from "../actions.ts";
 import { A, O, Variant } from "../constants.ts";
@@ -102,10 +102,26 @@ function orderTasks(
 ): void {
   if (first !== then || firstTask !== thenTask) {
     orderResourceActions(ws, first, firstTask, then, thenTask, flags);
+    if (!ws.options.forController) return;
+    const promoted = thenTask === "promote" ? cloneThatFollows(then, first) : null;
+    if (promoted !== null) orderResourceActions(ws, first, firstTask, promoted, thenTask, flags);
+    const demotes = firstTask === "demote" && (flags & O.thenImpliesFirst) !== 0;
+    const demoted = demotes ? cloneThatFollows(first, then) : null;
+    if (demoted !== null) orderResourceActions(ws, demoted, firstTask, then, thenTask, flags);
     return;
   }
   const text = `Ignoring order of ${firstTask} of '${first.id}' after itself in constraint '${id}'`;
   ws.problem("error", text);
+}
+
+/**
+ * The clone in a bundle whose role depends on `other`. Unless the two are interleaved, the original orders only
+ * the bundle's pseudo-action, which neither holds a promotion back nor brings a demotion about.
+ */
+function cloneThatFollows(bundle: Resource, other: Resource): Resource | null {
+  const inside = bundle.bundleData?.child;
+  if (!inside?.promotable || bundle === other) return null;
+  return other.variant >= Variant.clone && isTrue(bundle.meta.get("interleave")) ? null : inside;
 }
 
 function orderTwo(ws: WorkingSet, xml: Element, kind: Kind, symmetry: Symmetry): void {

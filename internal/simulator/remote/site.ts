@@ -99,7 +99,7 @@ export class Site extends SimulatedCluster {
   }
 
   #host(node: string): Machine | RemoteMachine {
-    return this.remotes.find(({ name }) => name === node) ?? this.machine(node);
+    return this.outposts.find(({ name }) => name === node) ?? this.machine(node);
   }
 
   #stopped(what: string): void {

@@ -1,0 +1,46 @@
+/** A promotable bundle beside a guest, and before other services. */
+import { expect, test } from "bun:test";
+import { meta } from "../../../internal/simulator/configuration.ts";
+import { PROMOTABLE, place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, expectUnharmed, service } from "./stage.ts";
+
+const bundle = (values = {}) => `<bundle id="box">${meta("box", values)}
+  <podman image="box" replicas="2" promoted-max="1"/><network ip-range-start="10.0.0.1"/>
+  ${service(PROMOTABLE).replace("Dummy", "Stateful")}</bundle>`;
+
+test("a refresh finds a replica whose container runs in a guest", () => {
+  const resources = service("vm", [], meta("vm", { "remote-node": "guest" })) + bundle();
+  const sticky = `$&<rsc_defaults>${meta("defaults", { "resource-stickiness": "100" })}</rsc_defaults>`;
+  const cib = cibOf({
+    resources,
+    constraints: place("vm", "node1") + place("box", "guest").replace("100", "500"),
+  });
+  const site = new Site(1, cib.replace("</constraints>", sticky));
+  site.run(30_000);
+  // The replica stays where it is only by its stickiness.
+  site.cib("node1", { operation: "delete", xpath: "//rsc_location[@rsc='box']" });
+  site.run(10_000);
+  const before = site.world.activeOn("guest");
+  expect(before.join()).toContain("box-podman");
+  site.call("node1", "reprobe", {});
+  site.run(60_000);
+  expect(site.world.activeOn("guest")).toEqual(before);
+  expectUnharmed(site);
+});
+
+test("what follows a bundle with notify=true waits for it", () => {
+  const constraints = `<rsc_order id="a" first="box" then="app"/>
+    <rsc_order id="b" first="box" first-action="promote" then="vip" then-action="start"/>`;
+  const resources = bundle({ notify: "true" }) + service("app") + service("vip");
+  const site = new Site(1, cibOf({ resources, constraints }));
+  const done: string[] = [];
+  for (const action of ["start", "promote"])
+    site.world.script(`*/${PROMOTABLE}/${action}`, { takesMs: 3_000 });
+  site.world.listeners.push(({ resource, action, rc }) => {
+    if (rc !== null && !resource.startsWith("box") && ["start", "promote"].includes(action))
+      done.push(`${resource} ${action}`);
+  });
+  site.run(40_000);
+  expect(done).toEqual(["db start", "db start", "app start", "db promote", "vip start"]);
+});
