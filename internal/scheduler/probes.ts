@@ -218,7 +218,7 @@ function orderOtherReplicas(
 function isPointless(ws: WorkingSet, resource: Resource, node: Node): boolean {
   if (node.isRemote) {
     if (resource.fenceDevice || resource.isConnection) return true;
-    if (node.isGuest && guestConnectionOf(resource) !== null && !mayBeNested(ws, resource, node))
+    if (node.isGuest && guestConnectionOf(resource) !== null && !wasNested(ws, resource, node))
       return true;
   }
   if (resource.launcher !== null && !resource.isConnection) return true;
@@ -237,10 +237,14 @@ function isPointless(ws: WorkingSet, resource: Resource, node: Node): boolean {
   return mode === Discovery.never;
 }
 
-/** A replica's container can run in a guest. The original never probes it there, and starts a second one. */
-function mayBeNested(ws: WorkingSet, { parent, probedId }: Resource, guest: Node): boolean {
-  if (!ws.options.forController || !parent?.isBundle) return false;
-  return guest.leftovers.has(probedId) || parent.allowed.score(guest, -1) >= 0;
+/**
+ * A replica's container can run in a guest. The original never probes it there, and starts a second one. Other
+ * guests are spared: without the container engine the agent's probe fails, which restarts the replica.
+ */
+function wasNested(ws: WorkingSet, { parent, probedId }: Resource, guest: Node): boolean {
+  return (
+    ws.options.forController === true && parent?.isBundle === true && guest.leftovers.has(probedId)
+  );
 }
 
 function probePrimitive(ws: WorkingSet, resource: Resource, node: Node): boolean {

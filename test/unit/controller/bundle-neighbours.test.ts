@@ -29,6 +29,20 @@ test("a refresh finds a replica whose container runs in a guest", () => {
   expectUnharmed(site);
 });
 
+test("but no container is probed in a guest where none has run", () => {
+  const resources = service("vm", [], meta("vm", { "remote-node": "guest" })) + bundle();
+  const site = new Site(1, cibOf({ resources }));
+  const inGuest: string[] = [];
+  site.world.listeners.push(({ resource, node }) => {
+    if (node === "guest") inGuest.push(resource);
+  });
+  site.run(30_000);
+  site.call("node1", "reprobe", {});
+  site.run(30_000);
+  expect(inGuest).toContain("box-ip-10.0.0.1");
+  expect(inGuest.join()).not.toContain("box-podman");
+});
+
 test("what follows a bundle with notify=true waits for it", () => {
   const constraints = `<rsc_order id="a" first="box" then="app"/>
     <rsc_order id="b" first="box" first-action="promote" then="vip" then-action="start"/>`;
