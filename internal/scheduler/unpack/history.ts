@@ -22,7 +22,7 @@ import { connectionFacts, nodeOf } from "./status.ts";
 /** Reads every node's history once, remote nodes' after that of their connections. */
 export function unpackHistories(ws: WorkingSet, states: Element[]): void {
   // With shutdown locks a remote node does not wait for its connection. Read before its driver, it is taken for lost.
-  if (ws.options.forController && ws.config.shutdownLock)
+  if (ws.isOwnCluster && ws.config.shutdownLock)
     historyPass(
       ws,
       states.filter((state) => nodeOf(ws, state)?.isRemote === false),

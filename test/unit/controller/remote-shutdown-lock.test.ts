@@ -1,7 +1,7 @@
 /** The state of a member that was added later stands behind those of the remote nodes. */
 import { expect, test } from "bun:test";
 import { readGraph } from "../../../internal/controller/mod.ts";
-import { schedule } from "../../../internal/scheduler/mod.ts";
+import { schedule, unpackStatus } from "../../../internal/scheduler/mod.ts";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { Element } from "../../../internal/xml/mod.ts";
@@ -33,4 +33,6 @@ test("with shutdown-lock, the order of the states does not decide whether a leav
   driver.remove();
   cib.first("status")!.append(driver);
   expect(actions()).toEqual(usual);
+  const shown = unpackStatus(cib, { nowMs: cluster.machine("node1").clockMs }).findNode("far1")!;
+  expect([shown.online, shown.unclean]).toEqual([true, false]);
 }, 60_000);
