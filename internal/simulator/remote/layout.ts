@@ -10,6 +10,7 @@ const MAKERS = ["far1", "vm"];
 const SINGLES = ["a", "b", "c"];
 export const MOVABLE = [...MAKERS, ...SINGLES, "group"];
 export const CLONED = ["mount", "state"];
+const WITH_ROLES = ["states", "box"];
 export const PRIMITIVES = ["vm", ...SINGLES, "first", "second", ...CLONED];
 
 export interface Layout {
@@ -19,7 +20,7 @@ export interface Layout {
 }
 
 export function drawLayout(random: SeededRandom): Layout {
-  const bundled = random.between(0, 2) === 0;
+  const bundled = random.between(0, 1) === 0;
   const ids = [...MOVABLE, "mounts", "states", ...(bundled ? ["box"] : [])];
   const orders = drawOrders(random, ids);
   const precedes = (first: string, then: string): boolean =>
@@ -36,7 +37,7 @@ export function drawLayout(random: SeededRandom): Layout {
     ...orders.map(([first, then], at) => order(random, at, first, then)),
     ...banned.flatMap((id) => OUTPOSTS.map((node) => ban(id, node))),
     ...MOVABLE.map((id) => place(id, random.pick(nodesOf(id)))),
-    ...Array.from({ length: random.between(0, 2) }, (_, at) => colocation(random, at)),
+    ...Array.from({ length: random.between(0, 2) }, (_, at) => colocation(random, at, ids)),
   ];
   const nodes = MEMBERS.map(
     (name, at) =>
@@ -68,7 +69,8 @@ function resources(random: SeededRandom, bundled: boolean): string {
     `<clone id="states">${meta("states", { promotable: "true", notify: either() })}`,
     `${service("state", {}, "Stateful")}</clone>`,
     bundled
-      ? '<bundle id="box"><podman image="box" replicas="2" promoted-max="1"/>' +
+      ? `<bundle id="box">${meta("box", { interleave: either(), notify: either() })}` +
+        '<podman image="box" replicas="2" promoted-max="1"/>' +
         `<network ip-range-start="10.0.0.1"/>${service(PROMOTABLE, {}, "Stateful")}</bundle>`
       : "",
   ].join("");
@@ -90,16 +92,20 @@ function drawOrders(random: SeededRandom, ids: string[]): [string, string][] {
 }
 
 function order(random: SeededRandom, at: number, first: string, then: string): string {
-  const action = ["states", "box"].includes(first) ? random.pick(["start", "promote"]) : "start";
+  const action = (id: string): string =>
+    WITH_ROLES.includes(id) ? random.pick(["start", "promote"]) : "start";
   const kind = random.between(0, 4) === 0 ? "Optional" : "Mandatory";
-  return `<rsc_order id="order-${at}" first="${first}" first-action="${action}" then="${then}" then-action="start" kind="${kind}"/>`;
+  return `<rsc_order id="order-${at}" first="${first}" first-action="${action(first)}" then="${then}" then-action="${action(then)}" kind="${kind}"/>`;
 }
 
-function colocation(random: SeededRandom, at: number): string {
-  const follower = random.pick([...SINGLES, "group"]);
-  const leader = random.pick([...MOVABLE, "mounts"].filter((id) => id !== follower));
+function colocation(random: SeededRandom, at: number, ids: string[]): string {
+  const follower = random.pick(ids.filter((id) => !MAKERS.includes(id)));
+  const leader = random.pick(ids.filter((id) => id !== follower));
+  const role = (name: string, id: string): string =>
+    WITH_ROLES.includes(id) ? random.pick(["", `${name}="Promoted"`]) : "";
   const score = random.pick(["INFINITY", "INFINITY", "-INFINITY", "50"]);
-  return `<rsc_colocation id="with-${at}" rsc="${follower}" with-rsc="${leader}" score="${score}"/>`;
+  return `<rsc_colocation id="with-${at}" rsc="${follower}" with-rsc="${leader}" score="${score}"
+    ${role("rsc-role", follower)} ${role("with-rsc-role", leader)}/>`;
 }
 
 function ban(id: string, node: string): string {
