@@ -118,7 +118,18 @@ function withCompatible(
   const byHost = other.isBundle || ws.options.forController;
   const instance = findCompatible(ws, dependent, other, Role.unknown, false, byHost);
   if (instance !== null) return applyColocation(ws, dependent, instance, c, true);
-  if (c.score >= INFINITY_SCORE) place(ws, dependent, null, true, true);
+  if (c.score < INFINITY_SCORE) return 0;
+  // Only the role needs the replica. The original stops the instance.
+  if (
+    ws.options.forController &&
+    c.dependentRole === Role.promoted &&
+    !interleaves(c.dependent, c.primary)
+  ) {
+    if (dependent.unassigned) return 0;
+    dependent.priority = -INFINITY_SCORE;
+    return -INFINITY_SCORE;
+  }
+  place(ws, dependent, null, true, true);
   return 0;
 }
 
@@ -131,12 +142,15 @@ function withBundle(ws: WorkingSet, dependent: Resource, bundle: Resource, c: Co
   const withAll = dependent.unassigned && (byRole || (live && c.score < 0));
   if (c.dependent.variant > 1 && !(withAll && c.dependentRole === Role.unknown))
     return withCompatible(ws, dependent, bundle, c);
+  // The original keeps an address with a replica whose service cannot start.
+  const serving =
+    live && c.score > 0 ? replicas.filter(({ child }) => child?.assignedTo !== null) : replicas;
   if (c.score < INFINITY_SCORE) {
-    const containers = replicas.map((replica) => replica.container);
+    const containers = serving.map((replica) => replica.container);
     return withEach(ws, dependent, containers, c);
   }
   const nodes = new Set<Node>();
-  for (const { container, child } of replicas) {
+  for (const { container, child } of serving) {
     const chosen = container.assignedTo;
     if (chosen === null || isBlockedRecursive(container)) continue;
     if (c.primaryRole >= Role.promoted && (child === null || child.nextRole < Role.promoted)) {

@@ -170,7 +170,7 @@ export function place(
   const score =
     node === null || force ? (node?.score ?? 0) : resource.allowed.score(node, node.score);
   if (!force && node !== null) {
-    if (score < 0 || (!node.available && !node.isGuest)) {
+    if (score < 0 || (!node.available && !isExempt(ws, node))) {
       if (final) resource.nextRole = Role.stopped;
       node = null;
     }
@@ -195,6 +195,15 @@ export function place(
     );
   }
   return changed;
+}
+
+/**
+ * A guest that is down may be about to start. The original also ignores its standby and maintenance for what can run
+ * nowhere else. A replica's standby stays ignored: `pcs node standby --all` sets it, and few take it back by name.
+ */
+function isExempt(ws: WorkingSet, node: Node): boolean {
+  if (!node.isGuest || !ws.options.forController) return node.isGuest;
+  return !node.maintenance && !(node.isBundle ? node.standbyOnFail : node.standby);
 }
 
 /** Without a node: actions that exist already follow. */

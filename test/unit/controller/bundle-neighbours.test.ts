@@ -1,13 +1,17 @@
 /** A promotable bundle beside a guest, and before other services. */
 import { expect, test } from "bun:test";
 import { meta } from "../../../internal/simulator/configuration.ts";
-import { PROMOTABLE, place } from "../../../internal/simulator/remote/configuration.ts";
+import { PROMOTABLE, parameter, place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { cibOf, expectUnharmed, service } from "./stage.ts";
 
-const bundle = (values = {}) => `<bundle id="box">${meta("box", values)}
+const monitors = (options: string) =>
+  ["Promoted", "Unpromoted"].map(
+    (role, at) => `name="monitor" interval="${7 + at}s" role="${role}" ${options}`,
+  );
+const bundle = (values = {}, options = "") => `<bundle id="box">${meta("box", values)}
   <podman image="box" replicas="2" promoted-max="1"/><network ip-range-start="10.0.0.1"/>
-  ${service(PROMOTABLE).replace("Dummy", "Stateful")}</bundle>`;
+  ${service(PROMOTABLE, monitors(options)).replace("Dummy", "Stateful")}</bundle>`;
 
 test("a refresh finds a replica whose container runs in a guest", () => {
   const resources = service("vm", [], meta("vm", { "remote-node": "guest" })) + bundle();
@@ -57,4 +61,37 @@ test("what follows a bundle with notify=true waits for it", () => {
   });
   site.run(40_000);
   expect(done).toEqual(["db start", "db start", "app start", "db promote", "vip start"]);
+});
+
+test("an address leaves a replica whose service cannot start", () => {
+  const constraints = `<rsc_colocation id="c" rsc="vip" with-rsc="box" score="INFINITY"/>
+    <rsc_order id="o" first="box" then="vip"/>`;
+  const site = new Site(1, cibOf({ resources: bundle() + service("vip"), constraints }));
+  const { world } = site;
+  site.run(30_000);
+  const dead = world.where("box-podman-0")[0] === world.where("vip")[0] ? 0 : 1;
+  world.script(`box-${dead}/${PROMOTABLE}/start`, { rc: 1 });
+  world.kill(`box-${dead}`, PROMOTABLE);
+  site.run(60_000);
+  expect(world.where("vip")).toEqual(world.where(`box-podman-${1 - dead}`));
+});
+
+test("a replica that on-fail has put into standby stops its service once", () => {
+  const site = new Site(1, cibOf({ resources: bundle({}, 'on-fail="standby"') }));
+  site.run(30_000);
+  site.world.kill("box-0", PROMOTABLE);
+  site.run(60_000);
+  expect(site.world.where(PROMOTABLE)).toEqual(["box-1"]);
+});
+
+test("replicas run though a standby of all nodes was taken back only for the members", () => {
+  const entry = (name: string) =>
+    `<node id="${name}" uname="${name}" type="remote">${parameter(name, "standby", "on")}</node>`;
+  const cib = cibOf({ resources: bundle() }).replace(
+    "</nodes>",
+    `${entry("box-0")}${entry("box-1")}$&`,
+  );
+  const site = new Site(1, cib);
+  site.run(30_000);
+  expect(site.world.where(PROMOTABLE)).toHaveLength(2);
 });
