@@ -9,7 +9,7 @@ import {
 } from "../checks/mod.ts";
 import { findElement } from "../cib/find.ts";
 import { IdProvider, idExists, idTaken } from "../cib/ids.ts";
-import { arrangeFirstNvset, nvsetValue } from "../cib/nvset.ts";
+import { arrangeFirstNvset } from "../cib/nvset.ts";
 import { resourcesOf } from "../cib/sections.ts";
 import { keyValues } from "../frame/arguments.ts";
 import type { PcsContext } from "../frame/context.ts";
@@ -17,7 +17,7 @@ import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, forceable, LibraryError, type Report } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
 import { unconfigureDrained } from "../nodes/drain.ts";
-import { type KnownNodes, nodesInUse } from "../resource/remote-nodes.ts";
+import { guestMetaOf, type KnownNodes, nodesInUse } from "../resource/remote-nodes.ts";
 import { expectState } from "../resource/wait.ts";
 import { knownAddress, readKnownHosts } from "./known-hosts.ts";
 import {
@@ -52,7 +52,7 @@ export async function nodeAddGuest(
   context.report.all(checkGuest(cib, await nodesInUse(context, cib), node, given));
   const found = findElement(resourcesOf(cib), ["primitive"], resource);
   if (found.element === null) context.report.all(found.reports);
-  else if (nvsetValue(found.element, "meta_attributes", "remote-node")) {
+  else if (guestMetaOf(found.element).get("remote-node")) {
     context.report.error(`the resource '${resource}' is already a guest node`);
   }
   context.report.stopOnErrors();
@@ -92,8 +92,7 @@ export async function nodeRemoveGuest(
   context.requireWaitable(wait);
   await requireFile(context);
   const cib = await context.cib();
-  const meta = (primitive: Element, name: string) =>
-    nvsetValue(primitive, "meta_attributes", name) ?? "";
+  const meta = (primitive: Element, name: string) => guestMetaOf(primitive).get(name) ?? "";
   const guests = resourcesOf(cib)
     .descendants("primitive")
     .filter((primitive) => meta(primitive, "remote-node") !== "")

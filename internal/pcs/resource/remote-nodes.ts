@@ -18,8 +18,9 @@ export interface KnownNodes {
   addresses: string[];
 }
 
-function metaOf(primitive: Element): Map<string, string> {
-  const pairs = primitive.first("meta_attributes")?.elements("nvpair") ?? [];
+/** As the scheduler reads the options of a guest: from all sets, and the last one counts. */
+export function guestMetaOf(primitive: Element): Map<string, string> {
+  const pairs = primitive.elements("meta_attributes").flatMap((set) => set.elements("nvpair"));
   return new Map(pairs.map((pair) => [pair.get("name") ?? "", pair.get("value") ?? ""]));
 }
 
@@ -28,7 +29,7 @@ export function nodesInCib(within: Element): KnownNodes {
   const names: string[] = [];
   const addresses: string[] = [];
   for (const primitive of within.root.descendants("primitive")) {
-    const meta = metaOf(primitive);
+    const meta = guestMetaOf(primitive);
     const guest = meta.get("remote-node");
     if (guest !== undefined && guest !== "") {
       names.push(guest);

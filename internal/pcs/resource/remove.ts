@@ -1,7 +1,6 @@
 import type { Element } from "../../xml/mod.ts";
 import { notFound, unexpectedType } from "../cib/find.ts";
 import { elementsById, IdProvider } from "../cib/ids.ts";
-import { nvsetValue } from "../cib/nvset.ts";
 import {
   applyRemoval,
   planRemoval,
@@ -16,7 +15,7 @@ import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, LibraryError, type Report } from "../frame/report.ts";
 import { byCodePoint, formatList, plural } from "../frame/text.ts";
 import { warnUnsupportedBundles } from "./config.ts";
-import { isRemoteConnection } from "./remote-nodes.ts";
+import { guestMetaOf, isRemoteConnection } from "./remote-nodes.ts";
 import { disable, isResource, isStonithElement } from "./tree.ts";
 
 /** `resource delete ID...`. */
@@ -107,7 +106,7 @@ function checkRemoval(cib: Element, removal: Removal): Report[] {
         `this command is not sufficient for removing a ${kind} node: ${quoted}, use 'pcs cluster ` +
           `node remove-${kind}'`,
       );
-    if ((nvsetValue(element, "meta_attributes", "remote-node") ?? "") !== "") {
+    if (guestMetaOf(element).get("remote-node")) {
       // The quote that is never closed is the original's.
       reports.push(command("guest", `'${id}`));
     }
