@@ -200,11 +200,28 @@ function checkFailures(ws: WorkingSet, resource: Resource, node: Node): void {
   if (findActionsExact(resource, clear, node).length > 0) return;
   const banned = thresholdReached(ws, resource, node);
   if (banned === null) return;
-  resourceLocation(ws, banned.resource, node, -INFINITY_SCORE, {
+  const reason = {
     kind: "migration-threshold",
     failCount: banned.count,
     threshold: resource.migrationThreshold,
-  });
+  } as const;
+  resourceLocation(ws, banned.resource, node, -INFINITY_SCORE, reason);
+  const bundle = ws.options.forController ? barredBundle(resource, node) : null;
+  if (bundle === null || !bundle.allowed.has(node)) return;
+  bundle.allowed.set(node, -INFINITY_SCORE);
+  ws.recordScore(bundle, node, -INFINITY_SCORE, reason);
+}
+
+/**
+ * What a bundle is colocated with asks the bundle's own scores, which in the original lack the bans of its
+ * containers. A host where another replica runs is still of use.
+ */
+function barredBundle(banned: Resource, node: Node): Resource | null {
+  const bundle = banned.parent;
+  if (!bundle?.isBundle || bundle.thisWith.length === 0) return null;
+  const containers = bundle.bundleData!.replicas.map(({ container }) => container);
+  if (!containers.includes(banned)) return null;
+  return containers.some((each) => each !== banned && each.activeOn.includes(node)) ? null : bundle;
 }
 
 function mayHaveFailures(node: Node): boolean {

@@ -142,15 +142,12 @@ function withBundle(ws: WorkingSet, dependent: Resource, bundle: Resource, c: Co
   const withAll = dependent.unassigned && (byRole || (live && c.score < 0));
   if (c.dependent.variant > 1 && !(withAll && c.dependentRole === Role.unknown))
     return withCompatible(ws, dependent, bundle, c);
-  // The original keeps an address with a replica whose service cannot start.
-  const serving =
-    live && c.score > 0 ? replicas.filter(({ child }) => child?.assignedTo !== null) : replicas;
   if (c.score < INFINITY_SCORE) {
-    const containers = serving.map((replica) => replica.container);
+    const containers = replicas.map((replica) => replica.container);
     return withEach(ws, dependent, containers, c);
   }
   const nodes = new Set<Node>();
-  for (const { container, child } of serving) {
+  for (const { container, child } of replicas) {
     const chosen = container.assignedTo;
     if (chosen === null || isBlockedRecursive(container)) continue;
     if (c.primaryRole >= Role.promoted && (child === null || child.nextRole < Role.promoted)) {

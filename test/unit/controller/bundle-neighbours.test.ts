@@ -3,7 +3,7 @@ import { expect, test } from "bun:test";
 import { meta } from "../../../internal/simulator/configuration.ts";
 import { PROMOTABLE, parameter, place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, expectUnharmed, service } from "./stage.ts";
+import { cibOf, deeds, expectUnharmed, service } from "./stage.ts";
 
 const monitors = (options: string) =>
   ["Promoted", "Unpromoted"].map(
@@ -63,18 +63,41 @@ test("what follows a bundle with notify=true waits for it", () => {
   expect(done).toEqual(["db start", "db start", "app start", "db promote", "vip start"]);
 });
 
-test("an address leaves a replica whose service cannot start", () => {
+// To move the address would stop the containers, which erases the failure and brings it back.
+test("an address that comes before its bundle stays with a replica whose service cannot start", () => {
   const constraints = `<rsc_colocation id="c" rsc="vip" with-rsc="box" score="INFINITY"/>
-    <rsc_order id="o" first="box" then="vip"/>`;
+    <rsc_order id="o" first="vip" then="box"/>${place("vip", "node2")}`;
   const site = new Site(1, cibOf({ resources: bundle() + service("vip"), constraints }));
   const { world } = site;
   site.run(30_000);
   const dead = world.where("box-podman-0")[0] === world.where("vip")[0] ? 0 : 1;
+  const done = deeds(site);
   world.script(`box-${dead}/${PROMOTABLE}/start`, { rc: 1 });
   world.kill(`box-${dead}`, PROMOTABLE);
   site.run(60_000);
-  expect(world.where("vip")).toEqual(world.where(`box-podman-${1 - dead}`));
+  expect(done.filter((each) => each.startsWith("stop node"))).toEqual([]);
+  expect(world.where(PROMOTABLE)).toEqual([`box-${1 - dead}`]);
 });
+
+test.each(["0", "100"])(
+  "a container that cannot start moves with its file system, stickiness %s",
+  (value) => {
+    const constraints = `<rsc_colocation id="c" rsc="box" with-rsc="fs" score="INFINITY"/>
+    <rsc_order id="o" first="fs" then="box"/>`;
+    const fs = service("fs", [], meta("fs", { "resource-stickiness": value }));
+    const resources = fs + bundle().replace('replicas="2"', 'replicas="1"');
+    const site = new Site(1, cibOf({ resources, constraints }));
+    const { world } = site;
+    site.run(30_000);
+    const [host] = world.where("fs");
+    world.script(`${host}/box-podman-0/start`, { rc: 1 });
+    site.outposts.find(({ name }) => name === "box-0")!.killDaemon();
+    site.run(120_000);
+    expect(world.where(PROMOTABLE)).toEqual(["box-0"]);
+    expect(world.where("box-podman-0")).toEqual(world.where("fs"));
+    expect(world.where("fs")).not.toEqual([host]);
+  },
+);
 
 test("a replica that on-fail has put into standby stops its service once", () => {
   const site = new Site(1, cibOf({ resources: bundle({}, 'on-fail="standby"') }));
