@@ -1,6 +1,6 @@
 import { INFINITY_SCORE } from "../base/mod.ts";
 import type { Action } from "./action.ts";
-import { O } from "./constants.ts";
+import { Discovery, O } from "./constants.ts";
 import type { Ordering } from "./constraint.ts";
 import type { Node } from "./node.ts";
 import type { Resource } from "./resource.ts";
@@ -8,7 +8,8 @@ import type { WorkingSet } from "./working-set.ts";
 
 /**
  * Keeps a service out of a guest whose machine cannot start before it: on its way there it would restart
- * that machine again and again. One that runs there already is left alone, and so are clones.
+ * that machine again and again. Nor is it probed there: the stop after a failed probe and the machine's would
+ * wait for each other. One that runs there already is left alone, and so are clones.
  */
 export function keepOutOfOwnGuests(ws: WorkingSet): void {
   if (!ws.options.forController || !ws.haveGuests) return;
@@ -22,15 +23,22 @@ export function keepOutOfOwnGuests(ws: WorkingSet): void {
       for (const then of [resource, resource.parent])
         for (const { firstResource } of required.get(then) ?? []) needed.add(firstResource!);
       if (resource.variant === 1) for (const member of resource.children) needed.add(member);
+      for (const member of membersBefore(resource)) needed.add(member);
     }
     needed.delete(machine);
     for (const resource of needed) {
       if (!isSingle(resource) || !resource.allowed.has(node)) continue;
       if (resource.top().activeOn.includes(node)) continue;
       resource.allowed.set(node, -INFINITY_SCORE);
+      resource.allowed.setMode(node, Discovery.never);
       ws.recordScore(resource, node, -INFINITY_SCORE, { kind: "own-guest", machine: machine.id });
     }
   }
+}
+
+function membersBefore(resource: Resource): Resource[] {
+  const { parent } = resource;
+  return parent?.group?.ordered ? parent.children.slice(0, parent.children.indexOf(resource)) : [];
 }
 
 /** The nodes whose connection or machine is ordered after something, and the top-level resources that nodes need. */

@@ -131,3 +131,28 @@ test("a circle among the configured orders stops nothing", () => {
   expect(done.filter((each) => /^[ab] /.test(each))).toEqual([]);
   expect(site.log.join("\n")).toContain("never ran");
 });
+
+const WITH_STORE = `<rsc_colocation id="with" rsc="vm" with-rsc="store" score="INFINITY"/>`;
+
+// Its stop in the guest would wait for the machine's, and that for everything in the guest.
+for (const rc of [0, 1])
+  test.each([
+    ["in its group", `<group id="both">${service("store")}${vm()}</group>`, ""],
+    ["by constraints", service("store") + vm(), order("store", "vm") + WITH_STORE],
+  ])(
+    `what a machine needs %s would answer a probe in the guest with ${rc}`,
+    (_, needs, constraints) => {
+      const resources = needs + service("app");
+      const site = new Site(
+        1,
+        cibOf({ resources, constraints: constraints + place("app", "guest") }),
+      );
+      site.world.script("guest/store/monitor", { rc });
+      site.run(30_000);
+      site.call("node1", "reprobe", {});
+      site.run(30_000);
+      expect(site.world.activeOn("guest")).toEqual(["app"]);
+      expect(site.log.join("\n")).not.toContain("never ran");
+      expectUnharmed(site);
+    },
+  );
