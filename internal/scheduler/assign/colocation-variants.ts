@@ -5,7 +5,13 @@ import type { Node } from "../node.ts";
 import type { Resource } from "../resource.ts";
 import { locationNodes } from "../resource-state.ts";
 import type { WorkingSet } from "../working-set.ts";
-import { applyToPriority, applyToScores, effectOf, intersectNodes } from "./colocation-apply.ts";
+import {
+  applyToPriority,
+  applyToScores,
+  attributeOf,
+  effectOf,
+  intersectNodes,
+} from "./colocation-apply.ts";
 import { findCompatible, isBlockedRecursive, perNodeMax } from "./compatible.ts";
 import { place } from "./primitive.ts";
 import { updateDependentPriority, updateDependentScores } from "./promotable-colocation.ts";
@@ -124,13 +130,28 @@ function withCompatible(
     ws.options.forController &&
     c.dependentRole === Role.promoted &&
     !interleaves(c.dependent, c.primary)
-  ) {
-    if (dependent.unassigned) return 0;
-    dependent.priority = -INFINITY_SCORE;
-    return -INFINITY_SCORE;
-  }
+  )
+    return dependent.unassigned ? 0 : forbidPromotion(dependent);
   place(ws, dependent, null, true, true);
   return 0;
+}
+
+function forbidPromotion(instance: Resource): number {
+  instance.priority = -INFINITY_SCORE;
+  return -INFINITY_SCORE;
+}
+
+/** Its promotion needs a role that no replica on its host will have. The original promotes it all the same. */
+function lacksReplica(dependent: Resource, bundle: Resource, c: Colocation): boolean {
+  const node = dependent.assignedTo;
+  if (node === null || c.dependentRole !== Role.promoted || c.score < INFINITY_SCORE) return false;
+  const wanted = attributeOf(node, c.nodeAttribute, dependent);
+  return !bundle.bundleData!.replicas.some(
+    ({ container: { assignedTo }, child }) =>
+      assignedTo !== null &&
+      child!.nextRole === c.primaryRole &&
+      attributeOf(assignedTo, c.nodeAttribute, null) === wanted,
+  );
 }
 
 function withBundle(ws: WorkingSet, dependent: Resource, bundle: Resource, c: Colocation): number {
@@ -138,6 +159,7 @@ function withBundle(ws: WorkingSet, dependent: Resource, bundle: Resource, c: Co
   const { replicas, child: inside } = bundle.bundleData!;
   const live = ws.options.forController === true;
   const byRole = live && inside?.promotable === true && c.primaryRole !== Role.unknown;
+  if (byRole && lacksReplica(dependent, bundle, c)) return forbidPromotion(dependent);
   // The original pairs an instance with one replica whatever its role, and keeps it away from only that one.
   const withAll = dependent.unassigned && (byRole || (live && c.score < 0));
   if (c.dependent.variant > 1 && !(withAll && c.dependentRole === Role.unknown))

@@ -116,7 +116,7 @@ function orderTasks(
 
 /**
  * The clone in a bundle whose role depends on `other`. Unless the two are interleaved, the original orders only
- * the bundle's pseudo-action, which neither holds a promotion back nor brings a demotion about.
+ * the bundle's pseudo-action, which holds no promotion back.
  */
 function cloneThatFollows(bundle: Resource, other: Resource): Resource | null {
   const inside = bundle.bundleData?.child;

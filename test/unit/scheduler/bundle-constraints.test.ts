@@ -70,6 +70,7 @@ const CASES: [string, string, string, string[]][] = [
     "Started",
     ["node1", "node2+"],
   ],
+  ["promoted with its disabled promotion", colocation(BOTH), "Unpromoted", ["node1", "node2"]],
   ["promoted with its disabled self", colocation(BOTH), "Stopped", ["node1", "node2"]],
   ["promoted after its disabled promotion", order("promote"), "Unpromoted", ["node1", "node2"]],
   ["promoted after its disabled start", order("start"), "Stopped", ["node1", "node2"]],
