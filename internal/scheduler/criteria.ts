@@ -214,14 +214,15 @@ function checkFailures(ws: WorkingSet, resource: Resource, node: Node): void {
 
 /**
  * What a bundle is colocated with asks the bundle's own scores, which in the original lack the bans of its
- * containers. A host where another replica runs is still of use.
+ * containers and addresses. A host where another replica runs is still of use.
  */
 function barredBundle(banned: Resource, node: Node): Resource | null {
   const bundle = banned.parent;
   if (!bundle?.isBundle || bundle.thisWith.length === 0) return null;
-  const containers = bundle.bundleData!.replicas.map(({ container }) => container);
-  if (!containers.includes(banned)) return null;
-  return containers.some((each) => each !== banned && each.activeOn.includes(node)) ? null : bundle;
+  const { replicas } = bundle.bundleData!;
+  const own = replicas.find(({ container, ip }) => container === banned || ip === banned);
+  const shared = replicas.some((each) => each !== own && each.container.activeOn.includes(node));
+  return own === undefined || shared ? null : bundle;
 }
 
 function mayHaveFailures(node: Node): boolean {

@@ -159,7 +159,11 @@ function withBundle(ws: WorkingSet, dependent: Resource, bundle: Resource, c: Co
   const { replicas, child: inside } = bundle.bundleData!;
   const live = ws.options.forController === true;
   const byRole = live && inside?.promotable === true && c.primaryRole !== Role.unknown;
-  if (byRole && lacksReplica(dependent, bundle, c)) return forbidPromotion(dependent);
+  if (byRole && lacksReplica(dependent, bundle, c)) {
+    // One without a replica has to lose its node now. An interleaved order would take it too late for its demotion.
+    if (interleaves(c.dependent, c.primary)) withCompatible(ws, dependent, bundle, c);
+    return forbidPromotion(dependent);
+  }
   // The original pairs an instance with one replica whatever its role, and keeps it away from only that one.
   const withAll = dependent.unassigned && (byRole || (live && c.score < 0));
   if (c.dependent.variant > 1 && !(withAll && c.dependentRole === Role.unknown))

@@ -79,25 +79,54 @@ test("an address that comes before its bundle stays with a replica whose service
   expect(world.where(PROMOTABLE)).toEqual([`box-${1 - dead}`]);
 });
 
-test.each(["0", "100"])(
-  "a container that cannot start moves with its file system, stickiness %s",
-  (value) => {
-    const constraints = `<rsc_colocation id="c" rsc="box" with-rsc="fs" score="INFINITY"/>
+test.each([
+  ["box-podman-0", "0"],
+  ["box-podman-0", "100"],
+  ["box-ip-10.0.0.1", "100"],
+])("a replica whose %s cannot start moves with its file system, stickiness %s", (part, value) => {
+  const constraints = `<rsc_colocation id="c" rsc="box" with-rsc="fs" score="INFINITY"/>
     <rsc_order id="o" first="fs" then="box"/>`;
-    const fs = service("fs", [], meta("fs", { "resource-stickiness": value }));
-    const resources = fs + bundle().replace('replicas="2"', 'replicas="1"');
-    const site = new Site(1, cibOf({ resources, constraints }));
-    const { world } = site;
-    site.run(30_000);
-    const [host] = world.where("fs");
-    world.script(`${host}/box-podman-0/start`, { rc: 1 });
-    site.outposts.find(({ name }) => name === "box-0")!.killDaemon();
-    site.run(120_000);
-    expect(world.where(PROMOTABLE)).toEqual(["box-0"]);
-    expect(world.where("box-podman-0")).toEqual(world.where("fs"));
-    expect(world.where("fs")).not.toEqual([host]);
-  },
-);
+  const fs = service("fs", [], meta("fs", { "resource-stickiness": value }));
+  const resources = fs + bundle().replace('replicas="2"', 'replicas="1"');
+  const site = new Site(1, cibOf({ resources, constraints }));
+  const { world } = site;
+  site.run(30_000);
+  const host = world.where("fs")[0]!;
+  world.script(`${host}/${part}/start`, { rc: 1 });
+  world.kill(host, part);
+  site.run(120_000);
+  expect(world.where(PROMOTABLE)).toEqual(["box-0"]);
+  expect(world.where("box-podman-0")).toEqual(world.where("fs"));
+  expect(world.where("fs")).not.toEqual([host]);
+});
+
+test("an interleaved clone that is promoted with and after a bundle follows it off a banned host", () => {
+  const apps = `<clone id="apps">${meta("apps", { promotable: "true", interleave: "true" })}
+    ${service("app", monitors("")).replace("Dummy", "Stateful")}</clone>`;
+  const constraints = `<rsc_colocation id="c" rsc="apps" rsc-role="Promoted" with-rsc="box" with-rsc-role="Promoted" score="INFINITY"/>
+    <rsc_order id="o" first="box" first-action="promote" then="apps" then-action="promote"/>`;
+  const cib = cibOf({ resources: bundle() + apps, constraints }).replaceAll(
+    /(<node id="(\d)"[^>]*)\/>/g,
+    (_, head, id) => `${head}>${parameter(`n${id}`, "master-app", "5")}</node>`,
+  );
+  const site = new Site(1, cib);
+  site.world.clones.add("app");
+  const promotions: string[] = [];
+  site.world.listeners.push(({ resource, node, action, rc }) => {
+    if (action !== "promote" || rc !== 0) return;
+    promotions.push(
+      resource === "app" ? node : site.world.where(node.replace("-", "-podman-"))[0]!,
+    );
+  });
+  site.run(30_000);
+  const [former] = promotions;
+  const input = `<rsc_location id="ban" rsc="box" node="${former}" score="-INFINITY"/>`;
+  site.cib("node1", { operation: "create", scope: "constraints", input });
+  site.run(60_000);
+  const next = promotions.at(-1);
+  expect(next).not.toBe(former);
+  expect(promotions).toEqual([former!, former!, next!, next!]);
+});
 
 test("a replica that on-fail has put into standby stops its service once", () => {
   const site = new Site(1, cibOf({ resources: bundle({}, 'on-fail="standby"') }));
