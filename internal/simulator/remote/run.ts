@@ -80,6 +80,8 @@ function repair(site: Site): void {
   for (const machine of [...site.machines, ...site.remotes]) machine.powerOn();
   for (const machine of site.machines) machine.startAgain();
   site.runUntil(() => site.settled(), RECOVERY_MS, 1_000);
+  // A daemon that was asked to stop may have been let go only now.
+  for (const remote of site.remotes) remote.powerOn();
   enableAll(site);
   for (const resource of GUESTS.flatMap(({ name, container }) => [name, container]))
     site.call("node1", "attributeClearFailures", { resource });
