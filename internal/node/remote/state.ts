@@ -22,6 +22,11 @@ import type { Element } from "../../xml/mod.ts";
 import { leftoverChanges } from "../join.ts";
 import type { RemoteLink } from "./link.ts";
 
+/** Done, or an error of the executor. A timeout tells nothing. */
+const ANSWERED = new Set(["0", "4"]);
+/** Running, promoted, failed while promoted, and the two degraded states. */
+const SOMETHING_FOUND = new Set(["0", "8", "9", "190", "191"]);
+
 /** Exit codes of a probe: not installed, not running. */
 const INACTIVE = new Set<string | null>(["5", "7"]);
 
@@ -66,14 +71,25 @@ export function mayRun(history: Element): boolean {
   return last === undefined || !showsStopped(last);
 }
 
+/** The agent may just lack something there. Kept in mind, it would be probed again despite `resource-discovery=never`. */
+function hasOnlyFailedProbe(history: Element): boolean {
+  const operations = history.elements("lrm_rsc_op");
+  const isRefusedProbe = (op: Element): boolean =>
+    op.get("operation") === "monitor" &&
+    op.get("interval") === "0" &&
+    ANSWERED.has(op.get("op-status") ?? "") &&
+    !SOMETHING_FOUND.has(op.get("rc-code") ?? "");
+  return operations.length > 0 && operations.every(isRefusedProbe);
+}
+
 /** What ran there by the history that is void now, or by an earlier one and was not probed since. */
 export function leftoversOfRemote(cib: Element, name: string, also: string[] = []): CibChange[] {
   const state = findNodeState(cib, name);
   const ids =
     state === null || isEmptied(state, isGuest(cib, name)) ? new Set<string>() : leftoversOf(state);
   for (const history of state?.descendants("lrm_resource") ?? []) {
-    if (mayRun(history)) ids.add(history.id);
-    else ids.delete(history.id);
+    if (!mayRun(history)) ids.delete(history.id);
+    else if (!hasOnlyFailedProbe(history)) ids.add(history.id);
   }
   for (const id of also) ids.add(id);
   // Its probes cannot be counted on: they need the connection.
