@@ -30,6 +30,7 @@ export function scheduleFencingAndShutdowns(ws: WorkingSet): void {
       ws.messages.push({ level: "log", origin: "schedule_fencing", text });
       const fence = fencingAction(ws, node, null, false, { kind: "node-unclean" }, false);
       orderVsFencing(ws, fence);
+      if (ws.options.forController && !node.isRemote) holdConnections(ws, node, fence);
       if (
         ws.options.forController &&
         node.connectedRemote &&
@@ -69,6 +70,20 @@ export function scheduleFencingAndShutdowns(ws: WorkingSet): void {
   }
   const before = ws.config.concurrentFencing ? fencing : fencing.slice(-1);
   for (let i = before.length - 1; i >= 0; i--) linkActions(before[i]!, dcDown, O.ordered);
+}
+
+/**
+ * Without a majority, the lost driver may be well and have quorum too. The original takes its connections at once,
+ * and the side that wins then fences their nodes.
+ */
+function holdConnections(ws: WorkingSet, driver: Node, fence: Action): void {
+  const members = ws.nodes.filter((node) => !node.isRemote);
+  if (members.filter((node) => node.online).length > members.length / 2) return;
+  for (const { connection } of ws.nodes) {
+    if (!connection?.activeOn.includes(driver)) continue;
+    for (const start of connection.actions)
+      if (start.task === "start") linkActions(fence, start, O.ordered);
+  }
 }
 
 /** Whether the node is fenced when it is unclean. */
