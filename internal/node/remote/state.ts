@@ -1,4 +1,4 @@
-import { withoutInstance } from "../../base/mod.ts";
+import { Ocf, withoutInstance } from "../../base/mod.ts";
 import {
   callIdOf,
   historiesOf,
@@ -17,15 +17,17 @@ import {
   showsStopped,
   transientAttributesPath,
 } from "../../controller/mod.ts";
+import { OpStatus } from "../../executor/mod.ts";
 import { checkedWatchdogs, WATCHDOG_CHECKED } from "../../fencer/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { leftoverChanges } from "../join.ts";
 import type { RemoteLink } from "./link.ts";
 
-/** Done, or an error of the executor. A timeout tells nothing. */
-const ANSWERED = new Set(["0", "4"]);
-/** Running, promoted, failed while promoted, and the two degraded states. */
-const SOMETHING_FOUND = new Set(["0", "8", "9", "190", "191"]);
+/** A timeout tells nothing. */
+const ANSWERED = new Set([OpStatus.DONE, OpStatus.ERROR].map(String));
+const SOMETHING_FOUND = new Set(
+  [Ocf.ok, Ocf.promoted, Ocf.failedPromoted, Ocf.degraded, Ocf.degradedPromoted].map(String),
+);
 
 /** Exit codes of a probe: not installed, not running. */
 const INACTIVE = new Set<string | null>(["5", "7"]);

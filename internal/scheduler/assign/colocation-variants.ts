@@ -14,7 +14,11 @@ import {
 } from "./colocation-apply.ts";
 import { findCompatible, isBlockedRecursive, perNodeMax } from "./compatible.ts";
 import { place } from "./primitive.ts";
-import { updateDependentPriority, updateDependentScores } from "./promotable-colocation.ts";
+import {
+  forbidPromotion,
+  updateDependentPriority,
+  updateDependentScores,
+} from "./promotable-colocation.ts";
 
 /**
  * Applies a colocation, on behalf of the dependent (as each variant does it) or the primary. What
@@ -134,11 +138,6 @@ function withCompatible(
     return dependent.unassigned ? 0 : forbidPromotion(dependent);
   place(ws, dependent, null, true, true);
   return 0;
-}
-
-function forbidPromotion(instance: Resource): number {
-  instance.priority = -INFINITY_SCORE;
-  return -INFINITY_SCORE;
 }
 
 /** Its promotion needs a role that no replica on its host will have. The original promotes it all the same. */

@@ -71,7 +71,10 @@ export function updateDependentPriority(
     dependent.priority = addScores(dependent.priority, c.score);
     return c.score;
   }
-  if (c.score < INFINITY_SCORE) return 0;
-  dependent.priority = -INFINITY_SCORE;
+  return c.score < INFINITY_SCORE ? 0 : forbidPromotion(dependent);
+}
+
+export function forbidPromotion(instance: Resource): number {
+  instance.priority = -INFINITY_SCORE;
   return -INFINITY_SCORE;
 }

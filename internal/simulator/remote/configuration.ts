@@ -1,6 +1,7 @@
 /** Two remote nodes, a guest and a bundle, each with services. */
 import { meta, monitor, nvpair, primitive } from "../configuration.ts";
 
+export const MEMBERS = ["node1", "node2", "node3"];
 export const REMOTES = ["far1", "far2"];
 const REPLICAS = [0, 1];
 

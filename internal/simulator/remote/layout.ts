@@ -1,9 +1,8 @@
 /** Services of every kind around a remote node and a guest, with orders, places and options drawn at random. */
 import { meta, monitor, nvpair, primitive } from "../configuration.ts";
 import type { SeededRandom } from "../random.ts";
-import { PROMOTABLE, parameter, place } from "./configuration.ts";
+import { MEMBERS, PROMOTABLE, parameter, place } from "./configuration.ts";
 
-export const MEMBERS = ["node1", "node2", "node3"];
 export const OUTPOSTS = ["far1", "guest"];
 /** The resources that make those nodes. */
 const MAKERS = ["far1", "vm"];

@@ -3,17 +3,9 @@ import { schedule } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { meta } from "../configuration.ts";
 import { SeededRandom } from "../random.ts";
-import { parameter, place } from "./configuration.ts";
+import { MEMBERS, parameter, place } from "./configuration.ts";
 import { FAULTS, hurts, interrupt, OF_MEMBER } from "./faults.ts";
-import {
-  CLONED,
-  drawLayout,
-  type Layout,
-  MEMBERS,
-  MOVABLE,
-  OUTPOSTS,
-  PRIMITIVES,
-} from "./layout.ts";
+import { CLONED, drawLayout, type Layout, MOVABLE, OUTPOSTS, PRIMITIVES } from "./layout.ts";
 import { Site } from "./site.ts";
 
 const REST_MS = 400_000;

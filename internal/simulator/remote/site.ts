@@ -3,11 +3,10 @@ import { meta } from "../configuration.ts";
 import type { Engine } from "../engine.ts";
 import type { Machine, RemoteEffect } from "../machine.ts";
 import type { Deed } from "../world.ts";
-import { GUESTS, PROMOTABLE, REMOTES, remoteCib, SERVICES } from "./configuration.ts";
+import { GUESTS, MEMBERS, PROMOTABLE, REMOTES, remoteCib, SERVICES } from "./configuration.ts";
 import { Connection, DIALECTS, type Tell } from "./connection.ts";
 import { RemoteMachine } from "./machine.ts";
 
-const MEMBERS = ["node1", "node2", "node3"];
 const REBOOT_MS = 20_000;
 const REFUSAL_MS = 100;
 
