@@ -18,7 +18,7 @@ function operations(resource: Resource, task: string): readonly Action[] {
 export function orderProbes(ws: WorkingSet): void {
   const leading = ws.concessions.fewerOrders ? new Set<Action>() : leadingToRestarts(ws);
   for (const resource of ws.resources) ofResource(ws, resource, leading);
-  for (const ordering of ws.orderings) afterStops(ordering);
+  for (const ordering of ws.orderings) afterStops(ws, ordering);
 }
 
 /**
@@ -124,7 +124,7 @@ function stepBeforeRestart(ws: WorkingSet, probe: Action, after: Action): Action
 }
 
 /** What waits for a stop waits for the probe that may find something to stop. */
-function afterStops(ordering: Ordering): void {
+function afterStops(ws: WorkingSet, ordering: Ordering): void {
   const { firstResource, thenResource, first, then } = ordering;
   if (ordering.flags === O.none || firstResource === null) return;
   if (firstResource === thenResource) return;
@@ -151,7 +151,16 @@ function afterStops(ordering: Ordering): void {
       const unfencing = action.task === "stonith" && action.meta.get("stonith_action") === "on";
       if (unfencing && action.node === probe.node) continue;
       if (action.task === "do_shutdown" && action.node !== probe.node) continue;
+      if (ws.concessions.fewerOrders && awaitsConnection(probe) && isEnding(action)) continue;
       linkActions(probe, action, flags);
     }
   }
+}
+
+function awaitsConnection({ node }: Action): boolean {
+  return node?.connection?.activeOn.length === 0;
+}
+
+function isEnding({ task }: Action): boolean {
+  return task === "stop" || task === "demote";
 }

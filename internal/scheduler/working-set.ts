@@ -53,7 +53,8 @@ export interface Concessions {
   stranded: ReadonlySet<string>;
   /**
    * Orders that only spare needless work are left out. A stop waits neither for the connection to the service's
-   * next node nor for the probes of what it follows, and a probe does not wait for a repeated unfencing.
+   * next node, nor for the probes of what it follows, nor for those of its followers on a node that is not connected.
+   * A probe does not wait for a repeated unfencing.
    */
   fewerOrders: boolean;
   /** Ids of the resources that are stopped and started instead. */

@@ -159,7 +159,7 @@ function withBundle(ws: WorkingSet, dependent: Resource, bundle: Resource, c: Co
   const live = ws.options.forController === true;
   const byRole = live && inside?.promotable === true && c.primaryRole !== Role.unknown;
   if (byRole && lacksReplica(dependent, bundle, c)) {
-    // One without a replica has to lose its node now. An interleaved order would take it too late for its demotion.
+    // An interleaved instance without a replica on its host stops, as in the original.
     if (interleaves(c.dependent, c.primary)) withCompatible(ws, dependent, bundle, c);
     return forbidPromotion(dependent);
   }

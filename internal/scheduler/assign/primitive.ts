@@ -179,7 +179,7 @@ export function place(
   unassign(ws, resource);
   resource.unassigned = false;
   if (node === null) {
-    if (final) stopFor(resource);
+    if (final) stopFor(ws, resource);
     return changed;
   }
   resource.assignedTo = node;
@@ -207,9 +207,12 @@ function isExempt(ws: WorkingSet, node: Node): boolean {
 }
 
 /** Without a node: actions that exist already follow. */
-function stopFor(resource: Resource): void {
+function stopFor(ws: WorkingSet, resource: Resource): void {
   resource.nextRole = Role.stopped;
+  // The demotion waits for the end of the role's monitor. The original blocks that too, and stands still.
+  const demotes = ws.options.forController && resource.currentRole === Role.promoted;
   for (const action of resource.actions) {
+    if (demotes && action.task === "cancel") continue;
     if (action.task === "stop") action.flags &= ~A.optional;
     else if (action.task === "start") action.flags &= ~A.runnable;
     else if ((action.meta.get("interval") ?? "0") !== "0") {

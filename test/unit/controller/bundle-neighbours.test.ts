@@ -3,7 +3,7 @@ import { expect, test } from "bun:test";
 import { meta } from "../../../internal/simulator/configuration.ts";
 import { PROMOTABLE, parameter, place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, deeds, expectUnharmed, service } from "./stage.ts";
+import { cibOf, connectionTo, deeds, expectUnharmed, service } from "./stage.ts";
 
 const monitors = (options: string) =>
   ["Promoted", "Unpromoted"].map(
@@ -100,33 +100,43 @@ test.each([
   expect(world.where("fs")).not.toEqual([host]);
 });
 
-test("an interleaved clone that is promoted with and after a bundle follows it off a banned host", () => {
-  const apps = `<clone id="apps">${meta("apps", { promotable: "true", interleave: "true" })}
+const asClone = `<clone id="box">${meta("box", { promotable: "true", "clone-max": "2" })}
+  ${service(PROMOTABLE, monitors("")).replace("Dummy", "Stateful")}</clone>`;
+
+test.each([
+  ["bundle", bundle()],
+  ["clone", asClone],
+])(
+  "an interleaved clone that is promoted with and after a %s follows it off a banned host",
+  (_, leader) => {
+    const apps = `<clone id="apps">${meta("apps", { promotable: "true", interleave: "true" })}
     ${service("app", monitors("")).replace("Dummy", "Stateful")}</clone>`;
-  const constraints = `<rsc_colocation id="c" rsc="apps" rsc-role="Promoted" with-rsc="box" with-rsc-role="Promoted" score="INFINITY"/>
+    const constraints = `<rsc_colocation id="c" rsc="apps" rsc-role="Promoted" with-rsc="box" with-rsc-role="Promoted" score="INFINITY"/>
     <rsc_order id="o" first="box" first-action="promote" then="apps" then-action="promote"/>`;
-  const cib = cibOf({ resources: bundle() + apps, constraints }).replaceAll(
-    /(<node id="(\d)"[^>]*)\/>/g,
-    (_, head, id) => `${head}>${parameter(`n${id}`, "master-app", "5")}</node>`,
-  );
-  const site = new Site(1, cib);
-  site.world.clones.add("app");
-  const promotions: string[] = [];
-  site.world.listeners.push(({ resource, node, action, rc }) => {
-    if (action !== "promote" || rc !== 0) return;
-    promotions.push(
-      resource === "app" ? node : site.world.where(node.replace("-", "-podman-"))[0]!,
+    const cib = cibOf({ resources: leader + apps, constraints }).replaceAll(
+      /(<node id="(\d)"[^>]*)\/>/g,
+      (_, head, id) =>
+        `${head}>${["app", PROMOTABLE].map((each) => parameter(each + id, `master-${each}`, "5")).join("")}</node>`,
     );
-  });
-  site.run(30_000);
-  const [former] = promotions;
-  const input = `<rsc_location id="ban" rsc="box" node="${former}" score="-INFINITY"/>`;
-  site.cib("node1", { operation: "create", scope: "constraints", input });
-  site.run(60_000);
-  const next = promotions.at(-1);
-  expect(next).not.toBe(former);
-  expect(promotions).toEqual([former!, former!, next!, next!]);
-});
+    const site = new Site(1, cib);
+    site.world.clones.add("app");
+    const promotions: string[] = [];
+    site.world.listeners.push(({ node, action, rc }) => {
+      if (action !== "promote" || rc !== 0) return;
+      promotions.push(
+        node.startsWith("node") ? node : site.world.where(node.replace("-", "-podman-"))[0]!,
+      );
+    });
+    site.run(30_000);
+    const [former] = promotions;
+    const input = `<rsc_location id="ban" rsc="box" node="${former}" score="-INFINITY"/>`;
+    site.cib("node1", { operation: "create", scope: "constraints", input });
+    site.run(60_000);
+    const next = promotions.at(-1);
+    expect(next).not.toBe(former);
+    expect(promotions).toEqual([former!, former!, next!, next!]);
+  },
+);
 
 test("a replica that on-fail has put into standby stops its service once", () => {
   const site = new Site(1, cibOf({ resources: bundle({}, 'on-fail="standby"') }));
@@ -147,3 +157,59 @@ test("replicas run though a standby of all nodes was taken back only for the mem
   site.run(30_000);
   expect(site.world.where(PROMOTABLE)).toHaveLength(2);
 });
+
+const FOLLOWER = `<rsc_colocation id="c" rsc="app" with-rsc="box" with-rsc-role="Promoted" score="INFINITY"/>
+  <rsc_order id="o" first="box" first-action="promote" then="app" then-action="start"/>`;
+const unseen = (id: string, node: string) =>
+  `<rsc_location id="no-${id}" rsc="${id}" node="${node}" score="-INFINITY" resource-discovery="never"/>`;
+const onMembers = (id: string) =>
+  [1, 2, 3]
+    .map((n) => `<rsc_location id="${id}-${n}" rsc="${id}" node="node${n}" score="0"/>`)
+    .join("");
+
+// The demotion waits for a probe on the new node, its connection for the replica's fencing, and that for the demotion.
+test.each([
+  [
+    "guest",
+    "false",
+    service("slow", [], meta("slow", { "remote-node": "guest" })),
+    onMembers("slow"),
+  ],
+  [
+    "far1",
+    "true",
+    service("slow") + service("vip") + connectionTo("far1"),
+    `<rsc_order id="a" first="slow" then="vip"/><rsc_order id="b" first="vip" then="far1"/>
+      ${unseen("slow", "far1")}${unseen("vip", "far1")}`,
+  ],
+])(
+  "the promoted replica is lost before %s is connected, symmetric-cluster=%s",
+  (node, symmetric, added, orders) => {
+    const site = new Site(
+      1,
+      cibOf({
+        resources: bundle() + service("app"),
+        constraints: FOLLOWER + ["fence", "box", "app"].map(onMembers).join(""),
+        properties: { "symmetric-cluster": symmetric },
+      }),
+    );
+    const { world } = site;
+    site.run(30_000);
+    const promoted = world.where("box-podman-0")[0] === world.where("app")[0] ? "box-0" : "box-1";
+    const slow = node === "guest" ? "vm" : "slow";
+    world.script(`*/${slow}/start`, { takesMs: 10_000 });
+    const input = `<configuration><resources>${added}</resources>
+    <constraints>${orders}${unseen("box", node)}</constraints></configuration>`.replaceAll(
+      "slow",
+      slow,
+    );
+    site.cib("node1", { operation: "modify", scope: "configuration", input });
+    site.run(5_000);
+    site.outposts.find(({ name }) => name === promoted)!.killDaemon();
+    site.run(120_000);
+    expect(world.where(PROMOTABLE)).toHaveLength(2);
+    expect(world.where("app")).toHaveLength(1);
+    expect(site.log.join("\n")).toContain(`to remote node ${node}`);
+    expect(world.violations).toEqual([]);
+  },
+);
