@@ -38,13 +38,18 @@ export function drawLayout(random: SeededRandom): Layout {
     ...MOVABLE.map((id) => place(id, random.pick(nodesOf(id)))),
     ...Array.from({ length: random.between(0, 2) }, (_, at) => colocation(random, at, ids)),
   ];
+  const symmetric = random.between(0, 2) > 0;
+  if (!symmetric)
+    constraints.push(...["fence", ...ids].flatMap((id) => nodesOf(id).map((to) => allow(id, to))));
+  const options = nvpair("options", "symmetric-cluster", String(symmetric));
   const nodes = MEMBERS.map(
     (name, at) =>
       `<node id="${at + 1}" uname="${name}">${parameter(name, "master-state", "5")}</node>`,
   );
   const cib =
     '<cib crm_feature_set="3.20.0" validate-with="pacemaker-4.0" epoch="1" num_updates="0" admin_epoch="0">' +
-    `<configuration><crm_config/><nodes>${nodes.join("")}</nodes>` +
+    `<configuration><crm_config><cluster_property_set id="options">${options}</cluster_property_set></crm_config>` +
+    `<nodes>${nodes.join("")}</nodes>` +
     `<resources>${resources(random, bundled)}</resources>` +
     `<constraints>${constraints.join("")}</constraints></configuration><status/></cib>`;
   return { cib, nodesOf };
@@ -105,6 +110,10 @@ function colocation(random: SeededRandom, at: number, ids: string[]): string {
   const score = random.pick(["INFINITY", "INFINITY", "-INFINITY", "50"]);
   return `<rsc_colocation id="with-${at}" rsc="${follower}" with-rsc="${leader}" score="${score}"
     ${role("rsc-role", follower)} ${role("with-rsc-role", leader)}/>`;
+}
+
+function allow(id: string, node: string): string {
+  return `<rsc_location id="may-${id}-${node}" rsc="${id}" node="${node}" score="0"/>`;
 }
 
 function ban(id: string, node: string): string {

@@ -11,6 +11,7 @@ import { Site } from "./site.ts";
 const REST_MS = 400_000;
 /** Longer than any fault lasts. */
 const AFTERMATH_MS = 60_000;
+const BOOT_MS = 10_000;
 /** Those that name no service of the fixed configuration. */
 const MISHAPS = FAULTS.filter(([name]) =>
   [
@@ -111,8 +112,20 @@ function mishap(site: Site, random: SeededRandom, changing: boolean): void {
   outpost.hurt ||= hurts([name]);
   // A change may be stopping the connection, so that no other member may make it.
   site.remotes[0]!.hurt ||= changing && !site.membersWell;
+  const twice = random.between(0, 1) === 0;
+  if (twice) site.world.script("*/vm/start", { takesMs: BOOT_MS });
   fault(site, { member, outpost });
+  if (twice) loseGuest(site, random);
   site.run(AFTERMATH_MS);
+}
+
+/** A guest or replica is lost while the cluster recovers from something else. */
+function loseGuest(site: Site, random: SeededRandom): void {
+  site.run(random.between(0, BOOT_MS));
+  const { machine } = random.pick(site.guests);
+  site.note("-", "FAULT", `kill-daemon: ${machine.name} (${machine.dialect})`);
+  machine.hurt = true;
+  machine.killDaemon();
 }
 
 function repair(site: Site): void {
