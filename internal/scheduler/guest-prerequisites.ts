@@ -8,37 +8,56 @@ import type { WorkingSet } from "./working-set.ts";
 
 /**
  * Keeps a service out of a guest whose machine cannot start before it: on its way there it would restart
- * that machine again and again. Nor is it probed there: the stop after a failed probe and the machine's would
- * wait for each other. One that runs there already is left alone, and so are clones.
+ * that machine again and again. If it has to be on the machine's host, it is kept out of all guests. Nor is it
+ * probed there: the stops after failed probes and those of the machines would wait for each other.
+ * One that runs there already is left alone, and so are clones.
  */
 export function keepOutOfOwnGuests(ws: WorkingSet): void {
   if (!ws.options.forController || !ws.haveGuests) return;
   const required = Map.groupBy(ws.orderings.filter(requiresStart), (each) => each.thenResource);
-  for (const node of ws.nodes) {
-    if (!node.isGuest || node.isBundle) continue;
-    const machine = node.connection!.launcher!;
-    const needed = new Set([machine]);
-    // The loop also visits what it adds.
-    for (const resource of needed) {
-      for (const then of [resource, resource.parent])
-        for (const { firstResource } of required.get(then) ?? []) needed.add(firstResource!);
-      if (resource.variant === 1) for (const member of resource.children) needed.add(member);
-      for (const member of membersBefore(resource)) needed.add(member);
-    }
-    needed.delete(machine);
-    for (const resource of needed) {
-      if (!isSingle(resource) || !resource.allowed.has(node)) continue;
-      if (resource.top().activeOn.includes(node)) continue;
-      resource.allowed.set(node, -INFINITY_SCORE);
-      resource.allowed.setMode(node, Discovery.never);
-      ws.recordScore(resource, node, -INFINITY_SCORE, { kind: "own-guest", machine: machine.id });
-    }
+  const firsts = (then: Resource): Resource[] =>
+    (required.get(then) ?? []).map(({ firstResource }) => firstResource!);
+  const guests = ws.nodes.filter((node) => node.isGuest && !node.isBundle);
+  for (const own of guests) {
+    const machine = own.connection!.launcher!;
+    const beside = reachedFrom(machine, "colocated", hostMates);
+    const reason = { kind: "own-guest", machine: machine.id } as const;
+    for (const resource of reachedFrom(machine, "ordered", firsts).values().filter(isSingle))
+      for (const guest of beside.has(resource) ? guests : [own]) {
+        if (resource.top().activeOn.includes(guest)) continue;
+        resource.allowed.insert(guest, -INFINITY_SCORE, Discovery.never);
+        ws.recordScore(resource, guest, -INFINITY_SCORE, reason);
+      }
   }
 }
 
-function membersBefore(resource: Resource): Resource[] {
-  const { parent } = resource;
-  return parent?.group?.ordered ? parent.children.slice(0, parent.children.indexOf(resource)) : [];
+/** What a machine depends on, directly or not: by `primariesOf`, and in groups of that kind. */
+function reachedFrom(
+  machine: Resource,
+  kind: "ordered" | "colocated",
+  primariesOf: (dependent: Resource) => Resource[],
+): Set<Resource> {
+  const reached = new Set([machine]);
+  // The loop also visits what it adds.
+  for (const resource of reached) {
+    const { parent, children } = resource;
+    const members = parent?.group?.[kind] ? parent.children : [];
+    const next = [
+      ...primariesOf(resource),
+      ...(parent === null ? [] : primariesOf(parent)),
+      ...(resource.variant === 1 ? children : []),
+      ...members.slice(0, members.indexOf(resource)),
+    ];
+    for (const each of next) reached.add(each);
+  }
+  reached.delete(machine);
+  return reached;
+}
+
+function hostMates({ thisWith }: Resource): Resource[] {
+  return thisWith
+    .filter(({ score, nodeAttribute }) => score >= INFINITY_SCORE && nodeAttribute === "#uname")
+    .map(({ primary }) => primary);
 }
 
 /** The nodes whose connection or machine is ordered after something, and the top-level resources that nodes need. */

@@ -10,10 +10,12 @@ import { RemoteMachine } from "./machine.ts";
 const REBOOT_MS = 20_000;
 const REFUSAL_MS = 100;
 
+type Guest = (typeof GUESTS)[number];
+
 /** Three members with the remote nodes, guests and containers around them. */
 export class Site extends SimulatedCluster {
   readonly remotes = REMOTES.map((name) => this.#build(name));
-  readonly guests = GUESTS.map((guest) => ({ ...guest, machine: this.#build(guest.name) }));
+  readonly guests: (Guest & { machine: RemoteMachine })[];
   /** The node of each promoted instance. */
   readonly promoted = new Set<string>();
   /** Else the result of a fencing may be lost with a member, and it is rightly done again. */
@@ -31,8 +33,10 @@ export class Site extends SimulatedCluster {
     seed: number,
     cib = remoteCib(MEMBERS, seed % 4 === 0 ? "30s" : "0"),
     watchdogMs: number | null = null,
+    guests: readonly Guest[] = GUESTS,
   ) {
     super({ nodes: MEMBERS.length, seed, rebootMs: REBOOT_MS, cib, watchdogMs });
+    this.guests = guests.map((guest) => ({ ...guest, machine: this.#build(guest.name) }));
     this.world.clones.add(PROMOTABLE);
     this.world.listeners.push((deed) => this.#done(deed));
     this.queue.afterEach = () => this.#followMembers();
@@ -124,7 +128,7 @@ export class Site extends SimulatedCluster {
     byId.get(link)?.engineCloses();
     byId.delete(link);
     if (effect.type === "remote-close") return;
-    const name = GUESTS.find(({ address }) => address === effect.host)?.name ?? effect.host;
+    const name = this.guests.find(({ address }) => address === effect.host)?.name ?? effect.host;
     const remote = this.outposts.find((each) => each.name === name);
     const tell: Tell = (event) => engine.step({ type: "remote", link, event });
     const refuse = (reason: string) =>

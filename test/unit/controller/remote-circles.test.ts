@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { droppedMigrations, schedule } from "../../../internal/scheduler/mod.ts";
 import { meta } from "../../../internal/simulator/configuration.ts";
-import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { GUESTS, place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { cibOf, expectUnharmed, pairs, service, settle, standby } from "./stage.ts";
 
@@ -156,3 +156,62 @@ for (const rc of [0, 1])
       expectUnharmed(site);
     },
   );
+
+const machine = (n: string) =>
+  service(`vm${n}`, [], meta(`vm${n}`, { "remote-node": `guest${n}` }));
+const TWO_GUESTS = [...GUESTS, { name: "guest2", address: "guest2", container: "vm2" }];
+const both = (each: (n: string) => string) => ["", "2"].map(each).join("");
+const grouped = (n: string) => `<group id="g${n}">${service(`fs${n}`)}${machine(n)}</group>`;
+const apart = both((n) => service(`fs${n}`) + machine(n));
+const ordered = both((n) => order(`fs${n}`, `vm${n}`));
+const onMembers = (id: string) => [1, 2, 3].map((n) => score(id, `node${n}`, "0")).join("");
+
+test.each([
+  ["groups", both(grouped), "", "true"],
+  [
+    "colocations",
+    apart,
+    ordered +
+      both(
+        (n) => `<rsc_colocation id="with${n}" rsc="vm${n}" with-rsc="fs${n}" score="INFINITY"/>`,
+      ),
+    "true",
+  ],
+  [
+    "groups in an opt-in cluster",
+    both(grouped),
+    ["fence", "g", "g2"].map(onMembers).join(""),
+    "false",
+  ],
+])(
+  "what two machines need is kept out of both guests by %s, and would fail a probe there",
+  (_, resources, constraints, symmetric) => {
+    const cib = cibOf({
+      resources: resources + service("app"),
+      constraints: constraints + place("app", "guest"),
+      properties: { "symmetric-cluster": symmetric },
+    });
+    const site = new Site(1, cib, null, TWO_GUESTS);
+    for (const guest of ["guest", "guest2"])
+      for (const id of ["fs", "fs2"]) site.world.script(`${guest}/${id}/monitor`, { rc: 1 });
+    site.run(60_000);
+    expect(site.world.activeOn("guest")).toEqual(["app"]);
+    expect(site.log.join("\n")).toContain("to remote node guest2");
+    expect(site.log.join("\n")).not.toContain("never ran");
+    expectUnharmed(site);
+  },
+);
+
+test("what one machine needs may run in another guest, and is found there", () => {
+  const cib = cibOf({
+    resources: both(machine) + service("dns"),
+    constraints: order("dns", "vm2") + place("dns", "guest"),
+  });
+  const site = new Site(1, cib, null, TWO_GUESTS);
+  site.run(60_000);
+  site.call("node1", "reprobe", {});
+  site.run(60_000);
+  expect(site.world.where("dns")).toEqual(["guest"]);
+  expect(site.world.where("vm2")).toHaveLength(1);
+  expectUnharmed(site);
+});
