@@ -20,10 +20,10 @@ export function keepOutOfOwnGuests(ws: WorkingSet): void {
   const guests = ws.nodes.filter((node) => node.isGuest && !node.isBundle);
   for (const own of guests) {
     const machine = own.connection!.launcher!;
-    const beside = reachedFrom(machine, "colocated", hostMates);
+    const hosts = new Set(anchorsOf(machine));
     const reason = { kind: "own-guest", machine: machine.id } as const;
     for (const resource of reachedFrom(machine, "ordered", firsts).values().filter(isSingle))
-      for (const guest of beside.has(resource) ? guests : [own]) {
+      for (const guest of anchorsOf(resource).some((each) => hosts.has(each)) ? guests : [own]) {
         if (resource.top().activeOn.includes(guest)) continue;
         resource.allowed.insert(guest, -INFINITY_SCORE, Discovery.never);
         ws.recordScore(resource, guest, -INFINITY_SCORE, reason);
@@ -31,13 +31,13 @@ export function keepOutOfOwnGuests(ws: WorkingSet): void {
   }
 }
 
-/** What a machine depends on, directly or not: by `primariesOf`, and in groups of that kind. */
+/** What a resource depends on, directly or not: by `primariesOf`, and in groups of that kind. */
 function reachedFrom(
-  machine: Resource,
+  start: Resource,
   kind: "ordered" | "colocated",
   primariesOf: (dependent: Resource) => Resource[],
 ): Set<Resource> {
-  const reached = new Set([machine]);
+  const reached = new Set([start]);
   // The loop also visits what it adds.
   for (const resource of reached) {
     const { parent, children } = resource;
@@ -50,8 +50,13 @@ function reachedFrom(
     ];
     for (const each of next) reached.add(each);
   }
-  reached.delete(machine);
+  reached.delete(start);
   return reached;
+}
+
+/** Itself, and the single services that it has to run with. Two that share one of them share their node. */
+function anchorsOf(resource: Resource): Resource[] {
+  return [resource, ...reachedFrom(resource, "colocated", hostMates)].filter(isSingle);
 }
 
 function hostMates({ thisWith }: Resource): Resource[] {

@@ -164,17 +164,18 @@ const both = (each: (n: string) => string) => ["", "2"].map(each).join("");
 const grouped = (n: string) => `<group id="g${n}">${service(`fs${n}`)}${machine(n)}</group>`;
 const apart = both((n) => service(`fs${n}`) + machine(n));
 const ordered = both((n) => order(`fs${n}`, `vm${n}`));
+const beside = (a: string, b: string) =>
+  `<rsc_colocation id="${a}-with-${b}" rsc="${a}" with-rsc="${b}" score="INFINITY"/>`;
 const onMembers = (id: string) => [1, 2, 3].map((n) => score(id, `node${n}`, "0")).join("");
 
 test.each([
   ["groups", both(grouped), "", "true"],
+  ["colocations", apart, ordered + both((n) => beside(`vm${n}`, `fs${n}`)), "true"],
+  ["colocations the other way", apart, ordered + both((n) => beside(`fs${n}`, `vm${n}`)), "true"],
   [
-    "colocations",
-    apart,
-    ordered +
-      both(
-        (n) => `<rsc_colocation id="with${n}" rsc="vm${n}" with-rsc="fs${n}" score="INFINITY"/>`,
-      ),
+    "colocations with a volume",
+    apart + both((n) => service(`lv${n}`)),
+    ordered + both((n) => beside(`fs${n}`, `lv${n}`) + beside(`vm${n}`, `lv${n}`)),
     "true",
   ],
   [
@@ -204,10 +205,15 @@ test.each([
 
 test("what one machine needs may run in another guest, and is found there", () => {
   const cib = cibOf({
-    resources: both(machine) + service("dns"),
-    constraints: order("dns", "vm2") + place("dns", "guest"),
+    resources: `${both(machine)}${service("dns")}<clone id="mounts">${service("mount")}</clone>`,
+    constraints:
+      order("dns", "vm2") +
+      place("dns", "guest") +
+      beside("dns", "mounts") +
+      beside("vm2", "mounts"),
   });
   const site = new Site(1, cib, null, TWO_GUESTS);
+  site.world.clones.add("mount");
   site.run(60_000);
   site.call("node1", "reprobe", {});
   site.run(60_000);
