@@ -111,7 +111,6 @@ function delayFor(ws: WorkingSet, node: Node): number {
   // A node of our own side needs no head start, nor does one that votes for no side.
   if (node.isRemote || node.online) return 0;
   let members = 0;
-  let online = 0;
   let top = 0;
   let lowest = 0;
   for (const other of ws.nodes) {
@@ -119,12 +118,17 @@ function delayFor(ws: WorkingSet, node: Node): number {
     if (members === 0 || other.priority > top) top = other.priority;
     if (members === 0 || other.priority < lowest) lowest = other.priority;
     members += 1;
-    if (other.online) online += 1;
   }
   // Only where the nodes are lost to us, and we have no more than half of them.
-  if (online > members / 2) return 0;
+  if (hasMajority(ws)) return 0;
   if (lowest === top || node.priority < top) return 0;
   return ws.config.priorityFencingDelayMs;
+}
+
+/** More than half of the members are online. */
+export function hasMajority(ws: WorkingSet): boolean {
+  const members = ws.nodes.filter((node) => !node.isRemote);
+  return members.filter((node) => node.online).length > members.length / 2;
 }
 
 /** Whether priority-fencing-delay gives one side of a split a head start, ours or the other. */

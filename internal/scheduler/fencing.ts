@@ -1,7 +1,7 @@
 import type { Action } from "./action.ts";
 import { findFirst, newNodeAction, taskActions } from "./actions.ts";
 import { A, Needs, O } from "./constants.ts";
-import { canFence, fencingAction } from "./fence-node.ts";
+import { canFence, fencingAction, hasMajority } from "./fence-node.ts";
 import { hasForgottenMachine } from "./forgotten.ts";
 import { linkActions } from "./links.ts";
 import type { Node } from "./node.ts";
@@ -18,7 +18,11 @@ export function scheduleFencingAndShutdowns(ws: WorkingSet): void {
   const shutdowns: Action[] = [];
   let dcDown: Action | null = null;
   let unsafe = false;
-  for (const node of ws.nodes) {
+  const contested = ws.options.forController === true && !hasMajority(ws);
+  const rivals: Action[] = [];
+  // Members come first, so that serial fencing has the same order as below.
+  const nodes = contested ? ws.nodes.toSorted((a, b) => +a.isRemote - +b.isRemote) : ws.nodes;
+  for (const node of nodes) {
     if (node.isGuest) {
       const reset = node.remoteReset && managed && canFence(ws, node);
       if (reset && !hasForgottenMachine(ws, node)) fenceGuest(ws, node);
@@ -30,7 +34,12 @@ export function scheduleFencingAndShutdowns(ws: WorkingSet): void {
       ws.messages.push({ level: "log", origin: "schedule_fencing", text });
       const fence = fencingAction(ws, node, null, false, { kind: "node-unclean" }, false);
       orderVsFencing(ws, fence);
-      if (ws.options.forController && !node.isRemote) holdConnections(ws, node, fence);
+      // Without a majority, a lost member may be well and have quorum too. The remote nodes belong to the winner.
+      if (node.isRemote) for (const rival of rivals) linkActions(rival, fence, O.ordered);
+      else if (contested) {
+        holdConnections(ws, node, fence);
+        if (!node.online && !node.isDc) rivals.push(fence);
+      }
       if (
         ws.options.forController &&
         node.connectedRemote &&
@@ -72,13 +81,8 @@ export function scheduleFencingAndShutdowns(ws: WorkingSet): void {
   for (let i = before.length - 1; i >= 0; i--) linkActions(before[i]!, dcDown, O.ordered);
 }
 
-/**
- * Without a majority, the lost driver may be well and have quorum too. The original takes its connections at once,
- * and the side that wins then fences their nodes.
- */
+/** The original takes a lost driver's connections at once, and the side that wins then fences their nodes. */
 function holdConnections(ws: WorkingSet, driver: Node, fence: Action): void {
-  const members = ws.nodes.filter((node) => !node.isRemote);
-  if (members.filter((node) => node.online).length > members.length / 2) return;
   for (const { connection } of ws.nodes) {
     if (!connection?.activeOn.includes(driver)) continue;
     for (const start of connection.actions)
