@@ -59,8 +59,10 @@ function anchorsOf(resource: Resource): Resource[] {
   return [resource, ...reachedFrom(resource, "colocated", hostMates)].filter(isSingle);
 }
 
-function hostMates({ thisWith }: Resource): Resource[] {
-  return thisWith
+/** A clone's may bind only one of its instances. */
+function hostMates(resource: Resource): Resource[] {
+  if (resource.top(true).variant > 1) return [];
+  return resource.thisWith
     .filter(({ score, nodeAttribute }) => score >= INFINITY_SCORE && nodeAttribute === "#uname")
     .map(({ primary }) => primary);
 }

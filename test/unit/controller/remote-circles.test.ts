@@ -221,3 +221,21 @@ test("what one machine needs may run in another guest, and is found there", () =
   expect(site.world.where("vm2")).toHaveLength(1);
   expectUnharmed(site);
 });
+
+test("what only a clone's role is colocated with ties no service to a machine's host", () => {
+  const clone = `<clone id="mounts">${meta("mounts", { promotable: "true" })}${service("mount")}</clone>`;
+  const role = beside("mounts", "vip").replace("/>", ' rsc-role="Promoted"/>');
+  const cib = cibOf({
+    resources: both(machine) + service("dns") + service("vip") + clone,
+    constraints:
+      order("dns", "vm2") +
+      place("dns", "guest") +
+      beside("dns", "mounts") +
+      beside("vm2", "mounts") +
+      role,
+  });
+  const site = new Site(1, cib, null, TWO_GUESTS);
+  site.world.clones.add("mount");
+  site.run(60_000);
+  expect(site.world.where("dns")).toEqual(["guest"]);
+});
