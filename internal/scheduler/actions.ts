@@ -4,7 +4,7 @@ import { ActionMeta } from "./action-meta.ts";
 import type { ActionReason } from "./action-reason.ts";
 import { configuredOp } from "./configured-ops.ts";
 import { A, Needs, QuorumPolicy, Role } from "./constants.ts";
-import { canFence, fenceNode } from "./fence-node.ts";
+import { canFence, fenceNode, isOutOfReach } from "./fence-node.ts";
 import type { Node } from "./node.ts";
 import { actionMeta, onFailOf, roleAfterFailure } from "./operation-meta.ts";
 import type { Resource } from "./resource.ts";
@@ -227,7 +227,7 @@ function updateRunnable(ws: WorkingSet, resource: Resource, action: Action): voi
     }
     return;
   }
-  if (!onDc && node.pending) return block();
+  if (!onDc && (node.pending || isOutOfReach(ws, node))) return block();
   if (action.needs === Needs.nothing) {
     setReason(action, null, true);
     if (node.isGuest && !canFence(ws, node)) block();

@@ -48,12 +48,26 @@ export function isDanglingGuest(node: Node): boolean {
   return node.isRemote && connection?.launcher === null && connection.hadContainer;
 }
 
+/**
+ * A remote node whose driver is lost, while there is no quorum to connect anew. The original plans work there,
+ * and what waits for that keeps the members from giving up their own services.
+ */
+export function isOutOfReach(ws: WorkingSet, { connection, isBareRemote }: Node): boolean {
+  if (ws.haveQuorum || !ws.options.forController || !isBareRemote) return false;
+  if (connection === null || !(connection.needsQuorum || connection.needsFencing)) return false;
+  if (!connection.activeOn.some((driver) => !driver.online && driver.unclean)) return false;
+  const policy = ws.config.noQuorumPolicy;
+  if (policy === QuorumPolicy.freeze)
+    return !connection.unassigned && connection.assignedTo === null;
+  return policy === QuorumPolicy.stop || policy === QuorumPolicy.demote;
+}
+
 /** Whether the cluster is able and allowed to fence this node. */
 export function canFence(ws: WorkingSet, node: Node | null): boolean {
   if (node?.isGuest) {
     // A guest dies with its container; that needs every host to be online or fenceable.
     for (const host of node.connection!.launcher!.activeOn) {
-      if (!host.online && !canFence(ws, host)) return false;
+      if ((!host.online || isOutOfReach(ws, host)) && !canFence(ws, host)) return false;
     }
     return true;
   }

@@ -1,0 +1,58 @@
+/** A member without quorum gives up its services, whatever runs on remote nodes that a lost member drove. */
+import { expect, test } from "bun:test";
+import { meta } from "../../../internal/simulator/configuration.ts";
+import { PROMOTABLE, parameter, place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, connectionTo, service } from "./stage.ts";
+
+const inside = service(PROMOTABLE, [
+  'name="monitor" interval="7s" role="Promoted"',
+  'name="monitor" interval="8s" role="Unpromoted"',
+]).replace("Dummy", "Stateful");
+const SHAPES = {
+  clone: (notify: string) =>
+    `<clone id="box">${meta("box", { promotable: "true", notify })}${inside}</clone>`,
+  bundle: (notify: string) => `<bundle id="box">${meta("box", { notify })}
+    <podman image="box" replicas="2" promoted-max="1"/><network ip-range-start="10.0.0.1"/>${inside}</bundle>`,
+};
+const ban = (id: string, node: string) =>
+  `<rsc_location id="no-${id}-${node}" rsc="${id}" node="${node}" score="-INFINITY"/>`;
+
+for (const [shape, boxWith] of Object.entries(SHAPES))
+  for (const notify of ["true", "false"])
+    test.each([
+      ["stop", false],
+      ["demote", false],
+      ["stop", true],
+      ["freeze", true],
+    ])(
+      `a ${shape} with notify=${notify}, no-quorum-policy=%s, shutting down: %p`,
+      (policy, leaves) => {
+        const cib = cibOf({
+          resources: boxWith(notify) + connectionTo("far1") + service("vip"),
+          constraints: `${place("far1", "node2")}${ban("box", "node2")}${ban("box", "node3")}
+          <rsc_colocation id="c" rsc="vip" with-rsc="box" with-rsc-role="Promoted" score="INFINITY"/>
+          <rsc_order id="o" first="box" first-action="promote" then="vip" then-action="start"/>${place("vip", "node1")}`,
+          properties: { "no-quorum-policy": policy },
+        }).replace(
+          'uname="node1"/>',
+          `uname="node1">${parameter("n1", `master-${PROMOTABLE}`, "100")}</node>`,
+        );
+        const site = new Site(1, cib);
+        const { world } = site;
+        site.run(30_000);
+        expect(world.where(PROMOTABLE)).toHaveLength(2);
+        expect(world.where("vip")).toEqual(["node1"]);
+        const done: string[] = [];
+        world.listeners.push(({ resource, action, rc }) => {
+          if (rc === 0) done.push(`${resource} ${action}`);
+        });
+        for (const name of ["node2", "node3"]) site.machine(name).powerOff();
+        if (leaves) site.machine("node1").shutDown();
+        site.run(60_000);
+        expect(done).toContain(`${PROMOTABLE} demote`);
+        if (policy !== "demote") expect(world.activeOn("node1")).toEqual([]);
+        if (leaves) expect(site.machine("node1").engine).toBeNull();
+        expect(site.fenced).toEqual([]);
+      },
+    );
