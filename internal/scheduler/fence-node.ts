@@ -56,6 +56,8 @@ export function isOutOfReach(ws: WorkingSet, { connection, isBareRemote }: Node)
   if (ws.haveQuorum || !ws.options.forController || !isBareRemote) return false;
   if (connection === null || !(connection.needsQuorum || connection.needsFencing)) return false;
   if (!connection.activeOn.some((driver) => !driver.online && driver.unclean)) return false;
+  // One of this side has taken over while there still was quorum.
+  if (!connection.startPending && connection.activeOn.some(({ online }) => online)) return false;
   const policy = ws.config.noQuorumPolicy;
   if (policy === QuorumPolicy.freeze)
     return !connection.unassigned && connection.assignedTo === null;

@@ -1,6 +1,6 @@
 import { INFINITY_SCORE } from "../base/mod.ts";
 import type { Action } from "./action.ts";
-import { Discovery, O } from "./constants.ts";
+import { Discovery, O, Role } from "./constants.ts";
 import type { Ordering } from "./constraint.ts";
 import type { Node } from "./node.ts";
 import type { Resource } from "./resource.ts";
@@ -59,10 +59,10 @@ function anchorsOf(resource: Resource): Resource[] {
   return [resource, ...reachedFrom(resource, "colocated", hostMates)].filter(isSingle);
 }
 
-/** A clone's may bind only one of its instances. */
-function hostMates(resource: Resource): Resource[] {
-  if (resource.top(true).variant > 1) return [];
-  return resource.thisWith
+/** A colocation of a role does not bind all instances. */
+function hostMates({ thisWith }: Resource): Resource[] {
+  return thisWith
+    .filter(({ dependentRole }) => dependentRole === Role.unknown)
     .filter(({ score, nodeAttribute }) => score >= INFINITY_SCORE && nodeAttribute === "#uname")
     .map(({ primary }) => primary);
 }

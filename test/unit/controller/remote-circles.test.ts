@@ -173,6 +173,15 @@ test.each([
   ["colocations", apart, ordered + both((n) => beside(`vm${n}`, `fs${n}`)), "true"],
   ["colocations the other way", apart, ordered + both((n) => beside(`fs${n}`, `vm${n}`)), "true"],
   [
+    "colocations by way of a clone",
+    apart + both((n) => `${service(`lv${n}`)}<clone id="c${n}">${service(`m${n}`)}</clone>`),
+    ordered +
+      both(
+        (n) => beside(`c${n}`, `lv${n}`) + beside(`fs${n}`, `c${n}`) + beside(`vm${n}`, `c${n}`),
+      ),
+    "true",
+  ],
+  [
     "colocations with a volume",
     apart + both((n) => service(`lv${n}`)),
     ordered + both((n) => beside(`fs${n}`, `lv${n}`) + beside(`vm${n}`, `lv${n}`)),

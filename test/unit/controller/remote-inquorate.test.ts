@@ -56,3 +56,29 @@ for (const [shape, boxWith] of Object.entries(SHAPES))
         expect(site.fenced).toEqual([]);
       },
     );
+
+test.each(["stop", "demote", "freeze"])(
+  "a member that has taken over from an unfenced driver still empties the node, no-quorum-policy=%s",
+  (policy) => {
+    const next = '<rsc_location id="next" rsc="far1" node="node1" score="50"/>';
+    const site = new Site(
+      1,
+      cibOf({
+        resources: service("app") + connectionTo("far1"),
+        constraints: place("far1", "node2") + next + place("app", "far1"),
+        properties: { "no-quorum-policy": policy },
+      }),
+    );
+    site.run(20_000);
+    site.fencing = "fails";
+    site.machine("node2").powerOff();
+    site.run(10_000);
+    site.machine("node3").powerOff();
+    site.run(60_000);
+    expect(site.world.where("app")).toEqual(policy === "freeze" ? ["far1"] : []);
+    site.machine("node1").shutDown();
+    site.run(60_000);
+    expect(site.world.where("app")).toEqual([]);
+    expect(site.machine("node1").engine).toBeNull();
+  },
+);
