@@ -4,6 +4,7 @@ import type { FencingReason } from "./action-reason.ts";
 import { newNodeAction, setReason } from "./actions.ts";
 import { A, Needs, QuorumPolicy } from "./constants.ts";
 import type { Node } from "./node.ts";
+import type { Resource } from "./resource.ts";
 import { addUnfencingDigests } from "./unfencing-digests.ts";
 import type { WorkingSet } from "./working-set.ts";
 
@@ -49,19 +50,26 @@ export function isDanglingGuest(node: Node): boolean {
 }
 
 /**
- * A remote node whose driver is lost, while there is no quorum to connect anew. The original plans work there,
- * and what waits for that keeps the members from giving up their own services.
+ * A remote node that is lost, or whose driver is, while there is no quorum to fence it or connect anew. The original
+ * plans work there, and what waits for that keeps the members from giving up their own services.
  */
-export function isOutOfReach(ws: WorkingSet, { connection, isBareRemote }: Node): boolean {
-  if (ws.haveQuorum || !ws.options.forController || !isBareRemote) return false;
-  if (connection === null || !(connection.needsQuorum || connection.needsFencing)) return false;
-  if (!connection.activeOn.some((driver) => !driver.online && driver.unclean)) return false;
-  // One of this side has taken over while there still was quorum.
-  if (!connection.startPending && connection.activeOn.some(({ online }) => online)) return false;
+export function isOutOfReach(ws: WorkingSet, node: Node): boolean {
+  if (ws.haveQuorum || !ws.options.forController || !node.isBareRemote) return false;
+  const { connection } = node;
   const policy = ws.config.noQuorumPolicy;
+  if (connection === null || policy === QuorumPolicy.ignore) return false;
+  if (node.unclean && connection.failed) return true;
+  if (!(connection.needsQuorum || connection.needsFencing) || !isDriverLost(connection))
+    return false;
   if (policy === QuorumPolicy.freeze)
     return !connection.unassigned && connection.assignedTo === null;
   return policy === QuorumPolicy.stop || policy === QuorumPolicy.demote;
+}
+
+/** Unless one of this side has taken over while there still was quorum. */
+function isDriverLost({ activeOn, startPending }: Resource): boolean {
+  if (!activeOn.some((driver) => !driver.online && driver.unclean)) return false;
+  return startPending || !activeOn.some(({ online }) => online);
 }
 
 /** Whether the cluster is able and allowed to fence this node. */

@@ -82,3 +82,21 @@ test.each(["stop", "demote", "freeze"])(
     expect(site.machine("node1").engine).toBeNull();
   },
 );
+
+test.each(Object.entries(SHAPES))(
+  "a driver that is split off gives up its %s, though it has lost its remote node too",
+  (_, boxWith) => {
+    const cib = cibOf({
+      resources: boxWith("true") + connectionTo("far1", ['name="monitor" interval="5s"']),
+      constraints: place("far1", "node1") + ban("box", "node2") + ban("box", "node3"),
+    });
+    const site = new Site(1, cib);
+    site.run(30_000);
+    expect(site.world.where(PROMOTABLE)).toHaveLength(2);
+    site.fencing = "fails";
+    site.ring.partition([[1], [2, 3]]);
+    site.remotes[0]!.killDaemon();
+    site.run(180_000);
+    expect(site.world.activeOn("node1")).toEqual([]);
+  },
+);
