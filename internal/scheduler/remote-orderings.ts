@@ -114,6 +114,18 @@ function onRemote(ws: WorkingSet, connection: Resource, action: Action): void {
     case "demote":
       if (state === "resting" || state === "unknown") startThen(ws, connection, action, O.none);
       return;
+    case "cancel":
+      // A demotion waits for it. The original blocks both if the connection has to stop for want of a start.
+      if (!ws.options.forController || state !== "alive") break;
+      if (action.resource!.currentRole !== Role.promoted) break;
+      newOrdering(ws, {
+        firstResource: connection,
+        firstTask: connection.key("start"),
+        thenResource: action.resource,
+        then: action,
+        flags: O.ordered,
+      });
+      return;
     default:
       break;
   }

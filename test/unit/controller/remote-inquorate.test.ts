@@ -3,7 +3,7 @@ import { expect, test } from "bun:test";
 import { meta } from "../../../internal/simulator/configuration.ts";
 import { PROMOTABLE, parameter, place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, service } from "./stage.ts";
+import { cibOf, connectionTo, deeds, service } from "./stage.ts";
 
 const inside = service(PROMOTABLE, [
   'name="monitor" interval="7s" role="Promoted"',
@@ -98,5 +98,28 @@ test.each(Object.entries(SHAPES))(
     site.remotes[0]!.killDaemon();
     site.run(180_000);
     expect(site.world.activeOn("node1")).toEqual([]);
+  },
+);
+
+// The connection is to stop, and the end of the role's monitor must not wait for its start.
+test.each(["demote", "stop"])(
+  "the last member demotes what it drives, no-quorum-policy=%s",
+  (policy) => {
+    const cib = cibOf({
+      resources: SHAPES.clone("false") + connectionTo("far1"),
+      constraints:
+        place("far1", "node1") +
+        ["node1", "node2", "node3"].map((node) => ban("box", node)).join(""),
+      properties: { "no-quorum-policy": policy },
+    });
+    const site = new Site(1, cib);
+    site.run(30_000);
+    const done = deeds(site);
+    for (const name of ["node2", "node3"]) site.machine(name).powerOff();
+    site.run(60_000);
+    expect(done.filter((each) => /^(demote|stop) far1/.test(each))).toEqual([
+      "demote far1",
+      "stop far1",
+    ]);
   },
 );
