@@ -130,7 +130,9 @@ function onRemote(ws: WorkingSet, connection: Resource, action: Action): void {
       break;
   }
   if (isRecurring(action)) return startThen(ws, connection, action, O.firstImpliesThen);
-  if (action.task === "monitor" && state === "failed") {
+  // While its lost driver is not fenced, the original fences it again with each decision.
+  const fenced = ws.options.forController && node.fencedRemote;
+  if (action.task === "monitor" && state === "failed" && !fenced) {
     const reason = { kind: "connection-lost", resources: "unknown" } as const;
     fenceNode(ws, node, reason, false);
   }

@@ -57,3 +57,28 @@ test.each(["works", "fails"] as const)(
   },
   LIMIT_MS,
 );
+
+test("one that dies with a driver that cannot be fenced is fenced only once", () => {
+  const cluster = new Site(
+    2,
+    cibOf({
+      resources:
+        connectionTo("far1", ['name="monitor" interval="60s" timeout="30s"']) + service("app"),
+      constraints: place("far1", "node1") + place("app", "far1"),
+      device: { pcmk_host_list: "node1 node2 node3 far1" },
+    }),
+  );
+  cluster.run(30_000);
+  const far = cluster.remotes[0]!;
+  let fencings = 0;
+  cluster.devices.others.set("far1", () => void fencings++);
+  far.powerOff();
+  cluster.fencing = "fails";
+  cluster.machine("node1").powerOff();
+  cluster.run(400_000);
+  expect(fencings).toBe(1);
+  cluster.fencing = "works";
+  cluster.run(300_000);
+  expect(cluster.world.where("app")).toHaveLength(1);
+  expect(cluster.world.violations).toEqual([]);
+});
