@@ -50,7 +50,7 @@ export function isDanglingGuest(node: Node): boolean {
 }
 
 /**
- * A remote node that is lost, or whose driver is, while there is no quorum to fence it or connect anew. The original
+ * A remote node that is unclean, or whose driver is lost, while there is no quorum to fence it or connect anew. The original
  * plans work there, and what waits for that keeps the members from giving up their own services.
  */
 export function isOutOfReach(ws: WorkingSet, node: Node): boolean {
@@ -58,7 +58,7 @@ export function isOutOfReach(ws: WorkingSet, node: Node): boolean {
   const { connection } = node;
   const policy = ws.config.noQuorumPolicy;
   if (connection === null || policy === QuorumPolicy.ignore) return false;
-  if (node.unclean && connection.failed) return true;
+  if (node.unclean) return true;
   if (!(connection.needsQuorum || connection.needsFencing) || !isDriverLost(connection))
     return false;
   if (policy === QuorumPolicy.freeze)

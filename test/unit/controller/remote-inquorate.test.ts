@@ -123,3 +123,25 @@ test.each(["demote", "stop"])(
     ]);
   },
 );
+
+test.each(["stop", "demote"])(
+  "a failed stop on a remote node holds up no demotion, no-quorum-policy=%s",
+  (policy) => {
+    const cib = cibOf({
+      resources: SHAPES.clone("true") + connectionTo("far1") + service("app"),
+      constraints: place("far1", "node1") + place("app", "far1"),
+      properties: { "no-quorum-policy": policy },
+    }).replace(
+      'uname="node1"/>',
+      `uname="node1">${parameter("n1", `master-${PROMOTABLE}`, "100")}</node>`,
+    );
+    const site = new Site(1, cib);
+    site.run(30_000);
+    const done = deeds(site);
+    site.world.script("far1/app/stop", { rc: 1 });
+    site.world.script(`*/${PROMOTABLE}/notify`, { takesMs: 2_000 });
+    for (const name of ["node2", "node3"]) site.machine(name).powerOff();
+    site.run(60_000);
+    expect(done).toContain("demote node1");
+  },
+);
