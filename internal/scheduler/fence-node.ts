@@ -4,7 +4,7 @@ import type { FencingReason } from "./action-reason.ts";
 import { newNodeAction, setReason } from "./actions.ts";
 import { A, Needs, QuorumPolicy } from "./constants.ts";
 import type { Node } from "./node.ts";
-import type { Resource } from "./resource.ts";
+import { isOutOfReach } from "./remote-state.ts";
 import { addUnfencingDigests } from "./unfencing-digests.ts";
 import type { WorkingSet } from "./working-set.ts";
 
@@ -47,29 +47,6 @@ export function fenceNode(
 export function isDanglingGuest(node: Node): boolean {
   const connection = node.connection;
   return node.isRemote && connection?.launcher === null && connection.hadContainer;
-}
-
-/**
- * A remote node that is unclean, or whose driver is lost, while there is no quorum to fence it or connect anew. The original
- * plans work there, and what waits for that keeps the members from giving up their own services.
- */
-export function isOutOfReach(ws: WorkingSet, node: Node): boolean {
-  if (ws.haveQuorum || !ws.options.forController || !node.isBareRemote) return false;
-  const { connection } = node;
-  const policy = ws.config.noQuorumPolicy;
-  if (connection === null || policy === QuorumPolicy.ignore) return false;
-  if (node.unclean) return true;
-  if (!(connection.needsQuorum || connection.needsFencing) || !isDriverLost(connection))
-    return false;
-  if (policy === QuorumPolicy.freeze)
-    return !connection.unassigned && connection.assignedTo === null;
-  return policy === QuorumPolicy.stop || policy === QuorumPolicy.demote;
-}
-
-/** Unless one of this side has taken over while there still was quorum. */
-function isDriverLost({ activeOn, startPending }: Resource): boolean {
-  if (!activeOn.some((driver) => !driver.online && driver.unclean)) return false;
-  return startPending || !activeOn.some(({ online }) => online);
 }
 
 /** Whether the cluster is able and allowed to fence this node. */
@@ -134,18 +111,11 @@ export function fencingAction(
 function delayFor(ws: WorkingSet, node: Node): number {
   // A node of our own side needs no head start, nor does one that votes for no side.
   if (node.isRemote || node.online) return 0;
-  let members = 0;
-  let top = 0;
-  let lowest = 0;
-  for (const other of ws.nodes) {
-    if (other.isRemote) continue;
-    if (members === 0 || other.priority > top) top = other.priority;
-    if (members === 0 || other.priority < lowest) lowest = other.priority;
-    members += 1;
-  }
   // Only where the nodes are lost to us, and we have no more than half of them.
   if (hasMajority(ws)) return 0;
-  if (lowest === top || node.priority < top) return 0;
+  const priorities = ws.nodes.filter((each) => !each.isRemote).map(({ priority }) => priority);
+  const top = Math.max(...priorities);
+  if (Math.min(...priorities) === top || node.priority < top) return 0;
   return ws.config.priorityFencingDelayMs;
 }
 

@@ -20,7 +20,7 @@ export function scheduleFencingAndShutdowns(ws: WorkingSet): void {
   let unsafe = false;
   const contested = ws.options.forController === true && !hasMajority(ws);
   const rivals: Action[] = [];
-  // Members come first, so that serial fencing has the same order as below.
+  // Members come first: remote nodes wait for them, also in the chain of serial fencing.
   const nodes = contested ? ws.nodes.toSorted((a, b) => +a.isRemote - +b.isRemote) : ws.nodes;
   for (const node of nodes) {
     if (node.isGuest) {

@@ -12,7 +12,7 @@ import type { WorkingSet } from "./working-set.ts";
  * probed there: the stops after failed probes and those of the machines would wait for each other.
  * One that runs there already is left alone, and so are clones.
  */
-export function keepOutOfOwnGuests(ws: WorkingSet): void {
+export function keepPrerequisitesOutOfGuests(ws: WorkingSet): void {
   if (!ws.options.forController || !ws.haveGuests) return;
   const required = Map.groupBy(ws.orderings.filter(requiresStart), (each) => each.thenResource);
   const firsts = (then: Resource): Resource[] =>

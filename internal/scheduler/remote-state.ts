@@ -1,6 +1,7 @@
 import type { Action } from "./action.ts";
-import { Role } from "./constants.ts";
+import { QuorumPolicy, Role } from "./constants.ts";
 import type { Node } from "./node.ts";
+import type { Resource } from "./resource.ts";
 import { currentNode } from "./resource-state.ts";
 import { shutdownRequested } from "./unpack/status.ts";
 import type { WorkingSet } from "./working-set.ts";
@@ -28,6 +29,29 @@ export function remoteState(node: Node): RemoteState {
     connection.partialSource !== null &&
     connection.partialTarget !== null;
   return migrating ? "resting" : "alive";
+}
+
+/**
+ * A remote node that is unclean, or whose driver is lost, while there is no quorum to fence it or connect anew. The original
+ * plans work there, and what waits for that keeps the members from giving up their own services.
+ */
+export function isOutOfReach(ws: WorkingSet, node: Node): boolean {
+  if (ws.haveQuorum || !ws.options.forController || !node.isBareRemote) return false;
+  const { connection } = node;
+  const policy = ws.config.noQuorumPolicy;
+  if (connection === null || policy === QuorumPolicy.ignore) return false;
+  if (node.unclean) return true;
+  if (!(connection.needsQuorum || connection.needsFencing) || !isDriverLost(connection))
+    return false;
+  if (policy === QuorumPolicy.freeze)
+    return !connection.unassigned && connection.assignedTo === null;
+  return policy === QuorumPolicy.stop || policy === QuorumPolicy.demote;
+}
+
+/** Unless one of this side has taken over while there still was quorum. */
+function isDriverLost({ activeOn, startPending }: Resource): boolean {
+  if (!activeOn.some((driver) => !driver.online && driver.unclean)) return false;
+  return startPending || !activeOn.some(({ online }) => online);
 }
 
 /** Its connection works, and is to be stopped. */

@@ -14,7 +14,7 @@ import { dotText } from "./graph/dot.ts";
 import { createGraph } from "./graph/graph.ts";
 import { probesFirst } from "./graph/probes-first.ts";
 import { graphElement, graphText } from "./graph/render.ts";
-import { keepOutOfOwnGuests } from "./guest-prerequisites.ts";
+import { keepPrerequisitesOutOfGuests } from "./guest-prerequisites.ts";
 import { createInternalOrderings } from "./internal-orderings.ts";
 import { newOrdering } from "./orderings.ts";
 import { scheduleProbes } from "./probes.ts";
@@ -85,7 +85,7 @@ function plan(ws: WorkingSet): Plan {
   applyHealth(ws);
   unpackConstraints(ws);
   applyNodeCriteria(ws);
-  keepOutOfOwnGuests(ws);
+  keepPrerequisitesOutOfGuests(ws);
   for (const resource of ws.resources) createInternalOrderings(ws, resource);
   handleConfigChanges(ws);
   assignAll(ws);

@@ -3,7 +3,7 @@ import { expect, test } from "bun:test";
 import { meta } from "../../../internal/simulator/configuration.ts";
 import { PROMOTABLE, parameter, place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, deeds, expectUnharmed, service } from "./stage.ts";
+import { cibOf, connectionTo, deeds, expectUnharmed, onMembers, service } from "./stage.ts";
 
 const monitors = (options: string) =>
   ["Promoted", "Unpromoted"].map(
@@ -162,10 +162,6 @@ const FOLLOWER = `<rsc_colocation id="c" rsc="app" with-rsc="box" with-rsc-role=
   <rsc_order id="o" first="box" first-action="promote" then="app" then-action="start"/>`;
 const unseen = (id: string, node: string) =>
   `<rsc_location id="no-${id}" rsc="${id}" node="${node}" score="-INFINITY" resource-discovery="never"/>`;
-const onMembers = (id: string) =>
-  [1, 2, 3]
-    .map((n) => `<rsc_location id="${id}-${n}" rsc="${id}" node="node${n}" score="0"/>`)
-    .join("");
 
 // The demotion waits for a probe on the new node, its connection for the replica's fencing, and that for the demotion.
 test.each([

@@ -4,7 +4,7 @@ import { droppedMigrations, schedule } from "../../../internal/scheduler/mod.ts"
 import { meta } from "../../../internal/simulator/configuration.ts";
 import { GUESTS, place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, expectUnharmed, pairs, service, settle, standby } from "./stage.ts";
+import { cibOf, expectUnharmed, onMembers, pairs, service, settle, standby } from "./stage.ts";
 
 const vm = (values = {}) => service("vm", [], meta("vm", { "remote-node": "guest", ...values }));
 const migrating = (id: string) => service(id, [], meta(id, { "allow-migrate": "true" }));
@@ -166,7 +166,6 @@ const apart = both((n) => service(`fs${n}`) + machine(n));
 const ordered = both((n) => order(`fs${n}`, `vm${n}`));
 const beside = (a: string, b: string) =>
   `<rsc_colocation id="${a}-with-${b}" rsc="${a}" with-rsc="${b}" score="INFINITY"/>`;
-const onMembers = (id: string) => [1, 2, 3].map((n) => score(id, `node${n}`, "0")).join("");
 
 test.each([
   ["groups", both(grouped), "", "true"],

@@ -1,4 +1,4 @@
-/** A member without quorum gives up its services, whatever runs on remote nodes that a lost member drove. */
+/** A member without quorum gives up its services, whatever has become of its remote nodes and their drivers. */
 import { expect, test } from "bun:test";
 import { meta } from "../../../internal/simulator/configuration.ts";
 import { PROMOTABLE, parameter, place } from "../../../internal/simulator/remote/configuration.ts";

@@ -25,6 +25,13 @@ export function connectionTo(node: string, operations: string[] = [], inside = "
   return service(node, operations, inside).replace("Dummy", "remote");
 }
 
+/** Lets a resource of an opt-in cluster run on the three members. */
+export function onMembers(id: string): string {
+  return [1, 2, 3]
+    .map((n) => `<rsc_location id="${id}-node${n}" rsc="${id}" node="node${n}" score="0"/>`)
+    .join("");
+}
+
 export interface Setting extends Partial<ClusterOptions> {
   /** Those whose names begin with `s` prefer node2. */
   resources: string;
