@@ -102,6 +102,10 @@ export class World {
     return keys.map((key) => key.slice(0, -suffix.length)).sort();
   }
 
+  isPromoted(node: string, resource: string): boolean {
+    return this.#active.get(`${node}/${resource}`) === "promoted";
+  }
+
   /** What is active on a node. */
   activeOn(node: string): string[] {
     const prefix = `${node}/`;

@@ -16,6 +16,8 @@ export interface Layout {
   cib: string;
   /** Where a resource may run. */
   nodesOf(id: string): string[];
+  /** Whether something is ordered after a resource. */
+  isFollowed(id: string): boolean;
 }
 
 export function drawLayout(random: SeededRandom): Layout {
@@ -52,7 +54,7 @@ export function drawLayout(random: SeededRandom): Layout {
     `<nodes>${nodes.join("")}</nodes>` +
     `<resources>${resources(random, bundled)}</resources>` +
     `<constraints>${constraints.join("")}</constraints></configuration><status/></cib>`;
-  return { cib, nodesOf };
+  return { cib, nodesOf, isFollowed: (id) => orders.some(([first]) => first === id) };
 }
 
 function resources(random: SeededRandom, bundled: boolean): string {

@@ -6,6 +6,7 @@ import { SeededRandom } from "../random.ts";
 import { MEMBERS, parameter, place } from "./configuration.ts";
 import { FAULTS, hurts, interrupt, OF_MEMBER } from "./faults.ts";
 import { CLONED, drawLayout, type Layout, MOVABLE, OUTPOSTS, PRIMITIVES } from "./layout.ts";
+import { loseQuorum } from "./quorum.ts";
 import { Site } from "./site.ts";
 
 const REST_MS = 400_000;
@@ -84,6 +85,7 @@ export function simulateLayout(seed: number, rounds: number): Site {
     push(site, changes, false);
     comesToRest(site);
   }
+  if (site.world.violations.length === 0) loseQuorum(site, random, layout);
   return site;
 }
 

@@ -10,3 +10,13 @@ test.each([21])(
   },
   120_000,
 );
+
+test.each([2, 6, 43])(
+  "the last member gives up its services: seed %d",
+  (seed) => {
+    const { world, log } = simulateLayout(seed, 0);
+    expect(log.filter((line) => line.includes("is left"))).not.toEqual([]);
+    expect(world.violations).toEqual([]);
+  },
+  60_000,
+);
