@@ -358,10 +358,6 @@ export class Executor {
       lastRunMs: job.started.wallMs,
       lastRcChangeMs: job.lastRcChangeMs,
     };
-    if (!needsMetadata(request.agent.class, request.action)) {
-      this.#effects.push({ type: "result", result: { ...result, metadata: null } });
-      return;
-    }
     this.#metadata.whenKnown(request, (metadata) => {
       this.#effects.push({ type: "result", result: { ...result, metadata } });
     });

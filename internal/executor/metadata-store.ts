@@ -1,5 +1,5 @@
 import { agentEnvironment, agentName } from "./environment.ts";
-import { parseAgentMetadata } from "./metadata.ts";
+import { needsMetadata, parseAgentMetadata } from "./metadata.ts";
 import type {
   AgentMetadata,
   ExecutorEffect,
@@ -11,11 +11,12 @@ import type {
 const TIMEOUT_MS = 30_000;
 
 type Need = Pick<OperationRequest, "agent" | "action">;
+type Tell = (metadata: AgentMetadata | null) => void;
 
 interface Slot {
   state: "asked" | "known";
   value: AgentMetadata | null;
-  waiting: ((metadata: AgentMetadata | null) => void)[];
+  waiting: { resource: string; tell: Tell }[];
 }
 
 /** Meta-data of the agents in use: kept until a start reads it anew, as the agent may be upgraded. */
@@ -61,14 +62,21 @@ export class MetadataStore {
     slot.value = (worked ? parseAgentMetadata(outcome.stdout) : null) ?? slot.value;
     const { waiting } = slot;
     slot.waiting = [];
-    for (const tell of waiting) tell(slot.value);
+    for (const { tell } of waiting) tell(slot.value);
   }
 
-  /** Calls back now or when the meta-data is there; with null when the agent has none. */
-  whenKnown({ agent, action }: Need, tell: (metadata: AgentMetadata | null) => void): void {
+  /**
+   * Calls back now or when the meta-data is there; with null when the agent has none, or the action needs none.
+   * A resource's calls keep their order: a stop that is recorded before its start leaves it started.
+   */
+  whenKnown({ resource, agent, action }: OperationRequest, tell: Tell): void {
     const slot = this.#slots.get(agentName(agent));
-    if (slot?.state === "asked" && !willDo(slot, action)) slot.waiting.push(tell);
-    else tell(slot?.value ?? null);
+    const needed = needsMetadata(agent.class, action);
+    const answer: Tell = (metadata) => tell(needed ? metadata : null);
+    const behind = slot?.waiting.some((each) => each.resource === resource) === true;
+    if (slot?.state === "asked" && (behind || (needed && !willDo(slot, action))))
+      slot.waiting.push({ resource, tell: answer });
+    else answer(slot?.value ?? null);
   }
 }
 

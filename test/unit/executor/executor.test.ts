@@ -52,7 +52,8 @@ class Bench {
   executor: Executor;
   runs: Extract<ExecutorEffect, { type: "run" | "unit" | "device" }>[] = [];
   kills: string[] = [];
-  metadata = METADATA;
+  /** Null: its run is kept like any other. */
+  metadata: string | null = METADATA;
   timers = new Map<string, number>();
   results: OperationResult[] = [];
   now = 1_000_000;
@@ -63,7 +64,7 @@ class Bench {
 
   send(event: Parameters<Executor["step"]>[0]): void {
     for (const effect of this.executor.step(event, { monotonicMs: this.now, wallMs: this.now })) {
-      if (effect.type === "run" && effect.action === "meta-data") {
+      if (effect.type === "run" && effect.action === "meta-data" && this.metadata !== null) {
         const outcome = { ...exit(0), stdout: this.metadata };
         this.send({ type: "run-done", run: effect.run, outcome });
       } else if (effect.type === "run" || effect.type === "unit" || effect.type === "device") {
@@ -352,6 +353,19 @@ test("meta-data is read again at each start; when that fails, the last counts", 
     bench.finish();
   }
   expect(bench.results.map(({ metadata }) => metadata?.reloads)).toEqual([true, false, false]);
+});
+
+test("a stop is not told before a start that waits for slow meta-data", () => {
+  const bench = new Bench();
+  bench.metadata = null;
+  bench.execute({});
+  const slow = bench.runs.shift()!;
+  bench.execute({ action: "stop" });
+  bench.execute({ resource: "r2", action: "stop" });
+  for (let i = 0; i < 3; i++) bench.finish();
+  bench.send({ type: "run-done", run: slow.run, outcome: { ...exit(0), stdout: METADATA } });
+  const told = bench.results.map(({ request }) => `${request.resource} ${request.action}`);
+  expect(told).toEqual(["r2 stop", "r1 start", "r1 stop"]);
 });
 
 test("a parameter with a hyphen has its own name, and one that a shell can read", () => {
