@@ -52,6 +52,7 @@ export function isDanglingGuest(node: Node): boolean {
 /** Whether the cluster is able and allowed to fence this node. */
 export function canFence(ws: WorkingSet, node: Node | null): boolean {
   if (node?.isGuest) {
+    if (isOutOfReach(ws, node)) return false;
     // A guest dies with its container; that needs every host to be online or fenceable.
     for (const host of node.connection!.launcher!.activeOn) {
       if ((!host.online || isOutOfReach(ws, host)) && !canFence(ws, host)) return false;

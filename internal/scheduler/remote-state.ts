@@ -32,14 +32,17 @@ export function remoteState(node: Node): RemoteState {
 }
 
 /**
- * A remote node that is unclean, or whose driver is lost, while there is no quorum to fence it or connect anew. The original
- * plans work there, and what waits for that keeps the members from giving up their own services.
+ * A remote node that is unclean, or a node or replica whose driver is lost, while there is no quorum to fence it or connect
+ * anew. The original plans work there, and what waits for that keeps the members from giving up their own services.
  */
 export function isOutOfReach(ws: WorkingSet, node: Node): boolean {
-  if (ws.haveQuorum || !ws.options.forController || !node.isBareRemote) return false;
+  if (ws.haveQuorum || !ws.options.forController) return false;
   const { connection } = node;
   const policy = ws.config.noQuorumPolicy;
   if (connection === null || policy === QuorumPolicy.ignore) return false;
+  // Its remote host may have a new driver, but the container stops only after the replica's own connection.
+  if (connection.launcher !== null)
+    return connection.launcher.activeOn.some((host) => host.isRemote) && isDriverLost(connection);
   if (node.unclean) return true;
   if (!(connection.needsQuorum || connection.needsFencing) || !isDriverLost(connection))
     return false;
@@ -89,5 +92,7 @@ function isReachable(node: Node): boolean {
   if (node.connection === null || node.isBundle) return false;
   const { launcher, activeOn, failed, startPending } = node.connection;
   if (launcher !== null && (launcher.failed || node.remoteReset)) return false;
-  return activeOn.length === 1 && !failed && !startPending && remoteState(node) === "alive";
+  // A lost driver counts as active until it is fenced, though another has taken over.
+  const drivers = node.isGuest ? activeOn : activeOn.filter(({ online }) => online);
+  return drivers.length === 1 && !failed && !startPending && remoteState(node) === "alive";
 }

@@ -6,7 +6,7 @@ import type { RemoteLifecycle } from "./lifecycle.ts";
 import { connectionLost, ended, linkAddress, newLink, type RemoteLink, succeeded } from "./link.ts";
 import type { RemoteLinksOptions } from "./options.ts";
 import type { RemoteOutput } from "./output.ts";
-import { downChanges } from "./state.ts";
+import { awaitsProbes, downChanges } from "./state.ts";
 import { leavesFromHere } from "./takeover.ts";
 import { mayBeDisarmed } from "./watchdog-check.ts";
 
@@ -153,6 +153,12 @@ export class ConnectionAgent {
     const reason = link.stopping && this.#options.hasOlderDc() ? undefined : "state";
     const disarmed =
       inOrder && mayBeDisarmed(this.#options.cib(), link, this.#options.now().monotonicMs);
-    this.#options.change(downChanges(link, inOrder, disarmed), reason);
+    this.#options.change(downChanges(link, inOrder && !this.#leavesUnseen(link), disarmed), reason);
+  }
+
+  /** Without quorum, a connection that was just made may be stopped before its probes. Services may run on there. */
+  #leavesUnseen(link: RemoteLink): boolean {
+    const cib = this.#options.cib();
+    return !this.#options.hasQuorum() && !isGuest(cib, link.name) && awaitsProbes(cib, link);
   }
 }
