@@ -32,10 +32,12 @@ export {
   historiesOf,
   isEmptied,
   isPending,
+  isStopping,
   isUnbegun,
   lastOperation,
   leftoversOf,
   MAY_RUN,
+  markBeforeStop,
   statesOf,
 } from "./node-states.ts";
 export { type ApplyOptions, applyCibRequest, type CibCheck } from "./operation.ts";

@@ -28,6 +28,19 @@ export function isPending(op: Element): boolean {
   return op.get("op-status") === "-1";
 }
 
+/** Marks a result whose entry a pending stop has taken. It holds the call id, as the CIB merges the next result into it. */
+const BEFORE_STOP = "before-stop";
+
+export function markBeforeStop(op: Element): void {
+  op.set(BEFORE_STOP, String(callIdOf(op)));
+}
+
+/** A stop is under way. */
+export function isStopping(op: Element): boolean {
+  if (isPending(op)) return op.get("operation") === "stop";
+  return op.get(BEFORE_STOP) === String(callIdOf(op));
+}
+
 /** A recurring operation that has yet to give its first result. */
 export function isUnbegun(op: Element): boolean {
   return isPending(op) && Number(op.get("interval")) > 0;

@@ -1,4 +1,11 @@
-import { callIdOf, isPending, isUnbegun, lastOperation } from "../cib/mod.ts";
+import {
+  callIdOf,
+  isPending,
+  isStopping,
+  isUnbegun,
+  lastOperation,
+  markBeforeStop,
+} from "../cib/mod.ts";
 import {
   type CibChange,
   historyEntries,
@@ -74,14 +81,16 @@ export class LocalHistory {
 
   /**
    * As `<lrm_resources>`. Whoever becomes DC does not know what the last one asked for: where a stop is
-   * under way it is told what ran until then.
+   * under way it is told what ran until then, with a mark.
    */
   toXml(): Element {
     const list = new Element("lrm_resources");
     for (const [id, { agent, container, entries, before }] of this.#known) {
       const told = [...entries.values()].map((entry) => {
         const silent = isPending(entry) && !TELLING.has(entry.get("operation") ?? "");
-        return ((silent ? before.get(entry.id) : undefined) ?? entry).clone();
+        const former = silent ? before.get(entry.id)?.clone() : undefined;
+        if (former !== undefined && isStopping(entry)) markBeforeStop(former);
+        return former ?? entry.clone();
       });
       list.append(lrmResource({ id, ...agent, container }, told));
     }

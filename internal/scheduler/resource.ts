@@ -130,6 +130,8 @@ export class Resource {
   removed = false;
   startPending = false;
   promotePending = false;
+  /** Where a stop is under way. Only the live cluster heeds it. */
+  stoppingOn: Node | null = null;
   unassigned = true;
   assigning = false;
   updatingNodes = false;

@@ -32,7 +32,7 @@ export function createPrimitiveActions(ws: WorkingSet, resource: Resource): void
     action(ws, resource, "stop", node, false).flags |= A.migrationAbort;
   }
   const target = resource.assignedTo;
-  let needStop = resource.unclaimed;
+  let needStop = resource.unclaimed || repeatsStop(resource, current);
   let moving = false;
   let migrate = false;
   if (current !== null && target !== null && current !== target && resource.nextRole >= started) {
@@ -81,6 +81,12 @@ export function createPrimitiveActions(ws: WorkingSet, resource: Resource): void
   createRecurring(ws, resource);
   if (migrate) createMigration(ws, resource, current!);
   if (ws.options.forController && !continues) stopTargetFirst(resource, source, partial);
+}
+
+/** A former DC has asked for it. The original takes the resource for running, and starts what needs it. */
+function repeatsStop({ stoppingOn, currentRole }: Resource, current: Node | null): boolean {
+  // A role that an older probe tells of would bring a demotion, which fails behind that stop.
+  return current !== null && stoppingOn === current && currentRole !== promoted;
 }
 
 /** A former DC has asked for it. What follows can only wait for an action of this transition. */

@@ -1,4 +1,5 @@
 import { INFINITY_SCORE, Ocf } from "../../base/mod.ts";
+import { isStopping } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { action } from "../actions.ts";
 import { configuredOp } from "../configured-ops.ts";
@@ -120,6 +121,7 @@ export function applyOperation(
     return;
   }
   if (ws.options.forController && replacesRecovery(op, state)) clearPastFailure(resource, state);
+  if (ws.options.forController && isStopping(xml)) resource.stoppingOn = node;
   if (op.status === Status.pending) return processPending(ws, op, state);
   if (op.status === Status.done) return updateState(ws, op, op.rc, state);
   if (wasUnstartable(op)) return blockUnstartable(ws, op, top, state);

@@ -1,0 +1,78 @@
+/** The DC is lost while a resource stops, and the next one wants that resource to run where it is. */
+import { expect, test } from "bun:test";
+import { meta } from "../../../internal/simulator/configuration.ts";
+import { PROMOTABLE, place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, connectionTo, service } from "./stage.ts";
+
+const MONITOR = ['name="monitor" interval="10s"'];
+const only = (id: string, node: string) =>
+  `<rsc_location id="only-${id}" rsc="${id}" node="${node}" score="100" resource-discovery="exclusive"/>`;
+const bundle = `<bundle id="box"><podman image="box" replicas="1"/>
+  <network ip-range-start="10.0.0.1"/>${service(PROMOTABLE, MONITOR)}</bundle>`;
+
+/** `top` is disabled and enabled again, while `slow` stops. `follower` needs it. */
+const CASES = [
+  {
+    name: "a replica's container on a remote node",
+    top: ["bundle", "box"],
+    slow: "box-podman-0",
+    follower: "box-0",
+    resources: connectionTo("far1", MONITOR) + bundle,
+    constraints: place("far1", "node2") + only("box", "far1"),
+  },
+  {
+    name: "a replica's address",
+    top: ["bundle", "box"],
+    slow: "box-ip-10.0.0.1",
+    follower: "box-podman-0",
+    resources: bundle,
+    constraints: only("box", "node2"),
+  },
+  ...[MONITOR, []].flatMap((monitors) => [
+    {
+      name: `a guest's machine with ${monitors.length} monitors`,
+      top: ["primitive", "vm"],
+      slow: "vm",
+      follower: "guest",
+      resources: service("vm", monitors, meta("vm", { "remote-node": "guest" })),
+      constraints: only("vm", "node2"),
+    },
+    ...["node2", "far1"].map((node) => ({
+      name: `a file system on ${node} with ${monitors.length} monitors`,
+      top: ["primitive", "disk"],
+      slow: "disk",
+      follower: "app",
+      resources:
+        connectionTo("far1", MONITOR) + service("disk", monitors) + service("app", MONITOR),
+      constraints: `${place("far1", "node2")}${only("disk", node)}${only("app", node)}
+        <rsc_order id="o" first="disk" then="app"/>`,
+    })),
+  ]),
+];
+
+test.each(CASES)("nothing starts on $name that is still stopping", (each) => {
+  const site = new Site(1, cibOf(each));
+  const [kind, id] = each.top as [string, string];
+  const wish = (role: string) => {
+    const input = `<${kind} id="${id}">${meta(id, { "target-role": role })}</${kind}>`;
+    site
+      .machine("node2")
+      .request("cib", { operation: "modify", scope: "resources", input }, () => {});
+    site.run(1_000);
+  };
+  site.run(30_000);
+  const since = site.log.length;
+  const lineOf = (pattern: string) =>
+    site.log.slice(since).findIndex((line) => line.match(pattern));
+  site.world.script(`*/${each.slow}/stop`, { takesMs: 15_000 });
+  wish("Stopped");
+  wish("Started");
+  expect(site.log.findLast((line) => line.includes("Initiating"))).toContain(" node1 ");
+  site.machine("node1").powerOff();
+  site.run(120_000);
+  const started = lineOf(`Operation ${each.slow}_start_0 .* ended`);
+  expect(started).toBeGreaterThan(0);
+  expect(lineOf(`Initiating start operation ${each.follower}_start_0`)).toBeGreaterThan(started);
+  expect(site.world.violations).toEqual([]);
+});
