@@ -32,13 +32,13 @@ export {
   historiesOf,
   isEmptied,
   isPending,
-  isStopping,
   isUnbegun,
   lastOperation,
   leftoversOf,
   MAY_RUN,
-  markBeforeStop,
+  markFollowed,
   statesOf,
+  stepDownOf,
 } from "./node-states.ts";
 export { type ApplyOptions, applyCibRequest, type CibCheck } from "./operation.ts";
 export * from "./options/mod.ts";

@@ -28,17 +28,19 @@ export function isPending(op: Element): boolean {
   return op.get("op-status") === "-1";
 }
 
-/** Marks a result whose entry a pending stop has taken. It holds the call id, as the CIB merges the next result into it. */
-const BEFORE_STOP = "before-stop";
+/** Marks a result whose entry a stop or demotion has taken. It names the call, as the CIB merges the next result into it. */
+const FOLLOWED_BY = "followed-by";
+const STEPS_DOWN = ["stop", "demote"] as const;
 
-export function markBeforeStop(op: Element): void {
-  op.set(BEFORE_STOP, String(callIdOf(op)));
+export function markFollowed(result: Element, task: string): void {
+  result.set(FOLLOWED_BY, `${task}:${callIdOf(result)}`);
 }
 
-/** A stop is under way. */
-export function isStopping(op: Element): boolean {
-  if (isPending(op)) return op.get("operation") === "stop";
-  return op.get(BEFORE_STOP) === String(callIdOf(op));
+/** The stop or demotion that is under way by this entry, if any. */
+export function stepDownOf(op: Element): (typeof STEPS_DOWN)[number] | undefined {
+  if (isPending(op)) return STEPS_DOWN.find((task) => op.get("operation") === task);
+  const mark = op.get(FOLLOWED_BY);
+  return mark === null ? undefined : STEPS_DOWN.find((task) => mark === `${task}:${callIdOf(op)}`);
 }
 
 /** A recurring operation that has yet to give its first result. */

@@ -1,10 +1,10 @@
 import {
   callIdOf,
   isPending,
-  isStopping,
   isUnbegun,
   lastOperation,
-  markBeforeStop,
+  markFollowed,
+  stepDownOf,
 } from "../cib/mod.ts";
 import {
   type CibChange,
@@ -80,16 +80,18 @@ export class LocalHistory {
   }
 
   /**
-   * As `<lrm_resources>`. Whoever becomes DC does not know what the last one asked for: where a stop is
-   * under way it is told what ran until then, with a mark.
+   * As `<lrm_resources>`. Whoever becomes DC does not know what the last one asked for: where a stop or demotion is
+   * under way it is told what ran until then, with a mark. `verbatim`: it is told their pending entries.
    */
-  toXml(): Element {
+  toXml(verbatim: boolean): Element {
     const list = new Element("lrm_resources");
     for (const [id, { agent, container, entries, before }] of this.#known) {
       const told = [...entries.values()].map((entry) => {
+        const task = stepDownOf(entry);
+        if (verbatim && task !== undefined) return entry.clone();
         const silent = isPending(entry) && !TELLING.has(entry.get("operation") ?? "");
         const former = silent ? before.get(entry.id)?.clone() : undefined;
-        if (former !== undefined && isStopping(entry)) markBeforeStop(former);
+        if (former !== undefined && task !== undefined) markFollowed(former, task);
         return former ?? entry.clone();
       });
       list.append(lrmResource({ id, ...agent, container }, told));

@@ -169,9 +169,9 @@ export class LocalResources {
     }
   }
 
-  /** The `<lrm>` element with everything that is known here. */
-  history(): Element {
-    const list = this.#history.toXml();
+  /** The `<lrm>` element with everything that is known here. For `verbatim` see {@link LocalHistory.toXml}. */
+  history({ verbatim = false } = {}): Element {
+    const list = this.#history.toXml(verbatim);
     for (const { resource: id, agent } of this.#running.all.filter(isContainer)) {
       const told = list.child("lrm_resource", id) ?? list.append(lrmResource({ id, ...agent }, []));
       if (told.elements().every(isPending)) told.set(MAY_RUN, "true");

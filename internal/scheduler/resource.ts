@@ -129,7 +129,8 @@ export class Resource {
   hadContainer = false;
   removed = false;
   startPending = false;
-  promotePending = false;
+  /** A promotion or demotion is under way, so the promoted role is not to be relied on. */
+  needsPromotion = false;
   /** Where a stop is under way. Only the live cluster heeds it. */
   stoppingOn: Node | null = null;
   unassigned = true;

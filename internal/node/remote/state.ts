@@ -112,7 +112,7 @@ export function awaitsProbes(cib: Element, { name, serial, erasures }: RemoteLin
   );
 }
 
-/** What this driver has erased, and heard after the last result in the CIB, which is another partition's. */
+/** What this driver has erased, has under way, and heard after the last result in the CIB, which is another partition's. */
 export function missedChanges(cib: Element, link: RemoteLink): CibChange[] {
   const { name, resources } = link;
   const state = findNodeState(cib, name);
@@ -120,7 +120,8 @@ export function missedChanges(cib: Element, link: RemoteLink): CibChange[] {
   const last = state
     .descendants("lrm_rsc_op")
     .reduce((most, op) => Math.max(most, callIdOf(op)), 0);
-  const history = resources.history();
+  // Only pending entries tell a next driver what is under way.
+  const history = resources.history({ verbatim: true });
   const update = (): CibChange => {
     const node = { uuid: name, name, remote: true };
     const input = nodeStateUpdate(node, {}, "do_state_transition", [history]);
@@ -131,11 +132,16 @@ export function missedChanges(cib: Element, link: RemoteLink): CibChange[] {
     return [...upChanges(cib, link, true), ...leftoversOfRemote(cib, name), update()];
   }
   for (const op of history.descendants("lrm_rsc_op"))
-    if (!(callIdOf(op) > last) && !isMissedReport(state, op)) op.remove();
+    if (!(callIdOf(op) > last) && !isMissedReport(state, op) && !isChanging(op)) op.remove();
   for (const each of history.descendants("lrm_resource")) if (each.first() === null) each.remove();
   const erasures = resources.missedErasures(state);
   if (erasures.length > 0) erasures.unshift(...leftoversOfRemote(cib, name));
   return history.descendants("lrm_resource").length === 0 ? erasures : [...erasures, update()];
+}
+
+/** It has no call id yet, and the next DC must not start the service elsewhere or build on it. */
+function isChanging(op: Element): boolean {
+  return isPending(op) && op.get("operation") !== "monitor";
 }
 
 /** A recurring monitor tells each change once, under its first call id. It counts while that monitor is in force. */

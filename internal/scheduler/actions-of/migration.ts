@@ -13,6 +13,7 @@ export function canMigrate(ws: WorkingSet, resource: Resource, current: Node): b
   const begins = resource.partialTarget === null;
   if (ws.options.forController && begins && resource.assignedTo?.awaitsConnection) return false;
   if (ws.options.forController && begins && isRestartedElsewhere(resource.assignedTo)) return false;
+  if (begins && resource.stoppingOn === current) return false;
   if (ws.concessions.migrations.has(resource.id)) return false;
   return (
     resource.allowMigrate &&

@@ -89,9 +89,9 @@ function repeatsStop({ stoppingOn, currentRole }: Resource, current: Node | null
   return current !== null && stoppingOn === current && currentRole !== promoted;
 }
 
-/** A former DC has asked for it. What follows can only wait for an action of this transition. */
+/** A former DC has asked for it, or for a demotion. What follows can only wait for an action of this transition. */
 function repeatsPromotion(ws: WorkingSet, resource: Resource): boolean {
-  return ws.options.forController === true && resource.promotePending;
+  return ws.options.forController === true && resource.needsPromotion;
 }
 
 /**

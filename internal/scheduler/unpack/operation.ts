@@ -1,5 +1,5 @@
 import { INFINITY_SCORE, Ocf } from "../../base/mod.ts";
-import { isStopping } from "../../cib/mod.ts";
+import { stepDownOf } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { action } from "../actions.ts";
 import { configuredOp } from "../configured-ops.ts";
@@ -121,7 +121,7 @@ export function applyOperation(
     return;
   }
   if (ws.options.forController && replacesRecovery(op, state)) clearPastFailure(resource, state);
-  if (ws.options.forController && isStopping(xml)) resource.stoppingOn = node;
+  if (ws.options.forController && stepDownOf(xml) !== undefined) noteStepDown(op);
   if (op.status === Status.pending) return processPending(ws, op, state);
   if (op.status === Status.done) return updateState(ws, op, op.rc, state);
   if (wasUnstartable(op)) return blockUnstartable(ws, op, top, state);
@@ -240,6 +240,19 @@ function setActive(resource: Resource): void {
   resource.currentRole = resource.top().promotable ? Role.unpromoted : Role.started;
 }
 
+/** A former DC has asked for a stop or demotion. The original goes by what was before, and builds on that. */
+function noteStepDown({ resource, node, xml, status }: HistoryOp): void {
+  if (stepDownOf(xml) === "demote") {
+    resource.needsPromotion = true;
+    return;
+  }
+  resource.stoppingOn = node;
+  if (status !== Status.pending || !node.isRemote) return;
+  // It has taken the entry of the demotion or start. Only a monitor's may be left, or none.
+  if (resource.currentRole === Role.promoted && !resource.failed) setActive(resource);
+  node.suspects.add(resource.probedId);
+}
+
 function processPending(ws: WorkingSet, op: HistoryOp, state: HistoryState): void {
   const resource = op.resource;
   if (state.lastFailure !== null && hasFailedSince(op, state.lastFailure)) return;
@@ -247,7 +260,7 @@ function processPending(ws: WorkingSet, op: HistoryOp, state: HistoryState): voi
     resource.startPending = true;
     setActive(resource);
   } else if (op.task === "promote") {
-    resource.promotePending = true;
+    resource.needsPromotion = true;
     resource.currentRole = Role.promoted;
   } else if (op.task === "demote" && ws.options.forController) {
     // It has taken the entry of the promotion: an older probe would tell another role.

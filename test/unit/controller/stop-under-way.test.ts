@@ -1,4 +1,4 @@
-/** The DC is lost while a resource stops, and the next one wants that resource to run where it is. */
+/** The DC is lost while a resource stops, and the next one wants that resource to run. */
 import { expect, test } from "bun:test";
 import { meta } from "../../../internal/simulator/configuration.ts";
 import { PROMOTABLE, place } from "../../../internal/simulator/remote/configuration.ts";
@@ -54,13 +54,8 @@ const CASES = [
 test.each(CASES)("nothing starts on $name that is still stopping", (each) => {
   const site = new Site(1, cibOf(each));
   const [kind, id] = each.top as [string, string];
-  const wish = (role: string) => {
-    const input = `<${kind} id="${id}">${meta(id, { "target-role": role })}</${kind}>`;
-    site
-      .machine("node2")
-      .request("cib", { operation: "modify", scope: "resources", input }, () => {});
-    site.run(1_000);
-  };
+  const wish = (role: string) =>
+    change(site, "resources", `<${kind} id="${id}">${meta(id, { "target-role": role })}</${kind}>`);
   site.run(30_000);
   const since = site.log.length;
   const lineOf = (pattern: string) =>
@@ -75,4 +70,44 @@ test.each(CASES)("nothing starts on $name that is still stopping", (each) => {
   expect(started).toBeGreaterThan(0);
   expect(lineOf(`Initiating start operation ${each.follower}_start_0`)).toBeGreaterThan(started);
   expect(site.world.violations).toEqual([]);
+});
+
+function change(site: Site, scope: string, input: string): void {
+  site.machine("node2").request("cib", { operation: "modify", scope, input }, () => {});
+  site.run(1_000);
+}
+
+test("a service that leaves a remote node without monitors or probes is stopped first", () => {
+  const cib = cibOf({
+    // The other's monitor is newer than the start, which the driver then does not tell again.
+    resources: connectionTo("far1", MONITOR) + service("app") + service("other", MONITOR),
+    constraints: place("far1", "node2") + place("app", "far1") + place("other", "far1"),
+    properties: { "enable-startup-probes": "false" },
+  });
+  const site = new Site(1, cib);
+  site.run(30_000);
+  site.world.script("*/app/stop", { takesMs: 15_000 });
+  change(site, "constraints", place("app", "node3"));
+  site.machine("node1").powerOff();
+  site.run(60_000);
+  expect(site.world.violations).toEqual([]);
+  expect(site.world.where("app")).toEqual(["node3"]);
+});
+
+test("what is still stopping is not migrated", () => {
+  const resources = service("app", MONITOR, meta("app", { "allow-migrate": "true" }));
+  const site = new Site(1, cibOf({ resources, constraints: place("app", "node2") }));
+  site.run(30_000);
+  site.world.script("*/app/stop", { takesMs: 15_000 });
+  for (const role of ["Stopped", "Started"])
+    change(
+      site,
+      "resources",
+      `<primitive id="app">${meta("app", { "target-role": role })}</primitive>`,
+    );
+  change(site, "constraints", place("app", "node3"));
+  site.machine("node1").powerOff();
+  site.run(60_000);
+  expect(site.log.filter((line) => line.includes("Initiating migrate"))).toEqual([]);
+  expect(site.world.where("app")).toEqual(["node3"]);
 });

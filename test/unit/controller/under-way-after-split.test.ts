@@ -1,0 +1,113 @@
+/** The members are split for some seconds. What one of them began meanwhile is still under way when another is DC. */
+import { expect, test } from "bun:test";
+import { meta } from "../../../internal/simulator/configuration.ts";
+import { PROMOTABLE, parameter, place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, connectionTo, type Setting, service } from "./stage.ts";
+
+const MONITOR = ['name="monitor" interval="10s"'];
+const SLOW = { takesMs: 15_000 };
+/** With more happening there, the CIB of node1 wins. */
+const BALLAST = Array.from({ length: 10 }, (_, at) => `w${at}`);
+const only = (id: string, node: string) =>
+  `<rsc_location id="only-${id}" rsc="${id}" node="${node}" score="100" resource-discovery="exclusive"/>`;
+
+function siteOf(
+  { resources, constraints, properties }: Setting,
+  ballast: string[],
+  scored = "",
+): Site {
+  const cib = cibOf({
+    resources:
+      connectionTo("far1", MONITOR) +
+      resources +
+      ballast.map((id) => service(id, MONITOR)).join(""),
+    constraints:
+      place("far1", "node2") + constraints + ballast.map((id) => only(id, "node1")).join(""),
+    properties: properties ?? {},
+  });
+  const score = parameter("score", `master-${PROMOTABLE}`, "100");
+  const site = new Site(
+    1,
+    scored === "far1"
+      ? cib.replace(
+          "</nodes>",
+          `<node id="far1" uname="far1" type="remote">${score}</node></nodes>`,
+        )
+      : cib.replace(`uname="${scored}"/>`, `uname="${scored}">${score}</node>`),
+  );
+  site.run(40_000);
+  return site;
+}
+
+/** The starts of `app` that began while `base` was not ready for them. */
+function earlyStarts(site: Site, base: string, readyAfter: string): number {
+  let [ready, early] = [true, 0];
+  site.world.listeners.push(({ resource, action, rc }) => {
+    if (resource === base && /stop|demote/.test(action)) ready = false;
+    if (resource === base && action === readyAfter && rc === 0) ready = true;
+    if (resource === "app" && action === "start" && rc === null && !ready) early += 1;
+  });
+  site.ring.partition([[1], [2], [3]]);
+  site.run(3_000);
+  site.ring.heal();
+  site.run(120_000);
+  expect(site.world.where("app")).toHaveLength(1);
+  return early;
+}
+
+for (const [winner, ballast] of Object.entries({ "its own": [], another: BALLAST }))
+  test.each([
+    ["demote", "node2"],
+    ["demote", "far1"],
+    ["stop", "far1"],
+  ])(`the role's follower waits for a %s on %s, in ${winner} CIB`, (slow, host) => {
+    const inside = service(PROMOTABLE, [
+      'name="monitor" interval="7s" role="Promoted"',
+      'name="monitor" interval="8s" role="Unpromoted"',
+    ]).replace("Dummy", "Stateful");
+    const site = siteOf(
+      {
+        resources: `<clone id="box">${meta("box", { promotable: "true" })}${inside}</clone>
+          ${service("app", MONITOR)}<group id="group">${service("first")}${service("other")}</group>`,
+        constraints: `${only("box", host)}${only("app", host)}${only("group", host)}
+          <rsc_order id="o" first="box" first-action="promote" then="app" then-action="start"/>`,
+      },
+      ballast,
+      host,
+    );
+    site.world.script(`*/${PROMOTABLE}/${slow}`, SLOW);
+    // Its result is newer than the demotion's, which is then not told again.
+    site.world.script("*/other/stop", { takesMs: 1_000 });
+    expect(earlyStarts(site, PROMOTABLE, "promote")).toBe(0);
+  });
+
+test("a group's next member waits for a stop on a remote node", () => {
+  const resources = `<group id="group">${service("disk", MONITOR)}${service("app", MONITOR)}</group>`;
+  const site = siteOf({ resources, constraints: only("group", "far1") }, BALLAST);
+  site.world.script("*/disk/stop", SLOW);
+  expect(earlyStarts(site, "disk", "start")).toBe(0);
+});
+
+test("what a frozen side is starting on a remote node is not started elsewhere", () => {
+  const site = siteOf(
+    {
+      resources: service("app", MONITOR, meta("app", { "migration-threshold": "1" })),
+      constraints: `${place("app", "node2")}<rsc_location id="next" rsc="app" node="node3" score="50"/>`,
+      properties: { "no-quorum-policy": "freeze" },
+    },
+    BALLAST,
+  );
+  const { world } = site;
+  world.script("far1/app/start", SLOW);
+  site.ring.partition([[1], [2], [3]]);
+  for (const id of BALLAST) world.kill("node1", id);
+  world.kill("node2", "app");
+  const begun = () => site.log.some((line) => /app_start_0 on far1 .* began/.test(line));
+  expect(site.runUntil(begun, 12_000)).toBe(true);
+  site.run(1_000);
+  site.ring.heal();
+  site.run(120_000);
+  expect(world.violations).toEqual([]);
+  expect(world.where("app")).toHaveLength(1);
+});
