@@ -31,6 +31,8 @@ export class Membership {
   #quorum: RingQuorum | null = null;
   /** Since this engine was started its partition had quorum. */
   #quorumSeen = false;
+  /** At some time since the members last agreed. */
+  #wasInquorate = false;
   #startStateDue = true;
   /** Nodes in the ring whose engines died and have not come back. */
   readonly #crashed = new Set<string>();
@@ -57,6 +59,11 @@ export class Membership {
     return this.#quorum;
   }
 
+  /** Back from a split, it has yet to hear what the others have done meanwhile. */
+  get returning(): boolean {
+    return this.#wasInquorate && !this.#parts.group.synced;
+  }
+
   /** The members of the group. */
   nodes(): ClusterNode[] {
     const { group, names } = this.#parts;
@@ -78,6 +85,7 @@ export class Membership {
     const { effects, names, watchdog, watchers } = this.#parts;
     const before = this.#quorum;
     this.#quorum = quorum;
+    this.#wasInquorate ||= !quorum.quorate;
     watchdog?.quorum(quorum);
     names.ringChanged(quorum.members, this.#nowS());
     this.#tellRing(before?.members ?? [], quorum.members);
@@ -183,6 +191,7 @@ export class Membership {
     const { attributes, effects, fencer, group, inbox, leadership, leaving, names, watchers } =
       this.#parts;
     effects.clearTimer("node:held");
+    this.#wasInquorate = this.#quorum?.quorate !== true;
     for (const [nodeId, offer] of group.offers()) {
       names.learn(nodeId, offer.name);
       names.engineChanged(nodeId, this.#nowS());

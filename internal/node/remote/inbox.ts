@@ -101,6 +101,7 @@ export class RemoteInbox {
     if (this.#options.isBeingFenced(link.name)) return ends.refused("it is being fenced");
     // The greeting would throw out that driver, whose loss gets the healthy node fenced.
     if (link.needsQuorum && !this.#options.hasQuorum()) return ends.refused("quorum was lost");
+    if (link.needsQuorum && this.#options.isReturning()) return ends.refused("a split is healing");
     const sealed = protocol === "sealed";
     link.session = sealed ? sealedSession(readFromRemote, ends) : new DriverSession(ends);
     this.#lifecycle.opened(link);

@@ -35,6 +35,8 @@ export interface RemoteLinksOptions
   /** Somebody has asked to fence it, and that has not ended. */
   isBeingFenced(node: string): boolean;
   hasQuorum(): boolean;
+  /** Back from a split, and not yet told who drives what. */
+  isReturning(): boolean;
   /** Calls back after a round of the ring; at once while the members do not agree. */
   catchUp(done: () => void): void;
   /** The DC runs version 0.1.0. */

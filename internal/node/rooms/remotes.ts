@@ -42,6 +42,7 @@ export function remoteLinks(parts: Parts): RemoteLinks {
     watchdogWaitMs: (node) => parts.fencer.watchdogWaitMs(node),
     isBeingFenced: (node) => parts.fencer.isFencing(node),
     hasQuorum: () => parts.membership.quorum?.quorate === true,
+    isReturning: () => parts.membership.returning,
     catchUp: (done) => changes.catchUp(done),
     hasOlderDc: () =>
       [...parts.group.offers().values()].some(

@@ -69,3 +69,21 @@ test.each(["stop", "freeze"])(
     if (policy === "stop") expect(site.world.activeOn("node2")).toEqual([]);
   },
 );
+
+// Its greeting would throw out a driver that the others have chosen meanwhile.
+test("a member that is back from a split greets no remote node before the members agree", () => {
+  const resources = connectionTo("far1", MONITOR);
+  const site = new Site(1, cibOf({ resources, constraints: place("far1", "node3") }));
+  const hasLogged = (pattern: RegExp) => () => site.log.some((line) => pattern.test(line));
+  site.fencingMs = 15_000;
+  expect(site.runUntil(hasLogged(/node3 .* far1_start_0 .* began/), 30_000, 1)).toBe(true);
+  site.ring.partition([[1, 2], [3]]);
+  expect(site.runUntil(hasLogged(/quorum was lost/), 1_000, 1)).toBe(true);
+  // It tries again after a second.
+  site.run(1_002);
+  const since = site.log.length;
+  site.ring.heal();
+  site.run(10_000);
+  const news = site.log.slice(since).filter((line) => /node3 .* Designated|drives this/.test(line));
+  expect(news[0]).toContain("Designated");
+});
