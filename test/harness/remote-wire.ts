@@ -97,6 +97,7 @@ export class Wire {
       isMonitored: () => this.#executor.recurring().length > 0,
       isBeingFenced: () => false,
       hasQuorum: () => true,
+      isReturning: () => false,
       catchUp: (done) => done(),
       shutdowns: { inherited: new Map(), set() {} },
       ruleInput: () => ({ now: localDate(localTime(this.nowMs, UTC)) }),
