@@ -64,6 +64,8 @@ export class DesignatedController {
   readonly #roster: Roster;
   /** Number of scheduler runs, and of transitions: each run that was walked has its own. */
   #run = 0;
+  /** The first since the members last joined. */
+  #firstRun = 0;
   #runPending = false;
   /** Runs in a row that gave no graph. */
   #failedRuns = 0;
@@ -211,6 +213,7 @@ export class DesignatedController {
   /** All members join (again): their state and history go into the CIB that was agreed on. */
   #integrate(view: DcView, joining = true): void {
     this.#state = "S_INTEGRATION";
+    this.#firstRun = this.#run + 1;
     this.#targets.note(view.cib);
     this.#roster.markEngineless(view);
     this.#bootstrap(view, joining);
@@ -249,6 +252,7 @@ export class DesignatedController {
     const whose = nodes.join(", ") || "remote or absent nodes";
     this.#log("notice", `The records of ${whose} were overwritten: joining again`);
     this.#state = "S_INTEGRATION";
+    this.#firstRun = this.#run + 1;
     this.#bootstrap(view);
     for (const node of [...nodes, this.#options.nodeName]) this.#joined.delete(node);
     this.#holds.add("integration", integrationMs(view));
@@ -353,8 +357,9 @@ export class DesignatedController {
     }
     this.#transition = new Transition(event.run, readGraph(event.graph), this.#options.jobLimit);
     this.#recheckBy = this.#transition.graph.recheckBy;
-    const migrating = stillMigrating(view.cib, this.#roster.members, this.#options.uuid);
-    const busy = stillBusy(view.cib, this.#options.uuid);
+    const term = { uuid: this.#options.uuid, firstTransition: this.#firstRun };
+    const migrating = stillMigrating(view.cib, this.#roster.members, term);
+    const busy = stillBusy(view.cib, term);
     this.#withheld = new WithheldActions(this.#transition.graph, migrating, busy);
     this.#leaving = false;
     this.#state = "S_TRANSITION_ENGINE";

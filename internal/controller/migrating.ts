@@ -7,15 +7,22 @@ import type { CibChange, ClusterNode, HistoryResult } from "./dc-types.ts";
 import type { GraphAction } from "./graph.ts";
 import { isPendingOnce, showsStopped } from "./left-running.ts";
 import { mayRunChange, nodeStatePath, type RecordedResource, recordedAgent } from "./node-state.ts";
+import { parseTransitionKey } from "./transition-key.ts";
 
 /** Its `migrate_to` does nothing on the target. */
 const CONNECTION = "remote";
 
+/** A DC's time since the members last joined. What it asked for before, it may have given up in a split. */
+export interface Term {
+  uuid: string;
+  firstTransition: number;
+}
+
 /** Resources that still migrate for a former DC. Any further operation would overwrite that record. */
-export function stillMigrating(cib: Element, members: ClusterNode[], dcUuid: string): Set<string> {
+export function stillMigrating(cib: Element, members: ClusterNode[], term: Term): Set<string> {
   const goesOn = (state: Element, entry: Element): boolean => {
     if (state.get("remote_node") !== "true") return members.some(({ uuid }) => uuid === state.id);
-    return goesOnRemotely(state, entry, dcUuid);
+    return goesOnRemotely(state, entry, term);
   };
   const migrating = statesOf(cib).flatMap((state) =>
     historiesOf(state).filter((history) =>
@@ -26,18 +33,20 @@ export function stillMigrating(cib: Element, members: ClusterNode[], dcUuid: str
 }
 
 /** Remote nodes on which a former DC's operation is under way. A move of their connection would give it up. */
-export function stillBusy(cib: Element, dcUuid: string): Set<string> {
+export function stillBusy(cib: Element, term: Term): Set<string> {
   const isBusy = (state: Element): boolean =>
     state
       .descendants("lrm_rsc_op")
-      .some((entry) => isPendingOnce(entry) && goesOnRemotely(state, entry, dcUuid));
+      .some((entry) => isPendingOnce(entry) && goesOnRemotely(state, entry, term));
   const remotes = statesOf(cib).filter((state) => state.get("remote_node") === "true");
   return new Set(remotes.filter(isBusy).map(({ id }) => id));
 }
 
-/** One of our own was left pending by a lost connection: no result will come. */
-function goesOnRemotely(state: Element, entry: Element, dcUuid: string): boolean {
-  return state.get("in_ccm") === "true" && !entry.get("transition-key")?.endsWith(dcUuid);
+/** One of this term was left pending by a lost connection: no result will come. */
+function goesOnRemotely(state: Element, entry: Element, term: Term): boolean {
+  const key = parseTransitionKey(entry.get("transition-key") ?? "");
+  const isOwn = key?.uuid === term.uuid && key.transition >= term.firstTransition;
+  return state.get("in_ccm") === "true" && !isOwn;
 }
 
 /**
