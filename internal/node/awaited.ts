@@ -1,4 +1,4 @@
-import type { OperationRequest } from "../executor/mod.ts";
+import { changesState, type OperationRequest } from "../executor/mod.ts";
 
 /** Operations that an executor was given and of which no result has come yet: a DC waits for them. */
 export class Awaited {
@@ -18,6 +18,12 @@ export class Awaited {
     return this.all.some(
       (each) => each.resource === resource && /^(stop|demote)$/.test(each.action),
     );
+  }
+
+  /** The start or promotion that waits behind this operation. */
+  stepUpBehind({ resource, callId }: OperationRequest): OperationRequest | undefined {
+    const last = this.all.findLast((each) => each.resource === resource && changesState(each));
+    return last && last.callId > callId && /^(start|promote)$/.test(last.action) ? last : undefined;
   }
 
   add(request: OperationRequest): void {

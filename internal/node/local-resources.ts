@@ -416,7 +416,13 @@ export class LocalResources {
     }
     // They cannot fail: their result decides nothing.
     if (request.action === "notify") return acknowledged(request.userData, true);
-    return this.#record({ ...resultRecord(result), errno: this.#running.recordedErrno(result) });
+    const errno = this.#running.recordedErrno(result);
+    const outcome = this.#record({ ...resultRecord(result), errno });
+    // The result has taken its entry, and a next DC would start or promote the service elsewhere.
+    const next = request.intervalMs === 0 ? this.#awaited.stepUpBehind(request) : undefined;
+    if (next !== undefined)
+      outcome.changes.push(...this.#record(pendingRecord(next, result.lastRcChangeMs)).changes);
+    return outcome;
   }
 
   #record(told: OperationRecord): LocalOutcome {

@@ -129,8 +129,9 @@ export class Resource {
   hadContainer = false;
   removed = false;
   startPending = false;
-  /** A promotion or demotion is under way, so the promoted role is not to be relied on. */
-  needsPromotion = false;
+  promotePending = false;
+  /** Only the live cluster heeds it. */
+  demotePending = false;
   /** Where a stop is under way. Only the live cluster heeds it. */
   stoppingOn: Node | null = null;
   unassigned = true;

@@ -91,7 +91,7 @@ function repeatsStop({ stoppingOn, currentRole }: Resource, current: Node | null
 
 /** A former DC has asked for it, or for a demotion. What follows can only wait for an action of this transition. */
 function repeatsPromotion(ws: WorkingSet, resource: Resource): boolean {
-  return ws.options.forController === true && resource.needsPromotion;
+  return ws.options.forController === true && (resource.promotePending || resource.demotePending);
 }
 
 /**
@@ -131,7 +131,9 @@ function scheduleRestart(
   let role = resource.currentRole;
   while (role !== stopped) {
     const next: Role = NEXT[role]![stopped]!;
-    step(ws, resource, role, next, current, !needStop);
+    // Repeated, it has the next decision made on its result.
+    const repeated = role === promoted && resource.demotePending;
+    step(ws, resource, role, next, current, !needStop && !repeated);
     role = next;
   }
   while (

@@ -121,9 +121,10 @@ export function applyOperation(
     return;
   }
   if (ws.options.forController && replacesRecovery(op, state)) clearPastFailure(resource, state);
-  if (ws.options.forController && stepDownOf(xml) !== undefined) noteStepDown(op);
-  if (op.status === Status.pending) return processPending(ws, op, state);
-  if (op.status === Status.done) return updateState(ws, op, op.rc, state);
+  if (op.status === Status.pending) processPending(ws, op, state);
+  else if (op.status === Status.done) updateState(ws, op, op.rc, state);
+  if (ws.options.forController) noteStepDown(op);
+  if (op.status === Status.pending || op.status === Status.done) return;
   if (wasUnstartable(op)) return blockUnstartable(ws, op, top, state);
   if (!isFailedHandover(ws, op)) return processFailure(ws, op, top, state);
   recordFailed(ws, op);
@@ -240,13 +241,20 @@ function setActive(resource: Resource): void {
   resource.currentRole = resource.top().promotable ? Role.unpromoted : Role.started;
 }
 
-/** A former DC has asked for a stop or demotion. The original goes by what was before, and builds on that. */
-function noteStepDown({ resource, node, xml, status }: HistoryOp): void {
-  if (stepDownOf(xml) === "demote") {
-    resource.needsPromotion = true;
-    return;
+/**
+ * A former DC has asked for a stop or demotion. The original goes by the result before it, and builds on that.
+ * That result may also be older than a start or promotion behind which it waits.
+ */
+function noteStepDown({ resource, node, xml, status, task }: HistoryOp): void {
+  const step = stepDownOf(xml);
+  if (step === "demote" && resource.top().promotable) {
+    resource.demotePending = true;
+    resource.currentRole = Role.promoted;
   }
+  if (step !== "stop") return;
   resource.stoppingOn = node;
+  if (status === Status.done && task !== "migrate_to" && resource.currentRole < Role.started)
+    setActive(resource);
   if (status !== Status.pending || !node.isRemote) return;
   // It has taken the entry of the demotion or start. Only a monitor's may be left, or none.
   if (resource.currentRole === Role.promoted && !resource.failed) setActive(resource);
@@ -260,11 +268,8 @@ function processPending(ws: WorkingSet, op: HistoryOp, state: HistoryState): voi
     resource.startPending = true;
     setActive(resource);
   } else if (op.task === "promote") {
-    resource.needsPromotion = true;
+    resource.promotePending = true;
     resource.currentRole = Role.promoted;
-  } else if (op.task === "demote" && ws.options.forController) {
-    // It has taken the entry of the promotion: an older probe would tell another role.
-    if (resource.top().promotable) resource.currentRole = Role.promoted;
   } else if (op.task === "migrate_to" && op.node.unclean) {
     const target = ws.findNode(op.xml.get("migrate_target") ?? "");
     if (target !== null) action(ws, resource, "stop", target, false);

@@ -3,7 +3,7 @@ import { expect, test } from "bun:test";
 import { meta } from "../../../internal/simulator/configuration.ts";
 import { PROMOTABLE, parameter, place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, type Setting, service } from "./stage.ts";
+import { cibOf, connectionTo, deeds, type Setting, service } from "./stage.ts";
 
 const MONITOR = ['name="monitor" interval="10s"'];
 const SLOW = { takesMs: 15_000 };
@@ -48,9 +48,7 @@ function earlyStarts(site: Site, base: string, readyAfter: string): number {
     if (resource === base && action === readyAfter && rc === 0) ready = true;
     if (resource === "app" && action === "start" && rc === null && !ready) early += 1;
   });
-  site.ring.partition([[1], [2], [3]]);
-  site.run(3_000);
-  site.ring.heal();
+  blip(site);
   site.run(120_000);
   expect(site.world.where("app")).toHaveLength(1);
   return early;
@@ -111,3 +109,67 @@ test("what a frozen side is starting on a remote node is not started elsewhere",
   expect(world.violations).toEqual([]);
   expect(world.where("app")).toHaveLength(1);
 });
+
+function blip(site: Site): void {
+  site.ring.partition([[1], [2], [3]]);
+  site.run(3_000);
+  site.ring.heal();
+}
+
+test("the same DC does not repeat a migration from a remote node", () => {
+  const operations = [...MONITOR, 'name="migrate_to" interval="0" timeout="120s"'];
+  const site = siteOf(
+    {
+      resources: service("app", operations, meta("app", { "allow-migrate": "true" })),
+      constraints: place("app", "far1"),
+      properties: { "no-quorum-policy": "freeze" },
+    },
+    [],
+  );
+  site.world.script("*/app/migrate_to", { takesMs: 40_000 });
+  const move = { operation: "modify", scope: "constraints", input: place("app", "node3") };
+  site.machine("node1").request("cib", move, () => {});
+  site.run(5_000);
+  const done = deeds(site);
+  blip(site);
+  site.run(200_000);
+  expect(done.filter((deed) => deed.startsWith("migrate_to far1"))).toHaveLength(1);
+  expect(site.world.where("app")).toEqual(["node3"]);
+});
+
+// Each new DC may put its own operation behind those of the former ones, which share one entry of the history.
+for (const host of ["node2", "far1"])
+  test.each(["a split", "the loss of the DC"])(
+    `no second promotion beside ${host}, after a split and %s`,
+    (second) => {
+      const slow = ["promote", "demote"].map((name) => `name="${name}" interval="0" timeout="90s"`);
+      const inside = service(PROMOTABLE, slow).replace("Dummy", "Stateful");
+      const prefer = (score: number) =>
+        `<rsc_location id="role" rsc="box" role="Promoted" node="node3" score="${score}"/>`;
+      const site = siteOf(
+        {
+          resources: `<clone id="box">${meta("box", { promotable: "true" })}${inside}</clone>`,
+          constraints: prefer(1),
+          properties: { "no-quorum-policy": "demote" },
+        },
+        [],
+        host,
+      );
+      const change = (scope: string, input: string) =>
+        site.machine("node3").request("cib", { operation: "modify", scope, input }, () => {});
+      change("nodes", `<node id="3">${parameter("other", `master-${PROMOTABLE}`, "5")}</node>`);
+      site.run(1_000);
+      expect(site.world.isPromoted(host, PROMOTABLE)).toBe(true);
+      site.world.script(`${host}/${PROMOTABLE}/demote`, SLOW);
+      site.world.script(`${host}/${PROMOTABLE}/promote`, { takesMs: 30_000 });
+      blip(site);
+      site.run(17_000);
+      change("constraints", prefer(1_000));
+      site.run(500);
+      if (second === "a split") blip(site);
+      else site.machine("node1").powerOff();
+      site.run(200_000);
+      expect(site.world.violations).toEqual([]);
+      expect(site.world.isPromoted("node3", PROMOTABLE)).toBe(true);
+    },
+  );
