@@ -156,3 +156,22 @@ test.each([
   const { stderr } = await run(`constraint order ${order}`, GROUPED);
   expect(stderr.includes("one is a member of the other")).toBe(told);
 });
+
+test.each([
+  [primitive("box-1"), true],
+  [primitive("box-2"), false],
+  [primitive("box-01"), false],
+  [
+    `<primitive id="vm" class="ocf" provider="test" type="Dummy"><meta_attributes id="m">
+      <nvpair id="guest" name="remote-node" value="box-0"/></meta_attributes></primitive>`,
+    true,
+  ],
+])("a bundle's replicas clash with %s: %p", async (other, told) => {
+  const bundle =
+    '<bundle id="box"><podman image="box" replicas="2"/><network control-port="3122"/></bundle>';
+  const { stderr, code } = await run(
+    "resource create x ocf:test:Dummy needed=1 bundle box",
+    cibOf(bundle + other),
+  );
+  expect([code, stderr.includes("name of a replica of bundle 'box'")]).toEqual([0, told]);
+});

@@ -1,0 +1,34 @@
+import type { Element } from "../../xml/mod.ts";
+import { bundleSize, containerOf } from "../bundle-parts.ts";
+
+/** Nodes and resources that have the name which a bundle gives to a replica's node and connection. */
+export function takenReplicaNames(configuration: Element): string[] {
+  const resources = configuration.first("resources");
+  const bundles = resources?.elements("bundle").filter((each) => each.first("primitive")) ?? [];
+  if (resources === null || bundles.length === 0) return [];
+  const members = (configuration.first("nodes")?.elements("node") ?? [])
+    .filter((node) => node.get("type") !== "remote")
+    .map((node) => node.get("uname"));
+  const guests = resources
+    .descendants("nvpair")
+    .filter((pair) => pair.get("name") === "remote-node")
+    .map((pair) => pair.get("value"));
+  const ids = resources.descendants("primitive").map(({ id }) => id);
+  const names = [...new Set([...members, ...guests, ...ids])].filter((name) => name !== null);
+  return bundles.flatMap((bundle) =>
+    names
+      .filter((name) => isReplicaOf(bundle, name))
+      .map(
+        (name) =>
+          `'${name}' is also the name of a replica of bundle '${bundle.id}', so that either may fail: rename the bundle`,
+      ),
+  );
+}
+
+function isReplicaOf(bundle: Element, name: string): boolean {
+  const [, prefix, index] = /^(.+)-(0|[1-9]\d*)$/.exec(name) ?? [];
+  const container = containerOf(bundle);
+  return (
+    prefix === bundle.id && container !== null && Number(index) < bundleSize(container).replicas
+  );
+}
