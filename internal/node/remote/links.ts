@@ -95,7 +95,10 @@ export class RemoteLinks {
   }
 
   timer(id: string): void {
-    const [what, name = "", run = ""] = id.split(":");
+    const [what, ...rest] = id.split(":");
+    const run = what === "run" ? rest.pop()! : "";
+    // A replica's name has a colon if a resource has taken its usual one.
+    const name = rest.join(":");
     const link = this.#links.get(name);
     if (what === "knock") this.#absent.knock(name, link !== undefined);
     else if (link !== undefined) this.#lifecycle.timer(link, what, run);

@@ -209,3 +209,18 @@ test.each([
     expect(world.violations).toEqual([]);
   },
 );
+
+// The scheduler then names the replica after its instance, with a colon.
+test("a replica whose name a resource has taken is tried until its daemon listens", () => {
+  const inside = service("db", ['name="monitor" interval="10s"']);
+  const bundle = `<bundle id="box"><podman image="box" replicas="1"/><network ip-range-start="10.0.0.1"/>${inside}</bundle>`;
+  const name = "pcmk-internal-db:0-remote-0";
+  const guests = [{ name, address: "10.0.0.1", container: "box-podman-0" }];
+  const site = new Site(1, cibOf({ resources: service("box-0") + bundle }), null, guests);
+  const { machine } = site.guests[0]!;
+  machine.cut = true;
+  site.run(5_000);
+  machine.cut = false;
+  site.run(5_000);
+  expect(site.world.where("db")).toEqual([name]);
+});
