@@ -131,8 +131,9 @@ export function missedChanges(cib: Element, link: RemoteLink): CibChange[] {
   if ((link.serial ?? 0) > connectionSerial(state)) {
     return [...upChanges(cib, link, true), ...leftoversOfRemote(cib, name), update()];
   }
-  for (const op of history.descendants("lrm_rsc_op"))
-    if (!(callIdOf(op) > last) && !isMissedReport(state, op) && !isChanging(op)) op.remove();
+  const isMissed = (op: Element): boolean =>
+    callIdOf(op) > last || isMissedReport(state, op) || isChanging(op) || endsPending(state, op);
+  for (const op of history.descendants("lrm_rsc_op")) if (!isMissed(op)) op.remove();
   for (const each of history.descendants("lrm_resource")) if (each.first() === null) each.remove();
   const erasures = resources.missedErasures(state);
   if (erasures.length > 0) erasures.unshift(...leftoversOfRemote(cib, name));
@@ -142,6 +143,13 @@ export function missedChanges(cib: Element, link: RemoteLink): CibChange[] {
 /** It has no call id yet, and the next DC must not start the service elsewhere or build on it. */
 function isChanging(op: Element): boolean {
   return isPending(op) && op.get("operation") !== "monitor";
+}
+
+/** A slow operation ends after others that have higher call ids. */
+function endsPending(state: Element, op: Element): boolean {
+  const recorded = historiesOf(state, op.parent!.id)[0]?.child("lrm_rsc_op", op.id);
+  if (recorded == null || !isPending(recorded) || isPending(op)) return false;
+  return recorded.get("transition-key") === op.get("transition-key");
 }
 
 /** A recurring monitor tells each change once, under its first call id. It counts while that monitor is in force. */

@@ -255,7 +255,7 @@ function noteStepDown({ resource, node, xml, status, task }: HistoryOp): void {
   resource.stoppingOn = node;
   if (status === Status.done && task !== "migrate_to" && resource.currentRole < Role.started)
     setActive(resource);
-  if (status !== Status.pending || !node.isRemote) return;
+  if (status !== Status.pending) return;
   // It has taken the entry of the demotion or start. Only a monitor's may be left, or none.
   if (resource.currentRole === Role.promoted && !resource.failed) setActive(resource);
   node.suspects.add(resource.probedId);

@@ -173,3 +173,43 @@ for (const host of ["node2", "far1"])
       expect(site.world.isPromoted("node3", PROMOTABLE)).toBe(true);
     },
   );
+
+test("a result that falls into the split is told, though a newer operation's is on record", () => {
+  const operations = [...MONITOR, 'name="migrate_to" interval="0" timeout="120s"'];
+  const machine = (id: string) => service(id, operations, meta(id, { "allow-migrate": "true" }));
+  const both = (node: string) => place("app", node) + place("quick", node);
+  const resources = machine("app") + machine("quick") + service("local", MONITOR);
+  const site = siteOf({ resources, constraints: both("far1") + only("local", "node2") }, BALLAST);
+  site.world.script("*/app/migrate_to", { takesMs: 14_000 });
+  // It keeps the driver from deciding anew during the split.
+  site.world.script("*/local/stop", { takesMs: 6_000 });
+  const move = {
+    operation: "modify",
+    scope: "constraints",
+    input: `<constraints>${both("node3")}</constraints>`,
+  };
+  site.machine("node1").request("cib", move, () => {});
+  site.run(12_000);
+  blip(site);
+  site.run(150_000);
+  expect(site.world.where("app")).toEqual(["node3"]);
+});
+
+test("a start behind which a stop waits is not overlooked where nothing is probed", () => {
+  const never =
+    '<rsc_location id="blind" rsc="app" node="node2" score="50" resource-discovery="never"/>';
+  const resources = service("app", [...MONITOR, 'name="start" interval="0" timeout="90s"']);
+  const site = siteOf({ resources, constraints: place("app", "node3") + never }, []);
+  site.world.script("node2/app/start", { takesMs: 30_000 });
+  for (const score of [10, 100]) {
+    const input = `<rsc_location id="place-app" score="${score}"/>`;
+    site
+      .machine("node1")
+      .request("cib", { operation: "modify", scope: "constraints", input }, () => {});
+    site.run(3_000);
+  }
+  blip(site);
+  site.run(150_000);
+  expect(site.world.violations).toEqual([]);
+  expect(site.world.where("app")).toEqual(["node3"]);
+});
