@@ -252,7 +252,6 @@ export class DesignatedController {
     const whose = nodes.join(", ") || "remote or absent nodes";
     this.#log("notice", `The records of ${whose} were overwritten: joining again`);
     this.#state = "S_INTEGRATION";
-    this.#firstRun = this.#run + 1;
     this.#bootstrap(view);
     for (const node of [...nodes, this.#options.nodeName]) this.#joined.delete(node);
     this.#holds.add("integration", integrationMs(view));

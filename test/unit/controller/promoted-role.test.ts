@@ -132,7 +132,8 @@ test.each(HOMES)("a reload that a new DC asks for does not hide a demotion on %s
   cluster.machine("node1").powerOff();
   cluster.run(60_000);
   const roles = changes(done).filter((deed) => !deed.startsWith("reload"));
-  expect(roles).toEqual([`demote ${from}`, `promote ${from}`]);
+  // The new DC repeats the demotion, to wait for it.
+  expect(roles).toEqual([`demote ${from}`, `demote ${from}`, `promote ${from}`]);
 });
 
 test("an old probe does not make an instance count as unpromoted while its demotion runs", () => {
