@@ -292,7 +292,9 @@ function makeConnection(
 ): boolean {
   const child = replica.child!;
   let name = replicaName(spec.name, replica.index);
-  if (ws.resourcesById.has(name)) name = `pcmk-internal-${child.id}-remote-${replica.index}`;
+  // The original makes a member of that name the replica's node, which can get it fenced.
+  const taken = ws.resourcesById.has(name) || ws.findNode(name)?.isRemote === false;
+  if (taken) name = `pcmk-internal-${child.id}-remote-${replica.index}`;
   const xml = connectionXml({
     name,
     container: replica.container.id,

@@ -1,8 +1,10 @@
 /** A promotable bundle beside a guest, and before other services. */
 import { expect, test } from "bun:test";
+import { schedule } from "../../../internal/scheduler/mod.ts";
 import { meta } from "../../../internal/simulator/configuration.ts";
 import { PROMOTABLE, parameter, place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
+import { parseXml } from "../../../internal/xml/mod.ts";
 import { cibOf, connectionTo, deeds, expectUnharmed, onMembers, service } from "./stage.ts";
 
 const monitors = (options: string) =>
@@ -223,4 +225,14 @@ test("a replica whose name a resource has taken is tried until its daemon listen
   machine.cut = false;
   site.run(5_000);
   expect(site.world.where("db")).toEqual([name]);
+});
+
+test("a replica does not take the name of a member", () => {
+  const inside = service("db", ['name="monitor" interval="10s"']);
+  const bundle = `<bundle id="box"><podman image="box" replicas="1"/><network ip-range-start="10.0.0.1"/>${inside}</bundle>`;
+  const cib = parseXml(cibOf({ resources: bundle }).replaceAll("node3", "box-0"));
+  if (!cib.ok) throw new Error("not well-formed");
+  const { working } = schedule(cib.value, { nowMs: 0, forController: true });
+  expect(working.findNode("box-0")!.connection).toBeNull();
+  expect(working.findNode("pcmk-internal-db:0-remote-0")!.isBundle).toBe(true);
 });
