@@ -293,7 +293,10 @@ function makeConnection(
   const child = replica.child!;
   let name = replicaName(spec.name, replica.index);
   // The original makes a member of that name the replica's node, which can get it fenced.
-  const taken = ws.resourcesById.has(name) || ws.findNode(name)?.isRemote === false;
+  // A member's id is its number. crm_simulate enters a replica under its name, and with no type.
+  const namesake = ws.findNode(name);
+  const taken =
+    ws.resourcesById.has(name) || (namesake?.isRemote === false && namesake.id !== name);
   if (taken) name = `pcmk-internal-${child.id}-remote-${replica.index}`;
   const xml = connectionXml({
     name,
