@@ -9,7 +9,8 @@ import type { Site } from "./site.ts";
 
 /** Outlasts an operation that is sent to a lost node. */
 const PATIENCE_MS = 200_000;
-const SLOW_FENCING_MS = 10_000;
+/** Longer than the gap between the two losses. */
+const FENCING_MS = 10_000;
 /** What runs, and the resource by which constraints name it. The makers of nodes wait for what runs on those. */
 const SERVICES = Object.entries({
   a: "a",
@@ -38,7 +39,7 @@ export function loseQuorum(site: Site, random: SeededRandom, layout: Layout): vo
   const lost = random.pick([null, ...site.outposts.filter(({ name }) => name !== "far2")]);
   site.note("-", "FAULT", `only ${last.name} is left (${policy}), without ${lost?.name ?? "-"}`);
   site.membersWell = false;
-  site.fencingMs = SLOW_FENCING_MS;
+  site.fencingMs = FENCING_MS;
   const first = random.pick(site.machines.filter((machine) => machine !== last));
   first.powerOff();
   // The second goes with the first, or while a connection is taken over.

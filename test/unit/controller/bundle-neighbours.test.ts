@@ -212,13 +212,13 @@ test.each([
   },
 );
 
+const ONE_REPLICA = `<bundle id="box"><podman image="box" replicas="1"/><network ip-range-start="10.0.0.1"/>${service("db", ['name="monitor" interval="10s"'])}</bundle>`;
+
 // The scheduler then names the replica after its instance, with a colon.
 test("a replica whose name a resource has taken is tried until its daemon listens", () => {
-  const inside = service("db", ['name="monitor" interval="10s"']);
-  const bundle = `<bundle id="box"><podman image="box" replicas="1"/><network ip-range-start="10.0.0.1"/>${inside}</bundle>`;
   const name = "pcmk-internal-db:0-remote-0";
   const guests = [{ name, address: "10.0.0.1", container: "box-podman-0" }];
-  const site = new Site(1, cibOf({ resources: service("box-0") + bundle }), null, guests);
+  const site = new Site(1, cibOf({ resources: service("box-0") + ONE_REPLICA }), null, guests);
   const { machine } = site.guests[0]!;
   machine.cut = true;
   site.run(5_000);
@@ -228,9 +228,7 @@ test("a replica whose name a resource has taken is tried until its daemon listen
 });
 
 test("a replica does not take the name of a member", () => {
-  const inside = service("db", ['name="monitor" interval="10s"']);
-  const bundle = `<bundle id="box"><podman image="box" replicas="1"/><network ip-range-start="10.0.0.1"/>${inside}</bundle>`;
-  const cib = parseXml(cibOf({ resources: bundle }).replaceAll("node3", "box-0"));
+  const cib = parseXml(cibOf({ resources: ONE_REPLICA }).replaceAll("node3", "box-0"));
   if (!cib.ok) throw new Error("not well-formed");
   const { working } = schedule(cib.value, { nowMs: 0, forController: true });
   expect(working.findNode("box-0")!.connection).toBeNull();

@@ -32,6 +32,11 @@ export function onMembers(id: string): string {
     .join("");
 }
 
+/** Has a resource run, and be probed, on this node alone. */
+export function only(id: string, node: string): string {
+  return `<rsc_location id="only-${id}" rsc="${id}" node="${node}" score="100" resource-discovery="exclusive"/>`;
+}
+
 export interface Setting extends Partial<ClusterOptions> {
   /** Those whose names begin with `s` prefer node2. */
   resources: string;

@@ -3,11 +3,9 @@ import { expect, test } from "bun:test";
 import { meta } from "../../../internal/simulator/configuration.ts";
 import { PROMOTABLE, place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, service } from "./stage.ts";
+import { cibOf, connectionTo, only, service } from "./stage.ts";
 
 const MONITOR = ['name="monitor" interval="10s"'];
-const only = (id: string, node: string) =>
-  `<rsc_location id="only-${id}" rsc="${id}" node="${node}" score="100" resource-discovery="exclusive"/>`;
 const bundle = `<bundle id="box"><podman image="box" replicas="1"/>
   <network ip-range-start="10.0.0.1"/>${service(PROMOTABLE, MONITOR)}</bundle>`;
 

@@ -3,14 +3,12 @@ import { expect, test } from "bun:test";
 import { meta } from "../../../internal/simulator/configuration.ts";
 import { PROMOTABLE, parameter, place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, deeds, type Setting, service } from "./stage.ts";
+import { cibOf, connectionTo, deeds, only, type Setting, service } from "./stage.ts";
 
 const MONITOR = ['name="monitor" interval="10s"'];
 const SLOW = { takesMs: 15_000 };
 /** With more happening there, the CIB of node1 wins. */
 const BALLAST = Array.from({ length: 10 }, (_, at) => `w${at}`);
-const only = (id: string, node: string) =>
-  `<rsc_location id="only-${id}" rsc="${id}" node="${node}" score="100" resource-discovery="exclusive"/>`;
 
 function siteOf(
   { resources, constraints, properties }: Setting,
