@@ -32,6 +32,20 @@ export function replicaName(bundle: string, index: number): string {
   return `${bundle}-${index}`;
 }
 
+/** The names of members, guests and resources, which no replica can have too. */
+export function takenNames(configuration: Element): Set<string> {
+  const resources = configuration.first("resources");
+  // A member's id is its number. crm_simulate enters a replica under its name, and with no type.
+  const members = (configuration.first("nodes")?.elements("node") ?? [])
+    .filter((node) => node.get("type") !== "remote" && node.id !== node.get("uname"))
+    .map((node) => node.get("uname"));
+  const guests = (resources?.descendants("nvpair") ?? [])
+    .filter((pair) => pair.get("name") === "remote-node")
+    .map((pair) => pair.get("value"));
+  const ids = (resources?.descendants("primitive") ?? []).map(({ id }) => id);
+  return new Set([...members, ...guests, ...ids].filter((name) => name !== null));
+}
+
 export function containerId(bundle: string, agent: string, index: number): string {
   return `${bundle}-${agent}-${index}`;
 }

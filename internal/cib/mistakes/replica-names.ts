@@ -1,20 +1,12 @@
 import type { Element } from "../../xml/mod.ts";
-import { bundleSize, containerOf } from "../bundle-parts.ts";
+import { bundleSize, containerOf, takenNames } from "../bundle-parts.ts";
 
 /** Nodes and resources that have the name which a bundle gives to a replica's node and connection. */
 export function takenReplicaNames(configuration: Element): string[] {
   const resources = configuration.first("resources");
   const bundles = resources?.elements("bundle").filter((each) => each.first("primitive")) ?? [];
-  if (resources === null || bundles.length === 0) return [];
-  const members = (configuration.first("nodes")?.elements("node") ?? [])
-    .filter((node) => node.get("type") !== "remote")
-    .map((node) => node.get("uname"));
-  const guests = resources
-    .descendants("nvpair")
-    .filter((pair) => pair.get("name") === "remote-node")
-    .map((pair) => pair.get("value"));
-  const ids = resources.descendants("primitive").map(({ id }) => id);
-  const names = [...new Set([...members, ...guests, ...ids])].filter((name) => name !== null);
+  if (bundles.length === 0) return [];
+  const names = [...takenNames(configuration)];
   return bundles.flatMap((bundle) =>
     names
       .filter((name) => isReplicaOf(bundle, name))

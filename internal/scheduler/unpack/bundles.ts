@@ -7,6 +7,7 @@ import {
   NO_ADDRESS,
   replicaAddresses,
   replicaName,
+  takenNames,
 } from "../../cib/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { Discovery } from "../constants.ts";
@@ -35,6 +36,8 @@ export interface BundleSpec {
   controlPort: string | null;
   ports: Port[];
   mounts: Mount[];
+  /** What a replica cannot be called. */
+  takenNames: Set<string>;
 }
 
 /** Makes a bundle's containers, addresses, connections, guest nodes and the clone inside. */
@@ -50,7 +53,7 @@ export function unpackBundle(ws: WorkingSet, bundle: Resource): boolean {
     return false;
   }
   let perHost = size.perHost;
-  const spec = readSpec(bundle, container);
+  const spec = readSpec(ws, bundle, container);
   bundle.unique = perHost > 1;
   const primitive = xml.first("primitive");
   // Several replicas on a host cannot share a port; the bundle counts as unique all the same.
@@ -91,7 +94,7 @@ function hasNetwork(spec: BundleSpec): boolean {
   return spec.ipRangeStart !== null || spec.controlPort !== null;
 }
 
-function readSpec(bundle: Resource, container: Element): BundleSpec {
+function readSpec(ws: WorkingSet, bundle: Resource, container: Element): BundleSpec {
   const network = bundle.xml.first("network");
   const spec: BundleSpec = {
     name: bundle.id,
@@ -107,6 +110,7 @@ function readSpec(bundle: Resource, container: Element): BundleSpec {
     controlPort: network?.get("control-port") ?? null,
     ports: [],
     mounts: [],
+    takenNames: takenNames(ws.cib.first("configuration")!),
   };
   const addHost = network?.get("add-host");
   if (addHost != null) spec.addHost = parseBoolean(addHost) ?? true;
@@ -292,11 +296,9 @@ function makeConnection(
 ): boolean {
   const child = replica.child!;
   let name = replicaName(spec.name, replica.index);
-  // The original makes a member of that name the replica's node, which can get it fenced.
-  // A member's id is its number. crm_simulate enters a replica under its name, and with no type.
-  const namesake = ws.findNode(name);
-  const taken =
-    ws.resourcesById.has(name) || (namesake?.isRemote === false && namesake.id !== name);
+  // The original looks only at the resources before the bundle. It makes a member or guest of that
+  // name the replica's node, which can get it fenced.
+  const taken = ws.resourcesById.has(name) || spec.takenNames.has(name);
   if (taken) name = `pcmk-internal-${child.id}-remote-${replica.index}`;
   const xml = connectionXml({
     name,

@@ -5,7 +5,7 @@ import { meta } from "../../../internal/simulator/configuration.ts";
 import { PROMOTABLE, parameter, place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
-import { cibOf, connectionTo, deeds, expectUnharmed, onMembers, service } from "./stage.ts";
+import { cibOf, connectionTo, deeds, expectUnharmed, only, onMembers, service } from "./stage.ts";
 
 const monitors = (options: string) =>
   ["Promoted", "Unpromoted"].map(
@@ -233,4 +233,30 @@ test("a replica does not take the name of a member", () => {
   const { working } = schedule(cib.value, { nowMs: 0, forController: true });
   expect(working.findNode("box-0")!.connection).toBeNull();
   expect(working.findNode("pcmk-internal-db:0-remote-0")!.isBundle).toBe(true);
+});
+
+test.each([
+  ["guest", service("vm", [], meta("vm", { "remote-node": "box-0" }))],
+  ["remote node", connectionTo("box-0")],
+  ["service", service("box-0")],
+])("a replica does not take the name of a %s that is defined after its bundle", (_, other) => {
+  const cib = parseXml(cibOf({ resources: ONE_REPLICA + other }));
+  if (!cib.ok) throw new Error("not well-formed");
+  const { working } = schedule(cib.value, { nowMs: 0, forController: true });
+  expect(working.findNode("box-0")?.isBundle).not.toBe(true);
+  expect(working.findNode("pcmk-internal-db:0-remote-0")?.isBundle).toBe(true);
+});
+
+test("a guest and a replica that were given one name both run", () => {
+  const name = "pcmk-internal-db:0-remote-0";
+  const guests = [
+    { name, address: "10.0.0.1", container: "box-podman-0" },
+    { name: "box-0", address: "box-0", container: "vm" },
+  ];
+  const vm = service("vm", [], meta("vm", { "remote-node": "box-0" }));
+  const resources = ONE_REPLICA + vm + service("app");
+  const site = new Site(1, cibOf({ resources, constraints: only("app", "box-0") }), null, guests);
+  site.run(30_000);
+  expect([site.world.where("db"), site.world.where("app")]).toEqual([[name], ["box-0"]]);
+  expectUnharmed(site);
 });

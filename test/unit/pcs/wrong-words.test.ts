@@ -157,6 +157,17 @@ test.each([
   expect(stderr.includes("one is a member of the other")).toBe(told);
 });
 
+test("a replica's own entry in nodes, as crm_simulate writes it, is no clash", async () => {
+  const bundle = '<bundle id="box"><podman image="box"/><network control-port="3122"/></bundle>';
+  const cib = cibOf(bundle).replace(
+    /<nodes\/>|<nodes>.*<\/nodes>/s,
+    '<nodes><node id="box-0" uname="box-0"/></nodes>',
+  );
+  expect(cib).toContain('uname="box-0"');
+  const { stderr, code } = await run("resource create x ocf:test:Dummy needed=1 bundle box", cib);
+  expect([code, stderr.includes("name of a replica")]).toEqual([0, false]);
+});
+
 test.each([
   [primitive("box-1"), true],
   [primitive("box-2"), false],
