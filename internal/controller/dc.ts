@@ -15,6 +15,7 @@ import { type GraphAction, movesRemote, readGraph } from "./graph.ts";
 import { Holds } from "./holds.ts";
 import { MigrationTargets, stillBusy, stillMigrating } from "./migrating.ts";
 import { findNodeState, isRemoteNode } from "./node-state.ts";
+import { staleShutdowns } from "./remote-shutdown.ts";
 import { renumberChanges } from "./renumber.ts";
 import { LOSS_MS, Roster } from "./roster.ts";
 import { endsLock } from "./shutdown-lock.ts";
@@ -331,6 +332,8 @@ export class DesignatedController {
     if (this.#transition !== null) return;
     const delayMs = delayed ? 0 : propertiesOf(view).get("transition-delay");
     if (delayMs > 0) return this.#holds.add("transition-delay", delayMs);
+    for (const node of staleShutdowns(view.cib))
+      this.#out.push({ type: "forget-attributes", node, sparesPrivate: true });
     this.#wanted = false;
     this.#runPending = true;
     this.#run += 1;

@@ -29,6 +29,7 @@ export {
   recalledChanges,
   removalChanges,
 } from "./presence.ts";
+export { isLeaving } from "./remote-shutdown.ts";
 export { renumberChanges } from "./renumber.ts";
 export {
   forgetUnlocked,

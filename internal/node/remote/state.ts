@@ -178,11 +178,6 @@ export function isKnownDown(state: Element | null): boolean {
   return empty && (state.get("node_left") === "1" || state.get("node_fenced") === "1");
 }
 
-export function isLeaving(state: Element | null): boolean {
-  const pairs = state?.descendants("nvpair") ?? [];
-  return pairs.some((pair) => pair.get("name") === "shutdown" && pair.get("value") !== "0");
-}
-
 export function inMaintenance(state: Element | null): boolean {
   return state?.get("node_in_maintenance") === "1";
 }

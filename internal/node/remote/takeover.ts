@@ -12,6 +12,7 @@ import {
 import {
   type CibChange,
   findNodeState,
+  isLeaving,
   isUnderWay,
   leftRunning,
   nodeStatePath,
@@ -24,7 +25,7 @@ import { isConnection, type OperationResult } from "../../executor/mod.ts";
 import { type Element, xpathLiteral } from "../../xml/mod.ts";
 import type { RemoteLink } from "./link.ts";
 import type { Origin } from "./lrmd/operation.ts";
-import { connectionSerial, isLeaving } from "./state.ts";
+import { connectionSerial } from "./state.ts";
 
 /**
  * The history of the connections that an earlier engine of this node (`uuid`) held. Without those that

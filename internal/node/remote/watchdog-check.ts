@@ -1,11 +1,11 @@
 /** Finds out whether a remote node fences itself, before the cluster counts on that. */
 import { isGuest, usualNvpairs } from "../../cib/mod.ts";
-import { type CibChange, findNodeState, leftRunning } from "../../controller/mod.ts";
+import { type CibChange, findNodeState, isLeaving, leftRunning } from "../../controller/mod.ts";
 import { checkedWatchdogs } from "../../fencer/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { RemoteLink } from "./link.ts";
 import type { RemoteOutput } from "./output.ts";
-import { inMaintenance, isLeaving, watchdogChecked } from "./state.ts";
+import { inMaintenance, watchdogChecked } from "./state.ts";
 
 export interface WatchdogCheckOptions {
   cib(): Element;

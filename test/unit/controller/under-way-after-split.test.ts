@@ -3,7 +3,15 @@ import { expect, test } from "bun:test";
 import { meta } from "../../../internal/simulator/configuration.ts";
 import { PROMOTABLE, parameter, place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, deeds, only, type Setting, service } from "./stage.ts";
+import {
+  cibOf,
+  connectionTo,
+  deeds,
+  expectUnharmed,
+  only,
+  type Setting,
+  service,
+} from "./stage.ts";
 
 const MONITOR = ['name="monitor" interval="10s"'];
 const SLOW = { takesMs: 15_000 };
@@ -211,3 +219,25 @@ test("a start behind which a stop waits is not overlooked where nothing is probe
   expect(site.world.violations).toEqual([]);
   expect(site.world.where("app")).toEqual(["node3"]);
 });
+
+// The others still hold its `shutdown`, and tell it when they are back.
+test.each(["node1", "node2"])(
+  "a remote node that %s let go during the split is connected again",
+  (driver) => {
+    const resources = connectionTo("far1", MONITOR) + service("app", MONITOR);
+    const constraints = place("far1", driver) + only("app", "far1");
+    const site = new Site(1, cibOf({ resources, constraints }));
+    site.run(30_000);
+    site.world.script("*/app/stop", { takesMs: 2_000 });
+    const far1 = site.remotes[0]!;
+    far1.step({ type: "stop" });
+    site.run(1_000);
+    blip(site);
+    site.run(60_000);
+    expect(site.world.where("app")).toEqual([]);
+    far1.powerOn();
+    site.run(60_000);
+    expect(site.world.where("app")).toEqual(["far1"]);
+    expectUnharmed(site);
+  },
+);
