@@ -154,23 +154,34 @@ test.each(["keeps its sessions", "leaves its requests behind"])(
   },
 );
 
-test("a reload waits for the meta-data, which says what the agent calls it", async () => {
-  const wire = await connected();
-  wire.reachable = false;
-  wire.order("reload-agent", KEY);
-  const agent = /lrmd_rsc_userdata_str="([^"]*)"/.exec(wire.sent().at(-1)!)![1]!;
-  const done = { lrmd_op: "lrmd_rsc_exec", lrmd_exec_rc: 0, lrmd_exec_op_status: 0 };
-  const sent = hear(wire, {
-    ...done,
-    lrmd_rsc_id: agent,
-    lrmd_rsc_action: "meta-data",
-    lrmd_rsc_userdata_str: agent,
-    lrmd_rsc_output: '<resource-agent><actions><action name="reload"/></actions></resource-agent>',
-  });
-  expect(sent.join()).toContain('lrmd_rsc_action="reload"');
-  hear(wire, { ...done, lrmd_rsc_id: "d", lrmd_rsc_action: "reload", lrmd_rsc_userdata_str: KEY });
-  expect(wire.outcomes.at(-1)?.result).toMatchObject({ transitionKey: KEY, rc: 0 });
-});
+test.each([
+  ["3.0.0", ""],
+  ["2.1.5", String.raw`<?xml version="1.0"?>\n`],
+])(
+  "a reload waits for the meta-data of a daemon %s, which says what the agent calls it",
+  async (_, head) => {
+    const wire = await connected();
+    wire.reachable = false;
+    wire.order("reload-agent", KEY);
+    const agent = /lrmd_rsc_userdata_str="([^"]*)"/.exec(wire.sent().at(-1)!)![1]!;
+    const done = { lrmd_op: "lrmd_rsc_exec", lrmd_exec_rc: 0, lrmd_exec_op_status: 0 };
+    const sent = hear(wire, {
+      ...done,
+      lrmd_rsc_id: agent,
+      lrmd_rsc_action: "meta-data",
+      lrmd_rsc_userdata_str: agent,
+      lrmd_rsc_output: `${head}<resource-agent><actions><action name="reload"/></actions></resource-agent>`,
+    });
+    expect(sent.join()).toContain('lrmd_rsc_action="reload"');
+    hear(wire, {
+      ...done,
+      lrmd_rsc_id: "d",
+      lrmd_rsc_action: "reload",
+      lrmd_rsc_userdata_str: KEY,
+    });
+    expect(wire.outcomes.at(-1)?.result).toMatchObject({ transitionKey: KEY, rc: 0 });
+  },
+);
 
 test("a monitor that is asked for again is cancelled first, or it would keep its old timeout", async () => {
   const wire = await connected();

@@ -182,7 +182,8 @@ export class StockExecutor {
   }
 
   #learn(agent: string, output: string): void {
-    this.#metadata.set(agent, parseAgentMetadata(output) ?? this.#metadata.get(agent) ?? null);
+    const parsed = parseAgentMetadata(withLineBreaks(output));
+    this.#metadata.set(agent, parsed ?? this.#metadata.get(agent) ?? null);
     const held = this.#held.get(agent) ?? [];
     this.#held.delete(agent);
     for (const resume of held) resume();
@@ -193,4 +194,9 @@ export class StockExecutor {
     const known = this.#metadata.get(agentName(agent)) ?? null;
     this.#report({ ...result, metadata: needsMetadata(agent.class, action) ? known : null });
   }
+}
+
+/** Before 2.1.8, Pacemaker's daemon sends a line break as a backslash and a letter. */
+function withLineBreaks(output: string): string {
+  return output.includes("\n") ? output : output.replace(/\\[nr]/g, "\n");
 }
