@@ -42,7 +42,9 @@ export function takenNames(configuration: Element): Set<string> {
   const guests = (resources?.descendants("nvpair") ?? [])
     .filter((pair) => pair.get("name") === "remote-node")
     .map((pair) => pair.get("value"));
-  const ids = (resources?.descendants("primitive") ?? []).map(({ id }) => id);
+  const ids = ["primitive", "group", "clone", "master", "bundle"]
+    .flatMap((kind) => resources?.descendants(kind) ?? [])
+    .map(({ id }) => id);
   return new Set([...members, ...guests, ...ids].filter((name) => name !== null));
 }
 

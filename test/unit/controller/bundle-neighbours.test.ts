@@ -239,6 +239,8 @@ test.each([
   ["guest", service("vm", [], meta("vm", { "remote-node": "box-0" }))],
   ["remote node", connectionTo("box-0")],
   ["service", service("box-0")],
+  ["group", `<group id="box-0">${service("app")}</group>`],
+  ["clone", `<clone id="box-0">${service("app")}</clone>`],
 ])("a replica does not take the name of a %s that is defined after its bundle", (_, other) => {
   const cib = parseXml(cibOf({ resources: ONE_REPLICA + other }));
   if (!cib.ok) throw new Error("not well-formed");
