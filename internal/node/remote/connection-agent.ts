@@ -2,6 +2,7 @@ import { isTrue, Ocf } from "../../base/mod.ts";
 import { isGuest, propertiesOf } from "../../cib/mod.ts";
 import type { ExecutorEffect, RunOutcome } from "../../executor/mod.ts";
 import type { AbsentNodes } from "./absent.ts";
+import { Departures } from "./departures.ts";
 import type { RemoteLifecycle } from "./lifecycle.ts";
 import { connectionLost, ended, linkAddress, newLink, type RemoteLink, succeeded } from "./link.ts";
 import type { RemoteLinksOptions } from "./options.ts";
@@ -19,6 +20,7 @@ export class ConnectionAgent {
   readonly #links: Map<string, RemoteLink>;
   readonly #lifecycle: RemoteLifecycle;
   readonly #absent: AbsentNodes;
+  readonly departures: Departures;
 
   constructor(
     options: RemoteLinksOptions,
@@ -32,6 +34,7 @@ export class ConnectionAgent {
     this.#links = links;
     this.#lifecycle = lifecycle;
     this.#absent = absent;
+    this.departures = new Departures(options.uuid);
   }
 
   /** An operation on the connection. Its end is told to the executor. */
@@ -76,6 +79,7 @@ export class ConnectionAgent {
       this.#finish(run, succeeded);
       return;
     }
+    this.departures.forget(resource);
     const link = newLink(
       resource,
       linkAddress(resource, parameters, this.#options.port),
@@ -153,7 +157,10 @@ export class ConnectionAgent {
     const reason = link.stopping && this.#options.hasOlderDc() ? undefined : "state";
     const disarmed =
       inOrder && mayBeDisarmed(this.#options.cib(), link, this.#options.now().monotonicMs);
-    this.#options.change(downChanges(link, inOrder && !this.#leavesUnseen(link), disarmed), reason);
+    const left = inOrder && !this.#leavesUnseen(link);
+    const changes = downChanges(link, left, disarmed);
+    if (left) this.departures.note(link, changes);
+    this.#options.change(changes, reason);
   }
 
   /** Without quorum, a connection that was just made may be stopped before its probes. Services may run on there. */

@@ -178,9 +178,10 @@ export class RemoteLinks {
     }
   }
 
-  /** Back from a split: what was done on the nodes that are still driven from here. */
+  /** Back from a split: what was done on the nodes that are driven, or were let go, from here. */
   missedHistory(cib: Element): CibChange[] {
-    return this.driven.flatMap((name) => missedChanges(cib, this.#links.get(name)!));
+    const driven = this.driven.flatMap((name) => missedChanges(cib, this.#links.get(name)!));
+    return [...driven, ...this.#agent.departures.missedBy(cib)];
   }
 
   /** The remote nodes that are driven from here. */

@@ -78,6 +78,14 @@ export function supersededConnections(cib: Element, uuid: string, links: Serial[
   return [...new Set([...byHistory, ...bySerial])];
 }
 
+/** Whether by the CIB this connection of the member is still open, and nobody has made another. */
+export function isDrivenFrom(cib: Element, uuid: string, { name, serial }: Serial): boolean {
+  const state = findNodeState(cib, name);
+  if (state?.get("in_ccm") !== "true" || connectionSerial(state) > (serial ?? 0)) return false;
+  const own = connectionsOf(findNodeState(cib, uuid)).filter(({ id }) => id === name);
+  return own.some(mayBeOpen) && !heldByOthers(cib, uuid).has(name);
+}
+
 /** Remote nodes that have asked to shut down, and that no other member than this one drives. */
 export function leavingThrough(cib: Element, member: string): string[] {
   const state = statesOf(cib).find((each) => each.get("uname") === member);

@@ -11,6 +11,7 @@ import {
   only,
   type Setting,
   service,
+  status,
 } from "./stage.ts";
 
 const MONITOR = ['name="monitor" interval="10s"'];
@@ -239,5 +240,32 @@ test.each(["node1", "node2"])(
     site.run(60_000);
     expect(site.world.where("app")).toEqual(["far1"]);
     expectUnharmed(site);
+  },
+);
+
+test.each(["stopped", "disabled"])(
+  "a remote node that was %s and let go during the split is not fenced by the other side's CIB",
+  (how) => {
+    const ballast = BALLAST.map((id) => [service(id, MONITOR), only(id, "node3")]);
+    const resources =
+      connectionTo("far1", MONITOR) +
+      service("app", MONITOR) +
+      ballast.map(([xml]) => xml).join("");
+    const constraints =
+      place("far1", "node1") + only("app", "far1") + ballast.map(([, xml]) => xml).join("");
+    const site = new Site(1, cibOf({ resources, constraints }));
+    site.run(30_000);
+    site.world.script("*/app/stop", { takesMs: 2_000 });
+    if (how === "stopped") site.remotes[0]!.step({ type: "stop" });
+    else {
+      const input = `<primitive id="far1">${meta("far1", { "target-role": "Stopped" })}</primitive>`;
+      site.cib("node1", { operation: "modify", scope: "resources", input, allowCreate: true });
+    }
+    site.run(1_000);
+    blip(site);
+    site.run(120_000);
+    expect(site.log.join("\n")).not.toContain("will be fenced");
+    expect(status(site)).toMatch(/<node_state[^>]*id="far1"[^>]*node_left="1"/);
+    expect(site.world.violations).toEqual([]);
   },
 );
