@@ -1,13 +1,17 @@
 import type { Executor, OperationRequest, OperationResult } from "../../executor/mod.ts";
 import { wentAsHoped } from "../operation-records.ts";
 
-/** What a remote node's next driver is to hear of its monitors. */
+const CHANGES = new Set(["start", "stop", "promote", "demote"]);
+
+/** What a remote node's next driver is to hear of its monitors, and of failures for want of a driver. */
 export class DaemonMonitors {
   readonly #executor: Pick<Executor, "busy" | "recurring">;
   readonly #lastResults = new WeakMap<OperationRequest, OperationResult>();
   /** Those that ran while a tool asked a driver that has not been heard since. */
   readonly #doubted = new Set<OperationRequest>();
-  /** Those that have gone well before. */
+  /** Changes of state that ran so. The next driver's probe tells more than their failure. */
+  readonly #excused = new WeakSet<OperationRequest>();
+  /** Monitors that have gone well before. */
   readonly #proven = new WeakSet<OperationRequest>();
   /** Those of them that are run again. */
   readonly #repeated = new WeakSet<OperationRequest>();
@@ -20,7 +24,8 @@ export class DaemonMonitors {
   toolAsks(): void {
     for (const request of this.#executor.busy()) {
       const last = this.#lastResults.get(request);
-      if (request.intervalMs > 0 && (!last || wentAsHoped(last))) this.#doubted.add(request);
+      const isWellMonitor = request.intervalMs > 0 && (!last || wentAsHoped(last));
+      if (isWellMonitor || CHANGES.has(request.action)) this.#doubted.add(request);
     }
   }
 
@@ -31,12 +36,18 @@ export class DaemonMonitors {
   /** What these have found, or are about to, is void: they are to run again. */
   takeDoubted(): OperationRequest[] {
     const doubted = this.#executor.recurring().filter((each) => this.#doubted.has(each));
+    for (const request of this.#doubted) if (request.intervalMs === 0) this.#excused.add(request);
     this.#doubted.clear();
     for (const request of doubted) {
       this.#lastResults.delete(request);
       if (this.#proven.has(request)) this.#repeated.add(request);
     }
     return doubted;
+  }
+
+  /** On record, it would ban a service from a healthy node, or get that fenced. */
+  isExcused(result: OperationResult): boolean {
+    return this.#excused.has(result.request) && !wentAsHoped(result);
   }
 
   /** Notes a result. False when it is only one more success of a monitor that was run again. */

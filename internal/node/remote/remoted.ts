@@ -184,6 +184,7 @@ export class Remoted {
       this.#results = this.#results.filter((result) => result.request !== request);
       this.#execute({ type: "execute", request });
     }
+    this.#results = this.#results.filter((result) => !this.#monitors.isExcused(result));
     this.#peers.tell({
       kind: "welcome",
       startState: this.#startState,
@@ -281,6 +282,7 @@ export class Remoted {
 
   #report(result: OperationResult): void {
     this.#running.note(result);
+    if (this.#monitors.isExcused(result)) return;
     // In the history that Pacemaker has just erased, it would take the place of the probe.
     if (!this.#monitors.isNews(result) && this.#peers.drivenByPacemaker) return;
     if (this.#peers.driver !== null) this.#peers.tell({ kind: "result", result });

@@ -283,6 +283,25 @@ test.each([
   expect(repeated(1)).toMatch(/^2 .*lrmd_exec_op_status="0"/);
 });
 
+test.each(["start", "stop", "promote", "demote"])(
+  "a %s that fails for a tool that no driver answers is left to the next driver's probe",
+  (action) => {
+    const told = (answered: boolean, code: number): string => {
+      const daemon = new Daemon();
+      daemon.ask("lrmd_rsc_exec", { ...START, lrmd_rsc_action: action });
+      const end = agentOf(daemon);
+      const session = sessionIn(daemon.step(UPDATE));
+      if (answered) daemon.forward("response", session, "<ack/>");
+      daemon.step({ type: "opened", peer: 2, protocol: "lrmd" });
+      daemon.ask("register", PROVIDER, "", 2);
+      return end(code);
+    };
+    expect(told(false, 1)).toBe("");
+    expect(told(false, 0)).toMatch(/^2 .*lrmd_exec_rc="0"/);
+    expect(told(true, 1)).toMatch(/^2 .*lrmd_exec_rc="1"/);
+  },
+);
+
 test("a monitor whose tools were answered is left alone by a takeover", () => {
   const daemon = new Daemon();
   daemon.ask("lrmd_rsc_exec", MONITOR);
