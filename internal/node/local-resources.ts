@@ -329,6 +329,13 @@ export class LocalResources {
     return { ...nothing(), executor: [{ type: "forget", resource }], changes };
   }
 
+  /** After this erasure, unlike a refresh, the probe goes by what it was started with: a restart may be due. */
+  keepingParameters(resource: string, erase: () => void): void {
+    const started = this.#running.get(resource);
+    erase();
+    if (started !== undefined) this.#running.inherit([started]);
+  }
+
   /** What a tool asked for, maybe from another node. Of the `spared`, a refresh forgets only failures. */
   order(order: LocalOrder, nowMs: number, spared = (_id: string): boolean => false): LocalOutcome {
     switch (order.order) {

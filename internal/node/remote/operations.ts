@@ -169,7 +169,8 @@ export class RemoteOperations {
     const deleted = this.#options.isDeleted(resource);
     const probes = !deleted && outlastedItsDriver(link, result);
     const outcome = link.resources.result(result, deleted);
-    if (probes) this.#probeAgain(link, [resource]);
+    if (probes)
+      link.resources.keepingParameters(resource, () => this.#probeAgain(link, [resource]));
     else this.#carryOut(link, outcome, null);
     if (result.status !== OpStatus.CANCELLED) this.#options.result(link.name, result);
   }

@@ -1,10 +1,15 @@
 /** The members change while something happens on a remote node. */
 import { expect, test } from "bun:test";
+import { meta } from "../../../internal/simulator/configuration.ts";
 import type { AgentScript } from "../../../internal/simulator/mod.ts";
-import { REMOTES } from "../../../internal/simulator/remote/configuration.ts";
+import {
+  PROMOTABLE,
+  parameter,
+  REMOTES,
+} from "../../../internal/simulator/remote/configuration.ts";
 import { DIALECTS, type Dialect } from "../../../internal/simulator/remote/connection.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, crash, deeds, pairs, service, settle } from "./stage.ts";
+import { cibOf, connectionTo, crash, deeds, only, pairs, service, settle } from "./stage.ts";
 
 function location(resource: string, node: string, score: string): string {
   return `<rsc_location id="${resource}-${node}-${score}" rsc="${resource}" node="${node}" score="${score}"/>`;
@@ -12,10 +17,10 @@ function location(resource: string, node: string, score: string): string {
 
 /** `app` prefers `home`, then far2; node3 drives the remote nodes. */
 function site(home = "far1", dialect?: Dialect): Site {
-  const meta = pairs("meta_attributes", "m", { "allow-migrate": "true" });
+  const migrates = pairs("meta_attributes", "m", { "allow-migrate": "true" });
   const connections = REMOTES.map((name) => connectionTo(name));
   const drivers = REMOTES.map((name) => location(name, "node3", "50"));
-  const resources = service("app", [], meta) + connections.join("");
+  const resources = service("app", [], migrates) + connections.join("");
   const constraints =
     location("app", home, "500") + location("app", "far2", "9") + drivers.join("");
   const cluster = new Site(1, cibOf({ resources, constraints }));
@@ -99,3 +104,35 @@ test.each(
   cluster.run(40_000);
   expect(done.filter((deed) => deed.endsWith("far2"))).toEqual(["start far2", "monitor far2"]);
 });
+
+// The result comes after the next driver's probe was ordered, or before.
+test.each([3_000, 3_500, 3_700, 3_900])(
+  "a changed parameter reaches an instance whose demotion has outlasted its driver (%d ms)",
+  (afterMs) => {
+    const roles = ['name="monitor" interval="7s" role="Promoted"'];
+    const stateful = service(PROMOTABLE, roles, parameter("db", "p", "old")).replace(
+      "Dummy",
+      "Stateful",
+    );
+    const resources = `${connectionTo("far1")}<clone id="all">${meta("all", { promotable: "true" })}${stateful}</clone>`;
+    const constraints = location("far1", "node3", "50") + only("all", "far1");
+    const cluster = new Site(1, cibOf({ resources, constraints }));
+    Object.assign(cluster.remotes[0]!, { dialect: "own" });
+    cluster.run(20_000);
+    expect(cluster.world.isPromoted("far1", PROMOTABLE)).toBe(true);
+    cluster.world.script("far1/db/demote", { takesMs: 4_000 });
+    const done = deeds(cluster);
+    cluster.cib("node1", {
+      operation: "modify",
+      scope: "resources",
+      input: parameter("db", "p", "new"),
+    });
+    cluster.run(afterMs);
+    cluster.machine("node3").powerOff();
+    cluster.run(60_000);
+    expect(done.filter((deed) => /^(stop|start) far1/.test(deed))).toEqual([
+      "stop far1",
+      "start far1",
+    ]);
+  },
+);
