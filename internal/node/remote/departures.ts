@@ -5,7 +5,7 @@ import { missedChanges } from "./state.ts";
 import { isDrivenFrom } from "./takeover.ts";
 
 /**
- * The remote nodes that this member has let go in order, each until it connects to that node again.
+ * The remote nodes that this member has let go in order, each until some member connects to it again.
  * If that was in a split and another side's CIB wins, the node would be fenced for services that have stopped.
  */
 export class Departures {

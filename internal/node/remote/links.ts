@@ -106,6 +106,7 @@ export class RemoteLinks {
 
   /** A node is connected again. Were its driver lost now, a failed start here would get it fenced. */
   arrived(name: string): void {
+    this.#agent.departures.forget(name);
     this.#absent.knock(name, this.#links.has(name));
   }
 

@@ -83,7 +83,8 @@ export function isDrivenFrom(cib: Element, uuid: string, { name, serial }: Seria
   const state = findNodeState(cib, name);
   if (state?.get("in_ccm") !== "true" || connectionSerial(state) > (serial ?? 0)) return false;
   const own = connectionsOf(findNodeState(cib, uuid)).filter(({ id }) => id === name);
-  return own.some(mayBeOpen) && !heldByOthers(cib, uuid).has(name);
+  // A refresh may have erased it.
+  return own.every(mayBeOpen) && !heldByOthers(cib, uuid).has(name);
 }
 
 /** Remote nodes that have asked to shut down, and that no other member than this one drives. */

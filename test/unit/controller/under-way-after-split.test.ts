@@ -243,7 +243,7 @@ test.each(["node1", "node2"])(
   },
 );
 
-test.each(["stopped", "disabled"])(
+test.each(["stopped", "disabled", "stopped during a refresh"])(
   "a remote node that was %s and let go during the split is not fenced by the other side's CIB",
   (how) => {
     const ballast = BALLAST.map((id) => [service(id, MONITOR), only(id, "node3")]);
@@ -256,12 +256,14 @@ test.each(["stopped", "disabled"])(
     const site = new Site(1, cibOf({ resources, constraints }));
     site.run(30_000);
     site.world.script("*/app/stop", { takesMs: 2_000 });
-    if (how === "stopped") site.remotes[0]!.step({ type: "stop" });
+    if (how !== "disabled") site.remotes[0]!.step({ type: "stop" });
     else {
       const input = `<primitive id="far1">${meta("far1", { "target-role": "Stopped" })}</primitive>`;
       site.cib("node1", { operation: "modify", scope: "resources", input, allowCreate: true });
     }
     site.run(1_000);
+    if (how.endsWith("refresh")) site.call("node1", "reprobe", {});
+    site.run(100);
     blip(site);
     site.run(120_000);
     expect(site.log.join("\n")).not.toContain("will be fenced");
