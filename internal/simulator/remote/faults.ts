@@ -17,12 +17,12 @@ type Fault = (site: Site, victims: Victims) => void;
 /** Longer than a member is frozen or split off. */
 const SLOW_FENCING_MS = 15_000;
 
-function ask(site: Site, command: LocalCommand, body: object): void {
+export function ask(site: Site, command: LocalCommand, body: object): void {
   const up = site.machines.filter(({ engine }) => engine !== null);
   if (up.length > 0) site.random.pick(up).request(command, body, () => {});
 }
 
-function setMeta(site: Site, resource: string, values: Record<string, string>): void {
+export function setMeta(site: Site, resource: string, values: Record<string, string>): void {
   const input = `<primitive id="${resource}">${meta(resource, values)}</primitive>`;
   ask(site, "cib", { operation: "modify", scope: "resources", input });
 }
@@ -31,7 +31,7 @@ export function setMigratable(site: Site, on: boolean): void {
   setMeta(site, "vm", { "allow-migrate": String(on) });
 }
 
-function setMaintenance(site: Site, on: boolean): void {
+export function setMaintenance(site: Site, on: boolean): void {
   const input = `<cluster_property_set id="options">${nvpair("options", "maintenance-mode", String(on))}</cluster_property_set>`;
   ask(site, "cib", { operation: "modify", scope: "crm_config", input, allowCreate: true });
 }

@@ -87,7 +87,7 @@ function repair(site: Site): void {
     site.call("node1", "attributeClearFailures", { resource });
 }
 
-function recovers(site: Site, after: string): boolean {
+export function recovers(site: Site, after: string): boolean {
   let wrong = "";
   const isWell = (): boolean => {
     site.promoted.clear();
