@@ -1,7 +1,6 @@
 import type { Executor, OperationRequest, OperationResult } from "../../executor/mod.ts";
 import { wentAsHoped } from "../operation-records.ts";
-
-const CHANGES = new Set(["start", "stop", "promote", "demote"]);
+import { isStartOrStop } from "./daemon-failures.ts";
 
 /** What a remote node's next driver is to hear of its monitors, and of failures for want of a driver. */
 export class DaemonMonitors {
@@ -9,7 +8,7 @@ export class DaemonMonitors {
   readonly #lastResults = new WeakMap<OperationRequest, OperationResult>();
   /** Those that ran while a tool asked a driver that has not been heard since. */
   readonly #doubted = new Set<OperationRequest>();
-  /** Changes of state that ran so. The next driver's probe tells more than their failure. */
+  /** Starts and stops that ran so. If they fail, the next driver's probe does, and a stop follows. */
   readonly #excused = new WeakSet<OperationRequest>();
   /** Monitors that have gone well before. */
   readonly #proven = new WeakSet<OperationRequest>();
@@ -25,7 +24,7 @@ export class DaemonMonitors {
     for (const request of this.#executor.busy()) {
       const last = this.#lastResults.get(request);
       const isWellMonitor = request.intervalMs > 0 && (!last || wentAsHoped(last));
-      if (isWellMonitor || CHANGES.has(request.action)) this.#doubted.add(request);
+      if (isWellMonitor || isStartOrStop(request.action)) this.#doubted.add(request);
     }
   }
 

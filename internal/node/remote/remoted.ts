@@ -12,6 +12,7 @@ import { Complaints } from "../complaints.ts";
 import { RunningParameters } from "../running-parameters.ts";
 import { START_STATE } from "../start-state.ts";
 import type { NodeEffect } from "../types.ts";
+import { DaemonFailures } from "./daemon-failures.ts";
 import { DaemonMonitors } from "./daemon-monitors.ts";
 import { DaemonPeers, type PeerEffect } from "./daemon-peers.ts";
 import { DaemonTools, type ToolEffect, type ToolEvent } from "./daemon-tools.ts";
@@ -59,6 +60,7 @@ export class Remoted {
   readonly #tools: DaemonTools;
   #results: OperationResult[] = [];
   readonly #monitors: DaemonMonitors;
+  readonly #failures = new DaemonFailures();
   /** For the next driver. */
   readonly #running = new RunningParameters();
   /** A cluster node has heard this daemon's welcome, and the monitors have not been ended since. */
@@ -151,6 +153,7 @@ export class Remoted {
       case "order":
         for (const event of message.events) {
           if (event.type === "forget") this.#running.drop(event.resource);
+          if (event.type === "execute") this.#failures.ordered(event.request);
           this.#execute(event);
         }
         return;
@@ -172,6 +175,7 @@ export class Remoted {
   #greet(peer: number, hello: Extract<ToRemote, { kind: "hello" }>): void {
     if (peer !== this.#peers.driver) {
       this.#tools.driverChanged();
+      this.#failures.driverChanged();
       this.#peers.handTo(peer);
     }
     this.#log("notice", `${hello.from} drives this node as ${hello.remote}`);
@@ -263,7 +267,7 @@ export class Remoted {
         this.#out.push({ ...effect, type: "run-unit" });
         return;
       case "result":
-        return this.#report(effect.result);
+        return this.#report(this.#failures.counted(effect.result, this.#now.monotonicMs));
       case "queued":
         this.#peers.tell({ kind: "queued", transitionKeys: effect.transitionKeys });
         return;

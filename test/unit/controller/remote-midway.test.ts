@@ -136,3 +136,57 @@ test.each([3_000, 3_500, 3_700, 3_900])(
     ]);
   },
 );
+
+const OUTLASTING = [500, 1_500, 15_000].flatMap((takesMs) =>
+  (["killEngine", "powerOff"] as const).flatMap((loss) =>
+    [false, true].map((tool) => [takesMs, loss, tool] as const),
+  ),
+);
+
+/** `app` fails in `action` on far1, whose driver is lost meanwhile. Its monitor sees nothing of what is left. */
+function failingMidway(action: string, [takesMs, loss, tool]: (typeof OUTLASTING)[number]): Site {
+  const [from, to] = action === "stop" ? ["far1", "node2"] : ["node2", "far1"];
+  const resources = connectionTo("far1") + service("app");
+  const constraints = location("far1", "node3", "50") + location("app", from!, "50");
+  const device = { pcmk_host_list: "node1 node2 node3 far1" };
+  const cluster = new Site(1, cibOf({ resources, constraints, device }));
+  const far1 = Object.assign(cluster.remotes[0]!, { dialect: "own", hurt: true });
+  cluster.run(20_000);
+  cluster.world.script(`far1/app/${action}`, { takesMs, rc: 1 });
+  cluster.cib("node1", {
+    operation: "create",
+    scope: "constraints",
+    input: location("app", to!, "100"),
+  });
+  cluster.run(300);
+  cluster.world.script("far1/app/monitor", { rc: 7 });
+  cluster.machine("node3")[loss]();
+  if (tool) far1.setAttribute("pingd", "1");
+  if (loss === "killEngine")
+    cluster.queue.after(1_000, () => cluster.machine("node3").startEngine());
+  return cluster;
+}
+
+test.each(OUTLASTING)(
+  "a stop that keeps failing across a change of driver gets its node fenced (%d ms, %s, a tool asks: %p)",
+  (takesMs, loss, tool) => {
+    const cluster = failingMidway("stop", [takesMs, loss, tool]);
+    cluster.run(60_000);
+    expect(cluster.log.join("\n")).toContain("Requesting fencing (reboot) of node far1");
+    expect(cluster.world.violations).toEqual([]);
+  },
+);
+
+test.each(OUTLASTING.filter(([, , tool]) => tool))(
+  "a start that fails while a tool has no driver is stopped and tried again (%d ms, %s)",
+  (takesMs, loss, tool) => {
+    const cluster = failingMidway("start", [takesMs, loss, tool]);
+    const done = deeds(cluster);
+    cluster.world.listeners.push(({ action }) => {
+      if (action === "stop") cluster.world.clearScripts();
+    });
+    cluster.run(60_000);
+    const changes = done.filter((deed) => !deed.startsWith("monitor"));
+    expect(changes).toEqual(["start far1", "stop far1", "start far1"]);
+  },
+);

@@ -283,7 +283,7 @@ test.each([
   expect(repeated(1)).toMatch(/^2 .*lrmd_exec_op_status="0"/);
 });
 
-test.each(["start", "stop", "promote", "demote"])(
+test.each(["start", "stop"])(
   "a %s that fails for a tool that no driver answers is left to the next driver's probe",
   (action) => {
     const told = (answered: boolean, code: number): string => {
