@@ -28,6 +28,7 @@ export function scheduleFencingAndShutdowns(ws: WorkingSet): void {
       if (reset && !hasForgottenMachine(ws, node)) fenceGuest(ws, node);
       continue;
     }
+    if (mayStayUnseen(ws, node)) continue;
     const fenced = node.unclean && managed && canFence(ws, node);
     if (fenced) {
       const text = `Scheduling node ${node.name} for fencing`;
@@ -79,6 +80,13 @@ export function scheduleFencingAndShutdowns(ws: WorkingSet): void {
   }
   const before = ws.config.concurrentFencing ? fencing : fencing.slice(-1);
   for (let i = before.length - 1; i >= 0; i--) linkActions(before[i]!, dcDown, O.ordered);
+}
+
+/** While no node may run anything, nobody may connect, and nothing can start twice. The original fences it. */
+function mayStayUnseen(ws: WorkingSet, node: Node): boolean {
+  if (!ws.options.forController || !node.isBareRemote) return false;
+  if (!node.unseen || node.recordedRemote || node.active.length > 0) return false;
+  return ws.nodes.every((each) => !each.online || each.standby || each.maintenance);
 }
 
 /** The original takes a lost driver's connections at once, and the side that wins then fences their nodes. */
