@@ -58,6 +58,8 @@ export interface OperationResult {
   exitReason: string;
   /** Why the agent could not be started, where the machine is not at fault: E2BIG, EACCES, ETXTBSY. */
   errno?: string | undefined;
+  /** Replaces what is configured: no agent has failed. */
+  onFail?: "restart" | undefined;
   /** Standard output, bounded. */
   output: string;
   /** Waiting in the queue, and running, in milliseconds. */

@@ -23,9 +23,6 @@ const LINGER_MS = 120_000;
 const underWay = z.object({ action: z.string(), untilMs: z.number() });
 type UnderWay = z.infer<typeof underWay>;
 
-/** `onFail` replaces what is configured: no agent has failed. */
-export type CountedResult = OperationResult & { onFail?: string };
-
 /**
  * Operations that an engine's crash has cut off. Their agents are killed, but not what those handed to
  * a daemon or to systemd. As after a timeout, only a stop makes sure of the service.
@@ -54,7 +51,7 @@ export class CutOffOperations {
   }
 
   /** The result as it is to be recorded. */
-  end(result: OperationResult): CountedResult {
+  end(result: OperationResult): OperationResult {
     const { request, status, rc } = result;
     const { resource } = request;
     // One that timed out was cut off too, and a crash would forget that its stop is due.

@@ -25,7 +25,7 @@ import {
 } from "../executor/mod.ts";
 import { Element, parseXml } from "../xml/mod.ts";
 import { Awaited } from "./awaited.ts";
-import type { CountedResult, CutOffOperations } from "./cut-off.ts";
+import type { CutOffOperations } from "./cut-off.ts";
 import type { LocalOrder } from "./group/messages.ts";
 import type { Notes } from "./journal.ts";
 import { failureId, LocalHistory } from "./local-history.ts";
@@ -399,7 +399,7 @@ export class LocalResources {
   }
 
   /** A refresh that waited for the operation is done now. */
-  #settle(result: CountedResult, awaited: boolean): LocalOutcome {
+  #settle(result: OperationResult, awaited: boolean): LocalOutcome {
     const { resource, action, userData } = result.request;
     this.#running.note(result);
     // Only the record of migrate_to tells that the resource is on its target: it stays until the stop.
@@ -416,7 +416,7 @@ export class LocalResources {
   }
 
   /** Cancelled operations and notifications leave no history. */
-  #ended(result: CountedResult, awaited: boolean): LocalOutcome {
+  #ended(result: OperationResult, awaited: boolean): LocalOutcome {
     const { request } = result;
     if (result.status === OpStatus.CANCELLED) {
       return awaited ? acknowledged(request.userData, false) : nothing();

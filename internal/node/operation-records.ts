@@ -2,7 +2,6 @@
 
 import { type OperationRecord, parseTransitionKey } from "../controller/mod.ts";
 import { type OperationRequest, type OperationResult, OpStatus } from "../executor/mod.ts";
-import type { CountedResult } from "./cut-off.ts";
 import type { LocalOrder } from "./group/messages.ts";
 
 export const ORIGIN = "controld_update_resource_history";
@@ -35,7 +34,7 @@ export function pendingRecord(request: OperationRequest, nowMs: number): Operati
   };
 }
 
-export function resultRecord(result: CountedResult): OperationRecord {
+export function resultRecord(result: OperationResult): OperationRecord {
   const { request } = result;
   return {
     resource: request.resource,

@@ -10,6 +10,8 @@ interface Failure {
   atMs: number;
   /** The driver that has ordered it, or was last told of it by a probe. */
   knownTo: number;
+  /** The number of orders until then. A probe among these was asked for in ignorance of it. */
+  knownAfter: number;
 }
 
 /**
@@ -18,16 +20,17 @@ interface Failure {
  */
 export class DaemonFailures {
   readonly #byResource = new Map<string, Failure>();
-  /** The number of drivers so far, when each operation was ordered. */
-  readonly #orderedBy = new WeakMap<OperationRequest, number>();
+  /** The numbers of drivers and of orders so far, when each operation was ordered. */
+  readonly #ordered = new WeakMap<OperationRequest, [driver: number, order: number]>();
   #drivers = 0;
+  #orders = 0;
 
   driverChanged(): void {
     this.#drivers += 1;
   }
 
   ordered(request: OperationRequest): void {
-    this.#orderedBy.set(request, this.#drivers);
+    this.#ordered.set(request, [this.#drivers, ++this.#orders]);
   }
 
   /** The result as it is to be told. */
@@ -35,24 +38,26 @@ export class DaemonFailures {
     const { request, status, rc } = result;
     const { resource, action } = request;
     if (status === OpStatus.CANCELLED) return result;
-    const driver = this.#orderedBy.get(request) ?? this.#drivers;
+    const [driver, order] = this.#ordered.get(request) ?? [this.#drivers, this.#orders];
+    const known = { knownTo: driver, knownAfter: this.#orders };
     if (isStartOrStop(action)) {
       this.#byResource.delete(resource);
       // An agent that could not be started has left nothing.
       if (!wentAsHoped(result) && result.errno === undefined)
-        this.#byResource.set(resource, { action, atMs: nowMs, knownTo: driver });
+        this.#byResource.set(resource, { action, atMs: nowMs, ...known });
     }
     const failure = this.#byResource.get(resource);
     if (failure === undefined || action !== "monitor" || request.intervalMs > 0) return result;
     const foundNothing = status === OpStatus.DONE && rc === Ocf.notRunning;
-    if (!foundNothing || failure.knownTo === driver || nowMs - failure.atMs > DOUBT_MS) {
+    const isCleanup = failure.knownTo === driver && order > failure.knownAfter;
+    if (!foundNothing || isCleanup || nowMs - failure.atMs > DOUBT_MS) {
       this.#byResource.delete(resource);
       return result;
     }
     // It stays for the next driver, but a cleanup under this one ends it.
-    failure.knownTo = driver;
-    const exitReason = `Its ${failure.action} failed under the former driver`;
-    return { ...result, rc: Ocf.error, exitReason };
+    Object.assign(failure, known);
+    const exitReason = `Its ${failure.action} has failed, and may have left something`;
+    return { ...result, rc: Ocf.error, exitReason, onFail: "restart" };
   }
 }
 

@@ -63,6 +63,7 @@ const result = z.object({
   rc: z.number(),
   exitReason: text,
   errno: text.optional(),
+  onFail: z.literal("restart").optional(),
   output: text,
   queueTimeMs: amount,
   execTimeMs: amount,
@@ -136,7 +137,7 @@ export const FROM_REMOTE = [
 export const BESIDE_RESULT = [
   message("origin", "key", "What Pacemaker's form of a result leaves out", {
     ...operationRequest.pick({ agent: true, callId: true }).shape,
-    ...result.pick({ metadata: true, errno: true }).shape,
+    ...result.pick({ metadata: true, errno: true, onFail: true }).shape,
   }),
 ];
 

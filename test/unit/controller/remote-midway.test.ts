@@ -144,12 +144,17 @@ const OUTLASTING = [500, 1_500, 15_000].flatMap((takesMs) =>
 );
 
 /** `app` fails in `action` on far1, whose driver is lost meanwhile. Its monitor sees nothing of what is left. */
-function failingMidway(action: string, [takesMs, loss, tool]: (typeof OUTLASTING)[number]): Site {
+function failingMidway(
+  action: string,
+  [takesMs, loss, tool]: (typeof OUTLASTING)[number],
+  defaults = "",
+): Site {
   const [from, to] = action === "stop" ? ["far1", "node2"] : ["node2", "far1"];
   const resources = connectionTo("far1") + service("app");
   const constraints = location("far1", "node3", "50") + location("app", from!, "50");
   const device = { pcmk_host_list: "node1 node2 node3 far1" };
-  const cluster = new Site(1, cibOf({ resources, constraints, device }));
+  const cib = cibOf({ resources, constraints, device });
+  const cluster = new Site(1, cib.replace("</configuration>", `${defaults}</configuration>`));
   const far1 = Object.assign(cluster.remotes[0]!, { dialect: "own", hurt: true });
   cluster.run(20_000);
   cluster.world.script(`far1/app/${action}`, { takesMs, rc: 1 });
@@ -188,5 +193,32 @@ test.each(OUTLASTING.filter(([, , tool]) => tool))(
     cluster.run(60_000);
     const changes = done.filter((deed) => !deed.startsWith("monitor"));
     expect(changes).toEqual(["start far1", "stop far1", "start far1"]);
+  },
+);
+
+test("the probe of a second DC does not overrule a stop that fails across a change of driver", () => {
+  const cluster = failingMidway("stop", [15_000, "killEngine", false]);
+  cluster.run(5_000);
+  crash(cluster, "node1");
+  expect(cluster.log.join("\n")).toContain("Requesting fencing (reboot) of node far1");
+  expect(cluster.world.violations).toEqual([]);
+});
+
+test.each(["fence", "block"])(
+  "a start that fails for want of a driver is tried again with a default of on-fail=%s",
+  (onFail) => {
+    const defaults = `<op_defaults>${meta("ops", { "on-fail": onFail })}</op_defaults>`;
+    const cluster = failingMidway("start", [1_500, "killEngine", true], defaults);
+    const done = deeds(cluster);
+    cluster.world.listeners.push(({ action }) => {
+      if (action === "stop") cluster.world.clearScripts();
+    });
+    cluster.run(60_000);
+    expect(done.filter((deed) => !deed.startsWith("monitor"))).toEqual([
+      "start far1",
+      "stop far1",
+      "start far1",
+    ]);
+    expect(cluster.log.join("\n")).not.toContain("Requesting fencing");
   },
 );

@@ -191,10 +191,12 @@ export class DaemonSession implements Session<FromRemote> {
 
   /** With the parameters as they came: Pacemaker makes the history's digests of them. */
   #result(result: OperationResult): void {
-    const { request, metadata, errno } = result;
+    const { request, metadata, errno, onFail } = result;
     const { agent, callId } = request;
     const deleted = this.#ends.registry.report(request);
-    const origin = this.stock ? "" : extension({ kind: "origin", agent, callId, metadata, errno });
+    const origin = this.stock
+      ? ""
+      : extension({ kind: "origin", agent, callId, metadata, errno, onFail });
     const rc = this.stock ? codeForPacemaker(result) : result.rc;
     const fields = { ...resultFields({ ...result, rc }), lrmd_rsc_deleted: Number(deleted) };
     this.#notify(fields, parametersXml(request) + origin);

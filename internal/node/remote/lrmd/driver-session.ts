@@ -215,7 +215,7 @@ export class DriverSession implements Session<ToRemote> {
       readOperation(news, xml, origin.value),
       this.#ends.now().wallMs,
     );
-    const { metadata, errno } = origin.value;
-    this.#ends.deliver({ kind: "result", result: { ...result, metadata, errno } });
+    const { metadata, errno, onFail } = origin.value;
+    this.#ends.deliver({ kind: "result", result: { ...result, metadata, errno, onFail } });
   }
 }
