@@ -24,9 +24,16 @@ export class DaemonFailures {
   readonly #ordered = new WeakMap<OperationRequest, [driver: number, order: number]>();
   #drivers = 0;
   #orders = 0;
+  #settledOrders = 0;
 
   driverChanged(): void {
     this.#drivers += 1;
+  }
+
+  /** After a fencing from the disks this daemon lives on, and the services run elsewhere. */
+  settle(): void {
+    this.#byResource.clear();
+    this.#settledOrders = this.#orders;
   }
 
   ordered(request: OperationRequest): void {
@@ -43,7 +50,7 @@ export class DaemonFailures {
     if (isStartOrStop(action)) {
       this.#byResource.delete(resource);
       // An agent that could not be started has left nothing.
-      if (!wentAsHoped(result) && result.errno === undefined)
+      if (!wentAsHoped(result) && result.errno === undefined && order > this.#settledOrders)
         this.#byResource.set(resource, { action, atMs: nowMs, ...known });
     }
     const failure = this.#byResource.get(resource);

@@ -104,7 +104,7 @@ export class RemoteInbox {
     if (link.needsQuorum && this.#options.isReturning()) return ends.refused("a split is healing");
     const sealed = protocol === "sealed";
     link.session = sealed ? sealedSession(readFromRemote, ends) : new DriverSession(ends);
-    this.#lifecycle.opened(link);
+    this.#lifecycle.opened(link, !sealed && this.#stateOf(link)?.get("node_fenced") !== "1");
   }
 
   receive(link: RemoteLink, payload: string): void {

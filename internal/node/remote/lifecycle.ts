@@ -59,9 +59,15 @@ export class RemoteLifecycle {
     this.connect(link);
   }
 
-  opened(link: RemoteLink): void {
+  opened(link: RemoteLink, notFenced: boolean): void {
     const { nodeName: from } = this.#options;
-    this.#output.tell(link, { kind: "hello", remote: link.name, from, fresh: link.fresh });
+    this.#output.tell(link, {
+      kind: "hello",
+      remote: link.name,
+      from,
+      fresh: link.fresh,
+      ...(notFenced && { notFenced }),
+    });
   }
 
   welcome(link: RemoteLink): void {

@@ -92,6 +92,8 @@ export const TO_REMOTE = [
     from: text,
     /** The cluster knows nothing of what runs there, so all operations end. */
     fresh: z.boolean(),
+    /** The node was not fenced, so what has failed there still counts. Pacemaker and 0.1.0 do not tell. */
+    notFenced: z.literal(true).exactOptional(),
   }),
   message("order", "driver", "Operations for the executor", { events: z.array(order) }),
   message("ping", "driver", "Asks for a sign of life", {

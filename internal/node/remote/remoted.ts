@@ -179,6 +179,7 @@ export class Remoted {
       this.#peers.handTo(peer);
     }
     this.#log("notice", `${hello.from} drives this node as ${hello.remote}`);
+    if (!hello.notFenced) this.#failures.settle();
     if (hello.fresh) {
       this.#results = [];
       this.#execute({ type: "forget-all" });

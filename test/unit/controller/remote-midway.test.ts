@@ -222,3 +222,24 @@ test.each(["fence", "block"])(
     expect(cluster.log.join("\n")).not.toContain("Requesting fencing");
   },
 );
+
+test.each(["own", "stock"])(
+  "a fencing that leaves the daemon alive settles a failed stop (%s)",
+  (dialect) => {
+    const resources = connectionTo("far1") + service("app");
+    const device = { pcmk_host_list: "node1 node2 node3 far1" };
+    const cluster = new Site(
+      1,
+      cibOf({ resources, constraints: location("app", "far1", "50"), device }),
+    );
+    Object.assign(cluster.remotes[0]!, { dialect });
+    cluster.devices.others.set("far1", () => cluster.world.kill("far1", "app"));
+    cluster.run(20_000);
+    const done = deeds(cluster);
+    cluster.world.script("far1/app/stop", { takesMs: 2_000, rc: 1 });
+    const input = location("app", "node2", "100");
+    cluster.cib("node1", { operation: "create", scope: "constraints", input });
+    cluster.run(60_000);
+    expect(done).toEqual(["stop far1", "start node2", "monitor far1"]);
+  },
+);
