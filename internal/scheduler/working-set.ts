@@ -169,6 +169,8 @@ export class WorkingSet {
   readonly plainDefaults = new Map<string, ReadonlyMap<string, string>>();
   /** Connection primitives made for guest nodes. */
   readonly madeUpConnections: Element[] = [];
+  /** What a replica cannot be called; null until the first one is named. */
+  takenNames: ReadonlySet<string> | null = null;
   haveGuests = false;
   /** Effects of colocations may be kept: nothing but tables changes them while assigning. */
   effectsKept = false;

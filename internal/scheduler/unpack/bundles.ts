@@ -36,8 +36,6 @@ export interface BundleSpec {
   controlPort: string | null;
   ports: Port[];
   mounts: Mount[];
-  /** What a replica cannot be called. */
-  takenNames: Set<string>;
 }
 
 /** Makes a bundle's containers, addresses, connections, guest nodes and the clone inside. */
@@ -53,7 +51,7 @@ export function unpackBundle(ws: WorkingSet, bundle: Resource): boolean {
     return false;
   }
   let perHost = size.perHost;
-  const spec = readSpec(ws, bundle, container);
+  const spec = readSpec(bundle, container);
   bundle.unique = perHost > 1;
   const primitive = xml.first("primitive");
   // Several replicas on a host cannot share a port; the bundle counts as unique all the same.
@@ -94,7 +92,7 @@ function hasNetwork(spec: BundleSpec): boolean {
   return spec.ipRangeStart !== null || spec.controlPort !== null;
 }
 
-function readSpec(ws: WorkingSet, bundle: Resource, container: Element): BundleSpec {
+function readSpec(bundle: Resource, container: Element): BundleSpec {
   const network = bundle.xml.first("network");
   const spec: BundleSpec = {
     name: bundle.id,
@@ -110,7 +108,6 @@ function readSpec(ws: WorkingSet, bundle: Resource, container: Element): BundleS
     controlPort: network?.get("control-port") ?? null,
     ports: [],
     mounts: [],
-    takenNames: takenNames(ws.cib.first("configuration")!),
   };
   const addHost = network?.get("add-host");
   if (addHost != null) spec.addHost = parseBoolean(addHost) ?? true;
@@ -298,7 +295,8 @@ function makeConnection(
   let name = replicaName(spec.name, replica.index);
   // The original looks only at the resources before the bundle. It makes a member or guest of that
   // name the replica's node, which can get it fenced.
-  const taken = ws.resourcesById.has(name) || spec.takenNames.has(name);
+  ws.takenNames ??= takenNames(ws.cib.first("configuration")!);
+  const taken = ws.resourcesById.has(name) || ws.takenNames.has(name);
   if (taken) name = `pcmk-internal-${child.id}-remote-${replica.index}`;
   const xml = connectionXml({
     name,
