@@ -13,11 +13,15 @@ const NOTHING_FOUND = new Set<number>([
 /** Whether the last that a node's history tells of some service leaves it running. */
 export function leftRunning(state: Element | null): boolean {
   const resources = state?.first("lrm")?.descendants("lrm_resource") ?? [];
-  return resources.some((resource) => {
-    if (resource.get("class") === "stonith") return false;
-    const last = lastOperation(resource);
-    return last !== undefined && !showsStopped(last);
-  });
+  return resources.some(
+    (resource) => resource.get("class") !== "stonith" && showsRunning(resource),
+  );
+}
+
+/** The same of one resource's history. */
+export function showsRunning(history: Element): boolean {
+  const last = lastOperation(history);
+  return last !== undefined && !showsStopped(last);
 }
 
 /** The same, or a service has migrated to that member, of which only the source's history tells so far. */

@@ -1,7 +1,7 @@
 /** A remote node's request to shut down. While it stands, nobody connects to that node. */
-import { historiesOf, lastOperation, statesOf } from "../cib/mod.ts";
+import { historiesOf, statesOf } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import { showsStopped } from "./left-running.ts";
+import { showsRunning } from "./left-running.ts";
 
 export function isLeaving(state: Element | null): boolean {
   const pairs = state?.descendants("nvpair") ?? [];
@@ -11,14 +11,10 @@ export function isLeaving(state: Element | null): boolean {
 /** Nodes that are gone, and whose request was brought back by members that had missed that in a split. */
 export function staleShutdowns(cib: Element): string[] {
   const states = statesOf(cib);
-  const mayBeOpen = (connection: Element): boolean => {
-    const last = lastOperation(connection);
-    return last !== undefined && !showsStopped(last);
-  };
   return states
     .filter((state) => state.get("remote_node") === "true" && isGone(state) && isLeaving(state))
     .map(({ id }) => id)
-    .filter((id) => !states.some((member) => historiesOf(member, id).some(mayBeOpen)));
+    .filter((id) => !states.some((member) => historiesOf(member, id).some(showsRunning)));
 }
 
 function isGone(state: Element): boolean {

@@ -276,7 +276,7 @@ export function isActive({ rc }: OperationResult): boolean {
   return ACTIVE.has(rc);
 }
 
-function isProbe({ action, intervalMs }: OperationRequest): boolean {
+export function isProbe({ action, intervalMs }: OperationRequest): boolean {
   return action === "monitor" && intervalMs === 0;
 }
 

@@ -1,6 +1,7 @@
 import { Ocf } from "../../base/mod.ts";
 import { type OperationRequest, type OperationResult, OpStatus } from "../../executor/mod.ts";
 import { wentAsHoped } from "../operation-records.ts";
+import { isProbe } from "../running-parameters.ts";
 
 /** Later a probe is believed: the service may have been running elsewhere for long. */
 const DOUBT_MS = 600_000;
@@ -54,7 +55,7 @@ export class DaemonFailures {
         this.#byResource.set(resource, { action, atMs: nowMs, ...known });
     }
     const failure = this.#byResource.get(resource);
-    if (failure === undefined || action !== "monitor" || request.intervalMs > 0) return result;
+    if (failure === undefined || !isProbe(request)) return result;
     const foundNothing = status === OpStatus.DONE && rc === Ocf.notRunning;
     const isCleanup = failure.knownTo === driver && order > failure.knownAfter;
     if (!foundNothing || isCleanup || nowMs - failure.atMs > DOUBT_MS) {

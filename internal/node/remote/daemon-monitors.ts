@@ -8,7 +8,7 @@ export class DaemonMonitors {
   readonly #lastResults = new WeakMap<OperationRequest, OperationResult>();
   /** Those that ran while a tool asked a driver that has not been heard since. */
   readonly #doubted = new Set<OperationRequest>();
-  /** Starts and stops that ran so. If they fail, the next driver's probe does, and a stop follows. */
+  /** Starts and stops that ran so. Their failure is not told: the next driver's probe counts. */
   readonly #excused = new WeakSet<OperationRequest>();
   /** Monitors that have gone well before. */
   readonly #proven = new WeakSet<OperationRequest>();
