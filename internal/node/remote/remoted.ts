@@ -61,6 +61,8 @@ export class Remoted {
   #results: OperationResult[] = [];
   readonly #monitors: DaemonMonitors;
   readonly #failures = new DaemonFailures();
+  /** The driver's probes are failed for what `#failures` holds. */
+  #probesFail = false;
   /** For the next driver. */
   readonly #running = new RunningParameters();
   /** A cluster node has heard this daemon's welcome, and the monitors have not been ended since. */
@@ -179,7 +181,8 @@ export class Remoted {
       this.#peers.handTo(peer);
     }
     this.#log("notice", `${hello.from} drives this node as ${hello.remote}`);
-    if (!hello.notFenced) this.#failures.settle();
+    this.#probesFail = hello.notFenced === true;
+    if (!this.#probesFail) this.#failures.settle();
     if (hello.fresh) {
       this.#results = [];
       this.#execute({ type: "forget-all" });
@@ -189,7 +192,7 @@ export class Remoted {
       this.#results = this.#results.filter((result) => result.request !== request);
       this.#execute({ type: "execute", request });
     }
-    this.#results = this.#results.filter((result) => !this.#monitors.isExcused(result));
+    this.#results = this.#results.filter((result) => !this.#isLeftToProbe(result));
     this.#peers.tell({
       kind: "welcome",
       startState: this.#startState,
@@ -287,11 +290,16 @@ export class Remoted {
 
   #report(result: OperationResult): void {
     this.#running.note(result);
-    if (this.#monitors.isExcused(result)) return;
+    if (this.#isLeftToProbe(result)) return;
     // In the history that Pacemaker has just erased, it would take the place of the probe.
     if (!this.#monitors.isNews(result) && this.#peers.drivenByPacemaker) return;
     if (this.#peers.driver !== null) this.#peers.tell({ kind: "result", result });
     else if (this.#results.length < MOST_RESULTS) this.#results.push(result);
+  }
+
+  /** Without a probe that fails in its place, an untold failure could leave a service running. */
+  #isLeftToProbe(result: OperationResult): boolean {
+    return this.#probesFail && this.#monitors.isExcused(result);
   }
 
   #log(level: LogLevel, message: string): void {

@@ -284,7 +284,7 @@ test.each([
 });
 
 test.each(["start", "stop"])(
-  "a %s that fails for a tool that no driver answers is left to the next driver's probe",
+  "Pacemaker is told of a %s that fails for a tool that no driver answers: its probe could miss what is left",
   (action) => {
     const told = (answered: boolean, code: number): string => {
       const daemon = new Daemon();
@@ -296,7 +296,7 @@ test.each(["start", "stop"])(
       daemon.ask("register", PROVIDER, "", 2);
       return end(code);
     };
-    expect(told(false, 1)).toBe("");
+    expect(told(false, 1)).toMatch(/^2 .*lrmd_exec_rc="1"/);
     expect(told(false, 0)).toMatch(/^2 .*lrmd_exec_rc="0"/);
     expect(told(true, 1)).toMatch(/^2 .*lrmd_exec_rc="1"/);
   },
