@@ -11,7 +11,7 @@ import { needsOfNodes } from "./guest-prerequisites.ts";
 import { guestConnectionOf } from "./internal-orderings.ts";
 import type { Node } from "./node.ts";
 import { newOrdering, orderBeforeTask, orderResourceActions } from "./orderings.ts";
-import { hasDriver, isLeaving, mayMigrateLive, remoteState } from "./remote-state.ts";
+import { hasDriver, isLastProbe, isLeaving, mayMigrateLive, remoteState } from "./remote-state.ts";
 import type { BundleReplica, Resource } from "./resource.ts";
 import { primitivesOf, roleOf } from "./resource-state.ts";
 import type { WorkingSet } from "./working-set.ts";
@@ -250,7 +250,8 @@ function wasNested(ws: WorkingSet, { parent, probedId }: Resource, guest: Node):
 function probePrimitive(ws: WorkingSet, resource: Resource, node: Node): boolean {
   if (isPointless(ws, resource, node)) return false;
   const top = resource.top();
-  if (node.isGuest && guestPrevents(ws, top, node)) return false;
+  if (node.isGuest && guestPrevents(ws, top, node) && !isLastProbe(ws, resource, node))
+    return false;
   const made = action(ws, resource, "monitor", node, false);
   made.flags &= ~A.optional;
   // After a migration, to find nothing there is news too.

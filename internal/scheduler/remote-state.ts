@@ -73,7 +73,22 @@ export function hasDriver(node: Node): boolean {
  */
 export function isProbedFirst(ws: WorkingSet, action: Action): boolean {
   if (!ws.options.forController || !isProbe(action)) return false;
-  return action.node !== null && isReachable(action.node);
+  const { node, resource } = action;
+  return node !== null && (isReachable(node) || isLastProbe(ws, resource, node));
+}
+
+/**
+ * A refresh has forgotten this service of a guest or replica, which can still be asked. Should the machine stop,
+ * the original does not look: the service then goes down with it, without a demotion or stop of its own.
+ */
+export function isLastProbe(ws: WorkingSet, service: Resource | null, node: Node): boolean {
+  if (!ws.options.forController || !node.isGuest) return false;
+  if (service === null || !node.leftovers.has(service.probedId)) return false;
+  if (!node.online || node.unclean || node.remoteReset || !node.connectedRemote) return false;
+  const isWell = ({ activeOn, failed, startPending }: Resource): boolean =>
+    activeOn.length === 1 && !activeOn[0]!.unclean && !failed && !startPending;
+  const connection = node.connection!;
+  return isWell(connection) && isWell(connection.launcher!) && hasDriver(node);
 }
 
 export function isProbe({ task, intervalMs }: Action): boolean {
