@@ -37,7 +37,7 @@ export function scheduleFencingAndShutdowns(ws: WorkingSet): void {
       orderVsFencing(ws, fence);
       // Without a majority, a lost member may be well and have quorum too. The remote nodes belong to the winner.
       if (node.isRemote) for (const rival of rivals) linkActions(rival, fence, O.ordered);
-      else if (contested) {
+      else if (contested || (ws.options.forController && node.online)) {
         holdConnections(ws, node, fence);
         if (!node.online && !node.isDc) rivals.push(fence);
       }
@@ -89,7 +89,10 @@ function mayStayUnseen(ws: WorkingSet, node: Node): boolean {
   return ws.nodes.every((each) => !each.online || each.standby || each.maintenance);
 }
 
-/** The original takes a lost driver's connections at once, and the side that wins then fences their nodes. */
+/**
+ * The original takes a driver's connections at once. If that still runs, it reports them as lost: their nodes are then
+ * fenced, should its side win a split, or its own fencing fail once.
+ */
 function holdConnections(ws: WorkingSet, driver: Node, fence: Action): void {
   for (const { connection } of ws.nodes) {
     if (!connection?.activeOn.includes(driver)) continue;
