@@ -203,7 +203,10 @@ export class Membership {
     if (replaced) this.#logInstances();
     this.#parts.jobLimits.membersJoined();
     inbox.configurationChanged();
-    if (!first) this.#giveWay();
+    if (!first) {
+      this.#giveWay();
+      this.#resumeConnections();
+    }
     if (group.outvoted)
       effects.toAttributes({ type: "outvoted", driven: this.#parts.remotes.driven });
     this.#tellRooms();
@@ -298,6 +301,15 @@ export class Membership {
     this.#parts.changes.own("join", changes, null, null);
     attributes.set("#feature-set", CRM_FEATURE_SET);
     if (!leaving.stopping) attributes.set("shutdown", null);
+  }
+
+  /** While it was alone, this engine may have probed them, and found none. */
+  #resumeConnections(): void {
+    const { executor, group, options, remotes } = this.#parts;
+    remotes.resume(group.replica.cib, String(options.nodeId), (resource) => {
+      group.outbox.withdraw(resource.id);
+      executor.local.adopt(resource);
+    });
   }
 
   /** Ends and forgets the connections that others have made anew, before the join tells of them. */

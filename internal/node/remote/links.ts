@@ -42,6 +42,8 @@ export class RemoteLinks {
   readonly #links = new Map<string, RemoteLink>();
   /** The serial of each node's last connection that was lost: its failure outlasts the link. */
   readonly #lostSerials = new Map<string, number>();
+  /** Connections that this engine has made or taken over: their history in the CIB is its own. */
+  readonly #own = new Set<string>();
 
   constructor(options: RemoteLinksOptions) {
     this.#options = options;
@@ -132,9 +134,21 @@ export class RemoteLinks {
    */
   takeOver(cib: Element, uuid: string, adopt: (resource: Element) => void): void {
     this.#absent.recall();
-    for (const resource of connectionsToResume(cib, uuid)) {
+    this.resume(cib, uuid, adopt);
+    // Nobody would end their shutdown either.
+    const { shutdowns } = this.#options;
+    const noted = [...shutdowns.inherited.keys()];
+    for (const name of leavingUnresumed(cib, uuid, noted))
+      if (!this.#links.has(name)) this.#options.forgetAttributes(name);
+    for (const name of noted) if (!this.#links.has(name)) shutdowns.set(name, null);
+  }
+
+  /** Also at a later join: an engine that began alone learns only then what the last one held. */
+  resume(cib: Element, uuid: string, adopt: (resource: Element) => void): void {
+    const isInherited = ({ id }: Element): boolean => !this.#own.has(id);
+    for (const resource of connectionsToResume(cib, uuid).filter(isInherited)) {
       const { id } = resource;
-      if (this.#links.has(id)) continue;
+      this.#own.add(id);
       adopt(resource);
       this.#output.log("notice", `Taking over the connection to remote node ${id}`);
       const link = this.#lastLink(cib, id);
@@ -142,18 +156,13 @@ export class RemoteLinks {
       this.#links.set(id, link);
       this.#lifecycle.takeOver(link);
     }
-    for (const resource of connectionsHandedOver(cib, uuid)) {
+    for (const resource of connectionsHandedOver(cib, uuid).filter(isInherited)) {
+      this.#own.add(resource.id);
       adopt(resource);
       // Should the DC go on sending actions for the guest here, it is told of the loss.
       const link = this.#lastLink(cib, resource.id);
       this.#links.set(resource.id, { ...link, phase: "lost", handedOver: true });
     }
-    // Nobody would end their shutdown either.
-    const { shutdowns } = this.#options;
-    const noted = [...shutdowns.inherited.keys()];
-    for (const name of leavingUnresumed(cib, uuid, noted))
-      if (!this.#links.has(name)) this.#options.forgetAttributes(name);
-    for (const name of noted) if (!this.#links.has(name)) shutdowns.set(name, null);
   }
 
   #lastLink(cib: Element, id: string): RemoteLink {
@@ -201,6 +210,7 @@ export class RemoteLinks {
   }
 
   operate(effect: RemoteEffect): void {
+    if (/^(start|migrate_from)$/.test(effect.operation)) this.#own.add(effect.resource);
     this.#agent.operate(effect);
   }
 

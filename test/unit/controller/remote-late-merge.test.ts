@@ -1,0 +1,65 @@
+/** The cluster is restarted on a driver in maintenance. Its engine is up before its ring has found the others. */
+import { expect, test } from "bun:test";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, connectionTo, expectUnharmed, pairs, service, settle } from "./stage.ts";
+
+const MONITOR = ['name="monitor" interval="10s"'];
+const DB = service("db", ['name="monitor" interval="7s" role="Promoted"', ...MONITOR]);
+const SETTING = {
+  resources: `${connectionTo("far1", MONITOR)}${service("app", MONITOR)}${service("inner", MONITOR)}
+    ${service("vm", MONITOR, pairs("meta_attributes", "m", { "remote-node": "guest" }))}
+    <bundle id="box"><podman image="box" replicas="1" promoted-max="1"/><network ip-range-start="10.0.0.1"/>${DB}</bundle>`,
+  constraints:
+    ["far1", "vm", "box"].map((id) => place(id, "node2")).join("") +
+    place("app", "far1") +
+    place("inner", "guest"),
+  device: { pcmk_host_list: "node1 node2 node3 far1" },
+};
+
+function maintain(cluster: Site, whose: string, on: boolean): void {
+  const [scope, input] =
+    whose === "its own"
+      ? [
+          "nodes",
+          `<node id="2">${pairs("instance_attributes", "a", { maintenance: `${on}` })}</node>`,
+        ]
+      : ["crm_config", pairs("cluster_property_set", "options", { "maintenance-mode": `${on}` })];
+  cluster.cib("node1", { operation: "modify", scope, input });
+  settle(cluster);
+}
+
+test.each(
+  ["its own", "the cluster's"].flatMap((whose) =>
+    [0, 30, 700, 20_000].map((ms) => [whose, ms] as const),
+  ),
+)(
+  "in %s maintenance, alone for %i ms: its nodes are taken over, and all runs on",
+  (whose, aloneMs) => {
+    const cluster = new Site(1, cibOf(SETTING));
+    settle(cluster);
+    const done: string[] = [];
+    cluster.world.listeners.push(({ resource, action }) => {
+      if (/^(start|stop|promote|demote)$/.test(action)) done.push(`${action} ${resource}`);
+    });
+    maintain(cluster, whose, true);
+    const driver = cluster.machine("node2");
+    driver.shutDown();
+    cluster.run(3_000);
+    driver.stopRing();
+    cluster.run(12_000);
+    cluster.ring.partition([[1, 3], [2]]);
+    driver.startEngine();
+    cluster.run(aloneMs);
+    cluster.ring.heal();
+    cluster.run(30_000);
+    maintain(cluster, whose, false);
+    cluster.run(30_000);
+    expect(done.filter((deed) => !deed.endsWith(" fence"))).toEqual([]);
+    expectUnharmed(cluster);
+    cluster.world.kill("guest", "inner");
+    cluster.run(15_000);
+    expect(cluster.world.where("inner")).toEqual(["guest"]);
+  },
+  60_000,
+);
