@@ -64,6 +64,10 @@ export class Membership {
     return this.#wasInquorate && !this.#parts.group.synced;
   }
 
+  get hasJoined(): boolean {
+    return this.#joinedAt !== 0;
+  }
+
   /** The members of the group. */
   nodes(): ClusterNode[] {
     const { group, names } = this.#parts;

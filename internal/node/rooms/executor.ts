@@ -142,7 +142,9 @@ export class ExecutorRoom {
       const spared = (id: string) =>
         holdsGuestConnection(this.#parts.cib, options.nodeName, id) && !remotes.isLost(id);
       const hidesLoss = order.order === "failure-clear" && remotes.isLost(order.resource);
-      if (hidesLoss) done(null);
+      // A new engine's join has all probed. Behind that, this would erase the connections it takes over.
+      const isEarly = order.order === "reprobe" && !this.#parts.membership.hasJoined;
+      if (hidesLoss || isEarly) done(null);
       else this.apply(this.local.order(order, nowMs, spared), reason, done);
       this.#probeDeleted(!stopsOrphansNow(this.#parts, options.nodeName));
     } else if (!remotes.order(node, order, done)) done(`${node} is not connected to here`);

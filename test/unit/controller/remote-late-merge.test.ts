@@ -1,8 +1,8 @@
-/** The cluster is restarted on a driver in maintenance. Its engine is up before its ring has found the others. */
+/** A driver comes back with a new engine, and has to learn from the others which connections it held. */
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, expectUnharmed, pairs, service, settle } from "./stage.ts";
+import { cibOf, connectionTo, deeds, expectUnharmed, pairs, service, settle } from "./stage.ts";
 
 const MONITOR = ['name="monitor" interval="10s"'];
 const DB = service("db", ['name="monitor" interval="7s" role="Promoted"', ...MONITOR]);
@@ -63,3 +63,17 @@ test.each(
   },
   60_000,
 );
+
+test.each([0, 1, 3])("a refresh %i ms after an engine's start stops nothing", (ms) => {
+  const cluster = new Site(1, cibOf(SETTING));
+  settle(cluster);
+  const done = deeds(cluster);
+  cluster.machine("node2").killEngine();
+  cluster.run(200);
+  cluster.machine("node2").startEngine();
+  cluster.run(ms);
+  cluster.machine("node1").request("reprobe", {}, () => {});
+  cluster.run(60_000);
+  expect(done.filter((deed) => /^(stop|demote)/.test(deed))).toEqual([]);
+  expectUnharmed(cluster);
+});
