@@ -28,6 +28,15 @@ export function unpackRemoteAttributes(ws: WorkingSet, node: Node, state: Elemen
   if (isTrue(node.attributes.get("maintenance")) || (connection !== null && !connection.managed)) {
     node.maintenance = true;
   }
+  // Its connection has ended, and its machine may not be touched. The original plans stops there that hold up the rest.
+  const machine = connection?.launcher;
+  if (
+    ws.options.forController &&
+    !node.online &&
+    machine?.maintenance &&
+    machine.activeOn.length > 0
+  )
+    node.maintenance = true;
   const discovery = node.attributes.get("resource-discovery-enabled");
   if (discovery !== undefined && !isTrue(discovery)) {
     // Without probes a real remote node can only be trusted if it can be fenced.
