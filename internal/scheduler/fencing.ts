@@ -37,9 +37,13 @@ export function scheduleFencingAndShutdowns(ws: WorkingSet): void {
       orderVsFencing(ws, fence);
       // Without a majority, a lost member may be well and have quorum too. The remote nodes belong to the winner.
       if (node.isRemote) for (const rival of rivals) linkActions(rival, fence, O.ordered);
-      else if (contested || (ws.options.forController && node.online)) {
-        holdConnections(ws, node, fence);
+      else if (contested) {
+        holdConnections(ws.nodes, node, fence);
         if (!node.online && !node.isDc) rivals.push(fence);
+      } else if (ws.options.forController && node.online) {
+        // A guest or replica that is still driven by a DC when that dies would be restarted.
+        const remotes = ws.nodes.filter(({ isBareRemote }) => isBareRemote);
+        holdConnections(remotes, node, fence);
       }
       if (
         ws.options.forController &&
@@ -93,8 +97,8 @@ function mayStayUnseen(ws: WorkingSet, node: Node): boolean {
  * The original takes a driver's connections at once. If that still runs, it reports them as lost: their nodes are then
  * fenced, should its side win a split, or its own fencing fail once.
  */
-function holdConnections(ws: WorkingSet, driver: Node, fence: Action): void {
-  for (const { connection } of ws.nodes) {
+function holdConnections(nodes: readonly Node[], driver: Node, fence: Action): void {
+  for (const { connection } of nodes) {
     if (!connection?.activeOn.includes(driver)) continue;
     for (const start of connection.actions)
       if (start.task === "start") linkActions(fence, start, O.ordered);

@@ -33,3 +33,18 @@ test.each(["node1", "node3"].flatMap((driver) => ["own", "stock"].map((each) => 
   },
   60_000,
 );
+
+test.each(["node1", "node3"])("a replica on the remote node of %s runs on", (driver) => {
+  const box = `<bundle id="box"><podman image="box" replicas="1"/><network ip-range-start="10.0.0.1"/>${service("db")}</bundle>`;
+  const resources = connectionTo("far1", ['name="monitor" interval="30s"']) + service("bad") + box;
+  const constraints = place("far1", driver) + place("bad", driver) + place("box", "far1");
+  const cluster = new Site(1, cibOf({ resources, constraints }));
+  settle(cluster);
+  const done = deeds(cluster);
+  cluster.world.script(`${driver}/bad/stop`, { rc: 1 });
+  prefer(cluster, "bad", "node2");
+  cluster.run(15_000);
+  expect(fenced(cluster)).toEqual([driver]);
+  expect(done).not.toContain("stop far1");
+  expect([cluster.world.where("db"), cluster.world.violations]).toEqual([["box-0"], []]);
+});
