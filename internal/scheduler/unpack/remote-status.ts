@@ -29,13 +29,7 @@ export function unpackRemoteAttributes(ws: WorkingSet, node: Node, state: Elemen
     node.maintenance = true;
   }
   // Its connection has ended, and its machine may not be touched. The original plans stops there that hold up the rest.
-  const machine = connection?.launcher;
-  if (
-    ws.options.forController &&
-    !node.online &&
-    machine?.maintenance &&
-    machine.activeOn.length > 0
-  )
+  if (ws.options.forController && !node.online && connection?.launcher?.managed === false)
     node.maintenance = true;
   const discovery = node.attributes.get("resource-discovery-enabled");
   if (discovery !== undefined && !isTrue(discovery)) {

@@ -1,12 +1,18 @@
-/** A guest's daemon ends while its host is in maintenance, so that nobody may connect again or restart it. */
+/** A guest is lost while the cluster may not touch its machine. A clone has an instance in it. */
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, pairs, service, settle } from "./stage.ts";
+import { cibOf, pairs, service, setMeta, settle } from "./stage.ts";
 
 const MONITOR = ['name="monitor" interval="10s"'];
 const DB = service("db", ['name="monitor" interval="7s" role="Promoted"', ...MONITOR]);
-const resources = `${service("vm", MONITOR, pairs("meta_attributes", "m", { "remote-node": "guest" }))}
+const BLOCKS = 'name="stop" interval="0" on-fail="block"';
+const VM = service(
+  "vm",
+  [...MONITOR, BLOCKS],
+  pairs("meta_attributes", "m", { "remote-node": "guest" }),
+);
+const resources = `<group id="machines">${VM}</group>
   ${service("inner", MONITOR)}
   <clone id="dbs">${pairs("meta_attributes", "c", { promotable: "true" })}${DB.replace("Dummy", "Stateful")}</clone>`;
 
@@ -17,9 +23,9 @@ function maintain(cluster: Site, maintenance: string): void {
 }
 
 test.each(["true", "false"])(
-  "its services are left alone, and the rest of the cluster goes on (stonith-enabled=%s)",
+  "in its host's maintenance its services are left alone, and the rest goes on (stonith-enabled=%s)",
   (fencing) => {
-    const constraints = place("vm", "node2") + place("inner", "guest");
+    const constraints = place("machines", "node2") + place("inner", "guest");
     const properties = { "stonith-enabled": fencing };
     const cluster = new Site(1, cibOf({ resources, constraints, properties }));
     const { world } = cluster;
@@ -42,3 +48,51 @@ test.each(["true", "false"])(
   },
   60_000,
 );
+
+const holds: Record<string, (cluster: Site) => void> = {
+  "is on a host in maintenance": (cluster) => maintain(cluster, "true"),
+  "is in maintenance": (cluster) => setMeta(cluster, "vm", { maintenance: "true" }),
+  "is in an unmanaged group"(cluster) {
+    const input = `<group id="machines">${pairs("meta_attributes", "g", { "is-managed": "false" })}</group>`;
+    cluster.cib("node1", { operation: "modify", scope: "resources", input });
+    cluster.run(3_000);
+  },
+  "cannot be stopped": (cluster) => cluster.world.script("node2/vm/stop", { rc: 1 }),
+};
+
+test.each(Object.keys(holds).flatMap((hold) => ["daemon", "host"].map((lost) => [hold, lost])))(
+  "its machine %s, and its %s dies: an instance on a member is recovered",
+  (hold, lost) => {
+    const cluster = new Site(1, cibOf({ resources, constraints: place("machines", "node2") }));
+    const { world } = cluster;
+    world.clones.add("db");
+    settle(cluster);
+    holds[hold]!(cluster);
+    const guest = cluster.guests.find(({ name }) => name === "guest")!.machine;
+    guest.hurt = true;
+    if (lost === "daemon") guest.killDaemon();
+    else cluster.machine("node2").powerOff();
+    cluster.run(60_000);
+    world.kill("node3", "db");
+    cluster.run(30_000);
+    expect([world.where("db").includes("node3"), world.violations]).toEqual([true, []]);
+  },
+  60_000,
+);
+
+test.each(Object.keys(holds))("its machine %s: no other is promoted beside its own", (hold) => {
+  const role = '<rsc_location id="p" rsc="dbs" role="Promoted" node="guest" score="1000"/>';
+  const constraints = place("machines", "node2") + role;
+  const cluster = new Site(1, cibOf({ resources, constraints }));
+  const { world } = cluster;
+  world.clones.add("db");
+  settle(cluster);
+  cluster.call("node1", "attributeUpdate", { name: "master-db", value: "50" });
+  settle(cluster);
+  holds[hold]!(cluster);
+  const guest = cluster.guests.find(({ name }) => name === "guest")!.machine;
+  guest.hurt = true;
+  guest.killDaemon();
+  cluster.run(60_000);
+  expect(world.where("db").filter((node) => world.isPromoted(node, "db"))).toEqual(["guest"]);
+});
