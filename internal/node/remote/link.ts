@@ -52,6 +52,8 @@ export interface RemoteLink {
   watched: boolean;
   /** An engine before this one held it, and it is not up again yet. */
   resuming: boolean;
+  /** Of a guest that was taken over: its machine, which ran on this node and has yet to be probed. */
+  unprobedMachine?: string | undefined;
   /** An action came before it was up. */
   missedAction: boolean;
   /** Since when actions are refused because it is lost. */

@@ -19,6 +19,7 @@ import {
   leavingFrom,
   leavingThrough,
   leavingUnresumed,
+  machineHere,
   machineMigratesFrom,
   supersededConnections,
 } from "./takeover.ts";
@@ -153,6 +154,7 @@ export class RemoteLinks {
       this.#output.log("notice", `Taking over the connection to remote node ${id}`);
       const link = this.#lastLink(cib, id);
       link.resources.continueAfter(findNodeState(cib, id));
+      link.unprobedMachine = machineHere(cib, uuid, resource);
       this.#links.set(id, link);
       this.#lifecycle.takeOver(link);
     }
@@ -162,6 +164,16 @@ export class RemoteLinks {
       // Should the DC go on sending actions for the guest here, it is told of the loss.
       const link = this.#lastLink(cib, resource.id);
       this.#links.set(resource.id, { ...link, phase: "lost", handedOver: true });
+    }
+  }
+
+  /** A machine that has ended meanwhile may start elsewhere. Driven from here, it would share this node's maintenance. */
+  probed(machine: string, isGone: boolean): void {
+    for (const link of [...this.#links.values()]) {
+      if (link.unprobedMachine !== machine) continue;
+      link.unprobedMachine = undefined;
+      // One that answers was migrated by hand.
+      if (isGone && link.phase !== "up") this.#options.stop(link.name);
     }
   }
 

@@ -53,6 +53,12 @@ export function connectionsHandedOver(cib: Element, uuid: string): Element[] {
   });
 }
 
+/** The machine or container behind a guest's connection, if by the CIB it runs on this member. */
+export function machineHere(cib: Element, uuid: string, connection: Element): string | undefined {
+  const [state, machine] = [findNodeState(cib, uuid), connection.get("container")];
+  return state && machine && historiesOf(state, machine).some(wasStarted) ? machine : undefined;
+}
+
 /** Whether a guest's machine is leaving this member, and no other has taken it in yet. */
 export function machineMigratesFrom(cib: Element, uuid: string, guest: string): boolean {
   const state = findNodeState(cib, uuid);

@@ -1,3 +1,4 @@
+import { Ocf } from "../../base/mod.ts";
 import { holdsGuestConnection, isOfPromotableBundle, stopsOrphansNow } from "../../cib/mod.ts";
 import { type ChangeReason, parseTransitionKey, readAction } from "../../controller/mod.ts";
 import {
@@ -16,6 +17,7 @@ import { LocalResources } from "../local-resources.ts";
 import type { Parts } from "../parts.ts";
 import { operationRequest } from "../remote/messages.ts";
 import { routerOf } from "../remote/takeover.ts";
+import { isProbe } from "../running-parameters.ts";
 
 type OrderDone = (error: string | null) => void;
 
@@ -86,6 +88,8 @@ export class ExecutorRoom {
   }
 
   #result(result: OperationResult): void {
+    const { request, rc } = result;
+    if (isProbe(request)) this.#parts.remotes.probed(request.resource, rc === Ocf.notRunning);
     // A change without a result is a refresh that had to wait.
     this.apply(this.local.result(result, this.deleted.has(result.request.resource)), "client");
     this.#parts.leaving.operationEnded();

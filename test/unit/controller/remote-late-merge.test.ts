@@ -77,3 +77,30 @@ test.each([0, 1, 3])("a refresh %i ms after an engine's start stops nothing", (m
   expect(done.filter((deed) => /^(stop|demote)/.test(deed))).toEqual([]);
   expectUnharmed(cluster);
 });
+
+test.each([0, 700])(
+  "rebooted in its maintenance, alone for %i ms: its guest and replica run elsewhere",
+  (aloneMs) => {
+    const constraints = `${SETTING.constraints}<rsc_location id="nowhere-else" rsc="inner">
+      <rule id="r" score="-INFINITY"><expression id="e" attribute="#uname" operation="ne" value="guest"/></rule></rsc_location>`;
+    const cluster = new Site(1, cibOf({ ...SETTING, constraints }));
+    settle(cluster);
+    maintain(cluster, "its own", true);
+    for (const { machine } of cluster.guests) machine.hurt = true;
+    const driver = cluster.machine("node2");
+    driver.shutDown();
+    cluster.run(3_000);
+    driver.powerOff();
+    cluster.run(15_000);
+    cluster.ring.partition([[1, 3], [2]]);
+    driver.powerOn();
+    cluster.run(aloneMs);
+    cluster.ring.heal();
+    cluster.run(15_000);
+    const { world } = cluster;
+    expect([world.where("inner"), world.where("db")]).toEqual([["guest"], ["box-0"]]);
+    expect(world.where("app")).toEqual(["far1"]);
+    expectUnharmed(cluster);
+  },
+  60_000,
+);
