@@ -1,6 +1,6 @@
 import type { Action } from "./action.ts";
 import { findFirst, newNodeAction, taskActions } from "./actions.ts";
-import { A, Needs, O } from "./constants.ts";
+import { A, Discovery, Needs, O } from "./constants.ts";
 import { canFence, fencingAction, hasMajority } from "./fence-node.ts";
 import { hasForgottenMachine } from "./forgotten.ts";
 import { linkActions } from "./links.ts";
@@ -215,8 +215,9 @@ function holdOtherEnd(resource: Resource, fence: Action): void {
 
 /** Never probed there, since it cannot run there: it need not stop while the guest cannot be fenced. */
 function isForeignToGuest(resource: Resource, node: Node): boolean {
-  const ofMembers = resource.fenceDevice || resource.isConnection;
-  return node.isGuest && ofMembers && resource !== node.connection;
+  if (!node.isGuest || resource === node.connection) return false;
+  if (resource.fenceDevice || resource.isConnection) return true;
+  return resource.allowed.mode(node) === Discovery.never && !node.leftovers.has(resource.probedId);
 }
 
 /** An instance of an anonymous clone is known where its clone is; a cloned group may be in part. */

@@ -40,11 +40,12 @@ export function unpackHistories(ws: WorkingSet, states: Element[]): void {
   ws.stopNeeded.length = 0;
 }
 
-/** A remote node or guest that has been unmanaged or in maintenance ever since its history was last read. */
+/** A remote node or guest that has been unmanaged or in maintenance ever since its history was last read, or is blocked. */
 function isLeftAlone(node: Node | null): boolean {
-  if (node?.connection == null || !node.remoteMaintenance) return false;
+  if (node?.connection == null) return false;
   const { managed, launcher } = node.connection;
   if (launcher?.activeOn.length === 0) return false;
+  if (!node.remoteMaintenance) return launcher?.blocked === true;
   return !managed || launcher?.managed === false || isTrue(node.attributes.get("maintenance"));
 }
 
