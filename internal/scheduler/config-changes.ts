@@ -100,6 +100,8 @@ function checkOp(ws: WorkingSet, op: Element, resource: Resource, node: Node): v
   const task = op.get("operation") ?? "";
   const intervalMs = intervalOf(op);
   if (intervalMs > 0 && (resource.maintenance || node.maintenance)) {
+    // Nobody could send it, and each try would count as one more failure of the connection.
+    if (ws.options.forController && node.isGuest && !node.online) return;
     scheduleCancel(ws, resource, op.get("call-id"), task, intervalMs, node);
   } else if (intervalMs > 0 || CHECKED.has(task)) {
     if (needsRemoteName(ws, resource)) {

@@ -29,8 +29,11 @@ export function unpackRemoteAttributes(ws: WorkingSet, node: Node, state: Elemen
     node.maintenance = true;
   }
   // Its connection has ended, and its machine may not be touched. The original plans stops there that hold up the rest.
-  if (ws.options.forController && !node.online && connection?.launcher?.managed === false)
+  if (ws.options.forController && !node.online && connection?.launcher?.managed === false) {
     node.maintenance = true;
+    // A start that fails meanwhile would ban the machine from its host.
+    if (connection.failed) connection.managed = false;
+  }
   const discovery = node.attributes.get("resource-discovery-enabled");
   if (discovery !== undefined && !isTrue(discovery)) {
     // Without probes a real remote node can only be trusted if it can be fenced.

@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, pairs, service, setMeta, settle } from "./stage.ts";
+import { cibOf, deeds, only, pairs, service, setMeta, settle } from "./stage.ts";
 
 const MONITOR = ['name="monitor" interval="10s"'];
 const DB = service("db", ['name="monitor" interval="7s" role="Promoted"', ...MONITOR]);
@@ -95,4 +95,68 @@ test.each(Object.keys(holds))("its machine %s: no other is promoted beside its o
   guest.killDaemon();
   cluster.run(60_000);
   expect(world.where("db").filter((node) => world.isPromoted(node, "db"))).toEqual(["guest"]);
+});
+
+test.each(["maintenance", "is-managed"])(
+  "a machine that crashes under its group's %s is started again on its only host afterwards",
+  (name) => {
+    const constraints = only("machines", "node2") + place("inner", "guest");
+    const cluster = new Site(1, cibOf({ resources, constraints }));
+    cluster.world.clones.add("db");
+    settle(cluster);
+    const hold = (on: boolean): void => {
+      const set = pairs("meta_attributes", "g", {
+        [name]: String(on === (name === "maintenance")),
+      });
+      const input = `<group id="machines">${set}</group>`;
+      cluster.cib("node1", { operation: "modify", scope: "resources", input });
+      cluster.run(3_000);
+    };
+    hold(true);
+    const guest = cluster.guests.find((each) => each.name === "guest")!.machine;
+    guest.hurt = true;
+    guest.powerOff();
+    cluster.world.kill("node2", "vm");
+    cluster.run(120_000);
+    const decisions = cluster.schedulerRuns;
+    cluster.run(120_000);
+    expect(cluster.schedulerRuns).toBe(decisions);
+    hold(false);
+    cluster.run(120_000);
+    expect([cluster.world.where("vm"), cluster.world.violations]).toEqual([["node2"], []]);
+  },
+  60_000,
+);
+
+test("without fencing, a machine whose stop has failed stops nothing on the members", () => {
+  const never =
+    '<rsc_location id="n" rsc="apart" node="guest" score="-INFINITY" resource-discovery="never"/>';
+  const setting = {
+    resources: resources + service("other", MONITOR) + service("apart", MONITOR),
+    constraints:
+      place("machines", "node2") +
+      place("inner", "guest") +
+      place("other", "node3") +
+      place("apart", "node3") +
+      never,
+    properties: { "stonith-enabled": "false" },
+  };
+  const cluster = new Site(1, cibOf(setting));
+  const { world } = cluster;
+  world.clones.add("db");
+  settle(cluster);
+  const done = deeds(cluster);
+  world.script("node2/vm/stop", { rc: 1 });
+  const guest = cluster.guests.find(({ name }) => name === "guest")!.machine;
+  guest.hurt = true;
+  guest.killDaemon();
+  cluster.run(60_000);
+  expect(done).not.toContain("stop node3");
+  for (const id of ["other", "apart"]) world.kill("node3", id);
+  cluster.run(30_000);
+  expect(["other", "apart", "inner"].map((id) => world.where(id).join())).toEqual([
+    "node3",
+    "node3",
+    "guest",
+  ]);
 });
