@@ -56,6 +56,9 @@ function markFailed(resource: Resource): void {
 export function fenceLostNode(ws: WorkingSet, resource: Resource, node: Node): void {
   if (resource.currentRole <= Role.stopped || node.online || node.maintenance) return;
   if (!resource.managed) return;
+  // It is left alone with its machine, though that shows only with the guest's state.
+  const isHeld = resource.isConnection && resource.launcher?.managed === false;
+  if (ws.options.forController && isHeld) return;
   let revocable = false;
   if (node.isGuest) {
     markFailed(resource);
