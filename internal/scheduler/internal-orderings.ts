@@ -24,7 +24,13 @@ export function createInternalOrderings(ws: WorkingSet, resource: Resource): voi
 }
 
 function ofPrimitive(ws: WorkingSet, resource: Resource): void {
-  if (!resource.managed) return;
+  if (!resource.managed) {
+    // The original lets the machine of an unmanaged connection start on a remote node, or in its own guest.
+    const { isConnection, launcher, nestingAllowed } = resource;
+    if (ws.options.forController && isConnection && launcher !== null && !nestingAllowed)
+      avoidRemoteNodes(ws, launcher);
+    return;
+  }
   const order = (first: string, then: string, flags: number) =>
     orderResourceActions(ws, resource, first, resource, then, flags);
   order("stop", "start", O.ordered | O.firstImpliesThen | O.intermediateStop);

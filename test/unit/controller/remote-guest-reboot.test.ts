@@ -2,7 +2,17 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, deeds, only, pairs, service, setMeta, settle } from "./stage.ts";
+import {
+  cibOf,
+  connectionTo,
+  deeds,
+  fenced,
+  only,
+  pairs,
+  service,
+  setMeta,
+  settle,
+} from "./stage.ts";
 
 const MONITOR = ['name="monitor" interval="10s"'];
 const DB = service("db", ['name="monitor" interval="7s" role="Promoted"', ...MONITOR]);
@@ -159,4 +169,37 @@ test("without fencing, a machine whose stop has failed stops nothing on the memb
     "node3",
     "guest",
   ]);
+});
+
+test("the host of a failed guest leaves in order during the machine's maintenance", () => {
+  const cluster = new Site(1, cibOf({ resources, constraints: place("machines", "node2") }));
+  cluster.world.clones.add("db");
+  settle(cluster);
+  holds["is in maintenance"]!(cluster);
+  const guest = cluster.guests.find(({ name }) => name === "guest")!.machine;
+  guest.hurt = true;
+  guest.killDaemon();
+  cluster.run(60_000);
+  cluster.machine("node2").shutDown();
+  cluster.run(60_000);
+  expect([cluster.machine("node2").engine, fenced(cluster)]).toEqual([null, []]);
+});
+
+test("a machine that a refresh finds gone in its host's maintenance starts on a member", () => {
+  const setting = {
+    resources: VM + connectionTo("far1") + service("one") + service("three"),
+    constraints: place("vm", "node2") + place("one", "node1") + place("three", "node3"),
+  };
+  const cluster = new Site(1, cibOf(setting));
+  settle(cluster);
+  maintain(cluster, "true");
+  const guest = cluster.guests.find(({ name }) => name === "guest")!.machine;
+  guest.hurt = true;
+  guest.powerOff();
+  cluster.world.kill("node2", "vm");
+  const done = deeds(cluster);
+  cluster.machine("node1").request("reprobe", {}, () => {});
+  cluster.run(200_000);
+  expect(done).not.toContain("start far1");
+  expect(cluster.world.where("vm").join()).toMatch(/^node[13]$/);
 });
