@@ -201,7 +201,7 @@ export class Membership {
       names.engineChanged(nodeId, this.#nowS());
       fencer.returned(offer.name);
     }
-    const first = this.#joinedAt === 0;
+    const first = !this.hasJoined;
     if (first) this.#joinedAt = this.#nowS();
     if (replaced) watchers.replaced();
     if (replaced) this.#logInstances();

@@ -9,7 +9,7 @@ import {
 } from "../executor/mod.ts";
 import type { Notes } from "./journal.ts";
 
-const STARTS = new Set(["start", "migrate_from"]);
+export const STARTS = new Set(["start", "migrate_from"]);
 const RELOADS = new Set(["reload", "reload-agent"]);
 const ACTIVE = new Set<number>([Ocf.ok, Ocf.promoted, Ocf.degraded, Ocf.degradedPromoted]);
 /** It may be there, broken. */

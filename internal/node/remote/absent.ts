@@ -1,6 +1,7 @@
 import { connectsToRemote, isGuest, namesOf, type RuleInput } from "../../cib/mod.ts";
 import { type CibChange, findNodeState } from "../../controller/mod.ts";
 import type { Element } from "../../xml/mod.ts";
+import { STARTS } from "../running-parameters.ts";
 import { linkAddress } from "./link.ts";
 import { PROTOCOL_VERSION } from "./lrmd/messages.ts";
 import { LrmdRequests } from "./lrmd/requests.ts";
@@ -129,7 +130,7 @@ export class AbsentNodes {
       /^fail-count-(.+)#start_0$/.exec(pair.get("name") ?? ""),
     );
     const recorded = (state?.descendants("lrm_rsc_op") ?? [])
-      .filter((op) => /^(start|migrate_from)$/.test(op.get("operation") ?? ""))
+      .filter((op) => STARTS.has(op.get("operation") ?? ""))
       .map(({ id }) => /^(.+)_last_failure_0$/.exec(id));
     // A refresh erases the history before the count.
     const isConnection = (name: string): boolean =>

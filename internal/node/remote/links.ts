@@ -1,6 +1,7 @@
 import { type CibChange, findNodeState } from "../../controller/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { LocalOrder } from "../group/messages.ts";
+import { STARTS } from "../running-parameters.ts";
 import type { LocalAnswer, WatchLine } from "../tools/local.ts";
 import type { NodeEvent } from "../types.ts";
 import { AbsentNodes } from "./absent.ts";
@@ -169,7 +170,7 @@ export class RemoteLinks {
 
   /** A machine that has ended meanwhile may start elsewhere. Driven from here, it would share this node's maintenance. */
   probed(machine: string, isGone: boolean): void {
-    for (const link of [...this.#links.values()]) {
+    for (const link of this.#links.values()) {
       if (link.unprobedMachine !== machine) continue;
       link.unprobedMachine = undefined;
       // One that answers was migrated by hand.
@@ -222,7 +223,7 @@ export class RemoteLinks {
   }
 
   operate(effect: RemoteEffect): void {
-    if (/^(start|migrate_from)$/.test(effect.operation)) this.#own.add(effect.resource);
+    if (STARTS.has(effect.operation)) this.#own.add(effect.resource);
     this.#agent.operate(effect);
   }
 

@@ -23,6 +23,7 @@ import {
 } from "../../controller/mod.ts";
 import { isConnection, type OperationResult } from "../../executor/mod.ts";
 import { type Element, xpathLiteral } from "../../xml/mod.ts";
+import { STARTS } from "../running-parameters.ts";
 import type { RemoteLink } from "./link.ts";
 import type { Origin } from "./lrmd/operation.ts";
 import { connectionSerial } from "./state.ts";
@@ -217,7 +218,7 @@ function connectionsOf(state: Element | null): Element[] {
 function isStarting(resource: Element): boolean {
   return resource
     .elements("lrm_rsc_op")
-    .some((op) => isPending(op) && /^(start|migrate_from)$/.test(op.get("operation") ?? ""));
+    .some((op) => isPending(op) && STARTS.has(op.get("operation") ?? ""));
 }
 
 /** Whether the last that was recorded of a connection left it up. */

@@ -146,7 +146,7 @@ export class ExecutorRoom {
       const spared = (id: string) =>
         holdsGuestConnection(this.#parts.cib, options.nodeName, id) && !remotes.isLost(id);
       const hidesLoss = order.order === "failure-clear" && remotes.isLost(order.resource);
-      // A new engine's join has all probed. Behind that, this would erase the connections it takes over.
+      // The first join has everything probed anyway. Applied after it, this would erase the connections taken over.
       const isEarly = order.order === "reprobe" && !this.#parts.membership.hasJoined;
       if (hidesLoss || isEarly) done(null);
       else this.apply(this.local.order(order, nowMs, spared), reason, done);

@@ -26,6 +26,13 @@ const resources = `<group id="machines">${VM}</group>
   ${service("inner", MONITOR)}
   <clone id="dbs">${pairs("meta_attributes", "c", { promotable: "true" })}${DB.replace("Dummy", "Stateful")}</clone>`;
 
+/** The cluster may restart it from now on. */
+function hurtGuest(cluster: Site) {
+  const { machine } = cluster.guests.find(({ name }) => name === "guest")!;
+  machine.hurt = true;
+  return machine;
+}
+
 function maintain(cluster: Site, maintenance: string): void {
   const input = `<node id="2">${pairs("instance_attributes", "a", { maintenance })}</node>`;
   cluster.cib("node1", { operation: "modify", scope: "nodes", input });
@@ -42,8 +49,7 @@ test.each(["true", "false"])(
     world.clones.add("db");
     settle(cluster);
     maintain(cluster, "true");
-    const guest = cluster.guests.find(({ name }) => name === "guest")!.machine;
-    guest.hurt = true;
+    const guest = hurtGuest(cluster);
     guest.killDaemon();
     cluster.run(30_000);
     world.kill("node3", "db");
@@ -78,8 +84,7 @@ test.each(Object.keys(holds).flatMap((hold) => ["daemon", "host"].map((lost) => 
     world.clones.add("db");
     settle(cluster);
     holds[hold]!(cluster);
-    const guest = cluster.guests.find(({ name }) => name === "guest")!.machine;
-    guest.hurt = true;
+    const guest = hurtGuest(cluster);
     if (lost === "daemon") guest.killDaemon();
     else cluster.machine("node2").powerOff();
     cluster.run(60_000);
@@ -100,8 +105,7 @@ test.each(Object.keys(holds))("its machine %s: no other is promoted beside its o
   cluster.call("node1", "attributeUpdate", { name: "master-db", value: "50" });
   settle(cluster);
   holds[hold]!(cluster);
-  const guest = cluster.guests.find(({ name }) => name === "guest")!.machine;
-  guest.hurt = true;
+  const guest = hurtGuest(cluster);
   guest.killDaemon();
   cluster.run(60_000);
   expect(world.where("db").filter((node) => world.isPromoted(node, "db"))).toEqual(["guest"]);
@@ -123,8 +127,7 @@ test.each(["maintenance", "is-managed"])(
       cluster.run(3_000);
     };
     hold(true);
-    const guest = cluster.guests.find((each) => each.name === "guest")!.machine;
-    guest.hurt = true;
+    const guest = hurtGuest(cluster);
     guest.powerOff();
     cluster.world.kill("node2", "vm");
     cluster.run(120_000);
@@ -157,8 +160,7 @@ test("without fencing, a machine whose stop has failed stops nothing on the memb
   settle(cluster);
   const done = deeds(cluster);
   world.script("node2/vm/stop", { rc: 1 });
-  const guest = cluster.guests.find(({ name }) => name === "guest")!.machine;
-  guest.hurt = true;
+  const guest = hurtGuest(cluster);
   guest.killDaemon();
   cluster.run(60_000);
   expect(done).not.toContain("stop node3");
@@ -176,8 +178,7 @@ test("the host of a failed guest leaves in order during the machine's maintenanc
   cluster.world.clones.add("db");
   settle(cluster);
   holds["is in maintenance"]!(cluster);
-  const guest = cluster.guests.find(({ name }) => name === "guest")!.machine;
-  guest.hurt = true;
+  const guest = hurtGuest(cluster);
   guest.killDaemon();
   cluster.run(60_000);
   cluster.machine("node2").shutDown();
@@ -193,8 +194,7 @@ test("a machine that a refresh finds gone in its host's maintenance starts on a 
   const cluster = new Site(1, cibOf(setting));
   settle(cluster);
   maintain(cluster, "true");
-  const guest = cluster.guests.find(({ name }) => name === "guest")!.machine;
-  guest.hurt = true;
+  const guest = hurtGuest(cluster);
   guest.powerOff();
   cluster.world.kill("node2", "vm");
   const done = deeds(cluster);
