@@ -349,12 +349,13 @@ export class ActionRunner {
 
   #countFailure(
     result: HistoryResult,
-    { targetRc, parameters }: { targetRc: number; parameters?: Record<string, string> },
+    { targetRc, parameters, element }: Pick<GraphAction, "targetRc"> & Partial<GraphAction>,
     transition: Transition | null,
     view: DcView,
   ): boolean {
     const offset = propertiesOf(view).get("start-failure-is-fatal") ? "INFINITY" : "1";
-    const start = transition?.graph.failedStartOffset ?? offset;
+    const start =
+      element?.get("failed-start-offset") ?? transition?.graph.failedStartOffset ?? offset;
     const stop = transition?.graph.failedStopOffset ?? "INFINITY";
     const value = failCountChange(result, targetRc, { start, stop });
     if (value === null) return false;

@@ -35,6 +35,8 @@ export function writeAction(
       writeFencingNotes(ws, writer, action);
     if (resource !== null && !action.pseudo) {
       if (locks(action, resource)) writer.set("shutdown-lock", String(resource.lockTime));
+      if (ws.options.forController && triesHeldGuest(action, resource))
+        writer.set("failed-start-offset", "1");
       writePrimitive(writer, resource);
     }
     writeAttributes(ws, writer, action);
@@ -47,6 +49,11 @@ export function writeAction(
 function writeFencingNotes(ws: WorkingSet, writer: GraphWriter, action: Action): void {
   if (action.reason !== null) writer.set("reason", reasonText(action.reason));
   if (prioritySettlesSplit(ws, action)) writer.set("by-priority", "true");
+}
+
+/** Connects to a guest that someone may be rebooting. A fatal failure would ban its machine from its host. */
+function triesHeldGuest(action: Action, resource: Resource): boolean {
+  return action.task === "start" && resource.isConnection && resource.launcher?.managed === false;
 }
 
 /** Happens on a node, where it has one. */

@@ -203,3 +203,29 @@ test("a machine that a refresh finds gone in its host's maintenance starts on a 
   expect(done).not.toContain("start far1");
   expect(cluster.world.where("vm").join()).toMatch(/^node[13]$/);
 });
+
+test.each([true, false])(
+  "a connection that fails to start in its machine's maintenance does not ban the machine (daemon back: %p)",
+  (isBack) => {
+    const constraints = only("machines", "node2") + place("inner", "guest");
+    const cluster = new Site(1, cibOf({ resources, constraints }));
+    cluster.world.clones.add("db");
+    settle(cluster);
+    holds["is in maintenance"]!(cluster);
+    const guest = hurtGuest(cluster);
+    guest.killDaemon();
+    cluster.run(30_000);
+    cluster.machine("node1").request("reprobe", {}, () => {});
+    cluster.run(120_000);
+    const decisions = cluster.schedulerRuns;
+    if (isBack) guest.powerOn();
+    cluster.run(200_000);
+    expect(cluster.schedulerRuns).toBe(decisions);
+    setMeta(cluster, "vm", { maintenance: "false" });
+    cluster.run(120_000);
+    const { world } = cluster;
+    expect([world.where("vm"), world.where("inner")]).toEqual([["node2"], ["guest"]]);
+    expect(world.violations).toEqual([]);
+  },
+  60_000,
+);
