@@ -28,6 +28,7 @@ import {
   renewalChanges,
   staleFailureChanges,
   unfinishedChanges,
+  usesHostAttributes,
 } from "./takeover.ts";
 import type { RemoteTools } from "./tools.ts";
 import { checkWatchdog } from "./watchdog-check.ts";
@@ -213,8 +214,9 @@ export class RemoteInbox {
     const unfinished = changes.length > 0;
     if (unfinished) changes.push(...leftoversOfRemote(this.#options.cib(), link.name));
     const migrates = link.runs.values().some(({ operation }) => operation === "migrate_from");
+    const hasNewHost = migrates && usesHostAttributes(this.#options.cib(), link.name);
     // What the last engine has stopped in a minority may be in no CIB, and took its monitors along.
-    if (link.session?.stock === true || link.resuming) {
+    if (link.session?.stock === true || link.resuming || hasNewHost) {
       if (migrates) link.inherited = state?.clone() ?? null;
       changes.push(...renewalChanges(link, state));
     }

@@ -257,6 +257,13 @@ export function renewalChanges({ resources }: RemoteLink, state: Element | null)
     .flatMap((op) => resources.renew(op));
 }
 
+/** Whether agents in this guest may keep attributes on its host, which a monitor is told of only once. */
+export function usesHostAttributes(cib: Element, guest: string): boolean {
+  if (cib.byId(guest, "primitive") !== null) return false;
+  const pairs = cib.first("configuration")?.descendants("nvpair") ?? [];
+  return pairs.some((pair) => pair.get("name") === "container-attribute-target");
+}
+
 function wasWell(op: Element): boolean {
   return Number(op.get("rc-code")) === parseTransitionKey(op.get("transition-key") ?? "")?.targetRc;
 }
