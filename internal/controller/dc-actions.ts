@@ -1,6 +1,5 @@
 import { INFINITY_SCORE } from "../base/mod.ts";
 import { parseIntervalMs, propertiesOf } from "../cib/mod.ts";
-import { xpathLiteral } from "../xml/mod.ts";
 import type { CibChange, DcEffect, DcOptions, DcView, HistoryResult } from "./dc-types.ts";
 import { effectiveRc, failCountChange, failureAttribute } from "./fail-count.ts";
 import type { GraphAction } from "./graph.ts";
@@ -14,6 +13,7 @@ import {
   nodeStateUpdate,
   transientAttributesPath,
 } from "./node-state.ts";
+import { forgetOnAbsent } from "./shutdown-lock.ts";
 import type { Transition } from "./transition.ts";
 import { formatTransitionKey, parseTransitionKey } from "./transition-key.ts";
 
@@ -309,13 +309,10 @@ export class ActionRunner {
     const node = action.router ?? action.node ?? "";
     const state = findNodeState(view.cib, this.#uuidOf(node, view));
     if (action.operation === "lrm_delete" && (state === null || state.get("crmd") === "0")) {
-      const path = `${nodeStatePath({ name: action.node ?? "" })}//lrm_resource`;
-      const xpath = `${path}[@id=${xpathLiteral(action.resource?.id ?? "")}]`;
-      this.#emit({
-        type: "change",
-        reason: "state",
-        changes: [{ operation: "delete", scope: "status", xpath }],
-      });
+      const name = action.node ?? "";
+      const own = findNodeState(view.cib, this.#uuidOf(name, view));
+      const changes = forgetOnAbsent(own, name, action.resource?.id ?? "");
+      this.#emit({ type: "change", reason: "state", changes });
       transition.end(action.id, true);
       return;
     }

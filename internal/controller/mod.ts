@@ -35,8 +35,9 @@ export {
   forgetUnlocked,
   keepLocks,
   keepsLock,
+  keepsStops,
   ShutdownLocks,
-  unlockChange,
+  unlockChanges,
 } from "./shutdown-lock.ts";
 export { servicesOf, soleServices } from "./sole-services.ts";
 export { turnsBehind, turnsToWait } from "./split.ts";

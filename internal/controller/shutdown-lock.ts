@@ -1,7 +1,7 @@
 /** With `shutdown-lock`, a resource's history on a node says since when it waits for that node. */
 
 import { Ocf } from "../base/mod.ts";
-import { lastOperation } from "../cib/mod.ts";
+import { historiesOf, lastOperation } from "../cib/mod.ts";
 import { Element, xpathLiteral } from "../xml/mod.ts";
 import type { CibChange } from "./dc-types.ts";
 import type { GraphAction } from "./graph.ts";
@@ -72,7 +72,7 @@ export function forgetUnlocked(cib: Element, node: NodeName): CibChange[] {
  * Frees a resource that waits for this node while it is down, or that did not run there when the
  * node left in order: a failure in that history can bar all nodes. Null for any other.
  */
-export function unlockChange(cib: Element, name: string, resource: string): CibChange | null {
+export function unlockChanges(cib: Element, name: string, resource: string): CibChange[] | null {
   const state = cib
     .first("status")
     ?.elements()
@@ -83,13 +83,30 @@ export function unlockChange(cib: Element, name: string, resource: string): CibC
   const hasLeft = state.get("expected") === "down" || state.get("node_left") === "1";
   // Nobody can probe there, so what may still run is not forgotten.
   const isStopped = hasLeft && (!entry || endsStopped(entry));
-  const isLocked = (entry?.get(LOCK) ?? "0") !== "0";
-  if (!isLocked && !isStopped) return null;
+  const isLocked = entry != null && holdsLock(entry);
+  return isLocked || isStopped ? forgetOnAbsent(state, name, resource) : null;
+}
+
+/** Its ring runs without an engine. It cannot be probed, and a missing history there would hold up each start. */
+export function keepsStops(state: Element | null): boolean {
+  return (
+    state !== null && !isZero(state.get("in_ccm")) && state.has("crmd") && isZero(state.get("crmd"))
+  );
+}
+
+/** Erases a resource's history on a node that cannot do so itself. */
+export function forgetOnAbsent(state: Element | null, name: string, resource: string): CibChange[] {
   const xpath = `${nodeStatePath({ name })}//lrm_resource[@id=${xpathLiteral(resource)}]`;
-  // A pending node cannot be probed, and that would hold up each start.
-  const keepsStop = !isZero(state.get("in_ccm")) && !isLocked;
+  if (!keepsStops(state)) return [{ operation: "delete", scope: "status", xpath }];
   const failure = `/lrm_rsc_op[@id=${xpathLiteral(operationKey(resource, "last_failure", 0))}]`;
-  return { operation: "delete", scope: "status", xpath: keepsStop ? xpath + failure : xpath };
+  const forget: CibChange = { operation: "delete", scope: "status", xpath: xpath + failure };
+  if (!historiesOf(state!, resource).some(holdsLock)) return [forget];
+  const input = new Element("lrm_resource", { id: resource, [LOCK]: "0" });
+  return [forget, { operation: "modify", scope: "status", xpath, input }];
+}
+
+function holdsLock(history: Element): boolean {
+  return (history.get(LOCK) ?? "0") !== "0";
 }
 
 /** A refresh names every member of a group and every instance, also those that were only probed. */

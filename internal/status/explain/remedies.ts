@@ -9,7 +9,7 @@ import {
   statesOf,
   UPGRADE_ID_PREFIX,
 } from "../../cib/mod.ts";
-import { unlockChange } from "../../controller/mod.ts";
+import { unlockChanges } from "../../controller/mod.ts";
 import {
   type Node,
   primitivesOf,
@@ -156,7 +156,7 @@ export function forget(
     command: `pcs resource ${verb} ${named} node=${node}`,
     apply: (copy) => {
       const isAccepted = ({ nameInHistory }: Resource): boolean =>
-        verb === "refresh" && unlockChange(copy.cib, node, nameInHistory) !== null;
+        verb === "refresh" && unlockChanges(copy.cib, node, nameInHistory) !== null;
       if (!copy.isOnline(node) && !primitivesOf(top).every(isAccepted)) return;
       for (const part of primitivesOf(top)) {
         copy.clearFailures({ resource: serviceName(part), node });

@@ -1,6 +1,6 @@
 import { isTrue, Ocf } from "../../base/mod.ts";
 import { historiesOf, holdsGuestConnection, statesOf, upgradeCib } from "../../cib/mod.ts";
-import { type GraphAction, keepLocks, schedulerInput } from "../../controller/mod.ts";
+import { type GraphAction, keepLocks, keepsStops, schedulerInput } from "../../controller/mod.ts";
 import { mayFeedWatchdog } from "../../fencer/mod.ts";
 import {
   type Node,
@@ -195,6 +195,11 @@ export class ClusterCopy {
     )) {
       if (holdsGuestConnection(this.cib, node, history.id)) {
         lastFailure(history)?.remove();
+        continue;
+      }
+      if (keepsStops(statesOf(this.cib, node)[0] ?? null)) {
+        lastFailure(history)?.remove();
+        history.unset("shutdown-lock");
         continue;
       }
       const running = active.find((each) => each.nameInHistory === history.id);

@@ -4,6 +4,7 @@ import {
   type GraphAction,
   type GraphResource,
   keepsLock,
+  keepsStops,
   operationKey,
 } from "../../controller/mod.ts";
 import type { Node } from "../../scheduler/mod.ts";
@@ -41,7 +42,8 @@ export function recordResult(writer: StatusWriter, action: GraphAction, rc: numb
   switch (task) {
     case "delete":
     case "lrm_delete":
-      for (const operation of history.elements()) operation.remove();
+      if (keepsStops(state)) entry("last_failure")?.remove();
+      else for (const operation of history.elements()) operation.remove();
       history.unset("shutdown-lock");
       return;
     case "cancel":

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
 import type { SimulatedCluster } from "../../../internal/simulator/mod.ts";
-import { deeds, expectUnharmed, running, service, standby } from "./stage.ts";
+import { deeds, expectUnharmed, running, service, setMeta, setProperty, standby } from "./stage.ts";
 
 /** node2 ran `s` and was shut down. */
 function locked(): SimulatedCluster {
@@ -38,3 +38,21 @@ test("a start that fails there ends the lock", () => {
   cluster.run(10_000);
   expect(cluster.world.where("s")).toEqual(["node3"]);
 });
+
+test.each(["refresh", "limit"])(
+  "freed by a %s while its node's ring runs on, it can start elsewhere, and again",
+  (how) => {
+    const cluster = locked();
+    if (how === "refresh") cluster.call("node1", "historyDelete", { node: "node2", resource: "s" });
+    else setProperty(cluster, "shutdown-lock-limit", "5s");
+    cluster.run(10_000);
+    expect(cluster.world.where("s")).toHaveLength(1);
+    setMeta(cluster, "s", { "target-role": "Stopped" });
+    setMeta(cluster, "s", { "target-role": "Started" });
+    expect(cluster.world.where("s")).toHaveLength(1);
+    cluster.machine("node2").startAgain();
+    cluster.run(10_000);
+    expect(cluster.world.where("s")).toEqual(["node2"]);
+    expectUnharmed(cluster);
+  },
+);
