@@ -345,7 +345,8 @@ export async function nodeClear(
   const [name, ...rest] = argv;
   if (name === undefined || rest.length > 0) throw new CommandLineError();
   const members = nodesOf(await readCorosyncConf(context));
-  if (members.some((member) => member.name === name)) {
+  const { names } = await remoteAndGuestNodes(context);
+  if (names.includes(name) || members.some((member) => member.name === name)) {
     const text =
       `Node '${name}' seems to be still in the cluster; this command should be used ` +
       "only with nodes that have been removed from the cluster";

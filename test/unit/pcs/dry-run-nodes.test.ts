@@ -4,7 +4,7 @@ import { paperCluster, service, withRemote } from "../../harness/paper-cluster.t
 import { pcsInWorld } from "../../harness/pcs-world.ts";
 
 test.each([
-  ["cluster node clear far", "The cluster would do nothing."],
+  ["cluster node clear far --force", "The cluster would do nothing."],
   ["cluster link remove 1", "over the links that are left"],
   ["cluster kill", "before systemd has started its daemons again"],
   ["stonith confirm node2 --yes", "It is put out of the cluster"],
