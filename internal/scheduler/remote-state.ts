@@ -111,3 +111,8 @@ function isReachable(node: Node): boolean {
   const drivers = node.isGuest ? activeOn : activeOn.filter(({ online }) => online);
   return drivers.length === 1 && !failed && !startPending && remoteState(node) === "alive";
 }
+
+/** The connection of a guest or replica whose machine the cluster may not touch: someone may be working on it. */
+export function hasHeldMachine(resource: Resource): boolean {
+  return resource.isConnection && resource.launcher?.managed === false;
+}

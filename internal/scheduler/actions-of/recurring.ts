@@ -6,6 +6,7 @@ import { A, O, parseRole, Role } from "../constants.ts";
 import { linkActions } from "../links.ts";
 import type { Node } from "../node.ts";
 import { newOrdering } from "../orderings.ts";
+import { hasHeldMachine } from "../remote-state.ts";
 import type { Resource } from "../resource.ts";
 import type { WorkingSet } from "../working-set.ts";
 
@@ -23,6 +24,8 @@ const NEVER_RECURRING = new Set([
 /** Starts, keeps and cancels the recurring operations of a primitive. */
 export function createRecurring(ws: WorkingSet, resource: Resource): void {
   if (resource.blocked || resource.maintenance) return;
+  // Its monitor could only fail, and that would count against the machine.
+  if (ws.options.forController && hasHeldMachine(resource) && resource.failed) return;
   const node = resource.assignedTo;
   if (node?.maintenance) return;
   let start: Action | null = null;

@@ -4,7 +4,7 @@ import { opKey } from "../actions.ts";
 import { prioritySettlesSplit } from "../fence-node.ts";
 import type { Node } from "../node.ts";
 import { notifyKey } from "../notify/pseudo-actions.ts";
-import { isProbedFirst } from "../remote-state.ts";
+import { hasHeldMachine, isProbedFirst } from "../remote-state.ts";
 import type { Resource } from "../resource.ts";
 import { currentNode } from "../resource-state.ts";
 import type { WorkingSet } from "../working-set.ts";
@@ -35,7 +35,8 @@ export function writeAction(
       writeFencingNotes(ws, writer, action);
     if (resource !== null && !action.pseudo) {
       if (locks(action, resource)) writer.set("shutdown-lock", String(resource.lockTime));
-      if (ws.options.forController && triesHeldGuest(action, resource))
+      // Its guest may be rebooting. A fatal failure would ban the machine from its host.
+      if (ws.options.forController && action.task === "start" && hasHeldMachine(resource))
         writer.set("failed-start-offset", "1");
       writePrimitive(writer, resource);
     }
@@ -49,11 +50,6 @@ export function writeAction(
 function writeFencingNotes(ws: WorkingSet, writer: GraphWriter, action: Action): void {
   if (action.reason !== null) writer.set("reason", reasonText(action.reason));
   if (prioritySettlesSplit(ws, action)) writer.set("by-priority", "true");
-}
-
-/** Connects to a guest that someone may be rebooting. A fatal failure would ban its machine from its host. */
-function triesHeldGuest(action: Action, resource: Resource): boolean {
-  return action.task === "start" && resource.isConnection && resource.launcher?.managed === false;
 }
 
 /** Happens on a node, where it has one. */

@@ -3,6 +3,7 @@ import { action, taskActions } from "../actions.ts";
 import { A, OnFail, Role } from "../constants.ts";
 import { fenceNode } from "../fence-node.ts";
 import type { Node } from "../node.ts";
+import { hasHeldMachine } from "../remote-state.ts";
 import type { Resource } from "../resource.ts";
 import { resourceLocation } from "../score-tables.ts";
 import type { WorkingSet } from "../working-set.ts";
@@ -57,8 +58,7 @@ export function fenceLostNode(ws: WorkingSet, resource: Resource, node: Node): v
   if (resource.currentRole <= Role.stopped || node.online || node.maintenance) return;
   if (!resource.managed) return;
   // It is left alone with its machine, though that shows only with the guest's state.
-  const isHeld = resource.isConnection && resource.launcher?.managed === false;
-  if (ws.options.forController && isHeld) return;
+  if (ws.options.forController && hasHeldMachine(resource)) return;
   let revocable = false;
   if (node.isGuest) {
     markFailed(resource);

@@ -211,11 +211,9 @@ test.each([true, false])(
     const cluster = new Site(1, cibOf({ resources, constraints }));
     cluster.world.clones.add("db");
     settle(cluster);
-    holds["is in maintenance"]!(cluster);
+    setMeta(cluster, "vm", { maintenance: "true", "migration-threshold": "2" });
     const guest = hurtGuest(cluster);
-    guest.killDaemon();
-    cluster.run(30_000);
-    cluster.machine("node1").request("reprobe", {}, () => {});
+    guest.step({ type: "stop" });
     cluster.run(120_000);
     const decisions = cluster.schedulerRuns;
     if (isBack) guest.powerOn();
