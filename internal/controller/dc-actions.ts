@@ -308,13 +308,15 @@ export class ActionRunner {
   #execute(action: GraphAction, transition: Transition, view: DcView): void {
     const node = action.router ?? action.node ?? "";
     const state = findNodeState(view.cib, this.#uuidOf(node, view));
-    if (action.operation === "lrm_delete" && (state === null || state.get("crmd") === "0")) {
+    if (action.operation === "lrm_delete") {
       const name = action.node ?? "";
       const own = findNodeState(view.cib, this.#uuidOf(name, view));
-      const changes = forgetOnAbsent(own, name, action.resource?.id ?? "");
-      this.#emit({ type: "change", reason: "state", changes });
-      transition.end(action.id, true);
-      return;
+      if (state === null || state.get("crmd") === "0" || own?.get("in_ccm") === "false") {
+        const changes = forgetOnAbsent(own, name, action.resource?.id ?? "");
+        this.#emit({ type: "change", reason: "state", changes });
+        transition.end(action.id, true);
+        return;
+      }
     }
     if (!this.#isMember(node)) {
       // Nobody there would ever answer.

@@ -54,15 +54,15 @@ export function keepLocks(history: Element, cib: Element): void {
   }
 }
 
-/** Deletes a node's history, all but its locks. */
-export function forgetUnlocked(cib: Element, node: NodeName): CibChange[] {
+/** Deletes a node's history, all but its locks while those are in use (`locking`). */
+export function forgetUnlocked(cib: Element, node: NodeName, locking: boolean): CibChange[] {
   const forget: CibChange = {
     operation: "delete",
     scope: "status",
     xpath: `${nodeStatePath(node)}/lrm`,
   };
   const locks = new Element("lrm", { id: node.uuid });
-  keepLocks(locks, cib);
+  if (locking) keepLocks(locks, cib);
   if (locks.descendants("lrm_resource").length === 0) return [forget];
   const input = nodeStateUpdate(node, {}, "remote_node_up", [locks]);
   return [forget, { operation: "modify", scope: "status", input, allowCreate: true }];

@@ -29,6 +29,9 @@ export function orderRemoteActions(ws: WorkingSet): void {
     if (node === null || !node.isRemote || action.pseudo) continue;
     const connection = node.connection;
     if (connection === null) continue;
+    // The DC ends a shutdown lock by itself. In the original that waits for a node that may never come back.
+    const endsLock = action.task === "lrm_delete" && !resource.activeOn.includes(node);
+    if (ws.options.forController && endsLock && !node.online) continue;
     if (action.task === "start" && !ws.concessions.fewerOrders)
       orderStopsElsewhere(ws, connection, action);
     if (isProbedFirst(ws, action)) thenMove(ws, action, connection);

@@ -1,4 +1,4 @@
-import { aclEnabled } from "../../cib/mod.ts";
+import { aclEnabled, propertiesOf } from "../../cib/mod.ts";
 import { findNodeState } from "../../controller/mod.ts";
 import type { AgentId } from "../../executor/mod.ts";
 import { checkedWatchdogs } from "../../fencer/mod.ts";
@@ -200,9 +200,10 @@ export class RemoteInbox {
   #appeared(link: RemoteLink, keepsAttributes: boolean): void {
     if (!keepsAttributes) this.#options.forgetAttributes(link.name);
     const cib = this.#options.cib();
+    const locks = propertiesOf({ cib, nowMs: this.#options.now().wallMs }).get("shutdown-lock");
     this.#options.change([
       ...staleFailureChanges(cib, link.name),
-      ...upChanges(cib, link, keepsAttributes),
+      ...upChanges(cib, link, { attributes: keepsAttributes, locks }),
       ...leftoversOfRemote(cib, link.name),
     ]);
   }

@@ -48,14 +48,14 @@ export function connectionSerial(state: Element | null): number {
 export function upChanges(
   cib: Element,
   { name, address, serial, watchdogPassedMs }: RemoteLink,
-  keepsAttributes: boolean,
+  keeps: { attributes: boolean; locks: boolean },
 ): CibChange[] {
   // For the next engine: a bundle's addresses stand nowhere in the configuration.
   const where = { connection_addr: address.host, connection_port: String(address.port) };
   const checked = watchdogPassedMs !== null || checkedWatchdogs(cib).has(name);
   return [
-    ...forgetUnlocked(cib, { uuid: name, name, remote: true }),
-    ...(keepsAttributes ? [] : [forgetAttributes(name)]),
+    ...forgetUnlocked(cib, { uuid: name, name, remote: true }, keeps.locks),
+    ...(keeps.attributes ? [] : [forgetAttributes(name)]),
     stateChange(name, true, {
       node_fenced: "0",
       node_left: "0",
@@ -129,7 +129,11 @@ export function missedChanges(cib: Element, link: RemoteLink): CibChange[] {
   };
   // The CIB tells of a former connection, whose call ids say nothing of ours.
   if ((link.serial ?? 0) > connectionSerial(state)) {
-    return [...upChanges(cib, link, true), ...leftoversOfRemote(cib, name), update()];
+    return [
+      ...upChanges(cib, link, { attributes: true, locks: true }),
+      ...leftoversOfRemote(cib, name),
+      update(),
+    ];
   }
   const isMissed = (op: Element): boolean =>
     callIdOf(op) > last || isMissedReport(state, op) || isChanging(op) || endsPending(state, op);

@@ -5,7 +5,17 @@ import { schedule, unpackStatus } from "../../../internal/scheduler/mod.ts";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { Element } from "../../../internal/xml/mod.ts";
-import { cibOf, connectionTo, service } from "./stage.ts";
+import {
+  cibOf,
+  connectionTo,
+  fenced,
+  prefer,
+  service,
+  setMeta,
+  setProperty,
+  settle,
+  status,
+} from "./stage.ts";
 
 test("with shutdown-lock, the order of the states does not decide whether a leaving node is fenced", () => {
   const resources = service("app") + connectionTo("far1");
@@ -36,3 +46,48 @@ test("with shutdown-lock, the order of the states does not decide whether a leav
   const shown = unpackStatus(cib, { nowMs: cluster.machine("node1").clockMs }).findNode("far1")!;
   expect([shown.online, shown.unclean]).toEqual([true, false]);
 }, 60_000);
+
+const frees: Record<string, (cluster: Site) => void> = {
+  "its limit has passed"(cluster) {
+    setProperty(cluster, "shutdown-lock-limit", "5s");
+    cluster.run(30_000);
+    setProperty(cluster, "shutdown-lock-limit", "0");
+  },
+  "it was switched off"(cluster) {
+    setProperty(cluster, "shutdown-lock", "false");
+    setProperty(cluster, "shutdown-lock", "true");
+  },
+  "its node came back while it was switched off"(cluster) {
+    setProperty(cluster, "shutdown-lock", "false");
+    prefer(cluster, "app", "node3");
+    cluster.remotes[0]!.powerOn();
+    cluster.run(30_000);
+    setMeta(cluster, "app", { "target-role": "Stopped" });
+    setProperty(cluster, "shutdown-lock", "true");
+  },
+};
+
+test.each(Object.keys(frees))(
+  "a lock to a remote node is gone for good once %s",
+  (how) => {
+    const cluster = new Site(
+      1,
+      cibOf({
+        resources: service("app") + connectionTo("far1"),
+        constraints: place("app", "far1"),
+        properties: { "shutdown-lock": "true" },
+        device: { pcmk_host_list: "node1 node2 node3 far1" },
+      }),
+    );
+    settle(cluster);
+    cluster.remotes[0]!.step({ type: "stop" });
+    cluster.run(60_000);
+    expect(cluster.world.where("app")).toEqual([]);
+    frees[how]!(cluster);
+    setMeta(cluster, "app", { "target-role": "Stopped" });
+    expect(status(cluster)).not.toMatch(/shutdown-lock="[1-9]/);
+    setMeta(cluster, "app", { "target-role": "Started" });
+    expect([cluster.world.where("app").length, fenced(cluster)]).toEqual([1, []]);
+  },
+  60_000,
+);
