@@ -69,7 +69,7 @@ function avoidRemoteNodes(ws: WorkingSet, resource: Resource): void {
   for (const node of ws.nodesByIndex) {
     if (node.connection === null || !resource.allowed.has(node)) continue;
     resource.allowed.set(node, -INFINITY_SCORE);
-    ws.recordScore(resource, node, -INFINITY_SCORE, { kind: "remote-host" });
+    ws.recordScore(resource, node, -INFINITY_SCORE, { kind: "remote-host", membersOnly: true });
   }
 }
 

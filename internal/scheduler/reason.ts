@@ -41,7 +41,7 @@ export type ScoreReason =
   | { kind: "bundle-node"; bundle: string }
   | { kind: "utilization"; attribute: string }
   | { kind: "own-guest"; machine: string }
-  | { kind: "remote-host" };
+  | { kind: "remote-host"; membersOnly?: true };
 
 export interface ScoreRecord {
   resource: Resource;

@@ -71,7 +71,9 @@ export function because(reason: ScoreReason): string {
     case "own-guest":
       return `the guest's machine '${reason.machine}' is ordered after it`;
     case "remote-host":
-      return "it must run where its connection runs";
+      return reason.membersOnly
+        ? "connections, fence devices and guests' machines run only on cluster nodes"
+        : "it must run where its connection runs";
   }
 }
 

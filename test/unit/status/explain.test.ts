@@ -118,3 +118,13 @@ test("what is to be done with it, and what for: a typed value and its words", ()
     "  Action: start on node1, which cannot be done, because of: unrunnable db start",
   );
 });
+
+test("a guest's machine is told why it stays off a remote node", () => {
+  const meta =
+    '<meta_attributes id="m"><nvpair id="g" name="remote-node" value="guest"/></meta_attributes>';
+  const resources = dummy("vm", meta) + dummy("far").replace("Dummy", "remote");
+  const [explanation] = explanations(resources, "", { vm: [1], far: [2] }, "vm");
+  expect(explanationText(explanation!).join("\n")).toMatch(
+    /far: not allowed: .* only on cluster nodes/,
+  );
+});
