@@ -3,7 +3,7 @@ import { isUnbegun } from "../cib/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Action } from "./action.ts";
 import type { DeviceChange, FencingReason } from "./action-reason.ts";
-import { action, opKey, resourceAction, setReason } from "./actions.ts";
+import { action, opKey, resourceAction, setReason, taskActions } from "./actions.ts";
 import { configuredOp } from "./configured-ops.ts";
 import { A, O, Role } from "./constants.ts";
 import { compareOpDigest, needsRemoteName, onlyPrivateChanged } from "./digests.ts";
@@ -104,12 +104,30 @@ function checkOp(ws: WorkingSet, op: Element, resource: Resource, node: Node): v
     if (ws.options.forController && node.isGuest && !node.online) return;
     scheduleCancel(ws, resource, op.get("call-id"), task, intervalMs, node);
   } else if (intervalMs > 0 || CHECKED.has(task)) {
+    if (ws.options.forController && ws.expiredRecurring.has(op))
+      repeatExpired(ws, resource, node, op);
     if (needsRemoteName(ws, resource)) {
       ws.deferredChecks.unshift({ kind: "active", xml: op, resource, node });
     } else {
       checkDefinition(ws, resource, node, op);
     }
   }
+}
+
+/**
+ * A monitor tells of a failure once, and this one has expired before anything was done about it. The original's
+ * digests miss that behind an earlier success, and the service stays down.
+ */
+function repeatExpired(ws: WorkingSet, resource: Resource, node: Node, op: Element): void {
+  const [task, intervalMs] = [op.get("operation") ?? "", intervalOf(op)];
+  const key = opKey(resource.id, task, intervalMs);
+  const monitor = resourceAction(ws, resource, key, task, node, true, intervalMs);
+  monitor.flags |= A.reschedule;
+  // A connection's start waits for the clearing, and the failure of a lost one is not erased.
+  if (resource.isConnection) return;
+  // The clearing erases the failure and ends the transition.
+  for (const clear of taskActions(resource, node, "clear_failcount", true))
+    linkActions(monitor, clear, O.ordered);
 }
 
 /** Clears the fail count where the definition of an operation changed. */

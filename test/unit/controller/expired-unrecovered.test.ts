@@ -1,0 +1,76 @@
+/** A failure expires before the cluster could act on it. Its monitor tells of it only once. */
+import { expect, test } from "bun:test";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import { cibOf, connectionTo, deeds, fenced, pairs, service, setMeta, settle } from "./stage.ts";
+
+const MONITOR = ['name="monitor" interval="10s"'];
+const expires = (id: string) => pairs("meta_attributes", `${id}-m`, { "failure-timeout": "30s" });
+
+function site(node: string, properties = {}, dialect = "own"): Site {
+  const off = pairs("meta_attributes", "big-set", { "target-role": "Stopped" });
+  const resources =
+    service("big", [...MONITOR, 'name="start" interval="0" timeout="120s"'], off) +
+    service("web", MONITOR, expires("web")) +
+    connectionTo("far1", MONITOR, expires("far1"));
+  const constraints = place("web", node) + place("big", "node3") + place("far1", "node2");
+  const device = { pcmk_host_list: "node1 node2 node3 far1" };
+  const cluster = new Site(1, cibOf({ resources, constraints, properties, device }));
+  Object.assign(cluster.remotes[0]!, { dialect });
+  settle(cluster);
+  return cluster;
+}
+
+function beginSlowStart(cluster: Site): void {
+  cluster.world.script("node3/big/start", { takesMs: 90_000 });
+  setMeta(cluster, "big", { "target-role": "Started" });
+}
+
+test.each([
+  ["node3", "own", {}],
+  ["node3", "own", { "node-action-limit": "1" }],
+  ["far1", "own", {}],
+  ["far1", "stock", { "batch-limit": "1" }],
+])(
+  "a service that dies on %s during a slow start is recovered (%s daemon, %j)",
+  (node, dialect, properties) => {
+    const cluster = site(node, properties, dialect);
+    beginSlowStart(cluster);
+    cluster.world.kill(node, "web");
+    cluster.run(150_000);
+    expect([cluster.world.where("web"), fenced(cluster)]).toEqual([[node], []]);
+  },
+  60_000,
+);
+
+test("a remote node that dies during a slow start is fenced", () => {
+  const cluster = site("far1");
+  beginSlowStart(cluster);
+  cluster.remotes[0]!.hurt = true;
+  cluster.remotes[0]!.killDaemon();
+  cluster.run(150_000);
+  expect(cluster.log.join("\n")).toMatch(/reboot of far1 .* succeeded/);
+  expect([cluster.world.where("web").length, cluster.world.violations]).toEqual([1, []]);
+}, 60_000);
+
+test("a service that died while it was unmanaged is recovered afterwards", () => {
+  const cluster = site("node3");
+  setMeta(cluster, "web", { "is-managed": "false" });
+  cluster.world.kill("node3", "web");
+  cluster.run(200_000);
+  setMeta(cluster, "web", { "is-managed": "true" }, 30_000);
+  expect(cluster.world.where("web")).toEqual(["node3"]);
+}, 60_000);
+
+test("one that is well again by then is not restarted, and the cluster comes to rest", () => {
+  const cluster = site("node3");
+  beginSlowStart(cluster);
+  cluster.world.script("node3/web/monitor", { rc: 1 });
+  cluster.run(15_000);
+  cluster.world.script("node3/web/monitor", null);
+  const done = deeds(cluster);
+  cluster.run(150_000);
+  const decisions = cluster.schedulerRuns;
+  cluster.run(120_000);
+  expect([done.includes("stop node3"), cluster.schedulerRuns]).toEqual([false, decisions]);
+}, 60_000);
