@@ -29,7 +29,7 @@ export function unpackHistories(ws: WorkingSet, states: Element[]): void {
       false,
     );
   while (historyPass(ws, states, false));
-  historyPass(ws, states, ws.config.fencingEnabled);
+  historyPass(ws, ws.isOwnCluster ? hostsFirst(ws, states) : states, ws.config.fencingEnabled);
   // Without fencing the original takes even these for empty, and starts their services a second time.
   const leftAlone = (): Element[] => states.filter((state) => isLeftAlone(nodeOf(ws, state)));
   if (ws.options.forController) while (historyPass(ws, leftAlone(), true));
@@ -38,6 +38,12 @@ export function unpackHistories(ws: WorkingSet, states: Element[]): void {
     if (node !== null) action(ws, container, "stop", node, false);
   }
   ws.stopNeeded.length = 0;
+}
+
+/** Read before its remote host, a replica that is connected has no container, and is restarted. */
+function hostsFirst(ws: WorkingSet, states: Element[]): Element[] {
+  const isReplica = (state: Element): number => Number(nodeOf(ws, state)?.isBundle === true);
+  return states.toSorted((a, b) => isReplica(a) - isReplica(b));
 }
 
 /** A remote node or guest that has been unmanaged or in maintenance ever since its history was last read, or is blocked. */
