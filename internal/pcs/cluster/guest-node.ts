@@ -17,7 +17,7 @@ import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, forceable, LibraryError, type Report } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
 import { unconfigureDrained } from "../nodes/drain.ts";
-import { guestMetaOf, type KnownNodes, nodesInUse } from "../resource/remote-nodes.ts";
+import { guestMetaOf, isNameTaken, type KnownNodes, nodesInUse } from "../resource/remote-nodes.ts";
 import { expectState } from "../resource/wait.ts";
 import { knownAddress, readKnownHosts } from "./known-hosts.ts";
 import {
@@ -71,7 +71,7 @@ function checkGuest(cib: Element, existing: KnownNodes, node: string, given: Pai
   ];
   if (node.trim() === "") reports.push(emptyValue("node name", ""));
   const address = given.get("remote-addr");
-  if (idExists(cib, node) || existing.names.includes(node)) reports.push(idTaken(node));
+  if (idExists(cib, node) || isNameTaken(existing.names, node)) reports.push(idTaken(node));
   if (address === undefined && existing.addresses.includes(node)) reports.push(idTaken(node));
   if (address !== undefined && existing.addresses.includes(address)) {
     reports.push(idTaken(address));

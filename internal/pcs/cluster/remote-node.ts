@@ -13,6 +13,7 @@ import { requiredVersion } from "../resource/create.ts";
 import { type PrimitiveArguments, parsePrimitive } from "../resource/create-arguments.ts";
 import { createPrimitive, currentAttributes } from "../resource/primitive.ts";
 import {
+  isNameTaken,
   isRemoteConnection,
   type KnownNodes,
   nodesInUse,
@@ -82,7 +83,7 @@ function checkRemote(
   parameters: readonly string[],
 ): void {
   const taken = new Set<string>();
-  if (existing.names.includes(node)) taken.add(node);
+  if (isNameTaken(existing.names, node)) taken.add(node);
   if (existing.addresses.includes(address)) taken.add(address);
   context.report.all([...taken].map((each) => idTaken(each)));
   if (parts.instance.has("server")) {

@@ -16,6 +16,7 @@ import type { Options } from "../frame/options.ts";
 import { CommandLineError, forceable } from "../frame/report.ts";
 import { formatList, plural } from "../frame/text.ts";
 import { quorateVotes, takeQuorumAlong } from "../quorum/votes.ts";
+import { isNameTaken } from "../resource/remote-nodes.ts";
 import { explainFailure } from "./access.ts";
 import { remoteAndGuestNodes, warnOfUnmanaged } from "./check-cib.ts";
 import { requireStartable } from "./check-startable.ts";
@@ -141,7 +142,7 @@ async function checkNewMember(
 ): Promise<void> {
   const members = nodesOf(conf);
   const remote = await remoteAndGuestNodes(context);
-  if (members.some((member) => member.name === name) || remote.names.includes(name)) {
+  if (isNameTaken([...members.map((member) => member.name), ...remote.names], name)) {
     context.report.error(
       `Node name '${name}' is already used by existing nodes; please, use other name`,
     );

@@ -18,6 +18,11 @@ export interface KnownNodes {
   addresses: string[];
 }
 
+/** The scheduler ignores case, and would take the two for one node. */
+export function isNameTaken(names: readonly (string | null)[], name: string): boolean {
+  return names.some((each) => each?.toLowerCase() === name.toLowerCase());
+}
+
 /** As the scheduler reads the options of a guest: from all sets, and the last one counts. */
 export function guestMetaOf(primitive: Element): Map<string, string> {
   const pairs = primitive.elements("meta_attributes").flatMap((set) => set.elements("nvpair"));
@@ -125,7 +130,7 @@ export function checkGuestChange(
   const address = meta.get("remote-addr");
   if (
     idExists(within, name) ||
-    known.names.includes(name) ||
+    isNameTaken(known.names, name) ||
     (address === undefined && known.addresses.includes(name))
   ) {
     reports.push(idTaken(name));

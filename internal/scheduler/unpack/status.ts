@@ -18,7 +18,7 @@ export function unpackStatusSection(ws: WorkingSet): void {
   const states: Element[] = [];
   for (const child of status?.elements() ?? []) {
     if (child.name === "tickets") unpackTickets(ws, child);
-    else if (child.name === "node_state") {
+    else if (child.name === "node_state" && !isRespelled(ws, child)) {
       states.push(child);
       unpackNodeState(ws, child);
     }
@@ -29,6 +29,13 @@ export function unpackStatusSection(ws: WorkingSet): void {
     if (node.shutdown && node.connection !== null) setNextRole(node.connection, Role.stopped);
     if (!node.historyUnpacked) determineRemoteStatus(node);
   }
+}
+
+/** Left by a remote node whose name differed only in case from that of a node which has a state of its own. */
+function isRespelled(ws: WorkingSet, state: Element): boolean {
+  const node = nodeOf(ws, state);
+  if (node === null || node.id === state.id || state.get("remote_node") !== "true") return false;
+  return ws.isOwnCluster && state.parent!.child("node_state", node.id) !== null;
 }
 
 /** The ticket of that name, made (not granted) when nobody spoke of it yet. */

@@ -6,6 +6,7 @@ import { pcsInWorld, type WorldRun } from "../../harness/pcs-world.ts";
 
 test.each([
   ["cluster node add-remote far 192.0.2.1 --skip-offline", "192.0.2.1"],
+  ["cluster node add-remote NODE2 192.0.2.9 --skip-offline", "NODE2"],
   ["cluster node add-remote far 203.0.113.2 --skip-offline", "203.0.113.2"],
   ["cluster node add-guest far off remote-addr=192.0.2.2 --skip-offline", "192.0.2.2"],
   ["resource create vm2 ocf:test:Dummy meta remote-node=node2", "node2"],

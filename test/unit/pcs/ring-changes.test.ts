@@ -42,6 +42,7 @@ test.each([
   ["link add node1=2001:db8::1 node2=2001:db8::2", "uses IPv4", IPV4],
   ["node add node3 addr=192.0.2.3 addr=2001:db8::3", "link '1' because", COROSYNC],
   ["node add node3 addr=192.0.2.7 addr=203.0.113.3", "already used", COROSYNC],
+  ["node add NODE2 addr=192.0.2.3 addr=203.0.113.3", "name 'NODE2' is already used", COROSYNC],
   [`${ADD_LINK} options transport=sctp`, "sctp", COROSYNC],
   ["config update totem token=10", "token timeout", COROSYNC],
   [ADD_NODE, "odd sized", TIED],
