@@ -17,11 +17,10 @@ import {
   checkBundleChanges,
   checkNewBundle,
   checkReset,
-  notAccessible,
   unsupportedContainer,
 } from "./bundle-checks.ts";
 import { bundleContainer } from "./data.ts";
-import { disable, isDisabledByMeta, isRemoteAccessible } from "./tree.ts";
+import { disable, isDisabledByMeta } from "./tree.ts";
 import { deprecateWait, expectState, reportState } from "./wait.ts";
 
 type Values = ReadonlyMap<string, string>;
@@ -151,10 +150,6 @@ export async function bundleResetVerb(
     },
     ids,
   );
-  // The original accepts this without a word, and the cluster stops the service.
-  const inner = bundle.first("primitive");
-  if (inner !== null && !isRemoteAccessible(bundle))
-    context.report.add(notAccessible(id, inner.id, "forced"));
   await finish(context, options, bundle, wanted, ids, wait);
 }
 
