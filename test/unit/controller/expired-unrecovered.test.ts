@@ -2,7 +2,17 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, deeds, fenced, pairs, service, setMeta, settle } from "./stage.ts";
+import {
+  cibOf,
+  connectionTo,
+  deeds,
+  fenced,
+  pairs,
+  running,
+  service,
+  setMeta,
+  settle,
+} from "./stage.ts";
 
 const MONITOR = ['name="monitor" interval="10s"'];
 const expires = (id: string) => pairs("meta_attributes", `${id}-m`, { "failure-timeout": "30s" });
@@ -53,14 +63,21 @@ test("a remote node that dies during a slow start is fenced", () => {
   expect([cluster.world.where("web").length, cluster.world.violations]).toEqual([1, []]);
 }, 60_000);
 
-test("a service that died while it was unmanaged is recovered afterwards", () => {
-  const cluster = site("node3");
-  setMeta(cluster, "web", { "is-managed": "false" });
-  cluster.world.kill("node3", "web");
-  cluster.run(200_000);
-  setMeta(cluster, "web", { "is-managed": "true" }, 30_000);
-  expect(cluster.world.where("web")).toEqual(["node3"]);
-}, 60_000);
+test.each(["is unmanaged", "has its failures ignored"])(
+  "the hanging monitor of a service that %s is not repeated: all else would wait for it",
+  (how) => {
+    const onFail = how === "is unmanaged" ? "restart" : "ignore";
+    const monitor = `${MONITOR[0]} timeout="60s" on-fail="${onFail}"`;
+    const cluster = running({ resources: service("s", [monitor], expires("s")) });
+    if (how === "is unmanaged") setMeta(cluster, "s", { "is-managed": "false" });
+    cluster.world.script("node2/s/monitor", { takesMs: 999_000 });
+    const from = cluster.log.length;
+    cluster.run(200_000);
+    setMeta(cluster, "s", { priority: "1" });
+    expect(cluster.log.slice(from).join("\n")).not.toContain("Initiating monitor");
+  },
+  60_000,
+);
 
 test("one that is well again by then is not restarted, and the cluster comes to rest", () => {
   const cluster = site("node3");
