@@ -2,18 +2,20 @@
  * A CIB from an older or a rebuilt cluster knows our nodes under other ids. Each such entry would be
  * a node that was never seen, and fencing it would hit the healthy machine of that name.
  */
-import { validateShared } from "../cib/mod.ts";
+import { connectsToRemote, validateShared } from "../cib/mod.ts";
 import { Element } from "../xml/mod.ts";
 import type { CibChange, ClusterNode } from "./dc-types.ts";
+import { findNodeState } from "./node-state.ts";
 
-/** Moves such entries to their nodes' ids, with their attributes, and drops such states. */
+/** Moves such entries to their nodes' ids, with their attributes, and drops such states and those of former remote nodes. */
 export function renumberChanges(cib: Element, nodes: readonly ClusterNode[]): CibChange[] {
   const isWrong = (record: Element): boolean => namesakeOf(record, nodes) !== undefined;
   const entries = cib.first("configuration")?.first("nodes")?.elements("node") ?? [];
   const states = cib.first("status")?.elements("node_state") ?? [];
-  const changes = states.filter(isWrong).map((state): CibChange => {
-    const input = new Element("node_state", { id: state.id, uname: state.get("uname")! });
-    return { operation: "delete", scope: "status", input };
+  const former = formerRemotes(cib, [...entries, ...states], nodes);
+  const changes = [...states.filter(isWrong), ...former].map((record): CibChange => {
+    const input = new Element(record.name, { id: record.id, uname: record.get("uname")! });
+    return { operation: "delete", scope: record.name === "node" ? "nodes" : "status", input };
   });
   if (!entries.some(isWrong)) return changes;
   // In one step: a reference to a node's set must not dangle in between.
@@ -22,9 +24,27 @@ export function renumberChanges(cib: Element, nodes: readonly ClusterNode[]): Ci
   return [{ operation: "replace", scope: "nodes", input }, ...changes];
 }
 
+/** What a remote node or guest has left whose machine is a member now. It would pass for that member. */
+function formerRemotes(cib: Element, records: Element[], nodes: readonly ClusterNode[]): Element[] {
+  return records.filter((record) => {
+    if (!isRemoteRecord(record) || nodes.some(({ uuid }) => uuid === record.id)) return false;
+    if (!nodes.some((node) => hasName(record, node))) return false;
+    const { id } = record;
+    const pairs = cib.first("configuration")?.descendants("nvpair") ?? [];
+    const isConfigured =
+      connectsToRemote(cib.byId(id, "primitive")) ||
+      pairs.some((pair) => pair.get("name") === "remote-node" && pair.get("value") === id);
+    return !isConfigured && findNodeState(cib, id)?.get("in_ccm") !== "true";
+  });
+}
+
+function isRemoteRecord(record: Element): boolean {
+  return record.get("type") === "remote" || record.get("remote_node") === "true";
+}
+
 /** The node whose name a record has, but not its id. */
 function namesakeOf(record: Element, nodes: readonly ClusterNode[]): ClusterNode | undefined {
-  if (record.get("type") === "remote" || record.get("remote_node") === "true") return undefined;
+  if (isRemoteRecord(record)) return undefined;
   const named = nodes.filter((node) => hasName(record, node));
   return named.some(({ uuid }) => uuid === record.id) ? undefined : named[0];
 }

@@ -296,7 +296,9 @@ function makeConnection(
   // The original looks only at the resources before the bundle. It makes a member or guest of that
   // name the replica's node, which can get it fenced.
   ws.takenNames ??= takenNames(ws.cib.first("configuration")!);
-  const taken = ws.resourcesById.has(name) || ws.takenNames.has(name);
+  // Node names ignore case.
+  const spelled = [name, ws.findNode(name)?.name ?? name];
+  const taken = ws.resourcesById.has(name) || spelled.some((each) => ws.takenNames!.has(each));
   if (taken) name = `pcmk-internal-${child.id}-remote-${replica.index}`;
   const xml = connectionXml({
     name,

@@ -1,7 +1,10 @@
-/** Node names ignore case, but a state that a former spelling has left stays in the CIB. */
+/** A name is used again, or in another case, and what its former holder has left stays in the CIB. */
 import { expect, test } from "bun:test";
+import { schedule } from "../../../internal/scheduler/mod.ts";
+import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, pairs, service, settle } from "./stage.ts";
+import { parseXml } from "../../../internal/xml/mod.ts";
+import { cibOf, fenced, pairs, running, service, settle } from "./stage.ts";
 
 const role = (value: string): string => pairs("meta_attributes", "m", { "target-role": value });
 const BOX = `<bundle id="box">${role("Stopped")}<podman image="box" replicas="2"/>
@@ -21,3 +24,38 @@ test("the state of a deleted replica does not hide that of its namesake", () => 
   cluster.run(20_000);
   expect([cluster.world.where("db"), cluster.world.violations]).toEqual([["box-0", "box-1"], []]);
 }, 60_000);
+
+test("what a former remote node has left goes when its machine joins as a member", () => {
+  const cluster = running({
+    resources: service("web", ['name="monitor" interval="10s"']),
+    constraints: place("web", "node3"),
+  });
+  cluster.machine("node3").shutDown();
+  cluster.run(10_000);
+  const entry = '<node id="node3" uname="node3" type="remote"/>';
+  const state =
+    '<node_state id="node3" uname="node3" remote_node="true" in_ccm="false" node_left="1"/>';
+  cluster.cib("node1", { operation: "create", scope: "nodes", input: entry });
+  cluster.cib("node1", { operation: "create", scope: "status", input: state });
+  cluster.machine("node3").startAgain();
+  settle(cluster);
+  const { cib } = cluster.machine("node1").node!;
+  expect([cib.byId("node3", "node"), cib.byId("node3", "node_state")]).toEqual([null, null]);
+  expect(cluster.world.where("web")).toEqual(["node3"]);
+  cluster.machine("node3").powerOff();
+  cluster.run(60_000);
+  expect([fenced(cluster), cluster.world.where("web").length]).toEqual([["node3"], 1]);
+}, 60_000);
+
+test("a member does not become the replica whose name differs only in case", () => {
+  const xml = cibOf({ resources: BOX.replace('"box"', '"NODE"') }).replaceAll(
+    /node(\d)/g,
+    "node-$1",
+  );
+  const parsed = parseXml(xml);
+  if (!parsed.ok) throw new Error(parsed.error.message);
+  const { working } = schedule(parsed.value, { nowMs: 0, forController: true });
+  const replicas = working.nodes.filter((node) => node.isBundle).map(({ name }) => name);
+  expect(replicas).toEqual(["NODE-0", expect.stringMatching(/^pcmk-internal-/)]);
+  expect(working.findNode("node-1")!.connection).toBeNull();
+});
