@@ -105,6 +105,7 @@ export function checkSpecialNodes(
     );
     const host = instance.get("server") ?? id;
     if (known.addresses.includes(host)) reports.push(idTaken(host));
+    else if (isNameTaken(known.names, id)) reports.push(idTaken(id));
   }
   return [...reports, ...checkGuestChange(within, meta, known, force)];
 }

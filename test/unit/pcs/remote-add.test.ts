@@ -10,6 +10,7 @@ test.each([
   ["cluster node add-remote far 203.0.113.2 --skip-offline", "203.0.113.2"],
   ["cluster node add-guest far off remote-addr=192.0.2.2 --skip-offline", "192.0.2.2"],
   ["resource create vm2 ocf:test:Dummy meta remote-node=node2", "node2"],
+  ["resource create NODE2 ocf:pacemaker:remote server=192.0.2.9", "NODE2"],
   ["resource meta off remote-node=node2", "node2"],
   ["resource update off meta remote-node=node2", "node2"],
 ])("a member's name or address is taken: %s", async (line, taken) => {
