@@ -1,5 +1,5 @@
 import { INFINITY_SCORE, isTrue, timeoutSeconds, withoutInstance } from "../../base/mod.ts";
-import { historiesOf, MAY_RUN, statesOf } from "../../cib/mod.ts";
+import { connectsToRemote, historiesOf, MAY_RUN, statesOf } from "../../cib/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { action, opKey, resourceAction } from "../actions.ts";
 import { OnFail, Role } from "../constants.ts";
@@ -275,17 +275,32 @@ function findAnonymous(ws: WorkingSet, node: Node, clone: Resource, id: string):
 /** The node of a removed connection is made after the states are read: it learns here of its fencing or leave. */
 function recallRemoved(ws: WorkingSet, node: Node, connection: Element): void {
   const state = ws.cib.first("status")?.child("node_state", connection.id);
-  const last = connection.child("lrm_rsc_op", `${connection.id}_last_0`);
   if (state != null) Object.assign(node, connectionFacts(state));
-  else if (last?.get("operation") === "stop" || last?.get("rc-code") !== "0") {
+  else if (wasDown(connection)) {
     // It was down, and its state has been removed too.
     node.unclean = false;
     node.leftRemote = true;
   }
 }
 
+function wasDown(connection: Element): boolean {
+  const last = connection.child("lrm_rsc_op", `${connection.id}_last_0`);
+  return last?.get("operation") === "stop" || last?.get("rc-code") !== "0";
+}
+
+/**
+ * A stopped member keeps the history of a deleted connection. The original ties that to whichever node has
+ * the name by now, and shuts it down.
+ */
+function isOfFormerNode(ws: WorkingSet, entry: Element, id: string): boolean {
+  const node = ws.isOwnCluster && connectsToRemote(entry) ? ws.findNode(id) : null;
+  if (node === null || !wasDown(entry)) return false;
+  return !node.isRemote || node.connection?.orphan === false;
+}
+
 /** A resource that history knows and the configuration does not. */
 function createOrphan(ws: WorkingSet, entry: Element, id: string): Resource | null {
+  if (isOfFormerNode(ws, entry, id)) return null;
   const xml = new Element("primitive", entry.attributes.slice());
   xml.set("id", id);
   const orphan = unpackResource(ws, xml, null, null);

@@ -4,7 +4,7 @@ import { schedule } from "../../../internal/scheduler/mod.ts";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
-import { cibOf, fenced, pairs, running, service, settle } from "./stage.ts";
+import { cibOf, fenced, pairs, running, service, setMeta, settle, status } from "./stage.ts";
 
 const role = (value: string): string => pairs("meta_attributes", "m", { "target-role": value });
 const BOX = `<bundle id="box">${role("Stopped")}<podman image="box" replicas="2"/>
@@ -58,4 +58,22 @@ test("a member does not become the replica whose name differs only in case", () 
   const replicas = working.nodes.filter((node) => node.isBundle).map(({ name }) => name);
   expect(replicas).toEqual(["NODE-0", expect.stringMatching(/^pcmk-internal-/)]);
   expect(working.findNode("node-1")!.connection).toBeNull();
+});
+
+test("a deleted connection's history on a stopped member does not shut down the member of its name", () => {
+  const cluster = running({ resources: service("web"), constraints: place("web", "node3") });
+  cluster.machine("node2").shutDown();
+  cluster.run(10_000);
+  const input = `<node_state id="2"><lrm id="2"><lrm_resources>
+    <lrm_resource id="node3" class="ocf" provider="pacemaker" type="remote">
+    <lrm_rsc_op id="node3_last_0" operation_key="node3_monitor_0" operation="monitor" call-id="9" rc-code="7"
+      op-status="0" interval="0" transition-key="1:1:7:00000000-0000-0000-0000-000000000000"/>
+    </lrm_resource></lrm_resources></lrm></node_state>`;
+  cluster.cib("node1", { operation: "modify", scope: "status", input });
+  setMeta(cluster, "web", { priority: "1" }, 20_000);
+  expect(status(cluster)).toContain("node3_last_0");
+  expect([cluster.world.where("web"), cluster.machine("node3").engine !== null]).toEqual([
+    ["node3"],
+    true,
+  ]);
 });
