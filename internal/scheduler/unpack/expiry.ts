@@ -1,4 +1,5 @@
 import { Ocf, timeoutSeconds } from "../../base/mod.ts";
+import { callIdOf, lastOperation } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { O } from "../constants.ts";
 import { compareOpDigest, needsRemoteName } from "../digests.ts";
@@ -7,6 +8,10 @@ import { linkActions } from "../links.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { clearFailCount, failCount } from "./fail-count.ts";
 import type { HistoryOp } from "./operation.ts";
+import { Status } from "./results.ts";
+
+/** A failure that had to wait for its stop is looked at again so much later. */
+const AFTER_STOP_S = 30;
 
 /** What a probe found out for certain. */
 const DEFINITE: readonly number[] = [
@@ -17,8 +22,8 @@ const DEFINITE: readonly number[] = [
   Ocf.degradedPromoted,
 ];
 
-/** Whether a result is too old to count; schedules the clearing of counts that are. */
-export function checkExpiry(ws: WorkingSet, op: HistoryOp): boolean {
+/** Whether a result is too old to count; schedules the clearing of counts that are. `isRecovered`: its on-fail has the cluster act. */
+export function checkExpiry(ws: WorkingSet, op: HistoryOp, isRecovered: () => boolean): boolean {
   const { xml, resource, node } = op;
   const isLast = (xml.get("id") ?? "").endsWith("_last_failure_0");
   let expired = false;
@@ -28,7 +33,10 @@ export function checkExpiry(ws: WorkingSet, op: HistoryOp): boolean {
   const lastRun = mayExpire ? Number.parseInt(xml.get("last-rc-change") ?? "", 10) : -1;
   if (lastRun >= 0) {
     const timeout = timeoutSeconds(resource.failureTimeoutMs);
-    if (ws.nowSeconds >= lastRun + timeout && !timeoutIsIgnored(ws, op)) expired = true;
+    if (ws.nowSeconds >= lastRun + timeout && !timeoutIsIgnored(ws, op)) {
+      expired = !(awaitsStop(ws, op) && isRecovered());
+      if (!expired) ws.updateRecheck(ws.nowSeconds + AFTER_STOP_S);
+    }
     const count = failCount(ws, node, resource, { effective: true }, xml);
     unexpired = count.count;
     const end = count.lastFailure + timeout + 1;
@@ -59,6 +67,19 @@ export function checkExpiry(ws: WorkingSet, op: HistoryOp): boolean {
   }
   if (expired && op.probe && DEFINITE.includes(op.rc)) expired = false;
   return expired;
+}
+
+const ARRIVALS = new Set(["start", "migrate_to", "migrate_from"]);
+
+/** A start or migration has failed, and nothing has followed. The original forgets it, and with it where the service may run. */
+function awaitsStop(
+  ws: WorkingSet,
+  { xml, resource, node, task, rc, expected, status }: HistoryOp,
+): boolean {
+  if (!ws.options.forController || !ARRIVALS.has(task)) return false;
+  if (rc === expected || status === Status.pending) return false;
+  if (resource.isConnection || !resource.managed || !node.online || node.maintenance) return false;
+  return callIdOf(lastOperation(xml.parent!)) === callIdOf(xml);
 }
 
 /** A monitor of a connection that reports no change must not be forgotten before fencing. */

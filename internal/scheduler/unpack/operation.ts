@@ -109,7 +109,8 @@ export function applyOperation(
   const op = readOp(ws, resource, node, xml);
   if (op === null) return;
   const top = resource.unique ? resource : resource.top();
-  const expired = op.status !== Status.notInstalled && checkExpiry(ws, op);
+  const expired =
+    op.status !== Status.notInstalled && checkExpiry(ws, op, () => isRecovered(ws, op));
   const asHoped = op.rc === op.expected;
   remap(ws, op, state, expired);
   if (expired && skipExpired(ws, op, op.masked && !asHoped)) return;
@@ -370,6 +371,11 @@ function handlingOf(ws: WorkingSet, op: HistoryOp): { onFail: OnFail; role: Role
   const asked = onFailOf(ws, resource, task, intervalMs, recorded || meta.get("on-fail"));
   const onFail = asked === OnFail.fence && isRefusedBareStop(ws, op) ? OnFail.block : asked;
   return { onFail, role: roleAfterFailure(resource, task, onFail) };
+}
+
+function isRecovered(ws: WorkingSet, op: HistoryOp): boolean {
+  const { onFail } = handlingOf(ws, op);
+  return onFail !== OnFail.ignore && onFail !== OnFail.block && !wasUnstartable(op);
 }
 
 function processFailure(ws: WorkingSet, op: HistoryOp, top: Resource, state: HistoryState): void {

@@ -8,10 +8,12 @@ import {
   deeds,
   fenced,
   pairs,
+  prefer,
   running,
   service,
   setMeta,
   settle,
+  status,
 } from "./stage.ts";
 
 const MONITOR = ['name="monitor" interval="10s"'];
@@ -91,3 +93,32 @@ test("one that is well again by then is not restarted, and the cluster comes to 
   cluster.run(120_000);
   expect([done.includes("stop node3"), cluster.schedulerRuns]).toEqual([false, decisions]);
 }, 60_000);
+
+test.each(["migrate_to", "migrate_from", "start"])(
+  "a %s that fails during a slow start is followed by a stop, though it has expired",
+  (task) => {
+    const off = pairs("meta_attributes", "big-set", { "target-role": "Stopped" });
+    const moves = pairs("meta_attributes", "l", { "allow-migrate": String(task !== "start") });
+    const cluster = running({
+      resources:
+        service("big", ['name="start" interval="0" timeout="120s"'], off) +
+        service("web", MONITOR, expires("web") + moves),
+      constraints: place("web", "node2") + place("big", "node1"),
+    });
+    const node = task === "migrate_to" ? "node2" : "node3";
+    cluster.world.script("node1/big/start", { takesMs: 90_000 });
+    cluster.world.script(`${node}/web/${task}`, { rc: 1 });
+    const input = `<configuration><resources><primitive id="big">${off.replace("Stopped", "Started")}</primitive></resources>
+      <constraints>${place("web", "node3")}</constraints></configuration>`;
+    cluster.cib("node1", { operation: "modify", scope: "configuration", input });
+    cluster.run(10_000);
+    cluster.world.script(`${node}/web/${task}`, null);
+    prefer(cluster, "web", "node2");
+    const done = deeds(cluster);
+    cluster.run(150_000);
+    expect(done).toContain("stop node3");
+    expect([cluster.world.where("web"), cluster.world.violations]).toEqual([["node2"], []]);
+    expect(status(cluster)).not.toContain("fail-count");
+  },
+  60_000,
+);
