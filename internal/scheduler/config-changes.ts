@@ -5,12 +5,13 @@ import type { Action } from "./action.ts";
 import type { DeviceChange, FencingReason } from "./action-reason.ts";
 import { action, opKey, resourceAction, setReason, taskActions } from "./actions.ts";
 import { configuredOp } from "./configured-ops.ts";
-import { A, O, OnFail, Role } from "./constants.ts";
+import { A, O, Role } from "./constants.ts";
 import { compareOpDigest, needsRemoteName, onlyPrivateChanged } from "./digests.ts";
 import { isDroppedLeftover, isPresumedRunning } from "./dropped-replicas.ts";
 import { fencingAction } from "./fence-node.ts";
 import { linkActions } from "./links.ts";
 import type { Node } from "./node.ts";
+import { leadsToRecovery } from "./operation-meta.ts";
 import { newOrdering, orderResourceActions } from "./orderings.ts";
 import type { Resource } from "./resource.ts";
 import { clearFailCount, failCount } from "./unpack/fail-count.ts";
@@ -123,8 +124,7 @@ function repeatExpired(ws: WorkingSet, resource: Resource, node: Node, op: Eleme
   const key = opKey(resource.id, task, intervalMs);
   const monitor = resourceAction(ws, resource, key, task, node, true, intervalMs);
   // Nothing would come of it but the same again, and all else waits for a monitor that hangs.
-  const { onFail } = monitor;
-  if (!resource.managed || onFail === OnFail.ignore || onFail === OnFail.block) return;
+  if (!resource.managed || !leadsToRecovery(monitor.onFail)) return;
   monitor.flags |= A.reschedule;
   // A connection's start waits for the clearing, and the failure of a lost one is not erased.
   if (resource.isConnection) return;

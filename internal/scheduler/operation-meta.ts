@@ -247,3 +247,8 @@ export function roleAfterFailure(resource: Resource, task: string, onFail: OnFai
   if (onFail === OnFail.resetRemote && resource.remoteReconnectMs !== 0) return Role.stopped;
   return task === "promote" ? Role.unpromoted : Role.started;
 }
+
+/** Whether the cluster acts on such a failure. */
+export function leadsToRecovery(onFail: OnFail): boolean {
+  return onFail !== OnFail.ignore && onFail !== OnFail.block;
+}

@@ -1,5 +1,5 @@
 import { INFINITY_SCORE, isTrue, timeoutSeconds, withoutInstance } from "../../base/mod.ts";
-import { connectsToRemote, historiesOf, MAY_RUN, statesOf } from "../../cib/mod.ts";
+import { connectsToRemote, historiesOf, lastOperation, MAY_RUN, statesOf } from "../../cib/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { action, opKey, resourceAction } from "../actions.ts";
 import { OnFail, Role } from "../constants.ts";
@@ -284,7 +284,7 @@ function recallRemoved(ws: WorkingSet, node: Node, connection: Element): void {
 }
 
 function wasDown(connection: Element): boolean {
-  const last = connection.child("lrm_rsc_op", `${connection.id}_last_0`);
+  const last = lastOperation(connection);
   return last?.get("operation") === "stop" || last?.get("rc-code") !== "0";
 }
 

@@ -6,7 +6,7 @@ import { configuredOp } from "../configured-ops.ts";
 import { OnFail, Role } from "../constants.ts";
 import { canFence } from "../fence-node.ts";
 import type { Node } from "../node.ts";
-import { actionMeta, onFailOf, roleAfterFailure } from "../operation-meta.ts";
+import { actionMeta, leadsToRecovery, onFailOf, roleAfterFailure } from "../operation-meta.ts";
 import type { Resource } from "../resource.ts";
 import { resourceLocation } from "../score-tables.ts";
 import type { WorkingSet } from "../working-set.ts";
@@ -374,8 +374,7 @@ function handlingOf(ws: WorkingSet, op: HistoryOp): { onFail: OnFail; role: Role
 }
 
 function isRecovered(ws: WorkingSet, op: HistoryOp): boolean {
-  const { onFail } = handlingOf(ws, op);
-  return onFail !== OnFail.ignore && onFail !== OnFail.block && !wasUnstartable(op);
+  return leadsToRecovery(handlingOf(ws, op).onFail) && !wasUnstartable(op);
 }
 
 function processFailure(ws: WorkingSet, op: HistoryOp, top: Resource, state: HistoryState): void {

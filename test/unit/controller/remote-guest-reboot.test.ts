@@ -33,6 +33,15 @@ function hurtGuest(cluster: Site) {
   return machine;
 }
 
+/** The machine may run on node2 alone. */
+function pinnedSite(): Site {
+  const constraints = only("machines", "node2") + place("inner", "guest");
+  const cluster = new Site(1, cibOf({ resources, constraints }));
+  cluster.world.clones.add("db");
+  settle(cluster);
+  return cluster;
+}
+
 function maintain(cluster: Site, maintenance: string): void {
   const input = `<node id="2">${pairs("instance_attributes", "a", { maintenance })}</node>`;
   cluster.cib("node1", { operation: "modify", scope: "nodes", input });
@@ -114,10 +123,7 @@ test.each(Object.keys(holds))("its machine %s: no other is promoted beside its o
 test.each(["maintenance", "is-managed"])(
   "a machine that crashes under its group's %s is started again on its only host afterwards",
   (name) => {
-    const constraints = only("machines", "node2") + place("inner", "guest");
-    const cluster = new Site(1, cibOf({ resources, constraints }));
-    cluster.world.clones.add("db");
-    settle(cluster);
+    const cluster = pinnedSite();
     const hold = (on: boolean): void => {
       const set = pairs("meta_attributes", "g", {
         [name]: String(on === (name === "maintenance")),
@@ -207,10 +213,7 @@ test("a machine that a refresh finds gone in its host's maintenance starts on a 
 test.each([true, false])(
   "a connection that fails to start in its machine's maintenance does not ban the machine (daemon back: %p)",
   (isBack) => {
-    const constraints = only("machines", "node2") + place("inner", "guest");
-    const cluster = new Site(1, cibOf({ resources, constraints }));
-    cluster.world.clones.add("db");
-    settle(cluster);
+    const cluster = pinnedSite();
     setMeta(cluster, "vm", { maintenance: "true", "migration-threshold": "2" });
     const guest = hurtGuest(cluster);
     guest.step({ type: "stop" });
