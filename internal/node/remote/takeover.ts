@@ -3,6 +3,7 @@ import {
   historiesOf,
   holdersOf,
   inherited,
+  isGuest,
   isPending,
   lastOperation,
   type RuleInput,
@@ -259,7 +260,7 @@ export function renewalChanges({ resources }: RemoteLink, state: Element | null)
 
 /** Whether agents in this guest may keep attributes on its host, which a monitor is told of only once. */
 export function usesHostAttributes(cib: Element, guest: string): boolean {
-  if (cib.byId(guest, "primitive") !== null) return false;
+  if (!isGuest(cib, guest)) return false;
   const pairs = cib.first("configuration")?.descendants("nvpair") ?? [];
   return pairs.some((pair) => pair.get("name") === "container-attribute-target");
 }

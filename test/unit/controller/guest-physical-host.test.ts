@@ -2,18 +2,28 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, expectUnharmed, pairs, prefer, service, settle } from "./stage.ts";
+import { cibOf, connectionTo, expectUnharmed, pairs, prefer, service, settle } from "./stage.ts";
 
-test.each(["own", "stock"])(
-  "after a live migration, monitors on the %s daemon are told of the new host",
-  (dialect) => {
+test.each([
+  ["own", "remote-node"],
+  ["stock", "remote-node"],
+  ["own", "container"],
+])(
+  "after a live migration, monitors on the %s daemon are told of the new host (%s)",
+  (dialect, tie) => {
     const machine = pairs("meta_attributes", "m", {
-      "remote-node": "guest",
+      ...(tie === "remote-node" && { "remote-node": "guest" }),
       "allow-migrate": "true",
     });
     const onHost = pairs("meta_attributes", "t", { "container-attribute-target": "host" });
+    const connection =
+      tie === "container"
+        ? connectionTo("guest", [], pairs("meta_attributes", "c", { container: "vm" }))
+        : "";
     const resources =
-      service("vm", [], machine) + service("db", ['name="monitor" interval="10s"'], onHost);
+      service("vm", [], machine) +
+      connection +
+      service("db", ['name="monitor" interval="10s"'], onHost);
     const cluster = new Site(
       1,
       cibOf({ resources, constraints: place("vm", "node2") + place("db", "guest") }),
