@@ -347,7 +347,7 @@ export async function nodeClear(
   if (name === undefined || rest.length > 0) throw new CommandLineError();
   const members = nodesOf(await readCorosyncConf(context));
   const { names } = await remoteAndGuestNodes(context);
-  if (names.includes(name) || members.some((member) => member.name === name)) {
+  if (isNameTaken([...names, ...members.map((member) => member.name)], name)) {
     const text =
       `Node '${name}' seems to be still in the cluster; this command should be used ` +
       "only with nodes that have been removed from the cluster";

@@ -127,10 +127,14 @@ test.each([
   120_000,
 );
 
-test("a configured remote node is cleared only by force", async () => {
-  const { code, stderr } = await run("cluster node clear far", paperCluster(withRemote()));
-  expect([code, stderr]).toEqual([
-    1,
-    expect.stringContaining("'far' seems to be still in the cluster"),
-  ]);
-}, 120_000);
+test.each(["far", "FAR"])(
+  "a configured remote node is cleared only by force: %s",
+  async (name) => {
+    const { code, stderr } = await run(`cluster node clear ${name}`, paperCluster(withRemote()));
+    expect([code, stderr]).toEqual([
+      1,
+      expect.stringContaining(`'${name}' seems to be still in the cluster`),
+    ]);
+  },
+  120_000,
+);
