@@ -50,7 +50,7 @@ export function simulateRemotes(seed: number, bursts: number): Site {
   return site;
 }
 
-function burst(site: Site): void {
+export function burst(site: Site): void {
   const { random } = site;
   const victims = { member: random.pick(site.machines), outpost: random.pick(site.outposts) };
   const names: string[] = [];
@@ -75,6 +75,13 @@ function burst(site: Site): void {
 
 /** As an administrator would. Remote nodes need no cleanup; a guest that failed to start does. */
 function repair(site: Site): void {
+  revive(site);
+  for (const resource of GUESTS.flatMap(({ name, container }) => [name, container]))
+    site.call("node1", "attributeClearFailures", { resource });
+}
+
+/** Ends all faults, and starts what they have stopped. */
+export function revive(site: Site): void {
   site.world.clearScripts();
   site.leaving = null;
   for (const machine of [...site.machines, ...site.remotes]) machine.powerOn();
@@ -83,8 +90,6 @@ function repair(site: Site): void {
   // A daemon that was asked to stop may have been let go only now.
   for (const remote of site.remotes) remote.powerOn();
   enableAll(site);
-  for (const resource of GUESTS.flatMap(({ name, container }) => [name, container]))
-    site.call("node1", "attributeClearFailures", { resource });
 }
 
 export function recovers(site: Site, after: string): boolean {
