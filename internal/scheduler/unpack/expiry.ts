@@ -7,6 +7,8 @@ import { fencingAction } from "../fence-node.ts";
 import { linkActions } from "../links.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { clearFailCount, failCount } from "./fail-count.ts";
+import { isFailedHandover } from "./failed-handover.ts";
+import { mayHaveArrived } from "./migration-history.ts";
 import type { HistoryOp } from "./operation.ts";
 import { Status } from "./results.ts";
 
@@ -29,8 +31,7 @@ export function checkExpiry(ws: WorkingSet, op: HistoryOp, isRecovered: () => bo
   let expired = false;
   let unexpired = 0;
   let reason: string | null = null;
-  const mayExpire = resource.failureTimeoutMs > 0;
-  const lastRun = mayExpire ? Number.parseInt(xml.get("last-rc-change") ?? "", 10) : -1;
+  const lastRun = mayExpire(ws, op) ? dateOf(ws, op) : -1;
   if (lastRun >= 0) {
     const timeout = timeoutSeconds(resource.failureTimeoutMs);
     if (ws.nowSeconds >= lastRun + timeout && !timeoutIsIgnored(ws, op)) {
@@ -69,16 +70,28 @@ export function checkExpiry(ws: WorkingSet, op: HistoryOp, isRecovered: () => bo
   return expired;
 }
 
+/** What is still under way is no failure, and a failed handover is forgotten when the node answers that member. */
+function mayExpire(ws: WorkingSet, op: HistoryOp): boolean {
+  if (op.resource.failureTimeoutMs <= 0) return false;
+  return !ws.options.forController || (op.status !== Status.pending && !isFailedHandover(ws, op));
+}
+
+/** The original dates a failure by its operation's begin, so one that took long is expired when it is recorded. */
+function dateOf(ws: WorkingSet, { xml, intervalMs, rc, expected }: HistoryOp): number {
+  const began = Number.parseInt(xml.get("last-rc-change") ?? "", 10);
+  if (!ws.options.forController || intervalMs > 0 || rc === expected) return began;
+  return began + Math.floor((Number(xml.get("exec-time")) || 0) / 1000);
+}
+
 const ARRIVALS = new Set(["start", "migrate_to", "migrate_from"]);
 
-/** A start or migration has failed, and nothing has followed. The original forgets it, and with it where the service may run. */
-function awaitsStop(
-  ws: WorkingSet,
-  { xml, resource, node, task, rc, expected, status }: HistoryOp,
-): boolean {
+/** A start or migration has failed, and a stop is still to follow. The original forgets it, and with it where the service may run. */
+function awaitsStop(ws: WorkingSet, op: HistoryOp): boolean {
+  const { xml, resource, node, task, rc, expected } = op;
   if (!ws.options.forController || !ARRIVALS.has(task)) return false;
-  if (rc === expected || status === Status.pending) return false;
-  if (resource.isConnection || !resource.managed || !node.online || node.maintenance) return false;
+  if (rc === expected || resource.isConnection) return false;
+  if (!resource.managed || !node.online || node.maintenance) return false;
+  if (task === "migrate_to" && mayHaveArrived(ws, op)) return true;
   return callIdOf(lastOperation(xml.parent!)) === callIdOf(xml);
 }
 

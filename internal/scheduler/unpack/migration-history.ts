@@ -178,6 +178,15 @@ function noteLeftOn(ws: WorkingSet, { resource, node: source }: HistoryOp, targe
   else if (!source.maintenance) fenceLostNode(ws, resource, target);
 }
 
+/** The target of this migrate_to has told nothing of the resource since. */
+export function mayHaveArrived(ws: WorkingSet, { resource, xml }: HistoryOp): boolean {
+  const target = xml.get("migrate_target") ?? "";
+  const from = findOp(ws, resource.id, "migrate_from", target, xml.get("migrate_source"), "0");
+  return (
+    !unknownOn(ws, resource.id, target) && !newerThanMigration(ws, resource.id, target, xml, from)
+  );
+}
+
 /** A migrate_to that failed (read on the source). */
 export function failedMigrateTo(ws: WorkingSet, op: HistoryOp): void {
   const found = names(ws, op, "source");
@@ -185,11 +194,7 @@ export function failedMigrateTo(ws: WorkingSet, op: HistoryOp): void {
   const { source, target } = found;
   const resource = op.resource;
   resource.currentRole = Role.started;
-  const from = findOp(ws, resource.id, "migrate_from", target, source, "0");
-  if (
-    !unknownOn(ws, resource.id, target) &&
-    !newerThanMigration(ws, resource.id, target, op.xml, from)
-  ) {
+  if (mayHaveArrived(ws, op)) {
     const node = ws.findNode(target);
     if (isOnline(ws, node)) addActiveNode(ws, resource, node!, false);
   } else if (!newerStateThan(ws, resource.id, source, op.xml)) {

@@ -122,3 +122,81 @@ test.each(["migrate_to", "migrate_from", "start"])(
   },
   60_000,
 );
+
+test("a probe that hangs for longer than its failure lasts is followed by a stop and a start", () => {
+  const cluster = running({ resources: service("other") });
+  cluster.world.script("node2/web/monitor", { takesMs: 999_000 });
+  const input = service("web", ['name="monitor" interval="0" timeout="60s"'], expires("web"));
+  cluster.cib("node1", { operation: "create", scope: "resources", input });
+  cluster.run(70_000);
+  expect(cluster.world.where("web").length).toBe(1);
+}, 60_000);
+
+test.each(["at once", "during a slow start"])(
+  "a connection whose move fails, and expires %s, is made by another member",
+  (when) => {
+    const cluster = site("far1");
+    cluster.remotes[0]!.distrusted.add("node1");
+    const off = pairs("meta_attributes", "big-set", { "target-role": "Started" });
+    const slow = when === "at once" ? "" : `<primitive id="big">${off}</primitive>`;
+    cluster.world.script("node3/big/start", { takesMs: 110_000 });
+    const arrival = '<op id="arrival" name="migrate_from" interval="0" timeout="60s"/>';
+    const input = `<configuration><resources>${slow}<primitive id="far1"><operations>${arrival}</operations></primitive></resources>
+      <constraints>${place("far1", "node1")}</constraints></configuration>`;
+    cluster.cib("node1", { operation: "modify", scope: "configuration", input });
+    cluster.run(400_000);
+    expect(cluster.log.join("\n")).toMatch(/far1_migrate_from_0 on node1 .* failed: Timed out/);
+    expect([cluster.world.where("web"), cluster.world.violations]).toEqual([["far1"], []]);
+  },
+  60_000,
+);
+
+test("a failed migration does not expire between the stops on its source and its target", () => {
+  const moves = pairs("meta_attributes", "l", { "allow-migrate": "true" });
+  const off = (id: string) => pairs("meta_attributes", `${id}-set`, { "target-role": "Stopped" });
+  const slow = ["a", "b"].map((id) =>
+    service(id, ['name="start" interval="0" timeout="90s"'], off(id)),
+  );
+  const cluster = running({
+    resources: slow.join("") + service("web", MONITOR, expires("web") + moves),
+    constraints: place("web", "node2") + place("a", "node3") + place("b", "node3"),
+    properties: { "node-action-limit": "2" },
+  });
+  const { world } = cluster;
+  world.script("node2/web/migrate_to", { takesMs: 999_000 });
+  prefer(cluster, "web", "node3");
+  cluster.run(10_000);
+  world.kill("node2", "web");
+  world.arrive("node3", "web", 0);
+  prefer(cluster, "web", "node2");
+  // They take the target's slots, so that its stop has to wait.
+  for (const id of ["a", "b"]) {
+    world.script(`node3/${id}/start`, { takesMs: 70_000 });
+    setMeta(cluster, id, { "target-role": "Started" }, 0);
+  }
+  cluster.run(15_000);
+  setMeta(cluster, "a", { priority: "1" });
+  cluster.run(200_000);
+  expect([world.where("web"), world.violations]).toEqual([["node2"], []]);
+}, 60_000);
+
+test("a start that is still under way does not expire for the next DC", () => {
+  const off = pairs("meta_attributes", "web-set", { "target-role": "Stopped" });
+  const slow = 'name="start" interval="0" timeout="300s"';
+  const cib = cibOf({
+    resources:
+      service("web", [...MONITOR, slow], expires("web") + off) + connectionTo("far1", MONITOR),
+    constraints: place("web", "far1") + place("far1", "node2"),
+  });
+  // No probe makes up for what is forgotten.
+  const blind = pairs("instance_attributes", "a", { "resource-discovery-enabled": "false" });
+  const node = `<node id="far1" uname="far1" type="remote">${blind}</node>`;
+  const cluster = new Site(1, cib.replace("</nodes>", `${node}</nodes>`));
+  settle(cluster);
+  cluster.world.script("far1/web/start", { takesMs: 150_000 });
+  setMeta(cluster, "web", { "target-role": "Started" }, 70_000);
+  prefer(cluster, "web", "node3");
+  cluster.machine("node1").powerOff();
+  cluster.run(200_000);
+  expect([cluster.world.where("web"), cluster.world.violations]).toEqual([["node3"], []]);
+}, 60_000);
