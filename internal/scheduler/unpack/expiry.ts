@@ -27,7 +27,7 @@ const DEFINITE: readonly number[] = [
 /** Whether a result is too old to count; schedules the clearing of counts that are. `isRecovered`: its on-fail has the cluster act. */
 export function checkExpiry(ws: WorkingSet, op: HistoryOp, isRecovered: () => boolean): boolean {
   const { xml, resource, node } = op;
-  const isLast = (xml.get("id") ?? "").endsWith("_last_failure_0");
+  const isLastFailure = (xml.get("id") ?? "").endsWith("_last_failure_0");
   let expired = false;
   let unexpired = 0;
   let reason: string | null = null;
@@ -43,18 +43,24 @@ export function checkExpiry(ws: WorkingSet, op: HistoryOp, isRecovered: () => bo
     const end = count.lastFailure + timeout + 1;
     if (unexpired > 0 && end > ws.nowSeconds) ws.updateRecheck(end);
     // The count goes when its node stops, but the failure still holds the connection back.
-    if (ws.options.forController && resource.remoteReconnectMs > 0 && isLast && unexpired === 0)
+    if (
+      ws.options.forController &&
+      resource.remoteReconnectMs > 0 &&
+      isLastFailure &&
+      unexpired === 0
+    )
       ws.updateRecheck(lastRun + timeout + 1);
   }
   if (expired) {
     if (failCount(ws, node, resource, { effective: false }, xml).count > 0) {
       if (unexpired === 0) reason = "it expired";
       else expired = false;
-    } else if (isLast && resource.remoteReconnectMs > 0) {
+    } else if (isLastFailure && resource.remoteReconnectMs > 0) {
       reason = "reconnect interval is set";
     }
   }
-  if (!expired && isLast && parametersChanged(ws, op)) reason = "resource parameters have changed";
+  if (!expired && isLastFailure && parametersChanged(ws, op))
+    reason = "resource parameters have changed";
   if (reason !== null) {
     const clear = clearFailCount(ws, resource, node, reason);
     if (ws.config.fencingEnabled && resource.remoteReconnectMs > 0) {
@@ -87,11 +93,21 @@ const ARRIVALS = new Set(["start", "migrate_to", "migrate_from"]);
 
 /** A start or migration has failed, and a stop is still to follow. The original forgets it, and with it where the service may run. */
 function awaitsStop(ws: WorkingSet, op: HistoryOp): boolean {
-  const { xml, resource, node, task, rc, expected } = op;
-  if (!ws.options.forController || !ARRIVALS.has(task)) return false;
-  if (rc === expected || resource.isConnection) return false;
-  if (!resource.managed || !node.online || node.maintenance) return false;
-  if (task === "migrate_to" && mayHaveArrived(ws, op)) return true;
+  if (!ARRIVALS.has(op.task) || !isOpenFailure(ws, op)) return false;
+  return isLast(op) || (op.task === "migrate_to" && mayHaveArrived(ws, op));
+}
+
+export function isUnfinishedStop(ws: WorkingSet, op: HistoryOp): boolean {
+  return op.task === "stop" && isOpenFailure(ws, op) && isLast(op);
+}
+
+/** A service's failure that the live cluster is free to act on. */
+function isOpenFailure(ws: WorkingSet, { resource, node, rc, expected }: HistoryOp): boolean {
+  if (!ws.options.forController || rc === expected || resource.isConnection) return false;
+  return resource.managed && node.online && !node.maintenance;
+}
+
+function isLast({ xml }: HistoryOp): boolean {
   return callIdOf(lastOperation(xml.parent!)) === callIdOf(xml);
 }
 

@@ -1,3 +1,4 @@
+import { isPending } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { QuorumPolicy, Role } from "../constants.ts";
 import type { Node } from "../node.ts";
@@ -178,13 +179,12 @@ function noteLeftOn(ws: WorkingSet, { resource, node: source }: HistoryOp, targe
   else if (!source.maintenance) fenceLostNode(ws, resource, target);
 }
 
-/** The target of this migrate_to has told nothing of the resource since. */
+/** The target of this migrate_to has finished nothing for the resource since. */
 export function mayHaveArrived(ws: WorkingSet, { resource, xml }: HistoryOp): boolean {
-  const target = xml.get("migrate_target") ?? "";
-  const from = findOp(ws, resource.id, "migrate_from", target, xml.get("migrate_source"), "0");
-  return (
-    !unknownOn(ws, resource.id, target) && !newerThanMigration(ws, resource.id, target, xml, from)
+  const results = opsOf(ws, xml.get("migrate_target") ?? "", resource.id).filter(
+    (op) => !isPending(op),
   );
+  return results.length > 0 && !results.some((op) => isNewer(ws, op, xml));
 }
 
 /** A migrate_to that failed (read on the source). */
@@ -194,7 +194,11 @@ export function failedMigrateTo(ws: WorkingSet, op: HistoryOp): void {
   const { source, target } = found;
   const resource = op.resource;
   resource.currentRole = Role.started;
-  if (mayHaveArrived(ws, op)) {
+  const from = findOp(ws, resource.id, "migrate_from", target, source, "0");
+  if (
+    !unknownOn(ws, resource.id, target) &&
+    !newerThanMigration(ws, resource.id, target, op.xml, from)
+  ) {
     const node = ws.findNode(target);
     if (isOnline(ws, node)) addActiveNode(ws, resource, node!, false);
   } else if (!newerStateThan(ws, resource.id, source, op.xml)) {

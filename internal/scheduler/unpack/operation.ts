@@ -11,7 +11,7 @@ import type { Resource } from "../resource.ts";
 import { resourceLocation } from "../score-tables.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { isRefusedBareStop } from "./bare-stop.ts";
-import { checkExpiry, restartDigestOfExpired } from "./expiry.ts";
+import { checkExpiry, isUnfinishedStop, restartDigestOfExpired } from "./expiry.ts";
 import { barTarget, isFailedHandover, reclaim } from "./failed-handover.ts";
 import { failedMigrateFrom, failedMigrateTo, migratedTo } from "./migration-history.ts";
 import { intervalOf } from "./op-interval.ts";
@@ -113,6 +113,7 @@ export function applyOperation(
     op.status !== Status.notInstalled && checkExpiry(ws, op, () => isRecovered(ws, op));
   const asHoped = op.rc === op.expected;
   remap(ws, op, state, expired);
+  if (expired && isUnfinishedStop(ws, op)) return settleStop(ws, op, state);
   if (expired && skipExpired(ws, op, op.masked && !asHoped)) return;
   if (op.masked) {
     updateState(ws, op, op.expected, state);
@@ -155,6 +156,13 @@ function blockUnstartable(ws: WorkingSet, op: HistoryOp, top: Resource, state: H
   if (resource.currentRole > Role.stopped) return;
   if (op.probe || op.task === "start") resource.currentRole = Role.stopped;
   else setActive(resource);
+}
+
+/** The original goes by what is recorded before an expired stop, and can take the service for running and monitored. */
+function settleStop(ws: WorkingSet, op: HistoryOp, state: HistoryState): void {
+  if (handlingOf(ws, op).onFail === OnFail.ignore) return updateState(ws, op, op.expected, state);
+  setActive(op.resource);
+  if (state.onFail < OnFail.restart) state.onFail = OnFail.restart;
 }
 
 function skipExpired(ws: WorkingSet, op: HistoryOp, masked: boolean): boolean {

@@ -33,6 +33,13 @@ const FAILURES: Record<string, (site: Site) => string> = {
     for (const node of site.world.where(id)) site.world.kill(node, id);
     return "";
   },
+  stop(site) {
+    const { id, home } = site.random.pick(SERVICES);
+    site.outposts.find(({ name }) => name === home)!.hurt = true;
+    site.world.script(`*/${id}/stop`, { takesMs: SLOW_START_MS });
+    site.queue.after(15_000, () => site.world.script(`*/${id}/stop`, null));
+    return place(id, site.random.pick(site.machines).name);
+  },
   "guest-move"(site) {
     failOnce(site, "vm", site.random.pick(["start", "migrate_to", "migrate_from"]));
     return place("vm", site.random.pick(site.machines).name);

@@ -200,3 +200,58 @@ test("a start that is still under way does not expire for the next DC", () => {
   cluster.run(200_000);
   expect([cluster.world.where("web"), cluster.world.violations]).toEqual([["node3"], []]);
 }, 60_000);
+
+test.each(["node3", "far1"])(
+  "a stop that timed out on %s is repeated when that has expired",
+  (node) => {
+    const cluster = site(node, { "stonith-enabled": "false" });
+    cluster.world.script(`${node}/web/stop`, { takesMs: 999_000 });
+    cluster.world.kill(node, "web");
+    cluster.run(35_000);
+    expect(cluster.log.join("\n")).toMatch(/web_stop_0 .* failed: Timed out/);
+    cluster.world.script(`${node}/web/stop`, null);
+    const done = deeds(cluster);
+    cluster.run(100_000);
+    expect([done.includes(`stop ${node}`), cluster.world.where("web")]).toEqual([true, [node]]);
+    cluster.world.kill(node, "web");
+    cluster.run(20_000);
+    expect([cluster.world.where("web"), cluster.world.violations]).toEqual([[node], []]);
+  },
+  60_000,
+);
+
+test("an ignored failure of a stop leaves the service alone when it expires", () => {
+  const stop = 'name="stop" interval="0" on-fail="ignore"';
+  const cluster = running({
+    resources: service("web", [...MONITOR, stop], expires("web")),
+    constraints: place("web", "node2"),
+  });
+  cluster.world.script("node2/web/stop", { rc: 1 });
+  cluster.world.kill("node2", "web");
+  prefer(cluster, "web", "node3");
+  cluster.run(10_000);
+  const done = deeds(cluster);
+  cluster.run(60_000);
+  setMeta(cluster, "web", { priority: "1" });
+  expect([...new Set(done)]).toEqual(["monitor node3"]);
+}, 60_000);
+
+test("an expired migration stays expired when the same one succeeds later", () => {
+  const moves = pairs("meta_attributes", "l", { "allow-migrate": "true" });
+  const migration = 'name="migrate_to" interval="0" on-fail="stop"';
+  const cluster = running({
+    resources: service("web", [...MONITOR, migration], expires("web") + moves),
+    constraints: place("web", "node2"),
+  });
+  cluster.world.script("node2/web/migrate_to", { rc: 1 });
+  prefer(cluster, "web", "node3");
+  cluster.run(100_000);
+  cluster.world.clearScripts();
+  prefer(cluster, "web", "node2");
+  cluster.run(100_000);
+  prefer(cluster, "web", "node3");
+  cluster.run(10_000);
+  const done = deeds(cluster);
+  setMeta(cluster, "web", { priority: "1" }, 60_000);
+  expect([...new Set(done)]).toEqual(["monitor node3"]);
+}, 60_000);
