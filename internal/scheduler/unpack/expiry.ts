@@ -89,11 +89,11 @@ function dateOf(ws: WorkingSet, { xml, intervalMs, rc, expected }: HistoryOp): n
   return began + Math.floor((Number(xml.get("exec-time")) || 0) / 1000);
 }
 
-const ARRIVALS = new Set(["start", "migrate_to", "migrate_from"]);
+const CHANGES = new Set(["start", "promote", "demote", "migrate_to", "migrate_from"]);
 
-/** A start or migration has failed, and a stop is still to follow. The original forgets it, and with it where the service may run. */
+/** It has failed, and its recovery is still to follow. The original forgets it, and with it where the service may run or be promoted. */
 function awaitsStop(ws: WorkingSet, op: HistoryOp): boolean {
-  if (!ARRIVALS.has(op.task) || !isOpenFailure(ws, op)) return false;
+  if (!CHANGES.has(op.task) || !isOpenFailure(ws, op)) return false;
   return isLast(op) || (op.task === "migrate_to" && mayHaveArrived(ws, op));
 }
 

@@ -255,3 +255,31 @@ test("an expired migration stays expired when the same one succeeds later", () =
   setMeta(cluster, "web", { priority: "1" }, 60_000);
   expect([...new Set(done)]).toEqual(["monitor node3"]);
 }, 60_000);
+
+test("a demotion that times out during a slow start is followed by a stop before the next promotion", () => {
+  const off = pairs("meta_attributes", "big-set", { "target-role": "Stopped" });
+  const clone = pairs("meta_attributes", "c", { promotable: "true" });
+  const role = (node: string) =>
+    `<rsc_location id="role" rsc="dbs" role="Promoted" node="${node}" score="100"/>`;
+  const cluster = running({
+    resources:
+      service("big", ['name="start" interval="0" timeout="120s"'], off) +
+      `<clone id="dbs">${clone}${service("db", [], expires("db")).replace("Dummy", "Stateful")}</clone>`,
+    constraints: place("big", "node3") + role("node1"),
+  });
+  for (const machine of cluster.machines)
+    machine.request("attributeUpdate", { name: "master-db", value: "10" }, () => {});
+  settle(cluster);
+  expect(cluster.world.isPromoted("node1", "db")).toBe(true);
+  cluster.world.script("node1/db/demote", { takesMs: 999_000 });
+  cluster.world.script("node3/big/start", { takesMs: 90_000 });
+  const input = `<configuration><resources><primitive id="big">${off.replace("Stopped", "Started")}</primitive></resources>
+    <constraints>${role("node2")}</constraints></configuration>`;
+  cluster.cib("node1", { operation: "modify", scope: "configuration", input });
+  cluster.run(30_000);
+  cluster.world.script("node1/db/demote", null);
+  const done = deeds(cluster);
+  cluster.run(120_000);
+  const steps = done.filter((each) => each === "stop node1" || each === "promote node2");
+  expect(steps).toEqual(["stop node1", "promote node2"]);
+}, 60_000);
