@@ -33,12 +33,14 @@ export {
   isEmptied,
   isPending,
   isUnbegun,
+  isUndemoted,
   lastOperation,
   leftoversOf,
   MAY_RUN,
   markFollowed,
   statesOf,
   stepDownOf,
+  UNDEMOTED,
 } from "./node-states.ts";
 export { type ApplyOptions, applyCibRequest, type CibCheck } from "./operation.ts";
 export * from "./options/mod.ts";

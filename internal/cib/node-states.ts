@@ -1,3 +1,4 @@
+import { Ocf } from "../base/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /**
@@ -41,6 +42,15 @@ export function stepDownOf(op: Element): (typeof STEPS_DOWN)[number] | undefined
   if (isPending(op)) return STEPS_DOWN.find((task) => op.get("operation") === task);
   const mark = op.get(FOLLOWED_BY);
   return mark === null ? undefined : STEPS_DOWN.find((task) => mark === `${task}:${callIdOf(op)}`);
+}
+
+/** Marks a failed stop that has taken the entry of a failed demotion. */
+export const UNDEMOTED = "undemoted";
+
+/** Whether this result leaves an instance that may still be promoted, though it was to step down. */
+export function isUndemoted(op: Element | undefined): boolean {
+  if (op?.get("operation") !== "demote") return op?.get(UNDEMOTED) === "true";
+  return ![Ocf.ok, Ocf.notRunning].some((rc) => op.get("rc-code") === String(rc));
 }
 
 /** A recurring operation that has yet to give its first result. */

@@ -2,9 +2,11 @@ import {
   callIdOf,
   isPending,
   isUnbegun,
+  isUndemoted,
   lastOperation,
   markFollowed,
   stepDownOf,
+  UNDEMOTED,
 } from "../cib/mod.ts";
 import {
   type CibChange,
@@ -28,7 +30,7 @@ import { ORIGIN } from "./operation-records.ts";
 const TELLING = new Set(["start", "promote", "migrate_to", "migrate_from"]);
 
 /** Attributes that only some failed operations have. */
-const FAILURE_MARKS = ["errno", "on-fail", "cancelled"];
+const FAILURE_MARKS = ["errno", "on-fail", "cancelled", UNDEMOTED];
 
 interface KnownResource {
   agent: AgentId;
@@ -125,6 +127,7 @@ export class LocalHistory {
     };
     if (told.status !== OpStatus.PENDING) known.latest = record.lastRcChange;
     const entries = historyEntries(record, this.#node.name);
+    if (told.task === "stop") markUndemoted(known, told.resource, entries);
     for (const entry of entries) {
       this.#erasures.delete(entry.id);
       if (this.#inherited.delete(entry.id)) entry.set("cancelled", "");
@@ -173,6 +176,17 @@ export class LocalHistory {
     return [...(this.#known.get(resource)?.entries.values() ?? [])]
       .filter(isUnbegun)
       .filter((entry) => !awaited.has(entry.get("transition-key") ?? ""))
+      .flatMap(({ id }) => this.eraseMonitor(resource, id));
+  }
+
+  /** Monitors that a failed stop has ended. Once a probe has taken its entry, they would pass for running. */
+  eraseStopped(resource: string): CibChange[] {
+    const known = this.#known.get(resource);
+    const stop = known && lastResult(known, resource);
+    if (stop?.get("operation") !== "stop" || stop.get("rc-code") === "0") return [];
+    return [...known!.entries.values()]
+      .filter((entry) => Number(entry.get("interval")) > 0 && entry.id !== failureId(resource))
+      .filter((entry) => callIdOf(entry) < callIdOf(stop))
       .flatMap(({ id }) => this.eraseMonitor(resource, id));
   }
 
@@ -247,6 +261,18 @@ export class LocalHistory {
     const xpath = entry === undefined ? path : `${path}/lrm_rsc_op[@id=${xpathLiteral(entry)}]`;
     return { operation: "delete", scope: "status", xpath };
   }
+}
+
+function lastResult({ before, entries }: KnownResource, resource: string): Element | undefined {
+  const id = operationKey(resource, "last", 0);
+  return before.get(id) ?? entries.get(id);
+}
+
+/** The entries of a failed stop take those of the failed demotion before it. */
+function markUndemoted(known: KnownResource, resource: string, stop: Element[]): void {
+  if (!stop.some(({ id }) => id === failureId(resource))) return;
+  if (!isUndemoted(lastResult(known, resource))) return;
+  for (const entry of stop) entry.set(UNDEMOTED, "true");
 }
 
 export function failureId(resource: string): string {

@@ -1,5 +1,5 @@
 import { INFINITY_SCORE, Ocf } from "../../base/mod.ts";
-import { stepDownOf } from "../../cib/mod.ts";
+import { isUndemoted, stepDownOf } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { action } from "../actions.ts";
 import { configuredOp } from "../configured-ops.ts";
@@ -161,6 +161,12 @@ function blockUnstartable(ws: WorkingSet, op: HistoryOp, top: Resource, state: H
 /** The original goes by what is recorded before an expired stop, and can take the service for running and monitored. */
 function settleStop(ws: WorkingSet, op: HistoryOp, state: HistoryState): void {
   if (handlingOf(ws, op).onFail === OnFail.ignore) return updateState(ws, op, op.expected, state);
+  // Some agents fail each stop of a dead service, so a probe decides. What hung may be half-way.
+  if (op.status !== Status.timeout) {
+    op.resource.currentRole = Role.unknown;
+    op.node.suspects.add(op.resource.probedId);
+    return;
+  }
   setActive(op.resource);
   if (state.onFail < OnFail.restart) state.onFail = OnFail.restart;
 }
@@ -441,6 +447,9 @@ function processError(
   switch (op.task) {
     case "stop":
       resourceLocation(ws, resource, op.node, -INFINITY_SCORE, banForResult(op, false));
+      // No stop will come before the next promotion. The original promotes another instance beside it.
+      if (onFail === OnFail.block && isUndemoted(op.xml) && resource.top().promotable)
+        resource.currentRole = Role.promoted;
       break;
     case "migrate_to":
       failedMigrateTo(ws, op);

@@ -283,3 +283,22 @@ test("a demotion that times out during a slow start is followed by a stop before
   const steps = done.filter((each) => each === "stop node1" || each === "promote node2");
   expect(steps).toEqual(["stop node1", "promote node2"]);
 }, 60_000);
+
+test.each(["dead", "alive"])(
+  "a probe decides on a %s service whose stop keeps being refused",
+  (how) => {
+    const cluster = site("node3", { "stonith-enabled": "false" });
+    cluster.world.script("node3/web/stop", { rc: 1 });
+    if (how === "dead") cluster.world.kill("node3", "web");
+    else cluster.world.script("node3/web/monitor", { rc: 1 });
+    cluster.run(15_000);
+    cluster.world.script("node3/web/monitor", null);
+    cluster.run(60_000);
+    expect(cluster.world.where("web")).toEqual(["node3"]);
+    cluster.world.clearScripts();
+    cluster.world.kill("node3", "web");
+    cluster.run(20_000);
+    expect([cluster.world.where("web"), cluster.world.violations]).toEqual([["node3"], []]);
+  },
+  60_000,
+);
