@@ -179,17 +179,6 @@ export class LocalHistory {
       .flatMap(({ id }) => this.eraseMonitor(resource, id));
   }
 
-  /** Monitors that a failed stop has ended. Once a probe has taken its entry, they would pass for running. */
-  eraseStopped(resource: string): CibChange[] {
-    const known = this.#known.get(resource);
-    const stop = known && lastResult(known, resource);
-    if (stop?.get("operation") !== "stop" || stop.get("rc-code") === "0") return [];
-    return [...known!.entries.values()]
-      .filter((entry) => Number(entry.get("interval")) > 0 && entry.id !== failureId(resource))
-      .filter((entry) => callIdOf(entry) < callIdOf(stop))
-      .flatMap(({ id }) => this.eraseMonitor(resource, id));
-  }
-
   eraseFailure(order: Extract<LocalOrder, { order: "failure-clear" }>): CibChange[] {
     const { resource, operation, intervalMs } = order;
     const known = this.#known.get(resource)?.entries.get(failureId(resource));
@@ -263,15 +252,11 @@ export class LocalHistory {
   }
 }
 
-function lastResult({ before, entries }: KnownResource, resource: string): Element | undefined {
-  const id = operationKey(resource, "last", 0);
-  return before.get(id) ?? entries.get(id);
-}
-
 /** The entries of a failed stop take those of the failed demotion before it. */
 function markUndemoted(known: KnownResource, resource: string, stop: Element[]): void {
   if (!stop.some(({ id }) => id === failureId(resource))) return;
-  if (!isUndemoted(lastResult(known, resource))) return;
+  const last = operationKey(resource, "last", 0);
+  if (!isUndemoted(known.before.get(last) ?? known.entries.get(last))) return;
   for (const entry of stop) entry.set(UNDEMOTED, "true");
 }
 

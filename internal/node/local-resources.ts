@@ -277,8 +277,6 @@ export class LocalResources {
         : this.#record(pendingRecord(request, nowMs));
     if (changesState(request))
       outcome.changes.push(...this.#history.eraseUnbegun(id, this.awaitedKeys));
-    if (request.action === "monitor" && request.intervalMs === 0)
-      outcome.changes.push(...this.#history.eraseStopped(id));
     if (later || (request.intervalMs > 0 && request.startDelayMs > LONGEST_AWAITED_DELAY_MS)) {
       this.#awaited.end(request);
       outcome.acknowledge = { transitionKey, ok: true };

@@ -161,12 +161,7 @@ function blockUnstartable(ws: WorkingSet, op: HistoryOp, top: Resource, state: H
 /** The original goes by what is recorded before an expired stop, and can take the service for running and monitored. */
 function settleStop(ws: WorkingSet, op: HistoryOp, state: HistoryState): void {
   if (handlingOf(ws, op).onFail === OnFail.ignore) return updateState(ws, op, op.expected, state);
-  // Some agents fail each stop of a dead service, so a probe decides. What hung may be half-way.
-  if (op.status !== Status.timeout) {
-    op.resource.currentRole = Role.unknown;
-    op.node.suspects.add(op.resource.probedId);
-    return;
-  }
+  // A probe would not do: it may be left out, or look with other parameters.
   setActive(op.resource);
   if (state.onFail < OnFail.restart) state.onFail = OnFail.restart;
 }

@@ -284,21 +284,13 @@ test("a demotion that times out during a slow start is followed by a stop before
   expect(steps).toEqual(["stop node1", "promote node2"]);
 }, 60_000);
 
-test.each(["dead", "alive"])(
-  "a probe decides on a %s service whose stop keeps being refused",
-  (how) => {
-    const cluster = site("node3", { "stonith-enabled": "false" });
-    cluster.world.script("node3/web/stop", { rc: 1 });
-    if (how === "dead") cluster.world.kill("node3", "web");
-    else cluster.world.script("node3/web/monitor", { rc: 1 });
-    cluster.run(15_000);
-    cluster.world.script("node3/web/monitor", null);
-    cluster.run(60_000);
-    expect(cluster.world.where("web")).toEqual(["node3"]);
-    cluster.world.clearScripts();
-    cluster.world.kill("node3", "web");
-    cluster.run(20_000);
-    expect([cluster.world.where("web"), cluster.world.violations]).toEqual([["node3"], []]);
-  },
-  60_000,
-);
+test("a service whose stop is refused starts nowhere else, though its probe would find nothing", () => {
+  const cluster = site("node3", { "stonith-enabled": "false" });
+  for (const action of ["monitor", "stop"]) cluster.world.script(`node3/web/${action}`, { rc: 5 });
+  cluster.run(150_000);
+  expect([cluster.world.where("web"), cluster.world.violations]).toEqual([["node3"], []]);
+  cluster.world.clearScripts();
+  const done = deeds(cluster);
+  cluster.run(60_000);
+  expect([done[0], cluster.world.where("web").length]).toEqual(["stop node3", 1]);
+}, 60_000);
