@@ -93,9 +93,12 @@ export function setInstanceRoles(ws: WorkingSet, clone: Resource): void {
   clone.allowed.resetCounts();
   for (const instance of clone.children) setPriority(ws, clone, instance);
   sortByPromotion(ws, clone);
-  const held = heldPromotions(ws, clone);
-  // Beside a dropped replica that may be promoted, those that are promoted keep their places.
-  const keeps = (instance: Resource): boolean => held > 0 && instance.currentRole === Role.promoted;
+  const dropped =
+    ws.options.forController && clone.parent === null ? clone.children.filter(staysPromoted) : [];
+  const held = heldPromotions(ws, clone) + dropped.length;
+  // Beside a dropped replica or instance that may be promoted, those that are promoted keep their places.
+  const keeps = (instance: Resource): boolean =>
+    held > 0 && instance.currentRole === Role.promoted && !dropped.includes(instance);
   let promoted = 0;
   for (const instance of clone.children.filter(keeps)) {
     if (chooseRole(ws, clone, instance, promoted)) promoted += 1;
@@ -104,6 +107,12 @@ export function setInstanceRoles(ws: WorkingSet, clone: Resource): void {
     if (!keeps(instance) && chooseRole(ws, clone, instance, promoted + held)) promoted += 1;
   }
   clone.clone!.promotedCount = promoted;
+}
+
+/** It is beyond `clone-max`, and nobody will demote it. The original promotes another one beside it. */
+function staysPromoted(resource: Resource): boolean {
+  if (resource.children.length > 0) return resource.children.some(staysPromoted);
+  return resource.orphan && !resource.managed && resource.currentRole === Role.promoted;
 }
 
 function markUnpromoted(resource: Resource): void {

@@ -1,4 +1,4 @@
-/** An instance whose demotion and stop have both failed may still be promoted. */
+/** An instance that the cluster cannot demote or stop may still be promoted. */
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
@@ -7,8 +7,7 @@ import { cibOf, connectionTo, pairs, service, settle } from "./stage.ts";
 const role = (node: string): string =>
   `<rsc_location id="role" rsc="dbs" role="Promoted" node="${node}" score="100"/>`;
 
-/** The role is moved from there to node3. Any stop there fails. */
-function afterMove(home: string, demote: { rc?: number }): Site {
+function promotedOn(home: string): Site {
   const operations = [
     'name="monitor" interval="7s" role="Promoted"',
     'name="monitor" interval="11s" role="Unpromoted"',
@@ -23,6 +22,12 @@ function afterMove(home: string, demote: { rc?: number }): Site {
     machine.request("attributeUpdate", { name: "master-db", value: "10" }, () => {});
   settle(cluster);
   expect(promoted(cluster)).toEqual([home]);
+  return cluster;
+}
+
+/** The role is moved from there to node3. Any stop there fails. */
+function afterMove(home: string, demote: { rc?: number }): Site {
+  const cluster = promotedOn(home);
   cluster.world.script(`${home}/db/demote`, demote);
   cluster.world.script(`${home}/db/stop`, { rc: 1 });
   const input = role("node3");
@@ -57,3 +62,35 @@ test("one that was demoted holds no other back", () => {
   expect(cluster.log.join("\n")).toMatch(/db_stop_0 on node2 .* failed/);
   expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
 }, 60_000);
+
+test.each(["is in maintenance", "blocks"])(
+  "one that clone-max drops holds its place while it %s",
+  (why) => {
+    const cluster = promotedOn("far1");
+    const modify = (scope: string, input: string): void => {
+      cluster.cib("node1", { operation: "modify", scope, input, allowCreate: true });
+      cluster.run(20_000);
+    };
+    const maintain = (maintenance: string): void =>
+      modify(
+        "nodes",
+        `<nodes><node id="far1" uname="far1" type="remote">${pairs("instance_attributes", "n", { maintenance })}</node></nodes>`,
+      );
+    if (why === "blocks")
+      for (const task of ["demote", "stop"]) cluster.world.script(`far1/db/${task}`, { rc: 1 });
+    else maintain("true");
+    modify("resources", pairs("meta_attributes", "c", { "clone-max": "3" }));
+    expect(promoted(cluster)).toEqual(["far1"]);
+    cluster.world.clearScripts();
+    maintain("false");
+    cluster.call("node1", "attributeClearFailures", {});
+    cluster.call("node1", "historyDelete", { node: "far1", resource: "db" });
+    cluster.run(20_000);
+    expect([
+      promoted(cluster).length,
+      cluster.world.where("db").length,
+      cluster.world.violations,
+    ]).toEqual([1, 3, []]);
+  },
+  60_000,
+);
