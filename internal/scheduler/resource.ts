@@ -132,6 +132,8 @@ export class Resource {
   promotePending = false;
   /** Only the live cluster heeds it. */
   demotePending = false;
+  /** Its last operation is a demotion that failed: it counts as unpromoted, and may not be. */
+  demoteFailed = false;
   /** Where a stop is under way. Only the live cluster heeds it. */
   stoppingOn: Node | null = null;
   unassigned = true;

@@ -93,12 +93,12 @@ export function setInstanceRoles(ws: WorkingSet, clone: Resource): void {
   clone.allowed.resetCounts();
   for (const instance of clone.children) setPriority(ws, clone, instance);
   sortByPromotion(ws, clone);
-  const dropped =
-    ws.options.forController && clone.parent === null ? clone.children.filter(staysPromoted) : [];
-  const held = heldPromotions(ws, clone) + dropped.length;
-  // Beside a dropped replica or instance that may be promoted, those that are promoted keep their places.
+  const stuck =
+    ws.options.forController && clone.parent === null ? clone.children.filter(isStuck) : [];
+  const held = heldPromotions(ws, clone) + stuck.length;
+  // Beside a dropped replica or a stuck instance that may be promoted, those that are promoted keep their places.
   const keeps = (instance: Resource): boolean =>
-    held > 0 && instance.currentRole === Role.promoted && !dropped.includes(instance);
+    held > 0 && instance.currentRole === Role.promoted && !stuck.includes(instance);
   let promoted = 0;
   for (const instance of clone.children.filter(keeps)) {
     if (chooseRole(ws, clone, instance, promoted)) promoted += 1;
@@ -109,10 +109,21 @@ export function setInstanceRoles(ws: WorkingSet, clone: Resource): void {
   clone.clone!.promotedCount = promoted;
 }
 
-/** It is beyond `clone-max`, and nobody will demote it. The original promotes another one beside it. */
-function staysPromoted(resource: Resource): boolean {
-  if (resource.children.length > 0) return resource.children.some(staysPromoted);
-  return resource.orphan && !resource.managed && resource.currentRole === Role.promoted;
+/**
+ * It cannot be chosen for the role, may have it, and nobody will demote or stop it.
+ * The original promotes another one beside it.
+ */
+function isStuck(resource: Resource): boolean {
+  const { children, managed } = resource;
+  if (children.length > 0) {
+    const first = children.findIndex((member) => member.demoteFailed);
+    return children.some(
+      (member, at) => isStuck(member) || (first >= 0 && at > first && member.blocked),
+    );
+  }
+  if (managed) return false;
+  if (resource.currentRole !== Role.promoted) return resource.demoteFailed;
+  return resource.orphan || resource.unassigned;
 }
 
 function markUnpromoted(resource: Resource): void {

@@ -1,5 +1,5 @@
 import { Ocf, timeoutSeconds } from "../../base/mod.ts";
-import { callIdOf, lastOperation } from "../../cib/mod.ts";
+import { callIdOf, isUndemoted, lastOperation } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { O } from "../constants.ts";
 import { compareOpDigest, needsRemoteName } from "../digests.ts";
@@ -79,7 +79,10 @@ export function checkExpiry(ws: WorkingSet, op: HistoryOp, isRecovered: () => bo
 /** What is still under way is no failure, and a failed handover is forgotten when the node answers that member. */
 function mayExpire(ws: WorkingSet, op: HistoryOp): boolean {
   if (op.resource.failureTimeoutMs <= 0) return false;
-  return !ws.options.forController || (op.status !== Status.pending && !isFailedHandover(ws, op));
+  if (!ws.options.forController) return true;
+  // Nothing recovers it there, and nothing else may tell that it is still promoted.
+  if (op.node.maintenance && isLast(op) && isUndemoted(op.xml)) return false;
+  return op.status !== Status.pending && !isFailedHandover(ws, op);
 }
 
 /** The original dates a failure by its operation's begin, so one that took long is expired when it is recorded. */

@@ -1,5 +1,5 @@
 import { INFINITY_SCORE, Ocf } from "../../base/mod.ts";
-import { isUndemoted, stepDownOf } from "../../cib/mod.ts";
+import { isUndemoted, lastOperation, stepDownOf } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { action } from "../actions.ts";
 import { configuredOp } from "../configured-ops.ts";
@@ -461,6 +461,7 @@ function processError(
         resource.nextRole = Role.stopped;
       } else {
         resource.currentRole = op.rc === Ocf.notRunning ? Role.stopped : Role.unpromoted;
+        resource.demoteFailed = isUndemoted(lastOperation(op.xml.parent!));
       }
       break;
     default:

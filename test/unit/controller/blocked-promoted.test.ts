@@ -7,16 +7,20 @@ import { cibOf, connectionTo, pairs, service, settle } from "./stage.ts";
 const role = (node: string): string =>
   `<rsc_location id="role" rsc="dbs" role="Promoted" node="${node}" score="100"/>`;
 
-function promotedOn(home: string): Site {
+/** `follower` makes the instances groups. */
+function promotedOn(home: string, follower = false): Site {
   const operations = [
     'name="monitor" interval="7s" role="Promoted"',
     'name="monitor" interval="11s" role="Unpromoted"',
     'name="stop" interval="0" on-fail="block"',
   ];
   const db = service("db", operations).replace("Dummy", "Stateful");
-  const clone = `<clone id="dbs">${pairs("meta_attributes", "c", { promotable: "true" })}${db}</clone>`;
+  const helper = service("helper", operations).replace("Dummy", "Stateful");
+  const instance = follower ? `<group id="g">${db}${helper}</group>` : db;
+  const clone = `<clone id="dbs">${pairs("meta_attributes", "c", { promotable: "true" })}${instance}</clone>`;
   const constraints = place("far1", "node1") + role(home);
   const cluster = new Site(1, cibOf({ resources: connectionTo("far1") + clone, constraints }));
+  cluster.world.clones.add("helper");
   cluster.run(10_000);
   for (const machine of cluster.machines)
     machine.request("attributeUpdate", { name: "master-db", value: "10" }, () => {});
@@ -30,10 +34,22 @@ function afterMove(home: string, demote: { rc?: number }): Site {
   const cluster = promotedOn(home);
   cluster.world.script(`${home}/db/demote`, demote);
   cluster.world.script(`${home}/db/stop`, { rc: 1 });
-  const input = role("node3");
-  cluster.cib("node1", { operation: "modify", scope: "constraints", input });
-  cluster.run(60_000);
+  modify(cluster, "constraints", role("node3"), 60_000);
   return cluster;
+}
+
+function modify(cluster: Site, scope: string, input: string, ms = 20_000): void {
+  cluster.cib("node1", { operation: "modify", scope, input, allowCreate: true });
+  cluster.run(ms);
+}
+
+function maintain(
+  cluster: Site,
+  maintenance: string,
+  node = 'id="far1" uname="far1" type="remote"',
+): void {
+  const set = pairs("instance_attributes", `set-${/id="(\w+)"/.exec(node)![1]}`, { maintenance });
+  modify(cluster, "nodes", `<nodes><node ${node}>${set}</node></nodes>`);
 }
 
 function promoted({ world }: Site): string[] {
@@ -67,22 +83,13 @@ test.each(["is in maintenance", "blocks"])(
   "one that clone-max drops holds its place while it %s",
   (why) => {
     const cluster = promotedOn("far1");
-    const modify = (scope: string, input: string): void => {
-      cluster.cib("node1", { operation: "modify", scope, input, allowCreate: true });
-      cluster.run(20_000);
-    };
-    const maintain = (maintenance: string): void =>
-      modify(
-        "nodes",
-        `<nodes><node id="far1" uname="far1" type="remote">${pairs("instance_attributes", "n", { maintenance })}</node></nodes>`,
-      );
     if (why === "blocks")
       for (const task of ["demote", "stop"]) cluster.world.script(`far1/db/${task}`, { rc: 1 });
-    else maintain("true");
-    modify("resources", pairs("meta_attributes", "c", { "clone-max": "3" }));
+    else maintain(cluster, "true");
+    modify(cluster, "resources", pairs("meta_attributes", "c", { "clone-max": "3" }));
     expect(promoted(cluster)).toEqual(["far1"]);
     cluster.world.clearScripts();
-    maintain("false");
+    maintain(cluster, "false");
     cluster.call("node1", "attributeClearFailures", {});
     cluster.call("node1", "historyDelete", { node: "far1", resource: "db" });
     cluster.run(20_000);
@@ -94,3 +101,36 @@ test.each(["is in maintenance", "blocks"])(
   },
   60_000,
 );
+
+test("one that a dropped instance in maintenance leaves no room for holds its place", () => {
+  const cluster = afterMove("node2", { rc: 1 });
+  maintain(cluster, "true");
+  modify(cluster, "resources", pairs("meta_attributes", "c", { "clone-max": "2" }));
+  expect([promoted(cluster), cluster.world.violations]).toEqual([["node2"], []]);
+}, 60_000);
+
+test("a group holds its place when a blocked member keeps an undemoted one from its stop", () => {
+  const cluster = promotedOn("far1", true);
+  cluster.world.script("far1/db/demote", { rc: 1 });
+  cluster.world.script("far1/helper/stop", { rc: 1 });
+  modify(cluster, "constraints", role("node3"));
+  expect([promoted(cluster), cluster.world.violations]).toEqual([["far1"], []]);
+}, 60_000);
+
+test("a failed demotion does not expire in its node's maintenance, and is recovered after it", () => {
+  const cluster = promotedOn("node2");
+  const node2 = 'id="2" uname="node2"';
+  modify(
+    cluster,
+    "crm_config",
+    pairs("cluster_property_set", "options", { "enable-startup-probes": "false" }),
+  );
+  modify(cluster, "resources", pairs("meta_attributes", "c", { "failure-timeout": "30s" }));
+  cluster.world.script("node2/db/demote", { takesMs: 999_000 });
+  modify(cluster, "constraints", role("node3"), 5_000);
+  maintain(cluster, "true", node2);
+  cluster.run(120_000);
+  expect(promoted(cluster)).toEqual(["node2"]);
+  maintain(cluster, "false", node2);
+  expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
+}, 60_000);
