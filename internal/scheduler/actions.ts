@@ -223,7 +223,9 @@ function updateRunnable(ws: WorkingSet, resource: Resource, action: Action): voi
   const onDc = (action.flags & A.onDc) !== 0;
   if (!onDc && !node.online && (!node.isGuest || node.remoteReset)) {
     block();
-    if (resource.managed && action.task === "stop" && !node.unclean) {
+    // A failure's stop is made before the resource learns of its node's maintenance.
+    const spared = ws.options.forController && node.maintenance;
+    if (resource.managed && !spared && action.task === "stop" && !node.unclean) {
       fenceNode(ws, node, { kind: "stop-unrunnable", resource: resource.id }, false);
     }
     return;

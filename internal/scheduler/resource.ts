@@ -132,8 +132,8 @@ export class Resource {
   promotePending = false;
   /** Only the live cluster heeds it. */
   demotePending = false;
-  /** Its last operation is a demotion that failed: it counts as unpromoted, and may not be. */
-  demoteFailed = false;
+  /** Its last demotion or probe has failed: it counts as unpromoted, and may not be. */
+  roleInDoubt = false;
   /** Where a stop is under way. Only the live cluster heeds it. */
   stoppingOn: Node | null = null;
   unassigned = true;

@@ -198,7 +198,9 @@ function startResource(
 ): void {
   const start = action(ws, resource, "start", node, true);
   orderVsUnfence(ws, resource, node, start, O.firstImpliesThen);
-  if (start.runnable && !optional) start.flags &= ~A.optional;
+  // An unmanaged one is left out of the graph, where what follows would wait for it.
+  const wanted = !optional && (resource.managed || !ws.options.forController);
+  if (start.runnable && wanted) start.flags &= ~A.optional;
   if (isExpected(resource, node)) start.flags |= A.pseudo;
 }
 

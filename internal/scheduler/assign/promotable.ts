@@ -93,8 +93,9 @@ export function setInstanceRoles(ws: WorkingSet, clone: Resource): void {
   clone.allowed.resetCounts();
   for (const instance of clone.children) setPriority(ws, clone, instance);
   sortByPromotion(ws, clone);
-  const stuck =
-    ws.options.forController && clone.parent === null ? clone.children.filter(isStuck) : [];
+  const stuck = ws.options.forController
+    ? clone.children.filter((each) => (clone.parent === null || !each.orphan) && isStuck(each))
+    : [];
   const held = heldPromotions(ws, clone) + stuck.length;
   // Beside a dropped replica or a stuck instance that may be promoted, those that are promoted keep their places.
   const keeps = (instance: Resource): boolean =>
@@ -116,13 +117,13 @@ export function setInstanceRoles(ws: WorkingSet, clone: Resource): void {
 function isStuck(resource: Resource): boolean {
   const { children, managed } = resource;
   if (children.length > 0) {
-    const first = children.findIndex((member) => member.demoteFailed);
+    const first = children.findIndex((member) => member.roleInDoubt);
     return children.some(
       (member, at) => isStuck(member) || (first >= 0 && at > first && member.blocked),
     );
   }
   if (managed) return false;
-  if (resource.currentRole !== Role.promoted) return resource.demoteFailed;
+  if (resource.currentRole !== Role.promoted) return resource.roleInDoubt;
   return resource.orphan || resource.unassigned;
 }
 

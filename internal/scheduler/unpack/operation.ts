@@ -1,5 +1,5 @@
 import { INFINITY_SCORE, Ocf } from "../../base/mod.ts";
-import { isUndemoted, lastOperation, stepDownOf } from "../../cib/mod.ts";
+import { callIdOf, isUndemoted, lastOperation, stepDownOf } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { action } from "../actions.ts";
 import { configuredOp } from "../configured-ops.ts";
@@ -461,12 +461,14 @@ function processError(
         resource.nextRole = Role.stopped;
       } else {
         resource.currentRole = op.rc === Ocf.notRunning ? Role.stopped : Role.unpromoted;
-        resource.demoteFailed = isUndemoted(lastOperation(op.xml.parent!));
       }
       break;
     default:
       break;
   }
+  const last = lastOperation(op.xml.parent!);
+  const unseen = op.probe && onFail !== OnFail.block && callIdOf(last) === callIdOf(op.xml);
+  resource.roleInDoubt = isUndemoted(last) || (unseen && op.rc !== Ocf.notInstalled);
   if (op.probe && op.rc === Ocf.notInstalled) resource.currentRole = Role.stopped;
   else if (resource.currentRole < Role.started) setActive(resource);
   if (failRole !== Role.started && resource.nextRole < failRole) resource.nextRole = failRole;

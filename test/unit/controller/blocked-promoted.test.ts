@@ -134,3 +134,47 @@ test("a failed demotion does not expire in its node's maintenance, and is recove
   maintain(cluster, "false", node2);
   expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
 }, 60_000);
+
+test("a failed start on a node in maintenance does not hold back the next promotion", () => {
+  const cluster = promotedOn("node2");
+  cluster.world.script("far1/db/start", { takesMs: 999_000 });
+  cluster.world.kill("far1", "db");
+  cluster.run(13_000);
+  maintain(cluster, "true");
+  modify(cluster, "constraints", role("node3"), 40_000);
+  expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
+}, 60_000);
+
+test("a failed probe there does, as that instance may be the promoted one", () => {
+  const cluster = promotedOn("far1");
+  maintain(cluster, "true");
+  cluster.world.script("far1/db/monitor", { rc: 1 });
+  cluster.call("node1", "historyDelete", { node: "far1", resource: "db" });
+  cluster.run(30_000);
+  expect([promoted(cluster), cluster.world.violations]).toEqual([["far1"], []]);
+  expect(cluster.log.filter((line) => line.includes("never ran"))).toEqual([]);
+}, 60_000);
+
+test("a replica whose demotion has failed holds its place in its host's maintenance", () => {
+  const cluster = new Site(1);
+  cluster.run(3_000);
+  const prefer = (node: string): string => role(node).replace("dbs", "box");
+  modify(cluster, "constraints", `<constraints>${prefer("box-1")}</constraints>`);
+  const host = cluster.machine(cluster.world.where("box-podman-1")[0]!);
+  cluster.world.script("box-1/db/demote", { takesMs: 999_000 });
+  modify(cluster, "constraints", prefer("box-0"), 5_000);
+  maintain(cluster, "true", `id="${host.nodeId}" uname="${host.name}"`);
+  host.shutDown();
+  cluster.run(60_000);
+  expect([promoted(cluster), cluster.world.violations]).toEqual([["box-1"], []]);
+}, 60_000);
+
+test("a member with a failed instance is not fenced when it is stopped in maintenance", () => {
+  const cluster = promotedOn("node2");
+  cluster.world.script("node2/db/demote", { takesMs: 999_000 });
+  modify(cluster, "constraints", role("node3"), 5_000);
+  maintain(cluster, "true", 'id="2" uname="node2"');
+  cluster.machine("node2").shutDown();
+  cluster.run(60_000);
+  expect([cluster.fenced, promoted(cluster)]).toEqual([[], ["node2"]]);
+}, 60_000);
