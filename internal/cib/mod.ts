@@ -31,6 +31,7 @@ export {
   callIdOf,
   historiesOf,
   isEmptied,
+  isLastOperation,
   isPending,
   isUnbegun,
   isUndemoted,

@@ -25,6 +25,11 @@ export function lastOperation(history: Element): Element | undefined {
   return history.elements("lrm_rsc_op").find((op) => op.id === `${history.id}_last_0`);
 }
 
+/** Also true of the entry that repeats it as the last failure. */
+export function isLastOperation(op: Element): boolean {
+  return callIdOf(lastOperation(op.parent!)) === callIdOf(op);
+}
+
 export function isPending(op: Element): boolean {
   return op.get("op-status") === "-1";
 }

@@ -1,5 +1,5 @@
 import { Ocf, timeoutSeconds } from "../../base/mod.ts";
-import { callIdOf, isUndemoted, lastOperation } from "../../cib/mod.ts";
+import { isLastOperation, isUndemoted } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { O } from "../constants.ts";
 import { compareOpDigest, needsRemoteName } from "../digests.ts";
@@ -81,7 +81,7 @@ function mayExpire(ws: WorkingSet, op: HistoryOp): boolean {
   if (op.resource.failureTimeoutMs <= 0) return false;
   if (!ws.options.forController) return true;
   // Nothing recovers it there, and nothing else may tell that it is still promoted.
-  if (op.node.maintenance && isLast(op) && isUndemoted(op.xml)) return false;
+  if (op.node.maintenance && isLastOperation(op.xml) && isUndemoted(op.xml)) return false;
   return op.status !== Status.pending && !isFailedHandover(ws, op);
 }
 
@@ -97,21 +97,17 @@ const CHANGES = new Set(["start", "promote", "demote", "migrate_to", "migrate_fr
 /** It has failed, and its recovery is still to follow. The original forgets it, and with it where the service may run or be promoted. */
 function awaitsStop(ws: WorkingSet, op: HistoryOp): boolean {
   if (!CHANGES.has(op.task) || !isOpenFailure(ws, op)) return false;
-  return isLast(op) || (op.task === "migrate_to" && mayHaveArrived(ws, op));
+  return isLastOperation(op.xml) || (op.task === "migrate_to" && mayHaveArrived(ws, op));
 }
 
 export function isUnfinishedStop(ws: WorkingSet, op: HistoryOp): boolean {
-  return op.task === "stop" && isOpenFailure(ws, op) && isLast(op);
+  return op.task === "stop" && isOpenFailure(ws, op) && isLastOperation(op.xml);
 }
 
 /** A service's failure that the live cluster is free to act on. */
 function isOpenFailure(ws: WorkingSet, { resource, node, rc, expected }: HistoryOp): boolean {
   if (!ws.options.forController || rc === expected || resource.isConnection) return false;
   return resource.managed && node.online && !node.maintenance;
-}
-
-function isLast({ xml }: HistoryOp): boolean {
-  return callIdOf(lastOperation(xml.parent!)) === callIdOf(xml);
 }
 
 /** A monitor of a connection that reports no change must not be forgotten before fencing. */

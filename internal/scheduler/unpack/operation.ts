@@ -1,5 +1,5 @@
 import { INFINITY_SCORE, Ocf } from "../../base/mod.ts";
-import { callIdOf, isUndemoted, lastOperation, stepDownOf } from "../../cib/mod.ts";
+import { isLastOperation, isUndemoted, lastOperation, stepDownOf } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { action } from "../actions.ts";
 import { configuredOp } from "../configured-ops.ts";
@@ -467,7 +467,7 @@ function processError(
       break;
   }
   const last = lastOperation(op.xml.parent!);
-  const unseen = op.probe && onFail !== OnFail.block && callIdOf(last) === callIdOf(op.xml);
+  const unseen = op.probe && onFail !== OnFail.block && isLastOperation(op.xml);
   resource.roleInDoubt = isUndemoted(last) || (unseen && op.rc !== Ocf.notInstalled);
   if (op.probe && op.rc === Ocf.notInstalled) resource.currentRole = Role.stopped;
   else if (resource.currentRole < Role.started) setActive(resource);

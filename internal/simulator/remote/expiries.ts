@@ -4,7 +4,7 @@
  */
 import { meta } from "../configuration.ts";
 import { PROMOTABLE, place, REMOTES, SERVICES } from "./configuration.ts";
-import { ask, setMeta, setMigratable } from "./faults.ts";
+import { modify, setMeta, setMigratable } from "./faults.ts";
 import { burst, recovers, revive } from "./run.ts";
 import { Site } from "./site.ts";
 
@@ -12,10 +12,6 @@ const SLOW = "slow";
 const SLOW_START_MS = 90_000;
 const TIMEOUTS = ["20s", "40s", "80s"];
 const IDS = SERVICES.map(({ id }) => id);
-
-function modify(site: Site, scope: string, input: string): void {
-  ask(site, "cib", { operation: "modify", scope, input, allowCreate: true });
-}
 
 function failOnce(site: Site, resource: string, action: string): void {
   site.world.script(`*/${resource}/${action}`, { rc: 1 });

@@ -22,6 +22,10 @@ export function ask(site: Site, command: LocalCommand, body: object): void {
   if (up.length > 0) site.random.pick(up).request(command, body, () => {});
 }
 
+export function modify(site: Site, scope: string, input: string): void {
+  ask(site, "cib", { operation: "modify", scope, input, allowCreate: true });
+}
+
 export function setMeta(site: Site, resource: string, values: Record<string, string>): void {
   const input = `<primitive id="${resource}">${meta(resource, values)}</primitive>`;
   ask(site, "cib", { operation: "modify", scope: "resources", input });
@@ -33,7 +37,7 @@ export function setMigratable(site: Site, on: boolean): void {
 
 export function setMaintenance(site: Site, on: boolean): void {
   const input = `<cluster_property_set id="options">${nvpair("options", "maintenance-mode", String(on))}</cluster_property_set>`;
-  ask(site, "cib", { operation: "modify", scope: "crm_config", input, allowCreate: true });
+  modify(site, "crm_config", input);
 }
 
 /** Takes back what faults have set. */
@@ -95,7 +99,7 @@ const HARMLESS: Record<string, Fault> = {
       world.script(`*/vm/migrate_${step}`, { takesMs: random.pick([50, 3_000]) });
     if (!site.undisturbed) setMigratable(site, random.pick([true, true, false]));
     const input = place("vm", random.pick(site.machines).name);
-    ask(site, "cib", { operation: "modify", scope: "constraints", input, allowCreate: true });
+    modify(site, "constraints", input);
   },
   disable(site, { outpost }) {
     setMeta(site, REMOTES.includes(outpost.name) ? outpost.name : "vm", {

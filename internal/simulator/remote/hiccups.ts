@@ -5,17 +5,13 @@
 import { crowd, meta, nvpair } from "../configuration.ts";
 import type { Machine } from "../machine.ts";
 import { PROMOTABLE, parameter, place, SERVICES } from "./configuration.ts";
-import { ask, enableAll, setMaintenance, setMeta, setMigratable } from "./faults.ts";
+import { ask, enableAll, modify, setMaintenance, setMeta, setMigratable } from "./faults.ts";
 import { recovers } from "./run.ts";
 import { Site } from "./site.ts";
 
 const GAPS_MS = [0, 50, 300, 1_000, 3_000];
 const SPLITS_MS = [1_500, 3_000, 8_000, 20_000];
 const AFTERMATH_MS = 100_000;
-
-function modify(site: Site, scope: string, input: string): void {
-  ask(site, "cib", { operation: "modify", scope, input, allowCreate: true });
-}
 
 function setBundleRole(site: Site, role: string): void {
   modify(site, "resources", `<bundle id="box">${meta("box", { "target-role": role })}</bundle>`);
