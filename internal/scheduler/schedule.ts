@@ -15,10 +15,12 @@ import { createGraph } from "./graph/graph.ts";
 import { probesFirst } from "./graph/probes-first.ts";
 import { graphElement, graphText } from "./graph/render.ts";
 import { keepPrerequisitesOutOfGuests } from "./guest-prerequisites.ts";
+import { heldConnections, leaveHeldAlone } from "./held-connections.ts";
 import { createInternalOrderings } from "./internal-orderings.ts";
 import { newOrdering } from "./orderings.ts";
 import { scheduleProbes } from "./probes.ts";
 import { orderRemoteActions } from "./remote-orderings.ts";
+import type { Resource } from "./resource.ts";
 import { avoidStandstill, type Plan } from "./standstill.ts";
 import { markStranded, strandedInstances } from "./stranded.ts";
 import { unpackRemoteNodes } from "./unpack/connections.ts";
@@ -67,10 +69,14 @@ export function schedule(cib: Element, options: ScheduleOptions): ScheduleResult
     ws.concessions = concessions;
     return plan(ws);
   };
-  const first = plan(unpackStatus(cib, options));
-  const stranded = new Set(strandedInstances(first.ws).map(({ id }) => id));
-  const second = stranded.size === 0 ? first : planWith({ ...first.ws.concessions, stranded });
-  return resultOf(avoidStandstill(second, planWith));
+  let latest = plan(unpackStatus(cib, options));
+  const concede = (kind: "held" | "stranded", resources: Resource[]): void => {
+    const ids = new Set(resources.map(({ id }) => id));
+    if (ids.size > 0) latest = planWith({ ...latest.ws.concessions, [kind]: ids });
+  };
+  concede("held", heldConnections(latest.ws));
+  concede("stranded", strandedInstances(latest.ws));
+  return resultOf(avoidStandstill(latest, planWith));
 }
 
 /** {@link schedule} for the tools, going on from what {@link unpackStatus} read. */
@@ -82,6 +88,7 @@ function plan(ws: WorkingSet): Plan {
   if (ws.options.forController) resetUnprobedGuests(ws);
   // What reading alone brought up is said by whoever shows the status.
   ws.notices = [];
+  leaveHeldAlone(ws);
   applyHealth(ws);
   unpackConstraints(ws);
   applyNodeCriteria(ws);

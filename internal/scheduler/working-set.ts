@@ -49,6 +49,8 @@ export interface DeferredCheck {
 
 /** What a decision gives up, because an earlier one on the same input could not be carried out. */
 export interface Concessions {
+  /** Ids of the connections that cannot stop. They stay where they are, and hold up their driver's shutdown. */
+  held: ReadonlySet<string>;
   /** Ids of the instances that cannot start, so that nothing is restarted for them. */
   stranded: ReadonlySet<string>;
   /**
@@ -106,7 +108,12 @@ export class WorkingSet {
   recheckBy = 0;
   /** Another transition has to follow, whatever the results of this one are. */
   interim = false;
-  concessions: Concessions = { stranded: new Set(), fewerOrders: false, migrations: new Set() };
+  concessions: Concessions = {
+    held: new Set(),
+    stranded: new Set(),
+    fewerOrders: false,
+    migrations: new Set(),
+  };
   /** What remote nodes and guests wait for. Worked out only while one of them was never connected. */
   nodeNeeds = { needed: new Set<Resource | Action>(), waiting: new Set<Node>() };
 

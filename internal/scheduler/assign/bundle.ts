@@ -49,7 +49,11 @@ function* assignReplica(
   const host = replica.container.assignedTo;
   if (replica.ip !== null) yield assign(ws, replica.ip, prefer, final);
   if (replica.remote !== null) {
-    if (host?.isRemote && host.connection !== null) {
+    if (
+      host?.isRemote &&
+      host.connection !== null &&
+      !ws.concessions.held.has(host.connection.id)
+    ) {
       // There can be one connection at a time only, so the inner one goes where the outer one is.
       newColocation(ws, {
         id: "#replica-remote-with-host-remote",

@@ -1,0 +1,85 @@
+/** A blocked service on a remote node leaves the node's other services alone, whatever its connection is to do. */
+import { describe, expect, test } from "bun:test";
+import { parameter, place } from "../../../internal/simulator/remote/configuration.ts";
+import { modify } from "../../../internal/simulator/remote/faults.ts";
+import { Site } from "../../../internal/simulator/remote/site.ts";
+import {
+  cibOf,
+  connectionTo,
+  deeds,
+  pairs,
+  prefer,
+  service,
+  setMeta,
+  settle,
+  standby,
+} from "./stage.ts";
+
+const MONITOR = 'name="monitor" interval="10s"';
+const BLOCKING = {
+  monitor: [`${MONITOR} on-fail="block"`],
+  stop: [MONITOR, 'name="stop" interval="0" on-fail="block"'],
+};
+const BUNDLE =
+  '<bundle id="box"><podman image="box" replicas="1"/><network ip-range-start="10.0.0.1"/>' +
+  `${service("db", [MONITOR])}</bundle>`;
+
+/** node1 drives far1, where `bad` is blocked. `base` is disabled, and cannot stop before that. */
+function blockedBy(task: keyof typeof BLOCKING, migrates: boolean): Site {
+  const meta = pairs("meta_attributes", "far1-meta", { "allow-migrate": String(migrates) });
+  const resources =
+    connectionTo("far1", [MONITOR], meta) +
+    service("good", [MONITOR]) +
+    service("base", [MONITOR]) +
+    service("bad", BLOCKING[task]) +
+    BUNDLE;
+  const constraints =
+    place("far1", "node1") +
+    ["good", "base", "bad", "box"].map((id) => place(id, "far1")).join("") +
+    '<rsc_order id="order" first="base" then="bad"/>';
+  const cluster = new Site(1, cibOf({ resources, constraints }));
+  cluster.run(10_000);
+  settle(cluster);
+  cluster.world.script(`far1/bad/${task}`, { rc: 1 });
+  if (task === "stop") setMeta(cluster, "bad", { "target-role": "Stopped" });
+  cluster.run(15_000);
+  setMeta(cluster, "base", { "target-role": "Stopped" });
+  return cluster;
+}
+
+const CAUSES: Record<string, (cluster: Site) => void> = {
+  "its driver's standby": (cluster) => standby(cluster, 1),
+  "its driver's shutdown": (cluster) => cluster.machine("node1").shutDown(),
+  "a preference": (cluster) => prefer(cluster, "far1", "node3"),
+  "a new port": (cluster) =>
+    modify(
+      cluster,
+      "resources",
+      `<primitive id="far1">${parameter("far1", "port", "3122")}</primitive>`,
+    ),
+};
+
+describe.each([
+  ["monitor", true],
+  ["stop", true],
+  ["monitor", false],
+] as const)("blocked by its %s, allow-migrate=%p", (task, migrates) => {
+  test.each(Object.keys(CAUSES))(
+    "the others run on through %s",
+    (cause) => {
+      const cluster = blockedBy(task, migrates);
+      const done = deeds(cluster);
+      CAUSES[cause]!(cluster);
+      cluster.run(60_000);
+      const { world, log } = cluster;
+      expect(world.activeOn("far1")).toEqual(expect.arrayContaining(["good", "base", "bad"]));
+      expect(done.filter((deed) => deed === "stop far1")).toEqual([]);
+      expect([world.where("db"), world.violations, cluster.fenced]).toEqual([["box-0"], [], []]);
+      expect(log.filter((line) => line.includes("never ran"))).toEqual([]);
+      const moved = log.some((line) => line.includes("far1_migrate_from_0"));
+      expect(moved).toBe(migrates && cause !== "a new port");
+      if (!moved) expect(cluster.machine("node1").engine).not.toBeNull();
+    },
+    60_000,
+  );
+});
