@@ -366,7 +366,7 @@ export const BUGS: readonly Bug[] = [
   },
   {
     name: "deleted-block-fences",
-    file: "scheduler/unpack/operation.ts",
+    file: "scheduler/unpack/operation-failure.ts",
     from: "recorded || meta.get",
     to: "meta.get",
     kinds: ["blocked-deleted"],

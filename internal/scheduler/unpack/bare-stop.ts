@@ -5,8 +5,8 @@
 import { Ocf } from "../../base/mod.ts";
 import { digestOf } from "../digests.ts";
 import type { WorkingSet } from "../working-set.ts";
+import type { HistoryOp } from "./history-op.ts";
 import { resourceParameters } from "./meta.ts";
-import type { HistoryOp } from "./operation.ts";
 
 /** Also when the service is configured again, with the parameters that this stop lacked. */
 export function isRefusedBareStop(ws: WorkingSet, op: HistoryOp): boolean {

@@ -8,12 +8,12 @@ import { linkActions } from "../links.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { clearFailCount, failCount } from "./fail-count.ts";
 import { isFailedHandover } from "./failed-handover.ts";
+import type { HistoryOp } from "./history-op.ts";
 import { mayHaveArrived } from "./migration-history.ts";
-import type { HistoryOp } from "./operation.ts";
 import { Status } from "./results.ts";
 
-/** A failure that had to wait for its stop is looked at again so much later. */
-const AFTER_STOP_S = 30;
+/** A failure that had to wait for its recovery is looked at again so much later. */
+const AFTER_RECOVERY_S = 30;
 
 /** What a probe found out for certain. */
 const DEFINITE: readonly number[] = [
@@ -35,8 +35,8 @@ export function checkExpiry(ws: WorkingSet, op: HistoryOp, isRecovered: () => bo
   if (lastRun >= 0) {
     const timeout = timeoutSeconds(resource.failureTimeoutMs);
     if (ws.nowSeconds >= lastRun + timeout && !timeoutIsIgnored(ws, op)) {
-      expired = !(awaitsStop(ws, op) && isRecovered());
-      if (!expired) ws.updateRecheck(ws.nowSeconds + AFTER_STOP_S);
+      expired = !(awaitsRecovery(ws, op) && isRecovered());
+      if (!expired) ws.updateRecheck(ws.nowSeconds + AFTER_RECOVERY_S);
     }
     const count = failCount(ws, node, resource, { effective: true }, xml);
     unexpired = count.count;
@@ -95,7 +95,7 @@ function dateOf(ws: WorkingSet, { xml, intervalMs, rc, expected }: HistoryOp): n
 const CHANGES = new Set(["start", "promote", "demote", "migrate_to", "migrate_from"]);
 
 /** It has failed, and its recovery is still to follow. The original forgets it, and with it where the service may run or be promoted. */
-function awaitsStop(ws: WorkingSet, op: HistoryOp): boolean {
+function awaitsRecovery(ws: WorkingSet, op: HistoryOp): boolean {
   if (!CHANGES.has(op.task) || !isOpenFailure(ws, op)) return false;
   return isLastOperation(op.xml) || (op.task === "migrate_to" && mayHaveArrived(ws, op));
 }

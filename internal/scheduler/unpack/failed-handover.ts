@@ -10,7 +10,7 @@ import { actionMeta } from "../operation-meta.ts";
 import { resourceLocation } from "../score-tables.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { opsOf } from "./history-index.ts";
-import type { HistoryOp } from "./operation.ts";
+import type { HistoryOp } from "./history-op.ts";
 import { banForFailure, Status } from "./results.ts";
 
 /** An `on-fail` or a reconnect interval is the administrator's own rule. */

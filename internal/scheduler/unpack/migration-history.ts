@@ -5,8 +5,8 @@ import type { Node } from "../node.ts";
 import type { WorkingSet } from "../working-set.ts";
 import { addActiveNode } from "./active-nodes.ts";
 import { opsOf } from "./history-index.ts";
+import type { HistoryOp } from "./history-op.ts";
 import { compareAge, compareTransitions } from "./op-age.ts";
-import type { HistoryOp } from "./operation.ts";
 import { fenceLostNode } from "./resulting-state.ts";
 
 /**

@@ -2,7 +2,7 @@ import { execStatusText, exitText, Ocf } from "../../base/mod.ts";
 import { OnFail } from "../constants.ts";
 import type { FailedOperation, ScoreReason } from "../reason.ts";
 import type { Resource } from "../resource.ts";
-import type { HistoryOp } from "./operation.ts";
+import type { HistoryOp } from "./history-op.ts";
 
 /** How the execution of an operation ended. */
 export const Status = {
