@@ -131,10 +131,13 @@ function orderTo(
 /**
  * A remote node's connection ends after what migrates away from the node. The original turns the
  * migration into a restart, and the connection waits in vain for the migrate_to that was dropped.
+ * Its own migration leaves the node's services as they are, and need not wait for a stop that is blocked.
  */
 function sparingMigration(ws: WorkingSet, first: Action, then: Action, flags: number): number {
-  if (!ws.options.forController || !first.has(A.migratable) || then.task !== "stop") return flags;
+  if (!ws.options.forController || then.task !== "stop") return flags;
   if (!first.node?.isBareRemote || first.node.connection !== then.resource) return flags;
+  const handsOver = then.has(A.migratable) || then.has(A.migrationAbort);
+  if (!first.has(A.migratable)) return handsOver && first.task === "stop" ? O.ordered : flags;
   if (first.task === "migrate_to") return O.ordered;
   return first.task === "stop" ? O.ordered | O.unrunnableFirstBlocks : flags;
 }

@@ -120,7 +120,7 @@ function orderStopsBefore(ws: WorkingSet, node: Node, shutdown: Action): void {
     if (stop.task !== "stop" || stop.node !== node || stop.resource === null) continue;
     const resource = stop.resource;
     if (resource.maintenance || node.maintenance) continue;
-    if (!resource.managed && !resource.blocked && !ws.concessions.held.has(resource.id)) continue;
+    if (!resource.managed && !resource.blocked) continue;
     stop.flags &= ~A.optional;
     newOrdering(ws, {
       firstResource: resource,

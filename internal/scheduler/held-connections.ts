@@ -1,27 +1,45 @@
 /**
- * A remote node's connection is to move or restart, but cannot stop, as when a service there is blocked.
- * The original stops the node's other services, for want of the connection's next start.
+ * A remote node's connection is to restart or to move without a migration, while a service there is blocked.
+ * A new connection would end the block. The original stops the node's other services, for want of that connection.
  */
+import type { Action } from "./action.ts";
+import { A } from "./constants.ts";
+import type { Node } from "./node.ts";
 import { remoteState } from "./remote-state.ts";
 import type { Resource } from "./resource.ts";
 import type { WorkingSet } from "./working-set.ts";
 
-/** The working connections that a finished decision cannot stop, and would start again. */
+/** The working connections that a finished decision would make anew, and may not stop. */
 export function heldConnections(ws: WorkingSet): Resource[] {
   if (!ws.options.forController) return [];
-  return ws.nodes
-    .filter((node) => node.isBareRemote && node.connection !== null)
-    .filter((node) => remoteState(node) === "alive" && isHeld(node.connection!))
-    .map((node) => node.connection!);
+  return ws.nodes.filter(isHeld).map(({ connection }) => connection!);
 }
 
-/** Has the next decision take them for unmanaged. */
-export function leaveHeldAlone(ws: WorkingSet): void {
-  for (const id of ws.concessions.held) ws.resourcesById.get(id)!.managed = false;
+/** Has the next decision take them for blocked, which also holds up what they need, and their driver's shutdown. */
+export function blockHeld(ws: WorkingSet): void {
+  for (const id of ws.concessions.held) {
+    const connection = ws.resourcesById.get(id)!;
+    connection.managed = false;
+    connection.blocked = true;
+  }
 }
 
-function isHeld({ actions, failed }: Resource): boolean {
-  const isBlocked = (wanted: string): boolean =>
-    actions.some(({ task, optional, runnable }) => task === wanted && !optional && !runnable);
-  return !failed && isBlocked("stop") && isBlocked("start");
+function isHeld(node: Node): boolean {
+  const { connection, isBareRemote, active } = node;
+  if (!isBareRemote || connection === null || connection.failed) return false;
+  if (remoteState(node) !== "alive") return false;
+  const stop = connection.actions.find(endsConnection);
+  return (
+    stop !== undefined &&
+    (!stop.runnable || active.some(({ blocked }) => blocked)) &&
+    !migrates(connection)
+  );
+}
+
+function endsConnection(action: Action): boolean {
+  return action.task === "stop" && !action.optional && !action.has(A.migrationAbort);
+}
+
+function migrates({ actions }: Resource): boolean {
+  return actions.some(({ task, runnable }) => task === "migrate_from" && runnable);
 }

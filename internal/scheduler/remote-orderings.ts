@@ -68,6 +68,7 @@ function endsMigration(stop: Action, { resource, node }: Action): boolean {
 }
 
 function startThen(ws: WorkingSet, first: Resource, action: Action, flags: number): void {
+  if (ws.concessions.held.has(first.id)) return;
   newOrdering(ws, {
     firstResource: first,
     firstTask: first.key("start"),
@@ -92,12 +93,6 @@ function thenMove(ws: WorkingSet, action: Action, connection: Resource): void {
     orderBeforeTask(ws, action, connection, connection.key(task), O.ordered);
 }
 
-/** It then leaves the node's services as they are, and need not wait for a stop that is blocked. */
-function migrates(ws: WorkingSet, connection: Resource): boolean {
-  if (!ws.options.forController) return false;
-  return connection.actions.some(({ task }) => task === "migrate_to");
-}
-
 function onRemote(ws: WorkingSet, connection: Resource, action: Action): void {
   const node = action.node!;
   const state = remoteState(node);
@@ -109,9 +104,7 @@ function onRemote(ws: WorkingSet, connection: Resource, action: Action): void {
     case "stop":
     case "migrate_to":
     case "migrate_from":
-      if (state === "alive" && migrates(ws, connection)) {
-        orderBeforeTask(ws, action, connection, connection.key("stop"), O.ordered);
-      } else if (state === "alive") {
+      if (state === "alive") {
         thenStop(ws, action, connection, O.thenImpliesFirst);
       } else if (state === "failed") {
         const reason = { kind: "connection-lost", resources: "active" } as const;

@@ -15,7 +15,7 @@ import { createGraph } from "./graph/graph.ts";
 import { probesFirst } from "./graph/probes-first.ts";
 import { graphElement, graphText } from "./graph/render.ts";
 import { keepPrerequisitesOutOfGuests } from "./guest-prerequisites.ts";
-import { heldConnections, leaveHeldAlone } from "./held-connections.ts";
+import { blockHeld, heldConnections } from "./held-connections.ts";
 import { createInternalOrderings } from "./internal-orderings.ts";
 import { newOrdering } from "./orderings.ts";
 import { scheduleProbes } from "./probes.ts";
@@ -88,7 +88,7 @@ function plan(ws: WorkingSet): Plan {
   if (ws.options.forController) resetUnprobedGuests(ws);
   // What reading alone brought up is said by whoever shows the status.
   ws.notices = [];
-  leaveHeldAlone(ws);
+  blockHeld(ws);
   applyHealth(ws);
   unpackConstraints(ws);
   applyNodeCriteria(ws);

@@ -49,7 +49,7 @@ export interface DeferredCheck {
 
 /** What a decision gives up, because an earlier one on the same input could not be carried out. */
 export interface Concessions {
-  /** Ids of the connections that cannot stop. They stay where they are, and hold up their driver's shutdown. */
+  /** Ids of the connections that cannot stop. They stay where they are, and nothing waits for their next start. */
   held: ReadonlySet<string>;
   /** Ids of the instances that cannot start, so that nothing is restarted for them. */
   stranded: ReadonlySet<string>;

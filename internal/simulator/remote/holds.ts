@@ -15,6 +15,7 @@ const BLOCKING = SERVICES.filter(({ id }) => id.endsWith("-b"));
 const SPOILABLE = [LEDGER, PROMOTABLE, ...BLOCKING.map(({ id }) => id)];
 /** Nothing is done to these. */
 const BYSTANDERS = REMOTES.map((name) => `${name}-a`);
+const NESTED_EVERY = 3;
 const GAPS_MS = [50, 2_000, 15_000, 30_000];
 const AFTERMATH_MS = 90_000;
 const QUIET_MS = 30_000;
@@ -23,7 +24,8 @@ function blockingStop(id: string): string {
   return `<op id="${id}-stop" name="stop" interval="0" on-fail="block"/>`;
 }
 
-function holdsCib(): string {
+/** With `nested`, a replica runs on a remote node. */
+function holdsCib(nested: boolean): string {
   const roles = monitor(LEDGER, "7s", "Promoted") + monitor(LEDGER, "11s", "Unpromoted");
   const ledger = primitive(LEDGER, roles, "", "Stateful");
   const clone = `<clone id="ledgers">${meta("ledgers", { promotable: "true" })}${ledger}</clone>`;
@@ -31,6 +33,7 @@ function holdsCib(): string {
   let cib = remoteCib(MEMBERS, "0")
     .replace("</resources>", `${clone}</resources>`)
     .replace("</constraints>", `${ban}</constraints>`);
+  if (nested) cib = cib.replace(/(rsc="box" node="far2" score=)"-INFINITY"/, '$1"1000"');
   for (const id of SPOILABLE) cib = cib.replace(`<op id="${id}-`, `${blockingStop(id)}$&`);
   return cib;
 }
@@ -101,7 +104,7 @@ const STEPS: Record<string, (site: Site) => void> = {
 
 /** What went wrong stands in `world.violations`. */
 export function simulateHolds(seed: number, rounds: number): Site {
-  const site = new Site(seed, holdsCib());
+  const site = new Site(seed, holdsCib(seed % NESTED_EVERY === 0));
   const { random, world } = site;
   let lastChangeMs = 0;
   world.clones.add(LEDGER);

@@ -25,18 +25,22 @@ const BUNDLE =
   `${service("db", [MONITOR])}</bundle>`;
 
 /** node1 drives far1, where `bad` is blocked. `base` is disabled, and cannot stop before that. */
-function blockedBy(task: keyof typeof BLOCKING, migrates: boolean): Site {
+function blockedBy(task: keyof typeof BLOCKING, migrates: boolean, more = ""): Site {
   const meta = pairs("meta_attributes", "far1-meta", { "allow-migrate": String(migrates) });
   const resources =
     connectionTo("far1", [MONITOR], meta) +
     service("good", [MONITOR]) +
     service("base", [MONITOR]) +
     service("bad", BLOCKING[task]) +
+    service("vpn", [MONITOR]) +
     BUNDLE;
   const constraints =
     place("far1", "node1") +
     ["good", "base", "bad", "box"].map((id) => place(id, "far1")).join("") +
-    '<rsc_order id="order" first="base" then="bad"/>';
+    '<rsc_order id="order" first="base" then="bad"/>' +
+    place("vpn", "node1") +
+    '<rsc_location id="no-vpn" rsc="vpn" node="far1" score="-INFINITY" resource-discovery="never"/>' +
+    more;
   const cluster = new Site(1, cibOf({ resources, constraints }));
   cluster.run(10_000);
   settle(cluster);
@@ -83,3 +87,35 @@ describe.each([
     60_000,
   );
 });
+
+const AFTER_VPN = '<rsc_order id="after-vpn" first="vpn" then="far1"/>';
+const WITH_VPN = '<rsc_colocation id="with-vpn" rsc="far1" with-rsc="vpn" score="INFINITY"/>';
+
+/** A new connection would probe the half-stopped service, and end its block. */
+function expectSameConnection(cluster: Site, act: () => void): void {
+  const since = cluster.log.length;
+  act();
+  cluster.run(60_000);
+  const anew = cluster.log.slice(since).filter((line) => /far1_start_0|bad_monitor_0/.test(line));
+  expect([anew, cluster.world.where("good"), cluster.fenced]).toEqual([[], ["far1"], []]);
+}
+
+test("what the connection needs is not stopped under it", () => {
+  const cluster = blockedBy("monitor", true, AFTER_VPN);
+  expectSameConnection(cluster, () => setMeta(cluster, "vpn", { "target-role": "Stopped" }));
+  expect(cluster.world.where("vpn")).toEqual(["node1"]);
+}, 60_000);
+
+test("it stays when an order rules its migration out", () => {
+  const cluster = blockedBy("stop", true, AFTER_VPN + WITH_VPN);
+  expectSameConnection(cluster, () => standby(cluster, 1));
+  expect(cluster.world.where("vpn")).toEqual(["node1"]);
+}, 60_000);
+
+test("a migration that a replica's connection interrupts is finished, and can be reversed", () => {
+  const cluster = blockedBy("stop", true);
+  for (const driver of ["node3", "node1", "node3"])
+    expectSameConnection(cluster, () => prefer(cluster, "far1", driver));
+  expectSameConnection(cluster, () => cluster.machine("node1").shutDown());
+  expect(cluster.machine("node1").engine).toBeNull();
+}, 60_000);
