@@ -23,7 +23,9 @@ const NEVER_RECURRING = new Set([
 
 /** Starts, keeps and cancels the recurring operations of a primitive. */
 export function createRecurring(ws: WorkingSet, resource: Resource): void {
-  if (resource.blocked || resource.maintenance) return;
+  // A held connection is well, and only its monitor tells of the node's loss.
+  if (resource.blocked && !ws.concessions.held.has(resource.id)) return;
+  if (resource.maintenance) return;
   // Its monitor could only fail, and that would count against the machine.
   if (ws.options.forController && hasHeldMachine(resource) && resource.failed) return;
   const node = resource.assignedTo;

@@ -11,6 +11,7 @@ import {
   prefer,
   service,
   setMeta,
+  setProperty,
   settle,
   standby,
 } from "./stage.ts";
@@ -41,7 +42,10 @@ function blockedBy(task: keyof typeof BLOCKING, migrates: boolean, more = ""): S
     place("vpn", "node1") +
     '<rsc_location id="no-vpn" rsc="vpn" node="far1" score="-INFINITY" resource-discovery="never"/>' +
     more;
-  const cluster = new Site(1, cibOf({ resources, constraints }));
+  const cluster = new Site(
+    1,
+    cibOf({ resources, constraints, device: { pcmk_host_list: "far1" } }),
+  );
   cluster.run(10_000);
   settle(cluster);
   cluster.world.script(`far1/bad/${task}`, { rc: 1 });
@@ -118,4 +122,14 @@ test("a migration that a replica's connection interrupts is finished, and can be
     expectSameConnection(cluster, () => prefer(cluster, "far1", driver));
   expectSameConnection(cluster, () => cluster.machine("node1").shutDown());
   expect(cluster.machine("node1").engine).toBeNull();
+}, 60_000);
+
+test("a connection that stays is monitored again after a maintenance", () => {
+  const cluster = blockedBy("monitor", false);
+  prefer(cluster, "far1", "node3");
+  for (const value of ["true", "false"]) setProperty(cluster, "maintenance-mode", value);
+  cluster.remotes[0]!.hurt = true;
+  cluster.remotes[0]!.powerOff();
+  cluster.run(300_000);
+  expect([cluster.world.where("good").length, cluster.world.violations]).toEqual([1, []]);
 }, 60_000);
