@@ -24,15 +24,31 @@ export function blockHeld(ws: WorkingSet): void {
   }
 }
 
+/** What the log has to tell of them. */
+export function heldNotices(ws: WorkingSet): string[] {
+  return [...ws.concessions.held].map(
+    (id) =>
+      `The connection to ${id} can neither move nor restart: clean up the blocked service that holds it`,
+  );
+}
+
 function isHeld(node: Node): boolean {
   const { connection, isBareRemote, active } = node;
   if (!isBareRemote || connection === null || connection.failed) return false;
-  if (remoteState(node) !== "alive") return false;
+  if (!node.online || node.unclean || remoteState(node) !== "alive") return false;
   const stop = connection.actions.find(endsConnection);
+  if (stop === undefined || migrates(connection)) return false;
+  return !stop.runnable || active.some((service) => cannotStop(service, node));
+}
+
+/** It is blocked, or has to wait for one that is. */
+function cannotStop({ actions, blocked }: Resource, at: Node): boolean {
   return (
-    stop !== undefined &&
-    (!stop.runnable || active.some(({ blocked }) => blocked)) &&
-    !migrates(connection)
+    blocked ||
+    actions.some(
+      ({ task, node, optional, runnable }) =>
+        task === "stop" && node === at && !optional && !runnable,
+    )
   );
 }
 

@@ -9,6 +9,7 @@ export { digestOf, digestParameters } from "./digests.ts";
 export { type DoubleRun, doubleRuns } from "./double-runs.ts";
 export { priorityLeadMs } from "./fence-node.ts";
 export { wouldFence } from "./fencing.ts";
+export { heldNotices } from "./held-connections.ts";
 export { compareNumeric } from "./natural-order.ts";
 export { Node } from "./node.ts";
 export { NodeSet, NodeTable, nodesByHash } from "./node-table.ts";

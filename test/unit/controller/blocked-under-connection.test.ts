@@ -26,7 +26,7 @@ const BUNDLE =
   `${service("db", [MONITOR])}</bundle>`;
 
 /** node1 drives far1, where `bad` is blocked. `base` is disabled, and cannot stop before that. */
-function blockedBy(task: keyof typeof BLOCKING, migrates: boolean, more = ""): Site {
+function blockedBy(task: keyof typeof BLOCKING, migrates: boolean, more = "", home = "far1"): Site {
   const meta = pairs("meta_attributes", "far1-meta", { "allow-migrate": String(migrates) });
   const resources =
     connectionTo("far1", [MONITOR], meta) +
@@ -37,18 +37,16 @@ function blockedBy(task: keyof typeof BLOCKING, migrates: boolean, more = ""): S
     BUNDLE;
   const constraints =
     place("far1", "node1") +
-    ["good", "base", "bad", "box"].map((id) => place(id, "far1")).join("") +
+    ["good", "base", "box"].map((id) => place(id, "far1")).join("") +
+    place("bad", home) +
     '<rsc_order id="order" first="base" then="bad"/>' +
     place("vpn", "node1") +
     '<rsc_location id="no-vpn" rsc="vpn" node="far1" score="-INFINITY" resource-discovery="never"/>' +
     more;
-  const cluster = new Site(
-    1,
-    cibOf({ resources, constraints, device: { pcmk_host_list: "far1" } }),
-  );
+  const cluster = new Site(1, cibOf({ resources, constraints }));
   cluster.run(10_000);
   settle(cluster);
-  cluster.world.script(`far1/bad/${task}`, { rc: 1 });
+  cluster.world.script(`${home}/bad/${task}`, { rc: 1 });
   if (task === "stop") setMeta(cluster, "bad", { "target-role": "Stopped" });
   cluster.run(15_000);
   setMeta(cluster, "base", { "target-role": "Stopped" });
@@ -127,9 +125,25 @@ test("a migration that a replica's connection interrupts is finished, and can be
 test("a connection that stays is monitored again after a maintenance", () => {
   const cluster = blockedBy("monitor", false);
   prefer(cluster, "far1", "node3");
-  for (const value of ["true", "false"]) setProperty(cluster, "maintenance-mode", value);
-  cluster.remotes[0]!.hurt = true;
-  cluster.remotes[0]!.powerOff();
-  cluster.run(300_000);
-  expect([cluster.world.where("good").length, cluster.world.violations]).toEqual([1, []]);
+  setProperty(cluster, "maintenance-mode", "true");
+  const since = cluster.log.length;
+  setProperty(cluster, "maintenance-mode", "false");
+  expect(cluster.log.slice(since).join("\n")).toMatch(/Initiating .* far1_monitor_10000 on node1/);
+}, 60_000);
+
+test("a service that is ordered after it runs on", () => {
+  const cluster = blockedBy(
+    "monitor",
+    false,
+    '<rsc_order id="explicit" first="far1" then="good"/>',
+  );
+  expectSameConnection(cluster, () => standby(cluster, 1));
+}, 60_000);
+
+test("it stays for a service whose stop waits for a blocked one on a member", () => {
+  const cluster = blockedBy("monitor", true, AFTER_VPN, "node3");
+  setMeta(cluster, "vpn", { "target-role": "Stopped" });
+  standby(cluster, 1);
+  cluster.run(30_000);
+  expect(cluster.log.join("\n")).not.toContain("far1_stop_0");
 }, 60_000);
