@@ -5,6 +5,7 @@ import { A, O, Role } from "./constants.ts";
 import type { Ordering } from "./constraint.ts";
 import { dropCircularMigration, startAfterReconnection } from "./dropped-migrations.ts";
 import { graphHasLoop } from "./graph/inputs.ts";
+import { isLetGo } from "./held-connections.ts";
 import { linkActions } from "./links.ts";
 import { orderProbes } from "./probe-orderings.ts";
 import type { Resource } from "./resource.ts";
@@ -136,7 +137,7 @@ function orderTo(
 function sparingMigration(ws: WorkingSet, first: Action, then: Action, flags: number): number {
   if (!ws.options.forController || then.task !== "stop") return flags;
   if (!first.node?.isBareRemote || first.node.connection !== then.resource) return flags;
-  const handsOver = then.has(A.migratable) || then.has(A.migrationAbort);
+  const handsOver = then.has(A.migratable) || then.has(A.migrationAbort) || isLetGo(then.resource!);
   if (!first.has(A.migratable)) return handsOver && first.task === "stop" ? O.ordered : flags;
   if (first.task === "migrate_to") return O.ordered;
   return first.task === "stop" ? O.ordered | O.unrunnableFirstBlocks : flags;

@@ -32,9 +32,15 @@ export function heldNotices(ws: WorkingSet): string[] {
   );
 }
 
+/** Its migration is given up half-way. The former driver no longer watches the node, so it has to be made anew. */
+export function isLetGo({ abandonedSource }: Resource): boolean {
+  return abandonedSource !== null;
+}
+
 function isHeld(node: Node): boolean {
   const { connection, isBareRemote, active } = node;
-  if (!isBareRemote || connection === null || connection.failed) return false;
+  if (!isBareRemote || connection === null || connection.failed || isLetGo(connection))
+    return false;
   if (!node.online || node.unclean || remoteState(node) !== "alive") return false;
   const stop = connection.actions.find(endsConnection);
   if (stop === undefined || migrates(connection)) return false;

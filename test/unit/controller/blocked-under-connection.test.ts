@@ -147,3 +147,22 @@ test("it stays for a service whose stop waits for a blocked one on a member", ()
   cluster.run(30_000);
   expect(cluster.log.join("\n")).not.toContain("far1_stop_0");
 }, 60_000);
+
+test.each(["node1", "node2"])(
+  "a handover that is given up for %s ends in a new connection",
+  (next) => {
+    const cluster = blockedBy("monitor", true);
+    prefer(cluster, "far1", "node3");
+    cluster.runUntil(
+      () => cluster.log.some((line) => line.includes("far1_migrate_to_0")),
+      5_000,
+      1,
+    );
+    const since = cluster.log.length;
+    prefer(cluster, "far1", next);
+    cluster.run(60_000);
+    expect(cluster.log.slice(since).join("\n")).toContain(`far1_monitor_10000 on ${next}`);
+    expect([cluster.world.where("good"), cluster.world.violations]).toEqual([["far1"], []]);
+  },
+  60_000,
+);
