@@ -3,11 +3,12 @@ import { findFirst, newNodeAction, taskActions } from "./actions.ts";
 import { A, Discovery, Needs, O } from "./constants.ts";
 import { canFence, fencingAction, hasMajority } from "./fence-node.ts";
 import { hasForgottenMachine } from "./forgotten.ts";
+import { needsOfNodes } from "./guest-prerequisites.ts";
 import { linkActions } from "./links.ts";
 import type { Node } from "./node.ts";
 import { announceAfterFencing } from "./notify/after-fencing.ts";
 import { newOrdering } from "./orderings.ts";
-import { isProbedFirst } from "./remote-state.ts";
+import { isProbedFirst, remoteState } from "./remote-state.ts";
 import type { Resource } from "./resource.ts";
 import type { WorkingSet } from "./working-set.ts";
 
@@ -169,7 +170,23 @@ function awaitProbes(ws: WorkingSet, resource: Resource, fence: Action): void {
 
 /** Orders everything that matters against the fencing of a node. */
 function orderVsFencing(ws: WorkingSet, fence: Action): void {
-  for (const resource of ws.resources) orderResource(ws, resource, fence);
+  const spared = needsOfHost(ws, fence.node!);
+  for (const resource of ws.resources)
+    if (!spared.has(resource)) orderResource(ws, resource, fence);
+}
+
+/**
+ * What the connection to a replica's remote host is ordered after. It never runs in the replica, whose container
+ * can only be stopped after it. The original has it wait for that stop, and stands still.
+ */
+function needsOfHost(ws: WorkingSet, { isBundle, connection }: Node): Set<Resource> {
+  if (!ws.options.forController || !isBundle) return new Set();
+  const hosts = connection!.launcher!.activeOn.filter(
+    (host) => host.isBareRemote && remoteState(host) !== "alive",
+  );
+  if (hosts.length === 0) return new Set();
+  const { needed } = needsOfNodes(ws, hosts);
+  return new Set(ws.resources.filter((each) => needed.has(each) && !each.isBundle));
 }
 
 function orderResource(ws: WorkingSet, resource: Resource, fence: Action): void {

@@ -68,14 +68,17 @@ function hostMates({ thisWith }: Resource): Resource[] {
 }
 
 /** The nodes whose connection or machine is ordered after something, and the top-level resources that nodes need. */
-export function needsOfNodes(ws: WorkingSet): WorkingSet["nodeNeeds"] {
+export function needsOfNodes(
+  ws: WorkingSet,
+  nodes: readonly Node[] = ws.nodes,
+): WorkingSet["nodeNeeds"] {
   const rising = ws.orderings.filter(
     ({ firstTask }) => !/_(stop|stopped|demote|demoted|monitor)_0$/.test(firstTask ?? ""),
   );
   // Some sets are ordered by way of an action that belongs to no resource.
   const before = Map.groupBy(rising, (each) => each.thenResource?.top(true) ?? each.then);
   const [needed, waiting] = [new Set<Resource | Action>(), new Set<Node>()];
-  for (const node of ws.nodes) {
+  for (const node of nodes) {
     const { connection } = node;
     if (connection === null || node.isBundle) continue;
     const own = [connection.top(true), (connection.launcher ?? connection).top(true)];

@@ -4,7 +4,16 @@ import { droppedMigrations, schedule } from "../../../internal/scheduler/mod.ts"
 import { meta } from "../../../internal/simulator/configuration.ts";
 import { GUESTS, place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, expectUnharmed, onMembers, pairs, service, settle, standby } from "./stage.ts";
+import {
+  cibOf,
+  connectionTo,
+  expectUnharmed,
+  onMembers,
+  pairs,
+  service,
+  settle,
+  standby,
+} from "./stage.ts";
 
 const vm = (values = {}) => service("vm", [], meta("vm", { "remote-node": "guest", ...values }));
 const migrating = (id: string) => service(id, [], meta(id, { "allow-migrate": "true" }));
@@ -247,3 +256,24 @@ test("what only a clone's role is colocated with ties no service to a machine's 
   site.run(60_000);
   expect(site.world.where("dns")).toEqual(["guest"]);
 });
+
+test.each(["Mandatory", "Optional"])(
+  "a dead driver's tunnel does not wait for a replica that only it leads to: %s",
+  (kind) => {
+    const box = `<bundle id="box"><podman image="box"/><network ip-range-start="10.0.0.1"/>${service("db")}</bundle>`;
+    const resources = connectionTo("far1") + service("vpn") + service("web") + box;
+    const constraints =
+      ["far1", "vpn", "web"].map((id) => place(id, "node1")).join("") +
+      score("box", "far1", "INFINITY") +
+      '<rsc_location id="no-vpn" rsc="vpn" node="far1" score="-INFINITY" resource-discovery="never"/>' +
+      `<rsc_order id="after-vpn" first="vpn" then="far1" kind="${kind}"/>`;
+    const cluster = new Site(1, cibOf({ resources, constraints }));
+    cluster.run(20_000);
+    expect(cluster.world.where("box-podman-0")).toEqual(["far1"]);
+    cluster.machine("node1").powerOff();
+    cluster.run(120_000);
+    const copies = ["vpn", "web", "db"].map((id) => cluster.world.where(id).length);
+    expect([copies, cluster.world.violations]).toEqual([[1, 1, 1], []]);
+  },
+  60_000,
+);
