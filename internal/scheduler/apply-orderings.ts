@@ -5,7 +5,7 @@ import { A, O, Role } from "./constants.ts";
 import type { Ordering } from "./constraint.ts";
 import { dropCircularMigration, startAfterReconnection } from "./dropped-migrations.ts";
 import { graphHasLoop } from "./graph/inputs.ts";
-import { isLetGo } from "./held-connections.ts";
+import { holdMembers, isLetGo } from "./held-connections.ts";
 import { linkActions } from "./links.ts";
 import { orderProbes } from "./probe-orderings.ts";
 import type { Resource } from "./resource.ts";
@@ -18,6 +18,7 @@ import type { WorkingSet } from "./working-set.ts";
 export function applyOrderings(ws: WorkingSet): void {
   const keys = new Keys();
   for (const ordering of ws.orderings) applyOrdering(ws, keys, ordering);
+  holdMembers(ws);
   const newestFirst = (visit: (action: Action) => void) => {
     for (let i = ws.actions.length - 1; i >= 0; i--) visit(ws.actions[i]!);
   };

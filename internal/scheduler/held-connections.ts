@@ -3,7 +3,8 @@
  * A new connection would end the block. The original stops the node's other services, for want of that connection.
  */
 import type { Action } from "./action.ts";
-import { A } from "./constants.ts";
+import { A, O, Variant } from "./constants.ts";
+import { linkActions } from "./links.ts";
 import type { Node } from "./node.ts";
 import { remoteState } from "./remote-state.ts";
 import type { Resource } from "./resource.ts";
@@ -22,6 +23,26 @@ export function blockHeld(ws: WorkingSet): void {
     connection.managed = false;
     connection.blocked = true;
   }
+}
+
+/**
+ * A blocked stop holds back only the pseudo-action of a group or clone that waits for it, and its members would go on.
+ * Of a clone, the instance on the driver is the one that leads to the node.
+ */
+export function holdMembers(ws: WorkingSet): void {
+  for (const id of ws.concessions.held)
+    for (const stop of ws.resourcesById.get(id)!.actions.filter(({ task }) => task === "stop"))
+      for (const { action: whole, flags } of [...stop.after]) {
+        if (!whole.resource?.children.length || (flags & O.thenImpliesFirst) === 0) continue;
+        const anywhere = whole.resource.variant === Variant.group;
+        for (const part of actionsBelow(whole.resource))
+          if (part.task === whole.task && !part.pseudo && (anywhere || part.node === stop.node))
+            linkActions(stop, part, flags);
+      }
+}
+
+function actionsBelow({ children, actions }: Resource): Action[] {
+  return children.length === 0 ? actions : children.flatMap(actionsBelow);
 }
 
 /** What the log has to tell of them. */

@@ -26,14 +26,18 @@ const BUNDLE =
   `${service("db", [MONITOR])}</bundle>`;
 
 /** node1 drives far1, where `bad` is blocked. `base` is disabled, and cannot stop before that. */
-function blockedBy(task: keyof typeof BLOCKING, migrates: boolean, more = "", home = "far1"): Site {
+function blockedBy(
+  task: keyof typeof BLOCKING,
+  migrates: boolean,
+  { more = "", home = "far1", tunnel = service("vpn", [MONITOR]) } = {},
+): Site {
   const meta = pairs("meta_attributes", "far1-meta", { "allow-migrate": String(migrates) });
   const resources =
     connectionTo("far1", [MONITOR], meta) +
     service("good", [MONITOR]) +
     service("base", [MONITOR]) +
     service("bad", BLOCKING[task]) +
-    service("vpn", [MONITOR]) +
+    tunnel +
     BUNDLE;
   const constraints =
     place("far1", "node1") +
@@ -44,6 +48,7 @@ function blockedBy(task: keyof typeof BLOCKING, migrates: boolean, more = "", ho
     '<rsc_location id="no-vpn" rsc="vpn" node="far1" score="-INFINITY" resource-discovery="never"/>' +
     more;
   const cluster = new Site(1, cibOf({ resources, constraints }));
+  cluster.world.clones.add("link");
   cluster.run(10_000);
   settle(cluster);
   cluster.world.script(`${home}/bad/${task}`, { rc: 1 });
@@ -103,16 +108,26 @@ function expectSameConnection(cluster: Site, act: () => void): void {
 }
 
 test("what the connection needs is not stopped under it", () => {
-  const cluster = blockedBy("monitor", true, AFTER_VPN);
+  const cluster = blockedBy("monitor", true, { more: AFTER_VPN });
   expectSameConnection(cluster, () => setMeta(cluster, "vpn", { "target-role": "Stopped" }));
   expect(cluster.world.where("vpn")).toEqual(["node1"]);
 }, 60_000);
 
-test("it stays when an order rules its migration out", () => {
-  const cluster = blockedBy("stop", true, AFTER_VPN + WITH_VPN);
-  expectSameConnection(cluster, () => standby(cluster, 1));
-  expect(cluster.world.where("vpn")).toEqual(["node1"]);
-}, 60_000);
+const LINK = service("link", [MONITOR]);
+
+test.each([
+  ["a service", service("vpn", [MONITOR]), "vpn", true],
+  ["a group", `<group id="vpn">${service("address")}${LINK}</group>`, "link", true],
+  ["a clone", `<clone id="vpn">${LINK}</clone>`, "link", false],
+])(
+  "it stays on a driver in standby, with %s that it follows",
+  (_, tunnel, id, migrates) => {
+    const cluster = blockedBy("stop", migrates, { more: AFTER_VPN + WITH_VPN, tunnel });
+    expectSameConnection(cluster, () => standby(cluster, 1));
+    expect(cluster.world.where(id)).toContain("node1");
+  },
+  60_000,
+);
 
 test("a migration that a replica's connection interrupts is finished, and can be reversed", () => {
   const cluster = blockedBy("stop", true);
@@ -132,16 +147,14 @@ test("a connection that stays is monitored again after a maintenance", () => {
 }, 60_000);
 
 test("a service that is ordered after it runs on", () => {
-  const cluster = blockedBy(
-    "monitor",
-    false,
-    '<rsc_order id="explicit" first="far1" then="good"/>',
-  );
+  const cluster = blockedBy("monitor", false, {
+    more: '<rsc_order id="explicit" first="far1" then="good"/>',
+  });
   expectSameConnection(cluster, () => standby(cluster, 1));
 }, 60_000);
 
 test("it stays for a service whose stop waits for a blocked one on a member", () => {
-  const cluster = blockedBy("monitor", true, AFTER_VPN, "node3");
+  const cluster = blockedBy("monitor", true, { more: AFTER_VPN, home: "node3" });
   setMeta(cluster, "vpn", { "target-role": "Stopped" });
   standby(cluster, 1);
   cluster.run(30_000);
