@@ -8,7 +8,7 @@ import { linkActions } from "./links.ts";
 import type { Node } from "./node.ts";
 import { announceAfterFencing } from "./notify/after-fencing.ts";
 import { newOrdering } from "./orderings.ts";
-import { isProbedFirst, remoteState } from "./remote-state.ts";
+import { hasDriver, isProbedFirst } from "./remote-state.ts";
 import type { Resource } from "./resource.ts";
 import type { WorkingSet } from "./working-set.ts";
 
@@ -170,22 +170,22 @@ function awaitProbes(ws: WorkingSet, resource: Resource, fence: Action): void {
 
 /** Orders everything that matters against the fencing of a node. */
 function orderVsFencing(ws: WorkingSet, fence: Action): void {
-  const spared = needsOfHost(ws, fence.node!);
+  const spared = sparedByReplica(ws, fence.node!);
   for (const resource of ws.resources)
     if (!spared.has(resource)) orderResource(ws, resource, fence);
 }
 
 /**
- * What the connection to a replica's remote host is ordered after. It never runs in the replica, whose container
- * can only be stopped after it. The original has it wait for that stop, and stands still.
+ * What the connections that have yet to be made are ordered after. It never runs in a replica, whose container may
+ * stop only after something on their nodes. The original has it wait for that stop, and stands still.
  */
-function needsOfHost(ws: WorkingSet, { isBundle, connection }: Node): Set<Resource> {
-  if (!ws.options.forController || !isBundle) return new Set();
-  const hosts = connection!.launcher!.activeOn.filter(
-    (host) => host.isBareRemote && remoteState(host) !== "alive",
+function sparedByReplica(ws: WorkingSet, fenced: Node): Set<Resource> {
+  if (!ws.options.forController || !fenced.isBundle) return new Set();
+  const unreached = ws.nodes.filter(
+    (node) => node.isBareRemote && node.connection !== null && !hasDriver(node),
   );
-  if (hosts.length === 0) return new Set();
-  const { needed } = needsOfNodes(ws, hosts);
+  if (unreached.length === 0) return new Set();
+  const { needed } = needsOfNodes(ws, unreached);
   return new Set(ws.resources.filter((each) => needed.has(each) && !each.isBundle));
 }
 

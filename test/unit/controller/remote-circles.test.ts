@@ -21,6 +21,9 @@ const order = (first: string, then: string) =>
   `<rsc_order id="${first}-${then}" first="${first}" then="${then}"/>`;
 const score = (id: string, node: string, value: string) =>
   `<rsc_location id="${id}-${node}" rsc="${id}" node="${node}" score="${value}"/>`;
+const never = (id: string, node: string) =>
+  `<rsc_location id="no-${id}-${node}" rsc="${id}" node="${node}" score="-INFINITY" resource-discovery="never"/>`;
+const BOX = `<bundle id="box"><podman image="box"/><network ip-range-start="10.0.0.1"/>${service("db")}</bundle>`;
 
 /** The site at rest, and `RESOURCE ACTION` for each operation that ends from then on. */
 function atRest(cib: string) {
@@ -260,12 +263,11 @@ test("what only a clone's role is colocated with ties no service to a machine's 
 test.each(["Mandatory", "Optional"])(
   "a dead driver's tunnel does not wait for a replica that only it leads to: %s",
   (kind) => {
-    const box = `<bundle id="box"><podman image="box"/><network ip-range-start="10.0.0.1"/>${service("db")}</bundle>`;
-    const resources = connectionTo("far1") + service("vpn") + service("web") + box;
+    const resources = connectionTo("far1") + service("vpn") + service("web") + BOX;
     const constraints =
       ["far1", "vpn", "web"].map((id) => place(id, "node1")).join("") +
       score("box", "far1", "INFINITY") +
-      '<rsc_location id="no-vpn" rsc="vpn" node="far1" score="-INFINITY" resource-discovery="never"/>' +
+      never("vpn", "far1") +
       `<rsc_order id="after-vpn" first="vpn" then="far1" kind="${kind}"/>`;
     const cluster = new Site(1, cibOf({ resources, constraints }));
     cluster.run(20_000);
@@ -277,3 +279,22 @@ test.each(["Mandatory", "Optional"])(
   },
   60_000,
 );
+
+test("nor for a replica on another remote node, which waits for a follower on the first", () => {
+  const resources =
+    connectionTo("far1") + connectionTo("far2") + service("vpn") + service("app") + BOX;
+  const constraints =
+    ["far1", "far2", "vpn"].map((id) => place(id, "node1")).join("") +
+    score("box", "far2", "INFINITY") +
+    score("app", "far1", "INFINITY") +
+    never("vpn", "far1") +
+    never("vpn", "far2") +
+    order("vpn", "far1") +
+    order("box", "app");
+  const cluster = new Site(1, cibOf({ resources, constraints }));
+  cluster.run(20_000);
+  cluster.machine("node1").powerOff();
+  cluster.run(120_000);
+  const copies = ["vpn", "app", "db"].map((id) => cluster.world.where(id).length);
+  expect([copies, cluster.world.violations]).toEqual([[1, 1, 1], []]);
+}, 60_000);
