@@ -186,7 +186,8 @@ function sparedByReplica(ws: WorkingSet, fenced: Node): Set<Resource> {
   );
   if (unreached.length === 0) return new Set();
   const { needed } = needsOfNodes(ws, unreached);
-  return new Set(ws.resources.filter((each) => needed.has(each) && !each.isBundle));
+  const own = fenced.connection!.launcher!.top(true);
+  return new Set(ws.resources.filter((each) => needed.has(each) && each !== own));
 }
 
 function orderResource(ws: WorkingSet, resource: Resource, fence: Action): void {

@@ -260,10 +260,16 @@ test("what only a clone's role is colocated with ties no service to a machine's 
   expect(site.world.where("dns")).toEqual(["guest"]);
 });
 
-test.each(["Mandatory", "Optional"])(
-  "a dead driver's tunnel does not wait for a replica that only it leads to: %s",
-  (kind) => {
-    const resources = connectionTo("far1") + service("vpn") + service("web") + BOX;
+test.each([
+  ["Mandatory", "service"],
+  ["Optional", "service"],
+  ["Mandatory", "bundle"],
+])(
+  "a dead driver's tunnel does not wait for a replica that only it leads to: %s, a %s",
+  (kind, form) => {
+    const tunnel =
+      form === "bundle" ? '<bundle id="vpn"><podman image="vpn"/></bundle>' : service("vpn");
+    const resources = connectionTo("far1") + tunnel + service("web") + BOX;
     const constraints =
       ["far1", "vpn", "web"].map((id) => place(id, "node1")).join("") +
       score("box", "far1", "INFINITY") +
@@ -274,7 +280,9 @@ test.each(["Mandatory", "Optional"])(
     expect(cluster.world.where("box-podman-0")).toEqual(["far1"]);
     cluster.machine("node1").powerOff();
     cluster.run(120_000);
-    const copies = ["vpn", "web", "db"].map((id) => cluster.world.where(id).length);
+    const copies = [form === "bundle" ? "vpn-podman-0" : "vpn", "web", "db"].map(
+      (id) => cluster.world.where(id).length,
+    );
     expect([copies, cluster.world.violations]).toEqual([[1, 1, 1], []]);
   },
   60_000,
