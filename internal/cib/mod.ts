@@ -35,6 +35,7 @@ export {
   isPending,
   isUnbegun,
   isUndemoted,
+  isUnprobed,
   lastOperation,
   leftoversOf,
   MAY_RUN,
@@ -42,6 +43,7 @@ export {
   statesOf,
   stepDownOf,
   UNDEMOTED,
+  UNPROBED,
 } from "./node-states.ts";
 export { type ApplyOptions, applyCibRequest, type CibCheck } from "./operation.ts";
 export * from "./options/mod.ts";

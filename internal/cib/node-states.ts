@@ -58,6 +58,17 @@ export function isUndemoted(op: Element | undefined): boolean {
   return ![Ocf.ok, Ocf.notRunning].some((rc) => op.get("rc-code") === String(rc));
 }
 
+/** Marks a failed stop that has taken the entry of a failed probe. */
+export const UNPROBED = "unprobed";
+
+const ANSWERS = [Ocf.ok, Ocf.notInstalled, Ocf.notRunning, Ocf.promoted].map(String);
+
+/** Whether this result is, or follows, a probe that could not tell the role. */
+export function isUnprobed(op: Element | undefined): boolean {
+  if (op?.get("operation") !== "monitor") return op?.get(UNPROBED) === "true";
+  return !isPending(op) && !ANSWERS.includes(op.get("rc-code") ?? "");
+}
+
 /** A recurring operation that has yet to give its first result. */
 export function isUnbegun(op: Element): boolean {
   return isPending(op) && Number(op.get("interval")) > 0;

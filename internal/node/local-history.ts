@@ -3,10 +3,12 @@ import {
   isPending,
   isUnbegun,
   isUndemoted,
+  isUnprobed,
   lastOperation,
   markFollowed,
   stepDownOf,
   UNDEMOTED,
+  UNPROBED,
 } from "../cib/mod.ts";
 import {
   type CibChange,
@@ -30,7 +32,7 @@ import { ORIGIN } from "./operation-records.ts";
 const TELLING = new Set(["start", "promote", "migrate_to", "migrate_from"]);
 
 /** Attributes that only some failed operations have. */
-const FAILURE_MARKS = ["errno", "on-fail", "cancelled", UNDEMOTED];
+const FAILURE_MARKS = ["errno", "on-fail", "cancelled", UNDEMOTED, UNPROBED];
 
 interface KnownResource {
   agent: AgentId;
@@ -127,7 +129,7 @@ export class LocalHistory {
     };
     if (told.status !== OpStatus.PENDING) known.latest = record.lastRcChange;
     const entries = historyEntries(record, this.#node.name);
-    if (told.task === "stop") markUndemoted(known, told.resource, entries);
+    if (told.task === "stop") markFailedStop(known, told.resource, entries);
     for (const entry of entries) {
       this.#erasures.delete(entry.id);
       if (this.#inherited.delete(entry.id)) entry.set("cancelled", "");
@@ -252,12 +254,15 @@ export class LocalHistory {
   }
 }
 
-/** The entries of a failed stop take those of the failed demotion before it. */
-function markUndemoted(known: KnownResource, resource: string, stop: Element[]): void {
+/** The entries of a failed stop take those of the failed demotion or probe before it. */
+function markFailedStop(known: KnownResource, resource: string, stop: Element[]): void {
   if (!stop.some(({ id }) => id === failureId(resource))) return;
   const last = operationKey(resource, "last", 0);
-  if (!isUndemoted(known.before.get(last) ?? known.entries.get(last))) return;
-  for (const entry of stop) entry.set(UNDEMOTED, "true");
+  const before = known.before.get(last) ?? known.entries.get(last);
+  for (const entry of stop) {
+    if (isUndemoted(before)) entry.set(UNDEMOTED, "true");
+    if (isUnprobed(before)) entry.set(UNPROBED, "true");
+  }
 }
 
 export function failureId(resource: string): string {

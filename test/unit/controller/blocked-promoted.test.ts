@@ -8,7 +8,7 @@ const role = (node: string): string =>
   `<rsc_location id="role" rsc="dbs" role="Promoted" node="${node}" score="100"/>`;
 
 /** `follower` makes the instances groups. */
-function promotedOn(home: string, follower = false): Site {
+function promotedOn(home: string, follower = false, seed = 1): Site {
   const operations = [
     'name="monitor" interval="7s" role="Promoted"',
     'name="monitor" interval="11s" role="Unpromoted"',
@@ -19,7 +19,7 @@ function promotedOn(home: string, follower = false): Site {
   const instance = follower ? `<group id="g">${db}${helper}</group>` : db;
   const clone = `<clone id="dbs">${pairs("meta_attributes", "c", { promotable: "true" })}${instance}</clone>`;
   const constraints = place("far1", "node1") + role(home);
-  const cluster = new Site(1, cibOf({ resources: connectionTo("far1") + clone, constraints }));
+  const cluster = new Site(seed, cibOf({ resources: connectionTo("far1") + clone, constraints }));
   cluster.world.clones.add("helper");
   cluster.run(10_000);
   for (const machine of cluster.machines)
@@ -177,4 +177,33 @@ test("a member with a failed instance is not fenced when it is stopped in mainte
   cluster.machine("node2").shutDown();
   cluster.run(60_000);
   expect([cluster.fenced, promoted(cluster)]).toEqual([[], ["node2"]]);
+}, 60_000);
+
+test.each([1, 2, 3])(
+  "a blocked one holds its place when its driver dies and its probe fails: seed %d",
+  (seed) => {
+    const cluster = promotedOn("far1", false, seed);
+    for (const task of ["monitor", "demote", "stop"])
+      cluster.world.script(`far1/db/${task}`, { rc: 1 });
+    cluster.run(60_000);
+    cluster.machine("node1").powerOff();
+    cluster.run(120_000);
+    expect([promoted(cluster), cluster.world.violations]).toEqual([["far1"], []]);
+    cluster.world.clearScripts();
+    cluster.world.kill("far1", "db");
+    cluster.call("node2", "attributeClearFailures", {});
+    cluster.call("node2", "historyDelete", { node: "far1", resource: "db" });
+    cluster.run(30_000);
+    expect([promoted(cluster).length, cluster.world.violations]).toEqual([1, []]);
+  },
+  60_000,
+);
+
+test("an unpromoted one that blocks so leaves the role where it is", () => {
+  const cluster = promotedOn("node2");
+  for (const task of ["monitor", "stop"]) cluster.world.script(`far1/db/${task}`, { rc: 1 });
+  cluster.run(60_000);
+  cluster.machine("node1").powerOff();
+  cluster.run(120_000);
+  expect([promoted(cluster), cluster.world.violations]).toEqual([["node2"], []]);
 }, 60_000);
