@@ -135,8 +135,7 @@ function processError(
   const last = lastOperation(op.xml.parent!);
   const unseen = op.probe && onFail !== OnFail.block && isLastOperation(op.xml);
   // A new connection, as after a driver's death, has erased its role without anybody asking for that.
-  const erased =
-    op.node.isBareRemote && op.node.leftovers.has(resource.probedId) && isUnprobed(last);
+  const erased = op.node.isRemote && op.node.leftovers.has(resource.probedId) && isUnprobed(last);
   resource.roleInDoubt = isUndemoted(last) || erased || (unseen && op.rc !== Ocf.notInstalled);
   if (op.probe && op.rc === Ocf.notInstalled) resource.currentRole = Role.stopped;
   else if (resource.currentRole < Role.started) setActive(resource);
