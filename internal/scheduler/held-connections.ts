@@ -8,6 +8,7 @@ import { linkActions } from "./links.ts";
 import type { Node } from "./node.ts";
 import { remoteState } from "./remote-state.ts";
 import type { Resource } from "./resource.ts";
+import { primitivesOf } from "./resource-state.ts";
 import type { WorkingSet } from "./working-set.ts";
 
 /** The working connections that a finished decision would make anew, and may not stop. */
@@ -35,14 +36,10 @@ export function holdMembers(ws: WorkingSet): void {
       for (const { action: whole, flags } of [...stop.after]) {
         if (!whole.resource?.children.length || (flags & O.thenImpliesFirst) === 0) continue;
         const anywhere = whole.resource.variant === Variant.group;
-        for (const part of actionsBelow(whole.resource))
+        for (const part of primitivesOf(whole.resource).flatMap(({ actions }) => actions))
           if (part.task === whole.task && !part.pseudo && (anywhere || part.node === stop.node))
             linkActions(stop, part, flags);
       }
-}
-
-function actionsBelow({ children, actions }: Resource): Action[] {
-  return children.length === 0 ? actions : children.flatMap(actionsBelow);
 }
 
 /** What the log has to tell of them. */
