@@ -49,7 +49,7 @@ export function stepDownOf(op: Element): (typeof STEPS_DOWN)[number] | undefined
   return mark === null ? undefined : STEPS_DOWN.find((task) => mark === `${task}:${callIdOf(op)}`);
 }
 
-/** Marks a failed stop that has taken the entry of a failed demotion. */
+/** Marks a failed stop that has taken the entry of a failed demotion, or of a promoted instance's failed probe. */
 export const UNDEMOTED = "undemoted";
 
 /** Whether this result leaves an instance that may still be promoted, though it was to step down. */

@@ -2,8 +2,6 @@ import {
   callIdOf,
   isPending,
   isUnbegun,
-  isUndemoted,
-  isUnprobed,
   lastOperation,
   markFollowed,
   stepDownOf,
@@ -25,6 +23,7 @@ import {
 } from "../controller/mod.ts";
 import { type AgentId, OpStatus } from "../executor/mod.ts";
 import { Element, xpathLiteral } from "../xml/mod.ts";
+import { FailedStops } from "./failed-stops.ts";
 import type { LocalOrder } from "./group/messages.ts";
 import { ORIGIN } from "./operation-records.ts";
 
@@ -59,6 +58,7 @@ export class LocalHistory {
   readonly #begunAnew = new Set<string>();
   /** Entries of another driver that bear our mark in the CIB. */
   readonly #inherited = new Set<string>();
+  readonly #failedStops = new FailedStops();
 
   constructor(node: NodeName) {
     this.#node = node;
@@ -129,7 +129,9 @@ export class LocalHistory {
     };
     if (told.status !== OpStatus.PENDING) known.latest = record.lastRcChange;
     const entries = historyEntries(record, this.#node.name);
-    if (told.task === "stop") markFailedStop(known, told.resource, entries);
+    this.#failedStops.follow(told);
+    if (told.task === "stop" && entries.some(({ id }) => id === failureId(told.resource)))
+      this.#failedStops.mark(told.resource, lastResult(known, told.resource), entries);
     for (const entry of entries) {
       this.#erasures.delete(entry.id);
       if (this.#inherited.delete(entry.id)) entry.set("cancelled", "");
@@ -254,15 +256,10 @@ export class LocalHistory {
   }
 }
 
-/** The entries of a failed stop take those of the failed demotion or probe before it. */
-function markFailedStop(known: KnownResource, resource: string, stop: Element[]): void {
-  if (!stop.some(({ id }) => id === failureId(resource))) return;
+/** What ended last, leaving recurring operations aside. */
+function lastResult({ before, entries }: KnownResource, resource: string): Element | undefined {
   const last = operationKey(resource, "last", 0);
-  const before = known.before.get(last) ?? known.entries.get(last);
-  for (const entry of stop) {
-    if (isUndemoted(before)) entry.set(UNDEMOTED, "true");
-    if (isUnprobed(before)) entry.set(UNPROBED, "true");
-  }
+  return before.get(last) ?? entries.get(last);
 }
 
 export function failureId(resource: string): string {

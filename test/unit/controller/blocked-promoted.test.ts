@@ -207,3 +207,47 @@ test("an unpromoted one that blocks so leaves the role where it is", () => {
   cluster.run(120_000);
   expect([promoted(cluster), cluster.world.violations]).toEqual([["node2"], []]);
 }, 60_000);
+
+/** Its history there is erased, and from now on its probes and stops fail. */
+function cleanUpInVain(cluster: Site, node: string, probe: object = { rc: 1 }): void {
+  cluster.world.script(`${node}/db/monitor`, probe);
+  cluster.world.script(`${node}/db/stop`, { rc: 1 });
+  cluster.call("node1", "attributeClearFailures", {});
+  cluster.call("node1", "historyDelete", { node, resource: "db" });
+  cluster.run(60_000);
+}
+
+test.each([
+  ["node2", { rc: 1 }],
+  ["node2", { takesMs: 999_000 }],
+  ["far1", { rc: 1 }],
+])(
+  "a promoted one on %s keeps its role through cleanups whose probe ends with %j",
+  (home, probe) => {
+    const cluster = promotedOn(home);
+    for (let i = 0; i < 2; i++) cleanUpInVain(cluster, home, probe);
+    expect([promoted(cluster), cluster.world.violations]).toEqual([[home], []]);
+    modify(cluster, "constraints", role("node3"));
+    cluster.world.clearScripts();
+    cluster.world.kill(home, "db");
+    cluster.call("node1", "attributeClearFailures", {});
+    cluster.call("node1", "historyDelete", { node: home, resource: "db" });
+    cluster.run(30_000);
+    expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
+  },
+  60_000,
+);
+
+test("so does one that was blocked after its demotion had failed", () => {
+  const cluster = afterMove("node2", { rc: 1 });
+  cleanUpInVain(cluster, "node2");
+  expect([promoted(cluster), cluster.world.violations]).toEqual([["node2"], []]);
+}, 60_000);
+
+test("one that was demoted before such a cleanup holds no other back", () => {
+  const cluster = promotedOn("node2");
+  modify(cluster, "constraints", role("node1"));
+  cleanUpInVain(cluster, "node2");
+  modify(cluster, "constraints", role("node3"));
+  expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
+}, 60_000);

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { simulateHolds } from "../../../internal/simulator/remote/holds.ts";
 
-test.each([4, 5, 9, 1098])(
+test.each([4, 5, 9, 1098, 1468])(
   "beside blocked operations nothing is promoted twice, and what is well runs on: seed %d",
   (seed) => {
     const { world, log } = simulateHolds(seed, 3);
