@@ -14,7 +14,7 @@ const HOSTS = [...MEMBERS, ...REMOTES];
 const BLOCKING = SERVICES.filter(({ id }) => id.endsWith("-b"));
 const SPOILABLE = [LEDGER, PROMOTABLE, ...BLOCKING.map(({ id }) => id)];
 /** Nothing is done to these. */
-const BYSTANDERS = REMOTES.map((name) => `${name}-a`);
+export const BYSTANDERS = REMOTES.map((name) => `${name}-a`);
 const NESTED_EVERY = 3;
 const GAPS_MS = [50, 2_000, 15_000, 30_000];
 const AFTERMATH_MS = 90_000;
@@ -25,7 +25,7 @@ function blockingStop(id: string): string {
 }
 
 /** With `nested`, a replica runs on a remote node. */
-function holdsCib(nested: boolean): string {
+export function holdsCib(nested: boolean): string {
   const roles = monitor(LEDGER, "7s", "Promoted") + monitor(LEDGER, "11s", "Unpromoted");
   const ledger = primitive(LEDGER, roles, "", "Stateful");
   const clone = `<clone id="ledgers">${meta("ledgers", { promotable: "true" })}${ledger}</clone>`;
@@ -65,7 +65,7 @@ function moveRoles(site: Site): void {
   moveRole(site, "box", site.random.pick(["box-0", "box-1"]));
 }
 
-const STEPS: Record<string, (site: Site) => void> = {
+export const STEPS: Record<string, (site: Site) => void> = {
   "spoil-service": (site) => spoil(site, site.random.pick(BLOCKING).id, "monitor"),
   "spoil-instance"(site) {
     const { random } = site;
@@ -107,14 +107,11 @@ export function simulateHolds(seed: number, rounds: number): Site {
   const site = new Site(seed, holdsCib(seed % NESTED_EVERY === 0));
   const { random, world } = site;
   let lastChangeMs = 0;
-  world.clones.add(LEDGER);
   world.listeners.push(({ resource, action, atMs }) => {
     if (action === "stop" && BYSTANDERS.includes(resource)) site.wrong(`${resource} was stopped`);
     if (action !== "monitor" && action !== "meta-data") lastChangeMs = atMs;
   });
-  site.run(20_000);
-  for (const name of HOSTS) setNode(site, name, `master-${LEDGER}`, "10");
-  recovers(site, "the start");
+  bringUp(site);
   for (let i = 0; i < rounds && world.violations.length === 0; i++) {
     for (let steps = random.between(4, 10); steps > 0; steps--) {
       const [name, step] = random.pick(Object.entries(STEPS));
@@ -132,7 +129,23 @@ export function simulateHolds(seed: number, rounds: number): Site {
   return site;
 }
 
-function tidyUp(site: Site): void {
+/** The role goes to a remote node, where its instance then fails whatever it is asked. */
+export function spoilPromoted(site: Site): void {
+  const node = site.random.pick(REMOTES);
+  moveRole(site, "ledgers", node);
+  site.run(QUIET_MS);
+  for (const action of ["monitor", "demote", "stop"])
+    site.world.script(`${node}/${LEDGER}/${action}`, { rc: 1 });
+}
+
+export function bringUp(site: Site): void {
+  site.world.clones.add(LEDGER);
+  site.run(20_000);
+  for (const name of HOSTS) setNode(site, name, `master-${LEDGER}`, "10");
+  recovers(site, "the start");
+}
+
+export function tidyUp(site: Site): void {
   const { world } = site;
   site.note("-", "FAULT", "none any more");
   revive(site);
