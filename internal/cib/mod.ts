@@ -44,6 +44,8 @@ export {
   stepDownOf,
   UNDEMOTED,
   UNPROBED,
+  WAS_PROMOTED,
+  wasPromoted,
 } from "./node-states.ts";
 export { type ApplyOptions, applyCibRequest, type CibCheck } from "./operation.ts";
 export * from "./options/mod.ts";

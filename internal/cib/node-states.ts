@@ -49,7 +49,7 @@ export function stepDownOf(op: Element): (typeof STEPS_DOWN)[number] | undefined
   return mark === null ? undefined : STEPS_DOWN.find((task) => mark === `${task}:${callIdOf(op)}`);
 }
 
-/** Marks a failed stop that has taken the entry of a failed demotion, or of a promoted instance's failed probe. */
+/** Marks a failed stop that has taken the entry of a failed demotion. */
 export const UNDEMOTED = "undemoted";
 
 /** Whether this result leaves an instance that may still be promoted, though it was to step down. */
@@ -67,6 +67,13 @@ const ANSWERS = [Ocf.ok, Ocf.notInstalled, Ocf.notRunning, Ocf.promoted].map(Str
 export function isUnprobed(op: Element | undefined): boolean {
   if (op?.get("operation") !== "monitor") return op?.get(UNPROBED) === "true";
   return !isPending(op) && !ANSWERS.includes(op.get("rc-code") ?? "");
+}
+
+/** Marks the failed stop of an instance that was promoted when its node last knew, which may be long ago. */
+export const WAS_PROMOTED = "was-promoted";
+
+export function wasPromoted(op: Element | undefined): boolean {
+  return op?.get(WAS_PROMOTED) === "true";
 }
 
 /** A recurring operation that has yet to give its first result. */

@@ -7,6 +7,7 @@ import {
   stepDownOf,
   UNDEMOTED,
   UNPROBED,
+  WAS_PROMOTED,
 } from "../cib/mod.ts";
 import {
   type CibChange,
@@ -31,7 +32,7 @@ import { ORIGIN } from "./operation-records.ts";
 const TELLING = new Set(["start", "promote", "migrate_to", "migrate_from"]);
 
 /** Attributes that only some failed operations have. */
-const FAILURE_MARKS = ["errno", "on-fail", "cancelled", UNDEMOTED, UNPROBED];
+const FAILURE_MARKS = ["errno", "on-fail", "cancelled", UNDEMOTED, UNPROBED, WAS_PROMOTED];
 
 interface KnownResource {
   agent: AgentId;

@@ -1,6 +1,12 @@
 /** What a failed operation means for its resource. */
 import { INFINITY_SCORE, Ocf } from "../../base/mod.ts";
-import { isLastOperation, isUndemoted, isUnprobed, lastOperation } from "../../cib/mod.ts";
+import {
+  isLastOperation,
+  isUndemoted,
+  isUnprobed,
+  lastOperation,
+  wasPromoted,
+} from "../../cib/mod.ts";
 import { configuredOp } from "../configured-ops.ts";
 import { OnFail, Role } from "../constants.ts";
 import type { Node } from "../node.ts";
@@ -136,7 +142,8 @@ function processError(
   const unseen = op.probe && onFail !== OnFail.block && isLastOperation(op.xml);
   // A new connection, as after a driver's death, has erased its role without anybody asking for that.
   const erased = op.node.isRemote && op.node.leftovers.has(resource.probedId) && isUnprobed(last);
-  resource.roleInDoubt = isUndemoted(last) || erased || (unseen && op.rc !== Ocf.notInstalled);
+  resource.roleInDoubt =
+    isUndemoted(last) || wasPromoted(last) || erased || (unseen && op.rc !== Ocf.notInstalled);
   if (op.probe && op.rc === Ocf.notInstalled) resource.currentRole = Role.stopped;
   else if (resource.currentRole < Role.started) setActive(resource);
   if (failRole !== Role.started && resource.nextRole < failRole) resource.nextRole = failRole;

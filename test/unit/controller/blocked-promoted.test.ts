@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { place } from "../../../internal/simulator/remote/configuration.ts";
 import { Site } from "../../../internal/simulator/remote/site.ts";
-import { cibOf, connectionTo, pairs, service, settle } from "./stage.ts";
+import { cibOf, connectionTo, pairs, service, setProperty, settle } from "./stage.ts";
 
 const role = (node: string): string =>
   `<rsc_location id="role" rsc="dbs" role="Promoted" node="${node}" score="100"/>`;
@@ -249,5 +249,43 @@ test("one that was demoted before such a cleanup holds no other back", () => {
   modify(cluster, "constraints", role("node1"));
   cleanUpInVain(cluster, "node2");
   modify(cluster, "constraints", role("node3"));
+  expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
+}, 60_000);
+
+test.each(["node2", "far1"])(
+  "a cleanup while the promoted one's stop hangs promotes no other: %s",
+  (home) => {
+    const cluster = promotedOn(home);
+    for (const task of ["demote", "stop"])
+      cluster.world.script(`${home}/db/${task}`, { takesMs: 999_000 });
+    modify(cluster, "constraints", role("node3"), 30_000);
+    cleanUpInVain(cluster, home);
+    expect([promoted(cluster), cluster.world.violations]).toEqual([[home], []]);
+  },
+  60_000,
+);
+
+test("the role is forgotten once a probe has let another take it", () => {
+  const cluster = promotedOn("node2");
+  cluster.world.kill("node2", "db");
+  cleanUpInVain(cluster, "node2", { rc: 5 });
+  const successors = promoted(cluster);
+  expect(successors).toHaveLength(1);
+  cleanUpInVain(cluster, "node2");
+  expect([promoted(cluster), cluster.world.violations]).toEqual([successors, []]);
+}, 60_000);
+
+test("a role that is only remembered takes nothing from one that was promoted by hand", () => {
+  const cluster = promotedOn("node2");
+  setProperty(cluster, "maintenance-mode", "true");
+  cluster.world.kill("node2", "db");
+  const promotion = { action: "promote", env: { OCF_RESOURCE_INSTANCE: "db" }, timeoutMs: 1_000 };
+  cluster.world.finish("node3", promotion, 0);
+  modify(cluster, "constraints", role("node3"));
+  cluster.call("node1", "historyDelete", { node: "node3", resource: "db" });
+  cleanUpInVain(cluster, "node2");
+  setProperty(cluster, "maintenance-mode", "false");
+  cluster.run(60_000);
+  expect(cluster.log.join("\n")).toMatch(/db_stop_0 on node2 .* failed/);
   expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
 }, 60_000);
