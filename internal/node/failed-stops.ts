@@ -1,6 +1,13 @@
 /** The entries of a failed stop take those of the operation before it, so they have to tell what may be left of a role. */
 import { Ocf } from "../base/mod.ts";
-import { isUndemoted, isUnprobed, UNDEMOTED, UNPROBED, WAS_PROMOTED } from "../cib/mod.ts";
+import {
+  isUndemoted,
+  isUnprobed,
+  UNDEMOTED,
+  UNPROBED,
+  WAS_PROMOTED,
+  wasPromoted,
+} from "../cib/mod.ts";
 import type { OperationRecord } from "../controller/mod.ts";
 import { OpStatus } from "../executor/mod.ts";
 import type { Element } from "../xml/mod.ts";
@@ -16,13 +23,18 @@ export class FailedStops {
   readonly #promoted = new Set<string>();
 
   follow({ resource, task, intervalMs, status, rc }: OperationRecord): void {
-    // Even one that fails may have taken effect.
-    if (task === "promote") this.#promoted.add(resource);
+    // A promotion that fails may have taken effect. A demotion may be all that a new driver has seen of the role.
+    if (task === "promote" || task === "demote") this.#promoted.add(resource);
     if (task === "monitor" && intervalMs === 0 && AS_ABSENT.includes(rc))
       this.#promoted.delete(resource);
     if (status !== OpStatus.DONE || !TELLING_ROLE.has(task)) return;
     if (AS_PROMOTED.includes(rc)) this.#promoted.add(resource);
     else if (AS_NOT_PROMOTED.includes(rc)) this.#promoted.delete(resource);
+  }
+
+  /** `last` is the last operation that another driver has recorded. */
+  adopt(resource: string, last: Element | undefined): void {
+    if (wasPromoted(last)) this.#promoted.add(resource);
   }
 
   /** `before` is the entry that `stop` replaces. */

@@ -82,6 +82,12 @@ export class LocalHistory {
     const latest = Number(last?.get("last-rc-change") ?? 0) || 0;
     const container = resource.get("container") ?? undefined;
     this.#known.set(resource.id, { agent, container, entries, before: new Map(), latest });
+    this.#failedStops.adopt(resource.id, last);
+  }
+
+  /** A result that stays off the record may still tell the role. */
+  overhear(told: OperationRecord): void {
+    this.#failedStops.follow(told);
   }
 
   /**

@@ -410,6 +410,7 @@ export class LocalResources {
     if (letGo) this.#running.drop(resource);
     const { executor, changes } = this.forget(resource);
     const ok = wentAsHoped(result);
+    if (ok) this.#history.overhear(resultRecord(result));
     // A failure is newer than the wish to forget: the new history begins with it.
     const rest = ok || letGo ? acknowledged(userData, ok) : this.#ended(result, awaited);
     return { ...rest, executor, changes: [...changes, ...rest.changes] };

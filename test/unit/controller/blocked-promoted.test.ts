@@ -289,3 +289,29 @@ test("a role that is only remembered takes nothing from one that was promoted by
   expect(cluster.log.join("\n")).toMatch(/db_stop_0 on node2 .* failed/);
   expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
 }, 60_000);
+
+test.each(["before", "afterwards"])(
+  "a cleanup during the hanging stop promotes no other if the connection moves %s",
+  (when) => {
+    // With this seed far1 has muster's daemon, whose monitors a new driver does not renew.
+    const cluster = promotedOn("far1", false, 3);
+    modify(cluster, "resources", pairs("meta_attributes", "c", { "failure-timeout": "120s" }));
+    if (when === "before") modify(cluster, "constraints", place("far1", "node2"));
+    for (const task of ["demote", "stop"])
+      cluster.world.script(`far1/db/${task}`, { takesMs: 999_000 });
+    modify(cluster, "constraints", role("node3"), 30_000);
+    cluster.call("node1", "historyDelete", { node: "far1", resource: "db" });
+    cluster.run(40_000);
+    modify(cluster, "constraints", place("far1", "node2"), 300_000);
+    expect([promoted(cluster), cluster.world.violations]).toEqual([["far1"], []]);
+  },
+  60_000,
+);
+
+test("a demotion counts although a cleanup has waited for it", () => {
+  const cluster = promotedOn("node2");
+  cluster.world.script("node2/db/demote", { takesMs: 10_000 });
+  modify(cluster, "constraints", role("node3"), 3_000);
+  cleanUpInVain(cluster, "node2");
+  expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
+}, 60_000);
