@@ -295,12 +295,16 @@ test.each(["before", "afterwards"])(
   (when) => {
     // With this seed far1 has muster's daemon, whose monitors a new driver does not renew.
     const cluster = promotedOn("far1", false, 3);
+    // Its stop blocks for want of fencing, so that the failure expires and the next driver repeats it.
+    setProperty(cluster, "stonith-enabled", "false");
+    cluster.cib("node1", { operation: "delete", scope: "resources", input: '<op id="db-op2"/>' });
     modify(cluster, "resources", pairs("meta_attributes", "c", { "failure-timeout": "120s" }));
     if (when === "before") modify(cluster, "constraints", place("far1", "node2"));
     for (const task of ["demote", "stop"])
       cluster.world.script(`far1/db/${task}`, { takesMs: 999_000 });
     modify(cluster, "constraints", role("node3"), 30_000);
-    cluster.call("node1", "historyDelete", { node: "far1", resource: "db" });
+    cluster.call("node3", "attributeClearFailures", {});
+    cluster.call("node3", "historyDelete", { node: "far1", resource: "db" });
     cluster.run(40_000);
     modify(cluster, "constraints", place("far1", "node2"), 300_000);
     expect([promoted(cluster), cluster.world.violations]).toEqual([["far1"], []]);
