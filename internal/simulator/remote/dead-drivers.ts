@@ -3,8 +3,8 @@
  * so only the member may be fenced, nothing may be promoted twice, and all that is not blocked has to run.
  */
 import { meta, monitor, primitive } from "../configuration.ts";
+import { BYSTANDERS, blockingCib, bringUp, STEPS, spoilPromoted, tidyUp } from "./blocking.ts";
 import { MEMBERS, place, REMOTES } from "./configuration.ts";
-import { BYSTANDERS, bringUp, holdsCib, STEPS, spoilPromoted, tidyUp } from "./holds.ts";
 import { Site } from "./site.ts";
 
 const TUNNEL = "tunnel";
@@ -40,7 +40,7 @@ function deadDriversCib(nested: boolean, tunnelled: boolean): string {
     ...bans,
     ...(tunnelled ? orders : []),
   ];
-  return holdsCib(nested)
+  return blockingCib(nested)
     .replace("</resources>", `${services.join("")}$&`)
     .replace("</constraints>", `${constraints.join("")}$&`);
 }

@@ -52,6 +52,11 @@ function maintain(
   modify(cluster, "nodes", `<nodes><node ${node}>${set}</node></nodes>`);
 }
 
+function cleanUp(cluster: Site, node: string, via = "node1"): void {
+  cluster.call(via, "attributeClearFailures", {});
+  cluster.call(via, "historyDelete", { node, resource: "db" });
+}
+
 function promoted({ world }: Site): string[] {
   return world.where("db").filter((node) => world.isPromoted(node, "db"));
 }
@@ -63,8 +68,7 @@ test.each(["node2", "far1"])(
     expect(promoted(cluster)).toEqual([home]);
     cluster.world.clearScripts();
     cluster.world.kill(home, "db");
-    cluster.call("node1", "attributeClearFailures", {});
-    cluster.call("node1", "historyDelete", { node: home, resource: "db" });
+    cleanUp(cluster, home);
     cluster.run(30_000);
     expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
   },
@@ -90,8 +94,7 @@ test.each(["is in maintenance", "blocks"])(
     expect(promoted(cluster)).toEqual(["far1"]);
     cluster.world.clearScripts();
     maintain(cluster, "false");
-    cluster.call("node1", "attributeClearFailures", {});
-    cluster.call("node1", "historyDelete", { node: "far1", resource: "db" });
+    cleanUp(cluster, "far1");
     cluster.run(20_000);
     expect([
       promoted(cluster).length,
@@ -191,8 +194,7 @@ test.each([1, 2, 3])(
     expect([promoted(cluster), cluster.world.violations]).toEqual([["far1"], []]);
     cluster.world.clearScripts();
     cluster.world.kill("far1", "db");
-    cluster.call("node2", "attributeClearFailures", {});
-    cluster.call("node2", "historyDelete", { node: "far1", resource: "db" });
+    cleanUp(cluster, "far1", "node2");
     cluster.run(30_000);
     expect([promoted(cluster).length, cluster.world.violations]).toEqual([1, []]);
   },
@@ -212,8 +214,7 @@ test("an unpromoted one that blocks so leaves the role where it is", () => {
 function cleanUpInVain(cluster: Site, node: string, probe: object = { rc: 1 }): void {
   cluster.world.script(`${node}/db/monitor`, probe);
   cluster.world.script(`${node}/db/stop`, { rc: 1 });
-  cluster.call("node1", "attributeClearFailures", {});
-  cluster.call("node1", "historyDelete", { node, resource: "db" });
+  cleanUp(cluster, node);
   cluster.run(60_000);
 }
 
@@ -230,8 +231,7 @@ test.each([
     modify(cluster, "constraints", role("node3"));
     cluster.world.clearScripts();
     cluster.world.kill(home, "db");
-    cluster.call("node1", "attributeClearFailures", {});
-    cluster.call("node1", "historyDelete", { node: home, resource: "db" });
+    cleanUp(cluster, home);
     cluster.run(30_000);
     expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
   },
@@ -303,8 +303,7 @@ test.each(["before", "afterwards"])(
     for (const task of ["demote", "stop"])
       cluster.world.script(`far1/db/${task}`, { takesMs: 999_000 });
     modify(cluster, "constraints", role("node3"), 30_000);
-    cluster.call("node3", "attributeClearFailures", {});
-    cluster.call("node3", "historyDelete", { node: "far1", resource: "db" });
+    cleanUp(cluster, "far1", "node3");
     cluster.run(40_000);
     modify(cluster, "constraints", place("far1", "node2"), 300_000);
     expect([promoted(cluster), cluster.world.violations]).toEqual([["far1"], []]);
