@@ -10,7 +10,7 @@ import { unpackConstraints } from "./constraints/unpack.ts";
 import { dotText } from "./graph/dot.ts";
 import { createGraph } from "./graph/graph.ts";
 import { graphElement, graphText } from "./graph/render.ts";
-import { O, Variant } from "./model/constants.ts";
+import { O } from "./model/constants.ts";
 import { type Concessions, type ScheduleOptions, WorkingSet } from "./model/working-set.ts";
 import { adoptNodes } from "./orderings/adopt-nodes.ts";
 import { applyOrderings } from "./orderings/apply-orderings.ts";
@@ -62,7 +62,6 @@ export function unpackStatus(cib: Element, options: ScheduleOptions): WorkingSet
   unpackResources(ws);
   unpackTags(ws);
   unpackStatusSection(ws);
-  countResources(ws);
   return ws;
 }
 
@@ -119,21 +118,6 @@ function resultOf({ ws, synapses }: Plan): ScheduleResult {
     dot: (all = false) => dotText(ws, all),
     violations: () => violationsOf({ ws, synapses }),
   };
-}
-
-/** Instances in all, disabled by configuration, and blocked after failure. */
-function countResources(ws: WorkingSet): void {
-  const visit = (resources: readonly (typeof ws.resources)[number][]) => {
-    for (const resource of resources) {
-      visit(resource.children);
-      if (resource.variant !== Variant.primitive || resource.orphan) continue;
-      ws.instanceCount += 1;
-      if (resource.blocked) ws.blockedCount += 1;
-      const wanted = resource.meta.get("target-role")?.toLowerCase();
-      if (wanted === "stopped") ws.disabledCount += 1;
-    }
-  };
-  visit(ws.resources);
 }
 
 function clearOrphanFailCounts(ws: WorkingSet): void {

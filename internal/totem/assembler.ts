@@ -11,9 +11,8 @@ interface Partial {
 /** Puts the senders' messages together again. One per sending queue (see RingStack). */
 export class Assembler {
   readonly #senders = new Map<number, Partial>();
-  /** Packets whose lengths did not add up, and pieces whose beginning is missing. */
+  /** Packets whose lengths did not add up. */
   malformed = 0;
-  thrownAway = 0;
 
   /** Calls `deliver` with each message that this packet completes. Views into `payload` are kept. */
   take(sender: number, payload: Uint8Array, deliver: (message: Uint8Array) => void): void {
@@ -33,7 +32,6 @@ export class Assembler {
     packet.items.forEach((item, i) => {
       const cut = i === last && packet.fragment !== 0;
       if (skipping) {
-        this.thrownAway += 1;
         skipping = false;
         state.fragment = 0;
         return;

@@ -39,11 +39,9 @@ export class Context {
   };
   readonly stats: TotemStats = {
     tokensReceived: 0,
-    tokenRetransmits: 0,
     mcastSent: 0,
     mcastReceived: 0,
     mcastRetransmitted: 0,
-    retransmitRequests: 0,
     joinsSent: 0,
     gatherEntered: 0,
     commitEntered: 0,
@@ -56,7 +54,6 @@ export class Context {
     mergeDetectsSent: 0,
     holdCancelsSent: 0,
     consensusTimeouts: 0,
-    recoveryOriginated: 0,
     continuousGather: 0,
     failedToReceive: 0,
     silenced: 0,
@@ -202,7 +199,6 @@ export function releaseToken(c: Context): void {
 /** The token seems to be lost. */
 export function resendToken(c: Context): void {
   if (c.tokenCopy === null) return;
-  c.stats.tokenRetransmits += 1;
   passOn(c, c.tokenCopy.to, c.tokenCopy.packet, 1);
 }
 

@@ -52,7 +52,6 @@ function collectForReorigination(c: Context, token: CommitToken): void {
     packet.set(held, MCAST_HEADER_SIZE);
     c.toReoriginate.push(packet);
   }
-  c.stats.recoveryOriginated += c.toReoriginate.length;
   c.out.log("debug", `originating ${c.toReoriginate.length} messages of the old ring again`);
 }
 

@@ -51,7 +51,6 @@ export class RingStack {
   readonly #fx: StackEffects;
   readonly sent = new ServiceCounts();
   readonly delivered = new ServiceCounts();
-  unknownMessages = 0;
 
   constructor(options: {
     me: number;
@@ -187,20 +186,14 @@ export class RingStack {
 
   #message(from: number, message: Uint8Array): void {
     const split = splitGroup(message);
-    if (split === null) {
-      this.unknownMessages += 1;
-      return;
-    }
+    if (split === null) return;
     if (split.group === "sync") {
       this.#sync.deliver(from, split.body);
       return;
     }
     const header = decodeServiceHeader(split.body);
     const service = header === null ? undefined : this.#services.get(header.service);
-    if (header === null || service === undefined) {
-      this.unknownMessages += 1;
-      return;
-    }
+    if (header === null || service === undefined) return;
     this.delivered.add(split.body);
     service.deliver(header.fn, from, split.body);
   }

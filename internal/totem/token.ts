@@ -164,7 +164,6 @@ function serveRequests(c: Context, token: Token, allowed: number): number {
     if (queue.has(seq) || queue.countMiss(seq) < c.settings.missCount) continue;
     if (token.rtr.some((entry) => entry.seq === seq && sameRing(entry.ring, c.ring))) continue;
     token.rtr.push({ ring: c.ring, seq });
-    c.stats.retransmitRequests += 1;
   }
   return resent;
 }

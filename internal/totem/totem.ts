@@ -12,7 +12,7 @@ import {
   sameRing,
 } from "../wire/mod.ts";
 import { handleCommitToken } from "./commit.ts";
-import { armQuickRetransmit, armRetransmit, armToken, Context, resendToken } from "./context.ts";
+import { armQuickRetransmit, armRetransmit, Context, resendToken } from "./context.ts";
 import {
   agreed,
   consensusTimeout,
@@ -282,12 +282,6 @@ export class Totem {
         enterGather(c, "the token was lost in recovery state");
         return;
     }
-  }
-
-  /** Rearms the loss timer after a pause of our own: what waits in the sockets is read first. */
-  forgivePause(nowMs: number): void {
-    this.#c.now = nowMs;
-    if (this.#c.timers.tokenLoss !== Infinity) armToken(this.#c);
   }
 }
 

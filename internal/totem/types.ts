@@ -76,11 +76,9 @@ export interface TotemSource {
 
 export interface TotemStats {
   tokensReceived: number;
-  tokenRetransmits: number;
   mcastSent: number;
   mcastReceived: number;
   mcastRetransmitted: number;
-  retransmitRequests: number;
   joinsSent: number;
   gatherEntered: number;
   commitEntered: number;
@@ -94,7 +92,6 @@ export interface TotemStats {
   mergeDetectsSent: number;
   holdCancelsSent: number;
   consensusTimeouts: number;
-  recoveryOriginated: number;
   /** Consensus timeouts since the last ring was formed. */
   continuousGather: number;
   /** Times that this node gave up on frames that it could not get. */

@@ -10,7 +10,7 @@ import {
 } from "../../wire/mod.ts";
 import { KnetKeys } from "./knet-keys.ts";
 import type { KnetPorts } from "./knet-ports.ts";
-import { HandleStats, type PathStats } from "./knet-stats.ts";
+import { NO_TRAFFIC, type PathStats } from "./knet-stats.ts";
 import type { LinkOut } from "./link-out.ts";
 import type { TransportEvents } from "./transport.ts";
 
@@ -61,7 +61,7 @@ export class KnetState {
   readonly links = new Map<number, OwnLink>();
   /** Number of the packet that was sent last. */
   seq: number;
-  stats = new HandleStats();
+  stats = { ...NO_TRAFFIC };
   readonly counts: Record<string, number> = {
     arrived: 0,
     received: 0,

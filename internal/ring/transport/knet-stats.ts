@@ -22,18 +22,18 @@ export function typed(
   return Object.entries(values).map(([key, value]) => [key, { type, value }]);
 }
 
-/** Of the whole transport. */
-export class HandleStats {
-  rx_crypt_packets = 0;
-  rx_compressed_packets = 0;
-  rx_compressed_original_bytes = 0;
-  rx_compressed_size_bytes = 0;
-  tx_crypt_packets = 0;
-  tx_compressed_packets = 0;
-  tx_compressed_original_bytes = 0;
-  tx_compressed_size_bytes = 0;
-  tx_uncompressed_packets = 0;
-}
+/** The counters of the whole transport, before any packet. */
+export const NO_TRAFFIC = {
+  rx_crypt_packets: 0,
+  rx_compressed_packets: 0,
+  rx_compressed_original_bytes: 0,
+  rx_compressed_size_bytes: 0,
+  tx_crypt_packets: 0,
+  tx_compressed_packets: 0,
+  tx_compressed_original_bytes: 0,
+  tx_compressed_size_bytes: 0,
+  tx_uncompressed_packets: 0,
+};
 
 /** Of the way to one node over one link. */
 export class PathStats {

@@ -21,7 +21,7 @@ import {
 } from "./knet-retiring.ts";
 import { KnetSender } from "./knet-sender.ts";
 import { KnetState, type OwnLink, type Path, pathOf } from "./knet-state.ts";
-import { HandleStats, PathStats, typed } from "./knet-stats.ts";
+import { NO_TRAFFIC, PathStats, typed } from "./knet-stats.ts";
 import { KnetWatch } from "./knet-watch.ts";
 import { LinkOut, runPieces } from "./link-out.ts";
 import { checkSupported } from "./supported.ts";
@@ -194,7 +194,7 @@ export class KnetTransport implements HostTransport {
   }
 
   clearStats(): void {
-    this.#state.stats = new HandleStats();
+    this.#state.stats = { ...NO_TRAFFIC };
     for (const path of this.#state.paths()) path.stats = new PathStats();
   }
 

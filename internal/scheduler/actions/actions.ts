@@ -3,7 +3,7 @@ import { ActionMeta } from "../model/action-meta.ts";
 import { configuredOp } from "../model/configured-ops.ts";
 import { A, Needs, QuorumPolicy, Role } from "../model/constants.ts";
 import type { Node } from "../model/node.ts";
-import { actionMeta, onFailOf, roleAfterFailure } from "../model/operation-meta.ts";
+import { actionMeta, onFailOf } from "../model/operation-meta.ts";
 import { isOutOfReach } from "../model/remote-state.ts";
 import type { Resource } from "../model/resource.ts";
 import { isActive } from "../model/resource-state.ts";
@@ -77,7 +77,6 @@ function unpackOperation(ws: WorkingSet, resource: Resource, action: Action): vo
     else if (resource.needsQuorum) action.needs = Needs.quorum;
   }
   action.onFail = onFailOf(ws, resource, task, intervalMs, action.meta.get("on-fail"));
-  action.roleAfterFailure = roleAfterFailure(resource, task, action.onFail);
 }
 
 /** Oldest match; an action without node is given the node that is asked for. */

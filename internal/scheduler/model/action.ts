@@ -1,7 +1,7 @@
 import type { Element } from "../../xml/mod.ts";
 import { ActionMeta } from "./action-meta.ts";
 import type { ActionReason } from "./action-reason.ts";
-import { A, Needs, type OnFail, Role } from "./constants.ts";
+import { A, Needs, type OnFail } from "./constants.ts";
 import type { Node } from "./node.ts";
 import type { Resource } from "./resource.ts";
 
@@ -28,7 +28,6 @@ export class Action {
   reason: ActionReason | null = null;
   needs: Needs = Needs.nothing;
   onFail: OnFail = 2;
-  roleAfterFailure: Role = Role.unknown;
   intervalMs = 0;
   priority = 0;
   requiredRunnableBefore = 0;
@@ -42,8 +41,6 @@ export class Action {
   after: Link[] = [];
   /** Flag union per action in `after`, made once the list is long. */
   afterIndex: Map<Action, number> | null = null;
-  /** Notification data this action carries. */
-  notification: unknown = null;
 
   constructor(
     id: number,

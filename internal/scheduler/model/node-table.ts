@@ -1,4 +1,4 @@
-import { addScores, hashOrder, INFINITY_SCORE } from "../../base/mod.ts";
+import { addScores, hashOrder } from "../../base/mod.ts";
 import type { Node } from "./node.ts";
 
 const ABSENT = -1;
@@ -81,14 +81,6 @@ export class NodeTable {
     this.counts = null;
     if (this.#entered !== null) this.#entered = [];
     this.#copies = 0;
-    this.owner?.tableChanged();
-  }
-
-  /** -INFINITY for every node in the table. */
-  banAll(): void {
-    for (let i = 0; i < this.scores.length; i++) {
-      if (this.modes[i] !== ABSENT) this.scores[i] = -INFINITY_SCORE;
-    }
     this.owner?.tableChanged();
   }
 

@@ -152,10 +152,6 @@ export class WorkingSet {
   failedOps: { xml: Element; node: string; resource: string; failed: FailedOperation }[] = [];
   /** Node and name of each of them. */
   readonly failedNames = new Set<string>();
-  /** Instances disabled by configuration, blocked after failure, and all. */
-  disabledCount = 0;
-  blockedCount = 0;
-  instanceCount = 0;
 
   /** Lines of `crm_simulate -s` and `-U`, in order of printing. */
   scoreLines: string[] = [];
