@@ -10,7 +10,7 @@ import { callersReadAccess } from "./read-access.ts";
 const ABOUT_NODES = [
   /^A new membership \([\w.]+\) was formed[\w .:]*/,
   /^Engine of node \S+ \(\d+\) \w+/,
-  /^Quorum (acquired|lost)( \(\d+ members?\))?/,
+  /^Quorum (acquired|lost)( \(\d+ members?\))?(: no vote from the quorum device)?/,
   /^Designated Controller is \S+/,
   /^Lost \S+: \w+ is gone/,
   /^Node \S+ state is now \w+/,

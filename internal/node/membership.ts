@@ -110,7 +110,9 @@ export class Membership {
     this.#tellRing(before?.members ?? [], quorum.members);
     if ((before?.quorate ?? false) !== quorum.quorate) {
       const members = quorum.members.length;
-      effects.log("notice", `Quorum ${quorum.quorate ? "acquired" : "lost"} (${members} members)`);
+      const why = this.#deviceSyncMs > 0 ? ": no vote from the quorum device" : "";
+      if (quorum.quorate) effects.log("notice", `Quorum acquired (${members} members)`);
+      else effects.log("notice", `Quorum lost (${members} members)${why}`);
     }
     this.#tellQuorum(quorum);
     if (quorum.quorate && !this.#quorumSeen) {

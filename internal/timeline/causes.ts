@@ -285,14 +285,18 @@ function ofLine(line: Line, facts: Facts): Cause | null {
   if (text.startsWith("Engine of node ")) return news(`${node} joined the cluster`);
   if (/ Members joined: [\d ]+$/.test(text)) return news("a node joined the cluster");
   if (!text.startsWith("Quorum lost")) return null;
-  const device = facts.lines.findLast(
-    (each) => each.node === node && each.atMs <= atMs && each.text.startsWith("Quorum device "),
-  );
-  if (device?.text.includes("no longer") === true) {
-    const remedy = ["the node must reach the arbitrator or the other nodes: 'pcs quorum status'"];
-    const cause = `${node} lost quorum: too few nodes were left, and the quorum device did not vote for it`;
-    return { atMs, text: cause, remedy, isFault: true };
-  }
+  const unvoted = ofMissingVote(line);
+  if (unvoted !== null) return unvoted;
   const remedy = ["more than half of the nodes must run and reach each other: 'pcs quorum status'"];
   return { atMs, text: `${node} lost quorum: too few nodes were left`, remedy, isFault: true };
+}
+
+/** Null unless the line tells of a loss of quorum that the quorum device's vote would have prevented. */
+export function ofMissingVote({ atMs, node, text }: Line): Cause | null {
+  if (!/^Quorum lost .*: no vote from the quorum device$/.test(text)) return null;
+  const remedy = [
+    `'journalctl -u corosync-qdevice' on ${node} tells whether it could not reach the arbitrator, or lost to the other side`,
+  ];
+  const cause = `${node} lost quorum: too few nodes were left, and the quorum device did not vote for it`;
+  return { atMs, text: cause, remedy, isFault: true };
 }

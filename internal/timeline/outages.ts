@@ -1,6 +1,6 @@
 /** Gaps that have one cause are one outage. */
 import { shell } from "../base/mod.ts";
-import { type Cause, Causes, ofFailure, toldFor } from "./causes.ts";
+import { type Cause, Causes, ofFailure, ofMissingVote, toldFor } from "./causes.ts";
 import { changeText } from "./changes.ts";
 import { wasNotBegun } from "./decisions.ts";
 import {
@@ -91,11 +91,12 @@ function outageOf(episode: Episode, facts: Facts): Outage {
   const failures = [...new Set([...failed, ...blockingFailures(spanOf(episode), facts)])].map(
     ofFailure,
   );
+  const unvoted = within(spanOf(episode), facts.lines).flatMap((line) => ofMissingVote(line) ?? []);
   const removal = unfencedRemoval(gaps, facts);
   const remedy = [
     ...(removal?.remedy ?? []),
     ...fencingRemedy(episode, facts),
-    ...[cause, ...failures].flatMap(({ failure, remedy: own }) =>
+    ...[cause, ...failures, ...unvoted].flatMap(({ failure, remedy: own }) =>
       failure && !isRemoved(failure.resource, facts)
         ? [failureRemedy(failure, episode.endMs === Infinity, facts), ...own]
         : own,
@@ -106,7 +107,7 @@ function outageOf(episode: Episode, facts: Facts): Outage {
     atMs: Math.min(cause.atMs, gaps[0]!.fromMs),
     cause: cause.text,
     absences: absencesOf(gaps, facts),
-    response: responseOf(episode, [...failures, ...(removal?.steps ?? [])], facts),
+    response: responseOf(episode, [...failures, ...unvoted, ...(removal?.steps ?? [])], facts),
     remedy: [...new Set(remedy)],
   };
 }
