@@ -10,7 +10,7 @@ import {
   type Pairs,
   requiredOptions,
 } from "../checks/mod.ts";
-import { error, type Report } from "../frame/report.ts";
+import { error, info, type Report } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
 import {
   COMPRESSION,
@@ -246,8 +246,21 @@ export function checkDevice(
     ...reports,
     ...checkFileSyntax(modelOptions, "quorum device model"),
     ...checkDeviceGeneric(generic, occasion, hard),
+    ...hintAtKeywords(generic, nodeIds, occasion),
     ...checkHeuristics(heuristics, occasion, hard),
   ];
+}
+
+/** For options of the model or of the heuristics that were typed before their keyword. */
+function hintAtKeywords(generic: Pairs, nodeIds: readonly string[], occasion: Occasion): Report[] {
+  const ofModel = [...DEVICE_NET_REQUIRED, ...Object.keys(deviceNet(nodeIds))];
+  const model = occasion === "create" ? "model net" : "model";
+  return [...generic.keys()].flatMap((name) => {
+    const ofHeuristics = Object.hasOwn(HEURISTICS, name) || name.startsWith("exec_");
+    if (Object.hasOwn(DEVICE, name) || !(ofHeuristics || ofModel.includes(name))) return [];
+    const keyword = ofHeuristics ? "heuristics" : model;
+    return [info(`Hint: '${name}' belongs after '${keyword}', as in '${keyword} ${name}=...'`)];
+  });
 }
 
 function checkDeviceNet(

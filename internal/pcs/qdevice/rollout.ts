@@ -11,6 +11,7 @@ import { CONF_WRITTEN, reachable, type Target } from "../nodes/everywhere.ts";
 import { namesIn } from "../nodes/members.ts";
 import { parseVotes } from "../quorum/votes.ts";
 import { distributeCertificates, onNodes } from "./certificates.ts";
+import { HEURISTICS_FAIL, localDeviceStatus } from "./service.ts";
 
 const POLL_MS = 250;
 const HEADINGS = { enable: "Enabling", disable: "Disabling", start: "Starting", stop: "Stopping" };
@@ -138,6 +139,9 @@ async function switchOver(
     });
     throw failure;
   }
+  // A mistyped command costs no vote, so nothing else would show it.
+  if (!context.dryRun && (await localDeviceStatus(context)).heuristicsFail)
+    context.report.warning(HEURISTICS_FAIL);
 }
 
 /** A step that takes something back. Its failure must not hide the one that made it necessary. */

@@ -124,4 +124,8 @@ export async function qdeviceStatus(
     text += stdout;
   }
   context.print(text);
+  if (argv[1] !== undefined && !/^Cluster "/m.test(text))
+    context.report.warning(
+      `No cluster '${argv[1]}' is connected: 'pcs qdevice status net' lists those that are`,
+    );
 }

@@ -3,7 +3,7 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, LibraryError } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
-import { usesDevice } from "../qdevice/service.ts";
+import { HEURISTICS_FAIL, localDeviceStatus, usesDevice } from "../qdevice/service.ts";
 import { parseVotes, type Votes } from "./votes.ts";
 
 /** The exit code of `corosync-quorumtool -s` when it has printed the votes of a side without quorum. */
@@ -33,9 +33,10 @@ async function describeDevice(context: PcsContext, votes: Votes): Promise<void> 
   }));
   if (votes.quorate) context.print(survivableLosses({ needed: votes.needed, members }));
   const lacking = members.filter(({ hasDeviceVote }) => !hasDeviceVote).map(({ name }) => name);
+  const here = await localDeviceStatus(context);
+  if (here.heuristicsFail) context.report.warning(HEURISTICS_FAIL);
   if (lacking.length === 0) return;
-  const here = await context.env.tool(["corosync-qdevice-tool", "-s", "-v"]);
-  const problem = /^Last error:\s*(.*)$/m.exec(here.stdout)?.[1];
+  const { problem } = here;
   context.report.warning(
     problem === undefined
       ? `The quorum device does not vote on ${formatList(lacking)}: see 'pcs quorum device status --full' there`

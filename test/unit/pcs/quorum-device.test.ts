@@ -6,10 +6,10 @@ import { COROSYNC, COROSYNC_DEVICE, pcsInWorld, votesText } from "../../harness/
 const ADD = "quorum device add model net host=node3 algorithm=ffsplit";
 const VOTING = `${votesText(true, 2, 1, 2).replaceAll("NR", "A,V,NMW")}         0          1            Qdevice\n`;
 
-/** `fails`: the request that a node refuses. `votes`: what the ring says. `sbd`: SBD's settings. */
+/** `fails`: the request that a node refuses. `votes`: what the ring says. `sbd`: SBD's settings. `told`: what other tools print. */
 async function run(
   line: string,
-  { conf = COROSYNC, fails = "", votes = VOTING, sbd = "", running = true } = {},
+  { conf = COROSYNC, fails = "", votes = VOTING, sbd = "", running = true, told = "" } = {},
 ) {
   const requests: string[] = [];
   let file = conf;
@@ -25,7 +25,7 @@ async function run(
     }),
     tool: async ([name]) => ({
       code: 0,
-      stdout: name === "corosync-quorumtool" ? votes : "",
+      stdout: name === "corosync-quorumtool" ? votes : told,
       stderr: "",
     }),
     nodes: {
@@ -113,4 +113,38 @@ test.each([
     .replace("1            Qdevice", lacking === "node1" ? "0            Qdevice (votes 1)" : "$&");
   const { stderr } = await run(line, { conf: COROSYNC_DEVICE, votes });
   expect(stderr.includes("loss of the quorum")).toBe(refused);
+});
+
+test.each(["quorum status", "quorum device update heuristics mode=on exec_ping=/bin/pnig"])(
+  "%s warns if the heuristics fail, although all nodes have the vote",
+  async (line) => {
+    const warns = async (result: string) => {
+      const told = `Heuristics result:\t${result} (regular: Undefined, membership: Fail)\n`;
+      const { code, stderr } = await run(line, { conf: COROSYNC_DEVICE, told });
+      return [code, stderr.includes("Warning: The heuristics fail on this node")];
+    };
+    expect(await warns("Fail")).toEqual([0, true]);
+    expect(await warns("Pass")).toEqual([0, false]);
+  },
+);
+
+test.each([
+  ["update algorithm=lms", COROSYNC_DEVICE, ["'model algorithm=...'"]],
+  ["update timeout=9000 mode=on", COROSYNC_DEVICE, ["'heuristics mode=...'"]],
+  ["update exec_ls=/bin/ls", COROSYNC_DEVICE, ["'heuristics exec_ls=...'"]],
+  ["update colour=red", COROSYNC_DEVICE, []],
+  ["add host=node3 model net algorithm=lms", COROSYNC, ["'model net host=...'"]],
+])("quorum device %s is refused, and says where an option belongs", async (words, conf, hints) => {
+  const { code, stderr } = await run(`quorum device ${words}`, { conf });
+  expect(code).toBe(1);
+  expect([...stderr.matchAll(/^Hint: .* as in (.*)$/gm)].map(([, hint]) => hint)).toEqual(hints);
+});
+
+test("the status of a cluster that is not connected has a warning, and ends with 0 as in pcs", async () => {
+  const unknown = await run("qdevice status net nosuch");
+  expect([unknown.code, unknown.stderr]).toEqual([
+    0,
+    expect.stringContaining("No cluster 'nosuch'"),
+  ]);
+  expect((await run("qdevice status net pair", { told: 'Cluster "pair":\n' })).stderr).toBe("");
 });
