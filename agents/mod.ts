@@ -34,6 +34,5 @@ export const builtinAgents: BuiltinAgents = {
   "ocf:pacemaker:remote": script(remote),
   "stonith:external/sbd": { command: "external/sbd" },
   "stonith:fence_sandbox": { command: "fence_sandbox" },
-  "stonith:fence_sbd": { command: "fence_sbd" },
   "stonith:fence_watchdog": { script: fenceWatchdog },
 };

@@ -116,11 +116,6 @@ export const commands: Record<string, Command> = {
     load: () => import("./sbd/fence-agent.ts"),
     subcommand: true,
   },
-  fence_sbd: {
-    summary: "fence agent for SBD disks, where that of fence-agents is not installed",
-    load: () => import("./sbd/fence-agent.ts"),
-    subcommand: true,
-  },
   fence_sandbox: {
     summary: "fence agent that cuts the power of sandbox nodes",
     load: () => import("./agent/fence-sandbox.ts"),

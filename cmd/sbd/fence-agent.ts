@@ -1,7 +1,4 @@
-/**
- * The built-in fence agents for SBD disks: `fence_sbd`, and `external/sbd` for CIBs from SUSE. They
- * differ only in the name of the parameter that lists the disks.
- */
+/** The fence agent `external/sbd`, for CIBs from SUSE. There it is a plugin of cluster-glue. */
 import { parseArgs } from "node:util";
 import { parseBoolean } from "../../internal/base/mod.ts";
 import {
@@ -32,16 +29,16 @@ const MESSAGES = new Map<string, Message>([
 
 type Parameters = ReadonlyMap<string, string>;
 
-export async function main(argv: string[], name: string): Promise<number> {
+export async function main(argv: string[]): Promise<number> {
   const given = argv.length > 0 ? fromWords(argv) : fromInput(readStdin(INPUT_BYTES) ?? "");
   const action = given.get("action") ?? "reboot";
   if (action === "metadata") {
-    out(fenceMetadata(name));
+    out(fenceMetadata());
     return 0;
   }
   const local = SbdOptions.parse([]);
   if (!local.ok) return fail(local.error);
-  const listed = given.get("devices")?.replaceAll(",", ";") || given.get("sbd_device");
+  const listed = given.get("sbd_device");
   const devices = listed ? splitDevices(listed) : local.value.devices;
   const problem = devicesProblem(devices);
   if (problem !== null) return fail(problem);
@@ -111,7 +108,6 @@ function fromWords(args: string[]): Parameters {
   const options = {
     action: { ...text, short: "o" },
     plug: { ...text, short: "n" },
-    devices: text,
     sbd_device: text,
     delay: text,
     crashdump: text,

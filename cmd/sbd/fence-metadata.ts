@@ -1,29 +1,18 @@
 /** Name, type and description of each parameter. */
 type Parameter = readonly [string, "string" | "second", string];
 
-const IGNORED = "Accepted for compatibility; has no effect";
-
-const COMMON: readonly Parameter[] = [
+const PARAMETERS: readonly Parameter[] = [
   ["action", "string", "Fencing action"],
   ["plug", "string", "Name of the node's slot"],
   ["port", "string", "Another name of plug"],
   ["crashdump", "string", "If true, the node writes a crash dump instead of being reset"],
   ["delay", "second", "Seconds to wait before the poison pill is written"],
-];
-
-const OF_FENCE_SBD: readonly Parameter[] = [
-  ["devices", "string", "The SBD disks, separated by commas; SBD_DEVICE if left out"],
-  ["method", "string", IGNORED],
-  ["power_timeout", "second", IGNORED],
-];
-
-const OF_PLUGIN: readonly Parameter[] = [
   ["sbd_device", "string", "The SBD disks, separated by semicolons; SBD_DEVICE if left out"],
-  ["timeout_bypass", "string", IGNORED],
+  ["timeout_bypass", "string", "Accepted for compatibility; has no effect"],
 ];
 
-export function fenceMetadata(agent: string): string {
-  const parameters = [...COMMON, ...(agent === "fence_sbd" ? OF_FENCE_SBD : OF_PLUGIN)].map(
+export function fenceMetadata(): string {
+  const parameters = PARAMETERS.map(
     ([name, type, about]) =>
       `<parameter name="${name}" unique="0" required="0">\n<content type="${type}" />\n` +
       `<shortdesc lang="en">${about}</shortdesc>\n</parameter>\n`,
@@ -32,7 +21,7 @@ export function fenceMetadata(agent: string): string {
     .split(" ")
     .map((name) => `<action name="${name}" />\n`);
   return `<?xml version="1.0" ?>
-<resource-agent name="${agent}" shortdesc="Fence agent for SBD disks">
+<resource-agent name="external/sbd" shortdesc="Fence agent for SBD disks">
 <longdesc>Writes a poison pill into a node's mailbox on the shared disks, and waits until the node
 must have obeyed it or been reset by its watchdog. SBD has to run on every node.</longdesc>
 <parameters>

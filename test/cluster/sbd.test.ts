@@ -55,8 +55,10 @@ test("create, allocate, message, list and dump print what the fence agents parse
       "==Header on disk /dev/disk is dumped\n",
   );
   expect(run(at(), "external/sbd", "action=list\nsbd_device=/dev/disk;\n").out).toBe("node2,\n");
-  expect(run(at(), "fence_sbd", "action=status\ndevices=/dev/disk\nplug=node2\n").code).toBe(0);
-  expect(run(at(), "fence_sbd", "action=reboot\nplug=node3\n").code).toBe(1);
+  expect(run(at(), "external/sbd", "action=status\nsbd_device=/dev/disk\nplug=node2\n").code).toBe(
+    0,
+  );
+  expect(run(at(), "external/sbd", "action=reboot\nplug=node3\n").code).toBe(1);
 });
 
 test("a foreign disk is written by nothing but create, which leaves one that is too small alone", () => {

@@ -141,6 +141,12 @@ async function checkTimeouts(
   );
   context.report.all(problemReports(later, forced));
   context.report.stopOnErrors();
+  const needsDevice = disks !== null && sbdFenceDevices({ cib }).length === 0;
+  if (needsDevice && !(await context.env.agents.metadata("stonith:fence_sbd")).ok) {
+    context.report.warning(
+      "The fence agent fence_sbd is not installed. Install the package fence-agents-sbd on every node",
+    );
+  }
   return nextSteps(setup, cib, devices);
 }
 

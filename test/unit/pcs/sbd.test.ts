@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { ok } from "../../../internal/base/mod.ts";
+import { err, ok } from "../../../internal/base/mod.ts";
 import { COROSYNC, pcsInWorld } from "../../harness/pcs-world.ts";
 
 const dump = (watchdog: number, msgwait: number, uuid = "1") =>
@@ -17,15 +17,17 @@ interface World {
   file?: string;
   conf?: string;
   running?: boolean;
+  hasAgent?: boolean;
 }
 
 async function pcs(
   line: string,
-  { dumps = () => dump(5, 10), file, conf = PAIR, running = false }: World = {},
+  { dumps = () => dump(5, 10), file, conf = PAIR, running = false, hasAgent = true }: World = {},
 ) {
   const sent: Record<string, string[]> = {};
   const run = await pcsInWorld(line, false, (env) => ({
     ...env,
+    agents: hasAgent ? env.agents : { ...env.agents, metadata: async () => err("not found") },
     corosyncConf: { ...env.corosyncConf, read: async () => ok(conf) },
     systemFile: async (path) =>
       path === "/etc/default/sbd" && file ? ok(file) : env.systemFile(path),
@@ -86,6 +88,14 @@ test("enable writes each node's file, and names the steps that are left", async 
   expect(stderr).toContain("run: pcs stonith create sbd fence_sbd devices=/dev/a\n");
   expect(stderr).toContain("run: pcs property set stonith-timeout=159\n");
 });
+
+test.each([true, false])(
+  "enable names fence_sbd's package if it is missing: %p",
+  async (missing) => {
+    const { code, stderr } = await pcs("stonith sbd enable device=/dev/a", { hasAgent: !missing });
+    expect([code, stderr.includes("Install the package fence-agents-sbd")]).toEqual([0, missing]);
+  },
+);
 
 test("without disks a pair gets a tie breaker, which needs a stopped cluster", async () => {
   const { stderr, sent } = await pcs("stonith sbd enable");
