@@ -1,7 +1,8 @@
 /**
  * A pair of nodes that fence through one and three shared disks: who survives each fault, and for
  * how long the address is down. The stack `reference` runs Debian's sbd; with MUSTER_DEB=PACKAGE.deb
- * its last check takes the cluster over. Usage: bun test/lab/sbd.ts STACK [CHECK …]
+ * it also uses muster's disks, and muster takes it over.
+ * Usage: bun test/lab/sbd.ts STACK [CHECK …]
  */
 import { type Check, type Cluster, ensure, runChecks } from "./checks.ts";
 import { lab, must, on, Probe, seenTwice, until, witness } from "./machines.ts";
@@ -136,50 +137,94 @@ async function withoutDisks(cluster: Cluster): Promise<string> {
   return `a cut: ${seen}`;
 }
 
-/** Each side works on the other's disks, and then muster replaces the originals under services that run on. */
-async function takeOver(cluster: Cluster): Promise<string> {
-  const deb = process.env["MUSTER_DEB"];
-  if (cluster.stack !== "reference" || deb === undefined)
-    return "SKIPPED: needs reference and MUSTER_DEB";
-  await useDisks(cluster, disksInUse || 3);
-  await whole();
-  for (const node of NODES) lab("put", node, deb, "/root/muster.deb");
-  must("node1", "dpkg-deb -x /root/muster.deb /opt/ours");
-  const ours = "/opt/ours/usr/sbin/sbd";
-  const alike = (): void => {
-    for (const command of ["dump", "list"]) {
-      const [a, b] = ["sbd", ours].map((sbd) => must("node1", `${sbd} -d ${DISKS[0]} ${command}`));
-      ensure(a === b, `${command} differs:\n${a}\n${b}`);
-    }
+const OUR_SBD = "/opt/ours/usr/sbin/sbd";
+const ORIGINAL_SBD = "/opt/original-sbd";
+const DEB = process.env["MUSTER_DEB"];
+
+/** A check on the original stack, with muster's programs unpacked beside it on node1. */
+function besideOriginal(name: string, run: (cluster: Cluster) => Promise<string>): Check {
+  return {
+    name,
+    run: (cluster) => {
+      if (cluster.stack !== "reference" || DEB === undefined)
+        return "SKIPPED: needs reference and MUSTER_DEB";
+      for (const node of NODES) lab("put", node, DEB, "/root/muster.deb");
+      must("node1", `dpkg-deb -x /root/muster.deb /opt/ours && cp /usr/sbin/sbd ${ORIGINAL_SBD}`);
+      return run(cluster);
+    },
   };
-  alike();
-  ensure(must("node1", `${ours} ping node2`) === "", "the original does not answer our ping");
-  const before = resets().length;
-  must("node1", "pcs property set maintenance-mode=true && pcs cluster stop --all");
-  must("node1", `${ours} create && pcs cluster start --all --wait=120`);
-  alike();
-  const check = must("node1", "/opt/ours/usr/sbin/muster check --take-over");
-  must("node1", "pcs cluster stop --all");
-  must(
-    "node1",
-    `sbd ${DISKS.slice(0, disksInUse)
-      .map((disk) => `-d ${disk}`)
-      .join(" ")} create`,
-  );
-  for (const node of NODES) {
-    on(node, "systemctl kill -s KILL pcsd-ruby.service pcsd.service");
-    must(node, "rm -r /etc/systemd/system/sbd.service.d; sed -i 's/-T -Z -Z //' /etc/default/sbd");
-    must(node, "DEBIAN_FRONTEND=noninteractive apt-get -qq -y install /root/muster.deb");
-    must(node, "apt-get -qq -y purge '~c' && test -x /usr/sbin/fence_sbd");
+}
+
+function readAlike(): void {
+  for (const command of ["dump", "list"]) {
+    const [original, ours] = [ORIGINAL_SBD, OUR_SBD].map((sbd) =>
+      must("node1", `${sbd} -d ${DISKS[0]} ${command}`),
+    );
+    ensure(original === ours, `${command} differs:\n${original}\n${ours}`);
   }
-  must("node1", "pcs cluster start --all --wait=120 && pcs property set maintenance-mode=false");
+}
+
+const pillFrom = (sbd: string) => (): unknown =>
+  must("node1", `${sbd} -d ${DISKS.slice(0, disksInUse).join(" -d ")} message node2 reset`);
+
+/** The original's watchers run on a disk that muster has made, and obey muster's messages. */
+async function ourDisk(cluster: Cluster): Promise<string> {
+  await useDisks(cluster, 1);
+  await whole();
+  readAlike();
+  must("node1", `pcs cluster stop --all && ${OUR_SBD} create && ${OUR_SBD} allocate node2`);
+  must("node1", "pcs cluster start --all --wait=120");
+  readAlike();
+  ensure(must("node1", `${OUR_SBD} ping node2`) === "", "the original does not answer our ping");
+  return `muster's pill: ${await fault("pill", 1, "node2", pillFrom(OUR_SBD)).run(cluster)}`;
+}
+
+/** muster replaces the originals under a service that runs on, and goes on with their disks. */
+async function takeOver(cluster: Cluster): Promise<string> {
+  await useDisks(cluster, 3);
+  await whole();
+  readAlike();
+  const before = resets().length;
+  const check = must("node1", "/opt/ours/usr/sbin/muster check --take-over");
+  const probe = await Probe.start(VIP);
+  try {
+    must("node1", "pcs property set maintenance-mode=true && pcs cluster stop --all");
+    for (const node of NODES) {
+      // The original's pcsd-ruby takes a minute and a half to stop.
+      on(node, "systemctl kill -s KILL pcsd-ruby.service pcsd.service");
+      must(
+        node,
+        "rm -r /etc/systemd/system/sbd.service.d; sed -i 's/-T -Z -Z //' /etc/default/sbd",
+      );
+      must(node, "DEBIAN_FRONTEND=noninteractive apt-get -qq -y install /root/muster.deb");
+      must(node, "apt-get -qq -y purge '~c' && test -x /usr/sbin/fence_sbd");
+    }
+    must("node1", "pcs cluster start --all --wait=120 && pcs property set maintenance-mode=false");
+    await whole();
+  } finally {
+    probe.stop();
+  }
+  const outage = await probe.end();
   for (const node of NODES) must(node, "sbd status");
-  ensure(holds("node2") && resets().length === before, "the take-over disturbed a node");
-  const fenced = await fault("pill", disksInUse, "node2", fence).run({
-    ...cluster,
-    stack: "local",
-  });
-  return `${check.trim()}\nafterwards, a pill: ${fenced}`;
+  ensure(resets().length === before, "the take-over reset a node");
+  const ours = { ...cluster, stack: "local" };
+  return [
+    `outage ${outage.toFixed(1)} s`,
+    check.trim(),
+    `then a fencing: ${await fault("pill", 3, "node2", fence).run(ours)}`,
+    `the original's pill: ${await fault("pill", 3, "node2", pillFrom(ORIGINAL_SBD)).run(ours)}`,
+  ].join("\n");
+}
+
+/** The fence device as a CIB from SUSE has it, in the place of fence_sbd. */
+async function susePlugin(cluster: Cluster): Promise<string> {
+  if (cluster.stack === "reference") return "SKIPPED: Debian's Pacemaker has no such plugin";
+  await useDisks(cluster, disksInUse || 1);
+  const device = '<primitive id="stonith-sbd" class="stonith" type="external/sbd"/>';
+  must("node1", `cibadmin -C -o resources -X '${device}' && pcs stonith disable fence`);
+  const seen = await fault("pill", disksInUse, "node2", fence).run(cluster);
+  must("node1", "pcs stonith enable fence && pcs stonith delete stonith-sbd");
+  return seen;
 }
 
 withPackages("fence-agents-sbd");
@@ -191,6 +236,9 @@ await runChecks({ nodes: NODES.length, bare: true, prepare }, [
   fault("disk-lost-and-cut", 1, "node2", afterLoss(1, "hangs", cut)),
   fault("orderly-stops", 1, null, stopEach),
   fault("watcher-crashes", 1, null, () => must("node2", "kill -KILL $(cat /run/sbd.pid)")),
+  besideOriginal("our-disk", ourDisk),
+  fault("pill", 3, "node2", fence),
+  fault("one-lost", 3, null, () => setDisks("node2", 1, "fails")),
   fault("one-hangs-and-pill", 3, "node2", () => {
     for (const node of NODES) setDisks(node, 1, "hangs");
     return fence();
@@ -198,8 +246,9 @@ await runChecks({ nodes: NODES.length, bare: true, prepare }, [
   fault("two-lost", 3, null, () => setDisks("node2", 2, "fails")),
   fault("two-lost-and-cut", 3, "node2", afterLoss(2, "fails", cut)),
   fault("all-lost-and-pill", 3, "node2", afterLoss(3, "fails", fence)),
+  { name: "external-sbd", run: susePlugin },
   { name: "without-disks", run: withoutDisks },
-  { name: "take-over", run: takeOver, spoils: true },
+  { ...besideOriginal("take-over", takeOver), spoils: true },
 ]);
 // The hardware ends with this process.
 process.exit();
