@@ -29,6 +29,14 @@ export const BUGS: readonly Bug[] = [
     says: "both sides have quorum",
   },
   {
+    name: "decision-with-a-lost-quorum",
+    file: "controller/bootstrap.ts",
+    from: '.set("have-quorum", "0")',
+    to: "",
+    qdevice: true,
+    says: "has no quorum, and requests the fencing",
+  },
+  {
     name: "quorum-outlives-the-pill",
     file: "node/watchdog.ts",
     from: "if (disks > 0 && this.#context.cluster().isBeingFenced)",

@@ -2,7 +2,8 @@
  * Whole simulated clusters under random faults:
  * `npm run sim -- --seed N | --seeds N [--from F] | --hours H | --fresh SECONDS`,
  * `--storm whole|model` for quick faults only, `--faults N` for so many in each run, `--nodes N`, `--kinds KIND,…` (test/simulator/faults.ts);
- * `--qdevice` for two nodes with a quorum device, `--disks` for a cluster with SBD;
+ * `--qdevice` for two nodes with a quorum device, `--disks` for a cluster with SBD,
+ * `--uneven-scheduler` for scheduler runs of varying length;
  * a seed with other faults: `--seed N --script FILE`;
  * or one told in a folder: `npm run sim -- --scenario NAME | all [--rewrite]`. See README.md here.
  * The exit code is 0 when all went well, 3 when a check failed; any other is this program's own failure.
@@ -38,6 +39,7 @@ const { values } = parseArgs({
     script: { type: "string" },
     scenario: { type: "string" },
     qdevice: { type: "boolean", default: false },
+    "uneven-scheduler": { type: "boolean", default: false },
     rewrite: { type: "boolean", default: false },
     log: { type: "boolean", default: false },
     first: { type: "boolean", default: false },
@@ -64,6 +66,7 @@ function optionsOf(seed: number): RunOptions {
   return {
     seed,
     qdevice: values.qdevice,
+    unevenScheduler: values["uneven-scheduler"],
     ...(faults === undefined ? {} : { faults: Number(faults) }),
     ...(nodes === undefined ? {} : { nodes: Number(nodes) }),
     ...(kinds === undefined ? {} : { kinds: kinds.split(",") }),

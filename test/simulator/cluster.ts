@@ -72,6 +72,8 @@ export class SimulatedCluster {
   readonly onConfirmed: ((target: string, action: string) => void)[] = [];
   /** Told when a fencing device has done its work. */
   readonly onFenced: ((target: string, by: string, action: string) => void)[] = [];
+  /** Told of each line of the log. */
+  readonly onNote: ((who: string, text: string) => void)[] = [];
   /** Told before a watchdog resets its machine. */
   readonly onReset: ((machine: Machine) => void)[] = [];
   /** Told when an engine has ended for good, as one does that hears of its own fencing. */
@@ -166,6 +168,7 @@ export class SimulatedCluster {
   note(who: string, kind: string, text: string): void {
     const at = (this.elapsedMs / 1000).toFixed(3).padStart(9);
     this.log.push(`${at} ${who.padEnd(7)} ${kind.padEnd(7)} ${text}`);
+    for (const tell of this.onNote) tell(who, text);
   }
 
   powerOn(): void {

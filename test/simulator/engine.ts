@@ -11,6 +11,7 @@ import {
   Timers,
   watcherOptions,
 } from "../../internal/node/mod.ts";
+import type { RingQuorum } from "../../internal/ports/mod.ts";
 import { schedule } from "../../internal/scheduler/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 import type { HeldCib } from "./disk.ts";
@@ -19,8 +20,8 @@ import { malformedMessage } from "./malformed.ts";
 import { BABBLE, SILENT } from "./world.ts";
 import { timeZone } from "./zones.ts";
 
-/** Time of a scheduler run. */
-const SCHEDULE_MS = 5;
+/** Time of a search in a Worker. */
+const SEARCH_MS = 5;
 /** Events that reach a process that does not run; what is beyond was lost by whoever sent it. */
 const WAITING_LIMIT = 100_000;
 
@@ -41,6 +42,8 @@ export class Engine {
   stopping = false;
   /** Its ring has told it of quorum at some time. */
   hadQuorum = false;
+  /** The last report of quorum that it has read. */
+  quorum: RingQuorum | null = null;
   /** A broken copy follows each message that it sends. */
   garbles = false;
   /** What kills each of its agents at work, by run. */
@@ -139,6 +142,7 @@ export class Engine {
       return;
     }
     if (event.type === "stop") this.stopping = true;
+    if (event.type === "ring" && event.event.type === "quorum") this.quorum = event.event.quorum;
     for (const effect of this.#effects(event)) {
       if (this.#alive) this.#do(effect);
     }
@@ -174,7 +178,7 @@ export class Engine {
         return;
       case "search": {
         const found = runSearch(effect.cib, effect.search);
-        this.#context.queue.after(SCHEDULE_MS, () => this.step({ type: "found", found }));
+        this.#context.queue.after(SEARCH_MS, () => this.step({ type: "found", found }));
         return;
       }
       case "schedule":
@@ -247,7 +251,7 @@ export class Engine {
     this.#context.scheduled(this.#machine);
     const graph = this.#graphOf(cib);
     const error = graph === null ? "the scheduler failed" : null;
-    this.#context.queue.after(SCHEDULE_MS + this.#machine.schedulerLagMs, () =>
+    this.#context.queue.after(this.#machine.schedulerMs() + this.#machine.schedulerLagMs, () =>
       this.step({ type: "scheduled", run, graph, error }),
     );
   }

@@ -26,6 +26,7 @@ const EMPTY_CIB =
 /** How long a supervisor takes to start an engine that exited. */
 const RESPAWN_MS = 200;
 const NOTICE_MS = 2_000;
+const SCHEDULE_MS = 5;
 
 export type RemoteEffect = Extract<NodeEffect, { link: string }>;
 
@@ -99,6 +100,8 @@ export class Machine {
   clockOffsetMs = 0;
   /** How long its timers take, compared with true time. */
   clockRate = 1;
+  /** How long the next run of its scheduler takes. */
+  schedulerMs = (): number => SCHEDULE_MS;
   /** How much longer than usual its scheduler takes. */
   schedulerLagMs = 0;
   /** When it, or its engine, last stood still. */

@@ -1,7 +1,9 @@
 import type { SimulatedCluster } from "./cluster.ts";
+import type { Machine } from "./machine.ts";
 
 /** Orders given before quorum was lost may still be on their way for this long. */
 const ORDER_IN_FLIGHT_MS = 1_000;
+const FENCING_REQUEST = /^Requesting fencing \((?:reboot|off)\) of node (\S+)/;
 
 /** What is remembered of a node while its partition has no quorum. */
 interface Loss {
@@ -13,6 +15,7 @@ interface Loss {
 /**
  * Quorum is for more than half of the nodes. Nothing starts in a partition without it. With no-quorum-policy=freeze it goes on managing what
  * it ran, which may move, but only to nodes that had quorum before: those the other side fences.
+ * A DC that knows that it has no quorum has no node outside its partition fenced.
  */
 export class QuorumWatch {
   readonly #cluster: SimulatedCluster;
@@ -28,6 +31,18 @@ export class QuorumWatch {
     this.#fail = fail;
     const { length } = cluster.machines;
     this.#majorityOf = cluster.twoNode ? 0 : length;
+    cluster.onNote.push((who, text) => {
+      const target = FENCING_REQUEST.exec(text)?.[1];
+      if (target !== undefined) this.#fencingRequested(cluster.machine(who), target);
+    });
+  }
+
+  #fencingRequested(dc: Machine, target: string): void {
+    const quorum = dc.engine?.quorum;
+    const victim = this.#cluster.machines.find(({ name }) => name === target);
+    if (quorum?.quorate !== false || victim === undefined || policyOf(dc) === "ignore") return;
+    if (!quorum.members.includes(victim.nodeId))
+      this.#fail(`${dc.name} has no quorum, and requests the fencing of ${target}`);
   }
 
   /** To be called after every change of the ring or of an engine. */
@@ -63,15 +78,19 @@ export class QuorumWatch {
     if (loss === undefined) return;
     // Whoever stood still learns of it late.
     if (atMs - Math.max(loss.sinceMs, machine.resumedMs) <= ORDER_IN_FLIGHT_MS) return;
-    const policy = machine.node?.cib
-      .first("configuration")
-      ?.descendants("nvpair")
-      .find((pair) => pair.get("name") === "no-quorum-policy");
-    const frozen = policy?.get("value") === "freeze";
+    const frozen = policyOf(machine) === "freeze";
     if (!frozen || !loss.ran.has(resource)) {
       this.#fail(`${resource} starts on ${node}, which has no quorum`);
     } else if (this.#quorate.get(machine.nodeId) !== machine.engine?.pid) {
       this.#fail(`${resource} starts on ${node}, which has had no quorum since it came`);
     }
   }
+}
+
+function policyOf({ node }: Machine): string | null {
+  const pair = node?.cib
+    .first("configuration")
+    ?.descendants("nvpair")
+    .find((each) => each.get("name") === "no-quorum-policy");
+  return pair?.get("value") ?? null;
 }

@@ -27,6 +27,8 @@ const FIRST_FAULT_MS = 10_000;
 const DEVICE_LAG_MS = 400;
 const CLOCKS_APART_MS = 2_000;
 const WATCHDOG_MS = 15_000;
+/** From quicker than a message's way round the ring to slower than most operations. */
+const SCHEDULER_TIMES_MS = [0, 0, 1, 5, 20, 300];
 
 export interface RunOptions {
   seed: number;
@@ -42,6 +44,8 @@ export interface RunOptions {
   qdevice?: boolean;
   /** The cluster fences through one to three SBD disks; it then has 2 to 4 nodes. */
   disks?: boolean;
+  /** Each run of a scheduler takes a time of its own; with `qdevice` it always does. */
+  unevenScheduler?: boolean;
   /** These faults instead of the seed's own. */
   script?: Script;
   /** Something that must go wrong: shows that the checkers see it. */
@@ -81,6 +85,12 @@ function drawSite(
 
 function drawDevice(random: SeededRandom): Pick<Script, "twoNode" | "qdevice"> {
   return { twoNode: false, qdevice: random.pick(["ffsplit", "ffsplit", "lms", "2nodelms"]) };
+}
+
+/** With random numbers of its own, so that a seed keeps its cluster and its faults. */
+function varyScheduler({ machines }: SimulatedCluster, seed: number): void {
+  const random = new SeededRandom(seed * 7919 + 2);
+  for (const machine of machines) machine.schedulerMs = () => random.pick(SCHEDULER_TIMES_MS);
 }
 
 class Run {
@@ -124,6 +134,7 @@ class Run {
     for (const machine of this.#cluster.machines) {
       machine.clockOffsetMs = random.between(-CLOCKS_APART_MS, CLOCKS_APART_MS);
     }
+    if (qdevice || options.unevenScheduler === true) varyScheduler(this.#cluster, seed);
     const names = this.#cluster.machines.map((machine) => machine.name);
     this.#configuration = randomConfiguration(random, names, sbd ? "fence_sbd" : "fence_sim");
     this.#admin = new Administrator(this.#cluster, random);

@@ -69,8 +69,7 @@ describe.each(["ffsplit", "lms"])("%s", (algorithm) => {
 
   test("the loser fences nobody, even if its scheduler is quicker than the record of the lost quorum", () => {
     const { cluster, devices, outcome } = pair(algorithm);
-    // This cancels the time that a simulated scheduler takes.
-    cluster.machine("node1").schedulerLagMs = -5;
+    cluster.machine("node1").schedulerMs = () => 0;
     cluster.ring.partition([[1], [2]]);
     devices.cut(1, true);
     cluster.fencingMs = 10_000;
@@ -118,6 +117,7 @@ describe.each(["ffsplit", "lms"])("%s", (algorithm) => {
     devices.cut(1, true);
     cluster.run(11_900);
     expect(cluster.ring.view(1).quorate).toBe(false);
+    expect(cluster.log.join()).toContain("Quorum lost (1 members): no vote from the quorum device");
   });
 });
 
