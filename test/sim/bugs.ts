@@ -150,11 +150,18 @@ export const BUGS: readonly Bug[] = [
   {
     name: "side-without-quorum-wins",
     file: "node/group/winning-copy.ts",
-    // Two things stand against it: what is live with quorum goes first, and then the baseline decides.
+    // Three rules prevent it: a fenced node's copy loses, a copy with quorum goes first, and the baseline decides.
     from:
       "    if (quorate && !offer.quorate && !isAhead(offer, all)) continue;\n" +
       "    if (best === null || newer(entry, best, baselines)) best = entry;\n",
     to: "    if (best === null || newer(entry, best, quorate && !baselines)) best = entry;\n",
+    also: [
+      {
+        file: "node/group/lineage.ts",
+        from: "const fenced = [...this.#fenced, ...pending];",
+        to: "const fenced = pending.slice(0, 0);",
+      },
+    ],
     kinds: ["partition", "configuration-change"],
   },
   {
