@@ -104,8 +104,14 @@ export const commands: Record<string, Command> = {
     load: () => import("./sandbox/main.ts"),
     subcommand: true,
   },
+  status: {
+    summary: "shows whether all is well, what happened in the last 24 hours, and what runs where",
+    load: () => import("./status/main.ts"),
+    usageCode: 3,
+    subcommand: true,
+  },
   top: {
-    summary: "shows whether all is well, and what runs where",
+    summary: "shows the status live in a terminal",
     load: () => import("./top/main.ts"),
     usageCode: 64,
     subcommand: true,

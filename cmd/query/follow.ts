@@ -1,6 +1,7 @@
 import { watchEngine } from "../../internal/host/clients/mod.ts";
 import type { Overview } from "../../internal/overview/mod.ts";
 import { readOverview } from "./cluster.ts";
+import { followRecent } from "./recent.ts";
 
 /** Nothing tells of links that fail, or of an engine that hangs. */
 const POLL_MS = 2_000;
@@ -16,6 +17,7 @@ export async function* overviews(): AsyncGenerator<Overview> {
   void watch(() => changed.resolve());
   let overview: Overview | undefined;
   let readMs = -Infinity;
+  const withRecent = followRecent();
   for (;;) {
     changed = Promise.withResolvers<void>();
     const begun = performance.now();
@@ -23,7 +25,7 @@ export async function* overviews(): AsyncGenerator<Overview> {
     if (outdated) readMs = begun;
     overview = await readOverview(outdated ? undefined : overview);
     const restMs = REST.factor * (performance.now() - begun);
-    yield overview;
+    yield await withRecent(overview);
     await Bun.sleep(Math.min(Math.max(restMs, REST.leastMs), REST.mostMs));
     await Promise.race([changed.promise, Bun.sleep(POLL_MS)]);
   }

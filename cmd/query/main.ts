@@ -13,7 +13,7 @@ may change: scripts use the API ('muster help api'), people 'muster top'.
 const ANSWERS: {
   [Name in keyof Questions]: (input: Questions[Name][0]) => Promise<Questions[Name][1]>;
 } = {
-  overview: () => readOverview(),
+  overview: async () => (await import("./recent.ts")).withRecent(await readOverview()),
   cib: async () => (await import("./cib-json.ts")).cibJson(required(await readCibText())),
   configuration: async (words) => (await import("./pcs.ts")).configuration(words),
   history: async (wanted) => selectHistory(required(await readCib()), wanted),

@@ -1,11 +1,11 @@
 import { ExitCode } from "../../internal/base/mod.ts";
 import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
-import type { Overview } from "../../internal/overview/mod.ts";
-import { terminalLines } from "../../internal/web/mod.ts";
 import { errOut, out } from "../io.ts";
 import { asksForHelp, parseWords, UsageError } from "../parse-words.ts";
 import { PATIENT, readOverview } from "../query/cluster.ts";
 import { overviews } from "../query/follow.ts";
+import { withRecent } from "../query/recent.ts";
+import { screenLines } from "./screen.ts";
 
 const USAGE = `Usage: muster top [--once]
 
@@ -36,18 +36,9 @@ export async function main(argv: string[]): Promise<number> {
   }
   const { stdin, stdout, env } = process;
   if (!once && stdin.isTTY && stdout.isTTY && env["TERM"] !== "dumb") return live();
-  const overview = await readOverview();
-  out(`${lines(overview, Infinity).join("\n")}\n`);
+  const overview = await withRecent(await readOverview());
+  out(`${screenLines(overview, Infinity).join("\n")}\n`);
   return overview.engine === "running" ? 0 : ExitCode.DISCONNECT;
-}
-
-function lines(overview: Overview, rows: number): string[] {
-  const { columns, isTTY } = process.stdout;
-  return terminalLines(overview, {
-    rows,
-    columns: columns || 120,
-    color: isTTY && Bun.enableANSIColors,
-  });
 }
 
 async function live(): Promise<number> {
@@ -68,6 +59,6 @@ async function live(): Promise<number> {
 
 async function draw(): Promise<void> {
   for await (const overview of overviews()) {
-    out(`\x1b[H${lines(overview, process.stdout.rows || 24).join("\x1b[K\r\n")}\x1b[J`);
+    out(`\x1b[H${screenLines(overview, process.stdout.rows || 24).join("\x1b[K\r\n")}\x1b[J`);
   }
 }

@@ -14,3 +14,4 @@ export { nounOf } from "./resource-findings.ts";
 export { withNodeNames } from "./ring-names.ts";
 export { FINDINGS, fillIn } from "./sentences.ts";
 export { predictSplit } from "./split.ts";
+export { VERDICT_CODES, verdictOf } from "./verdict.ts";

@@ -179,6 +179,25 @@ export const Finding = z
   .meta({ id: "Finding" });
 export type Finding = z.infer<typeof Finding>;
 
+export const Downtime = z.object({
+  service: z.string(),
+  fromMs: Moment,
+  toMs: Moment.nullable(),
+  before: z.string(),
+  after: z.string().nullable(),
+  neverRan: z.boolean().optional().describe("`before` is where it failed to come up"),
+  deletedMs: Moment.optional().describe("When it was deleted, if it has not run since"),
+  mayRun: z.boolean().optional().describe("Its stop failed, and nothing has ended it since"),
+});
+
+const Incident = z.object({
+  atMs: Moment,
+  cause: z.string().describe("The first fault"),
+  events: names.describe("Further faults and fencings, in order"),
+  absences: z.array(Downtime.extend({ times: z.number().describe("How often it went down") })),
+  remedy: names,
+});
+
 export const Overview = z
   .object({
     name: z.string(),
@@ -202,6 +221,10 @@ export const Overview = z
     failures: z.array(Operation),
     fencing: Fencing,
     ring: z.union([Ring, z.null()]),
+    recent: z
+      .array(Incident)
+      .optional()
+      .describe("The last 24 hours, newest first; absent if the caller may not read the logs"),
   })
   .meta({ id: "Cluster" });
 export type Overview = z.infer<typeof Overview>;

@@ -7,7 +7,7 @@ import type {
   LogExcerpt,
   ParameterDescription,
 } from "./configuration.ts";
-import { Moment, type Operation, type Overview } from "./model.ts";
+import { Downtime, Moment, type Operation, type Overview } from "./model.ts";
 
 const texts = z.array(z.string());
 export const Id = z.string().min(1).max(Limits.nameCharacters);
@@ -96,21 +96,7 @@ export const Timeline = z
       z.object({
         atMs: Moment,
         cause: z.string(),
-        absences: z.array(
-          z.object({
-            service: z.string(),
-            fromMs: Moment,
-            toMs: Moment.nullable(),
-            before: z.string(),
-            after: z.string().nullable(),
-            neverRan: z.boolean().optional().describe("`before` is where it failed to come up"),
-            deletedMs: Moment.optional().describe("When it was deleted, if it has not run since"),
-            mayRun: z
-              .boolean()
-              .optional()
-              .describe("Its stop failed, and nothing has ended it since"),
-          }),
-        ),
+        absences: z.array(Downtime),
         response: texts,
         remedy: texts,
       }),

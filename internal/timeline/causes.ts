@@ -212,7 +212,7 @@ function isRemote(node: string, { settings }: Facts): boolean {
   return agent.split(" ").includes("type=remote") || hasGuest(settings, node);
 }
 
-function ofLoss(loss: Loss, facts: Facts): Cause {
+export function ofLoss(loss: Loss, facts: Facts): Cause {
   const { atMs, silentMs, node, text, remote } = loss;
   const last = facts.losses.findLast((each) => each.node === node) ?? loss;
   const backMs = rejoinedMs(last, facts) === null ? null : rejoinedMs(loss, facts);

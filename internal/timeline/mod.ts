@@ -1,7 +1,9 @@
 export { type Decision, wasNotBegun } from "./decisions.ts";
-export { factsOf } from "./facts.ts";
+export { type Facts, factsOf } from "./facts.ts";
+export { downtimeText, incidentsOf } from "./incidents.ts";
 export { linesOf } from "./log-lines.ts";
+export { absencesSince } from "./outages.ts";
 export { settingsOf } from "./settings.ts";
-export { eventLines, outageLines } from "./text.ts";
+export { eventLines, outageLines, stamp } from "./text.ts";
 export { timelineOf } from "./timeline.ts";
 export type * from "./types.ts";

@@ -30,7 +30,7 @@ interface Episode {
 }
 
 /** The same fault again within this time belongs to the same outage. */
-const RELAPSE_MS = 60_000;
+export const RELAPSE_MS = 60_000;
 const MOST_OUTAGES = 200;
 /** What follows a bundle's id in those of its containers, connections and addresses. */
 const BUNDLE_PART = /-(?:(?:docker-|podman-)?\d+|ip-[^-]+)$/;
@@ -51,6 +51,21 @@ export function outagesOf(facts: Facts, sinceMs: number): Outage[] {
       const cause = toldFor(episode.cause, away, facts, prover);
       return outageOf({ ...episode, cause }, facts);
     });
+}
+
+/** The outages that a fault began. `knownMs`: when the cluster learned of the fault. */
+export function faultOutages(facts: Facts, sinceMs: number): (Outage & { knownMs: number })[] {
+  return episodesOf(facts)
+    .filter(({ cause }) => cause.isFault && cause.atMs >= sinceMs)
+    .slice(-MOST_OUTAGES)
+    .map((episode) => ({ ...outageOf(episode, facts), knownMs: episode.cause.atMs }));
+}
+
+/** The services that went down from `sinceMs` on, whatever the cause. */
+export function absencesSince(facts: Facts, sinceMs: number): Absence[] {
+  const counts = ({ resource, fromMs }: Gap): boolean =>
+    fromMs >= sinceMs && !facts.places.get(resource)?.isFenceDevice;
+  return absencesOf(gapsOf(facts).filter(counts), facts);
 }
 
 /** Of what was away and what holds it. A remote node's name is that of its connection. */

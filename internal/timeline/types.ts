@@ -38,6 +38,18 @@ export interface Outage {
   remedy: string[];
 }
 
+/** A fault, the faults that followed it within a minute of each other, and their outages. */
+export interface Incident {
+  atMs: number;
+  /** The first fault. */
+  cause: string;
+  /** Further faults and fencings, in order. */
+  events: string[];
+  /** What is still down comes first. */
+  absences: Absence[];
+  remedy: string[];
+}
+
 export interface Absence {
   /** A resource or a group; `db (promoted)` when only that role is meant. */
   service: string;

@@ -310,6 +310,7 @@ export const CHINESE = {
   "What happened, and why": "发生了什么，为什么",
   "Last hour": "最近一小时",
   "Last day": "最近一天",
+  "Last 24 hours": "最近 24 小时",
   "Last week": "最近一周",
   Outages: "服务中断",
   "This node's files tell of none.": "此节点的文件中没有记录。",

@@ -1,6 +1,7 @@
 import { styleText } from "node:util";
 import { printable } from "../base/mod.ts";
 import { FINDINGS, type Finding, type Overview, type ResourceState } from "../overview/mod.ts";
+import { downtimeText, stamp } from "../timeline/mod.ts";
 import { commandLine } from "./command-line.ts";
 import {
   causeFirst,
@@ -22,12 +23,16 @@ const COLORS = {
   notice: "dim",
 } as const;
 const GAP = 2;
+const MOST_INCIDENTS = 10;
+const MOST_DOWNTIMES = 3;
 
 type Cell = { text: string; tone?: Tone };
 export interface Screen {
   columns: number;
   rows: number;
   color: boolean;
+  /** Seconds east of UTC at a moment, which is in seconds since 1970. Without it, times are in UTC. */
+  localOffset?: (epochSeconds: number) => number;
 }
 
 /** The page's first screen as lines. */
@@ -42,8 +47,10 @@ export function terminalLines(overview: Overview, screen: Screen): string[] {
     ...shown.flatMap(findingLines),
     ...more(findings.length - shown.length),
   ];
+  const recent = recentLines(overview, screen);
+  if (recent.length > 0) lines.push(...(findings.length > 0 ? [[]] : []), ...recent);
   if (overview.engine === "running") {
-    if (findings.length > 0) lines.push([]);
+    if (findings.length > 0 || recent.length > 0) lines.push([]);
     const room = Math.max(1, screen.rows - lines.length - 3);
     lines.push(
       ...placement(overview, inOrder(resources, overview, room).slice(0, room), screen.columns),
@@ -69,6 +76,29 @@ function findingLines({ subject, severity, text, detail, next, command }: Findin
     [{ text: `* ${text}`, tone: severity }, { text: detail && ` (${detail})` }],
     [{ text: `  ${pointsToPage ? commandLine(["resource", "explain", subject]) : next}` }],
     ...(command.length > 0 ? [[{ text: `  ${commandLine(command)}` }]] : []),
+  ];
+}
+
+function recentLines({ recent = [] }: Overview, { rows, localOffset }: Screen): Cell[][] {
+  if (recent.length === 0) return [];
+  const count = recent.length === 1 ? "1 incident" : `${recent.length} incidents`;
+  const shown = recent.slice(0, Math.min(MOST_INCIDENTS, Math.max(1, rows / 16)));
+  const lines = shown.flatMap(({ atMs, cause, absences }) => {
+    const offset = localOffset?.(Math.floor(atMs / 1000)) ?? 0;
+    const downtimes = absences.slice(0, MOST_DOWNTIMES).map(downtimeText);
+    if (absences.length > MOST_DOWNTIMES)
+      downtimes.push(`and ${absences.length - MOST_DOWNTIMES} more`);
+    return [
+      `  ${stamp(atMs, { node: "", offset }).slice(11, 16)}  ${cause}`,
+      `         ${downtimes.join("; ") || "no service was down"}`,
+    ];
+  });
+  return [
+    [
+      { text: `Last 24 hours: ${count}`, tone: "warning" },
+      { text: " ('muster incident timeline' has the details)", tone: "notice" },
+    ],
+    ...lines.map((text) => [{ text }]),
   ];
 }
 

@@ -52,7 +52,7 @@ const allowed: Record<string, string[]> = {
   ring: [...member, "host"],
   overview: [...node, "status"],
   api: [...node, "overview", "status", "pcs", "host", "web", "timeline", "config-file"],
-  web: [...cib, "overview", "pcs"],
+  web: [...cib, "overview", "pcs", "timeline"],
 };
 
 /** Modules without clock, random, file, socket or process. */

@@ -6,6 +6,7 @@ import { FormLink, Pages, pageOf, Search, type Selection, Verdict } from "../par
 import { counts, headline, inOrder, machines } from "../summary.ts";
 import { Findings } from "./findings.tsx";
 import { type Folding, Matrix } from "./matrix.tsx";
+import { Recent } from "./recent.tsx";
 
 /** These keep the first view small, however large the cluster. */
 const MOST_ROWS = 60;
@@ -29,6 +30,7 @@ export const HomeView: FC<Props> = ({ overview, ...selection }) => (
       {overview.ring?.device?.survives && <p class="faint">{t(overview.ring.device.survives)}</p>}
     </Verdict>
     <Findings findings={overview.findings} />
+    <Recent recent={overview.recent} />
     {overview.engine === "running" && <Placement overview={overview} {...selection} />}
   </Page>
 );

@@ -92,24 +92,9 @@ function outage({ atMs, cause, absences, response, remedy }: Timeline["outages"]
             <Said text={cause} />
           </h3>
         )}
-        {absences
-          .slice(0, MOST_ABSENCES)
-          .map(({ service, fromMs, toMs, before, after, mayRun, deletedMs }) => (
-            <p class="row">
-              {deletedMs !== undefined ? (
-                <Chip tone="warning">{t("deleted")}</Chip>
-              ) : toMs === null ? (
-                <Chip tone="critical">{mayRun ? t("may still run") : t("still away")}</Chip>
-              ) : (
-                <Chip tone="warning">{t("away for {0}", duration(toMs - fromMs))}</Chip>
-              )}
-              {service}
-              <span class="faint">
-                {before}
-                {after && after !== before && ` → ${after}`}
-              </span>
-            </p>
-          ))}
+        {absences.slice(0, MOST_ABSENCES).map((absence) => (
+          <Downtime {...absence} />
+        ))}
         {absences.length > MOST_ABSENCES && (
           <small>{t("{0} more", absences.length - MOST_ABSENCES)}</small>
         )}
@@ -122,6 +107,31 @@ function outage({ atMs, cause, absences, response, remedy }: Timeline["outages"]
     </li>
   );
 }
+
+export const Downtime: FC<Timeline["outages"][number]["absences"][number]> = ({
+  service,
+  fromMs,
+  toMs,
+  before,
+  after,
+  mayRun,
+  deletedMs,
+}) => (
+  <p class="row">
+    {deletedMs !== undefined ? (
+      <Chip tone="warning">{t("deleted")}</Chip>
+    ) : toMs === null ? (
+      <Chip tone="critical">{mayRun ? t("may still run") : t("still away")}</Chip>
+    ) : (
+      <Chip tone="warning">{t("away for {0}", duration(toMs - fromMs))}</Chip>
+    )}
+    {service}
+    <span class="faint">
+      {before}
+      {after && after !== before && ` → ${after}`}
+    </span>
+  </p>
+);
 
 function eventList(events: Timeline["events"]): Child {
   return (

@@ -1,0 +1,41 @@
+/** What this node's logs alone tell. That is quick, since no scheduler input is read. */
+import { type Facts, factsOf, type Incident, incidentsOf } from "../../internal/timeline/mod.ts";
+import { collectPart } from "./collect.ts";
+import { IncidentError, type Part } from "./file.ts";
+
+interface Logged {
+  part: Part;
+  facts: Facts;
+}
+
+/** Null if the engine keeps no log file, or the caller may not read it. */
+export async function readLogs(node: string, sinceMs: number): Promise<Logged | null> {
+  try {
+    const part = { ...(await collectPart(sinceMs)), node, inputs: [] };
+    const facts = factsOf([{ ...part, history: [] }], Date.now());
+    return facts.lines.some(({ ofRing }) => !ofRing) ? { part, facts } : null;
+  } catch (error) {
+    if (error instanceof IncidentError) return null;
+    throw error;
+  }
+}
+
+/** The incidents of a period, oldest first and without secrets. Null as for {@link readLogs}. */
+export async function readIncidents(
+  node: string,
+  sinceMs: number,
+  untilMs?: number,
+): Promise<Incident[] | null> {
+  const logged = await readLogs(node, sinceMs);
+  if (logged === null) return null;
+  const incidents = incidentsOf(logged.facts, sinceMs, untilMs);
+  if (incidents.length === 0) return [];
+  // An agent's reason for a failure may quote a password.
+  const texts = incidents.flatMap(({ cause, events }) => [cause, ...events]);
+  const { packPart } = await import("./pack.ts");
+  const { log: clean } = await packPart({ ...logged.part, log: texts });
+  return incidents.map((incident) => {
+    const [cause = "", ...events] = clean.splice(0, 1 + incident.events.length);
+    return { ...incident, cause, events };
+  });
+}

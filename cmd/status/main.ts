@@ -1,0 +1,34 @@
+import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
+import { VERDICT_CODES, verdictOf } from "../../internal/overview/mod.ts";
+import { errOut, out } from "../io.ts";
+import { asksForHelp, parseWords, UsageError } from "../parse-words.ts";
+import { PATIENT, readOverview } from "../query/cluster.ts";
+import { withRecent } from "../query/recent.ts";
+import { screenLines } from "../top/screen.ts";
+
+const USAGE = `Usage: muster status [--json]
+
+Shows whether all is well, what to do if not, what happened in the last 24 hours, and what runs
+where. It changes nothing.
+
+  --json     the same as data, in the form of the API's /api/v1/cluster
+
+Exit code: 0 all is well, 1 a warning, 2 critical, 3 unknown.
+`;
+
+export async function main(argv: string[]): Promise<number> {
+  if (asksForHelp(argv)) {
+    out(USAGE);
+    return 0;
+  }
+  const { json, _: stray } = parseWords(argv, { json: { type: "boolean" } });
+  if (stray.length > 0) throw new UsageError(`unknown argument '${stray[0]}'; see --help`);
+  const info = await callEngine("info", {}, PATIENT);
+  if (!info.ok && shutOut(info.error)) {
+    errOut("muster status: permission denied; run it as root or a member of haclient\n");
+    return VERDICT_CODES.unknown;
+  }
+  const overview = await withRecent(await readOverview());
+  out(`${json ? JSON.stringify(overview) : screenLines(overview, Infinity).join("\n")}\n`);
+  return VERDICT_CODES[verdictOf(overview)];
+}

@@ -1,0 +1,79 @@
+/** Incidents: faults that follow each other closely, with the outages that they caused. */
+import { ofFailure, ofLoss } from "./causes.ts";
+import { fencingText } from "./events.ts";
+import type { Facts } from "./facts.ts";
+import { faultOutages, RELAPSE_MS } from "./outages.ts";
+import type { Absence, Incident } from "./types.ts";
+import { durationText } from "./words.ts";
+
+/** For each list of one incident. */
+const MOST_ITEMS = 20;
+
+interface Fault {
+  /** When the cluster learned of it. */
+  knownMs: number;
+  atMs: number;
+  text: string;
+  absences?: Absence[];
+  remedy?: string[];
+}
+
+/** The incidents that the cluster learned of in this period, oldest first. Planned stops and moves are none. */
+export function incidentsOf(facts: Facts, sinceMs: number, untilMs: number = Infinity): Incident[] {
+  const faults = faultsOf(facts, sinceMs)
+    .filter(({ knownMs }) => knownMs >= sinceMs && knownMs <= untilMs)
+    .sort((a, b) => a.knownMs - b.knownMs);
+  const series: Fault[][] = [];
+  for (const fault of faults) {
+    const last = series.at(-1);
+    if (last !== undefined && fault.knownMs - last.at(-1)!.knownMs < RELAPSE_MS) last.push(fault);
+    else series.push([fault]);
+  }
+  return series.map(incidentOf);
+}
+
+function faultsOf(facts: Facts, sinceMs: number): Fault[] {
+  const outages = faultOutages(facts, sinceMs).map((each) => ({ ...each, text: each.cause }));
+  const losses = facts.losses
+    .filter(({ atMs }) => atMs >= sinceMs)
+    .map((loss) => ({ ...ofLoss(loss, facts), knownMs: loss.atMs, atMs: loss.silentMs }));
+  // A probe fails at every start of a node that lacks the agent. If that matters, there is an outage.
+  const failures = facts.operations
+    .filter(
+      ({ phase, task, intervalMs }) => phase === "failed" && (task !== "monitor" || intervalMs),
+    )
+    .map((operation) => ({ ...ofFailure(operation), knownMs: operation.atMs }));
+  const fencings = facts.lines.flatMap(({ atMs, text: line }) => {
+    const text = atMs < sinceMs ? null : fencingText(line);
+    return text === null ? [] : { knownMs: atMs, atMs, text };
+  });
+  return [...outages, ...losses, ...failures, ...fencings];
+}
+
+function incidentOf(faults: Fault[]): Incident {
+  const [cause = "", ...events] = new Set(faults.map(({ text }) => text));
+  const absences = faults.flatMap((fault) => fault.absences ?? []);
+  const isOver = ({ toMs }: Absence): number => Number(toMs !== null);
+  return {
+    atMs: faults[0]!.atMs,
+    cause,
+    events: shortened(events),
+    absences: absences.sort((a, b) => isOver(a) - isOver(b)),
+    remedy: shortened([...new Set(faults.flatMap((fault) => fault.remedy ?? []))]),
+  };
+}
+
+function shortened(texts: string[]): string[] {
+  const more = texts.length - MOST_ITEMS;
+  return more > 0 ? [...texts.slice(0, MOST_ITEMS), `and ${more} more`] : texts;
+}
+
+/** `web was down for 12.3 s (node3 -> node2)`. */
+export function downtimeText(absence: Absence): string {
+  const { service, fromMs, toMs, before, after, times } = absence;
+  if (absence.mayRun) return `${service} could not be stopped, and may still run on ${before}`;
+  if (absence.deletedMs !== undefined) return `${service} was down until it was deleted`;
+  if (toMs === null) return `${service} is still down`;
+  const span = `${times > 1 ? `${times} times in` : "for"} ${durationText(toMs - fromMs)}`;
+  return `${service} was down ${span} (${before === after ? `on ${before}` : `${before} -> ${after}`})`;
+}

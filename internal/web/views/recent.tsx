@@ -1,0 +1,38 @@
+import type { FC } from "hono/jsx";
+import type { Overview } from "../../overview/mod.ts";
+import { t } from "../frame.ts";
+import { Card, Said, Time } from "../parts.tsx";
+import { Downtime } from "./timeline.tsx";
+
+const MOST_INCIDENTS = 3;
+const MOST_ABSENCES = 3;
+
+/** The incidents of the last 24 hours; nothing if there was none. */
+export const Recent: FC<Pick<Overview, "recent">> = ({ recent = [] }) =>
+  recent.length === 0 ? null : (
+    <Card title={t("Last 24 hours")}>
+      <ol class="list">
+        {recent.slice(0, MOST_INCIDENTS).map(({ atMs, cause, absences }) => (
+          <li class="entry">
+            <span class="faint">
+              <Time ms={atMs} />
+            </span>
+            <div class="stack">
+              <Said text={cause} />
+              {absences.slice(0, MOST_ABSENCES).map((absence) => (
+                <Downtime {...absence} />
+              ))}
+              {absences.length > MOST_ABSENCES && (
+                <small>{t("{0} more", absences.length - MOST_ABSENCES)}</small>
+              )}
+            </div>
+          </li>
+        ))}
+      </ol>
+      <a href="/ui/timeline">
+        {recent.length > MOST_INCIDENTS
+          ? t("{0} more", recent.length - MOST_INCIDENTS)
+          : t("What happened, and why")}
+      </a>
+    </Card>
+  );
