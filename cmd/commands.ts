@@ -24,6 +24,11 @@ export const commands: Record<string, Command> = {
     load: () => import("./agent/main.ts"),
     subcommand: true,
   },
+  alert: {
+    summary: "sends a test message to the recipients of the built-in alert",
+    load: () => import("./alert/main.ts"),
+    subcommand: true,
+  },
   "announce-address": {
     summary: "tells the neighbours at which interface an address is",
     load: () => import("./agent/announce-address.ts"),

@@ -1,3 +1,4 @@
+export { BUILT_IN_ALERT, readAlerts } from "./alerts/config.ts";
 export { Complaints } from "./complaints.ts";
 export { beginLife, LIFE_NOTE } from "./crash-loop.ts";
 export { nodeEndpoints } from "./endpoints.ts";

@@ -172,6 +172,7 @@ export class Node {
     const { alerts, effects } = this.#parts;
     const event = { type: "run-done" as const, run: run.slice(2), outcome };
     if (run.startsWith("al/")) alerts.done(run, outcome);
+    else if (run.startsWith("incident/")) this.#parts.incidents.done(run, outcome);
     else if (run.startsWith("x/")) effects.toExecutor(event);
     else effects.toFencer(event);
   }
@@ -214,6 +215,8 @@ export class Node {
         return this.#parts.watchers.gathered();
       case "searches":
         return this.#parts.searches.rested();
+      case "incidents":
+        return this.#parts.incidents.tick();
       case "held":
         return group.outbox.refuseQueued();
       case "stop-alone":

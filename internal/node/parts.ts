@@ -7,6 +7,7 @@ import { ExecutorAdapter } from "./adapters/executor.ts";
 import { FencerAdapter } from "./adapters/fencer.ts";
 import { remoteLinks } from "./adapters/remotes.ts";
 import { Alerts } from "./alerts/alerts.ts";
+import { IncidentAlerts } from "./alerts/incidents.ts";
 import { Complaints } from "./complaints.ts";
 import { Effects } from "./effects.ts";
 import { Changes } from "./group/changes.ts";
@@ -54,6 +55,7 @@ export class Parts {
   readonly attributes: AttributesAdapter;
   readonly remotes: RemoteLinks;
   readonly alerts: Alerts;
+  readonly incidents = new IncidentAlerts(this);
   readonly watchdog: Watchdog | null;
   readonly sbdAttribute = new SbdAttribute(this);
 

@@ -51,11 +51,13 @@ function faultsOf(facts: Facts, sinceMs: number): Fault[] {
 }
 
 function incidentOf(faults: Fault[]): Incident {
-  const [cause = "", ...events] = new Set(faults.map(({ text }) => text));
+  // A fencing can be logged before the loss of its target, which tells more.
+  const first = faults.find(({ remedy }) => remedy !== undefined) ?? faults[0]!;
+  const [cause = "", ...events] = new Set([first, ...faults].map(({ text }) => text));
   const absences = faults.flatMap((fault) => fault.absences ?? []);
   const isOver = ({ toMs }: Absence): number => Number(toMs !== null);
   return {
-    atMs: faults[0]!.atMs,
+    atMs: first.atMs,
     cause,
     events: shortened(events),
     absences: absences.sort((a, b) => isOver(a) - isOver(b)),

@@ -1,9 +1,10 @@
 import { Paths, readDefaults } from "../../../internal/host/os/mod.ts";
 import { absent, metric, type Sample } from "../../../internal/overview/mod.ts";
 import { unpackStatus } from "../../../internal/scheduler/mod.ts";
-import { now, readCib, required } from "../cluster.ts";
+import { now, readCib, readOverview, required } from "../cluster.ts";
 import { readRing } from "../ring.ts";
 import { engineMetrics } from "./engine.ts";
+import { healthMetrics } from "./health.ts";
 import { pacemakerMetrics } from "./pacemaker.ts";
 import { ringMetrics } from "./ring.ts";
 import { drbdMetrics, sbdMetrics, splitBrainMetrics } from "./storage.ts";
@@ -26,6 +27,7 @@ export async function collectMetrics(): Promise<string> {
   if (Bun.which("drbdsetup") !== null) collectors["drbd"] = drbdMetrics;
   const successes: Sample[] = [];
   const durations: Sample[] = [];
+  const health = readOverview().then(healthMetrics, () => "");
   const texts = await Promise.all(
     Object.entries(collectors).map(async ([collector, collect]) => {
       const begun = performance.now();
@@ -39,6 +41,7 @@ export async function collectMetrics(): Promise<string> {
   return (
     texts.join("") +
     marks +
+    (await health) +
     metric("ha_cluster_scrape_success", "1 if the collector had an answer", successes) +
     metric("ha_cluster_scrape_duration_seconds", "The time that the collector took", durations)
   );

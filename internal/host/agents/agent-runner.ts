@@ -1,4 +1,5 @@
 import type { AgentId, RunOutcome } from "../../executor/mod.ts";
+import { BUILT_IN_ALERT } from "../../node/mod.ts";
 import type { Cancel, Log, SpawnResult } from "../../ports/mod.ts";
 import { errnoText } from "../os/errno-text.ts";
 import { clusterOwner } from "../os/ownership.ts";
@@ -7,7 +8,7 @@ import { baseEnvironment, makeAgentFolders, workingFolder } from "./agent-enviro
 import type { AgentHost, AgentRun } from "./agent-host.ts";
 import { AgentJournal } from "./agent-journal.ts";
 import { logErrorOutput } from "./agent-log.ts";
-import { type BuiltinAgents, findAgent, METADATA_INPUT } from "./agents.ts";
+import { type BuiltinAgents, findAgent, METADATA_INPUT, ownCommand } from "./agents.ts";
 import { environmentWithSecrets, inputWithSecrets } from "./secrets.ts";
 import { spawn } from "./spawn.ts";
 
@@ -129,6 +130,11 @@ function runAlert(
   done: (outcome: RunOutcome) => void,
 ): Cancel {
   const env = { ...environment, ...run.env };
+  // The built-in agent reads logs that only root may read. No option of the alert is in its environment.
+  if (run.path === BUILT_IN_ALERT) {
+    const own = { argv: [...ownCommand(), "alert", "send"], env, timeoutMs: run.timeoutMs };
+    return spawn.run(own, (result) => done(outcomeOf(result)));
+  }
   // A sandbox node has the rights of whoever started it, and no users of its own.
   const drops = process.geteuid?.() === 0 && rootPrefix() === "";
   const user = drops ? clusterOwner() : null;

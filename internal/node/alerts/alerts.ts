@@ -11,7 +11,7 @@ import { type OperationResult, OpStatus } from "../../executor/mod.ts";
 import type { FenceRecord } from "../../fencer/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { NodeEffect } from "../types.ts";
-import { type AlertCall, type AlertKind, readAlerts } from "./config.ts";
+import { type AlertCall, type AlertKind, BUILT_IN_ALERT, readAlerts } from "./config.ts";
 import { type AlertOutcome, AlertQueue } from "./queue.ts";
 import { formatTime } from "./time.ts";
 
@@ -102,7 +102,7 @@ export class Alerts {
     if (this.#cib === null) return;
     // Rules go by time, too.
     for (const call of readAlerts(this.#cib, this.#now())) {
-      if (!call.kinds.has(kind)) continue;
+      if (call.path === BUILT_IN_ALERT || !call.kinds.has(kind)) continue;
       if (attribute !== null && call.attributes?.has(attribute) === false) continue;
       this.#call(call, { kind, ...values });
     }

@@ -2,6 +2,9 @@ import { parseBoolean } from "../../base/mod.ts";
 import { type DateTime, parseTimeMs, unpackNvpairs } from "../../cib/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 
+/** The path that stands for the built-in agent, which sends one message for each incident. */
+export const BUILT_IN_ALERT = "muster:incidents";
+
 export type AlertKind = "node" | "fencing" | "resource" | "attribute";
 
 /** One call of an alert agent for each event: an alert, or one of its recipients. */

@@ -1,6 +1,6 @@
 import type { AttributeMessage } from "../../attributes/mod.ts";
 import { ExitCode } from "../../base/mod.ts";
-import { readAction } from "../../controller/mod.ts";
+import { type HistoryResult, readAction } from "../../controller/mod.ts";
 import { parseXml } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
 import { remoteArrivals } from "../remote/state.ts";
@@ -26,6 +26,7 @@ export class Inbox {
     const by = names.byId(from).name;
     const operation = result && operationLine(result, requests);
     if (operation) effects.log("info", operation);
+    if (result && operation?.includes("] failed: ")) this.#noteFailure(result);
     if (applied.configChanged) effects.log("info", configurationLine(applied.after));
     if (applied.changed) watchers.changed();
     if (applied.changed && NEWS.has(reason)) this.#noteDates(requests);
@@ -43,6 +44,13 @@ export class Inbox {
     if (applied.failure !== null && reason !== "client") {
       effects.log("error", `A ${reason} change of ${by} failed: ${applied.failure.message}`);
     }
+  }
+
+  #noteFailure({ resource, task, intervalMs, node }: HistoryResult): void {
+    const text = `the ${task} of ${resource} on ${node} failed`;
+    // A probe fails wherever the agent is not installed, which need not be a fault.
+    const isProbe = task === "monitor" && intervalMs === 0;
+    this.#parts.incidents.note(isProbe ? null : text, `${text} ${intervalMs}`);
   }
 
   #tellOfRemotes({ before, after }: Applied): void {
@@ -124,6 +132,9 @@ export class Inbox {
         return;
       case "fence-cleanup":
         effects.toFencer({ type: "history-cleanup", target: message.node });
+        return;
+      case "reported":
+        if (sender !== options.nodeName) this.#parts.incidents.reported(message.recipient, message.agoMs);
         return;
     }
   }

@@ -165,6 +165,15 @@ export const GROUP_MESSAGES = [
   }),
   message("done", "engine", "What a tool waits for has ended", { token, error: text.nullable() }),
   message("fence-cleanup", "engine", "Forget fencing history", { node: text.nullable() }),
+  message(
+    "reported",
+    "engine",
+    "The built-in alert has told a recipient of the faults until then",
+    {
+      recipient: text,
+      agoMs: amount,
+    },
+  ),
 ];
 
 export type GroupMessage = MessageOf<typeof GROUP_MESSAGES>;

@@ -1,0 +1,34 @@
+import {
+  metric,
+  type Overview,
+  type Sample,
+  VERDICT_CODES,
+  verdictOf,
+} from "../../../internal/overview/mod.ts";
+
+const SEVERITIES = ["critical", "warning", "notice"];
+/** Each finding is a time series, and a cluster that is down can have one for every resource. */
+const MOST_FINDINGS = 200;
+
+/** What `muster status` says. These metrics are there also while the cluster is stopped. */
+export function healthMetrics(overview: Overview): string {
+  const { name: cluster, findings } = overview;
+  const counts = SEVERITIES.map(
+    (severity): Sample => [
+      { severity },
+      findings.filter((each) => each.severity === severity).length,
+    ],
+  );
+  const present = findings
+    .slice(0, MOST_FINDINGS)
+    .map(({ kind, subject, severity }): Sample => [{ kind, subject, severity }, 1]);
+  const verdict = VERDICT_CODES[verdictOf(overview)];
+  return [
+    metric("muster_info", "The names of the cluster and of this node", [
+      [{ cluster_name: cluster, node: overview.seenFrom }, 1],
+    ]),
+    metric("muster_health", "0 ok, 1 warning, 2 critical, 3 unknown", [[{}, verdict]]),
+    metric("muster_findings", "The number of findings", counts),
+    metric("muster_finding", "1 for each finding", present),
+  ].join("");
+}
