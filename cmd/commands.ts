@@ -44,6 +44,12 @@ export const commands: Record<string, Command> = {
     load: () => import("./config-file/apply.ts"),
     subcommand: true,
   },
+  drill: {
+    summary: "proves that failover works: moves each service, or fences a node",
+    load: () => import("./drill/main.ts"),
+    usageCode: 2,
+    subcommand: true,
+  },
   export: {
     summary: "prints the cluster's configuration as YAML",
     load: () => import("./config-file/export.ts"),

@@ -5,7 +5,7 @@ export { brokenLinks, judge } from "./findings.ts";
 export { runsOnWhenCutOff, spareLinks } from "./link-cut.ts";
 export { metric, type Sample } from "./metric-text.ts";
 export * from "./model.ts";
-export { historyOf, selectHistory } from "./operations.ts";
+export { historyOf, pendingOperations, selectHistory } from "./operations.ts";
 export { Outages } from "./outages.ts";
 export { judgePartialView, withinSight } from "./partial-view.ts";
 export * from "./problem.ts";

@@ -1,4 +1,5 @@
 import { execStatusText, exitText, withoutInstance } from "../base/mod.ts";
+import { OpStatus } from "../executor/mod.ts";
 import type { WorkingSet } from "../scheduler/mod.ts";
 import { isMaskedProbe } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
@@ -22,6 +23,13 @@ export function historyOf(cib: Element): Operation[] {
     .sort((a, b) => Number(b.get("call-id")) - Number(a.get("call-id")))
     .map((xml) => operation(xml, xml.ancestor("node_state")?.get("uname") ?? "", xml.parent!.id))
     .sort(newestFirst);
+}
+
+/** The operations that are under way, the oldest first. */
+export function pendingOperations(cib: Element): Operation[] {
+  return historyOf(cib)
+    .filter(({ result }) => result === execStatusText(OpStatus.PENDING))
+    .reverse();
 }
 
 /** A group, clone or bundle has the history of the primitives in it. */

@@ -51,6 +51,7 @@ const allowed: Record<string, string[]> = {
   member,
   ring: [...member, "host"],
   overview: [...node, "status"],
+  drill: [...node, "status", "overview"],
   api: [...node, "overview", "status", "pcs", "host", "web", "timeline", "config-file"],
   web: [...cib, "overview", "pcs", "timeline"],
 };
@@ -58,6 +59,7 @@ const allowed: Record<string, string[]> = {
 /** Modules without clock, random, file, socket or process. */
 const pureModules = new Set([
   "overview",
+  "drill",
   "base",
   "xml",
   "cib",

@@ -43,9 +43,10 @@ export async function fail(tool: ToolRun): Promise<number> {
 }
 
 /** Waits, for `--timeout` at most, until the cluster has nothing left to do. */
-export function settle(tool: ToolRun): Promise<LocalAnswer<"waitIdle">> {
+export async function settle(tool: ToolRun): Promise<LocalAnswer<"waitIdle">> {
   const limit = timeoutMs(tool) ?? LONGEST_WAIT_MS;
-  return callEngine("waitIdle", { timeoutMs: limit }, { timeoutMs: limit + 5000 });
+  const { showingProgress } = await import("../../wait-progress.ts");
+  return showingProgress(callEngine("waitIdle", { timeoutMs: limit }, { timeoutMs: limit + 5000 }));
 }
 
 /** `--wait`: until the cluster has nothing left to do. */

@@ -2,6 +2,7 @@ import type { AttributeMessage } from "../../attributes/mod.ts";
 import { ExitCode } from "../../base/mod.ts";
 import { type HistoryResult, readAction } from "../../controller/mod.ts";
 import { parseXml } from "../../xml/mod.ts";
+import { watchDrill } from "../drill-expiry.ts";
 import type { Parts } from "../parts.ts";
 import { remoteArrivals } from "../remote/state.ts";
 import { configurationLine, leavingNodes, lostServicesLine, operationLine } from "./change-log.ts";
@@ -77,6 +78,7 @@ export class Inbox {
     alerts.configure(cib);
     effects.toFencer({ type: "cib", cib });
     jobLimits.configure();
+    watchDrill(this.#parts);
   }
 
   /** Any other message, from ourselves too; also while the members are not agreed. */
@@ -134,7 +136,8 @@ export class Inbox {
         effects.toFencer({ type: "history-cleanup", target: message.node });
         return;
       case "reported":
-        if (sender !== options.nodeName) this.#parts.incidents.reported(message.recipient, message.agoMs);
+        if (sender !== options.nodeName)
+          this.#parts.incidents.reported(message.recipient, message.agoMs);
         return;
     }
   }

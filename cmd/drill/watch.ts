@@ -1,0 +1,91 @@
+/** Watches the cluster while a drill runs. */
+import { ExitCode, printable } from "../../internal/base/mod.ts";
+import { troubleSince } from "../../internal/drill/mod.ts";
+import { callEngine } from "../../internal/host/clients/mod.ts";
+import { type Facts, factsOf } from "../../internal/overview/mod.ts";
+import { unpackStatus, type WorkingSet } from "../../internal/scheduler/mod.ts";
+import { absencesSince, downtimeText } from "../../internal/timeline/mod.ts";
+import { readLogs } from "../incident/recent.ts";
+import { out } from "../io.ts";
+import { now, readCib } from "../query/cluster.ts";
+import { showingProgress } from "../wait-progress.ts";
+
+const POLL_MS = 1_000;
+/** Operations have timeouts of their own, so a step ends long before this. */
+const LONGEST_STEP_MS = 3_600_000;
+/** The engine writes its log in the background. */
+const LOG_DELAY_MS = 200;
+
+/** Ends a drill. The message says what went wrong. */
+export class DrillFailure extends Error {}
+
+export function print(...lines: string[]): void {
+  out(lines.map((line) => `${printable(line)}\n`).join(""));
+}
+
+export async function readWorking(): Promise<WorkingSet> {
+  const cib = await readCib();
+  if (!cib.ok) throw new DrillFailure("the cluster on this node no longer answers");
+  return unpackStatus(cib.value, now());
+}
+
+/** Whether the cluster has nothing left to do within `timeoutMs`. */
+export async function becomesIdle(timeoutMs: number): Promise<boolean> {
+  const answer = await callEngine("waitIdle", { timeoutMs }, { timeoutMs: timeoutMs + 5_000 });
+  if (answer.ok || answer.error.code === ExitCode.TIMEOUT) return answer.ok;
+  throw new DrillFailure("the cluster on this node no longer answers");
+}
+
+interface Wait {
+  /** What else must hold once the cluster is idle, and the failure if it does not in time. */
+  until?: { holds: (working: WorkingSet) => boolean; withinMs: number; otherwise: string };
+  meanwhile?: () => Promise<void>;
+}
+
+export class Watch {
+  readonly #before: Facts;
+  readonly #interrupted: AbortSignal;
+  readonly #fenced: string | undefined;
+
+  /** The loss of the node `fenced` is intended. */
+  constructor(before: Facts, interrupted: AbortSignal, fenced?: string) {
+    this.#before = before;
+    this.#interrupted = interrupted;
+    this.#fenced = fenced;
+  }
+
+  /** Waits until the cluster is idle. Throws a {@link DrillFailure} at the first failure or an interruption. */
+  settled(wait: Wait = {}): Promise<WorkingSet> {
+    return showingProgress(this.#poll(wait));
+  }
+
+  async #poll({ until, meanwhile }: Wait): Promise<WorkingSet> {
+    const begunMs = performance.now();
+    for (;;) {
+      const isIdle = await becomesIdle(POLL_MS);
+      const working = await readWorking();
+      if (this.#interrupted.aborted) throw new DrillFailure("it was interrupted");
+      const trouble = troubleSince(this.#before, factsOf(working, ""), this.#fenced);
+      if (trouble !== null) throw new DrillFailure(trouble);
+      if (isIdle && (until?.holds(working) ?? true)) return working;
+      const waitedMs = performance.now() - begunMs;
+      if (isIdle && until !== undefined && waitedMs > until.withinMs)
+        throw new DrillFailure(until.otherwise);
+      if (waitedMs > LONGEST_STEP_MS)
+        throw new DrillFailure("the cluster is still busy after an hour");
+      await meanwhile?.();
+      if (isIdle) await Bun.sleep(POLL_MS / 2);
+    }
+  }
+
+  /** Prints the outages that began from `sinceMs` on, as this node's log shows them. */
+  async printOutages(sinceMs: number): Promise<void> {
+    await Bun.sleep(LOG_DELAY_MS);
+    const logged = await readLogs(this.#before.seenFrom, Infinity);
+    const texts =
+      logged === null
+        ? ["the outage was not measured: the engine's log file cannot be read"]
+        : absencesSince(logged.facts, sinceMs).map(downtimeText);
+    print(...(texts.length > 0 ? texts : ["no service was down"]).map((text) => `  ${text}`));
+  }
+}

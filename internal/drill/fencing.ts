@@ -1,0 +1,63 @@
+/** What a drill expects when it fences a node. */
+import { err, ok, type Result, shell } from "../base/mod.ts";
+import type { Overview } from "../overview/mod.ts";
+import type { Forecast, Placement } from "../status/mod.ts";
+import { lostSince } from "./services.ts";
+
+interface FencingPlan {
+  node: string;
+  /** What the loss of the node interrupts. */
+  outages: Forecast["outages"];
+  /** What can run nowhere else. */
+  stranded: string[];
+  warnings: string[];
+}
+
+/** `forecast` is for the loss of `node`. The error says why the node is not fenced. */
+export function planFencing(
+  overview: Overview,
+  placement: ReadonlyMap<string, Placement>,
+  node: string,
+  forecast: Forecast,
+): Result<FencingPlan> {
+  const { seenFrom, fencing, nodes } = overview;
+  if (node === seenFrom)
+    return err(
+      `a node cannot watch its own fencing; run '${shell`muster drill --fence ${node}`}' on another node`,
+    );
+  if (!fencing.enabled)
+    return err("fencing is turned off; see 'muster help install' for how to set it up");
+  const state = nodes.find(({ name }) => name === node)?.state;
+  if (state !== "online" && state !== "standby")
+    return err(`${node} is not online: its state is '${state}'`);
+  if (fencing.targets.some((target) => target.node === node && target.fenceable === "no"))
+    return err(`no fence device can fence ${node}; see 'pcs stonith config'`);
+  if (forecast.warnings.some((text) => /no quorum|by its watchdog/.test(text)))
+    return err(`the cluster would not survive the loss of ${node}. ${forecast.warnings.join(" ")}`);
+  const after = new Map(forecast.placement.map((each) => [each.resource, each]));
+  const devices = overview.resources.filter(({ agent }) => agent.startsWith("stonith:"));
+  const isService = (id: string): boolean => !devices.some((device) => device.id === id);
+  return ok({
+    node,
+    outages: forecast.outages.filter(({ resource, to }) => to !== null && isService(resource)),
+    stranded: lostSince(placement.values(), after),
+    warnings: forecast.warnings,
+  });
+}
+
+export function fencingPlanLines({ node, outages, stranded, warnings }: FencingPlan): string[] {
+  const effects = [
+    ...outages.map(({ resource, part, from, to }) => {
+      const name = part === "promoted" ? `${resource} (promoted)` : resource;
+      return from === to ? `${name} restarts on ${to}` : `${name} moves from ${from} to ${to}`;
+    }),
+    ...stranded.map((name) => `${name} STAYS DOWN until ${node} is back`),
+  ];
+  return [
+    `The drill fences ${node} without a shutdown. Whatever else runs on that machine ends too.`,
+    ...(effects.length > 0 ? effects : ["no service should be interrupted"]).map(
+      (text) => `  ${text}`,
+    ),
+    ...warnings.map((text) => `Warning: ${text}`),
+  ];
+}

@@ -1,0 +1,153 @@
+/** Which moves a drill makes. The scheduler is asked about each of them. */
+import { err, type LocalTime, ok, type Result, shell } from "../base/mod.ts";
+import { drillConstraint, roleInSchema } from "../cib/mod.ts";
+import { unpackStatus, type WorkingSet } from "../scheduler/mod.ts";
+import { ClusterCopy, type Placement, placementOf } from "../status/mod.ts";
+import type { Element } from "../xml/mod.ts";
+import {
+  isPromotableOn,
+  isService,
+  lostSince,
+  nameOf,
+  nodeOf,
+  type Service,
+  serviceOf,
+} from "./services.ts";
+
+export interface Move {
+  service: Service;
+  from: string;
+  to: string;
+  /** The services that have to go with it. */
+  followers: Service[];
+  /** The names of other resources that the move restarts or displaces. */
+  disturbed: string[];
+}
+
+interface MovePlan {
+  moves: Move[];
+  /** What is not tried, and why. */
+  leftOut: string[];
+}
+
+interface Cluster {
+  cib: Element;
+  time: LocalTime;
+  working: WorkingSet;
+  placement: Map<string, Placement>;
+  services: Service[];
+}
+
+/** The constraint that makes a move, until `endMs`. */
+export function constraintFor(
+  cib: Element,
+  { service, to }: Pick<Move, "service" | "to">,
+  endMs: number,
+): Element {
+  const role = service.promoted ? roleInSchema(cib, "Promoted") : null;
+  return drillConstraint(service.id, to, role, endMs);
+}
+
+/** Each service goes to each node that may get it, and then back. `names` chooses services; empty means all. */
+export function planMoves(
+  cib: Element,
+  time: LocalTime,
+  names: readonly string[],
+): Result<MovePlan> {
+  const working = unpackStatus(cib, time);
+  // Promoted roles come first, since addresses and the like follow them.
+  const resources = working.resources
+    .filter(isService)
+    .sort((a, b) => +b.promotable - +a.promotable);
+  const services = resources.map(serviceOf);
+  const isNamed = ({ id, primitives }: Service, name: string): boolean =>
+    id === name || primitives.includes(name);
+  const unknown = names.find((name) => !services.some((service) => isNamed(service, name)));
+  if (unknown !== undefined)
+    return err(`there is no service '${unknown}'; 'muster status' lists the resources`);
+  const cluster = { cib, time, working, placement: placementOf(working), services };
+  const plan: MovePlan = { moves: [], leftOut: [] };
+  for (const [index, service] of services.entries()) {
+    if (names.length > 0 && !names.some((name) => isNamed(service, name))) continue;
+    const { managed, isBundle, isClone } = resources[index]!;
+    const home = nodeOf(service, cluster.placement);
+    const leaveOut = (why: string): void => void plan.leftOut.push(`${nameOf(service)}: ${why}`);
+    if (!managed) leaveOut("it is unmanaged");
+    else if (isBundle || (isClone && !service.promoted))
+      leaveOut("clones and bundles are not moved; --fence tries them");
+    else if (home === null)
+      leaveOut(service.promoted ? "it is not promoted on exactly one node" : "it is not running");
+    else addTour(plan, cluster, service, home);
+  }
+  return ok(plan);
+}
+
+function addTour(plan: MovePlan, cluster: Cluster, service: Service, home: string): void {
+  const hasFollowedTo = (node: string): boolean =>
+    plan.moves.some(({ to, followers }) => to === node && followers.includes(service));
+  const targets = cluster.working.nodes
+    .filter(
+      ({ name, online, standby, maintenance, isBundle }) =>
+        online && !standby && !maintenance && !isBundle && name !== home && !hasFollowedTo(name),
+    )
+    .map(({ name }) => name);
+  const tour: Move[] = [];
+  const refusals = new Map<string, string[]>();
+  for (const to of targets) {
+    const move = tryMove(cluster, service, home, to);
+    if (move.ok) tour.push({ ...move.value, from: tour.at(-1)?.to ?? home });
+    else refusals.set(move.error, [...(refusals.get(move.error) ?? []), to]);
+  }
+  const last = tour.at(-1);
+  if (last !== undefined) plan.moves.push(...tour, { ...last, from: last.to, to: home });
+  for (const [why, nodes] of refusals)
+    plan.leftOut.push(`${nameOf(service)} to ${nodes.join(", ")}: ${why}`);
+}
+
+/** The error says why the move is not made. */
+function tryMove(cluster: Cluster, service: Service, from: string, to: string): Result<Move> {
+  const { cib, time, working, placement, services } = cluster;
+  const copy = new ClusterCopy(cib, time);
+  const constraint = constraintFor(cib, { service, to }, time.nowMs + 3_600_000);
+  copy.cib.first("configuration")?.first("constraints")?.append(constraint);
+  const after = placementOf(copy.settle());
+  if (nodeOf(service, after) !== to)
+    return err(
+      `the cluster would not put it there; see '${shell`pcs resource explain ${service.id}`}'`,
+    );
+  const lost = lostSince(placement.values(), after);
+  if (lost.length > 0) return err(`${lost.join(", ")} would stop`);
+  const others = services.filter((each) => each !== service);
+  const followers = others.filter(
+    (each) => nodeOf(each, placement) === from && nodeOf(each, after) === to,
+  );
+  const unready = [service, ...followers].find(
+    (each) => each.promoted && !isPromotableOn(working, each, to),
+  );
+  if (unready !== undefined)
+    return err(`the agent of ${unready.id} does not offer it for promotion there`);
+  const touched = new Set(copy.journal.outages().map(({ resource }) => resource));
+  const disturbed = others
+    .filter((each) => !followers.includes(each) && each.primitives.some((id) => touched.has(id)))
+    .map(({ id }) => id);
+  return ok({ service, from, to, followers, disturbed });
+}
+
+export function moveText({ service, from, to, followers }: Move): string {
+  const along = followers.length > 0 ? `, with ${followers.map(nameOf).join(", ")}` : "";
+  return `${nameOf(service)} from ${from} to ${to}${along}`;
+}
+
+export function movePlanLines({ moves, leftOut }: MovePlan): string[] {
+  const steps = moves.map((move, index) => {
+    const also =
+      move.disturbed.length > 0 ? ` (this also interrupts ${move.disturbed.join(", ")})` : "";
+    return `  ${index + 1}. ${moveText(move)}${also}`;
+  });
+  return [
+    ...(moves.length > 0
+      ? ["The drill makes these moves. Each one interrupts the service:", ...steps]
+      : []),
+    ...(leftOut.length > 0 ? ["It leaves out:", ...leftOut.map((text) => `  ${text}`)] : []),
+  ];
+}

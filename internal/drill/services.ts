@@ -1,0 +1,64 @@
+/** The services that a drill can move. */
+import { parseScore, withoutInstance } from "../base/mod.ts";
+import { primitivesOf, type Resource, type WorkingSet } from "../scheduler/mod.ts";
+import type { Placement } from "../status/mod.ts";
+
+/** A resource or group that runs on one node, or the promoted role of a clone. */
+export interface Service {
+  id: string;
+  promoted: boolean;
+  primitives: string[];
+}
+
+export function serviceOf(resource: Resource): Service {
+  const primitives = new Set(primitivesOf(resource).map(({ id }) => withoutInstance(id)));
+  return { id: resource.id, promoted: resource.promotable, primitives: [...primitives] };
+}
+
+export function nameOf({ id, promoted }: Service): string {
+  return promoted ? `${id} (promoted)` : id;
+}
+
+/** Fence devices and the connections to remote nodes are part of the cluster itself. */
+export function isService(resource: Resource): boolean {
+  const isOwn = ({ cls, type }: Resource): boolean => cls === "stonith" || type === "remote";
+  return !resource.orphan && !primitivesOf(resource).every(isOwn);
+}
+
+/**
+ * Whether the agent offers the instance on this node for promotion. A constraint alone would also
+ * promote a replica that is not up to date.
+ */
+export function isPromotableOn(
+  working: WorkingSet,
+  { primitives }: Service,
+  node: string,
+): boolean {
+  const attributes = working.nodesByName.get(node)?.attributes;
+  const scores = primitives.flatMap(
+    (id) => parseScore(attributes?.get(`master-${id}`) ?? "") ?? [],
+  );
+  return scores.length > 0 && scores.every((score) => score > 0);
+}
+
+/** The primitives that ran, or were promoted, and no longer are on any node. */
+export function lostSince(
+  before: Iterable<Placement>,
+  after: ReadonlyMap<string, Placement>,
+): string[] {
+  return [...before].flatMap(({ resource, nodes, promoted }) => {
+    const now = after.get(resource);
+    if (nodes.length > 0 && !now?.nodes.length) return resource;
+    return promoted.length > 0 && !now?.promoted.length ? `${resource} (promoted)` : [];
+  });
+}
+
+/** The one node on which the whole service runs or is promoted; null if there is no such node. */
+export function nodeOf(
+  { primitives, promoted }: Service,
+  placement: ReadonlyMap<string, Placement>,
+): string | null {
+  const places = primitives.map((id) => placement.get(id)?.[promoted ? "promoted" : "nodes"] ?? []);
+  const [node = null] = places[0] ?? [];
+  return places.every((nodes) => nodes.length === 1 && nodes[0] === node) ? node : null;
+}
