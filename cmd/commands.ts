@@ -39,6 +39,11 @@ export const commands: Record<string, Command> = {
     load: () => import("./config-file/apply.ts"),
     subcommand: true,
   },
+  complete: {
+    summary: "tells the shell's completion what may follow",
+    load: () => import("./complete/main.ts"),
+    subcommand: true,
+  },
   diff: {
     summary: "shows what applying a YAML file would change",
     load: () => import("./config-file/apply.ts"),

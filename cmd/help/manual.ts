@@ -46,9 +46,26 @@ function topics(pages: [string, string][]): string {
   return pages.map(([topic, text]) => row(topic, /^# (.*)/.exec(text)?.[1] ?? "")).join("");
 }
 
-function commandList(own: boolean): string {
+/** Subcommands that the cluster, the packages or the shell run, and people do not. */
+const INTERNAL = [
+  "announce-address",
+  "complete",
+  "engine",
+  "external/sbd",
+  "fence_sandbox",
+  "fence_sbd",
+  "look",
+  "migrate",
+  "pam-check",
+  "remoted",
+  "ring",
+];
+
+function commandList(wanted: "own" | "program" | "internal"): string {
+  const groupOf = (name: string): typeof wanted =>
+    INTERNAL.includes(name) ? "internal" : commands[name]!.subcommand === true ? "own" : "program";
   return Object.entries(commands)
-    .filter(([, command]) => (command.subcommand === true) === own)
+    .filter(([name]) => groupOf(name) === wanted)
     .sort(([a], [b]) => a.localeCompare(b))
     .map(([name, command]) => row(name, command.summary))
     .join("");
@@ -59,10 +76,21 @@ function overview(): string {
 
 Usage: muster COMMAND [ARGUMENTS]
 
+If you are new to it:
+${row("muster demo", "watch a cluster on this machine survive three faults")}\
+${row("muster help concepts", "learn how a cluster works")}\
+${row("muster help install", "set up a cluster on your servers")}
+On a cluster:
+${row("muster status", "is all well, and what happened last night?")}\
+${row("muster check", "would failover work?")}\
+${row("muster drill", "try it")}\
+${row("pcs --help", "change the cluster; add --dry-run to see the effect first")}
 Own commands:
-${commandList(true)}
+${commandList("own")}
 Programs, also under their own names:
-${commandList(false)}
+${commandList("program")}
+Commands that the cluster runs itself:
+${commandList("internal")}
 'muster COMMAND --help' tells more of each.
 
 The manual, by 'muster help TOPIC':

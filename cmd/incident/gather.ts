@@ -4,7 +4,7 @@ import { hostname } from "node:os";
 import { shell } from "../../internal/base/mod.ts";
 import { callEngine } from "../../internal/host/clients/mod.ts";
 import { explainFailure, type NodeAccess } from "../../internal/pcs/mod.ts";
-import { parseXml } from "../../internal/xml/mod.ts";
+import { type Element, parseXml } from "../../internal/xml/mod.ts";
 import { collectPart, configuredNodes } from "./collect.ts";
 import type { Missing, Part } from "./file.ts";
 import { packPart } from "./pack.ts";
@@ -70,9 +70,12 @@ export async function peerPart(node: string): Promise<Part | Missing> {
 /** Cluster, remote and guest nodes. */
 function nodesIn(cib: string | null): string[] {
   const parsed = parseXml(cib ?? "");
-  return (parsed.ok ? [...parsed.value.walk()] : []).flatMap((element) => {
-    if (element.name === "node") return element.get("uname") ?? [];
-    if (element.name === "primitive" && element.get("type") === "remote") return element.id;
-    return element.get("name") === "remote-node" ? (element.get("value") ?? []) : [];
-  });
+  return (parsed.ok ? [...parsed.value.walk()] : []).flatMap(nodeNamedBy);
+}
+
+/** The node that this element of a CIB defines, if any. */
+export function nodeNamedBy(element: Element): string | [] {
+  if (element.name === "node") return element.get("uname") ?? [];
+  if (element.name === "primitive" && element.get("type") === "remote") return element.id;
+  return element.get("name") === "remote-node" ? (element.get("value") ?? []) : [];
 }

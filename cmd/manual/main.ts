@@ -8,7 +8,7 @@ import { VERSION } from "../../internal/base/mod.ts";
 import type { Noun } from "../../internal/pcs/mod.ts";
 import { nouns, PCS_OPTIONS } from "../../internal/pcs/mod.ts";
 import { commands } from "../commands.ts";
-import { bashOptions, PCS_BASH, PCS_ZSH, zshOptions } from "./completion.ts";
+import { bashAsking, bashOptions, zshAsking, zshOptions } from "./completion.ts";
 import { type Help, readHelp } from "./help-text.ts";
 import { pcsPage, programPage } from "./roff.ts";
 
@@ -43,8 +43,10 @@ async function write(executable: string, folder: string): Promise<number> {
   for (const [name, load] of Object.entries(nouns)) tree.push([name, await load()]);
   put("man8", "pcs.8", pcsPage(tree, PCS_OPTIONS, VERSION));
   put("man8", "muster.8", programPage(ownHelp(executable), VERSION));
-  put("bash", "pcs", PCS_BASH);
-  put("zsh", "_pcs", PCS_ZSH);
+  for (const name of ["pcs", "muster"]) {
+    put("bash", name, bashAsking(name));
+    put("zsh", `_${name}`, zshAsking(name));
+  }
   return pages + 2;
 }
 

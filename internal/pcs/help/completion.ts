@@ -1,5 +1,6 @@
 import type { Route } from "../frame/route.ts";
 import { nouns } from "../nouns/table.ts";
+import { type NameKind, nameKindsAt } from "./placeholders.ts";
 
 type Variables = (name: string) => string | null;
 
@@ -38,6 +39,19 @@ async function suggest(typed: readonly string[], place: number): Promise<string[
   const offered = await wordsBehind(typed.slice(1, place));
   const begun = typed[place] ?? "";
   return offered.filter((word) => word.startsWith(begun)).sort();
+}
+
+/** The verbs and the kinds of names that may follow these words. */
+export async function completionAt(
+  words: readonly string[],
+): Promise<{ verbs: string[]; kinds: NameKind[] }> {
+  const [noun = "", ...rest] = words;
+  let route: Route | undefined = Object.hasOwn(nouns, noun) ? await nouns[noun]!() : undefined;
+  for (const word of rest) {
+    if (route?.words === undefined || !Object.hasOwn(route.words, word)) break;
+    route = route.words[word];
+  }
+  return { verbs: await wordsBehind(words), kinds: nameKindsAt(route?.usage ?? [], rest) };
 }
 
 /** What may follow these words. */
