@@ -27,7 +27,7 @@ export async function namesOf(kind: NameKind, begun: string): Promise<string[]> 
 async function agents(begun: string): Promise<string[]> {
   const standard = /^(systemd|service|lsb):/.exec(begun)?.[1];
   if (standard !== undefined)
-    return (await agentCatalog.types(standard, null)).map((type) => `${standard}:${type}`);
+    return (await agentCatalog.types(standard)).map((type) => `${standard}:${type}`);
   const ocf = listProviders(builtinAgents).flatMap((provider) =>
     listAgents("ocf", provider, builtinAgents).map((type) => `ocf:${provider}:${type}`),
   );

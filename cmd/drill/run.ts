@@ -20,8 +20,6 @@ import { DrillFailure, print, type Watch } from "./watch.ts";
 const REPLICA_MS = 120_000;
 /** How long the cluster may take to notice that a fenced node is gone. */
 const NOTICE_MS = 120_000;
-/** The log dates a node's silence to about a second. */
-const SILENCE_ERROR_MS = 2_000;
 
 export async function runMoves(moves: Move[], before: WorkingSet, watch: Watch): Promise<void> {
   const constraint = new Constraint(before.cib);
@@ -83,7 +81,7 @@ export async function runFencing(
     sessionOf(working, node) !== sessionOf(before, node);
   const otherwise = `${node} is still in the cluster, although its fence device reported success; check which machine the device switches`;
   const after = await watch.settled({ until: { holds, withinMs: NOTICE_MS, otherwise } });
-  await watch.printOutages(begunMs - SILENCE_ERROR_MS);
+  await watch.printOutages(begunMs);
   requireRunning(before, after, stranded);
   if (after.nodesByName.get(node)?.online !== true)
     print(

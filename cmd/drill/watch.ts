@@ -15,6 +15,8 @@ const POLL_MS = 1_000;
 const LONGEST_STEP_MS = 3_600_000;
 /** The engine writes its log in the background. */
 const LOG_DELAY_MS = 200;
+/** The log dates a node's silence to about a second. */
+const SILENCE_ERROR_MS = 2_000;
 
 /** Ends a drill. The message says what went wrong. */
 export class DrillFailure extends Error {}
@@ -78,10 +80,15 @@ export class Watch {
     }
   }
 
-  /** Prints the outages that began from `sinceMs` on, as this node's log shows them. */
-  async printOutages(sinceMs: number): Promise<void> {
+  /** Prints the outages that began with a step, as this node's log shows them. */
+  async printOutages(begunMs: number): Promise<void> {
     await Bun.sleep(LOG_DELAY_MS);
     const logged = await readLogs(this.#before.seenFrom, Infinity);
+    // A node that reboots at once leaves no trace of its silence. Its outage then counts from the request.
+    for (const loss of logged?.facts.losses ?? [])
+      if (loss.node === this.#fenced && loss.atMs >= begunMs && loss.silentMs === loss.atMs)
+        loss.silentMs = begunMs;
+    const sinceMs = begunMs - (this.#fenced === undefined ? 0 : SILENCE_ERROR_MS);
     const texts =
       logged === null
         ? ["the outage was not measured: the engine's log file cannot be read"]

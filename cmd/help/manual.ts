@@ -83,7 +83,7 @@ ${row("muster help install", "set up a cluster on your servers")}
 On a cluster:
 ${row("muster status", "is all well, and what happened last night?")}\
 ${row("muster check", "would failover work?")}\
-${row("muster drill", "try it")}\
+${row("muster drill", "prove it: move each service, or fence a node")}\
 ${row("pcs --help", "change the cluster; add --dry-run to see the effect first")}
 Own commands:
 ${commandList("own")}

@@ -7,10 +7,7 @@ const KINDS: [RegExp, NameKind][] = [
   [/<stonith agent>/, "fence-agent"],
   [/<standard>:.*<type>/, "agent"],
   [/<stonith id/, "device"],
-  [
-    /<(resource|group|clone|bundle)( id)?( \||>)|<(source|target) resource|<node or resource>/,
-    "resource",
-  ],
+  [/<(resource|group|clone|bundle)( id)?( \||>)|<(source|target)>|<node or resource>/, "resource"],
   [/<(destination )?node( name)?>|<node or resource>/, "node"],
 ];
 
@@ -19,17 +16,28 @@ export function nameKindsAt(usages: readonly Usage[], words: readonly string[]):
   const typed = words.filter((word) => !word.startsWith("-"));
   // What `create` names first is new.
   if (typed.at(-1) === "create") return [];
-  const kinds = usages.flatMap(({ synopsis }) => {
-    const parts = (
-      synopsis.replace(/--[\w-]+( <[^>]*>)?/g, "-").match(/(?:<[^>]*>|\S)+/g) ?? []
-    ).filter((part) => !/^\[?[-|]/.test(part));
-    const fits = typed.every(
-      (word, at) => !/^[a-z-]+$/.test(parts[at] ?? "") || parts[at] === word,
-    );
-    const repeated = parts.slice(0, typed.length).findLast((part) => part.includes("..."));
-    const part = fits ? (repeated ?? parts[typed.length] ?? "") : "";
-    // `node=<node>` begins with a word of its own.
-    return /^\[*</.test(part) ? KINDS.filter(([form]) => form.test(part)) : [];
-  });
-  return [...new Set(kinds.map(([, kind]) => kind))];
+  const parts = usages.flatMap(({ synopsis }) => partsAfter(partsOf(synopsis), typed));
+  // `node=<node>` begins with a word of its own.
+  const placeholders = parts.filter((part) => /^\[*</.test(part));
+  return KINDS.filter(([form]) => placeholders.some((part) => form.test(part))).map(
+    ([, kind]) => kind,
+  );
+}
+
+/** The words and placeholders of a synopsis, without its options. */
+function partsOf(synopsis: string): string[] {
+  const parts = synopsis.replace(/--[\w-]+( <[^>]*>)?/g, "-").match(/(?:<[^>]*>|\S)+/g) ?? [];
+  return parts.filter((part) => !/^\[?[-|]/.test(part));
+}
+
+/** The parts that may come next once `typed` has been matched. */
+function partsAfter(parts: string[], typed: string[]): string[] {
+  const [part, ...later] = parts;
+  const [word, ...rest] = typed;
+  if (part === undefined) return [];
+  const skipped = /^\[<[^>]*>\]$/.test(part) ? partsAfter(later, typed) : [];
+  if (word === undefined) return [part, ...skipped];
+  const literal = /^\[?([a-z-]+)\]?$/.exec(part)?.[1];
+  if (literal !== undefined && literal !== word) return [];
+  return [...skipped, ...partsAfter(part.includes("...") ? parts : later, rest)];
 }
