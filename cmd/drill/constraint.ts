@@ -6,7 +6,7 @@ import { callCib } from "../crm/common/engine.ts";
 import { DrillFailure } from "./watch.ts";
 
 /** If the drill dies, its constraint ends and is deleted by the DC within this time. */
-export const LEASE_MS = 30_000;
+export const LEASE_MS = 20_000;
 
 /** The drill's constraint in the live CIB. */
 export class Constraint {

@@ -92,7 +92,7 @@ async function readyCluster(overview: Overview, dryRun: boolean): Promise<Workin
   const expiryMs = drillExpiryMs((await readWorking()).cib);
   // A DC of an older version does not delete an expired constraint.
   if (expiryMs !== null && (expiryMs > Date.now() || dryRun || !(await deleteConstraint())))
-    throw new DrillFailure("another drill is running, or was killed less than a minute ago");
+    throw new DrillFailure("another drill is running, or was killed a moment ago");
   if (!(await showingProgress(becomesIdle(BUSY_MS))))
     throw new DrillFailure("the cluster is busy; try again after 'crm_resource --wait'");
   return readWorking();

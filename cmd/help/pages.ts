@@ -1,3 +1,4 @@
+import alerts from "../../packaging/docs/alerts.md" with { type: "text" };
 import api from "../../packaging/docs/api.md" with { type: "text" };
 import booth from "../../packaging/docs/booth.md" with { type: "text" };
 import bundles from "../../packaging/docs/bundles.md" with { type: "text" };
@@ -56,6 +57,7 @@ export const PAGES: Record<string, string> = {
   troubleshooting,
   "dry-run": dryRun,
   incident,
+  alerts,
   "config-file": configFile,
   api,
   packages,

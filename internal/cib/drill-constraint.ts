@@ -4,7 +4,11 @@ import { formatDate, fromEpoch, parseDate, toEpoch } from "./dates/mod.ts";
 
 export const DRILL_CONSTRAINT = "muster-drill";
 
-/** Makes a resource, or its promoted role, prefer a node until `endMs`. `role` is spelt as the schema wants it. */
+/**
+ * Bans a resource, or its promoted role, from all nodes but one until `endMs`. A preference would lose against
+ * an infinite score, and would let the resource onto a node that is not meant to get it.
+ * `role` is spelt as the schema wants it.
+ */
 export function drillConstraint(
   resource: string,
   node: string,
@@ -14,11 +18,11 @@ export function drillConstraint(
   const id = DRILL_CONSTRAINT;
   const end = formatDate(fromEpoch(Math.ceil(endMs / 1000)));
   return new Element("rsc_location", { id, rsc: resource }, [
-    new Element("rule", { id: `${id}-rule`, score: "INFINITY", ...(role !== null && { role }) }, [
+    new Element("rule", { id: `${id}-rule`, score: "-INFINITY", ...(role !== null && { role }) }, [
       new Element("expression", {
         id: `${id}-node`,
         attribute: "#uname",
-        operation: "eq",
+        operation: "ne",
         value: node,
       }),
       new Element("date_expression", { id: `${id}-end`, operation: "lt", end }),

@@ -25,10 +25,7 @@ export function isService(resource: Resource): boolean {
   return !resource.orphan && !primitivesOf(resource).every(isOwn);
 }
 
-/**
- * Whether the agent offers the instance on this node for promotion. A constraint alone would also
- * promote a replica that is not up to date.
- */
+/** Whether the agent offers the instance on this node for promotion. A replica may first have to catch up. */
 export function isPromotableOn(
   working: WorkingSet,
   { primitives }: Service,

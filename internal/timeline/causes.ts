@@ -32,6 +32,8 @@ export interface Cause {
 
 /** How far a cause is looked for where the decisions do not tell what was new. */
 const LOOK_BACK_MS = 60_000;
+/** Begins a cause that is only the last event before the stop. */
+export const GUESS = "probably this: ";
 const ASK_ALL = "the DC of that time knows the cause: 'muster incident save' asks all nodes";
 const ELECTED = /^Designated Controller is (?!nobody)(\S+)/;
 const BY_TIME = "a rule's time came, or a timeout ran out";
@@ -94,7 +96,7 @@ export class Causes {
     // Without the decision, or with nothing new in it, only the order of events is known.
     const remedy = decidedMs === undefined ? this.#whomToAsk(untilMs) : [];
     if (last !== undefined)
-      return { ...last, text: `probably this: ${last.text}`, remedy: [...last.remedy, ...remedy] };
+      return { ...last, text: GUESS + last.text, remedy: [...last.remedy, ...remedy] };
     if (all(settledMs).some(isCleared))
       return { atMs: untilMs, text: BY_STATE, remedy, isFault: false };
     const text =

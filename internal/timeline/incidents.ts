@@ -1,5 +1,5 @@
 /** Incidents: faults that follow each other closely, with the outages that they caused. */
-import { ofFailure, ofLoss } from "./causes.ts";
+import { GUESS, ofFailure, ofLoss } from "./causes.ts";
 import { fencingText } from "./events.ts";
 import type { Facts } from "./facts.ts";
 import { faultOutages, RELAPSE_MS } from "./outages.ts";
@@ -33,7 +33,9 @@ export function incidentsOf(facts: Facts, sinceMs: number, untilMs: number = Inf
 }
 
 function faultsOf(facts: Facts, sinceMs: number): Fault[] {
-  const outages = faultOutages(facts, sinceMs).map((each) => ({ ...each, text: each.cause }));
+  const outages = faultOutages(facts, sinceMs)
+    .filter(({ cause }) => !cause.startsWith(`${GUESS}the probe `))
+    .map((each) => ({ ...each, text: each.cause.replace(GUESS, "") }));
   const losses = facts.losses
     .filter(({ atMs }) => atMs >= sinceMs)
     .map((loss) => ({ ...ofLoss(loss, facts), knownMs: loss.atMs, atMs: loss.silentMs }));

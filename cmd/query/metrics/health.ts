@@ -12,7 +12,7 @@ const MOST_FINDINGS = 200;
 
 /** What `muster status` says. These metrics are there also while the cluster is stopped. */
 export function healthMetrics(overview: Overview): string {
-  const { name: cluster, findings } = overview;
+  const { findings } = overview;
   const counts = SEVERITIES.map(
     (severity): Sample => [
       { severity },
@@ -24,9 +24,6 @@ export function healthMetrics(overview: Overview): string {
     .map(({ kind, subject, severity }): Sample => [{ kind, subject, severity }, 1]);
   const verdict = VERDICT_CODES[verdictOf(overview)];
   return [
-    metric("muster_info", "The names of the cluster and of this node", [
-      [{ cluster_name: cluster, node: overview.seenFrom }, 1],
-    ]),
     metric("muster_health", "0 ok, 1 warning, 2 critical, 3 unknown", [[{}, verdict]]),
     metric("muster_findings", "The number of findings", counts),
     metric("muster_finding", "1 for each finding", present),

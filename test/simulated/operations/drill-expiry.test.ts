@@ -1,0 +1,35 @@
+import { expect, test } from "bun:test";
+import { drillConstraint } from "../../../internal/cib/mod.ts";
+import { printXml } from "../../../internal/xml/mod.ts";
+import type { SimulatedCluster } from "../../simulator/mod.ts";
+import { running, service, settle } from "../clusters.ts";
+
+const FAULTS: Record<string, (cluster: SimulatedCluster, dc: string) => void> = {
+  "the drill is killed": () => {},
+  "the drill's node, which is the DC, dies and is fenced": (cluster, dc) =>
+    cluster.machine(dc).powerOff(),
+  "all nodes lose power": (cluster) => {
+    for (const machine of cluster.machines) machine.powerOff();
+    cluster.run(40_000);
+    cluster.powerOn();
+  },
+};
+
+test.each(Object.keys(FAULTS))("no constraint is left when %s", (fault) => {
+  const cluster = running({ resources: service("s") });
+  const dc = cluster.call("node1", "info", {}).dc!;
+  const other = dc === "node3" ? "node1" : "node3";
+  const constraints = () => cluster.cib(other, { operation: "query", scope: "constraints" }).output;
+  const before = constraints();
+  const input = printXml(
+    drillConstraint("s", other, null, cluster.machine(dc).now.wallMs + 25_000),
+  );
+  cluster.cib(dc, { operation: "create", scope: "constraints", input });
+  cluster.run(20_000);
+  expect(cluster.world.where("s")).toEqual([other]);
+  expect(constraints()).toContain("muster-drill");
+  FAULTS[fault]!(cluster, dc);
+  cluster.run(20_000);
+  settle(cluster);
+  expect([constraints(), cluster.world.violations]).toEqual([before, []]);
+});

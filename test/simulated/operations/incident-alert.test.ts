@@ -1,0 +1,85 @@
+/** When the built-in alert agent runs, and on which node. */
+import { afterEach, expect, mock, spyOn, test } from "bun:test";
+import { Node } from "../../../internal/node/mod.ts";
+import { running, service, settle } from "../clusters.ts";
+
+afterEach(() => mock.restore());
+
+/** A cluster with the alert. Its agent ends at once, with `agent.code`; `sent` has the faults of each success. */
+function withAlert() {
+  const agent = { code: 0, runs: 0 };
+  const sent: string[] = [];
+  const { step } = Node.prototype;
+  spyOn(Node.prototype, "step").mockImplementation(function (this: Node, event, now) {
+    return step.call(this, event, now).flatMap((effect) => {
+      if (effect.type !== "run-alert") return effect;
+      agent.runs += 1;
+      if (agent.code === 0) sent.push(effect.env["MUSTER_ALERT_FAULTS"]!.replaceAll("\n", "; "));
+      const outcome = {
+        outcome: "exited",
+        code: agent.code,
+        stdout: "",
+        stderr: "",
+        runMs: 0,
+      } as const;
+      return step.call(this, { type: "run-done", run: effect.run, outcome }, now);
+    });
+  });
+  const cluster = running({ resources: service("s", ['name="monitor" interval="2s"']) });
+  const input = `<configuration><alerts><alert id="notify" path="muster:incidents"><recipient id="to" value="root"/></alert></alerts></configuration>`;
+  cluster.cib("node1", { operation: "modify", scope: "configuration", input, allowCreate: true });
+  settle(cluster);
+  const dc = cluster.call("node1", "info", {}).dc!;
+  return { cluster, agent, sent, dc };
+}
+
+const FAILED = "the monitor of s on node2 failed";
+const crashOf = (node: string) => `${node} was lost; fencing (reboot) of ${node} succeeded`;
+const sorted = (faults: string) => faults.split("; ").sort();
+
+test("an incident is sent once, and the next DC does not send it again", () => {
+  const { cluster, sent, dc } = withAlert();
+  cluster.world.kill("node2", "s");
+  cluster.run(15_000);
+  expect(sent).toEqual([FAILED]);
+  cluster.machine(dc).powerOff();
+  cluster.run(90_000);
+  expect(sent).toEqual([FAILED, crashOf(dc)]);
+});
+
+test("what the DC could not send before it died, the next DC sends", () => {
+  const { cluster, agent, sent, dc } = withAlert();
+  agent.code = 1;
+  cluster.world.kill("node2", "s");
+  cluster.run(45_000);
+  expect(agent.runs).toBe(3);
+  agent.code = 0;
+  cluster.machine(dc).powerOff();
+  cluster.run(90_000);
+  expect(sent.map(sorted)).toEqual([sorted(`${FAILED}; ${crashOf(dc)}`)]);
+});
+
+test("a service that keeps failing makes one message, and a later failure another", () => {
+  const { cluster, sent } = withAlert();
+  for (let round = 0; round < 6; round++) {
+    cluster.world.kill("node2", "s");
+    cluster.run(20_000);
+  }
+  expect(sent).toEqual([FAILED]);
+  cluster.run(60_000);
+  cluster.world.kill("node2", "s");
+  cluster.run(15_000);
+  expect(sent).toEqual([FAILED, FAILED]);
+});
+
+test("a shutdown in order is no incident, and a node without quorum still sends", () => {
+  const { cluster, sent } = withAlert();
+  cluster.machine("node3").shutDown();
+  cluster.run(30_000);
+  cluster.machine("node3").powerOff();
+  cluster.run(30_000);
+  expect(sent).toEqual([]);
+  cluster.machine("node1").powerOff();
+  cluster.run(90_000);
+  expect(sent).toEqual(["node1 was lost"]);
+});

@@ -1,0 +1,116 @@
+/** The messages of the built-in alert, and how they are delivered. */
+import { expect, test } from "bun:test";
+import { deliver, recipientText } from "../../../cmd/alert/deliver.ts";
+import { mailOf, type Report, webhookBody } from "../../../cmd/alert/message.ts";
+import { toolShell } from "../../harness/tool-shell.ts";
+
+const ODD = '"}, $(id) <!channel> ``` \n.\nBcc: other@example.com\r\n~! ls \x1b[2J größer';
+
+function report(cause: string): Report {
+  const absences = [
+    { service: "web", fromMs: 0, toMs: 12_000, before: "node3", after: "node2", times: 1 },
+  ];
+  const incidents = [{ atMs: 0, cause, events: [], absences, remedy: [] }];
+  return {
+    kind: "incident",
+    cluster: "shop",
+    node: "node1",
+    health: "ok",
+    findings: [],
+    incidents,
+    offset: 3600,
+  };
+}
+
+test("a mail names the cause and the outage", () => {
+  const { whole } = mailOf(report("node3 crashed"), "root");
+  expect(whole).toContain(
+    "\nSubject: [shop] node3 crashed; web was down for 12.0 s (node3 -> node2)\n",
+  );
+  expect(whole).toContain(
+    "\n\nWhen:   1970-01-01 01:00:00 UTC+01:00\nCause:  node3 crashed\nOutage: web was down",
+  );
+});
+
+test("an agent's text stays text in a mail", () => {
+  const { whole, subject, body } = mailOf(report(ODD), "root");
+  const head = whole.slice(0, whole.indexOf("\n\n"));
+  expect(head.match(/^\S+/gm)).toEqual([
+    "To:",
+    "Subject:",
+    "Auto-Submitted:",
+    "MIME-Version:",
+    "Content-Type:",
+    "Content-Transfer-Encoding:",
+  ]);
+  const words = [...head.matchAll(/=\?utf-8\?B\?(.*?)\?=/g)];
+  expect(words.map(([, word]) => Buffer.from(word!, "base64").toString()).join("")).toBe(subject);
+  expect(body.match(/^\S+/gm)).toEqual(["When:", "Cause:", "Outage:", "Now:", "Sent"]);
+  expect([whole.includes("\r"), whole.includes("\x1b")]).toEqual([false, false]);
+});
+
+test("an agent's text stays text in a webhook", () => {
+  const { text, incidents } = JSON.parse(webhookBody(report(ODD)));
+  expect(incidents[0].cause).toBe(ODD);
+  expect(text).toMatch(/^```\n[^`<]*\n```$/);
+});
+
+test("only a 2xx answer counts as delivered, and errors do not show the secret part of the address", async () => {
+  const seen: (string | null)[] = [];
+  using server = Bun.serve({
+    hostname: "127.0.0.1",
+    port: 0,
+    async fetch(request) {
+      seen.push(request.headers.get("authorization"), ((await request.json()) as Report).cluster);
+      return new Response("", {
+        status: Number(request.url.split("/").at(-1)),
+        headers: { location: "/200" },
+      });
+    },
+  });
+  const address = (status: number) => `http://me:p%40ss@127.0.0.1:${server.port}/KEY/${status}`;
+  expect(await deliver(report("x"), address(200))).toEqual({ ok: true, value: null });
+  expect(seen).toEqual([`Basic ${btoa("me:p@ss")}`, "shop"]);
+  for (const status of [302, 500])
+    expect(await deliver(report("x"), address(status))).toEqual({
+      ok: false,
+      error: `the server answered with HTTP status ${status}`,
+    });
+  expect(recipientText(address(200))).toBe(`http://127.0.0.1:${server.port}/…`);
+});
+
+test.each([
+  "-oQ/tmp",
+  "a@example.com, b@example.com",
+  "root\nBcc: x",
+  "|cat",
+  "/tmp/file",
+  "example.com/hook",
+])("%j is refused as a recipient", async (recipient) => {
+  expect(await deliver(report("x"), recipient)).toMatchObject({
+    error: expect.stringContaining("one mail address"),
+  });
+});
+
+test("the test command hands a mail to sendmail, and reports its failure", () => {
+  const said = toolShell(
+    `chmod +x sendmail; PATH=$PWD:$PATH
+    muster alert test mailto:ops@example.com; echo $?; head -2 got
+    muster alert test full; echo $?; muster alert test; echo $?`,
+    {
+      sendmail:
+        '#!/bin/sh\n{ echo "$*"; cat; } >$HOME/got\n[ $2 != full ] || { echo no space >&2; exit 75; }\n',
+    },
+  );
+  expect(said.replace(/\/\S+\/sendmail/, "sendmail").split("\n")).toEqual([
+    "Sent a test message to mailto:ops@example.com",
+    "0",
+    "-i ops@example.com",
+    "To: ops@example.com",
+    "muster alert: cannot send to full: sendmail failed: no space",
+    "1",
+    "muster alert: cannot read the recipients: The cluster is not running on this node",
+    "1",
+    "",
+  ]);
+}, 120_000);

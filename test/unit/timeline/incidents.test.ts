@@ -1,0 +1,64 @@
+import { expect, test } from "bun:test";
+import {
+  absencesSince,
+  downtimeText,
+  factsOf,
+  incidentsOf,
+} from "../../../internal/timeline/mod.ts";
+import { BEGIN_MS, NOW_MS, operation, records, type Said } from "./records.ts";
+
+const started = operation(0, "web_start_0", "node3");
+const crash: Said[] = [
+  [100, "Lost node3: node is gone"],
+  [103, "reboot of node3 by node1 for pacemaker-controld.9 succeeded"],
+];
+const takeOver = operation(112, "web_start_0", "node2");
+const facts = (...said: Said[]) => factsOf([records("node1", said)], NOW_MS);
+const told = (said: Said[], sinceS = 0, untilS = Infinity) =>
+  incidentsOf(facts(...said), BEGIN_MS + sinceS * 1000, BEGIN_MS + untilS * 1000).map(
+    ({ cause, events, absences }) => [cause, ...events, ...absences.map(downtimeText)],
+  );
+const LOST = "node3 stopped answering (power, crash or network)";
+const FENCED = "fencing (reboot) of node3 succeeded";
+
+test("a crash, its fencing and its outage are one incident", () => {
+  expect(told([started, ...crash, takeOver])).toEqual([
+    [LOST, FENCED, "web was down for 12.0 s (node3 -> node2)"],
+  ]);
+  expect(told([started, ...crash])).toEqual([[LOST, FENCED, "web is still down"]]);
+});
+
+test("the crash of a node that ran nothing is an incident too", () => {
+  expect(told(crash)).toEqual([[LOST, FENCED]]);
+});
+
+test("a later fault is another incident, and the period chooses", () => {
+  const said = [
+    started,
+    ...crash,
+    takeOver,
+    operation(300, "web_monitor_10000", "node2", "failed: Not running"),
+  ];
+  expect(told(said).map(([cause]) => cause)).toEqual([
+    LOST,
+    "the monitor of web on node2 (every 10s) failed: Not running",
+  ]);
+  expect([told(said, 200), told(said, 0, 200)]).toEqual(
+    told(said)
+      .reverse()
+      .map((each) => [each]),
+  );
+});
+
+test("a move, and a probe without an agent, are no incidents", () => {
+  const said = [
+    started,
+    operation(1, "app_monitor_0", "node2", "failed: Not installed"),
+    operation(50, "web_stop_0", "node3", "began"),
+    operation(51, "web_stop_0", "node3"),
+    operation(53, "web_start_0", "node1"),
+  ];
+  expect(told(said)).toEqual([]);
+  const since = (s: number) => absencesSince(facts(...said), BEGIN_MS + s * 1000).map(downtimeText);
+  expect([since(40), since(60)]).toEqual([["web was down for 3.0 s (node3 -> node1)"], []]);
+});
