@@ -1,10 +1,13 @@
 /** What keeps a drill from starting, and what ends it. */
-import type { Facts, Operation, Overview } from "../overview/mod.ts";
+import { type Facts, FINDINGS, type Operation, type Overview } from "../overview/mod.ts";
 
 /** A drill adds outages on purpose, so it needs a cluster that is in order. Null if nothing is in its way. */
 export function obstacleIn(overview: Overview): string | null {
   const { findings, maintenance, engine } = overview;
-  const grave = findings.find(({ severity }) => severity === "critical");
+  // Only what is wrong now counts. What a check predicts is a reason for a drill.
+  const grave = findings.find(
+    ({ kind, severity }) => severity === "critical" && Object.hasOwn(FINDINGS, kind),
+  );
   if (engine !== "running" || grave !== undefined) return (grave ?? findings[0])?.text ?? engine;
   return maintenance ? "The cluster is in maintenance mode" : null;
 }
