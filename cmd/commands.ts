@@ -204,6 +204,22 @@ export const commands: Record<string, Command> = {
     summary: "the engine under Pacemaker's name",
     load: () => import("./engine/main.ts"),
   },
+  "pacemaker-based": {
+    summary: "describes the cluster options for access to the configuration",
+    load: () => import("./crm/daemon-metadata.ts"),
+  },
+  "pacemaker-controld": {
+    summary: "describes the cluster options of the controller",
+    load: () => import("./crm/daemon-metadata.ts"),
+  },
+  "pacemaker-fenced": {
+    summary: "describes the parameters that every fence device has",
+    load: () => import("./crm/daemon-metadata.ts"),
+  },
+  "pacemaker-schedulerd": {
+    summary: "describes the cluster options of the scheduler",
+    load: () => import("./crm/daemon-metadata.ts"),
+  },
   "pacemaker-remoted": {
     summary: "a remote node under Pacemaker's name",
     load: () => import("./remoted/main.ts"),

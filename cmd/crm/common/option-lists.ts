@@ -54,7 +54,8 @@ function valuesText({ type, values, default: fallback }: KnownOption): string {
   return `${type} ${fallback === undefined ? "(no default)" : `(default: "${fallback}")`}`;
 }
 
-function listXml(list: OptionList): Element {
+/** The list in the format of an agent's meta-data. */
+export function listXml(list: OptionList): Element {
   return new Element("resource-agent", { name: list.id, version: PACEMAKER_VERSION }, [
     new Element("version", {}, [new Text("1.1")]),
     new Element("longdesc", { lang: "en" }, [new Text(list.about)]),

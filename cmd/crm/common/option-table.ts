@@ -37,3 +37,39 @@ export const OPTION_LISTS: Record<string, OptionList> = {
     options: FENCING_OPTIONS,
   },
 };
+
+/** The cluster options that Pacemaker's daemons other than the scheduler read. */
+const OPTIONS_BY_DAEMON: Record<string, readonly string[]> = {
+  "pacemaker-based": ["enable-acl", "cluster-ipc-limit"],
+  "pacemaker-controld": [
+    "dc-version",
+    "cluster-infrastructure",
+    "cluster-name",
+    "dc-deadtime",
+    "cluster-recheck-interval",
+    "fence-reaction",
+    "election-timeout",
+    "shutdown-escalation",
+    "join-integration-timeout",
+    "join-finalization-timeout",
+    "transition-delay",
+    "stonith-watchdog-timeout",
+    "stonith-max-attempts",
+    "load-threshold",
+    "node-action-limit",
+  ],
+};
+
+/** The options that one of Pacemaker's daemons describes, such as `pacemaker-controld`. */
+export function daemonOptionList(daemon: string): OptionList {
+  if (daemon === "pacemaker-fenced") return { ...OPTION_LISTS["fencing"]!, id: daemon };
+  const own = CLUSTER_OPTIONS.filter(({ name }) => daemonOf(name) === daemon);
+  const newNames = own.map((option) => ("newName" in option ? option.newName : null));
+  const renamed = RENAMED_OPTIONS.filter(({ name }) => newNames.some((each) => each === name));
+  return { ...OPTION_LISTS["cluster"]!, id: daemon, options: [...own, ...renamed] };
+}
+
+function daemonOf(option: string): string {
+  const found = Object.entries(OPTIONS_BY_DAEMON).find(([, names]) => names.includes(option));
+  return found?.[0] ?? "pacemaker-schedulerd";
+}
