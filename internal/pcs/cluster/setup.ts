@@ -125,6 +125,12 @@ function nodeAddresses(name: string, words: string[]): string[] | null {
   return words.length > 0 ? given.repeated("addr") : null;
 }
 
+/** Each family of distributions has its own folder. Only the .rpm installs the file in /etc/sysconfig. */
+async function ringLogPath({ env }: PcsContext): Promise<string> {
+  const isRpm = (await env.systemFile("/etc/sysconfig/pacemaker")).ok;
+  return `/var/log/${isRpm ? "cluster" : "corosync"}/corosync.log`;
+}
+
 async function buildConf(
   context: PcsContext,
   request: SetupRequest,
@@ -167,7 +173,7 @@ async function buildConf(
   report.all(checkTotem(totem, "create"));
   report.all(checkQuorum(quorum, "create", false));
   report.stopOnErrors();
-  const conf = createConf(request.clusterName, transport, nodes);
+  const conf = createConf(request.clusterName, transport, nodes, await ringLogPath(context));
   setTotem(conf, totem);
   setQuorum(conf, quorum);
   createLinks(conf, request.links);

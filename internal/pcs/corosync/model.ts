@@ -252,6 +252,7 @@ export function createConf(
   clusterName: string,
   transport: string,
   nodes: readonly { name: string; addresses: readonly string[] }[],
+  logfile: string,
 ): ConfSection {
   const conf = newSection("");
   const totem = { version: "2", cluster_name: clusterName, transport };
@@ -269,7 +270,7 @@ export function createConf(
   conf.sections.push(
     newSection("logging", {
       to_logfile: "yes",
-      logfile: "/var/log/corosync/corosync.log",
+      logfile,
       to_syslog: "yes",
       timestamp: "on",
     }),
