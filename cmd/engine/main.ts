@@ -12,6 +12,7 @@ import { RemoteConnections } from "../../internal/host/remote/mod.ts";
 import { START_STATE } from "../../internal/node/mod.ts";
 import { isGiven } from "../crm/common/options.ts";
 import { withEngineOptions } from "./command-line.ts";
+import { CrmshHistory } from "./crmsh-history.ts";
 import { asDaemon, type Daemon, stopOnSignals } from "./daemon.ts";
 import { agentVariables } from "./environment.ts";
 import { schedulerThread } from "./scheduler-thread.ts";
@@ -46,11 +47,12 @@ async function runEngine({ settings, log, agents }: Daemon): Promise<number> {
   mkdirSync(underRoot(Paths.runFolder), { recursive: true });
   // Empty, so that it needs no room.
   writeFileSync(marker, "");
+  const history = CrmshHistory.toSyslog(settings["PCMK_logfacility"]);
   const host = new EngineHost({
     ringSocket: underRoot(Paths.ringSocket),
     engineSocket: underRoot(Paths.engineSocket),
     group: "muster",
-    log,
+    log: history.following(log),
     saveCib: (stored) => cibDisk.run({ type: "cib", folder, cib: cibText(stored) }),
     marker: { clear: () => disk.remove(marker) },
     journal,
@@ -69,7 +71,8 @@ async function runEngine({ settings, log, agents }: Daemon): Promise<number> {
         `This machine was not reset: ${await panic(settings["PCMK_panic_action"])}`,
       );
     },
-    scheduler: (done) => schedulerThread({ folder: underRoot(Paths.schedulerInputs), log }, done),
+    scheduler: (done) =>
+      schedulerThread({ folder: underRoot(Paths.schedulerInputs), log, history }, done),
     search: searchThread(),
     node: {
       pid: process.pid,

@@ -2,9 +2,10 @@ import type { LocalTime } from "../../internal/base/mod.ts";
 import { localDate, propertiesAt } from "../../internal/cib/mod.ts";
 import { Thread } from "../../internal/host/daemon/mod.ts";
 import type { SchedulerPort } from "../../internal/host/engine/mod.ts";
-import { SchedulerInputs } from "../../internal/host/engine/mod.ts";
+import { bzip2CopyOf, SchedulerInputs } from "../../internal/host/engine/mod.ts";
 import type { Log } from "../../internal/ports/mod.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
+import { type CrmshHistory, isCrmshInstalled } from "./crmsh-history.ts";
 import type { ScheduleDone, ScheduleJob } from "./scheduler-worker.ts";
 import { diskThread, openWorker } from "./workers.ts";
 
@@ -20,14 +21,19 @@ export interface ThreadOptions {
   /** Where inputs are kept. */
   folder: string;
   log: Log;
+  history?: CrmshHistory;
 }
 
 /** The scheduler in its thread. A decision never waits for its input to be on disk. */
-export function schedulerThread({ folder, log }: ThreadOptions, done: Done): SchedulerPort {
+export function schedulerThread(
+  { folder, log, history }: ThreadOptions,
+  done: Done,
+): SchedulerPort {
   const scheduler = new Thread<ScheduleJob, ScheduleDone>(() => openWorker("scheduler"));
   const disk = diskThread();
+  let withBzip2Copy = false;
   const inputs = new SchedulerInputs(folder, (input) =>
-    disk.run({ type: "input", input }).catch(({ message }: Error) => {
+    disk.run({ type: "input", input: { ...input, withBzip2Copy } }).catch(({ message }: Error) => {
       log.write("warning", `Scheduler input ${input.number} could not be saved: ${message}`);
     }),
   );
@@ -40,9 +46,12 @@ export function schedulerThread({ folder, log }: ThreadOptions, done: Done): Sch
     begunMs = performance.now();
     const decided = await scheduler.run(job).catch(died);
     const kind = decided.error === null ? "input" : "error";
+    withBzip2Copy = isCrmshInstalled();
     const path = inputs.save(kind, job.cib, time.nowMs, properties.get(`pe-${kind}-series-max`));
     const where = path === null ? "" : `, saving inputs in ${path}`;
     log.write("notice", `Calculated transition ${run}${where}`);
+    const copy = withBzip2Copy && path !== null ? bzip2CopyOf(path) : null;
+    history?.calculated(run, copy, decided.graph?.includes("<synapse") === true);
     for (const alarm of decided.alarms ?? []) log.write("error", alarm);
     deliver(run, decided, done);
   };

@@ -8,6 +8,7 @@ import {
   parseConf,
   sectionsNamed,
 } from "../../internal/corosync-conf/mod.ts";
+import { bzip2CopyOf } from "../../internal/host/engine/mod.ts";
 import { decompressed, readRegular } from "../../internal/host/files/mod.ts";
 import {
   localOffset,
@@ -40,9 +41,7 @@ export async function collectPart(sinceMs: number): Promise<Omit<Part, "node">> 
   return {
     cib: orNull(() => readRegular(underRoot(Paths.cibFile)).toString()),
     history: recent(documents(underRoot(Paths.cibFolder), /^cib-\d+\.raw$/)),
-    inputs: recent(
-      documents(underRoot(Paths.schedulerInputs), /^pe-(input|warn|error)-\d+\.(zst|bz2)$/),
-    ),
+    inputs: recent(schedulerInputs()),
     log,
     clock: clockAt(Date.now()),
     leftOut,
@@ -78,6 +77,14 @@ function clockAt(nowMs: number): NodeClock {
     zone.push({ sinceMs: at * 1000, offset });
   }
   return { nowMs, zone: [...zone, { sinceMs: 0, offset: localOffset(at) }] };
+}
+
+/** Ours and Pacemaker's, without the copies that the engine makes for crmsh. */
+function schedulerInputs(): Saved[] {
+  const all = documents(underRoot(Paths.schedulerInputs), /^pe-(input|warn|error)-\d+\.(zst|bz2)$/);
+  const ours = all.filter(({ file }) => file.endsWith(".zst"));
+  const copies = new Map(ours.map(({ file, savedMs }) => [bzip2CopyOf(file), savedMs]));
+  return all.filter(({ file, savedMs }) => copies.get(file) !== savedMs);
 }
 
 function documents(folder: string, name: RegExp): Saved[] {

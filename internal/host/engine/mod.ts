@@ -8,4 +8,9 @@ export {
 } from "./engine-host.ts";
 export { EngineJournal } from "./engine-journal.ts";
 export { RING_MESSAGE_MAX } from "./ring-client.ts";
-export { type SchedulerInput, SchedulerInputs, writeInput } from "./scheduler-inputs.ts";
+export {
+  bzip2CopyOf,
+  type SchedulerInput,
+  SchedulerInputs,
+  writeInput,
+} from "./scheduler-inputs.ts";

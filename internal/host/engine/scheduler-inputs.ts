@@ -1,5 +1,6 @@
 import { futimesSync, renameSync } from "node:fs";
 import { join } from "node:path";
+import { compressBzip2 } from "../files/bzip2-compress.ts";
 import {
   createClusterFile,
   inClusterFolder,
@@ -20,6 +21,8 @@ export interface SchedulerInput {
   next: number;
   text: string;
   nowMs: number;
+  /** Also keep it as pe-input-N.bz2, for programs that know only Pacemaker's format. */
+  withBzip2Copy?: boolean;
 }
 
 /**
@@ -60,6 +63,11 @@ function nameOf({ kind, number }: SchedulerInput): string {
   return `pe-${kind}-${number}.zst`;
 }
 
+/** The name or path of an input's copy in Pacemaker's format. */
+export function bzip2CopyOf(input: string): string {
+  return input.replace(/\.zst$/, ".bz2");
+}
+
 /** As in Pacemaker's inputs, `execution-date` has crm_simulate decide for the same moment. */
 function dated({ text, nowMs }: SchedulerInput): string {
   const date = ` execution-date="${Math.floor(nowMs / 1000)}"`;
@@ -73,9 +81,13 @@ export function writeInput(input: SchedulerInput): void {
   // A replay reads rules as of the file's date, however late the disk took it.
   const date = new Date(input.nowMs);
   inClusterFolder(input.folder, (at) => {
-    const packed = Bun.zstdCompressSync(Buffer.from(dated(input)), { level: 3 });
-    createClusterFile(at(".new"), packed, 0o640, (fd) => futimesSync(fd, date, date));
-    renameSync(at(".new"), at(nameOf(input)));
+    const put = (name: string, packed: Uint8Array): void => {
+      createClusterFile(at(".new"), packed, 0o640, (fd) => futimesSync(fd, date, date));
+      renameSync(at(".new"), at(name));
+    };
+    const bytes = Buffer.from(dated(input));
+    put(nameOf(input), Bun.zstdCompressSync(bytes, { level: 3 }));
     writeCounter(at(`pe-${input.kind}.last`), input.next);
+    if (input.withBzip2Copy === true) put(bzip2CopyOf(nameOf(input)), compressBzip2(bytes));
   });
 }
