@@ -19,7 +19,7 @@ export function configuredResources({ cib }: Pick<Facts, "cib">): ConfiguredReso
 }
 
 /** One sentence for each resource whose agent matches. */
-export function resourcesUsing(facts: Facts, agents: RegExp): string[] {
+export function resourcesUsing(facts: Pick<Facts, "cib">, agents: RegExp): string[] {
   return configuredResources(facts)
     .filter(({ agent }) => agents.test(agent))
     .map(({ id, agent }) => `Resource ${id} uses the agent ${agent}.`);

@@ -98,10 +98,10 @@ export const TAKE_OVER_CHECKS: readonly Check[] = [
   {
     id: "dropped-by-pacemaker-3",
     severity: "critical",
-    effect: "Like Pacemaker 3.0, muster ignores these parts of an older configuration.",
+    effect: "Like Pacemaker 3.0, muster does not run these parts of an older configuration.",
     fix: "Replace them before the take-over. A systemd or OCF resource can replace most.",
     find: ({ cib }) => {
-      const dropped: string[] = [];
+      const dropped = resourcesUsing({ cib }, /^ocf:pacemaker:(pingd|SystemHealth)$/);
       if (cib === null) return dropped;
       upgradeCib(cib, ({ level, text }) => {
         if (level === "warning" && /^Dropping (bundle )?resource /.test(text))
