@@ -1,5 +1,5 @@
 #!/bin/sh
-# Built-in resource agent of muster. It is used only where no agent of this name is installed.
+# Resource agent of muster. The executable has a copy, which it uses where no agent of this name is installed.
 # This beginning is the same in all of them: exit codes, explanations, parameters.
 
 OCF_SUCCESS=0

@@ -1,3 +1,4 @@
+#!/bin/sh
 # fence_watchdog only describes itself, for the tools: the engine does the fencing.
 # So it must never report that a node is off.
 

@@ -13,9 +13,15 @@ export function escapeRoff(text: string): string {
     .replace(/^([.'])/gm, "\\&$1");
 }
 
-function page(name: string, summary: string, version: string, body: string[]): string {
+export function page(
+  name: string,
+  summary: string,
+  version: string,
+  body: string[],
+  section = SECTION,
+): string {
   const head = [
-    `.TH ${name.toUpperCase()} ${SECTION} "" "muster ${version}" "System Administration"`,
+    `.TH ${name.toUpperCase()} ${section} "" "muster ${version}" "System Administration"`,
     ".SH NAME",
     `${escapeRoff(name)} \\- ${escapeRoff(summary)}`,
   ];
@@ -42,7 +48,18 @@ function optionHead({ short, long, value }: HelpOption): string {
   return `\\fB${names.join(", ")}\\fR${value === null ? "" : ` \\fI${escapeRoff(value)}\\fR`}`;
 }
 
-const SEE_ALSO = [".SH SEE ALSO", "\\fBmuster\\fR(8), \\fBpcs\\fR(8), \\fBcrm_mon\\fR(8)"];
+export const SEE_ALSO = [".SH SEE ALSO", "\\fBmuster\\fR(8), \\fBpcs\\fR(8), \\fBcrm_mon\\fR(8)"];
+
+/** The error for an option that pcs 0.12 has dropped refers to this section by its title. */
+const PCS_CHANGES = [
+  ".SH CHANGES IN PCS\\-0.12",
+  ...[
+    "pcs 0.12 dropped many forms of earlier releases. muster still runs those whose meaning is clear, and prints today's form in a warning. 'muster help older-syntax' lists them.",
+    "'resource move' removes its constraint once the resource has moved, and takes only --promoted, --strict and --wait. 'resource move-with-constraint' keeps the constraint, and works with -f.",
+    "Fence devices cannot be in groups, so 'stonith create' has no --group, --before or --after. The 'resource' commands do not take fence devices: use 'stonith'.",
+    "The roles Master and Slave are now Promoted and Unpromoted, and a master resource is a promotable clone.",
+  ].flatMap((text) => [".PP", escapeRoff(text)]),
+];
 
 /** Page of pcs: every command of its table. */
 export function pcsPage(
@@ -72,7 +89,7 @@ export function pcsPage(
       );
     }
   }
-  body.push(...SEE_ALSO);
+  body.push(...PCS_CHANGES, ...SEE_ALSO);
   return page("pcs", "configure and control the cluster", version, body);
 }
 

@@ -24,17 +24,8 @@ guard_purge() {
     fi
 }
 
-# pacemaker-common stays beside us for its schemas and alert agents, but dpkg counts these as ours.
+# Version 0.2.0 diverted these between its removal and its purge.
 SHARED_CONFFILES="/etc/default/pacemaker /etc/logrotate.d/pacemaker"
-
-# From our removal on, so that our purge passes over them.
-shield_shared_conffiles() {
-    for file in $SHARED_CONFFILES; do
-        if is_known pacemaker-common && [ -z "$(dpkg-divert --listpackage "$file")" ]; then
-            dpkg-divert --quiet --package pacemaker-common --no-rename --divert "$file.replaced" --add "$file"
-        fi
-    done
-}
 
 # undivert PACKAGE FILES
 undivert() {

@@ -24,6 +24,8 @@ for name in cib pengine cores blackbox; do
     dir=/var/lib/pacemaker/$name
     if [ ! -L "$dir" ]; then install -d -o hacluster -g haclient -m 750 "$dir"; fi
 done
+# 'crm cluster init' makes SSH keys as hacluster, who cannot create this folder in a home that is root's.
+if [ ! -L /var/lib/pacemaker/.ssh ]; then install -d -o hacluster -g haclient -m 700 /var/lib/pacemaker/.ssh; fi
 # Members of the group write logs of their own there, but cannot replace those of others.
 chown hacluster:haclient /var/log/pacemaker
 chmod 1770 /var/log/pacemaker

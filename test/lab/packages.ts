@@ -2,10 +2,10 @@
  * Orders of installing, upgrading and purging, each in a throw-away root: after every step the cluster
  * has what it needs and dpkg still installs. Needs the lab's roots and the host's package mirror.
  * Usage: [RELEASED=FOLDER] bun run test/lab/packages.ts FOLDER [ORDER …]
- * The folders hold the .deb and the .rpm of this build and of the last release.
+ * The folders hold the .deb and the .rpm of this build and of the last release; the first also the name packages.
  */
-import { copyFileSync } from "node:fs";
-import { join } from "node:path";
+import { copyFileSync, mkdirSync } from "node:fs";
+import { basename, join } from "node:path";
 import { choose } from "./checks.ts";
 import { unusable } from "./machines.ts";
 import { DEB_ORDERS } from "./packages/deb.ts";
@@ -25,12 +25,19 @@ function find(need: string): string | undefined {
     .at(-1);
 }
 
+function namePackages(): string[] {
+  return [...new Bun.Glob("*{_all.deb,.noarch.rpm}").scanSync({ cwd: built, absolute: true })];
+}
+
 function play(order: Order): string {
   const missing = order.needs.find((need) => find(need) === undefined);
   const why = unusable() ?? (missing === undefined ? null : `no ${missing} is given`);
   if (why !== null) return `SKIPPED ${order.name}: ${why}`;
   using root = new Root(order.base);
   for (const need of order.needs) copyFileSync(find(need)!, join(root.path, "tmp", need));
+  mkdirSync(join(root.path, "tmp/names"));
+  for (const file of namePackages())
+    copyFileSync(file, join(root.path, "tmp/names", basename(file)));
   const done: string[] = [];
   try {
     for (const [title, run] of order.steps) {

@@ -11,7 +11,7 @@ const ROOT = join(import.meta.dir, "../..");
 function debIn(dist: string): string | undefined {
   const folder = join(dist, "packages");
   const names = existsSync(folder) ? readdirSync(folder) : [];
-  const name = names.sort().findLast((each) => each.endsWith(".deb"));
+  const name = names.sort().findLast((each) => /^muster_.*\.deb$/.test(each));
   return name && join(folder, name);
 }
 

@@ -42,9 +42,20 @@ const tidy = step(
   "purge of what was left",
   "apt-get purge '~c'; test -z \"$(dpkg -l | grep ^rc)\"",
 );
-const back = step("originals", `apt-get install ${ORIGINALS}; test ! -e /usr/sbin/muster`);
+const back = step(
+  "originals",
+  `apt-get remove muster; apt-get install ${ORIGINALS}; test ! -e /usr/sbin/muster
+  test -z "$(dpkg --verify ${ORIGINALS} | grep -v -e ' /etc/' -e /usr/share/doc -e /usr/share/man)"`,
+);
+const NAMES = `${ORIGINALS} corosync-qdevice corosync-qnetd pacemaker-remote sbd`;
+const oursWithNames = step("ours with the names", `${install("new.deb")} /tmp/names/*.deb`);
+const names = step("the names", `apt-get install /tmp/names/*.deb; dpkg-query --status ${NAMES}`);
+const ensureInstalled = step(
+  "asking for the originals changes nothing",
+  `dpkg -l >/tmp/before; apt-get install ${NAMES}; dpkg -l | diff /tmp/before -
+  ! apt-get -s -o quiet=0 dist-upgrade | grep ^Remv`,
+);
 const purge = step("purge of ours", "apt-get purge muster");
-const purgeCommon = step("purge of pacemaker-common", "apt-get purge pacemaker-common");
 const lastPurge = step("purge of ours (all gone)", "apt-get purge muster", ensureGone);
 
 function order(name: string, base: string, ...steps: Step[]): Order {
@@ -91,39 +102,44 @@ export const DEB_ORDERS: Order[] = [
   order("masked", "reference", originals, oursAfterMask),
   order("bare", "base", mainJob, lastPurge),
   order("there-and-back", "reference", originals, ours, tidy, upgrade, back, purge),
+  order("back-untidied", "reference", originals, ours, back, purge, ours, tidy, lastPurge),
   order(
-    "back-untidied",
+    "names-there-and-back",
     "reference",
     originals,
-    ours,
+    oursWithNames,
+    ensureInstalled,
     back,
     purge,
-    ours,
-    tidy,
-    purgeCommon,
-    lastPurge,
   ),
   order(
-    "agents-and-schemas",
+    "names-later",
     "reference",
     originals,
     ours,
-    step(
-      "agents and schemas outlast autoremove",
-      `apt-mark auto pacemaker-common pacemaker-resource-agents; apt-get autoremove --purge
-      ls /usr/lib/ocf/resource.d/pacemaker/attribute /usr/share/pacemaker/{alerts/alert_file*,pacemaker-4.0.rng}`,
-    ),
-    step("pacemaker-common anew", "apt-get install --reinstall pacemaker-common"),
-    purgeCommon,
-    back,
-    purge,
+    ensureInstalled,
+    names,
+    upgrade,
+    step("purge of the names", `apt-get purge ${NAMES} corosync-notifyd`),
+    names,
+    step("purge of all", "apt-get purge muster; apt-get purge '~c'", ensureGone),
+  ),
+  order(
+    "names-purged",
+    "reference",
+    originals,
+    oursWithNames,
+    step("purge of all", "apt-get purge muster", ensureGone),
   ),
   order(
     "purge-in-one-go",
     "reference",
     originals,
     step("ours with --purge", `${install("new.deb")} --purge`),
-    step("originals with --purge", `apt-get install --purge ${ORIGINALS}`),
+    step(
+      "originals with --purge",
+      `apt-get install --purge ${ORIGINALS.replaceAll(/\S+/g, "$&/stable")}`,
+    ),
   ),
   order(
     "purge-then-back",
@@ -131,7 +147,7 @@ export const DEB_ORDERS: Order[] = [
     ["originals", (root) => root.configure()],
     step("ours by dpkg", "dpkg -i --auto-deconfigure /tmp/new.deb"),
     step("purge of ours", "apt-get purge muster", filesStay),
-    back,
+    step("originals", `apt-get install ${ORIGINALS}`),
   ),
   {
     ...order(

@@ -98,6 +98,24 @@ export const RPM_ORDERS: Order[] = [
     ],
   },
   {
+    name: "rpm-names",
+    base: "local",
+    needs: ["new.rpm"],
+    steps: [
+      first("originals", STAND_IN_FILE, "true"),
+      step("ours with the names", "-U /tmp/new.rpm /tmp/names/*.rpm", "-q pacemaker corosync pcs"),
+      upgrade,
+      step("the names are still there", "-q pacemaker corosync pcs"),
+      ["no conflict", (root) => root.must("! rpm -V --nofiles muster pcs | grep -i conflict")],
+      ["the schemas", (root) => root.must("test -s /usr/share/pacemaker/pacemaker-4.0.rng")],
+      step(
+        "originals",
+        `-U --oldpackage --replacefiles ${STAND_IN_FILE}`,
+        "-e muster $(rpm -q --whatrequires muster)",
+      ),
+    ],
+  },
+  {
     name: "rpm-alone",
     base: "local",
     needs: ["new.rpm"],
