@@ -1,0 +1,76 @@
+/**
+ * A session of crmsh on two machines, from `crm cluster init` on. Each stack's transcript is kept;
+ * `--table` lists the commands whose success or errors differ.
+ * Usage: [LAB_DEB="MUSTER.deb NAME.deb …"] bun test/lab/crmsh.ts local|reference [PATTERN] | --table
+ * With PATTERN, only the first two commands and those that match it run.
+ */
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { LAB_DIR, lab, must, on, until, unusable } from "./machines.ts";
+import { withPackages } from "./more-packages.ts";
+import { printTable } from "./results.ts";
+
+const FOLDER = join(LAB_DIR, "results/crmsh");
+const ONLY_READS = /\b(ra|corosync|history|status|show|schema|get_property|verify|save)\b/;
+const NODES = ["node1", "node2"];
+
+function commands(pattern: string) {
+  return readFileSync(join(import.meta.dir, "crmsh-session.txt"), "utf8")
+    .split("\n")
+    .filter((line) => /^\w/.test(line))
+    .filter((line, at) => at < 2 || new RegExp(pattern).test(line));
+}
+
+/** crmsh would ask for root's password to do this. */
+async function allowSsh() {
+  for (const node of NODES) await until("booted", () => on(node, "systemctl start ssh").ok, 120);
+  must("node1", "ssh-keygen -q -t rsa -N '' -f /lab/id_rsa");
+  const trust = `install -D -m 600 -t /root/.ssh /lab/id_rsa*; cp /lab/id_rsa.pub /root/.ssh/authorized_keys`;
+  for (const node of NODES) must(node, `${trust}; systemctl stop pcsd || true`);
+}
+
+async function play(stack: string, pattern: string) {
+  withPackages("crmsh", "openssh-server", "sudo");
+  const file = join(FOLDER, stack);
+  mkdirSync(FOLDER, { recursive: true });
+  writeFileSync(file, "");
+  try {
+    const up = lab("up", stack, "2");
+    if (!up.ok) throw new Error(up.out);
+    await allowSsh();
+    // With Debian's packages, `crm cluster init` fails until Pacemaker has run and taken this folder.
+    if (stack === "reference")
+      for (const node of NODES) must(node, "chown hacluster /var/lib/pacemaker");
+    for (const line of commands(pattern)) {
+      const [, node = "node1", command] = /^(?:(node\d): )?(.*)/.exec(line)!;
+      const settle = ONLY_READS.test(line) ? "" : "timeout 30 crm_resource --wait >/dev/null 2>&1";
+      const { out } = on(node, `timeout 170 ${command} 2>&1; echo "[exit $?]"; ${settle}`);
+      appendFileSync(file, `### ${line}\n${out}`);
+      if (/cluster (init|join)/.test(line) && !out.includes("[exit 0]")) throw new Error(out);
+    }
+  } finally {
+    if (process.env["KEEP"] === undefined) lab("down");
+  }
+}
+
+function outcomes(stack: string) {
+  const parts = readFileSync(join(FOLDER, stack), "utf8").split(/^### /m).slice(1);
+  return new Map(
+    parts.map((part) => {
+      const errors = /ERROR|Traceback/.test(part) ? ", with errors" : "";
+      return [part.split("\n")[0]!, `${/\[(exit \d+)\]/.exec(part)?.[1] ?? "no end"}${errors}`];
+    }),
+  );
+}
+
+const [stack = "local", pattern = ""] = process.argv.slice(2);
+if (stack === "--table") {
+  const [ours, theirs] = [outcomes("local"), outcomes("reference")];
+  const rows = [...ours].map(([line, outcome]) => [line, outcome, theirs.get(line) ?? "not run"]);
+  printTable(
+    ["command", "muster", "originals"],
+    rows.filter(([, a, b]) => a !== b || a !== "exit 0"),
+  );
+  console.log(`${rows.filter(([, a, b]) => a === b).length} of ${rows.length} end alike`);
+} else if (unusable() !== null) console.log(`SKIPPED: ${unusable()}`);
+else await play(stack, pattern);
