@@ -212,6 +212,14 @@ export const BUGS: readonly Bug[] = [
     packets: true,
     kinds: ["partition"],
     faults: 6,
+    // The quorum's own assertion would end the run before the simulator's checks can find anything.
+    also: [
+      {
+        file: "base/assert.ts",
+        from: "if (!condition)",
+        to: 'if (!condition && !message.startsWith("quorum with"))',
+      },
+    ],
   },
   {
     name: "messages-delivered-over-holes",
