@@ -6,6 +6,7 @@ import {
   acceptCertificate,
   CertificateStore,
   checkClusterPair,
+  copyToNss,
   importClusterPair,
   initArbitrator,
   initNode,
@@ -81,17 +82,31 @@ const NODE: Utility = {
     },
     r: async (store, { clusterName }) =>
       `Certificate request stored in ${await requestCertificate(store, clusterName())}`,
-    M: (store, { file }) => `Certificate stored in ${acceptCertificate(store, file())}`,
+    M(store, { file }) {
+      const exported = acceptCertificate(store, file());
+      shareWithNss(store);
+      return `Certificate stored in ${exported}`;
+    },
     t(store, { file, clusterName }) {
       checkClusterPair(store, file(), clusterName());
       return "The certificate is present";
     },
     m(store, { file }) {
       importClusterPair(store, file());
+      shareWithNss(store);
       return "Imported the cluster's certificate and key";
     },
   },
 };
+
+/** Our own daemon does not need the copy, so its failure is only a warning. */
+function shareWithNss(store: CertificateStore): void {
+  try {
+    copyToNss(store);
+  } catch (error) {
+    errOut(`Warning: the certificate is not in an NSS database: ${(error as Error).message}\n`);
+  }
+}
 
 export async function main(argv: string[], name: string): Promise<number> {
   const { folder, spec, usage, operations } =

@@ -1,6 +1,6 @@
 /**
  * The certificates of a node or an arbitrator. They are PEM files in the folder of the originals' NSS
- * database. What is not there as PEM is read from that database, which is never changed.
+ * database. What is not there as PEM is read from that database.
  */
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
@@ -43,7 +43,7 @@ export class CertificateStore {
     return this.#read(`the certificate "${NICKNAMES[name]}"`, () => {
       const path = this.path(`${name}.pem`);
       if (existsSync(path)) return new X509Certificate(readFileSync(path));
-      return this.#hasDatabase() ? nssCertificate(this.folder, NICKNAMES[name]) : null;
+      return this.hasDatabase() ? nssCertificate(this.folder, NICKNAMES[name]) : null;
     });
   }
 
@@ -55,7 +55,7 @@ export class CertificateStore {
   keyOf(certificate: X509Certificate, file: string): KeyObject {
     return this.#read(`the key of "${certificate.subject}"`, () => {
       const path = this.path(file);
-      const inDatabase = (): KeyObject[] => (this.#hasDatabase() ? nssKeys(this.folder) : []);
+      const inDatabase = (): KeyObject[] => (this.hasDatabase() ? nssKeys(this.folder) : []);
       const keys = existsSync(path) ? [createPrivateKey(readFileSync(path))] : inDatabase();
       return keys.find((key) => certificate.checkPrivateKey(key)) ?? null;
     });
@@ -66,7 +66,7 @@ export class CertificateStore {
     return { ca: this.certificate("ca").toString(), cert: certificate.toString(), key: pemOf(key) };
   }
 
-  #hasDatabase(): boolean {
+  hasDatabase(): boolean {
     if (existsSync(this.path("cert9.db"))) return true;
     if (!existsSync(this.path("cert8.db"))) return false;
     throw new Error("the NSS database has the old format (cert8.db)");

@@ -10,5 +10,6 @@ export {
   requestCertificate,
   signClusterRequest,
 } from "./enrolment.ts";
+export { copyToNss } from "./nss-copy.ts";
 export { type RingLink, registerWithRing } from "./ring-link.ts";
 export { dialArbitrator, SocketStream, serverHandshake } from "./stream.ts";

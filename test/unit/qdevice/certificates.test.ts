@@ -5,6 +5,7 @@ import {
   acceptCertificate,
   CertificateStore,
   checkClusterPair,
+  copyToNss,
   importClusterPair,
   initArbitrator,
   initNode,
@@ -56,6 +57,23 @@ test.skipIf(!existsSync(NSS))(
     expect(store("qnetd").pair("server").certificate.subject).toBe("CN=Qnetd Server");
     await enrol(ca, "c");
     checkClusterPair(store("one"), ca, "c");
+  },
+  120_000,
+);
+
+test.skipIf(Bun.which("pk12util") === null)(
+  "NSS's tools find a node's certificate and its CA (needs those tools)",
+  async () => {
+    const ca = readFileSync(await initArbitrator(store("qnetd")));
+    await enrol(ca, "shop");
+    // pcs imports twice on the node that made the request.
+    copyToNss(store("one"));
+    copyToNss(store("one"));
+    const listed = await Bun.$`certutil -d ${at("one")} -L`.text();
+    expect(listed.match(/^(QNet CA|Cluster Cert) +\S+/gm)?.map((l) => l.split(/ {2,}/))).toEqual([
+      ["QNet CA", "CT,c,c"],
+      ["Cluster Cert", "u,u,u"],
+    ]);
   },
   120_000,
 );
