@@ -10,6 +10,7 @@ export const capabilities: string[] = [
   "cluster.config.reload",
   "cluster.config.restore-local",
   "cluster.destroy",
+  "cluster.node.get-host-daemons-info",
   "corosync.config.get",
   "corosync.config.reload",
   "corosync.config.set",

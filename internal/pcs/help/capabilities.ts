@@ -282,6 +282,7 @@ export const CAPABILITIES: readonly string[] = [
   "resource-agents.ocf.version-1-1",
   "resource-agents.self-validation",
   "sbd",
+  "sbd.disable.force-flags",
   "sbd.option-timeout-action",
   "sbd.shared-block-device",
   "status.corosync.membership",
