@@ -9,7 +9,16 @@ export async function serviceControl(verb: ServiceVerb, name: string): Promise<T
     return { code: 1, stdout: "", stderr: `systemd does not run here: ${hint}` };
   }
   const words = verb === "kill" ? ["kill", "--signal=SIGKILL"] : [verb];
-  const child = Bun.spawn(["systemctl", ...words, `${name}.service`], {
+  const unit = `${name}.service`;
+  const done = await systemctl([...words, unit]);
+  if (done.code === 0 || verb !== "enable" || !name.includes("@")) return done;
+  // systemd refuses to enable an instance whose template has a plain alias, as Debian's booth@.service has.
+  const linked = await systemctl(["add-wants", "multi-user.target", unit]);
+  return linked.code === 0 ? linked : done;
+}
+
+async function systemctl(words: string[]): Promise<ToolResult> {
+  const child = Bun.spawn(["systemctl", ...words], {
     stdin: "ignore",
     stdout: "pipe",
     stderr: "pipe",

@@ -9,7 +9,7 @@ import { chooseAgent } from "../resource/agent-choice.ts";
 import { createPrimitive } from "../resource/primitive.ts";
 import { removeElements } from "../resource/remove.ts";
 import { allowStopOptions } from "../resource/stop-options.ts";
-import { type BoothFiles, boothConfText, boothFiles } from "./files.ts";
+import { type BoothFiles, boothConfText, boothFiles, startsAllAtBoot } from "./files.ts";
 
 /** Resources that run the booth of this configuration. */
 export function boothResources(resources: Element, config: string): Element[] {
@@ -70,6 +70,12 @@ export async function boothCreate(
   for (const member of members) group.append(member.remove());
   resources.append(group);
   await context.pushCib();
+  if (context.env.cib.live && (await startsAllAtBoot(context))) {
+    context.report.warning(
+      "booth.service is enabled: at boot it starts booth as on an arbitrator, and that keeps the " +
+        "cluster from starting. Run 'systemctl disable booth.service' on every node of this cluster",
+    );
+  }
 }
 
 /** The one resource that runs this booth; several only when forced. */

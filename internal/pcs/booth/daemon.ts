@@ -6,7 +6,7 @@ import { CommandLineError, error, LibraryError } from "../frame/report.ts";
 import type { Verb } from "../frame/route.ts";
 import { joinLines } from "../frame/text.ts";
 import { boothResources, requireBoothResources } from "./cib.ts";
-import { type BoothFiles, boothFiles, boothUnit } from "./files.ts";
+import { type BoothFiles, boothFiles, boothUnit, startsAllAtBoot } from "./files.ts";
 
 type Arguments = [context: PcsContext, argv: string[], options: Options];
 
@@ -32,6 +32,12 @@ export function serviceVerb(action: keyof typeof DONE): Verb {
       context.die(`Unable to ${action} ${unit}: ${joinLines([run.stderr, run.stdout])}`);
     }
     context.report.info(`${unit} ${DONE[action]}`);
+    if (action === "disable" && (await startsAllAtBoot(context))) {
+      context.report.warning(
+        `booth.service is enabled, and still starts ${unit} at boot. To prevent that, run ` +
+          "'systemctl disable booth.service'",
+      );
+    }
   };
 }
 

@@ -99,6 +99,11 @@ export function boothUnit({ name }: BoothFiles): string {
   return `booth@${name}`;
 }
 
+/** Debian's package enables booth.service, which starts the unit of every configuration at boot. */
+export async function startsAllAtBoot({ env }: PcsContext): Promise<boolean> {
+  return (await env.service("booth")).enabled;
+}
+
 /** The key that a configuration names. One outside of booth's folder is left alone, with a warning. */
 export function keyPathIn(context: PcsContext, lines: readonly BoothLine[]): string | null {
   const path = authfileOf(lines);

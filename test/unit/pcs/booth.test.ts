@@ -105,6 +105,25 @@ test("an arbitrator's daemon is a unit of its instance", async () => {
   expect([changes, stderr]).toEqual([["enable booth@two"], "booth@two enabled\n"]);
 });
 
+test.each([
+  ["booth disable", "still starts booth@booth at boot"],
+  ["booth create ip 192.0.2.9 --name two", "keeps the cluster from starting"],
+])("%s warns if Debian's booth.service is enabled", async (line, warning) => {
+  const said = async (unit: string) => {
+    const service = async (name: string) => ({
+      running: false,
+      enabled: name === unit,
+      known: true,
+    });
+    const systemFile = async () => ({ ok: true, value: TEXT }) as const;
+    const run = await pcsInWorld(line, false, (env) => ({ ...env, service, systemFile }));
+    expect(run.code).toBe(0);
+    return run.stderr;
+  };
+  expect(await said("booth")).toContain(warning);
+  expect(await said("pcsd")).not.toContain("booth.service");
+});
+
 test("without booth, the package is named", async () => {
   const isInstalled = async () => false;
   const { stderr } = await pcsInWorld("status booth", false, (env) => ({ ...env, isInstalled }));
