@@ -113,8 +113,7 @@ async function resolves(host: string): Promise<boolean> {
 async function serviceState(name: string): ReturnType<PcsEnvironment["service"]> {
   if (rootPrefix() === "" && existsSync("/run/systemd/system")) {
     const { serviceState: ask } = await import("../../internal/host/systemd/mod.ts");
-    const { running, enabled } = (await ask(name)) ?? { running: false, enabled: false };
-    return { running, enabled, known: true };
+    return { running: false, enabled: false, ...(await ask(name)), known: true };
   }
   const sockets: Record<string, string> = {
     corosync: Paths.ringSocket,

@@ -14,6 +14,8 @@ export interface UnitInfo {
 export interface ServiceState {
   running: boolean;
   enabled: boolean;
+  /** Enabled only by a link below /run, such as a generator makes. */
+  runtimeOnly?: boolean;
 }
 
 const SYSTEMD = "org.freedesktop.systemd1";
@@ -70,7 +72,11 @@ async function statesOnBus(bus: DbusConnection, units: string[]): Promise<Servic
 function state(active: string | undefined, file: string | undefined): ServiceState {
   // What `systemctl is-active` counts as active.
   const running = ["active", "reloading", "refreshing"].includes(active ?? "");
-  return { running, enabled: ENABLED.includes(file ?? "") };
+  return {
+    running,
+    enabled: ENABLED.includes(file ?? ""),
+    runtimeOnly: file === "enabled-runtime",
+  };
 }
 
 /** Null when the bus cannot be asked or does not answer as expected. */

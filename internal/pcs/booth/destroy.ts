@@ -39,10 +39,11 @@ async function usesOf(context: PcsContext, files: BoothFiles): Promise<string[]>
   // An arbitrator has no CIB. A cluster that is stopped cannot be asked, and ends the command.
   const isNode = (await env.cib.read()).ok || (await env.systemBytes(SAVED_CIB)) !== null;
   const [resource] = isNode ? boothResources(resourcesOf(await context.cib()), files.config) : [];
-  const { running, enabled } = await env.service(boothUnit(files));
+  // Debian's generator enables the unit at runtime for as long as its configuration exists.
+  const { running, enabled, runtimeOnly = false } = await env.service(boothUnit(files));
   return [
     ...(resource === undefined ? [] : [`in cluster resource '${resource.id}'`]),
     ...(running ? ["- it is running in systemd"] : []),
-    ...(enabled ? ["- it is enabled in systemd"] : []),
+    ...(enabled && !runtimeOnly ? ["- it is enabled in systemd"] : []),
   ];
 }

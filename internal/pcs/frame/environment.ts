@@ -139,9 +139,12 @@ export interface PcsEnvironment {
   stdin(): Result<string, string>;
   /**
    * Whether a service of the cluster runs, and whether it starts with the machine; `known` is
-   * false where nothing could be asked, as on a machine without systemd.
+   * false where nothing could be asked, as on a machine without systemd. `runtimeOnly`: it is enabled
+   * only by a link below /run.
    */
-  service(name: string): Promise<{ running: boolean; enabled: boolean; known: boolean }>;
+  service(
+    name: string,
+  ): Promise<{ running: boolean; enabled: boolean; known: boolean; runtimeOnly?: boolean }>;
   /** What `muster check` reads on this machine. */
   machineFacts?(): Promise<MachineFacts>;
   /** Starts, stops, kills, enables or disables a service of this machine. */

@@ -81,6 +81,12 @@ test("destroy removes only a booth that nothing uses", async () => {
   expect(filesOf("node1")).toEqual([null, null]);
 });
 
+test("destroy is not kept back by the link that Debian's generator makes", async () => {
+  const service = async () => ({ running: false, enabled: true, runtimeOnly: true, known: true });
+  await machines.pcs("node1", "booth destroy", (env) => ({ ...unused(env), service }));
+  expect(filesOf("node1")).toEqual([null, null]);
+});
+
 test("a node that joins gets the booth's files", async () => {
   await machines.pcs("node1", "cluster node add far1 addr=192.0.2.3 addr=203.0.113.3 --force");
   expect(filesOf("far1")).toEqual([TEXT, BYTES]);
