@@ -80,7 +80,7 @@ export const commands: Record<string, Command> = {
     subcommand: true,
   },
   check: {
-    summary: "names what a cluster has in use that muster cannot do, before a take-over",
+    summary: "says whether a failover would work, and what to fix",
     load: () => import("./check/main.ts"),
     usageCode: 3,
     subcommand: true,

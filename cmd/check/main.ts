@@ -1,109 +1,124 @@
 /** `muster check`: changes nothing, and ends with the exit code of a monitoring plugin. */
-import { readFileSync } from "node:fs";
-import { err, ok, type Result, settingsText } from "../../internal/base/mod.ts";
-import {
-  type Facts,
-  type Finding,
-  findingLines,
-  runChecks,
-  TAKE_OVER_CHECKS,
-} from "../../internal/check/mod.ts";
-import { type ConfSection, parseConf } from "../../internal/corosync-conf/mod.ts";
-import { Paths, underRoot } from "../../internal/host/os/mod.ts";
-import { decodeXml, type Element, parseXml } from "../../internal/xml/mod.ts";
-import { fileErrorText } from "../file-errors.ts";
+import { err, ok, printable, type Result } from "../../internal/base/mod.ts";
+import { acknowledgements, VERDICT_CODES } from "../../internal/overview/mod.ts";
 import { errOut, out } from "../io.ts";
 import { asksForHelp, parseWords, UsageError } from "../parse-words.ts";
-import { machineFacts } from "./machine.ts";
+import { mayCheck } from "./saved.ts";
+import { checkTakeOver } from "./take-over.ts";
+import { type Report, reportText } from "./text.ts";
 
-const USAGE = `Usage: muster check --take-over [--json] [--quiet]
+const USAGE = `Usage: muster check [--json] [--quiet] [--timeout SECONDS]
+       muster check --file CIB [--corosync-conf FILE] [--json] [--quiet]
+       muster check --take-over [--json] [--quiet]
+       muster check --acknowledge ID [--reason TEXT] | --unacknowledge ID
 
-Names everything that this node has in use and muster cannot do. Run it as root on every node
-before you replace Corosync and Pacemaker. It only reads files, and needs no installation.
+Says whether a failover would work. It asks every node, simulates every single failure, and
+changes nothing. Run it as root. It also checks a running Pacemaker cluster, without installation.
 
-  --json     print the findings as JSON
-  --quiet    print nothing if there are no findings
+  --json                 print the result as JSON
+  --quiet                print nothing if there are no findings
+  --timeout SECONDS      how long a node may take to answer (15, and more for many resources)
+  --file CIB             check this file and ask no node; the variable CIB_file does the same
+  --corosync-conf FILE   the corosync.conf that belongs to that file
+  --take-over            only read this node's files, and name what muster cannot do
+  --acknowledge ID       accept a finding, or all of one kind, for the whole cluster
+  --reason TEXT          why it is accepted
+  --unacknowledge ID     let it count again
 
-Exit code: 0 no findings, 1 warnings only, 2 a critical finding, 3 the check could not be made.
+Exit code: 0 no findings or only notices, 1 a warning, 2 a critical finding, 3 no check was possible.
+'muster help check' is the guide, and 'muster help checks' lists every check.
 `;
 
 const OPTIONS = {
-  "take-over": { type: "boolean" },
   json: { type: "boolean" },
   quiet: { type: "boolean" },
+  timeout: { type: "string" },
+  file: { type: "string" },
+  "corosync-conf": { type: "string" },
+  "take-over": { type: "boolean" },
+  acknowledge: { type: "string" },
+  reason: { type: "string" },
+  unacknowledge: { type: "string" },
 } as const;
 
-const Verdict = { ok: 0, warning: 1, critical: 2, unknown: 3 } as const;
+const LONGEST_TIMEOUT_S = 600;
 
-export function main(argv: string[]): number {
+type Args = ReturnType<typeof parseWords<typeof OPTIONS>>;
+
+export async function main(argv: string[]): Promise<number> {
   if (asksForHelp(argv)) {
     out(USAGE);
     return 0;
   }
   const args = parseWords(argv, OPTIONS);
-  if (args._.length > 0) throw new UsageError(`unexpected argument '${args._[0]}'; see --help`);
-  if (!args["take-over"]) throw new UsageError("say what to check: 'muster check --take-over'");
-  const facts = readFacts();
-  if (!facts.ok) return fail(facts.error);
-  const findings = runChecks(TAKE_OVER_CHECKS, facts.value);
-  const verdict = findings[0]?.severity ?? "ok";
-  if (args.json) out(`${JSON.stringify({ verdict, findings })}\n`);
-  else if (findings.length > 0 || !args.quiet) out(report(findings, facts.value));
-  return Verdict[verdict];
-}
-
-function fail(why: string): number {
-  errOut(`muster check: ${why}\n`);
-  return Verdict.unknown;
-}
-
-function report(findings: Finding[], { cib, corosyncConf }: Facts): string {
-  const absent = [
-    ...(corosyncConf === null ? [Paths.corosyncConf] : []),
-    ...(cib === null ? [Paths.cibFile] : []),
-  ].map((path) => `This node has no ${path}, so that file was not checked.`);
-  const summary =
-    findings.length === 0
-      ? "Nothing was found on this node that muster cannot do."
-      : findings[0]!.severity === "critical"
-        ? "Do not run this cluster on muster until the critical findings are fixed."
-        : "muster can run this cluster, but read the warnings first.";
-  const blocks = [...findings.map(findingLines), [...absent, summary]];
-  return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
-}
-
-/** Pacemaker writes every change of the configuration to its CIB file at once. */
-function readFacts(): Result<Facts> {
-  const corosyncConf = readIfThere(Paths.corosyncConf, confOf);
-  if (!corosyncConf.ok) return corosyncConf;
-  const cib = readIfThere(Paths.cibFile, cibOf);
-  if (!cib.ok) return cib;
-  const nowSeconds = Math.floor(Date.now() / 1000);
-  return ok({ ...machineFacts(), corosyncConf: corosyncConf.value, cib: cib.value, nowSeconds });
-}
-
-function readIfThere<T>(path: string, parse: (bytes: Buffer) => Result<T>): Result<T | null> {
-  let bytes: Buffer;
-  try {
-    bytes = readFileSync(underRoot(path));
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    if (code === "ENOENT") return ok(null);
-    const advice = code === "EACCES" ? "; run the check as root" : "";
-    return err(`cannot read ${path}: ${fileErrorText(error)}${advice}`);
+  const file = args.file ?? (args["take-over"] ? undefined : process.env["CIB_file"] || undefined);
+  refuseMisfits(args, file);
+  const id = args.acknowledge ?? args.unacknowledge;
+  if (id !== undefined) {
+    const reason = args.acknowledge === undefined ? null : (args.reason ?? "");
+    const done = await (await import("./acknowledge.ts")).acknowledge(id, reason, file);
+    if (done.ok) out(`${printable(done.value)}\n`);
+    return done.ok ? 0 : fail(done.error, false);
   }
-  const parsed = parse(bytes);
-  return parsed.ok ? parsed : err(`cannot read ${path}: ${parsed.error}`);
+  const checked = args["take-over"] ? checkTakeOver() : await checkAll(args, file);
+  if (!checked.ok) return fail(checked.error, args.json === true);
+  const { report, text } = checked.value;
+  if (args.json) out(`${JSON.stringify(report)}\n`);
+  else if (report.findings.length > 0 || !args.quiet) out(text);
+  return VERDICT_CODES[report.verdict];
 }
 
-function confOf(bytes: Buffer): Result<ConfSection> {
-  const parsed = parseConf(settingsText(bytes));
-  return parsed.ok ? parsed : err(`line ${parsed.error.line}: ${parsed.error.message}`);
+function refuseMisfits(args: Args, file: string | undefined): void {
+  const refuse = (why: string): never => {
+    throw new UsageError(`${why}; see --help`);
+  };
+  if (args._.length > 0) refuse(`unexpected argument '${args._[0]}'`);
+  const jobs = (["take-over", "acknowledge", "unacknowledge"] as const).filter(
+    (name) => args[name] !== undefined,
+  );
+  if (jobs.length > 1) refuse(`--${jobs[0]} does not go with --${jobs[1]}`);
+  if (args["take-over"] && file !== undefined)
+    refuse("--take-over reads this node's files, so it does not go with --file");
+  if (args["corosync-conf"] !== undefined && file === undefined)
+    refuse("--corosync-conf needs --file");
+  if (args.reason !== undefined && args.acknowledge === undefined)
+    refuse("--reason needs --acknowledge");
+  const seconds = Number(args.timeout ?? 1);
+  if (!(seconds >= 1 && seconds <= LONGEST_TIMEOUT_S))
+    refuse(`--timeout takes a number of seconds from 1 to ${LONGEST_TIMEOUT_S}`);
 }
 
-function cibOf(bytes: Buffer): Result<Element> {
-  const text = decodeXml(bytes);
-  if (!text.ok) return text;
-  const parsed = parseXml(text.value, { dropText: true });
-  return parsed.ok ? parsed : err(`line ${parsed.error.line}: ${parsed.error.message}`);
+async function checkAll(
+  args: Args,
+  file: string | undefined,
+): Promise<Result<{ report: Report; text: string }>> {
+  if (file === undefined && !mayCheck())
+    return err("run it as root: it runs agents and compares the nodes' keys");
+  const { fileSource, liveSource } = await import("./source.ts");
+  const source = file === undefined ? await liveSource() : fileSource(file, args["corosync-conf"]);
+  if (!source.ok) return source;
+  const timeoutMs = args.timeout === undefined ? undefined : 1000 * Number(args.timeout);
+  const { findings: all, failures } = await (await import("./inspect.ts")).inspect(source.value, {
+    timeoutMs,
+  });
+  const reasons = acknowledgements(source.value.cib);
+  const acknowledged = all.flatMap((each) => {
+    const reason = reasons.get(each.id) ?? reasons.get(each.kind);
+    return reason === undefined ? [] : { ...each, reason };
+  });
+  const findings = all.filter(({ id, kind }) => !reasons.has(id) && !reasons.has(kind));
+  const worst = findings[0]?.severity ?? "notice";
+  const report = {
+    verdict: worst === "notice" ? "ok" : worst,
+    findings,
+    acknowledged,
+    failures,
+  } as const;
+  return ok({ report, text: reportText(report, source.value.kind) });
+}
+
+function fail(why: string, asJson: boolean): number {
+  if (asJson) out(`${JSON.stringify({ verdict: "unknown", error: why })}\n`);
+  errOut(`muster check: ${printable(why)}\n`);
+  return VERDICT_CODES.unknown;
 }

@@ -2,6 +2,8 @@ import alerts from "../../packaging/docs/alerts.md" with { type: "text" };
 import api from "../../packaging/docs/api.md" with { type: "text" };
 import booth from "../../packaging/docs/booth.md" with { type: "text" };
 import bundles from "../../packaging/docs/bundles.md" with { type: "text" };
+import check from "../../packaging/docs/check.md" with { type: "text" };
+import checks from "../../packaging/docs/checks.md" with { type: "text" };
 import clusterOptions from "../../packaging/docs/cluster-options.md" with { type: "text" };
 import comingFromPacemaker from "../../packaging/docs/coming-from-pacemaker.md" with {
   type: "text",
@@ -54,6 +56,7 @@ export const PAGES: Record<string, string> = {
   database,
   openstack,
   operate,
+  check,
   troubleshooting,
   "dry-run": dryRun,
   incident,
@@ -75,6 +78,7 @@ export const PAGES: Record<string, string> = {
   "quorum-device": quorumDevice,
   "remote-reference": remoteReference,
   machine,
+  checks,
   "cluster-options": clusterOptions,
   defaults,
   "files-and-environment": filesAndEnvironment,

@@ -68,6 +68,7 @@ export function makeEnvironment(invocation?: Invocation): PcsEnvironment {
     service: serviceState,
     serviceControl,
     machineFacts: async () => (await import("../check/machine.ts")).machineFacts(),
+    agentsOn: async (node, agents) => (await import("../check/ask.ts")).askAgents(node, agents),
     removeAll: async (path) => rmSync(underRoot(path), { recursive: true, force: true }),
     nodes: nodeAccess(Number(invocation?.options.value("--request-timeout") ?? "60") * 1000),
     archive: {

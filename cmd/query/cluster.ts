@@ -17,6 +17,7 @@ import {
 } from "../../internal/overview/mod.ts";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
 import { type Element, parseXml } from "../../internal/xml/mod.ts";
+import { savedFindings } from "../check/saved.ts";
 import { callerIsReadOnly } from "./read-access.ts";
 import { askForRing, PATIENCE_MS } from "./ring.ts";
 
@@ -94,7 +95,7 @@ export async function readOverview(known?: Facts): Promise<Overview> {
     ring: named,
     fencing,
   };
-  return partialView ? judgePartialView(current) : judge(current);
+  return partialView ? judgePartialView(current) : judge(current, savedFindings(current));
 }
 
 /** The SBD disks as the nodes that are up see them. */

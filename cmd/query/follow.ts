@@ -1,5 +1,6 @@
 import { watchEngine } from "../../internal/host/clients/mod.ts";
 import type { Overview } from "../../internal/overview/mod.ts";
+import { keepChecked } from "./checked.ts";
 import { readOverview } from "./cluster.ts";
 import { followRecent } from "./recent.ts";
 
@@ -25,6 +26,7 @@ export async function* overviews(): AsyncGenerator<Overview> {
     if (outdated) readMs = begun;
     overview = await readOverview(outdated ? undefined : overview);
     const restMs = REST.factor * (performance.now() - begun);
+    keepChecked(overview);
     yield await withRecent(overview);
     await Bun.sleep(Math.min(Math.max(restMs, REST.leastMs), REST.mostMs));
     await Promise.race([changed.promise, Bun.sleep(POLL_MS)]);

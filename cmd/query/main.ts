@@ -28,6 +28,10 @@ const ANSWERS: {
   agent: async (name) => (await import("./settings.ts")).agent(name),
   properties: async () => (await import("./settings.ts")).properties(),
   log: async (wanted) => (await import("./logs.ts")).log(wanted),
+  nodeReport: async ({ node, budgetMs }) =>
+    (await import("../check/node-report.ts")).nodeReport(node, budgetMs),
+  agentStates: async ({ agents }) => (await import("../check/agents.ts")).agentStates(agents),
+  recheck: async () => (await import("../check/inspect.ts")).recheck(),
   incident: async () => (await import("./logs.ts")).incident(),
   metrics: async () => (await import("./metrics/collect.ts")).collectMetrics(),
 };

@@ -11,8 +11,15 @@ import {
 } from "../../internal/overview/mod.ts";
 import { missingQuorum, whatIf } from "../../internal/pcs/mod.ts";
 import { schedule, unpackStatus, type WorkingSet } from "../../internal/scheduler/mod.ts";
-import { explainResource, fromPartialView } from "../../internal/status/mod.ts";
+import {
+  explainResource,
+  fromPartialView,
+  type Timers,
+  timersOf,
+} from "../../internal/status/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
+import { ownConf, settingsOf } from "../check/files.ts";
+import { readSaved } from "../check/saved.ts";
 import { hasPartialView } from "../crm/common/engine.ts";
 import { runTool } from "../pcs/tools.ts";
 import { now, readCib, readOverview, required } from "./cluster.ts";
@@ -46,9 +53,15 @@ export async function suppose({ event, subject, link }: Supposition): Promise<Fo
 
 async function foresee(cib: Element, event: Parameters<typeof whatIf>[1]): Promise<Forecast> {
   const quorum = await runTool(["corosync-quorumtool", "-p", "-s"], "", null);
-  const forecast = await whatIf(cib, event, now(), quorum.stdout);
+  const forecast = await whatIf(cib, event, now(), quorum.stdout, ownTimers(cib));
   if (!forecast.ok) throw cannotHappen(forecast.error);
   return forecast.value;
+}
+
+/** The same as `muster check` uses, whose last run has read the SBD disks. */
+function ownTimers(cib: Element): Timers {
+  const members = cib.first("configuration")?.first("nodes")?.elements("node").length ?? 0;
+  return timersOf(settingsOf(ownConf()), members, readSaved()?.msgwait);
 }
 
 function cannotHappen(cause: string): Problem {

@@ -2,7 +2,8 @@ import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
 import { VERDICT_CODES, verdictOf } from "../../internal/overview/mod.ts";
 import { errOut, out } from "../io.ts";
 import { asksForHelp, parseWords, UsageError } from "../parse-words.ts";
-import { PATIENT, readOverview } from "../query/cluster.ts";
+import { readCheckedOverview } from "../query/checked.ts";
+import { PATIENT } from "../query/cluster.ts";
 import { withRecent } from "../query/recent.ts";
 import { screenLines } from "../top/screen.ts";
 
@@ -28,7 +29,7 @@ export async function main(argv: string[]): Promise<number> {
     errOut("muster status: permission denied; run it as root or a member of haclient\n");
     return VERDICT_CODES.unknown;
   }
-  const overview = await withRecent(await readOverview());
+  const overview = await withRecent(await readCheckedOverview());
   out(`${json ? JSON.stringify(overview) : screenLines(overview, Infinity).join("\n")}\n`);
   return VERDICT_CODES[verdictOf(overview)];
 }

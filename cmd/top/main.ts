@@ -2,7 +2,8 @@ import { ExitCode } from "../../internal/base/mod.ts";
 import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
 import { errOut, out } from "../io.ts";
 import { asksForHelp, parseWords, UsageError } from "../parse-words.ts";
-import { PATIENT, readOverview } from "../query/cluster.ts";
+import { readCheckedOverview } from "../query/checked.ts";
+import { PATIENT } from "../query/cluster.ts";
 import { overviews } from "../query/follow.ts";
 import { withRecent } from "../query/recent.ts";
 import { screenLines } from "./screen.ts";
@@ -36,7 +37,7 @@ export async function main(argv: string[]): Promise<number> {
   }
   const { stdin, stdout, env } = process;
   if (!once && stdin.isTTY && stdout.isTTY && env["TERM"] !== "dumb") return live();
-  const overview = await withRecent(await readOverview());
+  const overview = await withRecent(await readCheckedOverview());
   out(`${screenLines(overview, Infinity).join("\n")}\n`);
   return overview.engine === "running" ? 0 : ExitCode.DISCONNECT;
 }

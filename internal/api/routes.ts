@@ -3,6 +3,7 @@ import { Nothing } from "./input.ts";
 import { nodeSteps } from "./node-steps.ts";
 import { authCommands } from "./remote/auth.ts";
 import { boothCommands } from "./remote/booth.ts";
+import { checkCommands } from "./remote/check.ts";
 import { fileCommands } from "./remote/files.ts";
 import { form } from "./remote/form.ts";
 import { libraryForms } from "./remote/library-forms.ts";
@@ -27,6 +28,7 @@ export const pcsdRoutes: ReadonlyMap<string, Route> = new Map([
   ...under("/remote", {
     ...authCommands,
     ...boothCommands,
+    ...checkCommands,
     ...fileCommands,
     ...qdeviceCommands,
     ...libraryForms,

@@ -1,6 +1,21 @@
-/** Checks of a cluster's configuration: each is one small unit in a table. */
+/** Would a failover work? Each check is one small unit in a table (`table.ts`). */
+export { newFindings } from "./change.ts";
+export { type Cluster, type ClusterInput, clusterOf, withSurvey } from "./cluster.ts";
+export type { SingleFailure } from "./failures.ts";
+export { type NodePlan, planFor, type Validation } from "./plan.ts";
+export {
+  type AgentState,
+  AgentStates,
+  type DeviceAnswer,
+  msgwaitOf,
+  NodeReport,
+  Survey,
+  type Unit,
+} from "./report.ts";
 export { runChecks } from "./run.ts";
 export { sbdFenceDevices, sbdSetupOf } from "./sbd.ts";
+export { startedCluster } from "./started.ts";
+export { CHECKS, checkCluster, checkFailures } from "./table.ts";
 export { TAKE_OVER_CHECKS } from "./take-over.ts";
-export { findingLine, findingLines } from "./text.ts";
-export type { Facts, Finding, MachineFacts } from "./types.ts";
+export { findingLine, findingLines, listed, seconds } from "./text.ts";
+export { type Facts, type MachineFacts, NO_MACHINE } from "./types.ts";

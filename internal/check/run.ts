@@ -1,10 +1,32 @@
-import type { Check, Facts, Finding } from "./types.ts";
+import { shell } from "../base/mod.ts";
+import { type Finding, findingId, gravestFirst } from "../overview/mod.ts";
+import type { Check, Found } from "./types.ts";
 
-/** The findings of these checks, the critical ones first. */
-export function runChecks(checks: readonly Check[], facts: Facts): Finding[] {
-  const findings = checks
-    .map(({ find, ...check }) => ({ ...check, found: find(facts) }))
-    .filter(({ found }) => found.length > 0);
-  const isCritical = ({ severity }: Finding): boolean => severity === "critical";
-  return [...findings.filter(isCritical), ...findings.filter((each) => !isCritical(each))];
+/** The findings of these checks, the gravest first. */
+export function runChecks<Input>(checks: readonly Check<Input>[], input: Input): Finding[] {
+  return gravestFirst(
+    checks.flatMap((check) =>
+      [...check.find(input)].map((found) =>
+        findingOf(check, typeof found === "string" ? { text: found.replace(/\.$/, "") } : found),
+      ),
+    ),
+  );
+}
+
+function findingOf<Input>(check: Check<Input>, found: Found): Finding {
+  const { subject = "", command = [], next = check.next } = found;
+  return {
+    id: findingId(check.id, subject),
+    kind: check.id,
+    severity: found.severity ?? check.severity,
+    subject,
+    nodes: found.nodes ?? [],
+    resources: found.resources ?? [],
+    text: found.text,
+    detail: found.detail ?? "",
+    effect: found.effect ?? check.effect,
+    next: check.limit === undefined ? next : `${next} See known limit L${check.limit}.`,
+    command,
+    fix: found.fix ?? (command.length === 0 ? "" : shell`pcs ${command}`),
+  };
 }

@@ -14,7 +14,7 @@ import { Element } from "../xml/mod.ts";
 import { type ConfiguredResource, configuredResources } from "./resources.ts";
 import type { Check, Facts } from "./types.ts";
 
-export type SbdFacts = Pick<Facts, "cib" | "corosyncConf" | "nowSeconds" | "sbdSettings">;
+type SbdFacts = Pick<Facts, "cib" | "corosyncConf" | "nowSeconds" | "sbdSettings">;
 
 /** The fence devices that write to SBD disks. */
 export function sbdFenceDevices(facts: Pick<Facts, "cib">): ConfiguredResource[] {
@@ -58,14 +58,15 @@ export function sbdSetupOf(facts: SbdFacts, disks: Timeouts | null): SbdSetup | 
 const isEnabled = ({ enabledUnits }: Facts): boolean => enabledUnits.includes("sbd.service");
 
 /** These read no disk: one that hangs would hold up an installation. */
-export const SBD_CHECKS: readonly Check[] = [
+export const SBD_CHECKS: readonly Check<Facts>[] = [
   {
     id: "sbd-disk",
+    title: "SBD disks that nothing reads on a node",
     severity: "critical",
     effect:
       "Nothing on this node reads its poison pill, so the node can count as fenced while it runs. " +
       "Of two nodes, a watchdog resets one when the other stops or fails.",
-    fix:
+    next:
       "Name the disks in SBD_DEVICE and run 'systemctl enable sbd', " +
       "or remove SBD_DEVICE and the fence device.",
     find: (facts) => {
@@ -83,9 +84,10 @@ export const SBD_CHECKS: readonly Check[] = [
   },
   {
     id: "sbd-settings",
+    title: "SBD settings that keep a node from starting, or reset both nodes",
     severity: "critical",
     effect: "SBD keeps a node from starting, or resets one that should live.",
-    fix: "Change this on all nodes. 'muster help sbd' explains the settings.",
+    next: "Change this on all nodes. 'muster help sbd' explains the settings.",
     find: (facts) => {
       if (!isEnabled(facts)) return [];
       const settings = readSettings(facts.sbdSettings, "");

@@ -18,12 +18,13 @@ const PACEMAKER_PROCESSES =
   /\b(pacemaker-(attrd?|based|contr(old)?|execd|fenced?|sched(ulerd)?)|crmd|lrmd|stonithd|(?<!pacemaker\/)pengine)\b/;
 const MISSING_TOOLS = /\bcorosync-xmlproc\b/;
 
-export const TAKE_OVER_CHECKS: readonly Check[] = [
+export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
   {
     id: "quorum-device",
+    title: "a quorum device that cannot vote",
     severity: "critical",
     effect: "Its votes are expected but never cast: the loss of one node can stop all services.",
-    fix: "Correct it with 'pcs quorum device update', or run 'pcs quorum device remove'.",
+    next: "Correct it with 'pcs quorum device update', or run 'pcs quorum device remove'.",
     find: ({ corosyncConf }) =>
       (corosyncConf === null ? [] : confWarnings(corosyncConf))
         .filter((text) => text.startsWith(DEVICE_CANNOT_VOTE))
@@ -32,11 +33,12 @@ export const TAKE_OVER_CHECKS: readonly Check[] = [
   ...SBD_CHECKS,
   {
     id: "dlm",
+    title: "DLM, GFS2, OCFS2 or shared LVM",
     severity: "critical",
     effect:
       "The lock manager DLM cannot connect to muster, " +
       "so GFS2, OCFS2 and shared LVM volume groups do not start.",
-    fix: "Keep Corosync and Pacemaker on this cluster, or use storage that one node mounts at a time.",
+    next: "Keep Corosync and Pacemaker on this cluster, or use storage that one node mounts at a time.",
     find: (facts) => [
       ...resourcesUsing(facts, /^ocf:[^:]+:(controld|o2cb|lvmlockd|clvmd?|cmirrord)$/),
       ...configuredResources(facts)
@@ -49,25 +51,29 @@ export const TAKE_OVER_CHECKS: readonly Check[] = [
   },
   {
     id: "corosync-client",
+    title: "a program that uses Corosync's libraries",
     severity: "critical",
     effect: "This program uses Corosync's libraries, which cannot connect to muster.",
-    fix: "Keep Corosync and Pacemaker on this cluster.",
+    next: "Keep Corosync and Pacemaker on this cluster.",
     find: (facts) => enabled(facts, ["pve-cluster.service", "sheepdog.service"]),
   },
   {
     id: "corosync-2-file",
+    title:
+      "a corosync.conf of Corosync 2: `udp` or `udpu` with encryption or two rings, no node ids, or no node list",
     severity: "critical",
     effect: "This is a file of Corosync 2. Like Corosync 3, muster does not start with it.",
-    fix:
+    next:
       "While the cluster is stopped, set 'transport: knet' on all nodes, remove 'rrp_mode', " +
       "and give each node a 'name', a 'nodeid' and a 'ring0_addr' in the 'nodelist'.",
     find: corosync2Settings,
   },
   {
     id: "corosync-conf-refused",
+    title: "any other corosync.conf that muster refuses, such as one with SCTP",
     severity: "critical",
     effect: "muster does not start with this file.",
-    fix: "While the cluster is stopped, correct the file on all nodes.",
+    next: "While the cluster is stopped, correct the file on all nodes.",
     find: (facts) => {
       if (facts.corosyncConf === null || corosync2Settings(facts).length > 0) return [];
       const read = readConfUnresolved(facts.corosyncConf);
@@ -77,9 +83,11 @@ export const TAKE_OVER_CHECKS: readonly Check[] = [
   },
   {
     id: "cib-schema",
+    title:
+      "a CIB whose `validate-with` is missing, `pacemaker-next`, or later than `pacemaker-4.0`",
     severity: "critical",
     effect: "muster cannot validate this CIB, so its tools and its scheduler do not work with it.",
-    fix:
+    next:
       "While Pacemaker still runs, name a schema up to pacemaker-4.0 that the CIB fits, such as with: " +
       `cibadmin --modify --xml-text '<cib validate-with="pacemaker-3.0"/>'`,
     find: ({ cib }) => {
@@ -90,16 +98,19 @@ export const TAKE_OVER_CHECKS: readonly Check[] = [
   },
   {
     id: "fence-plugin",
+    title: "a fence plugin of cluster-glue, such as `external/ipmi`",
     severity: "critical",
     effect: "muster cannot run the fence plugins of cluster-glue, so fencing with them fails.",
-    fix: "Use an agent of the package fence-agents, such as fence_ipmilan for external/ipmi.",
+    next: "Use an agent of the package fence-agents, such as fence_ipmilan for external/ipmi.",
     find: (facts) => resourcesUsing(facts, /^stonith:(fence_legacy$|(?!fence_|external\/sbd$))/),
   },
   {
     id: "dropped-by-pacemaker-3",
+    title:
+      "resources of the classes `nagios` and `upstart`, bundles with `rkt`, and the agents `pingd` and `SystemHealth`",
     severity: "critical",
     effect: "Like Pacemaker 3.0, muster does not run these parts of an older configuration.",
-    fix: "Replace them before the take-over. A systemd or OCF resource can replace most.",
+    next: "Replace them before the take-over. A systemd or OCF resource can replace most.",
     find: ({ cib }) => {
       const dropped = resourcesUsing({ cib }, /^ocf:pacemaker:(pingd|SystemHealth)$/);
       if (cib === null) return dropped;
@@ -112,9 +123,10 @@ export const TAKE_OVER_CHECKS: readonly Check[] = [
   },
   {
     id: "corosync-option",
+    title: "an option in corosync.conf that has no effect",
     severity: "warning",
     effect: "The cluster runs, but not as the file says.",
-    fix: "Correct or remove these options on all nodes.",
+    next: "Correct or remove these options on all nodes.",
     find: ({ corosyncConf }) =>
       (corosyncConf === null ? [] : confWarnings(corosyncConf))
         .filter((text) => !text.startsWith(DEVICE_CANNOT_VOTE))
@@ -122,17 +134,19 @@ export const TAKE_OVER_CHECKS: readonly Check[] = [
   },
   {
     id: "newer-cib",
+    title: "settings of a newer Pacemaker",
     severity: "warning",
     effect: "The CIB comes from a newer Pacemaker, and muster ignores what it does not know.",
-    fix: "Make sure that the cluster does not depend on these settings, and remove them.",
+    next: "Make sure that the cluster does not depend on these settings, and remove them.",
     find: ({ cib }) => (cib === null ? [] : newerCibWarnings(cib).map(sentence)),
   },
   {
     id: "remote-cib",
+    title: "`remote-tls-port` or `remote-clear-port`",
     severity: "warning",
     effect:
       "muster does not listen there, so tools that use CIB_server or CIB_port cannot connect.",
-    fix: "Run those tools through ssh, or use the API ('muster help api'). Then remove the attribute.",
+    next: "Run those tools through ssh, or use the API ('muster help api'). Then remove the attribute.",
     find: ({ cib }) =>
       ["remote-tls-port", "remote-clear-port"]
         .filter((name) => Number(cib?.get(name)) > 0)
@@ -140,26 +154,29 @@ export const TAKE_OVER_CHECKS: readonly Check[] = [
   },
   {
     id: "missing-unit",
+    title: "an enabled unit that muster does not ship",
     severity: "warning",
     effect: "muster has these programs but no units for them, and sends no SNMP traps.",
-    fix: "Write units of your own in /etc/systemd/system, or use alerts ('pcs alert').",
+    next: "Write units of your own in /etc/systemd/system, or use alerts ('pcs alert').",
     find: (facts) =>
       enabled(facts, ["corosync-notifyd.service", "crm_mon.service"], facts.ownUnits),
   },
   {
     id: "process-monitoring",
+    title: "monitoring that looks for Pacemaker's processes",
     severity: "warning",
     effect:
       "muster runs as the two processes corosync and pacemakerd, " +
       "so monitoring that looks for Pacemaker's other processes reports a failure.",
-    fix: "Look for pacemakerd, or use the exit code of 'crm_mon -1'.",
+    next: "Look for pacemakerd, or use the exit code of 'crm_mon -1'.",
     find: (facts) => mentions(facts, PACEMAKER_PROCESSES),
   },
   {
     id: "missing-tool",
+    title: "a script that calls a tool which muster lacks",
     severity: "warning",
     effect: "muster does not have this command.",
-    fix: "Keep corosync.conf in its own format, and change it with pcs or an editor.",
+    next: "Keep corosync.conf in its own format, and change it with pcs or an editor.",
     find: (facts) => mentions(facts, MISSING_TOOLS),
   },
 ];

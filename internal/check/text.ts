@@ -1,17 +1,43 @@
 import { printable } from "../base/mod.ts";
-import type { Finding } from "./types.ts";
+import type { Finding } from "../overview/mod.ts";
+
+const MOST_NAMED = 5;
 
 /** A finding as a block of its own, for `muster check`. */
-export function findingLines({ id, severity, found, effect, fix }: Finding): string[] {
+export function findingLines(finding: Finding): string[] {
+  const { id, severity, effect, next, fix } = finding;
+  const rows = [
+    ["Found: ", sentenceOf(finding)],
+    ["Effect:", effect],
+    ["Fix:   ", next],
+    ["       ", fix],
+  ];
   return [
     `${severity.toUpperCase()} ${id}`,
-    ...found.map((text) => `  Found:  ${printable(text)}`),
-    `  Effect: ${effect}`,
-    `  Fix:    ${fix}`,
-  ];
+    ...rows.filter(([, text]) => text !== "").map(([label, text]) => `  ${label} ${text}`),
+  ].map((line) => printable(line));
 }
 
 /** A finding in one line, for the warnings of other commands. */
-export function findingLine({ id, found, effect, fix }: Finding): string {
-  return `${printable(found.join(" "))} ${effect} ${fix} [${id}]`;
+export function findingLine(finding: Finding): string {
+  const parts = [sentenceOf(finding), finding.effect, finding.next, `[${finding.id}]`];
+  return printable(parts.filter((part) => part !== "").join(" "));
+}
+
+function sentenceOf({ text, detail }: Finding): string {
+  return detail === "" ? `${text}.` : `${text} (${detail}).`;
+}
+
+/** `a, b and c`; of a long list only the beginning. */
+export function listed(names: readonly string[]): string {
+  const shown =
+    names.length > MOST_NAMED + 1
+      ? [...names.slice(0, MOST_NAMED), `${names.length - MOST_NAMED} more`]
+      : names;
+  return shown.length < 2 ? shown.join("") : `${shown.slice(0, -1).join(", ")} and ${shown.at(-1)}`;
+}
+
+/** `8.1 s`, or `31 s`. */
+export function seconds(ms: number): string {
+  return `${ms < 10_000 ? Math.round(ms / 100) / 10 : Math.round(ms / 1000)} s`;
 }

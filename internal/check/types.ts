@@ -1,8 +1,6 @@
 import type { ConfSection } from "../corosync-conf/mod.ts";
+import type { Finding } from "../overview/mod.ts";
 import type { Element } from "../xml/mod.ts";
-
-/** `critical`: a service or a node can go down. `warning`: something else stops working. */
-export type Severity = "critical" | "warning";
 
 /** What one machine has on its disk, besides the CIB and corosync.conf. */
 export interface MachineFacts {
@@ -16,7 +14,15 @@ export interface MachineFacts {
   monitoringFiles: { path: string; text: string }[];
 }
 
-/** All that the checks may read. A file that does not exist is null. */
+/** For a CIB that need not belong to this machine. */
+export const NO_MACHINE: MachineFacts = {
+  sbdSettings: {},
+  enabledUnits: [],
+  ownUnits: [],
+  monitoringFiles: [],
+};
+
+/** All that the checks of one node's files may read. A file that does not exist is null. */
 export interface Facts extends MachineFacts {
   cib: Element | null;
   corosyncConf: ConfSection | null;
@@ -24,19 +30,28 @@ export interface Facts extends MachineFacts {
   nowSeconds: number;
 }
 
+/** One place where a check has found its problem. What it leaves out is taken from the check. */
+export interface Found
+  extends Partial<Omit<Finding, "id" | "kind" | "text">>,
+    Pick<Finding, "text"> {}
+
 /** One thing that can be wrong with a cluster. */
-export interface Check {
-  /** Scripts and the manual refer to it, so it never changes. */
+export interface Check<Input> {
+  /** Scripts, acknowledgements and the manual refer to it, so it never changes. */
   id: string;
-  severity: Severity;
+  /** What it looks for, for the list in the manual. */
+  title: string;
+  /**
+   * `critical`: a service is down, or one failure would leave it down or run it twice.
+   * `warning`: recovery is at risk. `notice`: advice that does not change the exit code.
+   */
+  severity: Finding["severity"];
   /** What would happen. */
   effect: string;
   /** What to do about it. */
-  fix: string;
-  /** One sentence for each place where the problem was found; none if all is well. */
-  find(facts: Facts): string[];
-}
-
-export interface Finding extends Omit<Check, "find"> {
-  found: string[];
+  next: string;
+  /** The number of its entry in the known limits. */
+  limit?: number;
+  /** Nothing if all is well. A sentence alone is a finding without a subject. */
+  find(input: Input): Iterable<Found | string>;
 }

@@ -7,7 +7,7 @@ const OCF_VERSION = { OCF_RA_VERSION_MAJOR: "1", OCF_RA_VERSION_MINOR: "1" };
 /** Environment of an agent for one operation, without PATH and the host's own variables. */
 export function agentEnvironment(
   request: Pick<OperationRequest, "resource" | "agent" | "parameters">,
-  options: ExecutorOptions,
+  options: Pick<ExecutorOptions, "env" | "ocfRoot" | "runFolder">,
 ): Record<string, string> {
   const env: Record<string, string> = { ...options.env };
   if (request.agent.class !== "ocf") return env;

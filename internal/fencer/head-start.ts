@@ -14,7 +14,7 @@ const LONGEST_MS = 120_000;
 /** The two sides do not notice a split at the same moment. */
 const SKEW_MS = 5_000;
 /** Fencing is several exchanges with a device, where a monitor is one. */
-const EXCHANGES = 3;
+export const EXCHANGES = 3;
 /** A fencing may take longer than the last one did. */
 const MARGIN = 1.5;
 const ASK_AGAIN_MS = 3_000;
@@ -110,7 +110,7 @@ export class HeadStart {
   }
 
   #lengthMs(target: string): number {
-    return Math.min(LONGEST_MS, Math.max(SHORTEST_MS, this.#deviceMs(target) + SKEW_MS));
+    return turnMs(this.#devices.configuration, this.#deviceMs(target));
   }
 
   /** How long a fencing may take, as far as that is declared or measured. */
@@ -147,6 +147,12 @@ export class HeadStart {
     this.#context.clearTimer(`${wait.id}:ask`);
     return this.#waits.delete(wait);
   }
+}
+
+/** How long one side of a split waits for the other. `measuredMs` is what a fencing is known to take. */
+export function turnMs({ clusterDevices }: FenceConfiguration, measuredMs = 0): number {
+  const deviceMs = Math.max(measuredMs, ...clusterDevices.map(declaredMs));
+  return Math.min(LONGEST_MS, Math.max(SHORTEST_MS, deviceMs + SKEW_MS));
 }
 
 /** The sides have every other turn. One that is late would fence within the other's: it takes its next. */
@@ -193,7 +199,8 @@ function beginsAtRandom(configuration: FenceConfiguration, node: string): boolea
   return random.length > 0 && random.length === devices.length;
 }
 
-function devicesOf(devices: FenceDevice[], node: string): FenceDevice[] {
+/** The devices that can fence a node, or that have to be asked whether they can. */
+export function devicesOf(devices: FenceDevice[], node: string): FenceDevice[] {
   return devices.filter((device) => !listed(device) || inStaticList(device, node));
 }
 

@@ -5,9 +5,19 @@
  *   const effects = fencer.step(event, now);
  */
 export { levelsFor, readConfiguration } from "./configuration.ts";
-export { hostCheck, inStaticList, onlyObserves } from "./device-parameters.ts";
+export {
+  actionTimeoutMs,
+  agentInput,
+  delays,
+  hasHost,
+  hostCheck,
+  inStaticList,
+  onlyObserves,
+  parseHostList,
+  portOf,
+} from "./device-parameters.ts";
 export { Fencer, HUMAN } from "./fencer.ts";
-export { delaysDiffer, meanDelayMs } from "./head-start.ts";
+export { delaysDiffer, devicesOf, EXCHANGES, meanDelayMs, turnMs } from "./head-start.ts";
 export { fenceMessage } from "./messages.ts";
 export { canBeFenced, livesOnDisks, watchdogLimitMs } from "./reach.ts";
 export * from "./types.ts";

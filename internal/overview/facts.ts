@@ -3,6 +3,7 @@ import { evaluateDate, statesOf } from "../cib/mod.ts";
 import { livesOnDisks } from "../fencer/mod.ts";
 import { type Node, type WorkingSet, wouldFence } from "../scheduler/mod.ts";
 import { connectivityFaults, nodeHealth, transientPair } from "../status/mod.ts";
+import { acknowledgements } from "./acknowledged.ts";
 import { fenceTargets } from "./fence-targets.ts";
 import type { Facts, NodeState } from "./model.ts";
 import { failuresOf } from "./operations.ts";
@@ -31,12 +32,14 @@ export function noFacts(engine: Facts["engine"], seenFrom: string): Facts {
 /** What the CIB tells. */
 export function factsOf(working: WorkingSet, seenFrom: string): Facts {
   const resources = resourcesOf(working);
+  const acknowledged = [...acknowledgements(working.cib).keys()];
   return {
     ...noFacts("running", seenFrom),
     dc: working.dcNode?.name ?? null,
     quorate: working.haveQuorum,
     maintenance: working.config.maintenanceMode,
     stopAll: working.config.stopAll,
+    ...(acknowledged.length > 0 && { acknowledged }),
     nodes: working.nodes.map((node) => nodeState(working, node)),
     resources,
     invalid: invalidResources(working),

@@ -1,16 +1,20 @@
 import { SURVIVES } from "../qdevice/mod.ts";
 import { diskStateText } from "../sbd/mod.ts";
-import { finding } from "./finding.ts";
+import { isAcknowledged } from "./acknowledged.ts";
+import { finding, gravestFirst } from "./finding.ts";
 import type { Facts, Finding, NodeState, Overview, ResourceState, Ring } from "./model.ts";
 import { nounOf, ofInstances, ofResource } from "./resource-findings.ts";
 import { FINDINGS, type FindingKind } from "./sentences.ts";
 
 const ORDER = Object.keys(FINDINGS);
 
-/** Whether all is well, and if not, what to do next. */
-export function judge(facts: Facts): Overview {
-  const findings = [...ofCluster(facts)].sort(
+/** Whether all is well, and if not, what to do next. `checked` are the findings of `muster check`. */
+export function judge(facts: Facts, checked: readonly Finding[] = []): Overview {
+  const current = [...ofCluster(facts)].sort(
     (a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind),
+  );
+  const findings = gravestFirst([...current, ...checked]).filter(
+    (each) => !isAcknowledged(each, facts.acknowledged),
   );
   const worst = findings[0]?.severity ?? "notice";
   return { ...facts, health: worst === "notice" ? "ok" : worst, findings };

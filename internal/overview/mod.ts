@@ -1,6 +1,8 @@
+export { acknowledgementPair, acknowledgements, isAcknowledged } from "./acknowledged.ts";
 export type * from "./configuration.ts";
 export { Change, changeBetween } from "./events.ts";
 export { factsOf, noFacts } from "./facts.ts";
+export { aboutOf, finding, findingId, gravestFirst } from "./finding.ts";
 export { brokenLinks, judge } from "./findings.ts";
 export { runsOnWhenCutOff, spareLinks } from "./link-cut.ts";
 export { metric, type Sample } from "./metric-text.ts";

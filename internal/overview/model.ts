@@ -3,7 +3,6 @@
 import { z } from "zod";
 import { SURVIVES } from "../qdevice/mod.ts";
 import { DiskStatus } from "../sbd/mod.ts";
-import { FINDINGS, type FindingKind } from "./sentences.ts";
 
 const names = z.array(z.string());
 export const Moment = z.number().describe("Milliseconds since 1970");
@@ -168,13 +167,18 @@ export type Ring = z.infer<typeof Ring>;
 
 export const Finding = z
   .object({
-    kind: z.enum(Object.keys(FINDINGS) as FindingKind[]),
+    id: z.string().describe("`kind`, or `kind:subject`; it never changes"),
+    kind: z.string().describe("'muster help checks' lists them"),
     severity: z.enum(["critical", "warning", "notice"]),
-    subject: z.string().describe("A node, a resource, or empty"),
+    subject: z.string().describe("A node, a resource, an agent, or empty"),
+    nodes: names,
+    resources: names,
     text: z.string(),
     detail: z.string(),
+    effect: z.string().describe("What would happen; empty where the text says it"),
     next: z.string(),
-    command: names.describe("Words after `pcs`; empty where no command helps"),
+    command: names.describe("Words after `pcs`; empty where no pcs command helps"),
+    fix: z.string().describe("A line for the shell; empty where no command helps"),
   })
   .meta({ id: "Finding" });
 export type Finding = z.infer<typeof Finding>;
@@ -213,7 +217,8 @@ export const Overview = z
     unsaved: z.string().optional().describe("Why the node that answers cannot save its CIB"),
     readOnly: z.boolean().optional().describe("The ACLs let the caller change nothing"),
     health: z.enum(["ok", "warning", "critical"]),
-    findings: z.array(Finding).describe("The gravest first"),
+    findings: z.array(Finding).describe("The gravest first, without the acknowledged ones"),
+    acknowledged: names.optional().describe("Ids and kinds of findings that are accepted"),
     nodes: z.array(NodeState),
     resources: z.array(ResourceState),
     invalid: names.describe("Resources that are ignored, because their configuration is invalid"),

@@ -160,6 +160,14 @@ export const LogRequest = z.object({
 });
 export type LogRequest = z.infer<typeof LogRequest>;
 
+/** For `muster check`. `node` is the cluster's name for the node that is asked. */
+export const ReportRequest = z.object({ node: Id, budgetMs: z.number().min(0).max(600_000) });
+
+/** An init script can be named by its path, which would tell of any file. */
+export const AgentsRequest = z.object({
+  agents: z.array(Id.regex(/^(?!.*(:\/|\.\.))/)).max(1_000),
+});
+
 export interface PcsCall {
   argv: string[];
   dryRun: boolean;
@@ -189,6 +197,9 @@ export interface Questions {
   agent: [input: string, answer: AgentDescription];
   properties: [input: null, answer: ParameterDescription[]];
   log: [input: LogRequest, answer: LogExcerpt];
+  nodeReport: [input: z.infer<typeof ReportRequest>, answer: object];
+  agentStates: [input: z.infer<typeof AgentsRequest>, answer: object];
+  recheck: [input: null, answer: boolean];
   incident: [input: null, answer: string];
   metrics: [input: null, answer: string];
 }

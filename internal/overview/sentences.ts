@@ -325,6 +325,12 @@ export const FINDINGS = {
     "Nothing is recovered until you end it.",
   ],
   unmanaged: ["notice", "resource", "{0} is unmanaged", "Nothing is recovered until you end it."],
+  unchecked: [
+    "notice",
+    "cluster",
+    "This configuration has not been checked from {0} yet",
+    "Run muster check there as root to see whether a failover would work.",
+  ],
   "partial-view": [
     "notice",
     "cluster",

@@ -54,6 +54,7 @@ export { parseAnyRelease } from "./older/rewrite.ts";
 export { propertyMetadata, READ_ONLY } from "./property/metadata.ts";
 export { checkProperties } from "./property/set.ts";
 export { missingQuorum } from "./quorum/missing.ts";
+export { namedVotes } from "./quorum/votes.ts";
 export {
   defaultInterval,
   defaultOperations,

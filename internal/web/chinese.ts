@@ -11,6 +11,10 @@ export const CHINESE = {
   Fencing: "隔离",
   Change: "变更",
   "All is well": "一切正常",
+  "No faults, but worth a look": "没有故障，但有事项值得查看",
+  "This configuration has not been checked from {0} yet": "尚未从 {0} 检查此配置",
+  "Run muster check there as root to see whether a failover would work.":
+    "在该节点上以 root 身份运行 muster check，查看故障转移是否可行。",
   "Needs a look": "请留意",
   "Needs attention": "需要处理",
   "Skip to the content": "跳到正文",

@@ -2,6 +2,8 @@ import type { Child, FC, PropsWithChildren } from "hono/jsx";
 import { assetAddress } from "./assets.ts";
 import { type Frame, FrameContext, t, useFrame } from "./frame.ts";
 
+import { calmHeadline } from "./summary.ts";
+
 const TABS = [
   ["/", "Overview"],
   ["/ui/configuration", "Configuration"],
@@ -10,7 +12,7 @@ const TABS = [
   ["/ui/fencing", "Fencing"],
   ["/ui/change", "Change"],
 ] as const;
-const HEALTH = { ok: "All is well", warning: "Needs a look", critical: "Needs attention" } as const;
+const HEALTH = { warning: "Needs a look", critical: "Needs attention" } as const;
 
 export function render(frame: Frame, view: Child): string {
   return `<!doctype html>${<FrameContext.Provider value={frame}>{view}</FrameContext.Provider>}`;
@@ -68,7 +70,9 @@ const Header: FC = () => {
       )}
       {live && (
         <a class={`chip ${live.overview.health}`} href="/">
-          {t(HEALTH[live.overview.health])}
+          {live.overview.health === "ok"
+            ? calmHeadline(live.overview)
+            : t(HEALTH[live.overview.health])}
         </a>
       )}
     </header>

@@ -35,8 +35,16 @@ export const TONES: Record<State, Tone> = {
   stopped: "critical",
 };
 
-export function findingText({ kind, subject }: Finding): string {
-  return t(FINDINGS[kind][2], subject);
+/** The findings of `muster check` are in English only. */
+export function findingText({ kind, subject, text }: Finding): string {
+  return Object.hasOwn(FINDINGS, kind)
+    ? t(FINDINGS[kind as keyof typeof FINDINGS][2], subject)
+    : text;
+}
+
+/** For a cluster whose health is `ok`. */
+export function calmHeadline({ findings }: Overview): string {
+  return t(findings.length === 0 ? "All is well" : "No faults, but worth a look");
 }
 
 const LOST_NODE: readonly Finding["kind"][] = ["being-fenced", "offline", "disconnected"];
@@ -49,8 +57,9 @@ export function causeFirst(findings: Finding[]): Finding[] {
   return findings.toSorted((a, b) => isCause(b) - isCause(a));
 }
 
-export function headline({ health, findings }: Overview): string {
-  if (health === "ok") return t("All is well");
+export function headline(overview: Overview): string {
+  const { health, findings } = overview;
+  if (health === "ok") return calmHeadline(overview);
   const first = causeFirst(findings)[0]!;
   const alike = findings.filter(({ kind }) => kind === first.kind).length;
   return first.kind === "not-running" && alike > 1

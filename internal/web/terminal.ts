@@ -70,12 +70,12 @@ function more(count: number): Cell[][] {
     : [];
 }
 
-function findingLines({ subject, severity, text, detail, next, command }: Finding): Cell[][] {
+function findingLines({ subject, severity, text, detail, next, fix }: Finding): Cell[][] {
   const pointsToPage = next === FINDINGS["not-running"][3];
   return [
     [{ text: `* ${text}`, tone: severity }, { text: detail && ` (${detail})` }],
     [{ text: `  ${pointsToPage ? commandLine(["resource", "explain", subject]) : next}` }],
-    ...(command.length > 0 ? [[{ text: `  ${commandLine(command)}` }]] : []),
+    ...(fix === "" ? [] : [[{ text: `  ${fix}` }]]),
   ];
 }
 

@@ -99,7 +99,7 @@ async function keepsText(admin: OpenApiClient, cluster: Cluster): Promise<void> 
   expect(metrics).toContain(
     'resources{agent="ocf:pacemaker:Dummy",clone="",group="",managed="true",node="node1",resource="web",role="started",status="active"} 1',
   );
-  expect(cluster.exec("node1", "muster", "top").output).toMatch(/All is well.*\nweb +started/s);
+  expect(cluster.exec("node1", "muster", "top").output).toMatch(/has quorum.*\nweb +started/s);
 }
 
 async function namesNoFile(admin: OpenApiClient, cluster: Cluster): Promise<void> {

@@ -73,6 +73,8 @@ test.skipIf(chromiumPath === null)(
   () =>
     withCluster({ net: 142 }, async (cluster) => {
       makeServices(cluster);
+      for (const kind of ["no-stickiness", "no-alert", "unchecked"])
+        cluster.exec("node1", "muster", "check", "--acknowledge", kind);
       using opened = new DisposableStack();
       await using browser = await launchChromium();
       const page = await browser.newPage({ ignoreHTTPSErrors: true, locale: "en" });

@@ -42,7 +42,7 @@ const allowed: Record<string, string[]> = {
   qdevice,
   node,
   status: node,
-  check: [...cib, "corosync-conf", "sbd"],
+  check: [...node, "status", "overview"],
   pcs: [...node, "status", "check"],
   secrets: xml,
   "config-file": [...cib, "secrets", "status", "pcs", "overview"],

@@ -19,7 +19,8 @@ export function healthMetrics(overview: Overview): string {
       findings.filter((each) => each.severity === severity).length,
     ],
   );
-  const present = findings
+  // Findings without a subject can share an id, and Prometheus refuses a series that comes twice.
+  const present = [...new Map(findings.map((each) => [each.id, each])).values()]
     .slice(0, MOST_FINDINGS)
     .map(({ kind, subject, severity }): Sample => [{ kind, subject, severity }, 1]);
   const verdict = VERDICT_CODES[verdictOf(overview)];

@@ -18,7 +18,7 @@ export function fenceAgentInfo(agents: AgentHost): FencerOptions["agentInfo"] {
     agents.start(
       { type: "run", run: "", agent, action: "meta-data", env: {}, timeoutMs: TIMEOUT_MS },
       (outcome) => {
-        const read = outcome.outcome === "exited" ? readInfo(outcome.stdout) : null;
+        const read = outcome.outcome === "exited" ? readFenceInfo(outcome.stdout) : null;
         // An agent that failed is asked again when it is needed again.
         if (read !== null) known.set(type, read);
         else if (known.get(type) === null) known.delete(type);
@@ -28,7 +28,8 @@ export function fenceAgentInfo(agents: AgentHost): FencerOptions["agentInfo"] {
   };
 }
 
-function readInfo(text: string): FenceAgentInfo | null {
+/** Null for a text that is not the meta-data of an agent. */
+export function readFenceInfo(text: string): FenceAgentInfo | null {
   const metadata = parseAgentMetadata(text);
   if (metadata === null) return null;
   const on = metadata.actions.find((action) => action.name === "on");

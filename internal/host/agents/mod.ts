@@ -13,12 +13,13 @@ export {
   METADATA_INPUT,
   ownCommand,
 } from "./agents.ts";
-export { fenceAgentInfo } from "./fence-info.ts";
+export { fenceAgentInfo, readFenceInfo } from "./fence-info.ts";
 export { fenceMetadata } from "./fence-metadata.ts";
 export { canValidate, validationInput } from "./fence-validation.ts";
 export { outputText } from "./output-text.ts";
 export {
   environmentWithSecrets,
+  inputWithSecrets,
   NO_SECRETS,
   readSecret,
   SECRET,

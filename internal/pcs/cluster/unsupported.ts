@@ -1,10 +1,8 @@
 /** Repeats `muster check --take-over` in the commands by which a cluster is taken over. */
-import { findingLine, runChecks, TAKE_OVER_CHECKS } from "../../check/mod.ts";
+import { findingLine, NO_MACHINE, runChecks, TAKE_OVER_CHECKS } from "../../check/mod.ts";
 import { parseConf } from "../../corosync-conf/mod.ts";
 import { type Element, parseXml } from "../../xml/mod.ts";
 import type { PcsEnvironment } from "../frame/environment.ts";
-
-const NO_MACHINE = { sbdSettings: {}, enabledUnits: [], ownUnits: [], monitoringFiles: [] };
 
 /** A line for each finding. A CIB file need not belong to this machine, so only that file is checked. */
 export async function unsupportedInUse(

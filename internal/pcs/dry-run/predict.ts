@@ -11,6 +11,7 @@ import { unsupportedInUse } from "../cluster/unsupported.ts";
 import type { PcsEnvironment } from "../frame/environment.ts";
 import type { Output } from "../frame/run.ts";
 import { dryRunEnvironment } from "./environment.ts";
+import { findingWarnings } from "./findings.ts";
 import { lineDiff } from "./lines.ts";
 import { Trial } from "./trial.ts";
 
@@ -79,11 +80,16 @@ function answerDoubts({ commanded }: Trial, forecast: Forecast | null): string[]
     .map((name) => `Whether ${name} answers before it is fenced. If not, the command fails there.`);
 }
 
-async function foresee({ changed, env, unknowns }: Trial): Promise<Forecast | null> {
+async function foresee(trial: Trial): Promise<Forecast | null> {
+  const { changed, env, unknowns } = trial;
   if (changed === null) return null;
-  if (!(await env.cib.isPartial?.())) return forecastOf(changed, reachWarnings);
-  unknowns.add("What would stop or start: the ACLs hide a part of the CIB from you.");
-  return null;
+  if (await env.cib.isPartial?.()) {
+    unknowns.add("What would stop or start: the ACLs hide a part of the CIB from you.");
+    return null;
+  }
+  const forecast = forecastOf(changed, reachWarnings);
+  forecast.warnings.push(...(await findingWarnings(trial, changed, forecast)));
+  return forecast;
 }
 
 /** Empty for a command that is refused before it does anything: its error says all. */

@@ -1,5 +1,5 @@
 import type { Result } from "../../base/mod.ts";
-import type { MachineFacts } from "../../check/mod.ts";
+import type { AgentStates, MachineFacts } from "../../check/mod.ts";
 import type { LocalAnswer, LocalCommand, LocalRequest } from "../../node/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { NodeAccess } from "../nodes/access.ts";
@@ -147,6 +147,8 @@ export interface PcsEnvironment {
   ): Promise<{ running: boolean; enabled: boolean; known: boolean; runtimeOnly?: boolean }>;
   /** What `muster check` reads on this machine. */
   machineFacts?(): Promise<MachineFacts>;
+  /** Whether a node has these agents and units; null if it cannot be asked. */
+  agentsOn?(node: string, agents: string[]): Promise<AgentStates | null>;
   /** Starts, stops, kills, enables or disables a service of this machine. */
   serviceControl(verb: ServiceVerb, name: string): Promise<ToolResult>;
   /** Removes a file or folder of the cluster software, by its usual absolute path. */

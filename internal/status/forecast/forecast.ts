@@ -15,10 +15,17 @@ import type { Forecast, ForecastOutage, ForecastStep } from "./types.ts";
 
 type Warner = (before: WorkingSet, atRest: WorkingSet) => Iterable<string>;
 
-/** Lets a copy come to rest, and tells what came of all that was done to it. */
-export function forecastOf(copy: ClusterCopy, moreWarnings: Warner = () => []): Forecast {
+/**
+ * Lets a copy come to rest, and tells what came of all that was done to it. Who makes many forecasts
+ * for one cluster can pass a `control`: a copy that has come to rest without anything done to it.
+ */
+export function forecastOf(
+  copy: ClusterCopy,
+  moreWarnings: Warner = () => [],
+  control?: ClusterCopy,
+): Forecast {
   const atRest = copy.settle();
-  const untouched = withoutCommand(copy);
+  const untouched = control ?? withoutCommand(copy);
   const dueSteps = new Set(untouched.journal.steps.map(stepKey));
   const dueOutages = new Set(untouched.journal.outages().map(outageKey));
   const steps = copy.journal.steps.map((step) => ({

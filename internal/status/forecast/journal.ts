@@ -25,9 +25,16 @@ export class Journal {
   readonly #turns: Turn[] = [];
   readonly #timesTaken: ReadonlyMap<string, number>;
   #transition = 0;
+  /** How long a fencing takes. Unless this is set, it is expected to take no time. */
+  fencingTime: ((node: string, working: WorkingSet) => Duration) | null = null;
 
   constructor(timesTaken: ReadonlyMap<string, number>) {
     this.#timesTaken = timesTaken;
+  }
+
+  /** Time in which the cluster does nothing, because it has not noticed a failure yet. */
+  wait(time: Duration): void {
+    this.elapsed = added(this.elapsed, time);
   }
 
   /** A resource ends without being stopped, and with a guest's machine all that runs in it. */
@@ -98,8 +105,13 @@ export class Journal {
     return [...byService.values()].flatMap(outagesOf);
   }
 
-  #endOf(action: GraphAction, start: Duration, { config }: WorkingSet): Duration {
+  #endOf(action: GraphAction, start: Duration, working: WorkingSet): Duration {
+    const { config } = working;
     if (action.kind === "pseudo_event") return start;
+    if (taskOf(action) === "fence" && this.fencingTime !== null) {
+      const priorityMs = 1000 * (Number(action.parameters["CRM_meta_priority_fencing_delay"]) || 0);
+      return added(delayed(start, priorityMs), this.fencingTime(action.node ?? "", working));
+    }
     const tookMs = this.#timesTaken.get(`${action.resource?.id} ${action.operation}`) ?? 0;
     const timeoutMs = action.operation === "stonith" ? config.fencingTimeoutMs : action.timeoutMs;
     return {
@@ -165,6 +177,10 @@ function startDelayMs({ kind, intervalMs, parameters }: GraphAction): number {
 
 function delayed({ expectedMs, longestMs }: Duration, delayMs: number): Duration {
   return { expectedMs: expectedMs + delayMs, longestMs: longestMs + delayMs };
+}
+
+function added(a: Duration, b: Duration): Duration {
+  return { expectedMs: a.expectedMs + b.expectedMs, longestMs: a.longestMs + b.longestMs };
 }
 
 function later(a: Duration, b: Duration): Duration {

@@ -1,5 +1,5 @@
 import type { Child, FC } from "hono/jsx";
-import { absent, type Fencing, FINDINGS, type Overview } from "../../overview/mod.ts";
+import { aboutOf, absent, type Fencing, type Overview } from "../../overview/mod.ts";
 import { t, translated } from "../frame.ts";
 import { Page } from "../layout.tsx";
 import { Card, Chip, FormLink, NodeLink, Said, Table, Time, Verdict } from "../parts.tsx";
@@ -24,7 +24,7 @@ export const FencingView: FC<{ overview: Overview }> = ({ overview }) => {
   if (overview.engine !== "running") return <ProblemView problem={absent(overview.engine).body} />;
   const { targets, history } = overview.fencing;
   const disks = (overview.fencing.sbd ?? []).flatMap(diskRows);
-  const findings = overview.findings.filter(({ kind }) => FINDINGS[kind][1] === "fencing");
+  const findings = overview.findings.filter((each) => aboutOf(each) === "fencing");
   const certain = targets.every(({ fenceable }) => fenceable === "yes");
   const calm = t(
     certain

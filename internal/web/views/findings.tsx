@@ -1,8 +1,7 @@
 import type { Child, FC } from "hono/jsx";
 import { shell } from "../../base/mod.ts";
-import { FINDINGS, type Finding } from "../../overview/mod.ts";
-import { commandLine } from "../command-line.ts";
-import { t, useFrame } from "../frame.ts";
+import { aboutOf, type Finding } from "../../overview/mod.ts";
+import { t, translated, useFrame } from "../frame.ts";
 import { Action, addressOf, Sentences } from "../parts.tsx";
 import { causeFirst, findingText } from "../summary.ts";
 
@@ -43,28 +42,25 @@ const Alike: FC<{ findings: Finding[] }> = ({ findings }) => (
   </details>
 );
 
-function addressAbout({ kind, subject }: Finding): string | null {
-  const [, about] = FINDINGS[kind];
+function addressAbout(finding: Finding): string | null {
+  const about = aboutOf(finding);
   if (about === "cluster") return null;
-  return about === "fencing" ? "/ui/fencing" : addressOf(about, subject);
+  return about === "fencing" ? "/ui/fencing" : addressOf(about, finding.subject);
 }
 
 function item(finding: Finding, alike: Finding[] = []): Child {
-  const { kind, severity, subject, detail, command } = finding;
-  const [, , , next] = FINDINGS[kind];
+  const { severity, subject, detail, effect, next, command, fix } = finding;
   const address = addressAbout(finding);
   // A sandbox's nodes have no pcsd that could start them.
-  const boot = useFrame().inSandbox && command[0] === "cluster";
+  const boot = useFrame().inSandbox && command[0] === "cluster" && command[1] === "start";
   const text = <strong>{findingText(finding)}</strong>;
   return (
     <li class={`finding ${severity}`}>
       <div>
         {address === null ? text : <a href={address}>{text}</a>}
         {detail && <Sentences texts={[detail]} />}
-        <p class="faint">{t(next)}</p>
-        {command.length > 0 && (
-          <code>{boot ? shell`muster sandbox boot ${subject}` : commandLine(command)}</code>
-        )}
+        <p class="faint">{`${effect} ${translated(next)}`.trim()}</p>
+        {fix !== "" && <code>{boot ? shell`muster sandbox boot ${subject}` : fix}</code>}
         {alike.length > 0 && <Alike findings={alike} />}
       </div>
       {command.length > 0 && !boot && (

@@ -1,0 +1,114 @@
+/** One whole check: asks the nodes, runs the table, and saves the result for the page. */
+import { readFileSync } from "node:fs";
+import {
+  type Cluster,
+  checkCluster,
+  checkFailures,
+  clusterOf,
+  msgwaitOf,
+  NO_MACHINE,
+  runChecks,
+  type SingleFailure,
+  Survey,
+  TAKE_OVER_CHECKS,
+  withSurvey,
+} from "../../internal/check/mod.ts";
+import { writeAtomic } from "../../internal/host/files/mod.ts";
+import { underRoot } from "../../internal/host/os/mod.ts";
+import { type Finding, finding, judge } from "../../internal/overview/mod.ts";
+import {
+  hasCurrentSurvey,
+  keysOf,
+  RESULT_FILE,
+  readSaved,
+  type Saved,
+  SURVEY_FILE,
+} from "./saved.ts";
+import { liveSource, type Source } from "./source.ts";
+import { surveyOf } from "./survey.ts";
+
+/** How long a node may take, unless the user says otherwise. */
+const TIMEOUT_MS = { base: 15_000, perResource: 30 };
+
+export interface Inspection {
+  cluster: Cluster;
+  /** The acknowledged ones too. */
+  findings: Finding[];
+  failures: SingleFailure[];
+}
+
+interface Wishes {
+  timeoutMs?: number | undefined;
+  /** Whether the nodes' recent answers will do. */
+  reuses?: boolean;
+}
+
+export async function inspect(source: Source, wishes: Wishes = {}): Promise<Inspection> {
+  const begun = performance.now();
+  const { kind, overview } = source;
+  const configured = clusterOf(source);
+  const live = kind === "muster" ? overview : null;
+  if (live !== null) configured.state.ring = live.ring;
+  const saved = readSaved();
+  const earlier =
+    live && wishes.reuses && hasCurrentSurvey(saved, keysOf(live)) ? savedSurvey() : null;
+  const askedMs = earlier ? saved!.askedMs : Date.now();
+  const { timeoutMs = TIMEOUT_MS.base + TIMEOUT_MS.perResource * configured.services.length } =
+    wishes;
+  const survey =
+    kind === "file" ? null : (earlier ?? (await surveyOf(source, configured, timeoutMs)));
+  const cluster = survey === null ? configured : withSurvey(configured, survey);
+  const lasting = [
+    ...checkCluster(cluster),
+    ...(kind === "file" ? unsupported(source, cluster) : []),
+  ];
+  const { failures, findings: ofFailures } = checkFailures(cluster);
+  if (live !== null && survey !== null) {
+    const times = { askedMs, endedMs: Date.now(), tookMs: performance.now() - begun };
+    save(
+      {
+        keys: keysOf(live),
+        ...times,
+        msgwait: msgwaitOf(survey),
+        findings: { lasting, ofFailures },
+      },
+      survey,
+    );
+  }
+  const stopped = kind === "stopped" ? [finding("stopped", source.self, ["cluster", "start"])] : [];
+  const state = { ...(live ?? cluster.state), acknowledged: [] };
+  const { findings } = judge(state, [...stopped, ...ofFailures, ...lasting]);
+  return { cluster, findings, failures };
+}
+
+/** What `muster look recheck` does for the page. */
+export async function recheck(): Promise<boolean> {
+  const source = await liveSource();
+  if (!source.ok || source.value.kind !== "muster") return false;
+  await inspect(source.value, { reuses: true });
+  return true;
+}
+
+/** Of a running cluster, each node checks its own files for this. */
+function unsupported({ cib, confFile }: Source, { working }: Cluster): Finding[] {
+  const facts = { ...NO_MACHINE, cib, corosyncConf: confFile, nowSeconds: working.nowSeconds };
+  return runChecks(TAKE_OVER_CHECKS, facts).filter(({ kind }) => kind !== "sbd-disk");
+}
+
+function savedSurvey(): Survey | null {
+  try {
+    return Survey.parse(JSON.parse(readFileSync(underRoot(SURVEY_FILE), "utf8")));
+  } catch {
+    return null;
+  }
+}
+
+/** For root alone: the findings name resources that ACLs may hide. */
+function save(saved: Saved, survey: Survey): void {
+  try {
+    writeAtomic(underRoot(SURVEY_FILE), JSON.stringify(survey));
+    writeAtomic(underRoot(RESULT_FILE), JSON.stringify(saved));
+  } catch {
+    // With a full /run, the page says that the cluster has not been checked.
+  }
+}

@@ -1,0 +1,132 @@
+/** This node's answer to `muster check`. It goes by its own CIB: the asker names nothing to run. */
+import { createHash } from "node:crypto";
+import { lookup } from "node:dns/promises";
+import { readFileSync, statfsSync } from "node:fs";
+import { isIP } from "node:net";
+import { hostname } from "node:os";
+import { VERSION } from "../../internal/base/mod.ts";
+import { type NodeReport, planFor, runChecks, TAKE_OVER_CHECKS } from "../../internal/check/mod.ts";
+import {
+  addressNames,
+  type ConfSection,
+  confFingerprint,
+} from "../../internal/corosync-conf/mod.ts";
+import { callEngine } from "../../internal/host/clients/mod.ts";
+import { Paths, rootPrefix, underRoot, within } from "../../internal/host/os/mod.ts";
+import { splitDevices, timeoutsInDump } from "../../internal/sbd/mod.ts";
+import { unpackConstraints, unpackStatus } from "../../internal/scheduler/mod.ts";
+import { Element } from "../../internal/xml/mod.ts";
+import { now, PATIENT } from "../query/cluster.ts";
+import { agentStates, isExecutable, unitStates, validate } from "./agents.ts";
+import { askDevices } from "./devices.ts";
+import { ownConf, settingsOf } from "./files.ts";
+import { machineFacts } from "./machine.ts";
+import { anyCib, installed } from "./source.ts";
+
+const FOLDERS = [Paths.cibFolder, "/var/log", "/run"];
+const LOOKUP_MS = 3_000;
+
+/** `node` is what the cluster calls this node. Agents and devices get `budgetMs` in all. */
+export async function nodeReport(
+  node: string,
+  budgetMs: number,
+  known?: Element,
+): Promise<NodeReport> {
+  const begun = performance.now();
+  const deadline = begun + budgetMs;
+  const cib = known ?? (await ownCib());
+  const working = unpackStatus(cib, now());
+  unpackConstraints(working);
+  const plan = planFor(working, node);
+  const conf = ownConf();
+  const machine = machineFacts();
+  const disks = machine.enabledUnits.includes("sbd.service")
+    ? splitDevices(machine.sbdSettings["SBD_DEVICE"])
+    : [];
+  const [agents, units, validated, devices, addresses, msgwait] = await Promise.all([
+    agentStates(plan.agents),
+    unitStates(plan.units),
+    validate(plan.validations, deadline),
+    isFencing().then((busy) => askDevices(busy ? [] : plan.devices, deadline)),
+    addressesOf(conf),
+    msgwaitOf(disks, budgetMs),
+  ]);
+  const facts = { ...machine, cib, corosyncConf: conf, nowSeconds: working.nowSeconds };
+  return {
+    version: VERSION,
+    hostname: rootPrefix() === "" ? hostname() : node,
+    files: fileDigests(conf),
+    addresses,
+    disks: FOLDERS.flatMap(spaceOf),
+    agents,
+    units,
+    ...validated,
+    devices,
+    missingAlerts: plan.alerts.filter((path) => path.startsWith("/") && !isExecutable(path)),
+    sbd: { disks, msgwait },
+    findings: runChecks(TAKE_OVER_CHECKS, facts),
+    nowMs: Date.now(),
+    tookMs: Math.round(performance.now() - begun),
+  };
+}
+
+/** A node that has never run the cluster still has files and units to tell of. */
+async function ownCib(): Promise<Element> {
+  const read = await anyCib();
+  return read.ok ? read.value.cib : new Element("cib", { "validate-with": "none" });
+}
+
+/** A question must not take the session that a fencing needs. */
+async function isFencing(): Promise<boolean> {
+  const history = await callEngine("fenceHistory", {}, PATIENT);
+  return history.ok && history.value.entries.some(({ state }) => state === "pending");
+}
+
+function fileDigests(conf: ConfSection | null): NodeReport["files"] {
+  const crypto = settingsOf(conf)?.crypto;
+  const keyFile = crypto?.keyFile ?? Paths.corosyncAuthkey;
+  const hasKeyFile = crypto !== undefined && crypto.hash !== "none" && crypto.key === null;
+  return {
+    [Paths.corosyncConf]: conf && confFingerprint(conf),
+    ...(hasKeyFile && { [Paths.corosyncAuthkey]: keyDigest(keyFile) }),
+    [Paths.pacemakerAuthkey]: keyDigest(Paths.pacemakerAuthkey),
+  };
+}
+
+/** Enough to tell keys apart, and too short to help in guessing one. */
+function keyDigest(path: string): string | null {
+  try {
+    const bytes = readFileSync(path.startsWith(rootPrefix()) ? path : underRoot(path));
+    return createHash("sha256").update(bytes).digest("hex").slice(0, 8);
+  } catch {
+    return null;
+  }
+}
+
+async function addressesOf(conf: ConfSection | null): Promise<NodeReport["addresses"]> {
+  const names = (conf === null ? [] : addressNames(conf)).filter((name) => isIP(name) === 0);
+  const entries = names.map(async (name) => {
+    const found = await within(
+      LOOKUP_MS,
+      lookup(name, { all: true }).catch(() => null),
+    );
+    return [name, (found ?? []).map(({ address }) => address).sort()];
+  });
+  return Object.fromEntries(await Promise.all(entries));
+}
+
+function spaceOf(path: string): NodeReport["disks"] {
+  try {
+    const { bavail, blocks, bsize } = statfsSync(underRoot(path));
+    return [{ path, freeBytes: bavail * bsize, totalBytes: blocks * bsize }];
+  } catch {
+    return [];
+  }
+}
+
+/** A disk that hangs holds up only the program that reads it. */
+async function msgwaitOf([disk]: string[], budgetMs: number): Promise<number | null> {
+  if (disk === undefined) return null;
+  const dump = await within(budgetMs, installed(["sbd", "-d", disk, "dump"], budgetMs));
+  return timeoutsInDump(dump ?? "")?.msgwait ?? null;
+}

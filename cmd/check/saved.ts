@@ -1,0 +1,87 @@
+/** The result of the last check on this node, so that the page and `muster top` need not wait for one. */
+import { readFileSync, statSync } from "node:fs";
+import { md5 } from "../../internal/base/mod.ts";
+import { Paths, rootPrefix, underRoot } from "../../internal/host/os/mod.ts";
+import { type Facts, type Finding, finding } from "../../internal/overview/mod.ts";
+
+/** What agents and fence devices have said counts for this long. */
+const SURVEY_MS = 10 * 60_000;
+
+/** A command that prints the overview once waits this long for a check. */
+export const QUICK_MS = 8_000;
+
+export const RESULT_FILE = `${Paths.runFolder}/check.json`;
+export const SURVEY_FILE = `${Paths.runFolder}/check-nodes.json`;
+
+export interface Saved {
+  /** Tell whether the cluster is still the one that was checked. */
+  keys: Keys;
+  askedMs: number;
+  endedMs: number;
+  tookMs: number;
+  /** In seconds, from the header of the SBD disks. */
+  msgwait?: number | undefined;
+  /** Those of single failures hold only while everything runs where it did. */
+  findings: { lasting: Finding[]; ofFailures: Finding[] };
+}
+
+interface Keys {
+  nodes: string;
+  placement: string;
+}
+
+export function keysOf({ cibVersion, nodes, resources }: Facts): Keys {
+  const configuration = cibVersion.replace(/\.\d+$/, "");
+  const scores = nodes.map(({ attributes }) =>
+    Object.entries(attributes).filter(([name]) => name.startsWith("master-")),
+  );
+  const places = resources.map(({ instances, failCounts }) => [instances, failCounts]);
+  return {
+    nodes: md5(JSON.stringify([configuration, nodes.map(({ name, state }) => [name, state])])),
+    placement: md5(JSON.stringify([configuration, scores, places])),
+  };
+}
+
+/** The check runs agents and reads keys. A sandbox belongs to whoever has started it. */
+export function mayCheck(): boolean {
+  return process.getuid?.() === 0 || rootPrefix() !== "";
+}
+
+let kept: { stamp: string; saved: Saved } | null = null;
+
+/** Null if there is none, or the caller may not read it. */
+export function readSaved(): Saved | null {
+  try {
+    const path = underRoot(RESULT_FILE);
+    const { ino, mtimeMs } = statSync(path);
+    const stamp = `${ino} ${mtimeMs}`;
+    if (kept?.stamp !== stamp) kept = { stamp, saved: JSON.parse(readFileSync(path, "utf8")) };
+    return kept.saved;
+  } catch {
+    return null;
+  }
+}
+
+export function hasCurrentSurvey(saved: Saved | null, keys: Keys): saved is Saved {
+  return saved?.keys.nodes === keys.nodes && Math.abs(Date.now() - saved.askedMs) < SURVEY_MS;
+}
+
+export function isCurrent(saved: Saved | null, facts: Facts): boolean {
+  const keys = keysOf(facts);
+  return hasCurrentSurvey(saved, keys) && saved.keys.placement === keys.placement;
+}
+
+export function savedFindings(facts: Facts): Finding[] {
+  if (facts.engine !== "running") return [];
+  const saved = readSaved();
+  if (saved === null) return [finding("unchecked", facts.seenFrom)];
+  const { lasting, ofFailures } = saved.findings;
+  const keys = keysOf(facts);
+  // A quick check is repeated before anybody could act on the notice.
+  const isBehind = saved.tookMs > QUICK_MS && saved.keys.nodes !== keys.nodes;
+  return [
+    ...(saved.keys.placement === keys.placement ? ofFailures : []),
+    ...lasting,
+    ...(isBehind ? [finding("unchecked", facts.seenFrom)] : []),
+  ];
+}

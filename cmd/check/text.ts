@@ -1,0 +1,99 @@
+/** What `muster check` prints for people. */
+import { printable } from "../../internal/base/mod.ts";
+import { findingLines, listed, type SingleFailure, seconds } from "../../internal/check/mod.ts";
+import type { Finding } from "../../internal/overview/mod.ts";
+import type { Source } from "./source.ts";
+
+/** More findings of one kind than this are named, and not spelt out. */
+const MOST_ALIKE = 5;
+
+export interface Report {
+  verdict: "ok" | "warning" | "critical";
+  findings: Finding[];
+  acknowledged: (Finding & { reason: string })[];
+  failures: SingleFailure[];
+}
+
+const REMARKS: Record<Source["kind"], string[]> = {
+  muster: [],
+  stopped: [
+    "The cluster is stopped on this node. Its stored configuration was checked as if all nodes ran.",
+  ],
+  pacemaker: [
+    "This cluster runs Pacemaker. The failures are simulated as muster would handle them.",
+    "Of the nodes, only this one was checked: run the same command on each.",
+  ],
+  file: ["Only the file was checked. No node, agent or fence device was asked."],
+};
+
+/** The first line is the verdict, which is all that some monitoring systems show. */
+export function reportText(report: Report, kind: Source["kind"]): string {
+  const { findings, acknowledged, failures } = report;
+  const rows = failures.map((failure) => [nameOf(failure), outcomeOf(failure)] as const);
+  const width = Math.max(0, ...rows.map(([name]) => name.length));
+  return blocks([
+    [verdictLine(report), ...REMARKS[kind]],
+    ...findingBlocks(findings),
+    headed(
+      "If this fails:",
+      rows.map(([name, outcome]) => `${name.padEnd(width)}  ${outcome}`),
+    ),
+    headed(
+      "Acknowledged:",
+      acknowledged.map(({ id, reason }) => (reason === "" ? id : `${id} (${reason})`)),
+    ),
+  ]);
+}
+
+export function findingBlocks(findings: readonly Finding[]): string[][] {
+  return [...Map.groupBy(findings, ({ kind, severity }) => `${severity} ${kind}`).values()].flatMap(
+    (alike) => {
+      const rest = alike.slice(MOST_ALIKE).map(({ id }) => id);
+      const more = rest.length === 0 ? [] : [[`Also found: ${listed(rest)}. --json prints all.`]];
+      return [...alike.slice(0, MOST_ALIKE).map(findingLines), ...more];
+    },
+  );
+}
+
+export function blocks(all: readonly string[][]): string {
+  const shown = all.filter((lines) => lines.length > 0);
+  return `${shown.map((lines) => lines.map((line) => printable(line)).join("\n")).join("\n\n")}\n`;
+}
+
+function headed(heading: string, lines: string[]): string[] {
+  return lines.length === 0 ? [] : [heading, ...lines.map((line) => `  ${line}`)];
+}
+
+function verdictLine({ verdict, findings }: Report): string {
+  const counts = [...Map.groupBy(findings, ({ severity }) => severity)].map(
+    ([severity, { length }]) => {
+      const noun = severity === "critical" ? "critical finding" : severity;
+      return `${length} ${noun}${length === 1 ? "" : "s"}`;
+    },
+  );
+  const summary = counts.length === 0 ? "No findings." : `${listed(counts)}.`;
+  const first = verdict === "ok" ? "" : ` ${findings[0]!.text}.`;
+  return `${verdict.toUpperCase()}: ${summary}${first}`;
+}
+
+function nameOf({ kind, subject }: SingleFailure): string {
+  if (kind === "link") return /^\d$/.test(subject) ? `link ${subject}` : `the link of ${subject}`;
+  const nouns = {
+    node: "node",
+    "fence-device": "fence device",
+    "sbd-disk": "SBD disk",
+    arbitrator: "the arbitrator",
+  };
+  return `${nouns[kind]} ${subject}`.trim();
+}
+
+function outcomeOf({ interrupted, outageMs, lost, twice, remarks }: SingleFailure): string {
+  const parts = [
+    ...(twice.length > 0 ? [`${listed(twice)} would run twice.`] : []),
+    ...(lost.length > 0 ? [`${listed(lost)} would stay down.`] : []),
+    ...(interrupted.length > 0
+      ? [`${listed(interrupted)} would be down for about ${seconds(outageMs)}.`]
+      : []),
+  ];
+  return [...(parts.length > 0 ? parts : ["No service is interrupted."]), ...remarks].join(" ");
+}

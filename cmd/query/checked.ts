@@ -1,0 +1,75 @@
+/** Keeps the saved result of `muster check` up to date, in a process of its own at low priority. */
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { ownCommand } from "../../internal/host/agents/mod.ts";
+import { lowerSession, NICE, Paths, underRoot, within } from "../../internal/host/os/mod.ts";
+import type { Overview } from "../../internal/overview/mod.ts";
+import { isCurrent, mayCheck, QUICK_MS, readSaved } from "../check/saved.ts";
+import { readOverview } from "./cluster.ts";
+
+/** Names the process that checks now, so that several watchers do not start one each. */
+const RUNNING_FILE = `${Paths.runFolder}/check.pid`;
+/** After a check, the next one waits some times as long as it took. */
+const REST = { factor: 10, leastMs: 2_000, afterFailureMs: 60_000 };
+
+/** While the cluster recovers, a check would be in its way and soon out of date. */
+const UNSETTLED =
+  /^(no-dc|no-quorum|unclean.*|being-fenced|fencing-failed|under-way|joining|leaving|partial-view)$/;
+
+let notBeforeMs = 0;
+
+/** For one who follows the cluster. The findings arrive with a later overview. */
+export function keepChecked(overview: Overview): void {
+  const { endedMs = 0, tookMs = 0 } = readSaved() ?? {};
+  const restMs = Math.max(REST.leastMs, REST.factor * tookMs);
+  if (Math.abs(Date.now() - endedMs) < restMs || performance.now() < notBeforeMs) return;
+  if (isDue(overview)) void recheck();
+}
+
+/** The overview, after a new check if the last one is out of date and a new one is quick. */
+export async function readCheckedOverview(): Promise<Overview> {
+  const overview = await readOverview();
+  if ((readSaved()?.tookMs ?? 0) > QUICK_MS) keepChecked(overview);
+  else if (isDue(overview))
+    return (await within(QUICK_MS, recheck())) ? readOverview(overview) : overview;
+  return overview;
+}
+
+function isDue(overview: Overview): boolean {
+  if (!mayCheck() || overview.engine !== "running") return false;
+  if (overview.findings.some(({ kind }) => UNSETTLED.test(kind))) return false;
+  return !isCurrent(readSaved(), overview) && !isRunning();
+}
+
+function isRunning(): boolean {
+  try {
+    const pid = Number(readFileSync(underRoot(RUNNING_FILE), "utf8"));
+    return (
+      existsSync(`/proc/${pid}`) && readFileSync(`/proc/${pid}/cmdline`, "utf8").includes("recheck")
+    );
+  } catch {
+    return false;
+  }
+}
+
+/** The result serves all who may read the whole CIB, so it is not made in the caller's name. */
+async function recheck(): Promise<boolean> {
+  const { CIB_user: _user, CIB_user_groups: _groups, ...env } = process.env;
+  notBeforeMs = Infinity;
+  let succeeded = false;
+  try {
+    const argv = [...NICE, ...ownCommand(), "look", "recheck"];
+    const child = Bun.spawn(argv, {
+      env,
+      stdio: [new Blob(["null"]), "ignore", "ignore"],
+      detached: true,
+    });
+    lowerSession(child.pid);
+    writeFileSync(underRoot(RUNNING_FILE), String(child.pid));
+    succeeded = (await child.exited) === 0 && readSaved() !== null;
+    rmSync(underRoot(RUNNING_FILE), { force: true });
+  } catch {
+    // The overview goes on with the last result, or says that there is none.
+  }
+  notBeforeMs = succeeded ? 0 : performance.now() + REST.afterFailureMs;
+  return succeeded;
+}

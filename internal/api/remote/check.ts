@@ -1,0 +1,24 @@
+/** What `muster check` and a dry run ask of another node. */
+import { z } from "zod";
+import { AgentsRequest, ReportRequest } from "../../overview/mod.ts";
+import { json } from "../input.ts";
+import type { Right } from "../permissions.ts";
+import { Refusal, Route } from "../route.ts";
+import { form } from "./form.ts";
+
+function question(name: string, right: Right, schema: z.ZodType): Route {
+  return new Route(form, {
+    right,
+    input: z.object({ question: json(schema) }),
+    async handle(world, input) {
+      const done = await world.run(["muster", "look", name], JSON.stringify(input.question));
+      if (done.code !== 0) throw new Refusal((done.stderr || done.stdout).trim());
+      return done.stdout;
+    },
+  });
+}
+
+export const checkCommands: Record<string, Route> = {
+  check_agents: question("agentStates", "read", AgentsRequest),
+  check_node: question("nodeReport", "full", ReportRequest),
+};

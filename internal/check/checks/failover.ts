@@ -1,0 +1,119 @@
+/** Single failures that the cluster would not survive. */
+import { schedule } from "../../scheduler/mod.ts";
+import { explainResource } from "../../status/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+import type { Cluster } from "../cluster.ts";
+import type { Simulated } from "../failures.ts";
+import { listed } from "../text.ts";
+import type { Check, Found } from "../types.ts";
+
+/** One failure of a cluster. */
+export interface FailureInput extends Simulated {
+  cluster: Cluster;
+}
+
+/** An explanation costs several decisions of the scheduler, each of which grows with both numbers. */
+const MOST_EXPLAINED_PLACES = 2_000;
+
+/** Advice for after the failure, which does not help before it. */
+const NEEDS_THE_NODE = /pcs (cluster start|stonith (confirm|fence)|quorum )/;
+
+export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
+  {
+    id: "no-failover",
+    title: "a node whose loss leaves a service down",
+    severity: "critical",
+    effect: "They stay down until that node is back or you step in.",
+    next: "Remove what keeps them from the other nodes. If this is intended, acknowledge the finding.",
+    *find({ cluster, failure, after }) {
+      const { kind, subject, lost, remarks } = failure;
+      if (kind !== "node" || lost.length === 0) return;
+      const isComplete = cluster.members.every(({ available }) => available);
+      const cause = remarks[0] === undefined ? explained(cluster, after, failure) : {};
+      yield {
+        subject,
+        nodes: [subject],
+        resources: lost,
+        // What is missing has a finding of its own, and is often planned.
+        severity: isComplete && cluster.members.length > 1 ? "critical" : "warning",
+        text: `If ${subject} fails, ${listed(lost)} would not come back`,
+        detail: remarks.join(" ").replace(/\.$/, ""),
+        effect: `The outage would last until ${subject} is back or you step in.`,
+        ...cause,
+        ...quorumAdvice(cluster, remarks),
+      };
+    },
+  },
+  {
+    id: "split-runs-twice",
+    title: "a link whose loss runs a service twice",
+    severity: "critical",
+    effect: "Two copies of a service can damage its data.",
+    next: "Create a fence device, and turn fencing on.",
+    limit: 1,
+    *find({ failure: { subject, twice } }) {
+      if (twice.length === 0) return;
+      yield {
+        subject,
+        nodes: [subject],
+        resources: twice,
+        text: `If ${subject} is cut off, ${listed(twice)} would run on both sides`,
+        command: ["property", "set", "stonith-enabled=true"],
+      };
+    },
+  },
+  {
+    id: "single-point-of-failure",
+    title: "a fence device or arbitrator whose loss stops a service",
+    severity: "critical",
+    effect: "The services stay down until it is repaired.",
+    next: "Remove the constraints on the fence device, or give the nodes a majority of the votes.",
+    *find({ failure: { kind, subject, lost } }) {
+      if ((kind !== "fence-device" && kind !== "arbitrator") || lost.length === 0) return;
+      const name = kind === "arbitrator" ? "the arbitrator" : `the fence device ${subject}`;
+      yield {
+        subject: subject || kind,
+        resources: lost,
+        text: `If ${name} fails, ${listed(lost)} would stop`,
+      };
+    },
+  },
+];
+
+/** Why the first of the lost services would stay down, and what would let it start. */
+function explained(
+  { working, services, options }: Cluster,
+  after: Element | null,
+  { subject, lost }: Simulated["failure"],
+): Partial<Found> {
+  if (after === null || working.nodes.length * services.length > MOST_EXPLAINED_PLACES) return {};
+  const decided = schedule(after, { ...options, explain: true, rules: "muster" });
+  const [explanation] = explainResource(decided.working, lost[0]!, null);
+  if (explanation === undefined) return {};
+  // Each step is a quoted command, perhaps after a condition.
+  const commandsOf = (steps: string[]): string[] =>
+    steps.map((step) => /(?:^|then |: )'(.*)'$/.exec(step)?.[1] ?? step);
+  const ways = [explanation, ...explanation.nodes.filter(({ node }) => node !== subject)];
+  const way = ways
+    .map(({ to_change: steps }) => steps)
+    .find((steps) => steps.length > 0 && !steps.some((step) => NEEDS_THE_NODE.test(step)));
+  const elsewhere = explanation.nodes.find(({ node, why_not }) => node !== subject && why_not);
+  return {
+    detail: elsewhere ? `on ${elsewhere.node}: ${elsewhere.why_not}` : explanation.why,
+    fix: commandsOf(way ?? []).join(" && "),
+  };
+}
+
+function quorumAdvice({ members, conf }: Cluster, remarks: string[]): Partial<Found> {
+  if (!remarks.some((text) => text.includes("no quorum"))) return {};
+  if (members.some(({ online }) => !online)) return { next: "Bring the missing nodes back." };
+  if (members.length !== 2 || conf?.quorum.device)
+    return {
+      next: "Correct the votes in corosync.conf, so that no node is needed for a majority.",
+    };
+  return {
+    next:
+      "Add a quorum device ('muster help two-nodes'), or set 'two_node: 1' in the section " +
+      "'quorum' of corosync.conf on both nodes.",
+  };
+}

@@ -1,0 +1,214 @@
+/** Settings that are missing or wrong, and that do no harm until something fails. */
+import { shell } from "../../base/mod.ts";
+import { historiesOf, likelyMistakes, statesOf } from "../../cib/mod.ts";
+import { actionMeta, configuredOp, configuredOps, parseRole, Role } from "../../scheduler/mod.ts";
+import { lineage } from "../../status/mod.ts";
+import { type Cluster, idsOf, nounFor } from "../cluster.ts";
+import type { Service } from "../services.ts";
+import { listed, seconds } from "../text.ts";
+import type { Check } from "../types.ts";
+
+/** An operation that has used this share of its timeout may use all of it on a busy day. */
+const TIGHT_SHARE = 0.7;
+
+export const SETTING_CHECKS: readonly Check<Cluster>[] = [
+  {
+    id: "no-stickiness",
+    title: "resources without stickiness",
+    severity: "warning",
+    effect:
+      "A healthy service can be moved when a node comes back or a fence device fails, and each move is an outage.",
+    next: "Let resources stay where they run.",
+    *find(cluster) {
+      const resources = idsOf(
+        applications(cluster).filter(
+          ({ resource, possible }) =>
+            possible.length > 1 &&
+            !resource.top().isClone &&
+            !lineage(resource).some(({ meta }) => meta.has("resource-stickiness")),
+        ),
+      );
+      if (resources.length === 0) return;
+      yield {
+        resources,
+        text: `No stickiness is set for ${listed(resources)}`,
+        command: ["resource", "defaults", "update", "resource-stickiness=100"],
+      };
+    },
+  },
+  {
+    id: "no-monitor",
+    title: "a resource without a monitor",
+    severity: "warning",
+    effect: "The cluster would not notice if it failed.",
+    next: "Add a monitor.",
+    find: ({ services }) =>
+      services
+        .filter((service) => service.wanted && monitorRoles(service).length === 0)
+        .map((service) => ({
+          subject: service.id,
+          resources: [service.id],
+          text: `${service.id} has no monitor`,
+          command: [
+            nounFor(service),
+            "op",
+            "add",
+            service.id,
+            "monitor",
+            service.resource.fenceDevice ? "interval=60s" : "interval=10s",
+          ],
+        })),
+  },
+  {
+    id: "no-promoted-monitor",
+    title: "a promotable resource without a monitor for the promoted role",
+    severity: "warning",
+    effect: "The cluster would not notice if the promoted instance failed.",
+    next: "Add a monitor for that role, with an interval of its own.",
+    *find({ services, state }) {
+      // While it is promoted, the overview says so.
+      const told = idsOf(
+        state.resources.filter(({ unwatchedAs }) => unwatchedAs?.includes("promoted")),
+      );
+      for (const service of services) {
+        const { id, wanted, resource } = service;
+        const roles = monitorRoles(service);
+        if (!wanted || !resource.top().promotable || told.includes(id)) continue;
+        if (roles.length === 0 || roles.includes(Role.promoted)) continue;
+        const taken = configuredOps(resource).map(({ intervalMs }) => intervalMs / 1000);
+        const interval = [9, 8, 7].find((each) => !taken.includes(each)) ?? 6;
+        yield {
+          subject: id,
+          resources: [id],
+          text: `${id} has no monitor for the promoted role`,
+          command: [
+            "resource",
+            "op",
+            "add",
+            id,
+            "monitor",
+            `interval=${interval}s`,
+            "role=Promoted",
+          ],
+        };
+      }
+    },
+  },
+  {
+    id: "timeout-tight",
+    title: "an operation that has taken most of its timeout",
+    severity: "warning",
+    effect:
+      "On a busy day it would time out. That counts as a failure, and after a stop it gets the node fenced.",
+    next: "Raise the timeout.",
+    *find({ working, services }) {
+      const results = statesOf(working.cib)
+        .flatMap((state) => historiesOf(state))
+        .flatMap((history) => history.elements("lrm_rsc_op"))
+        .filter((op) => op.get("op-status") === "0" && Number(op.get("exec-time")) > 500)
+        .sort((a, b) => Number(b.get("exec-time")) - Number(a.get("exec-time")));
+      const byResource = Map.groupBy(results, (op) => op.parent!.id.replace(/:\d+$/, ""));
+      for (const service of services) {
+        const { id, resource } = service;
+        for (const result of byResource.get(id) ?? []) {
+          const [task, intervalMs] = [
+            result.get("operation") ?? "",
+            Number(result.get("interval")) || 0,
+          ];
+          const op = configuredOp(resource, task, intervalMs, false);
+          const timeoutMs = Number(
+            actionMeta(working, resource, null, task, intervalMs, op).get("timeout"),
+          );
+          const tookMs = Number(result.get("exec-time"));
+          if (tookMs < TIGHT_SHARE * timeoutMs || (task === "monitor" && op === null)) continue;
+          const kept = [...(op?.entries() ?? [])].filter(
+            ([name]) => !["id", "name", "timeout"].includes(name),
+          );
+          const options = [
+            ...kept.map((pair) => pair.join("=")),
+            `timeout=${3 * Math.ceil(tookMs / 1000)}s`,
+          ];
+          yield {
+            subject: id,
+            resources: [id],
+            text: `The ${task} of ${id} took ${seconds(tookMs)}, and its timeout is ${seconds(timeoutMs)}`,
+            command: [nounFor(service), "update", id, "op", task, ...options],
+          };
+          break;
+        }
+      }
+    },
+  },
+  {
+    id: "no-alert",
+    title: "a cluster without an alert",
+    severity: "notice",
+    effect: "The cluster recovers by itself, so nobody may hear of a failure until the next one.",
+    next: "Add an alert ('muster help alerts'). If you watch the cluster in another way, acknowledge the finding.",
+    *find(cluster) {
+      const alerts =
+        cluster.working.cib.first("configuration")?.first("alerts")?.elements("alert") ?? [];
+      if (alerts.length > 0 || applications(cluster).length === 0) return;
+      yield {
+        text: "No alert is configured",
+        fix: "pcs alert create id=notify path=muster:incidents && pcs alert recipient add notify value=root@localhost",
+      };
+    },
+  },
+  {
+    id: "alert-agent-missing",
+    title: "an alert agent that is missing on a node",
+    severity: "warning",
+    effect: "Events on such a node are not reported.",
+    next: "Install it there, and let the user hacluster execute it.",
+    *find({ reports }) {
+      for (const path of new Set(reports.flatMap(({ missingAlerts }) => missingAlerts))) {
+        const nodes = reports
+          .filter(({ missingAlerts }) => missingAlerts.includes(path))
+          .map(({ node }) => node);
+        yield {
+          subject: path,
+          nodes,
+          text: `The alert agent ${path} is missing or not executable on ${listed(nodes)}`,
+          fix: shell`ls -l ${path}`,
+        };
+      }
+    },
+  },
+  {
+    id: "likely-mistake",
+    title: "a misspelt or misplaced setting ([mistakes](mistakes.md))",
+    severity: "warning",
+    effect: "The setting does not do what it seems to.",
+    next: "Correct or remove it.",
+    find: ({ working }) => likelyMistakes(working.cib),
+  },
+  {
+    id: "configuration-error",
+    title: "a part of the configuration that the scheduler ignores",
+    severity: "warning",
+    effect: "The cluster runs, but not as configured.",
+    next: "Correct or remove it.",
+    find: ({ working }) =>
+      working.messages
+        .filter(
+          ({ level, text }) =>
+            (level === "error" || level === "warning") && text.startsWith("Ignoring"),
+        )
+        .map(({ text }) => ({ text, fix: "crm_verify --live-check --verbose" })),
+  },
+];
+
+/** The resources that are meant to run, without fence devices and connections. */
+function applications({ services }: Cluster): Service[] {
+  return services.filter(
+    ({ wanted, resource }) => wanted && !resource.fenceDevice && !resource.isConnection,
+  );
+}
+
+/** A monitor that is disabled counts: the overview reports that. */
+function monitorRoles({ resource }: Service): Role[] {
+  return configuredOps(resource)
+    .filter(({ name, intervalMs }) => name === "monitor" && intervalMs > 0)
+    .map(({ xml }) => parseRole(xml.get("role")));
+}

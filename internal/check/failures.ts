@@ -1,0 +1,228 @@
+/** What the scheduler would do after each single failure. */
+import { tieVotes, votesNeeded } from "../base/mod.ts";
+import { expectedVotesOf } from "../corosync-conf/mod.ts";
+import { predictSplit, spareLinks } from "../overview/mod.ts";
+import { disksToWrite } from "../sbd/mod.ts";
+import type { Node } from "../scheduler/mod.ts";
+import {
+  ClusterCopy,
+  type Forecast,
+  forecastOf,
+  membersCanFence,
+  type PartitionVotes,
+  type Supposition,
+  suppose,
+  type Timers,
+  timersOf,
+} from "../status/mod.ts";
+import { Element } from "../xml/mod.ts";
+import { type Cluster, namesOf } from "./cluster.ts";
+import { unanswered } from "./device-answers.ts";
+import { msgwaitOf } from "./report.ts";
+import { listed } from "./text.ts";
+
+export interface SingleFailure {
+  kind: "node" | "link" | "fence-device" | "arbitrator" | "sbd-disk";
+  /** The node, device or disk. For a link, the node that loses it, or the link's number. */
+  subject: string;
+  /** Services that would be interrupted, and come back. */
+  interrupted: string[];
+  /** The longest of these interruptions; 0 without any. */
+  outageMs: number;
+  /** Services that would stay down. */
+  lost: string[];
+  /** Services that would run on both sides of a split. */
+  twice: string[];
+  remarks: string[];
+}
+
+/** A failure, with the CIB as the cluster would leave it. */
+export interface Simulated {
+  failure: SingleFailure;
+  after: Element | null;
+}
+
+type Outcome = Omit<SingleFailure, "kind" | "subject">;
+type Prediction = Pick<Forecast, "placement" | "warnings"> & {
+  outages: Forecast["outages"];
+  twice?: string[] | undefined;
+};
+
+const NOTHING: Outcome = { interrupted: [], outageMs: 0, lost: [], twice: [], remarks: [] };
+
+export function timersFor(cluster: Cluster): Timers {
+  return timersOf(cluster.conf, cluster.members.length, msgwaitOf(cluster));
+}
+
+/** One failure at a time, so that a large cluster's copies need not all be in memory. */
+export function* singleFailures(cluster: Cluster): Generator<Simulated> {
+  const simulator = new Simulator(cluster);
+  const deaths = new Map<Node, Forecast>();
+  for (const node of cluster.working.nodes.filter((each) => each.online && !each.isBundle)) {
+    const copy = simulator.copy({ kind: "node-dies", node: node.name });
+    const forecast = simulator.forecast(copy);
+    deaths.set(node, { ...forecast, steps: forecast.steps.filter(({ resource }) => !resource) });
+    const failure = { kind: "node", subject: node.name, ...simulator.outcome(forecast) } as const;
+    yield { failure, after: copy.cib };
+  }
+  const others = [
+    ...linkFailures(cluster, simulator, deaths),
+    ...deviceFailures(cluster, simulator),
+    ...arbitratorFailure(cluster, simulator),
+    ...diskFailures(cluster),
+  ];
+  for (const failure of others) yield { failure, after: null };
+}
+
+/** Makes copies of one cluster, and compares what becomes of them with that cluster at rest. */
+class Simulator {
+  readonly #cluster: Cluster;
+  readonly #untouched: ClusterCopy;
+  readonly #before: Forecast["placement"];
+  /** Neither fence devices nor the connections to remote nodes. */
+  readonly #services: Set<string>;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+    const helpers = cluster.state.resources.filter(
+      ({ agent, ofReplica }) => /^(stonith:|ocf:pacemaker:remote$)/.test(agent) || ofReplica,
+    );
+    this.#services = new Set(cluster.state.resources.map(({ id }) => id));
+    for (const { id } of helpers) this.#services.delete(id);
+    this.#untouched = this.copy();
+    this.#before = forecastOf(this.#untouched, undefined, this.#untouched).placement;
+  }
+
+  copy(supposed?: Supposition): ClusterCopy {
+    const cluster = this.#cluster;
+    const { working, options } = cluster;
+    const unfenceable = unanswered(cluster);
+    const copy = new ClusterCopy(working.cib, {
+      ...options,
+      votes: options.votes ?? configuredVotes(cluster),
+      canFence: (cib, node) => !unfenceable.includes(node) && membersCanFence(cib, node, options),
+    });
+    if (supposed) suppose(copy, supposed, timersFor(cluster));
+    return copy;
+  }
+
+  forecast(copy: ClusterCopy): Forecast {
+    return forecastOf(copy, undefined, this.#untouched);
+  }
+
+  outcome({ placement, outages, warnings, twice = [] }: Prediction): Outcome {
+    const after = new Map(placement.map((each) => [each.resource, each]));
+    const isService = (name: string): boolean => this.#services.has(name.replace(/:\d+$/, ""));
+    const ends = new Set(outages.filter(({ to }) => to === null).map(({ resource }) => resource));
+    const lost = this.#before
+      .filter(({ resource, nodes, promoted }) => {
+        const left = after.get(resource);
+        if (!isService(resource) || !ends.has(resource)) return false;
+        return promoted.length > 0
+          ? !left?.promoted.length
+          : nodes.length > 0 && !left?.nodes.length;
+      })
+      .map(({ resource }) => resource);
+    const back = outages.filter(
+      ({ resource, part, duration }) =>
+        isService(resource) && part !== "instance" && duration !== null,
+    );
+    const returns = new Set(back.map(({ resource }) => resource));
+    return {
+      interrupted: this.#before.map(({ resource }) => resource).filter((name) => returns.has(name)),
+      outageMs: Math.max(0, ...back.map(({ duration }) => duration!.expectedMs)),
+      lost,
+      twice,
+      remarks: warnings,
+    };
+  }
+}
+
+/** Null without corosync.conf: the copy then takes the votes that pcs would have set up. */
+function configuredVotes({ conf, members }: Cluster): PartitionVotes | null {
+  if (conf === null || !conf.quorum.enabled) return null;
+  const { nodes, quorum } = conf;
+  const expected = expectedVotesOf(quorum, nodes);
+  const present = members
+    .filter(({ online }) => online)
+    .map(({ id, name }) => ({
+      name,
+      votes: nodes.find(({ nodeId }) => String(nodeId) === id)?.votes ?? 1,
+    }));
+  return {
+    total: present.reduce((sum, { votes }) => sum + votes, quorum.device?.votes ?? 0),
+    needed: votesNeeded(expected, quorum.twoNode),
+    members: present,
+    ...(quorum.autoTieBreaker && { tie: tieVotes(expected) }),
+  };
+}
+
+/** A link that every node can do without, or else each node's last link. */
+function* linkFailures(
+  cluster: Cluster,
+  simulator: Simulator,
+  deaths: ReadonlyMap<Node, Forecast>,
+): Generator<SingleFailure> {
+  const { conf, state, working } = cluster;
+  const online = cluster.members.filter((node) => node.online);
+  if (conf === null || online.length < 2) return;
+  const cutOff = new Set<Node>();
+  for (const { link } of conf.links) {
+    const isLast = ({ name }: Node): boolean =>
+      state.ring === null
+        ? conf.links.length === 1
+        : spareLinks(state.ring, name, link).every((spare) => spare.link === undefined);
+    const depending = online.filter(isLast);
+    for (const node of depending) cutOff.add(node);
+    if (depending.length === 0) yield { kind: "link", subject: String(link), ...NOTHING };
+  }
+  // In a larger cluster, a node that is alone loses the quorum and does nothing of its own.
+  const policy = working.properties.get("no-quorum-policy");
+  const goesOn = online.length === 2 || policy === "ignore" || policy === "freeze";
+  for (const node of cutOff) {
+    const theirs = deaths.get(node)!;
+    const peers = namesOf(online.filter((other) => other !== node));
+    const own =
+      goesOn && simulator.forecast(simulator.copy({ kind: "peers-die", node: node.name }));
+    const split = own ? predictSplit(working, { node: node.name, peers, own, theirs }) : theirs;
+    yield { kind: "link", subject: node.name, ...simulator.outcome(split) };
+  }
+}
+
+function* deviceFailures(cluster: Cluster, simulator: Simulator): Generator<SingleFailure> {
+  const { targets } = cluster.state.fencing;
+  for (const { id } of cluster.fencing.clusterDevices) {
+    const copy = simulator.copy();
+    const constraints = copy.cib.first("configuration")!.ensure("constraints");
+    for (const { name } of cluster.members) {
+      const ban = { id: `lost-${id}-on-${name}`, rsc: id, node: name, score: "-INFINITY" };
+      constraints.append(new Element("rsc_location", ban));
+    }
+    const outcome = simulator.outcome(simulator.forecast(copy));
+    const bare = targets.filter(({ devices }) => devices.length === 1 && devices[0] === id);
+    const nodes = listed(bare.map(({ node }) => node));
+    const remarks = bare.length === 0 ? [] : [`Until it is repaired, ${nodes} cannot be fenced.`];
+    yield { kind: "fence-device", subject: id, ...outcome, remarks };
+  }
+}
+
+function* arbitratorFailure({ conf }: Cluster, simulator: Simulator): Generator<SingleFailure> {
+  const device = conf?.quorum.device;
+  if (!device) return;
+  const copy = simulator.copy();
+  copy.changeDevice(device.votes, 0);
+  copy.recount();
+  const outcome = simulator.outcome(simulator.forecast(copy));
+  const remarks = [...outcome.remarks, "Until it is back, the loss of a node can cost the quorum."];
+  yield { kind: "arbitrator", subject: "", ...outcome, remarks };
+}
+
+/** A node that has quorum outlives its disks, so the scheduler has nothing to decide. */
+function diskFailures({ reports }: Cluster): SingleFailure[] {
+  const disks = reports.map(({ sbd }) => sbd.disks).find((each) => each.length > 0) ?? [];
+  const remarks =
+    disks.length - 1 < disksToWrite(disks.length)
+      ? ["Until it is repaired, no node can be fenced through SBD."]
+      : [];
+  return disks.map((subject) => ({ kind: "sbd-disk", subject, ...NOTHING, remarks }));
+}

@@ -1,0 +1,125 @@
+/** What one node has to look at for its report. */
+import { devicesOf, type FenceDevice, readConfiguration } from "../fencer/mod.ts";
+import { type Node, type Resource, resourceParameters, type WorkingSet } from "../scheduler/mod.ts";
+import { lineage } from "../status/mod.ts";
+import { primariesOf, type Service, servicesOf } from "./services.ts";
+import { CLUSTER_UNITS, unitsOf } from "./units.ts";
+
+/** A management board has only a few sessions, so not every node asks it. */
+const ASKERS = 2;
+
+/** Agents that make files or devices appear, which the agents of other resources look for. */
+const STORAGE =
+  /^(Filesystem|LVM(-activate)?|drbd|Raid1|mdraid|iscsi|ZFS|crypt|rbd|symlink|.*\.mount)$/;
+
+export interface Validation {
+  /** Resources with the same agent and parameters are validated once. */
+  resources: string[];
+  agent: string;
+  /** With the meta attributes, as `CRM_meta_NAME`. */
+  parameters: Record<string, string>;
+}
+
+export interface NodePlan {
+  agents: string[];
+  units: string[];
+  validations: Validation[];
+  devices: { device: FenceDevice; targets: string[] }[];
+  alerts: string[];
+}
+
+/** `working` must have its constraints unpacked. */
+export function planFor(working: WorkingSet, name: string): NodePlan {
+  const node = working.nodesByName.get(name);
+  const all = servicesOf(working);
+  const own = all.filter(({ possible }) => node !== undefined && possible.includes(node));
+  const alerts = working.cib.first("configuration")?.first("alerts")?.elements("alert") ?? [];
+  return {
+    agents: [...new Set(own.map(({ agent }) => agent))],
+    units: [...new Set([...CLUSTER_UNITS, ...all.flatMap(unitsOf)])],
+    validations: node === undefined ? [] : validations(working, own, node),
+    devices: node === undefined || node.isRemote ? [] : deviceQuestions(working, node),
+    alerts: node?.isRemote ? [] : alerts.flatMap((alert) => alert.get("path") ?? []),
+  };
+}
+
+/** A resource that runs has shown that it is valid. One whose storage is elsewhere cannot show it. */
+function validations(working: WorkingSet, services: Service[], node: Node): Validation[] {
+  const due = services
+    .filter(
+      ({ wanted, resource, activeOn }) =>
+        wanted && resource.cls === "ocf" && !activeOn.includes(node),
+    )
+    .filter(({ resource }) => !resource.isConnection && !needsStorage(resource, node))
+    .map(({ id, agent, resource }) => ({
+      id,
+      agent,
+      parameters: parametersOf(working, resource, node),
+    }));
+  const alike = Map.groupBy(due, ({ agent, parameters }) => JSON.stringify([agent, parameters]));
+  return [...alike.values()].map((same) => ({
+    resources: same.map(({ id }) => id),
+    agent: same[0]!.agent,
+    parameters: same[0]!.parameters,
+  }));
+}
+
+function needsStorage(resource: Resource, node: Node): boolean {
+  const needed = new Set(primariesOf(resource));
+  // The set grows while it is walked.
+  for (const each of needed) for (const primary of primariesOf(each)) needed.add(primary);
+  const isHere = ({ xml, promotable }: Resource): boolean =>
+    !promotable && node.active.some((active) => active.xml === xml && !active.top().promotable);
+  return [...needed].some((each) => STORAGE.test(each.type) && !isHere(each));
+}
+
+/** Agents of clones refuse to work without the meta attributes that the cluster gives them. */
+function parametersOf(working: WorkingSet, resource: Resource, node: Node): Record<string, string> {
+  const clone = lineage(resource).find(({ isClone }) => isClone);
+  const meta: Record<string, string | number | boolean> = { on_node: node.name, timeout: 20_000 };
+  if (clone?.clone) {
+    const { max, nodeMax, promotedMax, promotedNodeMax } = clone.clone;
+    Object.assign(meta, { clone: 0, clone_max: max, clone_node_max: nodeMax });
+    Object.assign(meta, { notify: resource.notify, globally_unique: clone.unique });
+    if (clone.promotable) {
+      Object.assign(meta, { promoted_max: promotedMax, promoted_node_max: promotedNodeMax });
+      Object.assign(meta, { master_max: promotedMax, master_node_max: promotedNodeMax });
+    }
+    for (const [name, value] of resource.meta) meta[name.replaceAll("-", "_")] ??= value;
+  }
+  return {
+    ...Object.fromEntries(resourceParameters(working, resource, node)),
+    ...Object.fromEntries(
+      Object.entries(meta).map(([name, value]) => [`CRM_meta_${name}`, String(value)]),
+    ),
+  };
+}
+
+/** Each target is asked about by the next few members after it that may use the device. */
+function deviceQuestions(working: WorkingSet, node: Node): NodePlan["devices"] {
+  if (!working.config.fencingEnabled) return [];
+  const members = working.nodes.filter((each) => !each.isRemote && (each.online || each === node));
+  const usable = new Map(
+    members.map((member) => [
+      member,
+      readConfiguration(working.cib, member.name, working.now, { watchdogTimeoutMs: null }).devices,
+    ]),
+  );
+  const asks = (device: FenceDevice, target: Node): boolean => {
+    const at = members.indexOf(target);
+    return [...members.slice(at + 1), ...members.slice(0, Math.max(0, at))]
+      .filter((member) => usable.get(member)!.some(({ id }) => id === device.id))
+      .slice(0, ASKERS)
+      .includes(node);
+  };
+  return usable
+    .get(node)!
+    .map((device) => ({
+      device,
+      targets: working.nodes
+        .filter((target) => !target.isGuest && devicesOf([device], target.name).length > 0)
+        .filter((target) => asks(device, target))
+        .map(({ name }) => name),
+    }))
+    .filter(({ targets }) => targets.length > 0);
+}

@@ -1,0 +1,81 @@
+/** What a node tells about itself. Nodes of several releases exchange this, so new fields are optional. */
+import { z } from "zod";
+import { Finding } from "../overview/mod.ts";
+
+const texts = z.array(z.string());
+
+/** An agent or a systemd unit, by its name in the CIB, such as `systemd:haproxy`. */
+const AgentState = z.object({
+  /** Why it cannot be used, such as "is not installed"; null if it can. */
+  problem: z.string().nullable(),
+  /** Of its file. Empty for an agent inside the executable. */
+  digest: z.string(),
+});
+export type AgentState = z.infer<typeof AgentState>;
+
+export const AgentStates = z.record(z.string(), AgentState);
+export type AgentStates = z.infer<typeof AgentStates>;
+
+const Unit = z.object({ enabled: z.boolean(), after: texts });
+export type Unit = z.infer<typeof Unit>;
+
+/** What a fence device answered when it was asked about one node. */
+const DeviceAnswer = z.object({
+  device: z.string(),
+  target: z.string(),
+  /** `unknown`: the device works, and has no such plug. `answers`: it cannot tell a plug's state. */
+  answer: z.enum(["on", "off", "answers", "unknown", "failed"]),
+  reason: z.string(),
+  tookMs: z.number(),
+});
+export type DeviceAnswer = z.infer<typeof DeviceAnswer>;
+
+export const NodeReport = z.object({
+  version: z.string(),
+  hostname: z.string(),
+  /** The node's clock when it had finished the report, and how long the report took. */
+  nowMs: z.number(),
+  tookMs: z.number(),
+  /** Digests of the files that all nodes need alike, by path. Null for a file that is missing. */
+  files: z.record(z.string(), z.string().nullable()),
+  /** What the names in corosync.conf resolve to. */
+  addresses: z.record(z.string(), texts),
+  disks: z.array(z.object({ path: z.string(), freeBytes: z.number(), totalBytes: z.number() })),
+  agents: AgentStates,
+  /** The units that exist, of those that matter. Empty without systemd. */
+  units: z.record(z.string(), Unit),
+  /** The resources whose `validate-all` failed, and those for which the time ran out. */
+  invalid: z.array(z.object({ resource: z.string(), reason: z.string() })),
+  unvalidated: texts,
+  devices: z.array(DeviceAnswer),
+  /** The paths of alert agents that are not executable files. */
+  missingAlerts: texts,
+  sbd: z.object({ disks: texts, msgwait: z.number().nullable() }),
+  /** Of the checks that read only this node's files. */
+  findings: z.array(Finding),
+});
+export type NodeReport = z.infer<typeof NodeReport>;
+
+/** What came of asking all nodes. */
+export const Survey = z.object({
+  reports: z.array(
+    NodeReport.extend({
+      node: z.string(),
+      /** How far its clock is ahead of the asker's, at least. Negative if it is behind. */
+      skewMs: z.number(),
+    }),
+  ),
+  silent: z.array(
+    z.object({
+      node: z.string(),
+      cause: z.enum(["unauthorized", "unreachable", "older"]),
+      reason: z.string(),
+    }),
+  ),
+});
+export type Survey = z.infer<typeof Survey>;
+
+/** In seconds; undefined if no node has read an SBD disk. */
+export function msgwaitOf({ reports }: Survey): number | undefined {
+  return reports.flatMap(({ sbd }) => sbd.msgwait ?? [])[0];
+}

@@ -1,0 +1,81 @@
+/** The configured resources as the checks see them: one entry for all instances of a clone. */
+import { addScores, INFINITY_SCORE } from "../base/mod.ts";
+import { type Node, primitivesOf, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
+import { agentName, isDisabled, lineage } from "../status/mod.ts";
+
+export interface Service {
+  id: string;
+  /** Such as `ocf:heartbeat:IPaddr2`. */
+  agent: string;
+  /** Of a clone, its first instance. */
+  resource: Resource;
+  /** Not disabled. */
+  wanted: boolean;
+  activeOn: Node[];
+  /** The nodes that its constraints allow, whatever state these nodes are in. */
+  possible: Node[];
+}
+
+/** `working` must have its constraints unpacked. The parts of bundles are left out. */
+export function servicesOf(working: WorkingSet): Service[] {
+  const primitives = working.resources
+    .filter(({ isBundle, orphan }) => !isBundle && !orphan)
+    .flatMap(primitivesOf)
+    .filter(({ orphan }) => !orphan);
+  const known = new Map<Resource, Node[]>();
+  return [...Map.groupBy(primitives, ({ xml }) => xml.id)].map(([id, instances]) => {
+    const resource = instances[0]!;
+    const isLocal = resource.fenceDevice || resource.isConnection;
+    return {
+      id,
+      agent: agentName(resource),
+      resource,
+      wanted: !lineage(resource).some(isDisabled),
+      activeOn: instances.flatMap(({ activeOn }) => activeOn),
+      possible: possibleNodes(working, resource, known).filter(
+        (node) => !isLocal || !node.isRemote,
+      ),
+    };
+  });
+}
+
+/** A resource goes only where it may, and where all that it must be with may. */
+function possibleNodes(
+  working: WorkingSet,
+  resource: Resource,
+  known: Map<Resource, Node[]>,
+): Node[] {
+  const earlier = known.get(resource);
+  if (earlier !== undefined) return earlier;
+  let nodes = working.nodes.filter((node) => !node.isBundle && allows(working, resource, node));
+  // Colocations can form a cycle.
+  known.set(resource, nodes);
+  for (const primary of primariesOf(resource)) {
+    const theirs = possibleNodes(working, primary, known);
+    nodes = nodes.filter((node) => theirs.includes(node));
+  }
+  known.set(resource, nodes);
+  return nodes;
+}
+
+function allows({ config }: WorkingSet, resource: Resource, node: Node): boolean {
+  const scores = lineage(resource)
+    .flatMap(({ locations }) => locations)
+    .filter(({ role }) => role !== Role.promoted)
+    .flatMap(({ nodes }) => nodes.filter((each) => each.node === node).map(({ score }) => score));
+  return scores.length === 0 ? config.symmetric : scores.reduce(addScores) >= 0;
+}
+
+/** The primitives that a resource must run with: by a colocation, or as the one before it in its group. */
+export function primariesOf(resource: Resource): Resource[] {
+  const { parent } = resource;
+  const before = parent?.group?.colocated
+    ? parent.children[parent.children.indexOf(resource) - 1]
+    : null;
+  const colocated = lineage(resource)
+    .flatMap(({ thisWith }) => thisWith)
+    .filter(({ score, nodeAttribute }) => score >= INFINITY_SCORE && nodeAttribute === "#uname")
+    .filter(({ dependentRole, primary }) => dependentRole !== Role.promoted && !primary.isBundle)
+    .flatMap(({ primary }) => primitivesOf(primary).at(-1) ?? []);
+  return before ? [before, ...colocated] : colocated;
+}

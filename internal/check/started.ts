@@ -1,0 +1,25 @@
+import type { LocalTime } from "../base/mod.ts";
+import { statesOf } from "../cib/mod.ts";
+import { primitivesOf } from "../scheduler/mod.ts";
+import { ClusterCopy } from "../status/mod.ts";
+import type { Element } from "../xml/mod.ts";
+
+/** A CIB without a status, as it would be once all its nodes had started. Others stay as they are. */
+export function startedCluster(cib: Element, time: LocalTime): Element {
+  if (statesOf(cib).length > 0) return cib;
+  const whole = cib.clone();
+  whole.ensure("status");
+  const copy = new ClusterCopy(whole, time);
+  const { nodes, resources } = copy.original;
+  const members = nodes.filter(({ isRemote }) => !isRemote);
+  const promotable = resources.flatMap(primitivesOf).filter((each) => each.top().promotable);
+  for (const { name } of members) {
+    copy.startNode(name);
+    // Agents would set these scores.
+    for (const id of new Set(promotable.map(({ xml }) => xml.id)))
+      copy.setAttribute(name, `master-${id}`, "1");
+  }
+  copy.cib.set("have-quorum", "1").set("dc-uuid", members[0]?.id ?? "0");
+  copy.settle();
+  return copy.cib;
+}

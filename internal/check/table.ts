@@ -1,0 +1,64 @@
+/** Every check, and how all of them are run on a cluster. */
+import { type Finding, gravestFirst } from "../overview/mod.ts";
+import { AGENT_CHECKS } from "./checks/agents.ts";
+import { FAILURE_CHECKS } from "./checks/failover.ts";
+import { FENCING_CHECKS } from "./checks/fencing.ts";
+import { LIMIT_CHECKS } from "./checks/limits.ts";
+import { NODE_CHECKS } from "./checks/nodes.ts";
+import { SETTING_CHECKS } from "./checks/settings.ts";
+import type { Cluster } from "./cluster.ts";
+import { type SingleFailure, singleFailures } from "./failures.ts";
+import { runChecks } from "./run.ts";
+import { TAKE_OVER_CHECKS } from "./take-over.ts";
+import { listed } from "./text.ts";
+import type { Check } from "./types.ts";
+
+const OF_CLUSTER = {
+  "Agents and capacity": AGENT_CHECKS,
+  Fencing: FENCING_CHECKS,
+  Nodes: NODE_CHECKS,
+  Settings: SETTING_CHECKS,
+  "Known limits": LIMIT_CHECKS,
+};
+
+/** By their headings in the manual. */
+export const CHECKS: Readonly<Record<string, readonly Check<never>[]>> = {
+  "Single failures": FAILURE_CHECKS,
+  ...OF_CLUSTER,
+  "What muster cannot do": TAKE_OVER_CHECKS,
+};
+
+/** The findings of the configuration and of the nodes' reports. */
+export function checkCluster(cluster: Cluster): Finding[] {
+  return gravestFirst([
+    ...runChecks(Object.values(OF_CLUSTER).flat(), cluster),
+    ...reported(cluster),
+  ]);
+}
+
+/** Simulates every single failure. This takes several decisions of the scheduler for each. */
+export function checkFailures(cluster: Cluster): {
+  failures: SingleFailure[];
+  findings: Finding[];
+} {
+  const failures: SingleFailure[] = [];
+  const findings: Finding[] = [];
+  for (const simulated of singleFailures(cluster)) {
+    failures.push(simulated.failure);
+    findings.push(...runChecks(FAILURE_CHECKS, { ...simulated, cluster }));
+  }
+  return { failures, findings };
+}
+
+/** What several nodes have found in their own files is one finding. */
+function reported({ reports }: Cluster): Finding[] {
+  const all = reports.flatMap(({ node, findings }) =>
+    findings.map((finding) => ({ node, finding })),
+  );
+  return [...Map.groupBy(all, ({ finding }) => `${finding.id} ${finding.text}`).values()].map(
+    (same) => {
+      const nodes = same.map(({ node }) => node);
+      return { ...same[0]!.finding, nodes, detail: `on ${listed(nodes)}` };
+    },
+  );
+}

@@ -1,0 +1,322 @@
+/** A cluster on paper without findings, and for each check one change that gives it that finding. */
+import {
+  checkCluster,
+  checkFailures,
+  clusterOf,
+  type Survey,
+  withSurvey,
+} from "../../../internal/check/mod.ts";
+import { parseConf, readConfUnresolved } from "../../../internal/corosync-conf/mod.ts";
+import { ClusterCopy } from "../../../internal/status/mod.ts";
+import type { Element } from "../../../internal/xml/mod.ts";
+import { parseXml } from "../../../internal/xml/mod.ts";
+import {
+  meta,
+  pairs,
+  paperCluster,
+  promotableService,
+  service,
+  TIME,
+} from "../../harness/paper-cluster.ts";
+
+type Report = Survey["reports"][number];
+
+let sets = 0;
+
+export interface Case {
+  nodes?: 2 | 3;
+  resources?: string;
+  /** The fence device's parameters. */
+  fence?: string;
+  fenceAgent?: string;
+  constraints?: string;
+  properties?: string;
+  defaults?: string;
+  /** What the entry of each node holds. */
+  node?: string;
+  conf?(text: string): string;
+  cib?(cib: Element): void;
+  /** What node2 reports differently. */
+  report?: Partial<Report>;
+  /** What every node reports differently. */
+  reports?: Partial<Report>;
+  silent?: Survey["silent"][number]["cause"];
+}
+
+export function xml(text: string): Element {
+  const parsed = parseXml(text);
+  if (!parsed.ok) throw new Error(parsed.error.message);
+  return parsed.value;
+}
+
+function confOf({ nodes = 3, conf = (text) => text }: Case) {
+  const list = [1, 2, 3]
+    .slice(0, nodes)
+    .map(
+      (n) =>
+        `node {\nname: node${n}\nnodeid: ${n}\nring0_addr: 10.0.0.${n}\nring1_addr: 10.0.1.${n}\n}\n`,
+    );
+  const tree = parseConf(
+    conf(
+      "totem {\nversion: 2\ncluster_name: c\ntransport: knet\ncrypto_cipher: aes256\ncrypto_hash: sha256\n}\n" +
+        `nodelist {\n${list.join("")}}\nquorum {\nprovider: corosync_votequorum\n${nodes === 2 ? "two_node: 1\n" : ""}}\n`,
+    ),
+  );
+  const read = tree.ok ? readConfUnresolved(tree.value) : tree;
+  if (!read.ok) throw new Error(read.error.message);
+  return read.value;
+}
+
+function reportOf(node: string): Report {
+  return {
+    node,
+    skewMs: 0,
+    version: "1.0.0",
+    hostname: `${node}.example.com`,
+    nowMs: 0,
+    tookMs: 0,
+    files: { "/etc/corosync/corosync.conf": "a", "/etc/corosync/authkey": "k" },
+    addresses: { node1: ["10.0.0.1"] },
+    disks: [{ path: "/var/log", freeBytes: 2 ** 33, totalBytes: 2 ** 40 }],
+    agents: { "ocf:test:svc": { problem: null, digest: "a" } },
+    units: { "pacemaker.service": { enabled: true, after: [] } },
+    invalid: [],
+    unvalidated: [],
+    devices: [],
+    missingAlerts: [],
+    sbd: { disks: [], msgwait: null },
+    findings: [],
+  };
+}
+
+export function inputOf(given: Case) {
+  const { fence = "pcmk_host_list=node1,node2,node3,far", fenceAgent = "fence_test" } = given;
+  const device = service("fence", pairs("instance_attributes", fence)).replace(
+    /class="ocf" provider="test" type="svc"/,
+    `class="stonith" type="${fenceAgent}"`,
+  );
+  let cib = paperCluster({
+    resources: (given.resources ?? service("web")) + device,
+    constraints: given.constraints ?? "",
+    properties: given.properties ?? "stonith-enabled=true",
+    defaults: given.defaults ?? "resource-stickiness=100",
+    node: () => given.node?.replaceAll("ID", `u${sets++}`) ?? "",
+  });
+  cib.first("configuration")!.append(xml('<alerts><alert id="a" path="/bin/true"/></alerts>'));
+  if (given.nodes === 2) {
+    for (const each of [...cib.descendants("node"), ...cib.descendants("node_state")])
+      if (each.id === "3") each.remove();
+    const copy = new ClusterCopy(cib, TIME);
+    copy.settle();
+    cib = copy.cib;
+  }
+  given.cib?.(cib);
+  return { cib, conf: confOf(given), options: TIME };
+}
+
+export function inspected(given: Case) {
+  const bare = clusterOf(inputOf(given));
+  const names = bare.members
+    .map(({ name }) => name)
+    .filter((name) => !given.silent || name !== "node2");
+  const cluster = withSurvey(bare, {
+    reports: names.map((node) => ({
+      ...reportOf(node),
+      ...given.reports,
+      ...(node === "node2" && given.report),
+    })),
+    silent: given.silent ? [{ node: "node2", cause: given.silent, reason: "why" }] : [],
+  });
+  const { failures, findings } = checkFailures(cluster);
+  return { failures, findings: [...findings, ...checkCluster(cluster)] };
+}
+
+export const ban = (id: string, node: string) =>
+  `<rsc_location id="ban-${id}-${node}" rsc="${id}" node="${node}" score="-INFINITY"/>`;
+export const answer = (said: Report["devices"][number]["answer"], target = "node1") => ({
+  devices: [{ device: "fence", target, answer: said, reason: "why", tookMs: 100 }],
+});
+const withOp = (text: string, op: string) =>
+  text.replace("</operations>", `<op id="extra" ${op}/>$&`);
+const promotable = (inner: string) => `<clone id="c">${meta("promotable=true")}${inner}</clone>`;
+const unit = service("web").replace(
+  'class="ocf" provider="test" type="svc"',
+  'class="systemd" type="haproxy"',
+);
+const remote =
+  service("web") + service("far").replace('"test" type="svc"', '"pacemaker" type="remote"');
+const capacity = (cpu: number) =>
+  `<utilization id="ID"><nvpair id="ID-c" name="cpu" value="${cpu}"/></utilization>`;
+const ONE_LINK = (text: string) => text.replace(/ring1_addr.*\n/g, "");
+
+/** The kind, the change, and what the command that fixes it contains. */
+export const CASES: [kind: string, given: Case, fix?: string][] = [
+  [
+    "no-failover",
+    { constraints: ban("web", "node2") + ban("web", "node3") },
+    "pcs constraint delete ban-web-node2",
+  ],
+  ["no-failover", { nodes: 2, conf: (text) => text.replace("two_node: 1", "") }],
+  ["no-failover", { reports: answer("failed") }],
+  [
+    "split-runs-twice",
+    { nodes: 2, conf: ONE_LINK, properties: "stonith-enabled=false" },
+    "stonith-enabled=true",
+  ],
+  [
+    "single-point-of-failure",
+    { constraints: '<rsc_colocation id="x" rsc="web" with-rsc="fence" score="INFINITY"/>' },
+  ],
+  [
+    "agent-missing",
+    { report: { agents: { "ocf:test:svc": { problem: "is not installed", digest: "" } } } },
+    "refresh web",
+  ],
+  ["agent-differs", { report: { agents: { "ocf:test:svc": { problem: null, digest: "b" } } } }],
+  ["validation-fails", { report: { invalid: [{ resource: "web", reason: "why" }] } }],
+  ["not-validated", { report: { unvalidated: ["web"] } }],
+  [
+    "enabled-at-boot",
+    { resources: unit, report: { units: { "haproxy.service": { enabled: true, after: [] } } } },
+    "systemctl disable haproxy.service",
+  ],
+  [
+    "capacity",
+    {
+      resources: service("web", pairs("utilization", "cpu=4")),
+      node: capacity(2),
+      properties: "placement-strategy=balanced",
+    },
+  ],
+  [
+    "utilization-ignored",
+    { resources: service("web", pairs("utilization", "cpu=1")), node: capacity(2) },
+    "placement-strategy=",
+  ],
+  ["fence-device-fails", { report: answer("failed") }],
+  ["fence-plug-unknown", { report: answer("unknown") }],
+  ["fence-plug-off", { report: answer("off") }],
+  [
+    "fence-timeout",
+    { fence: "pcmk_host_list=node1,node2,node3 delay=70" },
+    "pcmk_reboot_timeout=130s",
+  ],
+  ["pair-without-delay", { nodes: 2 }, "pcs stonith update fence pcmk_delay_base=node1:10s"],
+  ["node-silent", { silent: "unreachable" }],
+  ["node-unauthorized", { silent: "unauthorized" }, "pcs host auth node2"],
+  ["node-older", { silent: "older" }],
+  ["version-differs", { report: { version: "1.1.0" } }],
+  [
+    "conf-differs",
+    { report: { files: { "/etc/corosync/corosync.conf": "b" } } },
+    "pcs cluster sync",
+  ],
+  ["key-differs", { report: { files: { "/etc/corosync/authkey": "other" } } }],
+  ["key-differs", { report: { files: { "/etc/corosync/authkey": null } } }],
+  ["sbd-differs", { report: { sbd: { disks: ["/dev/a"], msgwait: 10 } } }],
+  ["clock-differs", { report: { skewMs: -60_000 } }],
+  ["address-differs", { report: { addresses: { node1: ["127.0.1.1"] } } }],
+  ["hostname-differs", { report: { hostname: "localhost" } }, "set-hostname node2"],
+  [
+    "not-at-boot",
+    { report: { units: { "pacemaker.service": { enabled: false, after: [] } } } },
+    "pcs cluster enable node2",
+  ],
+  ["one-link", { conf: ONE_LINK }],
+  [
+    "disk-space",
+    { report: { disks: [{ path: "/var/log", freeBytes: 2 ** 20, totalBytes: 2 ** 34 }] } },
+  ],
+  ["no-stickiness", { defaults: "" }, "resource-stickiness=100"],
+  [
+    "no-monitor",
+    { resources: service("web").replace(/<op .*?>/, "") },
+    "pcs resource op add web monitor",
+  ],
+  ["no-promoted-monitor", { resources: promotable(service("web")) }, "interval=9s role=Promoted"],
+  [
+    "timeout-tight",
+    { cib: (cib) => void cib.byId("web_last_0")!.set("exec-time", "18000") },
+    "op start timeout=54s",
+  ],
+  ["no-alert", { cib: (cib) => void cib.descendants("alerts")[0]!.remove() }, "pcs alert create"],
+  ["alert-agent-missing", { report: { missingAlerts: ["/bin/true"] } }],
+  ["likely-mistake", { defaults: "resource-stickiness=1 migration-treshold=3" }],
+  [
+    "configuration-error",
+    {
+      constraints:
+        '<rsc_ticket id="t" rsc="web" ticket=""/><rsc_order id="o" first="web" then="nothing"/>',
+    },
+  ],
+  [
+    "starts-without-fencing",
+    { resources: service("web", meta("requires=quorum")) },
+    "requires=fencing",
+  ],
+  ["fence-disks-only", { fenceAgent: "fence_scsi" }],
+  [
+    "quick-detection",
+    { conf: (text) => text.replace("version: 2", "$&\nmuster_quick_detection: yes") },
+  ],
+  [
+    "failure-expires-early",
+    {
+      resources: withOp(
+        service("web", meta("failure-timeout=30s")),
+        'name="start" interval="0" timeout="90s"',
+      ),
+    },
+  ],
+  [
+    "unit-after-cluster",
+    {
+      resources: unit,
+      report: { units: { "haproxy.service": { enabled: false, after: ["multi-user.target"] } } },
+    },
+  ],
+  [
+    "long-start-delay",
+    { resources: withOp(service("web"), 'name="monitor" interval="20s" start-delay="2min"') },
+  ],
+  [
+    "on-fail-default",
+    {
+      resources: remote,
+      cib: (cib) =>
+        void cib
+          .first("configuration")!
+          .append(xml(`<op_defaults>${meta("on-fail=block")}</op_defaults>`)),
+    },
+  ],
+  [
+    "demote-stops-clone",
+    {
+      resources: promotable(
+        withOp(promotableService("web"), 'name="demote" interval="0" on-fail="stop"'),
+      ),
+    },
+  ],
+  ["no-startup-probes", { properties: "enable-startup-probes=false" }],
+  [
+    "tie-breaker-without-waiting",
+    {
+      nodes: 2,
+      conf: (text) =>
+        text.replace("two_node: 1", "auto_tie_breaker: 1\nauto_tie_breaker_node: 2 1"),
+    },
+  ],
+  ["ring-without-key", { conf: (text) => text.replace(/crypto_.*\n/g, "") }],
+  [
+    "connection-pinned",
+    { resources: remote, constraints: ban("far", "node1") + ban("far", "node2") },
+  ],
+  ["remote-freeze", { resources: remote, properties: "no-quorum-policy=freeze" }],
+  [
+    "single-replica",
+    {
+      resources: `<bundle id="b"><podman image="i"/><network control-port="3121"/>${service("web")}</bundle>`,
+    },
+  ],
+  ["sbd-ignores-quorum", { fenceAgent: "fence_sbd", properties: "no-quorum-policy=ignore" }],
+];

@@ -1,0 +1,157 @@
+/** The outcome and outage of single failures, what a node is asked to look at, and what a change creates. */
+import { expect, test } from "bun:test";
+import { clusterOf, newFindings, planFor, startedCluster } from "../../../internal/check/mod.ts";
+import { whatIf } from "../../../internal/pcs/mod.ts";
+import { timersOf } from "../../../internal/status/mod.ts";
+import { meta, promotableService, service, TIME } from "../../harness/paper-cluster.ts";
+import { ban, type Case, inputOf, inspected } from "./cases.ts";
+
+const FIRST = '<rsc_location id="first" rsc="web" node="node1" score="1"/>';
+const HOSTS = "pcmk_host_list=node1,node2,node3";
+const DEVICE = "device {\nvotes: 1\nmodel: net\nnet {\nhost: a\nalgorithm: ffsplit\n}\n}";
+
+function failure(given: Case, kind: string, subject: string) {
+  return inspected({ constraints: FIRST, ...given }).failures.find(
+    (each) => each.kind === kind && each.subject === subject,
+  );
+}
+
+test.each<[string, Case, number]>([
+  ["token and consensus", {}, 3650 + 4380],
+  [
+    "a longer token",
+    { conf: (text) => text.replace("version: 2", "$&\ntoken: 10000") },
+    10_650 + 12_780,
+  ],
+  ["a fencing delay", { fence: `${HOSTS} pcmk_delay_base=10s` }, 18_030],
+  ["half of a random delay", { fence: `${HOSTS} pcmk_delay_max=10s` }, 13_030],
+  [
+    "the wait of a poison pill",
+    { fenceAgent: "fence_sbd", reports: { sbd: { disks: ["/dev/a"], msgwait: 30 } } },
+    38_030,
+  ],
+  ["the wait without fencing", { properties: "stonith-enabled=false" }, 13_030],
+  [
+    "the last start",
+    {
+      cib: (cib) =>
+        void cib
+          .descendants("lrm_rsc_op")
+          .find((op) => op.id === "web_last_0" && op.get("operation") === "start")!
+          .set("exec-time", "2000"),
+    },
+    10_030,
+  ],
+])("a lost node's outage includes %s", (_name, given, outageMs) => {
+  expect(failure(given, "node", "node1")).toMatchObject({
+    interrupted: ["web"],
+    lost: [],
+    outageMs,
+  });
+});
+
+test("what-if gives the same figure", async () => {
+  const given = { constraints: FIRST, fence: `${HOSTS} pcmk_delay_base=3s` };
+  const { cib, conf } = inputOf(given);
+  const forecast = await whatIf(
+    cib,
+    { kind: "node-dies", node: "node1" },
+    TIME,
+    "",
+    timersOf(conf, 3),
+  );
+  const outage = forecast.ok
+    ? forecast.value.outages.find(({ resource }) => resource === "web")
+    : null;
+  expect(outage?.duration?.expectedMs).toBe(11_030);
+  expect(failure(given, "node", "node1")?.outageMs).toBe(11_030);
+});
+
+test("every node, link, fence device, arbitrator and SBD disk is tried", () => {
+  const { failures } = inspected({
+    nodes: 2,
+    conf: (text) => text.replace("two_node: 1", DEVICE),
+    reports: { sbd: { disks: ["/dev/a", "/dev/b"], msgwait: 10 } },
+  });
+  expect(failures.map(({ kind, subject }) => `${kind} ${subject}`.trim())).toEqual([
+    "node node1",
+    "node node2",
+    "link 0",
+    "link 1",
+    "fence-device fence",
+    "arbitrator",
+    "sbd-disk /dev/a",
+    "sbd-disk /dev/b",
+  ]);
+  expect(failures.flatMap(({ lost }) => lost)).toEqual([]);
+  expect(failures.at(-1)?.remarks.join()).toContain("no node can be fenced");
+});
+
+test("a promoted role is lost if no other instance has a score", () => {
+  const resources = `<clone id="c">${meta("promotable=true")}${promotableService("web")}</clone>`;
+  const input = inputOf({ resources });
+  input.cib.first("status")!.remove();
+  const cib = startedCluster(input.cib, TIME);
+  const promoted = clusterOf({ ...input, cib }).state.resources[0]!.instances.find(
+    ({ state }) => state === "promoted",
+  )!.node;
+  const withStatus = (keepsScores: boolean): Case => ({
+    resources,
+    constraints: "",
+    cib(own) {
+      own.first("status")!.replaceWith(cib.first("status")!.clone());
+      for (const state of own.descendants("node_state"))
+        if (!keepsScores && state.get("uname") !== promoted)
+          state.first("transient_attributes")?.remove();
+    },
+  });
+  expect(failure(withStatus(true), "node", promoted)).toMatchObject({
+    interrupted: ["web"],
+    lost: [],
+  });
+  expect(failure(withStatus(false), "node", promoted)).toMatchObject({ lost: ["web"] });
+});
+
+test("a node validates what it does not run, unless that needs storage which is elsewhere", () => {
+  const disk = service("disk").replace('type="svc"', 'type="Filesystem"');
+  const resources = `<group id="g">${disk}${service("app")}</group>${service("web")}`;
+  const constraints = `${FIRST}${FIRST.replace('"first" rsc="web"', '"second" rsc="g"')}`;
+  const { working } = clusterOf(inputOf({ resources, constraints }));
+  const validated = (node: string) =>
+    planFor(working, node).validations.flatMap((each) => each.resources);
+  expect(validated("node1")).toEqual([]);
+  expect(validated("node2")).toEqual(["disk", "web"]);
+  expect(planFor(working, "node2").devices[0]?.targets).toEqual(["node1", "node3"]);
+});
+
+test.each<[string, Case, Case, string[]]>([
+  ["nothing", {}, {}, []],
+  ["what was there", { defaults: "" }, { defaults: "" }, []],
+  ["fencing that is turned off", {}, { properties: "stonith-enabled=false" }, ["fencing-off"]],
+  [
+    "a ban too many",
+    { constraints: ban("web", "node2") },
+    { constraints: ban("web", "node2") + ban("web", "node3") },
+    ["no-failover:node1"],
+  ],
+  [
+    "an agent that a node lacks",
+    {},
+    { resources: service("web") + service("app").replace("svc", "app") },
+    ["agent-missing:ocf:test:app"],
+  ],
+])("a dry run warns of %s", async (_name, before, after, ids) => {
+  const { findings } = await newFindings({
+    before: inputOf(before),
+    after: inputOf(after),
+    steps: [],
+    askAgents: async (node, agents) =>
+      Object.fromEntries(
+        agents.map((name) => [
+          name,
+          { problem: node === "node3" ? "is not installed" : null, digest: "" },
+        ]),
+      ),
+  });
+  expect(findings.map(({ id }) => id)).toEqual(ids);
+});

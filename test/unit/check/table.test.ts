@@ -1,0 +1,57 @@
+/** Each check finds its case, and nothing in a cluster that is in order. */
+import { expect, test } from "bun:test";
+import { readFileSync } from "node:fs";
+import { CHECKS, TAKE_OVER_CHECKS } from "../../../internal/check/mod.ts";
+import { FINDINGS } from "../../../internal/overview/mod.ts";
+import { generatedPage, PAGE } from "../../checks.ts";
+import { service } from "../../harness/paper-cluster.ts";
+import { answer, ban, CASES, type Case, inspected } from "./cases.ts";
+
+test.each(CASES.map(([kind, given, fix = ""]) => [kind, given, fix] as const))(
+  "finds %s (%#)",
+  (kind, given, fix) => {
+    const found = inspected(given).findings.find((each) => each.kind === kind);
+    expect(found?.fix).toContain(fix);
+  },
+);
+
+const missing = { agents: { "ocf:test:svc": { problem: "is not installed", digest: "" } } };
+const db = service("db").replace('type="svc"', 'type="db"');
+
+test.each<[string, Case]>([
+  ["three nodes", {}],
+  [
+    "a pair with a delay",
+    { nodes: 2, fence: "pcmk_host_list=node1,node2 pcmk_delay_base=node1:10s" },
+  ],
+  ["a device that says on", { reports: answer("on") }],
+  [
+    "an agent that is missing where it is banned",
+    { constraints: ban("web", "node2"), report: missing },
+  ],
+  [
+    "an agent that is missing where its primary is banned",
+    {
+      resources: service("web") + db,
+      constraints: `${ban("db", "node2")}<rsc_colocation id="c" rsc="web" with-rsc="db" score="INFINITY"/>`,
+      report: missing,
+    },
+  ],
+  ["a clone", { resources: `<clone id="c">${service("web")}</clone>`, defaults: "" }],
+  ["a stickiness of 0 that somebody chose", { defaults: "resource-stickiness=0" }],
+  [
+    "a node with a further address of its own",
+    { report: { addresses: { node1: ["10.0.0.1", "fe80::1"] } } },
+  ],
+])("finds nothing in %s", (_name, given) => {
+  expect(inspected(given).findings.map(({ id }) => id)).toEqual([]);
+});
+
+test("every check has a case, an id of its own, and its line in the manual", () => {
+  const ids = Object.values(CHECKS).flatMap((checks) => checks.map(({ id }) => id));
+  const tested = [...CASES.map(([kind]) => kind), ...TAKE_OVER_CHECKS.map(({ id }) => id)];
+  expect(ids.filter((id) => !tested.includes(id))).toEqual([]);
+  const all = [...ids, ...Object.keys(FINDINGS)];
+  expect(all).toEqual([...new Set(all)]);
+  expect(readFileSync(PAGE, "utf8")).toBe(generatedPage());
+});
