@@ -157,6 +157,7 @@ export const DEB_ORDERS: Order[] = [
       step("released", install("old.deb")),
       upgrade,
       tidy,
+      back,
     ),
     needs: ["new.deb", "old.deb"],
   },
