@@ -83,7 +83,7 @@ export class Watch {
   /** Prints the outages that began with a step, as this node's log shows them. */
   async printOutages(begunMs: number): Promise<void> {
     await Bun.sleep(LOG_DELAY_MS);
-    const logged = await readLogs(this.#before.seenFrom, Infinity);
+    const logged = await readLogs(this.#before.seenFrom, begunMs);
     // A node that reboots at once leaves no trace of its silence. Its outage then counts from the request.
     for (const loss of logged?.facts.losses ?? [])
       if (loss.node === this.#fenced && loss.atMs >= begunMs && loss.silentMs === loss.atMs)

@@ -29,13 +29,13 @@ const DAY_S = 86_400;
 const ZONE_DAYS = 400;
 
 /** What this node knows, secrets included. A document is read when its text is asked for. */
-export async function collectPart(sinceMs: number): Promise<Omit<Part, "node">> {
+export async function collectPart(sinceMs: number, logBytes?: number): Promise<Omit<Part, "node">> {
   const leftOut: string[] = [];
   const defaults = readDefaults();
   const engineLog = logFile({ ...defaults, ...process.env });
   const logs = [engineLog ?? [], ringLog()].flat();
   await adoptZoneOfLog(engineLog, defaults["TZ"]);
-  const log = (await Promise.all(logs.map((path) => logLines(path, leftOut)))).flat();
+  const log = (await Promise.all(logs.map((path) => logLines(path, leftOut, logBytes)))).flat();
   const recent = (all: Saved[]): Saved[] =>
     all.filter((_, i) => (all[i + 1]?.savedMs ?? Infinity) >= sinceMs);
   return {

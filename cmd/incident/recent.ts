@@ -3,6 +3,9 @@ import { type Facts, factsOf, type Incident, incidentsOf } from "../../internal/
 import { collectPart } from "./collect.ts";
 import { IncidentError, type Part } from "./file.ts";
 
+/** The end of each log is read, and more only if that does not reach back far enough. */
+const LOG_BYTES = { first: 512 * 1024, most: 2 * 1024 * 1024 };
+
 interface Logged {
   part: Part;
   facts: Facts;
@@ -11,9 +14,14 @@ interface Logged {
 /** Null if the engine keeps no log file, or the caller may not read it. */
 export async function readLogs(node: string, sinceMs: number): Promise<Logged | null> {
   try {
-    const part = { ...(await collectPart(sinceMs)), node, inputs: [] };
-    const facts = factsOf([{ ...part, history: [] }], Date.now());
-    return facts.lines.some(({ ofRing }) => !ofRing) ? { part, facts } : null;
+    for (let bytes = LOG_BYTES.first; ; bytes *= 4) {
+      const part = { ...(await collectPart(sinceMs, bytes)), node, inputs: [] };
+      const facts = factsOf([{ ...part, history: [] }], Date.now());
+      const first = facts.lines.find(({ ofRing }) => !ofRing);
+      if (first === undefined) return null;
+      const mayBeCut = part.log.reduce((sum, line) => sum + line.length, 0) > bytes / 2;
+      if (first.atMs < sinceMs || !mayBeCut || bytes >= LOG_BYTES.most) return { part, facts };
+    }
   } catch (error) {
     if (error instanceof IncidentError) return null;
     throw error;

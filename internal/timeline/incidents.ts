@@ -8,6 +8,13 @@ import { durationText } from "./words.ts";
 
 /** For each list of one incident. */
 const MOST_ITEMS = 20;
+/** Nodes that are lost within this time probably have one cause. */
+const TOGETHER_MS = 10_000;
+
+/** A node's own log reads the same after a power cut of all nodes and after its fencing. */
+const UNSEEN_END = /went down with no other node to see it.*/;
+const UNSEEN_END_ADVICE =
+  "booted after a crash or a fencing; outages count from its boot, and another node may know more";
 
 interface Fault {
   /** When the cluster learned of it. */
@@ -16,6 +23,7 @@ interface Fault {
   text: string;
   absences?: Absence[];
   remedy?: string[];
+  isLoss?: true;
 }
 
 /** The incidents that the cluster learned of in this period, oldest first. Planned stops and moves are none. */
@@ -26,19 +34,34 @@ export function incidentsOf(facts: Facts, sinceMs: number, untilMs: number = Inf
   const series: Fault[][] = [];
   for (const fault of faults) {
     const last = series.at(-1);
-    if (last !== undefined && fault.knownMs - last.at(-1)!.knownMs < RELAPSE_MS) last.push(fault);
+    if (last !== undefined && continues(last, fault)) last.push(fault);
     else series.push([fault]);
   }
   return series.map(incidentOf);
 }
 
+/** A node that is lost well after another is an incident of its own. */
+function continues(earlier: Fault[], { knownMs, isLoss }: Fault): boolean {
+  const loss = isLoss && earlier.find((each) => each.isLoss);
+  if (loss && knownMs - loss.knownMs > TOGETHER_MS) return false;
+  return knownMs - earlier.at(-1)!.knownMs < RELAPSE_MS;
+}
+
 function faultsOf(facts: Facts, sinceMs: number): Fault[] {
   const outages = faultOutages(facts, sinceMs)
     .filter(({ cause }) => !cause.startsWith(`${GUESS}the probe `))
-    .map((each) => ({ ...each, text: each.cause.replace(GUESS, "") }));
+    .map((each) => ({
+      ...each,
+      text: each.cause.replace(GUESS, "").replace(UNSEEN_END, UNSEEN_END_ADVICE),
+    }));
   const losses = facts.losses
     .filter(({ atMs }) => atMs >= sinceMs)
-    .map((loss) => ({ ...ofLoss(loss, facts), knownMs: loss.atMs, atMs: loss.silentMs }));
+    .map((loss) => ({
+      ...ofLoss(loss, facts),
+      knownMs: loss.atMs,
+      atMs: loss.silentMs,
+      isLoss: true as const,
+    }));
   // A probe fails at every start of a node that lacks the agent. If that matters, there is an outage.
   const failures = facts.operations
     .filter(
@@ -49,7 +72,7 @@ function faultsOf(facts: Facts, sinceMs: number): Fault[] {
     const text = atMs < sinceMs ? null : fencingText(line);
     return text === null ? [] : { knownMs: atMs, atMs, text };
   });
-  return [...outages, ...losses, ...failures, ...fencings];
+  return [...losses, ...outages, ...failures, ...fencings];
 }
 
 function incidentOf(faults: Fault[]): Incident {
@@ -73,7 +96,12 @@ function shortened(texts: string[]): string[] {
 }
 
 /** `web was down for 12.3 s (node3 -> node2)`. */
-export function downtimeText(absence: Absence): string {
+export function downtimeText(
+  absence: Pick<Absence, "service" | "fromMs" | "toMs" | "before" | "after" | "times"> & {
+    mayRun?: boolean | undefined;
+    deletedMs?: number | undefined;
+  },
+): string {
   const { service, fromMs, toMs, before, after, times } = absence;
   if (absence.mayRun) return `${service} could not be stopped, and may still run on ${before}`;
   if (absence.deletedMs !== undefined) return `${service} was down until it was deleted`;

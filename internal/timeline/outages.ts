@@ -32,6 +32,9 @@ interface Episode {
 /** The same fault again within this time belongs to the same outage. */
 export const RELAPSE_MS = 60_000;
 const MOST_OUTAGES = 200;
+const MOST_GAPS = 1_000;
+/** The cluster learns of a fault within this time after the outage began. */
+const NOTICE_MS = 600_000;
 /** What follows a bundle's id in those of its containers, connections and addresses. */
 const BUNDLE_PART = /-(?:(?:docker-|podman-)?\d+|ip-[^-]+)$/;
 
@@ -55,7 +58,9 @@ export function outagesOf(facts: Facts, sinceMs: number): Outage[] {
 
 /** The outages that a fault began. `knownMs`: when the cluster learned of the fault. */
 export function faultOutages(facts: Facts, sinceMs: number): (Outage & { knownMs: number })[] {
-  return episodesOf(facts)
+  // Finding a cause takes a pass through the logs, and this runs for every status.
+  const gaps = gapsOf(facts).filter(({ fromMs }) => fromMs >= sinceMs - NOTICE_MS);
+  return episodesOf(facts, gaps.slice(-MOST_GAPS))
     .filter(({ cause }) => cause.isFault && cause.atMs >= sinceMs)
     .slice(-MOST_OUTAGES)
     .map((episode) => ({ ...outageOf(episode, facts), knownMs: episode.cause.atMs }));
@@ -76,10 +81,10 @@ function idsOf({ gaps }: Episode, { places }: Facts): string[] {
   ]);
 }
 
-function episodesOf(facts: Facts): Episode[] {
+function episodesOf(facts: Facts, gaps: Gap[] = gapsOf(facts)): Episode[] {
   const causes = new Causes(facts);
   const episodes: Episode[] = [];
-  for (const gap of gapsOf(facts)) {
+  for (const gap of gaps) {
     if (facts.places.get(gap.resource)?.isFenceDevice) continue;
     const cause = causes.of(gap);
     const endMs = gap.toMs ?? endOfDeleted(gap, facts) ?? Infinity;

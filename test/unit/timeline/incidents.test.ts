@@ -62,3 +62,23 @@ test("a move, and a probe without an agent, are no incidents", () => {
   const since = (s: number) => absencesSince(facts(...said), BEGIN_MS + s * 1000).map(downtimeText);
   expect([since(40), since(60)]).toEqual([["web was down for 3.0 s (node3 -> node1)"], []]);
 });
+
+test("a second node that crashes half a minute later is not hidden behind the first", () => {
+  const said: Said[] = [started, ...crash, takeOver, [130, "Lost node2: node is gone"]];
+  expect(told(said).map((texts) => [texts[0], texts.at(-1)])).toEqual([
+    [LOST, "web was down for 12.0 s (node3 -> node2)"],
+    [LOST.replace("node3", "node2"), "web is still down"],
+  ]);
+});
+
+test("a fenced node's own log does not call its fencing a power cut", () => {
+  const said: Said[] = [
+    [0, "Engine of node node1 (1) started"],
+    operation(1, "web_start_0", "node1"),
+    [200, "Engine of node node1 (1) started"],
+    operation(205, "web_start_0", "node1"),
+  ];
+  expect(told(said).map(([cause]) => cause)).toEqual([
+    expect.stringMatching(/^node1 booted after a crash or a fencing;/),
+  ]);
+});
