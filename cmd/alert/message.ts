@@ -48,7 +48,7 @@ function bodyOf(report: Report): string {
       ...labelled("To do", remedy),
       "",
     ]),
-    ...labelled("Now", findings.length > 0 ? findings : [health === "ok" ? "All is well" : health]),
+    ...labelled("Now", findings.length > 0 ? findings : [health === "ok" ? "No warnings" : health]),
     "",
     `Sent by ${node} of cluster ${cluster}. For more, run 'muster status' or 'muster incident timeline' there.`,
   ];
