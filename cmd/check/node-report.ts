@@ -21,6 +21,7 @@ import { agentStates, isExecutable, unitStates, validate } from "./agents.ts";
 import { askDevices } from "./devices.ts";
 import { ownConf, settingsOf } from "./files.ts";
 import { machineFacts } from "./machine.ts";
+import { testConfigs, volumeSpaces } from "./services.ts";
 import { anyCib, installed } from "./source.ts";
 
 const FOLDERS = [Paths.cibFolder, "/var/log", "/run"];
@@ -43,14 +44,17 @@ export async function nodeReport(
   const disks = machine.enabledUnits.includes("sbd.service")
     ? splitDevices(machine.sbdSettings["SBD_DEVICE"])
     : [];
-  const [agents, units, validated, devices, addresses, msgwait] = await Promise.all([
-    agentStates(plan.agents),
-    unitStates(plan.units),
-    validate(plan.validations, deadline),
-    isFencing().then((busy) => askDevices(busy ? [] : plan.devices, deadline)),
-    addressesOf(conf),
-    msgwaitOf(disks, budgetMs),
-  ]);
+  const [agents, units, validated, brokenConfigs, volumes, devices, addresses, msgwait] =
+    await Promise.all([
+      agentStates(plan.agents),
+      unitStates(plan.units),
+      validate(plan.validations, deadline),
+      testConfigs(plan.configTests, budgetMs),
+      volumeSpaces(plan.volumes, budgetMs),
+      isFencing().then((busy) => askDevices(busy ? [] : plan.devices, deadline)),
+      addressesOf(conf),
+      msgwaitOf(disks, budgetMs),
+    ]);
   const facts = { ...machine, cib, corosyncConf: conf, nowSeconds: working.nowSeconds };
   return {
     version: VERSION,
@@ -61,6 +65,8 @@ export async function nodeReport(
     agents,
     units,
     ...validated,
+    brokenConfigs,
+    volumes,
     devices,
     missingAlerts: plan.alerts.filter((path) => path.startsWith("/") && !isExecutable(path)),
     sbd: { disks, msgwait },

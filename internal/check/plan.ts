@@ -1,16 +1,18 @@
 /** What one node has to look at for its report. */
 import { devicesOf, type FenceDevice, readConfiguration } from "../fencer/mod.ts";
-import { type Node, type Resource, resourceParameters, type WorkingSet } from "../scheduler/mod.ts";
+import {
+  type Node,
+  type Resource,
+  Role,
+  resourceParameters,
+  type WorkingSet,
+} from "../scheduler/mod.ts";
 import { lineage } from "../status/mod.ts";
-import { primariesOf, type Service, servicesOf } from "./services.ts";
-import { CLUSTER_UNITS, unitsOf } from "./units.ts";
+import { isStorage, primariesOf, type Service, servicesOf } from "./services.ts";
+import { CLUSTER_UNITS, configTestOf, unitsOf } from "./units.ts";
 
 /** A management board has only a few sessions, so not every node asks it. */
 const ASKERS = 2;
-
-/** Agents that make files or devices appear, which the agents of other resources look for. */
-const STORAGE =
-  /^(Filesystem|LVM(-activate)?|drbd|Raid1|mdraid|iscsi|ZFS|crypt|rbd|symlink|.*\.mount)$/;
 
 export interface Validation {
   /** Resources with the same agent and parameters are validated once. */
@@ -24,6 +26,10 @@ export interface NodePlan {
   agents: string[];
   units: string[];
   validations: Validation[];
+  /** Commands by which services test their own configuration files. */
+  configTests: { resource: string; argv: string[]; file: string }[];
+  /** The file systems that the cluster has mounted on this node. */
+  volumes: { resource: string; path: string }[];
   devices: { device: FenceDevice; targets: string[] }[];
   alerts: string[];
 }
@@ -38,6 +44,19 @@ export function planFor(working: WorkingSet, name: string): NodePlan {
     agents: [...new Set(own.map(({ agent }) => agent))],
     units: [...new Set([...CLUSTER_UNITS, ...all.flatMap(unitsOf)])],
     validations: node === undefined ? [] : validations(working, own, node),
+    configTests: own.flatMap((service) => {
+      const test = service.wanted ? configTestOf(service) : null;
+      return test && node && !needsStorage(service.resource, node)
+        ? { resource: service.id, ...test }
+        : [];
+    }),
+    volumes: all.flatMap(({ id, resource, activeOn }) => {
+      if (resource.type !== "Filesystem" || node === undefined || !activeOn.includes(node))
+        return [];
+      const parameters = resourceParameters(working, resource, node);
+      const [path, options = ""] = [parameters.get("directory"), parameters.get("options")];
+      return path === undefined || options.split(",").includes("ro") ? [] : { resource: id, path };
+    }),
     devices: node === undefined || node.isRemote ? [] : deviceQuestions(working, node),
     alerts: node?.isRemote ? [] : alerts.flatMap((alert) => alert.get("path") ?? []),
   };
@@ -68,9 +87,9 @@ function needsStorage(resource: Resource, node: Node): boolean {
   const needed = new Set(primariesOf(resource));
   // The set grows while it is walked.
   for (const each of needed) for (const primary of primariesOf(each)) needed.add(primary);
-  const isHere = ({ xml, promotable }: Resource): boolean =>
-    !promotable && node.active.some((active) => active.xml === xml && !active.top().promotable);
-  return [...needed].some((each) => STORAGE.test(each.type) && !isHere(each));
+  const isHere = ({ xml }: Resource): boolean =>
+    node.active.some((active) => active.xml === xml && active.currentRole !== Role.unpromoted);
+  return [...needed].some((each) => isStorage(each) && !isHere(each));
 }
 
 /** Agents of clones refuse to work without the meta attributes that the cluster gives them. */

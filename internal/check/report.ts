@@ -30,6 +30,8 @@ const DeviceAnswer = z.object({
 });
 export type DeviceAnswer = z.infer<typeof DeviceAnswer>;
 
+const Space = z.object({ path: z.string(), freeBytes: z.number(), totalBytes: z.number() });
+
 export const NodeReport = z.object({
   version: z.string(),
   hostname: z.string(),
@@ -40,13 +42,16 @@ export const NodeReport = z.object({
   files: z.record(z.string(), z.string().nullable()),
   /** What the names in corosync.conf resolve to. */
   addresses: z.record(z.string(), texts),
-  disks: z.array(z.object({ path: z.string(), freeBytes: z.number(), totalBytes: z.number() })),
+  disks: z.array(Space),
+  volumes: z.array(Space.extend({ resource: z.string() })),
   agents: AgentStates,
   /** The units that exist, of those that matter. Empty without systemd. */
   units: z.record(z.string(), Unit),
   /** The resources whose `validate-all` failed, and those for which the time ran out. */
   invalid: z.array(z.object({ resource: z.string(), reason: z.string() })),
   unvalidated: texts,
+  /** The resources whose program refuses its own configuration file. */
+  brokenConfigs: z.array(z.object({ resource: z.string(), file: z.string(), reason: z.string() })),
   devices: z.array(DeviceAnswer),
   /** The paths of alert agents that are not executable files. */
   missingAlerts: texts,

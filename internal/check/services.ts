@@ -79,3 +79,14 @@ export function primariesOf(resource: Resource): Resource[] {
     .flatMap(({ primary }) => primitivesOf(primary).at(-1) ?? []);
   return before ? [before, ...colocated] : colocated;
 }
+
+export function isAddress({ type }: Resource): boolean {
+  return /^(IPaddr2?|IPv6addr)$/.test(type);
+}
+
+/** Whether it makes files or devices appear that other resources look for. */
+export function isStorage({ type }: Resource): boolean {
+  return /^(Filesystem|LVM(-activate)?|drbd|Raid1|mdraid|iscsi|ZFS|crypt|rbd|symlink|.*\.mount)$/.test(
+    type,
+  );
+}

@@ -1,6 +1,7 @@
 /** Every check, and how all of them are run on a cluster. */
 import { type Finding, gravestFirst } from "../overview/mod.ts";
 import { AGENT_CHECKS } from "./checks/agents.ts";
+import { CONSTRAINT_CHECKS } from "./checks/constraints.ts";
 import { FAILURE_CHECKS } from "./checks/failover.ts";
 import { FENCING_CHECKS } from "./checks/fencing.ts";
 import { LIMIT_CHECKS } from "./checks/limits.ts";
@@ -17,6 +18,7 @@ const OF_CLUSTER = {
   "Agents and capacity": AGENT_CHECKS,
   Fencing: FENCING_CHECKS,
   Nodes: NODE_CHECKS,
+  Constraints: CONSTRAINT_CHECKS,
   Settings: SETTING_CHECKS,
   "Known limits": LIMIT_CHECKS,
 };

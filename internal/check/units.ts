@@ -35,3 +35,23 @@ export function unitsOf({ resource: { cls, type } }: Service): string[] {
   if (cls !== "ocf" || !Object.hasOwn(UNITS_OF_AGENT, type)) return [];
   return UNITS_OF_AGENT[type]!.split(" ").map(unitName);
 }
+
+/** By unit: the usual file, and a command that tests it without starting anything or binding an address. */
+const CONFIG_TESTS: Readonly<Record<string, [file: string, ...argv: string[]]>> = {
+  "apache2.service": ["/etc/apache2/apache2.conf", "apache2ctl", "-t"],
+  "haproxy.service": [
+    "/etc/haproxy/haproxy.cfg",
+    "haproxy",
+    "-c",
+    "-f",
+    "/etc/haproxy/haproxy.cfg",
+  ],
+  "httpd.service": ["/etc/httpd/conf/httpd.conf", "httpd", "-t"],
+};
+
+export function configTestOf({
+  resource: { cls, type },
+}: Service): { file: string; argv: string[] } | null {
+  const test = cls === "ocf" ? undefined : CONFIG_TESTS[unitName(type)];
+  return test === undefined ? null : { file: test[0], argv: test.slice(1) };
+}

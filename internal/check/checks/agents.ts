@@ -17,7 +17,7 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
     title: "an agent or unit that is missing, masked or not executable on a node",
     severity: "warning",
     effect: "A failover to such a node is not possible.",
-    next: "Install it there, then have the cluster look again. Or ban the resource from that node.",
+    next: "Install what is missing there, then have the cluster probe again. Or ban the resource from that node.",
     *find(cluster) {
       for (const [agent, users] of byAgent(cluster)) {
         const places = users.flatMap((service) =>
@@ -76,6 +76,24 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
           text: `The agent of ${id} says that it cannot run on ${listed(nodes)}`,
           detail: failures[0]!.reason,
         };
+      }
+    },
+  },
+  {
+    id: "service-config-broken",
+    title: "a configuration file that haproxy or Apache refuses on a node",
+    severity: "warning",
+    effect: "Its next start would fail there.",
+    next: "Correct the file on these nodes. The cluster does not copy it.",
+    *find({ reports }) {
+      const all = reports.flatMap(({ node, brokenConfigs }) =>
+        brokenConfigs.map((each) => ({ ...each, node })),
+      );
+      for (const [id, failures] of Map.groupBy(all, ({ resource }) => resource)) {
+        const nodes = failures.map(({ node }) => node);
+        const { file, reason } = failures[0]!;
+        const text = `${id} refuses its configuration in ${file} on ${listed(nodes)}`;
+        yield { subject: id, nodes, resources: [id], text, detail: reason };
       }
     },
   },
@@ -187,5 +205,8 @@ function agentProblem({ agents, working }: Cluster, service: Service, node: Node
         op.get("operation") === "monitor" &&
         (op.get("op-status") === NOT_INSTALLED || op.get("rc-code") === String(Ocf.notInstalled)),
     );
-  return probe === undefined ? null : 'answered the last probe with "not installed"';
+  if (probe === undefined) return null;
+  // An agent that is there gives this answer too, for a program or a setting that it misses.
+  const reason = probe.get("op-status") === NOT_INSTALLED ? "" : probe.get("exit-reason");
+  return `answered the last probe with "${reason || "not installed"}"`;
 }

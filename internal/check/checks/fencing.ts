@@ -87,6 +87,40 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
     },
   },
   {
+    id: "fence-device-dummy",
+    title: "a fence agent for tests, or one that needs the target's help",
+    severity: "critical",
+    effect: "It cannot stop a node that hangs. Services would run twice, or never be recovered.",
+    next: "Replace it by a device that cuts the power, or by SBD ('muster help sbd').",
+    find: ({ fencing }) =>
+      fencing.clusterDevices
+        .filter(({ agent }) => /^(fence_|external\/)?(dummy(_\w+)?|null|ssh)$/.test(agent))
+        .map(({ id, agent }) => ({
+          subject: id,
+          resources: [id],
+          text: `The fence device ${id} uses ${agent}, which switches nothing off`,
+        })),
+  },
+  {
+    id: "fence-method-cycle",
+    title: "a fence device with `method=cycle`",
+    severity: "warning",
+    effect: "It can report success before the node is off, so services can run twice for a moment.",
+    next: "Have it switch the power off, confirm that, and switch it on.",
+    find: ({ fencing }) =>
+      fencing.clusterDevices
+        .filter(
+          ({ agent, parameters }) =>
+            parameters["method"]?.toLowerCase() === "cycle" && !isSbdAgent(agent),
+        )
+        .map(({ id }) => ({
+          subject: id,
+          resources: [id],
+          text: `The fence device ${id} has method=cycle`,
+          command: ["stonith", "update", id, "method=onoff"],
+        })),
+  },
+  {
     id: "fence-timeout",
     title: "a fencing that needs longer than its timeout",
     severity: "critical",

@@ -213,14 +213,7 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
     next: "Free some space there.",
     *find({ reports }) {
       for (const { node, disks } of reports) {
-        const full = disks.filter(
-          ({ freeBytes, totalBytes }) =>
-            freeBytes <
-            Math.min(
-              PLENTY_BYTES,
-              Math.max(LEAST_FREE_SHARE * totalBytes, Math.min(LEAST_FREE_BYTES, totalBytes / 4)),
-            ),
-        );
+        const full = disks.filter(isNearlyFull);
         if (full.length === 0) continue;
         const paths = full.map(({ path }) => path);
         yield {
@@ -232,7 +225,40 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
       }
     },
   },
+  {
+    id: "volume-space",
+    title: "a nearly full file system that the cluster has mounted",
+    severity: "warning",
+    effect: "When it is full, its services fail, and a failover does not help.",
+    next: "Free some space on it, or enlarge it.",
+    *find({ reports }) {
+      const full = reports.flatMap(({ node, volumes }) =>
+        volumes.filter(isNearlyFull).map((each) => ({ ...each, node })),
+      );
+      for (const [resource, places] of Map.groupBy(full, (each) => each.resource)) {
+        const { path, freeBytes } = places[0]!;
+        yield {
+          subject: resource,
+          nodes: places.map(({ node }) => node),
+          resources: [resource],
+          text: `${resource} has only ${Math.floor(freeBytes / 2 ** 20)} MiB free in ${path}`,
+          fix: shell`df -h ${path}`,
+        };
+      }
+    },
+  },
 ];
+
+function isNearlyFull({
+  freeBytes,
+  totalBytes,
+}: {
+  freeBytes: number;
+  totalBytes: number;
+}): boolean {
+  const leastBytes = Math.min(LEAST_FREE_BYTES, totalBytes / 4);
+  return freeBytes < Math.min(PLENTY_BYTES, Math.max(leastBytes, LEAST_FREE_SHARE * totalBytes));
+}
 
 function ofMembers({ reports, working }: Cluster): Survey["reports"] {
   return reports.filter(({ node }) => working.nodesByName.get(node)?.isRemote !== true);

@@ -3,6 +3,7 @@ import { shell } from "../../base/mod.ts";
 import { historiesOf, likelyMistakes, statesOf } from "../../cib/mod.ts";
 import { actionMeta, configuredOp, configuredOps, parseRole, Role } from "../../scheduler/mod.ts";
 import { lineage } from "../../status/mod.ts";
+import type { Element } from "../../xml/mod.ts";
 import { type Cluster, idsOf, nounFor } from "../cluster.ts";
 import type { Service } from "../services.ts";
 import { listed, seconds } from "../text.ts";
@@ -10,6 +11,7 @@ import type { Check } from "../types.ts";
 
 /** An operation that has used this share of its timeout may use all of it on a busy day. */
 const TIGHT_SHARE = 0.7;
+const SHORTEST_STOP_MS = 10_000;
 
 export const SETTING_CHECKS: readonly Check<Cluster>[] = [
   {
@@ -121,21 +123,36 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
           );
           const tookMs = Number(result.get("exec-time"));
           if (tookMs < TIGHT_SHARE * timeoutMs || (task === "monitor" && op === null)) continue;
-          const kept = [...(op?.entries() ?? [])].filter(
-            ([name]) => !["id", "name", "timeout"].includes(name),
-          );
-          const options = [
-            ...kept.map((pair) => pair.join("=")),
-            `timeout=${3 * Math.ceil(tookMs / 1000)}s`,
-          ];
           yield {
             subject: id,
             resources: [id],
             text: `The ${task} of ${id} took ${seconds(tookMs)}, and its timeout is ${seconds(timeoutMs)}`,
-            command: [nounFor(service), "update", id, "op", task, ...options],
+            command: withTimeout(service, task, op, 3 * Math.ceil(tookMs / 1000)),
           };
           break;
         }
+      }
+    },
+  },
+  {
+    id: "stop-timeout-short",
+    title: "a stop timeout of less than ten seconds",
+    severity: "warning",
+    effect:
+      "On a busy node the stop can time out. The node is then fenced, or the resource blocked.",
+    next: "Raise the timeout. That does not slow down a stop that succeeds.",
+    *find({ working, services }) {
+      for (const service of services) {
+        const { id, resource } = service;
+        const op = configuredOp(resource, "stop", 0, false);
+        const timeoutMs = Number(actionMeta(working, resource, null, "stop", 0, op).get("timeout"));
+        if (timeoutMs >= SHORTEST_STOP_MS) continue;
+        yield {
+          subject: id,
+          resources: [id],
+          text: `${id} has only ${seconds(timeoutMs)} to stop`,
+          command: withTimeout(service, "stop", op, 60),
+        };
       }
     },
   },
@@ -211,4 +228,17 @@ function monitorRoles({ resource }: Service): Role[] {
   return configuredOps(resource)
     .filter(({ name, intervalMs }) => name === "monitor" && intervalMs > 0)
     .map(({ xml }) => parseRole(xml.get("role")));
+}
+
+/** pcs replaces the whole operation, so the command repeats its other settings. */
+function withTimeout(
+  service: Service,
+  task: string,
+  op: Element | null,
+  timeoutS: number,
+): string[] {
+  const kept = [...(op?.entries() ?? [])]
+    .filter(([name]) => !["id", "name", "timeout"].includes(name))
+    .map((pair) => pair.join("="));
+  return [nounFor(service), "update", service.id, "op", task, ...kept, `timeout=${timeoutS}s`];
 }

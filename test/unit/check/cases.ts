@@ -82,6 +82,8 @@ function reportOf(node: string): Report {
     units: { "pacemaker.service": { enabled: true, after: [] } },
     invalid: [],
     unvalidated: [],
+    brokenConfigs: [],
+    volumes: [],
     devices: [],
     missingAlerts: [],
     sbd: { disks: [], msgwait: null },
@@ -147,6 +149,9 @@ const remote =
   service("web") + service("far").replace('"test" type="svc"', '"pacemaker" type="remote"');
 const capacity = (cpu: number) =>
   `<utilization id="ID"><nvpair id="ID-c" name="cpu" value="${cpu}"/></utilization>`;
+const address = service("vip").replace('type="svc"', 'type="IPaddr2"');
+const together = (id: string, other: string, more = "") =>
+  `<rsc_colocation id="with" rsc="${id}" with-rsc="${other}" score="INFINITY" ${more}/>`;
 const ONE_LINK = (text: string) => text.replace(/ring1_addr.*\n/g, "");
 
 /** The kind, the change, and what the command that fixes it contains. */
@@ -174,6 +179,47 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
   ],
   ["agent-differs", { report: { agents: { "ocf:test:svc": { problem: null, digest: "b" } } } }],
   ["validation-fails", { report: { invalid: [{ resource: "web", reason: "why" }] } }],
+  [
+    "service-config-broken",
+    { report: { brokenConfigs: [{ resource: "web", file: "/a", reason: "why" }] } },
+  ],
+  [
+    "volume-space",
+    { report: { volumes: [{ resource: "web", path: "/a", freeBytes: 0, totalBytes: 2 ** 30 }] } },
+  ],
+  ["fence-device-dummy", { fenceAgent: "fence_dummy" }],
+  [
+    "fence-method-cycle",
+    { fence: "pcmk_host_list=node1,node2,node3 method=cycle" },
+    "method=onoff",
+  ],
+  [
+    "stop-timeout-short",
+    { resources: withOp(service("web"), 'name="stop" interval="0" timeout="2s" on-fail="fence"') },
+    "op stop interval=0 on-fail=fence timeout=60s",
+  ],
+  ["address-alone", { resources: service("web") + address }, "colocation add vip with web"],
+  [
+    "colocation-without-order",
+    { resources: service("web") + address, constraints: together("web", "vip") },
+    "order start vip then start web",
+  ],
+  [
+    "clone-follows-one",
+    {
+      resources: `<clone id="c">${service("web")}</clone>${address}`,
+      constraints: together("c", "vip"),
+    },
+    "delete with && pcs constraint colocation add vip with c",
+  ],
+  [
+    "colocation-misses-role",
+    {
+      resources: promotable(promotableService("web")) + address,
+      constraints: together("vip", "c", 'rsc-role="Promoted"'),
+    },
+    "add vip with Promoted c",
+  ],
   ["not-validated", { report: { unvalidated: ["web"] } }],
   [
     "enabled-at-boot",

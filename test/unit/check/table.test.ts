@@ -16,6 +16,7 @@ test.each(CASES.map(([kind, given, fix = ""]) => [kind, given, fix] as const))(
 );
 
 const missing = { agents: { "ocf:test:svc": { problem: "is not installed", digest: "" } } };
+const vip = service("vip").replace('type="svc"', 'type="IPaddr2"');
 const db = service("db").replace('type="svc"', 'type="db"');
 
 test.each<[string, Case]>([
@@ -35,6 +36,19 @@ test.each<[string, Case]>([
       resources: service("web") + db,
       constraints: `${ban("db", "node2")}<rsc_colocation id="c" rsc="web" with-rsc="db" score="INFINITY"/>`,
       report: missing,
+    },
+  ],
+  [
+    "an address in its service's group",
+    { resources: `<group id="g">${vip}${service("web")}</group>` },
+  ],
+  [
+    "an order through a third resource",
+    {
+      resources: vip + db + service("web"),
+      constraints:
+        '<rsc_colocation id="c" rsc="web" with-rsc="vip" score="INFINITY"/>' +
+        '<rsc_order id="o" first="vip" then="db"/><rsc_order id="p" first="db" then="web"/>',
     },
   ],
   ["a clone", { resources: `<clone id="c">${service("web")}</clone>`, defaults: "" }],

@@ -1,0 +1,168 @@
+/** Constraints that work today, because everything happens to run in the right place and order. */
+import { INFINITY_SCORE, shell } from "../../base/mod.ts";
+import {
+  type Colocation,
+  primitivesOf,
+  type Resource,
+  Role,
+  type WorkingSet,
+} from "../../scheduler/mod.ts";
+import type { Cluster } from "../cluster.ts";
+import { isAddress, isStorage } from "../services.ts";
+import type { Check, Found } from "../types.ts";
+
+export const CONSTRAINT_CHECKS: readonly Check<Cluster>[] = [
+  {
+    id: "address-alone",
+    title: "a floating address that nothing ties to a service",
+    severity: "notice",
+    effect: "After a failover, the address and its service can be on different nodes.",
+    next: "Colocate it with its service. If that runs outside the cluster, acknowledge the finding.",
+    *find({ services, working }) {
+      const tied = new Set(
+        working.colocations.flatMap(({ dependent, primary }) => [
+          dependent.top(true),
+          primary.top(true),
+        ]),
+      );
+      const candidates = services.filter(
+        ({ wanted, resource }) =>
+          wanted &&
+          !isAddress(resource) &&
+          !resource.fenceDevice &&
+          resource.provider !== "pacemaker",
+      );
+      for (const { id, wanted, resource } of candidates.length === 0 ? [] : services) {
+        if (!wanted || !isAddress(resource) || resource.parent !== null || tied.has(resource))
+          continue;
+        const only = candidates.length === 1 ? candidates[0]!.resource.top() : null;
+        yield {
+          subject: id,
+          resources: [id],
+          text: `The address ${id} is in no group and has no colocation`,
+          command: only ? ["constraint", "colocation", "add", id, "with", ...withRole(only)] : [],
+        };
+      }
+    },
+  },
+  {
+    id: "colocation-without-order",
+    title: "a resource that must run with an address or storage, and may start before it",
+    severity: "warning",
+    effect: "After a failover both start at once, and the first may fail for lack of the second.",
+    next: "Add an order.",
+    *find({ working }) {
+      const successors = successorsIn(working);
+      for (const { dependent, primary, primaryRole } of mandatory(working)) {
+        const provides = primitivesOf(primary).some((each) => isAddress(each) || isStorage(each));
+        const [first, then] = [primary.top(true), dependent.top(true)];
+        if (!provides || first === then || primitivesOf(dependent).every(isAddress)) continue;
+        if (reaches(successors, first, then) || reaches(successors, then, first)) continue;
+        const action = primaryRole === Role.promoted ? "promote" : "start";
+        yield {
+          subject: dependent.id,
+          resources: [dependent.id, primary.id],
+          text: `${dependent.id} must run with ${primary.id}, but no order says which starts first`,
+          command: ["constraint", "order", action, primary.id, "then", "start", dependent.id],
+        };
+      }
+    },
+  },
+  {
+    id: "clone-follows-one",
+    title: "a clone that is colocated with a single resource",
+    severity: "warning",
+    effect: "Only one instance of the clone can run, so a failover has to start it first.",
+    next: "Turn the colocation round.",
+    find: ({ working }) =>
+      mandatory(working)
+        .filter(({ dependent, dependentRole, primary }) => {
+          const isSingle = !primary.top().isClone && !primary.top(true).isBundle;
+          return (
+            dependent.isClone &&
+            dependent.clone!.max > 1 &&
+            dependentRole !== Role.promoted &&
+            isSingle
+          );
+        })
+        .map((each) => ({
+          ...replaced(each, each.primary, each.dependent),
+          text: `The clone ${each.dependent.id} may run only where ${each.primary.id} runs`,
+        })),
+  },
+  {
+    id: "colocation-misses-role",
+    title: "a colocation with a promotable clone that does not name its promoted role",
+    severity: "warning",
+    effect: "The resource can run beside an instance that is not promoted.",
+    next: "Colocate it with the promoted role. If any instance will do, acknowledge the finding.",
+    find: ({ working }) =>
+      working.colocations
+        .filter(({ explicit, score, dependent, dependentRole, primary, primaryRole }) => {
+          if (!explicit || score <= 0 || dependent.top().isClone || !primary.promotable)
+            return false;
+          const needsRole = primitivesOf(dependent).some(
+            (each) => isAddress(each) || isStorage(each),
+          );
+          const namesRole = primaryRole === Role.promoted || primaryRole === Role.unpromoted;
+          return dependentRole === Role.promoted || (needsRole && !namesRole);
+        })
+        .map((each) => ({
+          ...replaced(each, each.dependent, each.primary),
+          text: `${each.dependent.id} is colocated with ${each.primary.id}, but not with its promoted role`,
+        })),
+  },
+];
+
+function mandatory({ colocations }: WorkingSet): Colocation[] {
+  return colocations.filter(({ explicit, score }) => explicit && score >= INFINITY_SCORE);
+}
+
+function withRole({ id, promotable }: Resource): string[] {
+  return promotable ? ["Promoted", id] : [id];
+}
+
+/** A colocation that comes from a set or a tag is not replaced by one pair. */
+function replaced(old: Colocation, dependent: Resource, primary: Resource): Omit<Found, "text"> {
+  const written = dependent.xml.root
+    .first("configuration")
+    ?.first("constraints")
+    ?.child("rsc_colocation", old.id);
+  const isPlain =
+    written?.get("rsc") === old.dependent.id && written.get("with-rsc") === old.primary.id;
+  const fix = shell`pcs constraint delete ${old.id} && pcs constraint colocation add ${dependent.id} with ${withRole(primary)}`;
+  return {
+    subject: old.id,
+    resources: [old.dependent.id, old.primary.id],
+    fix: isPlain ? fix : "",
+  };
+}
+
+/** For each outermost resource, those that an order constraint puts after it. */
+function successorsIn({ orderings }: WorkingSet): Map<Resource, Resource[]> {
+  const pairs = orderings.flatMap(({ firstResource, thenResource }) =>
+    firstResource && thenResource
+      ? { first: firstResource.top(true), after: thenResource.top(true) }
+      : [],
+  );
+  return new Map(
+    [...Map.groupBy(pairs, ({ first }) => first)].map(([first, all]) => [
+      first,
+      all.map(({ after }) => after),
+    ]),
+  );
+}
+
+function reaches(
+  successors: ReadonlyMap<Resource, Resource[]>,
+  from: Resource,
+  to: Resource,
+): boolean {
+  const reached = new Set([from]);
+  // The set grows while it is walked.
+  for (const each of reached) {
+    if (each === to) return true;
+    for (const next of successors.get(each) ?? []) reached.add(next);
+  }
+  return false;
+}
