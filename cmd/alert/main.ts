@@ -38,7 +38,7 @@ export async function main(argv: string[]): Promise<number> {
 }
 
 function reportOf(kind: Report["kind"], overview: Overview, incidents: Incident[]): Report {
-  const { name: cluster, seenFrom: node, health } = overview;
+  const { name: cluster, seenFrom: node, verdict: health } = overview;
   const findings = overview.findings
     .filter(({ severity }) => severity !== "notice")
     .map(({ text }) => text);

@@ -4,6 +4,7 @@ import { Fencing, Moment, NodeState, Overview, ResourceState } from "./model.ts"
 export const Change = Overview.pick({
   engine: true,
   health: true,
+  verdict: true,
   quorate: true,
   dc: true,
   cibVersion: true,
@@ -21,13 +22,14 @@ export type Change = z.infer<typeof Change>;
 /** Null where nothing differs but the ring's timing, which never rests. */
 export function changeBetween(before: Overview, after: Overview, at: number): Change | null {
   if (withoutTiming(before) === withoutTiming(after)) return null;
-  const { engine, health, quorate, dc, cibVersion } = after;
+  const { engine, health, verdict, quorate, dc, cibVersion } = after;
   const nodeNames = ({ nodes }: Overview): string[] => nodes.map(({ name }) => name);
   const resourceIds = ({ resources }: Overview): string[] => resources.map(({ id }) => id);
   return {
     at,
     engine,
     health,
+    verdict,
     quorate,
     dc,
     cibVersion,

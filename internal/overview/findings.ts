@@ -13,11 +13,14 @@ export function judge(facts: Facts, checked: readonly Finding[] = []): Overview 
   const current = [...ofCluster(facts)].sort(
     (a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind),
   );
-  const findings = gravestFirst([...current, ...checked]).filter(
-    (each) => !isAcknowledged(each, facts.acknowledged),
-  );
-  const worst = findings[0]?.severity ?? "notice";
-  return { ...facts, health: worst === "notice" ? "ok" : worst, findings };
+  const counting = (all: Finding[]): Finding[] =>
+    gravestFirst(all).filter((each) => !isAcknowledged(each, facts.acknowledged));
+  const findings = counting([...current, ...checked]);
+  return { ...facts, health: gradeOf(counting(current)), verdict: gradeOf(findings), findings };
+}
+
+function gradeOf([gravest]: Finding[]): Overview["health"] {
+  return gravest === undefined || gravest.severity === "notice" ? "ok" : gravest.severity;
 }
 
 function* ofWatchdogs({ fencing, ring }: Facts): Generator<Finding> {

@@ -202,6 +202,8 @@ const Incident = z.object({
   remedy: names,
 });
 
+const Grade = z.enum(["ok", "warning", "critical"]);
+
 export const Overview = z
   .object({
     name: z.string(),
@@ -216,13 +218,14 @@ export const Overview = z
     stopAll: z.boolean().optional().describe("The property stop-all-resources"),
     unsaved: z.string().optional().describe("Why the node that answers cannot save its CIB"),
     readOnly: z.boolean().optional().describe("The ACLs let the caller change nothing"),
-    health: z.enum(["ok", "warning", "critical"]),
+    health: Grade.describe("By the present state alone"),
+    verdict: Grade.describe("By all findings, those of `muster check` too"),
     findings: z.array(Finding).describe("The gravest first, without the acknowledged ones"),
     acknowledged: names.optional().describe("Ids and kinds of findings that are accepted"),
     nodes: z.array(NodeState),
     resources: z.array(ResourceState),
     invalid: names.describe("Resources that are ignored, because their configuration is invalid"),
-    moved: names.describe("Resources that the constraint of a move or ban still holds"),
+    moved: names.describe("Resources that still have the constraint of a move or ban"),
     failures: z.array(Operation),
     fencing: Fencing,
     ring: z.union([Ring, z.null()]),
@@ -235,4 +238,4 @@ export const Overview = z
 export type Overview = z.infer<typeof Overview>;
 
 /** An overview before it is judged. */
-export type Facts = Omit<Overview, "health" | "findings">;
+export type Facts = Omit<Overview, "health" | "verdict" | "findings">;

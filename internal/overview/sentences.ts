@@ -187,7 +187,7 @@ export const FINDINGS = {
   unfenceable: [
     "warning",
     "fencing",
-    "Nobody could switch off {0}",
+    "No fence device can fence {0}",
     "If it fails, its services will not move. Give it a working fence device.",
   ],
   "sbd-ended": [
@@ -315,7 +315,7 @@ export const FINDINGS = {
   moved: [
     "notice",
     "resource",
-    "A move or ban still holds {0}",
+    "{0} still has the constraint of a move or ban",
     "It may be unable to fail over until you clear that.",
   ],
   "resource-maintenance": [

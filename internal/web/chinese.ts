@@ -11,11 +11,11 @@ export const CHINESE = {
   Fencing: "隔离",
   Change: "变更",
   "All is well": "一切正常",
-  "No faults, but worth a look": "没有故障，但有事项值得查看",
+  "No faults, but there are notices": "没有故障，但有事项值得查看",
   "This configuration has not been checked from {0} yet": "尚未从 {0} 检查此配置",
   "Run muster check there as root to see whether a failover would work.":
     "在该节点上以 root 身份运行 muster check，查看故障转移是否可行。",
-  "Needs a look": "请留意",
+  "Has warnings": "请留意",
   "Needs attention": "需要处理",
   "Skip to the content": "跳到正文",
   "No contact with this node. What you see is out of date: open the page of another node.":
@@ -132,7 +132,7 @@ export const CHINESE = {
   "Switch it on, and start the cluster on it.": "请开机，并在该节点上启动集群。",
   "A link to {0} is down": "通往 {0} 的一条链路已断开",
   "Check its cable, switch and firewall.": "请检查线缆、交换机和防火墙。",
-  "Nobody could switch off {0}": "没有设备能关闭 {0}",
+  "No fence device can fence {0}": "没有设备能关闭 {0}",
   "If it fails, its services will not move. Give it a working fence device.":
     "它一旦故障，其服务将无法转移。请为它配置可用的隔离设备。",
   "If one of the two nodes fails or stops, the watchdog resets the other":
@@ -170,7 +170,7 @@ export const CHINESE = {
   "Leave its data alone until it has stopped.": "在它停止之前，请勿改动其数据。",
   "{0} is disabled, but still active": "{0} 已禁用，但仍在运行",
   "Some instances of {0} are stopped": "{0} 的部分实例已停止",
-  "A move or ban still holds {0}": "{0} 仍受移动或禁止约束的限制",
+  "{0} still has the constraint of a move or ban": "{0} 仍受移动或禁止约束的限制",
   "It may be unable to fail over until you clear that.": "清除该约束之前，它可能无法故障转移。",
   "{0} is ignored, because its configuration is invalid": "{0} 的配置无效，已被忽略",
   "Run crm_verify -LV to see why.": "请运行 crm_verify -LV 查看原因。",
@@ -239,7 +239,7 @@ export const CHINESE = {
   "{0} of {1} nodes online": "{0}/{1} 个节点在线",
   "has quorum": "达到法定票数",
   "no quorum": "未达法定票数",
-  "Worth knowing": "提示",
+  Notices: "提示",
   "What to do": "下一步",
   "What runs where": "资源分布",
   "seen from {0}": "来自 {0} 的视角",

@@ -12,7 +12,7 @@ const TABS = [
   ["/ui/fencing", "Fencing"],
   ["/ui/change", "Change"],
 ] as const;
-const HEALTH = { warning: "Needs a look", critical: "Needs attention" } as const;
+const HEALTH = { warning: "Has warnings", critical: "Needs attention" } as const;
 
 export function render(frame: Frame, view: Child): string {
   return `<!doctype html>${<FrameContext.Provider value={frame}>{view}</FrameContext.Provider>}`;
@@ -69,10 +69,10 @@ const Header: FC = () => {
         </nav>
       )}
       {live && (
-        <a class={`chip ${live.overview.health}`} href="/">
-          {live.overview.health === "ok"
+        <a class={`chip ${live.overview.verdict}`} href="/">
+          {live.overview.verdict === "ok"
             ? calmHeadline(live.overview)
-            : t(HEALTH[live.overview.health])}
+            : t(HEALTH[live.overview.verdict])}
         </a>
       )}
     </header>

@@ -42,9 +42,9 @@ export function findingText({ kind, subject, text }: Finding): string {
     : text;
 }
 
-/** For a cluster whose health is `ok`. */
+/** For a cluster whose verdict is `ok`. */
 export function calmHeadline({ findings }: Overview): string {
-  return t(findings.length === 0 ? "All is well" : "No faults, but worth a look");
+  return t(findings.length === 0 ? "All is well" : "No faults, but there are notices");
 }
 
 const LOST_NODE: readonly Finding["kind"][] = ["being-fenced", "offline", "disconnected"];
@@ -58,8 +58,8 @@ export function causeFirst(findings: Finding[]): Finding[] {
 }
 
 export function headline(overview: Overview): string {
-  const { health, findings } = overview;
-  if (health === "ok") return calmHeadline(overview);
+  const { verdict, findings } = overview;
+  if (verdict === "ok") return calmHeadline(overview);
   const first = causeFirst(findings)[0]!;
   const alike = findings.filter(({ kind }) => kind === first.kind).length;
   return first.kind === "not-running" && alike > 1

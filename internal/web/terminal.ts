@@ -37,11 +37,11 @@ export interface Screen {
 
 /** The page's first screen as lines. */
 export function terminalLines(overview: Overview, screen: Screen): string[] {
-  const { name, seenFrom, health, findings, resources } = overview;
+  const { name, seenFrom, verdict, findings, resources } = overview;
   const shown = causeFirst(findings).slice(0, Math.max(1, screen.rows / 8));
   const lines: Cell[][] = [
     [{ text: `${name || "muster"}, seen from ${seenFrom}`, tone: "notice" }],
-    [{ text: headline(overview), tone: health }],
+    [{ text: headline(overview), tone: verdict }],
     [{ text: counts(overview).join(", ") }],
     [],
     ...shown.flatMap(findingLines),

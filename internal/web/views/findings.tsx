@@ -18,7 +18,7 @@ export const Findings: FC<{ findings: Finding[] }> = ({ findings }) => {
   );
   return (
     <section class="card stack" hidden={findings.length === 0}>
-      <h2>{t(findings[0]?.severity === "notice" ? "Worth knowing" : "What to do")}</h2>
+      <h2>{t(findings[0]?.severity === "notice" ? "Notices" : "What to do")}</h2>
       <ul class="list">{items.slice(0, SHOWN)}</ul>
       {items.length > SHOWN && (
         <details>

@@ -20,7 +20,7 @@ type Props = { overview: Overview; open: string } & Selection;
 
 export const HomeView: FC<Props> = ({ overview, ...selection }) => (
   <Page title={headline(overview)}>
-    <Verdict tone={overview.health}>
+    <Verdict tone={overview.verdict}>
       <h1>{headline(overview)}</h1>
       <p class="faint row counts">
         {counts(overview).map((count) => (

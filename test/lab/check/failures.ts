@@ -92,7 +92,8 @@ export async function compare(
     await Bun.sleep(
       1000 * (told.lost.length > 0 ? GIVEN_UP_S : Math.max(told.outageMs / 1000, 9) + 3),
     );
-    const answers = (): boolean => lab("net", "curl", "--noproxy", "*", "-sfm", "2", `http://${VIP}/`).ok;
+    const answers = (): boolean =>
+      lab("net", "curl", "--noproxy", "*", "-sfm", "2", `http://${VIP}/`).ok;
     if (told.lost.length === 0) await until("an answer", answers, GIVEN_UP_S).catch(() => 0);
     const isBack = answers();
     const real = await probe.end();

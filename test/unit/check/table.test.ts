@@ -2,8 +2,9 @@
 import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { CHECKS, TAKE_OVER_CHECKS } from "../../../internal/check/mod.ts";
-import { FINDINGS } from "../../../internal/overview/mod.ts";
+import { FINDINGS, judge } from "../../../internal/overview/mod.ts";
 import { generatedPage, PAGE } from "../../checks.ts";
+import { madeUpFacts } from "../../harness/overview.ts";
 import { service } from "../../harness/paper-cluster.ts";
 import { answer, ban, CASES, type Case, inspected } from "./cases.ts";
 
@@ -59,6 +60,13 @@ test.each<[string, Case]>([
   ],
 ])("finds nothing in %s", (_name, given) => {
   expect(inspected(given).findings.map(({ id }) => id)).toEqual([]);
+});
+
+test("a check's findings change the verdict and not the health, until they are acknowledged", () => {
+  const { findings } = inspected({ defaults: "" });
+  expect(judge(madeUpFacts(), findings)).toMatchObject({ health: "ok", verdict: "warning" });
+  const accepted = judge({ ...madeUpFacts(), acknowledged: ["no-stickiness"] }, findings);
+  expect(accepted).toMatchObject({ verdict: "ok", findings: [] });
 });
 
 test("every check has a case, an id of its own, and its line in the manual", () => {
