@@ -15,10 +15,10 @@ import {
   baseEnvironment,
   findAgent,
   inputWithSecrets,
+  METADATA_INPUT,
   readFenceInfo,
 } from "../../internal/host/agents/mod.ts";
 import type { SpawnResult } from "../../internal/ports/mod.ts";
-import { agentCatalog } from "../pcs/agents.ts";
 import { reasonOf, run } from "./agents.ts";
 
 /** The exit code of `status` for a plug that is off. */
@@ -33,10 +33,11 @@ export async function askDevices(
   plan: NodePlan["devices"],
   deadline: number,
 ): Promise<DeviceAnswer[]> {
+  const agents = new Set(plan.map(({ device }) => device.agent));
+  const infos = new Map([...agents].map((agent) => [agent, infoOf(agent, deadline)]));
   const answers = await Promise.all(
     plan.map(async ({ device, targets }) => {
-      const metadata = await agentCatalog.metadata(`stonith:${device.agent}`);
-      const asker = new Asker(device, metadata.ok ? readFenceInfo(metadata.value) : null, deadline);
+      const asker = new Asker(device, await infos.get(device.agent)!, deadline);
       const all: DeviceAnswer[] = [];
       for (const target of onlyObserves(device) ? [] : targets)
         all.push({ device: device.id, target, ...(await asker.about(target)) });
@@ -111,16 +112,32 @@ class Asker {
   }
 
   async #run(input: string): Promise<SpawnResult> {
-    const { id, agent } = this.#device;
-    const found = findAgent({ class: "stonith", provider: null, type: agent }, builtinAgents);
-    const { value: stdin, faults } = inputWithSecrets(id, input);
-    if (found === null || faults.length > 0) {
-      const error = faults[0] ?? `${agent} is not installed`;
-      return { outcome: "failed", code: 0, stdout: "", stderr: "", error, runMs: 0 };
-    }
-    const timeoutMs = Math.max(1, this.#deadline - performance.now());
-    return run({ argv: found.argv, env: { ...baseEnvironment(), LC_ALL: "C" }, stdin, timeoutMs });
+    const { value: stdin, faults } = inputWithSecrets(this.#device.id, input);
+    if (faults[0] !== undefined) return notRun(faults[0]);
+    return runAgent(this.#device.agent, [], stdin, this.#deadline);
   }
+}
+
+async function infoOf(agent: string, deadline: number): Promise<FenceAgentInfo | null> {
+  const { stdout } = await runAgent(agent, ["-o", "metadata"], METADATA_INPUT, deadline);
+  return readFenceInfo(stdout);
+}
+
+async function runAgent(
+  agent: string,
+  words: string[],
+  stdin: string | Buffer<ArrayBuffer>,
+  deadline: number,
+): Promise<SpawnResult> {
+  const found = findAgent({ class: "stonith", provider: null, type: agent }, builtinAgents);
+  if (found === null) return notRun(`${agent} is not installed`);
+  const timeoutMs = Math.max(1, deadline - performance.now());
+  const env = { ...baseEnvironment(), LC_ALL: "C" };
+  return run({ argv: [...found.argv, ...words], env, stdin, timeoutMs });
+}
+
+function notRun(error: string): SpawnResult {
+  return { outcome: "failed", code: 0, stdout: "", stderr: "", error, runMs: 0 };
 }
 
 function succeeded({ outcome, code }: SpawnResult): boolean {

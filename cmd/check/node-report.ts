@@ -55,7 +55,14 @@ export async function nodeReport(
       addressesOf(conf),
       msgwaitOf(disks, budgetMs),
     ]);
-  const facts = { ...machine, cib, corosyncConf: conf, nowSeconds: working.nowSeconds };
+  // What the CIB asks of a cluster node, such as SBD disks, a remote node need not have.
+  const isRemote = working.nodesByName.get(node)?.isRemote === true;
+  const facts = {
+    ...machine,
+    cib: isRemote ? null : cib,
+    corosyncConf: conf,
+    nowSeconds: working.nowSeconds,
+  };
   return {
     version: VERSION,
     hostname: rootPrefix() === "" ? hostname() : node,

@@ -22,14 +22,19 @@ export async function surveyOf(
   );
   await Promise.all(
     nodes.map(async ({ name: node, online }) => {
-      const waitMs = online ? timeoutMs : Math.min(timeoutMs, OFFLINE_MS);
-      const budgetMs = Math.round(WORK_SHARE * waitMs);
+      const budgetMs = Math.round(WORK_SHARE * timeoutMs);
       if (node === source.self) {
         survey.reports.push({ ...(await nodeReport(node, budgetMs, source.cib)), node, skewMs: 0 });
         return;
       }
+      const sign = online
+        ? null
+        : await askNode(node, "agentStates", { agents: [] }, Math.min(timeoutMs, OFFLINE_MS));
       const askedMs = Date.now();
-      const answer = await askNode(node, "nodeReport", { node, budgetMs }, waitMs);
+      const answer =
+        sign?.ok === false
+          ? sign
+          : await askNode(node, "nodeReport", { node, budgetMs }, timeoutMs);
       const report = answer.ok ? NodeReport.safeParse(answer.value).data : undefined;
       if (report !== undefined)
         survey.reports.push({ ...report, node, skewMs: skewOf(report, askedMs) });

@@ -1,5 +1,5 @@
 /** Whether each node can run what it may get. */
-import { Ocf, shell } from "../../base/mod.ts";
+import { Ocf, shell, withoutInstance } from "../../base/mod.ts";
 import { historiesOf, statesOf } from "../../cib/mod.ts";
 import type { Node } from "../../scheduler/mod.ts";
 import { type Cluster, idsOf, namesOf, outliers } from "../cluster.ts";
@@ -19,11 +19,16 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
     effect: "A failover to such a node is not possible.",
     next: "Install what is missing there, then have the cluster probe again. Or ban the resource from that node.",
     *find(cluster) {
+      const probed = probeProblems(cluster);
       for (const [agent, users] of byAgent(cluster)) {
         const places = users.flatMap((service) =>
           service.possible.flatMap((node) => {
-            const problem = agentProblem(cluster, service, node);
-            return problem === null ? [] : { id: service.id, node: node.name, problem };
+            const problem =
+              cluster.agents.get(node.name)?.[agent]?.problem ??
+              (service.activeOn.includes(node)
+                ? undefined
+                : probed.get(`${node.name} ${service.id}`));
+            return problem === undefined ? [] : { id: service.id, node: node.name, problem };
           }),
         );
         if (places.length === 0) continue;
@@ -192,21 +197,19 @@ function byAgent({ services }: Cluster): Map<string, Service[]> {
   );
 }
 
-/** The cluster goes by its last probe, even if the agent has been installed since. */
-function agentProblem({ agents, working }: Cluster, service: Service, node: Node): string | null {
-  const reported = agents.get(node.name)?.[service.agent]?.problem;
-  if (reported) return reported;
-  if (service.activeOn.includes(node)) return null;
-  const probe = statesOf(working.cib, node.name)
-    .flatMap((state) => historiesOf(state, service.id))
-    .flatMap((history) => history.elements("lrm_rsc_op"))
-    .find(
-      (op) =>
-        op.get("operation") === "monitor" &&
-        (op.get("op-status") === NOT_INSTALLED || op.get("rc-code") === String(Ocf.notInstalled)),
-    );
-  if (probe === undefined) return null;
-  // An agent that is there gives this answer too, for a program or a setting that it misses.
-  const reason = probe.get("op-status") === NOT_INSTALLED ? "" : probe.get("exit-reason");
-  return `answered the last probe with "${reason || "not installed"}"`;
+/** By node and resource. The cluster goes by its last probe, even if the agent has been installed since. */
+function probeProblems({ working }: Cluster): Map<string, string> {
+  const problems = new Map<string, string>();
+  for (const state of statesOf(working.cib)) {
+    for (const op of historiesOf(state).flatMap((history) => history.elements("lrm_rsc_op"))) {
+      const isAbsent = op.get("op-status") === NOT_INSTALLED;
+      if (op.get("operation") !== "monitor") continue;
+      if (!isAbsent && op.get("rc-code") !== String(Ocf.notInstalled)) continue;
+      // An agent that is there gives this answer too, for a program or a setting that it misses.
+      const reason = (!isAbsent && op.get("exit-reason")) || "not installed";
+      const place = `${state.get("uname")} ${withoutInstance(op.parent!.id)}`;
+      problems.set(place, `answered the last probe with "${reason}"`);
+    }
+  }
+  return problems;
 }

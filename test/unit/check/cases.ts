@@ -177,6 +177,12 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
     { report: { agents: { "ocf:test:svc": { problem: "is not installed", digest: "" } } } },
     "refresh web",
   ],
+  [
+    "agent-missing",
+    {
+      cib: (cib) => void cib.descendants("node_state")[1]!.byId("web_last_0")!.set("rc-code", "5"),
+    },
+  ],
   ["agent-differs", { report: { agents: { "ocf:test:svc": { problem: null, digest: "b" } } } }],
   ["validation-fails", { report: { invalid: [{ resource: "web", reason: "why" }] } }],
   [
