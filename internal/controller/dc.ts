@@ -409,6 +409,13 @@ export class DesignatedController {
   }
 
   #begin(action: GraphAction, transition: Transition, view: DcView): void {
+    if (action.operation === "stonith" && !this.#roster.mayFence(action.node, view)) {
+      // The scheduler took the node for a member: the record of its loss is still on its way into the CIB.
+      this.#wanted = true;
+      this.#waits.add("loss", LOSS_MS);
+      this.#abort(`${action.node} has left, and there is no quorum to fence it`);
+      return transition.end(action.id, false);
+    }
     // Once they are free, resources may belong elsewhere.
     if (endsLock(action) || endsRemote(action) || movesRemote(action)) this.#wanted = true;
     if (transition.graph.interim && action.kind === "rsc_op") this.#wanted = true;

@@ -46,6 +46,13 @@ export class Roster {
     return this.#hadQuorum && !this.quorate;
   }
 
+  /** Without quorum, a cluster node outside this partition may be the one that has it. */
+  mayFence(node: string | null, view: DcView): boolean {
+    if (this.quorate || propertiesOf(view).get("no-quorum-policy") === "ignore") return true;
+    const member = this.#options.configured.find(({ name }) => name === node);
+    return member === undefined || this.ring.has(member.nodeId);
+  }
+
   setQuorum({ quorate, exclusive, ring }: Extract<DcEvent, { type: "quorum" }>): void {
     this.quorate = quorate;
     this.#soleQuorum = quorate && exclusive;

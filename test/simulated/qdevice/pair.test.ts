@@ -77,6 +77,17 @@ describe.each(["ffsplit", "lms"])("%s", (algorithm) => {
     expect(cluster.log.filter((line) => line.includes("(reboot) of node node2"))).toEqual([]);
   });
 
+  test("a loser that becomes DC and waits long for its heuristics fences nobody", () => {
+    const { cluster, devices, outcome } = pair(algorithm);
+    const winner = cluster.call("node1", "info", {}).dc!;
+    const loser = cluster.machines.find(({ name }) => name !== winner)!;
+    loser.schedulerMs = () => 0;
+    devices.heuristics.set(loser.nodeId, { passes: false, takesMs: 6_000 });
+    cluster.fencingMs = 10_000;
+    cluster.ring.partition([[1], [2]]);
+    expect(outcome()).toEqual({ fenced: [loser.name], lostQuorum: [loser.name], web: [winner] });
+  });
+
   test("the vote of a hung corosync-qdevice lapses also while a new ring waits for it", () => {
     const { cluster, devices, outcome } = pair(algorithm);
     cluster.fencingMs = 10_000;
