@@ -222,7 +222,7 @@ async function susePlugin(cluster: Cluster): Promise<string> {
   await useDisks(cluster, disksInUse || 1);
   const device = '<primitive id="stonith-sbd" class="stonith" type="external/sbd"/>';
   must("node1", `cibadmin -C -o resources -X '${device}' && pcs stonith disable fence`);
-  const seen = await fault("pill", disksInUse, "node2", fence).run(cluster);
+  const seen = `${await fault("pill", disksInUse, "node2", fence).run(cluster)}`;
   must("node1", "pcs stonith enable fence && pcs stonith delete stonith-sbd");
   return seen;
 }
