@@ -4,6 +4,7 @@
  * it also uses muster's disks, and muster takes it over.
  * Usage: bun test/lab/sbd.ts STACK [CHECK …]
  */
+import { appendFileSync } from "node:fs";
 import { type Check, type Cluster, ensure, runChecks } from "./checks.ts";
 import { lab, must, on, Probe, seenTwice, until, witness } from "./machines.ts";
 import { withPackages } from "./more-packages.ts";
@@ -28,11 +29,21 @@ ExecStopPost=/bin/sh -c 'journalctl --sync; if journalctl -b -t sbd | grep -q "i
 END
 systemctl daemon-reload`;
 
+/** On a busy host, the original's pcsd takes longer to start than the lab allows for a boot. */
+const PCSD_LATER = "systemctl -q disable pcsd pcsd-ruby || true";
+
 let disksInUse = 0;
 
-async function prepare(): Promise<void> {
+/** pcs needs pcsd on a node that has been reset meanwhile. */
+function stopAll(): void {
+  for (const node of NODES) must(node, "systemctl start pcsd");
+  must("node1", "pcs cluster stop --all");
+}
+
+async function prepare({ stack }: Cluster): Promise<void> {
   await addHardware(NODES);
   disksInUse = 0;
+  if (stack === "reference") for (const node of NODES) must(node, PCSD_LATER);
   must("node1", `pcs cluster setup test ${NODES.join(" ")}`);
 }
 
@@ -40,7 +51,7 @@ async function useDisks({ stack }: Cluster, count: number): Promise<void> {
   if (count === disksInUse) return;
   const disks = DISKS.slice(0, count);
   const devices = disks.map((disk) => `device=${disk}`).join(" ");
-  if (disksInUse > 0) must("node1", "pcs cluster stop --all");
+  if (disksInUse > 0) stopAll();
   must("node1", `pcs stonith sbd device setup ${devices} --yes`);
   must("node1", `pcs stonith sbd enable ${devices} watchdog=${WATCHDOG} --no-watchdog-validation`);
   if (stack === "reference") for (const node of NODES) must(node, ORIGINAL_IN_A_CONTAINER);
@@ -118,7 +129,8 @@ async function withoutDisks(cluster: Cluster): Promise<string> {
   if (cluster.stack === "reference") return "SKIPPED: only muster's pcs is tried";
   await useDisks(cluster, disksInUse || 1);
   await whole();
-  must("node1", "pcs stonith delete fence && pcs cluster stop --all");
+  must("node1", "pcs stonith delete fence");
+  stopAll();
   must("node1", `pcs stonith sbd enable watchdog=${WATCHDOG} --no-watchdog-validation`);
   must(
     "node1",
@@ -172,7 +184,8 @@ async function ourDisk(cluster: Cluster): Promise<string> {
   await useDisks(cluster, 1);
   await whole();
   readAlike();
-  must("node1", `pcs cluster stop --all && ${OUR_SBD} create && ${OUR_SBD} allocate node2`);
+  stopAll();
+  must("node1", `${OUR_SBD} create && ${OUR_SBD} allocate node2`);
   must("node1", "pcs cluster start --all --wait=120");
   readAlike();
   ensure(must("node1", `${OUR_SBD} ping node2`) === "", "the original does not answer our ping");
@@ -188,10 +201,11 @@ async function takeOver(cluster: Cluster): Promise<string> {
   const check = must("node1", "/opt/ours/usr/sbin/muster check --take-over");
   const probe = await Probe.start(VIP);
   try {
-    must("node1", "pcs property set maintenance-mode=true && pcs cluster stop --all");
+    must("node1", "pcs property set maintenance-mode=true");
+    stopAll();
     for (const node of NODES) {
       // The original's pcsd-ruby takes a minute and a half to stop.
-      on(node, "systemctl kill -s KILL pcsd-ruby.service pcsd.service");
+      on(node, "systemctl enable pcsd; systemctl kill -s KILL pcsd-ruby.service pcsd.service");
       must(
         node,
         "rm -r /etc/systemd/system/sbd.service.d; sed -i 's/-T -Z -Z //' /etc/default/sbd",
@@ -228,6 +242,7 @@ async function susePlugin(cluster: Cluster): Promise<string> {
 }
 
 withPackages("fence-agents-sbd");
+if (process.env["LAB_SETUP"] !== undefined) appendFileSync(process.env["LAB_SETUP"], PCSD_LATER);
 await runChecks({ nodes: NODES.length, bare: true, prepare }, [
   fault("pill", 1, "node2", fence),
   fault("disk-lost", 1, null, () => setDisks("node2", 1, "fails")),
