@@ -86,9 +86,7 @@ export function lossesOf(all: Line[]): Loss[] {
   }
   return losses.map((loss) => ({
     ...loss,
-    text: [loss.text, sbdCause(loss.node, loss.atMs, all)]
-      .filter((part) => part !== null)
-      .join("; "),
+    text: [loss.text, sbdCause(loss, all)].filter((part) => part !== null).join("; "),
     remote: remotes.has(loss.node),
     services: servicesOf(loss, lines),
   }));

@@ -21,3 +21,18 @@ test("a reset by poison pill is told from one by a lost disk", () => {
   disk.disks[0]!.setPath("node1");
   expect(told(disk.run(3))).toBe("node1 stopped answering (power, crash or network)");
 });
+
+test("a reset is told that follows the peers' report, as after a cut", () => {
+  const stage = new Stage(1).start().run(4);
+  stage.cluster = { state: "unwell" };
+  stage.disks[0]!.setPath("node1", { state: "hangs" });
+  const texts = [...stage.run(6).log, "SBD is watching as node1: after its next boot"];
+  const line = (text: string, atMs: number) => ({ atMs, node: "node1", level: "error", text });
+  const lost = { atMs: 9_000, node: "node2", level: "warning", text: "Lost node1: node is gone" };
+  const own = texts.map((text, at) => line(text, at === 0 ? 0 : 9_100 + at));
+  const toldWith = (...between: (typeof lost)[]) =>
+    lossesOf([own[0]!, lost, ...between, ...own.slice(1)])[0]!.text;
+  expect(toldWith()).toContain("; its watchdog reset it: 1 of 1 SBD disks lost, and");
+  // A reset after the node's return is another outage.
+  expect(toldWith(line("Engine of node node1 has started", 9_050))).not.toContain("watchdog");
+});
