@@ -8,6 +8,7 @@ import type { PcsContext } from "../frame/context.ts";
 import { localNow } from "../frame/local-time.ts";
 import { forceable } from "../frame/report.ts";
 import { localSbdConfig, readSbdConfig, usesSbd } from "../stonith/sbd-config.ts";
+import { nodesWithoutDisks } from "../stonith/sbd-disks.ts";
 import { knownCib, newSbdProblems } from "../stonith/sbd-timeouts.ts";
 import type { Target } from "./everywhere.ts";
 import { runsSomewhere } from "./stopped.ts";
@@ -79,7 +80,12 @@ export async function refuseStopThatResets(
   if (!cib.ok || !propertiesAt(cib.value, now).get("have-watchdog")) return;
   const { copyCluster } = await import("../dry-run/copy.ts");
   const votes = await env.tool(["corosync-quorumtool", "-p", "-s"]);
-  const copy = copyCluster(cib.value, localNow(env), votes.stdout);
+  const copy = copyCluster(
+    cib.value,
+    localNow(env),
+    votes.stdout,
+    await nodesWithoutDisks(context),
+  );
   for (const name of names ?? [(await env.tool(["crm_node", "-n"])).stdout.trim()])
     copy.stopNode(name);
   copy.settle();

@@ -3,6 +3,7 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
 import { DEVICE_SERVICE, usesDevice } from "../qdevice/service.ts";
+import { usesSbd } from "../stonith/sbd-config.ts";
 import { onAll } from "./everywhere.ts";
 import { memberNames, requireConfigured } from "./members.ts";
 import { waitForStart } from "./wait-start.ts";
@@ -55,6 +56,10 @@ async function startHere(context: PcsContext): Promise<void> {
   const engine = await env.serviceControl("start", "pacemaker");
   const [service, done] = ring.code === 0 ? ["pacemaker", engine] : ["corosync", ring];
   if (done.code === 0) return;
+  if ((await usesSbd(context)) && !(await env.service("sbd")).running)
+    context.die(
+      `Unable to start ${service}: SBD did not start. 'journalctl -u sbd' on that node says why`,
+    );
   const triedAgain = ring.code !== 0 && env.user.isRoot && (await env.service(service)).known;
   context.die(`Unable to start ${service}: ${done.stderr.trim()}${triedAgain ? TRIED_AGAIN : ""}`);
 }

@@ -87,6 +87,10 @@ export async function updateResource(
     await checkGuest(context, cib, meta, options.force);
   updateSetInOrder(primitive, "meta_attributes", looseOptions(words.meta));
   updateOperations(context, cib, primitive, words.operations, options.force);
+  if (primitive.get("class") === "stonith" && changes.length > 0) {
+    const { checkSbdFenceDevice } = await import("../stonith/sbd-timeouts.ts");
+    await checkSbdFenceDevice(context, primitive, options.force);
+  }
   await context.pushCibPlainly();
   await forgetNode(context, oldName, primitive);
   await finishWait(context, wait, id);

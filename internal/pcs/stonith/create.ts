@@ -10,6 +10,7 @@ import { parsePrimitive } from "../resource/create-arguments.ts";
 import { createPrimitive } from "../resource/primitive.ts";
 import { disable, isDisabledByMeta } from "../resource/tree.ts";
 import { deprecateWait, expectState } from "../resource/wait.ts";
+import { checkSbdFenceDevice } from "./sbd-timeouts.ts";
 
 /** `stonith create ID AGENT [options] [op ...] [meta ...]`. */
 export async function createVerb(
@@ -49,6 +50,7 @@ export async function createVerb(
   });
   const disabled = options.has("--disabled");
   if (disabled) disable(device, ids);
+  await checkSbdFenceDevice(context, device, options.force);
   await context.pushCib(wait);
   if (wait >= 0) await expectState(context, [id], !(disabled || isDisabledByMeta(meta)));
 }

@@ -16,6 +16,7 @@ import { parse } from "../nodes/files.ts";
 import { allNamesIn, memberNames } from "../nodes/members.ts";
 import { requireStopped } from "../nodes/stopped.ts";
 import { OF_A_NODE } from "./sbd-config.ts";
+import { strayFenceDevices } from "./sbd-disks.ts";
 import {
   checkDeviceList,
   checkNodes,
@@ -95,6 +96,18 @@ export async function sbdEnableVerb(
   const validateWatchdog = !options.has("--no-watchdog-validation");
   const onDisks = await checkNodes(context, nodes, { validateWatchdog, forced: options.force });
   const disks = devices.size === 0 ? null : (onDisks ?? DEFAULT_TIMEOUTS);
+  const asked = wanted.get("SBD_WATCHDOG_TIMEOUT");
+  if (
+    asked !== undefined &&
+    disks !== null &&
+    onDisks !== null &&
+    Number(asked) !== disks.watchdog
+  ) {
+    context.report.warning(
+      `SBD_WATCHDOG_TIMEOUT has no effect with disks: the ${disks.watchdog} s in their header count. To ` +
+        `change that, stop the cluster and run 'pcs stonith sbd device setup' with watchdog-timeout=${asked}`,
+    );
+  }
   const variables = { ...DEFAULTS, ...Object.fromEntries(wanted) };
   const breaksTies = disks === null && lacksTieBreaker(conf);
   if (breaksTies) setQuorum(conf, new Map([["auto_tie_breaker", "1"]]));
@@ -147,7 +160,12 @@ async function checkTimeouts(
       "The fence agent fence_sbd is not installed. Install the package fence-agents-sbd on every node",
     );
   }
-  return nextSteps(setup, cib, devices);
+  const strays = await strayFenceDevices(context, cib, devices);
+  for (const { text } of strays) context.report.warning(text);
+  return [
+    ...strays.map(({ id, correction }) => shell`pcs stonith update ${id} ${correction}`),
+    ...nextSteps(setup, cib, devices),
+  ];
 }
 
 function checkVariables(wanted: ReadonlyMap<string, string>, forced: boolean): Report[] {

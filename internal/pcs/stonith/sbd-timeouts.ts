@@ -4,6 +4,7 @@ import { shell } from "../../base/mod.ts";
 import { sbdFenceDevices, sbdSetupOf } from "../../check/mod.ts";
 import type { ConfSection } from "../../corosync-conf/mod.ts";
 import {
+  isSbdAgent,
   proposeTimeouts,
   type SbdSetup,
   type SbdVariables,
@@ -20,6 +21,7 @@ import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError, error, forceable, type Report, warning } from "../frame/report.ts";
 import { localSbdConfig, usesSbd } from "./sbd-config.ts";
+import { strayFenceDevices } from "./sbd-disks.ts";
 
 /** The live CIB, or on a node that is stopped the stored one. */
 export async function knownCib(
@@ -80,6 +82,22 @@ export async function newSbdProblems(
     problems.filter(({ kind }) => !known.has(kind)),
     forced,
   );
+}
+
+/** Stops at a fence device for SBD disks that was created or changed so that it cannot work. */
+export async function checkSbdFenceDevice(
+  context: PcsContext,
+  device: Element,
+  forced: boolean,
+): Promise<void> {
+  if (!context.env.cib.live || !isSbdAgent(device.get("type") ?? "")) return;
+  if (!(await usesSbd(context))) return;
+  const cib = device.root;
+  const watched = splitDevices((await localSbdConfig(context))["SBD_DEVICE"]);
+  for (const { id, text, correction } of await strayFenceDevices(context, cib, watched))
+    if (id === device.id) context.report.add(forceable(forced, `${text}. Give it ${correction}`));
+  context.report.all(await newSbdProblems(context, { cib }, forced));
+  context.report.stopOnErrors();
 }
 
 /** The commands that complete a set-up, with the values that fit it. */

@@ -41,6 +41,8 @@ export interface CopyOptions extends ScheduleOptions {
   votes?: PartitionVotes | null;
   /** Whether something could switch a node off; without it, all fencing succeeds. */
   canFence?(cib: Element, node: string): boolean;
+  /** Members that have lost their SBD disks. */
+  withoutDisks?: readonly string[];
 }
 
 /** A cluster on paper: things happen to it, and it acts on them with agents that never fail. */
@@ -242,8 +244,10 @@ export class ClusterCopy {
     for (const { name } of members) {
       const node = this.#node(name);
       if (node?.online !== true || node.shutdown) continue;
-      if (livesOnDisks(this.cib, node, this.original.now)) continue;
-      const warning = `${name} would be reset by its watchdog: ${why}.`;
+      const lostDisks = this.options.withoutDisks?.includes(name) === true;
+      if (!lostDisks && livesOnDisks(this.cib, node, this.original.now)) continue;
+      const also = lostDisks ? "it has lost its SBD disks, and " : "";
+      const warning = `${name} would be reset by its watchdog: ${also}${why}.`;
       this.warnings.add(warning);
       this.watchdogResets.push(warning);
       this.loseNode(name);

@@ -1,6 +1,10 @@
 import { expect, test } from "bun:test";
 import { err, ok } from "../../../internal/base/mod.ts";
-import { COROSYNC, pcsInWorld } from "../../harness/pcs-world.ts";
+import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
+import { setPair } from "../../../internal/status/forecast/pairs.ts";
+import { parseXml } from "../../../internal/xml/mod.ts";
+import { paperCluster, service } from "../../harness/paper-cluster.ts";
+import { CIB, COROSYNC, pcsInWorld } from "../../harness/pcs-world.ts";
 
 const dump = (watchdog: number, msgwait: number, uuid = "1") =>
   `UUID               : ${uuid}\n` +
@@ -18,59 +22,69 @@ interface World {
   conf?: string;
   running?: boolean;
   hasAgent?: boolean;
+  adapt?: (env: PcsEnvironment) => PcsEnvironment;
 }
 
 async function pcs(
   line: string,
-  { dumps = () => dump(5, 10), file, conf = PAIR, running = false, hasAgent = true }: World = {},
+  {
+    dumps = () => dump(5, 10),
+    file,
+    conf = PAIR,
+    running = false,
+    hasAgent = true,
+    adapt = (env) => env,
+  }: World = {},
 ) {
   const sent: Record<string, string[]> = {};
-  const run = await pcsInWorld(line, false, (env) => ({
-    ...env,
-    agents: hasAgent ? env.agents : { ...env.agents, metadata: async () => err("not found") },
-    corosyncConf: { ...env.corosyncConf, read: async () => ok(conf) },
-    systemFile: async (path) =>
-      path === "/etc/default/sbd" && file ? ok(file) : env.systemFile(path),
-    tool: async (argv) =>
-      argv[0] === "sbd" ? { code: 0, stdout: dumps(1), stderr: "" } : env.tool(argv),
-    nodes: {
-      ...env.nodes,
-      async call(host, path, form = {}) {
-        const node = Number(host.destinations[0]!.addr.at(-1));
-        if (path === "remote/check_host" && node < 3) {
-          const services = { corosync: { running }, pacemaker: { running } };
-          return { ok: true, body: JSON.stringify({ services }) };
-        }
-        if (path === "remote/reload_corosync_conf")
-          return { ok: true, body: '{"code":"reloaded"}' };
-        if (path === "remote/put_file") {
-          const names = Object.keys(JSON.parse(form["data_json"]!));
-          const files = Object.fromEntries(names.map((name) => [name, { code: "written" }]));
-          return { ok: true, body: JSON.stringify({ files }) };
-        }
-        if (path !== "remote/check_sbd") {
-          sent[path] = [
-            ...(sent[path] ?? []),
-            form["config"] ?? form["corosync_conf"] ?? `node${node}`,
-          ];
-          return env.nodes.call(host, path, form);
-        }
-        const device_list = (JSON.parse(form["device_list"]!) as string[]).map((each) => ({
-          path: each,
-          exist: true,
-          block_device: true,
-          dump: dumps(node),
-        }));
-        const disks = [{ path: "/dev/a", state: "lost", latencyMs: null, problem: "hangs" }];
-        const watcher = { watchdog: "/dev/watchdog", basis: "cluster", disks };
-        const status = JSON.stringify(node === 1 ? { watcher } : { engineFeeds: true });
-        return {
-          ok: true,
-          body: JSON.stringify({ sbd: { installed: true }, device_list, status }),
-        };
+  const run = await pcsInWorld(line, false, (env) =>
+    adapt({
+      ...env,
+      agents: hasAgent ? env.agents : { ...env.agents, metadata: async () => err("not found") },
+      corosyncConf: { ...env.corosyncConf, read: async () => ok(conf) },
+      systemFile: async (path) =>
+        path === "/etc/default/sbd" && file ? ok(file) : env.systemFile(path),
+      tool: async (argv) =>
+        argv[0] === "sbd" ? { code: 0, stdout: dumps(1), stderr: "" } : env.tool(argv),
+      nodes: {
+        ...env.nodes,
+        async call(host, path, form = {}) {
+          const node = Number(host.destinations[0]!.addr.at(-1));
+          if (path === "remote/check_host" && node < 3) {
+            const services = { corosync: { running }, pacemaker: { running } };
+            return { ok: true, body: JSON.stringify({ services }) };
+          }
+          if (path === "remote/reload_corosync_conf")
+            return { ok: true, body: '{"code":"reloaded"}' };
+          if (path === "remote/put_file") {
+            const names = Object.keys(JSON.parse(form["data_json"]!));
+            const files = Object.fromEntries(names.map((name) => [name, { code: "written" }]));
+            return { ok: true, body: JSON.stringify({ files }) };
+          }
+          if (path !== "remote/check_sbd") {
+            sent[path] = [
+              ...(sent[path] ?? []),
+              form["config"] ?? form["corosync_conf"] ?? `node${node}`,
+            ];
+            return env.nodes.call(host, path, form);
+          }
+          const device_list = (JSON.parse(form["device_list"]!) as string[]).map((each) => ({
+            path: each,
+            exist: true,
+            block_device: true,
+            dump: dumps(node),
+          }));
+          const disks = [{ path: "/dev/a", state: "lost", latencyMs: null, problem: "hangs" }];
+          const watcher = { watchdog: "/dev/watchdog", basis: "cluster", disks };
+          const status = JSON.stringify(node === 1 ? { watcher } : { engineFeeds: true });
+          return {
+            ok: true,
+            body: JSON.stringify({ sbd: { installed: true }, device_list, status }),
+          };
+        },
       },
-    },
-  }));
+    }),
+  );
   return { ...run, sent };
 }
 
@@ -185,3 +199,115 @@ test("destroy disables SBD, so that the next cluster does not start with it", as
   expect((await pcs("cluster destroy", DISK)).changes).toEqual(sbd);
   expect((await pcs("cluster destroy")).changes).not.toContain("disable sbd");
 });
+
+/** SBD reads /dev/a, and /dev/alias is the same disk. */
+function withFenceDevice(line: string) {
+  const device =
+    '<primitive id="pill" class="stonith" type="fence_sbd"><instance_attributes id="p">' +
+    '<nvpair id="p1" name="devices" value="/dev/a"/></instance_attributes></primitive>';
+  const cib = () => parseXml(CIB.replace("<resources>", `$&${device}`));
+  const agent =
+    '<resource-agent name="fence_sbd"><parameters><parameter name="devices"/></parameters></resource-agent>';
+  return pcs(line, {
+    ...DISK,
+    adapt: (env) => ({
+      ...env,
+      cib: {
+        ...env.cib,
+        read: async () => {
+          const read = cib();
+          return read.ok ? read : err("bad");
+        },
+      },
+      agents: {
+        ...env.agents,
+        metadata: async (name) =>
+          name === "stonith:fence_sbd" ? ok(agent) : env.agents.metadata(name),
+      },
+      tool: async (argv) =>
+        argv[1] === "-d"
+          ? { code: 0, stdout: dump(5, 10, argv[2]!.replace("alias", "a")), stderr: "" }
+          : env.tool(argv),
+    }),
+  });
+}
+
+test.each([
+  ["stonith create second fence_sbd devices=/dev/b", "writes to '/dev/b', but SBD reads '/dev/a'"],
+  ["stonith update pill devices=/dev/a,/dev/b", "Give it devices=/dev/a,"],
+  ["stonith update pill pcmk_reboot_timeout=5", "given up after 5 s"],
+])("%s needs --force", async (line, reason) => {
+  const stderr = expect.stringContaining(reason);
+  expect(await withFenceDevice(line)).toMatchObject({ code: 1, changes: [], stderr });
+  expect(await withFenceDevice(`${line} --force`)).toMatchObject({ code: 0, changes: ["the CIB"] });
+});
+
+test("a fence device may name another path to the same disk", async () => {
+  const run = await withFenceDevice("stonith update pill devices=/dev/alias");
+  expect(run).toMatchObject({ code: 0, stderr: "" });
+});
+
+test("enable with another disk says how to update the fence device", async () => {
+  const { stderr } = await withFenceDevice("stonith sbd enable device=/dev/b");
+  expect(stderr).toContain("run: pcs stonith update pill devices=/dev/b\n");
+});
+
+test.each([
+  [5, false],
+  [10, true],
+])("with disks, SBD_WATCHDOG_TIMEOUT=%d is said to have no effect: %p", async (seconds, said) => {
+  const { stderr } = await pcs(`stonith sbd enable device=/dev/a SBD_WATCHDOG_TIMEOUT=${seconds}`);
+  expect(stderr.includes("has no effect with disks")).toBe(said);
+});
+
+test("a start that fails because of SBD says so", async () => {
+  const { code, stderr } = await pcs("cluster start", {
+    ...DISK,
+    adapt: (env) => ({
+      ...env,
+      service: async () => ({ known: true, enabled: true, running: false }),
+      serviceControl: async (_, name) => ({
+        code: name === "pacemaker" ? 1 : 0,
+        stdout: "",
+        stderr: "",
+      }),
+    }),
+  });
+  expect([code, stderr]).toEqual([1, expect.stringContaining("'journalctl -u sbd'")]);
+});
+
+test.each([
+  [["lost"], true],
+  [["lost", "lost", "ok"], true],
+  [["lost", "slow", "ok"], false],
+])(
+  "with its peer's disks %p, the stop of a node of a pair is refused: %p",
+  async (states, refused) => {
+    const cib = paperCluster({
+      resources: service("a"),
+      properties: "have-watchdog=true",
+      event: (copy) => copy.confirmDown("node3"),
+    });
+    for (const node of cib.descendants("node_state"))
+      setPair(node.ensure("transient_attributes"), "instance_attributes", "#sbd-disk-count", "3");
+    const disks = states.map((state) => ({ path: "/dev/a", state, latencyMs: 1, problem: null }));
+    const answers: Record<string, string> = {
+      attrd_updater: `name="#sbd-disks" host="node2" value="${JSON.stringify(disks)}"\n`,
+      "corosync-quorumtool":
+        "Expected votes: 2\nTotal votes: 2\nQuorum: 1\nFlags: 2Node Quorate\n1 1 NR node1\n2 1 NR node2\n",
+      crm_node: "node1\n",
+    };
+    const { stderr } = await pcs("cluster stop", {
+      ...DISK,
+      adapt: (env) => ({
+        ...env,
+        cib: { ...env.cib, read: async () => ok(cib.clone()) },
+        tool: async ([name]) => ({ code: 0, stdout: answers[name!] ?? "", stderr: "" }),
+      }),
+    });
+    expect(stderr.includes("node2 would be reset by its watchdog: it has lost its SBD disks")).toBe(
+      refused,
+    );
+    expect(stderr.includes("Stopping Cluster")).toBe(!refused);
+  },
+);
