@@ -16,6 +16,8 @@ cat >/etc/systemd/system/beacon.service <<'END'
 [Service]
 ExecStart=/opt/busybox sh -c 'while echo ${SERVING} >/dev/console; do sleep 1; done'
 END
+printf 'SBD_DEVICE=${DISK}\\nSBD_WATCHDOG_DEV=/dev/watchdog\\n' >/etc/default/sbd
+systemctl -q enable sbd
 pcs="pcs -f /var/lib/pacemaker/cib/cib.xml"
 # Without quorum node2 leaves the service running, so that only its reset ends it.
 $pcs property set stonith-timeout=180 no-quorum-policy=freeze
@@ -28,20 +30,19 @@ chown hacluster:haclient /var/lib/pacemaker/cib/cib.xml`;
 interface Fault {
   name: string;
   strike: (node1: Machine, node2: Machine) => Promise<unknown>;
-  /** What `muster incident` has to say afterwards. */
-  cause: string;
+  /** The watcher resets the machine itself if it can; otherwise the device has to. */
+  byDevice?: boolean;
 }
 
 const FAULTS: Fault[] = [
   {
     name: "pill",
     strike: (node1) => node1.must("pcs stonith fence node2"),
-    cause: "poison pill from node1",
   },
   {
     name: "hung-watcher",
     strike: (_, node2) => node2.must("kill -STOP $(cat /run/sbd.pid)"),
-    cause: "node2",
+    byDevice: true,
   },
   {
     name: "disk-and-quorum-lost",
@@ -50,7 +51,6 @@ const FAULTS: Fault[] = [
       await node2.must(`${device} >/sys/bus/virtio/drivers/virtio_blk/unbind`);
       await node2.setConnected(false);
     },
-    cause: "1 of 1 SBD disks lost",
   },
 ];
 
@@ -59,7 +59,6 @@ async function setUp(node1: Machine, node2: Machine): Promise<void> {
   await node1.must(
     `pcs stonith sbd device setup device=${DISK} watchdog-timeout=${WATCHDOG_S} --yes`,
   );
-  await node1.must(`pcs stonith sbd enable device=${DISK} --request-timeout=${LIMIT_S}`);
   await Promise.all([node1, node2].map((node) => node.must("systemctl start pacemaker")));
 }
 
@@ -75,7 +74,17 @@ async function serves(machine: Machine, sinceMs: number): Promise<number> {
   return servingSince(machine, sinceMs)!;
 }
 
+async function bringBack(node1: Machine, node2: Machine): Promise<void> {
+  await node2.setConnected(true);
+  await node2.boot();
+  await node2.must("systemctl start pacemaker");
+  const returnedMs = await serves(node2, performance.now());
+  await Bun.sleep(3_000);
+  ensure(servingSince(node1, returnedMs) === undefined, "the service ran twice after the return");
+}
+
 async function tryFault(fault: Fault, node1: Machine, node2: Machine): Promise<string> {
+  if (node2.offMs !== null) await bringBack(node1, node2);
   await serves(node2, performance.now());
   await node1.must(`crm_resource --wait --timeout ${LIMIT_S}s`);
   const struckMs = performance.now();
@@ -84,24 +93,13 @@ async function tryFault(fault: Fault, node1: Machine, node2: Machine): Promise<s
   const { offMs } = node2;
   ensure(offMs !== null && offMs < takenMs, "node1 started the service while node2 was up");
   ensure(node1.offMs === null, "node1 was reset");
-  await node2.setConnected(true);
-  await node2.boot();
-  await node2.must("systemctl start pacemaker");
-  const returnedMs = await serves(node2, offMs);
-  await node1.must(`crm_resource --wait --timeout ${LIMIT_S}s`);
-  ensure(servingSince(node1, returnedMs) === undefined, "the service ran twice after the return");
-  await node2.until(": </dev/tcp/127.0.0.1/2224");
-  const report = await node1.must(
-    "muster incident save /tmp/all >/dev/null && muster incident replay --brief /tmp/all; rm /tmp/all",
-  );
-  const cause = /Cause: (.*)/g;
-  const told = [...report.matchAll(cause)].map(([, text]) => text!);
-  ensure(
-    told.some((text) => text.includes(fault.cause)),
-    `the incident's cause is not told: ${told.join("; ")}`,
-  );
+  const asked = node2.console.some(({ atMs, text }) => atMs > struckMs && text.includes("sysrq"));
+  ensure(!(asked && fault.byDevice === true), "the watchdog device had no part in the reset");
   const after = (ms: number): string => `${((ms - struckMs) / 1000).toFixed(1)} s`;
-  return `node2 reset after ${after(offMs)}, the service on node1 after ${after(takenMs)}`;
+  return (
+    `node2 reset by its ${asked ? "watcher" : "watchdog device"} after ${after(offMs)}, ` +
+    `the service on node1 after ${after(takenMs)}`
+  );
 }
 
 const chosen = choose(FAULTS, process.argv.slice(2));

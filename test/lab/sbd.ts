@@ -230,6 +230,34 @@ async function takeOver(cluster: Cluster): Promise<string> {
   ].join("\n");
 }
 
+/** After the faults with one disk, the records tell both kinds of reset. */
+async function incident({ stack }: Cluster): Promise<string> {
+  if (stack === "reference") return "SKIPPED: the original has no such command";
+  await whole();
+  must("node2", "systemctl start pcsd");
+  const report = must(
+    "node1",
+    "muster incident save /root/all && muster incident replay --brief /root/all",
+  );
+  for (const cause of ["for a poison pill from node1", "1 of 1 SBD disks lost"])
+    ensure(report.includes(cause), `'${cause}' is not told:\n${report}`);
+  return (report.match(/Cause: .*SBD.*/g) ?? []).join("\n");
+}
+
+/** A node without its disk needs its peer, so pcs does not stop that. */
+async function stopRefused(cluster: Cluster): Promise<string> {
+  if (cluster.stack === "reference") return "SKIPPED: the original's pcs does not check this";
+  const strike = async (): Promise<void> => {
+    setDisks("node2", 1, "fails");
+    const isKnown = (): boolean =>
+      on("node1", "muster top --once").out.includes("lost an SBD disk");
+    await until("node1 knows of the lost disk", isKnown, LIMIT_S, 1000);
+    const { ok, out } = on("node1", "pcs cluster stop");
+    ensure(!ok && out.includes("node2 would be reset"), `the stop was not refused: ${out}`);
+  };
+  return `${await fault("stop", 1, null, strike).run(cluster)}`;
+}
+
 /** The fence device as a CIB from SUSE has it, in the place of fence_sbd. */
 async function susePlugin(cluster: Cluster): Promise<string> {
   if (cluster.stack === "reference") return "SKIPPED: Debian's Pacemaker has no such plugin";
@@ -249,6 +277,8 @@ await runChecks({ nodes: NODES.length, bare: true, prepare }, [
   fault("disk-slow", 1, null, () => setDisks("node2", 1, 0.9)),
   fault("cut", 1, "node2", cut),
   fault("disk-lost-and-cut", 1, "node2", afterLoss(1, "hangs", cut)),
+  { name: "incident", run: incident },
+  { name: "stop-refused", run: stopRefused },
   fault("orderly-stops", 1, null, stopEach),
   fault("watcher-crashes", 1, null, () => must("node2", "kill -KILL $(cat /run/sbd.pid)")),
   besideOriginal("our-disk", ourDisk),

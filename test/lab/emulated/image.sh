@@ -52,7 +52,8 @@ printf '#!/bin/sh\nexit 101\n' | install /dev/stdin $root/usr/sbin/policy-rc.d
 cat >$root/etc/systemd/system/shell.service <<'END'
 [Service]
 Environment=HOME=/root
-ExecStart=/opt/busybox nc -ll -p 23 -e /bin/bash
+# nc ignores SIGCHLD, which the commands would inherit.
+ExecStart=/opt/busybox nc -ll -p 23 -e /usr/bin/env --default-signal /bin/bash
 [Install]
 WantedBy=multi-user.target
 END
@@ -66,8 +67,8 @@ mount --rbind /dev $root/dev
 DEBIAN_FRONTEND=noninteractive PATH=/usr/sbin:/usr/bin chroot $root bash -ec '
   dpkg -i /tmp/muster.deb
   echo hacluster:lab | chpasswd
-  systemctl -q disable lab-net
-  systemctl -q enable shell pcsd
+  systemctl -q disable lab-net pcsd
+  systemctl -q enable shell
   bash -e /tmp/setup
   # Each program that a boot starts costs seconds.
   rm /usr/lib/systemd/system-generators/*

@@ -57,7 +57,7 @@ export class Machine {
       -device virtio-blk-pci,drive=shared,share-rw=on ${card("wire", 0)} ${card("shell", 1)} -device i6300esb`;
     const kernel =
       "console=ttyS0 quiet no_timer_check net.ifnames=0 mitigations=off cryptomgr.notests " +
-      `norandmaps init_on_alloc=0 audit=0 apparmor=0 NODE=${this.#id} NODES=${count}`;
+      `norandmaps init_on_alloc=0 audit=0 apparmor=0 selinux=0 NODE=${this.#id} NODES=${count}`;
     const qemu = Bun.spawn([...IN_NAMESPACE, ...words.split(/\s+/), "-append", kernel], {
       cwd: folder,
       env: { ...process.env, QEMU_MODULE_DIR: join(libraries, "qemu") },
@@ -175,7 +175,10 @@ interface Equipment {
   quorum?: string;
 }
 
-/** Boots the machines of a cluster that is set up, but not started. They end with this process. */
+/**
+ * Boots the machines of a cluster that is set up, but not started. They end with this process.
+ * pcsd is disabled, because its start takes minutes.
+ */
 export async function emulateMachines(
   count: number,
   { setup = "", modules = [], quorum = "" }: Equipment,
@@ -200,8 +203,5 @@ export async function emulateMachines(
   for (const { name } of machines) await $`/bin/cp root.disk ${name}.disk`.cwd(folder);
   await makeNetworks(count);
   await Promise.all(machines.map((machine) => machine.boot()));
-  const names = machines.map(({ name }) => name).join(" ");
-  for (const machine of machines) await machine.until(": </dev/tcp/127.0.0.1/2224");
-  await machines[0]!.must(`pcs host auth ${names} -u hacluster -p lab`);
   return machines;
 }
