@@ -85,7 +85,9 @@ async function others(): Promise<string> {
 
 async function pair({ nodes }: Cluster): Promise<string> {
   await restore(nodes, "web");
-  must("node1", "pcs cluster destroy --all && pcs host auth node1 node2 node3 -u hacluster -p lab");
+  must("node1", "pcs cluster destroy --all --yes");
+  const auth = "pcs host auth node1 node2 node3 -u hacluster -p lab";
+  await until("pcsd answers", () => on("node1", auth).ok, 60, 1000);
   await twoNodesGuide();
   noFindings("two-nodes.md");
   return `${await compare(OF_PAIR, ["node1", "node2"], "address")} of ${OF_PAIR.length}`;
@@ -115,7 +117,8 @@ await runChecks(
     { name: "mistakes", run: mistakes },
     {
       name: "failures",
-      run: async ({ nodes }) => `${await compare(OF_THREE, nodes, "web")} of ${OF_THREE.length}`,
+      run: async ({ nodes }: Cluster) =>
+        `${await compare(OF_THREE, nodes, "web")} of ${OF_THREE.length}`,
     },
     { name: "pair", run: pair, spoils: true },
     { name: "size", run: size },
