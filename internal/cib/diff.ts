@@ -1,4 +1,4 @@
-import { Comment, Element, Text } from "../xml/mod.ts";
+import { Comment, Element, type Node, Text } from "../xml/mod.ts";
 import { matchChildren, type Reordering } from "./diff-match.ts";
 import { cibDigest } from "./digest.ts";
 import { VERSION_ATTRIBUTES } from "./version.ts";
@@ -56,7 +56,8 @@ class Differ {
 
   /** Changes within `b` in document order; deletions go to the shared list. */
   compare(a: Element, b: Element, path: string): Element[] {
-    if (a === b) return [];
+    // The original finds changes even between equal elements, if their children lack ids.
+    if (a === b || (this.#options.original !== true && isCopy(a, b))) return [];
     const changes: Element[] = [];
     const modify = this.#attributes(a, b, path);
     if (modify !== null) changes.push(modify);
@@ -120,6 +121,17 @@ class Differ {
       new Element("change-result", {}, [bare]),
     ]);
   }
+}
+
+/** Equal, also in the order of the attributes. This costs far less than matching the children. */
+function isCopy(a: Node, b: Node): boolean {
+  if (a === b) return true;
+  if (!(a instanceof Element && b instanceof Element)) return false;
+  const [olds, news] = [a.attributes, b.attributes];
+  if (a.name !== b.name || olds.length !== news.length) return false;
+  if (a.children.length !== b.children.length) return false;
+  for (let i = 0; i < olds.length; i++) if (olds[i] !== news[i]) return false;
+  return a.children.every((child, i) => isCopy(child, b.children[i]!));
 }
 
 function deletion(node: Element | Comment, path: string, position: number): Element {

@@ -198,15 +198,31 @@ export class Element {
   /** This element and all elements below it, in document order. */
   *walk(): IterableIterator<Element> {
     yield this;
-    for (const child of this.children) if (child instanceof Element) yield* child.walk();
+    // Not recursive: each element would pass through one generator for each of its ancestors.
+    const open = [this.children.values()];
+    while (open.length > 0) {
+      const child = open[open.length - 1]!.next().value;
+      if (child === undefined) open.pop();
+      else if (child instanceof Element) {
+        yield child;
+        if (child.children.length > 0) open.push(child.children.values());
+      }
+    }
   }
 
   /** Descendants (not self) of one name, in document order. */
   descendants(name: string): Element[] {
     const out: Element[] = [];
-    for (const element of this.walk())
-      if (element !== this && element.name === name) out.push(element);
+    this.#collect(name, out);
     return out;
+  }
+
+  #collect(name: string, out: Element[]): void {
+    for (const child of this.children) {
+      if (!(child instanceof Element)) continue;
+      if (child.name === name) out.push(child);
+      child.#collect(name, out);
+    }
   }
 
   /** First descendant or self with that id (and name if given). */

@@ -1,5 +1,5 @@
 import { diffCib } from "../../cib/mod.ts";
-import { type Element, printXml } from "../../xml/mod.ts";
+import { cloneNode, Element, printXml } from "../../xml/mod.ts";
 
 /** How two CIBs differ, without what the cluster itself writes there. */
 export function changeLines(before: Element, after: Element): string[] {
@@ -8,10 +8,20 @@ export function changeLines(before: Element, after: Element): string[] {
 }
 
 function configured(cib: Element): Element {
-  const copy = cib.clone();
+  const copy = withoutStates(cib);
   for (const name of ["have-quorum", "dc-uuid"]) copy.unset(name);
-  for (const state of copy.ensure("status").elements("node_state")) state.remove();
+  copy.ensure("status");
   return copy;
+}
+
+/** The nodes' states are most of a CIB, so they are not even copied. */
+function withoutStates(element: Element): Element {
+  const children = element.children.flatMap((child) => {
+    if (!(child instanceof Element)) return cloneNode(child);
+    if (child.name === "node_state") return [];
+    return child.name === "status" ? withoutStates(child) : child.clone();
+  });
+  return new Element(element.name, element.attributes.slice(), children);
 }
 
 /** A path of the patchset without what all of them begin with. */

@@ -72,12 +72,13 @@ export class ClusterCopy {
   readonly #firstVotes: PartitionVotes;
   readonly #hadQuorum: boolean;
 
-  constructor(cib: Element, options: CopyOptions) {
+  /** `unpacked` is the `original` of another copy of the same CIB, which saves reading it again. */
+  constructor(cib: Element, options: CopyOptions, unpacked?: WorkingSet) {
     this.cib = cib.clone();
     // The question is what muster would do, also with the CIB of a cluster that it is to take over.
     this.options = { ...options, rules: "muster" };
     this.journal = new Journal(timesTaken(cib));
-    this.original = unpackStatus(upgraded(cib), this.options);
+    this.original = unpacked ?? unpackStatus(upgraded(cib), this.options);
     this.#votes = options.votes ?? usualVotes(this.original);
     this.#firstVotes = this.#votes;
     this.#hadQuorum = hadQuorum(this.original);

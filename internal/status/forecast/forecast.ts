@@ -1,4 +1,5 @@
 import { primitivesOf, type WorkingSet } from "../../scheduler/mod.ts";
+import type { Element } from "../../xml/mod.ts";
 import { attributeDoubts } from "./agent-attributes.ts";
 import { ClusterCopy } from "./cluster-copy.ts";
 import { isLost, underWayDoubts, watchdogWarnings } from "./fencing.ts";
@@ -53,12 +54,10 @@ export function forecastOf(
 function withoutCommand({ original, options, journal }: ClusterCopy): ClusterCopy {
   const isFenced = (name: string): boolean =>
     journal.steps.some(({ action, node }) => action === "fence" && node === name);
-  const untouched = new ClusterCopy(original.cib, {
-    ...options,
-    canFence: (cib, node) =>
-      (!isLost(original.nodesByName.get(node)) || isFenced(node)) &&
-      options.canFence?.(cib, node) !== false,
-  });
+  const canFence = (cib: Element, node: string): boolean =>
+    (!isLost(original.nodesByName.get(node)) || isFenced(node)) &&
+    options.canFence?.(cib, node) !== false;
+  const untouched = new ClusterCopy(original.cib, { ...options, canFence }, original);
   untouched.settle();
   return untouched;
 }
