@@ -6,7 +6,7 @@ import { bansOf, nodeObstacle } from "./obstacles.ts";
 import { traced } from "./root-cause.ts";
 import { because } from "./words.ts";
 
-/** What a node is worth to a resource, why, and what would make it the one. */
+/** A node's score for a resource, its reasons, and what would make the cluster choose the node. */
 export interface NodeExplanation {
   node: string;
   score: string;
@@ -61,10 +61,10 @@ function verdictOf(spot: Spot): [NodeExplanation["verdict"], string] {
     return ["forbidden", traced(working, resource, hindrancesOf(working, resource))];
   const [score, best] = [resource.allowed.score(node), resource.allowed.score(chosen)];
   if (score < best)
-    return ["possible", `it is worth less than ${chosen.name} (${formatScore(best)})`];
+    return ["possible", `it scores less than ${chosen.name} (${formatScore(best)})`];
   if (score > best) return ["possible", ""];
-  const tie = byStrategy(working) ?? "has less to run or is where it is now";
-  return ["possible", `${chosen.name} is worth as much, and ${tie}`];
+  const tie = byStrategy(working) ?? "runs fewer resources or already runs this one";
+  return ["possible", `${chosen.name} has the same score, and ${tie}`];
 }
 
 /** Why a node wins a tie; null where the number of its resources decides. */

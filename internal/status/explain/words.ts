@@ -11,7 +11,7 @@ import type {
 export function because(reason: ScoreReason): string {
   switch (reason.kind) {
     case "node-default":
-      return "what the node is worth to every resource";
+      return "the node's base score for every resource";
     case "node-offline":
       return "the node is not available";
     case "location": {
@@ -51,7 +51,7 @@ export function because(reason: ScoreReason): string {
     case "ticket":
       return `ticket '${reason.ticket}' is not granted`;
     case "colocation": {
-      if (reason.wish) return `where '${reason.with}' would rather be, which is to be with it`;
+      if (reason.wish) return `the preferences of '${reason.with}', which is colocated with it`;
       if (isInternal(reason.constraint)) return `its group keeps it with '${reason.with}'`;
       return `colocation constraint '${reason.constraint}' with '${reason.with}'`;
     }

@@ -190,7 +190,7 @@ const STATES: [Paper, string, ...string[]][] = [
         copy.startNode("node1");
       },
     },
-    "worth less than node2 (INFINITY)",
+    "scores less than node2 (INFINITY)",
   ],
   [
     {
