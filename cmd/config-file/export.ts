@@ -40,7 +40,7 @@ export async function main(argv: string[]): Promise<number> {
   }
   const { data, text, leftOut } = exported.value;
   out(args.json ? `${JSON.stringify(data, null, 2)}\n` : text);
-  if (await env.cib.isPartial?.())
+  if (await env.cib.hidesConfiguration?.())
     complain("Warning: The ACLs hide a part of the configuration from you, so the file lacks it.");
   if (leftOut.length > 0) {
     const more = leftOut.length > NAMED_STATE ? [`and ${leftOut.length - NAMED_STATE} more`] : [];

@@ -2,7 +2,7 @@ import { err, ok, type Result } from "../../internal/base/mod.ts";
 import { diffCib, loosenVersion } from "../../internal/cib/mod.ts";
 import type { CibStore } from "../../internal/pcs/mod.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
-import { callCib, hasPartialView } from "../crm/common/engine.ts";
+import { callCib, callEngine, hasPartialView } from "../crm/common/engine.ts";
 
 /**
  * The running cluster's CIB, through the engine of this node. Changes go there as a patch without
@@ -12,6 +12,10 @@ export function liveCib(): CibStore {
   return {
     live: true,
     isPartial: hasPartialView,
+    hidesConfiguration: async () => {
+      const info = await callEngine("info", {});
+      return info.ok && info.value.hiddenConfiguration === true;
+    },
     read: () => readCib(),
     write: async (before, after, options) => {
       const patch = diffCib(before, after, { attributeOrder: true });

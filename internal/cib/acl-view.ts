@@ -12,6 +12,8 @@ export class View {
   readonly access: AccessMap;
   /** Something is hidden that the scheduler's decisions may depend on. */
   isPartial = false;
+  /** Something of the configuration is hidden, be it only an alert or an ACL. */
+  hidesConfiguration = false;
   /** Elements of the CIB that the view lacks. */
   readonly unseen = new Set<Node>();
   readonly #originals = new Map<Element, Element>();
@@ -50,6 +52,7 @@ export class View {
   #hide(element: Element, attribute: string): void {
     const { name, id, parent } = element;
     this.isPartial ||= (element.ancestor("acls") ?? element.ancestor("alerts")) === null;
+    this.hidesConfiguration ||= element.ancestor("configuration") !== null;
     this.#hidden.add(`${name} ${id} ${attribute}`);
     for (const above of [parent?.id, ""]) this.#hiddenBelow.add(`${name} ${above} ${attribute}`);
   }

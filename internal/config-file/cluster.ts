@@ -31,6 +31,6 @@ export async function exportCluster(
   const isSecret = await secretTest(env.agents, agentNames(cib.value));
   const exported = exportConfiguration(cib.value, { withState, isSecret });
   if (!exported.ok) return err(exported.error.map((why) => `cannot export ${why}`));
-  if (!(await env.cib.isPartial?.())) return exported;
+  if (!(await env.cib.hidesConfiguration?.())) return exported;
   return ok({ ...exported.value, text: `${INCOMPLETE}\n${exported.value.text}` });
 }

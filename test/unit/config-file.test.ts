@@ -560,7 +560,7 @@ test("the note about what an export leaves out shows no secret", async () => {
 
 test("an export says in the file itself that the ACLs have hidden a part", async () => {
   const cluster = new MemoryCluster();
-  cluster.env.cib.isPartial = async () => true;
+  cluster.env.cib.hidesConfiguration = async () => true;
   const { text } = await cluster.export();
   expect(text).toStartWith("# This file is incomplete: the ACLs hide");
   expect((await cluster.plan(text)).plan.changes).toEqual([]);

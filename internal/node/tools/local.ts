@@ -100,6 +100,8 @@ export interface ClusterInfo {
   unsaved?: string;
   /** The ACLs hide from the caller something that the scheduler reads. */
   partialView?: true;
+  /** The ACLs hide a part of the configuration from the caller. */
+  hiddenConfiguration?: true;
 }
 
 export interface ControllerStatus {

@@ -11,7 +11,11 @@ import { PEER_TIMEOUT_MS } from "./waiting.ts";
 /** For a tool on a remote node, "this node" is that one. */
 export const info: Handler<"info"> = (parts, _call, { peer, answer }) => {
   const { remote } = peer;
-  const sight = viewFor(parts.cib, peer)?.isPartial ? ({ partialView: true } as const) : {};
+  const view = viewFor(parts.cib, peer);
+  const sight = {
+    ...(view?.isPartial && ({ partialView: true } as const)),
+    ...(view?.hidesConfiguration && ({ hiddenConfiguration: true } as const)),
+  };
   const there = remote === undefined ? {} : { nodeName: remote, uuid: remote, nodeId: 0 };
   answer({ ok: true, value: { ...clusterInfo(parts), ...there, ...sight } });
 };

@@ -12,6 +12,8 @@ export interface CibStore {
   readonly standIn?: boolean;
   /** Whether ACLs hide something that the scheduler reads. */
   isPartial?(): Promise<boolean>;
+  /** Whether ACLs hide any part of the configuration. */
+  hidesConfiguration?(): Promise<boolean>;
   /** The CIB, a fresh tree at each call. The error is complete, such as `unable to get cib`. */
   read(): Promise<Result<Element, string>>;
   /**
