@@ -9,7 +9,7 @@ import { confined } from "./confined.ts";
 
 const LONGEST_CAUSE = 16_000;
 
-export async function pcs({ argv, dryRun, files }: PcsCall): Promise<Outcome> {
+export async function pcs({ argv, dryRun, files, hideSecrets }: PcsCall): Promise<Outcome> {
   const printed = { output: "", messages: "" };
   const output: Output = {
     out(text) {
@@ -22,14 +22,22 @@ export async function pcs({ argv, dryRun, files }: PcsCall): Promise<Outcome> {
   const invocation = await readCommandLine(dryRun ? ["--dry-run", ...argv] : argv, output);
   if (typeof invocation === "number") throw await refusal(printed.messages);
   const env = confined(makeEnvironment(invocation), new Map(Object.entries(files)));
-  const prediction = dryRun ? await predictPcs(invocation, env, output) : null;
-  const code = prediction === null ? await runPcs(invocation, env, output) : prediction.code;
+  const run = async <T>(command: () => Promise<T>): Promise<T> =>
+    hideSecrets === "everywhere"
+      ? (await import("./secrets.ts")).withoutSecrets(env.agents, command)
+      : command();
+  const prediction = dryRun ? await run(() => predictPcs(invocation, env, output)) : null;
+  const code = prediction?.code ?? (await run(() => runPcs(invocation, env, output)));
   const warning = takeQuorumWarning();
   if (warning !== null) output.err(`${warning}\n`);
   const unsaved = takeUnsaved();
   if (code !== 0)
     throw await refusal(printed.messages || printed.output || `pcs ended with ${code}`);
   if (unsaved !== null) throw new Problem(422, "pcs", unsaved, "Do not send the command again.");
+  if (prediction !== null && hideSecrets === "in-changes") {
+    const { changesWithoutSecrets } = await import("./secrets.ts");
+    prediction.configuration = await changesWithoutSecrets(env, prediction.configuration);
+  }
   return { ...printed, prediction };
 }
 

@@ -2,6 +2,7 @@ export { exportCluster } from "./cluster.ts";
 export { describeAgent, describeConfiguration, describeProperties } from "./describe.ts";
 export type { Message } from "./format/load.ts";
 export { jsonSchema } from "./format/schema.ts";
+export { hideSecrets, hideSecretsInChanges } from "./hide-secrets.ts";
 export { type Failure, OUTDATED } from "./plan/carry-out.ts";
 export { applyPlan, type Plan, type Planned, planFile } from "./plan/plan.ts";
 export { messageText, planText } from "./plan/text.ts";

@@ -53,7 +53,7 @@ const allowed: Record<string, string[]> = {
   overview: [...node, "status"],
   drill: [...node, "status", "overview"],
   api: [...node, "overview", "status", "pcs", "host", "web", "timeline", "config-file"],
-  web: [...cib, "overview", "pcs", "timeline"],
+  web: [...cib, "overview", "pcs", "timeline", "secrets"],
 };
 
 /** Modules without clock, random, file, socket or process. */

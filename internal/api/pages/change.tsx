@@ -5,7 +5,7 @@ import { ChangeView, commandWords, DoneView, DryRunView, dangerOf } from "../../
 import { Nothing, Word } from "../input.ts";
 import { digestOf, once, runCommand } from "../requests/command.ts";
 import type { WebRequest } from "../requests/request.ts";
-import { overviewOf, type PageRoute, pageRoute, show } from "./page.tsx";
+import { mayChange, overviewOf, type PageRoute, pageRoute, show } from "./page.tsx";
 
 /** A word and its space are at least two characters. */
 const Typed = z.object({ command: Word.max(2 * Limits.pcsdCommandWords) });
@@ -16,12 +16,13 @@ const OUTDATED = new Problem(
   "Look at the dry run again.",
 );
 
-function callOf(command: string, dryRun: boolean): PcsCall {
-  return { argv: commandWords(command), dryRun, files: {} };
+function callOf(request: WebRequest, command: string, dryRun: boolean): PcsCall {
+  const hideSecrets = mayChange(request) ? "in-changes" : "everywhere";
+  return { argv: commandWords(command), dryRun, files: {}, hideSecrets };
 }
 
 async function dryRun(request: WebRequest, command: string): Promise<Outcome> {
-  return JSON.parse(await runCommand(request, callOf(command, true)));
+  return JSON.parse(await runCommand(request, callOf(request, command, true)));
 }
 
 /**
@@ -82,7 +83,7 @@ export const changeRoutes: Record<string, PageRoute> = {
   }),
   "/ui/do": pageRoute("POST", "read", Agreed, async (request, agreed) => {
     const { command, plan, key, shown = command } = agreed;
-    const call = callOf(command, false);
+    const call = callOf(request, command, false);
     const asAgreed = async (): Promise<string> => {
       if (planOf(await dryRun(request, command)) !== plan) throw OUTDATED;
       return runCommand(request, call);

@@ -58,7 +58,7 @@ export function overviewOf(request: WebRequest): Overview {
   return overviews.get(request)!;
 }
 
-function mayChange(request: WebRequest): boolean {
+export function mayChange(request: WebRequest): boolean {
   return (
     request.who !== NOBODY && request.may("write") && overviews.get(request)?.readOnly !== true
   );
