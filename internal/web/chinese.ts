@@ -132,7 +132,7 @@ export const CHINESE = {
   "Switch it on, and start the cluster on it.": "请开机，并在该节点上启动集群。",
   "A link to {0} is down": "通往 {0} 的一条链路已断开",
   "Check its cable, switch and firewall.": "请检查线缆、交换机和防火墙。",
-  "No fence device can fence {0}": "没有设备能关闭 {0}",
+  "No fence device can fence {0}": "没有隔离设备能隔离 {0}",
   "If it fails, its services will not move. Give it a working fence device.":
     "它一旦故障，其服务将无法转移。请为它配置可用的隔离设备。",
   "If one of the two nodes fails or stops, the watchdog resets the other":
@@ -265,7 +265,7 @@ export const CHINESE = {
   "99 %": "99 分位",
   Longest: "最长",
   Devices: "设备",
-  By: "执行者",
+  "by {0}": "执行者：{0}",
 
   // A resource
   Failures: "故障",
@@ -298,15 +298,15 @@ export const CHINESE = {
   "Links from {0}": "从 {0} 出发的链路",
   "The ring, measured on {0}": "在 {0} 上测得的令牌环",
   "Token rotation": "令牌轮转",
-  Lateness: "定时器延迟",
+  "Timer latency": "定时器延迟",
 
   // Fencing
   yes: "能",
   no: "不能",
   "only the device knows": "需询问设备",
-  "Can be switched off": "能否关闭",
-  "Every node can be switched off": "每个节点都能被关闭",
-  "Only the devices know which nodes they can switch off": "能关闭哪些节点，需询问设备",
+  "Can be fenced": "能否隔离",
+  "Every node can be fenced": "每个节点都能被隔离",
+  "Only the devices know which nodes they can fence": "能隔离哪些节点，需询问设备",
   "Judged by the configuration and the devices' failures. Only a real fencing proves it.":
     "依据配置和设备故障记录判断。只有实际隔离才能证实。",
 
@@ -351,7 +351,7 @@ export const CHINESE = {
   "stays down": "不会恢复",
   "{0} to {1}": "{0}至 {1}",
   "Not predicted:": "无法预测：",
-  "From the operations' last runs to their timeouts. Noticing a failure takes time too.":
+  "The shorter time is from the operations' last runs, the longer from their timeouts. Noticing a failure takes extra time.":
     "下限依据各操作上次的耗时，上限依据其超时。发现故障另需时间。",
   "{0} {1} on {2}": "在 {2} 上{0} {1}",
   "(in any case)": "（本来就会执行）",

@@ -51,6 +51,12 @@ export const Page: FC<PropsWithChildren<{ title: string }>> = ({ title, children
   );
 };
 
+/** The forms and the picture of dependencies belong to the configuration. */
+function tabOf(address: string): string {
+  const [path = ""] = address.split("?");
+  return /^\/ui\/(forms|dependencies)\b/.test(path) ? "/ui/configuration" : path;
+}
+
 const Header: FC = () => {
   const { user, address, live, cluster, mayChange } = useFrame();
   return (
@@ -62,7 +68,7 @@ const Header: FC = () => {
       {user && (
         <nav>
           {TABS.filter(([path]) => mayChange || path !== "/ui/change").map(([path, name]) => (
-            <a href={path} aria-current={address.split("?")[0] === path ? "page" : undefined}>
+            <a href={path} aria-current={tabOf(address) === path ? "page" : undefined}>
               {t(name)}
             </a>
           ))}

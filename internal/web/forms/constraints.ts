@@ -1,5 +1,5 @@
 /** Forms for the three usual kinds of constraints. */
-import type { Configuration } from "../../overview/mod.ts";
+import { type Configuration, Problem } from "../../overview/mod.ts";
 import type { Phrase } from "../frame.ts";
 import { machines } from "../summary.ts";
 import {
@@ -49,8 +49,12 @@ function strengthFields(choices: Choice[]): Field[] {
 
 /** `strength` is a score in which `N` stands for the number that was entered. */
 function scoreOf(input: FormInput): string {
-  const entered = input.get("score").trim() || DEFAULT_SCORE;
-  const score = input.get("strength").replace(/N$/, () => entered);
+  const [strength, entered] = [input.get("strength"), input.get("score").trim()];
+  if (entered !== "" && !strength.endsWith("N")) {
+    const next = "Choose a rule that is a preference, or leave the score empty.";
+    throw new Problem(400, "request", "This rule is mandatory, and takes no score", next);
+  }
+  const score = strength.replace(/N$/, () => entered || DEFAULT_SCORE);
   // People who choose "avoids" often type a minus sign as well.
   return score.replace(/^-[-+]/, "-");
 }

@@ -51,7 +51,7 @@ export function groupMember(source: FormSource): Form {
   const candidates = choicesOf(["", ...ungrouped(source.configuration), ...members]);
   const positions = [{ value: "", label: "the end of the group" } as const, ...choicesOf(members)];
   return {
-    title: ["Add or move a member of {0}", id],
+    title: ["Add or reorder members of {0}", id],
     sections: [
       {
         legend: "Group",

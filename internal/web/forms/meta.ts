@@ -21,6 +21,10 @@ export const CLONE_META: Offer[] = [
   ["notify", "The agent is told when other instances start and stop", BOOLEAN],
 ];
 
+export const OPERATION_META: Offer[] = [
+  ["timeout", "The time limit of an operation that has none of its own"],
+];
+
 /** Those offered, and any other that is set. */
 export function metaFields(offers: Offer[], settings: readonly Setting[]): Field[] {
   const others = new Set(settings.filter(({ rule }) => rule === null).map(({ name }) => name));

@@ -2,7 +2,7 @@
 import { newColocation, newLocation, newOrder } from "./constraints.ts";
 import { type Form, type FormSource, requireChange, settingSections } from "./form.ts";
 import { groupMember, newClone, newGroup } from "./groups.ts";
-import { metaFields, RESOURCE_META } from "./meta.ts";
+import { metaFields, OPERATION_META, RESOURCE_META } from "./meta.ts";
 import { editResource, newFenceDevice, newResource } from "./resources.ts";
 
 const USUAL_PROPERTIES =
@@ -36,6 +36,16 @@ function defaults({ configuration }: FormSource): Form {
   };
 }
 
+function operationDefaults({ configuration }: FormSource): Form {
+  const fields = metaFields(OPERATION_META, configuration.operationDefaults);
+  const verb = ["resource", "op", "defaults", "update"];
+  return {
+    title: ["Edit the operation defaults"],
+    sections: [{ legend: "Options", fields }],
+    command: (input) => [...verb, ...requireChange(input.changes("meta"))],
+  };
+}
+
 export const FORMS = {
   resource: newResource,
   "fence-device": newFenceDevice,
@@ -48,6 +58,7 @@ export const FORMS = {
   order: newOrder,
   properties,
   defaults,
+  "operation-defaults": operationDefaults,
 } satisfies Record<string, (source: FormSource) => Form | Promise<Form>>;
 
 export type FormName = keyof typeof FORMS;

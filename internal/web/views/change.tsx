@@ -72,14 +72,6 @@ function withoutSecrets(text: string, secrets: string[]): string {
     );
 }
 
-/** The value that a secret replaces is one too. */
-function editWithoutSecrets(edit: string, secrets: string[]): string {
-  const masked = withoutSecrets(edit, secrets);
-  return masked.endsWith(` becomes '${MASK}'`)
-    ? masked.replace(/ value: '.*/s, ` value: '${MASK}' becomes '${MASK}'`)
-    : masked;
-}
-
 /** `fields` come back with the administrator's yes. */
 export const DryRunView: FC<{
   outcome: Outcome;
@@ -123,12 +115,13 @@ export const DryRunView: FC<{
       <form class="card stack" method="post" action="/ui/do">
         <h2>{t("Nothing has been changed yet.")}</h2>
         <Printed {...outcome} messages="" />
+        {effects.length > 0 && <p class="faint">{t("The command would:")}</p>}
         <Sentences texts={effects} />
         <Unknowns texts={unknowns.filter((text) => !forecast?.unknowns.includes(text))} />
         {edits.length > 0 && (
           <>
             <p class="faint">{t("Changes to the configuration")}</p>
-            <pre>{edits.map((edit) => editWithoutSecrets(edit, secrets)).join("\n")}</pre>
+            <pre>{withoutSecrets(edits.join("\n"), secrets)}</pre>
           </>
         )}
         {Object.entries({ ...fields, shown }).map(([name, value]) => (

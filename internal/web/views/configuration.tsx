@@ -57,7 +57,7 @@ export const ConfigurationView: FC<{ configuration: Configuration } & Selection>
           <FormLink form="fence-device" label="Add a fence device" />
           <FormLink form="group" label="Add a group" />
         </p>
-        <Table heads={["Resource", "Agent", "Parameters"]} rows={shown.items.map(resourceRow)} />
+        <Table heads={["Resource", "Parameters"]} rows={shown.items.map(resourceRow)} />
         <Pages {...shown} find={find} />
       </Card>
       <Constraints
@@ -78,6 +78,9 @@ export const ConfigurationView: FC<{ configuration: Configuration } & Selection>
         </Card>
         <Card title={t("Operation defaults")}>
           <Settings settings={configuration.operationDefaults} />
+          <p>
+            <FormLink form="operation-defaults" label="Edit the operation defaults" />
+          </p>
         </Card>
       </div>
     </Page>
@@ -89,10 +92,10 @@ function resourceRow({ id, kind, agent, parent, parameters }: ConfiguredResource
     .slice(0, LISTED_PARAMETERS)
     .map(({ name, value }) => `${name}=${value ?? t("(secret)")}`);
   return [
-    <span class={parent === null ? "outermost" : "member"}>
+    <div class={parent === null ? "outermost" : "member"}>
       <ResourceLink id={id} />
-    </span>,
-    kind === "primitive" ? agent : <span class="faint">{t(kind)}</span>,
+      <small>{kind === "primitive" ? agent : t(kind)}</small>
+    </div>,
     <code>
       <Said text={pairs.join(" ")} />
       {parameters.length > LISTED_PARAMETERS && " …"}
@@ -148,10 +151,13 @@ export const Constraints: FC<{ constraints: ConfiguredConstraint[]; id?: string 
   </Card>
 );
 
-function sentenceOf({ kind, object, isNegative }: ConfiguredConstraint): Phrase {
+function sentenceOf({ kind, object, isNegative, options }: ConfiguredConstraint): Phrase {
+  const isPreference = options.some((option) => /^score=[-+]?\d{1,6}$/.test(option));
   if (kind === "ticket") return "{0} needs the ticket {1}";
   if (kind === "location") return isNegative ? "{0} avoids {1}" : "{0} prefers {1}";
   if (kind === "order") return object === "" ? "In this order: {0}" : "First {0}, then {1}";
   if (object === "") return isNegative ? "Apart: {0}" : "Together: {0}";
+  if (isPreference)
+    return isNegative ? "{0} prefers to run apart from {1}" : "{0} prefers to run with {1}";
   return isNegative ? "{0} runs apart from {1}" : "{0} runs with {1}";
 }

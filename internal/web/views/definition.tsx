@@ -67,8 +67,8 @@ const Changes: FC<{ resource: ConfiguredResource; parent: ConfiguredResource | u
   return (
     <div class="row">
       <FormLink form="edit" id={id} label="Edit" />
-      {kind === "group" && <FormLink form="resource" id={id} label="Add a resource" />}
-      {kind === "group" && <FormLink form="member" id={id} label="Add or move a member" />}
+      {kind === "group" && <FormLink form="resource" id={id} label="Create a new member" />}
+      {kind === "group" && <FormLink form="member" id={id} label="Add or reorder members" />}
       {isFree && kind === "primitive" && (
         <FormLink form="group" id={id} label="Put into a new group" />
       )}
@@ -90,7 +90,7 @@ const Changes: FC<{ resource: ConfiguredResource; parent: ConfiguredResource | u
 
 const Members: FC<ConfiguredResource> = ({ members }) => (
   <div>
-    <h3>{t("Members, in the order of their start")}</h3>
+    <h3>{t("Members, in start order")}</h3>
     <ol class="steps">
       {members.map((id) => (
         <li>

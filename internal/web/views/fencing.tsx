@@ -27,9 +27,7 @@ export const FencingView: FC<{ overview: Overview }> = ({ overview }) => {
   const findings = overview.findings.filter((each) => aboutOf(each) === "fencing");
   const certain = targets.every(({ fenceable }) => fenceable === "yes");
   const calm = t(
-    certain
-      ? "Every node can be switched off"
-      : "Only the devices know which nodes they can switch off",
+    certain ? "Every node can be fenced" : "Only the devices know which nodes they can fence",
   );
   return (
     <Page title={t("Fencing")}>
@@ -38,7 +36,7 @@ export const FencingView: FC<{ overview: Overview }> = ({ overview }) => {
       </Verdict>
       <Findings findings={findings} />
       <div class="card stack">
-        <Table heads={["Node", "Can be switched off", "Devices"]} rows={targets.map(targetRow)} />
+        <Table heads={["Node", "Can be fenced", "Devices"]} rows={targets.map(targetRow)} />
         <small>
           {t(
             "Judged by the configuration and the devices' failures. Only a real fencing proves it.",
@@ -55,7 +53,7 @@ export const FencingView: FC<{ overview: Overview }> = ({ overview }) => {
       )}
       <Card title={t("History")}>
         <Table
-          heads={["Time", "Node", "Operation", "By", "Result"]}
+          heads={["Time", "Node", "Operation", "Result"]}
           rows={history.slice(0, MOST_ROWS).map(historyRow)}
         />
       </Card>
@@ -80,11 +78,26 @@ function historyRow(entry: Fencing["history"][number]): Child[] {
   return [
     <Time ms={entry.completedMs} />,
     <NodeLink name={entry.target} />,
-    translated(entry.action),
-    entry.delegate ?? entry.origin,
     <>
-      <Chip tone={RESULTS[entry.state]}>{t(entry.state)}</Chip>{" "}
-      <Said text={entry.exitReason ?? ""} />
+      {translated(entry.action)}
+      <small>{t("by {0}", entry.delegate ?? entry.origin)}</small>
+    </>,
+    <>
+      <Chip tone={RESULTS[entry.state]}>{t(entry.state)}</Chip> <Reason {...entry} />
     </>,
   ];
 }
+
+/** As in Pacemaker, the history has no text for a missing device, or for an agent that fails silently. */
+const Reason: FC<Fencing["history"][number]> = ({ state, exitReason, delegate }) => {
+  if (exitReason !== null || state !== "failed") return <Said text={exitReason ?? ""} />;
+  return (
+    <>
+      {t(
+        delegate === null
+          ? "No fence device could fence this node"
+          : "The fence device gave no reason",
+      )}
+    </>
+  );
+};

@@ -29,7 +29,7 @@ export const ForecastView: FC<{ forecast: Forecast; isDangerous?: boolean }> = (
             {outages.length > 0 && (
               <small>
                 {t(
-                  "From the operations' last runs to their timeouts. Noticing a failure takes time too.",
+                  "The shorter time is from the operations' last runs, the longer from their timeouts. Noticing a failure takes extra time.",
                 )}
               </small>
             )}

@@ -1,5 +1,6 @@
-import type { FC } from "hono/jsx";
+import type { Child, FC } from "hono/jsx";
 import type { NodeState, Overview, Ring } from "../../overview/mod.ts";
+import { isSecretSetting } from "../../secrets/mod.ts";
 import { type Phrase, t } from "../frame.ts";
 import { Page } from "../layout.tsx";
 import {
@@ -51,9 +52,7 @@ export const NodeView: FC<{ overview: Overview; name: string }> = ({ overview, n
         <Card title={t("Attributes")}>
           <Table
             heads={["Name", "Value"]}
-            rows={Object.entries(node.attributes).map((pair) =>
-              pair.map((text) => <Said text={text} />),
-            )}
+            rows={Object.entries(node.attributes).map(attributeRow)}
           />
         </Card>
         {node.type === "member" && overview.ring && (
@@ -64,6 +63,14 @@ export const NodeView: FC<{ overview: Overview; name: string }> = ({ overview, n
     </Page>
   );
 };
+
+function attributeRow([name, value]: [string, string]): Child[] {
+  const isSecret = isSecretSetting(name, value, new Set());
+  return [
+    <Said text={name} />,
+    isSecret ? <span class="faint">{t("(secret)")}</span> : <Said text={value} />,
+  ];
+}
 
 const Actions: FC<NodeState> = ({ name, state, standby, standbyUntil, maintenance }) => (
   <div class="row">
@@ -112,7 +119,7 @@ const RingCards: FC<{ ring: Ring; self: string; name: string }> = ({ ring, self,
           heads={["Name", "Median", "99 %", "Longest"]}
           rows={[
             row("Token rotation", ring.timing.tokenRotation),
-            row("Lateness", ring.timing.lateness),
+            row("Timer latency", ring.timing.lateness),
           ]}
         />
       </Card>

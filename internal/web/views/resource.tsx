@@ -48,11 +48,14 @@ export const ResourceView: FC<Props> = ({ overview, id, configuration, why, hist
   const members = overview.resources.filter((each) => each.id === id || each.parents.includes(id));
   const [first] = members;
   if (first === undefined) return <MissingView overview={overview} kind="resource" name={id} />;
+  const resources = configuration instanceof Problem ? [] : configuration.resources;
+  const kind = resources.find((each) => each.id === id)?.kind ?? "primitive";
   const ids = new Set(members.flatMap((each) => [each.id, ...each.parents]));
   return (
     <Page title={id}>
       <div>
         <h1>{id}</h1>
+        {kind !== "primitive" && <p class="faint">{t(kind)}</p>}
         {first.id === id && (
           <p class="faint row">
             {first.parents.map((parent) => (
@@ -63,7 +66,7 @@ export const ResourceView: FC<Props> = ({ overview, id, configuration, why, hist
           </p>
         )}
       </div>
-      <Actions id={id} first={first} />
+      <Actions id={id} first={first} isGroup={kind === "group"} />
       <Findings findings={overview.findings.filter(({ subject }) => ids.has(subject))} />
       <div class="card">
         <Matrix nodes={machines(overview)} resources={members} />
@@ -85,13 +88,21 @@ export const ResourceView: FC<Props> = ({ overview, id, configuration, why, hist
   );
 };
 
-const Actions: FC<{ id: string; first: ResourceState }> = ({ id, first }) => {
+const Actions: FC<{ id: string; first: ResourceState; isGroup: boolean }> = ({
+  id,
+  first,
+  isGroup,
+}) => {
   const noun = nounOf(first);
   const configured = first.ofReplica ? first.parents[0]! : id;
   return (
     <div class="row">
       {first.serving && (
-        <WhatIfLink event="resource-fails" subject={first.id} label="What if it fails?" />
+        <WhatIfLink
+          event="resource-fails"
+          subject={first.id}
+          label={isGroup ? "What if its first member fails?" : "What if it fails?"}
+        />
       )}
       {first.serving && noun === "resource" && (
         <Action label="Restart" command={[noun, "restart", configured]} />

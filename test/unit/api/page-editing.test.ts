@@ -169,14 +169,30 @@ test("the downloaded file names in comments what it leaves out", async () => {
   );
 });
 
-test("the dry run of a new password shows neither it nor the old one", async () => {
-  prediction = { configuration: ["~ nvpair[@id='p'] value: 'hunter2' becomes 'swordfish'"] };
+test("the dry run of a form does not show the new password", async () => {
+  prediction = { configuration: ["~ nvpair[@id='p'] value: '(secret)' becomes 'swordfish'"] };
   const { html } = await visit("/ui/forms/edit/dry-run?id=web", {
     "parameter.passwd": "swordfish",
   });
   const shown = html.replace(/<input type="hidden"[^>]*>/g, "");
   expect(shown).toContain("becomes");
-  expect(shown.match(/hunter2|swordfish/g)).toBeNull();
+  expect(shown).not.toContain("swordfish");
+});
+
+test("a node's view masks an attribute that is a password", async () => {
+  facts.nodes[0]!.attributes = { ipmi_password: "hunter2", rack: "north-7" };
+  const { html } = await visit("/ui/nodes/node1");
+  expect([html.includes("north-7"), html.includes("hunter2")]).toEqual([true, false]);
+});
+
+test.each([
+  [{ delegate: null, exitReason: null }, "No fence device could fence this node"],
+  [{ delegate: "node1", exitReason: null }, "The fence device gave no reason"],
+  [{ delegate: "node1", exitReason: "Login refused" }, "Login refused"],
+])("the history says why a fencing failed: %j", async (end, reason) => {
+  const request = { id: "1", target: "node2", action: "off", client: "c", origin: "node1" };
+  facts.fencing.history = [{ ...request, state: "failed", completedMs: 1, ...end }];
+  expect((await visit("/ui/fencing")).html).toContain(reason);
 });
 
 describe("a form's command", () => {
@@ -233,6 +249,8 @@ describe("a form's command", () => {
       },
       "constraint order promote a then start b kind=Optional",
     ],
+    ["colocation", { resource: "a", with: "b", strength: "INFINITY", score: "50" }, undefined],
+    ["operation-defaults", { "meta.timeout": "1min" }, "resource op defaults update timeout=1min"],
     [
       "properties",
       { "property.no-quorum-policy": "freeze" },
