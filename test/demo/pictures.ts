@@ -1,6 +1,6 @@
 /**
- * `pictures.ts FOLDER [GROUPS]`: each view of the page around a failover in a sandbox; dark and light,
- * wide and narrow. GROUPS adds so many groups of five resources.
+ * `pictures.ts FOLDER [GROUPS]`: each view of the page around a failover in a sandbox, on a wide
+ * light screen and a narrow dark one. GROUPS adds so many groups of five resources.
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +9,10 @@ import { withCluster } from "../harness/sandbox-fixture.ts";
 import { makeServices } from "../harness/site.ts";
 
 const [folder = "dist/pictures", groups = "0"] = process.argv.slice(2);
-const SCREENS = { wide: { width: 1280, height: 800 }, narrow: { width: 390, height: 800 } };
+const SCREENS = [
+  { screen: "wide", width: 1280, colorScheme: "light" },
+  { screen: "narrow", width: 390, colorScheme: "dark" },
+] as const;
 
 /** A file with some constraints, and groups that start in chains of four. */
 function manyGroups(count: number): string {
@@ -49,24 +52,25 @@ await withCluster({ net: 143 }, async (cluster) => {
   const pcs = (line: string): void => cluster.show("node1", "pcs", ...line.split(" "));
   const take = async (name: string, address?: string): Promise<void> => {
     if (address !== undefined) await page.goto(address);
-    for (const [screen, size] of Object.entries(SCREENS)) {
-      await page.setViewportSize(size);
+    for (const { screen, width, colorScheme } of SCREENS) {
+      await page.setViewportSize({ width, height: 800 });
+      await page.emulateMedia({ colorScheme });
       if (await page.evaluate("document.documentElement.scrollWidth > innerWidth")) {
         console.error(`${name} does not fit the ${screen} screen`);
         process.exitCode = 1;
       }
-      for (const colorScheme of ["dark", "light"] as const) {
-        await page.emulateMedia({ colorScheme });
-        await page.screenshot({
-          path: join(folder, `${name}-${screen}-${colorScheme}.png`),
-          fullPage: true,
-        });
-      }
+      await page.screenshot({ path: join(folder, `${name}-${screen}.png`), fullPage: true });
     }
   };
 
   await take("log-in", "/");
   await take("well", link);
+  // For the README: without the footer.
+  await page.setViewportSize({ width: 1000, height: 800 });
+  await page.emulateMedia({ colorScheme: "light" });
+  const { y, height } = (await page.locator("main > :last-child").boundingBox())!;
+  const clip = { x: 0, y: 0, width: 1000, height: y + height + 16 };
+  await page.screenshot({ path: join(folder, "page.png"), clip });
   await take("what-if", "/ui/what-if?event=node-dies&subject=node2");
   await take("unfolded", "/?open=app1#fold-app1");
   await take("configuration", "/ui/configuration");
