@@ -317,12 +317,12 @@ export const CHINESE = {
   "Last 24 hours": "最近 24 小时",
   "Last week": "最近一周",
   Outages: "服务中断",
-  "This node's files tell of none.": "此节点的文件中没有记录。",
+  "This node has no record of an outage in this period.": "此节点的文件中没有记录。",
   "Events, newest first": "事件（最新在前）",
-  "still away": "仍未恢复",
+  "still down": "仍未恢复",
   deleted: "已删除",
   "may still run": "可能仍在运行",
-  "away for {0}": "中断 {0}",
+  "down for {0}": "中断 {0}",
 
   // What if, and changes
   "A node dies": "节点宕机",

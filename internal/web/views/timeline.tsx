@@ -55,7 +55,7 @@ const Happenings: FC<Timeline> = ({ outages, events, remarks }) => (
   <>
     <Card title={t("Outages")}>
       {outages.length === 0 ? (
-        <p class="faint">{t("This node's files tell of none.")}</p>
+        <p class="faint">{t("This node has no record of an outage in this period.")}</p>
       ) : (
         <ul class="list">{outages.slice(0, MOST_OUTAGES).map(outage)}</ul>
       )}
@@ -121,9 +121,9 @@ export const Downtime: FC<Timeline["outages"][number]["absences"][number]> = ({
     {deletedMs !== undefined ? (
       <Chip tone="warning">{t("deleted")}</Chip>
     ) : toMs === null ? (
-      <Chip tone="critical">{mayRun ? t("may still run") : t("still away")}</Chip>
+      <Chip tone="critical">{mayRun ? t("may still run") : t("still down")}</Chip>
     ) : (
-      <Chip tone="warning">{t("away for {0}", duration(toMs - fromMs))}</Chip>
+      <Chip tone="warning">{t("down for {0}", duration(toMs - fromMs))}</Chip>
     )}
     {service}
     <span class="faint">
