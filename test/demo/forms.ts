@@ -3,17 +3,13 @@
  * It adds real addresses, so it runs itself in a network namespace of its own.
  */
 import assert from "node:assert/strict";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";
 import { FORMS } from "../../internal/web/mod.ts";
-import { chromiumPath, launchChromium } from "../harness/browser.ts";
+import { launchChromium } from "../harness/browser.ts";
 import type { Cluster } from "../harness/cluster.ts";
-import { inNamespace } from "../harness/network-namespace.ts";
-import { musterBinary, withCluster } from "../harness/sandbox-fixture.ts";
-
-const HANDS = process.argv[2] ?? "keyboard,mouse";
-assert.match(HANDS, /^(keyboard|mouse|keyboard,mouse)$/, "Usage: forms.ts [keyboard|mouse]");
+import { UNSHARE } from "../harness/network-namespace.ts";
+import { withCluster } from "../harness/sandbox-fixture.ts";
 
 interface Hands {
   press(target: Locator): Promise<void>;
@@ -106,6 +102,7 @@ class Administrator {
     await this.sees(command);
     await this.go("Do it");
     await this.sees("Done");
+    console.log(`done: ${command}`);
     await this.go("Back to the configuration");
   }
 
@@ -127,12 +124,8 @@ function nodeOf(cluster: Cluster, id: string): string {
   return cluster.exec("node1", "crm_resource", "--locate", "-Q", "-r", id).output.trim();
 }
 
-async function setUp(
-  user: Administrator,
-  cluster: Cluster,
-  name: string,
-  ip: string,
-): Promise<void> {
+async function setUp(user: Administrator, cluster: Cluster): Promise<void> {
+  const [name, ip] = ["shop", "192.0.2.80"];
   await user.go("Configuration");
   await user.add("Add a fence device", "fence_sandbox");
   await user.submit(
@@ -183,16 +176,16 @@ async function setUp(
 }
 
 async function moveAndSwitchOver(user: Administrator, cluster: Cluster): Promise<void> {
+  await user.go("Configuration");
   await user.go("Edit the resource defaults");
   await user.submit(
     { "resource-stickiness": "1000" },
     "pcs resource defaults update resource-stickiness=1000",
   );
-  cluster.show("node1", "pcs", "resource", "clear", "shop");
   await user.page.goto("/ui/resources/shop");
   await user.go("Move…");
   await user.agree("pcs resource move shop node1");
-  assert.equal(nodeOf(cluster, "shop-ip"), "node1");
+  assert.equal(nodeOf(cluster, "shop-web"), "node1");
 
   await user.add("Add a resource", "Stateful");
   await user.submit({ Name: "db", "Runs on": "every node, and is promoted on one" }, "promotable");
@@ -272,47 +265,49 @@ async function typeMarkup(page: Page): Promise<void> {
   }
 }
 
-async function walk(cluster: Cluster): Promise<void> {
-  const link = cluster.sandbox("page").trim();
-  await using browser = await launchChromium();
-  const page = await browser.newPage({
-    baseURL: link,
-    locale: "en",
-    reducedMotion: "reduce",
-    viewport: { width: 800, height: 500 },
-  });
-  page.setDefaultTimeout(120_000);
-  await page.goto(link);
-  const byMouse = new Administrator(page, mouse(page));
-  if (HANDS.includes("keyboard")) {
-    await setUp(new Administrator(page, keyboard(page)), cluster, "mail", "192.0.2.25");
-    console.log("set up by keyboard");
-  }
-  if (HANDS.includes("mouse")) {
-    await setUp(byMouse, cluster, "shop", "192.0.2.80");
-    console.log("set up by mouse");
+const WALKS: Record<string, (page: Page, cluster: Cluster) => Promise<void>> = {
+  keyboard: (page, cluster) => setUp(new Administrator(page, keyboard(page)), cluster),
+  mouse: (page, cluster) => setUp(new Administrator(page, mouse(page)), cluster),
+  async more(page, cluster) {
+    for (const command of [
+      "stonith create power fence_sandbox pcmk_host_list=node1,node2",
+      "resource create shop-web ocf:pacemaker:Dummy --group shop",
+      "constraint location shop prefers node2=100",
+    ])
+      cluster.show("node1", "pcs", ...command.split(" "));
     await typeMarkup(page);
-    console.log("markup stays text");
-    await moveAndSwitchOver(byMouse, cluster);
-    await turnFencingOff(byMouse, cluster);
-    await readFailure(byMouse, cluster);
-  }
-  console.log("all done");
+    const user = new Administrator(page, mouse(page));
+    await moveAndSwitchOver(user, cluster);
+    await turnFencingOff(user, cluster);
+    await readFailure(user, cluster);
+  },
+};
+
+function walk(name: string): Promise<void> {
+  assert.ok(Object.hasOwn(WALKS, name), `Usage: forms.ts [${Object.keys(WALKS).join("|")}]...`);
+  return withCluster({ nodes: 2, net: 197 }, async (cluster) => {
+    const link = cluster.sandbox("page").trim();
+    await using browser = await launchChromium();
+    const viewport = { width: 800, height: 500 };
+    const page = await browser.newPage({ baseURL: link, locale: "en", viewport });
+    page.setDefaultTimeout(120_000);
+    await page.goto(link);
+    await WALKS[name]!(page, cluster);
+    console.log(`${name}: passed`);
+  });
 }
 
-if (process.argv[3] === "--in-namespace") await withCluster({ nodes: 2, net: 197 }, walk);
-else {
-  const { code, output } = inNamespace(
-    `ip link set lo up && ip link add d0 type veth peer name d1 && ip link set d0 up &&
-     ip link set d1 up && ip address add 192.0.2.1/24 dev d0 && exec "$BUN" "$SCRIPT" ${HANDS} --in-namespace`,
-    {
-      BUN: process.execPath,
-      SCRIPT: import.meta.path,
-      MUSTER_BINARY: musterBinary,
-      TMPDIR: tmpdir(),
-      ...(chromiumPath !== null && { MUSTER_CHROMIUM: chromiumPath }),
-    },
-  );
-  console.log(output.trimEnd());
-  process.exitCode = code;
+const NETWORK = `ip link set lo up && ip link add d0 type veth peer name d1 && ip link set d0 up &&
+  ip link set d1 up && ip address add 192.0.2.1/24 dev d0`;
+
+const [first, ...names] = process.argv.slice(2);
+if (first === "--in-namespace") {
+  for (const name of names.length > 0 ? names : Object.keys(WALKS)) await walk(name);
+} else {
+  const self = [process.execPath, import.meta.path, "--in-namespace", ...process.argv.slice(2)];
+  const child = Bun.spawn([...UNSHARE, "sh", "-c", `${NETWORK} && exec "$@"`, "sh", ...self], {
+    env: { ...process.env, PATH: `${process.env["PATH"]}:/usr/sbin:/sbin` },
+    stdio: ["ignore", "inherit", "inherit"],
+  });
+  process.exitCode = await child.exited;
 }

@@ -1,12 +1,13 @@
 /** Shell scripts in a network namespace of their own. */
 
 /** Unprivileged where the kernel lets users have namespaces. */
+export const UNSHARE: string[] = ["unshare", process.getuid?.() === 0 ? "-n" : "-rn"];
+
 export function inNamespace(
   script: string,
   env: Record<string, string> = {},
 ): { code: number; output: string } {
-  const flags = process.getuid?.() === 0 ? "-n" : "-rn";
-  const child = Bun.spawnSync(["unshare", flags, "sh", "-c", script], {
+  const child = Bun.spawnSync([...UNSHARE, "sh", "-c", script], {
     env: { PATH: "/usr/sbin:/usr/bin:/sbin:/bin", ...env },
     stderr: "pipe",
   });
