@@ -14,7 +14,7 @@ import type { RingConfig } from "./config.ts";
 import { KeyChange } from "./key-change.ts";
 import type { MemberPorts } from "./ports.ts";
 import { Reconfiguration } from "./reconfiguration.ts";
-import { CfgService, ConfigVersions, QuorumPlace } from "./services.ts";
+import { CfgService, ConfigVersions, NodeList } from "./services.ts";
 import { packetRoom, quorumOptions, totemSettings } from "./settings.ts";
 import type { Transport } from "./transport.ts";
 
@@ -42,6 +42,7 @@ export class Member {
   readonly groups: Groups;
   readonly quorum: VoteQuorum;
   readonly versions: ConfigVersions;
+  readonly nodeList: NodeList;
   readonly reconfiguration: Reconfiguration;
   readonly keyChange: KeyChange;
   readonly joinCounts = new Map<number, number>();
@@ -71,6 +72,7 @@ export class Member {
       () => this.config.settings.configVersion,
       (newest) => this.#outdated(newest),
     );
+    this.nodeList = new NodeList((change) => ports.nodesChanged?.(change));
     this.reconfiguration = new Reconfiguration(this, ports);
     this.keyChange = new KeyChange(this, ports.log);
     this.stack = this.#makeStack(options);
@@ -89,7 +91,7 @@ export class Member {
       me: this.nodeId,
       ringSeq,
       settings: this.#settings,
-      synchronized: [this.versions, this.groups, new QuorumPlace(), ...quorum],
+      synchronized: [this.versions, this.groups, this.nodeList, ...quorum],
       plain: [cfg, ...services],
       effects: {
         unicast: (node, packet, copies = 0) => this.transport?.unicast(node, packet, copies),

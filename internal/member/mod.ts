@@ -4,5 +4,6 @@ export * from "./member.ts";
 export * from "./objections.ts";
 export * from "./ports.ts";
 export * from "./reconfiguration.ts";
+export type { NodeChange } from "./services.ts";
 export * from "./settings.ts";
 export * from "./transport.ts";

@@ -2,6 +2,7 @@ import type { Result } from "../base/mod.ts";
 import type { QuorumStatus } from "../quorum/mod.ts";
 import type { GroupChange, GroupMember, StackEffects } from "../totem/mod.ts";
 import type { ConfFile } from "./config.ts";
+import type { NodeChange } from "./services.ts";
 
 export type RingLogLevel = "error" | "warning" | "notice" | "info" | "debug";
 /** Corosync's subsystem names. */
@@ -30,5 +31,7 @@ export interface MemberPorts
   viewChanged?(): void;
   groupChanged?(change: GroupChange): void;
   groupMessage?(group: string, from: GroupMember, payload: Uint8Array): void;
+  /** After the changes of the groups in a new ring, and before its votes are counted. */
+  nodesChanged?(change: NodeChange): void;
   quorumChanged?(status: QuorumStatus): void;
 }

@@ -1,4 +1,4 @@
-import type { PlainService } from "../totem/mod.ts";
+import { minus, type PlainService, type RingMembers } from "../totem/mod.ts";
 import {
   CfgFn,
   type CryptoReconfig,
@@ -56,15 +56,39 @@ export class ConfigVersions implements SyncService {
   }
 }
 
-/** Corosync's quorum service takes part in synchronization without messages of its own. */
-export class QuorumPlace implements SyncService {
+/** A node that left and came back within one change is in both `left` and `joined`. */
+export interface NodeChange extends RingMembers {
+  joined: readonly number[];
+  left: readonly number[];
+}
+
+/** Corosync's quorum service. It has no messages, and reports the nodes of each new ring. */
+export class NodeList implements SyncService {
   readonly id = ServiceId.quorum;
-  syncInit(): void {}
+  last: NodeChange = { ring: { rep: 0, seq: 0 }, members: [], joined: [], left: [] };
+  #next = this.last;
+  readonly #changed: (change: NodeChange) => void;
+
+  constructor(changed: (change: NodeChange) => void) {
+    this.#changed = changed;
+  }
+
+  syncInit({ ring, members, transitional }: RingMembers & { transitional: number[] }): void {
+    const left = minus(this.last.members, transitional);
+    this.#next = { ring, members, left, joined: minus(members, minus(this.last.members, left)) };
+  }
+
   syncMessages(): Uint8Array[] {
     return [];
   }
-  syncActivate(): void {}
+
+  syncActivate(): void {
+    this.last = this.#next;
+    this.#changed(this.last);
+  }
+
   syncAbort(): void {}
+
   deliver(): void {}
 }
 

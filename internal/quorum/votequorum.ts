@@ -640,6 +640,11 @@ export class VoteQuorum implements SyncService {
     };
   }
 
+  /** Every node that has ever told its votes, those that have left included. */
+  get knownNodes(): QuorumNode[] {
+    return [...this.#nodes.values()].sort((a, b) => a.nodeId - b.nodeId);
+  }
+
   get barrier(): number {
     return this.#barrier;
   }

@@ -14,21 +14,10 @@ import {
   ServiceId,
   type SyncService,
 } from "../wire/mod.ts";
+import { byNodeAndPid, type GroupChange, type GroupMember, sameMember } from "./group-types.ts";
+import { LibraryGroups, type RingMembers } from "./library-groups.ts";
 import { MESSAGE_MAX, type SendOptions } from "./packer.ts";
 import { minus } from "./sets.ts";
-
-export interface GroupMember {
-  nodeId: number;
-  pid: number;
-  group: string;
-}
-
-export interface GroupChange {
-  group: string;
-  members: GroupMember[];
-  joined: (GroupMember & { reason: number })[];
-  left: (GroupMember & { reason: number })[];
-}
 
 export interface GroupOutput {
   send(message: Uint8Array, options?: SendOptions): void;
@@ -38,7 +27,8 @@ export interface GroupOutput {
 
 /** Room for the CPG and group headers in one message. */
 const HEADER_ROOM = 256;
-const WHOLE_MAX = MESSAGE_MAX - HEADER_ROOM;
+/** The largest payload of one message on the wire, or of one part. */
+export const WHOLE_MAX = MESSAGE_MAX - HEADER_ROOM;
 /** A message above {@link WHOLE_MAX} goes in parts of this size. */
 const PART_SIZE = 512 * 1024;
 /** Largest payload that `send` takes, and that an assembly may grow to. */
@@ -47,6 +37,8 @@ export const GROUP_PAYLOAD_MAX = 1024 * 1024;
 /** Closed process groups: who is in which, on all nodes, and their messages in the agreed order. */
 export class Groups implements SyncService {
   readonly id = ServiceId.cpg;
+  /** The local programs that use libcpg. */
+  readonly library: LibraryGroups;
   readonly #me: number;
   readonly #out: GroupOutput;
   #members: GroupMember[] = [];
@@ -55,12 +47,13 @@ export class Groups implements SyncService {
   #nowMembers: number[] = [];
   #joinLists = new Map<number, GroupMember[]>();
   readonly #parts = new Map<string, { chunks: Uint8Array[]; bytes: number }>();
-  /** Local processes, as their clients hold them; our join list. */
+  /** The processes that have joined through the ring's own socket. */
   readonly #local: GroupMember[] = [];
 
   constructor(me: number, out: GroupOutput) {
     this.#me = me;
     this.#out = out;
+    this.library = new LibraryGroups(me, (message, options) => out.send(message, options));
   }
 
   /** All known processes of all groups. */
@@ -114,7 +107,10 @@ export class Groups implements SyncService {
         if (change === null) return;
         const member = { nodeId: from, pid: change.pid, group: change.group };
         if (fn === CpgFn.procJoin) this.#add(member, change.reason);
-        else this.#remove(member, change.reason);
+        else {
+          this.#remove(member, change.reason);
+          this.library.left(member, change.reason, this.#members);
+        }
         return;
       }
       case CpgFn.joinList: {
@@ -122,11 +118,14 @@ export class Groups implements SyncService {
         if (list === null) return;
         const members = list.map((process) => ({ nodeId: from, ...process }));
         this.#joinLists.set(from, members);
+        this.library.takeJoinList(members);
         return;
       }
       case CpgFn.mcast: {
         const mcast = decodeCpgMcast(message);
-        if (mcast !== null) this.#hand(from, mcast.group, mcast.pid, mcast.payload);
+        if (mcast === null || !this.#knows(from, mcast.group)) return;
+        this.#hand(from, mcast.group, mcast.pid, mcast.payload);
+        this.library.message(mcast.group, from, message);
         return;
       }
       case CpgFn.partialMcast:
@@ -135,7 +134,6 @@ export class Groups implements SyncService {
   }
 
   #hand(from: number, group: string, pid: number, payload: Uint8Array): void {
-    if (!this.#knows(from, group)) return;
     this.#out.message(group, { nodeId: from, pid, group }, payload);
   }
 
@@ -145,7 +143,8 @@ export class Groups implements SyncService {
 
   #takePart(from: number, message: Uint8Array): void {
     const part = decodeCpgPartial(message);
-    if (part === null) return;
+    if (part === null || !this.#knows(from, part.group)) return;
+    this.library.message(part.group, from, message);
     const key = `${from} ${part.pid} ${part.group}`;
     if (part.part === PartialType.first) this.#parts.set(key, { chunks: [], bytes: 0 });
     const assembly = this.#parts.get(key);
@@ -166,24 +165,26 @@ export class Groups implements SyncService {
   }
 
   #add(member: GroupMember, reason: number): void {
-    if (this.#members.some((m) => same(m, member))) return;
+    if (this.#members.some((m) => sameMember(m, member))) return;
     this.#members.push(member);
     this.#tell(member.group, [{ ...member, reason }], []);
+    this.library.joined(member, reason, this.#members);
   }
 
   #remove(member: GroupMember, reason: number): void {
-    if (!this.#members.some((m) => same(m, member))) return;
-    this.#members = this.#members.filter((m) => !same(m, member));
+    if (!this.#members.some((m) => sameMember(m, member))) return;
+    this.#members = this.#members.filter((m) => !sameMember(m, member));
     this.#parts.delete(`${member.nodeId} ${member.pid} ${member.group}`);
     this.#tell(member.group, [], [{ ...member, reason }]);
   }
 
   #tell(group: string, joined: GroupChange["joined"], left: GroupChange["left"]): void {
-    const members = this.membersOf(group).sort((a, b) => a.nodeId - b.nodeId || a.pid - b.pid);
+    const members = this.membersOf(group).sort(byNodeAndPid);
     this.#out.changed({ group, members, joined, left });
   }
 
-  syncInit(change: { members: number[]; transitional: number[] }): void {
+  syncInit(change: RingMembers & { transitional: number[] }): void {
+    this.library.syncInit(change);
     // A broken-off synchronization still counts: its losses have not been announced.
     for (const node of minus(this.#nowMembers, change.transitional)) {
       if (node !== this.#me) this.#left.add(node);
@@ -195,7 +196,8 @@ export class Groups implements SyncService {
 
   syncMessages(): Uint8Array[] {
     const messages = [encodeDownList(this.#oldMembers.length, [...this.#left])];
-    if (this.#local.length > 0) messages.push(encodeJoinList(this.#local));
+    const own = [...this.#local, ...this.library.ownAmong(this.#members)];
+    if (own.length > 0) messages.push(encodeJoinList(own));
     return messages;
   }
 
@@ -206,9 +208,9 @@ export class Groups implements SyncService {
       this.#left.has(m.nodeId) || !this.#nowMembers.includes(m.nodeId);
     const listed = [...this.#joinLists.values()].flat();
     // Of a node that stayed, a process that its list does not name has gone meanwhile.
-    const gone = (m: GroupMember) => !lost(m) && !listed.some((other) => same(m, other));
+    const gone = (m: GroupMember) => !lost(m) && !listed.some((other) => sameMember(m, other));
     const stay = before.filter((m) => !lost(m) && !gone(m));
-    const arrived = listed.filter((m) => !stay.some((other) => same(m, other)));
+    const arrived = listed.filter((m) => !stay.some((other) => sameMember(m, other)));
     this.#members = [...stay, ...arrived];
     for (const group of new Set([...before, ...arrived].map((m) => m.group))) {
       const inGroup = (m: GroupMember) => m.group === group;
@@ -225,13 +227,10 @@ export class Groups implements SyncService {
       if (this.#left.has(Number(key.split(" ")[0]))) this.#parts.delete(key);
     }
     this.#left = new Set();
+    this.library.syncActivate(before, this.#members);
   }
 
   syncAbort(): void {
     this.#joinLists = new Map();
   }
-}
-
-function same(a: GroupMember, b: GroupMember): boolean {
-  return a.nodeId === b.nodeId && a.pid === b.pid && a.group === b.group;
 }

@@ -16,6 +16,8 @@ export interface SendOptions {
   head?: Uint8Array;
   /** Delivered only once every member holds it. */
   safe?: boolean;
+  /** Begun only while no other kind of message waits. */
+  background?: boolean;
 }
 
 interface Queued {
@@ -37,8 +39,13 @@ export class Packer {
   #queue: Queued[] = [];
   #first = 0;
   #bytes = 0;
+  #background: Queued[] = [];
+  #firstBackground = 0;
+  /** The part of {@link bytes} that is in background messages which have not been begun. */
+  backgroundBytes = 0;
   #nextFragment = 1;
   #continuation = 0;
+  #revokes = false;
   /** The last packet holds a piece of a message that asks for safe delivery. */
   lastIsSafe = false;
 
@@ -47,7 +54,7 @@ export class Packer {
   }
 
   get empty(): boolean {
-    return this.#first === this.#queue.length;
+    return this.#first === this.#queue.length && this.backgroundBytes === 0;
   }
 
   /** Queues a message; its bytes are copied when the token comes. */
@@ -55,8 +62,10 @@ export class Packer {
     const { head, safe = false } = options;
     const header = head === undefined ? groupHeader(group) : joined(groupHeader(group), head);
     assert(header.length + body.length <= MESSAGE_MAX, "message exceeds the ring's limit");
-    this.#queue.push({ header, body, safe, sent: 0 });
+    const queue = options.background === true ? this.#background : this.#queue;
+    queue.push({ header, body, safe, sent: 0 });
     this.#bytes += header.length + body.length;
+    if (queue === this.#background) this.backgroundBytes += header.length + body.length;
   }
 
   /** How many packets of `limit` payload bytes the queue would fill. */
@@ -74,14 +83,35 @@ export class Packer {
     head.sent = 0;
   }
 
+  /**
+   * The same where receivers do not forget the beginning by themselves. If the message were finished,
+   * a Corosync that lacks its beginning would drop all our packets until one ends with a whole message.
+   */
+  revokeCutMessage(): void {
+    this.#revokes ||= this.#continuation !== 0;
+    this.restartCutMessage();
+  }
+
+  /** It continues a message that nobody has, so every receiver drops it with what it has collected. */
+  #revocation(): Uint8Array {
+    this.#revokes = false;
+    this.lastIsSafe = false;
+    const packet = new Uint8Array(MCAST_HEADER_SIZE + PG_HEADER_SIZE + PG_ITEM_OVERHEAD + 1);
+    const header = { fragment: 0, continuation: this.#takeFragment(), lengths: [1] };
+    putPgHeader(packet, MCAST_HEADER_SIZE, header);
+    return packet;
+  }
+
   /** The next packet with room for the multicast header in front; null when nothing waits. */
   nextPacket(limit: number): Uint8Array | null {
     if (this.empty) return null;
+    if (this.#revokes) return this.#revocation();
     const pieces: Piece[] = [];
     let room = limit - PG_HEADER_SIZE;
     let payload = 0;
     let cut = false;
-    while (this.#first < this.#queue.length && room > PG_ITEM_OVERHEAD && !cut) {
+    while (!this.empty && room > PG_ITEM_OVERHEAD && !cut) {
+      if (this.#first === this.#queue.length) this.#beginBackground();
       const message = this.#queue[this.#first]!;
       const left = message.header.length + message.body.length - message.sent;
       const length = Math.min(left, room - PG_ITEM_OVERHEAD);
@@ -97,6 +127,13 @@ export class Packer {
     const packet = this.#build(pieces, payload, cut);
     this.#compact();
     return packet;
+  }
+
+  #beginBackground(): void {
+    const message = this.#background[this.#firstBackground]!;
+    this.#firstBackground += 1;
+    this.backgroundBytes -= message.header.length + message.body.length;
+    this.#queue.push(message);
   }
 
   #build(pieces: Piece[], payload: number, cut: boolean): Uint8Array {
@@ -121,7 +158,11 @@ export class Packer {
   }
 
   #compact(): void {
-    if (this.#first < 1024 && !this.empty) return;
+    if (2 * this.#firstBackground > this.#background.length) {
+      this.#background = this.#background.slice(this.#firstBackground);
+      this.#firstBackground = 0;
+    }
+    if (this.#first < 1024 && this.#first < this.#queue.length) return;
     this.#queue = this.#queue.slice(this.#first);
     this.#first = 0;
   }

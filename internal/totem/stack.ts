@@ -33,7 +33,7 @@ export interface StackEffects
  *
  * There are two sending queues and two sets of reassembly buffers. Between a change of the ring
  * and the end of synchronization the second ones are used, so that synchronization overtakes what
- * the services had queued, and a message cut in two by the change is finished afterwards.
+ * the services had queued, and a message cut in two by the change is sent afterwards.
  */
 export class RingStack {
   readonly totem: Totem;
@@ -120,6 +120,11 @@ export class RingStack {
     return this.#ordinary.bytes;
   }
 
+  /** The part of {@link queuedBytes} that lets other messages pass. */
+  get backgroundBytes(): number {
+    return this.#ordinary.backgroundBytes;
+  }
+
   get malformed(): number {
     return this.#ordinaryIn.malformed + this.#syncingIn.malformed;
   }
@@ -174,7 +179,10 @@ export class RingStack {
       // beginning, and its sender starts again, so that every member of this ring gets it.
       this.#ordinaryIn = new Assembler();
       this.#ordinary.restartCutMessage();
-    } else this.#ordinaryIn.forget((sender) => came.includes(sender));
+    } else {
+      this.#ordinaryIn.forget((sender) => came.includes(sender));
+      this.#ordinary.revokeCutMessage();
+    }
     this.#assembly = this.#ordinaryIn;
     this.totem.setKin(allMuster ? this.totem.members : []);
     this.#fx.synchronized(allMuster);

@@ -14,7 +14,7 @@ export const CpgFn = {
 
 export const CpgReason = { join: 1, leave: 2, nodeDown: 3, nodeUp: 4, procDown: 5 } as const;
 
-const GROUP_NAME_ROOM = 128;
+export const GROUP_NAME_ROOM = 128;
 const JOIN_SIZE = 168;
 const JOIN_LIST_HEADER = 24;
 const JOIN_LIST_ENTRY = 144;
@@ -27,13 +27,23 @@ export interface CpgProcess {
   pid: number;
 }
 
-function putName(b: Uint8Array, at: number, name: string): void {
-  putU32(b, at, putText(b, at + 8, name, GROUP_NAME_ROOM));
+/** A group's name is bytes, not text: `name` has one character for each. */
+export function putGroupName(b: Uint8Array, at: number, name: string): void {
+  const length = Math.min(name.length, GROUP_NAME_ROOM);
+  putU32(b, at, length);
+  for (let i = 0; i < length; i += 1) b[at + 8 + i] = name.charCodeAt(i);
 }
 
-function getName(b: Uint8Array, at: number): string {
-  return getText(b, at + 8, Math.min(getU32(b, at), GROUP_NAME_ROOM));
+export function getGroupName(b: Uint8Array, at: number): string {
+  const length = Math.min(getU32(b, at), GROUP_NAME_ROOM);
+  let same = length === lastName.length;
+  for (let i = 0; same && i < length; i += 1) same = b[at + 8 + i] === lastName.charCodeAt(i);
+  if (!same) lastName = String.fromCharCode(...b.subarray(at + 8, at + 8 + length));
+  return lastName;
 }
+
+/** Most messages are for the same group as the one before, and need no new string. */
+let lastName = "";
 
 export function encodeProcChange(
   kind: "join" | "leave",
@@ -42,7 +52,7 @@ export function encodeProcChange(
 ): Uint8Array {
   const fn = kind === "join" ? CpgFn.procJoin : CpgFn.procLeave;
   const b = newServiceMessage(ServiceId.cpg, fn, JOIN_SIZE);
-  putName(b, 16, process.group);
+  putGroupName(b, 16, process.group);
   putU32(b, 152, process.pid);
   putU32(b, 160, reason);
   return b;
@@ -50,7 +60,7 @@ export function encodeProcChange(
 
 export function decodeProcChange(b: Uint8Array): (CpgProcess & { reason: number }) | null {
   if (b.length < JOIN_SIZE) return null;
-  return { group: getName(b, 16), pid: getU32(b, 152), reason: getU32(b, 160) };
+  return { group: getGroupName(b, 16), pid: getU32(b, 152), reason: getU32(b, 160) };
 }
 
 export function encodeJoinList(processes: CpgProcess[]): Uint8Array {
@@ -59,7 +69,7 @@ export function encodeJoinList(processes: CpgProcess[]): Uint8Array {
   processes.forEach((process, i) => {
     const at = JOIN_LIST_HEADER + i * JOIN_LIST_ENTRY;
     putU32(b, at, process.pid);
-    putName(b, at + 8, process.group);
+    putGroupName(b, at + 8, process.group);
   });
   return b;
 }
@@ -69,7 +79,7 @@ export function decodeJoinList(b: Uint8Array): CpgProcess[] | null {
   if (b.length < JOIN_LIST_HEADER || size > b.length) return null;
   const processes: CpgProcess[] = [];
   for (let at = JOIN_LIST_HEADER; at + JOIN_LIST_ENTRY <= size; at += JOIN_LIST_ENTRY) {
-    processes.push({ pid: getU32(b, at), group: getName(b, at + 8) });
+    processes.push({ pid: getU32(b, at), group: getGroupName(b, at + 8) });
   }
   return processes;
 }
@@ -98,7 +108,7 @@ function putSource(b: Uint8Array, at: number, node: number): void {
 export function cpgMcastHead(group: string, pid: number, length: number, node: number): Uint8Array {
   if (mould === null || mould.group !== group || mould.pid !== pid || mould.node !== node) {
     const head = newServiceMessage(ServiceId.cpg, CpgFn.mcast, MCAST_HEADER);
-    putName(head, 16, group);
+    putGroupName(head, 16, group);
     putU32(head, 160, pid);
     putSource(head, 168, node);
     mould = { group, pid, node, head };
@@ -117,7 +127,7 @@ export function decodeCpgMcast(b: Uint8Array): CpgMessage | null {
   const length = getU32(b, 152);
   if (b.length < MCAST_HEADER + length) return null;
   return {
-    group: getName(b, 16),
+    group: getGroupName(b, 16),
     pid: getU32(b, 160),
     payload: b.subarray(MCAST_HEADER, MCAST_HEADER + length),
   };
@@ -134,7 +144,7 @@ export interface CpgPartial extends CpgMessage {
 export function encodeCpgPartial(message: CpgPartial, node: number): Uint8Array {
   const length = message.payload.length;
   const b = newServiceMessage(ServiceId.cpg, CpgFn.partialMcast, PARTIAL_HEADER + length);
-  putName(b, 16, message.group);
+  putGroupName(b, 16, message.group);
   putU32(b, 152, message.total);
   putU32(b, 160, length);
   putU32(b, 168, message.pid);
@@ -149,7 +159,7 @@ export function decodeCpgPartial(b: Uint8Array): CpgPartial | null {
   const length = getU32(b, 160);
   if (b.length < PARTIAL_HEADER + length) return null;
   return {
-    group: getName(b, 16),
+    group: getGroupName(b, 16),
     total: getU32(b, 152),
     pid: getU32(b, 168),
     part: getU32(b, 176),
