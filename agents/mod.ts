@@ -5,6 +5,7 @@ import lib from "./lib.sh" with { type: "text" };
 import process from "./muster/process.sh" with { type: "text" };
 import attribute from "./pacemaker/attribute.sh" with { type: "text" };
 import clusterMon from "./pacemaker/ClusterMon.sh" with { type: "text" };
+import controld from "./pacemaker/controld.sh" with { type: "text" };
 import dummy from "./pacemaker/Dummy.sh" with { type: "text" };
 import fenceWatchdog from "./pacemaker/fence_watchdog.sh" with { type: "text" };
 import healthCpu from "./pacemaker/HealthCPU.sh" with { type: "text" };
@@ -29,6 +30,7 @@ export const builtinAgents: BuiltinAgents = {
   "ocf:pacemaker:Stateful": script(stateful),
   "ocf:pacemaker:SysInfo": script(sysInfo),
   "ocf:pacemaker:attribute": script(attribute),
+  "ocf:pacemaker:controld": script(controld),
   "ocf:pacemaker:ifspeed": script(ifspeed),
   "ocf:pacemaker:ping": script(ping),
   "ocf:pacemaker:remote": script(remote),

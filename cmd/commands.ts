@@ -44,6 +44,16 @@ export const commands: Record<string, Command> = {
     load: () => import("./complete/main.ts"),
     subcommand: true,
   },
+  "corosync-ipc": {
+    summary: "serves Corosync's libraries; the ring starts it when a program needs them",
+    load: () => import("./corosync/ipc.ts"),
+    subcommand: true,
+  },
+  "dlm-fence": {
+    summary: "fences a node for the lock manager DLM",
+    load: () => import("./agent/dlm-fence.ts"),
+    subcommand: true,
+  },
   diff: {
     summary: "shows what applying a YAML file would change",
     load: () => import("./config-file/apply.ts"),

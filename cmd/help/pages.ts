@@ -40,6 +40,7 @@ import ring from "../../packaging/docs/ring.md" with { type: "text" };
 import sandbox from "../../packaging/docs/sandbox.md" with { type: "text" };
 import sbd from "../../packaging/docs/sbd.md" with { type: "text" };
 import security from "../../packaging/docs/security.md" with { type: "text" };
+import sharedFileSystems from "../../packaging/docs/shared-file-systems.md" with { type: "text" };
 import troubleshooting from "../../packaging/docs/troubleshooting.md" with { type: "text" };
 import twoNodes from "../../packaging/docs/two-nodes.md" with { type: "text" };
 import upgrade from "../../packaging/docs/upgrade.md" with { type: "text" };
@@ -68,6 +69,7 @@ export const PAGES: Record<string, string> = {
   "known-limits": knownLimits,
   sbd,
   watchdog,
+  "shared-file-systems": sharedFileSystems,
   "remote-nodes": remoteNodes,
   "guest-nodes": guestNodes,
   bundles,
@@ -91,8 +93,10 @@ export const PAGES: Record<string, string> = {
 
 /** Other names for topics. A name that `muster help` has once accepted must keep working. */
 export const ALIASES: Record<string, string> = {
+  dlm: "shared-file-systems",
   explain: "dry-run",
   foresee: "dry-run",
+  gfs2: "shared-file-systems",
   glossary: "concepts",
   remote: "remote-nodes",
 };

@@ -177,6 +177,12 @@ export const Limits = {
   ringUnreadBytes: { manage: 64 * 1024 * 1024, read: 4 * 1024 * 1024 },
   /** All keys that users have added to the ring's map, with their values. */
   ringUserKeyChars: 1024 * 1024,
+  /** Connections of Corosync's libraries; those who may only read get half of them. */
+  libraryClients: 128,
+  /** What such a client may leave unread; then it is cut off. */
+  libraryUnreadBytes: 64 * 1024 * 1024,
+  /** Open iterations of one such client, and its trackers of the map. */
+  libraryHandles: 64,
   /** One message between corosync-qdevice and corosync-qnetd. */
   qdeviceMessageBytes: 32 * 1024,
   /** What either of them may leave unread; then the connection is closed. */

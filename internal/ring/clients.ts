@@ -29,6 +29,7 @@ const MESSAGE_SOURCE = 8;
 export interface Client {
   readonly pid: number;
   readonly right: RingRight;
+  /** The name's bytes, one character for each. */
   group: string | null;
   readonly queue: SocketQueue;
   readonly reader: FrameReader;
@@ -44,8 +45,10 @@ export interface ClientEvents {
   multicast(client: Client, payload: Uint8Array, safe: boolean): void;
   left(client: Client, died: boolean): void;
   request(client: Client, request: unknown): void;
-  /** False while the ring has enough to send: clients are not read then. */
-  mayRead(): boolean;
+  /** A frame that only the library server sends. Returns why it is refused, or null. */
+  library(client: Client, kind: number, body: Uint8Array): string | null;
+  /** False while the ring has enough to send: the client is not read then. */
+  mayRead(client: Client): boolean;
   /** All frames of one read were taken. */
   batchDone(): void;
   log(text: string): void;
@@ -152,18 +155,20 @@ export class ClientServer {
     const sane = client.reader.feed(chunk, (kind, body) => {
       if (kind === FrameKind.multicast || kind === FrameKind.multicastSafe) {
         refusal = this.#multicast(client, kind, body);
+      } else if (kind === FrameKind.libraryMulticast || kind === FrameKind.libraryOrder) {
+        refusal = this.#events.library(client, kind, body);
       } else {
         requests += 1;
         refusal = this.#beyondLimits(client, requests, body) ?? this.#control(client, kind, body);
       }
-      return refusal === null && this.#clients.has(client) && this.#events.mayRead();
+      return refusal === null && this.#clients.has(client) && this.#events.mayRead(client);
     });
     this.#events.batchDone();
     if (!sane || refusal !== null) {
       this.#refuse(client, refusal ?? "sent what is no frame");
       return;
     }
-    if (!this.#events.mayRead() && !client.paused) {
+    if (!this.#events.mayRead(client) && !client.paused) {
       client.paused = true;
       client.socket.pause();
     }
@@ -209,20 +214,25 @@ export class ClientServer {
     if (!covers(client.right, rightToJoin(group)))
       return `only root and hacluster may join group ${group}`;
     if (client.group !== null) return "one connection joins one group";
-    client.group = group;
+    client.group = Buffer.from(group).toString("latin1");
     if (this.#events.join(client)) return null;
     client.group = null;
     return "this process is in that group already";
   }
 
   /** The ring has room again. The engine goes first, or readers who keep sending could take all of it. */
-  resume(): void {
-    this.#resume("manage");
-    this.#resume("read");
+  resume(hasRoom: (client: Client) => boolean = () => true): void {
+    let ready: Client[] | undefined;
+    for (const client of this.#clients) {
+      if (client.paused && hasRoom(client)) ready = [...(ready ?? []), client];
+    }
+    if (ready === undefined) return;
+    this.#resume(ready, "manage");
+    this.#resume(ready, "read");
   }
 
-  #resume(right: RingRight): void {
-    for (const client of this.#clients) {
+  #resume(ready: Client[], right: RingRight): void {
+    for (const client of ready) {
       if (!client.paused || client.right !== right) continue;
       client.paused = false;
       this.#received(client, new Uint8Array(0));

@@ -84,7 +84,7 @@ function votequorum(daemon: RingDaemon, map: Map_): void {
     flag("qdevice_connected", quorum.device.connected);
     u32("qdevice_votes", quorum.device.casts ? quorum.device.votes : 0);
   }
-  if (autoTieBreaker) u32("atb_type", TIE_BREAKERS[Array.isArray(rule) ? "list" : rule]);
+  u32("atb_type", autoTieBreaker ? TIE_BREAKERS[Array.isArray(rule) ? "list" : rule] : 0);
   u32("ev_barrier", daemon.member.quorum.barrier);
   if (expectedVotesTracking) u32("ev_tracking_barrier", daemon.member.quorum.mostExpected);
 }

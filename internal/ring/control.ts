@@ -26,7 +26,12 @@ const HANDLERS: { [Op in RingOp]: Handler<Op> } = {
       nodeId: me.nodeId,
       transport: settings.transport,
       links: daemon.links,
-      nodes: settings.nodes.map((node) => ({ nodeId: node.nodeId, name: node.name })),
+      nodes: settings.nodes.map(({ nodeId, name }) => ({
+        nodeId,
+        name,
+        joinedMs: daemon.joinedMs.get(nodeId),
+      })),
+      detectionMs: settings.timers.token + settings.timers.consensus,
     };
   },
   quorum: (daemon) => ({
@@ -88,10 +93,12 @@ const HANDLERS: { [Op in RingOp]: Handler<Op> } = {
   },
   "cmap-set": (daemon, { key, type, value }) => {
     writeKey(daemon, key, { type, value });
+    daemon.library.mapChanged();
     return null;
   },
   "cmap-delete": (daemon, { key }) => {
     writeKey(daemon, key, null);
+    daemon.library.mapChanged();
     return null;
   },
   "cmap-clear": (daemon, { what = "all" }) => {

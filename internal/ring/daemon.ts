@@ -6,6 +6,7 @@ import { notifySupervisor } from "../host/daemon/mod.ts";
 import { Paths, underRoot } from "../host/os/mod.ts";
 import { Member, type MemberPorts, type RingConfig, type Subsystem } from "../member/mod.ts";
 import type { QuorumStatus } from "../quorum/mod.ts";
+import type { GroupMember } from "../totem/mod.ts";
 import { PacketType } from "../wire/mod.ts";
 import { type Admitted, readAdmitted, withAdmittingKeys } from "./admitted.ts";
 import { type Client, ClientServer, membershipFrame, messageHead } from "./clients.ts";
@@ -15,6 +16,8 @@ import type { Work } from "./cpu-use.ts";
 import { DeviceRegistration } from "./device.ts";
 import { RingExit } from "./exit-codes.ts";
 import { Lateness } from "./lateness.ts";
+import { LibraryLink } from "./library-link.ts";
+import { LibrarySockets } from "./library-sockets.ts";
 import type { RingLog } from "./log.ts";
 import { quorumFrame } from "./quorum-frame.ts";
 import { RingSeqFile } from "./ring-seq.ts";
@@ -46,6 +49,9 @@ export class RingDaemon {
   readonly lateness = new Lateness();
   readonly clients: ClientServer;
   readonly device = new DeviceRegistration(this);
+  readonly library = new LibraryLink(this);
+  /** When each node last joined the ring, by the wall clock. */
+  readonly joinedMs = new Map<number, number>();
   readonly startedAt = Date.now();
   /** Keys of the map that users have set, and that a reload leaves alone. */
   readonly userKeys = new Map<string, CmapValue>();
@@ -108,8 +114,11 @@ export class RingDaemon {
       reconfigured: () => this.#reconfigured(),
       viewChanged: () => this.device.tellView(),
       groupChanged: (change) => this.#toGroup(change.group, membershipFrame(change)),
-      groupMessage: (group, from, payload) =>
-        this.#toGroup(group, messageHead(from, payload.length), payload),
+      groupMessage: (group, from, payload) => this.#deliver(group, from, payload),
+      ringChanged: ({ joined }) => {
+        for (const node of joined) this.joinedMs.set(node, Date.now());
+      },
+      nodesChanged: (change) => this.library.nodesChanged(change),
       quorumChanged: (status) => this.#quorumChanged(status),
     };
   }
@@ -124,11 +133,20 @@ export class RingDaemon {
         this.run(() => {});
       },
       request: (client, request) => answer(this, client, request),
-      mayRead: () => this.member.stack.queuedBytes < SEND_HIGH_BYTES,
+      library: (client, kind, body) => this.library.take(client, kind, body),
+      mayRead: (client) => this.#queuedBefore(client) < SEND_HIGH_BYTES,
       batchDone: () => this.run(() => {}),
       log: (text) => this.log.write("warning", "CPG", text),
     });
   }
+
+  /** What a message of this client would wait for. Those of the libraries let all others pass. */
+  #queuedBefore(client: Client): number {
+    const { queuedBytes, backgroundBytes } = this.member.stack;
+    return client === this.library.client ? queuedBytes : queuedBytes - backgroundBytes;
+  }
+
+  readonly #hasRoom = (client: Client): boolean => this.#queuedBefore(client) < SEND_LOW_BYTES;
 
   /** Resolves to the exit code when the ring has stopped. */
   async start(): Promise<number> {
@@ -146,6 +164,7 @@ export class RingDaemon {
       this.#finished = resolve;
     });
     this.run((now) => this.member.start(transport, now));
+    new LibrarySockets((level, text) => this.log.write(level, "MAIN", text)).listen();
     notifySupervisor("READY=1");
     void this.#warnOfObjections();
     return finished;
@@ -162,6 +181,7 @@ export class RingDaemon {
   admit(byFiles: Admitted = this.admittedByFiles): void {
     this.admittedByFiles = byFiles;
     this.clients.admit(withAdmittingKeys(byFiles, this.userKeys));
+    this.library.admissionChanged();
   }
 
   get work(): Work {
@@ -189,7 +209,7 @@ export class RingDaemon {
     const frames = this.#frames;
     this.member.step(now, step);
     this.#flushClients();
-    if (this.member.stack.queuedBytes < SEND_LOW_BYTES) this.clients.resume();
+    this.clients.resume(this.#hasRoom);
     this.#arm(now);
     if (this.#frames !== frames) this.#orderingMs += performance.now() - now;
   }
@@ -279,6 +299,7 @@ export class RingDaemon {
     if (this.config.settings.quorum.expectedVotesTracking)
       this.#tracked.store(this.member.quorum.mostExpected);
     this.#toAllGroups(quorumFrame(status));
+    this.library.votesChanged();
     for (const watcher of this.quorumWatchers.values()) watcher();
   }
 
@@ -300,9 +321,16 @@ export class RingDaemon {
     }
   }
 
-  #toGroup(group: string, frame: Uint8Array, payload?: Uint8Array): void {
+  #toGroup(group: string, frame: Uint8Array): void {
     for (const client of this.clients.all) {
-      if (client.group === group) this.clients.send(client, frame, payload);
+      if (client.group === group) this.clients.send(client, frame);
+    }
+  }
+
+  #deliver(group: string, from: GroupMember, payload: Uint8Array): void {
+    for (const client of this.clients.all) {
+      if (client.group !== group) continue;
+      this.clients.send(client, messageHead(from, payload.length), payload);
     }
   }
 
@@ -311,6 +339,7 @@ export class RingDaemon {
     this.log.configure(logging);
     for (const warning of warnings) this.log.write("warning", "CFG", warning);
     this.#toAllGroups(jsonFrame(FrameKind.hello, this.member.hello));
+    this.library.mapChanged();
     void this.#warnOfObjections();
     this.admitting = this.admitting
       .then(async () => this.admit(await this.#readAdmitted()))

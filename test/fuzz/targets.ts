@@ -1,5 +1,6 @@
 import { engineTargets } from "./engine.ts";
 import { frameTargets } from "./frames.ts";
+import { libraryTargets } from "./libraries.ts";
 import type { Target } from "./mutator.ts";
 import { packetTargets } from "./packets.ts";
 import { pcsd } from "./pcsd.ts";
@@ -14,6 +15,7 @@ export const targets: Record<string, Target> = {
   ...textTargets,
   ...engineTargets,
   ...qdeviceTargets,
+  ...libraryTargets,
   ...remoteTargets,
   ...siteTargets,
   pcsd,

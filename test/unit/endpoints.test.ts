@@ -79,7 +79,7 @@ function shown(limit: number | object): string {
 test("the limits of the endpoints are listed with their values", () => {
   const listed = Object.fromEntries(rows("Limits"));
   const due = Object.entries(Limits).filter(
-    ([name]) => name in listed || /^(pcsd|local|ring|remote|xpath)/.test(name),
+    ([name]) => name in listed || /^(pcsd|library|local|ring|remote|xpath)/.test(name),
   );
   expect(listed).toEqual(Object.fromEntries(due.map(([name, limit]) => [name, shown(limit)])));
 });

@@ -50,6 +50,7 @@ const allowed: Record<string, string[]> = {
   host: node,
   member,
   ring: [...member, "host"],
+  "corosync-ipc": [...member, "host", "ring"],
   overview: [...node, "status"],
   drill: [...node, "status", "overview"],
   api: [...node, "overview", "status", "pcs", "host", "web", "timeline", "config-file"],

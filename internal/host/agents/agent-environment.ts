@@ -4,6 +4,12 @@ import { rootPrefix, underRoot } from "../os/paths.ts";
 import { makeOpenFolder } from "../os/umask.ts";
 import { ownCommand, toolsFolder } from "./agents.ts";
 
+/**
+ * dlm_controld looks on its PATH for dlm_stonith, whose original needs Pacemaker's fencer. Ours is the
+ * only file in this folder, and is found whichever agent starts dlm_controld.
+ */
+const DLM_FOLDER = "/usr/lib/muster/dlm";
+
 /** Runs before agents do: /run is empty after a boot. */
 export function makeAgentFolders(): void {
   for (const folder of ["/run/resource-agents", "/run/muster"]) {
@@ -32,6 +38,7 @@ export function baseEnvironment(): Record<string, string> {
     env["PATH"] = `${tools}:${env["PATH"]}`;
     env["HA_SBIN_DIR"] = tools;
   }
+  if (existsSync(underRoot(DLM_FOLDER))) env["PATH"] = `${underRoot(DLM_FOLDER)}:${env["PATH"]}`;
   if (rootPrefix() !== "") env["HA_VARRUN"] = underRoot("/run");
   return env;
 }

@@ -53,7 +53,10 @@ export interface QuorumAnswer extends QuorumStatus {
 export interface StatusAnswer {
   nodeId: number;
   transport: Transport;
-  nodes: { nodeId: number; name: string | null }[];
+  /** `joinedMs`: when the node last joined this node's ring, by the wall clock. */
+  nodes: { nodeId: number; name: string | null; joinedMs?: number | undefined }[];
+  /** The longest time from a node's failure to the next ring. Older rings do not tell it. */
+  detectionMs?: number;
   links: LinkStatus[];
 }
 

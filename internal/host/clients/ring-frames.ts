@@ -9,6 +9,9 @@ export const FrameKind = {
   leave: 3,
   request: 4,
   multicastSafe: 5,
+  /** From the library server alone: a `LibraryOrder`, and a group's message as it goes on the wire. */
+  libraryOrder: 6,
+  libraryMulticast: 7,
   /** From the ring. */
   hello: 17,
   membership: 18,
@@ -16,6 +19,9 @@ export const FrameKind = {
   quorum: 20,
   reply: 21,
   refused: 22,
+  /** To the library server: `LibraryNews`, and u32 node id with a message as it is on the wire. */
+  libraryNews: 23,
+  libraryMessage: 24,
 } as const;
 
 export const FRAME_HEADER = 5;

@@ -68,7 +68,7 @@ function checksum(bytes: Buffer): number {
   return ~sum & 0xffff;
 }
 
-function ipv6Bytes(address: string): Buffer {
+export function ipv6Bytes(address: string): Buffer {
   const bare = address.split("%")[0]!;
   const [left = "", right] = bare.split("::");
   const groups = (text: string): number[] =>

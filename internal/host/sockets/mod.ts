@@ -1,5 +1,11 @@
 /** UDP, packet and Unix sockets, and the addresses of this machine. */
-export { announcement } from "./announcement.ts";
+export {
+  hasWaitingConnection,
+  listenAbstract,
+  refuseWaitingConnections,
+  signalConnections,
+} from "./abstract-listener.ts";
+export { announcement, ipv6Bytes } from "./announcement.ts";
 export { anyAddress } from "./any-address.ts";
 export { watchInterface } from "./interface-watch.ts";
 export { interfaceOf, ownAddresses } from "./own-addresses.ts";

@@ -81,6 +81,58 @@ test.each(scripts)("%s: meta-data reads well, unknown actions are refused", asyn
   expect((await run(name, "fly")).code).toBe(3);
 });
 
+describe("controld", () => {
+  const name = "ocf:pacemaker:controld";
+  const tools = join(root, "dlm-tools");
+  const fencings = join(tools, "fencings");
+  const program = (path: string, text: string): void => {
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+  };
+  const path = process.env["PATH"];
+  beforeAll(() => {
+    process.env["PATH"] = `${tools}:${path}`;
+    const comms = join(root, "sys/kernel/config/dlm/cluster/comms/1");
+    for (const folder of [comms, join(root, "run/dlm_controld")])
+      mkdirSync(folder, { recursive: true });
+    writeFileSync(join(comms, "addr_list"), "192.0.2.1\n");
+    program(
+      join(tools, "dlm_controld"),
+      `(for i in $(seq 300); do sleep 0.2; done) >/dev/null 2>&1 &
+      echo $! >${root}/run/dlm_controld/dlm_controld.pid; echo "$*" >${tools}/options`,
+    );
+    program(join(tools, "crm_attribute"), `cat ${tools}/fencing-enabled`);
+    program(join(tools, "crm_node"), "echo n1");
+    program(join(tools, "stonith_admin"), `echo "$*" >>${fencings}`);
+  });
+  afterAll(() => {
+    process.env["PATH"] = path;
+  });
+
+  test("it does not start a daemon that could not fence", async () => {
+    writeFileSync(join(tools, "fencing-enabled"), "false");
+    expect((await run(name, "start")).stderr).toContain("dlm_stonith is missing");
+    program(join(root, "usr/lib/muster/dlm/dlm_stonith"), "exec muster dlm-fence");
+    expect(await codes(name, ["start", "monitor"])).toEqual([6, 7]);
+  });
+
+  test("start and stop; the number of another process is not the daemon", async () => {
+    writeFileSync(join(tools, "fencing-enabled"), "true");
+    writeFileSync(join(root, "run/dlm_controld/dlm_controld.pid"), `${process.pid}\n`);
+    expect(await codes(name, ["monitor", "start", "monitor", "stop", "monitor"])).toEqual([
+      7, 0, 0, 0, 7,
+    ]);
+    expect(readFileSync(join(tools, "options"), "utf8")).toBe("-s 0\n");
+    expect(existsSync(fencings)).toBe(false);
+  });
+
+  test("a lockspace without its daemon gets the node fenced", async () => {
+    mkdirSync(join(root, "sys/kernel/dlm/web"), { recursive: true });
+    expect(await codes(name, ["monitor", "stop"])).toEqual([1, 1]);
+    expect(readFileSync(fencings, "utf8")).toBe("--reboot n1 --tag controld\n".repeat(2));
+  });
+});
+
 describe("Dummy", () => {
   const name = "ocf:pacemaker:Dummy";
 

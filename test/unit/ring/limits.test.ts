@@ -23,6 +23,7 @@ beforeEach(() => {
     multicast() {},
     left() {},
     request() {},
+    library: () => null,
     mayRead: () => true,
     batchDone() {},
     log() {},

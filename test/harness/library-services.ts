@@ -1,0 +1,41 @@
+/** The services of the library server on a ring that is made up. */
+import { handle } from "../../internal/corosync-ipc/service.ts";
+import { Services } from "../../internal/corosync-ipc/services.ts";
+
+const ANSWERS = {
+  groups: [{ nodeId: 1, pid: 7, group: "g" }],
+  cmap: [
+    { key: "my.number", type: "u32", value: 7 },
+    { key: "totem.key", type: "str", value: "secret" },
+  ],
+  quorum: { names: { 1: { addresses: ["fd00::1"] } } },
+  status: { transport: "knet", nodes: [{ nodeId: 1 }], links: [] },
+};
+
+export function libraryServices() {
+  /** What the ring was told, asked and given to send. */
+  const told: unknown[] = [];
+  const timers: (() => void)[] = [];
+  const ring = {
+    nodeId: 1,
+    order: (order) => told.push(order),
+    multicast: (head, payload) => told.push(Buffer.concat([head, payload])),
+    async ask(op, request) {
+      if (!(op in ANSWERS)) told.push({ op, ...request });
+      return { ok: true, value: ANSWERS[op] ?? null };
+    },
+  };
+  const timer = (_, callback) => {
+    timers.push(callback);
+    return () => {};
+  };
+  const services = new Services(ring as never, { monotonicMs: () => 0, wallMs: () => 0, timer });
+  const open = (service, right: "read" | "manage" = "manage") => {
+    const events: Buffer[] = [];
+    const session = services[service].open({ right, event: (e) => events.push(Buffer.from(e)) });
+    const call = async (request) => handle(session, request);
+    const code = async (request) => (await call(request))!.readUInt32LE(16);
+    return { events, call, code, close: () => session.closed() };
+  };
+  return { services, told, timers, open };
+}
