@@ -33,28 +33,23 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
   ...SBD_CHECKS,
   {
     id: "dlm",
-    title: "DLM, GFS2, OCFS2 or shared LVM",
-    severity: "critical",
-    effect:
-      "The lock manager DLM cannot connect to muster, " +
-      "so GFS2, OCFS2 and shared LVM volume groups do not start.",
-    next: "Keep Corosync and Pacemaker on this cluster, or use storage that one node mounts at a time.",
+    title: "a user of DLM other than GFS2 and lvmlockd, such as OCFS2",
+    severity: "warning",
+    effect: "muster serves the lock manager DLM, but has not been tried with this user of it.",
+    next: "Try it on a test cluster first. See 'muster help shared-file-systems'.",
     find: (facts) => [
-      ...resourcesUsing(facts, /^ocf:[^:]+:(controld|o2cb|lvmlockd|clvmd?|cmirrord)$/),
+      ...resourcesUsing(facts, /^ocf:[^:]+:(o2cb|clvmd?|cmirrord)$/),
       ...configuredResources(facts)
-        .filter(({ parameters }) => /^(gfs2|ocfs2)$/.test(parameters["fstype"] ?? ""))
-        .map(
-          ({ id, parameters }) => `Resource ${id} mounts a ${parameters["fstype"]} file system.`,
-        ),
-      ...enabled(facts, ["dlm.service"]),
+        .filter(({ parameters }) => parameters["fstype"] === "ocfs2")
+        .map(({ id }) => `Resource ${id} mounts an ocfs2 file system.`),
     ],
   },
   {
     id: "corosync-client",
-    title: "a program that uses Corosync's libraries",
-    severity: "critical",
-    effect: "This program uses Corosync's libraries, which cannot connect to muster.",
-    next: "Keep Corosync and Pacemaker on this cluster.",
+    title: "another program that uses Corosync's libraries, such as Proxmox's",
+    severity: "warning",
+    effect: "muster serves Corosync's libraries, but has not been tried with this program.",
+    next: "Try it on a test cluster first. See 'muster help shared-file-systems'.",
     find: (facts) => enabled(facts, ["pve-cluster.service", "sheepdog.service"]),
   },
   {

@@ -32,8 +32,8 @@ const agent = (name: string, inner = "") => {
 const property = (name: string, value: string) =>
   CIB.replace('<nvpair id="nq"', `<nvpair id="p" name="${name}" value="${value}"/>$&`);
 const enabled = (unit: string) => ({ [`/etc/systemd/system/multi-user.target.wants/${unit}`]: "" });
-const GFS2 =
-  '<instance_attributes id="i"><nvpair id="t" name="fstype" value="gfs2"/></instance_attributes>';
+const OCFS2 =
+  '<instance_attributes id="i"><nvpair id="t" name="fstype" value="ocfs2"/></instance_attributes>';
 
 function withRoot<T>(files: Files, use: (root: string) => T): T {
   const root = mkdtempSync(join(tmpdir(), "muster-check-"));
@@ -83,15 +83,13 @@ const CASES: [string, Files][] = [
     "sbd-settings",
     { ...SBD_PAIR, [CIB_FILE]: CIB.replace('<nvpair id="nq"', `${WATCHDOG_PAIR}$&`) },
   ],
-  ["dlm", agent("ocf:pacemaker:controld")],
-  ["dlm", agent("ocf:heartbeat:Filesystem", GFS2)],
+  ["dlm", agent("ocf:heartbeat:Filesystem", OCFS2)],
   [
     "dlm",
     resource(
-      '<template id="y" class="ocf" provider="heartbeat" type="lvmlockd"/><primitive id="x" template="y"/>',
+      '<template id="y" class="ocf" provider="heartbeat" type="clvm"/><primitive id="x" template="y"/>',
     ),
   ],
-  ["dlm", enabled("dlm.service")],
   ["corosync-client", enabled("pve-cluster.service")],
   ["corosync-2-file", { [CONF]: ONE_LINK.replace(": knet", ": udpu\ncrypto_hash: sha1") }],
   ["corosync-2-file", { [CONF]: ONE_LINK.replace(": knet", ": udp\nsecauth: on") }],
@@ -156,13 +154,22 @@ describe("the command", () => {
       return { code: done.exitCode, text: `${done.stdout}${done.stderr}` };
     });
 
+  test("accepts DLM with GFS2 and shared LVM", () => {
+    const found = [
+      agent("ocf:pacemaker:controld"),
+      agent("ocf:heartbeat:lvmlockd"),
+      agent("ocf:heartbeat:Filesystem", OCFS2.replace("ocfs2", "gfs2")),
+    ].map((files) => check({ ...files, ...enabled("dlm.service") }, "--json").text);
+    expect(found.filter((text) => text.includes('"dlm"'))).toEqual([]);
+  });
+
   test("ends as a monitoring plugin does, and puts critical findings first", () => {
     expect(check({}, "--quiet")).toEqual({ code: 0, text: "" });
     const warned = check(enabled("crm_mon.service"), "--json");
     expect([warned.code, JSON.parse(warned.text).verdict]).toEqual([1, "warning"]);
-    const both = check({ ...enabled("crm_mon.service"), ...enabled("dlm.service") });
+    const both = check({ ...enabled("crm_mon.service"), ...agent("stonith:external/ipmi") });
     expect(both.code).toBe(2);
-    expect(both.text).toMatch(/^CRITICAL dlm\n {2}Found: {2}dlm.service is enabled.\n.*WARNING/s);
+    expect(both.text).toMatch(/^CRITICAL fence-plugin\n {2}Found: {2}Resource x .*WARNING/s);
     const broken = check({ [CIB_FILE]: "<cib>" });
     expect([broken.code, broken.text]).toEqual([3, expect.stringContaining(CIB_FILE)]);
   });
@@ -183,7 +190,7 @@ describe("pcs", () => {
         return said(`Expected votes: 2\nFlags: 2Node Quorate\n${votesText(true, 1, 1, 2)}`);
       },
     });
-  const gfs2 = agent("ocf:heartbeat:Filesystem", GFS2)[CIB_FILE].replace(
+  const ocfs2 = agent("ocf:heartbeat:Filesystem", OCFS2)[CIB_FILE].replace(
     '<nvpair id="nq"',
     '<nvpair id="mm" name="maintenance-mode" value="true"/>$&',
   );
@@ -194,8 +201,8 @@ describe("pcs", () => {
     "cluster verify",
     "property set maintenance-mode=false --dry-run",
   ])("%s repeats the check", async (line) => {
-    const { stderr } = await pcsInWorld(line, false, withCib(gfs2));
-    expect(stderr).toMatch(/^Warning: Resource x mounts a gfs2 file system\. .*\[dlm\]$/m);
+    const { stderr } = await pcsInWorld(line, false, withCib(ocfs2));
+    expect(stderr).toMatch(/^Warning: Resource x mounts an ocfs2 file system\. .*\[dlm\]$/m);
   });
 
   const watched = withCib(property("have-watchdog", "true"));
