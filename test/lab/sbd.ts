@@ -44,7 +44,7 @@ async function prepare({ stack }: Cluster): Promise<void> {
   await addHardware(NODES);
   disksInUse = 0;
   if (stack === "reference") for (const node of NODES) must(node, PCSD_LATER);
-  must("node1", `pcs cluster setup test ${NODES.join(" ")} --request-timeout=170`);
+  must("node1", `pcs cluster setup test ${NODES.join(" ")}`);
 }
 
 async function useDisks({ stack }: Cluster, count: number): Promise<void> {
