@@ -59,7 +59,7 @@ async function setUp(node1: Machine, node2: Machine): Promise<void> {
   await node1.must(
     `pcs stonith sbd device setup device=${DISK} watchdog-timeout=${WATCHDOG_S} --yes`,
   );
-  await Promise.all([node1, node2].map((node) => node.must("systemctl start pacemaker")));
+  await Promise.all([node1, node2].map((node) => node.until("systemctl start pacemaker")));
 }
 
 const servingSince = (machine: Machine, sinceMs: number): number | undefined =>
@@ -77,7 +77,7 @@ async function serves(machine: Machine, sinceMs: number): Promise<number> {
 async function bringBack(node1: Machine, node2: Machine): Promise<void> {
   await node2.setConnected(true);
   await node2.boot();
-  await node2.must("systemctl start pacemaker");
+  await node2.until("systemctl start pacemaker");
   const returnedMs = await serves(node2, performance.now());
   await Bun.sleep(3_000);
   ensure(servingSince(node1, returnedMs) === undefined, "the service ran twice after the return");

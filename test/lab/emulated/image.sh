@@ -59,7 +59,7 @@ WantedBy=multi-user.target
 END
 # Emulated, the ring would take its own slowness for a runaway.
 echo 'f /run/muster/ring.runaway' >$root/etc/tmpfiles.d/slow.conf
-printf '[Manager]\nDefaultTimeoutStartSec=600\nDefaultTimeoutStopSec=600\n' >>$root/etc/systemd/system.conf
+printf '[Service]\nTimeoutStartSec=600\nTimeoutStopSec=600\n' | install -D -m 644 /dev/stdin $root/etc/systemd/system/service.d/slow.conf
 # What udev would make for DLM.
 for name in dlm-control dlm-monitor dlm_plock; do echo "L /dev/misc/$name - - - - ../$name"; done >$root/etc/tmpfiles.d/dlm.conf
 mount -t proc proc $root/proc

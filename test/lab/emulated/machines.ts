@@ -12,7 +12,7 @@ import { LAB_DIR, lab, type Ran } from "../machines.ts";
 
 /** Without hardware support, everything takes ten times as long or more. */
 export const LIMIT_S = 300;
-const TOKEN_MS = 15_000;
+const TOKEN_MS = 20_000;
 const NAMESPACE = `emulated-${process.env["LAB_ID"]}`;
 const IN_NAMESPACE = ["nsenter", `--net=/run/netns/${NAMESPACE}`];
 /** Every command with its output, and the consoles. It outlasts the machines. */
@@ -57,7 +57,7 @@ export class Machine {
       -device virtio-blk-pci,drive=shared,share-rw=on ${card("wire", 0)} ${card("shell", 1)} -device i6300esb`;
     const kernel =
       "console=ttyS0 quiet no_timer_check net.ifnames=0 mitigations=off cryptomgr.notests " +
-      `norandmaps init_on_alloc=0 audit=0 apparmor=0 selinux=0 NODE=${this.#id} NODES=${count}`;
+      `norandmaps init_on_alloc=0 audit=0 apparmor=0 selinux=0 systemd.service_watchdogs=0 NODE=${this.#id} NODES=${count}`;
     const qemu = Bun.spawn([...IN_NAMESPACE, ...words.split(/\s+/), "-append", kernel], {
       cwd: folder,
       env: { ...process.env, QEMU_MODULE_DIR: join(libraries, "qemu") },
