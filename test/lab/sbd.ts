@@ -18,10 +18,12 @@ const OBSERVE_MS = 14_000;
 
 /**
  * The original only ends where it would reset the machine (-Z -Z), and leaves the FIFO's timeout
- * alone (-T). Its unit then has the lab cut the power.
+ * alone (-T). In that mode a mere warning of latency would end it too (-5 0).
  */
+const ORIGINAL_OPTIONS = "-T -Z -Z -5 0 ";
+/** When it ends in the place of a reset, its unit has the lab cut the power. */
 const ORIGINAL_IN_A_CONTAINER = `
-sed -i 's/^SBD_OPTS="/&-T -Z -Z /; $ a SBD_MOVE_TO_ROOT_CGROUP=no' /etc/default/sbd
+sed -i 's/^SBD_OPTS="/&${ORIGINAL_OPTIONS}/; $ a SBD_MOVE_TO_ROOT_CGROUP=no' /etc/default/sbd
 mkdir -p /etc/systemd/system/sbd.service.d
 cat >/etc/systemd/system/sbd.service.d/lab.conf <<'END'
 [Service]
@@ -54,7 +56,11 @@ async function useDisks({ stack }: Cluster, count: number): Promise<void> {
   if (disksInUse > 0) stopAll();
   must("node1", `pcs stonith sbd device setup ${devices} --yes`);
   must("node1", `pcs stonith sbd enable ${devices} watchdog=${WATCHDOG} --no-watchdog-validation`);
-  if (stack === "reference") for (const node of NODES) must(node, ORIGINAL_IN_A_CONTAINER);
+  if (stack === "reference") {
+    for (const node of NODES) must(node, ORIGINAL_IN_A_CONTAINER);
+    // On these slow disks, the original would not find a free slot within its watchdog timeout.
+    for (const node of NODES) must("node1", `sbd -d ${disks.join(" -d ")} allocate ${node}`);
+  }
   must("node1", "pcs cluster start --all --wait=120");
   if (disksInUse > 0) must("node1", `pcs stonith update fence devices=${disks.join(",")}`);
   else {
@@ -185,7 +191,8 @@ async function ourDisk(cluster: Cluster): Promise<string> {
   await whole();
   readAlike();
   stopAll();
-  must("node1", `${OUR_SBD} create && ${OUR_SBD} allocate node2`);
+  must("node1", `${OUR_SBD} create`);
+  for (const node of NODES) must("node1", `${OUR_SBD} allocate ${node}`);
   must("node1", "pcs cluster start --all --wait=120");
   readAlike();
   ensure(must("node1", `${OUR_SBD} ping node2`) === "", "the original does not answer our ping");
@@ -208,7 +215,7 @@ async function takeOver(cluster: Cluster): Promise<string> {
       on(node, "systemctl enable pcsd; systemctl kill -s KILL pcsd-ruby.service pcsd.service");
       must(
         node,
-        "rm -r /etc/systemd/system/sbd.service.d; sed -i 's/-T -Z -Z //' /etc/default/sbd",
+        `rm -r /etc/systemd/system/sbd.service.d; sed -i 's/${ORIGINAL_OPTIONS}//' /etc/default/sbd`,
       );
       must(node, "DEBIAN_FRONTEND=noninteractive apt-get -qq -y install /root/muster.deb");
       must(node, "apt-get -qq -y purge '~c' && test -x /usr/sbin/fence_sbd");
