@@ -47,7 +47,7 @@ const libraries: Target = async (change) => {
     throw error;
   } finally {
     client.close();
-    for (const sent of told.filter(Buffer.isBuffer)) {
+    for (const sent of told.filter((one) => one instanceof Uint8Array)) {
       const message = sent[0] === 3 ? decodeCpgMcast(sent) : decodeCpgPartial(sent);
       assert(message !== null, "a malformed message went to the ring");
     }

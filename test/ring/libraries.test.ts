@@ -22,17 +22,19 @@ afterEach(() => {
 });
 afterAll(() => rings.stopAll());
 
-async function connect(service) {
+async function connect(service: string) {
   clients.push(await LibqbClient.connect(PREFIX + service));
   return clients.at(-1)!;
 }
 
-const join = (group, pid, flags = 0) => request(0, 168, { ...named(group), 152: pid, 160: flags });
-const multicast = (text) => request(2, 40 + text.length, { 32: text.length, 40: text });
-const words = (event, ...offsets) => offsets.map((at) => event.readUInt32LE(at));
-const logged = (text) => eventually(() => rings.log(1).includes(text));
+const join = (group: string, pid: number, flags = 0) =>
+  request(0, 168, { ...named(group), 152: pid, 160: flags });
+const multicast = (text: string) => request(2, 40 + text.length, { 32: text.length, 40: text });
+const words = (event: Buffer | undefined, ...offsets: number[]) =>
+  offsets.map((at) => event!.readUInt32LE(at));
+const logged = (text: string) => eventually(() => rings.log(1).includes(text));
 
-async function member(group, pid) {
+async function member(group: string, pid: number) {
   const client = await connect("cpg");
   expect(await client.code(join(group, pid))).toBe(OK);
   expect(words(await client.event(), 0, 168)).toEqual([CHANGE, 1]);
@@ -89,7 +91,7 @@ test.each(["muster", "\xef\xbb\xbfmuster"])(
 
 test("the map is read, and its changes are announced", async () => {
   const client = await connect("cmap");
-  const get = (key) => client.call(request(2, 288, { ...named(key), 280: 64 }));
+  const get = (key: string) => client.call(request(2, 288, { ...named(key), 280: 64 }));
   expect((await get("totem.cluster_name")).toString("utf8", 40)).toBe("test\0");
   expect(words(await get("my.key"), 16)).toEqual([NOT_EXIST]);
   expect(await client.code(request(7, 296, { ...named("my."), 280: 15, 288: 42 }))).toBe(OK);
@@ -100,12 +102,15 @@ test("the map is read, and its changes are announced", async () => {
 });
 
 test.each([
-  ["a request has 40 bytes and needs 140", (client) => client.send(request(2, 40, { 32: 100 }))],
+  [
+    "a request has 40 bytes and needs 140",
+    (client: LibqbClient) => client.send(request(2, 40, { 32: 100 })),
+  ],
   [
     "its shared memory is damaged",
-    (client) => {
-      client.queues[0].put(request(4));
-      client.queues[0].data.fill(0xff);
+    (client: LibqbClient) => {
+      client.queues[0]!.put(request(4));
+      client.queues[0]!.data.fill(0xff);
       return client.send(request(4));
     },
   ],
@@ -124,7 +129,7 @@ test("libraryUnreadBytes: a client that does not read is dropped, and the others
   const bytes = new Uint8Array(1_000_000);
   let heard = 0;
   engine.onMessage = () => (heard += 1);
-  const send = async (count) => {
+  const send = async (count: number) => {
     for (const last = heard + count; heard < last; ) {
       const before = heard;
       engine.port.multicast(bytes);

@@ -5,10 +5,11 @@ import { named, request } from "../harness/libqb-client.ts";
 import { libraryServices } from "../harness/library-services.ts";
 
 const [OK, TRY_AGAIN, NO_MEMORY, BUSY, ACCESS, NOT_EXIST, INTERRUPT] = [1, 6, 8, 10, 11, 12, 16];
-const words = (event, ...offsets) => offsets.map((at) => event.readUInt32LE(at));
+const words = (event: Buffer | undefined, ...offsets: number[]) =>
+  offsets.map((at) => event!.readUInt32LE(at));
 const me = { nodeId: 1, pid: 7, group: "g", reason: 1 };
 const join = request(0, 168, { ...named("g"), 152: 7 });
-const change = (joined, left: (typeof me)[] = []) => ({
+const change = (joined: (typeof me)[], left: (typeof me)[] = []) => ({
   type: "group" as const,
   group: "g",
   members: [],
@@ -59,7 +60,7 @@ test("a process cannot join again until its leaving has been delivered", async (
 test("a message in parts is broken off when the group changes", async () => {
   const { open, services } = libraryServices();
   const client = open("cpg");
-  const part = (kind) => client.code(request(12, 60, { 32: 8, 40: 4, 48: kind }));
+  const part = (kind: number) => client.code(request(12, 60, { 32: 8, 40: 4, 48: kind }));
   await client.call(join);
   services.take(change([me]));
   await part(1);
@@ -70,9 +71,9 @@ test("a message in parts is broken off when the group changes", async () => {
 
 test("libquorum names a new ring only after its nodes, and tells an early loss for the old one", async () => {
   const { open, services } = libraryServices();
-  const nodes = (seq, members, left: number[] = []) =>
+  const nodes = (seq: number, members: number[], left: number[] = []) =>
     services.take({ type: "nodes", ring: { rep: 1, seq }, members, joined: [], left });
-  const votes = (seq, quorate) =>
+  const votes = (seq: number, quorate: boolean) =>
     services.take({
       type: "votes",
       status: { ring: { rep: 1, seq }, quorate },

@@ -5,7 +5,7 @@ import { constants } from "node:os";
 
 const libc = dlopen("libc.so.6", {
   posix_fallocate: { args: ["i32", "i64", "i64"], returns: "i32" },
-  mmap: { args: ["ptr", "u64", "i32", "i32", "i32", "i64"], returns: "i64_fast" },
+  mmap: { args: ["ptr", "u64", "i32", "i32", "i32", "i64"], returns: "i64" },
   munmap: { args: ["ptr", "u64"], returns: "i32" },
   sem_init: { args: ["ptr", "i32", "u32"], returns: "i32" },
   sem_post: { args: ["ptr"], returns: "i32" },

@@ -2,11 +2,17 @@
 import { expect, test } from "bun:test";
 import { fenceForDlm } from "../../../cmd/agent/dlm-fencing.ts";
 
-const success = (completedMs, action = "reboot") => [{ action, state: "success", completedMs }];
+const success = (completedMs: number, action = "reboot") => [
+  { action, state: "success", completedMs },
+];
 const pending = [{ action: "reboot", state: "pending", completedMs: null }];
 
 /** The node is missed at 1000 s. Returns the outcome, the seconds waited and our own requests. */
-async function outcome(historyAt, joinedMs = 0, rebootFails: string | null = null) {
+async function outcome(
+  historyAt: (seconds: number) => unknown,
+  joinedMs = 0,
+  rebootFails: string | null = null,
+) {
   let [nowMs, requests] = [0, 0];
   const failure = await fenceForDlm(
     { failedMs: 1_000_000, joinedMs, detectionMs: 8_000 },
@@ -15,7 +21,7 @@ async function outcome(historyAt, joinedMs = 0, rebootFails: string | null = nul
       async sleep(ms) {
         nowMs += ms;
       },
-      history: async () => historyAt(nowMs / 1000),
+      history: async () => historyAt(nowMs / 1000) as never,
       async reboot() {
         requests += 1;
         return rebootFails;
@@ -26,7 +32,7 @@ async function outcome(historyAt, joinedMs = 0, rebootFails: string | null = nul
 }
 
 test("the cluster's own fencing is awaited, however long its delay", async () => {
-  const history = (s) => (s < 5 ? [] : s < 90 ? pending : success(1_090_000));
+  const history = (s: number) => (s < 5 ? [] : s < 90 ? pending : success(1_090_000));
   expect(await outcome(history)).toEqual([null, 90, 0]);
 });
 

@@ -21,7 +21,8 @@ function node() {
     changed: (change) => engineHeard.push(change),
     message() {},
   });
-  const text = (list) => list.map((m) => [m.pid, m.reason].filter(Boolean).join(":")).join(" ");
+  const text = (list: { pid: number; reason?: number }[]) =>
+    list.map((m) => [m.pid, m.reason].filter(Boolean).join(":")).join(" ");
   groups.library.listener = {
     changed: ({ members, left, joined }) => heard.push([members, left, joined].map(text).join("/")),
     ringChanged: ({ members }) => heard.push(`ring ${members}`),
@@ -31,8 +32,8 @@ function node() {
     for (const message of sent.splice(0)) groups.deliver(message[0]!, 1, message);
   };
   /** `lists`: the pids of each other node; a pid begins with its node's id. */
-  const newRing = (transitional, ...lists) => {
-    const members = [1, ...lists.map((pids) => Math.floor(pids[0] / 10))];
+  const newRing = (transitional: number[], ...lists: number[][]) => {
+    const members = [1, ...lists.map((pids) => Math.floor(pids[0]! / 10))];
     groups.syncInit({ ring: { rep: 1, seq: 1 }, members, transitional });
     const own = groups.syncMessages().filter((message) => message[0] === CpgFn.joinList);
     for (const message of own) groups.deliver(CpgFn.joinList, 1, message);
@@ -99,7 +100,7 @@ test("a message passes all background messages but the one that is begun", () =>
 test("beside Corosync, a message that a new ring has cut in two reaches old and new members", () => {
   const [packer, old, corosyncDrops] = [new Packer(), new Assembler(), [] as number[]];
   const heard: number[] = [];
-  const take = (packet) =>
+  const take = (packet: Uint8Array) =>
     old.take(1, packet, (message) => heard.push(splitGroup(message)!.body[0]!));
   for (const mark of [1, 2, 3]) packer.push("a", Buffer.alloc(1500, mark));
   take(packer.nextPacket(1000)!.subarray(MCAST_HEADER_SIZE));
