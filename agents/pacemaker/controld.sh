@@ -87,7 +87,7 @@ check_programs() {
 
 load_kernel_part() {
     [ -d "$CONFIGFS/dlm" ] && return
-    modprobe dlm || fail $OCF_ERR_INSTALLED "The kernel has no module dlm"
+    [ -d /sys/module/dlm ] || modprobe dlm || fail $OCF_ERR_INSTALLED "The kernel has no module dlm"
     [ -d "$CONFIGFS/dlm" ] || mount -t configfs configfs "$CONFIGFS" || fail $OCF_ERR_INSTALLED "Cannot mount $CONFIGFS"
 }
 

@@ -61,7 +61,7 @@ END
 echo 'f /run/muster/ring.runaway' >$root/etc/tmpfiles.d/slow.conf
 printf '[Service]\nTimeoutStartSec=600\nTimeoutStopSec=600\n' | install -D -m 644 /dev/stdin $root/etc/systemd/system/service.d/slow.conf
 # What udev would make for DLM.
-for name in dlm-control dlm-monitor dlm_plock; do echo "L /dev/misc/$name - - - - ../$name"; done >$root/etc/tmpfiles.d/dlm.conf
+echo "L /dev/misc - - - - ." >$root/etc/tmpfiles.d/dlm.conf
 mount -t proc proc $root/proc
 mount --rbind /dev $root/dev
 DEBIAN_FRONTEND=noninteractive PATH=/usr/sbin:/usr/bin chroot $root bash -ec '
