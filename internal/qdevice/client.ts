@@ -52,6 +52,8 @@ export class DeviceClient {
   #casts: boolean | null = false;
   /** The arbitrator has been told of the present ring. */
   #reported = false;
+  /** It has not been told of that ring's quorum yet. */
+  #quorumDue = false;
   #leaseEndsMs = 0;
   /** The echo that is under way; no `seq` while the ring has yet to show that it runs. */
   #echo: { seq?: number; sentMs: number } | null = null;
@@ -216,10 +218,16 @@ export class DeviceClient {
     this.#reported = true;
     this.#connection?.request({ type: "node-list", list: "membership", ring, nodes, heuristics });
     // While the ring waits for the vote, its quorum is still that of the ring before.
-    if (this.#casts !== null) this.#sendQuorum();
+    if (this.#casts === null) this.#quorumDue = true;
+    else this.#sendQuorum();
   }
 
+  /**
+   * Sent for every ring, also if the quorum is as before. The original's lms may answer the list of
+   * members by outdated lists, and corrects that only when it gets this one.
+   */
   #sendQuorum(): void {
+    this.#quorumDue = false;
     const { quorate, members } = this.#view;
     const nodes = members.map((nodeId) => ({ nodeId, state: "member" as const }));
     this.#connection?.request({ type: "node-list", list: "quorum", quorate, nodes });
@@ -233,7 +241,10 @@ export class DeviceClient {
       return;
     }
     const counts = this.#reported && ring !== undefined && isSameRing(ring, this.#view.ring);
-    if (counts && (vote === "ack" || vote === "nack")) this.#cast(vote === "ack");
+    if (counts && (vote === "ack" || vote === "nack")) {
+      this.#cast(vote === "ack");
+      if (this.#quorumDue) this.#sendQuorum();
+    }
     if (type !== "vote-info") return;
     if (this.#unansweredPolls > Limits.qdevicePolls) {
       this.#lost(settings, "it sends votes faster than the ring takes them");
