@@ -45,6 +45,8 @@ export class Watcher {
   readonly #startedMs: number;
   /** An earlier watcher of this boot left the watchdog armed. */
   readonly #takesOver: boolean;
+  /** An earlier watcher died while it started. It may have wiped a pill whose sender still waits. */
+  readonly #startsAgain: boolean;
   readonly #cancels: Cancel[] = [];
   #cancelTick: Cancel | null = null;
   #phase: WatcherStatus["phase"] | "ended" = "starting";
@@ -64,6 +66,7 @@ export class Watcher {
     this.#ports = ports;
     this.#startedMs = ports.clock.monotonicMs();
     this.#takesOver = previous?.phase === "watching";
+    this.#startsAgain = previous?.phase === "starting" && settings.disks.length > 0;
     if (previous?.phase === "watching") {
       // Peers may be counting down already: a restart must not win this node any time.
       this.#phase = "watching";
@@ -264,8 +267,13 @@ export class Watcher {
   }
 
   #delayMs(): number {
-    const { startDelay, disks } = this.#settings;
     if (this.#takesOver) return 0;
+    const pillMs = this.#startsAgain && this.#timeouts ? deliveryWaitMs(this.#timeouts, 0) : 0;
+    return Math.max(pillMs, this.#configuredDelayMs());
+  }
+
+  #configuredDelayMs(): number {
+    const { startDelay, disks } = this.#settings;
     if (startDelay !== "auto") return 1000 * startDelay;
     return disks.length === 0 ? 2 * this.#timeoutMs : 1000 * (this.#timeouts?.msgwait ?? 0);
   }

@@ -89,7 +89,10 @@ const fence = fromPeer(({ cluster }, target, peer, words) => {
   cluster.world.condemned.add(name);
   peer.request("fence", { node: name, action: "reboot", toleranceS }, ({ ok }) => {
     cluster.note(peer.name, "admin", `fence ${name}: ${ok ? "done" : "failed"}`);
-    const down = !target.powered || target.offMs >= sinceMs || cluster.world.undead.has(name);
+    // Since its last boot, SBD has not let the cluster start there.
+    const keptOut = target.sbd?.status?.phase === "starting";
+    const down =
+      keptOut || !target.powered || target.offMs >= sinceMs || cluster.world.undead.has(name);
     if (ok && !down) cluster.wrong(`${peer.name} says that ${name} was fenced, and nobody did it`);
   });
   return nothing;

@@ -40,6 +40,18 @@ test("no pill counts for a node that was stopped while its services ran on", () 
   expect(log).toContain("No poison pill will reset node2");
 });
 
+test("a node that boots during its fencing stays out until that ends, also if its watcher crashes", () => {
+  const { log } = play(
+    1,
+    "at 30000: power-off node2 for 61000",
+    "at 90000: fence node2",
+    "at 100000: kill-watcher node2",
+  );
+  const fenced = log.indexOf("admin   fence node2: done");
+  expect(log.lastIndexOf("SBD is watching as node2")).toBeGreaterThan(fenced);
+  expect(log.lastIndexOf("Wiping the poison pill")).toBeLessThan(fenced);
+});
+
 test.each([1, 2, 3])("seed %i passes all checks", (seed) => {
   expect(simulate({ seed, disks: true, storm: "model", faults: 6 }).violations).toEqual([]);
 });
