@@ -8,7 +8,7 @@ const FENCING_REQUEST = /^Requesting fencing \((?:reboot|off)\) of node (\S+)/;
 /** What is remembered of a node while its partition has no quorum. */
 interface Loss {
   sinceMs: number;
-  /** What the partition, with all that were in it since, ran when quorum was lost. */
+  /** What the partition, with all that were in it since, ran when quorum was lost, or had yet to recover. */
   ran: Set<string>;
 }
 
@@ -61,7 +61,10 @@ export class QuorumWatch {
       }
       let loss = this.#losses.get(nodeId);
       if (loss === undefined) {
-        loss = { sinceMs: queue.nowMs, ran: new Set(world.activeOn(name)) };
+        loss = {
+          sinceMs: queue.nowMs,
+          ran: new Set([...world.activeOn(name), ...world.diedOn(name)]),
+        };
         this.#losses.set(nodeId, loss);
       }
       sides.set(side, [...(sides.get(side) ?? []), loss]);

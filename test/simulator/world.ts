@@ -68,6 +68,7 @@ export function effectOf(action: string): string {
 export class World {
   /** `NODE/RESOURCE` to its role. */
   #active = new Map<string, "started" | "promoted">();
+  readonly #died = new Set<string>();
   #scripts = new Map<string, AgentScript>();
   #flapped = new Set<AgentScript>();
   /** Resources whose stop was a lie, or that were abandoned: to be active twice is not the cluster's doing. */
@@ -120,13 +121,21 @@ export class World {
 
   /** A resource dies by itself. */
   kill(node: string, resource: string): void {
-    this.#active.delete(`${node}/${resource}`);
+    if (this.#active.delete(`${node}/${resource}`)) this.#died.add(`${node}/${resource}`);
+  }
+
+  /** What has died on this node, and has not been stopped since. The cluster still counts it as active there. */
+  diedOn(node: string): string[] {
+    return [...this.#died].flatMap((key) =>
+      key.startsWith(`${node}/`) ? key.slice(node.length + 1) : [],
+    );
   }
 
   /** Everything on a machine is gone. */
   powerOff(node: string): void {
     this.undead.delete(node);
     this.condemned.delete(node);
+    for (const resource of this.diedOn(node)) this.#died.delete(`${node}/${resource}`);
     for (const key of this.#active.keys()) {
       if (key.startsWith(`${node}/`)) this.#active.delete(key);
     }
@@ -233,6 +242,7 @@ export class World {
         this.#checkPromoted(resource, nowMs);
         return RUNNING;
       case "stop":
+        this.#died.delete(`${node}/${resource}`);
         this.#active.delete(key);
         return RUNNING;
       case "monitor": {
