@@ -351,8 +351,8 @@ export const CHINESE = {
   "stays down": "不会恢复",
   "{0} to {1}": "{0}至 {1}",
   "Not predicted:": "无法预测：",
-  "The shorter time is from the operations' last runs, the longer from their timeouts. Noticing a failure takes extra time.":
-    "下限依据各操作上次的耗时，上限依据其超时。发现故障另需时间。",
+  "The shorter time is based on earlier runs of the operations, the longer on their timeouts.":
+    "下限依据各操作上次的耗时，上限依据其超时。",
   "{0} {1} on {2}": "在 {2} 上{0} {1}",
   "(in any case)": "（本来就会执行）",
   "You see what a command would do before it runs.": "命令执行前，先显示它将产生的影响。",

@@ -29,7 +29,7 @@ export const ForecastView: FC<{ forecast: Forecast; isDangerous?: boolean }> = (
             {outages.length > 0 && (
               <small>
                 {t(
-                  "The shorter time is from the operations' last runs, the longer from their timeouts. Noticing a failure takes extra time.",
+                  "The shorter time is based on earlier runs of the operations, the longer on their timeouts.",
                 )}
               </small>
             )}
