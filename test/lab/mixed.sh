@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A machine with the original's pcs beside a cluster of ours: each authenticates to the other's pcsd and
-# asks it; the original adds no node, it only looks. Usage: test/lab/mixed.sh PACKAGE.deb
+# asks it, fetches booth's files, shows the other as a recovery site and restores its backup.
+# Usage: test/lab/mixed.sh PACKAGE.deb
 set -euo pipefail
 skip() { echo "SKIPPED: $1"; exit 0; }
 deb=${1:-}
@@ -33,4 +34,16 @@ says node1 'pcs host auth node3 -u hacluster -p lab' 'node3: Authorized'
 says node1 'pcs pcsd status node3' 'node3: Online'
 token=$(on node3 "python3 -c \"import json; print(json.load(open('/var/lib/pcsd/known-hosts'))['known_hosts']['node1']['token'])\"")
 says node3 "curl -sk -b token=$token https://node1:2224/remote/check_host" 'cluster_configuration_exists'
+on node1 'pcs booth setup sites 192.0.2.1 192.0.2.2 arbitrators 192.0.2.3'
+says node3 'mkdir -p /etc/booth; pcs booth pull node1 && cat /etc/booth/booth.conf' 'site = 192.0.2.2'
+says node2 'pcs booth pull node3 && cat /etc/booth/booth.conf' 'site = 192.0.2.2'
+on node3 'pcs host auth node2 node3 -u hacluster -p lab && pcs cluster setup far node3 --start --wait=120' >/dev/null 2>&1
+says node3 'pcs dr set-recovery-site node1 && pcs dr status' 'Cluster name: test'
+says node1 'pcs dr status' 'Cluster name: far'
+says node1 'pcs dr destroy' 'node3: successful removal'
+on node1 'pcs config backup /lab/ours && pcs cluster stop --all && rm /etc/corosync/authkey' >/dev/null 2>&1
+says node3 'pcs config restore /lab/ours.tar.bz2' 'node1: Succeeded'
+says node1 'pcs cluster start --all --wait=120 && pcs status' 'Online: \[ node1 node2 \]'
+on node3 'pcs config backup /lab/theirs && pcs cluster stop' >/dev/null 2>&1
+says node1 'pcs config restore /lab/theirs.tar.bz2' 'node3: Succeeded'
 echo "mixed.sh: passed"
