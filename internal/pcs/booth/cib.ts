@@ -72,7 +72,7 @@ export async function boothCreate(
   await context.pushCib();
   if (context.env.cib.live && (await startsAllAtBoot(context))) {
     context.report.warning(
-      "booth.service is enabled: at boot it starts booth as on an arbitrator, and that keeps the " +
+      "booth.service is enabled: at boot it starts booth as on an arbitrator, which can keep the " +
         "cluster from starting. Run 'systemctl disable booth.service' on every node of this cluster",
     );
   }

@@ -113,7 +113,7 @@ test("an arbitrator's daemon is a unit of its instance", async () => {
 
 test.each([
   ["booth disable", "still starts booth@booth at boot"],
-  ["booth create ip 192.0.2.9 --name two", "keeps the cluster from starting"],
+  ["booth create ip 192.0.2.9 --name two", "can keep the cluster from starting"],
 ])("%s warns if Debian's booth.service is enabled", async (line, warning) => {
   const said = async (unit: string) => {
     const service = async (name: string) => ({
