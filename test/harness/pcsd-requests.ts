@@ -17,6 +17,8 @@ export const validInputs: Record<string, object> = {
   "/remote/remove_file": { data_json: { f: { type: "pcmk_remote_authkey" } } },
   "/remote/set_corosync_conf": { corosync_conf: "totem {\n cluster_name: c\n}\n" },
   "/remote/check_sbd": { watchdog: "/dev/watchdog", device_list: ["/dev/a"] },
+  "/remote/check_agents": { question: { agents: ["systemd:haproxy"] } },
+  "/remote/check_node": { question: { node: "node1", budgetMs: 1000 } },
   "/remote/set_sbd_config": { config: "SBD_STARTMODE=always\n" },
   "/remote/manage_services": {
     data_json: { a: { type: "service_command", service: "pacemaker_remote", command: "start" } },

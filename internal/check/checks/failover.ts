@@ -27,7 +27,8 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
     next: "Remove what keeps them from the other nodes. If this is intended, acknowledge the finding.",
     *find({ cluster, failure, after }) {
       const { kind, subject, lost, remarks } = failure;
-      if (kind !== "node" || lost.length === 0) return;
+      // The finding about maintenance mode says that nothing is recovered.
+      if (kind !== "node" || lost.length === 0 || cluster.working.config.maintenanceMode) return;
       const isComplete = cluster.members.every(({ available }) => available);
       const cause = remarks[0] === undefined ? explained(cluster, after, failure) : {};
       yield {

@@ -250,6 +250,18 @@ test("a reader learns what came of the ring's last reload", async () => {
   expect(await answer.text()).toEndWith("corosync-cmapctl -b config.reload_ runtime.muster.");
 });
 
+test("a check's question reaches the node's program, unless it names a file", async () => {
+  machine.world.run = async (argv, stdin) => ({
+    code: 0,
+    stdout: `${argv.join(" ")} ${stdin}`,
+    stderr: "",
+  });
+  const answer = await ask("hacluster", "/remote/check_node");
+  expect(await answer.text()).toEndWith('muster look nodeReport {"node":"node1","budgetMs":1000}');
+  const path = { question: { agents: ["lsb:/usr/local/bin/app"] } };
+  expect((await ask("ann", "/remote/check_agents", path)).status).toBe(400);
+});
+
 describe("what the original pcs expects", () => {
   test("a node without quorum tells so with 200", async () => {
     machine.world.run = async () => ({ code: 2, stdout: "Quorate: No\n", stderr: "" });

@@ -6,7 +6,7 @@ import { FINDINGS, judge } from "../../../internal/overview/mod.ts";
 import { generatedPage, PAGE } from "../../checks.ts";
 import { madeUpFacts } from "../../harness/overview.ts";
 import { service } from "../../harness/paper-cluster.ts";
-import { answer, ban, CASES, type Case, inspected } from "./cases.ts";
+import { answer, ban, CASES, type Case, inspected, xml } from "./cases.ts";
 
 test.each(CASES.map(([kind, given, fix = ""]) => [kind, given, fix] as const))(
   "finds %s (%#)",
@@ -50,6 +50,15 @@ test.each<[string, Case]>([
       constraints:
         '<rsc_colocation id="c" rsc="web" with-rsc="vip" score="INFINITY"/>' +
         '<rsc_order id="o" first="vip" then="db"/><rsc_order id="p" first="db" then="web"/>',
+    },
+  ],
+  [
+    "maintenance mode, which the overview reports",
+    {
+      cib: (cib) =>
+        void cib
+          .descendants("cluster_property_set")[0]!
+          .append(xml('<nvpair id="m" name="maintenance-mode" value="true"/>')),
     },
   ],
   ["a clone", { resources: `<clone id="c">${service("web")}</clone>`, defaults: "" }],
