@@ -32,6 +32,11 @@ export function planFencing(
     return err(`${node} is not online: its state is '${state}'`);
   if (fencing.targets.some((target) => target.node === node && target.fenceable === "no"))
     return err(`no fence device can fence ${node}; see 'pcs stonith config'`);
+  const wrongPlug = overview.findings.find(
+    (each) => each.kind === "fence-plug-off" && each.nodes.includes(node),
+  );
+  if (wrongPlug !== undefined)
+    return err(`${wrongPlug.text}, so it may switch another machine; see 'muster check'`);
   if (forecast.warnings.some((text) => /no quorum|by its watchdog/.test(text)))
     return err(`the cluster would not survive the loss of ${node}. ${forecast.warnings.join(" ")}`);
   const after = new Map(forecast.placement.map((each) => [each.resource, each]));

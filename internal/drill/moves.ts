@@ -1,7 +1,7 @@
 /** Which moves a drill makes. The scheduler is asked about each of them. */
 import { err, type LocalTime, ok, type Result, shell } from "../base/mod.ts";
 import { drillConstraint, roleInSchema } from "../cib/mod.ts";
-import { unpackStatus, type WorkingSet } from "../scheduler/mod.ts";
+import { primitivesOf, unpackStatus, type WorkingSet } from "../scheduler/mod.ts";
 import { ClusterCopy, type Placement, placementOf } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import {
@@ -28,6 +28,7 @@ interface MovePlan {
   moves: Move[];
   /** What is not tried, and why. */
   leftOut: string[];
+  warnings: string[];
 }
 
 interface Cluster {
@@ -36,7 +37,12 @@ interface Cluster {
   working: WorkingSet;
   placement: Map<string, Placement>;
   services: Service[];
+  /** Those that are not moved, also not together with another. */
+  spared: Service[];
 }
+
+/** The agent pgsql locks a former primary out, even after a planned switchover. */
+const NEEDS_REBUILD = "cannot run on its former primary until the data are copied again";
 
 /** The constraint that makes a move, until `endMs`. */
 export function constraintFor(
@@ -65,8 +71,16 @@ export function planMoves(
   const unknown = names.find((name) => !services.some((service) => isNamed(service, name)));
   if (unknown !== undefined)
     return err(`there is no service '${unknown}'; 'muster status' lists the resources`);
-  const cluster = { cib, time, working, placement: placementOf(working), services };
-  const plan: MovePlan = { moves: [], leftOut: [] };
+  const locking = services.filter(
+    ({ promoted }, index) =>
+      promoted && primitivesOf(resources[index]!).some(({ type }) => type === "pgsql"),
+  );
+  const spared = locking.filter((service) => !names.some((name) => isNamed(service, name)));
+  const cluster = { cib, time, working, placement: placementOf(working), services, spared };
+  const warnings = locking
+    .filter((service) => !spared.includes(service))
+    .map(({ id }) => `After the first move, ${id} ${NEEDS_REBUILD}. See 'muster help database'.`);
+  const plan: MovePlan = { moves: [], leftOut: [], warnings };
   for (const [index, service] of services.entries()) {
     if (names.length > 0 && !names.some((name) => isNamed(service, name))) continue;
     const { managed, isBundle, isClone } = resources[index]!;
@@ -121,6 +135,9 @@ function tryMove(cluster: Cluster, service: Service, from: string, to: string): 
   const followers = others.filter(
     (each) => nodeOf(each, placement) === from && nodeOf(each, after) === to,
   );
+  const spared = [service, ...followers].find((each) => cluster.spared.includes(each));
+  if (spared !== undefined)
+    return err(`afterwards ${spared.id} ${NEEDS_REBUILD}; name it to try that`);
   const unready = [service, ...followers].find(
     (each) => each.promoted && !isPromotableOn(working, each, to),
   );
@@ -138,7 +155,7 @@ export function moveText({ service, from, to, followers }: Move): string {
   return `${nameOf(service)} from ${from} to ${to}${along}`;
 }
 
-export function movePlanLines({ moves, leftOut }: MovePlan): string[] {
+export function movePlanLines({ moves, leftOut, warnings }: MovePlan): string[] {
   const steps = moves.map((move, index) => {
     const also =
       move.disturbed.length > 0 ? ` (this also interrupts ${move.disturbed.join(", ")})` : "";
@@ -149,5 +166,6 @@ export function movePlanLines({ moves, leftOut }: MovePlan): string[] {
       ? ["The drill makes these moves. Each one interrupts the service:", ...steps]
       : []),
     ...(leftOut.length > 0 ? ["It leaves out:", ...leftOut.map((text) => `  ${text}`)] : []),
+    ...warnings.map((text) => `Warning: ${text}`),
   ];
 }

@@ -5,7 +5,7 @@ import {
   planFencing,
   planMoves,
 } from "../../internal/drill/mod.ts";
-import { factsOf, judge } from "../../internal/overview/mod.ts";
+import { type Finding, factsOf, finding, judge } from "../../internal/overview/mod.ts";
 import { whatIf } from "../../internal/pcs/mod.ts";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
 import { placementOf } from "../../internal/status/mod.ts";
@@ -126,7 +126,20 @@ test("a replica without a promotion score is not promoted, also not by way of it
   ]);
 });
 
-async function fencing(node: string, more: Partial<Paper> = {}) {
+test("pgsql is switched over only if it is named, and then with a warning", () => {
+  const paper = {
+    resources: `${service("vip")}<clone id="db-clone">${meta("promotable=true")}${promotableService("db").replace("svc", "pgsql")}</clone>`,
+    constraints: beside("vip", "db-clone", 'score="INFINITY" with-rsc-role="Promoted"'),
+    node: () => pairs("instance_attributes", "master-db=10"),
+  };
+  expect([plan(paper)].flat().filter((line) => /^\d/.test(line))).toEqual([]);
+  const named = planMoves(paperCluster(paper), TIME, ["db"]);
+  expect(named.ok && movePlanLines(named.value).join("\n")).toMatch(
+    /1\. db-clone.*\nWarning: .*copied again/s,
+  );
+});
+
+async function fencing(node: string, more: Partial<Paper> = {}, checked: Finding[] = []) {
   const device = `<primitive id="fence" class="stonith" type="fence_x">${pairs("instance_attributes", "pcmk_host_list=node1,node2,node3")}</primitive>`;
   const cib = paperCluster({
     properties: "stonith-enabled=true",
@@ -142,7 +155,7 @@ async function fencing(node: string, more: Partial<Paper> = {}) {
   const forecast = await whatIf(cib, { kind: "node-dies", node }, TIME);
   if (!forecast.ok) throw new Error(forecast.error);
   const planned = planFencing(
-    judge(factsOf(working, "node1")),
+    judge(factsOf(working, "node1"), checked),
     placementOf(working),
     node,
     forecast.value,
@@ -169,4 +182,14 @@ test("a fencing is refused of this node, without fencing, and if it would cost t
   expect(await fencing("node3", { event })).toStartWith(
     "the cluster would not survive the loss of node3",
   );
+});
+
+test("a fencing is refused if the device seems to switch another machine", async () => {
+  const wrongPlug = {
+    ...finding("unfenceable", "node3"),
+    kind: "fence-plug-off",
+    text: "Wrong plug",
+  };
+  expect(await fencing("node3", {}, [wrongPlug])).toStartWith("Wrong plug");
+  expect(await fencing("node2", {}, [wrongPlug])).toBeArray();
 });
