@@ -48,6 +48,8 @@ export class IncidentAlerts {
   readonly #deliveries = new Map<string, Delivery>();
   /** For each failure: when it was last seen, and when it last counted as a new fault. */
   readonly #seen = new Map<string, { lastMs: number; countedMs: number }>();
+  /** The last repetition of each failure that keeps coming back. It may be the one that moves or stops the service. */
+  readonly #relapses = new Map<string, Fault>();
   #busyMs = 0;
   #lackedQuorum = false;
 
@@ -58,12 +60,34 @@ export class IncidentAlerts {
   /** Notes a fault. Those with the same `key` are repetitions of one failure. */
   note(text: string | null, key?: string): void {
     if (this.#recipients().length === 0) return;
-    if (key !== undefined && this.#isRelapse(key)) return;
-    if (this.#faults.length === 0) this.#parts.effects.setTimer("node:incidents", TICK_MS);
+    if (!this.#hasWork) this.#parts.effects.setTimer("node:incidents", TICK_MS);
+    if (key !== undefined) this.#relapses.delete(key);
+    if (key !== undefined && this.#isRelapse(key)) {
+      if (this.#relapses.size < MOST_REMEMBERED)
+        this.#relapses.set(key, { atMs: this.#nowMs, text: text && `${text} again` });
+      return;
+    }
+    this.#add({ atMs: this.#nowMs, text });
+    this.#busyMs = this.#nowMs;
+  }
+
+  #add(fault: Fault): void {
     // The oldest fault says where the report begins, so it stays.
     if (this.#faults.length >= MOST_FAULTS) this.#faults.splice(MOST_FAULTS / 2, 1);
-    this.#faults.push({ atMs: this.#nowMs, text });
-    this.#busyMs = this.#nowMs;
+    this.#faults = [...this.#faults, fault].sort((a, b) => a.atMs - b.atMs);
+  }
+
+  /** A series of failures that has ended is reported once more, unless a message has gone out since. */
+  #addEndedSeries(): void {
+    for (const [key, last] of this.#relapses) {
+      if (this.#nowMs - last.atMs < RELAPSE_MS) continue;
+      this.#relapses.delete(key);
+      this.#add(last);
+    }
+  }
+
+  get #hasWork(): boolean {
+    return this.#faults.length > 0 || this.#relapses.size > 0;
   }
 
   #isRelapse(key: string): boolean {
@@ -85,7 +109,11 @@ export class IncidentAlerts {
     const nowMs = this.#nowMs;
     const quorate = membership.quorum?.quorate === true;
     // This node is back in a cluster that went on without it, and that has reported its loss.
-    if (this.#lackedQuorum && quorate && leadership.state === "S_NOT_DC") this.#faults = [];
+    if (this.#lackedQuorum && quorate && leadership.state === "S_NOT_DC") {
+      this.#faults = [];
+      this.#relapses.clear();
+    }
+    this.#addEndedSeries();
     if (!quorate || leadership.dcName !== null) this.#lackedQuorum = !quorate;
     if (!quorate || leadership.state !== "S_IDLE") this.#busyMs = nowMs;
     const recipients = this.#recipients();
@@ -94,7 +122,7 @@ export class IncidentAlerts {
       ({ atMs }) => atMs > reportedMs && nowMs - atMs < RETRY.forMs,
     );
     if (leadership.isDc) for (const recipient of recipients) this.#sendIfDue(recipient);
-    if (this.#faults.length > 0) effects.setTimer("node:incidents", TICK_MS);
+    if (this.#hasWork) effects.setTimer("node:incidents", TICK_MS);
     else this.#lackedQuorum = false;
   }
 

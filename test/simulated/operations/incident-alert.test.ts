@@ -59,7 +59,7 @@ test("what the DC could not send before it died, the next DC sends", () => {
   expect(sent.map(sorted)).toEqual([sorted(`${FAILED}; ${crashOf(dc)}`)]);
 });
 
-test("a service that keeps failing makes one message, and a later failure another", () => {
+test("a service that keeps failing makes one message, one when that ends, and a later failure another", () => {
   const { cluster, sent } = withAlert();
   for (let round = 0; round < 6; round++) {
     cluster.world.kill("node2", "s");
@@ -67,9 +67,10 @@ test("a service that keeps failing makes one message, and a later failure anothe
   }
   expect(sent).toEqual([FAILED]);
   cluster.run(60_000);
+  expect(sent).toEqual([FAILED, `${FAILED} again`]);
   cluster.world.kill("node2", "s");
   cluster.run(15_000);
-  expect(sent).toEqual([FAILED, FAILED]);
+  expect(sent).toEqual([FAILED, `${FAILED} again`, FAILED]);
 });
 
 test("a shutdown in order is no incident, and a node without quorum still sends", () => {
