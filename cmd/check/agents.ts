@@ -25,11 +25,10 @@ import {
 } from "../../internal/host/agents/mod.ts";
 import { rootPrefix, underRoot } from "../../internal/host/os/mod.ts";
 import type { SpawnRequest, SpawnResult } from "../../internal/ports/mod.ts";
+import { HIDDEN } from "../../internal/secrets/mod.ts";
 import { installed } from "./source.ts";
 
 const LONGEST_REASON = 200;
-/** OCF's level for the checks that depend on the host. */
-const HOST_CHECKS = "10";
 
 interface ShownUnit extends Unit {
   load: string;
@@ -164,10 +163,11 @@ async function complaintOf(
   const request = {
     resource: resources[0]!,
     agent,
-    parameters: { ...parameters, crm_feature_set: CRM_FEATURE_SET, OCF_CHECK_LEVEL: HOST_CHECKS },
+    parameters: { ...parameters, crm_feature_set: CRM_FEATURE_SET },
   };
   const options = { env: base, ocfRoot: found.ocfRoot, runFolder: underRoot("/run") };
-  const { value: env, faults } = environmentWithSecrets(agentEnvironment(request, options));
+  const plain = agentEnvironment(request, options);
+  const { value: env, faults } = environmentWithSecrets(plain);
   if (faults[0] !== undefined) return { reason: faults[0] };
   const result = await run({ argv: [...found.argv, "validate-all"], env, timeoutMs });
   if (result.outcome === "timeout") return "late";
@@ -175,11 +175,21 @@ async function complaintOf(
   const isUnknown =
     result.code === Ocf.unimplemented || /^usage:/im.test(result.stdout + result.stderr);
   if (result.outcome === "exited" && (result.code === Ocf.ok || isUnknown)) return null;
-  return { reason: reasonOf(result) };
+  const secrets = Object.keys(env).flatMap((key) => (env[key] === plain[key] ? [] : env[key]!));
+  return { reason: reasonOf(withoutSecrets(result, secrets)) };
 }
 
 export function run(request: SpawnRequest): Promise<SpawnResult> {
   return new Promise((done) => spawn.run(request, done));
+}
+
+/** An agent gets the values that cibsecret keeps out of the CIB, and its complaint goes to all who may read the CIB. */
+export function withoutSecrets(result: SpawnResult, secrets: readonly string[]): SpawnResult {
+  const stderr = secrets
+    .flatMap((secret) => secret.split("\n"))
+    .filter((line) => line !== "")
+    .reduce((text, line) => text.replaceAll(line, HIDDEN), result.stderr);
+  return { ...result, stderr };
 }
 
 /** The agent's own words, if it has any. */

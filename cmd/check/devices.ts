@@ -19,12 +19,14 @@ import {
   readFenceInfo,
 } from "../../internal/host/agents/mod.ts";
 import type { SpawnResult } from "../../internal/ports/mod.ts";
-import { reasonOf, run } from "./agents.ts";
+import { reasonOf, run, withoutSecrets } from "./agents.ts";
 
 /** The exit code of `status` for a plug that is off. */
 const OFF = 2;
 /** Their `status` is about a key on a disk, which only the node itself can register. */
 const NO_POWER_STATE = /^fence_(scsi|mpath)$/;
+
+const RETRY_MS = 1_000;
 
 type Verdict = Pick<DeviceAnswer, "answer" | "reason" | "tookMs">;
 
@@ -77,8 +79,7 @@ class Asker {
     // Agents also end with this code when their options are wrong, and then they say so.
     if (hasEnded && result.code === OFF && tellsPower && !/Failed:/.test(result.stderr))
       return { answer: "off", reason: "", tookMs };
-    if (!hasEnded && result.outcome === "timeout")
-      return { answer: "failed", reason: "it did not answer in time", tookMs };
+    if (!hasEnded && result.outcome === "timeout") return { answer: "late", reason: "", tookMs };
     const isUnknown =
       check === "status" ? succeeded(await this.#ask("monitor", null)) : await this.#lacks(target);
     return {
@@ -104,9 +105,15 @@ class Asker {
 
   async #ask(action: "status" | "monitor" | "list", target: string | null): Promise<SpawnResult> {
     const key = `${action} ${target}`;
-    const result =
-      this.#results.get(key) ??
-      (await this.#run(agentInput(this.#device, action, target, this.#info)));
+    const known = this.#results.get(key);
+    if (known !== undefined) return known;
+    const input = agentInput(this.#device, action, target, this.#info);
+    let result = await this.#run(input);
+    if (result.outcome === "exited" && result.code !== 0 && result.code !== OFF) {
+      // Another node may have had the device's only session.
+      await Bun.sleep(RETRY_MS * (1 + Math.random()));
+      result = await this.#run(input);
+    }
     this.#results.set(key, result);
     return result;
   }
@@ -114,7 +121,11 @@ class Asker {
   async #run(input: string): Promise<SpawnResult> {
     const { value: stdin, faults } = inputWithSecrets(this.#device.id, input);
     if (faults[0] !== undefined) return notRun(faults[0]);
-    return runAgent(this.#device.agent, [], stdin, this.#deadline);
+    const given = new Set(input.split("\n"));
+    const secrets = String(stdin)
+      .split("\n")
+      .flatMap((line) => (given.has(line) ? [] : line.slice(line.indexOf("=") + 1)));
+    return withoutSecrets(await runAgent(this.#device.agent, [], stdin, this.#deadline), secrets);
   }
 }
 

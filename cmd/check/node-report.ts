@@ -44,7 +44,7 @@ export async function nodeReport(
   const disks = machine.enabledUnits.includes("sbd.service")
     ? splitDevices(machine.sbdSettings["SBD_DEVICE"])
     : [];
-  const [agents, units, validated, brokenConfigs, volumes, devices, addresses, msgwait] =
+  const [agents, units, validated, brokenConfigs, volumes, devices, addresses, sbd] =
     await Promise.all([
       agentStates(plan.agents),
       unitStates(plan.units),
@@ -53,7 +53,7 @@ export async function nodeReport(
       volumeSpaces(plan.volumes, budgetMs),
       isFencing().then((busy) => askDevices(busy ? [] : plan.devices, deadline)),
       addressesOf(conf),
-      msgwaitOf(disks, budgetMs),
+      sbdState(disks, budgetMs),
     ]);
   // What the CIB asks of a cluster node, such as SBD disks, a remote node need not have.
   const isRemote = working.nodesByName.get(node)?.isRemote === true;
@@ -76,7 +76,7 @@ export async function nodeReport(
     volumes,
     devices,
     missingAlerts: plan.alerts.filter((path) => path.startsWith("/") && !isExecutable(path)),
-    sbd: { disks, msgwait },
+    sbd,
     findings: runChecks(TAKE_OVER_CHECKS, facts),
     nowMs: Date.now(),
     tookMs: Math.round(performance.now() - begun),
@@ -138,8 +138,13 @@ function spaceOf(path: string): NodeReport["disks"] {
 }
 
 /** A disk that hangs holds up only the program that reads it. */
-async function msgwaitOf([disk]: string[], budgetMs: number): Promise<number | null> {
-  if (disk === undefined) return null;
-  const dump = await within(budgetMs, installed(["sbd", "-d", disk, "dump"], budgetMs));
-  return timeoutsInDump(dump ?? "")?.msgwait ?? null;
+async function sbdState(disks: string[], budgetMs: number): Promise<NodeReport["sbd"]> {
+  const dumps = await Promise.all(
+    disks.map((disk) => within(budgetMs, installed(["sbd", "-d", disk, "dump"], budgetMs))),
+  );
+  return {
+    disks,
+    uuids: dumps.flatMap((dump) => /^UUID\s*: (\S+)$/m.exec(dump ?? "")?.[1] ?? []),
+    msgwait: timeoutsInDump(dumps.join("\n"))?.msgwait ?? null,
+  };
 }

@@ -10,6 +10,7 @@ export function deviceAnswers({ reports }: Cluster): Answer[] {
   return reports.flatMap(({ node, devices }) => devices.map((each) => ({ ...each, node })));
 }
 
+/** In doubt, it does. */
 export function works({ answer }: DeviceAnswer): boolean {
   return answer !== "failed" && answer !== "unknown";
 }

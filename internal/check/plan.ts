@@ -46,7 +46,7 @@ export function planFor(working: WorkingSet, name: string): NodePlan {
     validations: node === undefined ? [] : validations(working, own, node),
     configTests: own.flatMap((service) => {
       const test = service.wanted ? configTestOf(service) : null;
-      return test && node && !needsStorage(service.resource, node)
+      return test && node && !missingOn(node, service.resource).some(isStorage)
         ? { resource: service.id, ...test }
         : [];
     }),
@@ -62,14 +62,16 @@ export function planFor(working: WorkingSet, name: string): NodePlan {
   };
 }
 
-/** A resource that runs has shown that it is valid. One whose storage is elsewhere cannot show it. */
+/**
+ * A resource that runs has shown that it is valid. One that must run with something that is elsewhere
+ * cannot show it: its agent would miss the files, the address or the daemon.
+ */
 function validations(working: WorkingSet, services: Service[], node: Node): Validation[] {
+  if (node.maintenance) return [];
   const due = services
-    .filter(
-      ({ wanted, resource, activeOn }) =>
-        wanted && resource.cls === "ocf" && !activeOn.includes(node),
-    )
-    .filter(({ resource }) => !resource.isConnection && !needsStorage(resource, node))
+    .filter(({ wanted, activeOn }) => wanted && !activeOn.includes(node))
+    .filter(({ resource }) => resource.cls === "ocf" && resource.managed && !resource.isConnection)
+    .filter(({ resource }) => missingOn(node, resource).length === 0)
     .map(({ id, agent, resource }) => ({
       id,
       agent,
@@ -83,13 +85,14 @@ function validations(working: WorkingSet, services: Service[], node: Node): Vali
   }));
 }
 
-function needsStorage(resource: Resource, node: Node): boolean {
+/** What a resource must run with, and a node does not run. */
+function missingOn(node: Node, resource: Resource): Resource[] {
   const needed = new Set(primariesOf(resource));
   // The set grows while it is walked.
   for (const each of needed) for (const primary of primariesOf(each)) needed.add(primary);
   const isHere = ({ xml }: Resource): boolean =>
     node.active.some((active) => active.xml === xml && active.currentRole !== Role.unpromoted);
-  return [...needed].some((each) => isStorage(each) && !isHere(each));
+  return [...needed].filter((each) => !isHere(each));
 }
 
 /** Agents of clones refuse to work without the meta attributes that the cluster gives them. */
@@ -108,6 +111,8 @@ function parametersOf(working: WorkingSet, resource: Resource, node: Node): Reco
   }
   return {
     ...Object.fromEntries(resourceParameters(working, resource, node)),
+    // Level 10 adds the checks that depend on the host. With it, pgsql also edits postgresql.conf.
+    OCF_CHECK_LEVEL: resource.type === "pgsql" ? "0" : "10",
     ...Object.fromEntries(
       Object.entries(meta).map(([name, value]) => [`CRM_meta_${name}`, String(value)]),
     ),

@@ -23,8 +23,11 @@ export type Unit = z.infer<typeof Unit>;
 const DeviceAnswer = z.object({
   device: z.string(),
   target: z.string(),
-  /** `unknown`: the device works, and has no such plug. `answers`: it cannot tell a plug's state. */
-  answer: z.enum(["on", "off", "answers", "unknown", "failed"]),
+  /**
+   * `unknown`: the device works, and has no such plug. `answers`: it cannot tell a plug's state.
+   * `late`: the check's time ran out, which is shorter than a fencing's.
+   */
+  answer: z.enum(["on", "off", "answers", "unknown", "failed", "late"]),
   reason: z.string(),
   tookMs: z.number(),
 });
@@ -55,7 +58,8 @@ export const NodeReport = z.object({
   devices: z.array(DeviceAnswer),
   /** The paths of alert agents that are not executable files. */
   missingAlerts: texts,
-  sbd: z.object({ disks: texts, msgwait: z.number().nullable() }),
+  /** `uuids` has one for each disk whose header could be read and has one. */
+  sbd: z.object({ disks: texts, uuids: texts, msgwait: z.number().nullable() }),
   /** Of the checks that read only this node's files. */
   findings: z.array(Finding),
 });

@@ -39,6 +39,25 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
     },
   },
   {
+    id: "fence-device-slow",
+    title: "a fence device that does not answer within the check's time",
+    severity: "notice",
+    effect: "Whether it can fence is not known.",
+    next: "Give it more time. If it still does not answer, check its address and the network.",
+    *find(cluster) {
+      for (const [id, answers] of answersBy(cluster, ({ answer }) => answer === "late")) {
+        const nodes = [...new Set(answers.map(({ node }) => node))];
+        yield {
+          subject: id,
+          nodes,
+          resources: [id],
+          text: `The fence device ${id} did not answer ${listed(nodes)} in time`,
+          fix: "muster check --timeout 300",
+        };
+      }
+    },
+  },
+  {
     id: "fence-plug-unknown",
     title: "a node whose plug the fence device does not know",
     severity: "critical",
@@ -195,7 +214,7 @@ function fencingNeedsMs(cluster: Cluster, { id, agent, parameters }: FenceDevice
     (name) => parseDurationMs(parameters[name] ?? "") ?? 0,
   );
   const answersMs = deviceAnswers(cluster)
-    .filter((answer) => answer.device === id && works(answer))
+    .filter((answer) => answer.device === id && works(answer) && answer.answer !== "late")
     .map(({ tookMs }) => tookMs);
   const workMs = isSbdAgent(agent)
     ? timersFor(cluster).msgwaitMs

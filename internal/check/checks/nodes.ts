@@ -95,7 +95,14 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
     effect: "A node can miss its poison pill, and count as fenced while it runs.",
     next: "Give SBD_DEVICE the same disks on all nodes.",
     *find(cluster) {
-      const { odd, usual } = outliers(ofMembers(cluster), ({ sbd }) => sbd.disks.toSorted().join());
+      // A disk can have another path on each node.
+      const reports = ofMembers(cluster);
+      const byCount = outliers(reports, ({ sbd }) => sbd.disks.length);
+      const readable = reports.filter(({ sbd }) => sbd.uuids.length === sbd.disks.length);
+      const { odd, usual } =
+        byCount.odd.length > 0
+          ? byCount
+          : outliers(readable, ({ sbd }) => sbd.uuids.toSorted().join());
       if (odd.length > 0)
         yield {
           nodes: odd,

@@ -86,7 +86,7 @@ function reportOf(node: string): Report {
     volumes: [],
     devices: [],
     missingAlerts: [],
-    sbd: { disks: [], msgwait: null },
+    sbd: { disks: [], uuids: [], msgwait: null },
     findings: [],
   };
 }
@@ -137,6 +137,9 @@ export const ban = (id: string, node: string) =>
   `<rsc_location id="ban-${id}-${node}" rsc="${id}" node="${node}" score="-INFINITY"/>`;
 export const answer = (said: Report["devices"][number]["answer"], target = "node1") => ({
   devices: [{ device: "fence", target, answer: said, reason: "why", tookMs: 100 }],
+});
+export const disk = (path: string, uuid: string) => ({
+  sbd: { disks: [path], uuids: [uuid], msgwait: 10 },
 });
 const withOp = (text: string, op: string) =>
   text.replace("</operations>", `<op id="extra" ${op}/>$&`);
@@ -247,6 +250,7 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
   ],
   ["fence-device-fails", { report: answer("failed") }],
   ["fence-plug-unknown", { report: answer("unknown") }],
+  ["fence-device-slow", { reports: answer("late") }, "--timeout"],
   ["fence-plug-off", { report: answer("off") }],
   [
     "fence-timeout",
@@ -265,7 +269,8 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
   ],
   ["key-differs", { report: { files: { "/etc/corosync/authkey": "other" } } }],
   ["key-differs", { report: { files: { "/etc/corosync/authkey": null } } }],
-  ["sbd-differs", { report: { sbd: { disks: ["/dev/a"], msgwait: 10 } } }],
+  ["sbd-differs", { report: disk("/dev/a", "1") }],
+  ["sbd-differs", { reports: disk("/dev/a", "1"), report: disk("/dev/a", "2") }],
   ["clock-differs", { report: { skewMs: -60_000 } }],
   ["address-differs", { report: { addresses: { node1: ["127.0.1.1"] } } }],
   ["hostname-differs", { report: { hostname: "localhost" } }, "set-hostname node2"],

@@ -27,7 +27,7 @@ test.each<[string, Case, number]>([
   ["half of a random delay", { fence: `${HOSTS} pcmk_delay_max=10s` }, 13_030],
   [
     "the wait of a poison pill",
-    { fenceAgent: "fence_sbd", reports: { sbd: { disks: ["/dev/a"], msgwait: 30 } } },
+    { fenceAgent: "fence_sbd", reports: { sbd: { disks: ["/dev/a"], uuids: [], msgwait: 30 } } },
     38_030,
   ],
   ["the wait without fencing", { properties: "stonith-enabled=false" }, 13_030],
@@ -71,7 +71,7 @@ test("every node, link, fence device, arbitrator and SBD disk is tried", () => {
   const { failures } = inspected({
     nodes: 2,
     conf: (text) => text.replace("two_node: 1", DEVICE),
-    reports: { sbd: { disks: ["/dev/a", "/dev/b"], msgwait: 10 } },
+    reports: { sbd: { disks: ["/dev/a", "/dev/b"], uuids: [], msgwait: 10 } },
   });
   expect(failures.map(({ kind, subject }) => `${kind} ${subject}`.trim())).toEqual([
     "node node1",
@@ -112,16 +112,25 @@ test("a promoted role is lost if no other instance has a score", () => {
   expect(failure(withStatus(false), "node", promoted)).toMatchObject({ lost: ["web"] });
 });
 
-test("a node validates what it does not run, unless that needs storage which is elsewhere", () => {
-  const disk = service("disk").replace('type="svc"', 'type="Filesystem"');
-  const resources = `<group id="g">${disk}${service("app")}</group>${service("web")}`;
+test("a node validates what it does not run, unless that needs something which is elsewhere", () => {
+  const vip = service("vip").replace('type="svc"', 'type="IPaddr2"');
+  const resources = `<group id="g">${vip}${service("app")}</group>${service("web")}`;
   const constraints = `${FIRST}${FIRST.replace('"first" rsc="web"', '"second" rsc="g"')}`;
   const { working } = clusterOf(inputOf({ resources, constraints }));
   const validated = (node: string) =>
     planFor(working, node).validations.flatMap((each) => each.resources);
   expect(validated("node1")).toEqual([]);
-  expect(validated("node2")).toEqual(["disk", "web"]);
+  expect(validated("node2")).toEqual(["vip", "web"]);
   expect(planFor(working, "node2").devices[0]?.targets).toEqual(["node1", "node3"]);
+});
+
+test("nothing unmanaged is validated, and pgsql not at the level at which it edits its files", () => {
+  const validations = (given: Case) =>
+    planFor(clusterOf(inputOf({ constraints: FIRST, ...given })).working, "node2").validations;
+  const levelOf = (given: Case) => validations(given)[0]?.parameters["OCF_CHECK_LEVEL"];
+  expect(levelOf({})).toBe("10");
+  expect(levelOf({ resources: service("web").replace("svc", "pgsql") })).toBe("0");
+  expect(validations({ properties: "maintenance-mode=true" })).toEqual([]);
 });
 
 test.each<[string, Case, Case, string[]]>([

@@ -6,7 +6,7 @@ import { FINDINGS, judge } from "../../../internal/overview/mod.ts";
 import { generatedPage, PAGE } from "../../checks.ts";
 import { madeUpFacts } from "../../harness/overview.ts";
 import { service } from "../../harness/paper-cluster.ts";
-import { answer, ban, CASES, type Case, inspected, xml } from "./cases.ts";
+import { answer, ban, CASES, type Case, disk, inspected, xml } from "./cases.ts";
 
 test.each(CASES.map(([kind, given, fix = ""]) => [kind, given, fix] as const))(
   "finds %s (%#)",
@@ -61,6 +61,7 @@ test.each<[string, Case]>([
           .append(xml('<nvpair id="m" name="maintenance-mode" value="true"/>')),
     },
   ],
+  ["one SBD disk under two names", { reports: disk("/dev/a", "1"), report: disk("/dev/b", "1") }],
   ["a clone", { resources: `<clone id="c">${service("web")}</clone>`, defaults: "" }],
   ["a stickiness of 0 that somebody chose", { defaults: "resource-stickiness=0" }],
   [
@@ -76,6 +77,12 @@ test("a check's findings change the verdict and not the health, until they are a
   expect(judge(madeUpFacts(), findings)).toMatchObject({ health: "ok", verdict: "warning" });
   const accepted = judge({ ...madeUpFacts(), acknowledged: ["no-stickiness"] }, findings);
   expect(accepted).toMatchObject({ verdict: "ok", findings: [] });
+});
+
+test("a slow device does not count as one that cannot fence", () => {
+  expect(inspected({ reports: answer("late") }).findings.map(({ severity }) => severity)).toEqual([
+    "notice",
+  ]);
 });
 
 test("every check has a case, an id of its own, and its line in the manual", () => {
