@@ -1,4 +1,5 @@
 /** The library server as a process: it admits clients, and serves them in turns. */
+import { writeFileSync } from "node:fs";
 import { constants } from "node:os";
 import type { Socket, SocketHandler } from "bun";
 import { Limits } from "../base/mod.ts";
@@ -48,6 +49,8 @@ interface Caller {
 /** Resolves when the server has ended: to null, or to what went wrong. */
 export function runLibraryServer(): Promise<string | null> {
   leaveRealTime(NICE);
+  // Started through /proc/self/exe, it would be "exe" in top.
+  writeFileSync("/proc/self/comm", "corosync-ipc");
   endSilentlyAtBusError();
   removeLeftovers();
   return new Promise((resolve) => {
