@@ -10,7 +10,7 @@ import { type DlmFencing, fenceForDlm } from "./dlm-fencing.ts";
 const USAGE = `Usage: muster dlm-fence [-n NODE_ID] [-t SECONDS_SINCE_1970]
 
 Ends with 0 once the node has been fenced for its failure at that time. It waits for the
-cluster's own fencing, and asks for one only if none begins. Without options it reads the lines
+cluster's own fencing, and asks for one only if none is due. Without options it reads the lines
 node=NODE_ID and fail_time=SECONDS from its input, as dlm_controld writes them.
 `;
 
@@ -46,16 +46,33 @@ async function fence(nodeId: number, failedMs: number): Promise<string | null> {
   const ring = await ask("status", {});
   if (!ring.ok) return `the ring does not answer (${ring.message})`;
   const listed = ring.value.nodes.find((node) => node.nodeId === nodeId);
-  const engine = await callEngine("info", {});
-  if (!engine.ok) return `the engine does not answer (${engine.error.message})`;
-  const node = engine.value.peers.find((peer) => peer.nodeId === nodeId)?.name || listed?.name;
-  if (!node) return "the cluster has no node with that id";
+  if (listed === undefined) return "corosync.conf has no node with that id";
+  const ownId = ring.value.nodeId;
+  let node = listed.name ?? String(nodeId);
+  let isMember = false;
   const cluster: DlmFencing = {
     nowMs: () => performance.now(),
     sleep: (ms) => Bun.sleep(ms),
-    async history() {
-      const answer = await callEngine("fenceHistory", { node });
-      return answer.ok ? answer.value.entries : null;
+    async fencings() {
+      const [info, history] = [await callEngine("info", {}), await callEngine("fenceHistory", {})];
+      if (!info.ok || !history.ok) return null;
+      const [peer, own] = [nodeId, ownId].map((id) =>
+        info.value.peers.find((p) => p.nodeId === id),
+      );
+      node = peer?.name || node;
+      isMember = peer?.member === true;
+      const { entries } = history.value;
+      return {
+        ofNode: entries.filter(({ target }) => target === node),
+        isOwnPending: entries.some((one) => one.target === own?.name && one.state === "pending"),
+      };
+    },
+    async standing() {
+      if (isMember) return nodeId < ownId ? "back-and-first" : "other";
+      const xpath = `//node_state[@id='${nodeId}'][@expected='member']`;
+      const answer = await callEngine("cib", { operation: "query", xpath });
+      if (answer.ok) return "unclean";
+      return answer.error.code === ExitCode.NOSUCH ? "other" : null;
     },
     async reboot() {
       // dlm_controld had quorum when it asked, which is a while ago.
@@ -70,5 +87,5 @@ async function fence(nodeId: number, failedMs: number): Promise<string | null> {
     },
   };
   const { detectionMs = 0 } = ring.value;
-  return fenceForDlm({ failedMs, joinedMs: listed?.joinedMs ?? failedMs, detectionMs }, cluster);
+  return fenceForDlm({ failedMs, joinedMs: listed.joinedMs ?? failedMs, detectionMs }, cluster);
 }

@@ -1,6 +1,6 @@
 /** When DLM is told that a node has been fenced, and when we ask for the fencing ourselves. */
 import { expect, test } from "bun:test";
-import { fenceForDlm } from "../../../cmd/agent/dlm-fencing.ts";
+import { fenceForDlm, type Standing } from "../../../cmd/agent/dlm-fencing.ts";
 
 const success = (completedMs: number, action = "reboot") => [
   { action, state: "success", completedMs },
@@ -11,7 +11,7 @@ const pending = [{ action: "reboot", state: "pending", completedMs: null }];
 async function outcome(
   historyAt: (seconds: number) => unknown,
   joinedMs = 0,
-  rebootFails: string | null = null,
+  { rebootFails = null as string | null, standing = "other" as Standing, ownPendingS = 0 } = {},
 ) {
   let [nowMs, requests] = [0, 0];
   const failure = await fenceForDlm(
@@ -21,7 +21,11 @@ async function outcome(
       async sleep(ms) {
         nowMs += ms;
       },
-      history: async () => historyAt(nowMs / 1000) as never,
+      async fencings() {
+        const ofNode = historyAt(nowMs / 1000) as never;
+        return ofNode === null ? null : { ofNode, isOwnPending: nowMs <= ownPendingS * 1000 };
+      },
+      standing: async () => standing,
       async reboot() {
         requests += 1;
         return rebootFails;
@@ -50,7 +54,21 @@ test.each([
   expect(await outcome(() => history, joinedMs)).toEqual([null, 30, 1]);
 });
 
+test("a split in which the cluster lets the other side go first is not overtaken", async () => {
+  const history = (s: number) => (s < 120 ? [] : success(1_120_000));
+  expect(await outcome(history, 0, { standing: "unclean" })).toEqual([null, 120, 0]);
+});
+
+test("after a healed split the higher id waits longer, and nobody asks while it is being fenced", async () => {
+  expect(await outcome(() => [], 0, { standing: "back-and-first" })).toEqual([null, 150, 1]);
+  expect(await outcome(() => [], 0, { ownPendingS: 100 })).toEqual([null, 130, 1]);
+});
+
+test("an engine that restarts is awaited", async () => {
+  expect(await outcome((s) => (s < 60 ? null : success(1_001_000)))).toEqual([null, 60, 0]);
+});
+
 test("without a successful fencing DLM is never told of one", async () => {
-  expect(await outcome(() => null, 0, "no engine")).toEqual(["no engine", 30, 1]);
-  expect(await outcome(() => pending)).toEqual([expect.stringContaining("has not ended"), 600, 0]);
+  expect(await outcome(() => [], 0, { rebootFails: "no device" })).toEqual(["no device", 30, 1]);
+  expect(await outcome(() => pending)).toEqual([expect.stringContaining("has not fenced"), 600, 0]);
 });
