@@ -24,7 +24,7 @@ interface Stretch {
   isWhole: boolean;
   /** All that its node has been in, from the first ring to the next. */
   rings: TotemRing[];
-  /** The nodes that have joined in the first ring, or since the last one that the client heard of. */
+  /** The nodes that have joined, and of which the client had heard no message before the first ring. */
   newcomers: number[];
 }
 
@@ -56,20 +56,23 @@ function stretchesOf({ lines, ringLog }: Recording): Map<string, Stretch> {
   const stretches = new Map<string, Stretch>();
   const told: string[] = [];
   let heard: string[] = [];
+  let newcomers: number[] = [];
   for (const line of lines.filter((text) => /^[MCIR] /.test(text))) {
     heard.push(line);
     if (!/^[IR]/.test(line)) continue;
     const start = told.at(-1);
     const next = nodeLines.findIndex((text) => idOf(text) === idOf(line));
     const earlier = told.length > 1 ? at(told.at(-2)) + 1 : at(start);
+    newcomers.push(...all.slice(earlier, at(start) + 1).flatMap(({ joined }) => joined));
     if (start !== undefined)
       stretches.set(`${idOf(start)} ${idOf(line)}`, {
         heard,
         nodes: idOf(nodeLines[next - 1]) === idOf(start) ? nodeLines[next]! : null,
         isWhole: start[0] === "R",
         rings: all.slice(at(start), at(line) + 1),
-        newcomers: all.slice(earlier, at(start) + 1).flatMap(({ joined }) => joined),
+        newcomers,
       });
+    newcomers = newcomers.filter((node) => !heard.some((text) => text.startsWith(`M ${node} `)));
     told.push(line);
     heard = [];
   }
@@ -117,11 +120,21 @@ export function commonStretches(a: Recording, b: Recording, stock: number[]): Co
   });
 }
 
-/** Whether a client has heard a piece of what another on its node has. Either may lose its ring first. */
+/**
+ * Whether a client has heard a piece of what another on its node has. Either may lose its ring first.
+ * On both stacks, a client that joins between the parts of a message misses that message.
+ */
 export function isPieceOf(piece: Recording, whole: Recording): boolean {
-  const [own, all] = [piece, whole].map(({ lines }) =>
+  const [own = [], all = []] = [piece, whole].map(({ lines }) =>
     lines.filter((line) => /^[MCR] /.test(line)),
   );
-  const at = own!.length === 0 ? 0 : all!.indexOf(own![0]!);
-  return at >= 0 && own!.every((line, index) => line === (all![at + index] ?? line));
+  const at = own.length === 0 ? 0 : all.indexOf(own[0]!);
+  const senders = new Set<string>();
+  const due = all.slice(at).filter((line) => {
+    const [kind, node, pid, length] = line.split(" ");
+    if (kind !== "M" || senders.has(`${node} ${pid}`)) return true;
+    senders.add(`${node} ${pid}`);
+    return Number(length) <= 2 ** 20 || own.includes(line);
+  });
+  return at >= 0 && own.every((line, index) => line === (due[index] ?? line));
 }
