@@ -28,6 +28,7 @@ export function machineFacts(): MachineFacts {
       .filter((name) => /\.(wants|requires)$/.test(name))
       .flatMap((name) => enabledIn(join(UNIT_FOLDER, name))),
     ownUnits: entries.filter((name) => name.endsWith(".service")),
+    foreignLockspaces: existsSync(underRoot(Paths.ringSocket)) ? [] : namesIn("/sys/kernel/dlm"),
     monitoringFiles: monitoringFiles(),
   };
 }

@@ -32,16 +32,32 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
   },
   ...SBD_CHECKS,
   {
+    id: "dlm-in-use",
+    title: "DLM locks that are in use under Corosync",
+    severity: "critical",
+    effect:
+      "dlm_controld cannot outlive the Corosync that it is connected to. " +
+      "If the cluster is stopped in maintenance mode now, this node has to be rebooted.",
+    next:
+      "Disable the clone that contains 'controld' before the take-over, and enable it afterwards. " +
+      "See 'muster help shared-file-systems'.",
+    find: (facts) => facts.foreignLockspaces.map((name) => `The lockspace ${name} is active.`),
+  },
+  {
     id: "dlm",
-    title: "a user of DLM other than GFS2 and lvmlockd, such as OCFS2",
+    title: "DLM, GFS2, OCFS2 or shared LVM",
     severity: "warning",
-    effect: "muster serves the lock manager DLM, but has not been tried with this user of it.",
+    effect: "muster serves the libraries that DLM needs, but this use of DLM has not been tried.",
     next: "Try it on a test cluster first. See 'muster help shared-file-systems'.",
     find: (facts) => [
-      ...resourcesUsing(facts, /^ocf:[^:]+:(o2cb|clvmd?|cmirrord)$/),
+      ...resourcesUsing(facts, /^ocf:[^:]+:(controld|o2cb|lvmlockd|clvmd?|cmirrord)$/),
       ...configuredResources(facts)
-        .filter(({ parameters }) => parameters["fstype"] === "ocfs2")
-        .map(({ id }) => `Resource ${id} mounts an ocfs2 file system.`),
+        .filter(({ parameters }) => /^(gfs2|ocfs2)$/.test(parameters["fstype"] ?? ""))
+        .map(
+          ({ id, parameters }) =>
+            `Resource ${id} mounts a file system of type ${parameters["fstype"]}.`,
+        ),
+      ...enabled(facts, ["dlm.service"]),
     ],
   },
   {

@@ -10,6 +10,8 @@ export interface MachineFacts {
   enabledUnits: string[];
   /** The units that the administrator has written, which no change of packages takes away. */
   ownUnits: string[];
+  /** DLM's lockspaces in the kernel, unless muster's ring runs here. */
+  foreignLockspaces: string[];
   /** The settings and scripts of monitoring agents and of cron. */
   monitoringFiles: { path: string; text: string }[];
 }
@@ -19,6 +21,7 @@ export const NO_MACHINE: MachineFacts = {
   sbdSettings: {},
   enabledUnits: [],
   ownUnits: [],
+  foreignLockspaces: [],
   monitoringFiles: [],
 };
 

@@ -90,6 +90,9 @@ const CASES: [string, Files][] = [
       '<template id="y" class="ocf" provider="heartbeat" type="clvm"/><primitive id="x" template="y"/>',
     ),
   ],
+  ["dlm", agent("ocf:pacemaker:controld")],
+  ["dlm", enabled("dlm.service")],
+  ["dlm-in-use", { "/sys/kernel/dlm/web/id": "" }],
   ["corosync-client", enabled("pve-cluster.service")],
   ["corosync-2-file", { [CONF]: ONE_LINK.replace(": knet", ": udpu\ncrypto_hash: sha1") }],
   ["corosync-2-file", { [CONF]: ONE_LINK.replace(": knet", ": udp\nsecauth: on") }],
@@ -154,13 +157,8 @@ describe("the command", () => {
       return { code: done.exitCode, text: `${done.stdout}${done.stderr}` };
     });
 
-  test("accepts DLM with GFS2 and shared LVM", () => {
-    const found = [
-      agent("ocf:pacemaker:controld"),
-      agent("ocf:heartbeat:lvmlockd"),
-      agent("ocf:heartbeat:Filesystem", OCFS2.replace("ocfs2", "gfs2")),
-    ].map((files) => check({ ...files, ...enabled("dlm.service") }, "--json").text);
-    expect(found.filter((text) => text.includes('"dlm"'))).toEqual([]);
+  test("DLM's lockspaces under muster's own ring are no finding", () => {
+    expect(idsFound({ "/sys/kernel/dlm/web/id": "", "/run/muster/ring.sock": "" })).toEqual([]);
   });
 
   test("ends as a monitoring plugin does, and puts critical findings first", () => {
@@ -202,7 +200,7 @@ describe("pcs", () => {
     "property set maintenance-mode=false --dry-run",
   ])("%s repeats the check", async (line) => {
     const { stderr } = await pcsInWorld(line, false, withCib(ocfs2));
-    expect(stderr).toMatch(/^Warning: Resource x mounts an ocfs2 file system\. .*\[dlm\]$/m);
+    expect(stderr).toMatch(/^Warning: Resource x mounts a file system of type ocfs2\. .*\[dlm\]$/m);
   });
 
   const watched = withCib(property("have-watchdog", "true"));
