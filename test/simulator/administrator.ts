@@ -220,9 +220,9 @@ export class Administrator {
       if (!answer.ok || !this.#binding(machine) || this.#lacksPeer()) again();
       if (command !== "cib" || !answer.ok) return;
       if (!this.#binding(machine) && !this.#unbinding.has(place)) this.#unbinding.set(place, body);
-      // It waited on its node, and has undone a later wish that another node was quicker with.
+      // It waited on its node, and may have undone a later wish, whose answer can still be on its way.
       const latest = this.#wishes.get(place)!;
-      if (latest.body !== body && latest.answered) latest.again();
+      if (latest.body !== body) latest.again();
     });
   }
 }
