@@ -1,4 +1,4 @@
-import type { Child, FC } from "hono/jsx";
+import type { Child, FC, PropsWithChildren } from "hono/jsx";
 import type { Forecast } from "../../overview/mod.ts";
 import { t, translated } from "../frame.ts";
 import { Card, Chip, duration, Said, Sentences, Table, Verdict } from "../parts.tsx";
@@ -6,12 +6,21 @@ import type { Tone } from "../summary.ts";
 
 type Outage = Forecast["outages"][number];
 
+/** Longer lists are folded, so that the button of a dry run stays within reach. */
+const UNFOLDED = 15;
+
 export const ForecastView: FC<{ forecast: Forecast; isDangerous?: boolean }> = ({
   forecast,
   isDangerous,
 }) => {
   const { steps, outages, warnings, unknowns } = forecast;
   const [tone, text] = gist(forecast);
+  const table = (some: Outage[]): Child => (
+    <Table
+      heads={["Resource", "Node", "Duration"]}
+      rows={some.map((outage) => outageRow(outage, forecast))}
+    />
+  );
   return (
     <>
       <Verdict tone={isDangerous && tone === "ok" ? "notice" : tone}>
@@ -22,10 +31,8 @@ export const ForecastView: FC<{ forecast: Forecast; isDangerous?: boolean }> = (
       {steps.length + outages.length > 0 && (
         <div class="columns">
           <Card title={t("Outages")}>
-            <Table
-              heads={["Resource", "Node", "Duration"]}
-              rows={outages.map((outage) => outageRow(outage, forecast))}
-            />
+            {table(outages.slice(0, UNFOLDED))}
+            <Rest count={outages.length}>{table(outages.slice(UNFOLDED))}</Rest>
             {outages.length > 0 && (
               <small>
                 {t(
@@ -38,14 +45,27 @@ export const ForecastView: FC<{ forecast: Forecast; isDangerous?: boolean }> = (
             {steps.length === 0 ? (
               <p class="faint">{t("None")}</p>
             ) : (
-              <ol class="steps">{steps.map(step)}</ol>
+              <ol class="steps">{steps.slice(0, UNFOLDED).map(step)}</ol>
             )}
+            <Rest count={steps.length}>
+              <ol class="steps" start={UNFOLDED + 1}>
+                {steps.slice(UNFOLDED).map(step)}
+              </ol>
+            </Rest>
           </Card>
         </div>
       )}
     </>
   );
 };
+
+const Rest: FC<PropsWithChildren<{ count: number }>> = ({ count, children }) =>
+  count > UNFOLDED ? (
+    <details>
+      <summary class="faint">{t("{0} more", count - UNFOLDED)}</summary>
+      {children}
+    </details>
+  ) : null;
 
 export const Unknowns: FC<{ texts: string[] }> = ({ texts }) => (
   <>

@@ -314,6 +314,22 @@ describe("a large cluster", () => {
     expect(await members("find=r499")).toEqual(["r499"]);
   });
 
+  test("folds the long list of a dry run's steps", async () => {
+    const steps = facts.resources.map(({ id }) => ({
+      action: "stop",
+      resource: id,
+      node: "node1",
+    }));
+    prediction = {
+      forecast: { steps, outages: [], placement: [], warnings: [], unknowns: [] },
+      configuration: [],
+    };
+    const { html } = await visit("/ui/dry-run", { command: "node standby node1" });
+    expect(html).toMatch(
+      /stop r14 on.*<details>.*485 more.*stop r15 on.*stop r499 on.*<\/details>/s,
+    );
+  });
+
   test("names the lost node in a failover, and the 40 stopped resources once", async () => {
     facts.nodes.push({ ...facts.nodes[0]!, name: "node2", state: "offline" });
     for (const each of facts.resources.slice(-40))
