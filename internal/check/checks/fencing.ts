@@ -41,7 +41,7 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
   {
     id: "fence-device-slow",
     title: "a fence device that does not answer within the check's time",
-    severity: "notice",
+    severity: "warning",
     effect: "Whether it can fence is not known.",
     next: "Give it more time. If it still does not answer, check its address and the network.",
     *find(cluster) {

@@ -81,7 +81,7 @@ test("a check's findings change the verdict and not the health, until they are a
 
 test("a slow device does not count as one that cannot fence", () => {
   expect(inspected({ reports: answer("late") }).findings.map(({ severity }) => severity)).toEqual([
-    "notice",
+    "warning",
   ]);
 });
 
