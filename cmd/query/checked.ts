@@ -1,4 +1,4 @@
-/** Keeps the saved result of `muster check` up to date, in a process of its own at low priority. */
+/** Keeps the saved result of `muster check` up to date, in a process of its own. */
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { ownCommand } from "../../internal/host/agents/mod.ts";
 import { lowerSession, NICE, Paths, underRoot, within } from "../../internal/host/os/mod.ts";
@@ -22,7 +22,7 @@ export function keepChecked(overview: Overview): void {
   const { endedMs = 0, tookMs = 0 } = readSaved() ?? {};
   const restMs = Math.max(REST.leastMs, REST.factor * tookMs);
   if (Math.abs(Date.now() - endedMs) < restMs || performance.now() < notBeforeMs) return;
-  if (isDue(overview)) void recheck();
+  if (isDue(overview)) void recheck("low");
 }
 
 /** The overview, after a new check if the last one is out of date and a new one is quick. */
@@ -30,7 +30,7 @@ export async function readCheckedOverview(): Promise<Overview> {
   const overview = await readOverview();
   if ((readSaved()?.tookMs ?? 0) > QUICK_MS) keepChecked(overview);
   else if (isDue(overview))
-    return (await within(QUICK_MS, recheck())) ? readOverview(overview) : overview;
+    return (await within(QUICK_MS, recheck("normal"))) ? readOverview(overview) : overview;
   return overview;
 }
 
@@ -52,18 +52,18 @@ function isRunning(): boolean {
 }
 
 /** The result serves all who may read the whole CIB, so it is not made in the caller's name. */
-async function recheck(): Promise<boolean> {
+async function recheck(priority: "low" | "normal"): Promise<boolean> {
   const { CIB_user: _user, CIB_user_groups: _groups, ...env } = process.env;
   notBeforeMs = Infinity;
   let succeeded = false;
   try {
-    const argv = [...NICE, ...ownCommand(), "look", "recheck"];
+    const argv = [...(priority === "low" ? NICE : []), ...ownCommand(), "look", "recheck"];
     const child = Bun.spawn(argv, {
       env,
       stdio: [new Blob(["null"]), "ignore", "ignore"],
       detached: true,
     });
-    lowerSession(child.pid);
+    if (priority === "low") lowerSession(child.pid);
     writeFileSync(underRoot(RUNNING_FILE), String(child.pid));
     succeeded = (await child.exited) === 0 && readSaved() !== null;
     rmSync(underRoot(RUNNING_FILE), { force: true });
