@@ -129,6 +129,7 @@ export const DEB_ORDERS: Order[] = [
     "reference",
     originals,
     oursWithNames,
+    step("purge of three names", "apt-get purge corosync pacemaker-common pcs"),
     step("purge of all", "apt-get purge muster", ensureGone),
   ),
   order(
