@@ -47,7 +47,7 @@ const back = step(
   `apt-get remove muster; apt-get install ${ORIGINALS}; test ! -e /usr/sbin/muster
   test -z "$(dpkg --verify ${ORIGINALS} | grep -v -e ' /etc/' -e /usr/share/doc -e /usr/share/man)"`,
 );
-const NAMES = `${ORIGINALS} corosync-qdevice corosync-qnetd pacemaker-remote sbd`;
+const NAMES = `${ORIGINALS} corosync-qdevice corosync-qnetd sbd`;
 const oursWithNames = step("ours with the names", `${install("new.deb")} /tmp/names/*.deb`);
 const names = step("the names", `apt-get install /tmp/names/*.deb; dpkg-query --status ${NAMES}`);
 const ensureInstalled = step(
@@ -81,6 +81,17 @@ function noteServiceRequests(root: Root): void {
   root.write("/usr/sbin/policy-rc.d", '#!/bin/sh\necho "$@" >>/tmp/requests\nexit 101\n');
   root.must("mkdir -p /run/systemd/system");
 }
+
+/** Pacemaker and Corosync seem to run, and what packages ask of systemd is written down. */
+function pretendClusterRuns(root: Root): void {
+  const script = `#!/bin/sh
+case "$*" in is-active*pacemaker.service | is-active*corosync.service) exit 0 ;; is-active*) exit 3 ;; esac
+echo "$@" >>/tmp/systemctl\n`;
+  root.write("/usr/sbin/systemctl", script, 0o755);
+  root.must("mkdir -p /run/systemd/system; touch /tmp/systemctl");
+}
+
+const NOT_STOPPED = "! grep -E 'stop.*(pacemaker|corosync).service' /tmp/systemctl";
 
 const REMOTE_STARTED = "grep 'pacemaker_remote.service start' /tmp/requests";
 
@@ -162,6 +173,31 @@ export const DEB_ORDERS: Order[] = [
     ),
     needs: ["new.deb", "old.deb"],
   },
+  {
+    ...order(
+      "names-on-running-muster",
+      "reference",
+      originals,
+      step("released", install("old.deb")),
+      ["the cluster runs", pretendClusterRuns],
+      oursWithNames,
+      ["it was not stopped", (root) => root.must(NOT_STOPPED)],
+    ),
+    needs: ["new.deb", "old.deb"],
+  },
+  order(
+    "names-on-running-pacemaker",
+    "reference",
+    originals,
+    ["the cluster runs", pretendClusterRuns],
+    [
+      "ours with the names is refused",
+      (root) =>
+        root.must(`${install("new.deb")} /tmp/names/*.deb 2>&1 | tee /tmp/said
+        grep -q 'pacemaker.service is running' /tmp/said; test ! -e /usr/sbin/muster`),
+    ],
+    step("nothing has changed", "apt-get check; test -x /usr/lib/pacemaker/pacemaker-execd"),
+  ),
   order(
     "qnetd",
     "local",
