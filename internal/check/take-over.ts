@@ -47,7 +47,8 @@ export const TAKE_OVER_CHECKS: readonly Check<Facts>[] = [
     id: "dlm",
     title: "DLM, GFS2, OCFS2 or shared LVM",
     severity: "warning",
-    effect: "muster serves the libraries that DLM needs, but this use of DLM has not been tried.",
+    effect:
+      "muster serves the libraries that DLM needs, but recovery after the loss of a node is untested.",
     next: "Try it on a test cluster first. See 'muster help shared-file-systems'.",
     find: (facts) => [
       ...resourcesUsing(facts, /^ocf:[^:]+:(controld|o2cb|lvmlockd|clvmd?|cmirrord)$/),
