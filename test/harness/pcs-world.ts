@@ -178,7 +178,7 @@ const FILES: Record<string, string> = {
 
 /** What only looks, by its first words; anything else is a change. */
 const LOOKS =
-  /^(crm_mon|crm_simulate|crm_verify|crm_diff|crm_rule|crm_node (-n|--name|-l)|crm_attribute --list-options\S*|corosync-quorumtool( -[psl])*$|corosync-cmapctl -[bg]|corosync-cfgtool -s|corosync -v|corosync-q\S+-tool -[ls]|sbd (query-watchdog|(-d \S+ )?(list|dump)))/;
+  /^(crm_mon|crm_simulate|crm_verify|crm_diff|crm_rule|crm_node (-n|--name|-l)|attrd_updater -Q|crm_attribute --list-options\S*|corosync-quorumtool( -[psl])*$|corosync-cmapctl -[bg]|corosync-cfgtool -s|corosync -v|corosync-q\S+-tool -[ls]|sbd (query-watchdog|(-d \S+ )?(list|dump)))/;
 
 /** What corosync-quorumtool says of a partition of these nodes. */
 export function votesText(quorate: boolean, needed: number, ...ids: number[]): string {
@@ -333,7 +333,9 @@ function environment(changes: string[], file: boolean, withDevice: boolean): Pcs
       if (words.startsWith("crm_node")) return { ...done, stdout: "node1\n" };
       if (words.includes("wait_for_all")) return { ...done, stdout: "x (u8) = 1\n" };
       if (words === "corosync-quorumtool -p -s") return { ...done, stdout: votesText(false, 2, 1) };
-      return /^(corosync|stonith_admin -C)/.test(words) ? done : fromSource(argv, stdin ?? "", CIB);
+      return /^(corosync|attrd_updater -Q|stonith_admin -C)/.test(words)
+        ? done
+        : fromSource(argv, stdin ?? "", CIB);
     },
     toolOnCopy: (cib, argv, stdin) => fromSource(argv, stdin ?? "", cib),
     toolAgainst: runToolAgainst,

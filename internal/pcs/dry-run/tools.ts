@@ -74,6 +74,7 @@ async function expectVotes(trial: Trial, expected: number, tell: () => void): Pr
 }
 
 function onlyLooks(name: string, words: readonly string[]): boolean {
+  if (name === "attrd_updater") return words[0] === "-Q";
   if (name === "sbd")
     return (
       ["query-watchdog", "list", "dump"].includes(words.at(-1) ?? "") && !words.includes("message")

@@ -297,14 +297,17 @@ test.each([
         "Expected votes: 2\nTotal votes: 2\nQuorum: 1\nFlags: 2Node Quorate\n1 1 NR node1\n2 1 NR node2\n",
       crm_node: "node1\n",
     };
-    const { stderr } = await pcs("cluster stop", {
+    const world: World = {
       ...DISK,
       adapt: (env) => ({
         ...env,
         cib: { ...env.cib, read: async () => ok(cib.clone()) },
         tool: async ([name]) => ({ code: 0, stdout: answers[name!] ?? "", stderr: "" }),
       }),
-    });
+    };
+    const { stderr } = await pcs("cluster stop", world);
+    if (refused)
+      expect((await pcs("cluster stop --dry-run", world)).stderr).toContain("lost its SBD disks");
     expect(stderr.includes("node2 would be reset by its watchdog: it has lost its SBD disks")).toBe(
       refused,
     );
