@@ -116,6 +116,8 @@ else {
     } catch (error) {
       console.log(`FAILED  ${fault.name}: ${(error as Error).message}`);
       process.exitCode = 1;
+      for (const node of [node1, node2])
+        console.log((await node.run("tail -n 40 /var/log/pacemaker/pacemaker.log")).out);
     }
   }
 }

@@ -217,7 +217,10 @@ async function takeOver(cluster: Cluster): Promise<string> {
         node,
         `rm -r /etc/systemd/system/sbd.service.d; sed -i 's/${ORIGINAL_OPTIONS}//' /etc/default/sbd`,
       );
-      must(node, "DEBIAN_FRONTEND=noninteractive apt-get -qq -y install /root/muster.deb");
+      must(
+        node,
+        "DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends install /root/muster.deb",
+      );
       must(node, "apt-get -qq -y purge '~c' && test -x /usr/sbin/fence_sbd");
     }
     must("node1", "pcs cluster start --all --wait=120 && pcs property set maintenance-mode=false");
