@@ -9,6 +9,9 @@ export function withPackages(...names: string[]): void {
   const resolver = `cat >/etc/resolv.conf <<'X'\n${readFileSync("/etc/resolv.conf", "utf8")}\nX`;
   // Here needrestart would see the host's processes.
   const apt = "NEEDRESTART_SUSPEND=1 apt-get -qq -y --no-install-recommends install";
-  writeFileSync(setup, `${resolver}\n${apt} ${names.join(" ")} >/dev/null && rm /etc/resolv.conf\n`);
+  writeFileSync(
+    setup,
+    `${resolver}\n${apt} ${names.join(" ")} >/dev/null && rm /etc/resolv.conf\n`,
+  );
   process.env["LAB_SETUP"] = setup;
 }
