@@ -8,7 +8,6 @@ export { levelsFor, readConfiguration } from "./configuration.ts";
 export {
   actionTimeoutMs,
   agentInput,
-  delays,
   hasHost,
   hostCheck,
   inStaticList,

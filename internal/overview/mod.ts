@@ -1,4 +1,4 @@
-export { acknowledgementPair, acknowledgements, isAcknowledged } from "./acknowledged.ts";
+export { acknowledgementPair, acknowledgements } from "./acknowledged.ts";
 export type * from "./configuration.ts";
 export { Change, changeBetween } from "./events.ts";
 export { factsOf, noFacts } from "./facts.ts";

@@ -9,7 +9,7 @@ export { awaitsFencing, membersCanFence, reachWarnings } from "./forecast/fencin
 export { forecastOf } from "./forecast/forecast.ts";
 export { type NodeServices, servicesOn } from "./forecast/node-services.ts";
 export { transientPair } from "./forecast/node-states.ts";
-export { lineage, placementOf, primitivesNamed, serviceName } from "./forecast/placement.ts";
+export { lineage, placementOf, primitivesNamed } from "./forecast/placement.ts";
 export type { MissingQuorum, PartitionVotes } from "./forecast/quorum.ts";
 export { type Supposition, suppose } from "./forecast/suppose.ts";
 export { forecastParagraphs, paragraph } from "./forecast/text.ts";
