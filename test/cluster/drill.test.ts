@@ -101,7 +101,10 @@ async function stopsAtFailure(cluster: Cluster, messages: Report[]): Promise<voi
 
 async function fences(cluster: Cluster, messages: Report[]): Promise<void> {
   const { code, output } = await sh(cluster, "muster drill --fence node3 --yes");
-  expect(output).toMatch(/app was down for [\d.]+ s \(node3 -> node[23]\)\n.*The drill passed/s);
+  // If node3 is back before the drill ends, app returns there, which is a second outage.
+  expect(output).toMatch(
+    /app was down (for [\d.]+ s \(node3 -> node2\)|(for|2 times in) [\d.]+ s \(on node3\))\n.*The drill passed/s,
+  );
   expect(code).toBe(0);
   await until("the alert arrives", 120_000, () => messages.length > 1);
   expect(messages[1]!.incidents).toMatchObject([
