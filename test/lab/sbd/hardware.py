@@ -20,8 +20,8 @@ GETATTR, OPEN, READ, WRITE, RELEASE, FSYNC, FLUSH, INIT = 3, 14, 15, 16, 18, 20,
 UNANSWERED = (2, 36, 42)
 DIRECT_IO = 1
 libc = ctypes.CDLL(None)
-# Counts each node's resets: a request that hangs ends with its machine.
-lives = {}
+# The nodes that are being reset: a request that hangs ends with its machine.
+dying = set()
 
 
 def background(work, *arguments):
@@ -29,8 +29,7 @@ def background(work, *arguments):
 
 
 def path_works(node, device):
-    life = lives[node]
-    while lives[node] == life:
+    while node not in dying:
         with open(device + ".state") as file:
             state = file.read().strip()
         if state != "hangs":
@@ -100,8 +99,12 @@ def watchdog(node):
             continue
         with open(f"{FOLDER}/resets", "a") as resets:
             print(node, "asked" if fed else "unfed", file=resets)
-        threading.Timer(0.5, lives.update, [{node: lives[node] + 1}]).start()
+        release = threading.Timer(0.5, dying.add, [node])
+        release.start()
         subprocess.call([LAB, "kill", node])
+        release.join()
+        time.sleep(0.2)
+        dying.remove(node)
         while select.select([fifo], [], [], 0)[0]:
             os.read(fifo, 4096)
         armed = False
@@ -111,7 +114,6 @@ def watchdog(node):
 os.nice(-15)
 open(f"{FOLDER}/resets", "w").close()
 for name in (f"node{at + 1}" for at in range(NODES)):
-    lives[name] = 0
     background(watchdog, name)
     for disk in range(1, DISKS + 1):
         attach(name, disk)
