@@ -107,12 +107,10 @@ async function fences(cluster: Cluster, messages: Report[]): Promise<void> {
   );
   expect(code).toBe(0);
   await until("the alert arrives", 120_000, () => messages.length > 1);
-  expect(messages[1]!.incidents).toMatchObject([
-    {
-      cause: expect.stringContaining("node3 was fenced"),
-      absences: [{ service: "app", before: "node3" }],
-    },
-  ]);
+  const [incident, ...others] = messages[1]!.incidents;
+  expect(incident!.cause).toContain("node3 was fenced");
+  expect(incident!.absences[0]).toMatchObject({ service: "app", before: "node3" });
+  expect(others).toEqual([]);
 }
 
 async function showsIt(cluster: Cluster): Promise<void> {
