@@ -1,5 +1,5 @@
 /** Looks at this node's agents and units, and has agents validate their parameters. */
-import { accessSync, constants, existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { builtinAgents } from "../../agents/mod.ts";
 import { CRM_FEATURE_SET, md5, Ocf, plainText } from "../../internal/base/mod.ts";
@@ -20,6 +20,7 @@ import {
   baseEnvironment,
   environmentWithSecrets,
   findAgent,
+  isExecutable,
   ownCommand,
   spawn,
 } from "../../internal/host/agents/mod.ts";
@@ -109,15 +110,6 @@ function fileState(agent: AgentId): AgentState {
     problem: isExecutable(program) ? null : "is not executable",
     digest: md5(textOf(program)),
   };
-}
-
-export function isExecutable(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 function textOf(path: string): string {

@@ -1,4 +1,5 @@
 /** This node's answer to `muster check`. It goes by its own CIB: the asker names nothing to run. */
+
 import { createHash } from "node:crypto";
 import { lookup } from "node:dns/promises";
 import { readFileSync, statfsSync } from "node:fs";
@@ -11,13 +12,14 @@ import {
   type ConfSection,
   confFingerprint,
 } from "../../internal/corosync-conf/mod.ts";
+import { isExecutable } from "../../internal/host/agents/mod.ts";
 import { callEngine } from "../../internal/host/clients/mod.ts";
 import { Paths, rootPrefix, underRoot, within } from "../../internal/host/os/mod.ts";
 import { splitDevices, timeoutsInDump } from "../../internal/sbd/mod.ts";
 import { unpackConstraints, unpackStatus } from "../../internal/scheduler/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { now, PATIENT } from "../query/cluster.ts";
-import { agentStates, isExecutable, unitStates, validate } from "./agents.ts";
+import { agentStates, unitStates, validate } from "./agents.ts";
 import { askDevices } from "./devices.ts";
 import { ownConf, settingsOf } from "./files.ts";
 import { machineFacts } from "./machine.ts";

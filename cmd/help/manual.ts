@@ -53,7 +53,6 @@ const INTERNAL = [
   "engine",
   "external/sbd",
   "fence_sandbox",
-  "fence_sbd",
   "look",
   "migrate",
   "pam-check",

@@ -6,6 +6,7 @@ export {
   type BuiltinAgents,
   type FoundAgent,
   findAgent,
+  isExecutable,
   listAgents,
   listedBuiltins,
   listGluePlugins,
