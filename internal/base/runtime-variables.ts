@@ -39,12 +39,10 @@ const MEMORY = {
 
 /**
  * By default a tool spends half of its processor time on compiling code that it will not run again.
- * With these, code is compiled once it has run twenty times as often. A daemon soon gets that far.
+ * With this, code is compiled once it has run twenty times as often. The optimizing compiler keeps its
+ * own threshold: raising that too cost a newly started daemon a third more time for each message.
  */
-const COMPILERS = {
-  BUN_JSC_thresholdForJITAfterWarmUp: "10000",
-  BUN_JSC_thresholdForOptimizeAfterWarmUp: "20000",
-};
+const COMPILERS = { BUN_JSC_thresholdForJITAfterWarmUp: "10000" };
 
 /**
  * By default the allocator gives free pages back to the kernel ten times a second, and takes them
