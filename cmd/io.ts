@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { readSync, writeSync } from "node:fs";
+import type { AGENT_VARIABLES } from "./crm/warm/queries.ts";
 
 /** Text for standard output and standard error of a command that runs inside another one. */
 export interface Captured {
@@ -7,6 +8,8 @@ export interface Captured {
   stderr: string;
   /** What it reads as standard input. */
   stdin?: string;
+  /** What it reads with {@link callerVariable}, in place of this process's environment. */
+  variables?: Readonly<Record<string, string>>;
 }
 
 const capture = new AsyncLocalStorage<Captured>();
@@ -14,6 +17,16 @@ const capture = new AsyncLocalStorage<Captured>();
 /** Runs a command's work with what it prints kept in `captured` instead of written. */
 export function capturing<T>(captured: Captured, work: () => Promise<T>): Promise<T> {
   return capture.run(captured, work);
+}
+
+/** Whether the command runs inside another one, which waits for its end. */
+export function isCaptured(): boolean {
+  return capture.getStore() !== undefined;
+}
+
+/** A variable of the agent that has called the command. */
+export function callerVariable(name: (typeof AGENT_VARIABLES)[number]): string | undefined {
+  return (capture.getStore()?.variables ?? process.env)[name];
 }
 
 /**

@@ -1,6 +1,7 @@
 import { ExitCode, PosixPattern } from "../../internal/base/mod.ts";
 import { type CibFailure, CibFailures } from "../../internal/cib/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
+import { callerVariable } from "../io.ts";
 import { attributeNode } from "./attribute/node.ts";
 import {
   type AttributePlace,
@@ -182,7 +183,7 @@ function typeOf({ options }: ToolRun): string | null {
 }
 
 function promotionName(resource: string | null): string {
-  const id = resource ?? process.env["OCF_RESOURCE_INSTANCE"] ?? "";
+  const id = resource ?? callerVariable("OCF_RESOURCE_INSTANCE") ?? "";
   if (id !== "") return `master-${id}`;
   throw usage(
     "-p/--promotion must be called from an OCF resource agent or with a resource ID specified",

@@ -1,4 +1,4 @@
-import { out } from "../io.ts";
+import { callerVariable, out } from "../io.ts";
 import { versionText } from "./common/output.ts";
 import {
   SETTING_OPTIONS,
@@ -25,7 +25,7 @@ const TOOL: ShellTool = {
 export function main(argv: string[]): Promise<number> | number {
   const parsed = shellOptions(TOOL, argv);
   if (typeof parsed === "number") return parsed;
-  let resource = process.env["OCF_RESOURCE_INSTANCE"] ?? "";
+  let resource = callerVariable("OCF_RESOURCE_INSTANCE") ?? "";
   const passed = ["--lifetime", "forever"];
   for (const { name, value } of parsed.given) {
     if (name === "help") {

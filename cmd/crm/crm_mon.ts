@@ -1,5 +1,5 @@
 import { writeFileSync } from "node:fs";
-import { ExitCode } from "../../internal/base/mod.ts";
+import { assert, ExitCode } from "../../internal/base/mod.ts";
 import {
   HtmlSink,
   type StatusReport,
@@ -7,7 +7,7 @@ import {
   writeClusterStatus,
 } from "../../internal/status/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
-import { errOut, out } from "../io.ts";
+import { errOut, isCaptured, out } from "../io.ts";
 import { cgiHead, htmlOptions } from "./common/html-options.ts";
 import {
   flagOption,
@@ -207,6 +207,7 @@ function emit({ options }: ToolRun, page: string): void {
 
 /** Shows the state again after each change, until the program is ended. */
 async function watch(tool: ToolRun, request: MonitorRequest): Promise<number> {
+  assert(!isCaptured(), "crm_mon cannot run without end inside another command");
   const { ChangeFeed } = await import("./mon/watch.ts");
   const feed = new ChangeFeed(request.intervalMs);
   const agent = await externalAgent(tool);

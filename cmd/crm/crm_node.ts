@@ -3,6 +3,7 @@ import { ExitCode } from "../../internal/base/mod.ts";
 import { Paths, underRoot } from "../../internal/host/os/mod.ts";
 import type { ClusterInfo } from "../../internal/node/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
+import { callerVariable } from "../io.ts";
 import { cibPath } from "./cib/cib-choice.ts";
 import { callEngine, exitCodeOf, onlyUnsaved, reasonOf } from "./common/engine.ts";
 import { isGiven, lastValue, type OptionSpec, OUTPUT_OPTIONS } from "./common/options.ts";
@@ -67,7 +68,7 @@ async function run(tool: ToolRun): Promise<number> {
   }
   if (command.name === "remove") return remove(tool, command.value!);
   const ownName = command.name === "name" || Number(command.value ?? Number.NaN) === 0;
-  const agentsNode = process.env["OCF_RESKEY_CRM_meta_on_node"];
+  const agentsNode = callerVariable("OCF_RESKEY_CRM_meta_on_node");
   // Agents ask in every monitor, also while their remote node has no driver to answer.
   if (ownName && agentsNode) return showName(tool, agentsNode, 0);
   const answer = await callEngine("info", {});

@@ -15,7 +15,7 @@ import { agentVariables } from "./environment.ts";
 import { schedulerThread } from "./scheduler-thread.ts";
 import { searchThread } from "./search-thread.ts";
 import { engineWatchdog } from "./watchdog.ts";
-import { diskThread } from "./workers.ts";
+import { diskThread, serveToolQueries } from "./workers.ts";
 
 /** How long a reset of the machine waits for the log. */
 const LAST_WORDS_MS = 200;
@@ -47,6 +47,7 @@ export async function runEngine({ settings, log, agents }: Daemon): Promise<numb
     ready: () => {
       notifySupervisor("READY=1");
       restartAtStandstill();
+      serveToolQueries(log);
     },
     agents,
     remotes: new RemoteConnections(settings),

@@ -1,11 +1,27 @@
 import { Thread } from "../../internal/host/daemon/mod.ts";
+import type { Log } from "../../internal/ports/mod.ts";
 import type { DiskJob } from "./disk-worker.ts";
 
 /** Inside the executable, files keep their places below cmd/, and this module is at its root. */
 const FOLDER = import.meta.url.includes("$bunfs") ? "./engine" : ".";
 
-export function openWorker(name: "agent" | "disk" | "scheduler" | "search"): Worker {
-  return new Worker(new URL(`${FOLDER}/${name}-worker.ts`, import.meta.url).href, { name });
+export function openWorker(
+  name: "agent" | "disk" | "scheduler" | "search" | "tool",
+  options: WorkerOptions = {},
+): Worker {
+  const url = new URL(`${FOLDER}/${name}-worker.ts`, import.meta.url);
+  return new Worker(url.href, { ...options, name });
+}
+
+/** Starts the thread that runs the tools' queries. Without it, they are only slower. */
+export function serveToolQueries(log: Log): void {
+  // The engine's own environment must not choose the tools' CIB or user.
+  const variables = Object.entries(process.env).filter(([name]) => !name.startsWith("CIB_"));
+  const worker = openWorker("tool", { env: Object.fromEntries(variables) } as WorkerOptions);
+  worker.onerror = ({ message }) => {
+    log.write("warning", `Tools such as crm_mon will be slower until a restart: ${message}`);
+    worker.terminate();
+  };
 }
 
 export type DiskThread<Result = void> = Thread<DiskJob, Result>;

@@ -204,6 +204,12 @@ export const Limits = {
    * refused.
    */
   waitingSearches: 64,
+  /** Queries that the engine runs for the tools at a time. Further ones run in their own processes. */
+  warmQueries: 4,
+  /** The command line of such a query, with its variables. */
+  warmQueryBytes: 64 * 1024,
+  /** With a larger CIB, a tool's start hardly counts, and the engine should not lend it memory. */
+  warmCibCharacters: 2 * 1024 * 1024,
   /**
    * Pause for a user's costly searches after one that used up its steps. It does not apply to root
    * and hacluster.

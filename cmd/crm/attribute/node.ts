@@ -1,8 +1,10 @@
+import { callerVariable } from "../../io.ts";
+
 /** The node named, or the one an agent runs for; null for the engine's own. */
 export function attributeNode(given: string | null): string | null {
   if (given !== null && given !== "" && given !== "auto" && given !== "localhost") return given;
-  const target = process.env["OCF_RESKEY_CRM_meta_container_attribute_target"];
-  const physical = process.env["OCF_RESKEY_CRM_meta_physical_host"];
+  const target = callerVariable("OCF_RESKEY_CRM_meta_container_attribute_target");
+  const physical = callerVariable("OCF_RESKEY_CRM_meta_physical_host");
   if (target?.toLowerCase() === "host" && physical !== undefined) return physical;
-  return process.env["OCF_RESKEY_CRM_meta_on_node"] || null;
+  return callerVariable("OCF_RESKEY_CRM_meta_on_node") || null;
 }

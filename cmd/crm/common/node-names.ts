@@ -1,5 +1,6 @@
 import { hostname } from "node:os";
 import { ExitCode } from "../../../internal/base/mod.ts";
+import { callerVariable } from "../../io.ts";
 import type { CibSource } from "../cib/cib-source.ts";
 import { ToolError } from "./tool.ts";
 
@@ -56,7 +57,7 @@ export async function requireNode(source: CibSource, name: string): Promise<Know
 
 /** Name of the node we run on: what an agent's environment says, else the engine, else the host. */
 export async function localNodeName(source: CibSource): Promise<string> {
-  const named = process.env["OCF_RESKEY_CRM_meta_on_node"];
+  const named = callerVariable("OCF_RESKEY_CRM_meta_on_node");
   if (named !== undefined && named !== "") return named;
   if (source.kind === "live") {
     const { callEngine } = await import("./engine.ts");

@@ -11,5 +11,5 @@ export { clusterOwner, giveToCluster } from "./ownership.ts";
 export { Paths, rootPrefix, underRoot } from "./paths.ts";
 export { statFields } from "./process-stat.ts";
 export { random } from "./random.ts";
-export { localNow, localOffset } from "./time-zone.ts";
+export { forgetZone, localNow, localOffset } from "./time-zone.ts";
 export { useClusterUmask } from "./umask.ts";

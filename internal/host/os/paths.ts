@@ -33,4 +33,6 @@ export const Paths = {
   ringSocket: "/run/muster/ring.sock",
   /** Socket of `muster engine` for the tools. */
   engineSocket: "/run/muster/engine.sock",
+  /** Socket of the engine's thread that runs the tools' queries for them. */
+  toolSocket: "/run/muster/tools/queries.sock",
 } as const;

@@ -19,6 +19,11 @@ export function localOffset(epochSeconds: number): number {
   return offset ?? (Number.isFinite(epochSeconds) ? localZone(epochSeconds).offset : 0);
 }
 
+/** For a thread that runs one tool after another: the machine's zone may have been changed. */
+export function forgetZone(): void {
+  zone = null;
+}
+
 /** The time that a tool's rules go by. */
 export function localNow(nowMs: number = Date.now()): LocalTime {
   return { nowMs, localOffset: localOffset(Math.floor(nowMs / 1000)) };

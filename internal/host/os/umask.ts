@@ -11,7 +11,7 @@ const CLUSTER_UMASK = 0o026;
  * is 0640. Whoever needs another mode has to set it on what was made.
  */
 export function useClusterUmask(): void {
-  process.umask(CLUSTER_UMASK);
+  if (Bun.isMainThread) process.umask(CLUSTER_UMASK);
 }
 
 /** Makes a folder that everybody may enter; one that is there keeps its mode. */

@@ -1,0 +1,78 @@
+import { basename } from "node:path";
+import { VERSION } from "../internal/base/mod.ts";
+import { undecodedArgument, undecodedVariable, usageCode } from "./arguments.ts";
+import { type Command, commands } from "./commands.ts";
+import { IO_ERROR, reportDefect, reportUncaught } from "./crash.ts";
+import { errOut, out } from "./io.ts";
+import { takeUnsaved } from "./unsaved.ts";
+import { takeQuorumWarning } from "./without-quorum.ts";
+
+/** The name that the executable was called by, or else the first word, chooses the command. */
+export function dispatch(argv0: string, words: string[]): Promise<number> {
+  return choose(argv0, words).catch((error: unknown) => reportDefect("muster", error, true));
+}
+
+async function choose(argv0: string, words: string[]): Promise<number> {
+  const called = basename(argv0);
+  const own = lookup(called);
+  if (own !== undefined && own.subcommand !== true) return run(own, words, called);
+  const first = words[0];
+  if (first === undefined || first === "--help" || first === "-h" || first === "help") {
+    const { help } = await import("./help/manual.ts");
+    const code = help(first === "help" ? words.slice(1) : []);
+    return first === undefined ? 1 : code;
+  }
+  if (first === "--version") {
+    out(`muster ${VERSION}\n`);
+    return 0;
+  }
+  const command = lookup(first);
+  if (command !== undefined) return run(command, words.slice(1), first);
+  errOut(`muster: unknown command '${first}'. See 'muster --help'.\n`);
+  return 1;
+}
+
+function lookup(name: string): Command | undefined {
+  return Object.hasOwn(commands, name) ? commands[name] : undefined;
+}
+
+/**
+ * A caller that ignores SIGCHLD passes that on, and the kernel then discards the exit codes of our
+ * children. Removing a handler restores the default.
+ */
+function resetChildSignal(): void {
+  process.on("SIGCHLD", doNothing).off("SIGCHLD", doNothing);
+}
+
+function doNothing(): void {}
+
+async function run(command: Command, argv: string[], name: string): Promise<number> {
+  const complaint = undecodedArgument(argv) ?? undecodedVariable();
+  if (complaint !== null) {
+    errOut(`${name}: ${complaint}\n`);
+    return usageCode(name);
+  }
+  if (argv.at(-1)?.endsWith("\r") === true)
+    errOut(
+      "Warning: The last argument ends in a carriage return. If this command is in a script, save the script with Unix line ends\n",
+    );
+  reportUncaught(name);
+  resetChildSignal();
+  try {
+    const module = await command.load();
+    const code = await module.main(argv, name);
+    const warning = takeQuorumWarning();
+    if (warning !== null) errOut(`${warning}\n`);
+    const unsaved = takeUnsaved();
+    if (unsaved === null) return code;
+    errOut(`${name}: ${unsaved}\n`);
+    return code || (name === "pcs" ? 1 : IO_ERROR);
+  } catch (error) {
+    if (error instanceof Error && error.name === "UsageError") {
+      errOut(`muster ${name}: ${error.message}\n`);
+      return command.usageCode ?? 1;
+    }
+    // A daemon under systemd is not run again by hand: its report goes into the journal.
+    return reportDefect(name, error, process.env["NOTIFY_SOCKET"] === undefined);
+  }
+}
