@@ -226,6 +226,7 @@ export class Checkers {
         const other = dcs.get(side);
         if (other !== undefined && !this.#stalls(nodeId)) pairs.add(`${other} and ${name}`);
         dcs.set(side, name);
+        if (!node.synced) this.#history.exchanging();
         if (quorate && node.synced) {
           this.#failCounts.check(name, node.cib);
           this.#history.check(name, node.cib);

@@ -67,7 +67,9 @@ export class FailCounts {
       if (known.pid !== null && known.floor.size > 0) known.witnesses ??= this.#peers(machine);
       known.pid = pid;
     }
-    const peersNow = `${pid} ${ring.membership(machine.nodeId)} ${machine.node?.dcName}`;
+    // The ring meets another a moment before the engine hears of it.
+    const { side } = ring.view(machine.nodeId);
+    const peersNow = `${pid} ${side} ${ring.membership(machine.nodeId)} ${machine.node?.dcName}`;
     if (!machine.node?.synced || peersNow !== known.peers) known.steadySinceMs = null;
     if (machine.node?.synced) known.steadySinceMs ??= elapsedMs;
     known.peers = peersNow;

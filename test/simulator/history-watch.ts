@@ -1,10 +1,14 @@
 import type { Element } from "../../internal/xml/mod.ts";
 import type { SimulatedCluster } from "./cluster.ts";
 
+/** The engines compare their CIBs within this time after their rings have met. */
+const MEETING_MS = 1_000;
+
 /** What the quorate DC's CIB said last of one node. */
 interface Last {
   /** Which life of the node's engine, in whose reach, and seen by whom. */
   life: string;
+  sinceMs: number;
   history: Element | null;
   /** Call ids by operation key. */
   calls: Map<string, number>;
@@ -26,6 +30,12 @@ export class HistoryWatch {
     this.#fail = fail;
   }
 
+  /** The DC's CIB may be replaced by that of a node it has just met, which knows of earlier lives. */
+  exchanging(): void {
+    for (const [name, { sinceMs }] of this.#last)
+      if (this.#cluster.elapsedMs - sinceMs < MEETING_MS) this.#last.delete(name);
+  }
+
   check(dc: string, cib: Element): void {
     const { ring } = this.#cluster;
     const leader = this.#cluster.machine(dc);
@@ -38,7 +48,13 @@ export class HistoryWatch {
       const life = `${own} as ${dc} saw it since ${leader.resumedMs}`;
       let last = this.#last.get(name);
       if (!reached || last?.life !== life) {
-        last = { life, history: null, calls: new Map(), inherited: null };
+        last = {
+          life,
+          sinceMs: this.#cluster.elapsedMs,
+          history: null,
+          calls: new Map(),
+          inherited: null,
+        };
         this.#last.set(name, last);
       }
       if (!reached) continue;
