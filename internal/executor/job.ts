@@ -132,8 +132,7 @@ export function effectOf(
     ...serviceStep(request),
   } as const;
   // The administrator wants to find the service as it is, not killed in the middle of its work.
-  const blocks = request.parameters["CRM_meta_on_fail"]?.toLowerCase() === "block";
-  return blocks ? { ...effect, sparesChildren: true } : effect;
+  return onFailOf(request) === "block" ? { ...effect, sparesChildren: true } : effect;
 }
 
 function serviceStep(request: OperationRequest): { service?: ServiceStep } {
@@ -144,13 +143,24 @@ function serviceStep(request: OperationRequest): { service?: ServiceStep } {
   return { service: { resource, kind: ends ? "ends" : "changes" } };
 }
 
-/** The most frequent monitor. One that is kept to a time of day would lose that by an early run. */
+/** The most frequent monitor that may run early. */
 export function mainMonitor({ recurring }: ResourceQueue): Job | undefined {
   return [...recurring.values()]
-    .filter(
-      ({ request }) => request.action === "monitor" && !(INTERVAL_ORIGIN in request.parameters),
-    )
+    .filter(({ request }) => mayRunEarly(request))
     .sort((a, b) => a.request.intervalMs - b.request.intervalMs)[0];
+}
+
+/**
+ * One that is kept to a time of day would lose that time. And a restart by logrotate must not cost a
+ * whole node.
+ */
+function mayRunEarly(request: OperationRequest): boolean {
+  if (request.action !== "monitor" || INTERVAL_ORIGIN in request.parameters) return false;
+  return !["fence", "standby"].includes(onFailOf(request));
+}
+
+function onFailOf({ parameters }: OperationRequest): string {
+  return parameters["CRM_meta_on_fail"]?.toLowerCase() ?? "";
 }
 
 /** A name without one of systemd's suffixes means a service; a template with one, our instance of it. */

@@ -5,13 +5,12 @@ import type { Element } from "../xml/mod.ts";
 /**
  * Whether the end of a process may start a resource's monitor early. Not with `muster-watch=false`, nor
  * while the administrator is free to restart the service by hand: that would count as a failure.
- * Nor where a failure fences the node, which is too much for a restart by logrotate.
  */
 export function isWatched(view: TimedCib, node: string, resource: string): boolean {
   const configuration = view.cib.first("configuration");
   const primitive = configuration?.first("resources")?.byId(withoutInstance(resource), "primitive");
   if (primitive == null || propertiesOf(view).get("maintenance-mode")) return false;
-  if (isInMaintenance(view.cib, node) || fencesAtFailure(primitive)) return false;
+  if (isInMaintenance(view.cib, node)) return false;
   const metas = [...holdersOf(primitive), configuration?.first("rsc_defaults")].flatMap((holder) =>
     holder ? [usualNvpairs(holder, "meta_attributes")] : [],
   );
@@ -30,9 +29,4 @@ function isInMaintenance(cib: Element, node: string): boolean {
     ...entries.filter((entry) => entry.get("uname") === node),
     ...statesOf(cib, node).flatMap((state) => state.first("transient_attributes") ?? []),
   ].some((holder) => isTrue(usualNvpairs(holder, "instance_attributes").get("maintenance")));
-}
-
-function fencesAtFailure(primitive: Element): boolean {
-  const operations = primitive.first("operations")?.elements("op") ?? [];
-  return operations.some((op) => op.get("name") === "monitor" && op.get("on-fail") === "fence");
 }

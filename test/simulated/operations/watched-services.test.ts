@@ -34,3 +34,24 @@ test.each([
 ])("no monitor runs early with %j %j", (meta, properties) => {
   expect(monitorsAfterDeath(meta, properties)).toBe(0);
 });
+
+test.each([
+  ["restart", 1],
+  ["fence", 0],
+  ["Standby", 0],
+])("with on-fail=%s as a default, %i monitors run early", (onFail, expected) => {
+  const cluster = running({ resources: service("other") });
+  const defaults = pairs("meta_attributes", "defaults", { "on-fail": onFail });
+  const input = `<configuration><op_defaults>${defaults}</op_defaults></configuration>`;
+  cluster.cib("node1", { operation: "modify", scope: "configuration", input });
+  cluster.cib("node1", { operation: "create", scope: "resources", input: service("s", MONITOR) });
+  cluster.run(2_000);
+  const [node] = cluster.world.where("s");
+  let monitors = 0;
+  cluster.world.listeners.push(({ action, resource, rc }) => {
+    if (action === "monitor" && resource === "s" && rc !== null) monitors += 1;
+  });
+  cluster.machine(node!).engine!.step({ type: "service-changed", resource: "s" });
+  cluster.run(1_000);
+  expect(monitors).toBe(expected);
+});

@@ -3,13 +3,7 @@ import { isWatched } from "../../../internal/node/watched-services.ts";
 import { ClusterCopy } from "../../../internal/status/mod.ts";
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
-test("no monitor runs early where its failure would fence the node", () => {
-  const cib = paperCluster({ resources: service("a") + service("b", "", "fence") });
-  const watched = ["a", "b"].map((id) => isWatched({ cib, ...TIME }, "node1", id));
-  expect(watched).toEqual([true, false]);
-});
-
-test("nor on a node in maintenance", () => {
+test("no monitor runs early on a node in maintenance", () => {
   const copy = new ClusterCopy(paperCluster({ resources: service("a") }), TIME);
   copy.setAttribute("node2", "maintenance", "true");
   const watched = ["node1", "node2"].map((node) =>
