@@ -1,5 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { assert, ExitCode } from "../../internal/base/mod.ts";
+import { useUmask } from "../../internal/host/os/mod.ts";
 import {
   HtmlSink,
   type StatusReport,
@@ -130,7 +131,7 @@ async function run(tool: ToolRun, argv: string[]): Promise<number> {
   const legacy = isGiven(options, "as-xml");
   const format = legacy ? "xml" : output.format;
   // A web server has to read the page.
-  if (format === "html") process.umask(0o022);
+  if (format === "html") useUmask(0o022);
   let request: MonitorRequest;
   try {
     request = readRequest(tool, format);

@@ -56,7 +56,7 @@ function declined(): Response {
 }
 
 async function serve(request: Request): Promise<Response> {
-  if (running >= Limits.warmQueries) return declined();
+  if (running >= Limits.warmQueries || request.signal.aborted) return declined();
   running += 1;
   try {
     return await run(QUERY.parse(await request.json()));

@@ -208,8 +208,8 @@ export const Limits = {
   warmQueries: 4,
   /** The command line of such a query, with its variables. */
   warmQueryBytes: 64 * 1024,
-  /** With a larger CIB, a tool's start hardly counts, and the engine should not lend it memory. */
-  warmCibCharacters: 2 * 1024 * 1024,
+  /** With a larger CIB, a tool's start hardly counts, and other queries would wait for it too long. */
+  warmCibCharacters: 512 * 1024,
   /**
    * Pause for a user's costly searches after one that used up its steps. It does not apply to root
    * and hacluster.

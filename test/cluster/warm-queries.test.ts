@@ -1,6 +1,6 @@
 /** Queries that the engine runs for the tools give what the tools give in processes of their own. */
 import { expect, test } from "bun:test";
-import { existsSync, mkdirSync, statSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { Paths } from "../../internal/host/os/mod.ts";
 import type { Cluster } from "../harness/cluster.ts";
@@ -59,6 +59,10 @@ test("the engine's thread answers as the tools do, and declines all else", async
       expect([line, withoutClock(await ask(cluster, line))]).toEqual([line, own]);
       expect([line, withoutClock(shell(line))]).toEqual([line, own]);
     }
+
+    expect(await ask(cluster, "crm_mon -1 --output-as=html")).toMatchObject({ code: 0 });
+    const engine = readFileSync(`/proc/${cluster.pid("node1", "engine")}/status`, "utf8");
+    expect(engine).toContain("Umask:\t0026");
 
     const file = join(cluster.dir, "written");
     for (const line of [

@@ -12,4 +12,4 @@ export { Paths, rootPrefix, underRoot } from "./paths.ts";
 export { statFields } from "./process-stat.ts";
 export { random } from "./random.ts";
 export { forgetZone, localNow, localOffset } from "./time-zone.ts";
-export { useClusterUmask } from "./umask.ts";
+export { useClusterUmask, useUmask } from "./umask.ts";

@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { VERSION } from "../../base/mod.ts";
 
 /** The folder that every absolute path of the cluster is taken under; empty on a real machine. */
 export function rootPrefix(): string {
@@ -33,6 +34,6 @@ export const Paths = {
   ringSocket: "/run/muster/ring.sock",
   /** Socket of `muster engine` for the tools. */
   engineSocket: "/run/muster/engine.sock",
-  /** Socket of the engine's thread that runs the tools' queries for them. */
-  toolSocket: "/run/muster/tools/queries.sock",
+  /** Of the engine's thread that runs the tools' queries. After an upgrade, the new tools find none. */
+  toolSocket: `/run/muster/tools/${VERSION}.sock`,
 } as const;

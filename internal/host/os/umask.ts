@@ -11,7 +11,12 @@ const CLUSTER_UMASK = 0o026;
  * is 0640. Whoever needs another mode has to set it on what was made.
  */
 export function useClusterUmask(): void {
-  if (Bun.isMainThread) process.umask(CLUSTER_UMASK);
+  useUmask(CLUSTER_UMASK);
+}
+
+/** The mask is the whole process's, so a tool that runs in a thread of the engine leaves it alone. */
+export function useUmask(mask: number): void {
+  if (Bun.isMainThread) process.umask(mask);
 }
 
 /** Makes a folder that everybody may enter; one that is there keeps its mode. */
