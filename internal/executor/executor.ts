@@ -361,6 +361,10 @@ export class Executor {
     const queue = this.#resources.get(resource);
     const job = queue && mainMonitor(queue);
     if (queue === undefined || job === undefined) return;
+    this.#log(
+      "info",
+      `A process or an address of ${resource} is gone, so its monitor runs now (see the meta attribute muster-watch)`,
+    );
     job.suspect = true;
     if (job.state === "idle") this.#awaitNextRun(queue, job);
   }
@@ -489,7 +493,7 @@ export class Executor {
     due();
   }
 
-  #log(level: "debug" | "warning", message: string): void {
+  #log(level: "debug" | "info" | "warning", message: string): void {
     this.#effects.push({ type: "log", level, message });
   }
 }

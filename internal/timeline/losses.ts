@@ -215,12 +215,16 @@ function isOfEarlierSplit(accusation: Line, report: Line, lines: Line[]): boolea
   );
 }
 
+/** Only the member that has asked the power device logs its answer. */
+function powerReport(report: Line, node: string, lines: Line[]): Line | undefined {
+  return around(lines, report).find((line) => nodeIn(NO_POWER, line) === node);
+}
+
 function silentSince(report: Line, node: string, lines: Line[]): number {
   const { atMs } = report;
   const remoteS = REMOTE_SILENCE.exec(report.text)?.[1];
   if (remoteS !== undefined) return atMs - Number(remoteS) * 1000;
-  // Only the member that has asked the power device logs this.
-  const dead = around(lines, report).find((line) => nodeIn(NO_POWER, line) === node);
+  const dead = powerReport(report, node, lines);
   if (dead !== undefined) return Math.min(atMs, dead.atMs - Number(NO_POWER.exec(dead.text)![2]));
   // The warning is of this loss only if no other membership has come since.
   const [warning] = lines
@@ -252,8 +256,10 @@ function whySilent(report: Line, node: string, silentMs: number, lines: Line[]):
   if (own({ ...report, atMs: silentMs }).some(endsRing))
     return `corosync ended on ${node} (the machine kept running, as its log shows)`;
   const livedOn = own(report).some((line) => nodeIn(LOST, line) === report.node);
-  return livedOn
-    ? `${node} was cut off from the others (the machine kept running, as its log shows)`
+  if (livedOn)
+    return `${node} was cut off from the others (the machine kept running, as its log shows)`;
+  return powerReport(report, node, lines) !== undefined
+    ? `${node} stopped answering (its fence device reported it as powered off)`
     : `${node} stopped answering (power, crash or network)`;
 }
 

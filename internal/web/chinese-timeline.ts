@@ -136,6 +136,8 @@ export const TIMELINE_PHRASES: Record<string, string> = {
   // Causes
   "probably:": "可能是：",
   "{0} stopped answering (power, crash or network)": "{0} 停止响应（断电、崩溃或网络故障）",
+  "{0} stopped answering (its fence device reported it as powered off)":
+    "{0} 停止响应（其隔离设备报告已断电）",
   "{0} was cut off from the others (the machine kept running, as its log shows)":
     "{0} 与其他节点断开（其日志显示机器仍在运行）",
   "corosync ended on {0} (the machine kept running, as its log shows)":

@@ -23,12 +23,12 @@ says() { # NODE COMMAND PATTERN
 }
 for node in node1 node2; do on $node 'echo hacluster:lab | chpasswd; systemctl start pcsd'; done
 for try in 1 2 3 4 5 6 7 8 9 10; do on node3 'curl -sk -o /dev/null https://localhost:2224/' && break; sleep 1; done
-on node1 'pcs host auth node1 node2 -u hacluster -p lab && pcs cluster setup test node1 node2 --start --wait=60' >/dev/null 2>&1
+says node1 'pcs host auth node1 node2 -u hacluster -p lab && pcs cluster setup test node1 node2 --start --wait=60' '^'
 
 says node3 'pcs host auth node1 node2 -u hacluster -p lab' 'node1: Authorized'
 says node3 'pcs pcsd status node1 node2' 'node2: Online'
 says node3 'pcs cluster setup other node1 node3 2>&1 || true' 'node1: .*(already|cluster)'
-on node3 'pcs host deauth node2' >/dev/null 2>&1
+says node3 'pcs host deauth node2' '^'
 says node3 'pcs pcsd status node1' 'node1: Online'
 says node1 'pcs host auth node3 -u hacluster -p lab' 'node3: Authorized'
 says node1 'pcs pcsd status node3' 'node3: Online'
@@ -37,13 +37,13 @@ says node3 "curl -sk -b token=$token https://node1:2224/remote/check_host" 'clus
 on node1 'pcs booth setup sites 192.0.2.1 192.0.2.2 arbitrators 192.0.2.3'
 says node3 'mkdir -p /etc/booth; pcs booth pull node1 && cat /etc/booth/booth.conf' 'site = 192.0.2.2'
 says node2 'pcs booth pull node3 && cat /etc/booth/booth.conf' 'site = 192.0.2.2'
-on node3 'pcs host auth node2 node3 -u hacluster -p lab && pcs cluster setup far node3 --start --wait=120' >/dev/null 2>&1
+says node3 'pcs host auth node2 node3 -u hacluster -p lab && pcs cluster setup far node3 --start --wait=120' '^'
 says node3 'pcs dr set-recovery-site node1 && pcs dr status' 'Cluster name: test'
 says node1 'pcs dr status' 'Cluster name: far'
 says node1 'pcs dr destroy' 'node3: successful removal'
-on node1 'pcs config backup /lab/ours && pcs cluster stop --all && rm /etc/corosync/authkey' >/dev/null 2>&1
+says node1 'pcs config backup /lab/ours && pcs cluster stop --all && rm /etc/corosync/authkey' '^'
 says node3 'pcs config restore /lab/ours.tar.bz2' 'node1: Succeeded'
 says node1 'pcs cluster start --all --wait=120 && pcs status' 'Online: \[ node1 node2 \]'
-on node3 'pcs config backup /lab/theirs && pcs cluster stop' >/dev/null 2>&1
+says node3 'pcs config backup /lab/theirs && pcs cluster stop' '^'
 says node1 'pcs config restore /lab/theirs.tar.bz2' 'node3: Succeeded'
 echo "mixed.sh: passed"

@@ -24,7 +24,9 @@ test("a service is away from when its node fell silent", () => {
 test("so it is when another member has learnt early that the node has no power", () => {
   const early: Said = [19, "b has been silent for 2000 ms and has no power, according to ipmi"];
   const a = records("a", [...started, ...lost.slice(1), ...recovered]);
-  expect(absences(timeline(a, records("c", [early])))).toEqual(["db 17-22"]);
+  const told = timeline(a, records("c", [early]));
+  expect(absences(told)).toEqual(["db 17-22"]);
+  expect(told.outages[0]?.cause).toContain("its fence device reported it as powered off");
 });
 
 test.each(["Quorum lost (1 members)", "Designated Controller is b"])(
