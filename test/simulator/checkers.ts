@@ -118,6 +118,7 @@ export class Checkers {
     const { node, resource, rc, atMs } = deed;
     const action = effectOf(deed.action);
     const key = `${node}/${resource}`;
+    if (action === "start" && rc !== null) this.#quorum.startEnded(node, resource);
     if (action === "start" && rc === null) this.#start(node, resource, atMs);
     if (action === "promote" && rc === null) this.#hold(node, resource, PROMOTED, "is promoted");
     // A node that counts as fenced already is owed no second fencing.

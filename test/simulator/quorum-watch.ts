@@ -8,7 +8,7 @@ const FENCING_REQUEST = /^Requesting fencing \((?:reboot|off)\) of node (\S+)/;
 /** What is remembered of a node while its partition has no quorum. */
 interface Loss {
   sinceMs: number;
-  /** What the partition, with all that were in it since, ran when quorum was lost, or had yet to recover. */
+  /** What the partition, with all that were in it since, ran or was starting when quorum was lost, or had yet to recover. */
   ran: Set<string>;
 }
 
@@ -22,6 +22,8 @@ export class QuorumWatch {
   readonly #fail: (text: string) => void;
   /** More than half of so many nodes are a quorum. */
   readonly #majorityOf: number;
+  /** The resources whose starts are under way, by node and its life. */
+  readonly #starting = new Map<string, Set<string>>();
   readonly #losses = new Map<number, Loss>();
   /** Process ids of the engines that have had quorum, by node id. */
   readonly #quorate = new Map<number, number>();
@@ -63,7 +65,7 @@ export class QuorumWatch {
       if (loss === undefined) {
         loss = {
           sinceMs: queue.nowMs,
-          ran: new Set([...world.activeOn(name), ...world.diedOn(name)]),
+          ran: new Set([...world.activeOn(name), ...world.diedOn(name), ...this.#startingOn(name)]),
         };
         this.#losses.set(nodeId, loss);
       }
@@ -75,7 +77,18 @@ export class QuorumWatch {
     }
   }
 
+  #startingOn(node: string): Set<string> {
+    const key = `${node}/${this.#cluster.machine(node).lives}`;
+    if (!this.#starting.has(key)) this.#starting.set(key, new Set());
+    return this.#starting.get(key)!;
+  }
+
+  startEnded(node: string, resource: string): void {
+    this.#startingOn(node).delete(resource);
+  }
+
   started(node: string, resource: string, atMs: number): void {
+    this.#startingOn(node).add(resource);
     const machine = this.#cluster.machine(node);
     const loss = this.#losses.get(machine.nodeId);
     if (loss === undefined) return;
