@@ -44,7 +44,7 @@ mkdir -p /root/.ssh /srv/debs
 echo '$(cat "$work/key.pub")' >/root/.ssh/authorized_keys
 END
   # Mitogen keeps one Python process on each node, which saves most of the CPU time.
-  "$lab" rootfs ansible ansible-core ansible-mitogen openssh-client openssl >/dev/null || return
+  "$lab" rootfs ansible ansible-core ansible-mitogen openssh-client openssl python3-apt >/dev/null || return
   LAB_SETUP=$work/setup "$lab" up "$stack" "$count" && controller=$("$lab" add ansible) || return
   make_repository
   for node in "${nodes[@]}"; do
