@@ -25,6 +25,7 @@ import { givenMachineName } from "../os/machine-name.ts";
 import type { RemoteConnections } from "../remote/remote-connections.ts";
 import type { WatcherLink } from "../sbd/mod.ts";
 import type { EngineJournal } from "./engine-journal.ts";
+import { awaitFirstQuorum } from "./first-quorum.ts";
 import { LocalEffects } from "./local-effects.ts";
 import { listenLocal } from "./local-server.ts";
 import { connectRing } from "./ring-client.ts";
@@ -124,16 +125,21 @@ export class EngineHost {
   }
 
   #connectUnlessLooping(): void {
-    const { journal, log, node } = this.#options;
+    const { journal, log, node, ringSocket } = this.#options;
     const { pause, note } = beginLife(node.journal, node.uptimeMs());
     journal.write(LIFE_NOTE, note);
-    if (pause === null) return this.#connect();
-    log.write("error", pause.why);
-    clock.timer(pause.ms, () => {
+    const connectLater = (): void => {
       // The wait for peers that are late begins only now.
       this.#options = { ...this.#options, node: { ...node, startedAt: now() } };
       if (!this.#ended) this.#connect();
-    });
+    };
+    if (pause !== null) {
+      log.write("error", pause.why);
+      clock.timer(pause.ms, connectLater);
+    }
+    // Services that run without quorum must be stopped at once.
+    else if (node.lastEngineLeftServices) this.#connect();
+    else void awaitFirstQuorum(ringSocket).then(connectLater);
   }
 
   #connect(): void {
