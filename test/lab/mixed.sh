@@ -44,6 +44,6 @@ says node1 'pcs dr destroy' 'node3: successful removal'
 says node1 'pcs config backup /lab/ours && pcs cluster stop --all && rm /etc/corosync/authkey' '^'
 says node3 'pcs config restore /lab/ours.tar.bz2' 'node1: Succeeded'
 says node1 'pcs cluster start --all --wait=120 && pcs status' 'Online: \[ node1 node2 \]'
-says node3 'pcs config backup /lab/theirs && pcs cluster stop' '^'
+says node3 'pcs config backup /lab/theirs && pcs cluster stop --all' '^'
 says node1 'pcs config restore /lab/theirs.tar.bz2' 'node3: Succeeded'
 echo "mixed.sh: passed"
