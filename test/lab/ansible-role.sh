@@ -101,7 +101,8 @@ check() { # PLAYBOOK NODE…
     echo "FAILED  $stack $name: $(grep -E '^(fatal|failed|\[ERROR)' "$logs/$name.log" | tail -1 | cut -c1-300)"
     echo "        log: $logs/$name.log"
   fi
-  for node in "$@"; do on "$node" 'pcs cluster destroy --yes; pcs qdevice destroy net --force' >/dev/null 2>&1; done
+  # The role authenticates no node if the first still has its tokens.
+  for node in "$@"; do on "$node" 'pcs cluster destroy --yes; pcs qdevice destroy net --force; pcs host deauth' >/dev/null 2>&1; done
 }
 
 mkdir -p "$logs"
