@@ -56,6 +56,6 @@ export function isWarmQuery(tool: string, words: readonly string[]): boolean {
     // The tools also take some dashes outside of ASCII for the start of an option.
     if (/[^ -~]/.test(word)) return false;
     if (word.startsWith("--")) return names.split(" ").includes(word.slice(2).split("=")[0]!);
-    return !word.startsWith("-") || [...word.slice(1)].every((letter) => letters.includes(letter));
+    return !word.startsWith("-") || Array.from(word.slice(1)).every((one) => letters.includes(one));
   });
 }
