@@ -1,8 +1,10 @@
 import {
+  type Cipheriv,
   createCipheriv,
   createDecipheriv,
   createHmac,
   createSecretKey,
+  type Decipheriv,
   type KeyObject,
   timingSafeEqual,
 } from "node:crypto";
@@ -19,12 +21,18 @@ const KEY_BYTES = { none: 0, aes128: 16, aes192: 24, aes256: 32 } as const;
 const HASH_BYTES = { none: 0, md5: 16, sha1: 20, sha256: 32, sha384: 48, sha512: 64 } as const;
 const BLOCK = 16;
 
-/** Encrypts and authenticates packets as libknet does: salt, AES-CBC, HMAC over both. */
+/**
+ * Encrypts and authenticates packets as libknet does: salt, AES-CBC, HMAC over both.
+ *
+ * A new cipher object costs more than a small packet does, so one chain of blocks runs through all
+ * packets. As in TLS 1.1 (RFC 4346, 6.2.3.2), each packet begins with a random block, whose ciphertext is
+ * the salt of the rest. The receiver discards what it makes of that block.
+ */
 export class KnetCrypto {
   readonly overhead: CryptoOverhead | null;
   readonly #key: KnetKey;
-  readonly #cipherKey: Uint8Array;
-  readonly #algorithm: string;
+  /** Null without a cipher. Both must only ever be given whole blocks. */
+  readonly #aes: { encrypt: Cipheriv; decrypt: Decipheriv } | null = null;
   readonly #salt: (bytes: number) => Uint8Array;
   /** Null: packets travel as they are. */
   readonly #mac: KeyObject | null;
@@ -32,10 +40,17 @@ export class KnetCrypto {
   constructor(key: KnetKey, salt: (bytes: number) => Uint8Array) {
     this.#key = key;
     this.#salt = salt;
-    this.#cipherKey = key.secret.slice(0, KEY_BYTES[key.cipher]);
-    this.#algorithm = `aes-${KEY_BYTES[key.cipher] * 8}-cbc`;
     this.#mac = key.hash === "none" ? null : createSecretKey(key.secret);
     const encrypts = key.cipher !== "none";
+    if (encrypts) {
+      const algorithm = `aes-${KEY_BYTES[key.cipher] * 8}-cbc`;
+      const cipherKey = key.secret.slice(0, KEY_BYTES[key.cipher]);
+      const start = new Uint8Array(BLOCK);
+      this.#aes = {
+        encrypt: createCipheriv(algorithm, cipherKey, start).setAutoPadding(false),
+        decrypt: createDecipheriv(algorithm, cipherKey, start).setAutoPadding(false),
+      };
+    }
     this.overhead =
       key.hash === "none"
         ? null
@@ -80,37 +95,38 @@ export class KnetCrypto {
   /** Seals the concatenation of `plain`; the sealed packet as chunks, so that it is copied once. */
   sealParts(plain: readonly Uint8Array[]): Uint8Array[] {
     if (this.#mac === null) return [...plain];
-    const sealed: Uint8Array[] = [];
-    if (this.#key.cipher === "none") sealed.push(...plain);
-    else {
-      const salt = this.#salt(BLOCK);
-      const aes = createCipheriv(this.#algorithm, this.#cipherKey, salt);
-      sealed.push(salt);
-      for (const part of plain) sealed.push(aes.update(part));
-      sealed.push(aes.final());
+    const body = this.#aes === null ? plain : [this.#aes.encrypt.update(this.#inBlocks(plain))];
+    return [...body, this.#digest(this.#mac, body)];
+  }
+
+  /** A random block, the parts, and padding by PKCS #7. */
+  #inBlocks(plain: readonly Uint8Array[]): Uint8Array {
+    const length = plain.reduce((sum, part) => sum + part.length, 0);
+    const padding = BLOCK - (length % BLOCK);
+    const blocks = new Uint8Array(BLOCK + length + padding);
+    blocks.set(this.#salt(BLOCK));
+    let at = BLOCK;
+    for (const part of plain) {
+      blocks.set(part, at);
+      at += part.length;
     }
-    sealed.push(this.#digest(this.#mac, sealed));
-    return sealed.filter((part) => part.length > 0);
+    return blocks.fill(padding, at);
   }
 
   /** The plaintext; null when the packet was not made with this key. */
   open(packet: Uint8Array): Uint8Array | null {
     if (this.#mac === null) return packet;
-    const { cipher, hash } = this.#key;
-    const end = packet.length - HASH_BYTES[hash];
+    const end = packet.length - HASH_BYTES[this.#key.hash];
     if (end <= 0) return null;
     const body = packet.subarray(0, end);
     if (!timingSafeEqual(this.#digest(this.#mac, [body]), packet.subarray(end))) return null;
-    if (cipher === "none") return body;
+    if (this.#aes === null) return body;
     if (end < 2 * BLOCK || end % BLOCK !== 0) return null;
-    const aes = createDecipheriv(this.#algorithm, this.#cipherKey, body.subarray(0, BLOCK));
-    // Padding is looked at here: one call less, and no copy to join what two calls returned.
-    aes.setAutoPadding(false);
-    const plain = aes.update(body.subarray(BLOCK));
+    const plain = this.#aes.decrypt.update(body);
     const padding = plain[plain.length - 1]!;
     if (padding === 0 || padding > BLOCK) return null;
     for (let i = 2; i <= padding; i += 1) if (plain[plain.length - i] !== padding) return null;
-    return plain.subarray(0, plain.length - padding);
+    return plain.subarray(BLOCK, plain.length - padding);
   }
 
   #digest(secret: KeyObject, parts: readonly Uint8Array[]): Uint8Array {
