@@ -41,8 +41,11 @@ const MEMORY = {
  * By default a tool spends half of its processor time on compiling code that it will not run again.
  * With this, code is compiled once it has run twenty times as often. The optimizing compiler keeps its
  * own threshold: raising that too cost a newly started daemon a third more time for each message.
+ *
+ * The second optimizing compiler (FTL) is off. It works for up to 50 ms on one function, and in the ring
+ * it does so at real-time priority, while messages wait for the core.
  */
-const COMPILERS = { BUN_JSC_thresholdForJITAfterWarmUp: "10000" };
+const COMPILERS = { BUN_JSC_thresholdForJITAfterWarmUp: "10000", BUN_JSC_useFTLJIT: "0" };
 
 /**
  * By default the allocator gives free pages back to the kernel ten times a second, and takes them
@@ -59,7 +62,6 @@ export const RUNTIME_SETTINGS: Readonly<Record<string, string>> = {
 
 /** Further settings that reach the runtime, asked for by {@link tuned}. They change speed alone. */
 const TUNINGS = [
-  "useFTLJIT=0",
   "largeHeapSize=12000000",
   "largeHeapSize=128000000",
   "largeHeapGrowthFactor=1.1",

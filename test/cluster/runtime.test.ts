@@ -135,11 +135,11 @@ test("pacemakerd --shutdown stops the engine in order, and waits for its end", a
 });
 
 test("our own tunings reach the runtime, and no other setting by their way", async () => {
-  const env = { ...tuned(["useFTLJIT=0"]), "+UN_JSC_largeHeapSize": "120000001" };
+  const env = { ...tuned(["useConcurrentGC=0"]), "+UN_JSC_largeHeapSize": "120000001" };
   const child = Bun.spawn([musterBinary, "crm_verify", "--xml-pipe"], { env, stdin: "pipe" });
   const entries = (): string[] => readFileSync(`/proc/${child.pid}/environ`, "utf8").split("\0");
   try {
-    await until("it has started", 50_000, () => entries().includes("BUN_JSC_useFTLJIT=0"));
+    await until("it has started", 50_000, () => entries().includes("BUN_JSC_useConcurrentGC=0"));
     expect(entries()).toContain("+UN_JSC_largeHeapSize=120000001");
   } finally {
     child.kill();

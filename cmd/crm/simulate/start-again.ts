@@ -1,9 +1,6 @@
 import { statSync } from "node:fs";
 import { type Tuning, tuned } from "../../../internal/base/mod.ts";
 
-/** A run that decides once and ends is too short to gain from the runtime's last optimizing compiler. */
-const SHORT_LIFE: Tuning[] = ["useFTLJIT=0"];
-
 /**
  * When garbage is collected. A middling input is held to a small heap, since the program itself
  * takes half of the memory that there is to stay within; a large one has room to grow first, and
@@ -41,7 +38,7 @@ export function startAgainForLargeInput(argv: readonly string[]): void {
     const heap = size < LARGE ? SMALL_HEAP : LARGE_HEAP;
     process.execve?.(process.execPath, words, {
       ...process.env,
-      ...tuned([...SHORT_LIFE, ...heap]),
+      ...tuned(heap),
       [AGAIN]: "1",
     });
   } catch {
