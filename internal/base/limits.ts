@@ -204,11 +204,11 @@ export const Limits = {
    * refused.
    */
   waitingSearches: 64,
-  /** Queries that the engine runs for the tools at a time. Further ones run in their own processes. */
+  /** Read-only commands, such as `crm_mon -1`, that the engine answers at the same time. Further ones run in their own processes. */
   warmQueries: 4,
-  /** The command line of such a query, with its variables. */
+  /** The longest command line that the engine answers for a tool. A longer one runs in its own process. */
   warmQueryBytes: 64 * 1024,
-  /** With a larger CIB, a tool's start hardly counts, and other queries would wait for it too long. */
+  /** The largest CIB for which the engine answers a tool's command line. With a larger one, the tool runs in its own process. */
   warmCibCharacters: 512 * 1024,
   /**
    * Pause for a user's costly searches after one that used up its steps. It does not apply to root

@@ -151,8 +151,8 @@ export function mainMonitor({ recurring }: ResourceQueue): Job | undefined {
 }
 
 /**
- * One that is kept to a time of day would lose that time. And a restart by logrotate must not cost a
- * whole node.
+ * A monitor with `interval-origin` runs at fixed times of day, which an early run would shift. One
+ * whose failure costs the whole node must not catch a short restart, such as that by logrotate.
  */
 function mayRunEarly(request: OperationRequest): boolean {
   if (request.action !== "monitor" || INTERVAL_ORIGIN in request.parameters) return false;
