@@ -6,7 +6,7 @@ const secret = randomBytes(256);
 const key = secret.subarray(0, 32);
 const LENGTHS = [1, 15, 16, 17, 1400, 32, 65000, 5];
 
-const signature = (body) => createHmac("sha256", secret).update(body).digest();
+const signature = (body: Uint8Array) => createHmac("sha256", secret).update(body).digest();
 const ours = () => new KnetCrypto({ cipher: "aes256", hash: "sha256", secret }, randomBytes);
 
 test("every packet opens by itself, as libknet opens it", () => {
