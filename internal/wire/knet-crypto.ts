@@ -92,7 +92,7 @@ export class KnetCrypto {
     return o.salt + body + o.hash;
   }
 
-  /** Seals the concatenation of `plain`; the sealed packet as chunks, so that it is copied once. */
+  /** Seals the concatenation of `plain`; the caller joins the chunks in its own buffer. */
   sealParts(plain: readonly Uint8Array[]): Uint8Array[] {
     if (this.#mac === null) return [...plain];
     const body = this.#aes === null ? plain : [this.#aes.encrypt.update(this.#inBlocks(plain))];
