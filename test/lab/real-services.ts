@@ -1,12 +1,13 @@
 /**
  * PostgreSQL, Redis, MariaDB, RabbitMQ and HAProxy under faults, while a client writes to them. See
- * checks.ts for its use. SERVICES="redis haproxy" takes only some. `--table` compares the last
- * results of both stacks, and fails where ours was away for longer.
+ * checks.ts for its use. SERVICES="redis haproxy" takes only some. TIMES=5 causes each fault five
+ * times and gives the median. `--table` compares the last results of both stacks, and fails where
+ * ours was away for longer.
  */
 import { join } from "node:path";
 import { type Cluster, choose, ensure, runChecks } from "./checks.ts";
 import { lab, seenTwice } from "./machines.ts";
-import { whileWriting } from "./real-services/client.ts";
+import { type Tally, whileWriting } from "./real-services/client.ts";
 import { FAULTS, type Fault, gather, whole } from "./real-services/faults.ts";
 import { installServices, SERVICES } from "./real-services/recipes.ts";
 import { kept, printTable, resultOf } from "./results.ts";
@@ -16,8 +17,8 @@ const PACKAGES =
   "resource-agents fence-agents-common haproxy iproute2 iptables curl python3 postgresql redis-server " +
   "mariadb-server rabbitmq-server e2fsprogs python3-psycopg2 python3-pymysql python3-pika python3-redis";
 const ORIGINALS = "pacemaker pacemaker-cli-utils pacemaker-resource-agents corosync pcs";
-/** Where a fault falls between two monitors is chance. */
-const MONITOR_S = 5;
+const TIMES = Number(process.env["TIMES"] ?? 1);
+ensure(Number.isInteger(TIMES) && TIMES > 0, "TIMES must be a whole number of at least 1");
 
 const services = choose(SERVICES, process.env["SERVICES"]?.split(" ") ?? []);
 
@@ -36,33 +37,51 @@ async function prepare({ nodes }: Cluster): Promise<void> {
   await whole({ nodes, services });
 }
 
-async function suffer(fault: Fault, { stack, nodes, fenced }: Cluster): Promise<string> {
+async function sufferOnce(fault: Fault, { stack, nodes, fenced }: Cluster): Promise<Tally[]> {
+  const fencedBefore = fenced().length;
   const scene = await gather(nodes, services);
   const tallies = await whileWriting(root(stack), services, async () => {
     await fault.run(scene);
     await whole(scene);
   });
-  const seen = tallies
-    .map(({ name, awayS, lost, rows }) => `${name} ${awayS.toFixed(1)} s (lost ${lost}/${rows})`)
-    .join(", ");
+  const seen = summary(tallies);
   const twice = seenTwice(nodes);
   ensure(twice.length === 0, `active twice: ${twice.join(", ")}; ${seen}`);
+  const fencings = fenced().slice(fencedBefore).join();
   ensure(
-    fenced().join() === (fault.fences ? `reboot ${scene.victim}` : ""),
-    `fenced: ${fenced().join() || "nobody"}; ${seen}`,
+    fencings === (fault.fences ? `reboot ${scene.victim}` : ""),
+    `fenced: ${fencings || "nobody"}; ${seen}`,
   );
   ensure(
     tallies.every(({ lost }) => lost === 0),
     seen,
   );
-  return seen;
+  return tallies;
+}
+
+async function suffer(fault: Fault, cluster: Cluster): Promise<string> {
+  const tallies: Tally[] = [];
+  for (let time = 0; time < TIMES; time++) tallies.push(...(await sufferOnce(fault, cluster)));
+  return summary(tallies);
+}
+
+/** For each service: the median outage, all outages if there are several, and the rows lost. */
+function summary(tallies: Tally[]): string {
+  const lines = [...Map.groupBy(tallies, ({ name }) => name)].map(([name, runs]) => {
+    const away = runs.map(({ awayS }) => awayS).sort((a, b) => a - b);
+    const median = (away[(away.length - 1) >> 1]! + away[away.length >> 1]!) / 2;
+    const all = runs.length > 1 ? `${away.map((one) => one.toFixed(1)).join(" ")}; ` : "";
+    const sum = (field: "lost" | "rows"): number => runs.reduce((n, run) => n + run[field], 0);
+    return `${name} ${median.toFixed(1)} s (${all}lost ${sum("lost")}/${sum("rows")})`;
+  });
+  return lines.join(", ");
 }
 
 function compare(fault: string, service: string): string {
   const [theirs = Number.NaN, ours = Number.NaN] = ["reference", "local"].map((stack) =>
     Number(new RegExp(`${service} ([\\d.]+) s`).exec(resultOf(TOPIC, stack, fault))?.[1]),
   );
-  if (ours <= theirs + MONITOR_S) return `${theirs} / ${ours}`;
+  if (ours <= theirs) return `${theirs} / ${ours}`;
   process.exitCode = 1;
   return `**${theirs} / ${ours}**`.replaceAll("NaN", "none");
 }

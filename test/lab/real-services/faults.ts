@@ -113,10 +113,14 @@ async function disable(scene: Scene): Promise<void> {
 
 async function rollingReboot(scene: Scene): Promise<void> {
   for (const node of scene.nodes) {
-    // The lab would cut the power of a node that takes long to stop.
     must(node, "systemctl stop pacemaker");
-    lab("stop", node);
-    lab("boot", node);
+    // The lab waits only ten seconds for a shutdown, and tidies up only after one that it saw end.
+    if (!lab("stop", node).ok) {
+      await slowly(`${node} is off`, () => !on(node, "true").ok);
+      lab("kill", node);
+    }
+    const boot = lab("boot", node);
+    ensure(boot.ok, `${node} did not boot: ${boot.out}`);
     await whole(scene);
   }
 }
