@@ -363,7 +363,8 @@ export class Executor {
     if (queue === undefined || job === undefined) return;
     this.#log(
       "info",
-      `A process or an address of ${resource} is gone, so its monitor runs now (see the meta attribute muster-watch)`,
+      `The monitor of ${resource} runs early, because a process has ended or an address is gone. ` +
+        "This alone is not a failure (see the meta attribute muster-watch).",
     );
     job.suspect = true;
     if (job.state === "idle") this.#awaitNextRun(queue, job);
