@@ -1,8 +1,10 @@
 /**
  * The recorded command lines of Pacemaker's tools and pcs, run against the built executable.
  *
- * Needs MUSTER_SHARED (the recordings and their runner), MUSTER_DEBIAN_ROOT (a Debian 13 root with
- * the agents installed; it is not written to, an overlay takes what is), root and a built dist/bin.
+ * Needs MUSTER_SHARED (the recordings and their runner), MUSTER_DEBIAN_ROOT, root and a built dist/bin.
+ * MUSTER_DEBIAN_ROOT is a Debian 13 root, which is used through an overlay. Four cases list all agents,
+ * so it needs these packages and no other services: resource-agents, pacemaker-resource-agents,
+ * fence-agents and booth-pacemaker.
  * Every eighth case runs by default; MUSTER_CLI_FULL=1 runs all, MUSTER_CLI_FILTER those that match.
  *
  * Descriptions of options and agents are prose, written in our own words. A case that only differs
@@ -76,8 +78,8 @@ function withOverlay<T>(use: (merged: string, scratch: string) => T): T {
 function completeRoot(path: string): void {
   // Agents that are not installed there get stubs that print their recorded metadata.
   Bun.spawnSync([join(corpus, "install-stub-agents"), "--root", path]);
-  const sbd = ["etc/init.d/sbd", "usr/lib/stonith/plugins/external/sbd"];
-  for (const script of sbd) {
+  const initScripts = ["sbd", "pcsd", "pcsd-ruby"].map((name) => `etc/init.d/${name}`);
+  for (const script of [...initScripts, "usr/lib/stonith/plugins/external/sbd"]) {
     mkdirSync(dirname(join(path, script)), { recursive: true });
     writeFileSync(join(path, script), "#!/bin/sh\nexit 1\n", { mode: 0o755 });
   }
