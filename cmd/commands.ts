@@ -1,22 +1,4 @@
-/** One command: a program with a name of its own, or a subcommand of `muster`. */
-export interface Command {
-  /** One line for `muster --help`. */
-  summary: string;
-  /** Imports the command's module when it is called, and only then: start-up time is a feature. */
-  load: () => Promise<{ main: CommandMain }>;
-  /** True for subcommands of `muster` that are no program of their own (no symlink is made). */
-  subcommand?: boolean;
-  /** True for subcommands that the cluster, the packages or the shell run, and people do not. */
-  internal?: boolean;
-  /** The exit code when one of muster's own commands is given wrong words, if it is not 1. */
-  usageCode?: number;
-}
-
-/**
- * Runs a command. `argv` holds the words after the program's name, `name` the name it was called by.
- * Resolves to the exit code; a daemon resolves when it has stopped.
- */
-export type CommandMain = (argv: string[], name: string) => Promise<number> | number;
+import type { Command } from "../internal/tools/program/mod.ts";
 
 /** Every command by name. Keep each group sorted. */
 export const commands: Record<string, Command> = {

@@ -1,20 +1,30 @@
 import { basename } from "node:path";
 import { VERSION } from "../internal/base/mod.ts";
+import {
+  type Command,
+  commandNamed,
+  errOut,
+  IO_ERROR,
+  out,
+  reportDefect,
+  reportUncaught,
+  runCommand,
+  takeQuorumWarning,
+  takeUnsaved,
+  useCommands,
+} from "../internal/tools/program/mod.ts";
 import { undecodedArgument, undecodedVariable, usageCode } from "./arguments.ts";
-import { type Command, commands } from "./commands.ts";
-import { IO_ERROR, reportDefect, reportUncaught } from "./crash.ts";
-import { errOut, out } from "./io.ts";
-import { takeUnsaved } from "./unsaved.ts";
-import { takeQuorumWarning } from "./without-quorum.ts";
+import { commands } from "./commands.ts";
 
 /** The name that the executable was called by, or else the first word, chooses the command. */
 export function dispatch(argv0: string, words: string[]): Promise<number> {
+  useCommands(commands);
   return choose(argv0, words).catch((error: unknown) => reportDefect("muster", error, true));
 }
 
 async function choose(argv0: string, words: string[]): Promise<number> {
   const called = basename(argv0);
-  const own = lookup(called);
+  const own = commandNamed(called);
   if (own !== undefined && own.subcommand !== true) return run(own, words, called);
   const first = words[0];
   if (first === undefined || first === "--help" || first === "-h" || first === "help") {
@@ -26,14 +36,10 @@ async function choose(argv0: string, words: string[]): Promise<number> {
     out(`muster ${VERSION}\n`);
     return 0;
   }
-  const command = lookup(first);
+  const command = commandNamed(first);
   if (command !== undefined) return run(command, words.slice(1), first);
   errOut(`muster: unknown command '${first}'. See 'muster --help'.\n`);
   return 1;
-}
-
-function lookup(name: string): Command | undefined {
-  return Object.hasOwn(commands, name) ? commands[name] : undefined;
 }
 
 /**
@@ -59,8 +65,7 @@ async function run(command: Command, argv: string[], name: string): Promise<numb
   reportUncaught(name);
   resetChildSignal();
   try {
-    const module = await command.load();
-    const code = await module.main(argv, name);
+    const code = await runCommand(name, argv);
     const warning = takeQuorumWarning();
     if (warning !== null) errOut(`${warning}\n`);
     const unsaved = takeUnsaved();

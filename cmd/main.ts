@@ -1,5 +1,5 @@
 /** The executable's entry. It imports little, since a query that the engine answers needs nothing else. */
-import { askWarmTool } from "./crm/warm/client.ts";
+import { askWarmTool } from "./warm-client.ts";
 
 const { argv0 } = process;
 const words = process.argv.slice(2);

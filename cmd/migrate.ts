@@ -1,9 +1,14 @@
 /** `muster migrate`: what the packages run when they replace version 0.1.0. */
 import { Paths, underRoot } from "../internal/host/os/mod.ts";
 import { migrateConfFile } from "../internal/ring/mod.ts";
-import { fileErrorText } from "./file-errors.ts";
-import { errOut, out } from "./io.ts";
-import { asksForHelp, parseWords, UsageError } from "./parse-words.ts";
+import {
+  asksForHelp,
+  errOut,
+  fileErrorText,
+  out,
+  parseWords,
+  UsageError,
+} from "../internal/tools/program/mod.ts";
 
 const USAGE = `Usage: muster migrate 0.1.0
 

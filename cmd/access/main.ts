@@ -2,10 +2,15 @@ import type { TokenStore } from "../../internal/api/mod.ts";
 import { printable } from "../../internal/base/mod.ts";
 import { rootPrefix } from "../../internal/host/os/mod.ts";
 import { admitReader, memberNames, type PcsContext, runAsVerb } from "../../internal/pcs/mod.ts";
-import { errOut, out } from "../io.ts";
-import { asksForHelp, parseWords, UsageError } from "../parse-words.ts";
-import { askPcsd } from "../pcs/ask-pcsd.ts";
-import { makeEnvironment } from "../pcs/environment.ts";
+import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
+import { askPcsd } from "../../internal/tools/peers/mod.ts";
+import {
+  asksForHelp,
+  errOut,
+  out,
+  parseWords,
+  UsageError,
+} from "../../internal/tools/program/mod.ts";
 
 const USAGE = `Usage: muster access list
        muster access revoke USER|ID

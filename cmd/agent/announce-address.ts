@@ -4,7 +4,7 @@
  */
 import { BlockList, isIPv6 } from "node:net";
 import { announcement, ownAddresses, sendFrames } from "../../internal/host/sockets/mod.ts";
-import { errOut } from "../io.ts";
+import { errOut } from "../../internal/tools/program/mod.ts";
 
 /** After a stop, announcements would draw the traffic away from the address's next node. */
 function hasLeft(address: string): boolean {

@@ -4,15 +4,17 @@
  * `key=value` lines on standard input, or as words.
  */
 
-import { errOut, out, readStdin } from "../io.ts";
+import { errOut, out, readStdin } from "../../internal/tools/program/mod.ts";
 import {
+  bootNode,
+  cutPower,
   defaultDir,
+  isUp,
   loadSandbox,
   type Sandbox,
   SandboxError,
   type SandboxNode,
-} from "../sandbox/layout.ts";
-import { bootNode, cutPower, isUp } from "../sandbox/node-control.ts";
+} from "../../internal/tools/sandbox/mod.ts";
 
 const ERROR = 1;
 /** `status` of a node that is off. */

@@ -12,7 +12,7 @@ import {
   makeAgentFolders,
 } from "../../internal/host/agents/mod.ts";
 import { Paths, underRoot } from "../../internal/host/os/mod.ts";
-import { errOut, out } from "../io.ts";
+import { errOut, out } from "../../internal/tools/program/mod.ts";
 import { runUnit } from "./unit.ts";
 
 const USAGE = `Usage: muster agent STANDARD:[PROVIDER:]TYPE ACTION [PARAMETER=VALUE]...

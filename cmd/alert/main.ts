@@ -3,10 +3,15 @@ import { localDate } from "../../internal/cib/mod.ts";
 import { localNow } from "../../internal/host/os/mod.ts";
 import { BUILT_IN_ALERT, builtInRecipients, type Recipient } from "../../internal/node/mod.ts";
 import { absent } from "../../internal/overview/mod.ts";
-import { errOut, out } from "../io.ts";
-import { asksForHelp, parseWords, UsageError } from "../parse-words.ts";
-import { readCib, readOverview } from "../query/cluster.ts";
-import { deliver, recipientText, sendHeartbeat } from "./deliver.ts";
+import { deliver, recipientText, sendHeartbeat } from "../../internal/tools/alert/mod.ts";
+import { readCib, readOverview } from "../../internal/tools/cluster/mod.ts";
+import {
+  asksForHelp,
+  errOut,
+  out,
+  parseWords,
+  UsageError,
+} from "../../internal/tools/program/mod.ts";
 import { send } from "./send.ts";
 
 const SET_UP = `  pcs alert create id=notify path=${BUILT_IN_ALERT}

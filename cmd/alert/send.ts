@@ -5,10 +5,10 @@ import { say } from "../../internal/events/mod.ts";
 import { localNow } from "../../internal/host/os/mod.ts";
 import type { Look, LookAnswer } from "../../internal/node/mod.ts";
 import { type Incident, withSentences } from "../../internal/timeline/mod.ts";
-import { errOut, out } from "../io.ts";
-import { keepChecked } from "../query/checked.ts";
-import { readOverview } from "../query/cluster.ts";
-import { deliver, recipientText, sendHeartbeat } from "./deliver.ts";
+import { deliver, recipientText, sendHeartbeat } from "../../internal/tools/alert/mod.ts";
+import { readOverview } from "../../internal/tools/cluster/mod.ts";
+import { errOut, out } from "../../internal/tools/program/mod.ts";
+import { keepChecked } from "../../internal/tools/status/mod.ts";
 
 /** An engine of 0.3.0 that still runs after an upgrade gives no more than the period and the faults. */
 const PLAIN_LOOK: Look = {
@@ -54,7 +54,7 @@ async function incidentsToTell(
 ): Promise<Incident[]> {
   const [sinceMs, untilMs] = [Number(env["MUSTER_ALERT_SINCE"]), Number(env["MUSTER_ALERT_UNTIL"])];
   if (sinceMs < untilMs && !withoutFiles) {
-    const incidents = await (await import("../incident/recent.ts")).readIncidents(
+    const incidents = await (await import("../../internal/tools/incident/mod.ts")).readIncidents(
       node,
       sinceMs,
       untilMs,

@@ -19,6 +19,7 @@ interface Origin {
 const REEXPORT = /^export (?:\*|\{([^}]*)\}) from "(\.[^"]+)";/gm;
 const STATIC_IMPORT = /^import \{([^}]*)\} from "(\.[^"]*\/mod\.ts)";/gm;
 const DYNAMIC_IMPORT = /const \{([^}]*)\} = await import\(\s*"(\.[^"]*\/mod\.ts)",?\s*\)/g;
+const DYNAMIC_MEMBER = /\(await import\(\s*"(\.[^"]*\/mod\.ts)",?\s*\)\)\s*\.(\w+)/g;
 
 const known = new Map<string, Map<string, Origin>>();
 
@@ -76,6 +77,10 @@ export function withDirectImports(file: string, text: string): string {
         ({ name, local, file }) => `{ ${name}: ${local} } = await import(${quoted(file)})`,
       );
       return `const ${bindings.join(", ")}`;
+    })
+    .replace(DYNAMIC_MEMBER, (_, path: string, member: string) => {
+      const { name, file } = imported(member, path)[0]!;
+      return `(await import(${quoted(file)})).${name}`;
     });
 }
 

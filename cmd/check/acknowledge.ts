@@ -2,10 +2,9 @@
 import { didYouMean, err, ok, type Result } from "../../internal/base/mod.ts";
 import { CHECKS, listed } from "../../internal/check/mod.ts";
 import { acknowledgementPair, acknowledgements, FINDINGS } from "../../internal/overview/mod.ts";
+import { readSaved } from "../../internal/tools/cluster/mod.ts";
+import { fileCib, liveCib } from "../../internal/tools/pcs/mod.ts";
 import { xmlSafe } from "../../internal/xml/mod.ts";
-import { fileCib } from "../pcs/file-cib.ts";
-import { liveCib } from "../pcs/live-cib.ts";
-import { readSaved } from "./saved.ts";
 
 /** A null reason takes the acknowledgement back. */
 export async function acknowledge(

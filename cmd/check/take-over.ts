@@ -2,7 +2,7 @@
 import { ok, type Result } from "../../internal/base/mod.ts";
 import { runChecks, TAKE_OVER_CHECKS } from "../../internal/check/mod.ts";
 import { Paths } from "../../internal/host/os/mod.ts";
-import { readFacts } from "./files.ts";
+import { readFacts } from "../../internal/tools/check/mod.ts";
 import { blocks, findingBlocks, type Report } from "./text.ts";
 
 export function checkTakeOver(): Result<{

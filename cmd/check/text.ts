@@ -2,7 +2,7 @@
 import { printable } from "../../internal/base/mod.ts";
 import { findingLines, listed, type SingleFailure, seconds } from "../../internal/check/mod.ts";
 import type { Finding } from "../../internal/overview/mod.ts";
-import type { Source } from "./source.ts";
+import type { Source } from "../../internal/tools/check/mod.ts";
 
 /** More findings of one kind than this are named, and not spelt out. */
 const MOST_ALIKE = 5;

@@ -1,8 +1,7 @@
 /** cibsecret: parameters whose values lie in files on each node, with only a mark in the CIB. */
 import { ExitCode } from "../../internal/base/mod.ts";
-import { cibPath } from "../crm/cib/cib-choice.ts";
-import { ToolError } from "../crm/common/tool.ts";
-import { errOut, out } from "../io.ts";
+import { cibPath, ToolError } from "../../internal/tools/crm/mod.ts";
+import { errOut, out, runCommand } from "../../internal/tools/program/mod.ts";
 import { mirrorScript } from "./files.ts";
 import { runOnPeers } from "./peers.ts";
 import { Secret } from "./secret.ts";
@@ -34,7 +33,7 @@ const COMMANDS = ["set", "get", "check", "stash", "unstash", "delete", "sync"] a
 export async function main(argv: string[]): Promise<number> {
   const filesOnly = argv[0] === "-C";
   const [word, ...words] = argv.slice(filesOnly ? 1 : 0);
-  if (word === "--version") return (await import("../crm/crm_attribute.ts")).main([word]);
+  if (word === "--version") return runCommand("crm_attribute", [word]);
   const command = COMMANDS.find((name) => name === word);
   if (command === undefined) return usage(word === "--help" ? ExitCode.OK : ExitCode.USAGE);
   const counts = command === "sync" ? [0] : command === "set" ? [2, 3] : [2];

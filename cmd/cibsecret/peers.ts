@@ -1,10 +1,10 @@
 /** Runs a script on the nodes. It goes by standard input: no secret shows in a list of processes. */
 import { ExitCode } from "../../internal/base/mod.ts";
 import { rootPrefix } from "../../internal/host/os/mod.ts";
+import { ToolError } from "../../internal/tools/crm/mod.ts";
+import { runTool } from "../../internal/tools/pcs/mod.ts";
+import { errOut, out } from "../../internal/tools/program/mod.ts";
 import { parseXml } from "../../internal/xml/mod.ts";
-import { ToolError } from "../crm/common/tool.ts";
-import { errOut, out } from "../io.ts";
-import { runTool } from "../pcs/tools.ts";
 
 const SSH = ["ssh", "-o", "StrictHostKeyChecking=accept-new", "-o", "ConnectTimeout=10", "--"];
 /** Time enough to type a password. */

@@ -2,8 +2,8 @@ import { isUtf8 } from "node:buffer";
 import { writeSync } from "node:fs";
 import { ExitCode } from "../../internal/base/mod.ts";
 import { readSecret, SECRET } from "../../internal/host/agents/mod.ts";
-import { ToolError } from "../crm/common/tool.ts";
-import { runTool } from "../pcs/tools.ts";
+import { ToolError } from "../../internal/tools/crm/mod.ts";
+import { runTool } from "../../internal/tools/pcs/mod.ts";
 import { removeScript, storeScript } from "./files.ts";
 import { runEverywhere } from "./peers.ts";
 

@@ -1,7 +1,7 @@
 /** `muster complete`: the completion scripts of bash and zsh ask it what may stand at the cursor. */
 import type { NameKind } from "../../internal/pcs/mod.ts";
+import { capturing, out } from "../../internal/tools/program/mod.ts";
 import { commands } from "../commands.ts";
-import { capturing, out } from "../io.ts";
 import { namesOf } from "./names.ts";
 
 const USAGE = `Usage: muster complete PROGRAM [WORD...] BEGUN
@@ -83,7 +83,9 @@ async function wordsAfter(program: string, words: string[], begun: string): Prom
 async function ownWords([command, ...rest]: string[], begun: string): Promise<string[]> {
   if (command === undefined) return ["help", "--help", "--version", ...Object.keys(FIRST_WORDS)];
   if (command === "help")
-    return rest.length > 0 ? [] : Object.keys((await import("../help/pages.ts")).PAGES);
+    return rest.length > 0
+      ? []
+      : Object.keys((await import("../../internal/tools/help/mod.ts")).PAGES);
   if (!Object.hasOwn(FIRST_WORDS, command)) return wordsAfter(command, rest, begun);
   if (begun.startsWith("-")) return optionsOf(command);
   const first = FIRST_WORDS[command]!;

@@ -3,9 +3,9 @@ import { builtinAgents } from "../../agents/mod.ts";
 import { listAgents, listProviders } from "../../internal/host/agents/mod.ts";
 import { callEngine } from "../../internal/host/clients/mod.ts";
 import type { NameKind } from "../../internal/pcs/mod.ts";
+import { nodeNamedBy } from "../../internal/tools/incident/mod.ts";
+import { agentCatalog } from "../../internal/tools/pcs/mod.ts";
 import { type Element, parseXml } from "../../internal/xml/mod.ts";
-import { nodeNamedBy } from "../incident/gather.ts";
-import { agentCatalog } from "../pcs/agents.ts";
 
 /** Somebody is waiting at the keyboard. */
 const TIMEOUT_MS = 1_000;

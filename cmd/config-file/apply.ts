@@ -23,13 +23,16 @@ import {
   planText,
 } from "../../internal/config-file/mod.ts";
 import type { PcsEnvironment } from "../../internal/pcs/mod.ts";
-import { fileErrorText } from "../file-errors.ts";
-import { out, readStdinBytes } from "../io.ts";
-import { UsageError } from "../parse-words.ts";
-import { makeEnvironment } from "../pcs/environment.ts";
-import { readUserFile } from "../user-file.ts";
+import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
+import {
+  fileErrorText,
+  out,
+  readStdinBytes,
+  readUserFile,
+  UsageError,
+  withClock,
+} from "../../internal/tools/program/mod.ts";
 import { complain, readArguments } from "./arguments.ts";
-import { withClock } from "./clock.ts";
 
 const SHARED_USAGE = `  --prune              delete what the file lacks; resources are stopped first
   --force              override the checks that pcs's --force overrides, such as a missing agent

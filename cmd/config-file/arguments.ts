@@ -1,8 +1,13 @@
 import type { ArgsDef, ParsedArgs } from "citty";
 import { printable } from "../../internal/base/mod.ts";
-import { remoteRefusal } from "../crm/cib/cib-choice.ts";
-import { errOut, out } from "../io.ts";
-import { asksForHelp, parseWords, UsageError } from "../parse-words.ts";
+import { remoteRefusal } from "../../internal/tools/crm/mod.ts";
+import {
+  asksForHelp,
+  errOut,
+  out,
+  parseWords,
+  UsageError,
+} from "../../internal/tools/program/mod.ts";
 
 /** Prints lines on standard error. They may quote a file, so control characters are written out. */
 export function complain(...lines: string[]): void {

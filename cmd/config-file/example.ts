@@ -1,13 +1,12 @@
 import { isIP } from "node:net";
 import { fillExample } from "../../internal/config-file/mod.ts";
+import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
+import { out, UsageError } from "../../internal/tools/program/mod.ts";
 import haproxy from "../../packaging/docs/examples/haproxy.yaml" with { type: "text" };
 import nfs from "../../packaging/docs/examples/nfs.yaml" with { type: "text" };
 import openstack from "../../packaging/docs/examples/openstack.yaml" with { type: "text" };
 import postgresql from "../../packaging/docs/examples/postgresql.yaml" with { type: "text" };
 import service from "../../packaging/docs/examples/web-service.yaml" with { type: "text" };
-import { out } from "../io.ts";
-import { UsageError } from "../parse-words.ts";
-import { makeEnvironment } from "../pcs/environment.ts";
 import { complain, readArguments } from "./arguments.ts";
 
 /** `samples` are the texts in the file that a value replaces. */

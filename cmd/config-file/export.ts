@@ -1,7 +1,6 @@
 import { exportCluster, jsonSchema } from "../../internal/config-file/mod.ts";
-import { out } from "../io.ts";
-import { UsageError } from "../parse-words.ts";
-import { makeEnvironment } from "../pcs/environment.ts";
+import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
+import { out, UsageError } from "../../internal/tools/program/mod.ts";
 import { complain, readArguments } from "./arguments.ts";
 
 const USAGE = `Usage: muster export [--with-state] [--json] [--schema]

@@ -1,6 +1,6 @@
 import type { CmapEntry, MapName } from "../../internal/host/clients/mod.ts";
-import { out } from "../io.ts";
-import { ask } from "./ask.ts";
+import { ask } from "../../internal/tools/corosync/mod.ts";
+import { out } from "../../internal/tools/program/mod.ts";
 
 /** The map is looked at this often. What comes and goes in between is not seen. */
 const POLL_MS = 100;

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { blackboxFile } from "../../internal/ring/mod.ts";
-import { errOut, out } from "../io.ts";
-import { ask } from "./ask.ts";
+import { ask } from "../../internal/tools/corosync/mod.ts";
+import { errOut, out } from "../../internal/tools/program/mod.ts";
 
 const USAGE = `usage: corosync-blackbox
 

@@ -1,6 +1,5 @@
-import { errOut, out } from "../io.ts";
-import { ask, connectError } from "./ask.ts";
-import { getopt } from "./getopt.ts";
+import { ask, connectError, getopt } from "../../internal/tools/corosync/mod.ts";
+import { errOut, out } from "../../internal/tools/program/mod.ts";
 
 const USAGE = `corosync-cfgtool [[-i <interface ip>] [-b] -s] [-R] [-L] [-k nodeid] [-a nodeid] [-h] [-H]
 

@@ -1,12 +1,10 @@
 import { readFileSync } from "node:fs";
 import { decodeSettings, type Result } from "../../internal/base/mod.ts";
 import type { CmapEntry as Entry, MapName } from "../../internal/host/clients/mod.ts";
-import { errOut, out } from "../io.ts";
-import { readUserFile } from "../user-file.ts";
-import { ask, connectError } from "./ask.ts";
+import { ask, connectError, getopt } from "../../internal/tools/corosync/mod.ts";
+import { errOut, out, readUserFile } from "../../internal/tools/program/mod.ts";
 import { track } from "./cmapctl-track.ts";
 import { CMAPCTL_USAGE } from "./cmapctl-usage.ts";
-import { getopt } from "./getopt.ts";
 
 const TYPES = new Set("i8 u8 i16 u16 i32 u32 i64 u64 flt dbl str bin".split(" "));
 const NO_RING = "Failed to initialize the cmap API. Error";

@@ -1,6 +1,5 @@
-import { errOut, out } from "../io.ts";
-import { ask, connectError } from "./ask.ts";
-import { getopt } from "./getopt.ts";
+import { ask, connectError, getopt } from "../../internal/tools/corosync/mod.ts";
+import { errOut, out } from "../../internal/tools/program/mod.ts";
 
 const USAGE = (name: string) => `${name} [-d delimiter] [-e] [-n] [-h]
 

@@ -2,10 +2,8 @@ import { randomBytes } from "node:crypto";
 import { chmodSync, closeSync, openSync, readSync } from "node:fs";
 import { withFileHistory } from "../../internal/host/daemon/mod.ts";
 import { errnoOf, errnoText, Paths, underRoot } from "../../internal/host/os/mod.ts";
-import { author } from "../author.ts";
-import { errOut, out } from "../io.ts";
-import { fileKind, writeUserFile } from "../user-file.ts";
-import { getopt } from "./getopt.ts";
+import { getopt } from "../../internal/tools/corosync/mod.ts";
+import { author, errOut, fileKind, out, writeUserFile } from "../../internal/tools/program/mod.ts";
 
 const SMALLEST = 128;
 const LARGEST = 4096;

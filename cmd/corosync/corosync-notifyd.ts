@@ -3,10 +3,8 @@ import type { LinkStatus, QuorumAnswer } from "../../internal/host/clients/mod.t
 import { watchQuorum } from "../../internal/host/clients/mod.ts";
 import { notifySupervisor, syslog } from "../../internal/host/daemon/mod.ts";
 import { Paths, underRoot } from "../../internal/host/os/mod.ts";
-import { errOut, out } from "../io.ts";
-import { ask } from "./ask.ts";
-import { startInBackground } from "./background.ts";
-import { getopt } from "./getopt.ts";
+import { ask, getopt, startInBackground } from "../../internal/tools/corosync/mod.ts";
+import { errOut, out } from "../../internal/tools/program/mod.ts";
 import { linkNews, quorumNews, type RingNews } from "./notify-events.ts";
 
 const USAGE = `usage: corosync-notifyd [-f] [-l] [-o] [-d] [-n] [-h]

@@ -3,9 +3,8 @@ import { COROSYNC_VERSION } from "../../internal/base/mod.ts";
 import type { QuorumAnswer, RingRequest } from "../../internal/host/clients/mod.ts";
 import { watchQuorum } from "../../internal/host/clients/mod.ts";
 import { Paths, underRoot } from "../../internal/host/os/mod.ts";
-import { errOut, out } from "../io.ts";
-import { ask } from "./ask.ts";
-import { getopt } from "./getopt.ts";
+import { ask, getopt } from "../../internal/tools/corosync/mod.ts";
+import { errOut, out } from "../../internal/tools/program/mod.ts";
 import { machineText, type Show, statusText } from "./quorum-text.ts";
 
 const USAGE = `usage: 

@@ -2,8 +2,13 @@
 import { fstatSync } from "node:fs";
 import { runLibraryServer } from "../../internal/corosync-ipc/mod.ts";
 import { FIRST_LIBRARY_FD } from "../../internal/ring/mod.ts";
-import { errOut, out } from "../io.ts";
-import { asksForHelp, parseWords, UsageError } from "../parse-words.ts";
+import {
+  asksForHelp,
+  errOut,
+  out,
+  parseWords,
+  UsageError,
+} from "../../internal/tools/program/mod.ts";
 
 const USAGE = `Usage: muster corosync-ipc
 

@@ -2,11 +2,20 @@ import { ExitCode } from "../../internal/base/mod.ts";
 import { parseIntervalMs } from "../../internal/cib/mod.ts";
 import { shutOut } from "../../internal/host/clients/mod.ts";
 import type { AttributeUpdateCall } from "../../internal/node/mod.ts";
+import {
+  callEngine,
+  exitCodeOf,
+  isGiven,
+  lastValue,
+  type OptionSpec,
+  OUTPUT_OPTIONS,
+  reasonOf,
+  runTool,
+  ToolError,
+  type ToolRun,
+} from "../../internal/tools/crm/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { attributeNode } from "./attribute/node.ts";
-import { callEngine, exitCodeOf, reasonOf } from "./common/engine.ts";
-import { isGiven, lastValue, type OptionSpec, OUTPUT_OPTIONS } from "./common/options.ts";
-import { runTool, ToolError, type ToolRun } from "./common/tool.ts";
 
 const COMMANDS: OptionSpec[] = [
   { long: "update", short: "U", value: "text", help: "Set the value", group: "Commands" },

@@ -1,15 +1,26 @@
 import { CRM_FEATURE_SET, ExitCode } from "../../internal/base/mod.ts";
 import type { CibOperation, CibRequest } from "../../internal/cib/mod.ts";
 import { CibFailures, isSection } from "../../internal/cib/mod.ts";
+import {
+  type CibRefusal,
+  type CibSource,
+  hint,
+  isGiven,
+  lastValue,
+  type OptionSpec,
+  openCib,
+  type ParsedOptions,
+  parseInput,
+  readXmlFile,
+  readXmlStdin,
+  runTool,
+  ToolError,
+  textOrNull,
+} from "../../internal/tools/crm/mod.ts";
+import { errOut, out } from "../../internal/tools/program/mod.ts";
 import { Element, printXml } from "../../internal/xml/mod.ts";
-import { errOut, out } from "../io.ts";
-import { type CibRefusal, type CibSource, openCib } from "./cib/cib-source.ts";
 import { type AccessStyle, printAccess, showAccess } from "./cib/show-access.ts";
-import { parseInput, readXmlFile, readXmlStdin, textOrNull } from "./cib/xml-input.ts";
 import { resolveXPathChange } from "./cib/xpath-change.ts";
-import { hint } from "./common/hint.ts";
-import { isGiven, lastValue, type OptionSpec, type ParsedOptions } from "./common/options.ts";
-import { runTool, ToolError } from "./common/tool.ts";
 
 const COMMANDS: OptionSpec[] = [
   { long: "upgrade", short: "u", help: "Upgrade to the newest schema", group: "Commands" },
@@ -299,7 +310,10 @@ async function refusedXml(
   if (code !== ExitCode.EXISTS) return null;
   const whole = await source.request({ operation: "query" });
   if (!whole.ok || whole.value.output === null) return null;
-  const again = (await import("./cib/cib-on-file.ts")).tryOn(whole.value.output, request);
+  const again = (await import("../../internal/tools/crm/mod.ts")).tryOn(
+    whole.value.output,
+    request,
+  );
   return !again.ok && again.error.code === code ? again.error.output : null;
 }
 

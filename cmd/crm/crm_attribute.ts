@@ -1,7 +1,19 @@
 import { ExitCode, PosixPattern } from "../../internal/base/mod.ts";
 import { type CibFailure, CibFailures } from "../../internal/cib/mod.ts";
+import {
+  type CibSource,
+  isGiven,
+  lastValue,
+  type OptionSpec,
+  OUTPUT_OPTIONS,
+  openCib,
+  runTool,
+  ToolError,
+  type ToolRun,
+  textOption,
+} from "../../internal/tools/crm/mod.ts";
+import { callerVariable } from "../../internal/tools/program/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
-import { callerVariable } from "../io.ts";
 import { attributeNode } from "./attribute/node.ts";
 import {
   type AttributePlace,
@@ -10,17 +22,8 @@ import {
   isKnownType,
   setIdOf,
 } from "./attribute/place.ts";
-import { type CibSource, openCib } from "./cib/cib-source.ts";
 import { warnOfSetting } from "./cib/setting-warning.ts";
 import { localNodeName, requireNode } from "./common/node-names.ts";
-import {
-  isGiven,
-  lastValue,
-  type OptionSpec,
-  OUTPUT_OPTIONS,
-  textOption,
-} from "./common/options.ts";
-import { runTool, ToolError, type ToolRun } from "./common/tool.ts";
 
 const OPTIONS: OptionSpec[] = [
   ...OUTPUT_OPTIONS,

@@ -1,17 +1,20 @@
 import { ExitCode } from "../../internal/base/mod.ts";
 import { diffCib, patchCib } from "../../internal/cib/mod.ts";
-import { type Element, printXml } from "../../internal/xml/mod.ts";
-import { errOut, out } from "../io.ts";
-import { parseInput, readXmlFile, readXmlStdin, textOrNull } from "./cib/xml-input.ts";
 import {
   flagOption,
   isGiven,
   lastValue,
   type OptionSpec,
   type ParsedOptions,
+  parseInput,
+  readXmlFile,
+  readXmlStdin,
+  runTool,
   textOption,
-} from "./common/options.ts";
-import { runTool } from "./common/tool.ts";
+  textOrNull,
+} from "../../internal/tools/crm/mod.ts";
+import { errOut, out } from "../../internal/tools/program/mod.ts";
+import { type Element, printXml } from "../../internal/xml/mod.ts";
 
 const OPTIONS: OptionSpec[] = [
   textOption("original", "o", "File with the first XML", "XML"),

@@ -1,4 +1,12 @@
 import { EXIT_TEXTS, ExitCode, exitText } from "../../internal/base/mod.ts";
+import {
+  exitCodeText,
+  isGiven,
+  type OptionSpec,
+  OUTPUT_OPTIONS,
+  runTool,
+  type ToolRun,
+} from "../../internal/tools/crm/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import {
   type CodeRow,
@@ -7,9 +15,6 @@ import {
   LIBRARY_RESULTS,
   SYSTEM_ERRORS,
 } from "./common/error-table.ts";
-import { isGiven, type OptionSpec, OUTPUT_OPTIONS } from "./common/options.ts";
-import { exitCodeText } from "./common/output.ts";
-import { runTool, type ToolRun } from "./common/tool.ts";
 
 const OPTIONS: OptionSpec[] = [
   ...OUTPUT_OPTIONS,

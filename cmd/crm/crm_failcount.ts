@@ -1,9 +1,8 @@
 import { ExitCode } from "../../internal/base/mod.ts";
+import type { OptionSpec, ParsedOptions } from "../../internal/tools/crm/mod.ts";
+import { type CibSource, openCib, versionText } from "../../internal/tools/crm/mod.ts";
+import { errOut, out } from "../../internal/tools/program/mod.ts";
 import { xpathLiteral } from "../../internal/xml/mod.ts";
-import { errOut, out } from "../io.ts";
-import { type CibSource, openCib } from "./cib/cib-source.ts";
-import type { OptionSpec, ParsedOptions } from "./common/options.ts";
-import { versionText } from "./common/output.ts";
 import { FRONT_OPTIONS, type ShellTool, shellOptions, wrongUsage } from "./common/shell-options.ts";
 
 const OPTIONS: readonly OptionSpec[] = [
@@ -99,7 +98,7 @@ function read(parsed: ParsedOptions): Asked {
 }
 
 async function thisNode(): Promise<string> {
-  const { callEngine } = await import("./common/engine.ts");
+  const { callEngine } = await import("../../internal/tools/crm/mod.ts");
   const info = await callEngine("info", {});
   return info.ok ? info.value.nodeName : "";
 }

@@ -1,5 +1,5 @@
-import { callerVariable, out } from "../io.ts";
-import { versionText } from "./common/output.ts";
+import { versionText } from "../../internal/tools/crm/mod.ts";
+import { callerVariable, out } from "../../internal/tools/program/mod.ts";
 import {
   SETTING_OPTIONS,
   type ShellTool,

@@ -7,9 +7,6 @@ import {
   TextSink,
   writeClusterStatus,
 } from "../../internal/status/mod.ts";
-import { Element } from "../../internal/xml/mod.ts";
-import { errOut, isCaptured, out } from "../io.ts";
-import { cgiHead, htmlOptions } from "./common/html-options.ts";
 import {
   flagOption,
   HTML_OPTIONS,
@@ -17,11 +14,16 @@ import {
   lastValue,
   namedOption,
   OUTPUT_OPTIONS,
+  printResult,
+  runTool,
+  ToolError,
   type ToolInfo,
+  type ToolRun,
   usageText,
-} from "./common/options.ts";
-import { printResult } from "./common/output.ts";
-import { runTool, ToolError, type ToolRun } from "./common/tool.ts";
+} from "../../internal/tools/crm/mod.ts";
+import { errOut, isCaptured, out } from "../../internal/tools/program/mod.ts";
+import { Element } from "../../internal/xml/mod.ts";
+import { cgiHead, htmlOptions } from "./common/html-options.ts";
 import { withTodaysOptions } from "./mon/older-options.ts";
 import { reportOn } from "./mon/render.ts";
 import { type MonitorRequest, readRequest, SectionError } from "./mon/request.ts";

@@ -2,12 +2,22 @@ import { existsSync } from "node:fs";
 import { ExitCode } from "../../internal/base/mod.ts";
 import { Paths, underRoot } from "../../internal/host/os/mod.ts";
 import type { ClusterInfo } from "../../internal/node/mod.ts";
+import {
+  callEngine,
+  cibPath,
+  exitCodeOf,
+  isGiven,
+  lastValue,
+  type OptionSpec,
+  OUTPUT_OPTIONS,
+  onlyUnsaved,
+  reasonOf,
+  runTool,
+  ToolError,
+  type ToolRun,
+} from "../../internal/tools/crm/mod.ts";
+import { callerVariable } from "../../internal/tools/program/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
-import { callerVariable } from "../io.ts";
-import { cibPath } from "./cib/cib-choice.ts";
-import { callEngine, exitCodeOf, onlyUnsaved, reasonOf } from "./common/engine.ts";
-import { isGiven, lastValue, type OptionSpec, OUTPUT_OPTIONS } from "./common/options.ts";
-import { runTool, ToolError, type ToolRun } from "./common/tool.ts";
 
 const COMMANDS: OptionSpec[] = [
   { long: "cluster-id", short: "i", help: "Print this node's corosync node id", group: "Commands" },

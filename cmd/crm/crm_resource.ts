@@ -5,8 +5,10 @@ import {
   type OptionSpec,
   OUTPUT_OPTIONS,
   type ParsedOptions,
-} from "./common/options.ts";
-import { runTool, ToolError, type ToolRun } from "./common/tool.ts";
+  runTool,
+  ToolError,
+  type ToolRun,
+} from "../../internal/tools/crm/mod.ts";
 import {
   failure,
   namedNode,

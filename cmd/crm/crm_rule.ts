@@ -6,12 +6,21 @@ import {
   fromEpoch,
   parseDate,
 } from "../../internal/cib/mod.ts";
+import {
+  isGiven,
+  lastValue,
+  OUTPUT_OPTIONS,
+  openCib,
+  parseInput,
+  readXmlStdin,
+  runTool,
+  ToolError,
+  type ToolInfo,
+  type ToolRun,
+  textOrNull,
+} from "../../internal/tools/crm/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
-import { openCib } from "./cib/cib-source.ts";
-import { parseInput, readXmlStdin, textOrNull } from "./cib/xml-input.ts";
 import { dateContext } from "./common/local-time.ts";
-import { isGiven, lastValue, OUTPUT_OPTIONS, type ToolInfo } from "./common/options.ts";
-import { runTool, ToolError, type ToolRun } from "./common/tool.ts";
 
 const TOOL: ToolInfo = {
   name: "crm_rule",

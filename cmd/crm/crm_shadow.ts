@@ -2,18 +2,26 @@ import { mkdirSync, readFileSync, unlinkSync } from "node:fs";
 import { dirname } from "node:path";
 import { CRM_FEATURE_SET, ExitCode, unhidden } from "../../internal/base/mod.ts";
 import { diffCib } from "../../internal/cib/mod.ts";
+import {
+  changeFile,
+  isGiven,
+  lastValue,
+  type OptionSpec,
+  OUTPUT_OPTIONS,
+  openCib,
+  parseInput,
+  readCib,
+  readCibText,
+  runTool,
+  shadowPath,
+  ToolError,
+  type ToolRun,
+  Verbatim,
+} from "../../internal/tools/crm/mod.ts";
+import { fileErrorText } from "../../internal/tools/program/mod.ts";
 import { Element, printXml } from "../../internal/xml/mod.ts";
-import { fileErrorText } from "../file-errors.ts";
-import { shadowPath } from "./cib/cib-choice.ts";
-import { changeFile, readCibText } from "./cib/cib-file.ts";
-import { readCib } from "./cib/cib-on-file.ts";
-import { openCib } from "./cib/cib-source.ts";
 import { patchText } from "./cib/patch-text.ts";
 import { enterShadow, tellHowToLeave } from "./cib/shadow-shell.ts";
-import { parseInput } from "./cib/xml-input.ts";
-import { isGiven, lastValue, type OptionSpec, OUTPUT_OPTIONS } from "./common/options.ts";
-import { Verbatim } from "./common/output.ts";
-import { runTool, ToolError, type ToolRun } from "./common/tool.ts";
 
 const QUERIES = ["which", "display", "diff", "file"];
 

@@ -1,17 +1,19 @@
 import { readFileSync } from "node:fs";
 import { ExitCode } from "../../internal/base/mod.ts";
 import type { Injections, Section } from "../../internal/status/mod.ts";
-import { printXml } from "../../internal/xml/mod.ts";
-import { errOut } from "../io.ts";
 import {
   flagOption,
   isGiven,
   lastValue,
   namedOption,
   OUTPUT_OPTIONS,
+  runTool,
+  ToolError,
   type ToolInfo,
-} from "./common/options.ts";
-import { runTool, ToolError, type ToolRun } from "./common/tool.ts";
+  type ToolRun,
+} from "../../internal/tools/crm/mod.ts";
+import { errOut } from "../../internal/tools/program/mod.ts";
+import { printXml } from "../../internal/xml/mod.ts";
 import type { InputSource } from "./simulate/input.ts";
 import type { SimulationRequest } from "./simulate/run.ts";
 import { startAgainForLargeInput } from "./simulate/start-again.ts";

@@ -1,5 +1,5 @@
-import { out } from "../io.ts";
-import { versionText } from "./common/output.ts";
+import { versionText } from "../../internal/tools/crm/mod.ts";
+import { out } from "../../internal/tools/program/mod.ts";
 import { SETTING_OPTIONS, type ShellTool, shellOptions } from "./common/shell-options.ts";
 import { main as crmAttribute } from "./crm_attribute.ts";
 
@@ -100,7 +100,7 @@ function words(text: string): string[] {
 }
 
 async function thisNode(): Promise<string[]> {
-  const { callEngine } = await import("./common/engine.ts");
+  const { callEngine } = await import("../../internal/tools/crm/mod.ts");
   const info = await callEngine("info", {});
   return info.ok ? [info.value.nodeName] : [];
 }

@@ -2,17 +2,20 @@ import { ExitCode, isTrue, shellQuote } from "../../internal/base/mod.ts";
 import type { CibFailure } from "../../internal/cib/mod.ts";
 import { localOffset } from "../../internal/host/os/mod.ts";
 import { timeTexts } from "../../internal/status/mod.ts";
-import { Element, printXml, xpathLiteral } from "../../internal/xml/mod.ts";
-import { type CibSource, openCib } from "./cib/cib-source.ts";
 import {
+  type CibSource,
+  exitCodeText,
   isGiven,
   lastValue,
   type OptionSpec,
   OUTPUT_OPTIONS,
+  openCib,
+  runTool,
+  ToolError,
+  type ToolRun,
   textOption,
-} from "./common/options.ts";
-import { exitCodeText } from "./common/output.ts";
-import { runTool, ToolError, type ToolRun } from "./common/tool.ts";
+} from "../../internal/tools/crm/mod.ts";
+import { Element, printXml, xpathLiteral } from "../../internal/xml/mod.ts";
 
 const QUERIES: OptionSpec[] = [
   { long: "info", short: "l", help: "Show tickets", group: "Queries" },

@@ -18,15 +18,24 @@ import {
   unpackStatus,
   type WorkingSet,
 } from "../../internal/scheduler/mod.ts";
+import {
+  hint,
+  isGiven,
+  lastValue,
+  OUTPUT_OPTIONS,
+  openCib,
+  parseInput,
+  readCibText,
+  readXmlStdin,
+  runTool,
+  ToolError,
+  type ToolInfo,
+  type ToolRun,
+  textOrNull,
+} from "../../internal/tools/crm/mod.ts";
+import { errOut } from "../../internal/tools/program/mod.ts";
 import { type Element, printXml } from "../../internal/xml/mod.ts";
-import { errOut } from "../io.ts";
-import { readCibText } from "./cib/cib-file.ts";
-import { openCib } from "./cib/cib-source.ts";
 import { Unvalidated } from "./cib/unvalidated.ts";
-import { parseInput, readXmlStdin, textOrNull } from "./cib/xml-input.ts";
-import { hint } from "./common/hint.ts";
-import { isGiven, lastValue, OUTPUT_OPTIONS, type ToolInfo } from "./common/options.ts";
-import { runTool, ToolError, type ToolRun } from "./common/tool.ts";
 import { deprecations } from "./verify/deprecations.ts";
 import { ignoredSettings } from "./verify/ignored.ts";
 import { malformed } from "./verify/malformed.ts";

@@ -1,11 +1,20 @@
 import { ExitCode, shell } from "../../internal/base/mod.ts";
 import { parseIntervalMs } from "../../internal/cib/mod.ts";
 import type { LocalFailure } from "../../internal/node/mod.ts";
+import {
+  callEngine,
+  exitCodeOf,
+  isGiven,
+  lastValue,
+  type OptionSpec,
+  OUTPUT_OPTIONS,
+  openCib,
+  reasonOf,
+  runTool,
+  ToolError,
+  type ToolRun,
+} from "../../internal/tools/crm/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
-import { openCib } from "./cib/cib-source.ts";
-import { callEngine, exitCodeOf, reasonOf } from "./common/engine.ts";
-import { isGiven, lastValue, type OptionSpec, OUTPUT_OPTIONS } from "./common/options.ts";
-import { runTool, ToolError, type ToolRun } from "./common/tool.ts";
 
 const COMMANDS: OptionSpec[] = [
   { long: "status", short: "S", value: "text", help: "Show the state of a node's controller" },

@@ -3,11 +3,11 @@
  * from which crmsh learns the parameters of fence devices and, before version 4.6.2, the cluster options.
  */
 import { ExitCode } from "../../internal/base/mod.ts";
+import { runTool, ToolError } from "../../internal/tools/crm/mod.ts";
+import { out } from "../../internal/tools/program/mod.ts";
 import { printXml } from "../../internal/xml/mod.ts";
-import { out } from "../io.ts";
 import { listXml } from "./common/option-lists.ts";
 import { daemonOptionList } from "./common/option-table.ts";
-import { runTool, ToolError } from "./common/tool.ts";
 
 /** The daemons' meta-data know fewer types than `--list-options`. */
 const PLAIN_TYPES: Record<string, string> = {

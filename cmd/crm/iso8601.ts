@@ -10,10 +10,17 @@ import {
   parseDuration,
   parseInterval,
 } from "../../internal/cib/mod.ts";
+import {
+  isGiven,
+  lastValue,
+  OUTPUT_OPTIONS,
+  runTool,
+  ToolError,
+  type ToolInfo,
+  type ToolRun,
+} from "../../internal/tools/crm/mod.ts";
 import { Element, Text } from "../../internal/xml/mod.ts";
 import { dateContext } from "./common/local-time.ts";
-import { isGiven, lastValue, OUTPUT_OPTIONS, type ToolInfo } from "./common/options.ts";
-import { runTool, ToolError, type ToolRun } from "./common/tool.ts";
 
 const TOOL: ToolInfo = {
   name: "iso8601",

@@ -2,20 +2,23 @@ import { ExitCode, Limits } from "../../internal/base/mod.ts";
 import { localOffset } from "../../internal/host/os/mod.ts";
 import type { FenceHistoryEntry, LocalFailure } from "../../internal/node/mod.ts";
 import { fenceEventText, fenceEventXml, htmlPage, timeTexts } from "../../internal/status/mod.ts";
-import { Element, Text } from "../../internal/xml/mod.ts";
-import { callEngine } from "./common/engine.ts";
-import { cgiHead, htmlOptions } from "./common/html-options.ts";
 import {
+  callEngine,
   HTML_OPTIONS,
+  type HtmlWriter,
   isGiven,
   lastValue,
   type OptionSpec,
   OUTPUT_OPTIONS,
   type ParsedOptions,
+  runTool,
+  ToolError,
+  type ToolRun,
   textOption,
-} from "./common/options.ts";
-import { type HtmlWriter, Verbatim } from "./common/output.ts";
-import { runTool, ToolError, type ToolRun } from "./common/tool.ts";
+  Verbatim,
+} from "../../internal/tools/crm/mod.ts";
+import { Element, Text } from "../../internal/xml/mod.ts";
+import { cgiHead, htmlOptions } from "./common/html-options.ts";
 
 const OPTIONS: OptionSpec[] = [
   ...OUTPUT_OPTIONS,

@@ -1,7 +1,6 @@
 import { realpathSync } from "node:fs";
 import { relative } from "node:path";
-import { errOut, out } from "../io.ts";
-import { asksForHelp, parseWords } from "../parse-words.ts";
+import { asksForHelp, errOut, out, parseWords } from "../../internal/tools/program/mod.ts";
 import { serve } from "./server.ts";
 import { Stage } from "./stage.ts";
 import { play } from "./story.ts";

@@ -1,8 +1,8 @@
 /** A web server is set up and struck three times, while a client asks it all the time. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { out } from "../../internal/tools/program/mod.ts";
 import example from "../../packaging/docs/examples/sandbox.yaml" with { type: "text" };
-import { out } from "../io.ts";
 import { Client } from "./client.ts";
 import { SERVER_PID } from "./server.ts";
 import type { Stage } from "./stage.ts";

@@ -1,8 +1,8 @@
 import { ExitCode } from "../../internal/base/mod.ts";
 import { DRILL_CONSTRAINT } from "../../internal/cib/mod.ts";
 import { constraintFor, type Move } from "../../internal/drill/mod.ts";
+import { callCib } from "../../internal/tools/crm/mod.ts";
 import { type Element, printXml } from "../../internal/xml/mod.ts";
-import { callCib } from "../crm/common/engine.ts";
 import { DrillFailure } from "./watch.ts";
 
 /** If the drill dies, its constraint ends and is deleted by the DC within this time. */

@@ -17,16 +17,18 @@ import { type Finding, factsOf, judge, type Overview } from "../../internal/over
 import { quorumText, whatIf } from "../../internal/pcs/mod.ts";
 import type { WorkingSet } from "../../internal/scheduler/mod.ts";
 import { paragraph, placementOf } from "../../internal/status/mod.ts";
-import { inspect } from "../check/inspect.ts";
-import { mayCheck } from "../check/saved.ts";
-import { liveSource } from "../check/source.ts";
-import { hasPartialView } from "../crm/common/engine.ts";
-import { errOut, out } from "../io.ts";
-import { asksForHelp, parseWords, UsageError } from "../parse-words.ts";
-import { ask } from "../pcs/terminal.ts";
-import { runTool } from "../pcs/tools.ts";
-import { now, readOverview } from "../query/cluster.ts";
-import { showingProgress } from "../wait-progress.ts";
+import { inspect, liveSource } from "../../internal/tools/check/mod.ts";
+import { mayCheck, now, readOverview, showingProgress } from "../../internal/tools/cluster/mod.ts";
+import { hasPartialView } from "../../internal/tools/crm/mod.ts";
+import { runTool } from "../../internal/tools/pcs/mod.ts";
+import {
+  ask,
+  asksForHelp,
+  errOut,
+  out,
+  parseWords,
+  UsageError,
+} from "../../internal/tools/program/mod.ts";
 import { deleteConstraint } from "./constraint.ts";
 import { runFencing, runMoves } from "./run.ts";
 import { becomesIdle, DrillFailure, LONGEST_STEP_MS, print, readWorking, Watch } from "./watch.ts";

@@ -13,7 +13,7 @@ import {
 import { callEngine } from "../../internal/host/clients/mod.ts";
 import type { WorkingSet } from "../../internal/scheduler/mod.ts";
 import { lostSince, placementOf } from "../../internal/status/mod.ts";
-import { showingProgress } from "../wait-progress.ts";
+import { showingProgress } from "../../internal/tools/cluster/mod.ts";
 import { Constraint, LEASE_MS } from "./constraint.ts";
 import { DrillFailure, print, type Watch } from "./watch.ts";
 

@@ -5,10 +5,9 @@ import { callEngine } from "../../internal/host/clients/mod.ts";
 import { type Facts, factsOf } from "../../internal/overview/mod.ts";
 import { unpackStatus, type WorkingSet } from "../../internal/scheduler/mod.ts";
 import { absencesSince, downtimeText } from "../../internal/timeline/mod.ts";
-import { readLogs } from "../incident/recent.ts";
-import { out } from "../io.ts";
-import { now, readCib } from "../query/cluster.ts";
-import { showingProgress } from "../wait-progress.ts";
+import { now, readCib, showingProgress } from "../../internal/tools/cluster/mod.ts";
+import { readLogs } from "../../internal/tools/incident/mod.ts";
+import { out } from "../../internal/tools/program/mod.ts";
 
 const POLL_MS = 1_000;
 /** Operations have timeouts of their own, so a step ends long before this. */

@@ -1,25 +1,11 @@
 /** Runs agents for the engine: finding and starting a program waits for the disk that it is on. */
 import { builtinAgents } from "../../agents/mod.ts";
-import type { RunOutcome, ServiceNews, UnitNews } from "../../internal/executor/mod.ts";
 import type { AgentHost, AgentRun } from "../../internal/host/agents/mod.ts";
 import { createAgentHost, protectFromOomKiller } from "../../internal/host/agents/mod.ts";
 import { rootPrefix } from "../../internal/host/os/mod.ts";
 import { systemdUnits } from "../../internal/host/systemd/mod.ts";
-import type { Cancel, Log, LogLevel } from "../../internal/ports/mod.ts";
-
-export type AgentOrder =
-  | { type: "open"; argv: string[] }
-  | { type: "start"; id: number; run: AgentRun }
-  | { type: "cancel"; id: number }
-  | { type: "watch-services" }
-  | { type: "close" };
-
-export type AgentNews =
-  | { type: "done"; id: number; outcome: RunOutcome }
-  | { type: "unit"; news: UnitNews }
-  | { type: "service"; news: ServiceNews }
-  | { type: "log"; level: LogLevel; message: string }
-  | { type: "closed" };
+import type { Cancel, Log } from "../../internal/ports/mod.ts";
+import type { AgentNews, AgentOrder } from "../../internal/tools/daemon/mod.ts";
 
 declare const self: Worker;
 

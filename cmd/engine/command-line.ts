@@ -1,15 +1,16 @@
 /** The command line of `pacemakerd`. */
 import { ExitCode, PACEMAKER_VERSION } from "../../internal/base/mod.ts";
-import { Element, Text } from "../../internal/xml/mod.ts";
+import type { ToolOutput } from "../../internal/tools/crm/mod.ts";
 import {
   flagOption,
   isGiven,
   OUTPUT_OPTIONS,
   type ParsedOptions,
+  runTool,
+  ToolError,
   type ToolInfo,
-} from "../crm/common/options.ts";
-import type { ToolOutput } from "../crm/common/output.ts";
-import { runTool, ToolError } from "../crm/common/tool.ts";
+} from "../../internal/tools/crm/mod.ts";
+import { Element, Text } from "../../internal/xml/mod.ts";
 
 const FEATURE_SET = "3.20.0";
 const FEATURES = ["fencing", "systemd"];

@@ -1,19 +1,8 @@
 /** Writes files for the engine, whose own loop must never wait for a disk. */
 
 import { appendToLog, noteFileChanges, serveJobs } from "../../internal/host/daemon/mod.ts";
-import {
-  CibStorage,
-  type CibText,
-  probeDisk,
-  type SchedulerInput,
-  writeInput,
-} from "../../internal/host/engine/mod.ts";
-
-export type DiskJob =
-  | { type: "log"; path: string; bytes: Uint8Array; mode: number; largestBytes?: number }
-  | { type: "cib"; folder: string; cib: CibText }
-  | { type: "probe"; folder: string }
-  | { type: "input"; input: SchedulerInput };
+import { CibStorage, probeDisk, writeInput } from "../../internal/host/engine/mod.ts";
+import type { DiskJob } from "../../internal/tools/daemon/mod.ts";
 
 serveJobs((job: DiskJob) => {
   switch (job.type) {

@@ -8,14 +8,18 @@ import { CibStorage, cibText, EngineHost, EngineJournal } from "../../internal/h
 import { disk } from "../../internal/host/files/mod.ts";
 import { localZone, now, Paths, random, underRoot, within } from "../../internal/host/os/mod.ts";
 import { RemoteConnections } from "../../internal/host/remote/mod.ts";
+import {
+  agentVariables,
+  type Daemon,
+  diskThread,
+  serveToolQueries,
+  stopOnSignals,
+} from "../../internal/tools/daemon/mod.ts";
 import { checkRefresher } from "./check-refresh.ts";
 import { CrmshHistory } from "./crmsh-history.ts";
-import { type Daemon, stopOnSignals } from "./daemon.ts";
-import { agentVariables } from "./environment.ts";
 import { schedulerThread } from "./scheduler-thread.ts";
 import { searchThread } from "./search-thread.ts";
 import { engineWatchdog } from "./watchdog.ts";
-import { diskThread, serveToolQueries } from "./workers.ts";
 
 /** How long a reset of the machine waits for the log. */
 const LAST_WORDS_MS = 200;

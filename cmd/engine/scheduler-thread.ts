@@ -5,10 +5,10 @@ import { Thread } from "../../internal/host/daemon/mod.ts";
 import type { SchedulerPort } from "../../internal/host/engine/mod.ts";
 import { bzip2CopyOf, SchedulerInputs } from "../../internal/host/engine/mod.ts";
 import type { Log } from "../../internal/ports/mod.ts";
+import { diskThread, openWorker } from "../../internal/tools/daemon/mod.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { type CrmshHistory, isCrmshInstalled } from "./crmsh-history.ts";
 import type { ScheduleDone, ScheduleJob } from "./scheduler-worker.ts";
-import { diskThread, openWorker } from "./workers.ts";
 
 /**
  * The least time from one run to the next. In a burst of changes each plan is outdated when it is

@@ -10,15 +10,17 @@ import { callEngine } from "../../internal/host/clients/mod.ts";
 import { forgetZone, Paths, underRoot } from "../../internal/host/os/mod.ts";
 import { type CibReply, needsRing } from "../../internal/node/mod.ts";
 import type { EngineStandIn } from "../../internal/pcs/mod.ts";
-import { commands } from "../commands.ts";
-import { standIn } from "../crm/common/engine.ts";
+import { standIn } from "../../internal/tools/crm/mod.ts";
 import {
+  capturing,
   EXIT_CODE_HEADER,
   isWarmQuery,
+  runCommand,
+  useCommands,
   type WarmQuery,
   ZONE_VARIABLES,
-} from "../crm/warm/queries.ts";
-import { capturing } from "../io.ts";
+} from "../../internal/tools/program/mod.ts";
+import { commands } from "../commands.ts";
 
 const QUERY = z.object({
   tool: z.string(),
@@ -41,10 +43,9 @@ async function run({ tool, words, variables }: WarmQuery): Promise<Response> {
   const sameZone = ZONE_VARIABLES.every((name) => variables[name] === process.env[name]);
   if (!sameZone || !isWarmQuery(tool, words)) return declined();
   forgetZone();
-  const { main } = await commands[tool]!.load();
   const captured = { stdout: "", stderr: "", stdin: "", variables };
   const code = await standIn.run(readingEngine, () =>
-    capturing(captured, async () => main(words, tool)),
+    capturing(captured, () => runCommand(tool, words)),
   );
   // Complaints depend on the caller's terminal, and have their order among the other output.
   if (captured.stderr !== "") return declined();
@@ -67,6 +68,7 @@ async function serve(request: Request): Promise<Response> {
   }
 }
 
+useCommands(commands);
 const socket = underRoot(Paths.toolSocket);
 // Queries run with the engine's rights, so only its own user and root may reach the socket.
 rmSync(dirname(socket), { recursive: true, force: true });

@@ -1,7 +1,7 @@
 import { isatty } from "node:tty";
-import { type Command, commands } from "../commands.ts";
-import { errOut, out } from "../io.ts";
-import { ALIASES, GUIDES, PAGES, REFERENCE } from "./pages.ts";
+import { ALIASES, GUIDES, PAGES, REFERENCE } from "../../internal/tools/help/mod.ts";
+import { type Command, errOut, out } from "../../internal/tools/program/mod.ts";
+import { commands } from "../commands.ts";
 
 /** `muster help [TOPIC]`. A word that is no topic is looked for in the pages. */
 export function help(words: string[]): number {

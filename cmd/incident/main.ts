@@ -8,12 +8,17 @@ import {
   stamp,
   timelineOf,
 } from "../../internal/timeline/mod.ts";
-import { errOut, out } from "../io.ts";
-import { asksForHelp, parseWords } from "../parse-words.ts";
-import { IncidentError, partJson, readIncident } from "./file.ts";
-import { allParts, engineName, ownPart } from "./gather.ts";
+import {
+  allParts,
+  engineName,
+  IncidentError,
+  ownPart,
+  partJson,
+  readIncident,
+  saveIncident,
+} from "../../internal/tools/incident/mod.ts";
+import { asksForHelp, errOut, out, parseWords } from "../../internal/tools/program/mod.ts";
 import { replay } from "./replay.ts";
-import { saveIncident } from "./save.ts";
 
 const USAGE = `muster incident: what happened, in one file
 

@@ -7,7 +7,7 @@ import {
   timelineOf,
   wasNotBegun,
 } from "../../internal/timeline/mod.ts";
-import type { Incident } from "./file.ts";
+import type { Incident } from "../../internal/tools/incident/mod.ts";
 
 /**
  * The whole story as lines, or with `brief` its outages alone. `same` is false when some transition

@@ -15,9 +15,14 @@ import {
   wishProblems,
 } from "../../internal/init/mod.ts";
 import { type PcsEnvironment, readCommandLine, runPcs } from "../../internal/pcs/mod.ts";
-import { errOut, out } from "../io.ts";
-import { asksForHelp, UsageError } from "../parse-words.ts";
-import { makeEnvironment } from "../pcs/environment.ts";
+import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
+import {
+  asksForHelp,
+  errOut,
+  out,
+  runCommand,
+  UsageError,
+} from "../../internal/tools/program/mod.ts";
 import { type Survey, survey } from "./survey.ts";
 import { readWishes, USAGE } from "./wishes.ts";
 
@@ -84,8 +89,7 @@ export async function main(argv: string[]): Promise<number> {
   finished?.();
   await env.tool(["crm_resource", "--wait", "--timeout", "60s"]);
   out("+ muster check\n\n");
-  const isSound =
-    (await (await import("../check/main.ts")).main([])) <= 1 || wishes.fencing.kind === "none";
+  const isSound = (await runCommand("check", [])) <= 1 || wishes.fencing.kind === "none";
   out(
     `\nThe cluster ${wishes.name} runs. ${isSound ? "'muster example' gives you a first service." : "Repair the critical findings before you add a service."}\n`,
   );

@@ -16,7 +16,7 @@ import {
 } from "../../internal/init/mod.ts";
 import type { KnownHost, NodeAccess } from "../../internal/pcs/mod.ts";
 import { DEFAULT_WATCHDOG } from "../../internal/sbd/mod.ts";
-import { machineReport } from "./machine.ts";
+import { machineReport } from "../../internal/tools/init/mod.ts";
 
 const LOGIN_MS = 15_000;
 

@@ -3,7 +3,7 @@ import { isIP } from "node:net";
 import { parseArgs } from "node:util";
 import type { Fencing, Wishes } from "../../internal/init/mod.ts";
 import { devicesProblem } from "../../internal/sbd/mod.ts";
-import { UsageError } from "../parse-words.ts";
+import { UsageError } from "../../internal/tools/program/mod.ts";
 
 export const USAGE = `Usage: muster init NODE[=ADDRESS[,ADDRESS]]... [OPTIONS]
 

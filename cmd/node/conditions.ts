@@ -2,12 +2,10 @@
 import { printable } from "../../internal/base/mod.ts";
 import type { Facts } from "../../internal/overview/mod.ts";
 import { Note, type Snapshot, whyNotRecovered, whyNotStop } from "../../internal/rolling/mod.ts";
-import { hasPartialView } from "../crm/common/engine.ts";
-import { out } from "../io.ts";
-import { parseWords, UsageError } from "../parse-words.ts";
-import { attempt, readText } from "../pcs/files.ts";
-import { look, NO_CLUSTER, POLL_MS } from "../rolling/cluster.ts";
-import { writeUserFile } from "../user-file.ts";
+import { look, NO_CLUSTER, POLL_MS } from "../../internal/tools/cluster/mod.ts";
+import { hasPartialView } from "../../internal/tools/crm/mod.ts";
+import { attempt, readText } from "../../internal/tools/pcs/mod.ts";
+import { out, parseWords, UsageError, writeUserFile } from "../../internal/tools/program/mod.ts";
 
 const WAIT = { wait: { type: "string", default: "0" } } as const;
 

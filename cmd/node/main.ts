@@ -1,5 +1,4 @@
-import { out } from "../io.ts";
-import { asksForHelp, UsageError } from "../parse-words.ts";
+import { asksForHelp, out, UsageError } from "../../internal/tools/program/mod.ts";
 import { canStop, recovered } from "./conditions.ts";
 import { restore } from "./restore.ts";
 

@@ -1,7 +1,6 @@
 import { restoreNode } from "../../internal/pcs/mod.ts";
-import { errOut, out } from "../io.ts";
-import { parseWords, UsageError } from "../parse-words.ts";
-import { makeEnvironment } from "../pcs/environment.ts";
+import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
+import { errOut, out, parseWords, UsageError } from "../../internal/tools/program/mod.ts";
 
 export function restore(words: string[]): Promise<number> {
   const {

@@ -6,10 +6,15 @@ import { PCS_VERSION, settingsText } from "../../internal/base/mod.ts";
 import { notifySupervisor } from "../../internal/host/daemon/mod.ts";
 import { disk } from "../../internal/host/files/mod.ts";
 import { underRoot } from "../../internal/host/os/mod.ts";
-import { errOut, out } from "../io.ts";
-import { listenForScrapes, listenLocally, listenOnNetwork } from "./listeners.ts";
-import { readSettings } from "./settings.ts";
-import { FOLDER, makeWorld } from "./world.ts";
+import {
+  FOLDER,
+  listenForScrapes,
+  listenLocally,
+  listenOnNetwork,
+  makeWorld,
+  readSettings,
+} from "../../internal/tools/pcsd/mod.ts";
+import { errOut, out } from "../../internal/tools/program/mod.ts";
 
 const USAGE = `Usage: pcsd [--help | --version [--full]]
 

@@ -1,5 +1,5 @@
 import { checkPassword } from "../../internal/host/pcsd/mod.ts";
-import { readStdin } from "../io.ts";
+import { readStdin } from "../../internal/tools/program/mod.ts";
 
 const INPUT_BYTES_MAX = 4096;
 

@@ -14,9 +14,13 @@ import {
   signClusterRequest,
 } from "../../internal/host/qdevice/mod.ts";
 import { ARBITRATOR_CERTIFICATES, NODE_CERTIFICATES } from "../../internal/qdevice/mod.ts";
-import { fileErrorText } from "../file-errors.ts";
-import { errOut, out, readStdinBytes } from "../io.ts";
-import { readUserFile } from "../user-file.ts";
+import {
+  errOut,
+  fileErrorText,
+  out,
+  readStdinBytes,
+  readUserFile,
+} from "../../internal/tools/program/mod.ts";
 import { readOptions } from "./options.ts";
 
 const DER_SEQUENCE = 0x30;

@@ -28,7 +28,7 @@ import {
   type ProtocolError,
 } from "../../internal/qdevice/mod.ts";
 import { CutList } from "../../internal/ring/mod.ts";
-import { errOut, readStdin } from "../io.ts";
+import { errOut, readStdin } from "../../internal/tools/program/mod.ts";
 import { withCuts } from "./cut.ts";
 import { patientClock, runDaemon, type Service } from "./daemon.ts";
 import { readOptions, usageError } from "./options.ts";

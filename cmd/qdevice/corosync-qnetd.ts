@@ -18,7 +18,7 @@ import {
   type ArbitratorStatus,
   type TlsMode,
 } from "../../internal/qdevice/mod.ts";
-import { out } from "../io.ts";
+import { out } from "../../internal/tools/program/mod.ts";
 import { patientClock, runDaemon, type Service } from "./daemon.ts";
 import { readOptions, usageError } from "./options.ts";
 

@@ -4,8 +4,8 @@ import { type DaemonLog, notifySupervisor, openLog } from "../../internal/host/d
 import { clock, underRoot } from "../../internal/host/os/mod.ts";
 import { askControl, serveControl } from "../../internal/host/qdevice/mod.ts";
 import type { Clock, Log } from "../../internal/ports/mod.ts";
-import { startInBackground } from "../corosync/background.ts";
-import { errOut } from "../io.ts";
+import { startInBackground } from "../../internal/tools/corosync/mod.ts";
+import { errOut } from "../../internal/tools/program/mod.ts";
 
 export type DaemonName = "corosync-qdevice" | "corosync-qnetd";
 

@@ -1,5 +1,5 @@
-import { getopt } from "../corosync/getopt.ts";
-import { errOut, out } from "../io.ts";
+import { getopt } from "../../internal/tools/corosync/mod.ts";
+import { errOut, out } from "../../internal/tools/program/mod.ts";
 
 /** The options by letter, or the exit code after the usage or a mistake has been printed. */
 export function readOptions(

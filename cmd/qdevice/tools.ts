@@ -8,7 +8,7 @@ import {
   clientStatusText,
   clusterText,
 } from "../../internal/qdevice/mod.ts";
-import { errOut, out } from "../io.ts";
+import { errOut, out } from "../../internal/tools/program/mod.ts";
 import type { QnetdStatus } from "./corosync-qnetd.ts";
 import { type DaemonName, socketOf } from "./daemon.ts";
 import { readOptions, usageError } from "./options.ts";

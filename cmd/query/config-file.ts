@@ -9,10 +9,9 @@ import {
   planFile,
 } from "../../internal/config-file/mod.ts";
 import { Problem, type Questions } from "../../internal/overview/mod.ts";
-import { withClock } from "../config-file/clock.ts";
-import { makeEnvironment } from "../pcs/environment.ts";
-import { takeUnsaved } from "../unsaved.ts";
-import { readCibText, required } from "./cluster.ts";
+import { readCibText, required } from "../../internal/tools/cluster/mod.ts";
+import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
+import { takeUnsaved, withClock } from "../../internal/tools/program/mod.ts";
 import { confined } from "./confined.ts";
 
 const STATUS: Record<Failure["kind"], number> = { outdated: 409, denied: 403, failed: 422 };

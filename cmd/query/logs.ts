@@ -6,12 +6,17 @@ import { Limits } from "../../internal/base/mod.ts";
 import { rootPrefix } from "../../internal/host/os/mod.ts";
 import { type LogExcerpt, Problem, type Questions } from "../../internal/overview/mod.ts";
 import { linesOf } from "../../internal/timeline/mod.ts";
-import type { Missing, Part } from "../incident/file.ts";
-import { allParts, engineName, ownPart, peerPart } from "../incident/gather.ts";
-import { saveIncident } from "../incident/save.ts";
-import { partsOf } from "../sandbox/incident.ts";
-import { requireSandbox, type Sandbox } from "../sandbox/layout.ts";
-import { callersReadAccess } from "./read-access.ts";
+import { callersReadAccess } from "../../internal/tools/cluster/mod.ts";
+import type { Missing, Part } from "../../internal/tools/incident/mod.ts";
+import {
+  allParts,
+  engineName,
+  ownPart,
+  partsOf,
+  peerPart,
+  saveIncident,
+} from "../../internal/tools/incident/mod.ts";
+import { requireSandbox, type Sandbox } from "../../internal/tools/sandbox/mod.ts";
 
 /** A sandbox's nodes have no pcsd to ask. */
 function ownSandbox(): Sandbox | null {

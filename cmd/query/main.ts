@@ -1,8 +1,8 @@
 import { Limits } from "../../internal/base/mod.ts";
 import { Problem, type Questions, selectHistory } from "../../internal/overview/mod.ts";
-import { errOut, out, readStdin } from "../io.ts";
-import { readCib, readCibText, readOverview, required } from "./cluster.ts";
-import { overviews } from "./follow.ts";
+import { readCib, readCibText, readOverview, required } from "../../internal/tools/cluster/mod.ts";
+import { errOut, out, readStdin } from "../../internal/tools/program/mod.ts";
+import { overviews } from "../../internal/tools/status/mod.ts";
 
 const USAGE = `Usage: muster look QUESTION
 
@@ -13,7 +13,8 @@ may change: scripts use the API ('muster help api'), people 'muster top'.
 const ANSWERS: {
   [Name in keyof Questions]: (input: Questions[Name][0]) => Promise<Questions[Name][1]>;
 } = {
-  overview: async () => (await import("./recent.ts")).withRecent(await readOverview()),
+  overview: async () =>
+    (await import("../../internal/tools/status/mod.ts")).withRecent(await readOverview()),
   cib: async () => (await import("./cib-json.ts")).cibJson(required(await readCibText())),
   configuration: async (words) => (await import("./pcs.ts")).configuration(words),
   history: async (wanted) => selectHistory(required(await readCib()), wanted),
@@ -30,12 +31,15 @@ const ANSWERS: {
   properties: async () => (await import("./settings.ts")).properties(),
   log: async (wanted) => (await import("./logs.ts")).log(wanted),
   nodeReport: async ({ node, budgetMs }) =>
-    (await import("../check/node-report.ts")).nodeReport(node, budgetMs),
-  agentStates: async ({ agents }) => (await import("../check/agents.ts")).agentStates(agents),
-  refreshCheck: async () => (await import("./checked.ts")).refreshCheck(),
-  initMachine: async (question) => (await import("../init/machine.ts")).machineReport(question),
-  initPorts: async (question) => (await import("../init/ports.ts")).tryPorts(question),
-  recheck: async () => (await import("../check/inspect.ts")).recheck(),
+    (await import("../../internal/tools/check/mod.ts")).nodeReport(node, budgetMs),
+  agentStates: async ({ agents }) =>
+    (await import("../../internal/tools/check/mod.ts")).agentStates(agents),
+  refreshCheck: async () => (await import("../../internal/tools/status/mod.ts")).refreshCheck(),
+  initMachine: async (question) =>
+    (await import("../../internal/tools/init/mod.ts")).machineReport(question),
+  initPorts: async (question) =>
+    (await import("../../internal/tools/init/mod.ts")).tryPorts(question),
+  recheck: async () => (await import("../../internal/tools/check/mod.ts")).recheck(),
   incident: async () => (await import("./logs.ts")).incident(),
   metrics: async () => (await import("./metrics/collect.ts")).collectMetrics(),
 };

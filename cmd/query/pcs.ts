@@ -1,10 +1,9 @@
 import { callEngine } from "../../internal/host/clients/mod.ts";
 import { absent, type Outcome, type PcsCall, Problem } from "../../internal/overview/mod.ts";
 import { type Output, predictPcs, readCommandLine, runPcs } from "../../internal/pcs/mod.ts";
-import { makeEnvironment } from "../pcs/environment.ts";
-import { takeUnsaved } from "../unsaved.ts";
-import { takeQuorumWarning } from "../without-quorum.ts";
-import { PATIENT } from "./cluster.ts";
+import { PATIENT } from "../../internal/tools/cluster/mod.ts";
+import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
+import { takeQuorumWarning, takeUnsaved } from "../../internal/tools/program/mod.ts";
 import { confined } from "./confined.ts";
 
 const IDLE_MS = 1_000;

@@ -17,12 +17,17 @@ import {
   type Timers,
   timersOf,
 } from "../../internal/status/mod.ts";
+import { ownConf, settingsOf } from "../../internal/tools/check/mod.ts";
+import {
+  now,
+  readCib,
+  readOverview,
+  readSaved,
+  required,
+} from "../../internal/tools/cluster/mod.ts";
+import { hasPartialView } from "../../internal/tools/crm/mod.ts";
+import { runTool } from "../../internal/tools/pcs/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
-import { ownConf, settingsOf } from "../check/files.ts";
-import { readSaved } from "../check/saved.ts";
-import { hasPartialView } from "../crm/common/engine.ts";
-import { runTool } from "../pcs/tools.ts";
-import { now, readCib, readOverview, required } from "./cluster.ts";
 
 export async function explain(id: string): Promise<Explanation[]> {
   const { working } = schedule(required(await readCib()), {

@@ -5,9 +5,9 @@ import type { CibCall, LocalAnswer } from "../../internal/node/mod.ts";
 import type { AgentCatalog, EngineStandIn } from "../../internal/pcs/mod.ts";
 import { carryDigests } from "../../internal/scheduler/mod.ts";
 import { HIDDEN, hideSecrets } from "../../internal/secrets/mod.ts";
+import { now } from "../../internal/tools/cluster/mod.ts";
+import { standIn } from "../../internal/tools/crm/mod.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
-import { standIn } from "../crm/common/engine.ts";
-import { now } from "./cluster.ts";
 
 /**
  * While `command` runs, pcs and its tools get a CIB without secrets from the engine, so no output

@@ -13,9 +13,9 @@ import {
   Problem,
 } from "../../internal/overview/mod.ts";
 import { agentTypes, type PcsEnvironment, standardProviders } from "../../internal/pcs/mod.ts";
+import { readCibText, required } from "../../internal/tools/cluster/mod.ts";
+import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
 import { parseXml } from "../../internal/xml/mod.ts";
-import { makeEnvironment } from "../pcs/environment.ts";
-import { readCibText, required } from "./cluster.ts";
 import { confined } from "./confined.ts";
 
 function environment(): PcsEnvironment {

@@ -2,10 +2,9 @@ import { Limits } from "../../internal/base/mod.ts";
 import { type Code, english, type Message, say } from "../../internal/events/mod.ts";
 import { Problem, type Timeline } from "../../internal/overview/mod.ts";
 import type { Timeline as Recorded } from "../../internal/timeline/mod.ts";
+import { callersReadAccess, readCib, required } from "../../internal/tools/cluster/mod.ts";
+import { runTool } from "../../internal/tools/pcs/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
-import { runTool } from "../pcs/tools.ts";
-import { readCib, required } from "./cluster.ts";
-import { callersReadAccess } from "./read-access.ts";
 
 /** The messages that name only nodes. */
 const ABOUT_NODES: Code[] = [

@@ -7,10 +7,15 @@ import { RemotedHost, readCredentials } from "../../internal/host/remote/mod.ts"
 import { clusterReportFile, settleWatchdogOwner } from "../../internal/host/sbd/mod.ts";
 import { anyAddress } from "../../internal/host/sockets/mod.ts";
 import type { RemotedOptions } from "../../internal/node/mod.ts";
-import { asDaemon, type Daemon, stopOnSignals } from "../engine/daemon.ts";
-import { agentVariables, type Settings } from "../engine/environment.ts";
-import { daemonOptions } from "../engine/options.ts";
-import { errOut } from "../io.ts";
+import {
+  agentVariables,
+  asDaemon,
+  type Daemon,
+  daemonOptions,
+  type Settings,
+  stopOnSignals,
+} from "../../internal/tools/daemon/mod.ts";
+import { errOut } from "../../internal/tools/program/mod.ts";
 import { firstProcessDuty, runAsInit, takeContainerVariables } from "./first-process.ts";
 
 const DEFAULT_PORT = 3121;

@@ -7,14 +7,20 @@ import { Paths, underRoot } from "../../internal/host/os/mod.ts";
 import type { ArchiveEntry } from "../../internal/pcs/mod.ts";
 import { HIDDEN, Sought, VALUE } from "../../internal/secrets/mod.ts";
 import { eventLines, factsOf, outageLines, timelineOf } from "../../internal/timeline/mod.ts";
+import {
+  allParts,
+  collectPart,
+  compressed,
+  IncidentError,
+  type Missing,
+  ownPart,
+  type Part,
+  type Period,
+  packPart,
+  saveIncident,
+} from "../../internal/tools/incident/mod.ts";
+import { fileErrorText, readUserFile } from "../../internal/tools/program/mod.ts";
 import { parseXml, printXml } from "../../internal/xml/mod.ts";
-import { fileErrorText } from "../file-errors.ts";
-import { collectPart } from "../incident/collect.ts";
-import { compressed, IncidentError, type Missing, type Part } from "../incident/file.ts";
-import { allParts, ownPart, type Period } from "../incident/gather.ts";
-import { packPart } from "../incident/pack.ts";
-import { saveIncident } from "../incident/save.ts";
-import { readUserFile } from "../user-file.ts";
 
 export interface ReportRequest extends Period {
   singleNode: boolean;

@@ -10,12 +10,14 @@ import {
   lastValue,
   namedOption,
   type ParsedOptions,
+  runTool,
+  ToolError,
   type ToolInfo,
-} from "../crm/common/options.ts";
-import { runTool, ToolError, type ToolRun } from "../crm/common/tool.ts";
-import { fileErrorText } from "../file-errors.ts";
-import { IncidentError } from "../incident/file.ts";
-import { archive } from "../pcs/archive.ts";
+  type ToolRun,
+} from "../../internal/tools/crm/mod.ts";
+import { IncidentError } from "../../internal/tools/incident/mod.ts";
+import { archive } from "../../internal/tools/pcs/mod.ts";
+import { fileErrorText } from "../../internal/tools/program/mod.ts";
 import { type ReportRequest, reportContents } from "./contents.ts";
 
 const FAILED = 1;

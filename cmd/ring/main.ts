@@ -11,11 +11,8 @@ import {
   RingLog,
   runRing,
 } from "../../internal/ring/mod.ts";
-import { ask } from "../corosync/ask.ts";
-import { startInBackground } from "../corosync/background.ts";
-import { getopt } from "../corosync/getopt.ts";
-import { fileErrorText } from "../file-errors.ts";
-import { errOut, out } from "../io.ts";
+import { ask, getopt, startInBackground } from "../../internal/tools/corosync/mod.ts";
+import { errOut, fileErrorText, out } from "../../internal/tools/program/mod.ts";
 
 const USAGE = `usage:
         -c     : Corosync config file path.

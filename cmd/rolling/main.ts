@@ -13,11 +13,16 @@ import {
   summaryLines,
   writeRun,
 } from "../../internal/rolling/mod.ts";
-import { errOut, out } from "../io.ts";
-import { asksForHelp, parseWords, UsageError } from "../parse-words.ts";
-import { askPcsd } from "../pcs/ask-pcsd.ts";
-import { ask } from "../pcs/terminal.ts";
-import { edit, look, NO_CLUSTER, POLL_MS } from "./cluster.ts";
+import { edit, look, NO_CLUSTER, POLL_MS } from "../../internal/tools/cluster/mod.ts";
+import { askPcsd } from "../../internal/tools/peers/mod.ts";
+import {
+  ask,
+  asksForHelp,
+  errOut,
+  out,
+  parseWords,
+  UsageError,
+} from "../../internal/tools/program/mod.ts";
 
 const USAGE = `Usage: muster rolling restart|reboot [NODE...] [--run SCRIPT] [--yes | --dry-run]
        muster rolling status|resume|cancel

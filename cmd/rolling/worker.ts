@@ -4,9 +4,8 @@ import { dirname, join } from "node:path";
 import { disk } from "../../internal/host/files/mod.ts";
 import { Paths, rootPrefix } from "../../internal/host/os/mod.ts";
 import { type Machine, Note, work } from "../../internal/rolling/mod.ts";
-import { errOut, out } from "../io.ts";
-import { asksForHelp } from "../parse-words.ts";
-import { edit, look, POLL_MS } from "./cluster.ts";
+import { edit, look, POLL_MS } from "../../internal/tools/cluster/mod.ts";
+import { asksForHelp, errOut, out } from "../../internal/tools/program/mod.ts";
 
 const USAGE = `Usage: muster rolling-worker check [SCRIPT] | start | run
 

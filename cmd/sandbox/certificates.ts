@@ -9,7 +9,7 @@ import {
   signClusterRequest,
 } from "../../internal/host/qdevice/mod.ts";
 import { ARBITRATOR_CERTIFICATES, NODE_CERTIFICATES } from "../../internal/qdevice/mod.ts";
-import { nodeRoot, type Sandbox, type SandboxNode } from "./layout.ts";
+import { nodeRoot, type Sandbox, type SandboxNode } from "../../internal/tools/sandbox/mod.ts";
 
 /** What `pcs qdevice setup` and `pcs quorum device add` do on real machines. */
 export async function makeCertificates(sandbox: Sandbox, arbitrator: SandboxNode): Promise<void> {

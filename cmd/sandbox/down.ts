@@ -1,8 +1,13 @@
 import { existsSync, lstatSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { ARBITRATOR, MAX_NODES, nodeName, requireTrust } from "./layout.ts";
+import {
+  ARBITRATOR,
+  killNodes,
+  MAX_NODES,
+  nodeName,
+  requireTrust,
+} from "../../internal/tools/sandbox/mod.ts";
 import { pagePath } from "./page.ts";
-import { killNodes } from "./process-table.ts";
 
 /**
  * Ends every process of the sandbox and removes its files; false when there was nothing of either.

@@ -1,35 +1,34 @@
 import { resolve } from "node:path";
 import type { ArgsDef, ParsedArgs } from "citty";
 import { unhidden } from "../../internal/base/mod.ts";
-import { errOut, out } from "../io.ts";
-import { asksForHelp, parseWords } from "../parse-words.ts";
-import { cut, cutAddresses, heal } from "./cut.ts";
-import { down } from "./down.ts";
+import { asksForHelp, errOut, out, parseWords } from "../../internal/tools/program/mod.ts";
 import {
+  bootNode,
+  cut,
+  cutAddresses,
+  cutPower,
   defaultDir,
+  heal,
+  isUp,
   MAX_NODES,
   machinesOf,
+  nodeEnvironment,
   nodeRoot,
+  PROCESSES,
   PROGRAMS_DEPTH,
+  type ProcessName,
+  pidFile,
+  readPidFile,
   requireDiskSpace,
   requireNode,
   requireSandbox,
   type Sandbox,
   SandboxError,
-} from "./layout.ts";
-import {
-  bootNode,
-  cutPower,
-  isUp,
-  nodeEnvironment,
-  PROCESSES,
-  type ProcessName,
-  pidFile,
   signalDaemons,
   stopNode,
-} from "./node-control.ts";
+} from "../../internal/tools/sandbox/mod.ts";
+import { down } from "./down.ts";
 import { pageLink } from "./page.ts";
-import { readPidFile } from "./process-table.ts";
 import { supervise } from "./supervise.ts";
 import { up } from "./up.ts";
 
@@ -176,8 +175,8 @@ const commands: Record<string, Command> = {
 };
 
 async function incident(sandbox: Sandbox, path: string): Promise<void> {
-  const { saveIncident } = await import("../incident/save.ts");
-  const { partsOf } = await import("./incident.ts");
+  const { saveIncident } = await import("../../internal/tools/incident/mod.ts");
+  const { partsOf } = await import("../../internal/tools/incident/mod.ts");
   for (const line of await saveIncident(path, partsOf(sandbox))) say(line);
 }
 

@@ -1,14 +1,15 @@
 import { existsSync, writeFileSync } from "node:fs";
 import type { AddressInfo } from "node:net";
 import { type PcsdWorld, sandboxApp } from "../../internal/api/mod.ts";
-import { HttpServer } from "../pcsd/http-server.ts";
-import { listen } from "../pcsd/listeners.ts";
-import { follow, makeWorld, run } from "../pcsd/world.ts";
-import { cutAddresses } from "./cut.ts";
-import type { Sandbox, SandboxNode } from "./layout.ts";
-import { isUp, nodeEnvironment } from "./node-control.ts";
+import { follow, HttpServer, listen, makeWorld, run } from "../../internal/tools/pcsd/mod.ts";
+import type { Sandbox, SandboxNode } from "../../internal/tools/sandbox/mod.ts";
+import {
+  cutAddresses,
+  isUp,
+  nodeEnvironment,
+  writePidFile,
+} from "../../internal/tools/sandbox/mod.ts";
 import { pagePath, redeemTicket } from "./page.ts";
-import { writePidFile } from "./process-table.ts";
 
 const CHECK_MS = 5_000;
 

@@ -1,10 +1,14 @@
 /** The sandbox's page is a process beside the nodes, so that it outlives each of them. */
 import { existsSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Sandbox, SandboxError } from "./layout.ts";
-import { executable, nodeEnvironment } from "./node-control.ts";
-import { NODE_VARIABLE } from "./node-mark.ts";
-import { readPidFile } from "./process-table.ts";
+import {
+  executable,
+  NODE_VARIABLE,
+  nodeEnvironment,
+  readPidFile,
+  type Sandbox,
+  SandboxError,
+} from "../../internal/tools/sandbox/mod.ts";
 
 const START_MS = 60_000;
 

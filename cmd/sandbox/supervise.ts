@@ -2,10 +2,19 @@ import { closeSync, existsSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { ExitCode } from "../../internal/base/mod.ts";
 import { RingExit } from "../../internal/ring/mod.ts";
-import { nodeRoot, type Sandbox, type SandboxNode } from "./layout.ts";
-import { executable, type ProcessName, pidFile, STOP_TIMEOUT_MS } from "./node-control.ts";
-import { markAsNode } from "./node-mark.ts";
-import { killNodes, removePidFile, writePidFile } from "./process-table.ts";
+import {
+  executable,
+  killNodes,
+  markAsNode,
+  nodeRoot,
+  type ProcessName,
+  pidFile,
+  removePidFile,
+  type Sandbox,
+  type SandboxNode,
+  STOP_TIMEOUT_MS,
+  writePidFile,
+} from "../../internal/tools/sandbox/mod.ts";
 
 /** A daemon that keeps dying is started again ever more slowly. */
 const RESTART_DELAY_MS = { first: 50, most: 5_000, quietAfter: 10_000 };

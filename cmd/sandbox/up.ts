@@ -1,10 +1,10 @@
 import { existsSync, mkdirSync, rmSync, symlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { commands } from "../commands.ts";
-import { makeCertificates } from "./certificates.ts";
-import { heal } from "./cut.ts";
-import { isSandbox } from "./down.ts";
 import {
+  bootNode,
+  cutPower,
+  heal,
+  isUp,
   loadSandbox,
   machinesOf,
   planSandbox,
@@ -13,8 +13,10 @@ import {
   type Sandbox,
   SandboxError,
   writeSandbox,
-} from "./layout.ts";
-import { bootNode, cutPower, isUp } from "./node-control.ts";
+} from "../../internal/tools/sandbox/mod.ts";
+import { commands } from "../commands.ts";
+import { makeCertificates } from "./certificates.ts";
+import { isSandbox } from "./down.ts";
 import { pageLink } from "./page.ts";
 import { waitUntilFormed } from "./wait.ts";
 

@@ -1,11 +1,12 @@
 import {
+  executable,
+  nodeEnvironment,
   nodeRoot,
   requireDiskSpace,
   type Sandbox,
   SandboxError,
   type SandboxNode,
-} from "./layout.ts";
-import { executable, nodeEnvironment } from "./node-control.ts";
+} from "../../internal/tools/sandbox/mod.ts";
 
 const FORM_TIMEOUT_MS = 60_000;
 

@@ -1,4 +1,4 @@
-import { errOut } from "../io.ts";
+import { errOut } from "../../internal/tools/program/mod.ts";
 import { watchInBackground } from "./background.ts";
 import {
   allocateCommand,

@@ -15,7 +15,7 @@ import {
   type Slot,
   timeoutsProblem,
 } from "../../internal/sbd/mod.ts";
-import { errOut, out } from "../io.ts";
+import { errOut, out } from "../../internal/tools/program/mod.ts";
 import { onEachDisk, sendMessage } from "./disks.ts";
 import type { SbdOptions } from "./options.ts";
 

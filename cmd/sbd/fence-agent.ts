@@ -12,7 +12,7 @@ import {
   sameName,
   splitDevices,
 } from "../../internal/sbd/mod.ts";
-import { errOut, out, readStdin } from "../io.ts";
+import { errOut, out, readStdin } from "../../internal/tools/program/mod.ts";
 import { type DiskAccess, onEachDisk, sendMessage } from "./disks.ts";
 import { fenceMetadata } from "./fence-metadata.ts";
 import { SbdOptions } from "./options.ts";

@@ -12,7 +12,7 @@ import {
   type Timeouts,
   type WatcherSettings,
 } from "../../internal/sbd/mod.ts";
-import { getopt, type Option } from "../corosync/getopt.ts";
+import { getopt, type Option } from "../../internal/tools/corosync/mod.ts";
 
 export const USAGE = `Usage: sbd [options] COMMAND
 

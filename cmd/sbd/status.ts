@@ -4,7 +4,7 @@ import {
   watcherStatusFile,
 } from "../../internal/host/sbd/mod.ts";
 import { diskStateText, isWatching, type WatcherStatus } from "../../internal/sbd/mod.ts";
-import { errOut, out } from "../io.ts";
+import { errOut, out } from "../../internal/tools/program/mod.ts";
 
 const BASES = { disks: "fed", cluster: "fed while the cluster is healthy here" };
 

@@ -27,7 +27,7 @@ import {
   type WatcherPorts,
   type WatcherSettings,
 } from "../../internal/sbd/mod.ts";
-import { openLogging } from "../engine/logging.ts";
+import { openLogging } from "../../internal/tools/daemon/mod.ts";
 import { tellStarter } from "./background.ts";
 import { fail } from "./disk-commands.ts";
 import type { SbdOptions } from "./options.ts";

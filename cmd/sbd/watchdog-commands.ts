@@ -3,7 +3,7 @@ import { isatty } from "node:tty";
 import { WatchdogDevice } from "../../internal/host/daemon/mod.ts";
 import { underRoot } from "../../internal/host/os/mod.ts";
 import { listWatchdogs, lockWatchdog } from "../../internal/host/sbd/mod.ts";
-import { out } from "../io.ts";
+import { out } from "../../internal/tools/program/mod.ts";
 import { fail } from "./disk-commands.ts";
 import type { SbdOptions } from "./options.ts";
 

@@ -1,11 +1,15 @@
 import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
 import { VERDICT_CODES, verdictOf } from "../../internal/overview/mod.ts";
-import { errOut, out } from "../io.ts";
-import { asksForHelp, parseWords, UsageError } from "../parse-words.ts";
-import { readCheckedOverview } from "../query/checked.ts";
-import { PATIENT } from "../query/cluster.ts";
-import { withRecent } from "../query/recent.ts";
-import { screenLines } from "../top/screen.ts";
+import { PATIENT } from "../../internal/tools/cluster/mod.ts";
+import {
+  asksForHelp,
+  errOut,
+  out,
+  parseWords,
+  screenLines,
+  UsageError,
+} from "../../internal/tools/program/mod.ts";
+import { readCheckedOverview, withRecent } from "../../internal/tools/status/mod.ts";
 
 const USAGE = `Usage: muster status [--json]
 

@@ -1,12 +1,15 @@
 import { ExitCode } from "../../internal/base/mod.ts";
 import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
-import { errOut, out } from "../io.ts";
-import { asksForHelp, parseWords, UsageError } from "../parse-words.ts";
-import { readCheckedOverview } from "../query/checked.ts";
-import { PATIENT } from "../query/cluster.ts";
-import { overviews } from "../query/follow.ts";
-import { withRecent } from "../query/recent.ts";
-import { screenLines } from "./screen.ts";
+import { PATIENT } from "../../internal/tools/cluster/mod.ts";
+import {
+  asksForHelp,
+  errOut,
+  out,
+  parseWords,
+  screenLines,
+  UsageError,
+} from "../../internal/tools/program/mod.ts";
+import { overviews, readCheckedOverview, withRecent } from "../../internal/tools/status/mod.ts";
 
 const USAGE = `Usage: muster top [--once]
 

@@ -4,7 +4,6 @@
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { makeEnvironment } from "../../cmd/pcs/environment.ts";
 import { ok } from "../../internal/base/mod.ts";
 import { upgradeCib } from "../../internal/cib/mod.ts";
 import { dryRunEnvironment } from "../../internal/pcs/dry-run/environment.ts";
@@ -27,6 +26,7 @@ import {
   placementOf,
   simulateTransition,
 } from "../../internal/status/mod.ts";
+import { makeEnvironment } from "../../internal/tools/pcs/environment.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { readCases, runCase } from "../conformance/corpus.ts";
 import { type Advice, adviceOf, standing } from "./advice.ts";

@@ -1,7 +1,5 @@
 /** A CIB in memory, for export and apply. Its agents are the real built-in ones and those given. */
 import { dirname, join } from "node:path";
-import { makeEnvironment } from "../../cmd/pcs/environment.ts";
-import { runToolAgainst } from "../../cmd/pcs/tools.ts";
 import { err, ok } from "../../internal/base/mod.ts";
 import { applyCibRequest, diffCib, loosenVersion, validateCib } from "../../internal/cib/mod.ts";
 import {
@@ -12,6 +10,8 @@ import {
   planText,
 } from "../../internal/config-file/mod.ts";
 import type { PcsEnvironment, ToolResult } from "../../internal/pcs/mod.ts";
+import { makeEnvironment } from "../../internal/tools/pcs/environment.ts";
+import { runToolAgainst } from "../../internal/tools/pcs/tools.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 
 export const EMPTY_CIB = `<cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-4.0"

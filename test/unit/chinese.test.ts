@@ -1,11 +1,11 @@
 /** The page's Chinese for explanations and the timeline. */
 
 import { expect, test } from "bun:test";
-import { readIncident } from "../../cmd/incident/file.ts";
 import { chinese, type Message } from "../../internal/events/mod.ts";
 import { schedule } from "../../internal/scheduler/mod.ts";
 import { explainResource } from "../../internal/status/mod.ts";
 import { factsOf, timelineOf } from "../../internal/timeline/mod.ts";
+import { readIncident } from "../../internal/tools/incident/file.ts";
 import { inChinese, whollyInChinese } from "../../internal/web/chinese-sentences.ts";
 import { pairs, paperCluster, service, TIME } from "../harness/paper-cluster.ts";
 

@@ -33,6 +33,25 @@ const node = [
   "node",
 ];
 
+/** The modules of the commands, the lowest first. Each may import those before it, and every module outside `tools`. */
+const tools = [
+  "program",
+  "help",
+  "corosync",
+  "crm",
+  "daemon",
+  "sandbox",
+  "alert",
+  "pcsd",
+  "peers",
+  "pcs",
+  "incident",
+  "cluster",
+  "check",
+  "init",
+  "status",
+].map((name) => `tools/${name}`);
+
 /** What each module may import besides itself. */
 const allowed: Record<string, string[]> = {
   base: [],
@@ -82,6 +101,15 @@ const allowed: Record<string, string[]> = {
   ],
   web: [...cib, "overview", "pcs", "timeline", "secrets"],
 };
+
+const outsideTools = Object.keys(allowed);
+for (const [at, name] of tools.entries())
+  allowed[name] = [...outsideTools, ...tools.slice(0, at), "../agents"];
+
+/** `cib`, `host` or `tools/crm`; for a file outside `internal`, its folder at the top, such as `../cmd`. */
+function moduleOf(file: string): string {
+  return /^(?:tools\/|\.\.\/)?[^/]+/.exec(relative(internal, file))![0];
+}
 
 /** Modules without clock, random, file, socket or process. */
 const pureModules = new Set([
@@ -151,28 +179,38 @@ describe("boundaries between the modules", () => {
   const files = sources(internal);
 
   test("every module is known", () => {
-    const modules = readdirSync(internal).filter((n) => statSync(join(internal, n)).isDirectory());
-    expect(modules.filter((name) => !(name in allowed))).toEqual([]);
+    expect(files.map(moduleOf).filter((name) => !(name in allowed))).toEqual([]);
   });
 
+  /** The imports in `files` that `mayImport` refuses. */
+  function refusedImports(files: string[], mayImport: (file: string, target: string) => boolean) {
+    return files.flatMap((file) =>
+      imports(readFileSync(file, "utf8"))
+        .filter(
+          (spec) => /^\..*\.tsx?$/.test(spec) && !mayImport(file, resolve(dirname(file), spec)),
+        )
+        .map((spec) => `${relative(root, file)} imports ${spec}`),
+    );
+  }
+
+  /** Each folder of `host` and `tools` has an entry of its own. */
+  const isEntry = (target: string) =>
+    /^(agents|internal\/(host\/|tools\/)?[^/]+)\/mod\.ts$/.test(relative(root, target));
+
   test("imports run downward and through the module's entry", () => {
-    const bad: string[] = [];
-    for (const file of [...files, ...sources(join(root, "cmd"))]) {
-      // Undefined for a command, which may import any module.
-      const name = file.startsWith(internal) ? relative(internal, file).split("/")[0] : undefined;
-      for (const spec of imports(readFileSync(file, "utf8"))) {
-        if (!spec.startsWith(".")) continue;
-        const target = relative(internal, resolve(dirname(file), spec));
-        const targetName = target.split("/")[0]!;
-        if (targetName === name || (targetName === ".." && name === undefined)) continue;
-        // Each folder of the host has an entry of its own.
-        const isEntry = /^(host\/)?[^/]+\/mod\.ts$/.test(target);
-        if (!isEntry || (name !== undefined && !allowed[name]?.includes(targetName))) {
-          bad.push(`${relative(root, file)} imports ${spec}`);
-        }
-      }
-    }
-    expect(bad).toEqual([]);
+    const mayImport = (file: string, target: string) =>
+      moduleOf(target) === moduleOf(file) ||
+      (isEntry(target) && allowed[moduleOf(file)]!.includes(moduleOf(target)));
+    expect(refusedImports(files, mayImport)).toEqual([]);
+  });
+
+  test("a command imports modules, its own folder and the table of commands, but no other command", () => {
+    const folderOf = (file: string) => /^cmd\/([^/]+)\//.exec(relative(root, file))?.[1];
+    const mayImport = (file: string, target: string) =>
+      isEntry(target) ||
+      target === join(root, "cmd/commands.ts") ||
+      target.startsWith(join(root, "cmd", folderOf(file) ?? "", "/"));
+    expect(refusedImports(sources(join(root, "cmd")), mayImport)).toEqual([]);
   });
 
   test("pure modules touch nothing of the world", () => {
@@ -195,7 +233,7 @@ describe("boundaries between the modules", () => {
 
   test("the reports match no pattern against a sentence", () => {
     const readers =
-      /^(internal\/(timeline|check|drill|web|alert|events|overview|node\/(alerts|group))|cmd\/(alert|query|status|top))\//;
+      /^(internal\/(timeline|check|drill|web|alert|events|overview|node\/(alerts|group)|tools\/(alert|cluster|status))|cmd\/(alert|query|status|top))\//;
     const sentence = String.raw`(?:\w+\??\.)*(?:text|cause|message)`;
     const parses = new RegExp(
       String.raw`\b${sentence}\??\.(?:startsWith|endsWith|includes|match|matchAll|search)\(|\.(?:test|exec)\(${sentence}\b`,

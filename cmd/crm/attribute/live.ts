@@ -1,8 +1,6 @@
 import { ExitCode } from "../../../internal/base/mod.ts";
 import type { AttributeUpdateCall } from "../../../internal/node/mod.ts";
-import { callEngine } from "../common/engine.ts";
-import { lastValue } from "../common/options.ts";
-import { ToolError, type ToolRun } from "../common/tool.ts";
+import { callEngine, lastValue, ToolError, type ToolRun } from "../../../internal/tools/crm/mod.ts";
 
 interface LiveChange {
   command: "query" | "update" | "delete";

@@ -1,8 +1,7 @@
 import { basename } from "node:path";
 import { ExitCode, shellQuote, unhidden } from "../../../internal/base/mod.ts";
+import { isGiven, ToolError, type ToolRun } from "../../../internal/tools/crm/mod.ts";
 import { Element, Text } from "../../../internal/xml/mod.ts";
-import { isGiven } from "../common/options.ts";
-import { ToolError, type ToolRun } from "../common/tool.ts";
 
 const LEAVE = "Press Ctrl+D to exit the crm_shadow shell";
 

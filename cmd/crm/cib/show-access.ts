@@ -1,9 +1,8 @@
 import { ExitCode } from "../../../internal/base/mod.ts";
 import type { Access } from "../../../internal/cib/mod.ts";
+import { lastValue, type ParsedOptions, ToolError } from "../../../internal/tools/crm/mod.ts";
+import { out } from "../../../internal/tools/program/mod.ts";
 import { Element, escapeAttribute, printXml } from "../../../internal/xml/mod.ts";
-import { out } from "../../io.ts";
-import { lastValue, type ParsedOptions } from "../common/options.ts";
-import { ToolError } from "../common/tool.ts";
 
 export type AccessStyle = "text" | "color" | "namespace";
 

@@ -1,13 +1,13 @@
 /** Changes by an XPath that does not select an ordinary element. The CIB takes them in another form. */
 import { err, ok, type Result } from "../../../internal/base/mod.ts";
 import { CibFailures, type CibRequest, diffCib } from "../../../internal/cib/mod.ts";
+import type { CibRefusal, CibSource } from "../../../internal/tools/crm/mod.ts";
 import {
   findAttributes,
   findXPath,
   mayEndInAttribute,
   XPathLimitError,
 } from "../../../internal/xml/mod.ts";
-import type { CibRefusal, CibSource } from "./cib-source.ts";
 
 /**
  * The request to send for `request`. Attributes are deleted by a patch, which nodes of every version

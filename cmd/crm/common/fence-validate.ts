@@ -9,9 +9,8 @@ import {
   validationInput,
 } from "../../../internal/host/agents/mod.ts";
 import type { SpawnResult } from "../../../internal/ports/mod.ts";
+import { lastValue, ToolError, type ToolRun } from "../../../internal/tools/crm/mod.ts";
 import { Element, Text } from "../../../internal/xml/mod.ts";
-import { lastValue } from "./options.ts";
-import { ToolError, type ToolRun } from "./tool.ts";
 
 const AGENT_TIMEOUT_MS = 30_000;
 

@@ -1,5 +1,5 @@
 import type { HtmlOptions } from "../../../internal/status/mod.ts";
-import { isGiven, lastValue, type ParsedOptions } from "./options.ts";
+import { isGiven, lastValue, type ParsedOptions } from "../../../internal/tools/crm/mod.ts";
 
 /** What the options of HTML ask for. */
 export function htmlOptions(options: ParsedOptions): HtmlOptions {

@@ -1,8 +1,8 @@
 import { ExitCode, PACEMAKER_VERSION } from "../../../internal/base/mod.ts";
 import type { KnownOption } from "../../../internal/cib/mod.ts";
+import { ToolError, type ToolRun } from "../../../internal/tools/crm/mod.ts";
 import { Element, Text } from "../../../internal/xml/mod.ts";
 import { OPTION_LISTS, type OptionList } from "./option-table.ts";
-import { ToolError, type ToolRun } from "./tool.ts";
 
 /** Prints the options of a type; `all` adds advanced and deprecated ones to the text. XML has all. */
 export function listOptions(

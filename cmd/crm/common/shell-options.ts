@@ -1,5 +1,9 @@
-import { errOut, out } from "../../io.ts";
-import { type OptionSpec, type ParsedOptions, parseOptions } from "./options.ts";
+import {
+  type OptionSpec,
+  type ParsedOptions,
+  parseOptions,
+} from "../../../internal/tools/crm/mod.ts";
+import { errOut, out } from "../../../internal/tools/program/mod.ts";
 
 /** Help of a front end: what it is, and its usage. */
 export interface ShellTool {

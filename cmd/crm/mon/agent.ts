@@ -1,8 +1,8 @@
 import { spawn } from "node:child_process";
 import { execStatusText, exitText, unhidden } from "../../../internal/base/mod.ts";
 import type { FenceEvent } from "../../../internal/status/mod.ts";
+import { cibPath } from "../../../internal/tools/crm/mod.ts";
 import { type Element, parseXml } from "../../../internal/xml/mod.ts";
-import { cibPath } from "../cib/cib-choice.ts";
 import type { Snapshot } from "./source.ts";
 
 const DONE = "0";

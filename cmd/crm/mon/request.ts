@@ -1,8 +1,7 @@
 import { ExitCode, parseDurationMs } from "../../../internal/base/mod.ts";
 import { parseIntervalMs } from "../../../internal/cib/mod.ts";
 import type { Section, ShowOptions } from "../../../internal/status/mod.ts";
-import { isGiven, lastValue } from "../common/options.ts";
-import { ToolError, type ToolRun } from "../common/tool.ts";
+import { isGiven, lastValue, ToolError, type ToolRun } from "../../../internal/tools/crm/mod.ts";
 import { SectionChoice, type SectionProblem } from "./sections.ts";
 
 /** What crm_mon was asked to show. */

@@ -1,6 +1,6 @@
 import { clusterStatusXml } from "../../../internal/status/mod.ts";
+import { out } from "../../../internal/tools/program/mod.ts";
 import { Element } from "../../../internal/xml/mod.ts";
-import { out } from "../../io.ts";
 import { reportOn } from "./render.ts";
 import type { MonitorRequest } from "./request.ts";
 import { takeSnapshot } from "./source.ts";

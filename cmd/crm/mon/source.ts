@@ -1,10 +1,14 @@
 import { ExitCode } from "../../../internal/base/mod.ts";
 import { upgradeCib } from "../../../internal/cib/mod.ts";
 import type { FenceEvent } from "../../../internal/status/mod.ts";
+import {
+  callEngine,
+  cibPath,
+  exitCodeOf,
+  openCib,
+  reasonOf,
+} from "../../../internal/tools/crm/mod.ts";
 import { type Element, parseXml } from "../../../internal/xml/mod.ts";
-import { cibPath } from "../cib/cib-choice.ts";
-import { openCib } from "../cib/cib-source.ts";
-import { callEngine, exitCodeOf, reasonOf } from "../common/engine.ts";
 
 /** Everything that one report is made from. */
 export interface Snapshot {

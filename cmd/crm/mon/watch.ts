@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { watchEngine } from "../../../internal/host/clients/mod.ts";
-import { cibPath } from "../cib/cib-choice.ts";
+import { cibPath } from "../../../internal/tools/crm/mod.ts";
 
 /** Waits for the next change, at most `intervalMs` where nothing tells of changes. */
 export class ChangeFeed {

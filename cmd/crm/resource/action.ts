@@ -17,10 +17,9 @@ import {
   resourceParameters,
 } from "../../../internal/scheduler/mod.ts";
 import { nodesOf } from "../../../internal/status/mod.ts";
+import type { ToolRun } from "../../../internal/tools/crm/mod.ts";
+import { exitCodeText, lastValue } from "../../../internal/tools/crm/mod.ts";
 import { Element, Text } from "../../../internal/xml/mod.ts";
-import { lastValue } from "../common/options.ts";
-import { exitCodeText } from "../common/output.ts";
-import type { ToolRun } from "../common/tool.ts";
 import { type Agent, runAgent } from "./agents.ts";
 import {
   failure,

@@ -14,9 +14,9 @@ import {
   spawn,
 } from "../../../internal/host/agents/mod.ts";
 import type { SpawnResult } from "../../../internal/ports/mod.ts";
+import type { ToolRun } from "../../../internal/tools/crm/mod.ts";
+import { Verbatim } from "../../../internal/tools/crm/mod.ts";
 import { Element, Text } from "../../../internal/xml/mod.ts";
-import { Verbatim } from "../common/output.ts";
-import type { ToolRun } from "../common/tool.ts";
 import { failure, plainFailure } from "./context.ts";
 import { addList } from "./query.ts";
 

@@ -3,11 +3,16 @@ import { parseIntervalMs, upgradeCib } from "../../../internal/cib/mod.ts";
 import { localNow } from "../../../internal/host/os/mod.ts";
 import type { Node, Resource, WorkingSet } from "../../../internal/scheduler/mod.ts";
 import { findResource } from "../../../internal/status/mod.ts";
+import {
+  type CibSource,
+  exitCodeText,
+  isGiven,
+  lastValue,
+  openCib,
+  ToolError,
+  type ToolRun,
+} from "../../../internal/tools/crm/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
-import { type CibSource, openCib } from "../cib/cib-source.ts";
-import { isGiven, lastValue } from "../common/options.ts";
-import { exitCodeText } from "../common/output.ts";
-import { ToolError, type ToolRun } from "../common/tool.ts";
 
 /** A crm_resource call: where the CIB is, and what it holds. */
 export interface ResourceCall {

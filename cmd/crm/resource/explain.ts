@@ -6,9 +6,9 @@ import {
   explanationText,
   fromPartialView,
 } from "../../../internal/status/mod.ts";
+import { hasPartialView } from "../../../internal/tools/crm/mod.ts";
+import { runTool } from "../../../internal/tools/pcs/mod.ts";
 import { Element, Text } from "../../../internal/xml/mod.ts";
-import { runTool } from "../../pcs/tools.ts";
-import { hasPartialView } from "../common/engine.ts";
 import { namedNode, type ResourceCall, requireResource, resourceId } from "./context.ts";
 
 /** `--explain`: where a resource runs, why there, why on no other node, what would change that. */

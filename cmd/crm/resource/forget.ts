@@ -9,9 +9,8 @@ import {
   type Resource,
   type WorkingSet,
 } from "../../../internal/scheduler/mod.ts";
+import { callEngine, lastValue } from "../../../internal/tools/crm/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
-import { callEngine } from "../common/engine.ts";
-import { lastValue } from "../common/options.ts";
 import { notConnected, reportReplies } from "./answers.ts";
 import {
   failure,

@@ -1,9 +1,7 @@
 import { ExitCode } from "../../../internal/base/mod.ts";
 import type { LocalAnswer } from "../../../internal/node/mod.ts";
-import { cibPath } from "../cib/cib-choice.ts";
-import { callEngine, NOT_CONNECTED } from "../common/engine.ts";
-import { lastValue } from "../common/options.ts";
-import type { ToolRun } from "../common/tool.ts";
+import type { ToolRun } from "../../../internal/tools/crm/mod.ts";
+import { callEngine, cibPath, lastValue, NOT_CONNECTED } from "../../../internal/tools/crm/mod.ts";
 import { notConnected, reportReplies } from "./answers.ts";
 import {
   failure,
@@ -45,7 +43,7 @@ export async function fail(tool: ToolRun): Promise<number> {
 /** Waits, for `--timeout` at most, until the cluster has nothing left to do. */
 export async function settle(tool: ToolRun): Promise<LocalAnswer<"waitIdle">> {
   const limit = timeoutMs(tool) ?? LONGEST_WAIT_MS;
-  const { showingProgress } = await import("../../wait-progress.ts");
+  const { showingProgress } = await import("../../../internal/tools/cluster/mod.ts");
   return showingProgress(callEngine("waitIdle", { timeoutMs: limit }, { timeoutMs: limit + 5000 }));
 }
 

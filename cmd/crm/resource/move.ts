@@ -18,10 +18,9 @@ import {
   roleOf,
 } from "../../../internal/scheduler/mod.ts";
 import { nodesOf } from "../../../internal/status/mod.ts";
+import { isGiven, lastValue, ToolError } from "../../../internal/tools/crm/mod.ts";
 import { Element } from "../../../internal/xml/mod.ts";
 import { dateContext } from "../common/local-time.ts";
-import { isGiven, lastValue } from "../common/options.ts";
-import { ToolError } from "../common/tool.ts";
 import {
   failure,
   isForced,

@@ -19,9 +19,8 @@ import {
   timeTexts,
   writeResource,
 } from "../../../internal/status/mod.ts";
+import { lastValue, Verbatim } from "../../../internal/tools/crm/mod.ts";
 import { Element, printXml, Text } from "../../../internal/xml/mod.ts";
-import { lastValue } from "../common/options.ts";
-import { Verbatim } from "../common/output.ts";
 import {
   isQuiet,
   namedNode,

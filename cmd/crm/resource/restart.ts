@@ -1,7 +1,7 @@
 import { ExitCode } from "../../../internal/base/mod.ts";
 import { type Node, type Resource, Role } from "../../../internal/scheduler/mod.ts";
+import { ToolError } from "../../../internal/tools/crm/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
-import { ToolError } from "../common/tool.ts";
 import {
   namedNode,
   openResourceCall,

@@ -1,10 +1,8 @@
 import { ExitCode } from "../../../internal/base/mod.ts";
 import { fittingSchema, upgradeCib, validateCib } from "../../../internal/cib/mod.ts";
+import { openCib, readXmlFile, readXmlStdin, ToolError } from "../../../internal/tools/crm/mod.ts";
 import { type Element, parseXml } from "../../../internal/xml/mod.ts";
-import { openCib } from "../cib/cib-source.ts";
 import { Unvalidated } from "../cib/unvalidated.ts";
-import { readXmlFile, readXmlStdin } from "../cib/xml-input.ts";
-import { ToolError } from "../common/tool.ts";
 
 /** Where a CIB is read from. */
 export type InputSource =

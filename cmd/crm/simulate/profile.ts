@@ -2,8 +2,8 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { localNow } from "../../../internal/host/os/mod.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
+import type { ToolOutput } from "../../../internal/tools/crm/mod.ts";
 import { Element } from "../../../internal/xml/mod.ts";
-import type { ToolOutput } from "../common/output.ts";
 import { readInput } from "./input.ts";
 
 /** Schedules each CIB of a folder `repeat` times and tells how long it took. */

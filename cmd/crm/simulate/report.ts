@@ -16,8 +16,8 @@ import {
   writeClusterStatus,
   writeTransition,
 } from "../../../internal/status/mod.ts";
+import type { ToolOutput } from "../../../internal/tools/crm/mod.ts";
 import { Element, Text } from "../../../internal/xml/mod.ts";
-import type { ToolOutput } from "../common/output.ts";
 
 /** What a simulation tells, in text or XML; quiet tells results alone. */
 export class Report {

@@ -21,10 +21,10 @@ import {
   simulateTransition,
   UnknownNode,
 } from "../../../internal/status/mod.ts";
+import { ToolError } from "../../../internal/tools/crm/mod.ts";
+import { writeUserFile } from "../../../internal/tools/program/mod.ts";
 import { type Element, printXml } from "../../../internal/xml/mod.ts";
-import { writeUserFile } from "../../user-file.ts";
 import { dateContext } from "../common/local-time.ts";
-import { ToolError } from "../common/tool.ts";
 import type { Report } from "./report.ts";
 
 /** What a run of crm_simulate is to do. */

@@ -1,9 +1,14 @@
 import { Paths, readDefaults } from "../../../internal/host/os/mod.ts";
 import { absent, metric, type Sample } from "../../../internal/overview/mod.ts";
 import { unpackStatus } from "../../../internal/scheduler/mod.ts";
-import { keepChecked } from "../checked.ts";
-import { now, readCib, readOverview, required } from "../cluster.ts";
-import { readRing } from "../ring.ts";
+import {
+  now,
+  readCib,
+  readOverview,
+  readRing,
+  required,
+} from "../../../internal/tools/cluster/mod.ts";
+import { keepChecked } from "../../../internal/tools/status/mod.ts";
 import { engineMetrics } from "./engine.ts";
 import { healthMetrics } from "./health.ts";
 import { pacemakerMetrics } from "./pacemaker.ts";

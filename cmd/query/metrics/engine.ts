@@ -9,7 +9,7 @@ import {
   withinSight,
 } from "../../../internal/overview/mod.ts";
 import type { WorkingSet } from "../../../internal/scheduler/mod.ts";
-import { PATIENT } from "../cluster.ts";
+import { PATIENT } from "../../../internal/tools/cluster/mod.ts";
 
 /** Our own metrics of services, operations, transitions and fencing. */
 export async function engineMetrics(working: WorkingSet): Promise<string> {

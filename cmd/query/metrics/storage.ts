@@ -6,7 +6,7 @@ import { Paths, readDefaults, underRoot } from "../../../internal/host/os/mod.ts
 import { machineClockMs, watcherStatusFile } from "../../../internal/host/sbd/mod.ts";
 import { metric, type Sample } from "../../../internal/overview/mod.ts";
 import { isWatching } from "../../../internal/sbd/mod.ts";
-import { PATIENCE_MS } from "../ring.ts";
+import { PATIENCE_MS } from "../../../internal/tools/cluster/mod.ts";
 
 /** Null when the tool fails. One that waits for a dead disk may outlive its kill, and is left behind. */
 function outputOf(...argv: string[]): Promise<string | null> {

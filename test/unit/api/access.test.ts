@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
-import { isLocked } from "../../../cmd/pcsd/closed-accounts.ts";
 import { pcsdApp, pcsdRoutes } from "../../../internal/api/mod.ts";
+import { isLocked } from "../../../internal/tools/pcsd/closed-accounts.ts";
 import { madeUpMachine } from "../../harness/pcsd-world.ts";
 
 function site() {

@@ -3,14 +3,14 @@ import { afterEach, describe, expect, spyOn, test } from "bun:test";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, Server, type Socket } from "node:net";
 import { connect as connectTls, createSecureContext, TLSSocket } from "node:tls";
-import { Connection } from "../../../cmd/pcsd/connections.ts";
-import { HttpServer } from "../../../cmd/pcsd/http-server.ts";
-import { listenForScrapes, listenOnNetwork } from "../../../cmd/pcsd/listeners.ts";
-import { readSettings } from "../../../cmd/pcsd/settings.ts";
 import { pcsdApp } from "../../../internal/api/mod.ts";
 import { Limits } from "../../../internal/base/mod.ts";
 import { makeCertificate } from "../../../internal/host/pcsd/certificate.ts";
 import { callPcsd } from "../../../internal/host/pcsd/pcsd-client.ts";
+import { Connection } from "../../../internal/tools/pcsd/connections.ts";
+import { HttpServer } from "../../../internal/tools/pcsd/http-server.ts";
+import { listenForScrapes, listenOnNetwork } from "../../../internal/tools/pcsd/listeners.ts";
+import { readSettings } from "../../../internal/tools/pcsd/settings.ts";
 import { madeUpMachine } from "../../harness/pcsd-world.ts";
 
 const addr = "127.0.0.1";

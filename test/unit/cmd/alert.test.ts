@@ -1,10 +1,10 @@
 /** The messages of the built-in alert, and how they are delivered. */
 
 import { expect, test } from "bun:test";
-import { deliver, recipientText } from "../../../cmd/alert/deliver.ts";
 import { mailOf, type Report } from "../../../internal/alert/mod.ts";
 import { say } from "../../../internal/events/mod.ts";
 import { withSentences } from "../../../internal/timeline/mod.ts";
+import { deliver, recipientText } from "../../../internal/tools/alert/deliver.ts";
 import { toolShell } from "../../harness/tool-shell.ts";
 import { lostFields } from "../../upgrade/json-fields.ts";
 

@@ -2,8 +2,8 @@ import { expect, test } from "bun:test";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { archive } from "../../../cmd/pcs/archive.ts";
 import { Limits } from "../../../internal/base/mod.ts";
+import { archive } from "../../../internal/tools/pcs/archive.ts";
 
 test.skipIf(Bun.which("bzip2") === null)(
   "archiveBytes bounds what is unpacked (needs bzip2)",

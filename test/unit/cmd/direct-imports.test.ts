@@ -21,3 +21,9 @@ test("a dynamic import loads only the file that it needs", () => {
 test("a name that no file exports fails the build", () => {
   expect(() => rewritten('import { missing } from "../internal/base/mod.ts";')).toThrow("missing");
 });
+
+test("so does a dynamic import of which one member is taken", () => {
+  expect(rewritten('(await import("../internal/host/files/mod.ts")).disk.read()')).toBe(
+    '(await import("/internal/host/files/disk.ts")).disk.read()',
+  );
+});

@@ -1,9 +1,9 @@
 /** Limits that are too large to fill in a test: each is lowered for it. */
 import { afterEach, expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
-import { makeWorld } from "../../../cmd/pcsd/world.ts";
-import { readUserFile } from "../../../cmd/user-file.ts";
 import { Limits } from "../../../internal/base/mod.ts";
+import { makeWorld } from "../../../internal/tools/pcsd/world.ts";
+import { readUserFile } from "../../../internal/tools/program/user-file.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 
 const shipped = { ...Limits };

@@ -2,8 +2,8 @@ import { expect, test } from "bun:test";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { planSandbox, writeSandbox } from "../../../cmd/sandbox/layout.ts";
 import { main } from "../../../cmd/sandbox/main.ts";
+import { planSandbox, writeSandbox } from "../../../internal/tools/sandbox/layout.ts";
 
 test.each([
   [["-h"], 0, true],

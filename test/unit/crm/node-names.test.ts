@@ -1,13 +1,13 @@
 import { expect, test } from "bun:test";
-import type { CibSource } from "../../../cmd/crm/cib/cib-source.ts";
-import { standIn } from "../../../cmd/crm/common/engine.ts";
 import { findNode } from "../../../cmd/crm/common/node-names.ts";
 import { main as crmAttribute } from "../../../cmd/crm/crm_attribute.ts";
 import { main as crmNode } from "../../../cmd/crm/crm_node.ts";
-import { capturing } from "../../../cmd/io.ts";
 import { applyCibRequest } from "../../../internal/cib/mod.ts";
 import { NOT_CONNECTED } from "../../../internal/node/tools/asked.ts";
 import { isPlain } from "../../../internal/node/tools/search.ts";
+import type { CibSource } from "../../../internal/tools/crm/cib-source.ts";
+import { standIn } from "../../../internal/tools/crm/engine.ts";
+import { capturing } from "../../../internal/tools/program/io.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 
 const CIB = `<cib><configuration>

@@ -6,11 +6,11 @@ import { afterAll, describe, expect, test } from "bun:test";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { ToolOutput } from "../../../cmd/crm/common/output.ts";
 import { Report } from "../../../cmd/crm/simulate/report.ts";
 import { runSimulation, type SimulationRequest } from "../../../cmd/crm/simulate/run.ts";
 import { upgradeCib } from "../../../internal/cib/mod.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
+import { ToolOutput } from "../../../internal/tools/crm/output.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 import { NO_INJECTIONS } from "../../harness/injections.ts";
 

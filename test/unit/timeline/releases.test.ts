@@ -4,9 +4,9 @@
  * Only the sandbox's path was changed in them.
  */
 import { expect, test } from "bun:test";
-import { readIncident } from "../../../cmd/incident/file.ts";
 import { replay } from "../../../cmd/incident/replay.ts";
 import { factsOf, timelineOf } from "../../../internal/timeline/mod.ts";
+import { readIncident } from "../../../internal/tools/incident/file.ts";
 import { records, type Said, timeline } from "./records.ts";
 
 const RELEASES = ["0.1.0", "0.2.0"];

@@ -1,0 +1,185 @@
+/** This node's answer to `muster check`. It goes by its own CIB: the asker names nothing to run. */
+
+import { createHash } from "node:crypto";
+import { lookup } from "node:dns/promises";
+import { readFileSync, statfsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { isIP } from "node:net";
+import { hostname } from "node:os";
+import { VERSION } from "../../base/mod.ts";
+import {
+  BOOT_PATHS,
+  bootRivals,
+  type NodeReport,
+  planFor,
+  runChecks,
+  STORAGE_CHECKS,
+  TAKE_OVER_CHECKS,
+} from "../../check/mod.ts";
+import { addressNames, type ConfSection, confFingerprint } from "../../corosync-conf/mod.ts";
+import { isExecutable } from "../../host/agents/mod.ts";
+import { callEngine } from "../../host/clients/mod.ts";
+import { Paths, rootPrefix, underRoot, within } from "../../host/os/mod.ts";
+import { readSettings, splitDevices, timeoutsInDump } from "../../sbd/mod.ts";
+import { unpackConstraints, unpackStatus } from "../../scheduler/mod.ts";
+import { Element } from "../../xml/mod.ts";
+import { mailProgram } from "../alert/mod.ts";
+import { now, PATIENT } from "../cluster/mod.ts";
+import { filesBelow, machineFacts } from "../pcs/mod.ts";
+import { agentStates, unitStates, validate } from "./agents.ts";
+import { runningDaemons } from "./daemons.ts";
+import { askDevices } from "./devices.ts";
+import { ownConf, settingsOf } from "./files.ts";
+import { lookUpNeeds } from "./needs.ts";
+import { testConfigs, volumeSpaces } from "./services.ts";
+import { anyCib, installed } from "./source.ts";
+
+const FOLDERS = [Paths.cibFolder, "/var/log", "/run"];
+const LOOKUP_MS = 3_000;
+
+/** `node` is what the cluster calls this node. Agents and devices get `budgetMs` in all. */
+export async function nodeReport(
+  node: string,
+  budgetMs: number,
+  known?: Element,
+): Promise<NodeReport> {
+  const begun = performance.now();
+  const deadline = begun + budgetMs;
+  const cib = known ?? (await ownCib());
+  const working = unpackStatus(cib, now());
+  unpackConstraints(working);
+  const plan = planFor(working, node);
+  const conf = ownConf();
+  const machine = machineFacts(cib);
+  const disks = machine.enabledUnits.includes("sbd.service")
+    ? splitDevices(machine.sbdSettings["SBD_DEVICE"])
+    : [];
+  const needs = lookUpNeeds(plan.needs, budgetMs);
+  const [agents, units, validated, brokenConfigs, volumes, devices, addresses, sbd, daemons] =
+    await Promise.all([
+      agentStates(plan.agents),
+      unitStates(plan.units),
+      validate(plan.validations, deadline),
+      testConfigs(plan.configTests, budgetMs),
+      volumeSpaces(plan.volumes, budgetMs),
+      isFencing().then((busy) => askDevices(busy ? [] : plan.devices, deadline)),
+      addressesOf(conf),
+      sbdState(disks, machine.sbdSettings, budgetMs),
+      runningDaemons(),
+    ]);
+  // What the CIB asks of a cluster node, such as SBD disks, a remote node need not have.
+  const isRemote = working.nodesByName.get(node)?.isRemote === true;
+  const facts = {
+    ...machine,
+    cib: isRemote ? null : cib,
+    corosyncConf: conf,
+    nowSeconds: working.nowSeconds,
+  };
+  return {
+    version: VERSION,
+    hostname: rootPrefix() === "" ? hostname() : node,
+    files: fileDigests(conf),
+    addresses,
+    dnsNames: await dnsNames(addresses),
+    daemons,
+    disks: FOLDERS.flatMap(spaceOf),
+    agents,
+    units,
+    ...validated,
+    brokenConfigs,
+    needs: await needs,
+    rivals: bootRivals(plan.services, filesBelow(BOOT_PATHS)),
+    volumes,
+    devices,
+    missingAlerts: plan.alerts.filter((path) => path.startsWith("/") && !isExecutable(path)),
+    canMail: mailProgram() !== null,
+    sbd,
+    findings: [
+      ...runChecks(TAKE_OVER_CHECKS, facts),
+      ...runChecks(STORAGE_CHECKS, { services: plan.services, read: filesBelow }),
+    ],
+    nowMs: Date.now(),
+    tookMs: Math.round(performance.now() - begun),
+  };
+}
+
+/** A node that has never run the cluster still has files and units to tell of. */
+async function ownCib(): Promise<Element> {
+  const read = await anyCib();
+  return read.ok ? read.value.cib : new Element("cib", { "validate-with": "none" });
+}
+
+/** A question must not take the session that a fencing needs. */
+async function isFencing(): Promise<boolean> {
+  const history = await callEngine("fenceHistory", {}, PATIENT);
+  return history.ok && history.value.entries.some(({ state }) => state === "pending");
+}
+
+function fileDigests(conf: ConfSection | null): NodeReport["files"] {
+  const crypto = settingsOf(conf)?.crypto;
+  const keyFile = crypto?.keyFile ?? Paths.corosyncAuthkey;
+  const hasKeyFile = crypto !== undefined && crypto.hash !== "none" && crypto.key === null;
+  return {
+    [Paths.corosyncConf]: conf && confFingerprint(conf),
+    ...(hasKeyFile && { [Paths.corosyncAuthkey]: keyDigest(keyFile) }),
+    [Paths.pacemakerAuthkey]: keyDigest(Paths.pacemakerAuthkey),
+  };
+}
+
+/** Enough to tell keys apart, and too short to help in guessing one. */
+function keyDigest(path: string): string | null {
+  try {
+    const bytes = readFileSync(path.startsWith(rootPrefix()) ? path : underRoot(path));
+    return createHash("sha256").update(bytes).digest("hex").slice(0, 8);
+  } catch {
+    return null;
+  }
+}
+
+async function addressesOf(conf: ConfSection | null): Promise<NodeReport["addresses"]> {
+  const names = (conf === null ? [] : addressNames(conf)).filter((name) => isIP(name) === 0);
+  const entries = names.map(async (name) => {
+    const found = await within(
+      LOOKUP_MS,
+      lookup(name, { all: true }).catch(() => null),
+    );
+    return [name, (found ?? []).map(({ address }) => address).sort()];
+  });
+  return Object.fromEntries(await Promise.all(entries));
+}
+
+async function dnsNames(addresses: NodeReport["addresses"]): Promise<string[]> {
+  const hosts = await readFile("/etc/hosts", "utf8").catch(() => "");
+  const listed = new Set(hosts.replace(/#.*/g, "").toLowerCase().split(/\s+/));
+  return Object.keys(addresses).filter(
+    (name) => addresses[name]!.length > 0 && !listed.has(name.toLowerCase()),
+  );
+}
+
+function spaceOf(path: string): NodeReport["disks"] {
+  try {
+    const { bavail, blocks, bsize } = statfsSync(underRoot(path));
+    return [{ path, freeBytes: bavail * bsize, totalBytes: blocks * bsize }];
+  } catch {
+    return [];
+  }
+}
+
+/** A disk that hangs holds up only the program that reads it. */
+async function sbdState(
+  disks: string[],
+  variables: Record<string, string>,
+  budgetMs: number,
+): Promise<NodeReport["sbd"]> {
+  const dumps = await Promise.all(
+    disks.map((disk) => within(budgetMs, installed(["sbd", "-d", disk, "dump"], budgetMs))),
+  );
+  const header = timeoutsInDump(dumps.join("\n"));
+  const settings = readSettings(variables, "");
+  return {
+    disks,
+    uuids: dumps.flatMap((dump) => /^UUID\s*: (\S+)$/m.exec(dump ?? "")?.[1] ?? []),
+    msgwait: header?.msgwait ?? null,
+    watchdog: header?.watchdog ?? (settings.ok ? settings.value.watchdogTimeout : undefined),
+  };
+}

@@ -1,0 +1,53 @@
+/** Looks at what this node's services need besides their agents: their files and their disks. */
+
+import { existsSync } from "node:fs";
+import type { NodePlan, NodeReport } from "../../check/mod.ts";
+import { baseEnvironment } from "../../host/agents/mod.ts";
+import { rootPrefix, within } from "../../host/os/mod.ts";
+import { reasonOf, run, withoutSecrets } from "./agents.ts";
+import { installed } from "./source.ts";
+
+/** A service that is missing, or keeps its configuration elsewhere, is not tested. */
+export async function testConfigs(
+  tests: NodePlan["configTests"],
+  timeoutMs: number,
+): Promise<NodeReport["brokenConfigs"]> {
+  const env = { ...baseEnvironment(), LC_ALL: "C" };
+  const results = tests
+    .filter(({ file }) => rootPrefix() === "" && existsSync(file))
+    .map(async ({ resource, argv, file }) => {
+      const result = await run({ argv, env, timeoutMs });
+      if (result.outcome !== "exited" || result.code === 0) return [];
+      // The first complaint names the line. The last only sums up.
+      const first = result.stderr.split("\n").find((line) => /ALERT|error/i.test(line));
+      return {
+        resource,
+        file,
+        reason: reasonOf(withoutSecrets({ ...result, stderr: first ?? result.stderr }, [])),
+      };
+    });
+  return (await Promise.all(results)).flat();
+}
+
+/** By a program, because a mount whose server is gone blocks whoever asks. */
+export async function volumeSpaces(
+  volumes: NodePlan["volumes"],
+  timeoutMs: number,
+): Promise<NodeReport["volumes"]> {
+  if (volumes.length === 0) return [];
+  const argv = [
+    "df",
+    "--block-size=1",
+    "--output=avail,size",
+    "--",
+    ...volumes.map(({ path }) => path),
+  ];
+  const rows = (await within(timeoutMs, installed(argv, timeoutMs)))?.trim().split("\n").slice(1);
+  if (rows?.length !== volumes.length) return [];
+  return volumes.map((volume, at) => {
+    const [freeBytes = 0, totalBytes = 0] = rows[at]!.trim()
+      .split(/\s+/)
+      .map((each) => Number(each) || 0);
+    return { ...volume, freeBytes, totalBytes };
+  });
+}

@@ -1,0 +1,55 @@
+/** Asks all nodes at once, and waits for none longer than the timeout. */
+import { type Cluster, NodeReport, type Survey } from "../../check/mod.ts";
+import { askNode } from "../peers/mod.ts";
+import { nodeReport } from "./node-report.ts";
+import type { Source } from "./source.ts";
+
+/** A node that the cluster has lost gets this long to show that it has power. */
+const OFFLINE_MS = 3_000;
+/** The rest of the time is for starting, and for sending the answer. */
+const WORK_SHARE = 0.7;
+
+export async function surveyOf(
+  source: Source,
+  { working }: Cluster,
+  timeoutMs: number,
+): Promise<Survey> {
+  const survey: Survey = { reports: [], silent: [] };
+  // The other nodes of a Pacemaker cluster have nobody to answer, and only a node knows its own name.
+  const nodes = working.nodes.filter(
+    ({ name, isBundle, isRemote, online }) =>
+      !isBundle && (online || !isRemote) && (source.kind !== "pacemaker" || name === source.self),
+  );
+  await Promise.all(
+    nodes.map(async ({ name: node, online }) => {
+      const budgetMs = Math.round(WORK_SHARE * timeoutMs);
+      if (node === source.self) {
+        survey.reports.push({ ...(await nodeReport(node, budgetMs, source.cib)), node, skewMs: 0 });
+        return;
+      }
+      const sign = online
+        ? null
+        : await askNode(node, "agentStates", { agents: [] }, Math.min(timeoutMs, OFFLINE_MS));
+      const askedMs = Date.now();
+      const answer =
+        sign?.ok === false
+          ? sign
+          : await askNode(node, "nodeReport", { node, budgetMs }, timeoutMs);
+      const report = answer.ok ? NodeReport.safeParse(answer.value).data : undefined;
+      if (report !== undefined)
+        survey.reports.push({ ...report, node, skewMs: skewOf(report, askedMs) });
+      else if (answer.ok)
+        survey.silent.push({ node, cause: "older", reason: "its answer has an unexpected format" });
+      else survey.silent.push({ node, ...answer.error });
+    }),
+  );
+  const order = nodes.map(({ name }) => name);
+  for (const list of [survey.reports, survey.silent])
+    list.sort((a, b) => order.indexOf(a.node) - order.indexOf(b.node));
+  return survey;
+}
+
+/** The node has read its clock between the end of its work and the arrival of its answer. */
+function skewOf({ nowMs, tookMs }: NodeReport, askedMs: number): number {
+  return Math.max(0, nowMs - Date.now()) + Math.min(0, nowMs - tookMs - askedMs);
+}

@@ -1,0 +1,40 @@
+/** The live cluster, as a rolling restart reads and changes it. */
+import { callEngine } from "../../host/clients/mod.ts";
+import { namedVotes, quorumText } from "../../pcs/mod.ts";
+import type { Snapshot } from "../../rolling/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+import { liveCib, runToolAgainst } from "../pcs/mod.ts";
+import { now, readCib, readOverview } from "./cluster.ts";
+
+export const POLL_MS = 1_000;
+export const NO_CLUSTER =
+  "the cluster does not answer on this node; see 'muster status', or use another node";
+const EDIT_ATTEMPTS = 10;
+
+/** Waits up to `idleMs` for the cluster to become idle. Null if it does not run here. */
+export async function look(idleMs = POLL_MS): Promise<Snapshot | null> {
+  const idle = await callEngine("waitIdle", { timeoutMs: idleMs }, { timeoutMs: idleMs + 5_000 });
+  // The CIB is read last: whoever sees that a node has left must also see the step that explains it.
+  const facts = await readOverview();
+  const cib = await readCib();
+  if (!cib.ok || facts.engine !== "running") return null;
+  // Inside this process, whose executable the script may have replaced.
+  const text = await quorumText((argv) => runToolAgainst(async () => null, argv, ""));
+  const votes = namedVotes(cib.value, text);
+  return { cib: cib.value, facts, votes, time: now(), idle: idle.ok };
+}
+
+/** The change is made anew if somebody else has changed the configuration meanwhile. */
+export async function edit(change: (cib: Element) => boolean): Promise<boolean> {
+  const store = liveCib();
+  for (let attempt = 0; attempt < EDIT_ATTEMPTS; attempt++) {
+    const before = await store.read();
+    if (before.ok) {
+      const after = before.value.clone();
+      if (!change(after)) return false;
+      if ((await store.write(before.value, after, { onlyIfUnchanged: true })).ok) return true;
+    }
+    await Bun.sleep(POLL_MS / 2);
+  }
+  return false;
+}

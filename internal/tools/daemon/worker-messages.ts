@@ -1,0 +1,25 @@
+/** What a daemon and its threads for agents and disks say to each other. */
+import type { RunOutcome, ServiceNews, UnitNews } from "../../executor/mod.ts";
+import type { AgentRun } from "../../host/agents/mod.ts";
+import type { CibText, SchedulerInput } from "../../host/engine/mod.ts";
+import type { LogLevel } from "../../ports/mod.ts";
+
+export type AgentOrder =
+  | { type: "open"; argv: string[] }
+  | { type: "start"; id: number; run: AgentRun }
+  | { type: "cancel"; id: number }
+  | { type: "watch-services" }
+  | { type: "close" };
+
+export type AgentNews =
+  | { type: "done"; id: number; outcome: RunOutcome }
+  | { type: "unit"; news: UnitNews }
+  | { type: "service"; news: ServiceNews }
+  | { type: "log"; level: LogLevel; message: string }
+  | { type: "closed" };
+
+export type DiskJob =
+  | { type: "log"; path: string; bytes: Uint8Array; mode: number; largestBytes?: number }
+  | { type: "cib"; folder: string; cib: CibText }
+  | { type: "probe"; folder: string }
+  | { type: "input"; input: SchedulerInput };

@@ -1,0 +1,2 @@
+/** The pages of the manual, which the executable contains. */
+export { ALIASES, GUIDES, PAGES, REFERENCE } from "./pages.ts";

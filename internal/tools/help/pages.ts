@@ -1,0 +1,130 @@
+import alerts from "../../../packaging/docs/alerts.md" with { type: "text" };
+import api from "../../../packaging/docs/api.md" with { type: "text" };
+import apiReference from "../../../packaging/docs/api-reference.md" with { type: "text" };
+import booth from "../../../packaging/docs/booth.md" with { type: "text" };
+import check from "../../../packaging/docs/check.md" with { type: "text" };
+import checks from "../../../packaging/docs/checks.md" with { type: "text" };
+import clusterOptions from "../../../packaging/docs/cluster-options.md" with { type: "text" };
+import comingFromPacemaker from "../../../packaging/docs/coming-from-pacemaker.md" with {
+  type: "text",
+};
+import commands from "../../../packaging/docs/commands.md" with { type: "text" };
+import concepts from "../../../packaging/docs/concepts.md" with { type: "text" };
+import configFile from "../../../packaging/docs/config-file.md" with { type: "text" };
+import configFormat from "../../../packaging/docs/config-format.md" with { type: "text" };
+import database from "../../../packaging/docs/database.md" with { type: "text" };
+import differences from "../../../packaging/docs/differences.md" with { type: "text" };
+import dryRun from "../../../packaging/docs/dry-run.md" with { type: "text" };
+import fencing from "../../../packaging/docs/fencing.md" with { type: "text" };
+import fileServer from "../../../packaging/docs/file-server.md" with { type: "text" };
+import filesAndEnvironment from "../../../packaging/docs/files-and-environment.md" with {
+  type: "text",
+};
+import haproxy from "../../../packaging/docs/haproxy.md" with { type: "text" };
+import incident from "../../../packaging/docs/incident.md" with { type: "text" };
+import install from "../../../packaging/docs/install.md" with { type: "text" };
+import knownLimits from "../../../packaging/docs/known-limits.md" with { type: "text" };
+import limits from "../../../packaging/docs/limits.md" with { type: "text" };
+import machine from "../../../packaging/docs/machine.md" with { type: "text" };
+import measurements from "../../../packaging/docs/measurements.md" with { type: "text" };
+import missing from "../../../packaging/docs/missing.md" with { type: "text" };
+import olderSyntax from "../../../packaging/docs/older-syntax.md" with { type: "text" };
+import openstack from "../../../packaging/docs/openstack.md" with { type: "text" };
+import operate from "../../../packaging/docs/operate.md" with { type: "text" };
+import operationsAndFencing from "../../../packaging/docs/operations-and-fencing.md" with {
+  type: "text",
+};
+import packages from "../../../packaging/docs/packages.md" with { type: "text" };
+import pgsql from "../../../packaging/docs/pgsql.md" with { type: "text" };
+import platforms from "../../../packaging/docs/platforms.md" with { type: "text" };
+import quorumDevice from "../../../packaging/docs/quorum-device.md" with { type: "text" };
+import remoteNodes from "../../../packaging/docs/remote-nodes.md" with { type: "text" };
+import remoteReference from "../../../packaging/docs/remote-reference.md" with { type: "text" };
+import reports from "../../../packaging/docs/reports.md" with { type: "text" };
+import ring from "../../../packaging/docs/ring.md" with { type: "text" };
+import routes from "../../../packaging/docs/routes.md" with { type: "text" };
+import sandbox from "../../../packaging/docs/sandbox.md" with { type: "text" };
+import sbd from "../../../packaging/docs/sbd.md" with { type: "text" };
+import security from "../../../packaging/docs/security.md" with { type: "text" };
+import sharedFileSystems from "../../../packaging/docs/shared-file-systems.md" with {
+  type: "text",
+};
+import troubleshooting from "../../../packaging/docs/troubleshooting.md" with { type: "text" };
+import twoNodes from "../../../packaging/docs/two-nodes.md" with { type: "text" };
+import upgrade from "../../../packaging/docs/upgrade.md" with { type: "text" };
+import upgradeEarlier from "../../../packaging/docs/upgrade-earlier.md" with { type: "text" };
+
+/** The guides by topic, in the order in which a newcomer needs them. */
+export const GUIDES: Record<string, string> = {
+  concepts,
+  sandbox,
+  install,
+  "two-nodes": twoNodes,
+  fencing,
+  haproxy,
+  "file-server": fileServer,
+  database,
+  pgsql,
+  openstack,
+  "remote-nodes": remoteNodes,
+  "shared-file-systems": sharedFileSystems,
+  booth,
+  operate,
+  troubleshooting,
+  check,
+  "dry-run": dryRun,
+  incident,
+  alerts,
+  "config-file": configFile,
+  api,
+  security,
+  "coming-from-pacemaker": comingFromPacemaker,
+  upgrade,
+  "upgrade-earlier": upgradeEarlier,
+};
+
+export const REFERENCE: Record<string, string> = {
+  "known-limits": knownLimits,
+  measurements,
+  commands,
+  "cluster-options": clusterOptions,
+  "config-format": configFormat,
+  checks,
+  reports,
+  "api-reference": apiReference,
+  "operations-and-fencing": operationsAndFencing,
+  ring,
+  "quorum-device": quorumDevice,
+  sbd,
+  "remote-reference": remoteReference,
+  machine,
+  packages,
+  platforms,
+  "files-and-environment": filesAndEnvironment,
+  routes,
+  limits,
+  "older-syntax": olderSyntax,
+  differences,
+  missing,
+};
+
+export const PAGES: Record<string, string> = { ...GUIDES, ...REFERENCE };
+
+/** Other names for topics. A name that `muster help` has once accepted must keep working. */
+export const ALIASES: Record<string, string> = {
+  bundles: "remote-nodes",
+  defaults: "files-and-environment",
+  dlm: "shared-file-systems",
+  drbd: "file-server",
+  nfs: "file-server",
+  explain: "dry-run",
+  foresee: "dry-run",
+  gfs2: "shared-file-systems",
+  glossary: "concepts",
+  guests: "remote-nodes",
+  mistakes: "commands",
+  nodes: "remote-nodes",
+  overview: "commands",
+  remote: "remote-nodes",
+  watchdog: "sbd",
+};

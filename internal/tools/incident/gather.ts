@@ -1,0 +1,99 @@
+/** Gets the parts of this node and of all others of its cluster. */
+
+import { hostname } from "node:os";
+import { shell } from "../../base/mod.ts";
+import { callEngine } from "../../host/clients/mod.ts";
+import { explainFailure, type NodeAccess } from "../../pcs/mod.ts";
+import { linesOf, type Saved } from "../../timeline/mod.ts";
+import { type Element, parseXml } from "../../xml/mod.ts";
+import { collectPart, configuredNodes, fromTime } from "./collect.ts";
+import type { Missing, Part } from "./file.ts";
+import { packPart } from "./pack.ts";
+import { partFrom } from "./save.ts";
+
+/** How long another node may take to pack its part. */
+const PEER_MS = 60_000;
+const ENGINE_MS = 10_000;
+
+/** The time whose documents are wanted. */
+export interface Period {
+  fromMs: number;
+  toMs: number;
+}
+
+/** With `sinceMs`, of the documents before that time only the last; none after `untilMs`. */
+export async function ownPart(name?: string, sinceMs = 0, untilMs = Infinity): Promise<Part> {
+  const part = await collectPart(0);
+  const inPeriod = (all: Saved[]): Saved[] =>
+    fromTime(all, sinceMs).filter(({ savedMs }) => savedMs <= untilMs);
+  const history = inPeriod(part.history);
+  const raw = {
+    ...part,
+    node: name ?? (await ownName(part)),
+    history,
+    inputs: inPeriod(part.inputs),
+  };
+  return packPart(raw, { others: part.history.filter((saved) => !history.includes(saved)) });
+}
+
+/** Null when no engine answers here. */
+export async function engineName(): Promise<string | null> {
+  const answer = await callEngine("info", {}, { timeoutMs: ENGINE_MS }).catch(() => null);
+  return answer?.ok === true ? answer.value.nodeName : null;
+}
+
+async function ownName({ log, events = [], clock }: Omit<Part, "node">): Promise<string> {
+  const name = await engineName();
+  if (name !== null) return name;
+  const all = [...linesOf("", log, clock!, () => {}), ...events].map(({ event }) => event);
+  return all.findLast((event) => event?.kind === "engine-started")?.node ?? hostname();
+}
+
+/** `only` names the other nodes to ask; without it, all are asked. */
+export async function* allParts(
+  own: Part,
+  only: readonly string[] = [],
+  period?: Period,
+): AsyncGenerator<Part | Missing> {
+  yield own;
+  // pcs may also know the nodes of other clusters.
+  const members = new Set(only.length > 0 ? only : [...configuredNodes(), ...nodesIn(own.cib)]);
+  const known = new Map(await (await peers()).known());
+  for (const node of members.size > 0 ? members : known.keys()) {
+    if (node !== own.node) yield peerPart(node, period);
+  }
+}
+
+async function peers(): Promise<NodeAccess> {
+  return (await import("../peers/mod.ts")).nodeAccess(PEER_MS);
+}
+
+/** Asks another node's pcsd. */
+export async function peerPart(node: string, period?: Period): Promise<Part | Missing> {
+  const access = await peers();
+  const host = new Map(await access.known()).get(node);
+  if (host === undefined)
+    return {
+      node,
+      why: shell`pcs has no token for it; run 'pcs host auth ${node}' and save again`,
+    };
+  const times = period && { period: `${Math.max(0, period.fromMs)}-${Math.max(0, period.toMs)}` };
+  const answer = await access.call(host, "remote/incident", times);
+  // Without the advice of an option that only pcs has.
+  return answer.ok
+    ? partFrom(node, answer.body)
+    : { node, why: explainFailure(node, answer).replace(/,? (or )?try setting .* option/, "") };
+}
+
+/** Cluster, remote and guest nodes. */
+function nodesIn(cib: string | null): string[] {
+  const parsed = parseXml(cib ?? "");
+  return (parsed.ok ? [...parsed.value.walk()] : []).flatMap(nodeNamedBy);
+}
+
+/** The node that this element of a CIB defines, if any. */
+export function nodeNamedBy(element: Element): string | [] {
+  if (element.name === "node") return element.get("uname") ?? [];
+  if (element.name === "primitive" && element.get("type") === "remote") return element.id;
+  return element.get("name") === "remote-node" ? (element.get("value") ?? []) : [];
+}

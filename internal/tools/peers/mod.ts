@@ -1,0 +1,5 @@
+/** Requests to pcsd on the other nodes. */
+
+export { askAgents, askNode } from "./ask.ts";
+export { askPcsd } from "./ask-pcsd.ts";
+export { nodeAccess } from "./nodes.ts";

@@ -1,0 +1,50 @@
+import { readSync } from "node:fs";
+import { decodeText, type Result } from "../../base/mod.ts";
+import { errOut, out } from "./io.ts";
+
+/** The longest line that a terminal takes. */
+const LINE_BYTES = 4096;
+
+/** Whether somebody sees questions and can answer them. */
+export function atTerminal(): boolean {
+  return process.stdout.isTTY === true && process.stdin.isTTY === true;
+}
+
+/** Asks for a line; null when there is nobody to ask. */
+export function ask(prompt: string): string | null {
+  if (!atTerminal()) return null;
+  return typedLine(prompt).toString();
+}
+
+/** Asks for a name or, `hidden`, a password; null when standard input is no terminal. */
+export function askLogin(prompt: string, hidden: boolean): Result<string> | null {
+  if (process.stdin.isTTY !== true) return null;
+  return decodeText(hidden ? hiddenLine(prompt) : typedLine(prompt));
+}
+
+function hiddenLine(prompt: string): Buffer {
+  Bun.spawnSync(["stty", "-echo"], { stdin: "inherit" });
+  try {
+    return typedLine(prompt);
+  } finally {
+    Bun.spawnSync(["stty", "echo"], { stdin: "inherit" });
+    out("\n");
+  }
+}
+
+function typedLine(prompt: string): Buffer {
+  out(prompt);
+  const line = Buffer.alloc(LINE_BYTES);
+  const count = readSync(0, line);
+  return line.subarray(0, line.includes("\n") ? count - 1 : count);
+}
+
+export function sayOnInterrupt(line: string): () => void {
+  const interrupted = (): void => {
+    errOut(`${line}\n`);
+    // Ends by the signal, so that the calling script stops too.
+    process.kill(process.pid, "SIGINT");
+  };
+  process.once("SIGINT", interrupted);
+  return () => process.off("SIGINT", interrupted);
+}
