@@ -2,11 +2,15 @@
 import type { LocalTime } from "../base/mod.ts";
 import { notRecovered, obstacleIn } from "../drill/mod.ts";
 import type { Facts } from "../overview/mod.ts";
+import type { WorkingSet } from "../scheduler/mod.ts";
 import {
   ClusterCopy,
   forecastOf,
   type PartitionVotes,
+  placementOf,
+  primitivesNamed,
   servicesLost,
+  setNodePair,
   suppose,
 } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
@@ -44,21 +48,57 @@ export function whyNotStop(
 
 /** What the forecast has against a standby of this node, followed by its shutdown. */
 export function whyNeeded(
-  { cib, facts, votes, time, idle }: Snapshot,
+  now: Snapshot,
   node: string,
   expendable: readonly string[],
 ): string | null {
-  const state = facts.nodes.find(({ name }) => name === node)?.state ?? "unknown";
-  if (!isUp(facts, node)) return `${node} is not online: its state is '${state}'`;
-  if (!idle) return BUSY;
+  const state = now.facts.nodes.find(({ name }) => name === node)?.state ?? "unknown";
+  if (!isUp(now.facts, node)) return `${node} is not online: its state is '${state}'`;
+  if (!now.idle) return BUSY;
+  const copy = without(now, node);
+  const [warning] = forecastOf(copy).warnings;
+  if (warning !== undefined) return `the cluster needs ${node}. ${warning.replace(/\.$/, "")}`;
+  const after = copy.settle();
+  const lost = servicesLost(copy.original, after, expendable);
+  if (lost.length > 0) return `without ${node}, no node would run ${lost.join(", ")}`;
+  return whyLastReplica(now, node, after, expendable);
+}
+
+function without({ cib, votes, time }: Snapshot, node: string): ClusterCopy {
   const copy = new ClusterCopy(cib, { ...time, votes });
   suppose(copy, { kind: "standby", node });
   copy.settle();
   copy.stopNode(node);
-  const [warning] = forecastOf(copy).warnings;
-  if (warning !== undefined) return `the cluster needs ${node}. ${warning.replace(/\.$/, "")}`;
-  const lost = servicesLost(copy.original, copy.settle(), expendable);
-  return lost.length === 0 ? null : `without ${node}, no node would run ${lost.join(", ")}`;
+  return copy;
+}
+
+/**
+ * A database with two or more replicas may wait for one of them at each commit, and the CIB does not
+ * say whether it does. So its last replica stays while another node's standby keeps a second one away.
+ */
+function whyLastReplica(
+  now: Snapshot,
+  node: string,
+  after: WorkingSet,
+  expendable: readonly string[],
+): string | null {
+  const resting = now.facts.nodes
+    .filter(({ name, state }) => state === "standby" && name !== node)
+    .map(({ name }) => name);
+  if (resting.length === 0) return null;
+  const spared = expendable.flatMap((id) => primitivesNamed(after, id)).map(({ xml }) => xml.id);
+  const alone = [...placementOf(after).values()].filter(
+    ({ resource, nodes, promoted }) =>
+      nodes.length === 1 && promoted.length === 1 && !spared.includes(resource),
+  );
+  if (alone.length === 0) return null;
+  const copy = without(now, node);
+  for (const name of resting) setNodePair(copy.cib, name, "instance_attributes", "standby", null);
+  const possible = placementOf(copy.settle());
+  const found = alone.find(({ resource }) => (possible.get(resource)?.nodes.length ?? 0) > 1);
+  return found === undefined
+    ? null
+    : `without ${node}, ${found.resource} would have no replica, which can hold up its writes. First end the standby of ${resting.join(", ")}`;
 }
 
 /** Why the cluster is not as healthy as it was; null if it is. */

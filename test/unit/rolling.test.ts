@@ -144,11 +144,34 @@ test("a node may not stop if a service or the quorum needs it, or while a replic
   );
 });
 
+test("a node may not take the last replica away while another one is in standby", () => {
+  const resting = snapshot(
+    replicated({
+      event: (copy) => setNodePair(copy.cib, "node3", "instance_attributes", "standby", "on"),
+    }),
+  );
+  for (const node of ["node1", "node2"])
+    expect(whyNotStop(resting, node, [])).toBe(
+      `without ${node}, data would have no replica, which can hold up its writes. First end the standby of node3`,
+    );
+  expect(whyNotStop(resting, "node3", [])).toBeNull();
+  expect(whyNotStop(resting, "node2", ["data-clone"])).toBeNull();
+});
+
+test("a node in standby that can hold no replica is in nobody's way", () => {
+  const witness = replicated({
+    constraints: '<rsc_location id="l" rsc="data-clone" node="node3" score="-INFINITY"/>',
+    event: (copy) => setNodePair(copy.cib, "node3", "instance_attributes", "standby", "on"),
+  });
+  expect(whyNotStop(snapshot(witness), "node2", [])).toBeNull();
+});
+
 test("each node has one turn, and an administrator's standby stays", async () => {
   const site = new Site();
   setNodePair(site.copy.cib, "node3", "instance_attributes", "standby", "on");
   site.copy.settle();
-  expect(await site.run()).toMatchObject({ state: "finished", done: RUN.pending });
+  const run = await site.run({ ...RUN, expendable: ["data"] });
+  expect(run).toMatchObject({ state: "finished", done: RUN.pending });
   expect([site.stopped, site.standby]).toEqual([RUN.pending, ["node3"]]);
 });
 
