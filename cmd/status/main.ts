@@ -6,10 +6,9 @@ import {
   errOut,
   out,
   parseWords,
-  screenLines,
   UsageError,
 } from "../../internal/tools/program/mod.ts";
-import { readCheckedOverview, withRecent } from "../../internal/tools/status/mod.ts";
+import { readCheckedOverview, screenLines, withRecent } from "../../internal/tools/status/mod.ts";
 
 const USAGE = `Usage: muster status [--json]
 

@@ -6,10 +6,14 @@ import {
   errOut,
   out,
   parseWords,
-  screenLines,
   UsageError,
 } from "../../internal/tools/program/mod.ts";
-import { overviews, readCheckedOverview, withRecent } from "../../internal/tools/status/mod.ts";
+import {
+  overviews,
+  readCheckedOverview,
+  screenLines,
+  withRecent,
+} from "../../internal/tools/status/mod.ts";
 
 const USAGE = `Usage: muster top [--once]
 

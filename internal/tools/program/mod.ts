@@ -14,7 +14,6 @@ export {
   readStdinBytes,
 } from "./io.ts";
 export { asksForHelp, parseWords, UsageError } from "./parse-words.ts";
-export { screenLines } from "./screen.ts";
 export { ask, askLogin, atTerminal, sayOnInterrupt } from "./terminal.ts";
 export { noteUnsaved, takeUnsaved } from "./unsaved.ts";
 export { fileKind, readUserFile, writeUserFile } from "./user-file.ts";

@@ -2,3 +2,4 @@
 export { keepChecked, readCheckedOverview, refreshCheck } from "./checked.ts";
 export { overviews } from "./follow.ts";
 export { withRecent } from "./recent.ts";
+export { screenLines } from "./screen.ts";
