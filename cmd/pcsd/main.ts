@@ -3,7 +3,7 @@ import { hostname } from "node:os";
 import { createSecureContext, type SecureContext } from "node:tls";
 import { capabilities, isPair } from "../../internal/api/mod.ts";
 import { PCS_VERSION, settingsText } from "../../internal/base/mod.ts";
-import { notifySupervisor } from "../../internal/host/daemon/mod.ts";
+import { keepHeapSmall, notifySupervisor } from "../../internal/host/daemon/mod.ts";
 import { disk } from "../../internal/host/files/mod.ts";
 import { underRoot } from "../../internal/host/os/mod.ts";
 import {
@@ -67,6 +67,7 @@ export async function main(argv: string[]): Promise<number> {
     return 0;
   }
   process.umask(0o077);
+  keepHeapSmall();
   using opened = new DisposableStack();
   try {
     await start(opened);

@@ -1,6 +1,7 @@
 import { existsSync, writeFileSync } from "node:fs";
 import type { AddressInfo } from "node:net";
 import { type PcsdWorld, sandboxApp } from "../../internal/api/mod.ts";
+import { keepHeapSmall } from "../../internal/host/daemon/mod.ts";
 import { follow, HttpServer, listen, makeWorld, run } from "../../internal/tools/pcsd/mod.ts";
 import type { Sandbox, SandboxNode } from "../../internal/tools/sandbox/mod.ts";
 import {
@@ -16,6 +17,7 @@ const CHECK_MS = 5_000;
 /** Serves on a free port of the loopback device for as long as the sandbox exists. */
 export async function servePage(sandbox: Sandbox): Promise<number> {
   const { dir, nodes } = sandbox;
+  keepHeapSmall();
   const world = sandboxWorld(sandbox);
   const app = sandboxApp(world, (ticket) => redeemTicket(dir, ticket));
   const http = new HttpServer((request, address) => app.fetch(request, { address }));

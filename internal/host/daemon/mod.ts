@@ -3,6 +3,7 @@ export { cpuDeadline } from "./cpu-deadline.ts";
 export { lockMachine } from "./daemon-lock.ts";
 export { eventFile, LARGEST_STORE_BYTES } from "./event-store.ts";
 export { noteFileChanges, withFileHistory } from "./file-history.ts";
+export { keepHeapSmall } from "./garbage.ts";
 export { descriptorSink, LineQueue } from "./line-queue.ts";
 export { type DaemonLog, logStamp, openLog, toSyslog } from "./log.ts";
 export { appendToLog, isDevice } from "./log-file.ts";

@@ -1,7 +1,7 @@
 import { ExitCode } from "../../base/mod.ts";
 import type { AgentHost } from "../../host/agents/mod.ts";
 import type { DaemonLog } from "../../host/daemon/mod.ts";
-import { lockMachine, unheededVariables } from "../../host/daemon/mod.ts";
+import { keepHeapSmall, lockMachine, unheededVariables } from "../../host/daemon/mod.ts";
 import { readDefaults, useClusterUmask, within } from "../../host/os/mod.ts";
 import { errOut } from "../program/mod.ts";
 import { machineAgents } from "./agents.ts";
@@ -32,6 +32,7 @@ export async function asDaemon(
   const logging = openLogging(program, settings);
   const { log } = logging;
   for (const line of unheededVariables(settings)) log.write("warning", line);
+  keepHeapSmall();
   const agents = machineAgents(logging);
   try {
     return await run({ settings, log, agents });

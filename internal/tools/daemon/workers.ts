@@ -10,7 +10,8 @@ export function openWorker(
   options: WorkerOptions = {},
 ): Worker {
   const url = new URL(`${FOLDER}/${name}-worker.ts`, import.meta.url);
-  return new Worker(url.href, { ...options, name });
+  // Without `smol`, each thread gathers 32 MB of garbage before it collects any.
+  return new Worker(url.href, { ...options, name, smol: true });
 }
 
 /** Starts the thread that runs the tools' queries. Without it, they are only slower. */
