@@ -33,6 +33,13 @@ export const BUGS: readonly Bug[] = [
     file: "controller/bootstrap.ts",
     from: '.set("have-quorum", "0")',
     to: "",
+    also: [
+      {
+        file: "controller/roster.ts",
+        from: "return member === undefined || this.ring.has(member.nodeId);",
+        to: "return true;",
+      },
+    ],
     qdevice: true,
     says: "has no quorum, and requests the fencing",
   },
