@@ -69,24 +69,33 @@ postgres() {
   within 180 sql 'select 1'
   for node in $nodes; do on node1 "muster node can-stop $node --wait 120"; done
 }
-reboot_under_writes() {
-  local before client lost moves
-  before=$(boots)
+start_writing() {
   for ((n = 1; ; n++)); do
     if primary=$(sql "insert into written values ($n) returning current_setting('cluster_name')" 2>/dev/null); then echo "$n $EPOCHREALTIME $primary"; fi
     sleep 0.2
   done >"$state/written" &
   client=$!
+}
+judge_writes() { # judge_writes LEAST_MOVES
+  local count lost moves
+  count=$(wc -l <"$state/written")
+  within 60 awk "END { exit NR <= $count }" "$state/written"
+  kill $client
+  lost=$(comm -23 <(cut -d' ' -f1 "$state/written" | sort) <(sql 'select n from written' | sort) | wc -l)
+  moves=$(($(cut -d' ' -f3 "$state/written" | uniq | wc -l) - 1))
+  echo "$(wc -l <"$state/written") writes, $lost lost, $moves moves; pauses above 2 s:$(awk 'NR > 1 && $2 - t > 2 { printf " %.1f", $2 - t } { t = $2 }' "$state/written")"
+  ((lost == 0 && moves >= $1 && moves <= 2)) || fail "writes were lost, or the primary moved $moves times"
+}
+reboot_under_writes() {
+  local before
+  before=$(boots)
+  start_writing
   # A container that reboots only ends, so this loop stands in for the firmware.
   while sleep 1; do for node in $nodes; do if is_off "$node"; then power_on "$node"; fi; done; done &
   on node1 'muster rolling reboot --run patch --yes --wait 180' || true
   within 900 on node1 'muster rolling status; test $? -le 1'
   says 0 'has finished' node1 'muster rolling status'
-  kill $client
-  lost=$(comm -23 <(cut -d' ' -f1 "$state/written" | sort) <(sql 'select n from written' | sort) | wc -l)
-  moves=$(($(cut -d' ' -f3 "$state/written" | uniq | wc -l) - 1))
-  echo "$(wc -l <"$state/written") writes, $lost lost, $moves moves; pauses above 2 s:$(awk 'NR > 1 && $2 - t > 2 { printf " %.1f", $2 - t } { t = $2 }' "$state/written")"
-  ((lost == 0 && moves >= 1 && moves <= 2)) || fail "writes were lost, or the primary moved too often"
+  judge_writes 1
   [[ -z $(fenced) ]] || fail "fenced: $(fenced)"
   [[ -z $(boots | grep -Fx "$before") ]] || fail "a node was not rebooted"
   on node1 'muster diff /root/database.yaml && ! muster export --with-state | grep rolling'
@@ -106,8 +115,9 @@ pair)
   ;;
 faults)
   cluster 'node1 node2 node3' --enable
-  web
-  says 2 'does not exist' node1 'muster rolling reboot --run patch --yes'
+  postgres
+  start_writing
+  says 2 'does not exist' node1 'muster rolling reboot --run missing --yes'
   script 'exit 100'
   says 1 'failed on node2: exit code 100' node1 'muster rolling reboot --run patch --yes --wait 30'
   says 2 'another run' node3 'muster rolling restart --yes'
@@ -120,13 +130,14 @@ faults)
   says 1 'node2 has left' node1 'muster rolling resume'
   nodes='node1 node3'
   [[ $(boots) == "$before" ]] || fail "a further node was taken down"
-  served
+  within 60 sql 'select 1'
   says 0 'node3, now online$' node1 'muster rolling cancel'
   says 1 'no quorum' node1 'muster node can-stop node3 --wait 5'
   power_on node2
-  on node1 'muster node can-stop node1 --wait 60 --save /root/health'
-  says 0 'has finished' node1 'muster rolling restart node1 --yes'
-  on node1 'muster node recovered /root/health --wait 30'
+  on node1 'muster node can-stop node3 --wait 120 --save /root/health'
+  says 0 'has finished' node1 'muster rolling restart node3 --yes'
+  on node1 'muster node recovered /root/health --wait 60'
+  judge_writes 0
   ;;
 restore)
   cluster 'node1 node2' --enable
