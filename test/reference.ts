@@ -4,7 +4,6 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { commands } from "../cmd/commands.ts";
 import { commandRights, pcsdRoutes, runPcsCommands, siteRoutes } from "../internal/api/mod.ts";
 import { Limits } from "../internal/base/mod.ts";
 import { CLUSTER_OPTIONS, findClusterOption } from "../internal/cib/mod.ts";
@@ -36,23 +35,52 @@ function rightsOf(all: Iterable<readonly [string, { right: string }]>): [string,
   return [...all].map(([name, { right }]) => [name, right]);
 }
 
-/** A table for each topic of an object in a source file. A line comment begins a topic. */
-function byTopic(
-  source: string,
-  level: string,
-  head: string[],
-  row: (key: string, comment: string) => string[],
-): string {
+/** The keys and comments of an object in a source file, by topic. A line comment begins a topic. */
+export function byTopic(source: string): [topic: string, entries: [string, string][]][] {
   const [object = ""] = readFileSync(join(root, source), "utf8").split(/^\} as const/m);
-  const topics = object.split(/^ {2}\/\/ /m).slice(1);
-  const sections = topics.map((topic) => {
-    const entries = [...topic.matchAll(/^(?: {2}\/\*\*(.*?)\*\/\n)? {2}(\w+):/gms)];
-    const rows = entries.map(([, comment = "", key]) =>
-      row(key!, comment.replace(/\n +\*? ?/g, " ").trim()),
-    );
-    return `${level} ${topic.split("\n")[0]}\n\n${table(head, rows)}`;
-  });
-  return sections.join("\n");
+  return object
+    .split(/^ {2}\/\/ /m)
+    .slice(1)
+    .map((topic) => [
+      topic.split("\n")[0]!,
+      [...topic.matchAll(/^(?: {2}\/\*\*(.*?)\*\/\n)? {2}(\w+):/gms)].map(
+        ([, comment = "", key]) => [key!, comment.replace(/\n +\*? ?/g, " ").trim()],
+      ),
+    ]);
+}
+
+/** Limits of buffers, queues and pacing, which the manual leaves out. A new limit is listed unless it is named here. */
+export const INNER_LIMITS: ReadonlySet<string> = new Set(
+  `configFileMessages xpathOperators xpathStepsPerElement newKeyMs pcsdArrivals pcsdSlowestBytesPerSecond
+  pcsdLoginBytes pcsdAnswerBytes pcsdNameBytes pcsdLoginsOfAddress pcsdEventCharacters pcsdTaskCharacters
+  localStructureBytes localRequestMs localBufferedBytes localTurnMs pacedBacklog loneBacklog backlog
+  idleWaiters waitingSearches warmQueries warmQueryBytes searchRestMs accountKeptMs remoteStrangers
+  remoteGreetingMs remotePeers remoteBystanderMs remoteSmallCharacters remoteWindowCharacters
+  remoteBufferedCharacters remoteUnreadBytes ringRequestBytes ringRequestsAtOnce ringReaderMs
+  ringUnreadBytes ringReloads libraryHandles qdeviceMessageBytes qdeviceUnsentBytes qdevicePolls
+  qdeviceToolConnections qnetdHandshakes qnetdHandshakeMs`.split(/\s+/),
+);
+
+function limitTables(): string {
+  return byTopic("internal/base/limits.ts")
+    .map(([topic, entries]) => {
+      const rows = entries
+        .filter(([key]) => !INNER_LIMITS.has(key))
+        .map(([key, text]) => [code(key), amount(Limits[key as keyof typeof Limits]), text]);
+      return `## ${topic}\n\n${table(["limit", "value", "meaning"], rows)}`;
+    })
+    .join("\n");
+}
+
+function correctionLists(): string {
+  return byTopic("internal/scheduler/corrections.ts")
+    .map(([topic, entries]) => {
+      const items = entries.map(
+        ([key]) => `* ${CORRECTIONS[key as keyof typeof CORRECTIONS][0]}\n`,
+      );
+      return `### ${topic}\n\n${items.join("")}`;
+    })
+    .join("\n");
 }
 
 function amount(limit: number | object): string {
@@ -70,12 +98,6 @@ export function generatedParts(): Record<string, string> {
   const options = CLUSTER_OPTIONS.map(({ name }) => findClusterOption(name)!);
   const endpoints = [...Map.groupBy(nodeEndpoints(), ({ endpoint }) => endpoint)];
   return {
-    commands: table(
-      ["command", "what it does"],
-      Object.entries(commands)
-        .map(([name, each]) => [code(each.subcommand ? `muster ${name}` : name), each.summary])
-        .sort(([a], [b]) => a!.localeCompare(b!)),
-    ),
     options: table(
       ["option", "values", "default", "meaning"],
       options
@@ -91,17 +113,8 @@ export function generatedParts(): Record<string, string> {
       ["option", "why"],
       options.flatMap(({ name, noEffect }) => (noEffect ? [[code(name), noEffect]] : [])),
     ),
-    limits: byTopic("internal/base/limits.ts", "##", ["limit", "value", "meaning"], (key, text) => [
-      code(key),
-      amount(Limits[key as keyof typeof Limits]),
-      text,
-    ]),
-    corrections: byTopic(
-      "internal/scheduler/corrections.ts",
-      "###",
-      ["muster", "Pacemaker"],
-      (key) => CORRECTIONS[key as keyof typeof CORRECTIONS].slice(0, 2),
-    ),
+    limits: limitTables(),
+    corrections: correctionLists(),
     pcsd: byRight("routes", rightsOf(pcsdRoutes)),
     run_pcs: byRight("commands", Object.entries(runPcsCommands)),
     site: byRight("routes", rightsOf(siteRoutes)),

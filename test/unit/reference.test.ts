@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Limits } from "../../internal/base/mod.ts";
 import { CORRECTIONS } from "../../internal/scheduler/mod.ts";
-import { generatedPages, generatedParts, MANUAL } from "../reference.ts";
+import { byTopic, generatedPages, generatedParts, INNER_LIMITS, MANUAL } from "../reference.ts";
 
 const root = join(import.meta.dir, "../..");
 const read = (path: string): string => readFileSync(path, "utf8");
@@ -23,9 +23,15 @@ test("every generated table stands on a page", () => {
   expect(Object.keys(parts).filter((name) => !all.includes(`generated: ${name} `))).toEqual([]);
 });
 
-test("every limit has a row with its meaning, and every correction a row", () => {
-  const explained = parts["limits"]!.matchAll(/^\| `(\w+)` \| .+ \| \w.+ \|$/gm);
-  expect([...explained].map(([, name]) => name)).toEqual(Object.keys(Limits));
+test("every limit is explained, and has a row unless it is an inner one; every correction is listed", () => {
+  const comments = byTopic("internal/base/limits.ts").flatMap(([, entries]) => entries);
+  expect(comments.filter(([, text]) => text !== "").map(([name]) => name)).toEqual(
+    Object.keys(Limits),
+  );
+  const rows = [...parts["limits"]!.matchAll(/^\| `(\w+)` \| .+ \| \w.+ \|$/gm)].map(
+    ([, name]) => name,
+  );
+  expect([...rows, ...INNER_LIMITS].sort()).toEqual(Object.keys(Limits).sort());
   const texts = Object.values(CORRECTIONS).map(([text]) => text);
   expect(texts.filter((text) => !parts["corrections"]!.includes(text))).toEqual([]);
 });
