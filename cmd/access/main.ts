@@ -19,7 +19,8 @@ const USAGE = `Usage: muster access list
 Manages who may use the web page and the API, on all cluster nodes.
 
   list            the readers, and the id, user and date of each token
-  revoke          all tokens of a user, or one token; those by which the nodes reach each other stay
+  revoke          all tokens and page sessions of a user, or one token; the tokens by which the
+                  nodes reach each other stay
   add-reader      let an existing account outside the group haclient log in and watch the cluster;
                   it can change nothing, stop nothing and see no password
   remove-reader   take that right away

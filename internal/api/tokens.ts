@@ -16,6 +16,8 @@ export class TokenStore {
   #file: string;
   /** Any stranger's request has the file read: it is parsed only when it has changed. */
   #parsed: { bytes: Uint8Array; entries: Entry[] } | null = null;
+  /** Each ends a user's other logins, and gives their number. */
+  readonly onRevoke: ((user: string) => number)[] = [];
 
   constructor(disk: Disk, file: string) {
     this.#disk = disk;
@@ -61,7 +63,8 @@ export class TokenStore {
     );
     const gone = meant.map(({ token }) => token).filter((token) => !needed.includes(token));
     if (gone.length > 0) this.remove(gone);
-    return { revoked: gone.length, kept: meant.length - gone.length };
+    const others = this.onRevoke.reduce((sum, end) => sum + end(userOrId), 0);
+    return { revoked: gone.length + others, kept: meant.length - gone.length };
   }
 
   #entries(): Entry[] {

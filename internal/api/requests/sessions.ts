@@ -8,11 +8,16 @@ export class Sessions {
 
   constructor(world: PcsdWorld) {
     this.#world = world;
+    world.tokens.onRevoke.push((user) => this.#idsOf(user).map((id) => this.end(id)).length);
+  }
+
+  #idsOf(user: string): string[] {
+    return [...this.#all].filter(([, session]) => session.user === user).map(([id]) => id);
   }
 
   begin(user: string): string {
-    const own = [...this.#all].filter(([, session]) => session.user === user);
-    if (own.length >= Limits.pcsdSessionsOfUser) this.end(own[0]![0]);
+    const own = this.#idsOf(user);
+    if (own.length >= Limits.pcsdSessionsOfUser) this.end(own[0]!);
     const [id, nowMs] = [this.#world.uuid(), this.#world.nowMs()];
     this.#all.set(id, { user, begunMs: nowMs, usedMs: nowMs });
     return id;

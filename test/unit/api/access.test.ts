@@ -1,5 +1,6 @@
 import { expect, test } from "bun:test";
 import { pcsdApp, pcsdRoutes } from "../../../internal/api/mod.ts";
+import { Sessions } from "../../../internal/api/requests/sessions.ts";
 import { isLocked } from "../../../internal/tools/pcsd/closed-accounts.ts";
 import { madeUpMachine } from "../../harness/pcsd-world.ts";
 
@@ -48,6 +49,14 @@ test("tokens are listed without their secret and revoked, but the nodes keep the
   for (const which of ["hacluster", "ann", JSON.parse(listed).tokens[2].id])
     await ask("hacluster", `/remote/access_revoke?which=${which}`);
   expect(world.tokens.list().map(({ user }) => user)).toEqual(["hacluster"]);
+});
+
+test("revoking a user ends that user's sessions on the page", () => {
+  const { world } = site();
+  const sessions = new Sessions(world);
+  const ids = ["ann", "eve"].map((user) => sessions.begin(user));
+  expect(world.tokens.revoke("ann", [])).toEqual({ revoked: 2, kept: 0 });
+  expect(ids.map((id) => sessions.userOf(id))).toEqual([null, "eve"]);
 });
 
 test("a reader sees the state, and reaches nothing that changes it or shows passwords", async () => {
