@@ -2,6 +2,7 @@ import { isIP } from "node:net";
 import { fillExample } from "../../internal/config-file/mod.ts";
 import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
 import { out, UsageError } from "../../internal/tools/program/mod.ts";
+import type { Element } from "../../internal/xml/mod.ts";
 import haproxy from "../../packaging/docs/examples/haproxy.yaml" with { type: "text" };
 import nfs from "../../packaging/docs/examples/nfs.yaml" with { type: "text" };
 import openstack from "../../packaging/docs/examples/openstack.yaml" with { type: "text" };
@@ -70,11 +71,15 @@ export async function main(argv: string[]): Promise<number> {
   const wrong = addresses.find((each) => !isAddress(each));
   if (wrong !== undefined)
     throw new UsageError(`'${wrong}' is not an address such as 192.0.2.10 or 192.0.2.10/24`);
-  const nodes = values.get("nodes")?.split(",") ?? (await clusterNodes());
+  const cib = await makeEnvironment().cib.read();
+  const configuration = cib.ok ? cib.value.first("configuration") : null;
+  const nodes = values.get("nodes")?.split(",") ?? clusterNodes(configuration);
+  const ids = new Set([...(configuration?.first("resources")?.walk() ?? [])].map(({ id }) => id));
+  const taken = { ids, prefix: values.get("unit") ?? name };
   const replacements = new Map(
     Object.entries(samples).map(([key, sample]) => [sample, values.get(key) ?? sample]),
   );
-  const filled = fillExample(text, { nodes, addresses, replacements });
+  const filled = fillExample(text, { nodes, addresses, replacements, taken });
   if (!filled.ok) throw new UsageError(filled.error);
   out(filled.value);
   const missing = [
@@ -111,12 +116,8 @@ function isAddress(text: string): boolean {
   return isIP(ip) > 0 && Number(length) <= (isIP(ip) === 4 ? 32 : 128);
 }
 
-async function clusterNodes(): Promise<string[]> {
-  const cib = await makeEnvironment().cib.read();
-  const nodes = cib.ok
-    ? (cib.value.first("configuration")?.first("nodes")?.elements("node") ?? [])
-    : [];
-  return nodes
+function clusterNodes(configuration: Element | null): string[] {
+  return (configuration?.first("nodes")?.elements("node") ?? [])
     .filter((node) => node.get("type") !== "remote")
     .sort((a, b) => Number(a.id) - Number(b.id))
     .flatMap((node) => node.get("uname") ?? []);

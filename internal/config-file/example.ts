@@ -18,12 +18,14 @@ export interface ExampleValues {
   addresses: string[];
   /** Other texts of the file, and what stands for them. */
   replacements: Map<string, string>;
+  /** The ids that the cluster has, and what is put before those of the file that another service uses. */
+  taken?: { ids: ReadonlySet<string>; prefix: string };
 }
 
 /** The fence devices are left out: a cluster has its own. */
 export function fillExample(
   text: string,
-  { nodes, addresses, replacements }: ExampleValues,
+  { nodes, addresses, replacements, taken }: ExampleValues,
 ): Result<string> {
   const document = parseDocument(text, { merge: true });
   const slots = resourcesOf(document, /:IPaddr2$/);
@@ -43,6 +45,7 @@ export function fillExample(
   });
   const all = new Map([...nodeReplacements(nodes), ...replacements]);
   if (all.size > 0) replaceAll(document, all);
+  if (taken !== undefined) avoidIds(document, taken.ids, taken.prefix);
   const entry = document.getIn(["nodes", nodes[0]]);
   if (isMap(entry))
     document.set(
@@ -73,6 +76,32 @@ function resourcesOf(document: Document, agent: RegExp): Pair<Scalar, YAMLMap>[]
     },
   });
   return found;
+}
+
+/** A file whose ids all exist is the same service again. Any other must not take over a resource. */
+function avoidIds(document: Document, taken: ReadonlySet<string>, prefix: string): void {
+  const keys: Scalar[] = [];
+  visit(document, {
+    Pair(_, { key, value }) {
+      const isResource = isMap(value) && ["agent", "group", "clone"].some((one) => value.has(one));
+      if (isResource && isScalar(key)) keys.push(key);
+    },
+  });
+  const isNew = keys.some(({ value }) => !taken.has(String(value)));
+  const renamed = new Map<unknown, string>();
+  for (const key of keys) {
+    const other = `${prefix}-${key.value}`.replace(/[^\w.-]/g, "-");
+    if (!taken.has(other) && !(isNew && taken.has(String(key.value)))) continue;
+    renamed.set(key.value, other);
+    key.value = other;
+  }
+  const constraints = document.get("constraints");
+  if (!isMap(constraints)) return;
+  visit(constraints, {
+    Scalar(place, scalar) {
+      if (place !== "key") scalar.value = renamed.get(scalar.value) ?? scalar.value;
+    },
+  });
 }
 
 function nodeReplacements(nodes: string[]): [string, string][] {

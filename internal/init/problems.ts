@@ -89,7 +89,7 @@ export function* machineProblems(
     else if (report.cluster !== null || report.hasStarted)
       yield [
         `${name} already belongs to ${report.cluster ? `the cluster '${report.cluster}'` : "a cluster"}.`,
-        "Change an existing cluster with pcs, as with 'pcs cluster node add'. To delete it for good, run 'pcs cluster destroy' there.",
+        "An interrupted 'muster init' is finished by repeating it on the machine where it began. Change an existing cluster with pcs, as with 'pcs cluster node add'. To delete it for good, run 'pcs cluster destroy' there.",
       ];
   }
   const isHere = nodes.some(

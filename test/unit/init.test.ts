@@ -62,7 +62,12 @@ test("a device's password is used, and not shown", () => {
     machines(),
     "blank",
   ).find(({ creates }) => creates)!;
-  expect(step.words.slice(3)).toEqual(["fence_x", "password=top secret", "pcmk_host_list=a,b"]);
+  expect(step.words.slice(3)).toEqual([
+    "fence_x",
+    "password=top secret",
+    "pcmk_host_list=a,b",
+    "pcmk_delay_base=a:10s",
+  ]);
   expect(stepLine(step)).not.toContain("top");
 });
 
@@ -153,3 +158,30 @@ test.each(["web-service", "haproxy", "nfs", "postgresql", "openstack"])(
     expect(JSON.stringify(parse(filled.value))).toContain('{"ip":"10.1.1.1","cidr_netmask":16}');
   },
 );
+
+test.each([
+  ["a b --disk /dev/sdb", true],
+  ["a b --disk /dev/sdb --arbitrator c", false],
+  ["a b c --disk /dev/sdb", false],
+])("only a pair without a third vote gets a fencing delay: %s", (line, isDelayed) => {
+  const lines = stepsOf(wishesOf(line), machines(), "blank").map(stepLine).join();
+  expect(lines.includes("pcmk_delay_base=a:10s")).toBe(isDelayed);
+});
+
+test.each([
+  ["", "website address app"],
+  ["website address app", "website address app"],
+  ["website address nginx", "app-website app-address app"],
+  ["website address nginx app-website app-address app", "app-website app-address app"],
+])("an example takes over no resource of another service (%#)", (existing, ids) => {
+  const text = readFileSync(`${import.meta.dir}/../../packaging/docs/examples/web-service.yaml`);
+  const filled = fillExample(text.toString(), {
+    nodes: [],
+    addresses: [],
+    replacements: new Map([["nginx", "app"]]),
+    taken: { ids: new Set(existing.split(" ")), prefix: "app" },
+  });
+  const { resources, constraints } = parse(filled.ok ? filled.value : "");
+  const group = constraints.location[0].resource;
+  expect([...Object.keys(resources), ...Object.keys(resources[group].group)].join(" ")).toBe(ids);
+});
