@@ -32,6 +32,7 @@ export async function fullStatus(
     monitor: monitorText(context, options),
     cib: context.cib(),
     daemons: live ? daemonLines(context) : Promise.resolve([]),
+    sbdRuns: Promise.resolve(live && context.env.service("sbd").then(({ running }) => running)),
     differing: live ? differingConfWarnings(context, full) : Promise.resolve([]),
     reloads: live ? reloadWarnings(context) : Promise.resolve([]),
   };
@@ -42,7 +43,7 @@ export async function fullStatus(
   const conf = live && !(await store.read()).ok ? null : await readCorosyncConf(context);
   const cib = await asked.cib;
   warnings.push(
-    ...stonithWarnings(cib),
+    ...stonithWarnings(cib, await asked.sbdRuns),
     ...newerCibWarnings(cib),
     ...(live && conf !== null ? confWarnings(conf) : []),
     ...(await asked.differing),
@@ -107,7 +108,7 @@ async function monitorText(
 /** Fence agents for which `method=cycle` is the default, and safe. */
 const CYCLE_BY_DEFAULT = ["fence_sbd", "fence_heuristics_ping"];
 
-function stonithWarnings(cib: Element): string[] {
+function stonithWarnings(cib: Element, sbdRuns: boolean): string[] {
   const warnings: string[] = [];
   const property = (name: string) => nvsetValue(crmConfigOf(cib), "cluster_property_set", name);
   const setting = property("fencing-enabled") ?? property("stonith-enabled");
@@ -115,7 +116,7 @@ function stonithWarnings(cib: Element): string[] {
   const devices = resourcesOf(cib)
     .descendants("primitive")
     .filter((primitive) => primitive.get("class") === "stonith");
-  if (enabled && devices.length === 0) {
+  if (enabled && devices.length === 0 && !sbdRuns) {
     warnings.push("No stonith devices and stonith-enabled is not false");
   }
   const having = (name: string, test: (value: string) => boolean, among = devices) =>

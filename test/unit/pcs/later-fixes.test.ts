@@ -1,7 +1,7 @@
 /** Faults of pcs 0.12.0 that pcs 0.12.1 to 0.12.3 have fixed. */
 import { expect, test } from "bun:test";
 import { err } from "../../../internal/base/mod.ts";
-import { printXml } from "../../../internal/xml/mod.ts";
+import { parseXml, printXml } from "../../../internal/xml/mod.ts";
 import { pcsInWorld } from "../../harness/pcs-world.ts";
 import { cibOf, pcs, pcsIn, primitive } from "./memory.ts";
 
@@ -133,4 +133,14 @@ test("a template unit is listed without a warning", async () => {
     },
   }));
   expect([run.stdout, run.stderr]).toEqual(["systemd:getty@ - systemd unit file for getty@\n", ""]);
+});
+
+test.each([true, false])("status misses fence devices unless SBD runs (%p)", async (running) => {
+  const { stdout } = await pcsInWorld("status", false, (env) => ({
+    ...env,
+    cib: { ...env.cib, read: async () => parseXml(cibOf("")) as never },
+    service: async () => ({ running, enabled: true, known: true }),
+  }));
+  expect(stdout).toContain("Daemon Status");
+  expect(stdout.includes("No stonith devices")).toBe(!running);
 });
