@@ -27,6 +27,7 @@ import {
   simulateTransition,
 } from "../../internal/status/mod.ts";
 import { makeEnvironment } from "../../internal/tools/pcs/environment.ts";
+import "../harness/preload.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { readCases, runCase } from "../conformance/corpus.ts";
 import { type Advice, adviceOf, standing } from "./advice.ts";

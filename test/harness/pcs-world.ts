@@ -336,9 +336,9 @@ function environment(changes: string[], file: boolean, withDevice: boolean): Pcs
       if (words === "corosync-quorumtool -p -s") return { ...done, stdout: votesText(false, 2, 1) };
       return /^(corosync|attrd_updater -Q|stonith_admin -C)/.test(words)
         ? done
-        : fromSource(argv, stdin ?? "", CIB);
+        : builtTool(argv, stdin ?? "", CIB);
     },
-    toolOnCopy: (cib, argv, stdin) => fromSource(argv, stdin ?? "", cib),
+    toolOnCopy: (cib, argv, stdin) => builtTool(argv, stdin ?? "", cib),
     toolAgainst: runToolAgainst,
     isInstalled: async () => true,
     caller: () => null,
@@ -365,14 +365,14 @@ type ToolOnCopy = Awaited<ReturnType<PcsEnvironment["toolOnCopy"]>>;
 const answers = new Map<string, Promise<ToolOnCopy>>();
 
 /** One of our own tools, on a CIB file of its own. */
-function fromSource(argv: readonly string[], stdin: string, cib: string): Promise<ToolOnCopy> {
+function builtTool(argv: readonly string[], stdin: string, cib: string): Promise<ToolOnCopy> {
   const key = JSON.stringify([argv, stdin, cib]);
-  const answer = answers.get(key) ?? startFromSource(argv, stdin, cib);
+  const answer = answers.get(key) ?? startBuiltTool(argv, stdin, cib);
   answers.set(key, answer);
   return answer;
 }
 
-async function startFromSource(
+async function startBuiltTool(
   argv: readonly string[],
   stdin: string,
   cib: string,

@@ -14,8 +14,13 @@ function fieldsOf(value: unknown, path = ""): string[] {
   ]);
 }
 
-/** The fields that 0.3.0 had in this output, and that are now missing or of another type. */
+/** The fields of `old` that `now` lacks, or has with another type. */
+export function fieldsLostSince(old: unknown, now: unknown): string[] {
+  return [...new Set(fieldsOf(old)).difference(new Set(fieldsOf(now)))];
+}
+
+/** The same for the recorded output of that name. */
 export function lostFields(output: string, now: unknown): string[] {
   const old = JSON.parse(readFileSync(`${import.meta.dir}/json-0.3.0/${output}.json`, "utf8"));
-  return [...new Set(fieldsOf(old)).difference(new Set(fieldsOf(now)))];
+  return fieldsLostSince(old, now);
 }
