@@ -13,12 +13,12 @@ import {
   scopeOfFencing,
   scopeOfMoves,
 } from "../../internal/drill/mod.ts";
-import { type Finding, factsOf, judge, type Overview } from "../../internal/overview/mod.ts";
+import { factsOf, judge, type Overview } from "../../internal/overview/mod.ts";
 import { quorumText, whatIf } from "../../internal/pcs/mod.ts";
 import type { WorkingSet } from "../../internal/scheduler/mod.ts";
 import { paragraph, placementOf } from "../../internal/status/mod.ts";
-import { inspect, liveSource } from "../../internal/tools/check/mod.ts";
-import { mayCheck, now, readOverview, showingProgress } from "../../internal/tools/cluster/mod.ts";
+import { newFindings } from "../../internal/tools/check/mod.ts";
+import { now, readOverview, showingProgress } from "../../internal/tools/cluster/mod.ts";
 import { hasPartialView } from "../../internal/tools/crm/mod.ts";
 import { runTool } from "../../internal/tools/pcs/mod.ts";
 import {
@@ -85,7 +85,9 @@ export async function main(argv: string[]): Promise<number> {
     throw new UsageError(`--wait takes a number of seconds from 1 to ${LONGEST_STEP_MS / 1000}`);
   try {
     await requireReady(await readOverview(), dryRun === true);
-    const checked = await checkedFindings();
+    const found = await newFindings();
+    if (!found.ok) throw new DrillFailure(found.error);
+    const checked = found.value;
     const overview = judge(await readOverview(), checked ?? []);
     const before = await readWorking();
     const plan =
@@ -95,7 +97,7 @@ export async function main(argv: string[]): Promise<number> {
     if (!plan.ok) throw new DrillFailure(plan.error);
     const { lines, run, proof, scope, unknowns } = plan.value;
     const objection = objectionTo(scope, overview.findings);
-    if (objection !== null) throw new DrillFailure(objection);
+    if (objection !== null) throw new DrillFailure(`${objection}.`);
     const unchecked =
       checked === null ? ["What 'muster check' would find: only root can run it."] : [];
     print(
@@ -119,14 +121,6 @@ export async function main(argv: string[]): Promise<number> {
     errOut(`muster drill: not started: ${printable(error.message)}\n`);
     return NOT_STARTED;
   }
-}
-
-/** The findings of a new check; null if the user may not run one. */
-async function checkedFindings(): Promise<Finding[] | null> {
-  if (!mayCheck()) return null;
-  const source = await liveSource();
-  if (!source.ok) throw new DrillFailure(source.error);
-  return (await inspect(source.value)).findings;
 }
 
 async function requireReady(overview: Overview, dryRun: boolean): Promise<void> {

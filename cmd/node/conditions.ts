@@ -1,8 +1,16 @@
 /** `muster node can-stop` and `muster node recovered`. */
 import { printable } from "../../internal/base/mod.ts";
 import type { Facts } from "../../internal/overview/mod.ts";
-import { Note, type Snapshot, whyNotRecovered, whyNotStop } from "../../internal/rolling/mod.ts";
-import { look, NO_CLUSTER, POLL_MS } from "../../internal/tools/cluster/mod.ts";
+import {
+  Note,
+  type Snapshot,
+  unknownAmong,
+  whyNotMove,
+  whyNotRecovered,
+  whyNotStop,
+} from "../../internal/rolling/mod.ts";
+import { newFindings } from "../../internal/tools/check/mod.ts";
+import { look, NO_CLUSTER, POLL_MS, savedFindings } from "../../internal/tools/cluster/mod.ts";
 import { hasPartialView } from "../../internal/tools/crm/mod.ts";
 import { attempt, readText } from "../../internal/tools/pcs/mod.ts";
 import { out, parseWords, UsageError, writeUserFile } from "../../internal/tools/program/mod.ts";
@@ -21,10 +29,18 @@ export async function canStop(words: string[]): Promise<number> {
   } = given;
   if (node === undefined || stray.length > 0)
     throw new UsageError("can-stop takes one node; see --help");
-  const met = await awaited(given.wait, (now) => {
+  const expendable = given["allow-down"].split(",");
+  const met = await awaited(given.wait, async (now) => {
     if (!now.facts.nodes.some(({ name }) => name === node))
       throw new UsageError(`there is no node '${node}'; 'muster status' lists the nodes`);
-    return whyNotStop(now, node, given["allow-down"].split(","));
+    const unknown = unknownAmong(expendable, now);
+    if (unknown !== null) throw new UsageError(unknown);
+    const why = whyNotStop(now, node, expendable);
+    if (why !== null) return why;
+    const checked = await newFindings();
+    if (!checked.ok) return checked.error;
+    // Only root may run a check. For others, the last one has to do.
+    return whyNotMove(now, checked.value ?? savedFindings(now.facts), node, expendable);
   });
   if (met === null) return 1;
   const saved =
@@ -60,14 +76,14 @@ function savedFacts(file: string): Facts {
 /** The cluster once it meets the condition. If it does not in time, prints why and returns null. */
 async function awaited(
   seconds: string,
-  whyNot: (now: Snapshot) => string | null,
+  whyNot: (now: Snapshot) => Promise<string | null> | string | null,
 ): Promise<Snapshot | null> {
   if (!/^\d{1,5}$/.test(seconds)) throw new UsageError("--wait takes a number of seconds");
   if (await hasPartialView())
     throw new UsageError("the ACLs hide a part of the CIB from you; run it as root");
   for (const endMs = performance.now() + 1000 * Number(seconds); ; await Bun.sleep(POLL_MS)) {
     const now = await look();
-    const why = now === null ? NO_CLUSTER : whyNot(now);
+    const why = now === null ? NO_CLUSTER : await whyNot(now);
     if (why === null) return now;
     if (performance.now() < endMs) continue;
     if (now === null) throw new UsageError(why);

@@ -3,6 +3,7 @@ import { rootPrefix } from "../../internal/host/os/mod.ts";
 import {
   cancelled,
   isActive,
+  isUp,
   planOf,
   progressLine,
   type Run,
@@ -13,6 +14,7 @@ import {
   summaryLines,
   writeRun,
 } from "../../internal/rolling/mod.ts";
+import { newFindings } from "../../internal/tools/check/mod.ts";
 import { edit, look, NO_CLUSTER, POLL_MS } from "../../internal/tools/cluster/mod.ts";
 import { askPcsd } from "../../internal/tools/peers/mod.ts";
 import {
@@ -96,12 +98,18 @@ async function carryOut(argv: string[]): Promise<number> {
   if (!isOpen(run)) throw new Refusal(`there is nothing to ${verb}: the last run is ${run.state}`);
   if (!now.facts.quorate) throw new Refusal("this node has no quorum; see 'muster status'");
   if (verb === "cancel") {
-    await replace(run, cancelled(run));
+    const next = cancelled(run);
+    await replace(run, next);
+    if (isActive(next))
+      print([`The run is cancelled. It finishes ${run.pending[0]}, and takes no further node.`]);
     await follow(run);
     return 0;
   }
   if (isActive(run))
     throw new Refusal("the run has not stopped; 'muster rolling status' follows it");
+  const absent = [...run.done, ...run.pending].find((node) => !isUp(now.facts, node));
+  if (absent !== undefined)
+    print([`${absent} is not online. Asking whether its machine answers...`]);
   await requireReady(run);
   return launch(run, resumed(run));
 }
@@ -130,7 +138,9 @@ async function begin(
   const now = await requireCluster(BUSY_MS);
   const last = readRun(now.cib);
   if (isOpen(last)) throw new Refusal("another run has not ended; see 'muster rolling status'");
-  const plan = planOf(now, names, settings);
+  const checked = await newFindings();
+  if (!checked.ok) throw new Refusal(`not started: ${checked.error}`);
+  const plan = planOf(now, checked.value ?? [], names, settings);
   if (!plan.ok) throw new Refusal(`not started: ${plan.error}`);
   print(plan.value.lines);
   const started = new Date().toISOString().replace(/T(.*)\..*/, " $1 UTC");
@@ -190,6 +200,10 @@ async function launch(last: Run | null, run: Run): Promise<number> {
 }
 
 async function follow({ wait }: Run): Promise<number> {
+  process.once("SIGINT", () => {
+    print(["", "The run goes on. 'muster rolling status' follows it again."]);
+    process.kill(process.pid, "SIGINT");
+  });
   let shown = "";
   for (
     let contactMs = performance.now();

@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import { disk } from "../../internal/host/files/mod.ts";
 import { Paths, rootPrefix } from "../../internal/host/os/mod.ts";
 import { type Machine, Note, work } from "../../internal/rolling/mod.ts";
+import { newFindings } from "../../internal/tools/check/mod.ts";
 import { edit, look, POLL_MS } from "../../internal/tools/cluster/mod.ts";
 import { asksForHelp, errOut, out } from "../../internal/tools/program/mod.ts";
 
@@ -99,6 +100,7 @@ function thisMachine(): Machine {
   return {
     bootId: readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim(),
     look,
+    check: newFindings,
     edit,
     readNote,
     writeNote: (note) => disk.writeAtomic(NOTE, JSON.stringify(note), 0o600),

@@ -14,6 +14,13 @@ const DRBD_CONSTRAINT = /^drbd-fence-by-handler-/;
 /** The set of cluster properties in which `muster rolling` records its progress. */
 export const ROLLING_SET = "muster-rolling";
 
+/** One value of that record; empty if it has none. */
+export function rollingValue(cib: Element, key: string): string {
+  const config = cib.first("configuration")?.first("crm_config");
+  const set = config?.child("cluster_property_set", ROLLING_SET);
+  return set?.child("nvpair", `${ROLLING_SET}-${key}`)?.get("value") ?? "";
+}
+
 const WRITERS: Readonly<Record<string, Names>> = {
   DRBD: { constraint: DRBD_CONSTRAINT },
   "muster drill": { constraint: new RegExp(`^${DRILL_CONSTRAINT}$`) },

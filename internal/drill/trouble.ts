@@ -55,7 +55,7 @@ export function objectionTo(
   const found = findings.find((each) => each.severity === "critical" && concerns(each));
   return found === undefined
     ? null
-    : `${sentenceOf(found)}. Repair or acknowledge the finding ${found.id}; see 'muster check'.`;
+    : `${sentenceOf(found)}. Repair or acknowledge the finding ${found.id}; see 'muster check'`;
 }
 
 /** What a plan cannot know about the replicas of the resources that it touches. */

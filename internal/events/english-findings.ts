@@ -395,6 +395,11 @@ export const ENGLISH_FINDINGS = {
   "role-unwatched.next":
     "The cluster would not notice if it failed in that role. Add a monitor with that role and an interval of its own.",
   "role-unwatched.text": "{subject} runs in a role that no monitor watches",
+  "rolling-stopped.next":
+    "Repair the cause, and then resume or cancel the run. Until then, no other run can start.",
+  "rolling-stopped.text": "A rolling restart has stopped at {subject}",
+  "rolling.next": "Leave that node alone until its turn is over.",
+  "rolling.text": "A rolling restart is under way, and it is the turn of {subject}",
   "sbd-differs.effect": "A node can miss its poison pill, and count as fenced while it runs.",
   "sbd-differs.next": "Give SBD_DEVICE the same disks on all nodes.",
   "sbd-differs.text": "SBD_DEVICE on {odd} is not the same as on {usual}",

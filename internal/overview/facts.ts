@@ -1,7 +1,8 @@
 import { isTrue } from "../base/mod.ts";
-import { evaluateDate, statesOf } from "../cib/mod.ts";
+import { evaluateDate, rollingValue, statesOf } from "../cib/mod.ts";
 import { livesOnDisks } from "../fencer/mod.ts";
 import { type Node, type WorkingSet, wouldFence } from "../scheduler/mod.ts";
+import { HIDDEN, isSecretSetting } from "../secrets/mod.ts";
 import { connectivityFaults, nodeHealth, transientPair } from "../status/mod.ts";
 import { acknowledgements } from "./acknowledged.ts";
 import { fenceTargets } from "./fence-targets.ts";
@@ -39,6 +40,7 @@ export function factsOf(working: WorkingSet, seenFrom: string): Facts {
     quorate: working.haveQuorum,
     maintenance: working.config.maintenanceMode,
     stopAll: working.config.stopAll,
+    ...rollingOf(working),
     ...(acknowledged.length > 0 && { acknowledged }),
     nodes: working.nodes.map((node) => nodeState(working, node)),
     resources,
@@ -57,6 +59,13 @@ export function factsOf(working: WorkingSet, seenFrom: string): Facts {
   };
 }
 
+function rollingOf({ cib }: WorkingSet): Pick<Facts, "rolling"> {
+  const state = rollingValue(cib, "state");
+  if (["", "finished", "cancelled"].includes(state)) return {};
+  const [node = ""] = rollingValue(cib, "pending").split(" ");
+  return { rolling: { node, stopped: state === "stopped", reason: rollingValue(cib, "reason") } };
+}
+
 function movedResources({ cib, now }: WorkingSet): string[] {
   const locations =
     cib.first("configuration")?.first("constraints")?.elements("rsc_location") ?? [];
@@ -70,9 +79,9 @@ function movedResources({ cib, now }: WorkingSet): string[] {
 
 function nodeState(working: WorkingSet, node: Node): NodeState {
   const { name, standby, maintenance } = node;
-  const shown = [...node.attributes].filter(
-    ([key]) => !/^(#(?!health)|fail-count-|last-failure-)/.test(key),
-  );
+  const shown = [...node.attributes]
+    .filter(([key]) => !/^(#(?!health)|fail-count-|last-failure-)/.test(key))
+    .map(([key, value]) => [key, isSecretSetting(key, value, new Set()) ? HIDDEN : value]);
   return {
     name,
     type: typeOf(node),

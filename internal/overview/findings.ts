@@ -48,6 +48,11 @@ function* ofCluster(facts: Facts): Generator<Finding> {
   if (facts.maintenance)
     yield finding("maintenance-mode", "", ["property", "set", "maintenance-mode=false"]);
   if (facts.stopAll) yield finding("stop-all", "", ["property", "set", "stop-all-resources=false"]);
+  if (facts.rolling !== undefined) {
+    const { node, stopped, reason } = facts.rolling;
+    const kind = stopped ? "rolling-stopped" : "rolling";
+    yield { ...finding(kind, node, [], reason), fix: "muster rolling status" };
+  }
   if (facts.unsaved !== undefined) yield finding("unsaved", seenFrom, [], facts.unsaved);
   for (const { node, reason } of facts.unsavedElsewhere ?? [])
     yield finding("unsaved", node, [], reason);
@@ -168,7 +173,8 @@ function ofStandby({ name, standbyUntil }: NodeState): Finding {
 function ofNode(facts: Facts, node: NodeState): Finding[] {
   const { name, state, type } = node;
   if (state === "online" || type === "bundle") return [];
-  if (state === "standby") return [ofStandby(node)];
+  // Nobody should end the standby of a node that is half patched.
+  if (state === "standby") return facts.rolling?.node === name ? [] : [ofStandby(node)];
   if (state === "maintenance") return [finding(state, name, ["node", "unmaintenance", name])];
   if (state === "offline" && type !== "member") return [finding("disconnected", name)];
   if (state === "offline") return [finding(state, name, ["cluster", "start", name])];

@@ -284,6 +284,10 @@ export const Overview = z
     quorate: z.boolean(),
     maintenance: z.boolean(),
     stopAll: z.boolean().optional().describe("The property stop-all-resources"),
+    rolling: z
+      .object({ node: z.string(), stopped: z.boolean(), reason: z.string() })
+      .optional()
+      .describe("A run of `muster rolling` that has not ended, and the node whose turn it is"),
     unsaved: z.string().optional().describe("Why the node that answers cannot save its CIB"),
     unsavedElsewhere: z
       .array(z.object({ node: z.string(), reason: z.string() }))

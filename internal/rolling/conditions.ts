@@ -1,8 +1,8 @@
 /** The two conditions of planned work on a node: it may go down, and the cluster has recovered. */
 import type { LocalTime } from "../base/mod.ts";
-import { notRecovered, obstacleIn } from "../drill/mod.ts";
-import type { Facts } from "../overview/mod.ts";
-import type { WorkingSet } from "../scheduler/mod.ts";
+import { notRecovered, objectionTo, obstacleIn } from "../drill/mod.ts";
+import { type Facts, type Finding, judge } from "../overview/mod.ts";
+import { unpackStatus, type WorkingSet } from "../scheduler/mod.ts";
 import {
   ClusterCopy,
   forecastOf,
@@ -46,6 +46,37 @@ export function whyNotStop(
   return obstacleIn(now.facts) ?? whyNeeded(now, node, expendable);
 }
 
+/**
+ * What the findings of `muster check` have against moving this node's resources away. The forecast
+ * cannot see that another node would refuse a service's configuration, as it may after an upgrade.
+ */
+export function whyNotMove(
+  { cib, facts, time }: Snapshot,
+  checked: readonly Finding[],
+  node: string,
+  expendable: readonly string[],
+): string | null {
+  const spared = primitiveIds(unpackStatus(cib, time), expendable);
+  const resources = facts.resources
+    .filter(({ agent }) => !agent.startsWith("stonith:"))
+    .filter(({ id, instances }) => !spared.includes(id) && instances.some((at) => at.node === node))
+    .map(({ id }) => id);
+  const targets = facts.nodes
+    .filter(({ name, state }) => name !== node && state === "online")
+    .map(({ name }) => name);
+  return objectionTo({ resources, targets }, judge(facts, checked).findings);
+}
+
+function primitiveIds(working: WorkingSet, ids: readonly string[]): string[] {
+  return ids.flatMap((id) => primitivesNamed(working, id)).map(({ xml }) => xml.id);
+}
+
+/** The first name in `--allow-down` that is no resource or tag, as an error; null if all are. */
+export function unknownAmong(expendable: readonly string[], { cib }: Snapshot): string | null {
+  const unknown = expendable.find((id) => id !== "" && cib.byId(id) === null);
+  return unknown === undefined ? null : `--allow-down names '${unknown}', which is no resource`;
+}
+
 /** What the forecast has against a standby of this node, followed by its shutdown. */
 export function whyNeeded(
   now: Snapshot,
@@ -53,14 +84,22 @@ export function whyNeeded(
   expendable: readonly string[],
 ): string | null {
   const state = now.facts.nodes.find(({ name }) => name === node)?.state ?? "unknown";
+  if (state === "maintenance") return `${node} is in maintenance, so its resources cannot move`;
   if (!isUp(now.facts, node)) return `${node} is not online: its state is '${state}'`;
   if (!now.idle) return BUSY;
   const copy = without(now, node);
   const [warning] = forecastOf(copy).warnings;
-  if (warning !== undefined) return `the cluster needs ${node}. ${warning.replace(/\.$/, "")}`;
+  if (warning !== undefined) {
+    const absent = now.facts.nodes.flatMap(({ name, type, state }) =>
+      type === "member" && state === "offline" ? name : [],
+    );
+    const cause = absent.length === 0 ? "" : ` while it lacks ${absent.join(", ")}`;
+    return `the cluster needs ${node}${cause}. ${warning.replace(/\.$/, "")}`;
+  }
   const after = copy.settle();
   const lost = servicesLost(copy.original, after, expendable);
-  if (lost.length > 0) return `without ${node}, no node would run ${lost.join(", ")}`;
+  if (lost.length > 0)
+    return `without ${node}, no node would run ${lost.join(", ")} (--allow-down accepts that)`;
   return whyLastReplica(now, node, after, expendable);
 }
 
@@ -86,7 +125,7 @@ function whyLastReplica(
     .filter(({ name, state }) => state === "standby" && name !== node)
     .map(({ name }) => name);
   if (resting.length === 0) return null;
-  const spared = expendable.flatMap((id) => primitivesNamed(after, id)).map(({ xml }) => xml.id);
+  const spared = primitiveIds(after, expendable);
   const alone = [...placementOf(after).values()].filter(
     ({ resource, nodes, promoted }) =>
       nodes.length === 1 && promoted.length === 1 && !spared.includes(resource),

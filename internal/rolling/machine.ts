@@ -1,5 +1,6 @@
 import { z } from "zod";
-import { Overview } from "../overview/mod.ts";
+import type { Result } from "../base/mod.ts";
+import { type Finding, Overview } from "../overview/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Snapshot } from "./conditions.ts";
 
@@ -21,6 +22,8 @@ export interface Machine {
   bootId: string;
   /** Null while the cluster does not run here. */
   look(): Promise<Snapshot | null>;
+  /** The findings of a new `muster check`. */
+  check(): Promise<Result<Finding[] | null>>;
   /** Applies `change` to the current CIB in one step. False if it returns false, or if the CIB cannot be written. */
   edit(change: (cib: Element) => boolean): Promise<boolean>;
   readNote(): Note | null;

@@ -1,4 +1,11 @@
-export { type Snapshot, whyNotRecovered, whyNotStop } from "./conditions.ts";
+export {
+  isUp,
+  type Snapshot,
+  unknownAmong,
+  whyNotMove,
+  whyNotRecovered,
+  whyNotStop,
+} from "./conditions.ts";
 export { type Machine, Note } from "./machine.ts";
 export { planOf } from "./plan.ts";
 export { cancelled, isActive, type Run, readRun, resumed, Settings, writeRun } from "./run.ts";

@@ -1,10 +1,10 @@
 /** In which order the nodes take their turns, and what moves then. */
 import { err, ok, type Result } from "../base/mod.ts";
 import { replicationDoubts } from "../drill/mod.ts";
-import type { Facts } from "../overview/mod.ts";
+import type { Facts, Finding } from "../overview/mod.ts";
 import type { WorkingSet } from "../scheduler/mod.ts";
 import { ClusterCopy, paragraph, placementOf, setNodePair } from "../status/mod.ts";
-import { isInStandby, type Snapshot, whyNotStop } from "./conditions.ts";
+import { isInStandby, type Snapshot, unknownAmong, whyNotMove, whyNotStop } from "./conditions.ts";
 import type { Settings } from "./run.ts";
 
 interface Turn {
@@ -22,6 +22,7 @@ interface Place {
 /** Without `names`, for all cluster nodes. The error says why the run must not begin. */
 export function planOf(
   now: Snapshot,
+  checked: readonly Finding[],
   names: readonly string[],
   { action, script, expendable }: Settings,
 ): Result<{ order: string[]; lines: string[] }> {
@@ -30,10 +31,16 @@ export function planOf(
   const stranger = names.find((name) => !members.includes(name));
   if (stranger !== undefined)
     return err(`'${stranger}' is not a cluster node; those are ${members.join(", ")}`);
+  const unknown = unknownAmong(expendable, now);
+  if (unknown !== null) return err(unknown);
   const chosen = members.filter((name) => names.length === 0 || names.includes(name));
   for (const node of chosen) {
     const why = whyNotStop(now, node, expendable);
     if (why !== null) return err(`${why}. See 'muster status' and 'muster rolling --help'`);
+  }
+  for (const node of chosen) {
+    const why = whyNotMove(now, checked, node, expendable);
+    if (why !== null) return err(why);
   }
   const turns = turnsOf(now, chosen);
   const runs = script === "" ? "" : ` runs the script '${script}',`;

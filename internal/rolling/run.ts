@@ -1,6 +1,6 @@
 /** A rolling restart as the CIB records it: cluster properties in a set of their own, on which no engine acts. */
 import { z } from "zod";
-import { ROLLING_SET } from "../cib/mod.ts";
+import { ROLLING_SET, rollingValue } from "../cib/mod.ts";
 import { Element } from "../xml/mod.ts";
 
 const Names = z.string().transform((text) => text.split(" ").filter(Boolean));
@@ -40,14 +40,7 @@ export type Run = z.output<typeof Run>;
 
 /** The last run; null if there was none. */
 export function readRun(cib: Element): Run | null {
-  const set = cib
-    .first("configuration")
-    ?.first("crm_config")
-    ?.child("cluster_property_set", ROLLING_SET);
-  const values = Object.keys(Run.shape).map((key) => [
-    key,
-    set?.child("nvpair", `${ROLLING_SET}-${key}`)?.get("value") ?? "",
-  ]);
+  const values = Object.keys(Run.shape).map((key) => [key, rollingValue(cib, key)]);
   return Run.safeParse(Object.fromEntries(values)).data ?? null;
 }
 

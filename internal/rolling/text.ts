@@ -36,10 +36,17 @@ export function summaryLines(run: Run | null, facts: Facts): string[] {
     `  unfinished:  ${node}, now ${isUp(facts, node) ? "online" : "not online"}${standby}`,
     `  not touched: ${untouched.join(", ") || "none"}`,
   ];
+  if (run.step === "script")
+    left.push(
+      `The script '${run.script}' may still be running on ${node}. Leave that node alone until 'systemctl is-active muster-rolling' there says 'inactive'.`,
+    );
   if (state === "cancelled") return [`${title} was cancelled.`, ...left];
+  const look = isUp(facts, node)
+    ? `See 'muster status', and 'journalctl -u muster-rolling' on ${node}.`
+    : `Bring ${node} back into the cluster.`;
   return [
     `${title} has STOPPED: ${reason}.`,
     ...left,
-    `See 'muster status', and 'journalctl -u muster-rolling' on ${node}. Then run 'muster rolling resume' or 'muster rolling cancel'.`,
+    `${look} Then run 'muster rolling resume' or 'muster rolling cancel'.`,
   ];
 }

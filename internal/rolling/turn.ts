@@ -10,6 +10,7 @@ import {
   isUp,
   type Snapshot,
   whyNeeded,
+  whyNotMove,
   whyNotRecovered,
   whyNotStop,
 } from "./conditions.ts";
@@ -107,6 +108,11 @@ class Turn {
     const start = await this.#until(this.#first, (now) =>
       (earlier ? whyNeeded : whyNotStop)(now, node, expendable),
     );
+    const checked = await machine.check();
+    const objection = checked.ok
+      ? whyNotMove(start, checked.value ?? [], node, expendable)
+      : `'muster check' did not run on ${node}: ${checked.error}`;
+    if (objection !== null) throw new TurnFailure(objection);
     this.#note = { started, before: earlier ?? start.facts };
     machine.writeNote(this.#note);
 

@@ -6,6 +6,7 @@ import { factsOf, judge, type Ring } from "../../internal/overview/mod.ts";
 import { whatIf } from "../../internal/pcs/mod.ts";
 import { SURVIVES } from "../../internal/qdevice/mod.ts";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
+import { HIDDEN } from "../../internal/secrets/mod.ts";
 import { setPair } from "../../internal/status/forecast/pairs.ts";
 import type { ClusterCopy } from "../../internal/status/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
@@ -274,4 +275,16 @@ test.each([
   const resources = clone("promotable=true", service("a").replace("</operations>", second));
   const node = (): string => pairs("instance_attributes", "master-a=10");
   expect(kinds(resources, { node })).toBe(told);
+});
+
+test("a password in a node attribute is masked", () => {
+  const cib = paperCluster({
+    resources: service("a"),
+    event(copy) {
+      copy.setAttribute("node1", "ipmi_password", "hunter2");
+      copy.setAttribute("node1", "rack", "7");
+    },
+  });
+  const [node] = factsOf(unpackStatus(cib, TIME), "node1").nodes;
+  expect(node!.attributes).toEqual({ ipmi_password: HIDDEN, rack: "7" });
 });

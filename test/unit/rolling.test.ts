@@ -1,6 +1,8 @@
 /** The workers of a rolling restart, on a cluster on paper. */
 import { expect, test } from "bun:test";
-import { factsOf } from "../../internal/overview/mod.ts";
+import { ok } from "../../internal/base/mod.ts";
+import { changeSummary } from "../../internal/changes/mod.ts";
+import { type Finding, factsOf, finding, judge } from "../../internal/overview/mod.ts";
 import {
   cancelled,
   type Machine,
@@ -10,6 +12,7 @@ import {
   readRun,
   resumed,
   type Snapshot,
+  summaryLines,
   whyNotStop,
   work,
   writeRun,
@@ -48,6 +51,7 @@ class Site {
   readonly stopped: string[] = [];
   readonly #notes = new Map<string, string>();
   script = (_node: string): string | null => null;
+  checked = (_node: string): Finding[] => [];
   start = (node: string) => this.join(node);
 
   join(node: string, score = "10000") {
@@ -77,6 +81,7 @@ class Site {
     return {
       bootId: "first",
       look: async () => (copy.isOnline(node) ? snapshot(copy.cib.clone(), node) : null),
+      check: async () => ok(this.checked(node)),
       edit: (change) => settled(copy.isOnline(node) && change(copy.cib)),
       readNote: () => Note.nullable().parse(JSON.parse(this.#notes.get(node) ?? "null")),
       writeNote: (note) => void this.#notes.set(node, JSON.stringify(note)),
@@ -102,7 +107,7 @@ class Site {
 }
 
 test("the replicas come first, and the primary moves once", () => {
-  expect(planOf(snapshot(replicated(), "node2"), [], RUN)).toMatchObject({
+  expect(planOf(snapshot(replicated(), "node2"), [], [], RUN)).toMatchObject({
     value: {
       order: ["node3", "node2", "node1"],
       lines: expect.arrayContaining([
@@ -123,6 +128,7 @@ test("where every node is busy, no service moves more than twice", () => {
       }),
     ),
     [],
+    [],
     RUN,
   );
   const text = plan.ok ? plan.value.lines.join() : "";
@@ -134,7 +140,7 @@ test("a node may not stop if a service or the quorum needs it, or while a replic
     .map((n) => `<rsc_location id="l${n}" rsc="a" node="node${n}" score="-INFINITY"/>`)
     .join("");
   const bound = snapshot(paperCluster({ resources: service("a"), constraints }));
-  expect(whyNotStop(bound, "node1", [])).toBe("without node1, no node would run a");
+  expect(whyNotStop(bound, "node1", [])).toStartWith("without node1, no node would run a (");
   expect([whyNotStop(bound, "node1", ["a"]), whyNotStop(bound, "node2", [])]).toEqual([null, null]);
   const after = (event: (copy: ClusterCopy) => void) =>
     whyNotStop(snapshot(replicated({ event })), "node2", []);
@@ -164,6 +170,64 @@ test("a node in standby that can hold no replica is in nobody's way", () => {
     event: (copy) => setNodePair(copy.cib, "node3", "instance_attributes", "standby", "on"),
   });
   expect(whyNotStop(snapshot(witness), "node2", [])).toBeNull();
+});
+
+/** As the check finds a configuration file that the service refuses on node2. */
+const REFUSED: Finding = {
+  ...finding("invalid", "fs"),
+  kind: "refused",
+  id: "refused:fs",
+  nodes: ["node2"],
+};
+
+test("a critical finding about a service on another node stops the run before that service moves", async () => {
+  const now = snapshot(replicated());
+  expect(planOf(now, [REFUSED], [], RUN)).toMatchObject({
+    error: expect.stringContaining("refused:fs"),
+  });
+  for (const [names, expendable] of [
+    [["node2", "node3"], []],
+    [[], ["fs"]],
+  ])
+    expect(planOf(now, [REFUSED], names!, { ...RUN, expendable: expendable! }).ok).toBe(true);
+  const site = new Site();
+  site.checked = () => (site.stopped.length > 0 ? [REFUSED] : []);
+  expect(await site.run()).toMatchObject({
+    state: "stopped",
+    pending: ["node1"],
+    reason: expect.stringContaining("refused:fs"),
+  });
+  expect([site.stopped, site.standby]).toEqual([["node2", "node3"], []]);
+});
+
+test("a misspelt --allow-down is named", () => {
+  expect(planOf(snapshot(replicated()), [], [], { ...RUN, expendable: ["fss"] })).toMatchObject({
+    error: expect.stringContaining("'fss'"),
+  });
+});
+
+test("the status names a stopped run, and does not advise ending its standby", async () => {
+  const site = new Site();
+  site.script = () => "exit code 1";
+  await site.run();
+  expect(
+    judge(snapshot(site.copy.cib).facts).findings.filter(({ nodes }) => nodes.length > 0),
+  ).toMatchObject([
+    { id: "rolling-stopped:node2", severity: "warning", fix: "muster rolling status" },
+  ]);
+});
+
+test("a run that was cancelled twice says that its script may still be running", () => {
+  const run = cancelled(cancelled({ ...RUN, step: "script" }));
+  expect(summaryLines(run, snapshot(replicated()).facts).join()).toContain("may still be running");
+});
+
+test("the history leaves out the progress of a run", () => {
+  const before = replicated();
+  const after = before.clone();
+  writeRun(before, RUN);
+  writeRun(after, { ...RUN, step: "drain" });
+  expect(changeSummary(before, after)).toEqual([]);
 });
 
 test("each node has one turn, and an administrator's standby stays", async () => {

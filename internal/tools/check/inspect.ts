@@ -1,5 +1,6 @@
 /** One whole check: asks the nodes, runs the table, and saves the result for the page. */
 import { fchownSync, readFileSync } from "node:fs";
+import { ok, type Result } from "../../base/mod.ts";
 import {
   assumptionsOf,
   type Cluster,
@@ -23,6 +24,7 @@ import { runOnCopy } from "../../pcs/mod.ts";
 import {
   hasCurrentSurvey,
   keysOf,
+  mayCheck,
   RESULT_FILE,
   readSaved,
   type Saved,
@@ -112,6 +114,13 @@ function limitMemory(): void {
 export async function findingsOfFiles(): Promise<Finding[]> {
   const source = await liveSource();
   return source.ok ? checkCluster(clusterOf(source.value)) : [];
+}
+
+/** The findings of a new check of the running cluster; null if the user may not run one. */
+export async function newFindings(): Promise<Result<Finding[] | null>> {
+  if (!mayCheck()) return ok(null);
+  const source = await liveSource();
+  return source.ok ? ok((await inspect(source.value)).findings) : source;
 }
 
 /** What `muster look recheck` does for the page. */

@@ -13,5 +13,6 @@ export {
   readSaved,
   type Saved,
   SURVEY_FILE,
+  savedFindings,
 } from "./saved-check.ts";
 export { showingProgress } from "./wait-progress.ts";
