@@ -10,6 +10,9 @@ export interface Step {
   needs?: (() => string | null)[];
 }
 
+const ORIGINALS =
+  "pacemaker pacemaker-cli-utils corosync pcs crmsh resource-agents pacemaker-resource-agents fence-agents booth-pacemaker";
+
 const path = (variable: string, what: string) => (): string | null =>
   existsSync(process.env[variable] ?? "") ? null : `${variable} must name ${what}`;
 const shared = path("MUSTER_SHARED", "the folder with the recordings of the originals");
@@ -18,21 +21,34 @@ const onMachines = (name: string, words = name): Step => ({
   command: `npm run --silent lab -- ${words}`,
   needs: [unusable],
 });
+const program = (name: string) => (): string | null =>
+  Bun.which(name) === null ? `${name} must be installed` : null;
+/** The folder dist of a release, which is built at its first use. */
 const released = (version: string): string =>
-  `$(bun -e 'console.log(await require("./test/upgrade/packages.ts").releasedPackage("${version}"))')`;
+  `$(dirname "$(bun -e 'console.log(await require("./test/upgrade/packages.ts").releasedPackage("${version}"))')")/..`;
+const LAST_RELEASE = released([...RELEASES.keys()][0]!);
+/** What the tests skip unless they are given it: a Debian root with the originals, and the last release. */
+const withOriginals = (name: string, command: string): Step => ({
+  name,
+  command: `root=$(test/lab/machines/lab rootfs originals ${ORIGINALS}); last=${LAST_RELEASE}
+    MUSTER_DEBIAN_ROOT=$root MUSTER_RELEASED=$last/muster MUSTER_RUNAWAY=1 ${command}`,
+  needs: [shared, unusable, ...["chromium", "xmllint", "bzip2", "nft", "cc"].map(program)],
+});
 
 export const STEPS: Step[] = [
-  { name: "tests", command: "npm test", needs: [shared] },
-  { name: "long-tests", command: "npm run --silent test:long", needs: [shared] },
+  { name: "style", command: "npm run --silent check" },
+  withOriginals("tests", "npm test"),
+  withOriginals("long-tests", "npm run --silent test:long"),
   { name: "fuzzing", command: "npm run --silent fuzz -- --seconds 120" },
   { name: "simulation", command: "npm run --silent sim -- --all-modes --fresh 300" },
   { name: "forecast", command: "bun test/sim/forecast.ts" },
   { name: "planted-bugs", command: "bun test/sim/bugs.ts" },
   { name: "soak", command: "bun test/bench/soak.ts 15" },
+  { name: "promises-of-additions", command: "bun test/upgrade/promises.ts" },
   ...[...RELEASES.keys()].flatMap((version): Step[] => [
     {
       name: `promises-${version}`,
-      command: `deb=${released(version)}; OLD=$(dirname "$deb")/.. BIN=dist "$MUSTER_SHARED"/conformance/promises/promises.sh`,
+      command: `OLD=${released(version)} BIN=dist test/upgrade/recorded-promises.sh`,
       needs: [shared],
     },
     {
@@ -45,8 +61,8 @@ export const STEPS: Step[] = [
   onMachines("guides", "manual local three-nodes two-nodes"),
   {
     name: "platforms",
-    command:
-      "packaging/build --native; for each in debian-12 debian-11 units package-managers old-glibc; do test/lab/platforms/$each; done",
+    command: `packaging/build --native; for each in debian-12 debian-11 units old-glibc; do test/lab/platforms/$each; done
+      test/lab/platforms/package-managers ${LAST_RELEASE}/packages/muster-*.rpm`,
     needs: [unusable],
   },
 ];
