@@ -20,14 +20,19 @@ class Graph {
   }
 
   reaches(from: string, to: string): boolean {
-    const reached = new Set([from]);
-    // The set grows while it is walked.
-    for (const each of reached) {
-      if (each === to) return true;
-      for (const next of this.#next.get(each) ?? []) reached.add(next);
-    }
-    return false;
+    return reaches(this.#next, from, to);
   }
+}
+
+/** Whether the links in `next` lead from one to the other, directly or through others. */
+export function reaches<T>(next: ReadonlyMap<T, Iterable<T>>, from: T, to: T): boolean {
+  const reached = new Set([from]);
+  // The set grows while it is walked.
+  for (const each of reached) {
+    if (each === to) return true;
+    for (const one of next.get(each) ?? []) reached.add(one);
+  }
+  return false;
 }
 
 export function idsIn(resource: Resource): Set<string> {

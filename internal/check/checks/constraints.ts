@@ -11,6 +11,7 @@ import {
 } from "../../scheduler/mod.ts";
 import { ClusterCopy } from "../../status/mod.ts";
 import type { Cluster } from "../cluster.ts";
+import { reaches } from "../relations.ts";
 import { isAddress, isStorage } from "../services.ts";
 import type { Check, Found } from "../types.ts";
 import { withRole } from "./dependencies.ts";
@@ -193,18 +194,4 @@ function successorsIn({ orderings }: WorkingSet): Map<Resource, Resource[]> {
       all.map(({ after }) => after),
     ]),
   );
-}
-
-function reaches(
-  successors: ReadonlyMap<Resource, Resource[]>,
-  from: Resource,
-  to: Resource,
-): boolean {
-  const reached = new Set([from]);
-  // The set grows while it is walked.
-  for (const each of reached) {
-    if (each === to) return true;
-    for (const next of successors.get(each) ?? []) reached.add(next);
-  }
-  return false;
 }
