@@ -1,5 +1,5 @@
 import { isIP } from "node:net";
-import { fillExample } from "../../internal/config-file/mod.ts";
+import { exampleIds, fillExample } from "../../internal/config-file/mod.ts";
 import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
 import { out, UsageError } from "../../internal/tools/program/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
@@ -46,11 +46,13 @@ const LIST = [...EXAMPLES].map(([name, { about, samples = {} }]) =>
   ].join("\n"),
 );
 
-const USAGE = `Usage: muster example NAME address=ADDRESS[/LENGTH][,...] [nodes=NODE,...] [KEY=VALUE]...
+const USAGE = `Usage: muster example NAME address=ADDRESS[/LENGTH][,...] [nodes=NODE,...] [prefix=NAME] [KEY=VALUE]...
 
 Prints a commented file for 'muster apply', with this cluster's nodes and your values:
 
   muster example service unit=nginx address=192.0.2.10 > web.yaml
+
+A prefix is put before each id, so that a further service does not replace an earlier one.
 
 The examples, with their keys and defaults:
 ${LIST.join("\n")}
@@ -66,22 +68,30 @@ export async function main(argv: string[]): Promise<number> {
       `there is no example '${name}'; choose one of ${[...EXAMPLES.keys()].join(", ")}`,
     );
   const { text, samples = {} } = example;
-  const values = readValues(words, ["address", "nodes", ...Object.keys(samples)]);
+  const values = readValues(words, ["address", "nodes", "prefix", ...Object.keys(samples)]);
   const addresses = values.get("address")?.split(",") ?? [];
   const wrong = addresses.find((each) => !isAddress(each));
   if (wrong !== undefined)
     throw new UsageError(`'${wrong}' is not an address such as 192.0.2.10 or 192.0.2.10/24`);
+  const prefix = values.get("prefix");
+  if (prefix !== undefined && !/^[a-z_][\w.-]*$/i.test(prefix))
+    throw new UsageError(
+      "a prefix begins with a letter, and has only letters, digits, '-', '_' and '.'",
+    );
   const cib = await makeEnvironment().cib.read();
   const configuration = cib.ok ? cib.value.first("configuration") : null;
   const nodes = values.get("nodes")?.split(",") ?? clusterNodes(configuration);
-  const ids = new Set([...(configuration?.first("resources")?.walk() ?? [])].map(({ id }) => id));
-  const taken = { ids, prefix: values.get("unit") ?? name };
   const replacements = new Map(
     Object.entries(samples).map(([key, sample]) => [sample, values.get(key) ?? sample]),
   );
-  const filled = fillExample(text, { nodes, addresses, replacements, taken });
+  const filled = fillExample(text, { nodes, addresses, replacements, prefix });
   if (!filled.ok) throw new UsageError(filled.error);
   out(filled.value);
+  const taken = exampleIds(filled.value).filter((id) => configuration?.byId(id));
+  if (taken.length > 0)
+    complain(
+      `Warning: The cluster already has ${taken.join(", ")}, and this file would change them. For a further service, add prefix=NAME`,
+    );
   const missing = [
     ...(addresses.length === 0 ? ["address"] : []),
     ...(nodes.length === 0 ? ["nodes"] : []),

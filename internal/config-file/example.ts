@@ -18,14 +18,14 @@ export interface ExampleValues {
   addresses: string[];
   /** Other texts of the file, and what stands for them. */
   replacements: Map<string, string>;
-  /** The ids that the cluster has, and what is put before those of the file that another service uses. */
-  taken?: { ids: ReadonlySet<string>; prefix: string };
+  /** Is put before each id, for a second service of this kind. */
+  prefix?: string | undefined;
 }
 
 /** The fence devices are left out: a cluster has its own. */
 export function fillExample(
   text: string,
-  { nodes, addresses, replacements, taken }: ExampleValues,
+  { nodes, addresses, replacements, prefix }: ExampleValues,
 ): Result<string> {
   const document = parseDocument(text, { merge: true });
   const slots = resourcesOf(document, /:IPaddr2$/);
@@ -45,7 +45,7 @@ export function fillExample(
   });
   const all = new Map([...nodeReplacements(nodes), ...replacements]);
   if (all.size > 0) replaceAll(document, all);
-  if (taken !== undefined) avoidIds(document, taken.ids, taken.prefix);
+  if (prefix !== undefined) prefixIds(document, prefix);
   const entry = document.getIn(["nodes", nodes[0]]);
   if (isMap(entry))
     document.set(
@@ -53,11 +53,11 @@ export function fillExample(
       document.createNode(Object.fromEntries(nodes.map((name) => [name, entry.toJSON()]))),
     );
   for (const [at, address] of addresses.entries()) {
-    const [ip, prefix] = address.split("/");
+    const [ip, length] = address.split("/");
     // Without a length, the agent takes that of the interface's network.
     slots[at]!.value!.set(
       "parameters",
-      document.createNode({ ip, ...(prefix && { cidr_netmask: Number(prefix) }) }, { flow: true }),
+      document.createNode({ ip, ...(length && { cidr_netmask: Number(length) }) }, { flow: true }),
     );
   }
   return ok(
@@ -78,30 +78,33 @@ function resourcesOf(document: Document, agent: RegExp): Pair<Scalar, YAMLMap>[]
   return found;
 }
 
-/** A file whose ids all exist is the same service again. Any other must not take over a resource. */
-function avoidIds(document: Document, taken: ReadonlySet<string>, prefix: string): void {
+/** The ids of the resources and tags in a filled example. */
+export function exampleIds(text: string): string[] {
+  return idKeys(parseDocument(text)).map(({ value }) => String(value));
+}
+
+function idKeys(document: Document): Scalar[] {
   const keys: Scalar[] = [];
+  const tags = document.get("tags");
   visit(document, {
-    Pair(_, { key, value }) {
+    Pair(_, { key, value }, path) {
       const isResource = isMap(value) && ["agent", "group", "clone"].some((one) => value.has(one));
-      if (isResource && isScalar(key)) keys.push(key);
+      if ((isResource || path.at(-1) === tags) && isScalar(key)) keys.push(key);
     },
   });
-  const isNew = keys.some(({ value }) => !taken.has(String(value)));
-  const renamed = new Map<unknown, string>();
-  for (const key of keys) {
-    const other = `${prefix}-${key.value}`.replace(/[^\w.-]/g, "-");
-    if (!taken.has(other) && !(isNew && taken.has(String(key.value)))) continue;
-    renamed.set(key.value, other);
-    key.value = other;
-  }
-  const constraints = document.get("constraints");
-  if (!isMap(constraints)) return;
-  visit(constraints, {
-    Scalar(place, scalar) {
-      if (place !== "key") scalar.value = renamed.get(scalar.value) ?? scalar.value;
-    },
-  });
+  return keys;
+}
+
+function prefixIds(document: Document, prefix: string): void {
+  const keys = idKeys(document);
+  const renamed = new Map(keys.map(({ value }) => [value, `${prefix}-${value}`]));
+  for (const key of keys) key.value = renamed.get(key.value);
+  for (const section of [document.get("constraints"), document.get("tags")].filter(isMap))
+    visit(section, {
+      Scalar(place, scalar) {
+        if (place !== "key") scalar.value = renamed.get(scalar.value) ?? scalar.value;
+      },
+    });
 }
 
 function nodeReplacements(nodes: string[]): [string, string][] {

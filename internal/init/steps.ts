@@ -94,13 +94,8 @@ function sbdSteps(wishes: Wishes, machines: Machines): Step[] {
 
 function fencingSteps(wishes: Wishes): Step[] {
   const { fencing, nodes } = wishes;
-  const given = fencing.kind === "devices" ? fencing.devices.flat() : [];
-  // Without a third vote, the delay decides which node survives a split.
-  const needsDelay =
-    nodes.length === 2 && !wishes.arbitrator && !given.some((word) => /^(pcmk_)?delay/.test(word));
-  const delay = needsDelay ? [`pcmk_delay_base=${nodes[0]!.name}:10s`] : [];
   const create = (id: string, ...words: string[]): Step => ({
-    ...pcs("stonith create", id, ...words, ...delay),
+    ...pcs("stonith create", id, ...words),
     creates: id,
   });
   switch (fencing.kind) {

@@ -3,7 +3,7 @@ import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
 import { readWishes } from "../../cmd/init/wishes.ts";
-import { fillExample } from "../../internal/config-file/mod.ts";
+import { exampleIds, fillExample } from "../../internal/config-file/mod.ts";
 import {
   addressesOf,
   attemptOf,
@@ -62,12 +62,7 @@ test("a device's password is used, and not shown", () => {
     machines(),
     "blank",
   ).find(({ creates }) => creates)!;
-  expect(step.words.slice(3)).toEqual([
-    "fence_x",
-    "password=top secret",
-    "pcmk_host_list=a,b",
-    "pcmk_delay_base=a:10s",
-  ]);
+  expect(step.words.slice(3)).toEqual(["fence_x", "password=top secret", "pcmk_host_list=a,b"]);
   expect(stepLine(step)).not.toContain("top");
 });
 
@@ -159,29 +154,20 @@ test.each(["web-service", "haproxy", "nfs", "postgresql", "openstack"])(
   },
 );
 
-test.each([
-  ["a b --disk /dev/sdb", true],
-  ["a b --disk /dev/sdb --arbitrator c", false],
-  ["a b c --disk /dev/sdb", false],
-])("only a pair without a third vote gets a fencing delay: %s", (line, isDelayed) => {
-  const lines = stepsOf(wishesOf(line), machines(), "blank").map(stepLine).join();
-  expect(lines.includes("pcmk_delay_base=a:10s")).toBe(isDelayed);
-});
-
-test.each([
-  ["", "website address app"],
-  ["website address app", "website address app"],
-  ["website address nginx", "app-website app-address app"],
-  ["website address nginx app-website app-address app", "app-website app-address app"],
-])("an example takes over no resource of another service (%#)", (existing, ids) => {
-  const text = readFileSync(`${import.meta.dir}/../../packaging/docs/examples/web-service.yaml`);
-  const filled = fillExample(text.toString(), {
-    nodes: [],
-    addresses: [],
-    replacements: new Map([["nginx", "app"]]),
-    taken: { ids: new Set(existing.split(" ")), prefix: "app" },
-  });
-  const { resources, constraints } = parse(filled.ok ? filled.value : "");
-  const group = constraints.location[0].resource;
-  expect([...Object.keys(resources), ...Object.keys(resources[group].group)].join(" ")).toBe(ids);
-});
+test.each(["web-service", "haproxy", "nfs", "postgresql", "openstack"])(
+  "with a prefix, %s.yaml names no id of the plain file",
+  (name) => {
+    const path = `${import.meta.dir}/../../packaging/docs/examples/${name}.yaml`;
+    const values = { nodes: [], addresses: [], replacements: new Map() };
+    const [plain, second] = [values, { ...values, prefix: "second" }].map((each) => {
+      const filled = fillExample(readFileSync(path, "utf8"), each);
+      if (!filled.ok) throw new Error(filled.error);
+      return filled.value;
+    });
+    const ids = exampleIds(plain!);
+    expect(ids.length).toBeGreaterThan(2);
+    expect(exampleIds(second!)).toEqual(ids.map((id) => `second-${id}`));
+    const { constraints, tags } = parse(second!);
+    for (const id of ids) expect(JSON.stringify([constraints, tags])).not.toContain(`"${id}"`);
+  },
+);
