@@ -1,19 +1,29 @@
 /** `muster node can-stop` and `muster node recovered`. */
 import { printable } from "../../internal/base/mod.ts";
-import type { Facts } from "../../internal/overview/mod.ts";
+import type { Facts, Finding } from "../../internal/overview/mod.ts";
 import {
+  checkDoubts,
   Note,
   type Snapshot,
   unknownAmong,
-  whyNotMove,
   whyNotRecovered,
+  whyNotRely,
   whyNotStop,
 } from "../../internal/rolling/mod.ts";
 import { newFindings } from "../../internal/tools/check/mod.ts";
 import { look, NO_CLUSTER, POLL_MS, savedFindings } from "../../internal/tools/cluster/mod.ts";
 import { hasPartialView } from "../../internal/tools/crm/mod.ts";
 import { attempt, readText } from "../../internal/tools/pcs/mod.ts";
-import { out, parseWords, UsageError, writeUserFile } from "../../internal/tools/program/mod.ts";
+import {
+  errOut,
+  out,
+  parseWords,
+  UsageError,
+  writeUserFile,
+} from "../../internal/tools/program/mod.ts";
+
+/** A check also asks the fence devices, so waiting does not repeat it at every look. */
+const CHECK_PAUSE_MS = 15_000;
 
 const WAIT = { wait: { type: "string", default: "0" } } as const;
 
@@ -30,6 +40,8 @@ export async function canStop(words: string[]): Promise<number> {
   if (node === undefined || stray.length > 0)
     throw new UsageError("can-stop takes one node; see --help");
   const expendable = given["allow-down"].split(",");
+  let checked: Finding[] = [];
+  let nextCheckMs = 0;
   const met = await awaited(given.wait, async (now) => {
     if (!now.facts.nodes.some(({ name }) => name === node))
       throw new UsageError(`there is no node '${node}'; 'muster status' lists the nodes`);
@@ -37,12 +49,20 @@ export async function canStop(words: string[]): Promise<number> {
     if (unknown !== null) throw new UsageError(unknown);
     const why = whyNotStop(now, node, expendable);
     if (why !== null) return why;
-    const checked = await newFindings();
-    if (!checked.ok) return checked.error;
-    // Only root may run a check. For others, the last one has to do.
-    return whyNotMove(now, checked.value ?? savedFindings(now.facts), node, expendable);
+    if (performance.now() >= nextCheckMs) {
+      const found = await newFindings();
+      if (!found.ok) return found.error;
+      // Only root may run a check. For others, the last one has to do.
+      checked = found.value ?? savedFindings(now.facts);
+      nextCheckMs = performance.now() + CHECK_PAUSE_MS;
+    }
+    // The check takes a while, and longest if a node has died meanwhile.
+    const later = await look();
+    if (later === null) return NO_CLUSTER;
+    return whyNotStop(later, node, expendable) ?? whyNotRely(later, checked, node, expendable);
   });
   if (met === null) return 1;
+  for (const doubt of checkDoubts(checked)) errOut(`Not known: ${printable(doubt)}\n`);
   const saved =
     save === undefined ? null : attempt(() => writeUserFile(save, JSON.stringify(met.facts)));
   if (saved?.ok === false) throw new UsageError(`cannot write ${save}: ${saved.error}`);

@@ -77,11 +77,16 @@ function movedResources({ cib, now }: WorkingSet): string[] {
   return [...new Set(holding.flatMap((each) => each.get("rsc") ?? []))];
 }
 
+/** A score is no secret, whatever its resource is called. */
+function isSecretAttribute(name: string, value: string): boolean {
+  return !/^(master-|#health)/.test(name) && isSecretSetting(name, value, new Set());
+}
+
 function nodeState(working: WorkingSet, node: Node): NodeState {
   const { name, standby, maintenance } = node;
   const shown = [...node.attributes]
     .filter(([key]) => !/^(#(?!health)|fail-count-|last-failure-)/.test(key))
-    .map(([key, value]) => [key, isSecretSetting(key, value, new Set()) ? HIDDEN : value]);
+    .map(([key, value]) => [key, isSecretAttribute(key, value) ? HIDDEN : value]);
   return {
     name,
     type: typeOf(node),

@@ -21,4 +21,4 @@ export { withNodeNames } from "./ring-names.ts";
 export { FINDINGS, type FindingKind, fillIn } from "./sentences.ts";
 export { curedIn, servicesDown } from "./services-down.ts";
 export { predictSplit } from "./split.ts";
-export { partOf, VERDICT_CODES, verdictOf } from "./verdict.ts";
+export { leavesUnknown, partOf, VERDICT_CODES, verdictOf } from "./verdict.ts";

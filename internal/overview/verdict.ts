@@ -50,6 +50,10 @@ const OF_VISIBILITY: readonly string[] = [
   "no-alert",
 ];
 
+export function leavesUnknown({ kind }: Finding): boolean {
+  return INCOMPLETE.includes(kind);
+}
+
 /** Every kind that is not listed above is about the next failure, and so is a fence device that is down. */
 export function partOf({ kind, subject }: Finding, { resources }: Facts): Part {
   if (OF_VISIBILITY.includes(kind)) return "visibility";
@@ -74,7 +78,7 @@ export function assess(facts: Facts, findings: Finding[]): Assessment {
     redundancy = [],
     visibility = [],
   } = Object.groupBy(findings, (each) => partOf(each, facts));
-  const isIncomplete = findings.some(({ kind }) => INCOMPLETE.includes(kind));
+  const isIncomplete = findings.some(leavesUnknown);
   const grade = (some: Finding[]): Assessment["overall"] =>
     gradeOf(some) === "ok" && isIncomplete ? "unknown" : gradeOf(some);
   return {

@@ -1,7 +1,8 @@
 /** The two conditions of planned work on a node: it may go down, and the cluster has recovered. */
 import type { LocalTime } from "../base/mod.ts";
+import { isMoveOrBan } from "../cib/mod.ts";
 import { notRecovered, objectionTo, obstacleIn } from "../drill/mod.ts";
-import { type Facts, type Finding, judge } from "../overview/mod.ts";
+import { type Facts, type Finding, judge, leavesUnknown } from "../overview/mod.ts";
 import { unpackStatus, type WorkingSet } from "../scheduler/mod.ts";
 import {
   ClusterCopy,
@@ -46,11 +47,15 @@ export function whyNotStop(
   return obstacleIn(now.facts) ?? whyNeeded(now, node, expendable);
 }
 
+/** These are only warnings while the service runs elsewhere, but they say that it would not start on a node. */
+const CANNOT_RUN = ["agent-missing", "validation-fails", "service-config-broken"];
+
 /**
- * What the findings of `muster check` have against moving this node's resources away. The forecast
- * cannot see that another node would refuse a service's configuration, as it may after an upgrade.
+ * What the findings of `muster check` have against relying on the other nodes. The forecast cannot see
+ * that one of them would refuse a service's configuration, as it may after its upgrade. That counts
+ * even if nothing moves now, so that a bad upgrade does not spread to a further node.
  */
-export function whyNotMove(
+export function whyNotRely(
   { cib, facts, time }: Snapshot,
   checked: readonly Finding[],
   node: string,
@@ -59,12 +64,22 @@ export function whyNotMove(
   const spared = primitiveIds(unpackStatus(cib, time), expendable);
   const resources = facts.resources
     .filter(({ agent }) => !agent.startsWith("stonith:"))
-    .filter(({ id, instances }) => !spared.includes(id) && instances.some((at) => at.node === node))
+    .filter(({ id, instances }) => !spared.includes(id) && instances.length > 0)
     .map(({ id }) => id);
   const targets = facts.nodes
     .filter(({ name, state }) => name !== node && state === "online")
     .map(({ name }) => name);
-  return objectionTo({ resources, targets }, judge(facts, checked).findings);
+  const findings = judge(facts, checked).findings.map(
+    (each): Finding => (CANNOT_RUN.includes(each.kind) ? { ...each, severity: "critical" } : each),
+  );
+  return objectionTo({ resources, targets }, findings);
+}
+
+/** What the check could not find out, such as the state of a node that did not answer. */
+export function checkDoubts(checked: readonly Finding[]): string[] {
+  return checked
+    .filter(leavesUnknown)
+    .map(({ text }) => `Whether the other nodes can run the services: ${text}.`);
 }
 
 function primitiveIds(working: WorkingSet, ids: readonly string[]): string[] {
@@ -113,7 +128,7 @@ function without({ cib, votes, time }: Snapshot, node: string): ClusterCopy {
 
 /**
  * A database with two or more replicas may wait for one of them at each commit, and the CIB does not
- * say whether it does. So its last replica stays while another node's standby keeps a second one away.
+ * say whether it does. So its last replica stays while another is away.
  */
 function whyLastReplica(
   now: Snapshot,
@@ -121,23 +136,34 @@ function whyLastReplica(
   after: WorkingSet,
   expendable: readonly string[],
 ): string | null {
-  const resting = now.facts.nodes
-    .filter(({ name, state }) => state === "standby" && name !== node)
-    .map(({ name }) => name);
-  if (resting.length === 0) return null;
   const spared = primitiveIds(after, expendable);
   const alone = [...placementOf(after).values()].filter(
     ({ resource, nodes, promoted }) =>
       nodes.length === 1 && promoted.length === 1 && !spared.includes(resource),
   );
   if (alone.length === 0) return null;
-  const copy = without(now, node);
-  for (const name of resting) setNodePair(copy.cib, name, "instance_attributes", "standby", null);
-  const possible = placementOf(copy.settle());
-  const found = alone.find(({ resource }) => (possible.get(resource)?.nodes.length ?? 0) > 1);
-  return found === undefined
-    ? null
-    : `without ${node}, ${found.resource} would have no replica, which can hold up its writes. First end the standby of ${resting.join(", ")}`;
+  const [present, designed] = [unpackStatus(now.cib, now.time), asDesigned(now)].map(placementOf);
+  for (const { resource, nodes: left } of alone) {
+    const running = present!.get(resource)?.nodes ?? [];
+    const all = designed!.get(resource)?.nodes ?? [];
+    const away = all.filter((name) => name !== node && !left.includes(name));
+    if (all.length > 2 && running.includes(node))
+      return `without ${node}, ${resource} would have no replica, which can hold up its writes. First bring back its instance on ${away.join(", ")}`;
+  }
+  return null;
+}
+
+/** The cluster with all its nodes, and without standby, failures and bans. */
+function asDesigned({ cib, facts, time }: Snapshot): WorkingSet {
+  const copy = new ClusterCopy(cib, time);
+  for (const { name, type, state } of facts.nodes) {
+    if (type === "member" && state === "offline") copy.startNode(name);
+    if (isInStandby(facts, name))
+      setNodePair(copy.cib, name, "instance_attributes", "standby", null);
+  }
+  copy.clearFailures({});
+  for (const each of copy.cib.descendants("rsc_location")) if (isMoveOrBan(each)) each.remove();
+  return copy.settle();
 }
 
 /** Why the cluster is not as healthy as it was; null if it is. */

@@ -1,9 +1,10 @@
 export {
+  checkDoubts,
   isUp,
   type Snapshot,
   unknownAmong,
-  whyNotMove,
   whyNotRecovered,
+  whyNotRely,
   whyNotStop,
 } from "./conditions.ts";
 export { type Machine, Note } from "./machine.ts";

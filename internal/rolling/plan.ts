@@ -4,7 +4,14 @@ import { replicationDoubts } from "../drill/mod.ts";
 import type { Facts, Finding } from "../overview/mod.ts";
 import type { WorkingSet } from "../scheduler/mod.ts";
 import { ClusterCopy, paragraph, placementOf, setNodePair } from "../status/mod.ts";
-import { isInStandby, type Snapshot, unknownAmong, whyNotMove, whyNotStop } from "./conditions.ts";
+import {
+  checkDoubts,
+  isInStandby,
+  type Snapshot,
+  unknownAmong,
+  whyNotRely,
+  whyNotStop,
+} from "./conditions.ts";
 import type { Settings } from "./run.ts";
 
 interface Turn {
@@ -39,7 +46,7 @@ export function planOf(
     if (why !== null) return err(`${why}. See 'muster status' and 'muster rolling --help'`);
   }
   for (const node of chosen) {
-    const why = whyNotMove(now, checked, node, expendable);
+    const why = whyNotRely(now, checked, node, expendable);
     if (why !== null) return err(why);
   }
   const turns = turnsOf(now, chosen);
@@ -53,10 +60,10 @@ export function planOf(
     ...turns.map(
       ({ node, moves }, at) => `  ${at + 1}. ${node}: ${moves.join("; ") || "no service moves"}`,
     ),
-    ...paragraph(
-      "The plan cannot know:",
-      replicationDoubts(now.facts, { resources: resources.map(({ id }) => id), targets: [] }),
-    ),
+    ...paragraph("The plan cannot know:", [
+      ...replicationDoubts(now.facts, { resources: resources.map(({ id }) => id), targets: [] }),
+      ...checkDoubts(checked),
+    ]),
     ...locking.map(
       ({ id }) =>
         `Warning: ${id} does not start on a former primary until its data are copied anew. The run stops there unless your script does that; see 'muster help operate'.`,

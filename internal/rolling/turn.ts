@@ -6,12 +6,13 @@ import { unpackStatus } from "../scheduler/mod.ts";
 import { servicesLost, setNodePair } from "../status/mod.ts";
 import {
   BUSY,
+  checkDoubts,
   isInStandby,
   isUp,
   type Snapshot,
   whyNeeded,
-  whyNotMove,
   whyNotRecovered,
+  whyNotRely,
   whyNotStop,
 } from "./conditions.ts";
 import type { Machine, Note } from "./machine.ts";
@@ -105,14 +106,11 @@ class Turn {
     if (absent !== undefined) throw new TurnFailure(`${absent} is not online`);
     // If an earlier attempt has left the node in standby, the health to return to is that from before it.
     const earlier = isInStandby(this.#first, node) ? this.#note?.before : undefined;
-    const start = await this.#until(this.#first, (now) =>
-      (earlier ? whyNeeded : whyNotStop)(now, node, expendable),
-    );
-    const checked = await machine.check();
-    const objection = checked.ok
-      ? whyNotMove(start, checked.value ?? [], node, expendable)
-      : `'muster check' did not run on ${node}: ${checked.error}`;
-    if (objection !== null) throw new TurnFailure(objection);
+    const mayGo = (): Promise<Snapshot> =>
+      this.#until(this.#first, (now) => (earlier ? whyNeeded : whyNotStop)(now, node, expendable));
+    await this.#requireOthersFit(await mayGo());
+    // The check takes a while, and longest if a node has died meanwhile.
+    const start = await mayGo();
     this.#note = { started, before: earlier ?? start.facts };
     machine.writeNote(this.#note);
 
@@ -150,6 +148,16 @@ class Turn {
     if (failure === null) return;
     machine.writeNote({ ...this.#note, isDown: true });
     throw new TurnFailure(`the ${action} of ${node} failed: ${failure}`);
+  }
+
+  async #requireOthersFit(now: Snapshot): Promise<void> {
+    const checked = await this.#machine.check();
+    if (!checked.ok)
+      throw new TurnFailure(`'muster check' did not run on ${this.#node}: ${checked.error}`);
+    const findings = checked.value ?? [];
+    for (const doubt of checkDoubts(findings)) this.#machine.log(`Not known: ${doubt}`);
+    const objection = whyNotRely(now, findings, this.#node, this.#run.expendable);
+    if (objection !== null) throw new TurnFailure(objection);
   }
 
   /** The standby ends before anything is judged: if another node has died meanwhile, this one is needed. */

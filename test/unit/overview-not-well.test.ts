@@ -282,9 +282,9 @@ test("a password in a node attribute is masked", () => {
     resources: service("a"),
     event(copy) {
       copy.setAttribute("node1", "ipmi_password", "hunter2");
-      copy.setAttribute("node1", "rack", "7");
+      copy.setAttribute("node1", "master-valkey", "7");
     },
   });
   const [node] = factsOf(unpackStatus(cib, TIME), "node1").nodes;
-  expect(node!.attributes).toEqual({ ipmi_password: HIDDEN, rack: "7" });
+  expect(node!.attributes).toEqual({ ipmi_password: HIDDEN, "master-valkey": "7" });
 });

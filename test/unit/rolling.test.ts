@@ -21,7 +21,8 @@ import { unpackStatus } from "../../internal/scheduler/mod.ts";
 import { ClusterCopy, setNodePair } from "../../internal/status/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 import { paperCluster, service, TIME } from "../harness/paper-cluster.ts";
-import { replicated } from "../harness/replicated.ts";
+import { addConstraint, replicated } from "../harness/replicated.ts";
+import { inspected } from "./check/cases.ts";
 
 const RUN: Run = {
   action: "restart",
@@ -51,6 +52,7 @@ class Site {
   readonly stopped: string[] = [];
   readonly #notes = new Map<string, string>();
   script = (_node: string): string | null => null;
+  drained = (_node: string): void => {};
   checked = (_node: string): Finding[] => [];
   start = (node: string) => this.join(node);
 
@@ -82,7 +84,11 @@ class Site {
       bootId: "first",
       look: async () => (copy.isOnline(node) ? snapshot(copy.cib.clone(), node) : null),
       check: async () => ok(this.checked(node)),
-      edit: (change) => settled(copy.isOnline(node) && change(copy.cib)),
+      edit: (change) => {
+        const isChanged = copy.isOnline(node) && change(copy.cib);
+        if (readRun(copy.cib)?.step === "drain") this.drained(node);
+        return settled(isChanged);
+      },
       readNote: () => Note.nullable().parse(JSON.parse(this.#notes.get(node) ?? "null")),
       writeNote: (note) => void this.#notes.set(node, JSON.stringify(note)),
       runScript: () => settled(this.script(node)),
@@ -158,10 +164,16 @@ test("a node may not take the last replica away while another one is in standby"
   );
   for (const node of ["node1", "node2"])
     expect(whyNotStop(resting, node, [])).toBe(
-      `without ${node}, data would have no replica, which can hold up its writes. First end the standby of node3`,
+      `without ${node}, data would have no replica, which can hold up its writes. First bring back its instance on node3`,
     );
   expect(whyNotStop(resting, "node3", [])).toBeNull();
   expect(whyNotStop(resting, "node2", ["data-clone"])).toBeNull();
+});
+
+test("nor while another one is banned", () => {
+  const ban = `<rsc_location id="cli-ban-data-clone-on-node3" rsc="data-clone" node="node3" score="-INFINITY"/>`;
+  const banned = snapshot(replicated({ event: (copy) => addConstraint(copy.cib, ban) }));
+  expect(whyNotStop(banned, "node2", [])).toContain("would have no replica");
 });
 
 test("a node in standby that can hold no replica is in nobody's way", () => {
@@ -172,32 +184,41 @@ test("a node in standby that can hold no replica is in nobody's way", () => {
   expect(whyNotStop(snapshot(witness), "node2", [])).toBeNull();
 });
 
-/** As the check finds a configuration file that the service refuses on node2. */
-const REFUSED: Finding = {
-  ...finding("invalid", "fs"),
-  kind: "refused",
-  id: "refused:fs",
-  nodes: ["node2"],
-};
+const refusing = (resource: string): Finding[] =>
+  inspected({
+    resources: service(resource),
+    report: { brokenConfigs: [{ resource, file: "/a", reason: "why" }] },
+  }).findings;
 
-test("a critical finding about a service on another node stops the run before that service moves", async () => {
-  const now = snapshot(replicated());
-  expect(planOf(now, [REFUSED], [], RUN)).toMatchObject({
-    error: expect.stringContaining("refused:fs"),
+test("a node that would refuse a service's configuration stops the run before the next node", async () => {
+  const [now, refused] = [snapshot(replicated()), refusing("fs")];
+  expect(planOf(now, refused, [], RUN)).toMatchObject({
+    error: expect.stringContaining("service-config-broken:fs"),
   });
-  for (const [names, expendable] of [
-    [["node2", "node3"], []],
-    [[], ["fs"]],
-  ])
-    expect(planOf(now, [REFUSED], names!, { ...RUN, expendable: expendable! }).ok).toBe(true);
+  expect(planOf(now, refused, ["node2"], RUN).ok).toBe(true);
+  expect(planOf(now, refused, [], { ...RUN, expendable: ["fs"] }).ok).toBe(true);
   const site = new Site();
-  site.checked = () => (site.stopped.length > 0 ? [REFUSED] : []);
+  site.checked = () => (site.stopped.includes("node2") ? refused : []);
   expect(await site.run()).toMatchObject({
     state: "stopped",
-    pending: ["node1"],
-    reason: expect.stringContaining("refused:fs"),
+    reason: expect.stringContaining("service-config-broken:fs"),
   });
-  expect([site.stopped, site.standby]).toEqual([["node2", "node3"], []]);
+  expect([site.stopped, site.standby]).toEqual([["node2"], []]);
+});
+
+test("the plan says that a node has not answered the check", () => {
+  const plan = planOf(snapshot(replicated()), [finding("unchecked", "node1")], [], RUN);
+  expect(plan.ok && plan.value.lines.join()).toContain("Whether the other nodes can run");
+});
+
+test("a node that dies during the check keeps the next one from being drained", async () => {
+  const site = new Site();
+  site.checked = () => {
+    site.copy.confirmDown("node3");
+    return [];
+  };
+  site.drained = (node) => expect.unreachable(`${node} was drained`);
+  expect(await site.run()).toMatchObject({ reason: expect.stringContaining("node3 has left") });
 });
 
 test("a misspelt --allow-down is named", () => {
