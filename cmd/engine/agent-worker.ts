@@ -2,12 +2,15 @@
 import { builtinAgents } from "../../agents/mod.ts";
 import type { AgentHost, AgentRun } from "../../internal/host/agents/mod.ts";
 import { createAgentHost, protectFromOomKiller } from "../../internal/host/agents/mod.ts";
+import { keepHeapSmall } from "../../internal/host/daemon/mod.ts";
 import { rootPrefix } from "../../internal/host/os/mod.ts";
 import { systemdUnits } from "../../internal/host/systemd/mod.ts";
 import type { Cancel, Log } from "../../internal/ports/mod.ts";
 import type { AgentNews, AgentOrder } from "../../internal/tools/daemon/mod.ts";
 
 declare const self: Worker;
+
+keepHeapSmall();
 
 const tell = (news: AgentNews): void => self.postMessage(news);
 const log: Log = { write: (level, message) => tell({ type: "log", level, message }) };

@@ -7,6 +7,7 @@ import { dirname } from "node:path";
 import { z } from "zod";
 import { Limits } from "../../internal/base/mod.ts";
 import { callEngine } from "../../internal/host/clients/mod.ts";
+import { keepHeapSmall } from "../../internal/host/daemon/mod.ts";
 import { forgetZone, Paths, underRoot } from "../../internal/host/os/mod.ts";
 import { type CibReply, needsRing } from "../../internal/node/mod.ts";
 import type { EngineStandIn } from "../../internal/pcs/mod.ts";
@@ -68,6 +69,7 @@ async function serve(request: Request): Promise<Response> {
   }
 }
 
+keepHeapSmall();
 useCommands(commands);
 const socket = underRoot(Paths.toolSocket);
 // Queries run with the engine's rights, so only its own user and root may reach the socket.

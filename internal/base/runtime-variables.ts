@@ -51,7 +51,13 @@ const COMPILERS = { BUN_JSC_thresholdForJITAfterWarmUp: "10000", BUN_JSC_useFTLJ
  * By default the allocator gives free pages back to the kernel ten times a second, and takes them
  * again for the next packet. That was a third of the ring's processor time at rest.
  */
-const ALLOCATOR = { MIMALLOC_PURGE_DELAY: "3000", MIMALLOC_PURGE_HOLES_MIN_INTERVAL: "3000" };
+const ALLOCATOR = {
+  MIMALLOC_PURGE_DELAY: "3000",
+  MIMALLOC_PURGE_HOLES_MIN_INTERVAL: "3000",
+  // These two count in that interval. With their defaults, a freed copy of the CIB would stay for 13 minutes.
+  MIMALLOC_PURGE_HOLES_FULL_EVERY: "2",
+  MIMALLOC_PURGE_HOLES_LARGE_FLOOR_EPOCHS: "8",
+};
 
 /** Every process of ours starts with these. */
 export const RUNTIME_SETTINGS: Readonly<Record<string, string>> = {

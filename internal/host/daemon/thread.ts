@@ -1,3 +1,5 @@
+import { keepHeapSmall } from "./garbage.ts";
+
 type Reply<Result> = { result: Result } | { error: string };
 
 /**
@@ -41,6 +43,7 @@ declare const self: Worker;
 
 /** The worker's side of a {@link Thread}. */
 export function serveJobs<Job, Result>(work: (job: Job) => Result): void {
+  keepHeapSmall();
   self.onmessage = ({ data }: MessageEvent<Job>) => {
     try {
       self.postMessage({ result: work(data) });
