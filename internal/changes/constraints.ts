@@ -1,7 +1,8 @@
+import { type Message, say } from "../events/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /** What a constraint says, in the words of the pcs command that creates it. */
-export function constraintSummary(constraint: Element): string {
+export function constraintSummary(constraint: Element): Message {
   const get = (name: string): string | null => constraint.get(name);
   const sets = constraint.elements("resource_set").map((set) => {
     const members = set.elements("resource_ref").map(({ id }) => id);
@@ -13,23 +14,35 @@ export function constraintSummary(constraint: Element): string {
       return locationSummary(constraint, resource);
     case "rsc_colocation": {
       const primary = withRole(get("with-rsc"), constraint, "with-rsc");
-      return `${resource}${sets.length > 0 ? "" : ` with ${primary}`}, score ${get("score") ?? 0}`;
+      const score = get("score") ?? 0;
+      return sets.length > 0
+        ? say("edit.colocated-sets", { sets: resource, score })
+        : say("edit.colocated", { resource, primary, score });
     }
     case "rsc_order": {
       const first = get("first-action") ?? "start";
-      const steps = `${first} ${get("first")}, then ${get("then-action") ?? first} ${get("then")}`;
-      return sets.length > 0 ? `order of ${resource}` : steps;
+      const steps = say("edit.order", {
+        firstAction: first,
+        first: get("first") ?? "",
+        thenAction: get("then-action") ?? first,
+        second: get("then") ?? "",
+      });
+      return sets.length > 0 ? say("edit.ordered-sets", { sets: resource }) : steps;
     }
     default:
-      return `${resource} needs ticket ${get("ticket")}, loss-policy=${get("loss-policy") ?? "stop"}`;
+      return say("edit.needs-ticket", {
+        resource,
+        ticket: get("ticket") ?? "",
+        policy: get("loss-policy") ?? "stop",
+      });
   }
 }
 
-function locationSummary(constraint: Element, resource: string): string {
+function locationSummary(constraint: Element, resource: string): Message {
   const [node, score] = [constraint.get("node"), constraint.get("score") ?? ""];
-  if (node === null) return `${resource} is placed by a rule`;
-  if (score === "-INFINITY") return `${resource} is banned from ${node}`;
-  return `${resource} ${score.startsWith("-") ? "avoids" : "prefers"} ${node}, score ${score}`;
+  if (node === null) return say("edit.placed-by-rule", { resource });
+  if (score === "-INFINITY") return say("edit.is-banned", { resource, node });
+  return say(score.startsWith("-") ? "edit.avoids" : "edit.prefers", { resource, node, score });
 }
 
 function withRole(resource: string | null, constraint: Element, attribute: string): string {

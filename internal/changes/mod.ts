@@ -1,2 +1,2 @@
 export { changeSummary } from "./summary.ts";
-export { editText, isResource, isSetting, type Wording, wordingOf } from "./wording.ts";
+export { editMessage, isResource, isSetting, type Wording, wordingOf } from "./wording.ts";

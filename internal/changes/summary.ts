@@ -1,8 +1,9 @@
 /** What a change of the configuration did, for the log. */
 import { sameElement } from "../cib/mod.ts";
+import { english, messageKey, say } from "../events/mod.ts";
 import { isSecretSetting, lineWithoutSecrets } from "../secrets/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import { editText, isResource, isSetting, wordingOf } from "./wording.ts";
+import { editMessage, hasSameDetail, isResource, isSetting, wordingOf } from "./wording.ts";
 
 const MOST_EDITS = 10;
 const LONGEST_EDIT = 200;
@@ -72,15 +73,19 @@ function holderOf(element: Element): Element | null {
 function differs(before: Element, after: Element): boolean {
   if (after.parent?.name === "constraints") return !sameElement(before, after);
   const [a, b] = [wordingOf(before), wordingOf(after)];
-  return a.subject !== b.subject || a.detail !== b.detail;
+  return messageKey(a.subject) !== messageKey(b.subject) || !hasSameDetail(a, b);
 }
 
 function maskedText(before: Element | null, after: Element | null): string {
   const [old, now] = [before && wordingOf(before), after && wordingOf(after)];
   const isMasked = now !== null && [before, after].some((each) => each && mayBeSecret(each));
   const text = isMasked
-    ? `${old === null ? now.verbs[0] : "changed"} ${now.subject} (the value is not logged)`
-    : lineWithoutSecrets(editText(old, now).slice(0, 2 * LONGEST_EDIT));
+    ? english(
+        say("edit.not-logged", {
+          edit: say(`edit.${old === null ? now.verbs[0] : "changed"}`, { subject: now.subject }),
+        }),
+      )
+    : lineWithoutSecrets(english(editMessage(old, now)).slice(0, 2 * LONGEST_EDIT));
   return text.length > LONGEST_EDIT ? `${text.slice(0, LONGEST_EDIT)}...` : text;
 }
 

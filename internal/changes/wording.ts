@@ -1,19 +1,21 @@
 /** Describes a change of the configuration by what the administrator did: "moved web to node2". */
+
 import { isTrue } from "../base/mod.ts";
 import { isApplyStop, ROLLING_SET } from "../cib/mod.ts";
+import { type Code, type Message, say } from "../events/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { constraintSummary } from "./constraints.ts";
 
 /** The words for one element of the configuration. */
 export interface Wording {
   /** `parameter port of web`, `constraint web-with-db`. */
-  subject: string;
+  subject: Message;
   /** Its value, or a summary of its attributes. */
-  detail: string;
+  detail: string | Message;
   /** The verbs for adding and for removing it. */
-  verbs: readonly [string, string];
+  verbs: typeof SET | typeof ADDED | typeof CREATED;
   /** If pcs has a command of its own for it: what that command does, and what its opposite does. */
-  command?: readonly [string, string];
+  command?: readonly [Message, Message];
 }
 
 const SET = ["set", "removed"] as const;
@@ -35,17 +37,23 @@ export function isSetting(element: Element): boolean {
 }
 
 /** `before` is null for a setting that was added, and `after` for one that was removed. */
-export function editText(before: Wording | null, after: Wording | null): string {
-  if (after === null) return before!.command?.[1] ?? `${before!.verbs[1]} ${before!.subject}`;
-  const { subject, detail, verbs, command } = after;
+export function editMessage(before: Wording | null, after: Wording | null): Message {
+  if (after === null)
+    return before!.command?.[1] ?? say(`edit.${before!.verbs[1]}`, { subject: before!.subject });
+  const { subject, detail: to, verbs, command } = after;
   if (command !== undefined) return command[0];
-  if (before === null)
-    return verbs === SET
-      ? `set ${subject} to ${detail}`
-      : `${verbs[0]} ${subject}${detail === "" ? "" : ` (${detail})`}`;
-  return before.detail === detail
-    ? `changed ${subject}`
-    : `changed ${subject} from '${before.detail}' to '${detail}'`;
+  if (before === null) {
+    if (verbs[0] === "set") return say("edit.set-to", { subject, to });
+    const edit = say(`edit.${verbs[0]}`, { subject });
+    return to === "" ? edit : say("edit.with-detail", { edit, to });
+  }
+  return hasSameDetail(before, after)
+    ? say("edit.changed", { subject })
+    : say("edit.changed-to", { subject, from: before.detail, to });
+}
+
+export function hasSameDetail(a: Wording, b: Wording): boolean {
+  return JSON.stringify(a.detail) === JSON.stringify(b.detail);
 }
 
 export function wordingOf(element: Element): Wording {
@@ -63,23 +71,36 @@ export function wordingOf(element: Element): Wording {
   return { subject, detail, verbs: ADDED };
 }
 
-const KINDS: Record<string, string> = {
-  master: "promotable clone",
-  "fencing-level": "fencing level",
-  recipient: "alert recipient",
-  acl_role: "ACL role",
-  acl_permission: "ACL permission",
-  acl_target: "ACL user",
-  acl_group: "ACL group",
+const KINDS: Record<string, Extract<Code, `edit.kind.${string}`>> = {
+  master: "edit.kind.promotable-clone",
+  "fencing-level": "edit.kind.fencing-level",
+  recipient: "edit.kind.alert-recipient",
+  acl_role: "edit.kind.acl-role",
+  acl_permission: "edit.kind.acl-permission",
+  acl_target: "edit.kind.acl-user",
+  acl_group: "edit.kind.acl-group",
+  group: "edit.kind.group",
+  clone: "edit.kind.clone",
+  node: "edit.kind.node",
+  alert: "edit.kind.alert",
+  tag: "edit.kind.tag",
+  template: "edit.kind.template",
 };
 
-function nameOf(element: Element): string {
+function nameOf(element: Element): Message {
   const { name, id, parent } = element;
   if (name === "primitive")
-    return `${element.get("class") === "stonith" ? "fence device" : "resource"} ${id}`;
-  if (name === "op") return `the ${element.get("name")} operation of ${parent?.parent?.id}`;
-  if (name === "obj_ref") return `${id} in tag ${parent?.id}`;
-  return `${KINDS[name] ?? name} ${element.get("uname") ?? id}`;
+    return element.get("class") === "stonith"
+      ? say("edit.fence-device", { id })
+      : say("edit.resource", { id });
+  if (name === "op")
+    return say("edit.operation", {
+      task: element.get("name") ?? "",
+      resource: parent?.parent?.id ?? "",
+    });
+  if (name === "obj_ref") return say("edit.tagged", { id, tag: parent?.id ?? "" });
+  const [kind, shown] = [KINDS[name], element.get("uname") ?? id];
+  return kind === undefined ? say("edit.element", { name, id: shown }) : say(kind, { id: shown });
 }
 
 function agentOf(primitive: Element): string {
@@ -87,10 +108,10 @@ function agentOf(primitive: Element): string {
   return parts.join(":") || `template ${primitive.get("template")}`;
 }
 
-const OF_SECTION: Record<string, string> = {
+const OF_SECTION: Record<string, "property" | "resource-default" | "operation-default"> = {
   crm_config: "property",
-  rsc_defaults: "resource default",
-  op_defaults: "operation default",
+  rsc_defaults: "resource-default",
+  op_defaults: "operation-default",
 };
 
 function pairWording(pair: Element): Wording {
@@ -101,8 +122,8 @@ function pairWording(pair: Element): Wording {
   const kind = OF_SECTION[holder.name];
   const subject =
     kind === undefined
-      ? `${set.name === "utilization" ? "utilization " : ""}${name} of ${owner}`
-      : `${kind} ${name}`;
+      ? say(set.name === "utilization" ? "edit.utilization-of" : "edit.setting-of", { name, owner })
+      : say(`edit.${kind}`, { name });
   const isOption = set.name === "meta_attributes" || holder.name === "node";
   // A set with a rule applies only at times, or on some nodes.
   const isSwitch = (isOption && kind === undefined) || kind === "property";
@@ -110,23 +131,45 @@ function pairWording(pair: Element): Wording {
   return { subject, detail, verbs: SET, ...(command && { command }) };
 }
 
-function commandOf(name: string, value: string, owner: string): Wording["command"] {
+function commandOf(name: string, value: string, owner: string | Message): Wording["command"] {
   /** Removing the value that is the default anyway changes nothing. */
-  const either = (isOn: boolean, on: string, off: string): Wording["command"] =>
-    isOn ? [on, off] : [off, `removed ${name}=${value}${owner && ` from ${owner}`}`];
+  const either = (isOn: boolean, on: Message, off: Message): Wording["command"] =>
+    isOn
+      ? [on, off]
+      : [
+          off,
+          owner === ""
+            ? say("edit.removed-value", { name, text: value })
+            : say("edit.removed-value-from", { name, text: value, owner }),
+        ];
   switch (name) {
     case "target-role":
       if (!/^(stopped|started)$/i.test(value)) return undefined;
-      return either(/^stopped$/i.test(value), `disabled ${owner}`, `enabled ${owner}`);
+      return either(
+        /^stopped$/i.test(value),
+        say("edit.disabled", { owner }),
+        say("edit.enabled", { owner }),
+      );
     case "is-managed":
-      return either(!isTrue(value), `made ${owner} unmanaged`, `made ${owner} managed`);
+      return either(
+        !isTrue(value),
+        say("edit.unmanaged", { owner }),
+        say("edit.managed", { owner }),
+      );
     case "standby":
     case "maintenance":
-      return either(isTrue(value), `put ${owner} in ${name}`, `took ${owner} out of ${name}`);
+      return either(
+        isTrue(value),
+        say("edit.put-in", { owner, mode: name }),
+        say("edit.took-out", { owner, mode: name }),
+      );
     case "maintenance-mode":
-      return either(isTrue(value), "turned maintenance mode on", "turned maintenance mode off");
+      return either(isTrue(value), say("edit.maintenance-on"), say("edit.maintenance-off"));
     case "last-lrm-refresh":
-      return ["cleaned up or refreshed resources", `removed property ${name}`];
+      return [
+        say("edit.cleaned-up"),
+        say("edit.removed", { subject: say("edit.property", { name }) }),
+      ];
     default:
       return undefined;
   }
@@ -136,23 +179,23 @@ function commandOf(name: string, value: string, owner: string): Wording["command
 function constraintWording(constraint: Element): Wording {
   const { id } = constraint;
   const wording = {
-    subject: `constraint ${id}`,
+    subject: say("edit.constraint", { id }),
     detail: constraintSummary(constraint),
     verbs: ADDED,
   };
-  const resource = constraint.get("rsc");
+  const resource = constraint.get("rsc") ?? "";
   const node = constraint.get("node") ?? constraint.descendants("expression")[0]?.get("value");
   const isPromoted = /^(promoted|master)$/i.test(constraint.get("role") ?? "");
-  const what = isPromoted ? `the promoted role of ${resource}` : resource;
+  const what = isPromoted ? say("edit.promoted-role", { resource }) : resource;
   if (node && id === `cli-prefer-${resource}`)
     return {
       ...wording,
-      command: [`moved ${what} to ${node}`, `cleared the move of ${what} to ${node}`],
+      command: [say("edit.moved", { what, node }), say("edit.move-cleared", { what, node })],
     };
-  if (id === `cli-ban-${resource}-on-${node}`)
+  if (node && id === `cli-ban-${resource}-on-${node}`)
     return {
       ...wording,
-      command: [`banned ${what} from ${node}`, `cleared the ban of ${what} from ${node}`],
+      command: [say("edit.banned", { what, node }), say("edit.ban-cleared", { what, node })],
     };
   return wording;
 }

@@ -1,6 +1,6 @@
 /** Tries the command of each finding on a copy of the cluster, now and under each single failure. */
 
-import { asMessage } from "../events/mod.ts";
+import { joined, type Message, say } from "../events/mod.ts";
 import type { Finding } from "../overview/mod.ts";
 import { messagesOf, sentencesOf } from "../overview/mod.ts";
 import {
@@ -9,6 +9,7 @@ import {
   interruptions,
   type Losses,
   newLosses,
+  warningMessage,
 } from "../status/mod.ts";
 import type { Cluster } from "./cluster.ts";
 import { clusterOf, withSurvey } from "./cluster.ts";
@@ -24,7 +25,7 @@ const MOST_SIMULATED_PLACES = 10_000;
 /** The other nouns of pcs change the nodes' files and services, which the scheduler does not see. */
 const OF_THE_CIB = ["constraint", "node", "property", "resource", "stonith"];
 
-const NOT_TRIED = "This command could not be simulated, so run it with --dry-run first.";
+const NOT_TRIED = say("advice.not-tried");
 
 /** The same findings, whose advice also says what its command would interrupt. A command that can cost data is left out. */
 export async function withTriedAdvice(
@@ -39,13 +40,13 @@ export async function withTriedAdvice(
     const verdict = verdicts.get(finding.fix) ?? (await trials.judge(commandsOf(finding)));
     verdicts.set(finding.fix, verdict);
     const messages = messagesOf(finding);
-    const note = asMessage(verdict.notes.join(" "));
-    const advice = verdict.notes.length === 0 ? messages.next : withNote(messages.next, note);
+    const note = joined("sentences", verdict.notes);
+    const advice = note === null ? messages.next : withNote(messages.next, note);
     const withheld = { command: [], commands: undefined, fix: "" };
-    const next = verdict.isHarmful ? note : advice;
+    const next = verdict.isHarmful ? note! : advice;
     tried.push({
       ...finding,
-      ...sentencesOf({ ...messages, next }),
+      ...sentencesOf({ ...messages, next }, messages.detail ?? finding.detail),
       ...(verdict.isHarmful && withheld),
     });
   }
@@ -59,7 +60,7 @@ function commandsOf({ command, commands }: Finding): string[][] {
 }
 
 interface Verdict {
-  notes: string[];
+  notes: Message[];
   isHarmful?: boolean;
 }
 
@@ -89,10 +90,7 @@ class Trials {
     const harm = coded.find(costsData);
     if (harm !== undefined)
       return {
-        notes: [
-          "Repair the other findings first, because the usual command is not safe now.",
-          harm.text,
-        ],
+        notes: [say("advice.not-safe"), warningMessage(harm)],
         isHarmful: true,
       };
     // The ring's votes are those from before the command, which may start a node.
@@ -106,7 +104,7 @@ class Trials {
     const effects = [
       ...caused
         .filter(({ action }) => action === "fence")
-        .map(({ node }) => `${node} would be fenced`),
+        .map(({ node }) => say("advice.would-be-fenced", { node })),
       ...interruptions(cluster.working, after.working, caused),
     ];
     const simulates = this.#afford(2 * cluster.working.nodes.length);
@@ -116,13 +114,9 @@ class Trials {
     }
     return {
       notes: [
-        ...(effects.length > 0 ? [`With this command, ${effects.join("; ")}.`] : []),
-        ...coded.map(({ text }) => text),
-        ...(simulates
-          ? []
-          : [
-              "The command's effect on failovers was not simulated, so run the check again afterwards.",
-            ]),
+        ...(effects.length > 0 ? [say("advice.effects", { effects })] : []),
+        ...coded.map(warningMessage),
+        ...(simulates ? [] : [say("advice.failovers-not-simulated")]),
       ],
     };
   }

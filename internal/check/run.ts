@@ -31,12 +31,14 @@ function findingOf<Input>(check: Check<Input>, found: Found): Finding {
     subject,
     nodes: found.nodes ?? [],
     resources: found.resources ?? [],
-    detail: found.detail ?? "",
-    ...sentencesOf({
-      text: asMessage(found.text),
-      effect: asMessage(found.effect ?? check.effect),
-      next: limit === undefined ? next : withNote(next, say("known-limit", { limit })),
-    }),
+    ...sentencesOf(
+      {
+        text: asMessage(found.text),
+        effect: asMessage(found.effect ?? check.effect),
+        next: limit === undefined ? next : withNote(next, say("known-limit", { limit })),
+      },
+      found.detail ?? "",
+    ),
     command,
     ...(commands && { commands }),
     fix:

@@ -1,6 +1,7 @@
 /** Every check, and how all of them are run on a cluster. */
 
-import { type Finding, gravestFirst } from "../overview/mod.ts";
+import { nameList, say } from "../events/mod.ts";
+import { type Finding, gravestFirst, messagesOf, sentencesOf } from "../overview/mod.ts";
 import { AGENT_CHECKS } from "./checks/agents.ts";
 import { CONSTRAINT_CHECKS } from "./checks/constraints.ts";
 import { DEPENDENCY_CHECKS } from "./checks/dependencies.ts";
@@ -17,7 +18,6 @@ import { Simulator, type SingleFailure, singleFailures } from "./failures.ts";
 import { runChecks } from "./run.ts";
 import { STORAGE_CHECKS } from "./storage-settings.ts";
 import { TAKE_OVER_CHECKS } from "./take-over.ts";
-import { listed } from "./text.ts";
 import type { Check } from "./types.ts";
 
 const OF_CLUSTER = {
@@ -74,7 +74,9 @@ function reported({ reports }: Cluster): Finding[] {
   return [...Map.groupBy(all, ({ finding }) => `${finding.id} ${finding.text}`).values()].map(
     (same) => {
       const nodes = same.map(({ node }) => node);
-      return { ...same[0]!.finding, nodes, detail: `on ${listed(nodes)}` };
+      const { finding } = same[0]!;
+      const detail = say("detail.on-nodes", { nodes: nameList(nodes) });
+      return { ...finding, ...sentencesOf(messagesOf(finding), detail), nodes };
     },
   );
 }

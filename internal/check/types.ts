@@ -41,7 +41,11 @@ export interface Facts extends MachineFacts {
 
 /** One place where a check has found its problem. What it leaves out is taken from the check. */
 export interface Found
-  extends Partial<Omit<Finding, "id" | "kind" | "text" | "effect" | "next" | "messages">> {
+  extends Partial<
+    Omit<Finding, "id" | "kind" | "text" | "effect" | "next" | "detail" | "messages">
+  > {
+  /** A string is quoted from elsewhere, or only lists names and values. */
+  detail?: string | Message | null;
   text: string | Message;
   effect?: string | Message;
   next?: string | Message;

@@ -1,9 +1,15 @@
+import { CHINESE_EDITS } from "./chinese-edits.ts";
+import { CHINESE_EXPLANATIONS } from "./chinese-explanations.ts";
 import { CHINESE_FINDINGS } from "./chinese-findings.ts";
+import { CHINESE_FORECASTS } from "./chinese-forecasts.ts";
 import type { ENGLISH } from "./english.ts";
 
 /** The same messages in simplified Chinese. `[name]` is a value that is looked up in {@link CHINESE_TERMS}. */
 export const CHINESE: Record<keyof typeof ENGLISH, string> = {
   ...CHINESE_FINDINGS,
+  ...CHINESE_EDITS,
+  ...CHINESE_FORECASTS,
+  ...CHINESE_EXPLANATIONS,
 
   // Parts of other messages
   verbatim: "{text}",
@@ -14,6 +20,10 @@ export const CHINESE: Record<keyof typeof ENGLISH, string> = {
   sentences: "{first}{second}",
   because: "{what}：{why}",
   and: "{first} 和 {second}",
+  comma: "{first}，{second}",
+  "comma-and": "{first}，并且{second}",
+  aside: "{what}（{detail}）",
+  "full-stop": "{clause}。",
 
   // The daemons' log
   "engine-started": "节点 {node}（{id}）上的 pacemakerd 已启动",
@@ -204,7 +214,7 @@ export const CHINESE: Record<keyof typeof ENGLISH, string> = {
   "hidden-by-acls": "未显示原因和更改，因为 ACL 对你隐藏了部分 CIB。",
 };
 
-/** Words of Pacemaker's interfaces. Any other stays as it is. */
+/** Fixed words of Pacemaker's interfaces, and of what nodes report about agents. Any other stays as it is. */
 export const CHINESE_TERMS = new Map(
   Object.entries({
     start: "启动",
@@ -219,6 +229,32 @@ export const CHINESE_TERMS = new Map(
     "Error occurred": "发生错误",
     "Timed out": "超时",
     "Not installed": "未安装",
+    Started: "已启动",
+    Stopped: "已停止",
+    Promoted: "主",
+    Unpromoted: "从",
+    standby: "待机",
+    maintenance: "维护",
+    Start: "启动",
+    Stop: "停止",
+    Move: "移动",
+    Migrate: "迁移",
+    Recover: "恢复",
+    Restart: "重启",
+    Reload: "重新加载",
+    Promote: "提升",
+    Demote: "降级",
+    "node availability": "节点可用性",
+    "resource definition change": "资源定义已更改",
+    "no quorum": "没有法定票数",
+    "node is unclean": "节点状态不明",
+    "peer is no longer part of the cluster": "该节点已不在集群中",
+    "peer is unexpectedly down": "该节点意外停机",
+    "peer has not been seen by the cluster": "集群从未见过该节点",
+    "is not installed": "未安装",
+    "is not executable": "不可执行",
+    "is masked": "已被屏蔽",
+    "cannot be loaded": "无法加载",
     unset: "未设置",
     granted: "已授予",
     revoked: "已撤销",

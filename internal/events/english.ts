@@ -1,8 +1,14 @@
+import { ENGLISH_EDITS } from "./english-edits.ts";
+import { ENGLISH_EXPLANATIONS } from "./english-explanations.ts";
 import { ENGLISH_FINDINGS } from "./english-findings.ts";
+import { ENGLISH_FORECASTS } from "./english-forecasts.ts";
 
 /** The English of each message, by its code. `{name}` stands for a value. Codes are part of the API, and never change. */
 export const ENGLISH = {
   ...ENGLISH_FINDINGS,
+  ...ENGLISH_EDITS,
+  ...ENGLISH_FORECASTS,
+  ...ENGLISH_EXPLANATIONS,
 
   // Parts of other messages
   verbatim: "{text}",
@@ -13,6 +19,10 @@ export const ENGLISH = {
   sentences: "{first} {second}",
   because: "{what}: {why}",
   and: "{first} and {second}",
+  comma: "{first}, {second}",
+  "comma-and": "{first}, and {second}",
+  aside: "{what} ({detail})",
+  "full-stop": "{clause}.",
 
   // The daemons' log
   "engine-started": "pacemakerd started on node {node} (id {id})",

@@ -63,6 +63,33 @@ export function nameList(names: readonly string[]): Value {
     : say("and", { first: names.slice(0, -1), second: names.at(-1)! });
 }
 
+/** `a; b`, with each clause once. Null without any. */
+export function clauses(messages: readonly Message[]): Message | null {
+  const items = [...new Map(messages.map((message) => [english(message), message])).values()];
+  return items.length > 1 ? say("list", { items }) : (items[0] ?? null);
+}
+
+/** `a, b`, `a, and b`, or one sentence after the other. Null without any. */
+export function joined(
+  by: "comma" | "comma-and" | "sentences",
+  messages: readonly Message[],
+): Message | null {
+  if (messages.length < 2) return messages[0] ?? null;
+  // In halves, so that a long list does not nest deeply.
+  const half = messages.length >> 1;
+  const [first, second] = [messages.slice(0, half), messages.slice(half)];
+  return say(by, { first: joined(by, first)!, second: joined(by, second)! });
+}
+
+/** Whether a message with one of these codes is part of it, at any depth. */
+export function hasCode(value: Value, codes: readonly Code[]): boolean {
+  if (typeof value !== "object") return false;
+  if ("code" in value && codes.includes(value.code)) return true;
+  return ("code" in value ? Object.values(value.values) : value).some((each) =>
+    hasCode(each, codes),
+  );
+}
+
 /** A sentence that has no code yet becomes a message with the code `english`. */
 export function asMessage(said: string | Message): Message {
   return typeof said === "string"

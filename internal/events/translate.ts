@@ -2,15 +2,15 @@ import { CHINESE, CHINESE_TERMS } from "./chinese.ts";
 import { english, type Message, valueText } from "./message.ts";
 
 /**
- * A message in Chinese. Parts with the code `english` come from modules that have no codes yet, and are
- * given to `translate`. If that returns null for one, the whole message stays English.
+ * A message in Chinese. A part with the code `english` has no code of its own. Unless it is one of the
+ * terms, the whole message stays English.
  */
-export function chinese(message: Message, translate: (text: string) => string | null): string {
+export function chinese(message: Message): string {
   let isComplete = true;
   const render = ({ code, values }: Message): string => {
     if (code === "english") {
-      const text = translate(String(values["text"]));
-      isComplete &&= text !== null;
+      const text = CHINESE_TERMS.get(String(values["text"]));
+      isComplete &&= text !== undefined;
       return text ?? "";
     }
     return CHINESE[code].replace(/\{(\w+)\}|\[(\w+)\]/g, (_, name?: string, term?: string) => {

@@ -27,7 +27,7 @@ export {
   canFenceWith,
   livesOnDisks,
   othersCanFence,
-  outOfReachText,
+  outOfReach,
   plansWith,
   watchdogLimitMs,
 } from "./reach.ts";

@@ -1,4 +1,5 @@
 import { propertiesAt, type RuleInput } from "../cib/mod.ts";
+import { type Message, say } from "../events/mod.ts";
 import { isSbdAgent } from "../sbd/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import {
@@ -90,8 +91,8 @@ export function othersCanFence(
   return [helpers.slice(0, 1), helpers].some((some) => canBeFenced(cib, target, some, now, "off"));
 }
 
-export function outOfReachText(nodes: readonly string[]): string {
-  return `No other node could fence ${nodes.join(", ")}. If such a node fails, its resources are not recovered.`;
+export function outOfReach(nodes: readonly string[]): Message {
+  return say("forecast.fencing-lost", { nodes });
 }
 
 /** The longest timeout of its watchdog with which a node's daemon runs; Infinity if it needs none. */

@@ -1,5 +1,5 @@
 import { shell } from "../base/mod.ts";
-import { asMessage, english, say } from "../events/mod.ts";
+import { asMessage, english, type Message, say } from "../events/mod.ts";
 import type { Finding } from "./model.ts";
 import { FINDINGS, type FindingKind } from "./sentences.ts";
 
@@ -10,7 +10,7 @@ export function finding(
   kind: FindingKind,
   subject = "",
   command: string[] = [],
-  detail = "",
+  detail: string | Message = "",
 ): Finding {
   const [severity, about] = FINDINGS[kind];
   const named = subject === "" ? [] : [subject];
@@ -22,12 +22,14 @@ export function finding(
     subject,
     nodes: isResource ? [] : named,
     resources: isResource ? named : [],
-    ...sentencesOf({
-      text: say(`${kind}.text`, { subject }),
-      effect: asMessage(""),
-      next: say(`${kind}.next`),
-    }),
-    detail,
+    ...sentencesOf(
+      {
+        text: say(`${kind}.text`, { subject }),
+        effect: asMessage(""),
+        next: say(`${kind}.next`),
+      },
+      detail,
+    ),
     command,
     fix: command.length === 0 ? "" : shell`pcs ${command}`,
   };
@@ -35,9 +37,20 @@ export function finding(
 
 type Messages = NonNullable<Finding["messages"]>;
 
-export function sentencesOf(messages: Messages): Pick<Finding, keyof Messages | "messages"> {
-  const { text, effect, next } = messages;
-  return { text: english(text), effect: english(effect), next: english(next), messages };
+/** A `detail` that is a string is quoted from elsewhere, or only lists names and values. */
+export function sentencesOf(
+  { text, effect, next }: Messages,
+  detail: string | Message,
+): Pick<Finding, keyof Messages | "messages"> {
+  const sentences = { text: english(text), effect: english(effect), next: english(next) };
+  return typeof detail === "string"
+    ? { ...sentences, messages: { text, effect, next }, detail }
+    : // A detail is printed in brackets, so it has no full stop.
+      {
+        ...sentences,
+        messages: { text, effect, next, detail },
+        detail: english(detail).replace(/\.$/, ""),
+      };
 }
 
 /** A result that an earlier release has saved has only the sentences. */

@@ -1,3 +1,4 @@
+import { say } from "../events/mod.ts";
 import { SURVIVES } from "../qdevice/mod.ts";
 import { diskStateText } from "../sbd/mod.ts";
 import { isAcknowledged } from "./acknowledged.ts";
@@ -103,7 +104,7 @@ function ofVotes({ ring, nodes, seenFrom }: Facts): Finding[] {
   if (total < expected) return [finding("votes-missing", "", [], `${total}/${expected}`)];
   // This node counts all votes even if the device gives another node none.
   return ring.device?.survives === SURVIVES.arbitrator
-    ? [finding("votes-missing", "", [], "the quorum device does not vote on another node")]
+    ? [finding("votes-missing", "", [], say("detail.device-does-not-vote"))]
     : [];
 }
 

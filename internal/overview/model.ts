@@ -221,7 +221,9 @@ export const Finding = z
     detail: z.string(),
     effect: z.string().describe("What would happen; empty where the text says it"),
     next: z.string(),
-    messages: z.object({ text: Coded, effect: Coded, next: Coded }).optional(),
+    messages: z
+      .object({ text: Coded, effect: Coded, next: Coded, detail: Coded.optional() })
+      .optional(),
     command: names.describe("Words after `pcs`; empty where no pcs command helps"),
     commands: z
       .array(names)

@@ -37,6 +37,18 @@ export const Explanation = z
         reasons: z.array(z.object({ score: z.string(), because: z.string() })),
       }),
     ),
+    messages: z.object({
+      summary: Coded,
+      remarks: z.array(Coded),
+      to_change: z.array(Coded),
+      nodes: z.array(
+        z.object({
+          why_not: Coded.nullable(),
+          to_change: z.array(Coded),
+          reasons: z.array(z.object({ score: z.string(), because: Coded })),
+        }),
+      ),
+    }),
   })
   .meta({ id: "Explanation" });
 export type Explanation = z.infer<typeof Explanation>;

@@ -1,3 +1,4 @@
+import { say } from "../events/mod.ts";
 import { finding } from "./finding.ts";
 import type { Facts, Finding, ResourceState } from "./model.ts";
 import { isSteady, serves } from "./resources.ts";
@@ -38,7 +39,12 @@ export function* ofResource(facts: Facts, resource: ResourceState): Generator<Fi
   const kind =
     trouble === "not-running" && hasServingTwin(facts, resource) ? "idle-replica" : trouble;
   const detail =
-    failure && `${failure.node}, ${failure.action}: ${failure.reason || failure.result}`;
+    failure &&
+    say("detail.last-failure", {
+      node: failure.node,
+      task: failure.action,
+      reason: failure.reason || failure.result,
+    });
   if (kind !== null && !(kind === "not-running" && facts.stopAll))
     yield finding(kind, id, blamed ? [nounOf(resource), "cleanup", id] : [], detail);
   if (resource.unwatched && resource.managed && instances.length > 0) {

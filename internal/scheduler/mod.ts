@@ -10,7 +10,6 @@ export { configuredOp, configuredOps, runsInRole } from "./model/configured-ops.
 export * from "./model/constants.ts";
 export { Variant } from "./model/constants.ts";
 export type * from "./model/constraint.ts";
-export { DOUBT_REASONS } from "./model/doubt.ts";
 export { compareNumeric } from "./model/natural-order.ts";
 export { Node } from "./model/node.ts";
 export { nodesByHash } from "./model/node-table.ts";

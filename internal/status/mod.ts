@@ -24,7 +24,7 @@ export { forecastParagraphs, paragraph } from "./forecast/text.ts";
 export { type KnownSbdTimeouts, type Timers, timersOf } from "./forecast/timing.ts";
 export type { Forecast, ForecastOutage, ForecastStep, Placement } from "./forecast/types.ts";
 export { walkGraph } from "./forecast/walk.ts";
-export { costsData, type ForecastWarning, warning } from "./forecast/warnings.ts";
+export { costsData, type ForecastWarning, warning, warningMessage } from "./forecast/warnings.ts";
 export { SECTIONS, type Section, type ShowOptions } from "./options.ts";
 export { type HtmlOptions, htmlPage } from "./output/html-page.ts";
 export { HtmlSink } from "./output/html-sink.ts";
@@ -61,6 +61,8 @@ export { type PlannedChange, plannedChanges } from "./transition/decide.ts";
 export {
   type NodeChange,
   nodeChanges,
+  type TransitionItem,
+  transitionItems,
   transitionXml,
   writeTransition,
 } from "./transition/summary.ts";

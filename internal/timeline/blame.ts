@@ -53,12 +53,12 @@ function isInForce({ name, value }: Setting, { settings }: Facts): boolean {
   return settings.values().some((now) => now.name === name && now.value === value);
 }
 
-function takeBack({ key, text, setting, old }: Edit, facts: Facts): Message[] {
+function takeBack({ key, message, setting, old }: Edit, facts: Facts): Message[] {
   if (setting === null ? facts.settings.has(key) : !isInForce(setting, facts)) return [];
   // Of a constraint that was there before, the earlier form was tried and not its deletion.
   if (setting?.undo && (old === null || key.startsWith("nvpair ")))
     return [undoAdvice(setting, facts)];
-  return [say("undo-part", { edit: say("english", { text }) })];
+  return [say("undo-part", { edit: message })];
 }
 
 function undoAdvice({ undo, end }: Setting, { nowMs, clock }: Facts): Message {

@@ -2,7 +2,7 @@
 
 import { type Message, mentions, say } from "../events/mod.ts";
 import { blame } from "./blame.ts";
-import { type Decision, decisionItems } from "./decisions.ts";
+import type { Decision } from "./decisions.ts";
 import { type Due, dueAnyway } from "./due-anyway.ts";
 import type { Facts } from "./facts.ts";
 import type { Gap } from "./gaps.ts";
@@ -139,8 +139,8 @@ export class Causes {
 
 /** What a decision does to the resource: `Move`, `Restart`, `Stop`. */
 function fateIn(decision: Decision | undefined, { resource }: Gap): string {
-  return decisionItems(decision?.summary ?? [])
-    .flatMap(({ words: [change = "", id] }) => (id === resource ? change : []))
+  return (decision?.items ?? [])
+    .flatMap(({ change, subject }) => (subject === resource ? change : []))
     .join();
 }
 

@@ -1,6 +1,6 @@
 /** Who changed what: the logs tell who and when, the saved configurations what. */
 
-import { distinct, type Message, say, someOf } from "../events/mod.ts";
+import { asMessage, distinct, type Message, say, someOf } from "../events/mod.ts";
 import { type Element, parseXml } from "../xml/mod.ts";
 import { byTime, is } from "./line.ts";
 import type { MergedLog } from "./one-clock.ts";
@@ -122,15 +122,10 @@ export function settingsAt(atMs: number, { settings, changes }: ConfigurationHis
 }
 
 export function changeMessage({ who: author, edits, summary }: Change, most: number): Message {
-  const texts = edits.length === 0 && summary ? [summary] : edits.map(({ text }) => text);
-  if (texts.length === 0) return say("unknown-change", { author });
-  return say("change", {
-    author,
-    edits: someOf(
-      texts.map((text) => say("english", { text })),
-      most,
-    ),
-  });
+  const messages =
+    edits.length === 0 && summary ? [asMessage(summary)] : edits.map(({ message }) => message);
+  if (messages.length === 0) return say("unknown-change", { author });
+  return say("change", { author, edits: someOf(messages, most) });
 }
 
 /** Without the count of status updates. */

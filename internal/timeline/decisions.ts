@@ -1,12 +1,14 @@
 /** The runs of the scheduler that a DC's log tells of, each made again from its input. */
 
 import { upgradeCib } from "../cib/mod.ts";
-import { type Message, say } from "../events/mod.ts";
+import { say } from "../events/mod.ts";
 import { doubleRuns, schedule, type WorkingSet } from "../scheduler/mod.ts";
 import {
   type PlannedChange,
   plannedChanges,
   TextSink,
+  type TransitionItem,
+  transitionItems,
   walkGraph,
   writeTransition,
 } from "../status/mod.ts";
@@ -37,6 +39,8 @@ interface Replayed {
   decided: string[];
   /** What changes and why, as crm_simulate tells it. */
   summary: string[];
+  /** The same as data. */
+  items: TransitionItem[];
   /** Resources that it stops, moves or demotes. */
   disturbed: string[];
   /** Resources that it finds active on several nodes. */
@@ -86,13 +90,6 @@ export function decisionsOf(
       return [];
     }
   });
-}
-
-/** The lines of its summary without their columns. They have crm_simulate's fixed form: `Move web (a -> b)`. */
-export function decisionItems(summary: string[]): { message: Message; words: string[] }[] {
-  return summary
-    .map((line) => line.replace(/^\s*\* /, "").replace(/(?<=[ (]) +| +(?=\))/g, ""))
-    .map((item) => ({ message: say("english", { text: item }), words: item.split(/[^\w.-]+/) }));
 }
 
 /** Something new came, or the DC ended, before its first action. */
@@ -170,6 +167,7 @@ function replay(input: Saved, byFirstRelease: boolean): Replayed {
   return structuredClone({
     decided: actionsOf(graph),
     summary: summaryOf(working),
+    items: transitionItems(working),
     disturbed,
     twice: doubleRuns(working).map(({ resource, nodes }) => ({ resource: idOf(resource), nodes })),
     lostTickets: new Map(

@@ -10,7 +10,7 @@ import {
   someOf,
 } from "../events/mod.ts";
 import { changeMessage } from "./changes.ts";
-import { type Decision, decisionItems, wasNotBegun } from "./decisions.ts";
+import { type Decision, wasNotBegun } from "./decisions.ts";
 import type { Facts } from "./facts.ts";
 import { byTime, type Line } from "./line.ts";
 import { topicOfLine } from "./old-logs.ts";
@@ -65,7 +65,7 @@ export function eventsOf({ lines, changes, news, decisions }: Facts): TimelineEv
     ...decisions
       .filter((each, i) => each.summary.length > 0 && !isRepeatedBy(each, decisions[i + 1]))
       .map((each) => {
-        const actions = decisionItems(each.summary).map(({ message }) => message);
+        const actions = each.items.map(({ message }) => message);
         return entry(each, "decision", say("decided", { actions: someOf(actions, MOST_ITEMS) }));
       }),
   ].sort(byTime);

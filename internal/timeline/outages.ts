@@ -13,7 +13,7 @@ import {
 } from "../events/mod.ts";
 import { Causes, toldFor } from "./causes.ts";
 import { changeMessage } from "./changes.ts";
-import { decisionItems, wasNotBegun } from "./decisions.ts";
+import { wasNotBegun } from "./decisions.ts";
 import {
   blockingFailures,
   deviceSteps,
@@ -188,10 +188,8 @@ function responseOf(episode: Episode, known: Step[], facts: Facts): Message[] {
   ];
   const concerns = ({ names }: Edit): boolean => mentions(names, ids);
   const begun = within(spanOf(episode), facts.decisions).filter((each) => !wasNotBegun(each));
-  const decided = begun.flatMap(({ atMs, summary }) => {
-    const items = decisionItems(summary).flatMap(({ words, message }) =>
-      mentions(words, ids) ? message : [],
-    );
+  const decided = begun.flatMap(({ atMs, items: all }) => {
+    const items = all.flatMap(({ names, message }) => (mentions(names, ids) ? message : []));
     return items.length === 0
       ? []
       : [{ atMs, message: say("decided", { actions: someOf(items, 2) }) }];

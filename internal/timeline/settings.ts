@@ -1,6 +1,8 @@
 /** A configuration as a flat list of things that can be named, and how two such lists differ. */
+
 import { isTrue, shell } from "../base/mod.ts";
-import { editText, isResource, isSetting, type Wording, wordingOf } from "../changes/mod.ts";
+import { editMessage, isResource, isSetting, type Wording, wordingOf } from "../changes/mod.ts";
+import { type Message, say } from "../events/mod.ts";
 import { HIDDEN } from "../secrets/mod.ts";
 import { clearCommand, lifetimeEnd } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
@@ -31,7 +33,7 @@ export type Settings = Map<string, Setting>;
 export interface Edit {
   /** That of its setting. */
   key: string;
-  text: string;
+  message: Message;
   /** Null: it was removed. */
   setting: Setting | null;
   /** Null: it was added. */
@@ -150,15 +152,15 @@ export function editsBetween(
     const edit = { key, setting, old: before.get(key) ?? null, ties, names };
     const old = edit.old?.value;
     if (old === value && changedUnseen(key))
-      edits.push({ ...edit, text: `changed ${wording.subject} (secret, not shown)` });
+      edits.push({ ...edit, message: say("edit.secret-changed", { subject: wording.subject }) });
     if (old === value) continue;
-    edits.push({ ...edit, text: editText(edit.old?.wording ?? null, wording) });
+    edits.push({ ...edit, message: editMessage(edit.old?.wording ?? null, wording) });
   }
   for (const [key, old] of before) {
     if (!after.has(key))
       edits.push({
         key,
-        text: editText(old.wording, null),
+        message: editMessage(old.wording, null),
         setting: null,
         old,
         ties: old.ties,

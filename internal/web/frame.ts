@@ -2,7 +2,6 @@ import { createContext, useContext } from "hono/jsx";
 import { chinese, english, type Message } from "../events/mod.ts";
 import { fillIn, type Overview } from "../overview/mod.ts";
 import { CHINESE } from "./chinese.ts";
-import { inChinese, whollyInChinese } from "./chinese-sentences.ts";
 
 /** What every page knows of its reader. */
 export interface Frame {
@@ -40,9 +39,7 @@ export function translated(text: string): string {
   return Object.hasOwn(CHINESE, text) ? t(text as Phrase) : text;
 }
 
-/** A sentence that a node has composed, or a message, in the reader's language. */
-export function inLanguage(said: string | Message): string {
-  const isChinese = useContext(FrameContext)?.language === "zh";
-  if (typeof said === "string") return isChinese ? inChinese(said) : said;
-  return isChinese ? chinese(said, whollyInChinese) : english(said);
+/** A message in the reader's language. */
+export function inLanguage(message: Message): string {
+  return useContext(FrameContext)?.language === "zh" ? chinese(message) : english(message);
 }

@@ -35,12 +35,11 @@ export const Said: FC<{ text: string }> = ({ text }) => (
   <bdi lang="en">{printable(text, LONGEST_TEXT)}</bdi>
 );
 
-/** A sentence of an explanation or of the timeline, in the reader's language. */
+/** A message in the reader's language. A string has no code, and stays as it is. */
 export const Explained: FC<{ text: string | Message }> = ({ text }) => {
-  const original = printable(typeof text === "string" ? text : english(text), LONGEST_TEXT);
-  const shown =
-    typeof text === "string" ? inLanguage(original) : printable(inLanguage(text), LONGEST_TEXT);
-  return <bdi lang={shown === original ? "en" : "zh"}>{shown}</bdi>;
+  if (typeof text === "string") return <Said text={text} />;
+  const [original, shown] = [english(text), inLanguage(text)];
+  return <bdi lang={shown === original ? "en" : "zh"}>{printable(shown, LONGEST_TEXT)}</bdi>;
 };
 
 export const Explanations: FC<{ texts: (string | Message)[] }> = ({ texts }) => (

@@ -1,32 +1,30 @@
 /** The page's Chinese for explanations and the timeline. */
 
 import { expect, test } from "bun:test";
-import { chinese, type Message } from "../../internal/events/mod.ts";
+import { editMessage, wordingOf } from "../../internal/changes/mod.ts";
+import { chinese, english, type Message } from "../../internal/events/mod.ts";
 import { schedule } from "../../internal/scheduler/mod.ts";
 import { explainResource } from "../../internal/status/mod.ts";
 import { factsOf, timelineOf } from "../../internal/timeline/mod.ts";
 import { readIncident } from "../../internal/tools/incident/file.ts";
-import { inChinese, whollyInChinese } from "../../internal/web/chinese-sentences.ts";
+import { Element } from "../../internal/xml/mod.ts";
 import { pairs, paperCluster, service, TIME } from "../harness/paper-cluster.ts";
 
 /** The texts that still have two English words in a row, apart from what is quoted. */
-function untranslated(texts: (string | Message)[]): string[] {
-  return [
-    ...new Set(
-      texts.map((each) =>
-        typeof each === "string" ? inChinese(each) : chinese(each, whollyInChinese),
-      ),
-    ),
-  ].filter((text) => /\b[a-z]{2,} [a-z]{2,}\b/i.test(text.replace(/'[^']*'/g, "")));
+function untranslated(texts: Message[]): string[] {
+  return [...new Set(texts.map(chinese))].filter((text) =>
+    /\b[a-z]{2,} [a-z]{2,}\b/i.test(text.replace(/'[^']*'/g, "")),
+  );
 }
 
-test("names, commands and unknown text stay as they are", () => {
-  expect(inChinese("root on node1 moved start to node2")).toBe(
-    "node1 上的 root 将 start 移至 node2",
-  );
-  const partly = "the gardener moved web to node2 without asking";
-  expect(inChinese(partly)).toBe(partly);
-  expect(inChinese("Disk quota exceeded, sorry.")).toBe("Disk quota exceeded, sorry.");
+test("a name that is also one of our words stays as it is", () => {
+  const move = new Element("rsc_location", { id: "cli-prefer-start", rsc: "start", node: "stop" });
+  new Element("constraints", {}, [move]);
+  const message = editMessage(null, wordingOf(move));
+  expect([english(message), chinese(message)]).toEqual([
+    "moved start to stop",
+    "将 start 移至 stop",
+  ]);
 });
 
 const location = (id: string, node: string, score: string) =>
@@ -49,11 +47,12 @@ test.each<[string, Partial<Parameters<typeof paperCluster>[0]>]>([
   const { working } = schedule(cib, { ...TIME, explain: true });
   const texts = ["a", "b"]
     .flatMap((id) => explainResource(working, id, null))
+    .map(({ messages }) => messages)
     .flatMap(({ summary, remarks, to_change, nodes }) => [
       summary,
       ...remarks,
       ...to_change,
-      ...nodes.flatMap((node) => [node.why_not ?? "", ...node.to_change]),
+      ...nodes.flatMap((node) => [...(node.why_not ? [node.why_not] : []), ...node.to_change]),
       ...nodes.flatMap((node) => node.reasons.map(({ because }) => because)),
     ]);
   expect(texts.length).toBeGreaterThan(2);
@@ -72,17 +71,9 @@ test("the timeline of a night with moves, a lost node and a failure is translate
       ...response,
       ...remedy,
     ]),
-    ...events.filter(({ kind }) => kind !== "log").map(({ text, message }) => message ?? text),
+    // A line of the log that is no event is quoted as it is.
+    ...events.flatMap(({ message }) => message ?? []),
   ];
   expect(texts.length).toBeGreaterThan(50);
   expect(untranslated(texts)).toEqual([]);
-});
-
-test("a finding of muster check is translated, with its list of names", () => {
-  expect(inChinese("If node1 fails, web, db and mail would not come back")).toBe(
-    "如果 node1 发生故障，web, db 和 mail 不会恢复",
-  );
-  expect(inChinese("Raise the timeout. See known limit L6.")).toBe(
-    "请增大超时时间。见已知限制 L6。",
-  );
 });

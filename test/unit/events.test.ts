@@ -29,10 +29,9 @@ test("both languages have the same places for values", () => {
 
 test("a user's text is never read as a place, and no sentence is half translated", () => {
   const odd = say("ring-lost", { reason: "{reason} [task] $&" });
-  for (const text of [english(odd), chinese(odd, () => null)])
-    expect(text).toEndWith("{reason} [task] $&");
+  for (const text of [english(odd), chinese(odd)]) expect(text).toEndWith("{reason} [task] $&");
   const mixed = say("decided", { actions: say("english", { text: "something new" }) });
-  expect(chinese(mixed, () => null)).toBe(english(mixed));
+  expect(chinese(mixed)).toBe(english(mixed));
 });
 
 test("a torn line and an unknown kind cost no other event", () => {

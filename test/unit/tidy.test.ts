@@ -257,8 +257,6 @@ describe("boundaries between the modules", () => {
       // Pads the numbers of a timestamp.
       "internal/node/alerts/time.ts",
       "internal/timeline/old-logs.ts",
-      // Translates what has no code yet.
-      "internal/web/chinese-sentences.ts",
       // These two present the refusals of pcs.
       "internal/web/parts.tsx",
       "internal/web/views/change.tsx",

@@ -2,7 +2,7 @@
 
 import { Ocf, shell, withoutInstance } from "../../base/mod.ts";
 import { historiesOf, statesOf } from "../../cib/mod.ts";
-import { nameList, say } from "../../events/mod.ts";
+import { asMessage, type Message, nameList, say } from "../../events/mod.ts";
 import type { Node } from "../../scheduler/mod.ts";
 import { type Cluster, idsOf, namesOf, outliers } from "../cluster.ts";
 import type { Service } from "../services.ts";
@@ -43,7 +43,7 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
             resources: nameList(resources),
             nodes: nameList(nodes),
             agent,
-            problem: say("english", { text: places[0]!.problem }),
+            problem: asMessage(places[0]!.problem),
           }),
           command: ["resource", "refresh", ...(resources.length === 1 ? resources : [])],
         };
@@ -215,8 +215,8 @@ function byAgent({ services }: Cluster): Map<string, Service[]> {
 }
 
 /** By node and resource. The cluster goes by its last probe, even if the agent has been installed since. */
-function probeProblems({ working }: Cluster): Map<string, string> {
-  const problems = new Map<string, string>();
+function probeProblems({ working }: Cluster): Map<string, Message> {
+  const problems = new Map<string, Message>();
   for (const state of statesOf(working.cib)) {
     for (const op of historiesOf(state).flatMap((history) => history.elements("lrm_rsc_op"))) {
       const isAbsent = op.get("op-status") === NOT_INSTALLED;
@@ -225,7 +225,7 @@ function probeProblems({ working }: Cluster): Map<string, string> {
       // An agent that is there gives this answer too, for a program or a setting that it misses.
       const reason = (!isAbsent && op.get("exit-reason")) || "not installed";
       const place = `${state.get("uname")} ${withoutInstance(op.parent!.id)}`;
-      problems.set(place, `answered the last probe with "${reason}"`);
+      problems.set(place, say("detail.probe-answer", { reason }));
     }
   }
   return problems;

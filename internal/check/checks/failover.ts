@@ -2,9 +2,9 @@
 
 import { shell } from "../../base/mod.ts";
 import { isMoveOrBan } from "../../cib/mod.ts";
-import { nameList, say } from "../../events/mod.ts";
+import { joined, nameList, say } from "../../events/mod.ts";
 import { schedule } from "../../scheduler/mod.ts";
-import { diagnoseLoss, type ForecastWarning, lineage } from "../../status/mod.ts";
+import { diagnoseLoss, type ForecastWarning, lineage, warningMessage } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Cluster } from "../cluster.ts";
 import { type Simulated, unfitPlaces } from "../failures.ts";
@@ -27,7 +27,7 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
     effect: say("no-failover.effect"),
     next: say("no-failover.next"),
     *find({ cluster, failure, after, warnings }) {
-      const { kind, subject, remarks } = failure;
+      const { kind, subject } = failure;
       const lost = failure.lost.filter((id) => !belongsTo(cluster, id, subject));
       // The finding about maintenance mode says that nothing is recovered.
       if (kind !== "node" || lost.length === 0 || cluster.working.config.maintenanceMode) return;
@@ -49,7 +49,7 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
         // What is missing has a finding of its own, and is often planned.
         severity: isComplete && cluster.members.length > 1 ? "critical" : "warning",
         text: say("no-failover.text", { subject, lost: nameList(lost) }),
-        detail: remarks.join(" ").replace(/\.$/, ""),
+        detail: joined("sentences", warnings.map(warningMessage)),
         effect: say("no-failover.until-back", { subject }),
         ...cause,
         ...(unfit.length > 0 && {
@@ -118,7 +118,9 @@ function explained(
     return {
       detail,
       commands: remedies.map(({ words }) => words),
-      ...(conditions.length > 0 && { next: `Run this ${conditions.join(", and ")}:` }),
+      ...(conditions.length > 0 && {
+        next: say("advice.run-this", { conditions: joined("comma-and", conditions)! }),
+      }),
     };
   const isOfData = unpromoted.some(({ code }) =>
     ["promotion-banned", "no-promotion-score", "promotion-score"].includes(code),

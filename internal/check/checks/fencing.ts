@@ -15,7 +15,7 @@ import { isSbdAgent } from "../../sbd/mod.ts";
 import { type Cluster, namesOf } from "../cluster.ts";
 import { type Answer, deviceAnswers, unanswered, works } from "../device-answers.ts";
 import { timersFor } from "../failures.ts";
-import { listed, seconds } from "../text.ts";
+import { seconds } from "../text.ts";
 import type { Check } from "../types.ts";
 
 export const FENCING_CHECKS: readonly Check<Cluster>[] = [
@@ -82,7 +82,7 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
           nodes,
           resources: [id],
           text: say("fence-plug-unknown.text", { id, nodes: nameList(nodes) }),
-          detail: `it has no plug called ${listed(plugs)}`,
+          detail: say("detail.no-such-plug", { plugs: nameList(plugs) }),
           fix: shell`stonith_admin --list-targets ${id}`,
         };
       }

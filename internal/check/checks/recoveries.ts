@@ -1,8 +1,8 @@
 /** What the scheduler would do when a node returns, when all nodes start, and when a resource fails. */
 import { statesOf } from "../../cib/mod.ts";
-import { nameList, say } from "../../events/mod.ts";
+import { joined, nameList, say } from "../../events/mod.ts";
 import { failCount, type Node } from "../../scheduler/mod.ts";
-import type { ClusterCopy } from "../../status/mod.ts";
+import { type ClusterCopy, warningMessage } from "../../status/mod.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Simulator } from "../failures.ts";
 import type { Service } from "../services.ts";
@@ -82,11 +82,12 @@ export const RECOVERY_CHECKS: readonly Check<RecoveryInput>[] = [
       const copy = simulator.copy();
       for (const { name } of members) copy.confirmDown(name);
       for (const node of members) startAsBefore(copy, cluster, node);
-      const { lost, remarks } = simulator.outcome(simulator.forecast(copy));
+      const forecast = simulator.forecast(copy);
+      const { lost } = simulator.outcome(forecast);
       if (lost.length > 0)
         yield {
           resources: lost,
-          detail: remarks.join(" ").replace(/\.$/, ""),
+          detail: joined("sentences", forecast.coded.map(warningMessage)),
           text: say("cold-start-fails.text", { resources: nameList(lost) }),
         };
     },

@@ -55,7 +55,10 @@ export async function explainVerb(
     : null;
   const seen = explainResource(working, id, only, missing);
   const explanations = (await context.env.cib.isPartial?.()) ? seen.map(fromPartialView) : seen;
-  if (format === "json") context.print(pythonJson({ resources: explanations }));
+  if (format === "json")
+    context.print(
+      pythonJson({ resources: explanations.map(({ messages: _, ...plain }) => plain) }),
+    );
   else {
     const gap = (i: number) => (i > 0 ? [""] : []);
     context.print(...explanations.flatMap((one, i) => [...gap(i), ...explanationText(one)]));

@@ -1,8 +1,9 @@
 import type { LocalTime } from "../../base/mod.ts";
 import { localDate, propertiesAt } from "../../cib/mod.ts";
+import { english } from "../../events/mod.ts";
 import {
   othersCanFence,
-  outOfReachText,
+  outOfReach,
   readConfiguration,
   supposedWatchdog,
 } from "../../fencer/mod.ts";
@@ -33,5 +34,5 @@ export function lostFencing(before: Element, after: Element, time: LocalTime): R
   const isReached = (cib: Element, node: string): boolean =>
     othersCanFence(cib, node, members, localDate(time));
   const lost = names.filter((node) => !isReached(after, node) && isReached(before, node));
-  return lost.length === 0 ? [] : [warning(outOfReachText(lost))];
+  return lost.length === 0 ? [] : [warning(english(outOfReach(lost)))];
 }

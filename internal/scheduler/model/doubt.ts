@@ -9,19 +9,16 @@ import type { Resource } from "./resource.ts";
 export type Reach = "untracked" | "never-seen" | "connected" | "left" | "lost" | "fenced";
 
 /** Why a resource may be running or promoted on a node although no result says so. */
-export const DOUBT_REASONS = {
-  "history-lost": "it ran there when the node's history was erased, and has not been probed since",
-  "result-missing":
-    "it was migrating there or running there, and no operation result has arrived since",
-  "migration-cut": "the node was lost during its live migration",
-  "demotion-failed": "its demotion failed",
-  "stop-failed": "it was promoted, and its stop failed",
-  "probe-failed": "its probe failed, so its role is unknown",
-  "not-demotable": "it is promoted, and the cluster may not demote or stop it",
-  "replica-dropped":
-    "its replica was removed from the configuration, and the cluster may not stop it",
-} as const;
-export type DoubtReason = keyof typeof DOUBT_REASONS;
+/** Each has a message with the code `explain.doubt.REASON`. */
+export type DoubtReason =
+  | "history-lost"
+  | "result-missing"
+  | "migration-cut"
+  | "demotion-failed"
+  | "stop-failed"
+  | "probe-failed"
+  | "not-demotable"
+  | "replica-dropped";
 
 /** Counts as an instance until a probe, a stop or a fencing ends it: see safety/guard.ts. */
 export interface Doubt {

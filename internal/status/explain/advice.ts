@@ -1,3 +1,4 @@
+import { joined, type Message, say } from "../../events/mod.ts";
 import type { WorkingSet } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { ClusterCopy } from "../forecast/cluster-copy.ts";
@@ -31,9 +32,9 @@ export class Adviser {
   readonly #missing: MissingQuorum | null;
   readonly #outcomes = new Map<string, WorkingSet>();
   /** For each command of a plan: what it risks, beside what was due before it. */
-  readonly #cautions = new Map<string, string[][]>();
+  readonly #cautions = new Map<string, Message[][]>();
   /** For each command of a plan: what it interrupts. */
-  readonly #interruptions = new Map<string, string[][]>();
+  readonly #interruptions = new Map<string, Message[][]>();
   /** The plans that would promote a replica which is not in sync. */
   readonly #harmful = new Set<string>();
   readonly #losses = new Map<WorkingSet, Losses>();
@@ -80,24 +81,24 @@ export class Adviser {
   }
 
   /** A line for each command of a plan that was tried, with what it would cost now and after the failure of a node. */
-  lines(plan: readonly Remedy[]): string[] {
+  lines(plan: readonly Remedy[]): Message[] {
     return plan.map((remedy, i) => {
       const notes = [
         ...(this.#interruptions.get(keyOf(plan))?.[i] ?? []),
         ...(i === plan.length - 1 ? this.#weakenings(plan) : []),
       ].concat(remedy.first ?? []);
-      return `${i === 0 ? "" : "and then "}${notes.length === 0 ? "" : `${notes.join("; ")}: `}'${commandOf(remedy)}'`;
+      const command = say("explain.command", { command: commandOf(remedy) });
+      const step = notes.length === 0 ? command : say("because", { what: notes, why: command });
+      return i === 0 ? step : say("explain.and-then", { step });
     });
   }
 
-  #weakenings(plan: readonly Remedy[]): string[] {
+  #weakenings(plan: readonly Remedy[]): Message[] {
     const [before, after] = [this.after([]), this.after(plan)];
     const later = after && this.#lossesIn(after);
     if (later?.values().every((lost) => lost.length === 0)) return [];
     const earlier = later && before && this.#lossesIn(before);
-    return earlier
-      ? newLosses(before, earlier, later)
-      : ["its effect on later failovers was not simulated"];
+    return earlier ? newLosses(before, earlier, later) : [say("explain.failovers-not-simulated")];
   }
 
   /** Null if the cluster is too large for more of these trials. */
@@ -138,8 +139,8 @@ export class Adviser {
     this.#unpacked = copy.original;
     // The cluster is quicker than whoever types the next command.
     let state = this.#isIdle ? this.#working : copy.settle();
-    const cautions: string[][] = [];
-    const interrupted: string[][] = [];
+    const cautions: Message[][] = [];
+    const interrupted: Message[][] = [];
     for (const remedy of plan) {
       const before = state;
       const [due, taken] = [targets.size, copy.journal.steps.length];
@@ -158,9 +159,9 @@ export class Adviser {
 
   #cautioned(plan: Remedy[]): Remedy[] {
     return plan.map((remedy, i) => {
-      const caution = this.#cautions.get(keyOf(plan))?.[i]?.join(", and ");
-      if (!caution) return remedy;
-      return { ...remedy, first: remedy.first ? `${remedy.first}, and ${caution}` : caution };
+      const cautions = this.#cautions.get(keyOf(plan))?.[i] ?? [];
+      const first = joined("comma-and", [remedy.first ?? [], cautions].flat());
+      return first === null ? remedy : { ...remedy, first };
     });
   }
 
@@ -184,11 +185,11 @@ function* cautionsOf(
   state: WorkingSet,
   victims: string[],
   steps: ForecastStep[],
-): Iterable<string> {
-  if (victims.length > 0) yield `only if you accept that ${victims.join(", ")} would be fenced`;
+): Iterable<Message> {
+  if (victims.length > 0) yield say("explain.if-fencing-accepted", { nodes: victims });
   const doubled = doubledBy(forgottenServices(state), steps);
   for (const [node, left] of Map.groupBy(doubled, (each) => each.node))
-    yield `only once you are sure that ${node} does not run ${left.map(({ service }) => service).join(", ")}`;
+    yield say("explain.once-not-running", { node, resources: left.map(({ service }) => service) });
 }
 
 function keyOf(plan: readonly Remedy[]): string {

@@ -1,3 +1,4 @@
+import { type Code, clauses, english, hasCode, type Message, say } from "../../events/mod.ts";
 import type { Node, Resource, WorkingSet } from "../../scheduler/mod.ts";
 import type { Remedy } from "./remedies.ts";
 
@@ -11,13 +12,13 @@ export interface Cause extends Wording {
 
 /** A cause without its code. */
 export interface Wording {
-  why: string;
+  why: Message;
   /** What might end it. None is shown before it was tried on a copy. */
   remedies?: Remedy[];
   /** Other resources whose own trouble may be the cause of this one. */
   behind?: Lead[];
   /** How the resource depends on those, as a predicate: "must be with 'db' (constraint 'c')". */
-  link?: string;
+  link?: Message;
   /** An operation has failed. */
   isFailure?: boolean;
   /** It follows from where other instances were placed, and so is never a root cause. */
@@ -40,8 +41,8 @@ export interface Spot {
   node: Node;
 }
 
-export function whyOf(causes: readonly Cause[]): string {
-  return [...new Set(causes.map(({ why }) => why))].join("; ");
+export function whyOf(causes: readonly Cause[]): Message | null {
+  return clauses(causes.map(({ why }) => why));
 }
 
 export function nodeList(nodes: readonly Node[]): string {
@@ -49,8 +50,28 @@ export function nodeList(nodes: readonly Node[]): string {
 }
 
 /** Such as "node1, node2: one reason; node3: another". */
-export function reasonsByNode(reasons: readonly (readonly [node: string, why: string])[]): string {
-  return [...Map.groupBy(reasons, ([, why]) => why)]
-    .map(([why, same]) => `${same.map(([node]) => node).join(", ")}: ${why}`)
-    .join("; ");
+export function reasonsByNode(
+  reasons: readonly (readonly [node: string, why: Message])[],
+): Message {
+  const items = [...Map.groupBy(reasons, ([, why]) => english(why)).values()].map((same) =>
+    say("because", { what: same.map(([node]) => node), why: same[0]![1] }),
+  );
+  return say("list", { items });
+}
+
+/** The reasons that say "here". They can be told only together with their node. */
+const OF_THIS_NODE: readonly Code[] = [
+  "explain.stickiness",
+  "explain.failed-for-ever",
+  "explain.failed-once",
+  "explain.failed-often",
+  "explain.collective-banned",
+  "explain.negative-score",
+  "explain.start-is-fatal",
+  "explain.may-not-run-here",
+  "explain.here",
+];
+
+export function saysHere(why: Message): boolean {
+  return hasCode(why, OF_THIS_NODE);
 }

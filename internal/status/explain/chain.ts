@@ -1,4 +1,5 @@
 import { INFINITY_SCORE } from "../../base/mod.ts";
+import { english } from "../../events/mod.ts";
 import { type Resource, Role, Variant, type WorkingSet } from "../../scheduler/mod.ts";
 import { nodeList } from "./cause.ts";
 import { destinations } from "./colocations.ts";
@@ -73,5 +74,5 @@ function holds(working: WorkingSet, resource: Resource): string | null {
   const records = working.reasons?.of(resource, node).filter((one) => one.delta > 0) ?? [];
   const first = records[0];
   if (first === undefined) return null;
-  return because(records.reduce((a, b) => (b.delta > a.delta ? b : a), first).reason);
+  return english(because(records.reduce((a, b) => (b.delta > a.delta ? b : a), first).reason));
 }

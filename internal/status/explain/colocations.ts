@@ -1,5 +1,7 @@
 /** What other resources have to do with a ban. */
+
 import { INFINITY_SCORE } from "../../base/mod.ts";
+import { type Message, say } from "../../events/mod.ts";
 import {
   type Node,
   primitivesOf,
@@ -48,39 +50,53 @@ export function colocationCause({ working, resource, node }: Spot, reason: Coloc
       id === reason.constraint && family.includes(dependent) && family.includes(primary),
   );
   const apart = (colocation?.score ?? 0) < 0;
-  const own = resource.bundle() === null ? "its group" : "its bundle";
-  const partner = `'${other.id}' (${isInternal(reason.constraint) ? own : `constraint '${reason.constraint}'`})`;
+  const own = resource.bundle() === null ? say("explain.its-group") : say("explain.its-bundle");
+  const by = isInternal(reason.constraint)
+    ? own
+    : say("explain.constraint", { constraint: reason.constraint });
+  const partner = say("explain.partner", { resource: other.id, by });
   if (reason.wish) {
     if (apart)
       return {
-        why: `'${other.id}' prefers this node, and a colocation keeps the two apart`,
+        why: say("explain.kept-apart", { resource: other.id }),
       };
     const behind = withDependents(other).map(
       (part): Lead => ({ resource: part, node, as: "dependent" }),
     );
-    return { why: because(reason), behind, link: `goes where ${partner} can run` };
+    return { why: because(reason), behind, link: say("explain.goes-where", { partner }) };
   }
   const promoted = colocation?.primaryRole === Role.promoted;
   if (promoted && !apart && !other.top().promotable && !other.top(true).isBundle)
-    return { why: `it must be with the promoted instance of ${partner}, which is not promotable` };
+    return { why: say("explain.partner-not-promotable", { partner }) };
   const dependency = {
     behind: primitivesOf(other).map(
       (part): Lead => ({ resource: part, node, ...(promoted && { as: "promoted" }) }),
     ),
-    link: `must be with ${promoted ? "the promoted instance of " : ""}${partner}`,
+    link: promoted ? say("explain.with-promoted", { partner }) : say("explain.with", { partner }),
   };
   if (colocation === undefined || colocation.nodeAttribute !== "#uname")
     return { why: because(reason), behind: dependency.behind };
   const nodes = destinations(other, colocation.primaryRole);
-  const verb = promoted ? "be promoted" : "run";
+  const future = (place: Message): Message =>
+    promoted ? say("explain.will-be-promoted", { place }) : say("explain.will-run", { place });
   if (apart !== nodes.includes(node) || colocation.primaryRole === Role.unpromoted)
     return { why: because(reason), ...(apart ? { behind: dependency.behind } : dependency) };
   if (apart) {
-    const may = colocation.score <= -INFINITY_SCORE ? "may" : "should";
-    return { why: `it ${may} not be with ${partner}, which will ${verb} here` };
+    const values = { partner, future: future(say("explain.here")) };
+    return {
+      why: say(
+        colocation.score <= -INFINITY_SCORE
+          ? "explain.may-not-be-with"
+          : "explain.should-not-be-with",
+        values,
+      ),
+    };
   }
-  const place = nodes.length === 0 ? "nowhere" : `on ${nodeList(nodes)}`;
-  return { why: `it must be with ${partner}, which will ${verb} ${place}`, ...dependency };
+  const place =
+    nodes.length === 0
+      ? say("explain.nowhere")
+      : say("explain.on-nodes", { nodes: nodeList(nodes) });
+  return { why: say("explain.must-be-with", { partner, future: future(place) }), ...dependency };
 }
 
 /** The primitives of a resource and of all that must be with it, directly or not; nearest first. */

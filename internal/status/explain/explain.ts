@@ -1,11 +1,6 @@
 import { INFINITY_SCORE } from "../../base/mod.ts";
-import {
-  DOUBT_REASONS,
-  doubtsAbout,
-  type Resource,
-  roleName,
-  type WorkingSet,
-} from "../../scheduler/mod.ts";
+import { english, type Message, say } from "../../events/mod.ts";
+import { doubtsAbout, type Resource, roleName, type WorkingSet } from "../../scheduler/mod.ts";
 import { awaitedAttributes } from "../forecast/agent-attributes.ts";
 import { ClusterCopy } from "../forecast/cluster-copy.ts";
 import { findOrderLoop, type OrderLoop } from "../forecast/order-loop.ts";
@@ -17,14 +12,14 @@ import { Adviser, type Goal } from "./advice.ts";
 import { type Cause, whyOf } from "./cause.ts";
 import { type ChainLink, chainOf } from "./chain.ts";
 import { expiries } from "./expiries.ts";
-import { type Fate, fateOf, fateText, type Outlook, outlookOf, stoppingOn } from "./fate.ts";
+import { type Fate, fateMessage, fateOf, type Outlook, outlookOf, stoppingOn } from "./fate.ts";
 import { managed, nodesIn, promoted, running, runningOn, stopped } from "./goals.ts";
 import { causesOfWaiting, unfenced } from "./hindrances.ts";
 import { unpromoted } from "./promotion.ts";
 import { roleRemarks } from "./promotion-rank.ts";
 import { cleanUp, commandOf, type Remedy, unblockQuorum, unlock } from "./remedies.ts";
 import { traced } from "./root-cause.ts";
-import { explainNode, type NodeExplanation } from "./verdict.ts";
+import { explainNode, type NodeExplanation, type NodeVerdict } from "./verdict.ts";
 import { whySo } from "./why.ts";
 
 export interface Explanation {
@@ -46,6 +41,13 @@ export interface Explanation {
   summary: string;
   /** Commands that end what holds it back, when all are run in this order. */
   to_change: string[];
+  /** The sentences that the page shows, as codes with values. */
+  messages: {
+    summary: Message;
+    remarks: Message[];
+    to_change: Message[];
+    nodes: Pick<NodeVerdict, "why_not" | "to_change" | "reasons">[];
+  };
 }
 
 /** What the explanations of one question share. */
@@ -86,7 +88,7 @@ export function explainResource(
 
 /** Why a resource is down in a simulated failure, and what would prevent that. */
 interface Diagnosis {
-  why: string;
+  why: Message;
   /** Not empty if it runs, and only its promotion is missing. */
   unpromoted: Cause[];
   remedies: Remedy[];
@@ -113,13 +115,13 @@ export function diagnoseLoss(working: WorkingSet, id: string, failed: string): D
       [...goal.candidates(state)].filter(({ code }) => !AFTER_A_FAILURE.includes(code)),
   });
   if (causes.length > 0)
-    return { why: traced(working, resource, causes), unpromoted: causes, remedies };
+    return { why: traced(working, resource, causes)!, unpromoted: causes, remedies };
   const nodes = working.nodes
     .filter(({ isGuest }) => !isGuest)
     .map((node) => explainNode({ working, resource, node }));
   const other = nodes.find(({ node, why_not }) => node !== failed && why_not);
   const why = other
-    ? `on ${other.node}: ${other.why_not}`
+    ? say("explain.on-node", { node: other.node, why: other.why_not! })
     : whySo(working, resource, fateOf(resource, outlook), nodes);
   return { why, unpromoted: [], remedies };
 }
@@ -132,12 +134,18 @@ function isIdle(working: WorkingSet, { done, stuck }: Outlook): boolean {
 
 /** For one who may read only a part of the CIB: advice that was tried on that part proves nothing. */
 export function fromPartialView(one: Explanation): Explanation {
-  return {
+  const summary = say("explain.partial-view", { summary: one.messages.summary });
+  const withoutAdvice = <Part>(part: Part): Part => ({ ...part, to_change: [] });
+  return withoutAdvice({
     ...one,
-    summary: `The ACLs hide a part of the CIB from you, so this may be wrong: ${one.summary}`,
-    to_change: [],
-    nodes: one.nodes.map((node) => ({ ...node, to_change: [] })),
-  };
+    summary: english(summary),
+    nodes: one.nodes.map(withoutAdvice),
+    messages: withoutAdvice({
+      ...one.messages,
+      summary,
+      nodes: one.messages.nodes.map(withoutAdvice),
+    }),
+  });
 }
 
 function explain(inquiry: Inquiry, resource: Resource, only: string | null): Explanation {
@@ -152,7 +160,7 @@ function explain(inquiry: Inquiry, resource: Resource, only: string | null): Exp
     .map((node) => explainNode({ working, resource, node }));
   const possible = resource.actions.every((each) => each.optional || each.runnable);
   const loop = fate.thwarted && possible ? inquiry.loop : null;
-  const why = loop?.text ?? whySo(working, resource, fate, nodes);
+  const why = loop?.message ?? whySo(working, resource, fate, nodes);
   const goal = loop === null ? goalOf(inquiry, resource, fate) : null;
   const toChange = goal === null ? [] : adviser.lines(adviser.plan(goal));
   const shown = nodes.filter((one) => one.node === (only ?? one.node));
@@ -161,13 +169,14 @@ function explain(inquiry: Inquiry, resource: Resource, only: string | null): Exp
     if (only !== null || adviser.canAffordMore())
       one.to_change = nodeAdvice(adviser, resource, one);
   }
-  const later = laterText(inquiry, resource);
-  return {
-    resource: resource.id,
-    role: roleName(resource.currentRole),
-    runs_on: resource.activeOn.map((node) => node.name),
-    goes_to: fate.nodes[0]?.name ?? null,
-    why,
+  const later = laterRemarks(inquiry, resource);
+  const next = fateMessage(resource, fate);
+  const messages = {
+    summary: say("explain.summary", {
+      resource: resource.id,
+      fate: later.length > 0 ? say("explain.for-now", { fate: next }) : next,
+      why,
+    }),
     remarks: [
       ...later,
       ...remarks(inquiry, resource, fate),
@@ -175,11 +184,31 @@ function explain(inquiry: Inquiry, resource: Resource, only: string | null): Exp
       ...expiries(working, resource),
       ...unlocking(adviser, resource, goal),
     ],
+    to_change: toChange,
+    nodes: shown.map(({ why_not, to_change, reasons }) => ({ why_not, to_change, reasons })),
+  };
+  return {
+    resource: resource.id,
+    role: roleName(resource.currentRole),
+    runs_on: resource.activeOn.map((node) => node.name),
+    goes_to: fate.nodes[0]?.name ?? null,
+    why: english(why),
+    remarks: messages.remarks.map(english),
     chain: chainOf(working, resource),
     actions,
-    nodes: shown,
-    summary: `${resource.id} ${fateText(resource, fate)}${later.length > 0 ? ", for now" : ""}: ${why}.`,
-    to_change: toChange,
+    nodes: shown.map(inEnglish),
+    summary: english(messages.summary),
+    to_change: toChange.map(english),
+    messages,
+  };
+}
+
+function inEnglish(node: NodeVerdict): NodeExplanation {
+  return {
+    ...node,
+    why_not: node.why_not && english(node.why_not),
+    to_change: node.to_change.map(english),
+    reasons: node.reasons.map(({ score, because }) => ({ score, because: english(because) })),
   };
 }
 
@@ -199,14 +228,14 @@ function goalOf({ working, adviser }: Inquiry, resource: Resource, fate: Fate): 
 function nodeAdvice(
   adviser: Adviser,
   resource: Resource,
-  { node, verdict }: NodeExplanation,
-): string[] {
+  { node, verdict }: NodeVerdict,
+): Message[] {
   const clearing = resource.actions.find(
     (each) => each.task === "clear_failcount" && each.node?.name === node,
   );
   if (verdict === "forbidden" && clearing?.node && clearing.runnable) {
     return [
-      `wait: the cluster is about to clear this failure by itself, as '${commandOf(cleanUp(resource, clearing.node))}' would`,
+      say("explain.about-to-clear", { command: commandOf(cleanUp(resource, clearing.node)) }),
     ];
   }
   const plan = adviser.plan(runningOn(resource, node, verdict !== "possible"));
@@ -214,44 +243,41 @@ function nodeAdvice(
   const state = plan.length === 0 ? null : adviser.after(plan);
   const nodes = state === null ? [node] : nodesIn(state, resource);
   if (nodes.includes(node)) return lines;
-  return lines.with(
-    -1,
-    `${lines.at(-1)}; the resource would then be allowed on this node, but would still run on ${nodes.join(", ")}`,
-  );
+  return lines.with(-1, say("explain.would-be-allowed", { step: lines.at(-1)!, nodes }));
 }
 
 /** A sentence, if the transitions after the next one lead elsewhere. */
-function laterText({ working, outlook, atRest }: Inquiry, resource: Resource): string[] {
+function laterRemarks({ working, outlook, atRest }: Inquiry, resource: Resource): Message[] {
   const name = serviceName(resource);
   const next = primitivesNamed(working, name).flatMap((each) => fateOf(each, outlook).reached);
   const last = nodesIn(atRest, resource).join(", ");
   const names = next.map((node) => node.name).sort();
   if (last === names.join(", ")) return [];
   return [
-    `The scheduler will run again after these actions, and ${name} will then run ${last === "" ? "nowhere" : `on ${last}`}.`,
+    last === ""
+      ? say("explain.later-nowhere", { resource: name })
+      : say("explain.later-on", { resource: name, nodes: last }),
   ];
 }
 
 /** A second way beside the start of the absent nodes, and so no line of `to_change`. */
-function unblocking({ working, adviser, waitsForAll }: Inquiry, goal: Goal | null): string[] {
+function unblocking({ working, adviser, waitsForAll }: Inquiry, goal: Goal | null): Message[] {
   if (!waitsForAll || goal === null) return [];
   const plan = [unblockQuorum(working)];
   const [before, after] = [adviser.after([]), adviser.after(plan)];
   if (before === null || after === null || goal.reached(before)) return [];
   if (!goal.reached(after) && !isReachedByAgents(goal, after)) return [];
-  return [
-    `The quorum waits for all nodes (wait_for_all). To continue without them, ${adviser.lines(plan)[0]}.`,
-  ];
+  return [say("explain.waits-for-all", { step: adviser.lines(plan)[0]! })];
 }
 
 /** A second way beside the start of the node that it is kept for. */
-function unlocking(adviser: Adviser, resource: Resource, goal: Goal | null): string[] {
+function unlocking(adviser: Adviser, resource: Resource, goal: Goal | null): Message[] {
   if (resource.lockNode === null || resource.lockNode.online || goal === null) return [];
   const remedy = unlock(resource, resource.lockNode);
   if (adviser.plan(goal).some((each) => commandOf(each) === commandOf(remedy))) return [];
   return adviser
     .lines(adviser.plan({ ...goal, candidates: () => [remedy] }))
-    .map((way) => `To let it start elsewhere, ${way}.`);
+    .map((way) => say("explain.to-unlock", { step: way }));
 }
 
 /** Whether it only waits for agents such as ping to report that all is well. */
@@ -265,33 +291,38 @@ function isReachedByAgents(goal: Goal, state: WorkingSet): boolean {
   return goal.reached(copy.settle());
 }
 
-function* remarks({ working, adviser }: Inquiry, resource: Resource, fate: Fate): Iterable<string> {
+function* remarks(
+  { working, adviser }: Inquiry,
+  resource: Resource,
+  fate: Fate,
+): Iterable<Message> {
   if (working.config.maintenanceMode) {
-    yield "The cluster is in maintenance mode: nothing is started or stopped.";
+    yield say("explain.all-in-maintenance");
   } else if (!resource.managed && !resource.blocked) {
     const [remedy, ...more] = adviser.plan(managed(resource));
     const plain = remedy !== undefined && remedy.first === undefined && more.length === 0;
-    if (plain)
-      yield `It is unmanaged: the cluster leaves it alone (${adviser.lines([remedy])[0]}).`;
+    if (plain) yield say("explain.left-alone", { step: adviser.lines([remedy])[0]! });
   }
   for (const { service, node } of forgottenServices(working)) {
     if (service.split(" ")[0] === resource.xml.id)
-      yield `${service} may still run on ${node}, which left without stopping it.`;
+      yield say("explain.left-behind", { resource: service, node });
   }
   for (const { resource: other, node, about, because } of doubtsAbout(working, resource)) {
-    const counts = about === "promoted" ? " It counts against promoted-max." : "";
-    yield `${serviceName(other)} may still be ${about} on ${node.name}: ${DOUBT_REASONS[because]}.${counts}`;
+    const values = {
+      resource: serviceName(other),
+      node: node.name,
+      why: say(`explain.doubt.${because}`),
+    };
+    yield say(`explain.may-be-${about}`, values);
   }
-  if (!working.haveQuorum)
-    yield "This partition has no quorum; no-quorum-policy applies. Nodes that it cannot reach may run the resource.";
-  if (resource.failureIgnored)
-    yield "It has failed, and the cluster ignores that (on-fail=ignore): it may be down now.";
-  if (resource.failed && resource.managed) yield "It has failed, and may be down now.";
+  if (!working.haveQuorum) yield say("explain.without-quorum");
+  if (resource.failureIgnored) yield say("explain.failure-ignored");
+  if (resource.failed && resource.managed) yield say("explain.may-be-down");
   const fencing = whyOf([...unfenced(working, resource)]);
-  if (fencing !== "" && !fate.thwarted) yield `It has to wait: ${fencing}.`;
+  if (fencing !== null && !fate.thwarted) yield say("explain.must-wait", { why: fencing });
   const demoted = traced(working, resource, [...unpromoted(working, resource)]);
-  if (demoted !== "" && fate.nodes.length > 0) yield `No instance will be promoted: ${demoted}.`;
-  if (demoted === "") yield* roleRemarks(working, resource);
-  if (adviser.hasLeftOut)
-    yield "Not every possible fix was simulated. For more advice, name one resource and add --node.";
+  if (demoted !== null && fate.nodes.length > 0)
+    yield say("explain.none-promoted", { why: demoted });
+  if (demoted === null) yield* roleRemarks(working, resource);
+  if (adviser.hasLeftOut) yield say("explain.advice-left-out");
 }

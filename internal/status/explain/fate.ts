@@ -1,5 +1,7 @@
 /** What becomes of a resource in the next transition: by what gets done, not by what is wished. */
+
 import type { GraphAction } from "../../controller/mod.ts";
+import { type Message, say } from "../../events/mod.ts";
 import { type Node, type Resource, Role, roleName, type WorkingSet } from "../../scheduler/mod.ts";
 import { membersCanFence } from "../forecast/fencing.ts";
 import { liveNodes } from "../forecast/placement.ts";
@@ -26,13 +28,13 @@ export interface Fate {
   thwarted: boolean;
 }
 
-const UNDER_WAY: Record<string, string> = {
-  start: "started",
-  stop: "stopped",
-  promote: "promoted",
-  demote: "demoted",
-  migrate_to: "migrated",
-  migrate_from: "migrated",
+const UNDER_WAY: Record<string, "start" | "stop" | "promote" | "demote" | "migrate"> = {
+  start: "start",
+  stop: "stop",
+  promote: "promote",
+  demote: "demote",
+  migrate_to: "migrate",
+  migrate_from: "migrate",
 };
 
 /** `working` is that of a decision. */
@@ -82,40 +84,49 @@ function isReached({ online, awaitsConnection, connection }: Node, done: Set<num
 }
 
 /** Such as "runs on node1 (Started) and will move to node2". */
-export function fateText(resource: Resource, fate: Fate): string {
-  if (fate.nodes.length === 0 && stoppingOn(resource) !== null) return presentText(resource);
-  return `${presentText(resource)} and ${futureText(resource, fate)}${roleText(resource, fate)}`;
+export function fateMessage(resource: Resource, fate: Fate): Message {
+  if (fate.nodes.length === 0 && stoppingOn(resource) !== null) return presentOf(resource);
+  const [present, future] = [
+    presentOf(resource),
+    withRole(futureOf(resource, fate), resource, fate),
+  ];
+  return say("explain.fate", { present, future });
 }
 
-function presentText(resource: Resource): string {
+function presentOf(resource: Resource): Message {
   const { activeOn, startPending, pendingTask } = resource;
-  if (activeOn.length === 0) return "is stopped";
+  if (activeOn.length === 0) return say("explain.is-stopped");
   const where = nodeList(activeOn);
-  if (liveNodes(resource).length === 0) return `was last seen on ${where}`;
+  if (liveNodes(resource).length === 0) return say("explain.last-seen", { nodes: where });
   const underWay = UNDER_WAY[startPending ? "start" : (pendingTask ?? "")];
-  if (underWay !== undefined) return `is being ${underWay} on ${where}`;
-  if (resource.failed && !resource.managed) return `has failed on ${where}`;
-  return `runs on ${where} (${roleName(resource.currentRole)})`;
+  if (underWay !== undefined) return say(`explain.under-way.${underWay}`, { nodes: where });
+  if (resource.failed && !resource.managed) return say("explain.has-failed-on", { nodes: where });
+  return say("explain.runs-on", { nodes: where, role: roleName(resource.currentRole) });
 }
 
-function futureText({ activeOn, startPending }: Resource, { nodes, reached, tasks }: Fate): string {
+function futureOf({ activeOn, startPending }: Resource, { nodes, reached, tasks }: Fate): Message {
   const where = nodeList(nodes);
   if (activeOn.length === 0)
-    return nodes.length === 0 ? "will stay stopped" : `will start on ${where}`;
-  if (nodes.length === 0) return "will be stopped";
+    return nodes.length === 0
+      ? say("explain.stays-stopped")
+      : say("explain.will-start", { nodes: where });
+  if (nodes.length === 0) return say("explain.will-stop");
   if (where !== nodeList(activeOn)) {
-    if (!nodes.every((node) => activeOn.includes(node))) return `will move to ${where}`;
-    return `will ${tasks.has("start") ? "be restarted, and then " : ""}run on ${where} only`;
+    if (!nodes.every((node) => activeOn.includes(node)))
+      return say("explain.will-move", { nodes: where });
+    return tasks.has("start")
+      ? say("explain.will-restart-on-fewer", { nodes: where })
+      : say("explain.will-run-on-fewer", { nodes: where });
   }
-  if (reached.length === 0) return "will not be recovered";
+  if (reached.length === 0) return say("explain.not-recovered");
   return tasks.has("start") && (tasks.has("stop") || !startPending)
-    ? "will be restarted there"
-    : "stays there";
+    ? say("explain.will-restart")
+    : say("explain.stays");
 }
 
-function roleText({ currentRole }: Resource, { nodes, tasks }: Fate): string {
-  if (tasks.has("promote")) return ", where it will be promoted";
+function withRole(future: Message, { currentRole }: Resource, { nodes, tasks }: Fate): Message {
+  if (tasks.has("promote")) return say("explain.promoted-there", { future });
   return tasks.has("demote") && nodes.length > 0 && currentRole === Role.promoted
-    ? ", where it will be demoted"
-    : "";
+    ? say("explain.demoted-there", { future })
+    : future;
 }

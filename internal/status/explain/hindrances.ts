@@ -1,5 +1,7 @@
 /** What holds a resource back whichever node it might use. */
+
 import { isTrue } from "../../base/mod.ts";
+import { say } from "../../events/mod.ts";
 import { type Node, primitivesOf, type Resource, type WorkingSet } from "../../scheduler/mod.ts";
 import { membersCanFence } from "../forecast/fencing.ts";
 import { pairsOf } from "../forecast/pairs.ts";
@@ -22,12 +24,11 @@ function noFenceDevice({ properties }: WorkingSet): Cause {
   const name = properties.nameInUse("stonith-enabled");
   return {
     code: "no-fence-device",
-    why: `nothing is started or stopped while ${name} is true and no fence device is defined`,
+    why: say("explain.no-fence-device", { name }),
     remedies: [
       {
         ...setProperty(name, "false"),
-        first:
-          "define a fence device (pcs stonith create); or, only if the nodes share no data, turn fencing off",
+        first: say("explain.define-device"),
       },
     ],
   };
@@ -70,7 +71,7 @@ export function* leftAlone(working: WorkingSet, resource: Resource): Iterable<Ca
   if (config.maintenanceMode) {
     yield {
       code: "maintenance-mode",
-      why: "the cluster is in maintenance mode",
+      why: say("explain.maintenance-mode"),
       remedies: [setProperty("maintenance-mode", "false")],
     };
     return;
@@ -85,21 +86,21 @@ export function* leftAlone(working: WorkingSet, resource: Resource): Iterable<Ca
     yield {
       code: "node-maintenance",
       values: { node: node.name },
-      why: `${node.name} is in maintenance`,
+      why: say("explain.node-maintenance", { node: node.name }),
       remedies: [...enable, remedy],
     };
   }
   if (isTrue(resource.meta.get("maintenance"))) {
     yield {
       code: "resource-maintenance",
-      why: "it is in maintenance (maintenance=true)",
+      why: say("explain.resource-maintenance"),
       remedies: resetMeta(cib, resource, MAINTENANCE),
     };
   }
   if (!isTrue(resource.meta.get("is-managed") ?? "true")) {
     yield {
       code: "unmanaged",
-      why: "it is unmanaged (is-managed=false)",
+      why: say("explain.is-managed-false"),
       remedies: resetMeta(cib, resource, IS_MANAGED),
     };
   }
@@ -109,7 +110,7 @@ export function* leftAlone(working: WorkingSet, resource: Resource): Iterable<Ca
     yield {
       code: "ticket",
       values: { ticket: ticket.id },
-      why: `ticket '${ticket.id}' is lost, and loss-policy is freeze`,
+      why: say("explain.ticket-frozen", { ticket: ticket.id }),
       remedies: [obtainTicket(ticket)],
     };
   }
@@ -120,7 +121,7 @@ export function causesOfWaiting(working: WorkingSet, resource: Resource): Cause[
   return unmanagedBefore(resource).map((other) => ({
     code: "waits-for-unmanaged",
     values: { resource: other.id },
-    why: `'${other.id}' must stop first, and is unmanaged`,
+    why: say("explain.waits-for-unmanaged", { resource: other.id }),
     remedies: [...leftAlone(working, other)].flatMap(({ remedies = [] }) => remedies),
   }));
 }
@@ -130,7 +131,11 @@ function* blocked(working: WorkingSet, resource: Resource): Iterable<Cause> {
   for (const node of activeOn) {
     const failure = lastFailure(working, resource, node);
     if (failure === undefined || !resource.failed) continue;
-    const why = `its ${failure.task} failed on ${node.name} (${failure.result}), and it is blocked until that is cleaned up`;
+    const why = say("explain.blocked", {
+      task: failure.task,
+      node: node.name,
+      reason: failure.result,
+    });
     yield {
       code: "blocked",
       values: { node: node.name },
@@ -143,7 +148,7 @@ function* blocked(working: WorkingSet, resource: Resource): Iterable<Cause> {
     yield {
       code: "multiply-active",
       values: { nodes: activeOn.map(({ name }) => name) },
-      why: `it is active on ${nodeList(activeOn)} at once; stop it by hand on all but one, then refresh it`,
+      why: say("explain.active-at-once", { nodes: nodeList(activeOn) }),
     };
 }
 
@@ -151,7 +156,7 @@ export function* unwanted(working: WorkingSet, resource: Resource): Iterable<Cau
   if (working.config.stopAll) {
     yield {
       code: "stop-all",
-      why: "the cluster property stop-all-resources is true",
+      why: say("explain.stop-all"),
       remedies: [setProperty("stop-all-resources", "false")],
     };
   }
@@ -169,12 +174,15 @@ export function targetRole({ cib }: WorkingSet, resource: Resource): Cause {
   );
   const inDefaults =
     pairsOf(section(cib, "rsc_defaults"), "meta_attributes", "target-role").length > 0;
-  const ofOwner = owner === undefined || owner === resource ? "" : ` for '${owner.xml.id}'`;
-  const where = owner === undefined && inDefaults ? " in the resource defaults" : ofOwner;
+  const role = resource.meta.get("target-role") ?? "";
+  const own =
+    owner === undefined || owner === resource
+      ? say("explain.target-role", { role })
+      : say("explain.target-role-of", { role, resource: owner.xml.id });
   return {
     code: "target-role",
     values: { resource: (owner ?? resource).xml.id },
-    why: `target-role is ${resource.meta.get("target-role")}${where}`,
+    why: owner === undefined && inDefaults ? say("explain.target-role-by-default", { role }) : own,
     remedies: resetMeta(cib, resource, TARGET_ROLE),
   };
 }
@@ -190,7 +198,7 @@ function* quorum(working: WorkingSet, resource: Resource): Iterable<Cause> {
   yield {
     code: "no-quorum",
     values: { policy },
-    why: `this partition has no quorum (no-quorum-policy is ${policy})`,
+    why: say("explain.no-quorum", { policy }),
     remedies: absent.flatMap(startNode),
   };
 }
@@ -214,13 +222,13 @@ function* lockedOut({ actions, cib, options }: WorkingSet, resource: Resource): 
     yield {
       code: "cannot-unfence",
       values: { node: node.name },
-      why: `${node.name} has to be unfenced first, and no enabled fence device can do that`,
+      why: say("explain.cannot-unfence", { node: node.name }),
     };
   }
 }
 
 function awaitedFencing({ cib, options, resources }: WorkingSet, node: Node): Cause {
-  const why = `${node.name} has to be fenced first`;
+  const why = say("explain.awaits-fencing", { node: node.name });
   if (membersCanFence(cib, node.name, options))
     return {
       code: "awaits-fencing",
@@ -231,12 +239,12 @@ function awaitedFencing({ cib, options, resources }: WorkingSet, node: Node): Ca
   const disabled = resources
     .flatMap(primitivesOf)
     .filter((each) => each.cls === "stonith" && isDisabled(each));
-  const begun =
-    disabled.length > 0 ? " (a fencing that has begun goes on: see 'pcs stonith history')" : "";
+  const what = say("explain.cannot-fence", { node: node.name });
+  const detail = say("explain.fencing-goes-on");
   return {
     code: "cannot-fence",
     values: { node: node.name },
-    why: `${why}, and no enabled fence device can do that${begun}`,
+    why: disabled.length > 0 ? say("aside", { what, detail }) : what,
     remedies: [...disabled.flatMap((each) => resetMeta(cib, each, TARGET_ROLE)), confirmDown(node)],
   };
 }

@@ -1,6 +1,7 @@
 /** What keeps a resource off one node. */
 
 import { INFINITY_SCORE } from "../../base/mod.ts";
+import { clauses, joined, type Message, say } from "../../events/mod.ts";
 import {
   type Node,
   primitivesOf,
@@ -37,34 +38,34 @@ import { because, isHealth, lastFailure } from "./words.ts";
 export function nodeObstacle(working: WorkingSet, node: Node): Cause | null {
   const mode = (name: string, remedy: Remedy): Cause => ({
     code: `node-${name}`,
-    why: `the node is in ${name}`,
+    why: say("explain.node-in-mode", { mode: name }),
     remedies: [remedy],
   });
   if (node.unclean)
     return {
       code: "awaits-fencing",
       values: { node: node.name },
-      why: "the node has to be fenced",
+      why: say("explain.node-unclean"),
       remedies: isLost(node) ? [confirmDown(node)] : [],
     };
   if (node.pending)
-    return { code: "node-joining", values: { node: node.name }, why: "the node is joining" };
+    return { code: "node-joining", values: { node: node.name }, why: say("explain.node-joining") };
   if (node.connection !== null && (!node.online || node.shutdown)) {
     return {
       code: "node-disconnected",
-      why: "the node's connection resource is stopped or stopping",
+      why: say("explain.node-disconnected"),
       behind: [{ resource: node.connection, node: null }],
-      link: `cannot run on ${node.name} without the connection to it`,
+      link: say("explain.needs-connection", { node: node.name }),
     };
   }
   if (!node.online)
-    return { code: "node-offline", why: "the node is offline", remedies: startNode(node) };
+    return { code: "node-offline", why: say("explain.node-offline"), remedies: startNode(node) };
   if (node.standbyOnFail) {
     const failed = working.failedOps.filter((each) => each.node === node.name);
     const resources = failed.flatMap(({ xml }) => primitivesNamed(working, xml.parent?.id ?? ""));
     return {
       code: "standby-after-failure",
-      why: "the node is in standby after a failure (on-fail=standby)",
+      why: say("explain.standby-after-failure"),
       isFailure: true,
       remedies: resources.map((each) => cleanUp(each, node)),
     };
@@ -72,7 +73,7 @@ export function nodeObstacle(working: WorkingSet, node: Node): Cause | null {
   if (node.standby) return mode("standby", endStandby(working.cib, node));
   if (node.maintenance)
     return mode("maintenance", unsetAttribute(working.cib, node, "maintenance", "unmaintenance"));
-  return node.shutdown ? { code: "node-leaving", why: "the node is shutting down" } : null;
+  return node.shutdown ? { code: "node-leaving", why: say("explain.node-leaving") } : null;
 }
 
 /** Why its score there is below zero; empty when it is not. */
@@ -80,10 +81,9 @@ export function bansOf(spot: Spot): Cause[] {
   const { working, resource, node } = spot;
   if (!resource.allowed.has(node)) {
     if (resource.top().parent !== null)
-      return [{ code: "outside-bundle", why: "it runs only in its bundle's container" }];
-    if (working.config.symmetric)
-      return [{ code: "not-allowed", why: "it is not allowed on this node" }];
-    const why = "symmetric-cluster is false, and no location constraint allows the node";
+      return [{ code: "outside-bundle", why: say("explain.outside-bundle") }];
+    if (working.config.symmetric) return [{ code: "not-allowed", why: say("explain.not-allowed") }];
+    const why = say("explain.not-opted-in");
     return [{ code: "not-opted-in", why, remedies: prefer(working.cib, resource, node, 1) }];
   }
   if (resource.allowed.score(node) >= 0) return [];
@@ -93,7 +93,7 @@ export function bansOf(spot: Spot): Cause[] {
   });
   return causes.length > 0
     ? causes
-    : [{ code: "negative-score", why: "its score here is below zero" }];
+    : [{ code: "negative-score", why: say("explain.negative-score") }];
 }
 
 function heaviestReasons({ working, resource, node }: Spot): ScoreReason[] {
@@ -107,7 +107,7 @@ function causeOf(spot: Spot, reason: ScoreReason): Wording {
   const why = because(reason);
   switch (reason.kind) {
     case "location":
-      return isHealth(reason.constraint) ? health(spot) : location(spot, reason.constraint, why);
+      return isHealth(reason.constraint) ? health(spot) : location(spot, reason);
     case "colocation":
       return colocationCause(spot, reason);
     case "instance-limit":
@@ -128,7 +128,7 @@ function causeOf(spot: Spot, reason: ScoreReason): Wording {
             "refresh",
             resource,
             node.name,
-            `once its agent and software work on ${node.name}`,
+            say("explain.once-agent-works", { node: node.name }),
           ),
         ],
       };
@@ -140,7 +140,7 @@ function causeOf(spot: Spot, reason: ScoreReason): Wording {
     case "ticket": {
       const ticket = working.tickets.get(reason.ticket);
       return {
-        why: ticket?.granted ? `ticket '${ticket.id}' is in standby` : why,
+        why: ticket?.granted ? say("explain.ticket-standby", { ticket: ticket.id }) : why,
         remedies: ticket ? [obtainTicket(ticket)] : [],
       };
     }
@@ -161,14 +161,17 @@ function causeOf(spot: Spot, reason: ScoreReason): Wording {
   }
 }
 
-function location(spot: Spot, id: string, why: string): Wording {
+function location(spot: Spot, reason: Extract<ScoreReason, { kind: "location" }>): Wording {
+  const id = reason.constraint;
   const { working } = spot;
   const constraint = constraintOf(working.cib, id);
   const rule = constraint?.first("rule") ?? null;
   const [end, attributes] = [lifetimeEnd(rule), attributesOf(rule)];
-  const named = why.replace(`'${id}'`, `'${constraint?.id ?? id}'`) + valuesText(spot, attributes);
+  const what = because({ ...reason, constraint: constraint?.id ?? id });
+  const values = valuesOf(spot, attributes);
+  const named = values === null ? what : say("explain.by-attribute", { what, values });
   return {
-    why: end === null ? named : `${named}, which ends at ${end}`,
+    why: end === null ? named : say("explain.ends-at", { what: named, end }),
     remedies: removeLeftover(working.cib, id),
   };
 }
@@ -186,27 +189,35 @@ function attributesOf(rule: Element | null): string[] {
 }
 
 /** What a rule goes by: a lost gateway shows nowhere else. */
-function valuesText({ working, node }: Spot, attributes: string[]): string {
+function valuesOf({ working, node }: Spot, attributes: string[]): Message | null {
   const facts = attributes.map((name) => {
-    const fact = `${name} is ${node.attribute(name) ?? "not set"}`;
-    const setter = awaitedSetter(working, node, name);
-    return setter === null
-      ? fact
-      : `${fact}: resource '${setter}' sets this attribute only while it runs on that node`;
+    const text = node.attribute(name) ?? null;
+    const fact =
+      text === null
+        ? say("explain.is-not-set", { name })
+        : say("explain.has-value", { name, text });
+    const resource = awaitedSetter(working, node, name);
+    return resource === null ? fact : say("explain.set-by-agent", { fact, resource });
   });
-  return facts.length === 0 ? "" : ` (node attribute ${facts.join(", ")})`;
+  return joined("comma", facts);
 }
 
 function health({ working, node }: Spot): Wording {
   const bad = [...node.attributes].filter(
     ([name, value]) => name.startsWith("#health") && scoreOf(working, value, 0) < 0,
   );
-  const facts = bad.map(([name, value]) => `node attribute ${name} is ${value}`);
+  const facts = bad.map(([name, value]) => say("explain.attribute-is", { name, text: value }));
   return {
-    why: [...facts, `node-health-strategy is ${working.config.healthStrategy}`].join(", and "),
+    why: joined("comma-and", [
+      ...facts,
+      say("explain.has-value", {
+        name: "node-health-strategy",
+        text: working.config.healthStrategy,
+      }),
+    ])!,
     remedies: bad.map(([name]) => ({
       ...unsetAttribute(working.cib, node, name),
-      first: `once you have repaired the problem that the health attribute ${name} reports`,
+      first: say("explain.once-healthy", { name }),
     })),
   };
 }
@@ -215,20 +226,20 @@ function health({ working, node }: Spot): Wording {
 function leftBehind(
   working: WorkingSet,
   { resource, node }: { resource: string; node: string },
-  why: string,
+  why: Message,
 ): Wording | null {
   const [part] = primitivesNamed(working, resource);
   if (part === undefined || working.nodesByName.get(node)?.online !== false) return null;
-  const first = `once you know that what made ${resource} fail on ${node} does not affect the other nodes`;
+  const first = say("explain.once-harmless", { resource, node });
   return {
-    why: `${why} ('${resource}' failed on ${node}, which is offline)`,
+    why: say("explain.failed-on-offline", { why, resource, node }),
     remedies: [forget("refresh", part, node, first)],
     isFailure: true,
   };
 }
 
 /** `anywhere`: a failure on another node may be the one that bans it here. */
-function failure({ working, resource, node }: Spot, why: string, anywhere: boolean): Wording {
+function failure({ working, resource, node }: Spot, why: Message, anywhere: boolean): Wording {
   const parts = [...primitivesOf(resource), ...primitivesOf(resource.top())];
   const failures = (anywhere ? [node, ...working.nodes] : [node]).flatMap((where) => {
     const part = parts.find((each) => hasFailed(working, each, where));
@@ -239,19 +250,24 @@ function failure({ working, resource, node }: Spot, why: string, anywhere: boole
   if (first === undefined) return { why, remedies: [cleanUp(resource, node)] };
   const name = serviceName(first.part);
   const last = lastFailure(working, first.part, first.where);
-  const result = last === undefined ? "" : ` (${last.result})`;
+  const withResult = (what: Message): Message =>
+    last === undefined ? what : say("explain.with-result", { what, reason: last.result });
   const cause = { remedies, isFailure: true };
   if (first.where !== node || name !== serviceName(resource))
-    return { ...cause, why: `${why} ('${name}' failed on ${first.where.name})` };
+    return {
+      ...cause,
+      why: say("explain.failed-elsewhere", { why, resource: name, node: first.where.name }),
+    };
   if (anywhere) return { ...cause, why };
   if (scoreOf(working, node.attributes.get(`fail-count-${name}#start_0`), 0) >= INFINITY_SCORE)
     return {
       ...cause,
-      why: `its start failed here${result}, and is not tried again (start-failure-is-fatal)`,
+      why: say("explain.start-is-fatal", { failure: withResult(say("explain.start-failed")) }),
     };
   return {
     ...cause,
-    why: last === undefined ? why : `${why}; the last failure was its ${last.task}${result}`,
+    why:
+      last === undefined ? why : withResult(say("explain.last-failure", { why, task: last.task })),
   };
 }
 
@@ -261,7 +277,7 @@ function hasFailed(working: WorkingSet, resource: Resource, node: Node): boolean
   return working.failedOps.some((each) => each.node === node.name && each.xml.parent?.id === name);
 }
 
-function capacity({ resource, node }: Spot, otherwise: string): Wording {
+function capacity({ resource, node }: Spot, otherwise: Message): Wording {
   const needs = [...resource.utilization].map(([name, amount]) => {
     const total = Number(node.utilization.get(name) ?? 0);
     return { name, needed: Number(amount), total, left: node.capacity.get(name) ?? total };
@@ -269,11 +285,11 @@ function capacity({ resource, node }: Spot, otherwise: string): Wording {
   const short = needs.filter(({ needed, left }) => needed > left);
   const texts = short.map(({ name, needed, total, left }) =>
     needed > total
-      ? `it needs ${name}=${needed}, and the node is not large enough (${total} in all)`
-      : `it needs ${name}=${needed}, and the node does not have enough capacity left (${left} of ${total})`,
+      ? say("explain.node-too-small", { name, needed, total })
+      : say("explain.node-too-full", { name, needed, left, total }),
   );
   return {
-    why: texts.join("; ") || otherwise,
+    why: clauses(texts) ?? otherwise,
     remedies: short.map(({ name, needed, total, left }) =>
       setCapacity(node, name, total + needed - left),
     ),

@@ -1,4 +1,5 @@
 import { formatScore, INFINITY_SCORE, parseScore } from "../../base/mod.ts";
+import { say } from "../../events/mod.ts";
 import {
   type Node,
   primitivesOf,
@@ -35,7 +36,7 @@ export function* unpromoted(working: WorkingSet, resource: Resource): Iterable<C
       yield {
         code: "ticket",
         values: { ticket: ticket.id },
-        why: `ticket '${ticket.id}' is missing`,
+        why: say("explain.ticket-missing", { ticket: ticket.id }),
         remedies: [obtainTicket(ticket)],
       };
   }
@@ -48,14 +49,13 @@ export function* unpromoted(working: WorkingSet, resource: Resource): Iterable<C
   const holders = nodes.flatMap((each) => [each, each.connection?.launcher?.assignedTo ?? each]);
   if (!holders.some(({ attributes }) => [...names].some((name) => attributes.has(name)))) {
     const away = returnOfNodes(working, resource);
-    const unset = `node attribute master-${serviceName(resource)} is unset on ${nodeList(nodes)}`;
     const remedies =
       resource.activeOn.includes(node) && !resource.startPending
         ? [setPromotionScore(resource, node)]
         : [];
     return yield {
       code: "no-promotion-score",
-      why: `no running instance has a promotion score (${unset})`,
+      why: say("explain.no-scores", { resource: serviceName(resource), nodes: nodeList(nodes) }),
       remedies: away.length > 0 ? away : remedies,
     };
   }
@@ -83,21 +83,25 @@ export function barsToPromotion(
     ...(working.reasons?.rankParts(instance) ?? []),
     ...(working.reasons?.promotion(instance) ?? []),
   ].filter(({ delta, reason }) => delta < 0 && reason.kind !== "promotion-order");
-  const attribute = `node attribute master-${serviceName(resource)}`;
+  const attribute = say("explain.score-attribute", { resource: serviceName(resource) });
   return parts.map(({ delta, reason }) => {
     if (reason.kind === "no-promotion-score")
       return {
         code: "no-promotion-score",
         values: { node: node.name },
-        why: `its agent has set no promotion score on ${node.name} (${attribute})`,
+        why: say("explain.score-unset", { node: node.name, attribute }),
       };
     if (reason.kind === "promotion-score")
       return {
         code: "promotion-score",
         values: { node: node.name, score: delta },
-        why: `its promotion score on ${node.name} is ${formatScore(delta)} (${attribute})`,
+        why: say("explain.score-is", { node: node.name, score: formatScore(delta), attribute }),
       };
-    const why = `on ${node.name}, ${because(reason)} counts ${formatScore(delta)}`;
+    const why = say("explain.counts", {
+      node: node.name,
+      why: because(reason),
+      score: formatScore(delta),
+    });
     if (reason.kind !== "location") return { code: reason.kind, why };
     const isRoleBan = reason.role === "Promoted" && delta <= -INFINITY_SCORE;
     return {
@@ -122,7 +126,7 @@ function* roleBans(working: WorkingSet, resource: Resource, node: Node): Iterabl
     yield {
       code: "promotion-banned",
       values: { constraint: id, node: node.name },
-      why: `constraint '${id}' forbids promotion on ${node.name}`,
+      why: say("explain.promotion-banned", { constraint: id, node: node.name }),
       remedies: [...returnOfNodes(working, resource), ...removeLeftover(working.cib, id)],
     };
   }
@@ -151,9 +155,9 @@ function* absentPartners({ thisWith }: Resource): Iterable<Cause> {
     yield {
       code: "partner-stopped",
       values: { constraint: id, resource: primary.id },
-      why: `the promoted instance must be with '${primary.id}' (constraint '${id}'), which will run nowhere`,
+      why: say("explain.partner-stopped", { resource: primary.id, constraint: id }),
       behind: parts.map((resource) => ({ resource, node: null })),
-      link: `can be promoted only with '${primary.id}' (constraint '${id}')`,
+      link: say("explain.promoted-only-with", { resource: primary.id, constraint: id }),
     };
   }
 }

@@ -10,6 +10,7 @@ import {
   statesOf,
 } from "../../cib/mod.ts";
 import { cleanupOf } from "../../controller/mod.ts";
+import { type Message, say } from "../../events/mod.ts";
 import {
   type Node,
   primitivesOf,
@@ -45,7 +46,7 @@ export interface Remedy {
   /** The program and its arguments. */
   words: string[];
   /** What to do, or to make sure of, before it. */
-  first?: string;
+  first?: Message;
   apply(copy: ClusterCopy): void;
 }
 
@@ -166,7 +167,7 @@ export function forget(
   verb: "cleanup" | "refresh",
   resource: Resource,
   node: string,
-  first: string,
+  first: Message,
 ): Remedy {
   const top = resource.top();
   const named = top.isClone && top.unique ? top.id : resource.xml.id;
@@ -188,13 +189,18 @@ export function cleanUp(resource: Resource, { name }: Node): Remedy {
     "cleanup",
     resource,
     name,
-    `once you have repaired what made ${resource.xml.id} fail on ${name}`,
+    say("explain.once-repaired", { resource: resource.xml.id, node: name }),
   );
 }
 
 /** Ends a shutdown lock. */
 export function unlock(resource: Resource, { name }: Node): Remedy {
-  return forget("refresh", resource, name, `if ${resource.xml.id} need not wait for ${name}`);
+  return forget(
+    "refresh",
+    resource,
+    name,
+    say("explain.if-no-wait", { resource: resource.xml.id, node: name }),
+  );
 }
 
 /** Nothing for a remote node: pcs does not start those. */
@@ -237,7 +243,7 @@ function bringingBack(node: string, remedy: Remedy): Remedy {
 
 export function confirmDown({ name }: Node): Remedy {
   return {
-    first: `if it cannot be fenced, and only once you have seen that ${name} is powered off`,
+    first: say("explain.once-seen-off", { node: name }),
     code: "confirm-down",
     words: ["pcs", "stonith", "confirm", name],
     apply: (copy) => copy.confirmDown(name),
@@ -246,7 +252,7 @@ export function confirmDown({ name }: Node): Remedy {
 
 export function expectVotes({ expected, twoNode }: NonNullable<MissingQuorum["fewer"]>): Remedy {
   return {
-    first: `corosync expects more votes than the ${expected} that its nodes have; if no node is missing from corosync.conf, lower the number`,
+    first: say("explain.too-many-votes", { votes: expected }),
     code: "expect-votes",
     words: ["pcs", "quorum", "expected-votes", String(expected)],
     apply: (copy) => copy.recount(expected, twoNode),
@@ -257,7 +263,9 @@ export function expectVotes({ expected, twoNode }: NonNullable<MissingQuorum["fe
 export function unblockQuorum({ nodes }: WorkingSet): Remedy {
   const absent = nodes.filter((node) => !node.online && !node.isRemote).map(({ name }) => name);
   return {
-    first: `only once you have seen that ${absent.join(", ")} ${absent.length > 1 ? "are" : "is"} powered off; otherwise services can run twice and corrupt their data`,
+    first: say(absent.length > 1 ? "explain.once-all-are-off" : "explain.once-it-is-off", {
+      nodes: absent,
+    }),
     code: "unblock-quorum",
     words: ["pcs", "quorum", "unblock"],
     apply: (copy) => {
@@ -292,7 +300,7 @@ export function unsetAttribute(
 export function setPromotionScore(resource: Resource, { name }: Node): Remedy {
   const id = serviceName(resource);
   return {
-    first: `the agent normally sets the score; set it by hand only if you know that ${name} has the newest data`,
+    first: say("explain.if-newest", { node: name }),
     code: "set-promotion-score",
     words: ["crm_attribute", `--promotion=${id}`, "--node", name, "--update", "1000"],
     apply: (copy) => copy.setAttribute(name, `master-${id}`, "1000"),
@@ -301,7 +309,7 @@ export function setPromotionScore(resource: Resource, { name }: Node): Remedy {
 
 export function setCapacity({ name: node }: Node, name: string, amount: number): Remedy {
   return {
-    first: `if ${node} really has that capacity`,
+    first: say("explain.if-capacity", { node }),
     code: "set-capacity",
     words: ["pcs", "node", "utilization", node, `${name}=${amount}`],
     apply: ({ cib }) => setNodePair(cib, node, "utilization", name, String(amount)),
@@ -310,7 +318,7 @@ export function setCapacity({ name: node }: Node, name: string, amount: number):
 
 export function obtainTicket({ id, granted }: Ticket): Remedy {
   return {
-    first: "once you are sure that no other site holds the ticket",
+    first: say("explain.once-ticket-free"),
     code: "obtain-ticket",
     words: ["crm_ticket", "--ticket", id, ...(granted ? ["--activate"] : ["--grant", "--force"])],
     apply: ({ cib }) => {

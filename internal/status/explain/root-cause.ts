@@ -1,8 +1,9 @@
 /** Follows a cause through constraints and groups to the resource where the trouble begins. */
+import { clauses, english, type Message, say } from "../../events/mod.ts";
 import { type Node, primitivesOf, type Resource, type WorkingSet } from "../../scheduler/mod.ts";
 import { lineage, serviceName } from "../forecast/placement.ts";
 import { obstaclesOf } from "./candidates.ts";
-import { type Cause, type Lead, reasonsByNode, whyOf } from "./cause.ts";
+import { type Cause, type Lead, reasonsByNode, saysHere, whyOf } from "./cause.ts";
 import { hindrancesOf } from "./hindrances.ts";
 import { barsToPromotion, unpromoted } from "./promotion.ts";
 import { lastFailure } from "./words.ts";
@@ -15,20 +16,24 @@ const NAMED_MAX = 3;
 interface Root {
   resource: Resource;
   /** A whole clause that names the resource. */
-  text: string;
+  text: Message;
   isFailure: boolean;
   /** The resources between the asker and the root, nearest to the asker first. */
   through: Resource[];
 }
 
 /** The causes in words, each root cause before the links that lead from it to the resource. */
-export function traced(working: WorkingSet, resource: Resource, causes: readonly Cause[]): string {
+export function traced(
+  working: WorkingSet,
+  resource: Resource,
+  causes: readonly Cause[],
+): Message | null {
   const tracer = new Tracer(working, resource);
-  const clauses = causes.flatMap((cause) => {
+  const parts = causes.flatMap((cause) => {
     const root = tracer.rootBehind(cause);
     return root === null ? [cause.why] : [root.text, ...linksFrom(root, resource, cause.link!)];
   });
-  return [...new Set(clauses)].join("; ");
+  return clauses(parts);
 }
 
 /** Whether one of the causes is, or comes from, a failed operation. */
@@ -41,22 +46,18 @@ export function stemFromFailure(
   return causes.some((cause) => cause.isFailure || tracer.rootBehind(cause)?.isFailure);
 }
 
-function linksFrom({ resource: root, through }: Root, asker: Resource, link: string): string[] {
-  const name = serviceName(asker);
-  if (asker.parent?.group && asker.parent === root.parent)
-    return [`${name} is in group '${asker.parent.xml.id}' with ${quoted(root)}`];
-  const [next, ...between] = through;
-  if (next === undefined) return [`${name} ${link}`];
-  const more = between.length > NAMED_MAX ? ` and ${between.length - NAMED_MAX} more` : "";
-  const way =
-    between.length === 0
-      ? ""
-      : ` through ${between.slice(0, NAMED_MAX).map(quoted).join(", ")}${more}`;
-  return [`${quoted(next)} depends on ${quoted(root)}${way}`, `${name} ${link}`];
-}
-
-function quoted(resource: Resource): string {
-  return `'${serviceName(resource)}'`;
+function linksFrom({ resource: origin, through }: Root, asker: Resource, link: Message): Message[] {
+  const [resource, root] = [serviceName(asker), serviceName(origin)];
+  if (asker.parent?.group && asker.parent === origin.parent)
+    return [say("explain.in-group", { resource, group: asker.parent.xml.id, root })];
+  const own = say("explain.link", { resource, link });
+  const [next, ...between] = through.map(serviceName);
+  if (next === undefined) return [own];
+  if (between.length === 0) return [say("explain.depends-on", { resource: next, root }), own];
+  const names = between.slice(0, NAMED_MAX).map((name) => `'${name}'`);
+  const count = between.length - NAMED_MAX;
+  const way = count > 0 ? say("more-names", { names, count }) : names;
+  return [say("explain.depends-through", { resource: next, root, way }), own];
 }
 
 class Tracer {
@@ -96,7 +97,7 @@ class Tracer {
     if (as === "dependent")
       return this.#among(
         resource,
-        "may not run here",
+        say("explain.may-not-run-here"),
         bans.filter(({ behind }) => behind === undefined),
       );
     // What runs on another node is kept off this one by its bans alone, unless it is blocked there.
@@ -105,13 +106,13 @@ class Tracer {
     const hindrances = runsElsewhere ? [] : hindrancesOf(working, resource);
     const state =
       resource.activeOn.length === 0
-        ? "cannot start"
+        ? say("explain.cannot-start")
         : resource.assignedTo === null
-          ? "has to stop"
-          : "has to wait";
+          ? say("explain.has-to-stop")
+          : say("explain.has-to-wait");
     return (
       this.#among(resource, state, hindrances) ??
-      this.#among(resource, "may not run here", bans) ??
+      this.#among(resource, say("explain.may-not-run-here"), bans) ??
       (node === null && resource.assignedTo === null ? this.#nowhere(resource) : null) ??
       (as === "promoted" && !runsElsewhere ? this.#unpromoted(resource) : null)
     );
@@ -120,17 +121,17 @@ class Tracer {
   #unpromoted(resource: Resource): Root | null {
     const general = [...unpromoted(this.#working, resource)];
     const causes = general.length > 0 ? general : barsToPromotion(this.#working, resource);
-    return this.#among(resource, "cannot be promoted", causes);
+    return this.#among(resource, say("explain.cannot-be-promoted"), causes);
   }
 
   /** The resource's own causes are the root. If it has none, the root lies behind the others. */
-  #among(resource: Resource, verdict: string, causes: readonly Cause[]): Root | null {
+  #among(resource: Resource, verdict: Message | "", causes: readonly Cause[]): Root | null {
     const own = causes.filter(({ behind, isIncidental }) => behind === undefined && !isIncidental);
     if (own.length > 0) {
       const isFailure = own.some((cause) => cause.isFailure);
       return {
         resource,
-        text: `${quoted(resource)} ${verdict}: ${whyOf(own)}`,
+        text: say("explain.root", { resource: serviceName(resource), verdict, why: whyOf(own)! }),
         isFailure,
         through: [],
       };
@@ -152,14 +153,14 @@ class Tracer {
         const root = this.#among(resource, "", causes);
         return root === null
           ? []
-          : [{ node, root, why: root.through.length > 0 ? root.text : whyOf(causes) }];
+          : [{ node, root, why: root.through.length > 0 ? root.text : whyOf(causes)! }];
       });
     const deeper = found.filter(({ node }) => node.available).map(({ root }) => root);
     const [first] = deeper;
     if (
       first?.through.length &&
-      deeper.every(({ text }) => text === first.text) &&
-      !/\bhere\b/.test(first.text)
+      deeper.every(({ text }) => english(text) === english(first.text)) &&
+      !saysHere(first.text)
     )
       return first;
     if (found.length === 0) return null;
@@ -167,7 +168,7 @@ class Tracer {
     const isFailure = found.some(({ root }) => root.isFailure);
     return {
       resource,
-      text: `${quoted(resource)} can run on no node (${reasons})`,
+      text: say("explain.root-nowhere", { resource: serviceName(resource), reasons }),
       isFailure,
       through: [],
     };
@@ -175,7 +176,7 @@ class Tracer {
 }
 
 /** Why a healthy resource is restarted for another one, root cause first; null if it is not. */
-export function restartCause(working: WorkingSet, resource: Resource): string | null {
+export function restartCause(working: WorkingSet, resource: Resource): Message | null {
   const requiring = (each: Resource): Resource[] =>
     lineage(each)
       .flatMap(({ actions }) => actions)
@@ -190,11 +191,14 @@ export function restartCause(working: WorkingSet, resource: Resource): string | 
     // The set grows while it is walked.
     for (const other of met) {
       const text = ownChange(working, other);
-      const link = `${serviceName(resource)} is ordered after '${next.xml.id}'`;
+      const link = say("explain.ordered-after", {
+        resource: serviceName(resource),
+        first: next.xml.id,
+      });
       const depends = primitivesOf(next).includes(other)
         ? []
-        : [`'${next.xml.id}' depends on ${quoted(other)}`];
-      if (text !== null) return [text, ...depends, link].join("; ");
+        : [say("explain.depends-on", { resource: next.xml.id, root: serviceName(other) })];
+      if (text !== null) return say("list", { items: [text, ...depends, link] });
       for (const part of requiring(other).flatMap(primitivesOf)) met.add(part);
     }
   }
@@ -202,24 +206,35 @@ export function restartCause(working: WorkingSet, resource: Resource): string | 
 }
 
 /** What makes a resource start or change its role on its own account. */
-function ownChange(working: WorkingSet, resource: Resource): string | null {
+function ownChange(working: WorkingSet, resource: Resource): Message | null {
   const { activeOn, assignedTo, actions, currentRole, nextRole } = resource;
-  const name = quoted(resource);
-  if (resource.failed) return `${name} has failed${failureDetail(working, resource)}`;
+  const name = serviceName(resource);
+  if (resource.failed)
+    return withFailure(say("explain.has-failed", { resource: name }), working, resource);
   if (assignedTo === null) return null;
   if (actions.some(({ reason }) => reason?.kind === "definition-changed"))
-    return `the definition of ${name} has changed`;
+    return say("explain.definition-changed-of", { resource: name });
   if (!activeOn.includes(assignedTo))
-    return `${name} ${activeOn.length === 0 ? "starts on" : "moves to"} ${assignedTo.name}`;
+    return say(activeOn.length === 0 ? "explain.starts-on" : "explain.moves-to", {
+      resource: name,
+      node: assignedTo.name,
+    });
   const promotes =
     nextRole > currentRole && actions.some(({ task, optional }) => task === "promote" && !optional);
-  return promotes ? `${name} is promoted on ${assignedTo.name}` : null;
+  return promotes ? say("explain.promoted-on", { resource: name, node: assignedTo.name }) : null;
 }
 
-/** Such as ` on node1 (monitor: Not running: the agent's reason)`; empty if no failure is on record. */
-export function failureDetail(working: WorkingSet, resource: Resource): string {
+/** Adds the failure that is on record, such as `on node1 (monitor: Not running: the agent's reason)`. */
+export function withFailure(what: Message, working: WorkingSet, resource: Resource): Message {
   const [failure] = resource.activeOn.flatMap(
     (node: Node) => lastFailure(working, resource, node) ?? [],
   );
-  return failure === undefined ? "" : ` on ${failure.node} (${failure.task}: ${failure.result})`;
+  return failure === undefined
+    ? what
+    : say("explain.failure-detail", {
+        what,
+        node: failure.node,
+        task: failure.task,
+        reason: failure.result,
+      });
 }

@@ -1,4 +1,5 @@
 /** What following a piece of advice would do to the services that run. Each effect is a clause such as "web would stop". */
+import { english, type Message, say } from "../../events/mod.ts";
 import { primitivesOf, type WorkingSet } from "../../scheduler/mod.ts";
 import { ClusterCopy, type CopyOptions } from "../forecast/cluster-copy.ts";
 import { lostSince, placementOf, serviceName } from "../forecast/placement.ts";
@@ -6,9 +7,9 @@ import type { ForecastStep } from "../forecast/types.ts";
 
 const NAMED_MAX = 5;
 
-function named(names: readonly string[]): string {
-  const more = names.length > NAMED_MAX ? ` and ${names.length - NAMED_MAX} more` : "";
-  return names.slice(0, NAMED_MAX).join(", ") + more;
+function named(names: readonly string[]): Message | readonly string[] {
+  const count = names.length - NAMED_MAX;
+  return count > 0 ? say("more-names", { names: names.slice(0, NAMED_MAX), count }) : names;
 }
 
 /** Nobody notices the move of a fence device. */
@@ -24,7 +25,7 @@ export function interruptions(
   before: WorkingSet,
   after: WorkingSet,
   steps: readonly ForecastStep[],
-): string[] {
+): Message[] {
   const later = placementOf(after);
   const byResource = Map.groupBy(steps, ({ resource }) => resource);
   const fates = [...servicesIn(before).values()].flatMap(({ resource, nodes }) => {
@@ -35,18 +36,25 @@ export function interruptions(
           ?.some((step) => step.node === node && actions.includes(step.action)),
       );
     const [demoted, stopped] = [where("demote"), where("stop", "migrate_to")];
-    if (demoted.length > 0) return { resource, fate: `be demoted on ${named(demoted)}` };
+    if (demoted.length > 0)
+      return { resource, fate: say("explain.be-demoted", { nodes: named(demoted) }) };
     if (stopped.length === 0) return [];
     const now = later.get(resource)?.nodes ?? [];
     const reached = now.filter((node) => !nodes.includes(node));
-    if (reached.length > 0) return { resource, fate: `move to ${named(reached)}` };
+    if (reached.length > 0)
+      return { resource, fate: say("explain.move", { nodes: named(reached) }) };
     return {
       resource,
-      fate: `${now.length < nodes.length ? "stop" : "restart"} on ${named(stopped)}`,
+      fate: say(now.length < nodes.length ? "explain.stop" : "explain.restart", {
+        nodes: named(stopped),
+      }),
     };
   });
-  return [...Map.groupBy(fates, ({ fate }) => fate)].map(
-    ([fate, all]) => `${named(all.map(({ resource }) => resource))} would ${fate}`,
+  return [...Map.groupBy(fates, ({ fate }) => english(fate)).values()].map((all) =>
+    say("explain.would", {
+      resources: named(all.map(({ resource }) => resource)),
+      fate: all[0]!.fate,
+    }),
   );
 }
 
@@ -66,7 +74,7 @@ export function lossesByNode(state: WorkingSet, options: CopyOptions): Losses {
 }
 
 /** The services that run in `before` and survive each single failure there, and would no longer. */
-export function newLosses(before: WorkingSet, earlier: Losses, later: Losses): string[] {
+export function newLosses(before: WorkingSet, earlier: Losses, later: Losses): Message[] {
   const known = new Set([...earlier.values()].flat());
   const running = [...servicesIn(before).values()].flatMap(({ resource, nodes, promoted }) => [
     ...(nodes.length > 0 ? [resource] : []),
@@ -76,6 +84,6 @@ export function newLosses(before: WorkingSet, earlier: Losses, later: Losses): s
     const added = lost.filter((name) => !known.has(name) && running.includes(name));
     return added.length === 0
       ? []
-      : `${named(added)} would no longer survive a failure of ${failing}`;
+      : say("explain.would-not-survive", { resources: named(added), failing });
   });
 }

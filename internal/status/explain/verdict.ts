@@ -1,4 +1,5 @@
 import { formatScore, INFINITY_SCORE } from "../../base/mod.ts";
+import { english, type Message, say } from "../../events/mod.ts";
 import type { WorkingSet } from "../../scheduler/mod.ts";
 import type { Cause, Spot } from "./cause.ts";
 import { hindrancesOf } from "./hindrances.ts";
@@ -22,8 +23,15 @@ export interface NodeExplanation {
   reasons: { score: string; because: string }[];
 }
 
+/** The same, before its messages become sentences. */
+export interface NodeVerdict extends Omit<NodeExplanation, "why_not" | "to_change" | "reasons"> {
+  why_not: Message | null;
+  to_change: Message[];
+  reasons: { score: string; because: Message }[];
+}
+
 /** Without advice, which costs far more. */
-export function explainNode(spot: Spot): NodeExplanation {
+export function explainNode(spot: Spot): NodeVerdict {
   const { working, resource, node } = spot;
   const records = working.reasons?.of(resource, node).filter((one) => one.delta !== 0) ?? [];
   const [verdict, whyNot, causes = []] = verdictOf(spot);
@@ -31,7 +39,7 @@ export function explainNode(spot: Spot): NodeExplanation {
     node: node.name,
     score: formatScore(resource.allowed.score(node, -INFINITY_SCORE)),
     verdict,
-    why_not: whyNot || null,
+    why_not: whyNot,
     causes: causes.map(({ code, values = {} }) => ({ code, values })),
     full: records.some(({ reason }) => reason.kind === "instance-limit"),
     to_change: [],
@@ -44,18 +52,18 @@ export function explainNode(spot: Spot): NodeExplanation {
   };
 }
 
-type Reason = NodeExplanation["reasons"][number];
+type Reason = NodeVerdict["reasons"][number];
 
 /** Each instance of a clone bans all others again. */
 function isNoRepeatedBan(reason: Reason, index: number, all: Reason[]): boolean {
   const before = all[index - 1];
-  return before?.score !== "-INFINITY" || before.because !== reason.because;
+  return before?.score !== "-INFINITY" || english(before.because) !== english(reason.because);
 }
 
-function verdictOf(spot: Spot): [NodeExplanation["verdict"], string, Cause[]?] {
+function verdictOf(spot: Spot): [NodeExplanation["verdict"], Message | null, Cause[]?] {
   const { working, resource, node } = spot;
   const chosen = resource.assignedTo;
-  if (node === chosen) return ["chosen", ""];
+  if (node === chosen) return ["chosen", null];
   const obstacle = nodeObstacle(working, node);
   if (obstacle !== null) return ["unavailable", traced(working, resource, [obstacle]), [obstacle]];
   const bans = bansOf(spot);
@@ -66,15 +74,17 @@ function verdictOf(spot: Spot): [NodeExplanation["verdict"], string, Cause[]?] {
   }
   const [score, best] = [resource.allowed.score(node), resource.allowed.score(chosen)];
   if (score < best)
-    return ["possible", `it scores less than ${chosen.name} (${formatScore(best)})`];
-  if (score > best) return ["possible", ""];
-  const tie =
-    byStrategy(working) ?? "was chosen because it runs fewer resources or already runs this one";
-  return ["possible", `${chosen.name} has the same score, and ${tie}`];
+    return [
+      "possible",
+      say("explain.scores-less", { node: chosen.name, score: formatScore(best) }),
+    ];
+  if (score > best) return ["possible", null];
+  const tie = byStrategy(working) ?? say("explain.wins-tie");
+  return ["possible", say("explain.same-score", { node: chosen.name, tie })];
 }
 
 /** Why a node wins a tie; null where the number of its resources decides. */
-export function byStrategy({ config: { placementStrategy } }: WorkingSet): string | null {
+export function byStrategy({ config: { placementStrategy } }: WorkingSet): Message | null {
   if (placementStrategy !== "minimal" && placementStrategy !== "balanced") return null;
-  return `comes first by placement-strategy=${placementStrategy}`;
+  return say("explain.by-strategy", { strategy: placementStrategy });
 }

@@ -1,3 +1,4 @@
+import { joined, type Message, say } from "../../events/mod.ts";
 import {
   type Action,
   O,
@@ -27,34 +28,44 @@ export function* waiting(
         yield {
           code: "node-joining",
           values: { node: node.name },
-          why: `${node.name} is joining, and has to be probed first`,
+          why: say("explain.probe-first", { node: node.name }),
         };
       if (other === null || family.includes(other)) continue;
       const must = FIRST_TASKS[task];
       if (must === undefined) continue;
-      const orders = ordersBetween(working, [resource], [other]).map((id) => `constraint '${id}'`);
-      const by =
-        other.parent?.group && other.parent === resource.parent ? "its group" : orders.join(", ");
-      const source = by === "" ? "" : ` (${by})`;
-      if (must === "be promoted" && !other.top().promotable && !other.top(true).isBundle) {
-        const why = `'${other.id}' must ${must} first${source}, but it is not promotable`;
+      const orders = ordersBetween(working, [resource], [other]).map((constraint) =>
+        say("explain.constraint", { constraint }),
+      );
+      const detail =
+        other.parent?.group && other.parent === resource.parent
+          ? say("explain.its-group")
+          : joined("comma", orders);
+      const sourced = (what: Message): Message =>
+        detail === null ? what : say("aside", { what, detail });
+      const values = { resource: other.id, step: say(`explain.step.${must}`) };
+      const need = sourced(say("explain.must-first", values));
+      if (must === "promote" && !other.top().promotable && !other.top(true).isBundle) {
+        const why = say("explain.first-not-promotable", { need });
         yield { code: "waits-for", values: { resource: other.id }, why };
         continue;
       }
       yield {
         code: "waits-for",
         values: { resource: other.id },
-        why: `'${other.id}' must ${must} first${source}, and that cannot be done`,
-        behind: leadsTo(other, must === "be promoted"),
-        link: `waits for '${other.id}' to ${must}${source}`,
+        why: say("explain.first-impossible", { need }),
+        behind: leadsTo(other, must === "promote"),
+        link: sourced(say("explain.waits-for", values)),
       };
     }
     if (action.reason?.kind === "colocation") {
       // The scheduler names one instance, but it is the whole clone that has none to offer.
       const other = working.resourcesById.get(action.reason.with)?.top(true);
-      const link = `must be with '${other?.id ?? action.reason.with}'`;
+      const id = other?.id ?? action.reason.with;
+      const link = say("explain.with-resource", { resource: id });
       const promotable = other?.promotable === true;
-      const why = `it ${link}, which cannot be ${promotable ? "started or promoted" : "started"}`;
+      const why = promotable
+        ? say("explain.partner-not-promoted", { resource: id })
+        : say("explain.partner-not-started", { resource: id });
       yield {
         code: "waits-for",
         why,
@@ -73,11 +84,11 @@ function leadsTo(other: Resource, promoted: boolean): Lead[] {
   }));
 }
 
-const FIRST_TASKS: Record<string, string> = {
+const FIRST_TASKS: Record<string, "start" | "promote" | "stop"> = {
   start: "start",
   running: "start",
-  promote: "be promoted",
-  promoted: "be promoted",
+  promote: "promote",
+  promoted: "promote",
   stop: "stop",
   stopped: "stop",
 };

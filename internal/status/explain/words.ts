@@ -1,4 +1,5 @@
 import { INFINITY_SCORE } from "../../base/mod.ts";
+import { type Message, say } from "../../events/mod.ts";
 import type {
   FailedOperation,
   Node,
@@ -8,82 +9,94 @@ import type {
 } from "../../scheduler/mod.ts";
 
 /** A reason in words. */
-export function because(reason: ScoreReason): string {
+export function because(reason: ScoreReason): Message {
   switch (reason.kind) {
     case "node-default":
-      return "the node's base score for every resource";
+      return say("explain.node-default");
     case "node-offline":
-      return "the node is not available";
+      return say("explain.node-unavailable");
     case "location": {
-      if (isHealth(reason.constraint)) return "health of the node (node-health-strategy)";
-      const role = reason.role === undefined ? "" : ` for role ${reason.role}`;
-      return `location constraint '${reason.constraint}'${role}`;
+      const { constraint, role } = reason;
+      if (isHealth(constraint)) return say("explain.health", { source: "node-health-strategy" });
+      return role === undefined
+        ? say("explain.location", { constraint })
+        : say("explain.location-for-role", { constraint, role });
     }
     case "health":
-      return `health of the node (${reason.attribute})`;
+      return say("explain.health", { source: reason.attribute });
     case "shutdown-lock":
-      return `it is locked to node '${reason.lockedTo}', which was shut down (shutdown-lock)`;
+      return say("explain.shutdown-lock", { node: reason.lockedTo });
     case "stickiness":
-      return `resource-stickiness ${reason.value}: it runs here`;
+      return say("explain.stickiness", { score: reason.value });
     case "migration-threshold":
-      if (reason.failCount >= INFINITY_SCORE)
-        return "it failed here, and its fail count is INFINITY";
-      return `it failed here ${reason.failCount === 1 ? "once" : `${reason.failCount} times`}; migration-threshold is ${reason.threshold}`;
+      if (reason.failCount >= INFINITY_SCORE) return say("explain.failed-for-ever");
+      return reason.failCount === 1
+        ? say("explain.failed-once", { threshold: reason.threshold })
+        : say("explain.failed-often", { count: reason.failCount, threshold: reason.threshold });
     case "exclusive-discovery":
-      return "a location constraint allows other nodes only (resource-discovery=exclusive)";
+      return say("explain.exclusive-discovery");
     case "came-without-quorum":
-      return "this node joined while the cluster had no quorum, and no-quorum-policy is freeze: the unreachable nodes may not know that it has joined";
+      return say("explain.came-without-quorum");
     case "failed-operation": {
       const { failed, onFail } = reason;
-      return `${failed === null ? "an operation failed" : `its ${failed.task} failed (${failed.result})`}; on-fail is ${onFail}`;
+      const failure = failed === null ? say("explain.some-failure") : itsFailure(failed);
+      return say("explain.on-fail", { failure, onFail });
     }
     case "final-failure":
-      return `its ${reason.failed.task} failed (${reason.failed.result}), which ${reason.everywhere ? "bans it from all nodes" : "bans it from this node"}`;
+      return reason.everywhere
+        ? say("explain.bans-everywhere", { failure: itsFailure(reason.failed) })
+        : say("explain.bans-from-node", { failure: itsFailure(reason.failed) });
     case "masked-probe":
-      if (reason.agentMissing) return `its agent ${reason.agent} is not installed`;
-      return `its agent ${reason.agent} answered the probe with "${reason.failed.result}"`;
+      if (reason.agentMissing) return say("explain.agent-missing", { agent: reason.agent });
+      return say("explain.masked-probe", { agent: reason.agent, reason: reason.failed.result });
     case "orphan":
-      return "it is no longer configured";
+      return say("explain.orphan");
     case "multiply-active":
-      return "it is active on several nodes";
+      return say("explain.multiply-active");
     case "unmanaged-active":
-      return "it is unmanaged and stays where it is";
+      return say("explain.unmanaged-active");
     case "ticket":
-      return `ticket '${reason.ticket}' is not granted`;
+      return say("explain.ticket-not-granted", { ticket: reason.ticket });
     case "colocation": {
-      if (reason.wish) return `the preferences of '${reason.with}', which is colocated with it`;
-      if (isInternal(reason.constraint)) return `its group keeps it with '${reason.with}'`;
-      return `colocation constraint '${reason.constraint}' with '${reason.with}'`;
+      if (reason.wish) return say("explain.colocated-wish", { resource: reason.with });
+      if (isInternal(reason.constraint))
+        return say("explain.group-keeps", { resource: reason.with });
+      return say("explain.colocation", { constraint: reason.constraint, resource: reason.with });
     }
     case "colocation-undone":
-      return `colocation constraint '${reason.constraint}' with '${reason.with}' is ignored, because no node would satisfy it`;
+      return say("explain.colocation-undone", {
+        constraint: reason.constraint,
+        resource: reason.with,
+      });
     case "target-role":
-      return `target-role is ${reason.role}`;
+      return say("explain.target-role", { role: reason.role });
     case "to-be-stopped":
-      return "it must stay stopped";
+      return say("explain.to-be-stopped");
     case "promotion-score":
-      return `promotion score ${reason.score}`;
+      return say("explain.promotion-score", { score: reason.score });
     case "no-promotion-score":
-      return "no promotion score";
+      return say("explain.no-promotion-score");
     case "promotion-order":
-      return `the default promotion priority of an instance of '${reason.clone}' in this role`;
+      return say("explain.promotion-order", { clone: reason.clone });
     case "instance-limit":
-      return `'${reason.clone}' already has its maximum of instances on this node (${reason.max})`;
+      return say("explain.instance-limit", { clone: reason.clone, max: reason.max });
     case "collective-banned":
-      return `'${reason.collective}' as a whole may not run here`;
+      return say("explain.collective-banned", { resource: reason.collective });
     case "instance-surplus":
-      return `'${reason.clone}' already has as many instances as clone-max allows`;
+      return say("explain.instance-surplus", { clone: reason.clone });
     case "bundle-node":
-      return `the node belongs to bundle '${reason.bundle}'`;
+      return say("explain.bundle-node", { bundle: reason.bundle });
     case "utilization":
-      return "the node does not have enough capacity left (utilization)";
+      return say("explain.utilization");
     case "own-guest":
-      return `this guest node runs in '${reason.machine}', which can start only after this resource`;
+      return say("explain.own-guest", { machine: reason.machine });
     case "remote-host":
-      return reason.membersOnly
-        ? "remote connections, fence devices and the machines of guest nodes run only on cluster nodes"
-        : "it must run on the node that runs its remote connection resource";
+      return reason.membersOnly ? say("explain.members-only") : say("explain.remote-host");
   }
+}
+
+function itsFailure({ task, result }: FailedOperation): Message {
+  return say("explain.its-failure", { task, reason: result });
 }
 
 /** Made by the program for a group's members or a bundle's parts, not written by the user. */

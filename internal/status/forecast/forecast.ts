@@ -1,3 +1,4 @@
+import { english } from "../../events/mod.ts";
 import { primitivesOf, type WorkingSet } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { replicationWarnings } from "../replication.ts";
@@ -80,7 +81,7 @@ function outageKey({ resource, part, from, to }: ForecastOutage): string {
 
 function* warnings(before: WorkingSet, after: WorkingSet): Iterable<ForecastWarning> {
   const loop = findOrderLoop(after);
-  if (loop !== null) yield warning("order-cycle", { cycle: loop.text });
+  if (loop !== null) yield warning("order-cycle", { cycle: english(loop.message) });
   yield* shutdownWarnings(before, after);
   yield* watchdogWarnings(before, after);
   if (!after.nodes.some((node) => node.online)) return;

@@ -1,3 +1,4 @@
+import { joined, type Message, say } from "../../events/mod.ts";
 import type { Action, Resource, WorkingSet } from "../../scheduler/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { lineage } from "./placement.ts";
@@ -6,7 +7,7 @@ import { lineage } from "./placement.ts";
 export interface OrderLoop {
   /** Ids of the order constraints between them. */
   constraints: string[];
-  text: string;
+  message: Message;
 }
 
 const RISING = new Set(["start", "running", "promote", "promoted"]);
@@ -18,10 +19,17 @@ export function findOrderLoop(working: WorkingSet): OrderLoop | null {
   if (resources.length === 0) return null;
   const constraints = ordersBetween(working, resources, resources);
   const names = [...new Set(resources.filter((each) => each.isPrimitive).map(({ xml }) => xml.id))];
-  const sources = [...groupsOf(resources), ...constraints.map((id) => `constraint '${id}'`)];
-  const by = sources.length === 0 ? "" : ` (${sources.join(", ")})`;
-  const text = `order constraints contradict each other: ${[...names, names[0]].join(" before ")}${by}`;
-  return { constraints, text };
+  const sources = [
+    ...groupsOf(resources).map((group) => say("explain.group", { group })),
+    ...constraints.map((constraint) => say("explain.constraint", { constraint })),
+  ];
+  const order = names.reduceRight<Message | string>(
+    (second, first) => say("explain.before", { first, second }),
+    names[0] ?? "",
+  );
+  const what = say("explain.order-loop", { order });
+  const detail = joined("comma", sources);
+  return { constraints, message: detail === null ? what : say("aside", { what, detail }) };
 }
 
 /** Ids of the order constraints that name one of `these` and another of `those`, or what they are in. */
@@ -44,10 +52,8 @@ function orderedIds(order: Element): string[] {
   return [order.get("first") ?? "", order.get("then") ?? "", ...inSets];
 }
 
-function groupsOf(resources: readonly Resource[]): Set<string> {
-  return new Set(
-    resources.flatMap(({ parent }) => (parent?.group ? `group '${parent.xml.id}'` : [])),
-  );
+function groupsOf(resources: readonly Resource[]): string[] {
+  return [...new Set(resources.flatMap(({ parent }) => (parent?.group ? parent.xml.id : [])))];
 }
 
 /** Takes away what waits for nothing; from whatever is left, the way back leads into a circle. */

@@ -1,5 +1,6 @@
 /** What a forecast warns of. Programs go by the code and the values, and only people read the text. */
-import { outOfReachText } from "../../fencer/mod.ts";
+import { asMessage, english, type Message, say } from "../../events/mod.ts";
+import { outOfReach } from "../../fencer/mod.ts";
 
 interface AllValues {
   node: string;
@@ -14,73 +15,75 @@ interface AllValues {
 
 type Values<Names extends keyof AllValues> = Pick<AllValues, Names>;
 
-const SENTENCES = {
-  "quorum-lost": () => "The nodes that are left would have no quorum.",
-  "no-fence-device": () =>
-    "Nothing is started or stopped while stonith-enabled is true and no fence device is defined.",
+const MESSAGES = {
+  "quorum-lost": () => say("forecast.quorum-lost"),
+  "no-fence-device": () => say("forecast.no-fence-device"),
   "promotes-stale": ({ resource, node }: Values<"resource" | "node">) =>
-    `${resource} would be promoted on ${node}, where it is not in sync, so data could be lost.`,
+    say("forecast.promotes-stale", { resource, node }),
   "demotes-while-stale": ({ resource, node }: Values<"resource" | "node">) =>
-    `${resource} would be demoted while its replica on ${node} is not in sync.`,
+    say("forecast.demotes-while-stale", { resource, node }),
   "order-cycle": ({ cycle }: Values<"cycle">) =>
-    `The ${cycle}. The resources in this cycle cannot be started or moved.`,
+    say("forecast.order-cycle", { cycle: asMessage(cycle) }),
   "fence-device-failed": ({ resource }: Values<"resource">) =>
-    `Fence device ${resource} has failed. If fencing needs it and fails, nothing is recovered.`,
-  "fencing-lost": ({ nodes }: Values<"nodes">) => outOfReachText(nodes),
+    say("forecast.fence-device-failed", { resource }),
+  "fencing-lost": ({ nodes }: Values<"nodes">) => outOfReach(nodes),
   "remote-needs-watchdog": ({ nodes }: Values<"nodes">) =>
-    `On ${nodes.join(", ")}, Pacemaker's own pacemaker-remoted shuts down if sbd is not running there, or if its watchdog timeout is longer than stonith-watchdog-timeout.`,
-  "needs-watchdog": ({ nodes, haveWatchdog }: Values<"nodes" | "haveWatchdog">) =>
-    `On ${nodes.join(", ")}, pacemakerd shuts down if the node has no watchdog, or if its watchdog timeout is longer than stonith-watchdog-timeout.${haveWatchdog ? "" : " No node has reported a watchdog."}`,
+    say("forecast.remote-needs-watchdog", { nodes }),
+  "needs-watchdog": ({ nodes, haveWatchdog }: Values<"nodes" | "haveWatchdog">) => {
+    const first = say("forecast.needs-watchdog", { nodes });
+    return haveWatchdog ? first : say("sentences", { first, second: say("forecast.no-watchdog") });
+  },
   "shutdown-blocked": ({ node, resources }: Values<"node" | "resources">) =>
-    `${node} cannot shut down while it runs ${resources.join(", ")}, which cannot be stopped now. It waits until shutdown-escalation has passed, and may then be fenced.`,
+    say("forecast.shutdown-blocked", { node, resources }),
   "standby-blocked": ({ node, resources }: Values<"node" | "resources">) =>
-    `On standby, ${node} would still run ${resources.join(", ")}.`,
+    say("forecast.standby-blocked", { node, resources }),
   "left-running": ({ node, resources }: Values<"node" | "resources">) =>
-    `${node} leaves without stopping ${resources.join(", ")}. If the machine goes down, no other node takes over.`,
+    say("forecast.left-running", { node, resources }),
   "left-running-unfenced": ({ node, resources }: Values<"node" | "resources">) =>
-    `${node} leaves without stopping ${resources.join(", ")}. Fencing is off, so the cluster assumes that they have stopped, and may start them a second time.`,
+    say("forecast.left-running-unfenced", { node, resources }),
   "twice-after-leaving": ({ resource, node }: Values<"resource" | "node">) =>
-    `${resource} could run twice: ${node} left without stopping it, and fencing is off.`,
+    say("forecast.twice-after-leaving", { resource, node }),
   "twice-unfenced": ({ resource, node }: Values<"resource" | "node">) =>
-    `${resource} could run twice: ${node} is not fenced, and may still be running.`,
+    say("forecast.twice-unfenced", { resource, node }),
   "twice-in-minority": ({ resources, nodes }: Values<"resources" | "nodes">) =>
-    `${resources.join(", ")} could run twice: ${nodes.join(", ")} may still be running, and would not be fenced.`,
-  "no-monitor": ({ resource }: Values<"resource">) =>
-    `${resource} has no monitor operation, so the cluster would not notice its failure.`,
-  "cannot-unfence": ({ node }: Values<"node">) =>
-    `No fence device can unfence ${node}, so resources that need unfencing are not started there.`,
-  "cannot-fence": ({ node }: Values<"node">) =>
-    `No fence device can fence ${node}, so its resources are not recovered.`,
+    say("forecast.twice-in-minority", { resources, nodes }),
+  "no-monitor": ({ resource }: Values<"resource">) => say("forecast.no-monitor", { resource }),
+  "cannot-unfence": ({ node }: Values<"node">) => say("forecast.cannot-unfence", { node }),
+  "cannot-fence": ({ node }: Values<"node">) => say("forecast.cannot-fence", { node }),
   "watchdog-reset": ({ node, lostDisks, quorate }: Values<"node" | "lostDisks" | "quorate">) => {
-    const why = quorate ? "with two_node, it needs its peer" : "it would have no quorum";
-    const also = lostDisks ? "it has lost its SBD disks, and " : "";
-    return `${node} would be reset by its watchdog: ${also}${why}.`;
+    const why = quorate ? say("forecast.needs-peer") : say("forecast.would-lack-quorum");
+    const all = lostDisks ? say("forecast.lost-disks", { why }) : why;
+    return say("forecast.watchdog-reset", { node, why: all });
   },
   "confirmed-while-running": ({ node }: Values<"node">) =>
-    `${node} is still running, so its services could run twice. It would be expelled from the cluster, and reset if it has a watchdog or fence-reaction is panic.`,
-} satisfies Record<string, (values: AllValues) => string>;
+    say("forecast.confirmed-while-running", { node }),
+} satisfies Record<string, (values: AllValues) => Message>;
 
-type Code = keyof typeof SENTENCES;
-type ValuesOf<C extends Code> = (typeof SENTENCES)[C] extends (values: infer V) => string
+type Kind = keyof typeof MESSAGES;
+type ValuesOf<C extends Kind> = (typeof MESSAGES)[C] extends (values: infer V) => Message
   ? V
   : never;
 
 export interface ForecastWarning {
-  code: Code;
+  code: Kind;
   values: Partial<AllValues>;
   text: string;
 }
 
-export function warning<C extends Code>(
+export function warning<C extends Kind>(
   code: C,
   values: ValuesOf<C> & Partial<AllValues>,
 ): ForecastWarning {
-  return { code, values, text: SENTENCES[code](values as AllValues) };
+  return { code, values, text: english(warningMessage({ code, values })) };
+}
+
+export function warningMessage({ code, values }: Omit<ForecastWarning, "text">): Message {
+  return MESSAGES[code](values as AllValues);
 }
 
 /** Whether outdated data would be promoted, or a service could run twice. */
 export function costsData({ code }: ForecastWarning): boolean {
-  const codes: Code[] = [
+  const codes: Kind[] = [
     "promotes-stale",
     "twice-after-leaving",
     "twice-unfenced",

@@ -1,4 +1,12 @@
-import { Role, reasonText, roleName, type WorkingSet } from "../../scheduler/mod.ts";
+import { withoutInstance } from "../../base/mod.ts";
+import { asMessage, type Message, say } from "../../events/mod.ts";
+import {
+  type ActionReason,
+  Role,
+  reasonText,
+  roleName,
+  type WorkingSet,
+} from "../../scheduler/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import type { Sink } from "../output/sink.ts";
 import { type PlannedChange, plannedChanges } from "./decide.ts";
@@ -10,19 +18,31 @@ export interface NodeChange {
   reason: string;
 }
 
+/** The latest decided first. `container` holds a guest node. */
+function fencingsOf(
+  working: WorkingSet,
+): { action: string; node: string; container: string | null; reason: ActionReason }[] {
+  return working.actions
+    .toReversed()
+    .flatMap(({ resource, optional, task, node, reason, meta }) => {
+      if (resource !== null || optional || task !== "stonith") return [];
+      if (node === null || reason === null) return [];
+      const container = node.isGuest ? node.connection!.launcher!.id : null;
+      return { action: meta.get("stonith_action") ?? "", node: node.name, container, reason };
+    });
+}
+
+function targetName(node: string, container: string | null): string {
+  return container === null ? node : `${node} (resource: ${container})`;
+}
+
 /** Fencing in a transition, the latest decided first. */
 export function nodeChanges(working: WorkingSet): NodeChange[] {
-  const changes: NodeChange[] = [];
-  for (const action of working.actions.toReversed()) {
-    if (action.resource !== null || action.optional || action.task !== "stonith") continue;
-    const { node, reason } = action;
-    if (node === null || reason === null) continue;
-    const task = `Fence (${action.meta.get("stonith_action") ?? ""})`;
-    const container = node.isGuest ? node.connection!.launcher!.id : null;
-    const name = container === null ? node.name : `${node.name} (resource: ${container})`;
-    changes.push({ task, node: name, reason: reasonText(reason) });
-  }
-  return changes;
+  return fencingsOf(working).map(({ action, node, container, reason }) => ({
+    task: `Fence (${action})`,
+    node: targetName(node, container),
+    reason: reasonText(reason),
+  }));
 }
 
 /** Columns only ever grow; they have the width of the widest line from the first line on. */
@@ -83,6 +103,58 @@ function changeLine(planned: PlannedChange, columns: Columns): string {
   } else if (!action.runnable) why = "  blocked";
   const name = resource.id.padEnd(columns.name);
   return `${change.padEnd(8)}   ${name}   ( ${where.padStart(columns.detail)} )${why}`;
+}
+
+/** A line of the summary as data. */
+export interface TransitionItem {
+  change: PlannedChange["change"] | "Fence";
+  /** The resource without the number of its instance, or the node that is fenced. */
+  subject: string;
+  /** All resources and nodes that it names. */
+  names: string[];
+  message: Message;
+}
+
+export function transitionItems(working: WorkingSet): TransitionItem[] {
+  const fencings = fencingsOf(working).map(
+    ({ action, node, container, reason }): TransitionItem => ({
+      change: "Fence",
+      subject: node,
+      names: [node, ...(container === null ? [] : [container]), ...namesIn(reason)],
+      message: say("decision.fence", {
+        action,
+        node: targetName(node, container),
+        why: asMessage(reasonText(reason)),
+      }),
+    }),
+  );
+  return [...fencings, ...working.resources.flatMap(plannedChanges).map(changeItem)];
+}
+
+function changeItem(planned: PlannedChange): TransitionItem {
+  const {
+    change,
+    resource,
+    from,
+    to,
+    action,
+    source: { reason },
+  } = planned;
+  const subject = withoutInstance(resource.id);
+  const nodes = [from, to].flatMap((node) => node?.name ?? []);
+  const plain = say("decision.change", { change, resource: resource.id, where: details(planned) });
+  if (reason === null) {
+    const message = action.runnable ? plain : say("decision.blocked", { what: plain });
+    return { change, subject, names: [subject, ...nodes], message };
+  }
+  const values = { what: plain, why: asMessage(reasonText(reason)) };
+  const message = say(action.runnable ? "decision.due-to" : "decision.blocked-due-to", values);
+  return { change, subject, names: [subject, ...nodes, ...namesIn(reason)], message };
+}
+
+function namesIn(reason: ActionReason): string[] {
+  const other = "with" in reason ? reason.with : "resource" in reason ? reason.resource : null;
+  return other === null ? [] : [withoutInstance(other)];
 }
 
 /** The `actions` element. */

@@ -50,7 +50,7 @@ function addressAbout(finding: Finding): string | null {
 
 function item(finding: Finding, alike: Finding[] = []): Child {
   const { severity, subject, detail, command, fix } = finding;
-  const { effect, next } = messagesOf(finding);
+  const { effect, next, detail: coded } = messagesOf(finding);
   const address = addressAbout(finding);
   // A sandbox's nodes have no pcsd that could start them.
   const boot = useFrame().inSandbox && command[0] === "cluster" && command[1] === "start";
@@ -59,7 +59,7 @@ function item(finding: Finding, alike: Finding[] = []): Child {
     <li class={`finding ${severity}`}>
       <div>
         {address === null ? text : <a href={address}>{text}</a>}
-        {detail && <Explanations texts={[detail]} />}
+        {detail && <Explanations texts={[coded ?? detail]} />}
         <p class="faint">{`${inLanguage(effect)} ${inLanguage(next)}`.trim()}</p>
         {fix !== "" && <code>{boot ? shell`muster sandbox boot ${subject}` : fix}</code>}
         {alike.length > 0 && <Alike findings={alike} />}

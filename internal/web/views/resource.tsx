@@ -1,4 +1,5 @@
 import type { FC } from "hono/jsx";
+import { say } from "../../events/mod.ts";
 import {
   type Configuration,
   type Explanation,
@@ -163,7 +164,8 @@ const Moves: FC<{ overview: Overview; first: ResourceState }> = ({ overview, fir
 };
 
 const Why: FC<{ explanation: Explanation }> = ({ explanation }) => {
-  const { resource: id, goes_to: target, summary, to_change, remarks, nodes } = explanation;
+  const { resource: id, goes_to: target, nodes, messages } = explanation;
+  const { summary, to_change, remarks } = messages;
   return (
     <Card
       title={
@@ -183,13 +185,13 @@ const Why: FC<{ explanation: Explanation }> = ({ explanation }) => {
         </pre>
       )}
       <ul class="list">
-        {nodes.map((each) => (
+        {nodes.map((each, i) => (
           <li class="entry">
             <p class="row">
               <NodeLink name={each.node} />
               <Chip tone={VERDICT_TONES[each.verdict]}>{t(each.verdict)}</Chip>
             </p>
-            <Reasons {...each} />
+            <Reasons score={each.score} {...messages.nodes[i]!} />
           </li>
         ))}
       </ul>
@@ -197,7 +199,12 @@ const Why: FC<{ explanation: Explanation }> = ({ explanation }) => {
   );
 };
 
-const Reasons: FC<Explanation["nodes"][number]> = ({ why_not, to_change, score, reasons }) => (
+const Reasons: FC<Explanation["messages"]["nodes"][number] & { score: string }> = ({
+  why_not,
+  to_change,
+  score,
+  reasons,
+}) => (
   <div>
     <Explained text={why_not ?? ""} />
     {to_change.map((way) => (
@@ -210,7 +217,9 @@ const Reasons: FC<Explanation["nodes"][number]> = ({ why_not, to_change, score, 
     ) : (
       <details class="faint">
         <summary>{t("score {0}", score)}</summary>
-        <Explanations texts={reasons.map((each) => `${each.score}: ${each.because}`)} />
+        <Explanations
+          texts={reasons.map((each) => say("because", { what: each.score, why: each.because }))}
+        />
       </details>
     )}
   </div>
