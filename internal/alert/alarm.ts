@@ -13,6 +13,8 @@ import {
 const LASTING_MS = 10_000;
 /** A problem that returns within this time is flapping. It is then over only after so long without it. */
 const FLAPPING_MS = 600_000;
+/** A recovery says how the cluster is now, so it waits this much longer for a current result of `muster check`. */
+const CHECK_MS = 120_000;
 const MOST_PROBLEMS = 150;
 
 /** How bad a problem is. */
@@ -125,8 +127,11 @@ export function alarmOf(overview: Overview, occasion: Occasion): Alarm {
       });
     } else soon = true;
   }
-  const over = worse.length > 0 || hasIncident ? [] : takeRecoveries(problems, nowMs);
-  soon ||= problems.some((each) => each.level < each.told && !lasts(each, LASTING_MS, nowMs));
+  const waitMs = isChecked ? 0 : CHECK_MS;
+  const over = worse.length > 0 || hasIncident ? [] : takeRecoveries(problems, waitMs, nowMs);
+  soon ||= problems.some(
+    (each) => each.level < each.told && !lasts(each, LASTING_MS + waitMs, nowMs),
+  );
   const kept = problems.filter(
     (each) =>
       each.level + each.told > NONE || (each.returns !== null && !lasts(each, FLAPPING_MS, nowMs)),
@@ -152,7 +157,7 @@ function lasts({ sinceMs }: Problem, ms: number, nowMs: number): boolean {
   return Math.abs(nowMs - sinceMs) >= ms;
 }
 
-function isOfCheck({ kind }: Finding): boolean {
+export function isOfCheck({ kind }: Finding): boolean {
   return !Object.hasOwn(FINDINGS, kind);
 }
 
@@ -231,10 +236,12 @@ function isPartOfWork(found: Finding, overview: Overview, isMoving: boolean): bo
 }
 
 /** If the worst level that was told no longer holds, marks what has become better as told, and returns that. */
-function takeRecoveries(problems: Problem[], nowMs: number): Alarm["over"] {
+function takeRecoveries(problems: Problem[], waitMs: number, nowMs: number): Alarm["over"] {
   const worst = Math.max(NONE, ...problems.map(({ told }) => told));
   const better = problems.filter(
-    (each) => each.level < each.told && lasts(each, each.returns ? FLAPPING_MS : LASTING_MS, nowMs),
+    (each) =>
+      each.level < each.told &&
+      lasts(each, (each.returns ? FLAPPING_MS : LASTING_MS) + waitMs, nowMs),
   );
   if (problems.some((each) => each.told === worst && !better.includes(each))) return [];
   for (const each of better) each.told = each.level;

@@ -2,7 +2,7 @@
 import { printable } from "../base/mod.ts";
 import type { Finding, Overview } from "../overview/mod.ts";
 import { downtimeText, type Incident, stamp } from "../timeline/mod.ts";
-import type { Alarm } from "./alarm.ts";
+import { type Alarm, isOfCheck } from "./alarm.ts";
 
 const LONGEST_SUBJECT = 200;
 /** A line of a mail may have 998 bytes, and a chat message a few thousand characters. */
@@ -50,9 +50,11 @@ export function reportOf(
   offset: number,
 ): Report {
   const { name: cluster, seenFrom: node, verdict: health, assessment } = overview;
-  const findings = overview.findings
-    .filter(({ severity }) => severity !== "notice")
-    .map(({ text }) => text);
+  const wrong = overview.findings.filter(({ severity }) => severity !== "notice");
+  const caveats = overview.findings.filter(
+    ({ kind }) => kind === "unchecked" && wrong.some(isOfCheck),
+  );
+  const findings = [...wrong, ...caveats].map(({ text }) => text);
   return { kind, cluster, node, health, assessment, findings, incidents, worse, over, offset };
 }
 

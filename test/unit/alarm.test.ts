@@ -1,6 +1,6 @@
 /** The verdict, and which of its changes the alert reports. */
 import { expect, test } from "bun:test";
-import { alarmOf } from "../../internal/alert/mod.ts";
+import { alarmOf, reportOf } from "../../internal/alert/mod.ts";
 import { type Finding, finding, judge, noFacts } from "../../internal/overview/mod.ts";
 import { headline } from "../../internal/web/summary.ts";
 
@@ -103,6 +103,21 @@ test("a finding of the check is not over while the check is outdated", () => {
     [],
     ["over 0"],
   ]);
+});
+
+test("a recovery waits for a current check, but only for two minutes", () => {
+  const [quick, slow] = [watcher(), watcher()];
+  for (const see of [quick, slow]) see(60, [DOWN]);
+  expect([quick(60, [UNCHECKED]), quick(15, [])]).toEqual([[], ["over 0"]]);
+  expect([slow(120, [UNCHECKED]), slow(30, [UNCHECKED])]).toEqual([[], ["over 0"]]);
+});
+
+test("a message that lists findings of an outdated check says so", () => {
+  const now = (findings: Finding[]): string[] =>
+    reportOf("recovery", judge(FACTS, findings), { incidents: [], worse: [], over: [] }, 0)
+      .findings;
+  expect(now([DEVICE, UNCHECKED])).toEqual([DEVICE.text, UNCHECKED.text]);
+  expect(now([LINK, UNCHECKED])).toEqual([LINK.text]);
 });
 
 test("a user with a partial view gets the verdict on that part", () => {
