@@ -1,12 +1,20 @@
 /** `muster alert send`: one look at the cluster. The engine runs it on the DC, and again after any exit code but 0. */
-import { alarmOf, kindOf, reportOf } from "../../internal/alert/mod.ts";
+import {
+  alarmOf,
+  kindOf,
+  needsReason,
+  type Reason,
+  reasonsOf,
+  reportOf,
+} from "../../internal/alert/mod.ts";
 import type { Result } from "../../internal/base/mod.ts";
 import { say } from "../../internal/events/mod.ts";
 import { localNow } from "../../internal/host/os/mod.ts";
 import type { Look, LookAnswer } from "../../internal/node/mod.ts";
+import type { Finding } from "../../internal/overview/mod.ts";
 import { type Incident, withSentences } from "../../internal/timeline/mod.ts";
 import { deliver, recipientText, sendHeartbeat } from "../../internal/tools/alert/mod.ts";
-import { readOverview } from "../../internal/tools/cluster/mod.ts";
+import { readCib, readOverview } from "../../internal/tools/cluster/mod.ts";
 import { errOut, out } from "../../internal/tools/program/mod.ts";
 import { keepChecked } from "../../internal/tools/status/mod.ts";
 
@@ -41,10 +49,19 @@ export async function send(env: NodeJS.ProcessEnv): Promise<number> {
   });
   const news = { ...changes, incidents };
   const kind = kindOf(news, look.undelivered);
-  const sent =
-    kind && (await deliver(reportOf(kind, overview, news, localOffset), address, look.options));
+  const reasons = await reasonsToTell(changes.worse, look);
+  const report = kind && { ...reportOf(kind, overview, news, localOffset), reasons };
+  const sent = report && (await deliver(report, address, look.options));
   keepChecked(overview);
   return end(sent, { memory, soon });
+}
+
+/** After a run that timed out, the message goes without them. */
+async function reasonsToTell(worse: Finding[], { withoutFiles }: Look): Promise<Reason[]> {
+  const down = worse.filter(needsReason);
+  if (down.length === 0 || withoutFiles) return [];
+  const cib = await readCib();
+  return cib.ok ? reasonsOf(down, cib.value, localNow()) : [];
 }
 
 async function incidentsToTell(

@@ -3,6 +3,7 @@ import { printable } from "../base/mod.ts";
 import type { Finding, Overview } from "../overview/mod.ts";
 import { downtimeText, type Incident, stamp } from "../timeline/mod.ts";
 import { type Alarm, isOfCheck } from "./alarm.ts";
+import type { Reason } from "./why.ts";
 
 const LONGEST_SUBJECT = 200;
 /** A line of a mail may have 998 bytes, and a chat message a few thousand characters. */
@@ -23,6 +24,8 @@ export interface Report {
   assessment: Overview["assessment"];
   findings: string[];
   worse: Finding[];
+  /** Why the first of the services in `worse` are down. */
+  reasons?: Reason[];
   over: Alarm["over"];
   /** Oldest first. */
   incidents: Incident[];
@@ -87,6 +90,7 @@ function summaryOf({ kind, node, incidents, worse, over, assessment }: Report): 
 /** Each line begins with our own words or with spaces, so no text of a user can begin one. */
 export function bodyOf(report: Report): string {
   const { kind, cluster, node, health, findings, incidents, worse, over, offset } = report;
+  const { reasons = [] } = report;
   const zone = `UTC${offset < 0 ? "-" : "+"}${new Date(Math.abs(offset) * 1000).toISOString().slice(11, 16)}`;
   const hidden = incidents.length - MOST_INCIDENTS;
   const calm =
@@ -115,6 +119,11 @@ export function bodyOf(report: Report): string {
         "",
       ],
     ),
+    ...reasons.flatMap(({ why, remedy }) => [
+      ...labelled("Why", why),
+      ...labelled("To do", remedy),
+      "",
+    ]),
     ...labelled(
       "Over",
       over.map(({ text, returns }) =>

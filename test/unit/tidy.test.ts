@@ -79,7 +79,7 @@ const allowed: Record<string, string[]> = {
   changes: [...cib, "secrets"],
   "config-file": [...cib, "secrets", "status", "pcs", "overview"],
   timeline: [...node, "status", "secrets"],
-  alert: [...node, "overview", "timeline"],
+  alert: [...node, "status", "overview", "timeline"],
   host: node,
   member,
   ring: [...member, "host"],

@@ -1,10 +1,12 @@
 /** The messages of the built-in alert, and how they are delivered. */
 
 import { expect, test } from "bun:test";
-import { mailOf, type Report } from "../../../internal/alert/mod.ts";
+import { mailOf, type Report, reasonsOf } from "../../../internal/alert/mod.ts";
 import { say } from "../../../internal/events/mod.ts";
+import { finding } from "../../../internal/overview/mod.ts";
 import { withSentences } from "../../../internal/timeline/mod.ts";
 import { deliver, recipientText } from "../../../internal/tools/alert/deliver.ts";
+import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 import { toolShell } from "../../harness/tool-shell.ts";
 import { lostFields } from "../../upgrade/json-fields.ts";
 
@@ -43,6 +45,25 @@ test("a mail names the cause and the outage", () => {
   expect(whole).toContain(
     "\n\nWhen:   1970-01-01 01:00:00 UTC+01:00\nCause:  node3 crashed\nOutage: web was down",
   );
+});
+
+test("a mail about a banned service names the ban, and how to lift it", () => {
+  const constraints = ["node1", "node2", "node3"]
+    .map(
+      (node) =>
+        `<rsc_location id="cli-ban-web-on-${node}" rsc="web" role="Started" node="${node}" score="-INFINITY"/>`,
+    )
+    .join("");
+  const worse = [finding("not-running", "web")];
+  const reasons = reasonsOf(worse, paperCluster({ resources: service("web"), constraints }), TIME);
+  const { body } = mailOf(
+    { ...report(""), kind: "problem", incidents: [], worse, reasons },
+    "root",
+  );
+  expect(body).toMatch(
+    /^Why: +web is stopped .*node1: location constraint 'cli-ban-web-on-node1'/m,
+  );
+  expect(body).toMatch(/^To do: .*'pcs resource clear web node1'/m);
 });
 
 test("an agent's text stays text in a mail", () => {
