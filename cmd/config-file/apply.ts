@@ -7,8 +7,10 @@ import {
   Limits,
   printable,
   type Result,
+  shell,
 } from "../../internal/base/mod.ts";
 import {
+  type Applied,
   type ApplyOptions,
   applyPlan,
   bansWithoutConsent,
@@ -189,14 +191,18 @@ async function apply(env: PcsEnvironment, planned: Planned, request: Request): P
 
 function report(
   plan: Plan,
-  { applied, failure }: { applied: boolean; failure: Failure | null },
+  { applied, failure, heldBack = [] }: Applied,
   request: Request,
 ): number {
-  if (request.json) printJson({ applied, ...plan, failure });
+  if (request.json) printJson({ applied, ...plan, failure, heldBack });
   else if (failure !== null)
     complain(`Error: ${failure.cause}${failure.cause.includes("\n") ? "\n" : " "}${failure.next}`);
   else if (applied)
     out(request.waitS === null ? "\nApplied.\n" : "\nApplied, and the cluster is idle.\n");
+  if (heldBack.length > 0)
+    complain(
+      `Warning: Not running because of a disabled resource: ${heldBack.join(", ")}. '${shell`pcs resource explain ${heldBack[0]!}`}' tells which.`,
+    );
   if (failure === null) return Exit.ok;
   return failure.kind === "outdated" ? Exit.outdated : Exit.error;
 }

@@ -6,6 +6,7 @@ export type { Message } from "./format/load.ts";
 export type { FileText } from "./format/merge.ts";
 export { jsonSchema } from "./format/schema.ts";
 export {
+  type Applied,
   type ApplyOptions,
   applyPlan,
   bansWithoutConsent,

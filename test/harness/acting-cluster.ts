@@ -23,6 +23,8 @@ export class ActingCluster extends MemoryCluster {
   beforeStep = () => {};
   /** All that the cluster has done, such as "start a node1". */
   readonly steps: string[] = [];
+  /** What the last apply found held down by a disabled resource. */
+  heldBack: string[] = [];
   #applying = false;
   #tick = () => {};
 
@@ -90,7 +92,9 @@ export class ActingCluster extends MemoryCluster {
     };
     this.#applying = true;
     try {
-      return (await applyPlan(this.env, planned, { waitS: 5, liftBans: [] }, clock)).failure;
+      const outcome = await applyPlan(this.env, planned, { waitS: 5, liftBans: [] }, clock);
+      this.heldBack = outcome.heldBack ?? [];
+      return outcome.failure;
     } finally {
       this.#applying = false;
     }

@@ -182,6 +182,7 @@ test.each([
   async (all, rules, cause) => {
     const cluster = await running();
     expect((await cluster.deploy(file(all, `constraints: {${rules}}`)))?.cause).toBe(cause);
+    expect(cluster.heldBack.includes("b")).toBe(cause === undefined);
   },
 );
 
@@ -193,7 +194,7 @@ test("waiting excuses what depends on a resource that was disabled after it fail
   cluster.cib = copy.cib;
   expect((await cluster.deploy(text))?.cause).toBe("Not running: a, b.");
   setPair(cluster.cib.byId("a")!, "meta_attributes", "target-role", "Stopped");
-  expect(await cluster.deploy(text)).toBeNull();
+  expect([await cluster.deploy(text), cluster.heldBack]).toEqual([null, ["b"]]);
 });
 
 test("the plan says that a renamed resource starts again, unless it stays stopped", async () => {

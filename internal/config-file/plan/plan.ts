@@ -1,4 +1,5 @@
 /** What applying a file would change, and what the cluster would then do. */
+
 import { err, Limits, ok, type Result, shell } from "../../base/mod.ts";
 import { applyStopsIn, sameElement, upgradeCib, usualNvpairs, validateCib } from "../../cib/mod.ts";
 import type { PcsEnvironment } from "../../pcs/mod.ts";
@@ -126,13 +127,20 @@ function missingConsent(ids: string[]): Failure {
   };
 }
 
+export interface Applied {
+  applied: boolean;
+  failure: Failure | null;
+  /** After waiting: the enabled resources of the file that are down because they depend on a disabled one. */
+  heldBack?: string[];
+}
+
 /** Makes the change of a plan. */
 export async function applyPlan(
   env: PcsEnvironment,
   { plan, prepared }: Planned,
   { waitS, liftBans }: ApplyOptions,
   clock: Clock,
-): Promise<{ applied: boolean; failure: Failure | null }> {
+): Promise<Applied> {
   if (prepared.refusal !== null) return { applied: false, failure: prepared.refusal };
   const unagreed = bansWithoutConsent(plan, liftBans);
   if (unagreed.length > 0) return { applied: false, failure: missingConsent(unagreed) };
@@ -141,9 +149,11 @@ export async function applyPlan(
   if (!applied) await updateRecord(env, prepared.stored, prepared.draft);
   const done = applied ? await carryOut(env, prepared, waiting) : ok(null);
   if (!done.ok) return { applied: false, failure: done.error };
-  const waits = waitS !== null && env.cib.standIn !== true;
-  const outcome = waits ? await awaitOutcome(env, prepared.draft.listed, waiting) : done;
-  return { applied, failure: outcome.ok ? null : outcome.error };
+  if (waitS === null || env.cib.standIn === true) return { applied, failure: null };
+  const outcome = await awaitOutcome(env, prepared.draft.listed, waiting);
+  return outcome.ok
+    ? { applied, failure: null, heldBack: outcome.value }
+    : { applied, failure: outcome.error };
 }
 
 /** Every apply ends the stops of one that was killed. */

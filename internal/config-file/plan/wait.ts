@@ -40,12 +40,15 @@ export async function waitForIdle(
   }
 }
 
-/** Waits until the cluster is idle, and checks that those of the resources `ids` run that should. */
+/**
+ * Waits until the cluster is idle, and checks that those of the resources `ids` run that should.
+ * Returns those of them that are down only because they depend on a disabled resource.
+ */
 export async function awaitOutcome(
   env: PcsEnvironment,
   ids: ReadonlySet<string>,
   waiting: Waiting,
-): Promise<Result<null, Failure>> {
+): Promise<Result<string[], Failure>> {
   const failed = (
     cause: string,
     advice = "'pcs status' shows what the cluster is doing.",
@@ -60,11 +63,11 @@ export async function awaitOutcome(
     const time = localNow({ ...env, nowMs });
     const { down, awaitsAgent, quorate } = servicesDown(read.value, time);
     const excused = down.length === 0 ? [] : heldBackByDisabled(read.value, time);
-    const missing = down.filter(
-      ({ id, parents, ofReplica }) =>
-        ids.has(ofReplica ? parents[0]! : id) && !excused.includes(id),
+    const listed = down.filter(({ id, parents, ofReplica }) =>
+      ids.has(ofReplica ? parents[0]! : id),
     );
-    if (missing.length === 0) return ok(null);
+    const missing = listed.filter(({ id }) => !excused.includes(id));
+    if (missing.length === 0) return ok(listed.map(({ id }) => id));
     endMs = Math.min(endMs, nowMs + AGENT_MS);
     if (!awaitsAgent || nowMs >= endMs) {
       const names = missing.map(({ id, promotable }) => (promotable ? `${id} (promoted)` : id));
