@@ -54,14 +54,20 @@ function runOn(node: string): void {
   must(sandbox, `pcs resource move web ${node}`);
 }
 
-/** Powers node3 off under the service, and waits for its fencing and return. */
+/** Powers node3 off under the service, and waits for its fencing, which leaves it off. */
 async function loseNode3(): Promise<void> {
+  must(sandbox, "pcs stonith update fence pcmk_reboot_action=off");
   runOn("node3");
   const fencings = (): number =>
     must(sandbox, "pcs stonith history").split("of node3 successful").length;
   const before = fencings();
   cluster.sandbox("kill", "node3");
   await until("node3 is fenced", 60_000, () => fencings() > before);
+}
+
+async function bringBackNode3(): Promise<void> {
+  must(sandbox, "pcs stonith update fence pcmk_reboot_action=");
+  cluster.sandbox("boot", "node3");
   await allOnline();
 }
 
@@ -107,7 +113,15 @@ test("the guides that run in a sandbox", async () => {
         },
       },
     ],
-    ["incident", { rules: { "muster incident timeline": { before: loseNode3 } } }],
+    [
+      "incident",
+      {
+        rules: {
+          "muster incident timeline": { before: loseNode3 },
+          "muster incident changes": { before: bringBackNode3 },
+        },
+      },
+    ],
     [
       "config-file",
       {
