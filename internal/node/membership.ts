@@ -183,12 +183,12 @@ export class Membership {
   lost(members: LostMember[]): void {
     const { effects, group, leadership, names, waiting } = this.#parts;
     this.#sawLoss = true;
-    for (const { nodeId, nodeDown, crashed } of members) {
+    for (const { nodeId, nodeDown, crashed, rebooted } of members) {
       const node = names.byId(nodeId);
       if (crashed) this.#crashed.add(node.name);
       this.#parted.add(node.name);
       names.engineChanged(nodeId, this.#nowS());
-      this.#logLoss(node.name, nodeDown);
+      this.#logLoss(node.name, nodeDown || rebooted);
       waiting.lost(node.name);
       effects.toController({ type: "left", node, nodeDown, members: this.nodes() });
     }

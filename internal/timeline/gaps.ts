@@ -30,6 +30,8 @@ export interface Gap extends Instance {
   mayRun?: boolean;
   /** It is not known to have run before: `node` is where it failed to come up. */
   neverRan?: boolean;
+  /** The node was lost while it was stopping or starting the resource, which made the gap longer. */
+  interruption?: Loss;
 }
 
 /** An input that is taken this soon after an operation may not hold it yet. */
@@ -158,6 +160,8 @@ class Tracker {
   readonly #lostMs = new Map<string, number>();
   /** Where each resource's stop or demotion is under way: a new DC's input does not tell. */
   readonly #goingDown = new Map<string, string>();
+  /** Where each resource has an operation of any kind under way. */
+  readonly #busyOn = new Map<string, string>();
   readonly #guests: Snapshot["guests"];
   readonly #places: Facts["places"];
   readonly #hasBothSides: boolean;
@@ -175,6 +179,8 @@ class Tracker {
     this.#touchedMs.set(resource, atMs);
     if (phase === "began" && GOING_DOWN.has(task)) this.#goingDown.set(resource, node);
     else this.#goingDown.delete(resource);
+    if (phase === "began") this.#busyOn.set(resource, node);
+    else if (this.#busyOn.get(resource) === node) this.#busyOn.delete(resource);
     // All probes come before a start.
     if (task === "start") this.#dropUnconfirmed(resource);
     if (task === "start" && phase === "began") this.#dropUnseen(operation);
@@ -231,6 +237,7 @@ class Tracker {
   engineStarted(node: string, atMs: number): void {
     this.#lostMs.delete(node);
     this.#goingDown.clear();
+    this.#busyOn.clear();
     this.#startedMs = atMs;
     for (const service of this.#services.values()) {
       const { nodes, unconfirmed, gap } = service;
@@ -344,6 +351,8 @@ class Tracker {
   loss(loss: Loss): void {
     this.#lostMs.set(loss.node, loss.atMs);
     const ending = { how: "loss", loss } as const;
+    for (const { gap, resource } of this.#services.values())
+      if (gap !== null && this.#busyOn.get(resource) === loss.node) gap.interruption ??= loss;
     this.#learnFrom(loss);
     this.#allDown(loss.node, loss.silentMs, ending);
     if (!loss.remote) return;

@@ -36,20 +36,30 @@ export function incidentsOf(facts: Facts, sinceMs: number, untilMs: number = Inf
     .sort((a, b) => a.knownMs - b.knownMs);
   const series: Fault[][] = [];
   for (const fault of faults) {
-    const related = series.findLast(
-      (earlier) =>
-        fault.knownMs - earlier.at(-1)!.knownMs < RELAPSE_MS && continues(earlier, fault, facts),
-    );
+    const recent = series.filter((earlier) => fault.knownMs - earlier.at(-1)!.knownMs < RELAPSE_MS);
+    const related =
+      recent.findLast((earlier) => isFencedFor(earlier, fault)) ??
+      recent.findLast((earlier) => continues(earlier, fault, facts));
     if (related === undefined) series.push([fault]);
     else related.push(fault);
   }
   return series.map(incidentOf);
 }
 
+/** Whether the fault is the loss of a node through a fencing that this incident has led to. */
+function isFencedFor(earlier: Fault[], { loss }: Fault): boolean {
+  if (loss === undefined || !(loss.byFencing || "motive" in loss.message.values)) return false;
+  return earlier.some((each) => leadsToFencing(each, loss.node));
+}
+
 /** Whether a fault belongs to an incident. One that merely comes soon after another does not. */
 function continues(earlier: Fault[], fault: Fault, { places }: Facts): boolean {
   const { knownMs, message, failure, loss, target } = fault;
   if (failure !== undefined) {
+    // A failed stop costs its node, and the services there have nothing to do with an earlier fencing.
+    const fenced = earlier.flatMap((each) => each.target ?? []);
+    if (failure.task === "stop" && fenced.length > 0 && !fenced.includes(failure.node))
+      return false;
     const ids = (places.get(failure.resource)?.ids ?? [failure.resource]).flatMap((id) => [
       id,
       `${id} (promoted)`,
@@ -74,11 +84,7 @@ function continues(earlier: Fault[], fault: Fault, { places }: Facts): boolean {
     );
   if (loss.message.code === "already-down" && earlier[0]!.message.code === "power-cut") return true;
   if (first !== undefined) return knownMs - first.knownMs <= TOGETHER_MS;
-  const wasFenced = loss.byFencing || "motive" in loss.message.values;
-  return earlier.some(
-    (each) =>
-      (wasFenced && leadsToFencing(each, loss.node)) || each.failure?.resource === loss.node,
-  );
+  return earlier.some((each) => each.failure?.resource === loss.node);
 }
 
 function isQuorumLoss({ message }: Fault): boolean {

@@ -31,7 +31,7 @@ import { Prover } from "./proof.ts";
 import { rejoinedMs } from "./rejoining.ts";
 import { isRemoved, unfencedRemoval } from "./removals.ts";
 import { type Edit, hasGuest } from "./settings.ts";
-import { type Cause, ofFailure, ofLine } from "./triggers.ts";
+import { type Cause, ofFailure, ofLine, ofLoss } from "./triggers.ts";
 import type { Absence, Outage } from "./types.ts";
 
 interface Episode {
@@ -75,27 +75,37 @@ export function faultOutages(facts: Facts, sinceMs: number): { cause: Cause; out
       (ending.how === "power-cut" ? ending.cut.knownMs : fromMs) >= sinceMs - NOTICE_MS,
   );
   return episodesOf(facts, gaps.slice(-MOST_GAPS))
-    .map((episode) => (episode.cause.isFault ? episode : prolonged(episode, facts)))
+    .flatMap((episode) => (episode.cause.isFault ? episode : prolonged(episode, facts)))
     .filter(({ cause }) => cause.isFault && (cause.knownMs ?? cause.atMs) >= sinceMs)
     .slice(-MOST_OUTAGES)
     .map((episode) => ({ cause: episode.cause, outage: outageOf(episode, facts) }));
 }
 
-/** Of a planned outage, such as a move: the part that a failed operation made longer, if one did. */
-function prolonged(episode: Episode, facts: Facts): Episode {
+/** Of a planned outage, such as a move: the parts that a failed operation or a lost node made longer. */
+function prolonged(episode: Episode, facts: Facts): Episode[] {
   const isDown = ({ fromMs, toMs }: Gap, atMs: number): boolean =>
     fromMs <= atMs && atMs <= Math.min(toMs ?? Infinity, fromMs + NOTICE_MS);
-  const failure = within(spanOf(episode), facts.operations).find(
+  const failures = within(spanOf(episode), facts.operations).filter(
     ({ phase, task, resource, atMs }) =>
       phase === "failed" &&
       task !== "monitor" &&
       episode.gaps.some((gap) => gap.resource === resource && isDown(gap, atMs)),
   );
-  if (failure === undefined) return episode;
   const serviceOf = ({ resource }: { resource: string }): string =>
     facts.places.get(resource)?.group ?? resource;
-  const gaps = episode.gaps.filter((gap) => serviceOf(gap) === serviceOf(failure));
-  return { ...episode, cause: ofFailure(failure), gaps };
+  const parts = [...Map.groupBy(episode.gaps, serviceOf)].flatMap(([service, gaps]) => {
+    const failure = failures.find((each) => serviceOf(each) === service);
+    const loss = gaps.find(({ interruption }) => interruption)?.interruption;
+    const cause = failure ? ofFailure(failure) : loss && ofLoss(loss, facts);
+    return cause === undefined ? [] : { cause, gaps };
+  });
+  return [...Map.groupBy(parts, ({ cause }) => cause.failure ?? cause.loss).values()].map(
+    (same) => ({
+      ...episode,
+      cause: same[0]!.cause,
+      gaps: same.flatMap(({ gaps }) => gaps),
+    }),
+  );
 }
 
 /** The services that went down from `sinceMs` on, whatever the cause. */

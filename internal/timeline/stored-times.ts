@@ -17,7 +17,8 @@ export function isSameProcess(earlier: StoredEvent | undefined, later: StoredEve
 
 /**
  * For the last engine, the clock is taken to be right now. For each earlier one, it is taken to be right
- * as it was most of the time, unless that engine would then have ended after the next began.
+ * as it was most of the time, or as it was at the end if it had been put back to that. Neither holds if
+ * that engine would then have ended after the next began.
  */
 export function storedLines(node: string, events: StoredEvent[], remark: Remark): Line[] {
   const corrections = new Map<StoredEvent, number>();
@@ -27,8 +28,9 @@ export function storedLines(node: string, events: StoredEvent[], remark: Remark)
   };
   let nextMs = Infinity;
   for (const life of runsOf(events.filter(isOfEngine), isSameProcess).reverse()) {
-    const spans = runsOf(life, (a, b) => Math.abs(offsetOf(a) - offsetOf(b)) <= STEP_MS);
-    const right = nextMs === Infinity ? spans.at(-1)! : longest(spans);
+    const spans = runsOf(life, hasSameOffset);
+    const wasPutBack = spans.slice(0, -1).some((span) => hasSameOffset(span[0]!, life.at(-1)!));
+    const right = nextMs === Infinity || wasPutBack ? spans.at(-1)! : longest(spans);
     const errorOf = (span: StoredEvent[]): number => offsetOf(span[0]!) - offsetOf(right[0]!);
     const overlapMs = Math.max(0, life.at(-1)!.atMs - errorOf(spans.at(-1)!) - nextMs);
     if (overlapMs > STEP_MS) remarkStep(overlapMs);
@@ -65,6 +67,10 @@ export function isOfEngine({ event }: Pick<Line, "event">): boolean {
 
 function offsetOf({ atMs, upMs }: StoredEvent): number {
   return atMs - upMs;
+}
+
+function hasSameOffset(a: StoredEvent, b: StoredEvent): boolean {
+  return Math.abs(offsetOf(a) - offsetOf(b)) <= STEP_MS;
 }
 
 function runsOf(

@@ -31,6 +31,8 @@ export interface LostMember {
   nodeDown: boolean;
   /** Its engine died; it did not leave in order. */
   crashed: boolean;
+  /** The node went, and is back at once with another engine, as after a boot within the token timeout. */
+  rebooted: boolean;
 }
 
 /**
@@ -125,10 +127,13 @@ export class Group {
     if (event.left.length > 0) {
       const nodes = new Set(event.members.map((member) => member.nodeId));
       // A node may be in both lists: its engine, or the way to it, is another one now.
-      const lost = event.left.map(({ nodeId, reason }) => ({
+      const lost = event.left.map(({ nodeId, pid, reason }) => ({
         nodeId,
         nodeDown: reason === "nodedown" && !nodes.has(nodeId),
         crashed: reason === "procdown",
+        rebooted:
+          reason === "nodedown" &&
+          event.members.some((each) => each.nodeId === nodeId && each.pid !== pid),
       }));
       membership.lost(lost);
     }

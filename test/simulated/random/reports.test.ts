@@ -50,3 +50,12 @@ test("a loss is reported although the survivor's engine crashes before it has se
   const { incidents, mistakes: found } = measureReports({ seed: 1, nodes: 2, script });
   expect([incidents > 0, found]).toEqual([true, []]);
 });
+
+test("a node that boots before it is missed is reported as lost", () => {
+  const script = parseScript(
+    "packets\nat 20000: power-off holder:d1 for 500\nat 30000: end",
+    COMMAND_NAMES,
+  );
+  const { outages, mistakes: found } = measureReports({ seed: 1, nodes: 3, script });
+  expect([outages > 0, found]).toEqual([true, []]);
+});

@@ -1,4 +1,5 @@
 /** Files of nodes, written by hand. */
+import type { ClusterEvent } from "../../../internal/events/mod.ts";
 import {
   factsOf,
   type NodeRecords,
@@ -29,6 +30,25 @@ export function records(node: string, said: Said[], { offset = 0, aheadS = 0 } =
     log: said.map(([s, text]) => logLine(BEGIN_MS + (s + offset + aheadS) * 1000, text)),
     clock: { nowMs: NOW_MS + aheadS * 1000, zone: [{ sinceMs: 0, offset }] },
   };
+}
+
+/** Seconds after the beginning, and the event. */
+export type Story = [number, ClusterEvent][];
+
+/** The event store of one engine. All resources are plain primitives. */
+export function stored(node: string, story: Story): NodeRecords {
+  const events = story.map(([s, event]) => ({
+    atMs: BEGIN_MS + s * 1000,
+    upMs: s * 1000,
+    pid: 1,
+    event,
+  }));
+  const ids = new Set(
+    story.flatMap(([, event]) => (event.kind === "operation" ? event.resource : [])),
+  );
+  const resources = [...ids].map((id) => `<primitive id="${id}"/>`).join("");
+  const cib = `<cib epoch="1"><configuration><resources>${resources}</resources></configuration></cib>`;
+  return { ...records(node, []), cib, events };
 }
 
 export function operation(s: number, key: string, node: string, end = "ended: OK"): Said {

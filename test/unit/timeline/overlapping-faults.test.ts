@@ -1,0 +1,96 @@
+/** Faults that come during other work, or during other faults. The simulator's yardstick has shown each of them. */
+import { expect, test } from "bun:test";
+import type { ClusterEvent, EventOf } from "../../../internal/events/mod.ts";
+import { factsOf, incidentsOf } from "../../../internal/timeline/mod.ts";
+import { BEGIN_MS, NOW_MS, records, type Story, stored, timeline } from "./records.ts";
+
+function op(
+  task: string,
+  resource: string,
+  node: string,
+  phase: EventOf<"operation">["phase"] = "ended",
+): ClusterEvent {
+  const rc = { began: null, ended: 0, failed: 1 }[phase];
+  const intervalMs = task === "monitor" ? 10_000 : 0;
+  return {
+    kind: "operation",
+    resource,
+    task,
+    intervalMs,
+    node,
+    transition: "",
+    phase,
+    rc,
+    result: "",
+    reason: "",
+  };
+}
+
+const lost = (node: string): ClusterEvent => ({ kind: "node-lost", node });
+
+function fenced(s: number, node: string): Story {
+  const request = { node, action: "reboot", client: "pacemaker-controld.1" };
+  return [
+    [s, { kind: "fencing-requested", ...request, coordinator: null }],
+    [s + 1, lost(node)],
+    [s + 1, { kind: "fencing-ended", ...request, delegate: "a", succeeded: true, reason: "" }],
+  ];
+}
+
+/** Each incident that node a reports: its cause, and its outages in seconds. */
+function told(story: Story): string[][] {
+  const s = (ms: number | null): string => (ms === null ? "" : String((ms - BEGIN_MS) / 1000));
+  return incidentsOf(factsOf([stored("a", story)], NOW_MS), BEGIN_MS).map(({ cause, absences }) => [
+    cause,
+    ...absences.map(({ service, fromMs, toMs }) => `${service} ${s(fromMs)}-${s(toMs)}`),
+  ]);
+}
+
+const silent = (node: string): string => `${node} stopped answering (power, crash or network)`;
+
+test("a move belongs to the incident if the node is lost during the stop or the start", () => {
+  const move: Story = [
+    [0, op("start", "web", "b")],
+    [100, op("stop", "web", "b", "began")],
+  ];
+  const end: Story = [[130, op("start", "web", "a")]];
+  expect(told([...move, [105, lost("b")], ...end])).toEqual([[silent("b"), "web 100-130"]]);
+  move.push([101, op("stop", "web", "b")], [102, op("start", "web", "c", "began")]);
+  expect(told([...move, [105, lost("c")], ...end])).toEqual([[silent("c"), "web 100-130"]]);
+  expect(told([...move, [105, lost("b")], ...end])).toEqual([[silent("b")]]);
+});
+
+test("a stop that fails on one node after the other is one incident for each node", () => {
+  const failure = (s: number, node: string, next: string): Story => [
+    [s - 1, { kind: "snapshot", members: ["a", "b", "c"], oldestMs: 900_000, instances: [] }],
+    [s, op("stop", "web", node, "began")],
+    [s + 1, op("stop", "web", node, "failed")],
+    ...fenced(s + 2, node),
+    [s + 4, op("start", "web", next)],
+  ];
+  const story: Story = [
+    [0, op("start", "web", "b")],
+    [0, op("start", "db", "c")],
+    ...failure(100, "b", "c"),
+    ...failure(106, "c", "b"),
+    [110, op("start", "db", "a")],
+    ...failure(120, "b", "a"),
+  ];
+  expect(told(story)).toEqual([
+    ["the stop of web on b failed", "web 100-104", "web 120-124"],
+    ["the stop of web on c failed", "web 106-110", "db 109-110"],
+  ]);
+});
+
+test("a clock that was wrong for most of an engine's time, and was then put right, moves no other event", () => {
+  const at = (s: number, errorS: number, pid: number) => ({
+    atMs: BEGIN_MS + (s + errorS) * 1000,
+    upMs: s * 1000,
+    pid,
+    event: lost(`n${s}`),
+  });
+  const events = [at(0, 0, 1), at(10, -3600, 1), at(150, 0, 1), at(200, 0, 2)];
+  expect(
+    timeline({ ...records("a", []), events }).events.map(({ atMs }) => (atMs - BEGIN_MS) / 1000),
+  ).toEqual([0, 10, 150, 200]);
+});
