@@ -245,6 +245,12 @@ export const Downtime = z.object({
     .optional()
     .describe("True if the service never ran; `before` is then the node where it failed to start"),
   deletedMs: Moment.optional().describe("When it was deleted, if it has not run since"),
+  endUnseen: z
+    .boolean()
+    .optional()
+    .describe(
+      "True if it came back while this node was out; `toMs` is then when the node last knew it to be down",
+    ),
   mayRun: z
     .boolean()
     .optional()

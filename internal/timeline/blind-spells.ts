@@ -2,8 +2,8 @@
 
 import { type Message, say, someOf } from "../events/mod.ts";
 import type { Facts } from "./facts.ts";
-import type { Line } from "./line.ts";
-import { is, isQuorum } from "./line.ts";
+import { is, isQuorum, type Line } from "./line.ts";
+import type { Instance } from "./snapshot.ts";
 import { stamp } from "./text.ts";
 
 export function engineStartsOf({ lines }: Facts): Line[] {
@@ -30,6 +30,27 @@ export function returnsOf(facts: Facts): Line[] {
   return turns
     .filter((turn, i) => is(turn, "engine-started") || regains(i))
     .filter(({ atMs }) => atMs > (operations[0]?.atMs ?? Infinity));
+}
+
+/** A time in which the only witness was out. */
+export interface Spell {
+  /** Its last moment in the cluster. */
+  outMs: number;
+  /** What it found running when it had quorum again. */
+  found: Instance[];
+}
+
+/** The spell that ends with one of {@link returnsOf}. Null where no snapshot follows, as in older logs. */
+export function spellBefore(back: Line, { lines }: Facts): Spell | null {
+  const end = lines.indexOf(back);
+  const isGain = (line: Line): boolean => isQuorum(line, "acquired");
+  const lastIn = lines.findLastIndex((line, i) => i < end && isGain(line));
+  const turn = lines.findIndex((line, i) => i > lastIn && is(line, "engine-started", "quorum"));
+  const out = lines[is(lines[turn], "quorum") ? turn : turn - 1];
+  const gain = lines.findIndex((line, i) => i >= end && isGain(line));
+  const snapshot = lines.find((line, i) => i > gain && is(line, "snapshot"));
+  if (gain < 0 || out === undefined || !is(snapshot, "snapshot")) return null;
+  return { outMs: out.atMs, found: snapshot.event.instances };
 }
 
 export function blindRemarks(facts: Facts, sinceMs: number): Message[] {

@@ -1,6 +1,6 @@
 /** Follows where each resource runs, and notes the times in which it ran nowhere. */
 
-import { engineStartsOf, isFoundDown, returnsOf } from "./blind-spells.ts";
+import { engineStartsOf, isFoundDown, returnsOf, type Spell, spellBefore } from "./blind-spells.ts";
 import type { Decision } from "./decisions.ts";
 import type { Facts } from "./facts.ts";
 import { byTime, is, type Line, type LineOf } from "./line.ts";
@@ -32,6 +32,8 @@ export interface Gap extends Instance {
   neverRan?: boolean;
   /** The node was lost while it was stopping or starting the resource, which made the gap longer. */
   interruption?: Loss;
+  /** It ended while the only witness was out: `toMs` is when that last knew it to be down. */
+  endUnseen?: boolean;
 }
 
 /** An input that is taken this soon after an operation may not hold it yet. */
@@ -59,7 +61,11 @@ export function gapsOf(facts: Facts): Gap[] {
     if (cut?.starts[0] === line) tracker.powerCut(cut);
     if (engineStarts.includes(line)) tracker.engineStarted(node, atMs);
     if (cut !== undefined || !returns.includes(line)) return;
-    tracker.forget(node, ({ resource, promoted }) => !isFoundDown(facts, resource, promoted, atMs));
+    tracker.forget(
+      node,
+      spellBefore(line, facts),
+      ({ resource, promoted }) => !isFoundDown(facts, resource, promoted, atMs),
+    );
     watchFrom(atMs);
   };
   const comebacks = new Set([...engineStarts, ...returns]);
@@ -124,6 +130,20 @@ function failedToEnd({ ending, mayRun = false, resource }: Gap, next: Ending): b
   if (!GOING_DOWN.has(task) || !GOING_DOWN.has(ending.operation.task)) return false;
   if (phase === "failed") return mayRun || task === ending.operation.task;
   return mayRun && phase === "began";
+}
+
+/** What became of a gap that the witness saw a fault begin. Null for any other, of which it knows too little. */
+function fateDuring(gap: Gap, { outMs, found }: Spell): "still-down" | "ended" | null {
+  const { ending, resource, promoted } = gap;
+  const isSeen =
+    ending.how === "loss"
+      ? ending.loss.atMs < outMs
+      : ending.how === "operation" && ending.operation.phase === "failed" && gap.fromMs <= outMs;
+  if (!isSeen) return null;
+  const places = found.filter((each) => each.resource === resource && (each.promoted || !promoted));
+  if (places.length === 0) return "still-down";
+  // The node that seemed lost may have been on the side that went on.
+  return ending.how === "loss" && places.some(({ node }) => node === gap.node) ? null : "ended";
 }
 
 /** One role of one resource. */
@@ -248,13 +268,16 @@ class Tracker {
   }
 
   /** Of what ran on this node or was away, drops what others may have started unseen. */
-  forget(node: string, mayRun: (service: Service) => boolean): void {
+  forget(node: string, spell: Spell | null, mayRun: (service: Service) => boolean): void {
     for (const service of this.#services.values()) {
       const { nodes, gap } = service;
       service.unseen = new Set(nodes.keys().filter((other) => other !== node));
       if ((gap === null && !nodes.has(node)) || !mayRun(service)) continue;
+      const fate = gap && spell && fateDuring(gap, spell);
+      if (fate === "still-down") continue;
       nodes.delete(node);
-      if (gap !== null) this.gaps.splice(this.gaps.indexOf(gap), 1);
+      if (fate === "ended") Object.assign(gap!, { toMs: spell!.outMs, endUnseen: true });
+      else if (gap !== null) this.gaps.splice(this.gaps.indexOf(gap), 1);
       service.gap = null;
     }
   }

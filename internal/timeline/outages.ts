@@ -308,6 +308,7 @@ function absencesOf(gaps: Gap[], facts: Facts): Absence[] {
       after: last.after,
       times,
       ...(deleted !== undefined && { deletedMs: deleted }),
+      ...(last.endUnseen && { endUnseen: true as const }),
       ...(first.neverRan && { neverRan: true as const }),
       ...(last.toMs === null && own.every(({ mayRun }) => mayRun) && { mayRun: true as const }),
     };

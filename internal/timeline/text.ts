@@ -106,6 +106,8 @@ function absenceText(absence: Absence, clock: Timeline["clock"], nowMs: number):
     return `${service} since ${from} (${was} on ${before}); DELETED at ${stamp(absence.deletedMs, clock).slice(11, 21)}`;
   if (toMs === null)
     return `${service} ${long} and STILL DOWN, since ${from} (${was} on ${before})`;
+  if (absence.endUnseen)
+    return `${service} ${long} or more, from ${from} (${was} on ${before}); this node did not see it come back`;
   return `${service} ${long}, ${from} to ${to} (${before === after ? `on ${before}` : `${before} -> ${after}`})`;
 }
 

@@ -74,6 +74,8 @@ export interface Absence {
   neverRan?: true;
   /** When it was deleted from the configuration, if it has not run since. */
   deletedMs?: number;
+  /** It came back while the only witness was out: `toMs` is when that last knew it to be down. */
+  endUnseen?: true;
 }
 
 /**

@@ -192,6 +192,7 @@ export const CHINESE = {
   deleted: "已删除",
   "may still run": "可能仍在运行",
   "down for {0}": "中断 {0}",
+  "down for at least {0}": "至少中断 {0}",
 
   // What if, and changes
   "The times are for a node that falls silent but still has power, as when it hangs.":

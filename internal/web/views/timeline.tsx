@@ -117,6 +117,7 @@ export const Downtime: FC<Timeline["outages"][number]["absences"][number]> = ({
   after,
   mayRun,
   deletedMs,
+  endUnseen,
 }) => (
   <p class="row">
     {deletedMs !== undefined ? (
@@ -124,7 +125,9 @@ export const Downtime: FC<Timeline["outages"][number]["absences"][number]> = ({
     ) : toMs === null ? (
       <Chip tone="critical">{mayRun ? t("may still run") : t("still down")}</Chip>
     ) : (
-      <Chip tone="warning">{t("down for {0}", duration(toMs - fromMs))}</Chip>
+      <Chip tone="warning">
+        {t(endUnseen ? "down for at least {0}" : "down for {0}", duration(toMs - fromMs))}
+      </Chip>
     )}
     {service}
     <span class="faint">

@@ -1,7 +1,7 @@
 /** Faults that come during other work, or during other faults. The simulator's yardstick has shown each of them. */
 import { expect, test } from "bun:test";
 import type { ClusterEvent, EventOf } from "../../../internal/events/mod.ts";
-import { factsOf, incidentsOf } from "../../../internal/timeline/mod.ts";
+import { downtimeText, factsOf, incidentsOf } from "../../../internal/timeline/mod.ts";
 import { BEGIN_MS, NOW_MS, records, type Story, stored, timeline } from "./records.ts";
 
 function op(
@@ -79,6 +79,41 @@ test("a stop that fails on one node after the other is one incident for each nod
   expect(told(story)).toEqual([
     ["the stop of web on b failed", "web 100-104", "web 120-124"],
     ["the stop of web on c failed", "web 106-110", "db 109-110"],
+  ]);
+});
+
+const quorum = (quorate: boolean): ClusterEvent => ({
+  kind: "quorum",
+  quorate,
+  members: quorate ? 3 : 1,
+  hasDevice: false,
+});
+
+/** Node a is without quorum from second 110 to 200, and then finds web on these nodes. */
+function away(...nodes: string[]): Story {
+  const instances = nodes.map((node) => ({ resource: "web", node, promoted: false }));
+  return [
+    [110, quorum(false)],
+    [200, quorum(true)],
+    [200, { kind: "snapshot", members: ["a", "b", "c"], oldestMs: 900_000, instances }],
+  ];
+}
+
+test("an outage that a node has seen begin is not forgotten when that node loses quorum", () => {
+  const begun: Story = [
+    [0, quorum(true)],
+    [0, op("start", "web", "b")],
+    [100, lost("b")],
+  ];
+  const later: Story = [
+    [210, lost("d")],
+    [220, op("start", "web", "a")],
+  ];
+  expect(told([...begun, ...away(), ...later])[0]).toEqual([silent("b"), "web 100-220"]);
+  expect(told([...begun, ...away("b")])[0]).toEqual([silent("b")]);
+  const [taken] = incidentsOf(factsOf([stored("a", [...begun, ...away("c")])], NOW_MS), BEGIN_MS);
+  expect(taken?.absences.map(downtimeText)).toEqual([
+    "web was down for at least 10.0 s (on b); this node did not see it come back",
   ]);
 });
 
