@@ -135,11 +135,9 @@ function failedToEnd({ ending, mayRun = false, resource }: Gap, next: Ending): b
 /** What became of a gap that the witness saw a fault begin. Null for any other, of which it knows too little. */
 function fateDuring(gap: Gap, { outMs, found }: Spell): "still-down" | "ended" | null {
   const { ending, resource, promoted } = gap;
-  const isSeen =
-    ending.how === "loss"
-      ? ending.loss.atMs < outMs
-      : ending.how === "operation" && ending.operation.phase === "failed" && gap.fromMs <= outMs;
-  if (!isSeen) return null;
+  const loss = ending.how === "loss" ? ending.loss : gap.interruption;
+  const hasFailed = ending.how === "operation" && ending.operation.phase === "failed";
+  if (!(hasFailed && gap.fromMs <= outMs) && !(loss && loss.atMs < outMs)) return null;
   const places = found.filter((each) => each.resource === resource && (each.promoted || !promoted));
   if (places.length === 0) return "still-down";
   // The node that seemed lost may have been on the side that went on.

@@ -11,6 +11,7 @@ import {
 } from "../events/mod.ts";
 import type { Facts } from "./facts.ts";
 import { is } from "./line.ts";
+import type { Loss } from "./losses.ts";
 import { faultOutages, RELAPSE_MS } from "./outages.ts";
 import { type Cause, ofDoublings, ofFailure, ofLoss, ofPowerCut } from "./triggers.ts";
 import { doublingsOf } from "./twice.ts";
@@ -37,19 +38,20 @@ export function incidentsOf(facts: Facts, sinceMs: number, untilMs: number = Inf
   const series: Fault[][] = [];
   for (const fault of faults) {
     const recent = series.filter((earlier) => fault.knownMs - earlier.at(-1)!.knownMs < RELAPSE_MS);
-    const related =
-      recent.findLast((earlier) => isFencedFor(earlier, fault)) ??
-      recent.findLast((earlier) => continues(earlier, fault, facts));
+    const askers = recent.filter((earlier) => isFencedFor(earlier, fault));
+    const related = askers.pop() ?? recent.findLast((earlier) => continues(earlier, fault, facts));
     if (related === undefined) series.push([fault]);
     else related.push(fault);
+    // Several stops may fail on one node. Its other services' outages are listed only once.
+    for (const other of askers) other.push({ ...fault, absences: [] });
   }
   return series.map(incidentOf);
 }
 
-/** Whether the fault is the loss of a node through a fencing that this incident has led to. */
-function isFencedFor(earlier: Fault[], { loss }: Fault): boolean {
-  if (loss === undefined || !(loss.byFencing || "motive" in loss.message.values)) return false;
-  return earlier.some((each) => leadsToFencing(each, loss.node));
+/** Whether the fault is a fencing that a failed stop of this incident has led to, or the loss of the node through it. */
+function isFencedFor(earlier: Fault[], { loss, target }: Fault): boolean {
+  const node = loss !== undefined && isFenced(loss) ? loss.node : target;
+  return earlier.some(({ failure }) => failure?.task === "stop" && failure.node === node);
 }
 
 /** Whether a fault belongs to an incident. One that merely comes soon after another does not. */
@@ -73,7 +75,7 @@ function continues(earlier: Fault[], fault: Fault, { places }: Facts): boolean {
     );
   }
   if (target !== undefined)
-    return earlier.some((each) => leadsToFencing(each, target) || each.loss?.node === target);
+    return earlier.some((each) => each.target === target || each.loss?.node === target);
   const first = earlier.find((each) => each.loss !== undefined || isQuorumLoss(each));
   if (isQuorumLoss(fault)) return first !== undefined;
   if (loss === undefined)
@@ -84,15 +86,17 @@ function continues(earlier: Fault[], fault: Fault, { places }: Facts): boolean {
     );
   if (loss.message.code === "already-down" && earlier[0]!.message.code === "power-cut") return true;
   if (first !== undefined) return knownMs - first.knownMs <= TOGETHER_MS;
-  return earlier.some((each) => each.failure?.resource === loss.node);
+  return earlier.some(
+    (each) => (isFenced(loss) && each.target === loss.node) || each.failure?.resource === loss.node,
+  );
 }
 
 function isQuorumLoss({ message }: Fault): boolean {
   return message.code === "no-quorum" || message.code === "no-vote";
 }
 
-function leadsToFencing({ target, failure }: Fault, node: string): boolean {
-  return target === node || (failure?.node === node && failure.task === "stop");
+function isFenced({ byFencing, message }: Loss): boolean {
+  return byFencing === true || "motive" in message.values;
 }
 
 function faultsOf(facts: Facts, sinceMs: number): Fault[] {

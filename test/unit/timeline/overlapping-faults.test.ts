@@ -82,6 +82,17 @@ test("a stop that fails on one node after the other is one incident for each nod
   ]);
 });
 
+test("a fencing is told in each incident that has asked for it", () => {
+  const failures = ["web", "db"].map((id): Story[number] => [100, op("stop", id, "b", "failed")]);
+  const incidents = incidentsOf(
+    factsOf([stored("a", [...failures, ...fenced(101, "b")])], NOW_MS),
+    BEGIN_MS,
+  );
+  expect(incidents.map(({ events }) => events.at(-1))).toEqual(
+    Array(2).fill("fencing (reboot) of b succeeded"),
+  );
+});
+
 const quorum = (quorate: boolean): ClusterEvent => ({
   kind: "quorum",
   quorate,
@@ -110,6 +121,8 @@ test("an outage that a node has seen begin is not forgotten when that node loses
     [220, op("start", "web", "a")],
   ];
   expect(told([...begun, ...away(), ...later])[0]).toEqual([silent("b"), "web 100-220"]);
+  const stopping = begun.toSpliced(2, 0, [99, op("stop", "web", "b", "began")]);
+  expect(told([...stopping, ...away(), ...later])[0]).toEqual([silent("b"), "web 99-220"]);
   expect(told([...begun, ...away("b")])[0]).toEqual([silent("b")]);
   const [taken] = incidentsOf(factsOf([stored("a", [...begun, ...away("c")])], NOW_MS), BEGIN_MS);
   expect(taken?.absences.map(downtimeText)).toEqual([
