@@ -1,5 +1,5 @@
 import { CRM_FEATURE_SET, isTrue } from "../base/mod.ts";
-import { propertiesOf } from "../cib/mod.ts";
+import { propertiesOf, statesOf } from "../cib/mod.ts";
 import {
   type ClusterNode,
   findNodeState,
@@ -7,6 +7,7 @@ import {
   overwrittenMembers,
   renumberChanges,
   restoredStates,
+  servicesOf,
   staleAttributes,
 } from "../controller/mod.ts";
 import { SBD_DISK_COUNT } from "../fencer/mod.ts";
@@ -41,6 +42,8 @@ export class Membership {
   readonly #crashed = new Set<string>();
   /** Nodes that were lost since the adapters were last told of the members; some are back. */
   readonly #parted = new Set<string>();
+  /** Members that the last snapshot shows without resources, and that have yet to tell what they run. */
+  #untold = new Set<string>();
   /** Seconds since 1970 when this engine first agreed with its peers; 0 before. */
   #joinedAt = 0;
 
@@ -216,12 +219,17 @@ export class Membership {
   #recordSnapshot(): void {
     const { cib, effects, group } = this.#parts;
     const offers = [...group.offers().values()];
-    effects.record({
-      kind: "snapshot",
-      members: offers.map(({ name }) => name),
-      oldestMs: 1000 * Math.max(0, ...offers.map(({ ageS }) => ageS)),
-      instances: activeInstances(cib),
-    });
+    const [members, instances] = [offers.map(({ name }) => name), activeInstances(cib)];
+    this.#untold = new Set(members).difference(new Set(instances.map(({ node }) => node)));
+    const oldestMs = 1000 * Math.max(0, ...offers.map(({ ageS }) => ageS));
+    effects.record({ kind: "snapshot", members, oldestMs, instances });
+  }
+
+  /** The CIB that the members have agreed on may be that of a side which knew nothing of this node. */
+  historyArrived(name: string): void {
+    if (!this.#untold.delete(name)) return;
+    const [state] = statesOf(this.#parts.cib, name);
+    if (state !== undefined && servicesOf(state).length > 0) this.#recordSnapshot();
   }
 
   agreed(fresh: boolean, replaced: boolean): void {

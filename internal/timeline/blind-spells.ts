@@ -2,7 +2,7 @@
 
 import { type Message, say, someOf } from "../events/mod.ts";
 import type { Facts } from "./facts.ts";
-import { is, isQuorum, type Line } from "./line.ts";
+import { instancesFound, is, isQuorum, type Line } from "./line.ts";
 import type { Instance } from "./snapshot.ts";
 import { stamp } from "./text.ts";
 
@@ -48,9 +48,9 @@ export function spellBefore(back: Line, { lines }: Facts): Spell | null {
   const turn = lines.findIndex((line, i) => i > lastIn && is(line, "engine-started", "quorum"));
   const out = lines[is(lines[turn], "quorum") ? turn : turn - 1];
   const gain = lines.findIndex((line, i) => i >= end && isGain(line));
-  const snapshot = lines.find((line, i) => i > gain && is(line, "snapshot"));
-  if (gain < 0 || out === undefined || !is(snapshot, "snapshot")) return null;
-  return { outMs: out.atMs, found: snapshot.event.instances };
+  const snapshot = lines.findIndex((line, i) => i > gain && is(line, "snapshot"));
+  if (gain < 0 || out === undefined || snapshot < 0) return null;
+  return { outMs: out.atMs, found: instancesFound(lines, snapshot) };
 }
 
 export function blindRemarks(facts: Facts, sinceMs: number): Message[] {

@@ -42,6 +42,21 @@ export function nodeOf(
   return (is(line, ...kinds) && line.event.node) || undefined;
 }
 
+/** The members tell what they run within this time after they have met. */
+const JOIN_MS = 5_000;
+
+/** What the snapshot at this index shows once all members have told what they run. */
+export function instancesFound(lines: Line[], index: number): EventOf<"snapshot">["instances"] {
+  const untilMs = lines[index]!.atMs + JOIN_MS;
+  const end = lines.findIndex(
+    (line, i) => i > index && (line.atMs > untilMs || is(line, "operation")),
+  );
+  const last = lines
+    .slice(index, end < 0 ? undefined : end)
+    .findLast((line) => is(line, "snapshot"));
+  return last?.event.instances ?? [];
+}
+
 export function byTime(a: { atMs: number }, b: { atMs: number }): number {
   return a.atMs - b.atMs;
 }

@@ -1,7 +1,7 @@
 /** Times at which all nodes were down without having been stopped. No node could record that when it happened. */
 
 import type { Line } from "./line.ts";
-import { is, type LineOf } from "./line.ts";
+import { instancesFound, is, type LineOf } from "./line.ts";
 import { isOfEngine } from "./stored-times.ts";
 
 export interface PowerCut {
@@ -50,7 +50,10 @@ function* seenBy(own: Line[]): Iterable<PowerCut & { aliveMs: number }> {
     if (snapshot.event.members.length < quorumOf && !is(line, "operation", "fencing-ended"))
       continue;
     const { start, aliveMs } = boot;
-    if (snapshot.event.instances.length === 0 && snapshot.atMs - snapshot.event.oldestMs > aliveMs)
+    if (
+      instancesFound(own, own.indexOf(snapshot)).length === 0 &&
+      snapshot.atMs - snapshot.event.oldestMs > aliveMs
+    )
       yield { atMs: start.atMs, knownMs: line.atMs, starts: [start], aliveMs };
     boot = null;
   }

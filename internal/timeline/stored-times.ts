@@ -26,20 +26,25 @@ export function storedLines(node: string, events: StoredEvent[], remark: Remark)
     const duration = readableInterval(Math.round(Math.abs(backMs) / 1000) * 1000);
     remark(say(backMs > 0 ? "clock-set-back" : "clock-set-forward", { node, duration }));
   };
-  let nextMs = Infinity;
+  let [nextMs, nextErrorMs] = [Infinity, 0];
   for (const life of runsOf(events.filter(isOfEngine), isSameProcess).reverse()) {
     const spans = runsOf(life, hasSameOffset);
     const wasPutBack = spans.slice(0, -1).some((span) => hasSameOffset(span[0]!, life.at(-1)!));
     const right = nextMs === Infinity || wasPutBack ? spans.at(-1)! : longest(spans);
     const errorOf = (span: StoredEvent[]): number => offsetOf(span[0]!) - offsetOf(right[0]!);
-    const overlapMs = Math.max(0, life.at(-1)!.atMs - errorOf(spans.at(-1)!) - nextMs);
-    if (overlapMs > STEP_MS) remarkStep(overlapMs);
+    const leastMs = Math.max(0, life.at(-1)!.atMs - errorOf(spans.at(-1)!) - nextMs);
+    // The next engine's clock was ahead at first. If that explains the overlap, it was so before, too.
+    const carriedMs = nextErrorMs - errorOf(spans.at(-1)!);
+    const isCarried = leastMs > STEP_MS && carriedMs >= leastMs;
+    const overlapMs = isCarried ? carriedMs : leastMs;
+    if (overlapMs > STEP_MS && !isCarried) remarkStep(overlapMs);
     for (const [i, span] of spans.entries()) {
       if (i > 0) remarkStep(errorOf(spans[i - 1]!) - errorOf(span));
       const ms = errorOf(span) + overlapMs;
       if (ms !== 0) for (const each of span) corrections.set(each, ms);
     }
-    nextMs = life[0]!.atMs - errorOf(spans[0]!) - overlapMs;
+    nextErrorMs = errorOf(spans[0]!) + overlapMs;
+    nextMs = life[0]!.atMs - nextErrorMs;
   }
   return events.map((each) => {
     const setBackMs = corrections.get(each) ?? 0;

@@ -59,3 +59,18 @@ test("a node that boots before it is missed is reported as lost", () => {
   const { outages, mistakes: found } = measureReports({ seed: 1, nodes: 3, script });
   expect([outages > 0, found]).toEqual([true, []]);
 });
+
+test("a node learns what its peer has started meanwhile, although its own CIB is the one that is kept", () => {
+  const steps = [
+    "at 20000: fencing fails for 19768",
+    "at 20016: push-configuration",
+    "at 20430: cut node1 | node2 for 84996",
+    "at 30994: cut-arbitrator node1 for 54923",
+    "at 300000: power-off node2 for 20000",
+    "at 330000: end",
+  ];
+  const head = "seed 103\nreboot 4000\nqdevice ffsplit\npackets\n";
+  const script = parseScript(`${head}${steps.join("\n")}`, COMMAND_NAMES);
+  const { outages, mistakes: found } = measureReports({ seed: 103, qdevice: true, script });
+  expect([outages > 0, found]).toEqual([true, []]);
+});

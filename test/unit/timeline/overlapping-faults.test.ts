@@ -1,6 +1,6 @@
 /** Faults that come during other work, or during other faults. The simulator's yardstick has shown each of them. */
 import { expect, test } from "bun:test";
-import type { ClusterEvent, EventOf } from "../../../internal/events/mod.ts";
+import type { ClusterEvent, EventOf, StoredEvent } from "../../../internal/events/mod.ts";
 import { downtimeText, factsOf, incidentsOf } from "../../../internal/timeline/mod.ts";
 import { BEGIN_MS, NOW_MS, records, type Story, stored, timeline } from "./records.ts";
 
@@ -130,15 +130,44 @@ test("an outage that a node has seen begin is not forgotten when that node loses
   ]);
 });
 
+test("what a member tells of itself just after it has joined counts as found running", () => {
+  const begun: Story = [
+    [0, quorum(true)],
+    [0, op("start", "web", "b")],
+    [100, lost("b")],
+  ];
+  const [incident] = told([...begun, ...away(), away("c").at(-1)!]);
+  expect(incident).toEqual([silent("b"), "web 100-110"]);
+  const boot: Story[number] = [199, { kind: "engine-started", node: "a", id: 1 }];
+  const young = (story: Story): Story =>
+    story.map(([s, event]) => [s, event.kind === "snapshot" ? { ...event, oldestMs: 0 } : event]);
+  const isCut = (story: Story): boolean =>
+    told([begun[0]!, boot, ...young(story)])
+      .join()
+      .includes("power cut");
+  expect([isCut(away().slice(1)), isCut([...away().slice(1), away("c").at(-1)!])]).toEqual([
+    true,
+    false,
+  ]);
+});
+
+/** An event of this process at second `s`, by a clock that is `errorS` ahead. */
+function at(s: number, errorS: number, pid: number): StoredEvent {
+  return { atMs: BEGIN_MS + (s + errorS) * 1000, upMs: s * 1000, pid, event: lost(`n${s}`) };
+}
+
+function secondsOf(events: StoredEvent[]): number[] {
+  return timeline({ ...records("a", []), events }).events.map(
+    ({ atMs }) => (atMs - BEGIN_MS) / 1000,
+  );
+}
+
+test("a clock that stays wrong over a restart is corrected on both sides of it", () => {
+  const events = [at(0, 3600, 1), at(50, 3600, 2), at(60, 0, 2)];
+  expect(secondsOf(events)).toEqual([0, 50, 60]);
+});
+
 test("a clock that was wrong for most of an engine's time, and was then put right, moves no other event", () => {
-  const at = (s: number, errorS: number, pid: number) => ({
-    atMs: BEGIN_MS + (s + errorS) * 1000,
-    upMs: s * 1000,
-    pid,
-    event: lost(`n${s}`),
-  });
   const events = [at(0, 0, 1), at(10, -3600, 1), at(150, 0, 1), at(200, 0, 2)];
-  expect(
-    timeline({ ...records("a", []), events }).events.map(({ atMs }) => (atMs - BEGIN_MS) / 1000),
-  ).toEqual([0, 10, 150, 200]);
+  expect(secondsOf(events)).toEqual([0, 10, 150, 200]);
 });
