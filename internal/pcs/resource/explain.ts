@@ -2,6 +2,7 @@ import { withoutInstance } from "../../base/mod.ts";
 import { upgradeCib } from "../../cib/mod.ts";
 import { schedule } from "../../scheduler/mod.ts";
 import {
+  type Explanation,
   explainResource,
   explanationText,
   fromPartialView,
@@ -56,11 +57,15 @@ export async function explainVerb(
   const seen = explainResource(working, id, only, missing);
   const explanations = (await context.env.cib.isPartial?.()) ? seen.map(fromPartialView) : seen;
   if (format === "json")
-    context.print(
-      pythonJson({ resources: explanations.map(({ messages: _, ...plain }) => plain) }),
-    );
+    context.print(pythonJson({ resources: explanations.map(withoutMessages) }));
   else {
     const gap = (i: number) => (i > 0 ? [""] : []);
     context.print(...explanations.flatMap((one, i) => [...gap(i), ...explanationText(one)]));
   }
+}
+
+/** The codes are for the page, which translates them. */
+function withoutMessages(explanation: Explanation): Omit<Explanation, "messages"> {
+  const { messages: _messages, ...plain } = explanation;
+  return plain;
 }
