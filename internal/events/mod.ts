@@ -1,5 +1,3 @@
-export { CHINESE_FINDINGS } from "./chinese-findings.ts";
-export { ENGLISH_FINDINGS } from "./english-findings.ts";
 export { messageOf, record, recorded } from "./log-line.ts";
 export {
   allOf,
