@@ -74,9 +74,9 @@ export function faultOutages(facts: Facts, sinceMs: number): { cause: Cause; out
     ({ fromMs, ending }) =>
       (ending.how === "power-cut" ? ending.cut.knownMs : fromMs) >= sinceMs - NOTICE_MS,
   );
-  return episodesOf(facts, gaps.slice(-MOST_GAPS))
+  return episodesOf(facts, gaps.slice(-MOST_GAPS), sinceMs)
     .flatMap((episode) => (episode.cause.isFault ? episode : prolonged(episode, facts)))
-    .filter(({ cause }) => cause.isFault && (cause.knownMs ?? cause.atMs) >= sinceMs)
+    .filter(({ cause }) => cause.isFault && isSince(cause, sinceMs))
     .slice(-MOST_OUTAGES)
     .map((episode) => ({ cause: episode.cause, outage: outageOf(episode, facts) }));
 }
@@ -123,7 +123,12 @@ function idsOf({ gaps }: Episode, { places }: Facts): string[] {
   ]);
 }
 
-function episodesOf(facts: Facts, gaps: Gap[] = gapsOf(facts)): Episode[] {
+function isSince({ knownMs, atMs }: Cause, sinceMs: number): boolean {
+  return (knownMs ?? atMs) >= sinceMs;
+}
+
+/** A fault from `sinceMs` on never continues an earlier one, which the reader is not shown. */
+function episodesOf(facts: Facts, gaps: Gap[] = gapsOf(facts), sinceMs = 0): Episode[] {
   const causes = new Causes(facts);
   const episodes: Episode[] = [];
   const latest = new Map<string, Episode>();
@@ -131,7 +136,7 @@ function episodesOf(facts: Facts, gaps: Gap[] = gapsOf(facts)): Episode[] {
     if (facts.places.get(gap.resource)?.isFenceDevice) continue;
     const cause = causes.of(gap);
     const endMs = gap.toMs ?? endOfDeleted(gap, facts) ?? Infinity;
-    const key = `${cause.isGuess} ${messageKey(cause.message)}`;
+    const key = `${isSince(cause, sinceMs)} ${cause.isGuess} ${messageKey(cause.message)}`;
     const same = latest.get(key);
     if (same !== undefined && continues(same, cause)) {
       same.gaps.push(gap);

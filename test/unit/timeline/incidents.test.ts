@@ -115,3 +115,14 @@ test("a crash soon after a repaired failure is not put down to that failure", ()
     [LOST, FENCED, "web was down for 12.0 s (node3 -> node2)"],
   ]);
 });
+
+test("a failure that repeats one which was told already has its own outage", () => {
+  const failing = (s: number) => [
+    operation(s, "web_monitor_10000", "node3", "failed: Not running"),
+    operation(s + 1, "web_stop_0", "node3"),
+    operation(s + 2, "web_start_0", "node3"),
+  ];
+  const said = [started, ...failing(100), ...failing(130)];
+  expect(told(said)[0]!.at(-1)).toBe("web was down 2 times in 32.0 s (on node3)");
+  expect(told(said, 120)).toEqual([[expect.any(String), "web was down for 2.0 s (on node3)"]]);
+});
