@@ -11,7 +11,7 @@ import type { Result } from "../../internal/base/mod.ts";
 import { say } from "../../internal/events/mod.ts";
 import { localNow } from "../../internal/host/os/mod.ts";
 import type { Look, LookAnswer } from "../../internal/node/mod.ts";
-import type { Finding } from "../../internal/overview/mod.ts";
+import type { Finding, Overview } from "../../internal/overview/mod.ts";
 import { type Incident, withSentences } from "../../internal/timeline/mod.ts";
 import { deliver, recipientText, sendHeartbeat } from "../../internal/tools/alert/mod.ts";
 import { readCib, readOverview } from "../../internal/tools/cluster/mod.ts";
@@ -28,6 +28,9 @@ const PLAIN_LOOK: Look = {
   heartbeat: false,
   options: {},
 };
+
+/** Reasons are worked out for a cluster of up to so many resources, if this process has not run longer. */
+const EXPLAINED = { resources: 100, untilMs: 8_000 };
 
 export async function send(env: NodeJS.ProcessEnv): Promise<number> {
   const look: Look = { ...PLAIN_LOOK, ...JSON.parse(env["MUSTER_ALERT_LOOK"] ?? "{}") };
@@ -49,19 +52,32 @@ export async function send(env: NodeJS.ProcessEnv): Promise<number> {
   });
   const news = { ...changes, incidents };
   const kind = kindOf(news, look.undelivered);
-  const reasons = await reasonsToTell(changes.worse, look);
+  const reasons = await reasonsToTell(changes.worse, overview, look);
   const report = kind && { ...reportOf(kind, overview, news, localOffset), reasons };
   const sent = report && (await deliver(report, address, look.options));
   keepChecked(overview);
   return end(sent, { memory, soon });
 }
 
-/** After a run that timed out, the message goes without them. */
-async function reasonsToTell(worse: Finding[], { withoutFiles }: Look): Promise<Reason[]> {
+/**
+ * The message must not wait or fail for its reasons, so it goes without them on a large or slow cluster,
+ * and after a run that timed out. Without quorum, that finding is the reason.
+ */
+async function reasonsToTell(
+  worse: Finding[],
+  { quorate, resources }: Overview,
+  { withoutFiles }: Look,
+): Promise<Reason[]> {
   const down = worse.filter(needsReason);
-  if (down.length === 0 || withoutFiles) return [];
+  const isQuick = resources.length <= EXPLAINED.resources && performance.now() < EXPLAINED.untilMs;
+  if (down.length === 0 || withoutFiles || !quorate || !isQuick) return [];
   const cib = await readCib();
-  return cib.ok ? reasonsOf(down, cib.value, localNow()) : [];
+  try {
+    return cib.ok ? reasonsOf(down, cib.value, localNow()) : [];
+  } catch (error) {
+    errOut(`cannot tell why ${down[0]!.subject} is down: ${(error as Error).message}\n`);
+    return [];
+  }
 }
 
 async function incidentsToTell(

@@ -15,6 +15,8 @@ const LASTING_MS = 10_000;
 const FLAPPING_MS = 600_000;
 /** A recovery says how the cluster is now, so it waits this much longer for a current result of `muster check`. */
 const CHECK_MS = 120_000;
+/** After a reboot or a standby, a replica may need this long to catch up. */
+const CATCH_UP_MS = 600_000;
 const MOST_PROBLEMS = 150;
 
 /** How bad a problem is. */
@@ -81,6 +83,8 @@ const Problem = z.object({
   told: z.number(),
   /** It came with an order, or was there before the alert. */
   accepted: z.boolean(),
+  /** For a replica that planned work has left behind: when that work was last seen. */
+  workMs: z.number().optional(),
   /** How often it has come back since it was first told; null before that. */
   returns: z.number().nullable(),
 });
@@ -116,8 +120,13 @@ export function alarmOf(overview: Overview, occasion: Occasion): Alarm {
     const found = present.get(problem.key);
     if (found === undefined || problem.level <= problem.told) continue;
     problem.accepted ||= isAccepted(found, hasIncident, explained);
-    if (problem.accepted || (!hasIncident && isPartOfWork(found, overview, explained && busy)))
-      continue;
+    if (problem.accepted) continue;
+    if (!hasIncident) {
+      const isAtWork = isPartOfWork(found, overview, explained && busy);
+      if (found.kind === "replica-behind" && (isAtWork || (explained && problem.sinceMs === nowMs)))
+        problem.workMs = nowMs;
+      if (isAtWork || Math.abs(nowMs - (problem.workMs ?? Infinity)) < CATCH_UP_MS) continue;
+    }
     if (hasIncident || lasts(problem, LASTING_MS, nowMs)) {
       worse.push(found);
       Object.assign(problem, {
@@ -209,7 +218,7 @@ function updated(
       return { ...problem, ...blank, level };
     const returns =
       problem.returns === null ? null : problem.returns + Number(problem.level === NONE);
-    return { ...problem, level, sinceMs: nowMs, accepted: false, returns };
+    return { ...problem, level, sinceMs: nowMs, accepted: false, workMs: undefined, returns };
   });
   // Many findings about the configuration must not leave a fault without room.
   return all.sort((a, b) => +a.checked - +b.checked).slice(0, MOST_PROBLEMS);

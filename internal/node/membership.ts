@@ -216,13 +216,14 @@ export class Membership {
     for (const event of otherInstances(cib, options.nodeName)) effects.record(event);
   }
 
-  #recordSnapshot(): void {
+  /** Gives the members that it shows without resources. */
+  #recordSnapshot(): Set<string> {
     const { cib, effects, group } = this.#parts;
     const offers = [...group.offers().values()];
     const [members, instances] = [offers.map(({ name }) => name), activeInstances(cib)];
-    this.#untold = new Set(members).difference(new Set(instances.map(({ node }) => node)));
     const oldestMs = 1000 * Math.max(0, ...offers.map(({ ageS }) => ageS));
     effects.record({ kind: "snapshot", members, oldestMs, instances });
+    return new Set(members).difference(new Set(instances.map(({ node }) => node)));
   }
 
   /** The CIB that the members have agreed on may be that of a side which knew nothing of this node. */
@@ -246,7 +247,7 @@ export class Membership {
     if (first) this.#joinedAt = this.#nowS();
     if (replaced) watchers.replaced();
     if (replaced) this.#logInstances();
-    this.#recordSnapshot();
+    this.#untold = this.#recordSnapshot();
     this.#parts.jobLimits.membersJoined();
     inbox.configurationChanged();
     if (!first) {

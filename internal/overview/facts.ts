@@ -2,7 +2,7 @@ import { isTrue } from "../base/mod.ts";
 import { evaluateDate, rollingValue, statesOf } from "../cib/mod.ts";
 import { livesOnDisks } from "../fencer/mod.ts";
 import { type Node, type WorkingSet, wouldFence } from "../scheduler/mod.ts";
-import { HIDDEN, isSecretSetting } from "../secrets/mod.ts";
+import { shownAttribute } from "../secrets/mod.ts";
 import { connectivityFaults, nodeHealth, transientPair } from "../status/mod.ts";
 import { acknowledgements } from "./acknowledged.ts";
 import { fenceTargets } from "./fence-targets.ts";
@@ -77,16 +77,11 @@ function movedResources({ cib, now }: WorkingSet): string[] {
   return [...new Set(holding.flatMap((each) => each.get("rsc") ?? []))];
 }
 
-/** A score is no secret, whatever its resource is called. */
-function isSecretAttribute(name: string, value: string): boolean {
-  return !/^(master-|#health)/.test(name) && isSecretSetting(name, value, new Set());
-}
-
 function nodeState(working: WorkingSet, node: Node): NodeState {
   const { name, standby, maintenance } = node;
   const shown = [...node.attributes]
     .filter(([key]) => !/^(#(?!health)|fail-count-|last-failure-)/.test(key))
-    .map(([key, value]) => [key, isSecretAttribute(key, value) ? HIDDEN : value]);
+    .map(([key, value]) => [key, shownAttribute(key, value)]);
   return {
     name,
     type: typeOf(node),

@@ -1,7 +1,7 @@
 /** Which parameters hold secrets. */
 import { isTrue } from "../base/mod.ts";
 import { type Element, parseXml } from "../xml/mod.ts";
-import { lineWithoutSecrets, PASSWORD_NAME } from "./text.ts";
+import { HIDDEN, lineWithoutSecrets, PASSWORD_NAME } from "./text.ts";
 
 /** Secret as the name of a parameter, but too common to be looked for in free text. */
 const KEY_NAME = /key$|^(pin|pw)$|_kg$/i;
@@ -28,6 +28,12 @@ export function isSecretSetting(name: string, value: string, marked: ReadonlySet
   const isLocation = LOCATION_NAME.test(name) && value.startsWith("/");
   if (!isLocation && (isPasswordName(name) || isPrivateName(name, marked))) return true;
   return lineWithoutSecrets(value) !== value;
+}
+
+/** The value of a node attribute as reports show it. A score is no secret, whatever its resource is called. */
+export function shownAttribute(name: string, value: string): string {
+  const isSecret = !/^(master-|#health)/.test(name) && isSecretSetting(name, value, new Set());
+  return isSecret ? HIDDEN : value;
 }
 
 /** Those marked private, and texts whose description says what they are: few agents use the mark. */

@@ -148,3 +148,13 @@ test.each([
     expect(see(60, [found])).toEqual(isTold ? [found.kind] : []);
   }
 });
+
+test("a replica may catch up for ten minutes after an order, but not without one", () => {
+  const see = watcher();
+  see(60, []);
+  expect(see(540, [BEHIND], { ordered: true })).toEqual([]);
+  expect(see(120, [BEHIND])).toEqual(["replica-behind"]);
+  const unordered = watcher();
+  unordered(60, []);
+  expect(unordered(60, [BEHIND])).toEqual(["replica-behind"]);
+});

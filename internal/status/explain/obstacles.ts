@@ -10,6 +10,7 @@ import {
   scoreOf,
   type WorkingSet,
 } from "../../scheduler/mod.ts";
+import { shownAttribute } from "../../secrets/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { awaitedSetter } from "../forecast/agent-attributes.ts";
 import { isLost } from "../forecast/fencing.ts";
@@ -195,7 +196,7 @@ function valuesOf({ working, node }: Spot, attributes: string[]): Message | null
     const fact =
       text === null
         ? say("explain.is-not-set", { name })
-        : say("explain.has-value", { name, text });
+        : say("explain.has-value", { name, text: shownAttribute(name, text) });
     const resource = awaitedSetter(working, node, name);
     return resource === null ? fact : say("explain.set-by-agent", { fact, resource });
   });

@@ -66,6 +66,17 @@ test("a mail about a banned service names the ban, and how to lift it", () => {
   expect(body).toMatch(/^To do: .*'pcs resource clear web node1'/m);
 });
 
+test("a reason does not give a password that a rule goes by", () => {
+  const cib = paperCluster({
+    resources: service("web"),
+    constraints: `<rsc_location id="p" rsc="web"><rule id="r" score="-INFINITY">
+      <expression id="e" attribute="db_password" operation="ne" value="other"/></rule></rsc_location>`,
+    event: (copy) => copy.setAttribute("node1", "db_password", "hunter2"),
+  });
+  const reasons = JSON.stringify(reasonsOf([finding("not-running", "web")], cib, TIME));
+  expect([reasons.includes("db_password"), reasons.includes("hunter2")]).toEqual([true, false]);
+});
+
 test("an agent's text stays text in a mail", () => {
   const { whole, subject, body } = mailOf(report(ODD), "root");
   const head = whole.slice(0, whole.indexOf("\n\n"));
