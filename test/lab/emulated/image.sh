@@ -35,6 +35,7 @@ mount -t devtmpfs dev /dev
 for module in $(cat /modules); do insmod "/$module.ko"; done
 ip addr add "192.0.2.$NODE/24" dev eth0; ip link set eth0 up
 ip addr add "198.51.100.$NODE/24" dev eth1; ip link set eth1 up
+ip addr add "203.0.113.$NODE/24" dev eth2; ip link set eth2 up
 mount -t ext4 /dev/vda /root
 echo "node$NODE" >/root/etc/hostname
 printf '%032d\n' "$NODE" >/root/etc/machine-id
@@ -46,6 +47,12 @@ END
 mount -t overlay root -o "lowerdir=$lower,upperdir=work/upper,workdir=work/overlay" $root
 cp "$busybox" $root/opt/busybox
 cp "$muster" $root/tmp/muster.deb
+# modprobe and modinfo find those modules too, and softdog. More would only make depmod slow.
+version=$(basename work/kernel/usr/lib/modules/*)
+for module in $(cat $initrd/modules) softdog; do
+  find work/kernel -name "${module//[-_]/[-_]}.ko.xz" -exec install -D -m 644 -t "$root/usr/lib/modules/$version/kernel" {} +
+done
+cp work/kernel/usr/lib/modules/*/modules.{order,builtin}* "$root/usr/lib/modules/$version"
 cp "$setup" $root/tmp/setup
 cp /etc/resolv.conf $root/etc/resolv.conf
 printf '#!/bin/sh\nexit 101\n' | install /dev/stdin $root/usr/sbin/policy-rc.d
@@ -70,6 +77,7 @@ DEBIAN_FRONTEND=noninteractive PATH=/usr/sbin:/usr/bin chroot $root bash -ec '
   systemctl -q disable lab-net pcsd
   systemctl -q enable shell
   bash -e /tmp/setup
+  if command -v depmod; then depmod $(ls /usr/lib/modules); fi
   # Each program that a boot starts costs seconds.
   rm /usr/lib/systemd/system-generators/*
   systemctl -q mask ldconfig systemd-{logind,sysusers,journal-catalog-update,update-done,random-seed,sysctl,binfmt,pstore,user-sessions}

@@ -1,7 +1,7 @@
 /**
  * Emulated machines, for what a container cannot have: a kernel of its own, and a watchdog that resets it.
- * Each runs Debian with systemd and muster. They share the disk /dev/vdb and a network (node1 is
- * 192.0.2.1), and take commands over a second network. Both exist only in a namespace of their own.
+ * Each runs Debian with systemd and muster, and has a disk /dev/vdb. node1 is 192.0.2.1 in the cluster's network
+ * and 203.0.113.1 in one for replication. A third network carries the commands. All exist only in a namespace of their own.
  * LAB_DEB names muster's package, and KERNEL_DEB Debian's linux-image-VERSION-amd64 package.
  */
 import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -16,7 +16,9 @@ const TOKEN_MS = 20_000;
 const NAMESPACE = `emulated-${process.env["LAB_ID"]}`;
 const IN_NAMESPACE = ["nsenter", `--net=/run/netns/${NAMESPACE}`];
 /** Every command with its output, and the consoles. It outlasts the machines. */
-const LOG = join(LAB_DIR, "results", `${NAMESPACE}.log`);
+export const LOG = join(LAB_DIR, "results", `${NAMESPACE}.log`);
+
+const NETWORKS = ["wire", "shell", "mirror"] as const;
 
 interface Site {
   /** Holds the kernel and the disks. */
@@ -24,6 +26,8 @@ interface Site {
   /** The Debian root that has qemu and busybox. */
   emulator: string;
   count: number;
+  ownDisks: boolean;
+  watchdogCard: boolean;
 }
 
 export class Machine {
@@ -44,7 +48,7 @@ export class Machine {
 
   /** Resolves when the machine takes commands. */
   async boot(): Promise<void> {
-    const { folder, emulator, count } = this.#site;
+    const { folder, emulator, count, ownDisks, watchdogCard } = this.#site;
     const libraries = join(emulator, "usr/lib/x86_64-linux-gnu");
     const card = (network: string, at: number): string =>
       `-netdev tap,id=${network},ifname=${network}${this.#id},script=no,downscript=no
@@ -53,8 +57,8 @@ export class Machine {
       ${emulator}/usr/bin/qemu-system-x86_64 -L ${emulator}/usr/share/qemu -L ${emulator}/usr/share/seabios
       -accel tcg -cpu Westmere -m 1500 -nodefaults -display none -no-reboot -serial stdio -kernel vmlinuz -initrd initrd
       -drive file=${this.name}.disk,format=raw,if=none,id=root,cache=unsafe -device virtio-blk-pci,drive=root
-      -drive file=shared.disk,format=raw,if=none,id=shared,cache=unsafe,file.locking=off
-      -device virtio-blk-pci,drive=shared,share-rw=on ${card("wire", 0)} ${card("shell", 1)} -device i6300esb`;
+      -drive file=${ownDisks ? this.name : "shared"}.data,format=raw,if=none,id=data,cache=unsafe,file.locking=off
+      -device virtio-blk-pci,drive=data,share-rw=on ${NETWORKS.map(card).join(" ")}${watchdogCard ? " -device i6300esb" : ""}`;
     const kernel =
       "console=ttyS0 quiet no_timer_check net.ifnames=0 mitigations=off cryptomgr.notests " +
       `norandmaps init_on_alloc=0 audit=0 apparmor=0 selinux=0 systemd.service_watchdogs=0 NODE=${this.#id} NODES=${count}`;
@@ -73,9 +77,9 @@ export class Machine {
     this.#qemu?.kill("SIGKILL");
   }
 
-  /** Takes the machine off the cluster's network without a sign, or puts it back. */
-  async setConnected(connected: boolean): Promise<void> {
-    await $`ip -n ${NAMESPACE} link set wire${this.#id} ${connected ? ["master", "wire"] : "nomaster"}`;
+  /** Takes the machine off a network without a sign, or puts it back. */
+  async setConnected(connected: boolean, network: "wire" | "mirror" = "wire"): Promise<void> {
+    await $`ip -n ${NAMESPACE} link set ${network}${this.#id} ${connected ? ["master", network] : "nomaster"}`;
   }
 
   /** A shell line. It fails when the machine goes off meanwhile. */
@@ -101,11 +105,11 @@ export class Machine {
   }
 
   /** Repeats a shell line until it goes well. */
-  async until(line: string): Promise<void> {
-    const endMs = performance.now() + 1000 * LIMIT_S;
+  async until(line: string, limitS = LIMIT_S): Promise<void> {
+    const endMs = performance.now() + 1000 * limitS;
     while (!(await this.run(line)).ok) {
       ensure(this.offMs === null, `${this.name} is off: see ${LOG}`);
-      ensure(performance.now() < endMs, `not within ${LIMIT_S} s: ${this.name}# ${line}`);
+      ensure(performance.now() < endMs, `not within ${limitS} s: ${this.name}# ${line}`);
       await Bun.sleep(3_000);
     }
   }
@@ -143,7 +147,7 @@ function rootOf(...words: string[]): string {
 
 async function makeNetworks(count: number): Promise<void> {
   await $`ip netns add ${NAMESPACE}`;
-  for (const network of ["wire", "shell"]) {
+  for (const network of NETWORKS) {
     await $`ip -n ${NAMESPACE} link add ${network} up type bridge forward_delay 0`;
     for (let id = 1; id <= count; id++) {
       await $`ip -n ${NAMESPACE} tuntap add ${network}${id} mode tap`;
@@ -166,27 +170,57 @@ logging {\nto_logfile: yes\nlogfile: /var/log/corosync/corosync.log\ntimestamp: 
 END`;
 }
 
+/**
+ * For a setup script. It makes pcsd's key, which would take minutes under emulation, and logs in for these nodes.
+ * All machines get the same key and tokens.
+ */
+export function withPcsd(...known: string[]): string {
+  const login =
+    known.length === 0
+      ? ""
+      : `pcs host auth ${known.map((node) => `${node} addr=127.0.0.1`).join(" ")} -u hacluster -p lab`;
+  return `unshare --net bash -ec 'ip link set lo up; /usr/libexec/muster/start/pcsd & trap "kill $!; wait" EXIT
+  timeout 120 sh -c "until nc -z 127.0.0.1 2224; do sleep 1; done"; ${login}'
+${known.map((node) => `sed -i '0,/127.0.0.1/s//${node}/' /var/lib/pcsd/known-hosts`).join("\n")}
+systemctl -q enable pcsd`;
+}
+
+/** Polls inside one shell, because each new one is costly. */
+export const waitFor = (condition: string): string => `until ${condition}; do sleep 3; done`;
+
 interface Equipment {
   /** A shell script that runs once in the image, at full speed. apt works there. */
   setup?: string;
   /** Kernel modules to load at each boot. */
   modules?: string[];
-  /** Lines for that section of corosync.conf. */
-  quorum?: string;
+  /** Lines for that section of corosync.conf. With null, the machines have no such file. */
+  quorum?: string | null;
+  /** The first so many machines are the cluster's nodes; by default, all are. */
+  members?: number;
+  /** Each machine has its own small /dev/vdb, instead of one that all share. */
+  ownDisks?: boolean;
+  watchdogCard?: boolean;
 }
 
 /**
  * Boots the machines of a cluster that is set up, but not started. They end with this process.
- * pcsd is disabled, because its start takes minutes.
+ * pcsd is disabled, unless the setup uses `withPcsd`.
  */
 export async function emulateMachines(
   count: number,
-  { setup = "", modules = [], quorum = "" }: Equipment,
+  {
+    setup = "",
+    modules = [],
+    quorum = "",
+    members = count,
+    ownDisks = false,
+    watchdogCard = true,
+  }: Equipment,
 ): Promise<Machine[]> {
   const packages = [packageIn("KERNEL_DEB"), packageIn("LAB_DEB")];
   const emulator = rootOf("emulator", "qemu-system-x86", "busybox-static");
   const folder = mkdtempSync(join(LAB_DIR, "emulated-"));
-  const site = { folder, emulator, count };
+  const site = { folder, emulator, count, ownDisks, watchdogCard };
   const machines = Array.from({ length: count }, (_, at) => new Machine(at + 1, site));
   process.on("exit", () => {
     for (const machine of machines) machine.powerOff();
@@ -196,10 +230,14 @@ export async function emulateMachines(
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(1));
   mkdirSync(join(LAB_DIR, "results"), { recursive: true });
   writeFileSync(LOG, "");
-  writeFileSync(join(folder, "setup"), `${clusterSetup(count, quorum)}\n${setup}`);
+  writeFileSync(
+    join(folder, "setup"),
+    `${quorum === null ? "" : clusterSetup(members, quorum)}\n${setup}`,
+  );
   const sources = [rootOf("local"), join(emulator, "usr/bin/busybox"), ...packages, "setup"];
   await $`unshare --mount ${import.meta.dir}/image.sh ${sources} ${folder} ${modules}`.quiet();
-  await $`truncate -s 1G shared.disk`.cwd(folder);
+  const disks = ownDisks ? machines.map(({ name }) => `${name}.data`) : "shared.data";
+  await $`truncate -s ${ownDisks ? "64M" : "1G"} ${disks}`.cwd(folder);
   for (const { name } of machines) await $`/bin/cp root.disk ${name}.disk`.cwd(folder);
   await makeNetworks(count);
   await Promise.all(machines.map((machine) => machine.boot()));

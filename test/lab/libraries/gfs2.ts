@@ -5,7 +5,8 @@
  * Usage: LAB_DEB=PACKAGE.deb KERNEL_DEB=linux-image-VERSION-amd64.deb bun test/lab/libraries/gfs2.ts [STEP …]
  */
 import { choose, ensure } from "../checks.ts";
-import { emulateMachines, LIMIT_S, type Machine } from "../emulated/machines.ts";
+import { emulateMachines, LIMIT_S, type Machine, waitFor } from "../emulated/machines.ts";
+import { serveSwitch, WITH_SWITCH } from "../emulated/power-switch.ts";
 import { until, unusable } from "../machines.ts";
 
 /** The power switch takes this long, so that a recovery that does not wait for it shows. */
@@ -25,17 +26,6 @@ while True:
     fcntl.lockf(file, fcntl.LOCK_UN)
     time.sleep(1)`;
 
-/** It asks on the console, and this program answers with a file. */
-const FENCE_AGENT = `#!/bin/sh
-[ $# = 0 ] && input=$(cat) || input=action=metadata
-for line in $input; do case $line in action=*) action=\${line#*=} ;; port=* | plug=*) node=\${line#*=} ;; esac; done
-case $action in
-metadata) echo '<resource-agent name="fence_switch" shortdesc="Power switch"><longdesc>Power switch</longdesc>
-<parameters><parameter name="action"><content type="string"/></parameter><parameter name="port"><content type="string"/></parameter></parameters>
-<actions><action name="reboot"/><action name="off"/><action name="monitor"/><action name="metadata"/></actions></resource-agent>' ;;
-reboot | off) echo "power off $node for $$" >/dev/console; until [ -e /run/switched.$$ ]; do sleep 1; done ;;
-esac`;
-
 const SLOW = "--no-default-ops op monitor interval=1h";
 
 /**
@@ -52,8 +42,7 @@ sed -i 's/# use_lvmlockd = 0/use_lvmlockd = 1/' /etc/lvm/lvm.conf
 sed -i -E 's/# (udev_sync|udev_rules) = 1/\\1 = 0/' /etc/lvm/lvm.conf
 mkdir -p /srv/web
 cat >/opt/writer.py <<'END'\n${WRITER}\nEND
-cat >/usr/sbin/fence_switch <<'END'\n${FENCE_AGENT}\nEND
-chmod +x /usr/sbin/fence_switch
+${WITH_SWITCH}
 pcs="pcs -f /var/lib/pacemaker/cib/cib.xml"
 $pcs resource op defaults update timeout=${LIMIT_S}
 $pcs stonith create switch fence_switch pcmk_host_list="node1 node2" op monitor interval=1h
@@ -75,8 +64,6 @@ $pcs constraint order lvm-clone then WebFS-clone
 chown hacluster:haclient /var/lib/pacemaker/cib/cib.xml`;
 
 const MOUNTED = "grep -q '/srv/web gfs2' /proc/mounts";
-/** Polls inside one shell, because each new one is costly. */
-const waitFor = (condition: string): string => `until ${condition}; do sleep 3; done`;
 const START = "systemctl start pacemaker";
 
 async function setUp(machines: Machine[]): Promise<void> {
@@ -122,17 +109,12 @@ class Cluster {
 
   constructor(machines: Machine[]) {
     this.machines = machines;
-    for (const machine of machines) {
-      let seen = 0;
-      setInterval(() => {
-        for (const { text } of machine.console.slice(seen)) {
-          const asked = /power off (node\d) for (\d+)/.exec(text);
-          if (asked !== null && !this.#cutOff.has(machine))
-            void this.#switchOff(machine, asked[1]!, asked[2]!);
-        }
-        seen = machine.console.length;
-      }, 200).unref();
-    }
+    serveSwitch(machines, async (asker, victim) => {
+      if (this.#cutOff.has(asker)) return false;
+      await Bun.sleep(SWITCH_MS);
+      this.fencings.push({ target: victim.name, replays: await this.replays(victim) });
+      return true;
+    });
   }
 
   get running(): Machine[] {
@@ -142,15 +124,6 @@ class Cluster {
   async cut(machine: Machine): Promise<void> {
     this.#cutOff.add(machine);
     await machine.setConnected(false);
-  }
-
-  async #switchOff(asker: Machine, target: string, ticket: string): Promise<void> {
-    await Bun.sleep(SWITCH_MS);
-    const victim = this.machines.find(({ name }) => name === target)!;
-    this.fencings.push({ target, replays: await this.replays(victim) });
-    victim.powerOff();
-    await until(`${target} is off`, () => victim.offMs !== null, LIMIT_S);
-    await asker.run(`touch /run/switched.${ticket}`);
   }
 
   /** How often the other nodes have begun to recover another node's journal. */
