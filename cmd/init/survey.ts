@@ -1,5 +1,6 @@
 /** Logs in to all machines and looks at them. Nothing is stored, so a problem leaves nothing behind here. */
 import type { z } from "zod";
+import { skewOf } from "../../internal/base/mod.ts";
 import {
   type Attempt,
   addressesOf,
@@ -72,7 +73,7 @@ export async function survey(
     const askedMs = Date.now();
     const report = await ask(machine.name, "remote/init_machine", question, MachineReport);
     if (report === null) return [];
-    const skewMs = Math.max(0, report.nowMs - Date.now()) + Math.min(0, report.nowMs - askedMs);
+    const skewMs = skewOf(report.nowMs, askedMs, Date.now());
     return [[machine.name, { ...report, skewMs }] as const];
   });
   const machines = new Map((await Promise.all(reports)).flat());

@@ -22,6 +22,7 @@ export * from "./result.ts";
 export * from "./runtime-variables.ts";
 export * from "./score.ts";
 export * from "./shell.ts";
+export * from "./skew.ts";
 export * from "./syslog.ts";
 export * from "./text.ts";
 export * from "./time.ts";

@@ -188,3 +188,10 @@ export function supports(
   const words = [action, agentAction(device, action)];
   return info === null || words.some((word) => info.actions.includes(word));
 }
+
+/** The agent of a management board resets that board's own server, whatever node is named. */
+export function isBoardAgent(agent: string): boolean {
+  return /^fence_(ipmilan|ipmilanplus|idrac|imm|ilo\d?(_ssh|_mp)?|redfish|amt(_ws)?|rsa|rsb|alom)$/.test(
+    agent,
+  );
+}

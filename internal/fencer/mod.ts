@@ -13,6 +13,7 @@ export {
   hasHost,
   hostCheck,
   inStaticList,
+  isBoardAgent,
   onlyBlocksDisks,
   onlyObserves,
   parseHostList,

@@ -1,13 +1,10 @@
 /** Everything that would keep the cluster from working, each with its fix. */
-import { shell } from "../base/mod.ts";
+import { MOST_SKEW_MS, shell } from "../base/mod.ts";
+import { isBoardAgent } from "../fencer/mod.ts";
 import type { Stage } from "./stage.ts";
 import type { MachineReport, Machines, PortReport, Wishes } from "./types.ts";
 
 export type Problem = [what: string, fix: string];
-
-const MOST_SKEW_MS = 2_000;
-/** The agents of management boards, which reset their own server whatever node is named. */
-const BOARD = /^fence_(ipmilan|ilo(?!_moonshot)|idrac|imm|redfish|amt|rsa|rsb)/;
 
 /** Those that show without asking a machine. */
 export function* wishProblems({ nodes, arbitrator, fencing }: Wishes): Generator<Problem> {
@@ -37,7 +34,7 @@ export function* wishProblems({ nodes, arbitrator, fencing }: Wishes): Generator
 function* deviceProblems(devices: string[][]): Generator<Problem> {
   for (const [at, [agent = "", ...parameters]] of devices.entries()) {
     const has = (pattern: RegExp): boolean => parameters.some((word) => pattern.test(word));
-    const servesAll = devices.length === 1 && !BOARD.test(agent) && !has(/^(plug|port)=/);
+    const servesAll = devices.length === 1 && !isBoardAgent(agent) && !has(/^(plug|port)=/);
     if (!servesAll && !has(/^pcmk_host_(list|map|check)=/))
       yield [
         `Fence device ${at + 1} (${agent}) does not say which nodes it fences, so it could reset the wrong one.`,

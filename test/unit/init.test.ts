@@ -89,6 +89,8 @@ test("all problems of a machine come at once", () => {
 
 test.each([
   [1, ["fence_ipmilan ip=x"]],
+  [1, ["fence_alom ip=x"]],
+  [0, ["fence_ilo_moonshot ip=x"]],
   [1, ["fence_virsh ip=x plug=a"]],
   [2, ["fence_virsh ip=x", "fence_virsh ip=y"]],
   [0, ["fence_virsh ip=x"]],

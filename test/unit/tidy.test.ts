@@ -75,7 +75,7 @@ const allowed: Record<string, string[]> = {
   check: [...node, "status", "overview"],
   pcs: [...node, "status", "overview", "check", "secrets"],
   secrets: xml,
-  init: [...base, "corosync-conf", "sbd", "secrets"],
+  init: [...base, "corosync-conf", "fencer", "sbd", "secrets"],
   changes: [...cib, "secrets"],
   "config-file": [...cib, "secrets", "status", "pcs", "overview"],
   timeline: [...node, "status", "secrets"],

@@ -1,6 +1,6 @@
 /** Whether the nodes agree with each other, and could rejoin after a reboot. */
 
-import { shell } from "../../base/mod.ts";
+import { MOST_SKEW_MS, shell } from "../../base/mod.ts";
 import { nameList, say } from "../../events/mod.ts";
 import { type Cluster, isLoopback, outliers, usesNetwork } from "../cluster.ts";
 import type { Survey } from "../report.ts";
@@ -8,7 +8,6 @@ import { seconds } from "../text.ts";
 import type { Check, Found } from "../types.ts";
 import { DAEMON_CHECKS } from "./daemons.ts";
 
-const MOST_SKEW_MS = 2_000;
 const LEAST_FREE_BYTES = 100 * 1024 * 1024;
 const LEAST_FREE_SHARE = 0.05;
 /** With this much left, the share does not matter. */

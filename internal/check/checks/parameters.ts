@@ -1,15 +1,12 @@
 /** Parameters that contradict those of another resource or device, or the cluster around them. */
 import { claimOf } from "../../cib/mod.ts";
 import { nameList, say } from "../../events/mod.ts";
-import { type FenceDevice, inStaticList, portOf } from "../../fencer/mod.ts";
+import { type FenceDevice, inStaticList, isBoardAgent, portOf } from "../../fencer/mod.ts";
 import { type Cluster, idsOf, namesOf } from "../cluster.ts";
 import { parametersOf } from "../relations.ts";
 import { isAddress, type Service } from "../services.ts";
 import type { Check } from "../types.ts";
 
-/** Agents for management boards: the address alone says which machine is switched. */
-const BOARD_AGENT =
-  /^fence_(ipmilan|ipmilanplus|idrac|imm|ilo\d?(_ssh|_mp)?|redfish|amt(_ws)?|rsa|rsb|alom)$/;
 /** Intel AMT can share the address of its host. */
 const AMT_AGENT = /^fence_amt/;
 /** Parameters by which one address leads to several machines. */
@@ -69,8 +66,7 @@ export const PARAMETER_CHECKS: readonly Check<Cluster>[] = [
         .filter((each) => !each.startsWith("127."));
       for (const service of services.filter(
         ({ resource }) =>
-          isAddress(resource) ||
-          (BOARD_AGENT.test(resource.type) && !AMT_AGENT.test(resource.type)),
+          isAddress(resource) || (isBoardAgent(resource.type) && !AMT_AGENT.test(resource.type)),
       )) {
         const address = addressIn(parametersOf(service));
         if (service.wanted && own.includes(address))
@@ -196,7 +192,7 @@ function plugsOf(device: FenceDevice, node: string): string[] {
   const { agent, parameters } = device;
   const address = addressIn(parameters);
   const place = [address || device.id, ...ROUTES.map((name) => parameters[name])].join(" ");
-  if (address !== "" && BOARD_AGENT.test(agent)) return [place];
+  if (address !== "" && isBoardAgent(agent)) return [place];
   const fixed = parameters["plug"] ?? parameters["port"];
   const plugs = fixed === undefined || fixed === "dynamic" ? portOf(device, node) : fixed;
   // Some agents call their TCP port `port`, so a fixed one counts only for a device with an address.

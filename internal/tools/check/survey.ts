@@ -1,4 +1,5 @@
 /** Asks all nodes at once, and waits for none longer than the timeout. */
+import { skewOf } from "../../base/mod.ts";
 import { type Cluster, NodeReport, type Survey } from "../../check/mod.ts";
 import { askNode } from "../peers/mod.ts";
 import { nodeReport } from "./node-report.ts";
@@ -36,9 +37,11 @@ export async function surveyOf(
           ? sign
           : await askNode(node, "nodeReport", { node, budgetMs }, timeoutMs);
       const report = answer.ok ? NodeReport.safeParse(answer.value).data : undefined;
-      if (report !== undefined)
-        survey.reports.push({ ...report, node, skewMs: skewOf(report, askedMs) });
-      else if (answer.ok)
+      if (report !== undefined) {
+        // The node has read its clock between the end of its work and the arrival of its answer.
+        const skewMs = skewOf(report.nowMs, askedMs + report.tookMs, Date.now());
+        survey.reports.push({ ...report, node, skewMs });
+      } else if (answer.ok)
         survey.silent.push({ node, cause: "older", reason: "its answer has an unexpected format" });
       else survey.silent.push({ node, ...answer.error });
     }),
@@ -47,9 +50,4 @@ export async function surveyOf(
   for (const list of [survey.reports, survey.silent])
     list.sort((a, b) => order.indexOf(a.node) - order.indexOf(b.node));
   return survey;
-}
-
-/** The node has read its clock between the end of its work and the arrival of its answer. */
-function skewOf({ nowMs, tookMs }: NodeReport, askedMs: number): number {
-  return Math.max(0, nowMs - Date.now()) + Math.min(0, nowMs - tookMs - askedMs);
 }
