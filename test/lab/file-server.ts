@@ -6,16 +6,21 @@
 import { choose } from "./checks.ts";
 import { LOG } from "./emulated/machines.ts";
 import { followGuide, INSTALLATION } from "./file-server/guide.ts";
-import { makeSite } from "./file-server/site.ts";
+import { makeSite, type Site, startCluster } from "./file-server/site.ts";
 import { STEPS, settle } from "./file-server/steps.ts";
 import { unusable } from "./machines.ts";
+
+async function setUp(site: Site): Promise<void> {
+  await startCluster(site);
+  await followGuide(site);
+  await settle(site);
+}
 
 const steps = choose(STEPS, process.argv.slice(2));
 if (unusable() !== null) console.log(`SKIPPED: ${unusable()}`);
 else {
   const site = await makeSite(INSTALLATION);
-  const guide = { name: "guide", run: () => followGuide(site).then(() => settle(site)) };
-  for (const { name, run } of [guide, ...steps]) {
+  for (const { name, run } of [{ name: "guide", run: setUp }, ...steps]) {
     try {
       await run(site);
       console.log(`ok      ${name}`);

@@ -4,18 +4,15 @@
  * Usage: LAB_DEB=PACKAGE.deb KERNEL_DEB=linux-image-VERSION-amd64.deb bun test/lab/sbd-watchdog.ts [FAULT …]
  */
 import { choose, ensure } from "./checks.ts";
+import { serves, servingSince, WITH_BEACON } from "./emulated/beacon.ts";
 import { emulateMachines, LIMIT_S, type Machine } from "./emulated/machines.ts";
-import { until, unusable } from "./machines.ts";
+import { unusable } from "./machines.ts";
 
 const DISK = "/dev/vdb";
 const WATCHDOG_S = 20;
-const SERVING = "the service runs";
 
 const SETUP = `apt-get -qq -y --no-install-recommends install fence-agents-sbd
-cat >/etc/systemd/system/beacon.service <<'END'
-[Service]
-ExecStart=/opt/busybox sh -c 'while echo ${SERVING} >/dev/console; do sleep 1; done'
-END
+${WITH_BEACON}
 printf 'SBD_DEVICE=${DISK}\\nSBD_WATCHDOG_DEV=/dev/watchdog\\n' >/etc/default/sbd
 systemctl -q enable sbd
 pcs="pcs -f /var/lib/pacemaker/cib/cib.xml"
@@ -62,34 +59,22 @@ async function setUp(node1: Machine, node2: Machine): Promise<void> {
   await Promise.all([node1, node2].map((node) => node.until("systemctl start pacemaker")));
 }
 
-const servingSince = (machine: Machine, sinceMs: number): number | undefined =>
-  machine.console.find(({ atMs, text }) => atMs > sinceMs && text.includes(SERVING))?.atMs;
-
-async function serves(machine: Machine, sinceMs: number): Promise<number> {
-  await until(
-    `${machine.name} serves`,
-    () => servingSince(machine, sinceMs) !== undefined,
-    LIMIT_S,
-  );
-  return servingSince(machine, sinceMs)!;
-}
-
 async function bringBack(node1: Machine, node2: Machine): Promise<void> {
   await node2.setConnected(true);
   await node2.boot();
   await node2.until("systemctl start pacemaker");
-  const returnedMs = await serves(node2, performance.now());
+  const [, returnedMs] = await serves([node2], performance.now());
   await Bun.sleep(3_000);
   ensure(servingSince(node1, returnedMs) === undefined, "the service ran twice after the return");
 }
 
 async function tryFault(fault: Fault, node1: Machine, node2: Machine): Promise<string> {
   if (node2.offMs !== null) await bringBack(node1, node2);
-  await serves(node2, performance.now());
+  await serves([node2], performance.now());
   await node1.must(`crm_resource --wait --timeout ${LIMIT_S}s`);
   const struckMs = performance.now();
   await fault.strike(node1, node2);
-  const takenMs = await serves(node1, struckMs);
+  const [, takenMs] = await serves([node1], struckMs);
   const { offMs } = node2;
   ensure(offMs !== null && offMs < takenMs, "node1 started the service while node2 was up");
   ensure(node1.offMs === null, "node1 was reset");

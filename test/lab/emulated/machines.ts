@@ -64,6 +64,8 @@ export class Machine {
       `norandmaps init_on_alloc=0 audit=0 apparmor=0 selinux=0 systemd.service_watchdogs=0 NODE=${this.#id} NODES=${count}`;
     const qemu = Bun.spawn([...IN_NAMESPACE, ...words.split(/\s+/), "-append", kernel], {
       cwd: folder,
+      // Linux shares the processors among sessions, so each machine gets one, as each container does.
+      detached: true,
       env: { ...process.env, QEMU_MODULE_DIR: join(libraries, "qemu") },
       stdio: ["pipe", "pipe", "inherit"],
     });

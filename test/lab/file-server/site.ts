@@ -36,6 +36,9 @@ const setupWith = (
 ): string => `${installation} -qq -y --no-install-recommends kmod e2fsprogs
 echo 'global { usage-count no; } common { net { ping-timeout 100; ping-int 20; timeout 150; connect-int 16; } }' >/etc/drbd.d/global_common.conf
 printf '[nfsd]\\ngrace-time=20\\nlease-time=20\\n' >>/etc/nfs.conf
+systemctl -q disable nfs-server nfs-blkmap
+echo 'COROSYNC_QNETD_OPTIONS="-s off"' >/etc/default/corosync-qnetd
+printf '[Unit]\\nConditionHost=!node3\\n' | install -D -m 644 /dev/stdin /etc/systemd/system/pcsd.service.d/nodes.conf
 cat >/opt/writer.py <<'END'\n${WRITER}\nEND
 ${WITH_SWITCH}
 ${withPcsd("node1", "node2")}
@@ -56,8 +59,11 @@ export async function makeSite(installation: string): Promise<Site> {
   })) as [Machine, Machine, Machine];
   const site: Site = { nodes: [node1, node2], client, fenced: [] };
   serveSwitch(site.nodes, (_, victim) => site.fenced.push(victim.name) > 0);
-  await client.must("systemctl stop pcsd nfs-server && systemctl start corosync-qnetd");
-  const units = "corosync corosync-qdevice pacemaker";
-  await Promise.all(site.nodes.map((node) => node.must(`systemctl enable --now ${units}`)));
   return site;
+}
+
+export async function startCluster({ nodes, client }: Site): Promise<void> {
+  await client.must("systemctl start corosync-qnetd");
+  const units = "corosync corosync-qdevice pacemaker";
+  await Promise.all(nodes.map((node) => node.must(`systemctl enable --now ${units}`)));
 }
