@@ -1,4 +1,4 @@
-/** Follows file-server.md. Only the addresses of the replication and the operations' timeouts differ. */
+/** Follows file-server.md. Only the addresses of the replication and the operations' times differ. */
 import { readFileSync } from "node:fs";
 import { stepsOf } from "../../harness/guide.ts";
 import { waitFor } from "../emulated/machines.ts";
@@ -8,8 +8,9 @@ const PAGE = readFileSync(`${import.meta.dir}/../../../packaging/docs/file-serve
 const RESOURCE = /^resource r0 \{.*?^\}/ms.exec(PAGE)![0].replaceAll("198.51.100.", "203.0.113.");
 const TIMEOUT = "timeout: 300s";
 /** The group's members get the timeouts that their agents advise, unless the file has operations. */
-const OPERATIONS = `[{name: monitor, interval: 60s, ${TIMEOUT}}, {name: start, ${TIMEOUT}}, {name: stop, ${TIMEOUT}}]`;
-const SLOWER = `sed -i -E 's/timeout: [0-9]+s/${TIMEOUT}/; s/^( +)agent: ocf:heartbeat:.*/&\\n\\1operations: ${OPERATIONS}/' nfs.yaml`;
+const OPERATIONS = `[{name: monitor, interval: 300s, ${TIMEOUT}}, {name: start, ${TIMEOUT}}, {name: stop, ${TIMEOUT}}]`;
+/** Emulated, a monitor every ten seconds would take all the processor's time. */
+const SLOWER = `sed -i -E 's/interval: 1([01])s/interval: 6\\1s/; s/timeout: [0-9]+s/${TIMEOUT}/; s/^( +)agent: ocf:heartbeat:.*/&\\n\\1operations: ${OPERATIONS}/' nfs.yaml`;
 
 const commandsOf = (section: number): string[] =>
   stepsOf(PAGE).flatMap(({ heading, command }) =>
