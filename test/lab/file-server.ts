@@ -7,7 +7,7 @@ import { choose } from "./checks.ts";
 import { LOG } from "./emulated/machines.ts";
 import { followGuide, INSTALLATION } from "./file-server/guide.ts";
 import { makeSite, type Site, startCluster } from "./file-server/site.ts";
-import { STEPS, settle } from "./file-server/steps.ts";
+import { bootAll, STEPS, settle } from "./file-server/steps.ts";
 import { unusable } from "./machines.ts";
 
 async function setUp(site: Site): Promise<void> {
@@ -22,6 +22,7 @@ else {
   const site = await makeSite(INSTALLATION);
   for (const { name, run } of [{ name: "guide", run: setUp }, ...steps]) {
     try {
+      await bootAll(site);
       await run(site);
       console.log(`ok      ${name}`);
     } catch (error) {

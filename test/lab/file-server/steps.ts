@@ -146,10 +146,12 @@ async function powerOff(site: Site): Promise<void> {
   };
   await measure(site, "power-off of the primary", strike, [primary]);
   await measure(site, "the commands", () => tryCommands(site, secondary));
-  await measure(site, "its return", async () => {
-    await primary.boot();
-    await inSync(site);
-  });
+}
+
+/** Each step begins with this, so the last one need not wait for a boot. */
+export async function bootAll(site: Site): Promise<void> {
+  for (const node of site.nodes.filter(({ offMs }) => offMs !== null))
+    await measure(site, `return of ${node.name}`, () => node.boot().then(() => inSync(site)));
 }
 
 /** Leaves the secondary with outdated data, and returns when the primary is lost and fenced. */
@@ -205,8 +207,8 @@ export async function settle(site: Site): Promise<void> {
 
 export const STEPS: { name: string; run: (site: Site) => Promise<void> }[] = [
   { name: "standby", run: standby },
-  { name: "power-off", run: powerOff },
   { name: "cut-link", run: cutLink },
+  { name: "power-cut", run: powerOff },
   { name: "healthy", run: healthy },
   { name: "rolling", run: rolling },
   { name: "deleted-guard", run: deletedGuard },
