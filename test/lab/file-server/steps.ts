@@ -208,7 +208,7 @@ export async function settle(site: Site): Promise<void> {
 export const STEPS: { name: string; run: (site: Site) => Promise<void> }[] = [
   { name: "standby", run: standby },
   { name: "cut-link", run: cutLink },
-  { name: "power-cut", run: powerOff },
+  { name: "power-off", run: powerOff },
   { name: "healthy", run: healthy },
   { name: "rolling", run: rolling },
   { name: "deleted-guard", run: deletedGuard },
