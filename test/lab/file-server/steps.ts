@@ -117,6 +117,7 @@ async function rolling(site: Site): Promise<void> {
     await node1.must(
       "systemd-run -q --collect --unit run sh -c 'muster rolling restart --yes >/run/told 2>&1; echo $? >/run/code'",
     );
+    // The run takes longer than one command may.
     await node1.until(
       "timeout 300 sh -c 'until test -s /run/code; do sleep 10; done'",
       3 * LIMIT_S,
