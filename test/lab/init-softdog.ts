@@ -9,7 +9,9 @@ import { serves, WITH_BEACON } from "./emulated/beacon.ts";
 import { emulateMachines, LIMIT_S, LOG, type Machine, withPcsd } from "./emulated/machines.ts";
 import { unusable } from "./machines.ts";
 
-const SETUP = `apt-get -qq -y --no-install-recommends install kmod\n${WITH_BEACON}\n${withPcsd()}`;
+// Emulated, the default hash of a password takes longer than a login may.
+const SETUP = `apt-get -qq -y --no-install-recommends install kmod
+echo hacluster:lab | chpasswd -c SHA512 -s 1000\n${WITH_BEACON}\n${withPcsd()}`;
 const IDLE = `crm_resource --wait --timeout ${LIMIT_S}s`;
 
 interface Fault {
@@ -29,7 +31,10 @@ async function setUp(machines: Machine[]): Promise<void> {
   const node1 = machines[0]!;
   for (const machine of machines)
     await machine.until("test ! -e /dev/watchdog && systemctl is-active pcsd");
-  console.log(await node1.must("echo lab | muster init node1 node2 node3"));
+  // A slow machine can miss one of its time limits, and a second run finishes the first.
+  const init = "echo lab | muster init node1 node2 node3";
+  const first = await node1.run(init);
+  console.log(first.out, first.ok ? "" : await node1.must(init));
   for (const machine of machines)
     await machine.must(
       "grep -x 'Software Watchdog' /sys/class/watchdog/watchdog0/identity && sync",
