@@ -12,7 +12,7 @@ import { LAB_DIR, lab, type Ran } from "../machines.ts";
 
 /** Without hardware support, everything takes ten times as long or more. */
 export const LIMIT_S = 600;
-const TOKEN_MS = 20_000;
+export const TOKEN_MS = 20_000;
 const NAMESPACE = `emulated-${process.env["LAB_ID"]}`;
 const IN_NAMESPACE = ["nsenter", `--net=/run/netns/${NAMESPACE}`];
 /** Every command with its output, and the consoles. It outlasts the machines. */

@@ -1,17 +1,29 @@
 /**
- * The watchdog default of `muster init` on three blank emulated machines without a watchdog card, so with the kernel's
- * softdog. Each fault strikes the node that runs the service, which must be reset before another starts the service.
- * Usage: LAB_DEB=PACKAGE.deb KERNEL_DEB=linux-image-VERSION-amd64.deb bun test/lab/init-softdog.ts [FAULT …]
- * The timeouts are those of `muster init`, so a busy host can reset healthy machines.
+ * The fencing that `muster init` sets up by default, on three emulated machines without a watchdog card, so with the
+ * kernel's softdog. Each fault strikes the node that runs the service, which must be reset before another starts it.
+ * Usage: LAB_DEB=PACKAGE.deb KERNEL_DEB=linux-image-VERSION-amd64.deb bun test/lab/softdog.ts [FAULT …]
+ * Emulated machines are too slow for the time limits of `muster init`, which init.ts runs in containers.
+ * So the image has its settings, with timeouts that follow from the longer token by its rules.
  */
 import { choose, ensure } from "./checks.ts";
 import { serves, WITH_BEACON } from "./emulated/beacon.ts";
-import { emulateMachines, LIMIT_S, LOG, type Machine, withPcsd } from "./emulated/machines.ts";
+import { emulateMachines, LIMIT_S, LOG, type Machine, TOKEN_MS } from "./emulated/machines.ts";
 import { unusable } from "./machines.ts";
 
-// Emulated, the default hash of a password takes longer than a login may.
+/** The token grows by 650 ms for the third node. */
+const WATCHDOG_S = Math.ceil((TOKEN_MS + 650) / 1000) + 1;
+
 const SETUP = `apt-get -qq -y --no-install-recommends install kmod
-echo hacluster:lab | chpasswd -c SHA512 -s 1000\n${WITH_BEACON}\n${withPcsd()}`;
+${WITH_BEACON}
+printf '%s\\n' SBD_SOFTDOG=yes SBD_WATCHDOG_DEV=/dev/watchdog SBD_WATCHDOG_TIMEOUT=${WATCHDOG_S} >/etc/default/sbd
+systemctl -q enable sbd
+pcs="pcs -f /var/lib/pacemaker/cib/cib.xml"
+# Without quorum a node leaves the service running, so that only its reset ends it.
+$pcs property set --force stonith-watchdog-timeout=${2 * WATCHDOG_S} no-quorum-policy=freeze load-threshold=0%
+$pcs resource defaults update resource-stickiness=100
+$pcs resource op defaults update timeout=120
+$pcs resource create beacon systemd:beacon --force
+chown hacluster:haclient /var/lib/pacemaker/cib/cib.xml`;
 const IDLE = `crm_resource --wait --timeout ${LIMIT_S}s`;
 
 interface Fault {
@@ -27,30 +39,21 @@ const FAULTS: Fault[] = [
   { name: "cut-with-hung-watcher", before: "kill -STOP $(cat /run/sbd.pid)", bySoftdog: true },
 ];
 
-async function setUp(machines: Machine[]): Promise<void> {
-  const node1 = machines[0]!;
-  for (const machine of machines)
-    await machine.until("test ! -e /dev/watchdog && systemctl is-active pcsd");
-  // A slow machine can miss one of its time limits, and a second run finishes the first.
-  const init = "echo lab | muster init node1 node2 node3";
-  const first = await node1.run(init);
-  console.log(first.out, first.ok ? "" : await node1.must(init));
-  for (const machine of machines)
-    await machine.must(
-      "grep -x 'Software Watchdog' /sys/class/watchdog/watchdog0/identity && sync",
-    );
-  await node1.must("muster example service unit=beacon address=192.0.2.10 >/root/web.yaml");
-  await node1.must("muster apply /root/web.yaml --yes --wait");
+/** The unit of the watcher has to load softdog. */
+async function join(machine: Machine): Promise<void> {
+  await machine.must("test ! -e /dev/watchdog");
+  await machine.until("systemctl start pacemaker");
+  const watchdog = "/sys/class/watchdog/watchdog0";
+  await machine.must(
+    `grep -x 'Software Watchdog' ${watchdog}/identity && grep -x active ${watchdog}/state`,
+  );
+  await machine.until(`crmadmin -S ${machine.name} | grep -E 'S_(NOT_DC|IDLE)'`);
 }
 
-/** A node that was reset has to load softdog again, and rejoin by itself. */
 async function bringBack(machine: Machine): Promise<void> {
   await machine.setConnected(true);
   await machine.boot();
-  await machine.until(
-    "systemctl is-active pacemaker && grep -x active /sys/class/watchdog/watchdog0/state",
-  );
-  await machine.until(`crmadmin -S ${machine.name} | grep -E 'S_(NOT_DC|IDLE)'`);
+  await join(machine);
 }
 
 async function tryFault({ before, bySoftdog }: Fault, machines: Machine[]): Promise<string> {
@@ -82,9 +85,9 @@ async function tryFault({ before, bySoftdog }: Fault, machines: Machine[]): Prom
 const faults = choose(FAULTS, process.argv.slice(2));
 if (unusable() !== null) console.log(`SKIPPED: ${unusable()}`);
 else {
-  const machines = await emulateMachines(3, { setup: SETUP, quorum: null, watchdogCard: false });
+  const machines = await emulateMachines(3, { setup: SETUP, watchdogCard: false });
   try {
-    await setUp(machines);
+    await Promise.all(machines.map(join));
     for (const fault of faults)
       console.log(`ok      ${fault.name}: ${await tryFault(fault, machines)}`);
   } catch (error) {
