@@ -43,7 +43,7 @@ export const Explanation = z
       to_change: z.array(Coded),
       nodes: z.array(
         z.object({
-          why_not: Coded.nullable(),
+          why_not: z.union([Coded, z.null()]),
           to_change: z.array(Coded),
           reasons: z.array(z.object({ score: z.string(), because: Coded })),
         }),
