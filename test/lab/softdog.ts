@@ -3,15 +3,15 @@
  * kernel's softdog. Each fault strikes the node that runs the service, which must be reset before another starts it.
  * Usage: LAB_DEB=PACKAGE.deb KERNEL_DEB=linux-image-VERSION-amd64.deb bun test/lab/softdog.ts [FAULT …]
  * Emulated machines are too slow for the time limits of `muster init`, which init.ts runs in containers.
- * So the image has its settings, with timeouts that follow from the longer token by its rules.
+ * So the image has its settings, with longer timeouts.
  */
 import { choose, ensure } from "./checks.ts";
 import { serves, WITH_BEACON } from "./emulated/beacon.ts";
-import { emulateMachines, LIMIT_S, LOG, type Machine, TOKEN_MS } from "./emulated/machines.ts";
+import { emulateMachines, LIMIT_S, LOG, type Machine } from "./emulated/machines.ts";
 import { unusable } from "./machines.ts";
 
-/** The token grows by 650 ms for the third node. */
-const WATCHDOG_S = Math.ceil((TOKEN_MS + 650) / 1000) + 1;
+/** Emulated, the engine needs up to a minute for its start. */
+const WATCHDOG_S = 80;
 
 const SETUP = `apt-get -qq -y --no-install-recommends install kmod
 ${WITH_BEACON}
@@ -35,8 +35,8 @@ interface Fault {
 }
 
 const FAULTS: Fault[] = [
-  { name: "cut" },
   { name: "cut-with-hung-watcher", before: "kill -STOP $(cat /run/sbd.pid)", bySoftdog: true },
+  { name: "cut" },
 ];
 
 /** The unit of the watcher has to load softdog. */

@@ -12,7 +12,7 @@ import { LAB_DIR, lab, type Ran } from "../machines.ts";
 
 /** Without hardware support, everything takes ten times as long or more. */
 export const LIMIT_S = 600;
-export const TOKEN_MS = 20_000;
+const TOKEN_MS = 20_000;
 const NAMESPACE = `emulated-${process.env["LAB_ID"]}`;
 const IN_NAMESPACE = ["nsenter", `--net=/run/netns/${NAMESPACE}`];
 /** Every command with its output, and the consoles. It outlasts the machines. */
@@ -195,8 +195,8 @@ interface Equipment {
   setup?: string;
   /** Kernel modules to load at each boot. */
   modules?: string[];
-  /** Lines for that section of corosync.conf. With null, the machines have no such file. */
-  quorum?: string | null;
+  /** Lines for that section of corosync.conf. */
+  quorum?: string;
   /** The first so many machines are the cluster's nodes; by default, all are. */
   members?: number;
   /** Each machine has its own small /dev/vdb, instead of one that all share. */
@@ -232,10 +232,7 @@ export async function emulateMachines(
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(1));
   mkdirSync(join(LAB_DIR, "results"), { recursive: true });
   writeFileSync(LOG, "");
-  writeFileSync(
-    join(folder, "setup"),
-    `${quorum === null ? "" : clusterSetup(members, quorum)}\n${setup}`,
-  );
+  writeFileSync(join(folder, "setup"), `${clusterSetup(members, quorum)}\n${setup}`);
   const sources = [rootOf("local"), join(emulator, "usr/bin/busybox"), ...packages, "setup"];
   await $`unshare --mount ${import.meta.dir}/image.sh ${sources} ${folder} ${modules}`.quiet();
   const disks = ownDisks ? machines.map(({ name }) => `${name}.data`) : "shared.data";
