@@ -9,7 +9,7 @@ import {
   forecastOf,
   type PartitionVotes,
   placementOf,
-  primitivesNamed,
+  primitivesMeant,
   servicesLost,
   setNodePair,
   suppose,
@@ -83,7 +83,7 @@ export function checkDoubts(checked: readonly Finding[]): string[] {
 }
 
 function primitiveIds(working: WorkingSet, ids: readonly string[]): string[] {
-  return ids.flatMap((id) => primitivesNamed(working, id)).map(({ xml }) => xml.id);
+  return primitivesMeant(working, ids).map(({ xml }) => xml.id);
 }
 
 /** The first name in `--allow-down` that is no resource or tag, as an error; null if all are. */

@@ -51,7 +51,7 @@ export type { FenceEvent, HistorySelection } from "./section/fencing-history.ts"
 export { historyXml } from "./section/history.ts";
 export { nodeHealth, nodesXml } from "./section/nodes.ts";
 export { maintenanceNotice, type SummaryFacts } from "./section/summary.ts";
-export { servicesLost } from "./services-lost.ts";
+export { primitivesMeant, servicesLost } from "./services-lost.ts";
 export { eventText, eventXml, type SimulatedEvent } from "./simulate/events.ts";
 export { type SimulationResult, simulateTransition } from "./simulate/execute.ts";
 export { hasInjections, type InjectionLog, type Injections, inject } from "./simulate/inject.ts";

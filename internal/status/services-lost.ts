@@ -12,16 +12,7 @@ export function servicesLost(
   intended: readonly string[] = [],
 ): string[] {
   const placement = placementOf(after);
-  const tags = before.cib.first("configuration")?.first("tags");
-  const named = intended
-    .flatMap(
-      (id) =>
-        tags
-          ?.child("tag", id)
-          ?.elements("obj_ref")
-          .map((each) => each.id) ?? id,
-    )
-    .flatMap((id) => primitivesNamed(before, id));
+  const named = primitivesMeant(before, intended);
   const hasRunningTwin = (part: Resource): boolean =>
     part.parent?.xml.name === "bundle" &&
     primitivesOf(part.top()).some(
@@ -33,4 +24,18 @@ export function servicesLost(
   const counted = placementOf(before);
   for (const each of [...named, ...spare]) counted.delete(serviceName(each));
   return lostSince(counted.values(), placement);
+}
+
+/** The primitives of these resources or tags. */
+export function primitivesMeant(working: WorkingSet, ids: readonly string[]): Resource[] {
+  const tags = working.cib.first("configuration")?.first("tags");
+  return ids
+    .flatMap(
+      (id) =>
+        tags
+          ?.child("tag", id)
+          ?.elements("obj_ref")
+          .map((each) => each.id) ?? id,
+    )
+    .flatMap((id) => primitivesNamed(working, id));
 }

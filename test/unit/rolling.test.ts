@@ -19,7 +19,7 @@ import {
 } from "../../internal/rolling/mod.ts";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
 import { ClusterCopy, setNodePair } from "../../internal/status/mod.ts";
-import type { Element } from "../../internal/xml/mod.ts";
+import { Element } from "../../internal/xml/mod.ts";
 import { paperCluster, service, TIME } from "../harness/paper-cluster.ts";
 import { addConstraint, replicated } from "../harness/replicated.ts";
 import { inspected } from "./check/cases.ts";
@@ -219,6 +219,15 @@ test("a node that dies during the check keeps the next one from being drained", 
   };
   site.drained = (node) => expect.unreachable(`${node} was drained`);
   expect(await site.run()).toMatchObject({ reason: expect.stringContaining("node3 has left") });
+});
+
+test("--allow-down takes a tag for the check's findings too", () => {
+  const cib = replicated();
+  const tag = new Element("tag", { id: "files" }, [new Element("obj_ref", { id: "fs" })]);
+  cib.ensure("configuration").ensure("tags").append(tag);
+  expect(planOf(snapshot(cib), refusing("fs"), [], { ...RUN, expendable: ["files"] }).ok).toBe(
+    true,
+  );
 });
 
 test("a misspelt --allow-down is named", () => {
