@@ -7,10 +7,10 @@ import { $ } from "bun";
 import { choose } from "../lab/checks.ts";
 import { LAB_DIR } from "../lab/machines.ts";
 import { runStep } from "./run-steps.ts";
-import { STEPS } from "./steps.ts";
+import { BUILD, QUEUES, type Step } from "./steps.ts";
 
 process.chdir(join(import.meta.dir, "../.."));
-const steps = choose(STEPS, process.argv.slice(2));
+const chosen = choose([BUILD, ...QUEUES.flat()], process.argv.slice(2));
 const state = async (): Promise<string> =>
   (await $`git rev-parse HEAD; git status --porcelain`.text()).trim();
 const commit = await state();
@@ -23,16 +23,24 @@ async function requireCommit(): Promise<void> {
   process.exit(2);
 }
 
+async function runInTurn(steps: Step[]): Promise<void> {
+  for (const step of steps) {
+    const { passed, result } = await runStep(step, join(LAB_DIR, "release-check", commit));
+    console.log(`| ${step.name} | ${result} |`);
+    if (!passed) process.exitCode = 1;
+    await requireCommit();
+  }
+}
+
 await requireCommit();
 for (const missing of new Set(
-  steps.flatMap(({ needs = [] }) => needs.flatMap((need) => need() ?? [])),
+  [BUILD, ...chosen].flatMap(({ needs = [] }) => needs.flatMap((need) => need() ?? [])),
 ))
   console.error(`This run will fail: ${missing}`);
 await $`npm run --silent build`.quiet();
 console.log(`| step | on ${commit.slice(0, 8)} |\n|---|---|`);
-for (const step of steps) {
-  const { passed, result } = runStep(step, join(LAB_DIR, "release-check", commit));
-  console.log(`| ${step.name} | ${result} |`);
-  if (!passed) process.exitCode = 1;
-  await requireCommit();
-}
+await runInTurn([BUILD]);
+await Promise.all(QUEUES.map((queue) => runInTurn(queue.filter((step) => chosen.includes(step)))));
+console.log(
+  `\nThe release check has ${process.exitCode ? "FAILED" : "passed"} after ${Math.ceil(performance.now() / 60_000)} min.`,
+);

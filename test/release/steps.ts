@@ -1,68 +1,112 @@
-/** What a release needs, the quickest first. Each command runs in bash, from the top of the repository. */
+/** What a release needs. Each command runs in bash, from the top of the repository. */
 import { existsSync } from "node:fs";
 import { unusable } from "../lab/machines.ts";
 import { RELEASES } from "../upgrade/packages.ts";
 
+/** Gives null, or says what is missing. */
+type Need = () => string | null;
+
 export interface Step {
   name: string;
   command: string;
-  /** Each gives null, or says what is missing. */
-  needs?: (() => string | null)[];
+  needs?: Need[];
 }
 
 const ORIGINALS =
   "pacemaker pacemaker-cli-utils corosync pcs crmsh resource-agents pacemaker-resource-agents fence-agents booth-pacemaker";
 
-const path = (variable: string, what: string) => (): string | null =>
-  existsSync(process.env[variable] ?? "") ? null : `${variable} must name ${what}`;
-const shared = path("MUSTER_SHARED", "the folder with the recordings of the originals");
-const onMachines = (name: string, words = name): Step => ({
-  name,
-  command: `npm run --silent lab -- ${words}`,
-  needs: [unusable],
-});
-const program = (name: string) => (): string | null =>
-  Bun.which(name) === null ? `${name} must be installed` : null;
+const shared: Need = () =>
+  existsSync(process.env["MUSTER_SHARED"] ?? "")
+    ? null
+    : "MUSTER_SHARED must name the folder with the recordings of the originals";
+const clusterUser: Need = () =>
+  Bun.spawnSync(["getent", "passwd", "hacluster"]).success ? null : "the user hacluster must exist";
+const programs = (...names: string[]): Need[] =>
+  names.map((name) => () => (Bun.which(name) === null ? `${name} must be installed` : null));
+
 /** The folder dist of a release, which is built at its first use. */
 const released = (version: string): string =>
   `$(dirname "$(bun -e 'console.log(await require("./test/upgrade/packages.ts").releasedPackage("${version}"))')")/..`;
-const LAST_RELEASE = released([...RELEASES.keys()][0]!);
-/** What the tests skip unless they are given it: a Debian root with the originals, and the last release. */
+const VERSIONS = [...RELEASES.keys()];
+const LAST_RELEASE = released(VERSIONS[0]!);
+const ORIGINALS_ROOT = `$(test/lab/machines/lab rootfs originals ${ORIGINALS})`;
+/** The packages have their own folder, because `npm test` builds dist again while the machines run. */
+const PACKAGED = '"$STEP_FOLDER"/dist';
+const PACKAGE = `$(echo ${PACKAGED}/packages/muster_*.deb)`;
+
+/** Comes before all other steps, so that no two of them build the same thing at once. */
+export const BUILD: Step = {
+  name: "build",
+  command: `MUSTER_DIST=${PACKAGED} packaging/build --native
+    root=${ORIGINALS_ROOT}; test/lab/machines/lab rootfs remote
+    ${VERSIONS.map((version) => `test -d ${released(version)}/packages`).join("\n")}`,
+  needs: [unusable, ...programs("rpmbuild")],
+};
+
+/** Gives the tests all that they would otherwise skip. */
 const withOriginals = (name: string, command: string): Step => ({
   name,
-  command: `root=$(test/lab/machines/lab rootfs originals ${ORIGINALS}); last=${LAST_RELEASE}
-    MUSTER_DEBIAN_ROOT=$root MUSTER_RELEASED=$last/muster MUSTER_RUNAWAY=1 ${command}`,
-  needs: [shared, unusable, ...["chromium", "xmllint", "bzip2", "nft", "cc"].map(program)],
+  command: `MUSTER_DEBIAN_ROOT=${ORIGINALS_ROOT} MUSTER_RELEASED=${LAST_RELEASE}/muster MUSTER_RUNAWAY=1 ${command}`,
+  needs: [
+    shared,
+    unusable,
+    clusterUser,
+    ...programs("chromium", "xmllint", "bzip2", "nft", "cc", "ping", "promtool", "pk12util"),
+  ],
 });
 
-export const STEPS: Step[] = [
+const ON_THE_HOST: Step[] = [
   { name: "style", command: "npm run --silent check" },
   withOriginals("tests", "npm test"),
   withOriginals("long-tests", "npm run --silent test:long"),
+  { name: "promises-of-additions", command: "bun test/upgrade/promises.ts" },
+  ...VERSIONS.map((version) => ({
+    name: `promises-${version}`,
+    command: `OLD=${released(version)} BIN=dist test/upgrade/recorded-promises.sh`,
+    needs: [shared],
+  })),
   { name: "fuzzing", command: "npm run --silent fuzz -- --seconds 120" },
   { name: "simulation", command: "npm run --silent sim -- --all-modes --fresh 300" },
-  { name: "forecast", command: "bun test/sim/forecast.ts" },
-  { name: "planted-bugs", command: "bun test/sim/bugs.ts" },
   { name: "soak", command: "bun test/bench/soak.ts 15" },
-  { name: "promises-of-additions", command: "bun test/upgrade/promises.ts" },
-  ...[...RELEASES.keys()].flatMap((version): Step[] => [
-    {
-      name: `promises-${version}`,
-      command: `OLD=${released(version)} BIN=dist test/upgrade/recorded-promises.sh`,
-      needs: [shared],
-    },
-    {
-      name: `upgrade-${version}`,
-      command: `RELEASE=${version} npm run --silent lab -- upgrade local`,
-      needs: [unusable],
-    },
-  ]),
-  ...["init", "database", "rolling", "faults", "packages"].map((name) => onMachines(name)),
-  onMachines("guides", "manual local three-nodes two-nodes"),
+];
+
+/** Their results do not depend on time, so they give way to the others. */
+const COMPUTED: Step[] = [
+  { name: "forecast", command: "nice -n 19 bun test/sim/forecast.ts" },
+  { name: "planted-bugs", command: "nice -n 19 bun test/sim/bugs.ts" },
+];
+
+const inLab = (name: string, words: string): Step => ({
+  name,
+  command: `LAB_DEB=${PACKAGE} npm run --silent lab -- ${words}`,
+  needs: [unusable],
+});
+const onPlatform = (name: string, words = "", ...needs: Need[]): Step => ({
+  name,
+  command: `MUSTER_DIST=${PACKAGED} test/lab/platforms/${name} ${words}`,
+  needs: [unusable, ...needs],
+});
+
+const ON_MACHINES: Step[] = [
+  ...VERSIONS.map((version) => ({
+    name: `upgrade-${version}`,
+    command: `RELEASE=${version} NEW_DEB=${PACKAGE} npm run --silent lab -- upgrade local`,
+    needs: [unusable],
+  })),
   {
-    name: "platforms",
-    command: `packaging/build --native; for each in debian-12 debian-11 units old-glibc; do test/lab/platforms/$each; done
-      test/lab/platforms/package-managers ${LAST_RELEASE}/packages/muster-*.rpm`,
+    name: "packages",
+    command: `RELEASED=${LAST_RELEASE}/packages bun test/lab/packages.ts ${PACKAGED}/packages`,
     needs: [unusable],
   },
+  inLab("init", "init local"),
+  inLab("guides", "manual local three-nodes two-nodes"),
+  inLab("database", "database local database"),
+  inLab("faults", "faults local"),
+  inLab("rolling", "rolling"),
+  ...["debian-12", "debian-11", "units"].map((name) => onPlatform(name)),
+  onPlatform("old-glibc", "", ...programs("micromamba", "nm")),
+  onPlatform("package-managers", `${LAST_RELEASE}/packages/muster-[0-9]*.rpm`),
 ];
+
+/** The queues run beside each other, because the steps on machines mostly wait. */
+export const QUEUES: Step[][] = [ON_THE_HOST, COMPUTED, ON_MACHINES];

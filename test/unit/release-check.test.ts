@@ -6,14 +6,14 @@ import { runStep } from "../release/run-steps.ts";
 const folder = mkdtempSync(`${tmpdir()}/muster-test-`);
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test("a step of the release check fails by its exit code, a skip or a missing prerequisite, and passes only once", () => {
-  const passes = (command: string, missing: string | null = null) =>
-    runStep({ name: "step", command, needs: [() => missing] }, folder).passed;
+test("a step of the release check fails by its exit code, a skip or a missing prerequisite, and passes only once", async () => {
+  const passes = async (command: string, missing: string | null = null) =>
+    (await runStep({ name: "step", command, needs: [() => missing] }, folder)).passed;
   expect([
-    passes("false; true"),
-    passes("echo ' 2 skip'"),
-    passes("echo SKIPPED >&2"),
-    passes("true", "root"),
+    await passes("false; true"),
+    await passes("echo ' 2 skip'"),
+    await passes("echo SKIPPED >&2"),
+    await passes("true", "root"),
   ]).toEqual([false, false, false, false]);
-  expect([passes("true"), passes("false")]).toEqual([true, true]);
+  expect([await passes("true"), await passes("false")]).toEqual([true, true]);
 });
