@@ -35,7 +35,8 @@ import { testConfigs, volumeSpaces } from "./services.ts";
 import { anyCib, installed } from "./source.ts";
 
 const FOLDERS = [Paths.cibFolder, "/var/log", "/run"];
-const LOOKUP_MS = 3_000;
+/** A name that has no answer in time counts as unknown to this node, so even a hurried check waits this long. */
+const SHORTEST_LOOKUP_MS = 3_000;
 
 /** `node` is what the cluster calls this node. Agents and devices get `budgetMs` in all. */
 export async function nodeReport(
@@ -63,7 +64,7 @@ export async function nodeReport(
       testConfigs(plan.configTests, budgetMs),
       volumeSpaces(plan.volumes, budgetMs),
       isFencing().then((busy) => askDevices(busy ? [] : plan.devices, deadline)),
-      addressesOf(conf),
+      addressesOf(conf, Math.max(SHORTEST_LOOKUP_MS, budgetMs)),
       sbdState(disks, machine.sbdSettings, budgetMs),
       runningDaemons(),
     ]);
@@ -136,11 +137,14 @@ function keyDigest(path: string): string | null {
   }
 }
 
-async function addressesOf(conf: ConfSection | null): Promise<NodeReport["addresses"]> {
+async function addressesOf(
+  conf: ConfSection | null,
+  limitMs: number,
+): Promise<NodeReport["addresses"]> {
   const names = (conf === null ? [] : addressNames(conf)).filter((name) => isIP(name) === 0);
   const entries = names.map(async (name) => {
     const found = await within(
-      LOOKUP_MS,
+      limitMs,
       lookup(name, { all: true }).catch(() => null),
     );
     return [name, (found ?? []).map(({ address }) => address).sort()];
