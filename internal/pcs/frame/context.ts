@@ -166,7 +166,7 @@ export class PcsContext {
       throw new LibraryError(error(`Unable to update cib\n${written.error}${hint}${lastLine}`));
     }
     for (const text of newMistakes(before, after)) this.report.warning(text);
-    this.report.all(lostFencing(before, after, localNow(this.env)));
+    this.report.all(lostFencing(before, after, localNow(this.env), this.explainsRefusals));
     this.forgetCib();
     this.upgradeReported = false;
   }

@@ -17,8 +17,16 @@ const NO_DEVICE =
   "No enabled fence device is left. When a node fails, the cluster cannot fence it and does not " +
   "recover its resources. Create or enable a device with 'pcs stonith'";
 
-/** The warning for a change that leaves the cluster without a way to fence a node. */
-export function lostFencing(before: Element, after: Element, time: LocalTime): Report[] {
+/**
+ * The warning for a change that leaves the cluster without a way to fence a node. Without `namesNodes`
+ * only the loss of all fencing counts, because a program that builds a file passes through other states.
+ */
+export function lostFencing(
+  before: Element,
+  after: Element,
+  time: LocalTime,
+  namesNodes = true,
+): Report[] {
   const propertiesOf = (cib: Element) => propertiesAt(cib, localDate(time));
   const now = propertiesOf(after);
   if (!now.get("stonith-enabled")) {
@@ -29,6 +37,7 @@ export function lostFencing(before: Element, after: Element, time: LocalTime): R
   );
   if (is!.watchdog === null && is!.clusterDevices.length === 0)
     return was!.clusterDevices.length > 0 ? [warning(NO_DEVICE)] : [];
+  if (!namesNodes) return [];
   const names = [...is!.nodeAttributes.keys()];
   const members = names.map((node) => ({ node, online: true, running: [] }));
   const isReached = (cib: Element, node: string): boolean =>

@@ -123,9 +123,10 @@ test("what an unfencing restarts is promoted again", async () => {
 }, 120_000);
 
 test.each([
-  ["node1", TWO],
-  [null, TWO + device("h", ALL)],
-])("a real stonith delete warns of fencing for %p", async (nodes, resources) => {
+  ["node1", true, TWO],
+  [null, true, TWO + device("h", ALL)],
+  [null, false, TWO],
+])("a real stonith delete warns of fencing for %p (live: %p)", async (nodes, live, resources) => {
   const { cib } = new MemoryCluster(
     paperCluster({ resources, properties: "" })
       .set("admin_epoch", "0")
@@ -134,7 +135,7 @@ test.each([
   ).env;
   const { code, stderr } = await pcsInWorld("stonith delete f --force", false, (env) => ({
     ...env,
-    cib: { ...cib, standIn: false },
+    cib: { ...cib, live, standIn: false },
   }));
   expect(code).toBe(0);
   expect(/No other node could fence (.*?)\. /.exec(stderr)?.[1] ?? null).toBe(nodes);
