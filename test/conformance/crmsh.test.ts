@@ -54,7 +54,10 @@ describe("crmsh", () => {
       const [original, ours] = [session("original"), session("ours")];
       const bare = (text: string) => text.replace(/ (cib-last-written|update-\w+)="[^"]*"/g, "");
       expect(bare(ours.cib)).toBe(bare(original.cib));
-      expect(ours.stdout).toBe(original.stdout);
+      // The session puts d5 into a group that it is ordered before, and only our crm_verify says so.
+      const hint = /^Hint: oset: 'd5' must start before 'g2'.*\n/gm;
+      expect(ours.stdout).toMatch(hint);
+      expect(ours.stdout.replace(hint, "")).toBe(original.stdout);
       expect(ours.code).toBe(original.code);
       expect(original.cib).toContain("acl_target");
       console.log(`${SESSION.length} lines of crmsh, the same CIB of ${ours.cib.length} bytes`);

@@ -18,11 +18,23 @@ test.skipIf(!existsSync("/proc/self/autogroup") || process.getuid?.() !== 0)(
   "their sessions too (needs root and autogroups)",
   async () => {
     const world = makeWorld(() => undefined);
-    const session = async (CIB_user: string) =>
-      (await world.run(["cat", "-", "/proc/self/autogroup"], " ".repeat(1 << 20), { CIB_user }))
-        .stdout;
+    // The session is lowered after the program's start, so the program waits for what is expected.
+    const session = async (CIB_user: string, awaited: string) =>
+      (
+        await world.run(
+          [
+            "timeout",
+            "30",
+            "sh",
+            "-c",
+            `until grep '${awaited}' /proc/self/autogroup; do sleep 0.1; done`,
+          ],
+          "",
+          { CIB_user },
+        )
+      ).stdout;
     const own = await Bun.file("/proc/self/autogroup").text();
-    expect((await session("reader")).trim()).toEndWith("nice 10");
-    expect((await session("hacluster")).trim()).toBe(own.trim());
+    expect((await session("reader", "nice 10")).trim()).toEndWith("nice 10");
+    expect((await session("hacluster", "nice")).trim()).toBe(own.trim());
   },
 );
