@@ -52,7 +52,7 @@ export async function runChecks(plan: Plan, checks: readonly Check[]): Promise<v
       if (check.spoils === true) nodes = null;
     } catch (error) {
       console.log(`FAILED  ${stack} ${check.name}: ${(error as Error).message.slice(0, 2000)}`);
-      console.log(`        logs: ${keepLogs(`${stack}-${check.name}`)}`);
+      console.log(`        logs: ${keepLogs(`${process.env["LAB_ID"]}-${stack}-${check.name}`)}`);
       process.exitCode = 1;
       // No cluster came up, or this one is to be looked at.
       if (nodes === null || process.env["KEEP"] !== undefined) return;

@@ -4,7 +4,9 @@
  * Usage: LAB_DEB=PACKAGE.deb bun run test/lab/faults.ts STACK [COUNT] [FAULT …]
  * STACK is a stack or root of the lab (local, reference, …), so any stack can be put beside ours.
  */
+import { choose, ensure } from "./checks.ts";
 import { fencings, lab, must, on, Probe, seenTwice, until, unusable, witness } from "./machines.ts";
+import { withPackages } from "./more-packages.ts";
 import {
   allOnline,
   bringTo,
@@ -22,14 +24,16 @@ if (why !== null) {
   console.log(`SKIPPED: ${why}`);
   process.exit(0);
 }
-const [stack = "local", size = "3", ...wanted] = process.argv.slice(2);
+const [stack = "local", ...wanted] = process.argv.slice(2);
 // The package would replace the originals.
 if (stack === "reference") delete process.env["LAB_DEB"];
-const count = Number(size);
+const count = /^\d+$/.test(wanted[0] ?? "") ? Number(wanted.shift()) : 3;
 const ADDRESSES = [VIP, SECOND, MASTER];
+withPackages("redis-server");
+if (process.env["KEEP"] === undefined) process.on("exit", () => lab("down"));
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
 const nodes = await makeCluster(stack, count);
 await makeServices();
-const redis = holderOf("master", "node1") !== null;
 let failed = 0;
 
 const holder = (): string => holderOf("vip", nodes.find((n) => on(n, "true").ok)!) ?? "node1";
@@ -212,12 +216,7 @@ async function calm(): Promise<void> {
   await Bun.sleep(1000);
 }
 
-for (const fault of FAULTS) {
-  if (wanted.length > 0 && !wanted.includes(fault.name)) continue;
-  if (fault.watch?.startsWith(MASTER) && !redis) {
-    console.log(`| ${fault.name} | SKIPPED: no redis-server in this root |`);
-    continue;
-  }
+for (const fault of choose(FAULTS, wanted)) {
   let probe: Probe | null = null;
   try {
     await calm();
@@ -231,6 +230,7 @@ for (const fault of FAULTS) {
     const note = await fault.run(victim);
     await calm();
     const outage = await probe.end();
+    ensure(probe.answered > 0, `${watched} never answered`);
     const hit = fencings().slice(before);
     const twice = seenTwice(nodes);
     const expected = fault.fenced(victim);
@@ -255,6 +255,5 @@ for (const fault of FAULTS) {
     lab("fencing", "ok");
   }
 }
-if (process.env["KEEP"] === undefined) lab("down");
 console.log(failed === 0 ? "faults: passed" : `faults: ${failed} failed`);
 process.exitCode = failed === 0 ? 0 : 1;

@@ -5,7 +5,8 @@
 skip() { echo "SKIPPED: $1"; exit 0; }
 fail() { echo "FAILED: $1"; exit 1; }
 deb=$1
-[[ -f $deb ]] || skip "no package given (npm run package builds one)"
+[[ -n $deb ]] || skip "no package given (npm run package builds one)"
+[[ -f $deb ]] || fail "there is no package $deb (npm run package builds one)"
 lab=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/machines/lab
 missing=$("$lab" needs 2>&1) || skip "$missing"
 export LAB_ID=$2 LAB_QUIET=1

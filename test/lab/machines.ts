@@ -131,7 +131,8 @@ export function fencings(): string[] {
 
 /** Asks an address every 20 ms from outside the cluster. */
 export class Probe {
-  /** Questions without an answer; known after `end`. */
+  /** Questions with and without an answer; known after `end`. */
+  answered = 0;
   missed = 0;
   readonly #child: Bun.Subprocess<"ignore", "pipe", "inherit">;
   readonly #begun = Date.now() / 1000;
@@ -164,9 +165,9 @@ export class Probe {
     this.stop();
     const text = await new Response(this.#child.stdout).text();
     const gaps = [...text.matchAll(/^gap ([\d.]+) from/gm)].map((m) => Number(m[1]));
-    const answered = Number(/answered (\d+)/.exec(text)?.[1] ?? 0);
-    this.missed = Number(/sent (\d+)/.exec(text)?.[1]) - answered;
-    if (answered === 0) return Date.now() / 1000 - this.#begun;
+    this.answered = Number(/answered (\d+)/.exec(text)?.[1] ?? 0);
+    this.missed = Number(/sent (\d+)/.exec(text)?.[1]) - this.answered;
+    if (this.answered === 0) return Date.now() / 1000 - this.#begun;
     return Math.max(0, ...gaps);
   }
 }

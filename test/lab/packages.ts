@@ -6,6 +6,7 @@
  */
 import { copyFileSync, mkdirSync } from "node:fs";
 import { basename, join } from "node:path";
+import { unpacked } from "../upgrade/packages.ts";
 import { choose } from "./checks.ts";
 import { unusable } from "./machines.ts";
 import { DEB_ORDERS } from "./packages/deb.ts";
@@ -29,12 +30,15 @@ function namePackages(): string[] {
   return [...new Bun.Glob("*{_all.deb,.noarch.rpm}").scanSync({ cwd: built, absolute: true })];
 }
 
-function play(order: Order): string {
+async function play(order: Order): Promise<string> {
   const missing = order.needs.find((need) => find(need) === undefined);
   const why = unusable() ?? (missing === undefined ? null : `no ${missing} is given`);
   if (why !== null) return `SKIPPED ${order.name}: ${why}`;
   using root = new Root(order.base);
-  for (const need of order.needs) copyFileSync(find(need)!, join(root.path, "tmp", need));
+  for (const need of order.needs) {
+    const file = need.endsWith(".deb") ? await unpacked(find(need)!) : find(need)!;
+    copyFileSync(file, join(root.path, "tmp", need));
+  }
   mkdirSync(join(root.path, "tmp/names"));
   for (const file of namePackages())
     copyFileSync(file, join(root.path, "tmp/names", basename(file)));
@@ -54,6 +58,6 @@ function play(order: Order): string {
 // Signals are heard between two orders, when no root is mounted.
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
 for (const order of choose([...DEB_ORDERS, ...RPM_ORDERS], wanted)) {
-  console.log(play(order));
+  console.log(await play(order));
   await Bun.sleep(1);
 }

@@ -22,24 +22,30 @@ function fail(text: string): never {
 }
 
 const [wanted, ...words] = process.argv.slice(2);
-if (wanted === undefined) {
-  console.log("Usage: npm run lab -- NAME [STACK [CHECK…]]\n");
+if (wanted === undefined || wanted === "--help") {
+  console.log(
+    "Usage: npm run lab -- NAME [STACK [CHECK…]]\nThe stack is 'local' (muster) or 'reference' (the originals).\n",
+  );
   for (const { name, about } of programs) console.log(`  ${name.padEnd(27)} ${about}`);
   process.exit(0);
 }
 const { path } =
-  programs.find(({ name }) => name === wanted) ??
+  programs.find(({ name }) => name === wanted.replace(/\.(ts|sh)$/, "")) ??
   fail(`No check is called '${wanted}'. 'npm run lab' lists them.`);
 const missing = unusable();
 if (missing !== null) fail(missing);
 const source = readFileSync(path, "utf8");
 // The upgrades take LAB_DEB for the earlier release, and the checks of other platforms need all packages.
 if (!/upgrade|platforms/.test(wanted)) process.env["LAB_DEB"] ??= quickPackage();
-const takesPackage = words.length === 0 && /^# .*\.sh PACKAGE\.deb/m.test(source);
+// These scripts run only muster, and take its package in the place of the stack.
+const takesPackage = /^# .*\.sh PACKAGE\.deb/m.test(source) && !words[0]?.endsWith(".deb");
+if (takesPackage && words[0] === "reference") fail(`${wanted} runs only with the stack 'local'.`);
 const argv = [
   ...(path.endsWith(".ts") ? [process.execPath] : []),
   path,
-  ...(takesPackage ? [process.env["LAB_DEB"]!] : words),
+  ...(takesPackage
+    ? [process.env["LAB_DEB"]!, ...words.slice(words[0] === "local" ? 1 : 0)]
+    : words),
 ];
 if (takesPackage) delete process.env["LAB_DEB"];
 process.exit(

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { $ } from "bun";
 import { choose } from "../lab/checks.ts";
 import { LAB_DIR } from "../lab/machines.ts";
-import { runStep } from "./run-steps.ts";
+import { endSteps, runStep } from "./run-steps.ts";
 import { BUILD, QUEUES, type Step } from "./steps.ts";
 
 process.chdir(join(import.meta.dir, "../.."));
@@ -25,13 +25,18 @@ async function requireCommit(): Promise<void> {
 
 async function runInTurn(steps: Step[]): Promise<void> {
   for (const step of steps) {
-    const { passed, result } = await runStep(step, join(LAB_DIR, "release-check", commit));
+    const { passed, result } = await runStep(
+      step,
+      join(LAB_DIR, "release-check", commit),
+      requireCommit,
+    );
     console.log(`| ${step.name} | ${result} |`);
     if (!passed) process.exitCode = 1;
-    await requireCommit();
   }
 }
 
+process.on("exit", endSteps);
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(1));
 await requireCommit();
 for (const missing of new Set(
   [BUILD, ...chosen].flatMap(({ needs = [] }) => needs.flatMap((need) => need() ?? [])),
@@ -41,6 +46,6 @@ await $`npm run --silent build`.quiet();
 console.log(`| step | on ${commit.slice(0, 8)} |\n|---|---|`);
 await runInTurn([BUILD]);
 await Promise.all(QUEUES.map((queue) => runInTurn(queue.filter((step) => chosen.includes(step)))));
-console.log(
-  `\nThe release check has ${process.exitCode ? "FAILED" : "passed"} after ${Math.ceil(performance.now() / 60_000)} min.`,
-);
+const what = process.argv.length > 2 ? "This part of the release check" : "The release check";
+const minutes = Math.ceil(performance.now() / 60_000);
+console.log(`\n${what} has ${process.exitCode ? "FAILED" : "passed"} after ${minutes} min.`);

@@ -4,31 +4,49 @@ import type { Step } from "./steps.ts";
 
 /** Our programs say SKIPPED, and the test runner counts what it has skipped. */
 const SKIP = /\bSKIPPED\b|^ *[1-9]\d* skip$/m;
+const STEP_LIMIT = "90m";
 
-const STEP_LIMIT_MS = 90 * 60_000;
+const running = new Set<Bun.Subprocess>();
+
+/** Ends the steps that still run, with all that they have started. */
+export function endSteps(): void {
+  for (const step of running) step.kill();
+}
+
+/** `timeout` gives the command a process group, and passes a signal on to all of it. Each step has a lab of its own. */
+async function succeeds({ name, command }: Step, folder: string, log: string): Promise<boolean> {
+  const step = Bun.spawn(
+    ["timeout", STEP_LIMIT, "bash", "-ec", `exec >"$0" 2>&1; ${command}`, log],
+    { env: { ...process.env, STEP_FOLDER: folder, LAB_ID: name.replaceAll(".", "") } },
+  );
+  running.add(step);
+  const code = await step.exited;
+  running.delete(step);
+  return code === 0;
+}
 
 /**
- * Gives `passed in N s`, or why the step has failed. One that has passed is remembered in `folder`, and not run again.
- * Its command finds that folder in STEP_FOLDER.
+ * Gives `passed in N s`, or why the step has failed. Its command finds `folder` in STEP_FOLDER. A step that has
+ * passed is remembered there and not run again, unless `beforeRecord` ends the program.
  */
 export async function runStep(
-  { name, command, needs = [] }: Step,
+  step: Step,
   folder: string,
+  beforeRecord: () => Promise<void> = async () => {},
 ): Promise<{ passed: boolean; result: string }> {
+  const { name, needs = [] } = step;
   const [log, record] = [join(folder, `${name}.log`), join(folder, `${name}.passed`)];
   if (existsSync(record)) return { passed: true, result: readFileSync(record, "utf8") };
   const missing = needs.flatMap((need) => need() ?? []);
   if (missing.length > 0) return { passed: false, result: `NOT RUN: ${missing.join("; ")}` };
   mkdirSync(folder, { recursive: true });
   const begunMs = performance.now();
-  const code = await Bun.spawn(["bash", "-ec", `exec >"$0" 2>&1; ${command}`, log], {
-    env: { ...process.env, STEP_FOLDER: folder },
-    timeout: STEP_LIMIT_MS,
-  }).exited;
+  const success = await succeeds(step, folder, log);
   const time = `${Math.round((performance.now() - begunMs) / 1000)} s`;
-  if (code !== 0) return { passed: false, result: `FAILED after ${time}: see ${log}` };
+  if (!success) return { passed: false, result: `FAILED after ${time}: see ${log}` };
   if (SKIP.test(readFileSync(log, "utf8")))
     return { passed: false, result: `FAILED, because a part was left out: see ${log}` };
+  await beforeRecord();
   const result = `passed in ${time}`;
   writeFileSync(record, result);
   return { passed: true, result };

@@ -32,13 +32,16 @@ const LAST_RELEASE = released(VERSIONS[0]!);
 const ORIGINALS_ROOT = `$(test/lab/machines/lab rootfs originals ${ORIGINALS})`;
 /** The packages have their own folder, because `npm test` builds dist again while the machines run. */
 const PACKAGED = '"$STEP_FOLDER"/dist';
-const PACKAGE = `$(echo ${PACKAGED}/packages/muster_*.deb)`;
+/** Without compression, because the machines install it many times. */
+const PACKAGE = '"$STEP_FOLDER"/muster.deb';
 
 /** Comes before all other steps, so that no two of them build the same thing at once. */
 export const BUILD: Step = {
   name: "build",
   command: `MUSTER_DIST=${PACKAGED} packaging/build --native
-    root=${ORIGINALS_ROOT}; test/lab/machines/lab rootfs remote
+    plain=$(bun -e 'console.log(await require("./test/upgrade/packages.ts").unpacked(process.argv[1]))' ${PACKAGED}/packages/muster_*.deb)
+    cp "$plain" ${PACKAGE}
+    root=${ORIGINALS_ROOT}; for name in local reference remote; do test/lab/machines/lab rootfs $name; done
     ${VERSIONS.map((version) => `test -d ${released(version)}/packages`).join("\n")}`,
   needs: [unusable, ...programs("rpmbuild")],
 };
@@ -46,7 +49,8 @@ export const BUILD: Step = {
 /** Gives the tests all that they would otherwise skip. */
 const withOriginals = (name: string, command: string): Step => ({
   name,
-  command: `MUSTER_DEBIAN_ROOT=${ORIGINALS_ROOT} MUSTER_RELEASED=${LAST_RELEASE}/muster MUSTER_RUNAWAY=1 MUSTER_CLI_FULL=1 ${command}`,
+  command: `MUSTER_DEBIAN_ROOT=${ORIGINALS_ROOT} MUSTER_RELEASED=${LAST_RELEASE}/muster MUSTER_RUNAWAY=1 \\
+    MUSTER_CLI_FULL=1 ${command}`,
   needs: [
     shared,
     unusable,
@@ -87,10 +91,22 @@ const onPlatform = (name: string, words = "", ...needs: Need[]): Step => ({
   needs: [unusable, ...needs],
 });
 
-const ON_MACHINES: Step[] = [
+const ON_DEBIAN_13: Step[] = [
+  inLab("guides", "manual local three-nodes two-nodes"),
+  inLab("faults", "faults local"),
+  inLab("init", "init local"),
+  inLab("database", "database local database"),
+  inLab("rolling", "rolling"),
+];
+
+/** Those that share a root stay in one queue, since the first to need it builds it. */
+const OF_PACKAGES: Step[] = [
+  ...["debian-12", "debian-11", "units"].map((name) => onPlatform(name)),
+  onPlatform("old-glibc", "", ...programs("micromamba", "nm")),
+  onPlatform("package-managers", `${LAST_RELEASE}/packages/muster-[0-9]*.rpm`),
   ...VERSIONS.map((version) => ({
     name: `upgrade-${version}`,
-    command: `RELEASE=${version} NEW_DEB=${PACKAGE} npm run --silent lab -- upgrade local`,
+    command: `env -u LAB_DEB RELEASE=${version} NEW_DEB=${PACKAGE} npm run --silent lab -- upgrade local`,
     needs: [unusable],
   })),
   {
@@ -98,15 +114,7 @@ const ON_MACHINES: Step[] = [
     command: `RELEASED=${LAST_RELEASE}/packages bun test/lab/packages.ts ${PACKAGED}/packages`,
     needs: [unusable],
   },
-  inLab("init", "init local"),
-  inLab("guides", "manual local three-nodes two-nodes"),
-  inLab("database", "database local database"),
-  inLab("faults", "faults local"),
-  inLab("rolling", "rolling"),
-  ...["debian-12", "debian-11", "units"].map((name) => onPlatform(name)),
-  onPlatform("old-glibc", "", ...programs("micromamba", "nm")),
-  onPlatform("package-managers", `${LAST_RELEASE}/packages/muster-[0-9]*.rpm`),
 ];
 
 /** The queues run beside each other, because the steps on machines mostly wait. */
-export const QUEUES: Step[][] = [ON_THE_HOST, COMPUTED, ON_MACHINES];
+export const QUEUES: Step[][] = [ON_THE_HOST, COMPUTED, ON_DEBIAN_13, OF_PACKAGES];
