@@ -12,6 +12,8 @@ import { out } from "../../internal/tools/program/mod.ts";
 const POLL_MS = 1_000;
 /** Operations have timeouts of their own, so a step ends long before this. */
 export const LONGEST_STEP_MS = 3_600_000;
+/** A move can make a node so busy that its engine answers late. One that has ended is noticed at once. */
+const LONGEST_SILENCE_MS = 60_000;
 /** The engine writes its log in the background. */
 const LOG_DELAY_MS = 200;
 /** The log dates a node's silence to about a second. */
@@ -25,14 +27,18 @@ export function print(...lines: string[]): void {
 }
 
 export async function readWorking(): Promise<WorkingSet> {
-  const cib = await readCib();
+  const cib = await readCib({ timeoutMs: LONGEST_SILENCE_MS });
   if (!cib.ok) throw new DrillFailure("the cluster on this node no longer answers");
   return unpackStatus(cib.value, now());
 }
 
 /** Whether the cluster has nothing left to do within `timeoutMs`. */
 export async function becomesIdle(timeoutMs: number): Promise<boolean> {
-  const answer = await callEngine("waitIdle", { timeoutMs }, { timeoutMs: timeoutMs + 5_000 });
+  const answer = await callEngine(
+    "waitIdle",
+    { timeoutMs },
+    { timeoutMs: timeoutMs + LONGEST_SILENCE_MS },
+  );
   if (answer.ok || answer.error.code === ExitCode.TIMEOUT) return answer.ok;
   throw new DrillFailure("the cluster on this node no longer answers");
 }

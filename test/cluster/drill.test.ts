@@ -61,6 +61,21 @@ async function passes(cluster: Cluster): Promise<void> {
   );
 }
 
+async function outlastsASlowEngine(cluster: Cluster): Promise<void> {
+  writeFileSync(join(cluster.dir, "slow"), "");
+  const drill = sh(cluster, "muster drill --yes");
+  await until("it moves", 60_000, () => constraints(cluster).includes("muster-drill"));
+  const engine = cluster.pid("node1", "engine")!;
+  process.kill(engine, "SIGSTOP");
+  await Bun.sleep(8_000);
+  process.kill(engine, "SIGCONT");
+  rmSync(join(cluster.dir, "slow"));
+  expect(await drill).toMatchObject({
+    code: 0,
+    output: expect.stringContaining("The drill passed"),
+  });
+}
+
 /** At a terminal: it asks, shows what it waits for, and ends at Ctrl-C. */
 async function isInterrupted(cluster: Cluster): Promise<void> {
   writeFileSync(join(cluster.dir, "slow"), "");
@@ -160,7 +175,14 @@ test(
       });
       await setUp(cluster, webhook.url.href);
       const before = constraints(cluster);
-      for (const step of [passes, isInterrupted, stopsAtFailure, fences, showsIt]) {
+      for (const step of [
+        passes,
+        outlastsASlowEngine,
+        isInterrupted,
+        stopsAtFailure,
+        fences,
+        showsIt,
+      ]) {
         await step(cluster, messages);
         expect(constraints(cluster)).toBe(before);
       }

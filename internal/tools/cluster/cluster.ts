@@ -34,15 +34,15 @@ function absenceOf({ code }: LocalFailure): Absence {
 }
 
 /** What the caller may read of the CIB, as XML. */
-export async function readCibText(): Promise<Result<string, Absence>> {
-  const answer = await callEngine("cib", { operation: "query" }, PATIENT);
+export async function readCibText(patience = PATIENT): Promise<Result<string, Absence>> {
+  const answer = await callEngine("cib", { operation: "query" }, patience);
   if (!answer.ok) return err(absenceOf(answer.error));
   return answer.value.output === null ? err("hidden") : ok(answer.value.output);
 }
 
 /** The same for the scheduler. Without the status it would take all to be stopped. */
-export async function readCib(): Promise<Result<Element, Absence>> {
-  const text = await readCibText();
+export async function readCib(patience = PATIENT): Promise<Result<Element, Absence>> {
+  const text = await readCibText(patience);
   if (!text.ok) return text;
   const cib = parseXml(text.value);
   if (!cib.ok || !cib.value.first("status") || !cib.value.first("configuration")?.first("nodes"))
