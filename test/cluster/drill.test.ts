@@ -64,10 +64,12 @@ async function passes(cluster: Cluster): Promise<void> {
 async function outlastsASlowEngine(cluster: Cluster): Promise<void> {
   writeFileSync(join(cluster.dir, "slow"), "");
   const drill = sh(cluster, "muster drill --yes");
-  await until("it moves", 60_000, () => constraints(cluster).includes("muster-drill"));
+  await until("the start is pending", 60_000, () =>
+    cluster.exec("node1", "crm_mon", "-1").output.includes("Starting node1"),
+  );
   const engine = cluster.pid("node1", "engine")!;
   process.kill(engine, "SIGSTOP");
-  await Bun.sleep(8_000);
+  await Bun.sleep(12_000);
   process.kill(engine, "SIGCONT");
   rmSync(join(cluster.dir, "slow"));
   expect(await drill).toMatchObject({
