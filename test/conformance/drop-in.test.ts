@@ -111,7 +111,8 @@ function inTodaysSyntax(line: string, { outcome }: Ran): string {
   if (today === null) return line;
   // `constraint rule add` is two steps for the original, and its warning leaves out the file.
   const [, pcs, replaced] = /^(.*) constraint rule add (\S+)/.exec(line) ?? [];
-  if (pcs === undefined) return today[1]!;
+  // The warning names only pcs's own command, and not what reads its output.
+  if (pcs === undefined) return today[1]! + (/ \| .*/.exec(line)?.[0] ?? "");
   const removal = outcome.stderr.includes("is replaced")
     ? `${pcs} constraint delete ${replaced}`
     : ":";
