@@ -14,7 +14,7 @@ import { callEngine } from "../../internal/host/clients/mod.ts";
 import type { WorkingSet } from "../../internal/scheduler/mod.ts";
 import { lostSince, placementOf } from "../../internal/status/mod.ts";
 import { showingProgress } from "../../internal/tools/cluster/mod.ts";
-import { Constraint, LEASE_MS } from "./constraint.ts";
+import { Constraint } from "./constraint.ts";
 import { DrillFailure, print, type Watch } from "./watch.ts";
 
 /** How long a replica may take to catch up after the last switchover. */
@@ -59,7 +59,7 @@ export async function runMoves(
   } finally {
     if (!(await constraint.remove()))
       print(
-        `The constraint ${DRILL_CONSTRAINT} could not be removed now. It expires within ${LEASE_MS / 1000} s, and the cluster then deletes it.`,
+        `The constraint ${DRILL_CONSTRAINT} could not be removed now. It expires within ${constraint.leaseMs / 1000} s, and the cluster then deletes it.`,
       );
   }
 }

@@ -61,21 +61,27 @@ async function passes(cluster: Cluster): Promise<void> {
   );
 }
 
-async function outlastsASlowEngine(cluster: Cluster): Promise<void> {
+async function pause(pid: number, isOver: () => Promise<unknown>): Promise<void> {
+  process.kill(pid, "SIGSTOP");
+  await isOver().finally(() => process.kill(pid, "SIGCONT"));
+}
+
+/** First the drill stands still until its constraint has expired, and then the engine does. */
+async function outlastsASlowNode(cluster: Cluster): Promise<void> {
   writeFileSync(join(cluster.dir, "slow"), "");
-  const drill = sh(cluster, "muster drill --yes");
+  const drill = Bun.spawn([cluster.muster, "drill", "--yes"], {
+    env: { MUSTER_ROOT: cluster.root("node1") },
+  });
+  const isHeld = () => constraints(cluster).includes("muster-drill");
   await until("the start is pending", 60_000, () =>
     cluster.exec("node1", "crm_mon", "-1").output.includes("Starting node1"),
   );
-  const engine = cluster.pid("node1", "engine")!;
-  process.kill(engine, "SIGSTOP");
-  await Bun.sleep(12_000);
-  process.kill(engine, "SIGCONT");
+  await pause(drill.pid, () => until("the constraint expires", 180_000, () => !isHeld()));
+  await until("the drill goes on or ends", 60_000, () => isHeld() || drill.exitCode !== null);
+  await pause(cluster.pid("node1", "engine")!, () => Bun.sleep(12_000));
   rmSync(join(cluster.dir, "slow"));
-  expect(await drill).toMatchObject({
-    code: 0,
-    output: expect.stringContaining("The drill passed"),
-  });
+  expect(await drill.stdout.text()).toContain("The drill passed");
+  expect(await drill.exited).toBe(0);
 }
 
 /** At a terminal: it asks, shows what it waits for, and ends at Ctrl-C. */
@@ -179,7 +185,7 @@ test(
       const before = constraints(cluster);
       for (const step of [
         passes,
-        outlastsASlowEngine,
+        outlastsASlowNode,
         isInterrupted,
         stopsAtFailure,
         fences,
