@@ -147,6 +147,11 @@ async function haproxyGuide(): Promise<string[]> {
       "pcs resource defaults": { before: () => must("node1", adapt) },
       "muster diff": { codes: [1] },
       "muster apply": { add: "--yes" },
+      // The guide moves an address to a node that has been away.
+      "pcs resource move-with-constraint": {
+        before: () =>
+          must("node1", "pcs node standby node2 --wait; pcs node unstandby node2 --wait"),
+      },
       "pcs resource clear": { before: () => must("node1", "crm_resource --wait") },
     },
   });
