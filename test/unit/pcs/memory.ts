@@ -105,6 +105,7 @@ export async function pcsIn(world: World, ...argv: string[]): Promise<Outcome> {
     nodes: {},
     nowMs: 1_700_000_000_000,
     offsetAt: () => 0,
+    user: { isRoot: true, atTerminal: false },
     columns: null,
     tool: world.tool ?? nobody,
     ask: () => null,
