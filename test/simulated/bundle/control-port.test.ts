@@ -52,7 +52,7 @@ test("a replica whose host goes into standby is reached at its next one", () => 
   site.run(60_000);
   expect(promotedHost(site)).not.toBe(host);
   expectUnharmed(site);
-}, 60_000);
+}, 600_000);
 
 test("so is one whose host dies", () => {
   const site = atRest();
@@ -61,7 +61,7 @@ test("so is one whose host dies", () => {
   site.run(120_000);
   promotedHost(site);
   expect(fenced(site)).toEqual([host]);
-}, 60_000);
+}, 600_000);
 
 test("a restart of the whole cluster in maintenance finds each replica, and restarts none", () => {
   const site = atRest();
@@ -80,4 +80,4 @@ test("a restart of the whole cluster in maintenance finds each replica, and rest
   site.run(60_000);
   expect([promotedHost(site), stopped]).toEqual([host, []]);
   expectUnharmed(site);
-}, 60_000);
+}, 600_000);

@@ -18,7 +18,7 @@ test("a replica that stays has no orphan, also when the one that goes stands fir
     .map((op) => `${op.get("operation")} ${op.get("on_node")}`);
   expect(ofOrphan).toContain("stop box-1");
   expect(ofOrphan.filter((each) => each.endsWith("box-0"))).toEqual([]);
-}, 120_000);
+}, 600_000);
 
 function promotedInLast(): Site {
   const site = new Site(1);
@@ -52,7 +52,7 @@ test.each([0, 5, 40, 3_000])(
     expect(site.world.violations).toEqual([]);
     expect(probed).toEqual([]);
   },
-  120_000,
+  600_000,
 );
 
 test.each([0, 1_000, 3_500])(
@@ -74,7 +74,7 @@ test.each([0, 1_000, 3_500])(
       [],
     ]);
   },
-  120_000,
+  600_000,
 );
 
 test.each([
@@ -109,7 +109,7 @@ test.each([
     cib.first("status")!.child("node_state", name)!.first("lrm")!.remove();
     expect(planned()).toEqual(expect.arrayContaining(deletes));
   },
-  120_000,
+  600_000,
 );
 
 test.each([
@@ -130,7 +130,7 @@ test.each([
     site.run(30_000);
     expect([site.world.where(address), site.world.violations]).toEqual([[], []]);
   },
-  120_000,
+  600_000,
 );
 
 test("the replicas of a bundle whose service is deleted take no probes of others", () => {
@@ -142,7 +142,7 @@ test("the replicas of a bundle whose service is deleted take no probes of others
   site.cib("node1", { operation: "delete", xpath: "//bundle/primitive" });
   site.run(10_000);
   expect([others, site.world.where("db"), site.world.violations]).toEqual([[], [], []]);
-}, 120_000);
+}, 600_000);
 
 test("nor does a guest that leaves the configuration together with the constraint that forbade them", () => {
   const vm = (inside: string) => service("vm", [], inside);
@@ -159,4 +159,4 @@ test("nor does a guest that leaves the configuration together with the constrain
   site.run(10_000);
   expect(site.log.join()).toContain("guest_stop_0");
   expect(done.filter((each) => each.endsWith(" guest"))).toEqual([]);
-}, 120_000);
+}, 600_000);

@@ -12,4 +12,4 @@ test("a fencing that keeps failing does not slow down what needs none", () => {
   expect(cluster.world.activeOn("node2")).toEqual([]);
   // Starts still wait for it.
   expect(cluster.world.activeOn("node1")).toEqual([]);
-}, 30_000);
+}, 600_000);

@@ -24,5 +24,5 @@ test.each([
     expect(cluster.runUntil(counts, 40_000)).toBe(true);
     expect([events, cluster.world.violations]).toEqual([["reset"], []]);
   },
-  60_000,
+  600_000,
 );

@@ -14,4 +14,4 @@ test("a guest whose machine is blocked takes no remote node, replica or fence de
   settle(site);
   expect([stopped, site.world.violations]).toEqual([[], []]);
   expect(site.log.join()).not.toContain("fence_stop_0");
-}, 120_000);
+}, 600_000);

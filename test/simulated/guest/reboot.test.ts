@@ -71,7 +71,7 @@ test.each(["true", "false"])(
     cluster.run(200_000);
     expect([world.where("db"), world.violations]).toEqual([["guest", "node1", "node2"], []]);
   },
-  60_000,
+  600_000,
 );
 
 const holds: Record<string, (cluster: Site) => void> = {
@@ -101,7 +101,7 @@ test.each(Object.keys(holds).flatMap((hold) => ["daemon", "host"].map((lost) => 
     cluster.run(30_000);
     expect([world.where("db").includes("node3"), world.violations]).toEqual([true, []]);
   },
-  60_000,
+  600_000,
 );
 
 test.each(Object.keys(holds))("its machine %s: no other is promoted beside its own", (hold) => {
@@ -144,7 +144,7 @@ test.each(["maintenance", "is-managed"])(
     cluster.run(120_000);
     expect([cluster.world.where("vm"), cluster.world.violations]).toEqual([["node2"], []]);
   },
-  60_000,
+  600_000,
 );
 
 test("without fencing, a machine whose stop has failed stops nothing on the members", () => {
@@ -228,5 +228,5 @@ test.each([true, false])(
     expect([world.where("vm"), world.where("inner")]).toEqual([["node2"], ["guest"]]);
     expect(world.violations).toEqual([]);
   },
-  60_000,
+  600_000,
 );

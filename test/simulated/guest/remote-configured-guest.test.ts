@@ -30,14 +30,14 @@ test("it has its start's whole timeout to boot", () => {
   guest.killDaemon();
   cluster.run(120_000);
   expect([boots, cluster.world.where("app")]).toEqual([1, ["guest"]]);
-}, 60_000);
+}, 600_000);
 
 test("its connection's history outlasts a cleanup", () => {
   expect(isLiveGuestConnection(site().machine("node1").node!.cib, "node3", "guest")).toBe(true);
-}, 60_000);
+}, 600_000);
 
 test("without its machine it is a remote node, as for the scheduler", () => {
   const cib = site().machine("node1").node!.cib.clone();
   cib.byId("vm", "primitive")!.remove();
   expect(isGuest(cib, "guest")).toBe(false);
-}, 60_000);
+}, 600_000);

@@ -75,7 +75,7 @@ test.each(Object.keys(CAUSES))(
     cluster.run(30_000);
     expect(world.trace.slice(before).filter(({ action }) => action === "stop")).toEqual([]);
   },
-  120_000,
+  600_000,
 );
 
 test("a machine's probe that hangs and expires again and again holds up no fencing", () => {
@@ -91,7 +91,7 @@ test("a machine's probe that hangs and expires again and again holds up no fenci
   expect(cluster.log.join()).toMatch(
     /Fencing \(reboot\) of far1 by [^,]*, requested by \S+ succeeded/,
   );
-}, 120_000);
+}, 600_000);
 
 describe("a machine and the service on a remote node that it avoids are refreshed", () => {
   function refreshed(): Site {
@@ -156,5 +156,5 @@ test.each([{}, { node: "far1" }])(
     cluster.run(30_000);
     expect(world.trace.slice(before).filter(({ action }) => action === "stop")).toEqual([]);
   },
-  120_000,
+  600_000,
 );

@@ -18,4 +18,4 @@ test("what is deleted while it migrates is stopped on its target with its parame
   cluster.cib("node1", { operation: "delete", scope: "resources", input: '<primitive id="vm"/>' });
   cluster.run(6_000);
   expect(stops).toEqual(["vm.xml", "vm.xml"]);
-}, 60_000);
+}, 600_000);

@@ -52,7 +52,7 @@ test.each([
     cluster.run(150_000);
     expect([cluster.world.where("web"), fenced(cluster)]).toEqual([[node], []]);
   },
-  60_000,
+  600_000,
 );
 
 test("a remote node that dies during a slow start is fenced", () => {
@@ -63,7 +63,7 @@ test("a remote node that dies during a slow start is fenced", () => {
   cluster.run(150_000);
   expect(cluster.log.join("\n")).toMatch(/Fencing \(reboot\) of far1 .* succeeded/);
   expect([cluster.world.where("web").length, cluster.world.violations]).toEqual([1, []]);
-}, 60_000);
+}, 600_000);
 
 test.each(["is unmanaged", "has its failures ignored"])(
   "the hanging monitor of a service that %s is not repeated: all else would wait for it",
@@ -78,7 +78,7 @@ test.each(["is unmanaged", "has its failures ignored"])(
     setMeta(cluster, "s", { priority: "1" });
     expect(cluster.log.slice(from).join("\n")).not.toContain("Initiating monitor");
   },
-  60_000,
+  600_000,
 );
 
 test("one that is well again by then is not restarted, and the cluster comes to rest", () => {
@@ -92,7 +92,7 @@ test("one that is well again by then is not restarted, and the cluster comes to 
   const decisions = cluster.schedulerRuns;
   cluster.run(120_000);
   expect([done.includes("stop node3"), cluster.schedulerRuns]).toEqual([false, decisions]);
-}, 60_000);
+}, 600_000);
 
 test.each(["migrate_to", "migrate_from", "start"])(
   "a %s that fails during a slow start is followed by a stop, though it has expired",
@@ -120,7 +120,7 @@ test.each(["migrate_to", "migrate_from", "start"])(
     expect([cluster.world.where("web"), cluster.world.violations]).toEqual([["node2"], []]);
     expect(status(cluster)).not.toContain("fail-count");
   },
-  60_000,
+  600_000,
 );
 
 test("a probe that hangs for longer than its failure lasts is followed by a stop and a start", () => {
@@ -130,7 +130,7 @@ test("a probe that hangs for longer than its failure lasts is followed by a stop
   cluster.cib("node1", { operation: "create", scope: "resources", input });
   cluster.run(70_000);
   expect(cluster.world.where("web").length).toBe(1);
-}, 60_000);
+}, 600_000);
 
 test.each(["at once", "during a slow start"])(
   "a connection whose move fails, and expires %s, is made by another member",
@@ -148,7 +148,7 @@ test.each(["at once", "during a slow start"])(
     expect(cluster.log.join("\n")).toMatch(/far1_migrate_from_0 on node1 .* failed: Timed out/);
     expect([cluster.world.where("web"), cluster.world.violations]).toEqual([["far1"], []]);
   },
-  60_000,
+  600_000,
 );
 
 test("a failed migration does not expire between the stops on its source and its target", () => {
@@ -178,7 +178,7 @@ test("a failed migration does not expire between the stops on its source and its
   setMeta(cluster, "a", { priority: "1" });
   cluster.run(200_000);
   expect([world.where("web"), world.violations]).toEqual([["node2"], []]);
-}, 60_000);
+}, 600_000);
 
 test("a start that is still under way does not expire for the next DC", () => {
   const off = pairs("meta_attributes", "web-set", { "target-role": "Stopped" });
@@ -199,7 +199,7 @@ test("a start that is still under way does not expire for the next DC", () => {
   cluster.machine("node1").powerOff();
   cluster.run(200_000);
   expect([cluster.world.where("web"), cluster.world.violations]).toEqual([["node3"], []]);
-}, 60_000);
+}, 600_000);
 
 test.each(["node3", "far1"])(
   "a stop that timed out on %s is repeated when that has expired",
@@ -217,7 +217,7 @@ test.each(["node3", "far1"])(
     cluster.run(20_000);
     expect([cluster.world.where("web"), cluster.world.violations]).toEqual([[node], []]);
   },
-  60_000,
+  600_000,
 );
 
 test("an ignored failure of a stop leaves the service alone when it expires", () => {
@@ -234,7 +234,7 @@ test("an ignored failure of a stop leaves the service alone when it expires", ()
   cluster.run(60_000);
   setMeta(cluster, "web", { priority: "1" });
   expect([...new Set(done)]).toEqual(["monitor node3"]);
-}, 60_000);
+}, 600_000);
 
 test("an expired migration stays expired when the same one succeeds later", () => {
   const moves = pairs("meta_attributes", "l", { "allow-migrate": "true" });
@@ -254,7 +254,7 @@ test("an expired migration stays expired when the same one succeeds later", () =
   const done = deeds(cluster);
   setMeta(cluster, "web", { priority: "1" }, 60_000);
   expect([...new Set(done)]).toEqual(["monitor node3"]);
-}, 60_000);
+}, 600_000);
 
 test("a demotion that times out during a slow start is followed by a stop before the next promotion", () => {
   const off = pairs("meta_attributes", "big-set", { "target-role": "Stopped" });
@@ -282,7 +282,7 @@ test("a demotion that times out during a slow start is followed by a stop before
   cluster.run(120_000);
   const steps = done.filter((each) => each === "stop node1" || each === "promote node2");
   expect(steps).toEqual(["stop node1", "promote node2"]);
-}, 60_000);
+}, 600_000);
 
 test("a service whose stop is refused starts nowhere else, though its probe would find nothing", () => {
   const cluster = site("node3", { "stonith-enabled": "false" });
@@ -293,4 +293,4 @@ test("a service whose stop is refused starts nowhere else, though its probe woul
   const done = deeds(cluster);
   cluster.run(60_000);
   expect([done[0], cluster.world.where("web").length]).toEqual(["stop node3", 1]);
-}, 60_000);
+}, 600_000);

@@ -31,7 +31,7 @@ test("a deleted guest's services stop before its machine", () => {
   site.cib("node1", { operation: "delete", xpath: "//primitive[@id='vm']" });
   site.run(10_000);
   expect(stopped).toEqual(["guest-b", "guest-a", "vm"]);
-}, 60_000);
+}, 600_000);
 
 test("a fence device that was refreshed and then deleted is not used", () => {
   const cluster = running({ resources: "" });

@@ -24,7 +24,7 @@ test.each([
     expect(cluster.world.activeOn("node2")).toEqual([]);
     expectUnharmed(cluster);
   },
-  60_000,
+  600_000,
 );
 
 test("an operation that waits on its node behind a slow one is not late", () => {

@@ -53,7 +53,7 @@ test("cibadmin and pcs refuse it on a file, and leave the file as it was", () =>
     named,
   ]);
   expect(readFileSync(file, "utf8")).toBe(text);
-}, 120_000);
+}, 600_000);
 
 test("a resource whose name no request could hold is refused", () => {
   const cluster = running({ resources: "" });

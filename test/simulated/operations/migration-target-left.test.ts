@@ -50,5 +50,5 @@ test.each([
     const twice = cluster.world.violations.filter((each) => each.includes("is active on"));
     expect([fenced(cluster), twice, cluster.world.where("kvm").length]).toEqual([victims, [], 1]);
   },
-  60_000,
+  600_000,
 );

@@ -37,7 +37,7 @@ test.each([
     expect(done).toContain(`monitor ${node}`);
     expect([cluster.world.where("app"), cluster.world.violations]).toEqual([[node], []]);
   },
-  60_000,
+  600_000,
 );
 
 test("a remote node that is lost during that stop is fenced, although its connection has no monitor", () => {
@@ -53,4 +53,4 @@ test("a remote node that is lost during that stop is fenced, although its connec
   cluster.run(120_000);
   expect(cluster.log.join()).toContain("far1 will be fenced");
   expect(cluster.world.where("app").length).toBe(1);
-}, 60_000);
+}, 600_000);

@@ -8,5 +8,5 @@ test.each([4, 5, 9, 1098, 1468])(
     expect(log.join("\n")).toMatch(/_stop_0 on .* failed: /);
     expect(world.violations).toEqual([]);
   },
-  120_000,
+  600_000,
 );

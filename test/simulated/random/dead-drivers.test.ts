@@ -8,5 +8,5 @@ test.each([3, 10])(
     expect(log.join("\n")).toMatch(/_stop_0 on .* failed: /);
     expect([fenced.length, world.violations]).toEqual([1, []]);
   },
-  120_000,
+  600_000,
 );

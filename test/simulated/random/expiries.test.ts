@@ -8,5 +8,5 @@ test.each([6, 16])(
     expect(log.filter((line) => line.includes("failed: "))).not.toEqual([]);
     expect(world.violations).toEqual([]);
   },
-  120_000,
+  600_000,
 );

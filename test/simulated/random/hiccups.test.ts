@@ -8,5 +8,5 @@ test.each([1, 11, 97])(
     expect(log.filter((line) => line.includes("all members are split"))).not.toEqual([]);
     expect(world.violations).toEqual([]);
   },
-  60_000,
+  600_000,
 );

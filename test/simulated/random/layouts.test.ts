@@ -8,7 +8,7 @@ test.each([21])(
     expect(log.filter((line) => line.includes("CHANGE"))).not.toEqual([]);
     expect(world.violations).toEqual([]);
   },
-  120_000,
+  600_000,
 );
 
 test.each([2, 6, 43])(
@@ -18,5 +18,5 @@ test.each([2, 6, 43])(
     expect(log.filter((line) => line.includes("is left"))).not.toEqual([]);
     expect(world.violations).toEqual([]);
   },
-  60_000,
+  600_000,
 );

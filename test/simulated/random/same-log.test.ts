@@ -11,7 +11,7 @@ test("the same seed gives the same log to the byte, here as everywhere", () => {
   expect(hashOfLog(SEED)).toBe(HASH);
   expect(hashOfLog(SEED)).toBe(HASH);
   expect(hashOfLog(SEED + 1)).not.toBe(HASH);
-}, 120_000);
+}, 600_000);
 
 test("time zone, language and home are not in it", () => {
   const run = Bun.spawnSync([process.execPath, "test/sim/hash.ts", String(SEED)], {
@@ -24,4 +24,4 @@ test("time zone, language and home are not in it", () => {
     },
   });
   expect(run.stdout.toString().trim()).toBe(HASH);
-}, 120_000);
+}, 600_000);

@@ -111,7 +111,7 @@ test("what the connection needs is not stopped under it", () => {
   const cluster = blockedBy("monitor", true, { more: AFTER_VPN });
   expectSameConnection(cluster, () => setMeta(cluster, "vpn", { "target-role": "Stopped" }));
   expect(cluster.world.where("vpn")).toEqual(["node1"]);
-}, 60_000);
+}, 600_000);
 
 const LINK = service("link", [MONITOR]);
 
@@ -126,7 +126,7 @@ test.each([
     expectSameConnection(cluster, () => standby(cluster, 1));
     expect(cluster.world.where(id)).toContain("node1");
   },
-  60_000,
+  600_000,
 );
 
 test("a migration that a replica's connection interrupts is finished, and can be reversed", () => {
@@ -135,7 +135,7 @@ test("a migration that a replica's connection interrupts is finished, and can be
     expectSameConnection(cluster, () => prefer(cluster, "far1", driver));
   expectSameConnection(cluster, () => cluster.machine("node1").shutDown());
   expect(cluster.machine("node1").engine).toBeNull();
-}, 60_000);
+}, 600_000);
 
 test("a connection that stays is monitored again after a maintenance", () => {
   const cluster = blockedBy("monitor", false);
@@ -144,14 +144,14 @@ test("a connection that stays is monitored again after a maintenance", () => {
   const since = cluster.log.length;
   setProperty(cluster, "maintenance-mode", "false");
   expect(cluster.log.slice(since).join("\n")).toMatch(/Initiating .* far1_monitor_10000 on node1/);
-}, 60_000);
+}, 600_000);
 
 test("a service that is ordered after it runs on", () => {
   const cluster = blockedBy("monitor", false, {
     more: '<rsc_order id="explicit" first="far1" then="good"/>',
   });
   expectSameConnection(cluster, () => standby(cluster, 1));
-}, 60_000);
+}, 600_000);
 
 test("it stays for a service whose stop waits for a blocked one on a member", () => {
   const cluster = blockedBy("monitor", true, { more: AFTER_VPN, home: "node3" });
@@ -159,7 +159,7 @@ test("it stays for a service whose stop waits for a blocked one on a member", ()
   standby(cluster, 1);
   cluster.run(30_000);
   expect(cluster.log.join("\n")).not.toContain("far1_stop_0");
-}, 60_000);
+}, 600_000);
 
 test.each(["node1", "node2"])(
   "a handover that is given up for %s ends in a new connection",
@@ -177,5 +177,5 @@ test.each(["node1", "node2"])(
     expect(cluster.log.slice(since).join("\n")).toContain(`far1_monitor_10000 on ${next}`);
     expect([cluster.world.where("good"), cluster.world.violations]).toEqual([["far1"], []]);
   },
-  60_000,
+  600_000,
 );

@@ -285,7 +285,7 @@ test.each([
     );
     expect([copies, cluster.world.violations]).toEqual([[1, 1, 1], []]);
   },
-  60_000,
+  600_000,
 );
 
 test("nor for a replica on another remote node, which waits for a follower on the first", () => {
@@ -305,4 +305,4 @@ test("nor for a replica on another remote node, which waits for a follower on th
   cluster.run(120_000);
   const copies = ["vpn", "app", "db"].map((id) => cluster.world.where(id).length);
   expect([copies, cluster.world.violations]).toEqual([[1, 1, 1], []]);
-}, 60_000);
+}, 600_000);

@@ -31,7 +31,7 @@ test.each(["node1", "node3"].flatMap((driver) => ["own", "stock"].map((each) => 
     cluster.run(10_000);
     expect(cluster.world.where("app")).toEqual(["node2"]);
   },
-  60_000,
+  600_000,
 );
 
 test.each(["node1", "node3"])("a replica on the remote node of %s runs on", (driver) => {

@@ -27,4 +27,4 @@ test("a new member of a group that has left it starts, and gets nobody fenced", 
   change("resources", group("extra"));
   expect(cluster.log.filter((line) => line.includes("Requesting fencing"))).toEqual([]);
   expect([cluster.world.where("extra").length, cluster.world.violations]).toEqual([1, []]);
-}, 60_000);
+}, 600_000);

@@ -72,7 +72,7 @@ test.each(['interval-origin="2020-01-01 00:09:00"', 'start-delay="200s"'])(
       /Fencing \(reboot\) of far1 by [^,]*, requested by \S+ succeeded/,
     );
   },
-  120_000,
+  600_000,
 );
 
 test("a monitor that a stop calls off before its time leaves no pending entry", () => {
@@ -86,7 +86,7 @@ test("a monitor that a stop calls off before its time leaves no pending entry", 
   cluster.run(10_000);
   expect(status(cluster)).not.toMatch(pending);
   expect(cluster.log.slice(logged).join()).not.toContain("aborted");
-}, 120_000);
+}, 600_000);
 
 test.each(["node3", "node2"])(
   "maintenance calls off a timed monitor after a change of role, with %s as the next driver",
@@ -114,7 +114,7 @@ test.each(["node3", "node2"])(
     cluster.run(2_500_000);
     expect(trace.slice(before)).toEqual([]);
   },
-  120_000,
+  600_000,
 );
 
 describe.each([

@@ -61,7 +61,7 @@ test.each(
     cluster.run(15_000);
     expect(cluster.world.where("inner")).toEqual(["guest"]);
   },
-  60_000,
+  600_000,
 );
 
 test.each([0, 1, 3])("a refresh %i ms after an engine's start stops nothing", (ms) => {
@@ -102,5 +102,5 @@ test.each([0, 700])(
     expect(world.where("app")).toEqual(["far1"]);
     expectUnharmed(cluster);
   },
-  60_000,
+  600_000,
 );

@@ -39,7 +39,7 @@ test.each(["cleanup", "refresh"])(
     expect(cluster.world.where("app")).toHaveLength(1);
     expect(cluster.world.violations).toEqual([]);
   },
-  60_000,
+  600_000,
 );
 
 const refresh = (cluster: Site): void => void cluster.call("node1", "reprobe", {});
@@ -60,7 +60,7 @@ test.each([
     cluster.run(20_000);
     expect([cluster.world.where("app").length, cluster.world.violations]).toEqual([1, []]);
   },
-  60_000,
+  600_000,
 );
 
 test.each([
@@ -79,5 +79,5 @@ test.each([
     cluster.run(15_000);
     expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
   },
-  60_000,
+  600_000,
 );

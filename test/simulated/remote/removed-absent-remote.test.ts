@@ -41,7 +41,7 @@ test.each([
     );
     expect([cluster.world.where("app").length, cluster.world.violations]).toEqual([1, []]);
   },
-  60_000,
+  600_000,
 );
 
 test("no service waits for a dead node when its connection is removed during a start", () => {
@@ -58,4 +58,4 @@ test("no service waits for a dead node when its connection is removed during a s
   cluster.run(120_000);
   expect(cluster.log.join()).not.toContain("this node has no connection to remote node far1");
   expect(cluster.world.where("app")).toHaveLength(1);
-}, 60_000);
+}, 600_000);

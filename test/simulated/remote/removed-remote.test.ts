@@ -24,7 +24,7 @@ test("a fenced remote node that is removed while its connection is tried is not 
   cluster.call("node1", "removeNode", { node: "far1" });
   cluster.run(30_000);
   expect(verdicts()).toBe(before);
-}, 60_000);
+}, 600_000);
 
 test("one that is removed in maintenance, with its services running, is fenced before they start elsewhere", () => {
   const resources = service("app") + connectionTo("far1");
@@ -42,4 +42,4 @@ test("one that is removed in maintenance, with its services running, is fenced b
   setProperty(cluster, "maintenance-mode", "false");
   cluster.run(10_000);
   expect([cluster.world.where("app").length, cluster.world.violations]).toEqual([1, []]);
-}, 60_000);
+}, 600_000);

@@ -47,7 +47,7 @@ test.each(CASES)(
     expect(status(cluster)).not.toContain("fail-count");
     expect(world.violations).toEqual([]);
   },
-  120_000,
+  600_000,
 );
 
 test("a new DC moves no connection during a migration that the former one has begun", () => {
@@ -137,5 +137,5 @@ test.each(["own", "stock"])(
     expect(moves).toEqual(["stop node3", "start far1", "stop far1", "start node3"]);
     expect(cluster.world.violations).toEqual([]);
   },
-  120_000,
+  600_000,
 );

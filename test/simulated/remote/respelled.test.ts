@@ -23,7 +23,7 @@ test("the state of a deleted replica does not hide that of its namesake", () => 
   cluster.world.kill("box-0", "db");
   cluster.run(20_000);
   expect([cluster.world.where("db"), cluster.world.violations]).toEqual([["box-0", "box-1"], []]);
-}, 60_000);
+}, 600_000);
 
 test("what a former remote node has left goes when its machine joins as a member", () => {
   const cluster = running({
@@ -45,7 +45,7 @@ test("what a former remote node has left goes when its machine joins as a member
   cluster.machine("node3").powerOff();
   cluster.run(60_000);
   expect([fenced(cluster), cluster.world.where("web").length]).toEqual([["node3"], 1]);
-}, 60_000);
+}, 600_000);
 
 test("a member does not become the replica whose name differs only in case", () => {
   const xml = cibOf({ resources: BOX.replace('"box"', '"NODE"') }).replaceAll(

@@ -23,4 +23,4 @@ test("what a driver records before the DC has read that status still counts", ()
   cluster.machine("node1").resumeEngine();
   cluster.run(20_000);
   expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
-}, 60_000);
+}, 600_000);

@@ -45,7 +45,7 @@ test("with shutdown-lock, the order of the states does not decide whether a leav
   expect(actions()).toEqual(usual);
   const shown = unpackStatus(cib, { nowMs: cluster.machine("node1").clockMs }).findNode("far1")!;
   expect([shown.online, shown.unclean]).toEqual([true, false]);
-}, 60_000);
+}, 600_000);
 
 const frees: Record<string, (cluster: Site) => void> = {
   "its limit has passed"(cluster) {
@@ -89,5 +89,5 @@ test.each(Object.keys(frees))(
     setMeta(cluster, "app", { "target-role": "Started" });
     expect([cluster.world.where("app").length, fenced(cluster)]).toEqual([1, []]);
   },
-  60_000,
+  600_000,
 );

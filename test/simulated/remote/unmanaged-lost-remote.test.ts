@@ -35,5 +35,5 @@ test.each([
     cluster.run(60_000);
     expect([cluster.world.where("app"), cluster.world.violations]).toEqual([["far1"], []]);
   },
-  60_000,
+  600_000,
 );

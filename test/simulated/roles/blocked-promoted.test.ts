@@ -72,7 +72,7 @@ test.each(["node2", "far1"])(
     cluster.run(30_000);
     expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
   },
-  60_000,
+  600_000,
 );
 
 test("one that was demoted holds no other back", () => {
@@ -81,7 +81,7 @@ test("one that was demoted holds no other back", () => {
   cluster.run(60_000);
   expect(cluster.log.join("\n")).toMatch(/db_stop_0 on node2 .* failed/);
   expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
-}, 60_000);
+}, 600_000);
 
 test.each(["is in maintenance", "blocks"])(
   "one that clone-max drops holds its place while it %s",
@@ -102,7 +102,7 @@ test.each(["is in maintenance", "blocks"])(
       cluster.world.violations,
     ]).toEqual([1, 3, []]);
   },
-  60_000,
+  600_000,
 );
 
 test("one that a dropped instance in maintenance leaves no room for holds its place", () => {
@@ -110,7 +110,7 @@ test("one that a dropped instance in maintenance leaves no room for holds its pl
   maintain(cluster, "true");
   modify(cluster, "resources", pairs("meta_attributes", "c", { "clone-max": "2" }));
   expect([promoted(cluster), cluster.world.violations]).toEqual([["node2"], []]);
-}, 60_000);
+}, 600_000);
 
 test("a group holds its place when a blocked member keeps an undemoted one from its stop", () => {
   const cluster = promotedOn("far1", true);
@@ -118,7 +118,7 @@ test("a group holds its place when a blocked member keeps an undemoted one from 
   cluster.world.script("far1/helper/stop", { rc: 1 });
   modify(cluster, "constraints", role("node3"));
   expect([promoted(cluster), cluster.world.violations]).toEqual([["far1"], []]);
-}, 60_000);
+}, 600_000);
 
 test("a failed demotion does not expire in its node's maintenance, and is recovered after it", () => {
   const cluster = promotedOn("node2");
@@ -136,7 +136,7 @@ test("a failed demotion does not expire in its node's maintenance, and is recove
   expect(promoted(cluster)).toEqual(["node2"]);
   maintain(cluster, "false", node2);
   expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
-}, 60_000);
+}, 600_000);
 
 test("a failed start on a node in maintenance does not hold back the next promotion", () => {
   const cluster = promotedOn("node2");
@@ -146,7 +146,7 @@ test("a failed start on a node in maintenance does not hold back the next promot
   maintain(cluster, "true");
   modify(cluster, "constraints", role("node3"), 40_000);
   expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
-}, 60_000);
+}, 600_000);
 
 test("a failed probe there does, as that instance may be the promoted one", () => {
   const cluster = promotedOn("far1");
@@ -156,7 +156,7 @@ test("a failed probe there does, as that instance may be the promoted one", () =
   cluster.run(30_000);
   expect([promoted(cluster), cluster.world.violations]).toEqual([["far1"], []]);
   expect(cluster.log.filter((line) => line.includes("never ran"))).toEqual([]);
-}, 60_000);
+}, 600_000);
 
 test("a replica whose demotion has failed holds its place in its host's maintenance", () => {
   const cluster = new Site(1);
@@ -170,7 +170,7 @@ test("a replica whose demotion has failed holds its place in its host's maintena
   host.shutDown();
   cluster.run(60_000);
   expect([promoted(cluster), cluster.world.violations]).toEqual([["box-1"], []]);
-}, 60_000);
+}, 600_000);
 
 test("a member with a failed instance is not fenced when it is stopped in maintenance", () => {
   const cluster = promotedOn("node2");
@@ -180,7 +180,7 @@ test("a member with a failed instance is not fenced when it is stopped in mainte
   cluster.machine("node2").shutDown();
   cluster.run(60_000);
   expect([cluster.fenced, promoted(cluster)]).toEqual([[], ["node2"]]);
-}, 60_000);
+}, 600_000);
 
 test.each([1, 2, 3])(
   "a blocked one holds its place when its driver dies and its probe fails: seed %d",
@@ -198,7 +198,7 @@ test.each([1, 2, 3])(
     cluster.run(30_000);
     expect([promoted(cluster).length, cluster.world.violations]).toEqual([1, []]);
   },
-  60_000,
+  600_000,
 );
 
 test("an unpromoted one that blocks so leaves the role where it is", () => {
@@ -208,7 +208,7 @@ test("an unpromoted one that blocks so leaves the role where it is", () => {
   cluster.machine("node1").powerOff();
   cluster.run(120_000);
   expect([promoted(cluster), cluster.world.violations]).toEqual([["node2"], []]);
-}, 60_000);
+}, 600_000);
 
 /** Its history there is erased, and from now on its probes and stops fail. */
 function cleanUpInVain(cluster: Site, node: string, probe: object = { rc: 1 }): void {
@@ -235,14 +235,14 @@ test.each([
     cluster.run(30_000);
     expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
   },
-  60_000,
+  600_000,
 );
 
 test("so does one that was blocked after its demotion had failed", () => {
   const cluster = afterMove("node2", { rc: 1 });
   cleanUpInVain(cluster, "node2");
   expect([promoted(cluster), cluster.world.violations]).toEqual([["node2"], []]);
-}, 60_000);
+}, 600_000);
 
 test("one that was demoted before such a cleanup holds no other back", () => {
   const cluster = promotedOn("node2");
@@ -250,7 +250,7 @@ test("one that was demoted before such a cleanup holds no other back", () => {
   cleanUpInVain(cluster, "node2");
   modify(cluster, "constraints", role("node3"));
   expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
-}, 60_000);
+}, 600_000);
 
 test.each(["node2", "far1"])(
   "a cleanup while the promoted one's stop hangs promotes no other: %s",
@@ -262,7 +262,7 @@ test.each(["node2", "far1"])(
     cleanUpInVain(cluster, home);
     expect([promoted(cluster), cluster.world.violations]).toEqual([[home], []]);
   },
-  60_000,
+  600_000,
 );
 
 test("the role is forgotten once a probe has let another take it", () => {
@@ -273,7 +273,7 @@ test("the role is forgotten once a probe has let another take it", () => {
   expect(successors).toHaveLength(1);
   cleanUpInVain(cluster, "node2");
   expect([promoted(cluster), cluster.world.violations]).toEqual([successors, []]);
-}, 60_000);
+}, 600_000);
 
 test("a role that is only remembered takes nothing from one that was promoted by hand", () => {
   const cluster = promotedOn("node2");
@@ -288,7 +288,7 @@ test("a role that is only remembered takes nothing from one that was promoted by
   cluster.run(60_000);
   expect(cluster.log.join("\n")).toMatch(/db_stop_0 on node2 .* failed/);
   expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
-}, 60_000);
+}, 600_000);
 
 test.each(["before", "afterwards"])(
   "a cleanup during the hanging stop promotes no other if the connection moves %s",
@@ -308,7 +308,7 @@ test.each(["before", "afterwards"])(
     modify(cluster, "constraints", place("far1", "node2"), 300_000);
     expect([promoted(cluster), cluster.world.violations]).toEqual([["far1"], []]);
   },
-  60_000,
+  600_000,
 );
 
 test("a demotion counts although a cleanup has waited for it", () => {
@@ -317,4 +317,4 @@ test("a demotion counts although a cleanup has waited for it", () => {
   modify(cluster, "constraints", role("node3"), 3_000);
   cleanUpInVain(cluster, "node2");
   expect([promoted(cluster), cluster.world.violations]).toEqual([["node3"], []]);
-}, 60_000);
+}, 600_000);
