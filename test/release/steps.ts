@@ -71,8 +71,10 @@ const ON_THE_HOST: Step[] = [
   })),
   { name: "fuzzing", command: "npm run --silent fuzz -- --seconds 120" },
   { name: "simulation", command: "npm run --silent sim -- --all-modes --fresh 300" },
-  { name: "soak", command: "bun test/bench/soak.ts 15" },
 ];
+
+/** In a shorter run the daemons are still warming up, which cannot be told from a leak. It mostly waits. */
+const SOAK: Step = { name: "soak", command: `MUSTER_DIST=${PACKAGED} bun test/bench/soak.ts 60` };
 
 /** Their results do not depend on time, so they give way to the others. */
 const COMPUTED: Step[] = [
@@ -117,4 +119,4 @@ const OF_PACKAGES: Step[] = [
 ];
 
 /** The queues run beside each other, because the steps on machines mostly wait. */
-export const QUEUES: Step[][] = [ON_THE_HOST, COMPUTED, ON_DEBIAN_13, OF_PACKAGES];
+export const QUEUES: Step[][] = [ON_THE_HOST, [SOAK], COMPUTED, ON_DEBIAN_13, OF_PACKAGES];
