@@ -25,6 +25,23 @@ const LIMIT_MS = 6 * 3_600_000;
 /** Stamps of who changed a CIB and when, which no two runs share. */
 const STAMPS = ["cib-last-written", "update-origin", "update-client", "update-user"];
 
+/** Lines for which the root's pcs 0.12.0 is no measure: muster's exit code, and a part of its output. */
+const OWN_ANSWERS: Record<string, [code: number, prints: string]> = {
+  // Additions to pcs 0.12.0.
+  "pcs --version --full": [0, "pcmk.alert.config.output-formats"],
+  "pcs -- qdevice net-client destroy": [0, ""],
+  "pcs -f T --output-format=json -- alert": [0, '"path": "/usr/local/bin/alert.sh"'],
+  "pcs -f T --output-format=json -- node utilization": [0, '"name": "cpu", "value": "8"'],
+  "pcs -f T --output-format=json -- node attribute": [0, '"name": "rack", "value": "r1"'],
+  // pcs 0.12.0 sorts a set, and later versions print it in its order.
+  "pcs -f T --full -- constraint colocation": [0, "Resources: 'vip', 'bare'"],
+  "pcs -f T --full -- constraint order": [0, "Resources: 'vip', 'bare'"],
+  "pcs -f T --full -- constraint ticket": [0, "Resources: 'vip', 'g1'"],
+  // The root has neither corosync-qnetd nor sbd.
+  "pcs --force -- qdevice destroy net": [0, "configuration files removed"],
+  "sbd -d /dev/nonexistent dump": [1, "NOT dumped"],
+};
+
 function lines(file: string): string[] {
   return readFileSync(join(scripts, file), "utf8")
     .split("\n")
@@ -129,6 +146,12 @@ function runScript(file: string): { count: number; differences: Difference[] } {
     for (const root of roots) mkdirSync(join(root.path, FOLDER));
     for (const line of all) {
       const ran = runLine(ours, line);
+      const own = OWN_ANSWERS[line];
+      if (own !== undefined) {
+        const { code, stdout, stderr } = ran.outcome;
+        expect([code, stdout + stderr], line).toEqual([own[0], expect.stringContaining(own[1])]);
+        continue;
+      }
       const difference = compare(line, runLine(original, inTodaysSyntax(line, ran)), ran);
       if (difference !== null) {
         differences.push(difference);
@@ -139,7 +162,7 @@ function runScript(file: string): { count: number; differences: Difference[] } {
   } finally {
     for (const root of roots) root.close();
   }
-  return { count: all.length, differences };
+  return { count: all.filter((line) => !(line in OWN_ANSWERS)).length, differences };
 }
 
 /** At once: a whole file takes minutes. */
