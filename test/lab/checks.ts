@@ -72,7 +72,7 @@ export function choose<T extends { name: string }>(all: readonly T[], wanted: st
   return all.filter((one) => wanted.length === 0 || wanted.includes(one.name));
 }
 
-function takeDownAtExit(): void {
+export function takeDownAtExit(): void {
   if (process.env["KEEP"] === undefined) process.on("exit", () => lab("down"));
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(1));
 }

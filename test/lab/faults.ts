@@ -4,7 +4,7 @@
  * Usage: LAB_DEB=PACKAGE.deb bun run test/lab/faults.ts STACK [COUNT] [FAULT …]
  * STACK is a stack or root of the lab (local, reference, …), so any stack can be put beside ours.
  */
-import { choose, ensure } from "./checks.ts";
+import { choose, ensure, takeDownAtExit } from "./checks.ts";
 import { fencings, lab, must, on, Probe, seenTwice, until, unusable, witness } from "./machines.ts";
 import { withPackages } from "./more-packages.ts";
 import {
@@ -30,8 +30,7 @@ if (stack === "reference") delete process.env["LAB_DEB"];
 const count = /^\d+$/.test(wanted[0] ?? "") ? Number(wanted.shift()) : 3;
 const ADDRESSES = [VIP, SECOND, MASTER];
 withPackages("redis-server");
-if (process.env["KEEP"] === undefined) process.on("exit", () => lab("down"));
-for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
+takeDownAtExit();
 const nodes = await makeCluster(stack, count);
 await makeServices();
 let failed = 0;
