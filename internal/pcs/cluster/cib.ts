@@ -161,7 +161,7 @@ async function cibadmin(
   words: readonly string[],
   xml: string,
 ): Promise<ToolResult> {
-  const verbose = context.explainsRefusals ? ["--verbose"] : [];
+  const verbose = context.addsOwnAdvice ? ["--verbose"] : [];
   const before = await context.env.cib.read();
   const run = await context.env.tool(["cibadmin", ...words, "--xml-pipe", ...verbose], xml);
   if (run.code !== 0) return run;

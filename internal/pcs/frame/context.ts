@@ -161,12 +161,12 @@ export class PcsContext {
     if (!written.ok) {
       const booleans = whyInvalid(before) === null ? checkSchemaBooleans(after) : [];
       if (booleans.length > 0) throw new LibraryError(booleans);
-      const fault = this.explainsRefusals && whyInvalid(before) === null ? whyInvalid(after) : null;
+      const fault = this.addsOwnAdvice && whyInvalid(before) === null ? whyInvalid(after) : null;
       const hint = fault === null ? "" : `Hint: ${fault}`;
       throw new LibraryError(error(`Unable to update cib\n${written.error}${hint}${lastLine}`));
     }
     for (const text of newMistakes(before, after)) this.report.warning(text);
-    this.report.all(lostFencing(before, after, localNow(this.env), this.explainsRefusals));
+    this.report.all(lostFencing(before, after, localNow(this.env), this.addsOwnAdvice));
     this.forgetCib();
     this.upgradeReported = false;
   }
@@ -187,8 +187,8 @@ export class PcsContext {
     return this.env.cib.live && this.env.cib.standIn !== true;
   }
 
-  /** Programs that edit a file get the original's text of a refusal and nothing more. */
-  get explainsRefusals(): boolean {
+  /** Programs that edit a file get the original's errors and warnings, without muster's hints. */
+  get addsOwnAdvice(): boolean {
     return this.env.cib.live || this.env.user.atTerminal;
   }
 
