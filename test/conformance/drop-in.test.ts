@@ -33,13 +33,16 @@ const OWN_ANSWERS: Record<string, [code: number, prints: string]> = {
   "pcs -f T --output-format=json -- alert": [0, '"path": "/usr/local/bin/alert.sh"'],
   "pcs -f T --output-format=json -- node utilization": [0, '"name": "cpu", "value": "8"'],
   "pcs -f T --output-format=json -- node attribute": [0, '"name": "rack", "value": "r1"'],
-  // pcs 0.12.0 sorts a set, and later versions print it in its order.
-  "pcs -f T --full -- constraint colocation": [0, "Resources: 'vip', 'bare'"],
-  "pcs -f T --full -- constraint order": [0, "Resources: 'vip', 'bare'"],
-  "pcs -f T --full -- constraint ticket": [0, "Resources: 'vip', 'g1'"],
   // The root has neither corosync-qnetd nor sbd.
   "pcs --force -- qdevice destroy net": [0, "configuration files removed"],
   "sbd -d /dev/nonexistent dump": [1, "NOT dumped"],
+};
+
+/** pcs 0.12.0 sorts the members of a set. Later versions and muster print them in their order. */
+const SET_ORDERS: Record<string, [sorted: string, inOrder: string]> = {
+  "pcs -f T --full -- constraint colocation": ["'bare', 'vip'", "'vip', 'bare'"],
+  "pcs -f T --full -- constraint order": ["'bare', 'vip'", "'vip', 'bare'"],
+  "pcs -f T --full -- constraint ticket": ["'g1', 'vip'", "'vip', 'g1'"],
 };
 
 function lines(file: string): string[] {
@@ -150,9 +153,13 @@ function runScript(file: string): { count: number; differences: Difference[] } {
       if (own !== undefined) {
         const { code, stdout, stderr } = ran.outcome;
         expect([code, stdout + stderr], line).toEqual([own[0], expect.stringContaining(own[1])]);
+        expect(ran.files, line).toEqual(files(original));
         continue;
       }
-      const difference = compare(line, runLine(original, inTodaysSyntax(line, ran)), ran);
+      const real = runLine(original, inTodaysSyntax(line, ran));
+      const set = SET_ORDERS[line];
+      if (set !== undefined) real.outcome.stdout = real.outcome.stdout.replaceAll(...set);
+      const difference = compare(line, real, ran);
       if (difference !== null) {
         differences.push(difference);
         show(difference);
