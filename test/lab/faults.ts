@@ -46,8 +46,10 @@ const movedFrom = (node: string) => () => {
 
 interface Fault {
   name: string;
-  /** Whom the fencing device is to have hit; null where that may differ. */
-  fenced: (victim: string) => string[] | null;
+  /** The node that suffers the fault. By default it is the one with the address. */
+  victim?: () => string;
+  /** Whom the fencing device is to have hit. */
+  fenced: (victim: string) => string[];
   watch?: string;
   /** Where the address is to be at first on two nodes, of which node1 survives a cut (see services.ts). */
   ofTwo?: string;
@@ -87,9 +89,9 @@ const FAULTS: Fault[] = [
   },
   {
     name: "agent-hangs-in-stop",
-    fenced: () => null,
-    run: async () => {
-      const at = holderOf("moody", "node1")!;
+    victim: () => holderOf("moody", "node1")!,
+    fenced: (victim) => [`reboot ${victim}`],
+    run: async (at) => {
       must(at, "touch /run/hang-stop");
       on(other(at), "crm_resource -r moody --ban -N " + at);
       const took = await until(
@@ -98,7 +100,7 @@ const FAULTS: Fault[] = [
         90,
       );
       on(other(at), "crm_resource -r moody --clear");
-      return `elsewhere after ${took.toFixed(1)} s (stop timeout 4 s), its node fenced`;
+      return `elsewhere after ${took.toFixed(1)} s (stop timeout 4 s)`;
     },
   },
   {
@@ -165,9 +167,9 @@ const FAULTS: Fault[] = [
   },
   {
     name: "dc-killed-in-a-transition",
-    fenced: () => null,
-    run: async () => {
-      const leader = dc();
+    victim: dc,
+    fenced: (victim) => [`reboot ${victim}`],
+    run: async (leader) => {
       const from = other(leader);
       for (const i of [1, 2, 3, 4])
         must(from, `pcs resource create slow${i} ocf:pacemaker:Dummy op_sleep=2`);
@@ -222,7 +224,7 @@ for (const fault of choose(FAULTS, wanted)) {
     if (count === 2 && fault.ofTwo !== undefined) await bringTo(fault.ofTwo);
     seenTwice(nodes);
     const before = fencings().length;
-    const victim = holder();
+    const victim = (fault.victim ?? holder)();
     const node = `10.77.0.1${victim.slice(4)}`;
     const watched = fault.watch === ":80" ? `${node}:80` : (fault.watch ?? VIP);
     probe = await Probe.start(watched);
@@ -236,7 +238,7 @@ for (const fault of choose(FAULTS, wanted)) {
       .map((line) => line.replace(/^off/, "reboot"));
     const twice = seenTwice(nodes);
     const expected = fault.fenced(victim);
-    const wrong = expected !== null && expected.join() !== hit.join();
+    const wrong = expected.join() !== hit.join();
     const bad = twice.length > 0 || wrong || /[A-Z]{5}/.test(note ?? "");
     if (bad) failed++;
     const parts = [fault.name, `${watched} ${outage.toFixed(2)} s`, hit.join(", ") || "nobody"];
