@@ -45,7 +45,10 @@ for (const missing of new Set(
 await $`npm run --silent build`.quiet();
 console.log(`| step | on ${commit.slice(0, 8)} |\n|---|---|`);
 await runInTurn([BUILD]);
-await Promise.all(QUEUES.map((queue) => runInTurn(queue.filter((step) => chosen.includes(step)))));
+if (!process.exitCode)
+  await Promise.all(
+    QUEUES.map((queue) => runInTurn(queue.filter((step) => chosen.includes(step)))),
+  );
 const what = process.argv.length > 2 ? "This part of the release check" : "The release check";
 const minutes = Math.ceil(performance.now() / 60_000);
 console.log(`\n${what} has ${process.exitCode ? "FAILED" : "passed"} after ${minutes} min.`);

@@ -27,7 +27,7 @@ async function succeeds({ name, command }: Step, folder: string, log: string): P
 
 /**
  * Gives `passed in N s`, or why the step has failed. Its command finds `folder` in STEP_FOLDER. A step that has
- * passed is remembered there and not run again, unless `beforeRecord` ends the program.
+ * passed is remembered there and not run again, unless `beforeRecord` ends the program. Each attempt keeps its own log.
  */
 export async function runStep(
   step: Step,
@@ -35,11 +35,15 @@ export async function runStep(
   beforeRecord: () => Promise<void> = async () => {},
 ): Promise<{ passed: boolean; result: string }> {
   const { name, needs = [] } = step;
-  const [log, record] = [join(folder, `${name}.log`), join(folder, `${name}.passed`)];
+  const record = join(folder, `${name}.passed`);
   if (existsSync(record)) return { passed: true, result: readFileSync(record, "utf8") };
   const missing = needs.flatMap((need) => need() ?? []);
   if (missing.length > 0) return { passed: false, result: `NOT RUN: ${missing.join("; ")}` };
   mkdirSync(folder, { recursive: true });
+  const logOf = (attempt: number): string => join(folder, `${name}.${attempt}.log`);
+  let attempt = 1;
+  while (existsSync(logOf(attempt))) attempt++;
+  const log = logOf(attempt);
   const begunMs = performance.now();
   const success = await succeeds(step, folder, log);
   const time = `${Math.round((performance.now() - begunMs) / 1000)} s`;
@@ -47,7 +51,7 @@ export async function runStep(
   if (SKIP.test(readFileSync(log, "utf8")))
     return { passed: false, result: `FAILED, because a part was left out: see ${log}` };
   await beforeRecord();
-  const result = `passed in ${time}`;
+  const result = `passed in ${time}${attempt > 1 ? `, at attempt ${attempt}` : ""}`;
   writeFileSync(record, result);
   return { passed: true, result };
 }

@@ -23,6 +23,16 @@ const clusterUser: Need = () =>
   Bun.spawnSync(["getent", "passwd", "hacluster"]).success ? null : "the user hacluster must exist";
 const programs = (...names: string[]): Need[] =>
   names.map((name) => () => (Bun.which(name) === null ? `${name} must be installed` : null));
+const libraries = (...names: string[]): Need[] =>
+  names.map(
+    (name) => () =>
+      Bun.spawnSync(["/sbin/ldconfig", "-p"]).stdout.includes(name)
+        ? null
+        : `the library ${name} must be installed`,
+  );
+
+/** Each commit has seeds of its own, and a step that is repeated meets the same ones. */
+const FIRST_SEED = "$((16#$(git rev-parse HEAD | cut -c1-7)))";
 
 /** The folder dist of a release, which is built at its first use. */
 const released = (version: string): string =>
@@ -56,6 +66,7 @@ const withOriginals = (name: string, command: string): Step => ({
     unusable,
     clusterUser,
     ...programs("chromium", "xmllint", "bzip2", "nft", "cc", "ping", "promtool", "pk12util"),
+    ...libraries("liblzo2.so.2", "liblz4.so.1"),
   ],
 });
 
@@ -69,8 +80,11 @@ const ON_THE_HOST: Step[] = [
     command: `OLD=${released(version)} BIN=dist test/upgrade/recorded-promises.sh`,
     needs: [shared],
   })),
-  { name: "fuzzing", command: "npm run --silent fuzz -- --seconds 120" },
-  { name: "simulation", command: "npm run --silent sim -- --all-modes --fresh 300" },
+  { name: "fuzzing", command: `npm run --silent fuzz -- --seconds 120 --seed ${FIRST_SEED}` },
+  {
+    name: "simulation",
+    command: `npm run --silent sim -- --all-modes --seeds 100 --from ${FIRST_SEED}`,
+  },
 ];
 
 /** In a shorter run the daemons are still warming up, which cannot be told from a leak. It mostly waits. */
@@ -99,12 +113,16 @@ const ON_DEBIAN_13: Step[] = [
   inLab("init", "init local"),
   inLab("database", "database local database"),
   inLab("rolling", "rolling"),
+  inLab(
+    "mixed-versions",
+    `rolling upgrade ${LAST_RELEASE}/packages/muster_*_$(dpkg --print-architecture).deb`,
+  ),
 ];
 
 /** Those that share a root stay in one queue, since the first to need it builds it. */
 const OF_PACKAGES: Step[] = [
   ...["debian-12", "debian-11", "units"].map((name) => onPlatform(name)),
-  onPlatform("old-glibc", "", ...programs("micromamba", "nm")),
+  onPlatform("old-glibc", "", ...programs("micromamba", "nm"), ...libraries("libcpg.so.4")),
   onPlatform("package-managers", `${LAST_RELEASE}/packages/muster-[0-9]*.rpm`),
   ...VERSIONS.map((version) => ({
     name: `upgrade-${version}`,

@@ -17,3 +17,10 @@ test("a step of the release check fails by its exit code, a skip or a missing pr
   ]).toEqual([false, false, false, false]);
   expect([await passes("true"), await passes("false")]).toEqual([true, true]);
 });
+
+test("a step that passes when it is repeated says so, and the failure's log stays", async () => {
+  await runStep({ name: "again", command: "echo the cause; false" }, folder);
+  const { result } = await runStep({ name: "again", command: "true" }, folder);
+  expect(result).toMatch(/^passed in \d+ s, at attempt 2$/);
+  expect(await Bun.file(`${folder}/again.1.log`).text()).toBe("the cause\n");
+});
