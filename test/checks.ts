@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CHECKS } from "../internal/check/mod.ts";
-import { FINDINGS, type FindingKind, finding } from "../internal/overview/mod.ts";
+import { FINDINGS } from "../internal/overview/mod.ts";
 
 export const PAGE = join(import.meta.dir, "../packaging/docs/checks.md");
 
@@ -12,28 +12,37 @@ These are the kinds of finding that [\`muster check\`](check.md) and the page re
 colon and its subject if it has one. A number such as L2 names an entry of the [known limits](known-limits.md).
 `;
 
+const STATE_HEAD = `## The present state
+
+\`muster status\` explains each of these findings when it occurs.
+`;
+
+const LABELS = { critical: "Critical", warning: "Warnings", notice: "Notices" };
+
 export function generatedPage(): string {
-  const checks = Object.entries(CHECKS).map(([heading, all]) =>
-    section(
-      heading,
+  const checks = Object.entries(CHECKS).flatMap(([heading, all]) => [
+    `## ${heading}\n`,
+    ...bySeverity(
       all.map(({ id, severity, title, limit }) => [
-        id,
         severity,
-        limit ? `${title} (L${limit})` : title,
+        `* \`${id}\`: ${title}${limit ? ` (L${limit})` : ""}`,
       ]),
+      "\n",
     ),
-  );
-  const states = Object.entries(FINDINGS).map(([kind, [severity]]) => [
-    kind,
-    severity,
-    finding(kind as FindingKind, "NAME").text,
   ]);
-  return [HEAD, ...checks, section("The present state", states)].join("\n");
+  const states = bySeverity(
+    Object.entries(FINDINGS).map(([kind, [severity]]) => [severity, `\`${kind}\``]),
+    ", ",
+  );
+  return [HEAD, ...checks, STATE_HEAD, ...states].join("\n");
 }
 
-function section(heading: string, rows: string[][]): string {
-  const lines = rows.map(([kind, severity, text]) => `| \`${kind}\` | ${severity} | ${text} |\n`);
-  return `## ${heading}\n\n| kind | severity | what is found |\n|---|---|---|\n${lines.join("")}`;
+/** One labelled paragraph for each severity that has entries, the gravest first. */
+function bySeverity(entries: [keyof typeof LABELS, string][], separator: string): string[] {
+  return Object.entries(LABELS).flatMap(([wanted, label]) => {
+    const texts = entries.filter(([severity]) => severity === wanted).map(([, text]) => text);
+    return texts.length === 0 ? [] : [`${label}:\n\n${texts.join(separator)}\n`];
+  });
 }
 
 if (import.meta.main) writeFileSync(PAGE, generatedPage());
