@@ -40,6 +40,13 @@ pcs constraint order promote db-clone then shop; pcs node attribute node1 site=n
 pcs alert create id=notify path=muster:incidents; pcs alert recipient add notify value=$WEBHOOK
 muster check --acknowledge no-stickiness --reason 'moves are cheap'`;
 
+/** These must fail, each with the exit code that it had. */
+const REFUSED = [
+  "muster apply changed.yaml >/dev/null",
+  "muster apply changed.yaml --yes --if-version 0.1 >/dev/null",
+  "muster apply broken.yaml --yes >/dev/null",
+  "muster check --file missing.xml >/dev/null",
+];
 /** The text must stay, and so must the exit code. */
 const TEXTS = [
   "muster export",
@@ -48,10 +55,7 @@ const TEXTS = [
   "muster diff exported.yaml --prune >/dev/null",
   "muster diff with-state.yaml --prune >/dev/null",
   "muster apply exported.yaml --prune --yes --wait >/dev/null",
-  "muster apply changed.yaml >/dev/null",
-  "muster apply changed.yaml --yes --if-version 0.1 >/dev/null",
-  "muster apply broken.yaml --yes >/dev/null",
-  "muster check --file missing.xml >/dev/null",
+  ...REFUSED,
   "muster check --json | grep -o 'moves are cheap'",
   "corosync-quorumtool -s | grep -E '^(Total votes|Flags)'",
   "sha256sum $(find $MUSTER_SANDBOX/*/etc/corosync/q* -type f | sort)",
@@ -167,10 +171,18 @@ function changedLines(old: string[], now: string[]): string[] {
   return at < 0 ? [] : [`line ${at + 1} was: ${old[at]}`, `and is now: ${now[at]}`];
 }
 
+/** Otherwise a command that fails in both versions would count as kept. */
+function endsAsIntended(what: string, { code }: Answer): boolean {
+  if (REFUSED.includes(what)) return code !== 0;
+  const showsDifference = DATA.includes(what) && what.includes("muster diff");
+  return code === (showsDifference ? 2 : 0);
+}
+
 function differences(what: string, old: Answer, now: Answer): string[] {
+  if (!endsAsIntended(what, old))
+    return [`the release itself has an unexpected exit code: ${old.stdout}${old.stderr}`];
   if (old.code !== now.code) return [`exit code ${old.code}, now ${now.code}: ${now.stderr}`];
-  if (TEXTS.includes(what) || old.stdout === "")
-    return changedLines(old.stdout.split("\n"), now.stdout.split("\n"));
+  if (TEXTS.includes(what)) return changedLines(old.stdout.split("\n"), now.stdout.split("\n"));
   return fieldsLostSince(JSON.parse(old.stdout), JSON.parse(now.stdout));
 }
 
