@@ -74,6 +74,15 @@ const ON_THE_HOST: Step[] = [
   { name: "style", command: "npm run --silent check" },
   withOriginals("tests", "npm test"),
   withOriginals("long-tests", "npm run --silent test:long"),
+  {
+    name: "older-rings",
+    command: VERSIONS.slice(1)
+      .map(
+        (version) =>
+          `MUSTER_RELEASED=${released(version)}/muster bun test ./test/ring/upgrade.test.ts`,
+      )
+      .join("\n"),
+  },
   { name: "promises-of-additions", command: "bun test/upgrade/promises.ts" },
   ...VERSIONS.map((version) => ({
     name: `promises-${version}`,

@@ -1,4 +1,4 @@
-/** One ring of this build and of the release before, whose executable MUSTER_RELEASED names. */
+/** One ring of this build and of an earlier release, whose executable MUSTER_RELEASED names. */
 import { expect, test } from "bun:test";
 import { atRest, Rings, type RingsOptions } from "./rings.ts";
 
@@ -8,12 +8,12 @@ if (released === undefined) console.log("a ring of two releases needs MUSTER_REL
 const port = (link: number): string =>
   `interface {\nringnumber: ${link}\nmcastport: ${5500 + 2 * link}\n}\n`;
 
-/** The edits are those of `muster migrate`, made without a reload. */
+/** Only 0.1.0 read these settings differently from Corosync. `muster migrate` rewrites them for it, without a reload. */
 test.skipIf(released === undefined).each<[string, string, Partial<RingsOptions>]>([
   ["secauth: yes", "secauth: on", { transport: "knet", totem: "secauth: yes" }],
   ["ringnumber", "linknumber", { transport: "knet", links: 2, totem: port(0) + port(1) }],
 ])(
-  "node by node, with %p made %p",
+  "node by node, with %p, which for 0.1.0 is made %p",
   async (from, to, options) => {
     const rings = new Rings({ net: 100, count: 3, ...options });
     try {
@@ -22,7 +22,8 @@ test.skipIf(released === undefined).each<[string, string, Partial<RingsOptions>]
       const members = (count: number): Promise<void> =>
         client.until(() => client.quorum?.members.length === count, 60_000);
       await members(3);
-      rings.edit((text) => text.replaceAll(from, to));
+      if (Bun.spawnSync([released!, "--version"]).stdout.includes("0.1.0"))
+        rings.edit((text) => text.replaceAll(from, to));
       for (const node of [2, 3]) {
         await rings.kill(node, "SIGTERM");
         await members(2);
