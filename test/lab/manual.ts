@@ -53,13 +53,15 @@ function answers(address: string): Promise<number> {
 /** What install.md and two-nodes.md have in common. The last node is the one that is fenced and crashed. */
 function firstCluster(nodes: string[]): Record<string, Rule> {
   install(nodes, "/usr/sbin/sendmail", "#!/bin/sh\ncat >>/tmp/mail\n");
+  // Both guides wait for the fenced node, and go on with different commands.
+  const rejoined = (): Promise<number> => Bun.sleep(12_000).then(() => online(nodes));
   return {
     apt: INSTALLED,
     passwd: PASSWORD,
     "systemctl enable": { nodes: THREE },
-    "systemctl disable": { nodes },
+    "systemctl disable": { nodes, before: rejoined },
     "pcs host auth": AUTH,
-    "pcs resource defaults": { before: () => Bun.sleep(12_000).then(() => online(nodes)) },
+    "pcs resource defaults": { before: rejoined },
     "pcs resource move": {
       before: () => on("node1", "crm_resource --wait; pcs resource move web node1"),
     },
