@@ -10,10 +10,14 @@ const running = new Set<Bun.Subprocess>();
 
 /** Ends the steps that still run, with all that they have started. */
 export function endSteps(): void {
-  for (const step of running) step.kill();
+  for (const step of running) {
+    // `timeout` would send the signal twice, and the second one can kill the command that cleans up.
+    step.kill("SIGKILL");
+    process.kill(-step.pid, "SIGTERM");
+  }
 }
 
-/** `timeout` gives the command a process group, and passes a signal on to all of it. Each step has a lab of its own. */
+/** `timeout` gives the command a process group. Each step has a lab of its own. */
 async function succeeds({ name, command }: Step, folder: string, log: string): Promise<boolean> {
   const step = Bun.spawn(
     ["timeout", STEP_LIMIT, "bash", "-ec", `exec >"$0" 2>&1; ${command}`, log],
