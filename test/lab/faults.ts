@@ -175,11 +175,12 @@ const FAULTS: Fault[] = [
         must(from, `pcs resource create slow${i} ocf:pacemaker:Dummy op_sleep=2`);
       lab("kill", leader);
       await until("a new DC", () => on(from, "crmadmin -D").out.includes("node"), 60);
-      await until(
-        "all four run",
-        () => [1, 2, 3, 4].every((i) => ![null, leader].includes(holderOf(`slow${i}`, from))),
-        90,
-      );
+      // The former DC may be back in time to get one of them.
+      const runs = (i: number): boolean => {
+        const node = holderOf(`slow${i}`, from);
+        return node !== null && on(node, `test -e /run/Dummy-slow${i}.state`).ok;
+      };
+      await until("all four run", () => [1, 2, 3, 4].every(runs), 90);
       for (const i of [1, 2, 3, 4]) on(from, `pcs resource delete slow${i}`);
       return `the DC was ${leader}`;
     },
