@@ -68,13 +68,13 @@ export class Checkers {
     this.#truth = new HistoryTruth(cluster, fail);
     this.#limits = new Limits(cluster, fail);
     this.#quorum = new QuorumWatch(cluster, fail);
-    this.#fencing = new FencingWatch(cluster, fail);
+    this.#fencing = new FencingWatch(cluster, fail, this.knownLimits);
     this.#operations = new OperationWatch(cluster, fail);
     watchLosses(cluster, fail);
     watchParameters(cluster, fail);
     cluster.onCleanup = (resource, node) => this.#failCounts.cleared(resource, node);
     cluster.world.listeners.push((deed) => this.#deed(deed));
-    cluster.onLeft = (machine) => this.#left(machine);
+    cluster.onLeft.push((machine) => this.#left(machine));
     cluster.onConfirmed.push((target, action) => {
       if (action !== "on") this.#forget(target);
     });

@@ -86,7 +86,7 @@ export class SimulatedCluster {
   /** Told when an engine has ended for good, as one does that hears of its own fencing. */
   readonly onGaveUp: ((machine: Machine) => void)[] = [];
   /** Told when an engine left in order: it says that all its services are stopped. */
-  onLeft: ((machine: Machine) => void) | null = null;
+  readonly onLeft: ((machine: Machine) => void)[] = [];
   /** Told when somebody has the failures of a resource on a node forgotten. */
   onCleanup: ((resource: string, node: string) => void) | null = null;
   /** Carries what engines send to remote nodes, where there are any. */
@@ -140,7 +140,9 @@ export class SimulatedCluster {
       fenceAgent: this.powerStatus && POWER_AGENT,
       expel: (nodeId) => this.queue.after(EXPEL_MS, () => this.machines[nodeId - 1]?.stopRing()),
       reset: (machine) => this.#reset(machine),
-      left: (machine) => this.onLeft?.(machine),
+      left: (machine) => {
+        for (const listener of this.onLeft) listener(machine);
+      },
       remote: (machine, effect) => this.onRemote?.(machine, effect),
       gaveUp: (machine) => {
         for (const tell of this.onGaveUp) tell(machine);

@@ -14,14 +14,19 @@ export class FencingWatch {
   readonly #cluster: SimulatedCluster;
   readonly #fail: (text: string) => void;
   readonly #health: Health;
+  readonly #knownLimits: string[];
+  /** For each node, the engines that missed its last shutdown, because they counted as fenced and were cut off. */
+  readonly #missedShutdown = new Map<string, Machine["engine"][]>();
 
-  constructor(cluster: SimulatedCluster, fail: (text: string) => void) {
+  constructor(cluster: SimulatedCluster, fail: (text: string) => void, knownLimits: string[]) {
+    this.#knownLimits = knownLimits;
     this.#cluster = cluster;
     this.#fail = fail;
     this.#health = new Health(cluster);
     cluster.devices.onActing.push((order, orphaned) => this.#acting(order, orphaned));
     cluster.onReset.push(({ name }) => this.#judge(name, "its watchdog"));
     cluster.onReset.push((machine) => this.#judgeWithDisks(machine));
+    cluster.onLeft.push((machine) => this.#left(machine));
     cluster.onGaveUp.push((machine) => this.#gaveUp(machine));
   }
 
@@ -32,18 +37,56 @@ export class FencingWatch {
 
   #acting({ action, target, by }: FenceOrder, orphaned: boolean): void {
     if (action === "on") return;
-    this.#judge(target, by);
+    this.#judge(target, by, this.#unawareOfShutdown(target, by));
     const { fenced, twoNode } = this.#cluster;
     const last = fenced.at(-1);
     // One from before the power was lost belongs to an earlier life.
     const recent = last !== undefined && last.atMs >= this.#cluster.machine(by).offMs;
-    if (twoNode && orphaned && recent && last.target === by && last.by === target) {
-      this.#fail(`both sides were fenced: ${by} and ${target}, each by the other`);
-    }
+    if (twoNode && orphaned && recent && last.target === by && last.by === target)
+      this.#bothFenced(this.#cluster.machine(by), this.#cluster.machine(target));
   }
 
-  #judge(target: string, by: string): void {
-    if (this.#health.healthy(target)) this.#fail(`a healthy node was fenced: ${target} by ${by}`);
+  /** `first` has just lost its power, and `second` is about to. */
+  #bothFenced(first: Machine, second: Machine): void {
+    const { powerStatus } = this.#cluster;
+    const text = `both sides were fenced: ${first.name} and ${second.name}, each by the other`;
+    if (
+      powerStatus?.wasWronglyOff(first.name, first.lives - 1) ||
+      powerStatus?.wasWronglyOff(second.name, second.lives)
+    )
+      this.#knownLimits.push(`L103, a device reported a running node as off: ${text}`);
+    else this.#fail(text);
+  }
+
+  #judge(target: string, by: string, unaware?: Machine): void {
+    if (!this.#health.healthy(target)) return;
+    const text = `a healthy node was fenced: ${target} by ${by}`;
+    if (unaware === undefined) return this.#fail(text);
+    this.#knownLimits.push(
+      `L106, ${unaware.name} survived its fencing and missed a shutdown: ${text}`,
+    );
+  }
+
+  #left({ name, nodeId }: Machine): void {
+    const { machines, ring, world } = this.#cluster;
+    const absent = machines.filter(
+      (other) => world.undead.has(other.name) && !ring.reaches(other.nodeId, nodeId),
+    );
+    this.#missedShutdown.set(
+      name,
+      absent.flatMap(({ engine }) => engine ?? []),
+    );
+  }
+
+  /** A node on the side of `by` whose status still has the stopped `target` as lost. */
+  #unawareOfShutdown(target: string, by: string): Machine | undefined {
+    const cluster = this.#cluster;
+    if (cluster.machine(target).engine !== null) return undefined;
+    return cluster.machines.find(
+      ({ engine, nodeId }) =>
+        this.#missedShutdown.get(target)?.includes(engine) &&
+        cluster.ring.reaches(nodeId, cluster.machine(by).nodeId),
+    );
   }
 
   /** Whatever becomes of its quorum or its engine, only a pill takes a node that has its disks. */

@@ -31,6 +31,8 @@ export class PowerStatus {
   /** The last "on" about each node, and how often the node had lost power by then. */
   readonly #lastOn = new Map<string, { atMs: number; lives: number }>();
   readonly #misreported = new Set<string>();
+  /** For each node whose device last gave a wrong "off", how often the node had lost power by then. */
+  readonly #wronglyOff = new Map<string, number>();
 
   constructor(cluster: SimulatedCluster) {
     this.#cluster = cluster;
@@ -46,6 +48,11 @@ export class PowerStatus {
    */
   takeMisreport(node: string): boolean {
     return this.#misreported.delete(node);
+  }
+
+  /** Whether the last answer about the node was such a wrong "off", given in this life of its machine. */
+  wasWronglyOff(node: string, life: number): boolean {
+    return this.#wronglyOff.get(node) === life;
   }
 
   /** Calls back with the agent's exit code, null when it was timed out. */
@@ -73,6 +80,7 @@ export class PowerStatus {
     const { nowMs } = cluster.queue;
     if (state === "on") {
       this.#lastOn.set(target, { atMs: nowMs, lives });
+      this.#wronglyOff.delete(target);
       return 0;
     }
     const on = this.#lastOn.get(target);
@@ -80,6 +88,7 @@ export class PowerStatus {
     if (powered && recent && !cluster.ring.reaches(cluster.machine(by).nodeId, nodeId)) {
       cluster.note(by, "device", `says that ${target} has no power, which is wrong`);
       this.#misreported.add(target);
+      this.#wronglyOff.set(target, lives);
     }
     return IS_OFF;
   }

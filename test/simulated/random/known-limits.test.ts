@@ -1,0 +1,78 @@
+import { expect, setDefaultTimeout, test } from "bun:test";
+import { COMMAND_NAMES, parseScript, type RunOptions, simulate } from "../../simulator/mod.ts";
+
+setDefaultTimeout(120_000);
+
+const MISWIRED = "at 30727: power-device node4 miswired off for 6177";
+
+/** node4 is cut off and node6 reboots while all nodes are stopped. */
+function stopDuringFaults(device: string, more: Partial<RunOptions> = {}) {
+  const lines = [
+    "seed 21550308",
+    "reboot 8000",
+    "watchdog 15000",
+    "power-check",
+    "at 30420: power-off node6 for 26759",
+    device,
+    "at 34074: cut node4 | node1 node2 node3 node5 node6 node7 node8 node9 for 1879",
+    "at 34388: stop-cluster all for 70000",
+    // All faults are repaired a second after the last step.
+    "at 45000: set-property",
+    "at 50000: end",
+  ];
+  const script = parseScript(lines.join("\n"), COMMAND_NAMES);
+  return simulate({ seed: script.seed, powerCheck: true, script, ...more });
+}
+
+test("L106 is named when a node that survived its fencing has missed the others' shutdown", () => {
+  const { violations, knownLimits } = stopDuringFaults(MISWIRED);
+  expect(violations).toEqual([]);
+  expect(knownLimits[0]).toMatch(/^L106, node4 .*a healthy node was fenced/);
+});
+
+test("with a fence device that works, the same faults cost no healthy node", () => {
+  expect(stopDuringFaults("")).toMatchObject({ violations: [], knownLimits: [] });
+});
+
+test("L106 does not excuse the reset of a stopped node by its own watchdog", () => {
+  const { violations } = stopDuringFaults(MISWIRED, {
+    sabotage: (cluster) =>
+      cluster.queue.after(37_000 - cluster.elapsedMs, () => {
+        for (const listener of cluster.onReset) listener(cluster.machine("node9"));
+      }),
+  });
+  expect(violations).toEqual([expect.stringContaining("node9 by its watchdog")]);
+});
+
+function splitPair(...steps: string[]) {
+  const lines = [
+    "seed 6000038",
+    "reboot 7000",
+    "two-node",
+    "power-check",
+    ...steps,
+    "at 300000: end",
+  ];
+  const script = parseScript(lines.join("\n"), COMMAND_NAMES);
+  return simulate({ seed: script.seed, powerCheck: true, script });
+}
+
+const WRONG_OFF = [
+  "at 60000: power-device node1 stale off for 4000",
+  "at 62000: cut node1 | node2 for 2000",
+];
+
+test("L103 is named when a wrong 'off' lets both nodes of a pair fence", () => {
+  const { violations, knownLimits } = splitPair(...WRONG_OFF);
+  expect(violations).toEqual([]);
+  expect(knownLimits).toEqual([expect.stringMatching(/^L103, .*both sides were fenced/)]);
+});
+
+test("L103 does not excuse the same outcome at a later time", () => {
+  const { violations } = splitPair(
+    ...WRONG_OFF,
+    "at 200000: cut node1 | node2 for 2000",
+    "at 200100: fence node1",
+  );
+  expect(violations).toEqual([expect.stringMatching(/^200\.\d+ both sides were fenced/)]);
+});
