@@ -13,7 +13,11 @@ export function endSteps(): void {
   for (const step of running) {
     // `timeout` would send the signal twice, and the second one can kill the command that cleans up.
     step.kill("SIGKILL");
-    process.kill(-step.pid, "SIGTERM");
+    try {
+      process.kill(-step.pid, "SIGTERM");
+    } catch {
+      // The step has just ended by itself.
+    }
   }
 }
 
