@@ -117,6 +117,7 @@ const FAULTS: Fault[] = [
     run: async (victim) => {
       lab("freeze", victim);
       await until("moved", movedFrom(victim), 60);
+      return "only its processes stop, so it answers pings until it is fenced";
     },
   },
   {

@@ -54,7 +54,8 @@ function answers(address: string): Promise<number> {
 function firstCluster(nodes: string[]): Record<string, Rule> {
   install(nodes, "/usr/sbin/sendmail", "#!/bin/sh\ncat >>/tmp/mail\n");
   // Both guides wait for the fenced node, and go on with different commands.
-  const rejoined = (): Promise<number> => Bun.sleep(12_000).then(() => online(nodes));
+  let waiting: Promise<number> | undefined;
+  const rejoined = (): Promise<number> => (waiting ??= Bun.sleep(12_000).then(() => online(nodes)));
   return {
     apt: INSTALLED,
     passwd: PASSWORD,
