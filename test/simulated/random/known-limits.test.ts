@@ -16,7 +16,7 @@ function stopDuringFaults(device: string, more: Partial<RunOptions> = {}) {
     device,
     "at 34074: cut node4 | node1 node2 node3 node5 node6 node7 node8 node9 for 1879",
     "at 34388: stop-cluster all for 70000",
-    // All faults are repaired a second after the last step.
+    // With an even seed, all faults are repaired a second after the last step.
     "at 45000: set-property",
     "at 50000: end",
   ];
