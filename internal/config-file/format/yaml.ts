@@ -29,7 +29,16 @@ const ADVICE: Partial<Record<YAMLError["code"], string>> = {
   BLOCK_AS_IMPLICIT_KEY:
     "check the indentation of this line and the next, and put a value that contains ': ' in quotes",
   TAG_RESOLVE_FAILED: "tags are not supported; put a value that begins with '!' in quotes",
+  MULTILINE_IMPLICIT_KEY: "expected 'key: value' on this line, with a space after the colon",
 };
+const NO_BREAK_SPACE = "this line has a no-break space; replace it with a plain space";
+
+/** The parser does not name what comes along when a text is copied from a web page. */
+function adviceFor({ code, message }: YAMLError, line: string): string {
+  if (/^\s*```/.test(line)) return "this line is a Markdown code fence; delete it";
+  if (/(^[ -]*|:)\u00a0/.test(line)) return NO_BREAK_SPACE;
+  return ADVICE[code] ?? message;
+}
 
 export function parseYaml(text: string): Result<ParsedYaml, Remark[]> {
   const lineCounter = new LineCounter();
@@ -50,8 +59,10 @@ export function parseYaml(text: string): Result<ParsedYaml, Remark[]> {
   });
   // What follows the first syntax error is mostly its consequence.
   const [fault] = [...document.errors, ...document.warnings];
-  if (fault !== undefined)
-    return err([refusal(lineAt(fault.pos[0]), ADVICE[fault.code] ?? fault.message)]);
+  if (fault !== undefined) {
+    const line = lineAt(fault.pos[0]);
+    return err([refusal(line, adviceFor(fault, text.split("\n")[line - 1] ?? ""))]);
+  }
   const mistakes = checkNodes(document, (node) => lineAt(node.range?.[0] ?? 0));
   if (mistakes.length > 0) return err(mistakes.map(([line, message]) => refusal(line, message)));
   try {
@@ -121,8 +132,7 @@ function* keyMistakes(
     const first = seen.get(name);
     if (first !== undefined) yield [lineOf(key), `'${name}' is already set in line ${first}`];
     else if (name === "__proto__") yield [lineOf(key), `'${name}' cannot be used as a name`];
-    else if (name.includes("\u00a0"))
-      yield [lineOf(key), "this line has a no-break space; replace it with a plain space"];
+    else if (name.includes("\u00a0")) yield [lineOf(key), NO_BREAK_SPACE];
     seen.set(name, first ?? lineOf(key));
   }
 }
