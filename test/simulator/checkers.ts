@@ -43,8 +43,6 @@ interface Seen {
  */
 export class Checkers {
   readonly violations: string[] = [];
-  /** What went wrong for a cause that the manual lists among the known limits. */
-  readonly knownLimits: string[] = [];
   #cluster: SimulatedCluster;
   /** Where a resource was started and nobody has shown since that it is gone: `NODE/RESOURCE`. */
   #held = new Set<string>();
@@ -68,7 +66,7 @@ export class Checkers {
     this.#truth = new HistoryTruth(cluster, fail);
     this.#limits = new Limits(cluster, fail);
     this.#quorum = new QuorumWatch(cluster, fail);
-    this.#fencing = new FencingWatch(cluster, fail, this.knownLimits);
+    this.#fencing = new FencingWatch(cluster, fail);
     this.#operations = new OperationWatch(cluster, fail);
     watchLosses(cluster, fail);
     watchParameters(cluster, fail);
@@ -78,9 +76,7 @@ export class Checkers {
     cluster.onConfirmed.push((target, action) => {
       if (action !== "on") this.#forget(target);
     });
-    const votes =
-      cluster.quorumDevices &&
-      new VoteWatch(cluster, cluster.quorumDevices, fail, this.knownLimits);
+    const votes = cluster.quorumDevices && new VoteWatch(cluster, cluster.quorumDevices, fail);
     const before = cluster.queue.afterEach;
     cluster.queue.afterEach = () => {
       before?.();
@@ -151,7 +147,7 @@ export class Checkers {
     if (running.length === 0) return;
     const text = `${name} leaves with ${running.join(", ")} running`;
     if (configuration?.first("resources")?.elements().length !== 0) return this.fail(text);
-    this.knownLimits.push(`L9, the configuration was erased: ${text}`);
+    this.#cluster.knownLimits.push(`L9, the configuration was erased: ${text}`);
     for (const resource of running) world.deceived.add(resource);
   }
 

@@ -79,6 +79,8 @@ export class SimulatedCluster {
   readonly onConfirmed: ((target: string, action: string) => void)[] = [];
   /** Told when a fencing device has done its work. */
   readonly onFenced: ((target: string, by: string, action: string) => void)[] = [];
+  /** What went wrong for a cause that the manual lists among the known limits. */
+  readonly knownLimits: string[] = [];
   /** Told of each line of the log. */
   readonly onNote: ((who: string, text: string) => void)[] = [];
   /** Told before a watchdog resets its machine. */

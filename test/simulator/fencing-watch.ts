@@ -14,12 +14,10 @@ export class FencingWatch {
   readonly #cluster: SimulatedCluster;
   readonly #fail: (text: string) => void;
   readonly #health: Health;
-  readonly #knownLimits: string[];
   /** For each node, the engines that missed its last shutdown, because they counted as fenced and were cut off. */
   readonly #missedShutdown = new Map<string, Machine["engine"][]>();
 
-  constructor(cluster: SimulatedCluster, fail: (text: string) => void, knownLimits: string[]) {
-    this.#knownLimits = knownLimits;
+  constructor(cluster: SimulatedCluster, fail: (text: string) => void) {
     this.#cluster = cluster;
     this.#fail = fail;
     this.#health = new Health(cluster);
@@ -54,7 +52,7 @@ export class FencingWatch {
       powerStatus?.wasWronglyOff(first.name, first.lives - 1) ||
       powerStatus?.wasWronglyOff(second.name, second.lives)
     )
-      this.#knownLimits.push(`L103, a device reported a running node as off: ${text}`);
+      this.#cluster.knownLimits.push(`L103, a device reported a running node as off: ${text}`);
     else this.#fail(text);
   }
 
@@ -62,7 +60,7 @@ export class FencingWatch {
     if (!this.#health.healthy(target)) return;
     const text = `a healthy node was fenced: ${target} by ${by}`;
     if (unaware === undefined) return this.#fail(text);
-    this.#knownLimits.push(
+    this.#cluster.knownLimits.push(
       `L106, ${unaware.name} survived its fencing and missed a shutdown: ${text}`,
     );
   }

@@ -99,6 +99,8 @@ export class Machine {
   offMs = 0;
   /** When its engine ended without having left in order; null when one runs, or none has since. */
   diedMs: number | null = null;
+  /** When an engine last started that did not follow a crashed one. */
+  cleanStartMs = 0;
   /** How often power was lost. */
   lives = 0;
   /** How often its engine ended by itself. */
@@ -265,6 +267,7 @@ export class Machine {
   #join(lastEngineLeftServices: boolean): void {
     this.#cancelPause = null;
     this.diedMs = null;
+    if (!lastEngineLeftServices) this.cleanStartMs = this.#context.queue.nowMs;
     if (this.#context.world.activeOn(this.name).length > 0)
       this.forgotMs = this.#context.queue.nowMs;
     this.#running = true;

@@ -221,7 +221,7 @@ class Run {
       script: { ...this.#script, endMs: cluster.elapsedMs },
       faults: this.#script.steps.length,
       violations: this.#checkers.all,
-      knownLimits: this.#checkers.knownLimits,
+      knownLimits: this.#cluster.knownLimits,
       log: cluster.log,
       simulatedMs: cluster.elapsedMs,
       events: cluster.queue.events,

@@ -56,6 +56,7 @@ export class SbdSite {
     if (receiver === undefined) return done(1);
     const [life, receiverLife] = [sender.lives, receiver.lives];
     const wasUp = receiver.powered;
+    const begunMs = cluster.queue.nowMs;
     const clock = sender.sbd!.processClock(() => sender.lives === life);
     const ports = [...this.disks].map(([path, disk]) => {
       const port = disk.port(by, () => sender.lives === life);
@@ -75,7 +76,7 @@ export class SbdSite {
       if (!delivered) return done(1);
       const survived = wasUp && receiver.lives === receiverLife;
       if (survived && cluster.world.activeOn(target).length > 0)
-        cluster.wrong(`${target} counts as fenced by ${by}'s poison pill, and runs services`);
+        this.#survivedWithServices(receiver, by, begunMs);
       for (const tell of cluster.onConfirmed) tell(target, action);
       cluster.fenced.push({ atMs: cluster.queue.nowMs, target, by, action });
       for (const tell of cluster.onFenced) tell(target, by, action);
@@ -86,6 +87,16 @@ export class SbdSite {
       if (sender.lives === life) sender.whenRunning(() => done(null));
     });
     sender.agents.add(end);
+  }
+
+  #survivedWithServices({ name, cleanStartMs }: Machine, by: string, begunMs: number): void {
+    const cluster = this.#cluster;
+    const text = `${name} counts as fenced by ${by}'s poison pill, and runs services`;
+    if (cleanStartMs <= begunMs || !this.lacksDisks(name)) return cluster.wrong(text);
+    cluster.knownLimits.push(
+      `L92, an engine was started without the disks during its fencing: ${text}`,
+    );
+    cluster.world.undead.add(name);
   }
 }
 

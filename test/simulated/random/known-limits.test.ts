@@ -76,3 +76,22 @@ test("L103 does not excuse the same outcome at a later time", () => {
   );
   expect(violations).toEqual([expect.stringMatching(/^200\.\d+ both sides were fenced/)]);
 });
+
+test.each([
+  ["an orderly restart meets L92", "shut-down node2 for 14000", ["L92"]],
+  ["a crash of the engine does no harm", "kill-engine node2 for 500", []],
+])("while a node without its SBD disks is being fenced, %s", (_, restart, limits) => {
+  const lines = [
+    "two-node",
+    "reboot 60000",
+    "disks 1",
+    "at 30000: sbd-disk node2 all hangs for 90000",
+    "at 40000: fence node2",
+    `at 45000: ${restart}`,
+    "at 200000: end",
+  ];
+  const script = parseScript(lines.join("\n"), COMMAND_NAMES);
+  const { violations, knownLimits } = simulate({ seed: 1, nodes: 2, disks: true, script });
+  expect(violations).toEqual([]);
+  expect(knownLimits.map((text) => text.split(",")[0])).toEqual(limits);
+});

@@ -37,7 +37,7 @@ export function simulateEquipment({ seed, faults = ROUNDS, kinds }: RunOptions):
     nodes: machines.length,
     faults: struck,
     violations: checkers.all,
-    knownLimits: checkers.knownLimits,
+    knownLimits: cluster.knownLimits,
     log,
     simulatedMs,
     events: queue.events,

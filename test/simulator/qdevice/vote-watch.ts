@@ -13,17 +13,10 @@ export class VoteWatch {
   readonly #cluster: SimulatedCluster;
   readonly #devices: QuorumDevices;
   readonly #fail: (text: string) => void;
-  readonly #knownLimits: string[];
   #bothSinceMs = Infinity;
   #neitherSinceMs = Infinity;
 
-  constructor(
-    cluster: SimulatedCluster,
-    devices: QuorumDevices,
-    fail: (text: string) => void,
-    knownLimits: string[],
-  ) {
-    this.#knownLimits = knownLimits;
+  constructor(cluster: SimulatedCluster, devices: QuorumDevices, fail: (text: string) => void) {
     this.#cluster = cluster;
     this.#devices = devices;
     this.#fail = fail;
@@ -46,7 +39,7 @@ export class VoteWatch {
         "L95, the arbitrator restarted while its vote was out of reach: both sides have quorum";
       if (!isCutOff || queue.nowMs - this.#devices.forgotMs > LEASE_MS)
         this.#fail("both sides have quorum");
-      else if (!this.#knownLimits.includes(limit)) this.#knownLimits.push(limit);
+      else if (!this.#cluster.knownLimits.includes(limit)) this.#cluster.knownLimits.push(limit);
     }
     if (queue.nowMs - Math.max(this.#neitherSinceMs, this.#devices.changedMs) > DECISION_MS) {
       this.#neitherSinceMs = Infinity;
