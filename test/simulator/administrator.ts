@@ -20,6 +20,8 @@ export class Administrator {
   /** For each place, the first change that a side without the last word has taken. */
   #unbinding = new Map<string, object>();
   #count = 0;
+  /** The properties up to this number were requested before an erasure, however late their answer comes. */
+  #erasedUpTo = 0;
   /** Names of properties whose change a quorate partition acknowledged. */
   readonly acknowledged: string[] = [];
   /** The file that {@link pushConfiguration} pushes. */
@@ -34,8 +36,8 @@ export class Administrator {
 
   /** Writes a property that nobody else has; what is acknowledged must survive. */
   setProperty(): void {
-    this.#count += 1;
-    const name = `sim-${this.#count}`;
+    const number = ++this.#count;
+    const name = `sim-${number}`;
     const input =
       `<crm_config><cluster_property_set id="sim"><nvpair id="${name}" name="${name}" ` +
       'value="1"/></cluster_property_set></crm_config>';
@@ -50,7 +52,7 @@ export class Administrator {
       const word = answer.ok ? "acknowledged" : `refused: ${answer.error.message}`;
       this.#note(machine.name, `${name} ${word}${quorate ? "" : ", no quorum"}`);
       // A side without quorum may have to give up what it was told, as with the originals.
-      if (answer.ok && quorate) this.acknowledged.push(name);
+      if (answer.ok && quorate && number > this.#erasedUpTo) this.acknowledged.push(name);
     });
   }
 
@@ -86,8 +88,13 @@ export class Administrator {
 
   /** `cibadmin --erase`; the result puts back what was there. */
   erase(): () => void {
-    this.acknowledged.length = 0;
+    this.#forgetProperties();
     return this.#destroy({ operation: "erase" }, "erase");
+  }
+
+  #forgetProperties(): void {
+    this.acknowledged.length = 0;
+    this.#erasedUpTo = this.#count;
   }
 
   #destroy(body: LocalRequest<"cib">, what: string): () => void {
@@ -102,7 +109,7 @@ export class Administrator {
         machine.name,
         `${what}: ${answer.ok ? "done" : `refused: ${answer.error.message}`}`,
       );
-      if (body.operation === "erase") this.acknowledged.length = 0;
+      if (body.operation === "erase") this.#forgetProperties();
       // An engine that stood still may carry it out after it was regretted.
       if (wanted) restore();
     });

@@ -75,8 +75,14 @@ export class SbdSite {
       end();
       if (!delivered) return done(1);
       const survived = wasUp && receiver.lives === receiverLife;
-      if (survived && cluster.world.activeOn(target).length > 0)
+      if (survived && cluster.world.activeOn(target).length > 0) {
+        if (!cluster.machines.some((machine) => mayAwaitFencing(machine, target))) {
+          // The other checkers go on treating the node as not fenced.
+          cluster.note(by, "device", `wrote a poison pill for ${target} that no node waits for`);
+          return done(0);
+        }
         this.#survivedWithServices(receiver, by, begunMs);
+      }
       for (const tell of cluster.onConfirmed) tell(target, action);
       cluster.fenced.push({ atMs: cluster.queue.nowMs, target, by, action });
       for (const tell of cluster.onFenced) tell(target, by, action);
@@ -98,6 +104,17 @@ export class SbdSite {
     );
     cluster.world.undead.add(name);
   }
+}
+
+/** An engine that does not answer at once may be waiting. */
+function mayAwaitFencing({ engine }: Machine, target: string): boolean {
+  let awaits = engine !== null;
+  engine?.request("fenceHistory", { node: target }, (answer) => {
+    if (!answer.ok) return;
+    const { entries } = answer.value as { entries: { state: string }[] };
+    awaits = entries.some(({ state }) => state === "pending");
+  });
+  return awaits;
 }
 
 /** The watcher of one machine, and the two records in its /run. */

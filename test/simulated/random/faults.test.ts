@@ -257,6 +257,18 @@ describe("random faults", () => {
     expect(simulate({ seed: script.seed, script }).violations).toEqual([]);
   });
 
+  test("a change that is erased before a stalled disk lets it be acknowledged is not lost", () => {
+    const lines = [
+      "at 20000: disk node1 stalled for 15000",
+      "at 20000: disk node2 stalled for 15000",
+    ];
+    for (let at = 0; at < 6; at++) lines.push(`at ${20_100 + at}: set-property`);
+    lines.push("at 30000: erase for 1000", "at 60000: end");
+    const script = parseScript(lines.join("\n"), COMMAND_NAMES);
+    for (const seed of [1, 3, 5])
+      expect(simulate({ seed, nodes: 5, storm: "model", script }).violations).toEqual([]);
+  });
+
   test("the same seed gives the same log, byte for byte", () => {
     const [first, second] = [77, 77].map((seed) =>
       simulate({ seed, nodes: 3, storm: "model", faults: 12 }),

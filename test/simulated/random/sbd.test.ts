@@ -52,6 +52,12 @@ test("a node that boots during its fencing stays out until that ends, also if it
   expect(log.lastIndexOf("Wiping the poison pill")).toBeLessThan(fenced);
 });
 
+test("a pill counts for nothing after its fencing has failed with the loss of the coordinator", () => {
+  const { violations, log } = simulate({ seed: 6000437, disks: true });
+  expect(log.join("\n")).toContain("wrote a poison pill for node3 that no node waits for");
+  expect(violations).toEqual([]);
+});
+
 test.each([1, 2, 3])("seed %i passes all checks", (seed) => {
   expect(simulate({ seed, disks: true, storm: "model", faults: 6 }).violations).toEqual([]);
 });
