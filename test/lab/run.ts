@@ -6,8 +6,11 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { quickPackage, unusable } from "./machines.ts";
 
+/** The table of variables is left out, since their names are in capitals. */
 const programs = [
-  ...readFileSync(join(import.meta.dir, "README.md"), "utf8").matchAll(/^\| (`.*?) \| (.*) \|$/gm),
+  ...readFileSync(join(import.meta.dir, "README.md"), "utf8").matchAll(
+    /^\| (`[^A-Z].*?) \| (.*) \|$/gm,
+  ),
 ].flatMap(([, files, about]) =>
   [...files!.matchAll(/`([^` ]+)[^`]*`/g)].map(([, file]) => ({
     name: file!.replace(/^\.\.\/\w+\/|\.(ts|sh)$/g, ""),
