@@ -234,10 +234,7 @@ for (const fault of choose(FAULTS, wanted)) {
     await calm();
     const outage = await probe.end();
     ensure(probe.answered > 0, `${watched} never answered`);
-    // A node without power is rebooted by "off" and then "on", and it has come back by now.
-    const hit = fencings()
-      .slice(before)
-      .map((line) => line.replace(/^off/, "reboot"));
+    const hit = fencings().slice(before);
     const twice = seenTwice(nodes);
     const expected = fault.fenced(victim);
     const wrong = expected.join() !== hit.join();

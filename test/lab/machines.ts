@@ -120,13 +120,21 @@ export async function until(
   return (performance.now() - begun) / 1000;
 }
 
-/** Power-offs and reboots that the fencing device did, in order: `reboot node2`. */
+/**
+ * Power-offs and reboots that the fencing device did, in order: `reboot node2`. A node without power is
+ * rebooted by "off" and then "on", which count as one reboot.
+ */
 export function fencings(): string[] {
   const log = join(state, "fence.log");
   const lines = existsSync(log) ? readFileSync(log, "utf8").split("\n") : [];
-  return lines
-    .map((line) => line.split(" ").slice(1).join(" "))
-    .filter((l) => /^(off|reboot) /.test(l));
+  const orders = lines
+    .map((line) => line.split(" ").slice(1))
+    .filter(([action]) => /^(on|off|reboot)$/.test(action ?? ""));
+  return orders.flatMap(([action, node], at) => {
+    if (action === "on") return [];
+    const next = orders.slice(at + 1).find(([, other]) => other === node);
+    return `${next?.[0] === "on" ? "reboot" : action} ${node}`;
+  });
 }
 
 /** Asks an address every 20 ms from outside the cluster. */
