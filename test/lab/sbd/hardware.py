@@ -97,7 +97,7 @@ def watchdog(node):
         if fed and b"reset" not in said:
             armed = not said.endswith(b"V")
             continue
-        if not os.path.isdir(FOLDER):  # The lab has been taken down.
+        if os.fstat(fifo).st_nlink == 0:  # Its lab is gone, and the next one has the same names.
             return
         with open(f"{FOLDER}/resets", "a") as resets:
             print(node, "asked" if fed else "unfed", file=resets)

@@ -10,7 +10,7 @@ export const WATCHDOG = "/srv/watchdog";
 
 let hardware: Bun.Subprocess | null = null;
 
-/** A watchdog that stays armed would reset a machine of the next lab. */
+/** Ends the process behind the disks and watchdogs. */
 export function removeHardware(): void {
   hardware?.kill();
 }
