@@ -27,8 +27,10 @@ async function prepare({ nodes }: Cluster): Promise<void> {
   for (const node of nodes) {
     lab("put", node, process.env["LAB_DEB"]!, "/root/old.deb");
     lab("put", node, process.env["NEW_DEB"]!, "/root/new.deb");
+    // Any node may have been the DC, whose scheduler inputs the new tools read.
+    must(node, "dpkg -x /root/new.deb /root/new");
   }
-  must("node1", "dpkg -x /root/old.deb /root/old && dpkg -x /root/new.deb /root/new");
+  must("node1", "dpkg -x /root/old.deb /root/old");
   await store(nodes);
 }
 
