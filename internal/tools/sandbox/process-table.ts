@@ -63,9 +63,9 @@ function processesOf(roots: string[]): ProcessMark[] {
 }
 
 /** False when it had ended, or is not ours to kill. */
-function kill(mark: ProcessMark): boolean {
+function send(mark: ProcessMark, signal: "SIGSTOP" | "SIGKILL"): boolean {
   try {
-    return isAlive(mark) && process.kill(mark.pid, "SIGKILL");
+    return isAlive(mark) && process.kill(mark.pid, signal);
   } catch {
     return false;
   }
@@ -78,7 +78,9 @@ function kill(mark: ProcessMark): boolean {
 export function killNodes(...roots: string[]): number {
   const killed = new Set<number>();
   for (let round = 0, quiet = 0; round < 500; round++) {
-    const hit = processesOf(roots).filter(kill);
+    // All stop before the first one dies, or an engine could still log the end of its ring.
+    const hit = processesOf(roots).filter((mark) => send(mark, "SIGSTOP"));
+    for (const mark of hit) send(mark, "SIGKILL");
     // Twice: a daemon that forks and ends between the list and the look leaves a child unseen.
     quiet = hit.length === 0 ? quiet + 1 : 0;
     if (quiet === 2) return killed.size;

@@ -44,3 +44,24 @@ test("a power cut ends a process that lives on without its first thread", async 
     child.kill("SIGKILL");
   }
 }, 60_000);
+
+test("no process of a sandbox node outlives another one when the power is cut", async () => {
+  const root = `/nonexistent/power-cut-${process.pid}`;
+  // The last process waits for the end of the first, and those in between give it time to react.
+  const script = `sleep 600 | {
+    exec 3<&0
+    for i in $(seq 200); do sleep 600 & done
+    (echo ready; read line <&3; echo noticed) &
+    wait
+  }`;
+  const { stdout } = Bun.spawn(["sh", "-c", script], {
+    env: { PATH: process.env["PATH"], [NODE_VARIABLE]: root },
+    detached: true,
+  });
+  let output = "";
+  for await (const chunk of stdout) {
+    output += Buffer.from(chunk);
+    killNodes(root);
+  }
+  expect(output).toBe("ready\n");
+});
