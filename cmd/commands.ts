@@ -1,4 +1,4 @@
-import type { Command } from "../internal/tools/program/mod.ts";
+import type { Command } from "../internal/command-support/program/mod.ts";
 
 /** Every command by name. Keep each group sorted. */
 export const commands: Record<string, Command> = {

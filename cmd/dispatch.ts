@@ -12,7 +12,7 @@ import {
   takeQuorumWarning,
   takeUnsaved,
   useCommands,
-} from "../internal/tools/program/mod.ts";
+} from "../internal/command-support/program/mod.ts";
 import { undecodedArgument, undecodedVariable, usageCode } from "./arguments.ts";
 import { commands } from "./commands.ts";
 

@@ -2,7 +2,7 @@
 
 import { lstatSync, mkdirSync, readlinkSync, symlinkSync, unlinkSync } from "node:fs";
 import { basename, join } from "node:path";
-import { asksForHelp, errOut, out, parseWords } from "../internal/tools/program/mod.ts";
+import { asksForHelp, errOut, out, parseWords } from "../internal/command-support/program/mod.ts";
 import { commands } from "./commands.ts";
 
 const USAGE = `muster links: makes pcs, crm_mon and the other programs available under their own names

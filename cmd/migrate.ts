@@ -1,6 +1,5 @@
 /** `muster migrate`: what the packages run when they replace version 0.1.0. */
-import { Paths, underRoot } from "../internal/host/os/mod.ts";
-import { migrateConfFile } from "../internal/ring/mod.ts";
+
 import {
   asksForHelp,
   errOut,
@@ -8,7 +7,9 @@ import {
   out,
   parseWords,
   UsageError,
-} from "../internal/tools/program/mod.ts";
+} from "../internal/command-support/program/mod.ts";
+import { Paths, underRoot } from "../internal/host/os/mod.ts";
+import { migrateConfFile } from "../internal/ring/mod.ts";
 
 const USAGE = `Usage: muster migrate 0.1.0
 

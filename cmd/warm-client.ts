@@ -1,11 +1,11 @@
-import { Paths, underRoot } from "../internal/host/os/mod.ts";
 import {
   AGENT_VARIABLES,
   EXIT_CODE_HEADER,
   isWarmQuery,
   type WarmQuery,
   ZONE_VARIABLES,
-} from "../internal/tools/program/mod.ts";
+} from "../internal/command-support/program/mod.ts";
+import { Paths, underRoot } from "../internal/host/os/mod.ts";
 
 /** With one of these, a tool means another CIB or acts for another user. */
 const CIB_VARIABLES = ["CIB_file", "CIB_shadow", "CIB_server", "CIB_port", "CIB_user"];
@@ -26,13 +26,17 @@ export async function askWarmTool(tool: string, words: string[]): Promise<number
   }
   // The code for printing is loaded while the engine works.
   const asked = ask({ tool, words, variables }).catch(() => null);
-  const { out } = await import("../internal/tools/program/mod.ts");
+  const { out } = await import("../internal/command-support/program/mod.ts");
   const answer = await asked;
   if (answer === null) return null;
   try {
     out(answer.text);
   } catch (error) {
-    return (await import("../internal/tools/program/mod.ts")).reportDefect(tool, error, true);
+    return (await import("../internal/command-support/program/mod.ts")).reportDefect(
+      tool,
+      error,
+      true,
+    );
   }
   return answer.code;
 }

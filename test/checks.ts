@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CHECKS } from "../internal/check/mod.ts";
-import { FINDINGS } from "../internal/overview/mod.ts";
+import { FINDINGS } from "../internal/status/mod.ts";
 
 export const PAGE = join(import.meta.dir, "../packaging/docs/checks.md");
 

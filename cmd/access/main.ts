@@ -1,16 +1,16 @@
 import type { TokenStore } from "../../internal/api/mod.ts";
 import { printable } from "../../internal/base/mod.ts";
-import { rootPrefix } from "../../internal/host/os/mod.ts";
-import { admitReader, memberNames, type PcsContext, runAsVerb } from "../../internal/pcs/mod.ts";
-import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
-import { askPcsd } from "../../internal/tools/peers/mod.ts";
+import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
+import { askPcsd } from "../../internal/command-support/peers/mod.ts";
 import {
   asksForHelp,
   errOut,
   out,
   parseWords,
   UsageError,
-} from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/program/mod.ts";
+import { rootPrefix } from "../../internal/host/os/mod.ts";
+import { admitReader, memberNames, type PcsContext, runAsVerb } from "../../internal/pcs/mod.ts";
 
 const USAGE = `Usage: muster access list
        muster access revoke USER|ID

@@ -3,8 +3,8 @@
  * unsolicited neighbour advertisements that an address is at this interface now. For IPaddr2.
  */
 import { BlockList, isIPv6 } from "node:net";
+import { errOut } from "../../internal/command-support/program/mod.ts";
 import { announcement, ownAddresses, sendFrames } from "../../internal/host/sockets/mod.ts";
-import { errOut } from "../../internal/tools/program/mod.ts";
 
 /** After a stop, announcements would draw the traffic away from the address's next node. */
 function hasLeft(address: string): boolean {

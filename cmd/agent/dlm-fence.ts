@@ -1,15 +1,15 @@
 /** `muster dlm-fence`: dlm_controld runs it for a node that has failed, and waits for exit code 0. */
 import { DAEMON_FACILITY, ExitCode, Limits } from "../../internal/base/mod.ts";
-import { syslog } from "../../internal/host/daemon/mod.ts";
-import { ask } from "../../internal/tools/corosync/mod.ts";
-import { callEngine } from "../../internal/tools/crm/mod.ts";
+import { ask } from "../../internal/command-support/corosync/mod.ts";
+import { callEngine } from "../../internal/command-support/crm/mod.ts";
 import {
   asksForHelp,
   errOut,
   out,
   parseWords,
   UsageError,
-} from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/program/mod.ts";
+import { syslog } from "../../internal/host/daemon/mod.ts";
 import { type DlmFencing, fenceForDlm } from "./dlm-fencing.ts";
 
 const USAGE = `Usage: muster dlm-fence [-n NODE_ID] [-t SECONDS_SINCE_1970]

@@ -4,7 +4,7 @@
  * `key=value` lines on standard input, or as words.
  */
 
-import { errOut, out, readStdin } from "../../internal/tools/program/mod.ts";
+import { errOut, out, readStdin } from "../../internal/command-support/program/mod.ts";
 import {
   bootNode,
   cutPower,
@@ -14,7 +14,7 @@ import {
   type Sandbox,
   SandboxError,
   type SandboxNode,
-} from "../../internal/tools/sandbox/mod.ts";
+} from "../../internal/command-support/sandbox/mod.ts";
 
 const ERROR = 1;
 /** `status` of a node that is off. */

@@ -1,6 +1,7 @@
 /** `muster agent NAME ACTION`: runs a resource agent as the cluster would, parameters as words. */
 
 import { builtinAgents } from "../../agents/mod.ts";
+import { errOut, out } from "../../internal/command-support/program/mod.ts";
 import type { AgentId } from "../../internal/executor/mod.ts";
 import { nativeAction } from "../../internal/executor/mod.ts";
 import {
@@ -12,7 +13,6 @@ import {
   makeAgentFolders,
 } from "../../internal/host/agents/mod.ts";
 import { Paths, underRoot } from "../../internal/host/os/mod.ts";
-import { errOut, out } from "../../internal/tools/program/mod.ts";
 import { runUnit } from "./unit.ts";
 
 const USAGE = `Usage: muster agent STANDARD:[PROVIDER:]TYPE ACTION [PARAMETER=VALUE]...

@@ -1,8 +1,8 @@
 import { Ocf } from "../../internal/base/mod.ts";
+import { errOut, out } from "../../internal/command-support/program/mod.ts";
 import type { AgentId } from "../../internal/executor/mod.ts";
 import { unitName } from "../../internal/executor/mod.ts";
 import { serviceMetadata } from "../../internal/host/agents/mod.ts";
-import { errOut, out } from "../../internal/tools/program/mod.ts";
 
 /** An action on a systemd unit, without the cluster's drop-in: no engine would take that away again. */
 export async function runUnit(agent: AgentId, action: string): Promise<number> {

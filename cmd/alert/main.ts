@@ -1,17 +1,17 @@
 import { reportOf } from "../../internal/alert/mod.ts";
 import { localDate } from "../../internal/cib/mod.ts";
-import { localNow } from "../../internal/host/os/mod.ts";
-import { BUILT_IN_ALERT, builtInRecipients, type Recipient } from "../../internal/node/mod.ts";
-import { absent } from "../../internal/overview/mod.ts";
-import { deliver, recipientText, sendHeartbeat } from "../../internal/tools/alert/mod.ts";
-import { readCib, readOverview } from "../../internal/tools/cluster/mod.ts";
+import { deliver, recipientText, sendHeartbeat } from "../../internal/command-support/alert/mod.ts";
+import { readCib, readOverview } from "../../internal/command-support/cluster/mod.ts";
 import {
   asksForHelp,
   errOut,
   out,
   parseWords,
   UsageError,
-} from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/program/mod.ts";
+import { localNow } from "../../internal/host/os/mod.ts";
+import { BUILT_IN_ALERT, builtInRecipients, type Recipient } from "../../internal/node/mod.ts";
+import { absent } from "../../internal/status/mod.ts";
 import { send } from "./send.ts";
 
 const SET_UP = `  pcs alert create id=notify path=${BUILT_IN_ALERT}

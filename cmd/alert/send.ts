@@ -8,15 +8,15 @@ import {
   reportOf,
 } from "../../internal/alert/mod.ts";
 import type { Result } from "../../internal/base/mod.ts";
-import { say } from "../../internal/events/mod.ts";
+import { deliver, recipientText, sendHeartbeat } from "../../internal/command-support/alert/mod.ts";
+import { readCib, readOverview } from "../../internal/command-support/cluster/mod.ts";
+import { errOut, out } from "../../internal/command-support/program/mod.ts";
+import { keepChecked } from "../../internal/command-support/status/mod.ts";
 import { localNow } from "../../internal/host/os/mod.ts";
+import { say } from "../../internal/messages/mod.ts";
 import type { Look, LookAnswer } from "../../internal/node/mod.ts";
-import type { Finding, Overview } from "../../internal/overview/mod.ts";
+import type { Finding, Overview } from "../../internal/status/mod.ts";
 import { type Incident, withSentences } from "../../internal/timeline/mod.ts";
-import { deliver, recipientText, sendHeartbeat } from "../../internal/tools/alert/mod.ts";
-import { readCib, readOverview } from "../../internal/tools/cluster/mod.ts";
-import { errOut, out } from "../../internal/tools/program/mod.ts";
-import { keepChecked } from "../../internal/tools/status/mod.ts";
 
 /** An engine of 0.3.0 that still runs after an upgrade gives no more than the period and the faults. */
 const PLAIN_LOOK: Look = {
@@ -87,11 +87,9 @@ async function incidentsToTell(
 ): Promise<Incident[]> {
   const [sinceMs, untilMs] = [Number(env["MUSTER_ALERT_SINCE"]), Number(env["MUSTER_ALERT_UNTIL"])];
   if (sinceMs < untilMs && !withoutFiles) {
-    const incidents = await (await import("../../internal/tools/incident/mod.ts")).readIncidents(
-      node,
-      sinceMs,
-      untilMs,
-    );
+    const incidents = await (
+      await import("../../internal/command-support/incident/mod.ts")
+    ).readIncidents(node, sinceMs, untilMs);
     if (incidents?.length) return incidents;
   }
   // On a full or hung disk, only the engine's own list of faults is left.

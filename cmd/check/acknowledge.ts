@@ -1,9 +1,9 @@
 /** `muster check --acknowledge` and `--unacknowledge`. */
 import { didYouMean, err, ok, type Result } from "../../internal/base/mod.ts";
 import { CHECKS, listed } from "../../internal/check/mod.ts";
-import { acknowledgementPair, acknowledgements, FINDINGS } from "../../internal/overview/mod.ts";
-import { readSaved } from "../../internal/tools/cluster/mod.ts";
-import { fileCib, liveCib } from "../../internal/tools/pcs/mod.ts";
+import { readSaved } from "../../internal/command-support/cluster/mod.ts";
+import { fileCib, liveCib } from "../../internal/command-support/pcs/mod.ts";
+import { acknowledgementPair, acknowledgements, FINDINGS } from "../../internal/status/mod.ts";
 import { xmlSafe } from "../../internal/xml/mod.ts";
 
 /** A null reason takes the acknowledgement back. */

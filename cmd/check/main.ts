@@ -1,14 +1,14 @@
 /** `muster check`: changes nothing, and ends with the exit code of a monitoring plugin. */
 import { err, ok, printable, type Result } from "../../internal/base/mod.ts";
-import { acknowledgements, VERDICT_CODES } from "../../internal/overview/mod.ts";
-import { mayCheck } from "../../internal/tools/cluster/mod.ts";
+import { mayCheck } from "../../internal/command-support/cluster/mod.ts";
 import {
   asksForHelp,
   errOut,
   out,
   parseWords,
   UsageError,
-} from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/program/mod.ts";
+import { acknowledgements, VERDICT_CODES } from "../../internal/status/mod.ts";
 import { checkTakeOver } from "./take-over.ts";
 import { type Report, reportText } from "./text.ts";
 
@@ -99,11 +99,11 @@ async function checkAll(
 ): Promise<Result<{ report: Report; text: string }>> {
   if (file === undefined && !mayCheck())
     return err("run it as root: it runs agents and compares the nodes' keys");
-  const { fileSource, liveSource } = await import("../../internal/tools/check/mod.ts");
+  const { fileSource, liveSource } = await import("../../internal/command-support/check/mod.ts");
   const source = file === undefined ? await liveSource() : fileSource(file, args["corosync-conf"]);
   if (!source.ok) return source;
   const timeoutMs = args.timeout === undefined ? undefined : 1000 * Number(args.timeout);
-  const { inspect } = await import("../../internal/tools/check/mod.ts");
+  const { inspect } = await import("../../internal/command-support/check/mod.ts");
   const {
     findings: all,
     failures,

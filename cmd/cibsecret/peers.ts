@@ -1,9 +1,9 @@
 /** Runs a script on the nodes. It goes by standard input: no secret shows in a list of processes. */
 import { ExitCode } from "../../internal/base/mod.ts";
+import { ToolError } from "../../internal/command-support/crm/mod.ts";
+import { runTool } from "../../internal/command-support/pcs/mod.ts";
+import { errOut, out } from "../../internal/command-support/program/mod.ts";
 import { rootPrefix } from "../../internal/host/os/mod.ts";
-import { ToolError } from "../../internal/tools/crm/mod.ts";
-import { runTool } from "../../internal/tools/pcs/mod.ts";
-import { errOut, out } from "../../internal/tools/program/mod.ts";
 import { parseXml } from "../../internal/xml/mod.ts";
 
 const SSH = ["ssh", "-o", "StrictHostKeyChecking=accept-new", "-o", "ConnectTimeout=10", "--"];

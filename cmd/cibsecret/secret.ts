@@ -1,9 +1,9 @@
 import { isUtf8 } from "node:buffer";
 import { writeSync } from "node:fs";
 import { ExitCode } from "../../internal/base/mod.ts";
+import { ToolError } from "../../internal/command-support/crm/mod.ts";
+import { runTool } from "../../internal/command-support/pcs/mod.ts";
 import { readSecret, SECRET } from "../../internal/host/agents/mod.ts";
-import { ToolError } from "../../internal/tools/crm/mod.ts";
-import { runTool } from "../../internal/tools/pcs/mod.ts";
 import { removeScript, storeScript } from "./files.ts";
 import { runEverywhere } from "./peers.ts";
 

@@ -1,6 +1,7 @@
 /** `muster complete`: the completion scripts of bash and zsh ask it what may stand at the cursor. */
+
+import { capturing, out } from "../../internal/command-support/program/mod.ts";
 import type { NameKind } from "../../internal/pcs/mod.ts";
-import { capturing, out } from "../../internal/tools/program/mod.ts";
 import { commands } from "../commands.ts";
 import { namesOf } from "./names.ts";
 
@@ -85,7 +86,7 @@ async function ownWords([command, ...rest]: string[], begun: string): Promise<st
   if (command === "help")
     return rest.length > 0
       ? []
-      : Object.keys((await import("../../internal/tools/help/mod.ts")).PAGES);
+      : Object.keys((await import("../../internal/command-support/help/mod.ts")).PAGES);
   if (!Object.hasOwn(FIRST_WORDS, command)) return wordsAfter(command, rest, begun);
   if (begun.startsWith("-")) return optionsOf(command);
   const first = FIRST_WORDS[command]!;

@@ -9,6 +9,15 @@ import {
   type Result,
   shell,
 } from "../../internal/base/mod.ts";
+import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
+import {
+  fileErrorText,
+  out,
+  readStdinBytes,
+  readUserFile,
+  UsageError,
+  withClock,
+} from "../../internal/command-support/program/mod.ts";
 import {
   type Applied,
   type ApplyOptions,
@@ -25,15 +34,6 @@ import {
   planText,
 } from "../../internal/config-file/mod.ts";
 import type { PcsEnvironment } from "../../internal/pcs/mod.ts";
-import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
-import {
-  fileErrorText,
-  out,
-  readStdinBytes,
-  readUserFile,
-  UsageError,
-  withClock,
-} from "../../internal/tools/program/mod.ts";
 import { complain, readArguments } from "./arguments.ts";
 
 const SHARED_USAGE = `  --prune              delete what the file lacks; resources are stopped first

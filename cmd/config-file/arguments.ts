@@ -1,13 +1,13 @@
 import type { ArgsDef, ParsedArgs } from "citty";
 import { printable } from "../../internal/base/mod.ts";
-import { remoteRefusal } from "../../internal/tools/crm/mod.ts";
+import { remoteRefusal } from "../../internal/command-support/crm/mod.ts";
 import {
   asksForHelp,
   errOut,
   out,
   parseWords,
   UsageError,
-} from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/program/mod.ts";
 
 /** Prints lines on standard error. They may quote a file, so control characters are written out. */
 export function complain(...lines: string[]): void {

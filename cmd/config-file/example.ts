@@ -1,7 +1,7 @@
 import { isIP } from "node:net";
+import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
+import { out, UsageError } from "../../internal/command-support/program/mod.ts";
 import { exampleIds, fillExample } from "../../internal/config-file/mod.ts";
-import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
-import { out, UsageError } from "../../internal/tools/program/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 import haproxy from "../../packaging/docs/examples/haproxy.yaml" with { type: "text" };
 import nfs from "../../packaging/docs/examples/nfs.yaml" with { type: "text" };

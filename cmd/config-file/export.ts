@@ -1,6 +1,6 @@
+import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
+import { out, UsageError } from "../../internal/command-support/program/mod.ts";
 import { exportCluster, jsonSchema } from "../../internal/config-file/mod.ts";
-import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
-import { out, UsageError } from "../../internal/tools/program/mod.ts";
 import { complain, readArguments } from "./arguments.ts";
 
 const USAGE = `Usage: muster export [--with-state] [--json] [--schema]

@@ -1,6 +1,6 @@
+import { ask } from "../../internal/command-support/corosync/mod.ts";
+import { out } from "../../internal/command-support/program/mod.ts";
 import type { CmapEntry, MapName } from "../../internal/host/clients/mod.ts";
-import { ask } from "../../internal/tools/corosync/mod.ts";
-import { out } from "../../internal/tools/program/mod.ts";
 
 /** The map is looked at this often. What comes and goes in between is not seen. */
 const POLL_MS = 100;

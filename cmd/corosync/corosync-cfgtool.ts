@@ -1,5 +1,5 @@
-import { ask, connectError, getopt } from "../../internal/tools/corosync/mod.ts";
-import { errOut, out } from "../../internal/tools/program/mod.ts";
+import { ask, connectError, getopt } from "../../internal/command-support/corosync/mod.ts";
+import { errOut, out } from "../../internal/command-support/program/mod.ts";
 
 const USAGE = `corosync-cfgtool [[-i <interface ip>] [-b] -s] [-R] [-L] [-k nodeid] [-a nodeid] [-h] [-H]
 

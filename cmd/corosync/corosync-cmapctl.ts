@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { decodeSettings, type Result } from "../../internal/base/mod.ts";
+import { ask, connectError, getopt } from "../../internal/command-support/corosync/mod.ts";
+import { errOut, out, readUserFile } from "../../internal/command-support/program/mod.ts";
 import type { CmapEntry as Entry, MapName } from "../../internal/host/clients/mod.ts";
-import { ask, connectError, getopt } from "../../internal/tools/corosync/mod.ts";
-import { errOut, out, readUserFile } from "../../internal/tools/program/mod.ts";
 import { track } from "./cmapctl-track.ts";
 import { CMAPCTL_USAGE } from "./cmapctl-usage.ts";
 

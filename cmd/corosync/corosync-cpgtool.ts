@@ -1,5 +1,5 @@
-import { ask, connectError, getopt } from "../../internal/tools/corosync/mod.ts";
-import { errOut, out } from "../../internal/tools/program/mod.ts";
+import { ask, connectError, getopt } from "../../internal/command-support/corosync/mod.ts";
+import { errOut, out } from "../../internal/command-support/program/mod.ts";
 
 const USAGE = (name: string) => `${name} [-d delimiter] [-e] [-n] [-h]
 

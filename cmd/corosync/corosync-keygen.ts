@@ -1,9 +1,15 @@
 import { randomBytes } from "node:crypto";
 import { chmodSync, closeSync, openSync, readSync } from "node:fs";
+import { getopt } from "../../internal/command-support/corosync/mod.ts";
+import {
+  author,
+  errOut,
+  fileKind,
+  out,
+  writeUserFile,
+} from "../../internal/command-support/program/mod.ts";
 import { withFileHistory } from "../../internal/host/daemon/mod.ts";
 import { errnoOf, errnoText, Paths, underRoot } from "../../internal/host/os/mod.ts";
-import { getopt } from "../../internal/tools/corosync/mod.ts";
-import { author, errOut, fileKind, out, writeUserFile } from "../../internal/tools/program/mod.ts";
 
 const SMALLEST = 128;
 const LARGEST = 4096;

@@ -1,10 +1,10 @@
 import { DAEMON_FACILITY } from "../../internal/base/mod.ts";
+import { ask, getopt, startInBackground } from "../../internal/command-support/corosync/mod.ts";
+import { errOut, out } from "../../internal/command-support/program/mod.ts";
 import type { LinkStatus, QuorumAnswer } from "../../internal/host/clients/mod.ts";
 import { watchQuorum } from "../../internal/host/clients/mod.ts";
 import { notifySupervisor, syslog } from "../../internal/host/daemon/mod.ts";
 import { Paths, underRoot } from "../../internal/host/os/mod.ts";
-import { ask, getopt, startInBackground } from "../../internal/tools/corosync/mod.ts";
-import { errOut, out } from "../../internal/tools/program/mod.ts";
 import { linkNews, quorumNews, type RingNews } from "./notify-events.ts";
 
 const USAGE = `usage: corosync-notifyd [-f] [-l] [-o] [-d] [-n] [-h]

@@ -1,14 +1,14 @@
 /** `muster corosync-ipc`: the ring starts it with the sockets of Corosync's libraries. */
 import { fstatSync } from "node:fs";
-import { runLibraryServer } from "../../internal/corosync-ipc/mod.ts";
-import { FIRST_LIBRARY_FD } from "../../internal/ring/mod.ts";
 import {
   asksForHelp,
   errOut,
   out,
   parseWords,
   UsageError,
-} from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/program/mod.ts";
+import { runLibraryServer } from "../../internal/corosync-ipc/mod.ts";
+import { FIRST_LIBRARY_FD } from "../../internal/ring/mod.ts";
 
 const USAGE = `Usage: muster corosync-ipc
 

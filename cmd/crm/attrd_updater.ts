@@ -1,7 +1,5 @@
 import { ExitCode } from "../../internal/base/mod.ts";
 import { parseIntervalMs } from "../../internal/cib/mod.ts";
-import { shutOut } from "../../internal/host/clients/mod.ts";
-import type { AttributeUpdateCall } from "../../internal/node/mod.ts";
 import {
   callEngine,
   exitCodeOf,
@@ -13,7 +11,9 @@ import {
   runTool,
   ToolError,
   type ToolRun,
-} from "../../internal/tools/crm/mod.ts";
+} from "../../internal/command-support/crm/mod.ts";
+import { shutOut } from "../../internal/host/clients/mod.ts";
+import type { AttributeUpdateCall } from "../../internal/node/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { attributeNode } from "./attribute/node.ts";
 

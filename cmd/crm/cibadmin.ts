@@ -16,8 +16,8 @@ import {
   runTool,
   ToolError,
   textOrNull,
-} from "../../internal/tools/crm/mod.ts";
-import { errOut, out } from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/crm/mod.ts";
+import { errOut, out } from "../../internal/command-support/program/mod.ts";
 import { Element, printXml } from "../../internal/xml/mod.ts";
 import { type AccessStyle, printAccess, showAccess } from "./cib/show-access.ts";
 import { resolveXPathChange } from "./cib/xpath-change.ts";
@@ -310,7 +310,7 @@ async function refusedXml(
   if (code !== ExitCode.EXISTS) return null;
   const whole = await source.request({ operation: "query" });
   if (!whole.ok || whole.value.output === null) return null;
-  const again = (await import("../../internal/tools/crm/mod.ts")).tryOn(
+  const again = (await import("../../internal/command-support/crm/mod.ts")).tryOn(
     whole.value.output,
     request,
   );

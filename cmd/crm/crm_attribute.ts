@@ -11,8 +11,8 @@ import {
   ToolError,
   type ToolRun,
   textOption,
-} from "../../internal/tools/crm/mod.ts";
-import { callerVariable } from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/crm/mod.ts";
+import { callerVariable } from "../../internal/command-support/program/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { attributeNode } from "./attribute/node.ts";
 import {

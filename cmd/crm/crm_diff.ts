@@ -12,8 +12,8 @@ import {
   runTool,
   textOption,
   textOrNull,
-} from "../../internal/tools/crm/mod.ts";
-import { errOut, out } from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/crm/mod.ts";
+import { errOut, out } from "../../internal/command-support/program/mod.ts";
 import { type Element, printXml } from "../../internal/xml/mod.ts";
 
 const OPTIONS: OptionSpec[] = [

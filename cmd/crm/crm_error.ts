@@ -6,7 +6,7 @@ import {
   OUTPUT_OPTIONS,
   runTool,
   type ToolRun,
-} from "../../internal/tools/crm/mod.ts";
+} from "../../internal/command-support/crm/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import {
   type CodeRow,

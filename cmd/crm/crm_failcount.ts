@@ -1,7 +1,7 @@
 import { ExitCode } from "../../internal/base/mod.ts";
-import type { OptionSpec, ParsedOptions } from "../../internal/tools/crm/mod.ts";
-import { type CibSource, openCib, versionText } from "../../internal/tools/crm/mod.ts";
-import { errOut, out } from "../../internal/tools/program/mod.ts";
+import type { OptionSpec, ParsedOptions } from "../../internal/command-support/crm/mod.ts";
+import { type CibSource, openCib, versionText } from "../../internal/command-support/crm/mod.ts";
+import { errOut, out } from "../../internal/command-support/program/mod.ts";
 import { xpathLiteral } from "../../internal/xml/mod.ts";
 import { FRONT_OPTIONS, type ShellTool, shellOptions, wrongUsage } from "./common/shell-options.ts";
 
@@ -98,7 +98,7 @@ function read(parsed: ParsedOptions): Asked {
 }
 
 async function thisNode(): Promise<string> {
-  const { callEngine } = await import("../../internal/tools/crm/mod.ts");
+  const { callEngine } = await import("../../internal/command-support/crm/mod.ts");
   const info = await callEngine("info", {});
   return info.ok ? info.value.nodeName : "";
 }

@@ -1,5 +1,5 @@
-import { versionText } from "../../internal/tools/crm/mod.ts";
-import { callerVariable, out } from "../../internal/tools/program/mod.ts";
+import { versionText } from "../../internal/command-support/crm/mod.ts";
+import { callerVariable, out } from "../../internal/command-support/program/mod.ts";
 import {
   SETTING_OPTIONS,
   type ShellTool,

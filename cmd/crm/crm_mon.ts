@@ -1,12 +1,5 @@
 import { writeFileSync } from "node:fs";
 import { assert, ExitCode } from "../../internal/base/mod.ts";
-import { useUmask } from "../../internal/host/os/mod.ts";
-import {
-  HtmlSink,
-  type StatusReport,
-  TextSink,
-  writeClusterStatus,
-} from "../../internal/status/mod.ts";
 import {
   flagOption,
   HTML_OPTIONS,
@@ -20,8 +13,15 @@ import {
   type ToolInfo,
   type ToolRun,
   usageText,
-} from "../../internal/tools/crm/mod.ts";
-import { errOut, isCaptured, out } from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/crm/mod.ts";
+import { errOut, isCaptured, out } from "../../internal/command-support/program/mod.ts";
+import {
+  HtmlSink,
+  type StatusReport,
+  TextSink,
+  writeClusterStatus,
+} from "../../internal/crm-output/mod.ts";
+import { useUmask } from "../../internal/host/os/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { cgiHead, htmlOptions } from "./common/html-options.ts";
 import { withTodaysOptions } from "./mon/older-options.ts";
@@ -180,7 +180,7 @@ async function once(tool: ToolRun, request: MonitorRequest, legacy: boolean): Pr
 async function show(tool: ToolRun, report: StatusReport, legacy: boolean): Promise<void> {
   const { output } = tool;
   if (legacy || output.isXml) {
-    const { clusterStatusXml } = await import("../../internal/status/mod.ts");
+    const { clusterStatusXml } = await import("../../internal/crm-output/mod.ts");
     const parts = clusterStatusXml(report);
     if (legacy) out(printResult(new Element("crm_mon", { version: "3.0.0" }, parts)));
     else for (const part of parts) output.add(part);

@@ -1,7 +1,5 @@
 import { existsSync } from "node:fs";
 import { ExitCode } from "../../internal/base/mod.ts";
-import { Paths, underRoot } from "../../internal/host/os/mod.ts";
-import type { ClusterInfo } from "../../internal/node/mod.ts";
 import {
   callEngine,
   cibPath,
@@ -15,8 +13,10 @@ import {
   runTool,
   ToolError,
   type ToolRun,
-} from "../../internal/tools/crm/mod.ts";
-import { callerVariable } from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/crm/mod.ts";
+import { callerVariable } from "../../internal/command-support/program/mod.ts";
+import { Paths, underRoot } from "../../internal/host/os/mod.ts";
+import type { ClusterInfo } from "../../internal/node/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 
 const COMMANDS: OptionSpec[] = [

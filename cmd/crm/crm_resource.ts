@@ -8,7 +8,7 @@ import {
   runTool,
   ToolError,
   type ToolRun,
-} from "../../internal/tools/crm/mod.ts";
+} from "../../internal/command-support/crm/mod.ts";
 import {
   failure,
   namedNode,

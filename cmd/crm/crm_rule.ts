@@ -18,7 +18,7 @@ import {
   type ToolInfo,
   type ToolRun,
   textOrNull,
-} from "../../internal/tools/crm/mod.ts";
+} from "../../internal/command-support/crm/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { dateContext } from "./common/local-time.ts";
 

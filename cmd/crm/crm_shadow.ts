@@ -17,8 +17,8 @@ import {
   ToolError,
   type ToolRun,
   Verbatim,
-} from "../../internal/tools/crm/mod.ts";
-import { fileErrorText } from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/crm/mod.ts";
+import { fileErrorText } from "../../internal/command-support/program/mod.ts";
 import { Element, printXml } from "../../internal/xml/mod.ts";
 import { patchText } from "./cib/patch-text.ts";
 import { enterShadow, tellHowToLeave } from "./cib/shadow-shell.ts";

@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { ExitCode } from "../../internal/base/mod.ts";
-import type { Injections, Section } from "../../internal/status/mod.ts";
 import {
   flagOption,
   isGiven,
@@ -11,8 +10,9 @@ import {
   ToolError,
   type ToolInfo,
   type ToolRun,
-} from "../../internal/tools/crm/mod.ts";
-import { errOut } from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/crm/mod.ts";
+import { errOut } from "../../internal/command-support/program/mod.ts";
+import type { Injections, Section } from "../../internal/crm-output/mod.ts";
 import { printXml } from "../../internal/xml/mod.ts";
 import type { InputSource } from "./simulate/input.ts";
 import type { SimulationRequest } from "./simulate/run.ts";

@@ -1,5 +1,5 @@
-import { versionText } from "../../internal/tools/crm/mod.ts";
-import { out } from "../../internal/tools/program/mod.ts";
+import { versionText } from "../../internal/command-support/crm/mod.ts";
+import { out } from "../../internal/command-support/program/mod.ts";
 import { SETTING_OPTIONS, type ShellTool, shellOptions } from "./common/shell-options.ts";
 import { main as crmAttribute } from "./crm_attribute.ts";
 
@@ -100,7 +100,7 @@ function words(text: string): string[] {
 }
 
 async function thisNode(): Promise<string[]> {
-  const { callEngine } = await import("../../internal/tools/crm/mod.ts");
+  const { callEngine } = await import("../../internal/command-support/crm/mod.ts");
   const info = await callEngine("info", {});
   return info.ok ? [info.value.nodeName] : [];
 }

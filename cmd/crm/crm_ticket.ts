@@ -1,7 +1,5 @@
 import { ExitCode, isTrue, shellQuote } from "../../internal/base/mod.ts";
 import type { CibFailure } from "../../internal/cib/mod.ts";
-import { localOffset } from "../../internal/host/os/mod.ts";
-import { timeTexts } from "../../internal/status/mod.ts";
 import {
   type CibSource,
   exitCodeText,
@@ -14,7 +12,9 @@ import {
   ToolError,
   type ToolRun,
   textOption,
-} from "../../internal/tools/crm/mod.ts";
+} from "../../internal/command-support/crm/mod.ts";
+import { timeTexts } from "../../internal/crm-output/mod.ts";
+import { localOffset } from "../../internal/host/os/mod.ts";
 import { Element, printXml, xpathLiteral } from "../../internal/xml/mod.ts";
 
 const QUERIES: OptionSpec[] = [

@@ -9,15 +9,6 @@ import {
   validateCib,
   whyInvalid,
 } from "../../internal/cib/mod.ts";
-import { localNow } from "../../internal/host/os/mod.ts";
-import {
-  decide,
-  QuorumPolicy,
-  type Resource,
-  unpackConstraints,
-  unpackStatus,
-  type WorkingSet,
-} from "../../internal/scheduler/mod.ts";
 import {
   hint,
   isGiven,
@@ -32,8 +23,17 @@ import {
   type ToolInfo,
   type ToolRun,
   textOrNull,
-} from "../../internal/tools/crm/mod.ts";
-import { errOut } from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/crm/mod.ts";
+import { errOut } from "../../internal/command-support/program/mod.ts";
+import { localNow } from "../../internal/host/os/mod.ts";
+import {
+  decide,
+  QuorumPolicy,
+  type Resource,
+  unpackConstraints,
+  unpackStatus,
+  type WorkingSet,
+} from "../../internal/scheduler/mod.ts";
 import { type Element, printXml } from "../../internal/xml/mod.ts";
 import { Unvalidated } from "./cib/unvalidated.ts";
 import { deprecations } from "./verify/deprecations.ts";

@@ -1,6 +1,5 @@
 import { ExitCode, shell } from "../../internal/base/mod.ts";
 import { parseIntervalMs } from "../../internal/cib/mod.ts";
-import type { LocalFailure } from "../../internal/node/mod.ts";
 import {
   callEngine,
   exitCodeOf,
@@ -13,7 +12,8 @@ import {
   runTool,
   ToolError,
   type ToolRun,
-} from "../../internal/tools/crm/mod.ts";
+} from "../../internal/command-support/crm/mod.ts";
+import type { LocalFailure } from "../../internal/node/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 
 const COMMANDS: OptionSpec[] = [

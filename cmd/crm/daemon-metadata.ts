@@ -3,8 +3,8 @@
  * from which crmsh learns the parameters of fence devices and, before version 4.6.2, the cluster options.
  */
 import { ExitCode } from "../../internal/base/mod.ts";
-import { runTool, ToolError } from "../../internal/tools/crm/mod.ts";
-import { out } from "../../internal/tools/program/mod.ts";
+import { runTool, ToolError } from "../../internal/command-support/crm/mod.ts";
+import { out } from "../../internal/command-support/program/mod.ts";
 import { printXml } from "../../internal/xml/mod.ts";
 import { listXml } from "./common/option-lists.ts";
 import { daemonOptionList } from "./common/option-table.ts";

@@ -18,7 +18,7 @@ import {
   ToolError,
   type ToolInfo,
   type ToolRun,
-} from "../../internal/tools/crm/mod.ts";
+} from "../../internal/command-support/crm/mod.ts";
 import { Element, Text } from "../../internal/xml/mod.ts";
 import { dateContext } from "./common/local-time.ts";
 

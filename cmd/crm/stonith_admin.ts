@@ -1,7 +1,4 @@
 import { ExitCode, Limits } from "../../internal/base/mod.ts";
-import { localOffset } from "../../internal/host/os/mod.ts";
-import type { FenceHistoryEntry, LocalFailure } from "../../internal/node/mod.ts";
-import { fenceEventText, fenceEventXml, htmlPage, timeTexts } from "../../internal/status/mod.ts";
 import {
   callEngine,
   HTML_OPTIONS,
@@ -16,7 +13,15 @@ import {
   type ToolRun,
   textOption,
   Verbatim,
-} from "../../internal/tools/crm/mod.ts";
+} from "../../internal/command-support/crm/mod.ts";
+import {
+  fenceEventText,
+  fenceEventXml,
+  htmlPage,
+  timeTexts,
+} from "../../internal/crm-output/mod.ts";
+import { localOffset } from "../../internal/host/os/mod.ts";
+import type { FenceHistoryEntry, LocalFailure } from "../../internal/node/mod.ts";
 import { Element, Text } from "../../internal/xml/mod.ts";
 import { cgiHead, htmlOptions } from "./common/html-options.ts";
 

@@ -1,6 +1,11 @@
 import { realpathSync } from "node:fs";
 import { relative } from "node:path";
-import { asksForHelp, errOut, out, parseWords } from "../../internal/tools/program/mod.ts";
+import {
+  asksForHelp,
+  errOut,
+  out,
+  parseWords,
+} from "../../internal/command-support/program/mod.ts";
 import { serve } from "./server.ts";
 import { Stage } from "./stage.ts";
 import { play } from "./story.ts";

@@ -2,7 +2,7 @@
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { out } from "../../internal/tools/program/mod.ts";
+import { out } from "../../internal/command-support/program/mod.ts";
 
 const PATIENCE_MS = 120_000;
 

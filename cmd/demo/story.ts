@@ -1,7 +1,7 @@
 /** A web server is set up and struck three times, while a client asks it all the time. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { out } from "../../internal/tools/program/mod.ts";
+import { out } from "../../internal/command-support/program/mod.ts";
 import example from "../../packaging/docs/examples/sandbox.yaml" with { type: "text" };
 import { Client } from "./client.ts";
 import { SERVER_PID } from "./server.ts";

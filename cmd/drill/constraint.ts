@@ -1,7 +1,7 @@
 import { ExitCode } from "../../internal/base/mod.ts";
 import { DRILL_CONSTRAINT } from "../../internal/cib/mod.ts";
+import { callCib } from "../../internal/command-support/crm/mod.ts";
 import { constraintFor, type Move } from "../../internal/drill/mod.ts";
-import { callCib } from "../../internal/tools/crm/mod.ts";
 import { type Element, printXml } from "../../internal/xml/mod.ts";
 import { DrillFailure } from "./watch.ts";
 

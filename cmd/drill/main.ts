@@ -1,6 +1,18 @@
 import { constants } from "node:os";
 import { err, ok, printable, type Result } from "../../internal/base/mod.ts";
 import { drillExpiryMs } from "../../internal/cib/mod.ts";
+import { newFindings } from "../../internal/command-support/check/mod.ts";
+import { now, readOverview, showingProgress } from "../../internal/command-support/cluster/mod.ts";
+import { hasPartialView } from "../../internal/command-support/crm/mod.ts";
+import { runTool } from "../../internal/command-support/pcs/mod.ts";
+import {
+  ask,
+  asksForHelp,
+  errOut,
+  out,
+  parseWords,
+  UsageError,
+} from "../../internal/command-support/program/mod.ts";
 import {
   fencingPlanLines,
   movePlanLines,
@@ -13,22 +25,10 @@ import {
   scopeOfFencing,
   scopeOfMoves,
 } from "../../internal/drill/mod.ts";
-import { factsOf, judge, type Overview } from "../../internal/overview/mod.ts";
+import { paragraph, placementOf } from "../../internal/forecast/mod.ts";
 import { quorumText, whatIf } from "../../internal/pcs/mod.ts";
 import type { WorkingSet } from "../../internal/scheduler/mod.ts";
-import { paragraph, placementOf } from "../../internal/status/mod.ts";
-import { newFindings } from "../../internal/tools/check/mod.ts";
-import { now, readOverview, showingProgress } from "../../internal/tools/cluster/mod.ts";
-import { hasPartialView } from "../../internal/tools/crm/mod.ts";
-import { runTool } from "../../internal/tools/pcs/mod.ts";
-import {
-  ask,
-  asksForHelp,
-  errOut,
-  out,
-  parseWords,
-  UsageError,
-} from "../../internal/tools/program/mod.ts";
+import { factsOf, judge, type Overview } from "../../internal/status/mod.ts";
 import { deleteConstraint } from "./constraint.ts";
 import { runFencing, runMoves } from "./run.ts";
 import { becomesIdle, DrillFailure, LONGEST_STEP_MS, print, readWorking, Watch } from "./watch.ts";

@@ -1,6 +1,7 @@
 /** Carries out the plan of a drill. Each function throws a `DrillFailure` at the first failure. */
 import { Limits, shell } from "../../internal/base/mod.ts";
 import { DRILL_CONSTRAINT, propertiesOf } from "../../internal/cib/mod.ts";
+import { showingProgress } from "../../internal/command-support/cluster/mod.ts";
 import {
   type FencingPlan,
   fencingAction,
@@ -10,10 +11,9 @@ import {
   nameOf,
   nodeOf,
 } from "../../internal/drill/mod.ts";
+import { lostSince, placementOf } from "../../internal/forecast/mod.ts";
 import { callEngine } from "../../internal/host/clients/mod.ts";
 import type { WorkingSet } from "../../internal/scheduler/mod.ts";
-import { lostSince, placementOf } from "../../internal/status/mod.ts";
-import { showingProgress } from "../../internal/tools/cluster/mod.ts";
 import { Constraint } from "./constraint.ts";
 import { DrillFailure, print, type Watch } from "./watch.ts";
 

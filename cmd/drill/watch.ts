@@ -1,13 +1,13 @@
 /** Watches the cluster while a drill runs. */
 import { ExitCode, printable } from "../../internal/base/mod.ts";
+import { now, readCib, showingProgress } from "../../internal/command-support/cluster/mod.ts";
+import { readLogs } from "../../internal/command-support/incident/mod.ts";
+import { out } from "../../internal/command-support/program/mod.ts";
 import { notRecovered, obstacleIn, troubleSince } from "../../internal/drill/mod.ts";
 import { callEngine } from "../../internal/host/clients/mod.ts";
-import { type Facts, factsOf } from "../../internal/overview/mod.ts";
 import { unpackStatus, type WorkingSet } from "../../internal/scheduler/mod.ts";
+import { type Facts, factsOf } from "../../internal/status/mod.ts";
 import { absencesSince, downtimeText } from "../../internal/timeline/mod.ts";
-import { now, readCib, showingProgress } from "../../internal/tools/cluster/mod.ts";
-import { readLogs } from "../../internal/tools/incident/mod.ts";
-import { out } from "../../internal/tools/program/mod.ts";
 
 const POLL_MS = 1_000;
 /** Operations have timeouts of their own, so a step ends long before this. */

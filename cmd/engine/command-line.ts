@@ -1,6 +1,6 @@
 /** The command line of `pacemakerd`. */
 import { ExitCode, PACEMAKER_VERSION } from "../../internal/base/mod.ts";
-import type { ToolOutput } from "../../internal/tools/crm/mod.ts";
+import type { ToolOutput } from "../../internal/command-support/crm/mod.ts";
 import {
   flagOption,
   isGiven,
@@ -9,7 +9,7 @@ import {
   runTool,
   ToolError,
   type ToolInfo,
-} from "../../internal/tools/crm/mod.ts";
+} from "../../internal/command-support/crm/mod.ts";
 import { Element, Text } from "../../internal/xml/mod.ts";
 
 const FEATURE_SET = "3.20.0";

@@ -1,8 +1,8 @@
 /** Writes files for the engine, whose own loop must never wait for a disk. */
 
+import type { DiskJob } from "../../internal/command-support/daemon/mod.ts";
 import { appendToLog, noteFileChanges, serveJobs } from "../../internal/host/daemon/mod.ts";
 import { CibStorage, probeDisk, writeInput } from "../../internal/host/engine/mod.ts";
-import type { DiskJob } from "../../internal/tools/daemon/mod.ts";
 
 serveJobs((job: DiskJob) => {
   switch (job.type) {

@@ -2,19 +2,19 @@ import { randomUUID } from "node:crypto";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { availableParallelism, cpus, loadavg, uptime } from "node:os";
 import { PACEMAKER_VERSION } from "../../internal/base/mod.ts";
-import { fenceAgentInfo, forcedStarts } from "../../internal/host/agents/mod.ts";
-import { notifySupervisor, panic, restartAtStandstill } from "../../internal/host/daemon/mod.ts";
-import { CibStorage, cibText, EngineHost, EngineJournal } from "../../internal/host/engine/mod.ts";
-import { disk } from "../../internal/host/files/mod.ts";
-import { localZone, now, Paths, random, underRoot, within } from "../../internal/host/os/mod.ts";
-import { RemoteConnections } from "../../internal/host/remote/mod.ts";
 import {
   agentVariables,
   type Daemon,
   diskThread,
   serveToolQueries,
   stopOnSignals,
-} from "../../internal/tools/daemon/mod.ts";
+} from "../../internal/command-support/daemon/mod.ts";
+import { fenceAgentInfo, forcedStarts } from "../../internal/host/agents/mod.ts";
+import { notifySupervisor, panic, restartAtStandstill } from "../../internal/host/daemon/mod.ts";
+import { CibStorage, cibText, EngineHost, EngineJournal } from "../../internal/host/engine/mod.ts";
+import { disk } from "../../internal/host/files/mod.ts";
+import { localZone, now, Paths, random, underRoot, within } from "../../internal/host/os/mod.ts";
+import { RemoteConnections } from "../../internal/host/remote/mod.ts";
 import { checkRefresher } from "./check-refresh.ts";
 import { CrmshHistory } from "./crmsh-history.ts";
 import { schedulerThread } from "./scheduler-thread.ts";

@@ -1,4 +1,4 @@
-import { isGiven } from "../../internal/tools/crm/mod.ts";
+import { isGiven } from "../../internal/command-support/crm/mod.ts";
 import { withEngineOptions } from "./command-line.ts";
 
 /**
@@ -9,7 +9,7 @@ export function main(argv: string[]): Promise<number> {
   return withEngineOptions(argv, async (options) => {
     if (isGiven(options, "shutdown")) return (await import("./shutdown.ts")).shutDownEngine();
     const { START_STATE } = await import("../../internal/node/mod.ts");
-    const { asDaemon } = await import("../../internal/tools/daemon/mod.ts");
+    const { asDaemon } = await import("../../internal/command-support/daemon/mod.ts");
     const { runEngine } = await import("./engine.ts");
     if (isGiven(options, "standby")) process.env[START_STATE] = "standby";
     return asDaemon("muster-engine", runEngine);

@@ -1,8 +1,8 @@
 import { ExitCode, err } from "../../internal/base/mod.ts";
+import { openWorker } from "../../internal/command-support/daemon/mod.ts";
 import { Thread } from "../../internal/host/daemon/mod.ts";
 import type { SearchPort } from "../../internal/host/engine/mod.ts";
 import type { Found } from "../../internal/node/mod.ts";
-import { openWorker } from "../../internal/tools/daemon/mod.ts";
 import { type Element, printXml } from "../../internal/xml/mod.ts";
 import type { SearchJob } from "./search-worker.ts";
 

@@ -6,12 +6,7 @@ import { mkdirSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { z } from "zod";
 import { Limits } from "../../internal/base/mod.ts";
-import { callEngine } from "../../internal/host/clients/mod.ts";
-import { keepHeapSmall } from "../../internal/host/daemon/mod.ts";
-import { forgetZone, Paths, underRoot } from "../../internal/host/os/mod.ts";
-import { type CibReply, needsRing } from "../../internal/node/mod.ts";
-import type { EngineStandIn } from "../../internal/pcs/mod.ts";
-import { standIn } from "../../internal/tools/crm/mod.ts";
+import { standIn } from "../../internal/command-support/crm/mod.ts";
 import {
   capturing,
   EXIT_CODE_HEADER,
@@ -20,7 +15,12 @@ import {
   useCommands,
   type WarmQuery,
   ZONE_VARIABLES,
-} from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/program/mod.ts";
+import { callEngine } from "../../internal/host/clients/mod.ts";
+import { keepHeapSmall } from "../../internal/host/daemon/mod.ts";
+import { forgetZone, Paths, underRoot } from "../../internal/host/os/mod.ts";
+import { type CibReply, needsRing } from "../../internal/node/mod.ts";
+import type { EngineStandIn } from "../../internal/pcs/mod.ts";
 import { commands } from "../commands.ts";
 
 const QUERY = z.object({

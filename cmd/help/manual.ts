@@ -1,6 +1,6 @@
 import { isatty } from "node:tty";
-import { ALIASES, GUIDES, PAGES, REFERENCE } from "../../internal/tools/help/mod.ts";
-import { type Command, errOut, out } from "../../internal/tools/program/mod.ts";
+import { ALIASES, GUIDES, PAGES, REFERENCE } from "../../internal/command-support/help/mod.ts";
+import { type Command, errOut, out } from "../../internal/command-support/program/mod.ts";
 import { commands } from "../commands.ts";
 
 /** `muster help [TOPIC]`. A word that is no topic is looked for in the pages. */

@@ -1,13 +1,4 @@
 import { printable } from "../../internal/base/mod.ts";
-import { say } from "../../internal/events/mod.ts";
-import {
-  changeHistory,
-  eventLines,
-  factsOf,
-  outageLines,
-  stamp,
-  timelineOf,
-} from "../../internal/timeline/mod.ts";
 import {
   allParts,
   engineName,
@@ -16,8 +7,22 @@ import {
   partJson,
   readIncident,
   saveIncident,
-} from "../../internal/tools/incident/mod.ts";
-import { asksForHelp, errOut, out, parseWords } from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/incident/mod.ts";
+import {
+  asksForHelp,
+  errOut,
+  out,
+  parseWords,
+} from "../../internal/command-support/program/mod.ts";
+import { say } from "../../internal/messages/mod.ts";
+import {
+  changeHistory,
+  eventLines,
+  factsOf,
+  outageLines,
+  stamp,
+  timelineOf,
+} from "../../internal/timeline/mod.ts";
 import { replay } from "./replay.ts";
 
 const USAGE = `muster incident: what happened, in one file

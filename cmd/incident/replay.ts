@@ -1,3 +1,4 @@
+import type { Incident } from "../../internal/command-support/incident/mod.ts";
 import {
   type Decision,
   eventLines,
@@ -7,7 +8,6 @@ import {
   timelineOf,
   wasNotBegun,
 } from "../../internal/timeline/mod.ts";
-import type { Incident } from "../../internal/tools/incident/mod.ts";
 
 /**
  * The whole story as lines, or with `brief` its outages alone. `same` is false when some transition

@@ -2,6 +2,14 @@
 import { mkdirSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { printable } from "../../internal/base/mod.ts";
+import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
+import {
+  asksForHelp,
+  errOut,
+  out,
+  runCommand,
+  UsageError,
+} from "../../internal/command-support/program/mod.ts";
 import { writeAtomic } from "../../internal/host/files/mod.ts";
 import { rootPrefix, underRoot } from "../../internal/host/os/mod.ts";
 import {
@@ -15,14 +23,6 @@ import {
   wishProblems,
 } from "../../internal/init/mod.ts";
 import { type PcsEnvironment, readCommandLine, runPcs } from "../../internal/pcs/mod.ts";
-import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
-import {
-  asksForHelp,
-  errOut,
-  out,
-  runCommand,
-  UsageError,
-} from "../../internal/tools/program/mod.ts";
 import { type Survey, survey } from "./survey.ts";
 import { readWishes, USAGE } from "./wishes.ts";
 

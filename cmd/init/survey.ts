@@ -1,6 +1,7 @@
 /** Logs in to all machines and looks at them. Nothing is stored, so a problem leaves nothing behind here. */
 import type { z } from "zod";
 import { skewOf } from "../../internal/base/mod.ts";
+import { machineReport } from "../../internal/command-support/init/mod.ts";
 import {
   type Attempt,
   addressesOf,
@@ -17,7 +18,6 @@ import {
 } from "../../internal/init/mod.ts";
 import type { KnownHost, NodeAccess } from "../../internal/pcs/mod.ts";
 import { DEFAULT_WATCHDOG } from "../../internal/sbd/mod.ts";
-import { machineReport } from "../../internal/tools/init/mod.ts";
 
 const LOGIN_MS = 15_000;
 

@@ -1,9 +1,9 @@
 /** Reads the command line of `muster init`, and asks at a terminal for what it lacks. */
 import { isIP } from "node:net";
 import { parseArgs } from "node:util";
+import { UsageError } from "../../internal/command-support/program/mod.ts";
 import type { Fencing, Wishes } from "../../internal/init/mod.ts";
 import { devicesProblem } from "../../internal/sbd/mod.ts";
-import { UsageError } from "../../internal/tools/program/mod.ts";
 
 export const USAGE = `Usage: muster init NODE[=ADDRESS[,ADDRESS]]... [OPTIONS]
 

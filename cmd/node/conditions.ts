@@ -1,6 +1,21 @@
 /** `muster node can-stop` and `muster node recovered`. */
 import { printable } from "../../internal/base/mod.ts";
-import type { Facts, Finding } from "../../internal/overview/mod.ts";
+import { newFindings } from "../../internal/command-support/check/mod.ts";
+import {
+  look,
+  NO_CLUSTER,
+  POLL_MS,
+  savedFindings,
+} from "../../internal/command-support/cluster/mod.ts";
+import { hasPartialView } from "../../internal/command-support/crm/mod.ts";
+import { attempt, readText } from "../../internal/command-support/pcs/mod.ts";
+import {
+  errOut,
+  out,
+  parseWords,
+  UsageError,
+  writeUserFile,
+} from "../../internal/command-support/program/mod.ts";
 import {
   checkDoubts,
   Note,
@@ -10,17 +25,7 @@ import {
   whyNotRely,
   whyNotStop,
 } from "../../internal/rolling/mod.ts";
-import { newFindings } from "../../internal/tools/check/mod.ts";
-import { look, NO_CLUSTER, POLL_MS, savedFindings } from "../../internal/tools/cluster/mod.ts";
-import { hasPartialView } from "../../internal/tools/crm/mod.ts";
-import { attempt, readText } from "../../internal/tools/pcs/mod.ts";
-import {
-  errOut,
-  out,
-  parseWords,
-  UsageError,
-  writeUserFile,
-} from "../../internal/tools/program/mod.ts";
+import type { Facts, Finding } from "../../internal/status/mod.ts";
 
 /** A check also asks the fence devices, so waiting does not repeat it at every look. */
 const CHECK_PAUSE_MS = 15_000;

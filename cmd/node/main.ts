@@ -1,4 +1,4 @@
-import { asksForHelp, out, UsageError } from "../../internal/tools/program/mod.ts";
+import { asksForHelp, out, UsageError } from "../../internal/command-support/program/mod.ts";
 import { canStop, recovered } from "./conditions.ts";
 import { restore } from "./restore.ts";
 

@@ -1,6 +1,6 @@
+import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
+import { errOut, out, parseWords, UsageError } from "../../internal/command-support/program/mod.ts";
 import { restoreNode } from "../../internal/pcs/mod.ts";
-import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
-import { errOut, out, parseWords, UsageError } from "../../internal/tools/program/mod.ts";
 
 export function restore(words: string[]): Promise<number> {
   const {

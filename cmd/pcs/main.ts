@@ -1,8 +1,8 @@
+import { remoteRefusal } from "../../internal/command-support/crm/mod.ts";
+import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
+import { errOut, out } from "../../internal/command-support/program/mod.ts";
 import { readDefaults } from "../../internal/host/os/mod.ts";
 import { type Output, readCommandLine, runPcs } from "../../internal/pcs/mod.ts";
-import { remoteRefusal } from "../../internal/tools/crm/mod.ts";
-import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
-import { errOut, out } from "../../internal/tools/program/mod.ts";
 
 /** `pcs`: one command on a CIB file, a corosync.conf or the running cluster. */
 export async function main(argv: string[]): Promise<number> {

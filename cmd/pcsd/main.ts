@@ -3,9 +3,6 @@ import { hostname } from "node:os";
 import { createSecureContext, type SecureContext } from "node:tls";
 import { capabilities, isPair } from "../../internal/api/mod.ts";
 import { PCS_VERSION, settingsText } from "../../internal/base/mod.ts";
-import { keepHeapSmall, notifySupervisor } from "../../internal/host/daemon/mod.ts";
-import { disk } from "../../internal/host/files/mod.ts";
-import { underRoot } from "../../internal/host/os/mod.ts";
 import {
   FOLDER,
   listenForScrapes,
@@ -13,8 +10,11 @@ import {
   listenOnNetwork,
   makeWorld,
   readSettings,
-} from "../../internal/tools/pcsd/mod.ts";
-import { errOut, out } from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/pcsd/mod.ts";
+import { errOut, out } from "../../internal/command-support/program/mod.ts";
+import { keepHeapSmall, notifySupervisor } from "../../internal/host/daemon/mod.ts";
+import { disk } from "../../internal/host/files/mod.ts";
+import { underRoot } from "../../internal/host/os/mod.ts";
 
 const USAGE = `Usage: pcsd [--help | --version [--full]]
 

@@ -1,5 +1,5 @@
+import { readStdin } from "../../internal/command-support/program/mod.ts";
 import { checkPassword } from "../../internal/host/pcsd/mod.ts";
-import { readStdin } from "../../internal/tools/program/mod.ts";
 
 const INPUT_BYTES_MAX = 4096;
 

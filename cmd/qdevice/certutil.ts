@@ -1,6 +1,13 @@
 /** corosync-qnetd-certutil and corosync-qdevice-net-certutil. Callers parse the lines "… stored in PATH". */
 
 import { Limits } from "../../internal/base/mod.ts";
+import {
+  errOut,
+  fileErrorText,
+  out,
+  readStdinBytes,
+  readUserFile,
+} from "../../internal/command-support/program/mod.ts";
 import { underRoot } from "../../internal/host/os/mod.ts";
 import {
   acceptCertificate,
@@ -14,13 +21,6 @@ import {
   signClusterRequest,
 } from "../../internal/host/qdevice/mod.ts";
 import { ARBITRATOR_CERTIFICATES, NODE_CERTIFICATES } from "../../internal/qdevice/mod.ts";
-import {
-  errOut,
-  fileErrorText,
-  out,
-  readStdinBytes,
-  readUserFile,
-} from "../../internal/tools/program/mod.ts";
 import { readOptions } from "./options.ts";
 
 const DER_SEQUENCE = 0x30;

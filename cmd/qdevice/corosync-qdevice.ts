@@ -1,6 +1,7 @@
 /** The daemon that casts the arbitrator's vote on a cluster node. */
 
 import { err, Limits, type Result } from "../../internal/base/mod.ts";
+import { errOut, readStdin } from "../../internal/command-support/program/mod.ts";
 import {
   type DeviceSettings,
   parseConf,
@@ -28,7 +29,6 @@ import {
   type ProtocolError,
 } from "../../internal/qdevice/mod.ts";
 import { CutList } from "../../internal/ring/mod.ts";
-import { errOut, readStdin } from "../../internal/tools/program/mod.ts";
 import { withCuts } from "./cut.ts";
 import { patientClock, runDaemon, type Service } from "./daemon.ts";
 import { readOptions, usageError } from "./options.ts";

@@ -2,6 +2,7 @@
 
 import { createServer } from "node:net";
 import { err, Limits, ok, type Result } from "../../internal/base/mod.ts";
+import { out } from "../../internal/command-support/program/mod.ts";
 import { QNETD_PORT } from "../../internal/corosync-conf/mod.ts";
 import { underRoot } from "../../internal/host/os/mod.ts";
 import {
@@ -18,7 +19,6 @@ import {
   type ArbitratorStatus,
   type TlsMode,
 } from "../../internal/qdevice/mod.ts";
-import { out } from "../../internal/tools/program/mod.ts";
 import { patientClock, runDaemon, type Service } from "./daemon.ts";
 import { readOptions, usageError } from "./options.ts";
 

@@ -1,11 +1,11 @@
 /** What corosync-qdevice and corosync-qnetd have in common as processes. */
 import { rmSync, writeFileSync } from "node:fs";
+import { startInBackground } from "../../internal/command-support/corosync/mod.ts";
+import { errOut } from "../../internal/command-support/program/mod.ts";
 import { type DaemonLog, notifySupervisor, openLog } from "../../internal/host/daemon/mod.ts";
 import { clock, underRoot } from "../../internal/host/os/mod.ts";
 import { askControl, serveControl } from "../../internal/host/qdevice/mod.ts";
 import type { Clock, Log } from "../../internal/ports/mod.ts";
-import { startInBackground } from "../../internal/tools/corosync/mod.ts";
-import { errOut } from "../../internal/tools/program/mod.ts";
 
 export type DaemonName = "corosync-qdevice" | "corosync-qnetd";
 

@@ -1,5 +1,5 @@
-import { getopt } from "../../internal/tools/corosync/mod.ts";
-import { errOut, out } from "../../internal/tools/program/mod.ts";
+import { getopt } from "../../internal/command-support/corosync/mod.ts";
+import { errOut, out } from "../../internal/command-support/program/mod.ts";
 
 /** The options by letter, or the exit code after the usage or a mistake has been printed. */
 export function readOptions(

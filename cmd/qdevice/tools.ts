@@ -1,5 +1,6 @@
 /** corosync-qdevice-tool and corosync-qnetd-tool: the status of each daemon, and its shutdown. */
 import { err, ok, type Result } from "../../internal/base/mod.ts";
+import { errOut, out } from "../../internal/command-support/program/mod.ts";
 import { errnoText, localZone } from "../../internal/host/os/mod.ts";
 import { askControl } from "../../internal/host/qdevice/mod.ts";
 import {
@@ -8,7 +9,6 @@ import {
   clientStatusText,
   clusterText,
 } from "../../internal/qdevice/mod.ts";
-import { errOut, out } from "../../internal/tools/program/mod.ts";
 import type { QnetdStatus } from "./corosync-qnetd.ts";
 import { type DaemonName, socketOf } from "./daemon.ts";
 import { readOptions, usageError } from "./options.ts";

@@ -1,5 +1,8 @@
 /** Export and apply for the API. */
 import { err, ok } from "../../internal/base/mod.ts";
+import { readCibText, required } from "../../internal/command-support/cluster/mod.ts";
+import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
+import { takeUnsaved, withClock } from "../../internal/command-support/program/mod.ts";
 import {
   applyPlan,
   exportCluster,
@@ -8,10 +11,7 @@ import {
   OUTDATED,
   planFile,
 } from "../../internal/config-file/mod.ts";
-import { Problem, type Questions } from "../../internal/overview/mod.ts";
-import { readCibText, required } from "../../internal/tools/cluster/mod.ts";
-import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
-import { takeUnsaved, withClock } from "../../internal/tools/program/mod.ts";
+import { Problem, type Questions } from "../../internal/status/mod.ts";
 import { confined } from "./confined.ts";
 
 const STATUS: Record<Failure["kind"], number> = { outdated: 409, denied: 403, failed: 422 };

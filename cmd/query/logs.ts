@@ -3,11 +3,8 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Limits } from "../../internal/base/mod.ts";
-import { rootPrefix } from "../../internal/host/os/mod.ts";
-import { type LogExcerpt, Problem, type Questions } from "../../internal/overview/mod.ts";
-import { linesOf } from "../../internal/timeline/mod.ts";
-import { callersReadAccess } from "../../internal/tools/cluster/mod.ts";
-import type { Missing, Part } from "../../internal/tools/incident/mod.ts";
+import { callersReadAccess } from "../../internal/command-support/cluster/mod.ts";
+import type { Missing, Part } from "../../internal/command-support/incident/mod.ts";
 import {
   allParts,
   engineName,
@@ -15,8 +12,11 @@ import {
   partsOf,
   peerPart,
   saveIncident,
-} from "../../internal/tools/incident/mod.ts";
-import { requireSandbox, type Sandbox } from "../../internal/tools/sandbox/mod.ts";
+} from "../../internal/command-support/incident/mod.ts";
+import { requireSandbox, type Sandbox } from "../../internal/command-support/sandbox/mod.ts";
+import { rootPrefix } from "../../internal/host/os/mod.ts";
+import { type LogExcerpt, Problem, type Questions } from "../../internal/status/mod.ts";
+import { linesOf } from "../../internal/timeline/mod.ts";
 
 /** A sandbox's nodes have no pcsd to ask. */
 function ownSandbox(): Sandbox | null {

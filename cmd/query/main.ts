@@ -1,8 +1,13 @@
 import { Limits } from "../../internal/base/mod.ts";
-import { Problem, type Questions, selectHistory } from "../../internal/overview/mod.ts";
-import { readCib, readCibText, readOverview, required } from "../../internal/tools/cluster/mod.ts";
-import { errOut, out, readStdin } from "../../internal/tools/program/mod.ts";
-import { overviews } from "../../internal/tools/status/mod.ts";
+import {
+  readCib,
+  readCibText,
+  readOverview,
+  required,
+} from "../../internal/command-support/cluster/mod.ts";
+import { errOut, out, readStdin } from "../../internal/command-support/program/mod.ts";
+import { overviews } from "../../internal/command-support/status/mod.ts";
+import { Problem, type Questions, selectHistory } from "../../internal/status/mod.ts";
 
 const USAGE = `Usage: muster look QUESTION
 
@@ -14,7 +19,7 @@ const ANSWERS: {
   [Name in keyof Questions]: (input: Questions[Name][0]) => Promise<Questions[Name][1]>;
 } = {
   overview: async () =>
-    (await import("../../internal/tools/status/mod.ts")).withRecent(await readOverview()),
+    (await import("../../internal/command-support/status/mod.ts")).withRecent(await readOverview()),
   cib: async () => (await import("./cib-json.ts")).cibJson(required(await readCibText())),
   configuration: async (words) => (await import("./pcs.ts")).configuration(words),
   history: async (wanted) => selectHistory(required(await readCib()), wanted),
@@ -31,15 +36,16 @@ const ANSWERS: {
   properties: async () => (await import("./settings.ts")).properties(),
   log: async (wanted) => (await import("./logs.ts")).log(wanted),
   nodeReport: async ({ node, budgetMs }) =>
-    (await import("../../internal/tools/check/mod.ts")).nodeReport(node, budgetMs),
+    (await import("../../internal/command-support/check/mod.ts")).nodeReport(node, budgetMs),
   agentStates: async ({ agents }) =>
-    (await import("../../internal/tools/check/mod.ts")).agentStates(agents),
-  refreshCheck: async () => (await import("../../internal/tools/status/mod.ts")).refreshCheck(),
+    (await import("../../internal/command-support/check/mod.ts")).agentStates(agents),
+  refreshCheck: async () =>
+    (await import("../../internal/command-support/status/mod.ts")).refreshCheck(),
   initMachine: async (question) =>
-    (await import("../../internal/tools/init/mod.ts")).machineReport(question),
+    (await import("../../internal/command-support/init/mod.ts")).machineReport(question),
   initPorts: async (question) =>
-    (await import("../../internal/tools/init/mod.ts")).tryPorts(question),
-  recheck: async () => (await import("../../internal/tools/check/mod.ts")).recheck(),
+    (await import("../../internal/command-support/init/mod.ts")).tryPorts(question),
+  recheck: async () => (await import("../../internal/command-support/check/mod.ts")).recheck(),
   incident: async () => (await import("./logs.ts")).incident(),
   metrics: async () => (await import("./metrics/collect.ts")).collectMetrics(),
 };

@@ -1,9 +1,9 @@
+import { PATIENT } from "../../internal/command-support/cluster/mod.ts";
+import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
+import { takeQuorumWarning, takeUnsaved } from "../../internal/command-support/program/mod.ts";
 import { callEngine } from "../../internal/host/clients/mod.ts";
-import { absent, type Outcome, type PcsCall, Problem } from "../../internal/overview/mod.ts";
 import { type Output, predictPcs, readCommandLine, runPcs } from "../../internal/pcs/mod.ts";
-import { PATIENT } from "../../internal/tools/cluster/mod.ts";
-import { makeEnvironment } from "../../internal/tools/pcs/mod.ts";
-import { takeQuorumWarning, takeUnsaved } from "../../internal/tools/program/mod.ts";
+import { absent, type Outcome, type PcsCall, Problem } from "../../internal/status/mod.ts";
 import { confined } from "./confined.ts";
 
 const IDLE_MS = 1_000;

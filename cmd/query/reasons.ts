@@ -1,3 +1,17 @@
+import { ownConf, settingsOf } from "../../internal/command-support/check/mod.ts";
+import {
+  now,
+  readCib,
+  readOverview,
+  readSaved,
+  required,
+} from "../../internal/command-support/cluster/mod.ts";
+import { hasPartialView } from "../../internal/command-support/crm/mod.ts";
+import { runTool } from "../../internal/command-support/pcs/mod.ts";
+import { explainResource, fromPartialView } from "../../internal/explain/mod.ts";
+import { type Timers, timersOf } from "../../internal/forecast/mod.ts";
+import { missingQuorum, quorumText, whatIf } from "../../internal/pcs/mod.ts";
+import { schedule, unpackStatus, type WorkingSet } from "../../internal/scheduler/mod.ts";
 import {
   type Explanation,
   type Forecast,
@@ -8,25 +22,7 @@ import {
   type Supposition,
   spareLinks,
   unknownName,
-} from "../../internal/overview/mod.ts";
-import { missingQuorum, quorumText, whatIf } from "../../internal/pcs/mod.ts";
-import { schedule, unpackStatus, type WorkingSet } from "../../internal/scheduler/mod.ts";
-import {
-  explainResource,
-  fromPartialView,
-  type Timers,
-  timersOf,
 } from "../../internal/status/mod.ts";
-import { ownConf, settingsOf } from "../../internal/tools/check/mod.ts";
-import {
-  now,
-  readCib,
-  readOverview,
-  readSaved,
-  required,
-} from "../../internal/tools/cluster/mod.ts";
-import { hasPartialView } from "../../internal/tools/crm/mod.ts";
-import { runTool } from "../../internal/tools/pcs/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 
 export async function explain(id: string): Promise<Explanation[]> {

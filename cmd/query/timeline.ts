@@ -1,9 +1,13 @@
 import { Limits } from "../../internal/base/mod.ts";
-import { type Code, english, type Message, say } from "../../internal/events/mod.ts";
-import { Problem, type Timeline } from "../../internal/overview/mod.ts";
+import {
+  callersReadAccess,
+  readCib,
+  required,
+} from "../../internal/command-support/cluster/mod.ts";
+import { runTool } from "../../internal/command-support/pcs/mod.ts";
+import { type Code, english, type Message, say } from "../../internal/messages/mod.ts";
+import { Problem, type Timeline } from "../../internal/status/mod.ts";
 import type { Timeline as Recorded } from "../../internal/timeline/mod.ts";
-import { callersReadAccess, readCib, required } from "../../internal/tools/cluster/mod.ts";
-import { runTool } from "../../internal/tools/pcs/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 
 /** The messages that name only nodes. */

@@ -1,12 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
-import { notifySupervisor } from "../../internal/host/daemon/mod.ts";
-import { Paths, underRoot } from "../../internal/host/os/mod.ts";
-import { RemotedHost, readCredentials } from "../../internal/host/remote/mod.ts";
-import { clusterReportFile, settleWatchdogOwner } from "../../internal/host/sbd/mod.ts";
-import { anyAddress } from "../../internal/host/sockets/mod.ts";
-import type { RemotedOptions } from "../../internal/node/mod.ts";
 import {
   agentVariables,
   asDaemon,
@@ -14,8 +8,14 @@ import {
   daemonOptions,
   type Settings,
   stopOnSignals,
-} from "../../internal/tools/daemon/mod.ts";
-import { errOut } from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/daemon/mod.ts";
+import { errOut } from "../../internal/command-support/program/mod.ts";
+import { notifySupervisor } from "../../internal/host/daemon/mod.ts";
+import { Paths, underRoot } from "../../internal/host/os/mod.ts";
+import { RemotedHost, readCredentials } from "../../internal/host/remote/mod.ts";
+import { clusterReportFile, settleWatchdogOwner } from "../../internal/host/sbd/mod.ts";
+import { anyAddress } from "../../internal/host/sockets/mod.ts";
+import type { RemotedOptions } from "../../internal/node/mod.ts";
 import { firstProcessDuty, runAsInit, takeContainerVariables } from "./first-process.ts";
 
 const DEFAULT_PORT = 3121;

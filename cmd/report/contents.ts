@@ -2,11 +2,6 @@
 
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { withFreeText } from "../../internal/events/mod.ts";
-import { Paths, underRoot } from "../../internal/host/os/mod.ts";
-import type { ArchiveEntry } from "../../internal/pcs/mod.ts";
-import { HIDDEN, Sought, VALUE } from "../../internal/secrets/mod.ts";
-import { eventLines, factsOf, outageLines, timelineOf } from "../../internal/timeline/mod.ts";
 import {
   allParts,
   collectPart,
@@ -18,8 +13,13 @@ import {
   type Period,
   packPart,
   saveIncident,
-} from "../../internal/tools/incident/mod.ts";
-import { fileErrorText, readUserFile } from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/incident/mod.ts";
+import { fileErrorText, readUserFile } from "../../internal/command-support/program/mod.ts";
+import { Paths, underRoot } from "../../internal/host/os/mod.ts";
+import { withFreeText } from "../../internal/messages/mod.ts";
+import type { ArchiveEntry } from "../../internal/pcs/mod.ts";
+import { HIDDEN, Sought, VALUE } from "../../internal/secrets/mod.ts";
+import { eventLines, factsOf, outageLines, timelineOf } from "../../internal/timeline/mod.ts";
 import { parseXml, printXml } from "../../internal/xml/mod.ts";
 
 export interface ReportRequest extends Period {

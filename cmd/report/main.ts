@@ -2,8 +2,6 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 import { PACEMAKER_VERSION } from "../../internal/base/mod.ts";
-import { localOffset } from "../../internal/host/os/mod.ts";
-import type { ArchiveEntry } from "../../internal/pcs/mod.ts";
 import {
   flagOption,
   isGiven,
@@ -14,10 +12,12 @@ import {
   ToolError,
   type ToolInfo,
   type ToolRun,
-} from "../../internal/tools/crm/mod.ts";
-import { IncidentError } from "../../internal/tools/incident/mod.ts";
-import { archive } from "../../internal/tools/pcs/mod.ts";
-import { fileErrorText } from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/crm/mod.ts";
+import { IncidentError } from "../../internal/command-support/incident/mod.ts";
+import { archive } from "../../internal/command-support/pcs/mod.ts";
+import { fileErrorText } from "../../internal/command-support/program/mod.ts";
+import { localOffset } from "../../internal/host/os/mod.ts";
+import type { ArchiveEntry } from "../../internal/pcs/mod.ts";
 import { type ReportRequest, reportContents } from "./contents.ts";
 
 const FAILED = 1;

@@ -1,4 +1,6 @@
 import { COROSYNC_VERSION, err } from "../../internal/base/mod.ts";
+import { ask, getopt, startInBackground } from "../../internal/command-support/corosync/mod.ts";
+import { errOut, fileErrorText, out } from "../../internal/command-support/program/mod.ts";
 import { Paths, underRoot } from "../../internal/host/os/mod.ts";
 import {
   availableModels,
@@ -11,8 +13,6 @@ import {
   RingLog,
   runRing,
 } from "../../internal/ring/mod.ts";
-import { ask, getopt, startInBackground } from "../../internal/tools/corosync/mod.ts";
-import { errOut, fileErrorText, out } from "../../internal/tools/program/mod.ts";
 
 const USAGE = `usage:
         -c     : Corosync config file path.

@@ -1,4 +1,15 @@
 import { printable } from "../../internal/base/mod.ts";
+import { newFindings } from "../../internal/command-support/check/mod.ts";
+import { edit, look, NO_CLUSTER, POLL_MS } from "../../internal/command-support/cluster/mod.ts";
+import { askPcsd } from "../../internal/command-support/peers/mod.ts";
+import {
+  ask,
+  asksForHelp,
+  errOut,
+  out,
+  parseWords,
+  UsageError,
+} from "../../internal/command-support/program/mod.ts";
 import { rootPrefix } from "../../internal/host/os/mod.ts";
 import {
   cancelled,
@@ -14,17 +25,6 @@ import {
   summaryLines,
   writeRun,
 } from "../../internal/rolling/mod.ts";
-import { newFindings } from "../../internal/tools/check/mod.ts";
-import { edit, look, NO_CLUSTER, POLL_MS } from "../../internal/tools/cluster/mod.ts";
-import { askPcsd } from "../../internal/tools/peers/mod.ts";
-import {
-  ask,
-  asksForHelp,
-  errOut,
-  out,
-  parseWords,
-  UsageError,
-} from "../../internal/tools/program/mod.ts";
 
 const USAGE = `Usage: muster rolling restart|reboot [NODE...] [--run SCRIPT] [--yes | --dry-run]
        muster rolling status|resume|cancel

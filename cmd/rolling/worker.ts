@@ -1,12 +1,12 @@
 /** `muster rolling-worker`: this machine's part in a rolling restart. */
 import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { newFindings } from "../../internal/command-support/check/mod.ts";
+import { edit, look, POLL_MS } from "../../internal/command-support/cluster/mod.ts";
+import { asksForHelp, errOut, out } from "../../internal/command-support/program/mod.ts";
 import { disk } from "../../internal/host/files/mod.ts";
 import { Paths, rootPrefix } from "../../internal/host/os/mod.ts";
 import { type Machine, Note, work } from "../../internal/rolling/mod.ts";
-import { newFindings } from "../../internal/tools/check/mod.ts";
-import { edit, look, POLL_MS } from "../../internal/tools/cluster/mod.ts";
-import { asksForHelp, errOut, out } from "../../internal/tools/program/mod.ts";
 
 const USAGE = `Usage: muster rolling-worker check [SCRIPT] | start | run
 

@@ -1,6 +1,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import {
+  nodeRoot,
+  type Sandbox,
+  type SandboxNode,
+} from "../../internal/command-support/sandbox/mod.ts";
+import {
   acceptCertificate,
   CertificateStore,
   initArbitrator,
@@ -9,7 +14,6 @@ import {
   signClusterRequest,
 } from "../../internal/host/qdevice/mod.ts";
 import { ARBITRATOR_CERTIFICATES, NODE_CERTIFICATES } from "../../internal/qdevice/mod.ts";
-import { nodeRoot, type Sandbox, type SandboxNode } from "../../internal/tools/sandbox/mod.ts";
 
 /** What `pcs qdevice setup` and `pcs quorum device add` do on real machines. */
 export async function makeCertificates(sandbox: Sandbox, arbitrator: SandboxNode): Promise<void> {

@@ -6,7 +6,7 @@ import {
   MAX_NODES,
   nodeName,
   requireTrust,
-} from "../../internal/tools/sandbox/mod.ts";
+} from "../../internal/command-support/sandbox/mod.ts";
 import { pagePath } from "./page.ts";
 
 /**

@@ -1,7 +1,12 @@
 import { resolve } from "node:path";
 import type { ArgsDef, ParsedArgs } from "citty";
 import { unhidden } from "../../internal/base/mod.ts";
-import { asksForHelp, errOut, out, parseWords } from "../../internal/tools/program/mod.ts";
+import {
+  asksForHelp,
+  errOut,
+  out,
+  parseWords,
+} from "../../internal/command-support/program/mod.ts";
 import {
   bootNode,
   cut,
@@ -26,7 +31,7 @@ import {
   SandboxError,
   signalDaemons,
   stopNode,
-} from "../../internal/tools/sandbox/mod.ts";
+} from "../../internal/command-support/sandbox/mod.ts";
 import { down } from "./down.ts";
 import { pageLink } from "./page.ts";
 import { supervise } from "./supervise.ts";
@@ -175,8 +180,8 @@ const commands: Record<string, Command> = {
 };
 
 async function incident(sandbox: Sandbox, path: string): Promise<void> {
-  const { saveIncident } = await import("../../internal/tools/incident/mod.ts");
-  const { partsOf } = await import("../../internal/tools/incident/mod.ts");
+  const { saveIncident } = await import("../../internal/command-support/incident/mod.ts");
+  const { partsOf } = await import("../../internal/command-support/incident/mod.ts");
   for (const line of await saveIncident(path, partsOf(sandbox))) say(line);
 }
 

@@ -1,15 +1,21 @@
 import { existsSync, writeFileSync } from "node:fs";
 import type { AddressInfo } from "node:net";
 import { type PcsdWorld, sandboxApp } from "../../internal/api/mod.ts";
-import { keepHeapSmall } from "../../internal/host/daemon/mod.ts";
-import { follow, HttpServer, listen, makeWorld, run } from "../../internal/tools/pcsd/mod.ts";
-import type { Sandbox, SandboxNode } from "../../internal/tools/sandbox/mod.ts";
+import {
+  follow,
+  HttpServer,
+  listen,
+  makeWorld,
+  run,
+} from "../../internal/command-support/pcsd/mod.ts";
+import type { Sandbox, SandboxNode } from "../../internal/command-support/sandbox/mod.ts";
 import {
   cutAddresses,
   isUp,
   nodeEnvironment,
   writePidFile,
-} from "../../internal/tools/sandbox/mod.ts";
+} from "../../internal/command-support/sandbox/mod.ts";
+import { keepHeapSmall } from "../../internal/host/daemon/mod.ts";
 import { pagePath, redeemTicket } from "./page.ts";
 
 const CHECK_MS = 5_000;

@@ -8,7 +8,7 @@ import {
   readPidFile,
   type Sandbox,
   SandboxError,
-} from "../../internal/tools/sandbox/mod.ts";
+} from "../../internal/command-support/sandbox/mod.ts";
 
 const START_MS = 60_000;
 

@@ -13,7 +13,7 @@ import {
   type Sandbox,
   SandboxError,
   writeSandbox,
-} from "../../internal/tools/sandbox/mod.ts";
+} from "../../internal/command-support/sandbox/mod.ts";
 import { commands } from "../commands.ts";
 import { makeCertificates } from "./certificates.ts";
 import { isSandbox } from "./down.ts";

@@ -6,7 +6,7 @@ import {
   type Sandbox,
   SandboxError,
   type SandboxNode,
-} from "../../internal/tools/sandbox/mod.ts";
+} from "../../internal/command-support/sandbox/mod.ts";
 
 const FORM_TIMEOUT_MS = 60_000;
 

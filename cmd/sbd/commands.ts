@@ -1,4 +1,4 @@
-import { errOut } from "../../internal/tools/program/mod.ts";
+import { errOut } from "../../internal/command-support/program/mod.ts";
 import { watchInBackground } from "./background.ts";
 import {
   allocateCommand,

@@ -1,6 +1,7 @@
 /** The commands of `sbd` that work on disks. Each resolves to whether it succeeded. */
 import { randomUUID } from "node:crypto";
 import { printable } from "../../internal/base/mod.ts";
+import { errOut, out } from "../../internal/command-support/program/mod.ts";
 import {
   allocate,
   completeTimeouts,
@@ -15,7 +16,6 @@ import {
   type Slot,
   timeoutsProblem,
 } from "../../internal/sbd/mod.ts";
-import { errOut, out } from "../../internal/tools/program/mod.ts";
 import { onEachDisk, sendMessage } from "./disks.ts";
 import type { SbdOptions } from "./options.ts";
 

@@ -1,6 +1,7 @@
 /** The fence agent `external/sbd`, for CIBs from SUSE. There it is a plugin of cluster-glue. */
 import { parseArgs } from "node:util";
 import { parseBoolean } from "../../internal/base/mod.ts";
+import { errOut, out, readStdin } from "../../internal/command-support/program/mod.ts";
 import {
   devicesProblem,
   disksToWrite,
@@ -12,7 +13,6 @@ import {
   sameName,
   splitDevices,
 } from "../../internal/sbd/mod.ts";
-import { errOut, out, readStdin } from "../../internal/tools/program/mod.ts";
 import { type DiskAccess, onEachDisk, sendMessage } from "./disks.ts";
 import { fenceMetadata } from "./fence-metadata.ts";
 import { SbdOptions } from "./options.ts";

@@ -1,6 +1,6 @@
+import { errOut, out } from "../../internal/command-support/program/mod.ts";
 import { lockMemory } from "../../internal/host/daemon/mod.ts";
 import { DISK_PROCESS, serveDisk } from "../../internal/host/sbd/mod.ts";
-import { errOut, out } from "../../internal/tools/program/mod.ts";
 
 /** `sbd`. The processes that read the disks load as little as they can. */
 export async function main(argv: string[]): Promise<number> {

@@ -1,6 +1,7 @@
 /** The command line of `sbd`. Options win over the environment, and that over /etc/default/sbd. */
 import { hostname } from "node:os";
 import { err, ok, type Result } from "../../internal/base/mod.ts";
+import { getopt, type Option } from "../../internal/command-support/corosync/mod.ts";
 import { givenMachineName, Paths, readDefaults } from "../../internal/host/os/mod.ts";
 import {
   DEFAULT_IO_TIMEOUT,
@@ -12,7 +13,6 @@ import {
   type Timeouts,
   type WatcherSettings,
 } from "../../internal/sbd/mod.ts";
-import { getopt, type Option } from "../../internal/tools/corosync/mod.ts";
 
 export const USAGE = `Usage: sbd [options] COMMAND
 

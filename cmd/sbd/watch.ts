@@ -2,6 +2,7 @@
 
 import { rmSync, writeFileSync } from "node:fs";
 import { err, ok } from "../../internal/base/mod.ts";
+import { openLogging } from "../../internal/command-support/daemon/mod.ts";
 import type { DaemonLog } from "../../internal/host/daemon/mod.ts";
 import {
   enterRealTime,
@@ -27,7 +28,6 @@ import {
   type WatcherPorts,
   type WatcherSettings,
 } from "../../internal/sbd/mod.ts";
-import { openLogging } from "../../internal/tools/daemon/mod.ts";
 import { tellStarter } from "./background.ts";
 import { fail } from "./disk-commands.ts";
 import type { SbdOptions } from "./options.ts";

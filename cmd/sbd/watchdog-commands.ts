@@ -1,9 +1,9 @@
 import { readSync } from "node:fs";
 import { isatty } from "node:tty";
+import { out } from "../../internal/command-support/program/mod.ts";
 import { WatchdogDevice } from "../../internal/host/daemon/mod.ts";
 import { underRoot } from "../../internal/host/os/mod.ts";
 import { listWatchdogs, lockWatchdog } from "../../internal/host/sbd/mod.ts";
-import { out } from "../../internal/tools/program/mod.ts";
 import { fail } from "./disk-commands.ts";
 import type { SbdOptions } from "./options.ts";
 

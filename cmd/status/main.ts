@@ -1,14 +1,18 @@
-import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
-import { VERDICT_CODES, verdictOf } from "../../internal/overview/mod.ts";
-import { PATIENT } from "../../internal/tools/cluster/mod.ts";
+import { PATIENT } from "../../internal/command-support/cluster/mod.ts";
 import {
   asksForHelp,
   errOut,
   out,
   parseWords,
   UsageError,
-} from "../../internal/tools/program/mod.ts";
-import { readCheckedOverview, screenLines, withRecent } from "../../internal/tools/status/mod.ts";
+} from "../../internal/command-support/program/mod.ts";
+import {
+  readCheckedOverview,
+  screenLines,
+  withRecent,
+} from "../../internal/command-support/status/mod.ts";
+import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
+import { VERDICT_CODES, verdictOf } from "../../internal/status/mod.ts";
 
 const USAGE = `Usage: muster status [--json]
 

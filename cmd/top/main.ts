@@ -1,19 +1,19 @@
 import { ExitCode } from "../../internal/base/mod.ts";
-import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
-import { PATIENT } from "../../internal/tools/cluster/mod.ts";
+import { PATIENT } from "../../internal/command-support/cluster/mod.ts";
 import {
   asksForHelp,
   errOut,
   out,
   parseWords,
   UsageError,
-} from "../../internal/tools/program/mod.ts";
+} from "../../internal/command-support/program/mod.ts";
 import {
   overviews,
   readCheckedOverview,
   screenLines,
   withRecent,
-} from "../../internal/tools/status/mod.ts";
+} from "../../internal/command-support/status/mod.ts";
+import { callEngine, shutOut } from "../../internal/host/clients/mod.ts";
 
 const USAGE = `Usage: muster top [--once]
 

@@ -1,13 +1,7 @@
 /** Which changes of the verdict the built-in alert reports. It looks at the cluster again and again, and remembers what it has told. */
 import { z } from "zod";
 import type { Look } from "../node/mod.ts";
-import {
-  FINDINGS,
-  type Finding,
-  type FindingKind,
-  type Overview,
-  partOf,
-} from "../overview/mod.ts";
+import { FINDINGS, type Finding, type FindingKind, type Overview, partOf } from "../status/mod.ts";
 
 /** A change counts when a second look finds it at least this much later. */
 const LASTING_MS = 10_000;

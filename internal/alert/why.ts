@@ -1,8 +1,8 @@
 /** Why the services of a message are down. A finding says only that they are. */
 import type { LocalTime } from "../base/mod.ts";
-import type { Finding, FindingKind } from "../overview/mod.ts";
+import { explainResource } from "../explain/mod.ts";
 import { schedule } from "../scheduler/mod.ts";
-import { explainResource } from "../status/mod.ts";
+import type { Finding, FindingKind } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /** Each explanation costs several runs of the scheduler. */

@@ -1,6 +1,6 @@
 import { type Context, Hono } from "hono";
 import { methodNotAllowed } from "hono/method-not-allowed";
-import { Problem } from "../overview/mod.ts";
+import { Problem } from "../status/mod.ts";
 import { callerWorlds } from "./callers.ts";
 import { type Env, pathOf, serve } from "./exchange.ts";
 import { identify, NOBODY } from "./identity.ts";

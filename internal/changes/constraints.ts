@@ -1,4 +1,4 @@
-import { type Message, say } from "../events/mod.ts";
+import { type Message, say } from "../messages/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /** What a constraint says, in the words of the pcs command that creates it. */

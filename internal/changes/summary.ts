@@ -1,6 +1,6 @@
 /** What a change of the configuration did, for the log. */
 import { sameElement } from "../cib/mod.ts";
-import { english, messageKey, say } from "../events/mod.ts";
+import { english, messageKey, say } from "../messages/mod.ts";
 import { isSecretSetting, lineWithoutSecrets } from "../secrets/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { editMessage, hasSameDetail, isResource, isSetting, wordingOf } from "./wording.ts";

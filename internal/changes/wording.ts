@@ -2,7 +2,7 @@
 
 import { isTrue } from "../base/mod.ts";
 import { isApplyStop, ROLLING_SET } from "../cib/mod.ts";
-import { type Code, type Message, say } from "../events/mod.ts";
+import { type Code, type Message, say } from "../messages/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { constraintSummary } from "./constraints.ts";
 

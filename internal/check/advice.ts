@@ -1,16 +1,10 @@
 /** Tries the command of each finding on a copy of the cluster, now and under each single failure. */
 
-import { joined, type Message, say } from "../events/mod.ts";
-import type { Finding } from "../overview/mod.ts";
-import { messagesOf, sentencesOf } from "../overview/mod.ts";
-import {
-  type ClusterCopy,
-  costsData,
-  interruptions,
-  type Losses,
-  newLosses,
-  warningMessage,
-} from "../status/mod.ts";
+import { interruptions, type Losses, newLosses } from "../explain/mod.ts";
+import { type ClusterCopy, costsData, warningMessage } from "../forecast/mod.ts";
+import { joined, type Message, say } from "../messages/mod.ts";
+import type { Finding } from "../status/mod.ts";
+import { messagesOf, sentencesOf } from "../status/mod.ts";
 import type { Cluster } from "./cluster.ts";
 import { clusterOf, withSurvey } from "./cluster.ts";
 import { Simulator, singleFailures } from "./failures.ts";

@@ -1,6 +1,7 @@
 /** The findings that a change of the cluster would create, for a dry run. */
-import { type Finding, judge } from "../overview/mod.ts";
-import type { Forecast } from "../status/mod.ts";
+
+import type { Forecast } from "../forecast/mod.ts";
+import { type Finding, judge } from "../status/mod.ts";
 import { type Cluster, type ClusterInput, clusterOf, namesOf } from "./cluster.ts";
 import type { AgentStates } from "./report.ts";
 import { checkCluster, checkFailures } from "./table.ts";

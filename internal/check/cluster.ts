@@ -2,9 +2,9 @@
 
 import type { CorosyncConfig } from "../corosync-conf/mod.ts";
 import { readConfiguration, supposedWatchdog } from "../fencer/mod.ts";
-import { factsOf, type Facts as State } from "../overview/mod.ts";
+import type { CopyOptions } from "../forecast/mod.ts";
 import { type Node, unpackConstraints, unpackStatus, type WorkingSet } from "../scheduler/mod.ts";
-import type { CopyOptions } from "../status/mod.ts";
+import { factsOf, type Facts as State } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { Relations } from "./relations.ts";
 import type { AgentStates, Survey } from "./report.ts";

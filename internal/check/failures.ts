@@ -1,9 +1,6 @@
 /** What the scheduler would do after each single failure. */
 import { tieVotes, votesNeeded } from "../base/mod.ts";
 import { expectedVotesOf } from "../corosync-conf/mod.ts";
-import { predictSplit, spareLinks } from "../overview/mod.ts";
-import { disksToWrite } from "../sbd/mod.ts";
-import type { Node, WorkingSet } from "../scheduler/mod.ts";
 import {
   ClusterCopy,
   type Forecast,
@@ -15,7 +12,10 @@ import {
   suppose,
   type Timers,
   timersOf,
-} from "../status/mod.ts";
+} from "../forecast/mod.ts";
+import { disksToWrite } from "../sbd/mod.ts";
+import type { Node, WorkingSet } from "../scheduler/mod.ts";
+import { predictSplit, spareLinks } from "../status/mod.ts";
 import { Element } from "../xml/mod.ts";
 import { type Cluster, namesOf } from "./cluster.ts";
 import { failedRun, unanswered, unfenceableWithout } from "./device-answers.ts";

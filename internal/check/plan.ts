@@ -1,6 +1,7 @@
 /** What one node has to look at for its report. */
 
 import { devicesOf, type FenceDevice, readConfiguration } from "../fencer/mod.ts";
+import { lineage } from "../forecast/mod.ts";
 import {
   type Node,
   type Resource,
@@ -8,7 +9,6 @@ import {
   resourceParameters,
   type WorkingSet,
 } from "../scheduler/mod.ts";
-import { lineage } from "../status/mod.ts";
 import { type Need, needsOf } from "./needs.ts";
 import { allPrimariesOf, isAddress, isStorage, type Service, servicesOf } from "./services.ts";
 import { CLUSTER_UNITS, configTestOf, unitsOf } from "./units.ts";

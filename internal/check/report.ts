@@ -1,7 +1,7 @@
 /** What a node tells about itself. Nodes of several releases exchange this, so new fields are optional. */
 import { z } from "zod";
-import { Finding } from "../overview/mod.ts";
-import type { KnownSbdTimeouts } from "../status/mod.ts";
+import type { KnownSbdTimeouts } from "../forecast/mod.ts";
+import { Finding } from "../status/mod.ts";
 
 const texts = z.array(z.string());
 

@@ -1,6 +1,6 @@
 import { shell, shellWords } from "../base/mod.ts";
-import { asMessage, english, type Message, say } from "../events/mod.ts";
-import { type Finding, findingId, gravestFirst, sentencesOf } from "../overview/mod.ts";
+import { asMessage, english, type Message, say } from "../messages/mod.ts";
+import { type Finding, findingId, gravestFirst, sentencesOf } from "../status/mod.ts";
 import type { Check, Found } from "./types.ts";
 
 /** The findings of these checks, the gravest first. */

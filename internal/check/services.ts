@@ -1,7 +1,8 @@
 /** The configured resources as the checks see them: one entry for all instances of a clone. */
 import { addScores, INFINITY_SCORE } from "../base/mod.ts";
+import { agentName, isDisabled } from "../crm-output/mod.ts";
+import { lineage } from "../forecast/mod.ts";
 import { type Node, primitivesOf, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
-import { agentName, isDisabled, lineage } from "../status/mod.ts";
 
 export interface Service {
   id: string;

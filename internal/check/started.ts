@@ -1,7 +1,7 @@
 import type { LocalTime } from "../base/mod.ts";
 import { statesOf } from "../cib/mod.ts";
+import { awaitedAttributes, ClusterCopy, DRBD_IN_SYNC, healthyValue } from "../forecast/mod.ts";
 import { primitivesOf } from "../scheduler/mod.ts";
-import { awaitedAttributes, ClusterCopy, DRBD_IN_SYNC, healthyValue } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /** A CIB without a status, as it would be once all its nodes had started. Others stay as they are. */

@@ -1,5 +1,5 @@
 /** Settings of DRBD and NFS on one node that cost data or a failover. */
-import { say } from "../events/mod.ts";
+import { say } from "../messages/mod.ts";
 import { parametersOf } from "./relations.ts";
 import type { Service } from "./services.ts";
 import type { Check, Found } from "./types.ts";

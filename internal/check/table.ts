@@ -1,7 +1,7 @@
 /** Every check, and how all of them are run on a cluster. */
 
-import { nameList, say } from "../events/mod.ts";
-import { type Finding, gravestFirst, messagesOf, sentencesOf } from "../overview/mod.ts";
+import { nameList, say } from "../messages/mod.ts";
+import { type Finding, gravestFirst, messagesOf, sentencesOf } from "../status/mod.ts";
 import { AGENT_CHECKS } from "./checks/agents.ts";
 import { CONSTRAINT_CHECKS } from "./checks/constraints.ts";
 import { DEPENDENCY_CHECKS } from "./checks/dependencies.ts";

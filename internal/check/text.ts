@@ -1,6 +1,6 @@
 import { printable } from "../base/mod.ts";
-import { english, nameList, say } from "../events/mod.ts";
-import type { Finding } from "../overview/mod.ts";
+import { english, nameList, say } from "../messages/mod.ts";
+import type { Finding } from "../status/mod.ts";
 
 /** A finding as a block of its own, for `muster check`. */
 export function findingLines(finding: Finding): string[] {

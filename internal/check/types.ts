@@ -1,6 +1,6 @@
 import type { ConfSection } from "../corosync-conf/mod.ts";
-import type { Message } from "../events/mod.ts";
-import type { Finding } from "../overview/mod.ts";
+import type { Message } from "../messages/mod.ts";
+import type { Finding } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /** What one machine has on its disk, besides the CIB and corosync.conf. */

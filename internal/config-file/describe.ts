@@ -1,15 +1,6 @@
 /** The configuration and the agents' metadata for the page. */
 import { err, ok, parseBoolean, type Result } from "../base/mod.ts";
 import { BOOTSTRAP_SET, holdersOf, nvpairSets, resolveReference } from "../cib/mod.ts";
-import type {
-  AgentDescription,
-  Configuration,
-  ConfiguredConstraint,
-  ConfiguredOperation,
-  ConfiguredResource,
-  ParameterDescription,
-  Setting,
-} from "../overview/mod.ts";
 import {
   type AgentCatalog,
   type AgentParameter,
@@ -22,6 +13,15 @@ import {
   READ_ONLY,
   ruleToText,
 } from "../pcs/mod.ts";
+import type {
+  AgentDescription,
+  Configuration,
+  ConfiguredConstraint,
+  ConfiguredOperation,
+  ConfiguredResource,
+  ParameterDescription,
+  Setting,
+} from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { ruleOf } from "./mapping/attributes.ts";
 import { agentOf } from "./mapping/resources.ts";

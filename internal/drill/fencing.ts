@@ -2,9 +2,9 @@
 
 import { err, ok, type Result, shell } from "../base/mod.ts";
 import { onlyBlocksDisks } from "../fencer/mod.ts";
-import type { Overview } from "../overview/mod.ts";
+import { type Forecast, lostSince, placementOf } from "../forecast/mod.ts";
 import { resourceParameters, type WorkingSet } from "../scheduler/mod.ts";
-import { type Forecast, lostSince, placementOf } from "../status/mod.ts";
+import type { Overview } from "../status/mod.ts";
 import type { Scope } from "./trouble.ts";
 
 export interface FencingPlan {

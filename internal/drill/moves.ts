@@ -1,6 +1,8 @@
 /** Which moves a drill makes. The scheduler is asked about each of them. */
 import { err, type LocalTime, ok, type Result, shell } from "../base/mod.ts";
 import { drillConstraint, roleInSchema } from "../cib/mod.ts";
+import { explainResource } from "../explain/mod.ts";
+import { ClusterCopy, lostSince, type Placement, placementOf } from "../forecast/mod.ts";
 import {
   type Node,
   primitivesOf,
@@ -8,13 +10,6 @@ import {
   unpackStatus,
   type WorkingSet,
 } from "../scheduler/mod.ts";
-import {
-  ClusterCopy,
-  explainResource,
-  lostSince,
-  type Placement,
-  placementOf,
-} from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { isPromotableOn, isService, nameOf, nodeOf, type Service, serviceOf } from "./services.ts";
 import type { Scope } from "./trouble.ts";

@@ -1,7 +1,7 @@
 /** The services that a drill can move. */
 import { parseScore, withoutInstance } from "../base/mod.ts";
+import type { Placement } from "../forecast/mod.ts";
 import { primitivesOf, type Resource, type WorkingSet } from "../scheduler/mod.ts";
-import type { Placement } from "../status/mod.ts";
 
 /** A resource or group that runs on one node, or the promoted role of a clone. */
 export interface Service {

@@ -9,7 +9,7 @@ import {
   judge,
   type Operation,
   replicasBehind,
-} from "../overview/mod.ts";
+} from "../status/mod.ts";
 
 /** A drill adds outages on purpose, so it needs a cluster that is in order. Null if nothing is in its way. */
 export function obstacleIn(facts: Facts): string | null {

@@ -1,5 +1,5 @@
 /** The line of the log for each kind of event. */
-import { allOf, english, type Message, say, withReason } from "./message.ts";
+import { allOf, english, type Message, say, withReason } from "../messages/mod.ts";
 import { operationResult } from "./outcomes.ts";
 import type { ClusterEvent, EventOf } from "./schema.ts";
 

@@ -1,21 +1,4 @@
 export { messageOf, record, recorded } from "./log-line.ts";
-export {
-  allOf,
-  asMessage,
-  type Code,
-  clauses,
-  distinct,
-  english,
-  hasCode,
-  joined,
-  type Message,
-  mentions,
-  messageKey,
-  nameList,
-  say,
-  someOf,
-  withFreeText,
-} from "./message.ts";
 export { faultOf, fencingMessage, HUMAN, isProbe, operationMessage } from "./outcomes.ts";
 export {
   type ClusterEvent,
@@ -24,4 +7,3 @@ export {
   parseEvents,
   type StoredEvent,
 } from "./schema.ts";
-export { chinese } from "./translate.ts";

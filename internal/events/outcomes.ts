@@ -1,6 +1,6 @@
 /** How operations and fencings are told to a reader, and which events are faults. */
 import { readableInterval } from "../base/mod.ts";
-import { type Message, say, withReason } from "./message.ts";
+import { type Message, say, withReason } from "../messages/mod.ts";
 import type { ClusterEvent, EventOf } from "./schema.ts";
 
 type Operation = EventOf<"operation">;

@@ -1,5 +1,5 @@
 import { propertiesAt, type RuleInput } from "../cib/mod.ts";
-import { type Message, say } from "../events/mod.ts";
+import { type Message, say } from "../messages/mod.ts";
 import { isSbdAgent } from "../sbd/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import {

@@ -2,8 +2,6 @@
 import type { LocalTime } from "../base/mod.ts";
 import { isMoveOrBan } from "../cib/mod.ts";
 import { notRecovered, objectionTo, obstacleIn } from "../drill/mod.ts";
-import { type Facts, type Finding, judge, leavesUnknown } from "../overview/mod.ts";
-import { unpackStatus, type WorkingSet } from "../scheduler/mod.ts";
 import {
   ClusterCopy,
   forecastOf,
@@ -13,7 +11,9 @@ import {
   servicesLost,
   setNodePair,
   suppose,
-} from "../status/mod.ts";
+} from "../forecast/mod.ts";
+import { unpackStatus, type WorkingSet } from "../scheduler/mod.ts";
+import { type Facts, type Finding, judge, leavesUnknown } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /** The cluster as one node sees it at one moment. */

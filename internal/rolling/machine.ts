@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { Result } from "../base/mod.ts";
-import { type Finding, Overview } from "../overview/mod.ts";
+import { type Finding, Overview } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Snapshot } from "./conditions.ts";
 

@@ -1,9 +1,9 @@
 /** In which order the nodes take their turns, and what moves then. */
 import { err, ok, type Result } from "../base/mod.ts";
 import { replicationDoubts } from "../drill/mod.ts";
-import type { Facts, Finding } from "../overview/mod.ts";
+import { ClusterCopy, paragraph, placementOf, setNodePair } from "../forecast/mod.ts";
 import type { WorkingSet } from "../scheduler/mod.ts";
-import { ClusterCopy, paragraph, placementOf, setNodePair } from "../status/mod.ts";
+import type { Facts, Finding } from "../status/mod.ts";
 import {
   checkDoubts,
   isInStandby,

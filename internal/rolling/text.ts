@@ -1,5 +1,5 @@
 import { shell } from "../base/mod.ts";
-import type { Facts } from "../overview/mod.ts";
+import type { Facts } from "../status/mod.ts";
 import { isInStandby, isUp } from "./conditions.ts";
 import { isActive, type Run } from "./run.ts";
 

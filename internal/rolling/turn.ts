@@ -1,9 +1,9 @@
 /** What a node does when it is its turn. */
 import { printable } from "../base/mod.ts";
 import { troubleSince } from "../drill/mod.ts";
-import type { Facts } from "../overview/mod.ts";
+import { servicesLost, setNodePair } from "../forecast/mod.ts";
 import { unpackStatus } from "../scheduler/mod.ts";
-import { servicesLost, setNodePair } from "../status/mod.ts";
+import type { Facts } from "../status/mod.ts";
 import {
   BUSY,
   checkDoubts,

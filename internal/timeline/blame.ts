@@ -2,7 +2,7 @@
 
 import { shell } from "../base/mod.ts";
 import { parseDate, toEpoch } from "../cib/mod.ts";
-import { type Message, say } from "../events/mod.ts";
+import { type Message, say } from "../messages/mod.ts";
 import { type Change, changeMessage, MOST_EDITS } from "./changes.ts";
 import { editsConcerning } from "./concern.ts";
 import type { Facts } from "./facts.ts";

@@ -1,6 +1,6 @@
 /** One node's files tell nothing of what the others did while it was out. */
 
-import { type Message, say, someOf } from "../events/mod.ts";
+import { type Message, say, someOf } from "../messages/mod.ts";
 import type { Facts } from "./facts.ts";
 import { instancesFound, is, isQuorum, type Line } from "./line.ts";
 import type { Instance } from "./snapshot.ts";

@@ -1,6 +1,6 @@
 /** Which of the triggers took a service down. */
 
-import { type Message, mentions, say } from "../events/mod.ts";
+import { type Message, mentions, say } from "../messages/mod.ts";
 import { blame } from "./blame.ts";
 import type { Decision } from "./decisions.ts";
 import { type Due, dueAnyway } from "./due-anyway.ts";

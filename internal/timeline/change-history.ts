@@ -1,6 +1,7 @@
 /** Every change of the CIB's configuration, of corosync.conf and of the keys, in one list. */
 
-import { english, type Message, messageOf } from "../events/mod.ts";
+import { messageOf } from "../events/mod.ts";
+import { english, type Message } from "../messages/mod.ts";
 import { changeMessage } from "./changes.ts";
 import type { Facts } from "./facts.ts";
 import { byTime, is } from "./line.ts";

@@ -1,6 +1,6 @@
 /** Who changed what: the logs tell who and when, the saved configurations what. */
 
-import { asMessage, distinct, type Message, say, someOf } from "../events/mod.ts";
+import { asMessage, distinct, type Message, say, someOf } from "../messages/mod.ts";
 import { type Element, parseXml } from "../xml/mod.ts";
 import { byTime, is } from "./line.ts";
 import type { MergedLog } from "./one-clock.ts";

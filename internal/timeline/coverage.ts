@@ -1,6 +1,6 @@
 /** Only the engine's log tells of all outages. The other records may reach further back. */
 
-import { type Message, say } from "../events/mod.ts";
+import { type Message, say } from "../messages/mod.ts";
 import type { Facts } from "./facts.ts";
 import { is } from "./line.ts";
 import { stamp } from "./text.ts";

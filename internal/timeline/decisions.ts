@@ -1,17 +1,17 @@
 /** The runs of the scheduler that a DC's log tells of, each made again from its input. */
 
 import { upgradeCib } from "../cib/mod.ts";
-import { say } from "../events/mod.ts";
-import { doubleRuns, schedule, type WorkingSet } from "../scheduler/mod.ts";
 import {
   type PlannedChange,
   plannedChanges,
   TextSink,
   type TransitionItem,
   transitionItems,
-  walkGraph,
   writeTransition,
-} from "../status/mod.ts";
+} from "../crm-output/mod.ts";
+import { walkGraph } from "../forecast/mod.ts";
+import { say } from "../messages/mod.ts";
+import { doubleRuns, schedule, type WorkingSet } from "../scheduler/mod.ts";
 import { type Element, parseXml } from "../xml/mod.ts";
 import type { Line } from "./line.ts";
 import { is, type Remark } from "./line.ts";

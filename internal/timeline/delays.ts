@@ -1,7 +1,7 @@
 /** What held a recovery up, though it does not name the service that was away. */
 
 import { isTrue } from "../base/mod.ts";
-import { type Message, say } from "../events/mod.ts";
+import { type Message, say } from "../messages/mod.ts";
 import { changeMessage, settingsAt } from "./changes.ts";
 import { neededBy } from "./concern.ts";
 import type { Facts } from "./facts.ts";

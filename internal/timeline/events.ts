@@ -1,14 +1,6 @@
 /** The facts as one list, in the order in which they happened. */
-import {
-  type ClusterEvent,
-  english,
-  type Message,
-  messageOf,
-  operationMessage,
-  recorded,
-  say,
-  someOf,
-} from "../events/mod.ts";
+import { type ClusterEvent, messageOf, operationMessage, recorded } from "../events/mod.ts";
+import { english, type Message, say, someOf } from "../messages/mod.ts";
 import { changeMessage } from "./changes.ts";
 import { type Decision, wasNotBegun } from "./decisions.ts";
 import type { Facts } from "./facts.ts";

@@ -1,6 +1,7 @@
 /** All that the nodes' files tell, by one clock and oldest first. */
 
-import { type Message, messageKey, messageOf, say } from "../events/mod.ts";
+import { messageOf } from "../events/mod.ts";
+import { type Message, messageKey, say } from "../messages/mod.ts";
 import { type ConfigurationHistory, historyOf } from "./changes.ts";
 import { type Decision, decisionsOf } from "./decisions.ts";
 import { byTime, is, type Line } from "./line.ts";

@@ -1,7 +1,7 @@
 /** What is left to do about a failed operation. */
 
 import { shell } from "../base/mod.ts";
-import { type Message, mentions, messageKey, say } from "../events/mod.ts";
+import { type Message, mentions, messageKey, say } from "../messages/mod.ts";
 import type { Facts } from "./facts.ts";
 import { nodeOf } from "./line.ts";
 import type { Operation } from "./operations.ts";

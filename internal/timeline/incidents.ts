@@ -1,14 +1,7 @@
 /** Incidents: faults that belong together, with the outages that they caused. `muster status` and the alert both use these. */
 
-import {
-  distinct,
-  english,
-  faultOf,
-  fencingMessage,
-  isProbe,
-  type Message,
-  someOf,
-} from "../events/mod.ts";
+import { faultOf, fencingMessage, isProbe } from "../events/mod.ts";
+import { distinct, english, type Message, someOf } from "../messages/mod.ts";
 import type { Facts } from "./facts.ts";
 import { is } from "./line.ts";
 import type { Loss } from "./losses.ts";

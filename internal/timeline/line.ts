@@ -1,5 +1,6 @@
 /** One entry of a node's records: an event, or a line of a log that no code reads. */
-import type { ClusterEvent, EventOf, Message } from "../events/mod.ts";
+import type { ClusterEvent, EventOf } from "../events/mod.ts";
+import type { Message } from "../messages/mod.ts";
 
 export interface Line {
   atMs: number;

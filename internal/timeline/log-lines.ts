@@ -1,7 +1,7 @@
 /** Gives the lines of one node's logs their time: they are stamped in local time, and without a year. */
 
 import { readableInterval } from "../base/mod.ts";
-import { say } from "../events/mod.ts";
+import { say } from "../messages/mod.ts";
 import { byTime, is, type Line, type Remark } from "./line.ts";
 import { eventOfLine } from "./old-logs.ts";
 import type { NodeClock } from "./types.ts";

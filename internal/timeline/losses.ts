@@ -1,6 +1,7 @@
 /** Which nodes were lost or fenced, and when. Each side of a split says that it lost the other. */
 
-import { HUMAN, type Message, say } from "../events/mod.ts";
+import { HUMAN } from "../events/mod.ts";
+import { type Message, say } from "../messages/mod.ts";
 import { fencedNode, fencingUnderWay } from "./fencings.ts";
 import type { Line } from "./line.ts";
 import { is, isQuorum, type LineOf, nodeOf } from "./line.ts";

@@ -1,6 +1,7 @@
 /** The log says that a node is fenced for a ticket. For which, and why, only the DC's inputs tell. */
 
-import { type Message, messageOf, say } from "../events/mod.ts";
+import { messageOf } from "../events/mod.ts";
+import { type Message, say } from "../messages/mod.ts";
 import { changeMessage } from "./changes.ts";
 import type { Facts } from "./facts.ts";
 import { byTime, is } from "./line.ts";

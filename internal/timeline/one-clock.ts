@@ -1,7 +1,8 @@
 /** Puts the logs of several nodes on the first one's clock, by the lines that all members write alike. */
 
 import { readableInterval } from "../base/mod.ts";
-import { type Message, messageKey, messageOf, say } from "../events/mod.ts";
+import { messageOf } from "../events/mod.ts";
+import { type Message, messageKey, say } from "../messages/mod.ts";
 import { byTime, is, type Line, type Remark } from "./line.ts";
 
 /** Copies of such a line are no further apart, and clocks no further apart count as equal. */

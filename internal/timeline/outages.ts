@@ -1,16 +1,16 @@
 /** Gaps that have one cause are one outage. */
 
 import { shell } from "../base/mod.ts";
+import { fencingMessage } from "../events/mod.ts";
 import {
   distinct,
   english,
-  fencingMessage,
   type Message,
   mentions,
   messageKey,
   say,
   someOf,
-} from "../events/mod.ts";
+} from "../messages/mod.ts";
 import { Causes, toldFor } from "./causes.ts";
 import { changeMessage } from "./changes.ts";
 import { wasNotBegun } from "./decisions.ts";

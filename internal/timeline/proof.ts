@@ -1,6 +1,7 @@
 /** Which parts of a change took services away: they are undone on a copy, and the scheduler is asked. */
+
+import { plannedChanges } from "../crm-output/mod.ts";
 import { primitivesOf, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
-import { plannedChanges } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Change } from "./changes.ts";
 import { cibOf, type Decision, scheduleAt } from "./decisions.ts";

@@ -1,5 +1,5 @@
 /** Nodes that were removed from the cluster. That cancels a fencing which is due. */
-import { type Message, say } from "../events/mod.ts";
+import { type Message, say } from "../messages/mod.ts";
 import type { Change } from "./changes.ts";
 import type { Facts } from "./facts.ts";
 import type { Gap } from "./gaps.ts";

@@ -1,6 +1,6 @@
 /** What a node's SBD watcher has logged about the reset of its machine. */
 
-import { type Message, say } from "../events/mod.ts";
+import { type Message, say } from "../messages/mod.ts";
 import type { Line } from "./line.ts";
 import { is } from "./line.ts";
 

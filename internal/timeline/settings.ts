@@ -2,9 +2,10 @@
 
 import { isTrue, shell } from "../base/mod.ts";
 import { editMessage, isResource, isSetting, type Wording, wordingOf } from "../changes/mod.ts";
-import { type Message, say } from "../events/mod.ts";
+import { clearCommand } from "../crm-output/mod.ts";
+import { lifetimeEnd } from "../explain/mod.ts";
+import { type Message, say } from "../messages/mod.ts";
 import { HIDDEN } from "../secrets/mod.ts";
-import { clearCommand, lifetimeEnd } from "../status/mod.ts";
 import type { Element } from "../xml/mod.ts";
 
 /** The resources that a setting is `of`, and those that it makes them depend `on`. */

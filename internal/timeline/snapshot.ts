@@ -1,7 +1,7 @@
 /** The state of the cluster that one input of the scheduler holds, small enough to keep. */
 
 import { withoutInstance } from "../base/mod.ts";
-import { type Message, say } from "../events/mod.ts";
+import { type Message, say } from "../messages/mod.ts";
 import { ticketStates } from "../node/mod.ts";
 import { type Node, primitivesOf, type Resource, Role, type WorkingSet } from "../scheduler/mod.ts";
 import type { Element } from "../xml/mod.ts";

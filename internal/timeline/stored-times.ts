@@ -1,7 +1,8 @@
 /** Dates stored events. Each has the time of both clocks of its process, which shows where the wall clock was set. */
 
 import { readableInterval } from "../base/mod.ts";
-import { type StoredEvent, say } from "../events/mod.ts";
+import type { StoredEvent } from "../events/mod.ts";
+import { say } from "../messages/mod.ts";
 import type { Line, Remark } from "./line.ts";
 
 /** Smaller differences between the two clocks are no step. */

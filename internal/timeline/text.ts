@@ -1,5 +1,5 @@
 /** A timeline for the terminal. */
-import type { Code, Message } from "../events/mod.ts";
+import type { Code, Message } from "../messages/mod.ts";
 import type { Absence, Outage, Timeline } from "./types.ts";
 import { durationText } from "./words.ts";
 

@@ -1,4 +1,4 @@
-import { english } from "../events/mod.ts";
+import { english } from "../messages/mod.ts";
 import { blindRemarks } from "./blind-spells.ts";
 import { coverageRemarks } from "./coverage.ts";
 import { eventsOf } from "./events.ts";

@@ -1,7 +1,8 @@
 /** All that can take a service down, each with what a person can do about it. A new cause is added here. */
 
 import { shell } from "../base/mod.ts";
-import { type EventOf, type Message, messageOf, operationMessage, say } from "../events/mod.ts";
+import { type EventOf, messageOf, operationMessage } from "../events/mod.ts";
+import { type Message, say } from "../messages/mod.ts";
 import { type Change, changeMessage, MOST_EDITS } from "./changes.ts";
 import type { Facts } from "./facts.ts";
 import { byTime, is, type Line, nodeOf } from "./line.ts";

@@ -1,5 +1,5 @@
 /** A service that ran twice need not have been away, and may have taken more harm than one that was. */
-import { allOf, type Message, say } from "../events/mod.ts";
+import { allOf, type Message, say } from "../messages/mod.ts";
 import type { Decision } from "./decisions.ts";
 import type { Facts } from "./facts.ts";
 import { byTime } from "./line.ts";

@@ -1,4 +1,5 @@
-import type { Message, StoredEvent } from "../events/mod.ts";
+import type { StoredEvent } from "../events/mod.ts";
+import type { Message } from "../messages/mod.ts";
 /** What happened in a cluster, as plain data. Times are milliseconds since 1970, all by one clock. */
 export interface Timeline {
   /** The node whose clock that is, and its seconds east of UTC. */

@@ -1,5 +1,5 @@
 import { shell } from "../base/mod.ts";
-import { Problem } from "../overview/mod.ts";
+import { Problem } from "../status/mod.ts";
 
 const WORD = /(?:[^\s'"\\]|\\.|'[^']*'|"(?:[^"\\]|\\.)*")+/gs;
 const QUOTED = /\\(.)|'([^']*)'|"((?:[^"\\]|\\.)*)"/gs;

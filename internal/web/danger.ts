@@ -1,8 +1,8 @@
 /** Commands that can cost data, or the page itself. Their dry run asks for a second confirmation. */
 import { parseBoolean } from "../base/mod.ts";
 import { guardsData, writerOf } from "../cib/mod.ts";
-import type { Forecast, Overview } from "../overview/mod.ts";
 import { parseAnyRelease } from "../pcs/mod.ts";
+import type { Forecast, Overview } from "../status/mod.ts";
 import type { Phrase } from "./frame.ts";
 
 export type Danger = [Phrase, ...string[]];

@@ -1,5 +1,5 @@
 /** Lays out the picture of what depends on what: a resource stands to the right of what it needs. */
-import type { Configuration, ConfiguredResource } from "../overview/mod.ts";
+import type { Configuration, ConfiguredResource } from "../status/mod.ts";
 
 export type LinkKind = "order" | "together" | "apart";
 

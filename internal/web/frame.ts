@@ -1,6 +1,6 @@
 import { createContext, useContext } from "hono/jsx";
-import { chinese, english, type Message } from "../events/mod.ts";
-import { fillIn, type Overview } from "../overview/mod.ts";
+import { chinese, english, type Message } from "../messages/mod.ts";
+import { fillIn, type Overview } from "../status/mod.ts";
 import { CHINESE } from "./chinese.ts";
 
 /** What every page knows of its reader. */

@@ -1,7 +1,7 @@
 import type { Child, FC, PropsWithChildren } from "hono/jsx";
 import { printable } from "../base/mod.ts";
-import { english, type Message } from "../events/mod.ts";
-import type { LogRequest, ProblemBody, Supposition } from "../overview/mod.ts";
+import { english, type Message } from "../messages/mod.ts";
+import type { LogRequest, ProblemBody, Supposition } from "../status/mod.ts";
 import { commandLine } from "./command-line.ts";
 import type { FormName } from "./forms/table.ts";
 import { inLanguage, type Phrase, t, translated, useFrame } from "./frame.ts";

@@ -6,7 +6,7 @@ import {
   type NodeState,
   type Overview,
   type ResourceState,
-} from "../overview/mod.ts";
+} from "../status/mod.ts";
 import { inLanguage, t } from "./frame.ts";
 
 export type Tone = "ok" | "busy" | "warning" | "critical" | "notice";

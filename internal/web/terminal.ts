@@ -1,6 +1,6 @@
 import { styleText } from "node:util";
 import { printable } from "../base/mod.ts";
-import type { Finding, Overview, ResourceState } from "../overview/mod.ts";
+import type { Finding, Overview, ResourceState } from "../status/mod.ts";
 import { downtimeText, stamp } from "../timeline/mod.ts";
 import { commandLine } from "./command-line.ts";
 import {

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { TokenStore } from "../../internal/api/mod.ts";
 import { callEngine } from "../../internal/host/clients/local-client.ts";
 import { disk } from "../../internal/host/files/disk.ts";
-import type { Ring } from "../../internal/overview/mod.ts";
+import type { Ring } from "../../internal/status/mod.ts";
 import type { Cluster } from "../harness/cluster.ts";
 import { until, withCluster } from "../harness/sandbox-fixture.ts";
 import { makeServices, nodeVariables } from "../harness/site.ts";

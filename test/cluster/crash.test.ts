@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 import { musterBinary, until } from "../harness/sandbox-fixture.ts";
 
 function daemonThat(code: string): { code: number; said: string } {
-  const script = `import { reportUncaught } from "${import.meta.dir}/../../internal/tools/program/crash.ts";
+  const script = `import { reportUncaught } from "${import.meta.dir}/../../internal/command-support/program/crash.ts";
     reportUncaught("pacemakerd"); setInterval(() => {}, 1000); ${code}`;
   const done = Bun.spawnSync([process.execPath, "-e", script]);
   return { code: done.exitCode, said: `${done.stderr}` };
@@ -40,7 +40,7 @@ test("an abort does not send the reader to the runtime's makers", async () => {
 });
 
 test("a read-only disk is no defect of ours", () => {
-  const fault = `import { reportDefect } from "${import.meta.dir}/../../internal/tools/program/crash.ts";
+  const fault = `import { reportDefect } from "${import.meta.dir}/../../internal/command-support/program/crash.ts";
     process.exit(reportDefect("pcs", { code: "EROFS" }, true))`;
   expect(daemonThat(fault)).toEqual({
     code: 74,

@@ -13,8 +13,8 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { planSandbox, writeSandbox } from "../../internal/tools/sandbox/layout.ts";
-import { processMark } from "../../internal/tools/sandbox/process-table.ts";
+import { planSandbox, writeSandbox } from "../../internal/command-support/sandbox/layout.ts";
+import { processMark } from "../../internal/command-support/sandbox/process-table.ts";
 import { Cluster } from "../harness/cluster.ts";
 import { musterBinary, until, withCluster } from "../harness/sandbox-fixture.ts";
 

@@ -2,8 +2,10 @@
  * Random commands in a sandbox, first as a dry run and then for real; between them, explanations are
  * held to the agents' own state and their advice is followed.   bun test/dry-run/live.ts [PAIRS [SEED]]
  */
+
+import type { Explanation } from "../../internal/explain/mod.ts";
+import type { ForecastStep } from "../../internal/forecast/mod.ts";
 import type { Prediction } from "../../internal/pcs/mod.ts";
-import type { Explanation, ForecastStep } from "../../internal/status/mod.ts";
 import { withCluster } from "../harness/sandbox-fixture.ts";
 import { SeededRandom } from "../simulator/random.ts";
 import { adviceOf, standing } from "./advice.ts";

@@ -6,6 +6,12 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ok } from "../../internal/base/mod.ts";
 import { upgradeCib } from "../../internal/cib/mod.ts";
+import { makeEnvironment } from "../../internal/command-support/pcs/environment.ts";
+import { simulateTransition } from "../../internal/crm-output/mod.ts";
+import { type Explanation, explainResource } from "../../internal/explain/mod.ts";
+import { isLost } from "../../internal/forecast/fencing.ts";
+import { ClusterCopy, placementOf } from "../../internal/forecast/mod.ts";
+import { finishPending } from "../../internal/forecast/node-states.ts";
 import { dryRunEnvironment } from "../../internal/pcs/dry-run/environment.ts";
 import { Trial } from "../../internal/pcs/dry-run/trial.ts";
 import {
@@ -17,16 +23,6 @@ import {
   runPcs,
 } from "../../internal/pcs/mod.ts";
 import { schedule, unpackStatus, type WorkingSet } from "../../internal/scheduler/mod.ts";
-import { isLost } from "../../internal/status/forecast/fencing.ts";
-import { finishPending } from "../../internal/status/forecast/node-states.ts";
-import {
-  ClusterCopy,
-  type Explanation,
-  explainResource,
-  placementOf,
-  simulateTransition,
-} from "../../internal/status/mod.ts";
-import { makeEnvironment } from "../../internal/tools/pcs/environment.ts";
 import "../harness/preload.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 import { readCases, runCase } from "../conformance/corpus.ts";

@@ -1,8 +1,8 @@
 /** The page, the API and the metrics, on a machine that only records. */
 import assert from "node:assert";
 import { pcsdApp, siteRoutes } from "../../internal/api/mod.ts";
-import { judge, Problem } from "../../internal/overview/mod.ts";
 import { parseLine } from "../../internal/pcs/mod.ts";
+import { judge, Problem } from "../../internal/status/mod.ts";
 import { commandLine, commandWords } from "../../internal/web/command-line.ts";
 import { madeUpFacts } from "../harness/overview.ts";
 import { bodyOf } from "../harness/pcsd-requests.ts";

@@ -2,7 +2,7 @@
 
 import { ok } from "../../internal/base/mod.ts";
 import { applyPlan } from "../../internal/config-file/mod.ts";
-import { ClusterCopy, placementOf } from "../../internal/status/mod.ts";
+import { ClusterCopy, placementOf } from "../../internal/forecast/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 import { type Choices, MemoryCluster } from "./config-file.ts";
 import { TIME } from "./paper-cluster.ts";

@@ -5,10 +5,11 @@ import {
   clusterOf,
   withTriedAdvice,
 } from "../../internal/check/mod.ts";
-import { judge } from "../../internal/overview/mod.ts";
+import { explainResource } from "../../internal/explain/mod.ts";
+import type { ClusterCopy } from "../../internal/forecast/mod.ts";
 import { runOnCopy } from "../../internal/pcs/mod.ts";
 import { schedule } from "../../internal/scheduler/mod.ts";
-import { type ClusterCopy, explainResource } from "../../internal/status/mod.ts";
+import { judge } from "../../internal/status/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 import { ActingCluster } from "./acting-cluster.ts";
 import { TIME } from "./paper-cluster.ts";

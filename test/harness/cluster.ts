@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { readPidFile } from "../../internal/tools/sandbox/process-table.ts";
+import { readPidFile } from "../../internal/command-support/sandbox/process-table.ts";
 
 /** Something did not go as it should; the message says what. */
 export class ClusterError extends Error {

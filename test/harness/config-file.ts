@@ -2,6 +2,8 @@
 import { dirname, join } from "node:path";
 import { err, ok } from "../../internal/base/mod.ts";
 import { applyCibRequest, diffCib, loosenVersion, validateCib } from "../../internal/cib/mod.ts";
+import { makeEnvironment } from "../../internal/command-support/pcs/environment.ts";
+import { runToolAgainst } from "../../internal/command-support/pcs/tools.ts";
 import {
   applyPlan,
   exportCluster,
@@ -10,8 +12,6 @@ import {
   planText,
 } from "../../internal/config-file/mod.ts";
 import type { PcsEnvironment, ToolResult } from "../../internal/pcs/mod.ts";
-import { makeEnvironment } from "../../internal/tools/pcs/environment.ts";
-import { runToolAgainst } from "../../internal/tools/pcs/tools.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
 
 export const EMPTY_CIB = `<cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-4.0"

@@ -1,5 +1,5 @@
 /** Clusters of three nodes that exist as a CIB only. */
-import { ClusterCopy } from "../../internal/status/mod.ts";
+import { ClusterCopy } from "../../internal/forecast/mod.ts";
 import { type Element, parseXml } from "../../internal/xml/mod.ts";
 
 export const TIME = { nowMs: 1_800_000_000_000, localOffset: 0 };

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { err, ok, type Result } from "../../internal/base/mod.ts";
+import { runToolAgainst } from "../../internal/command-support/pcs/tools.ts";
 import { type PcsEnvironment, readCommandLine, runPcs } from "../../internal/pcs/mod.ts";
-import { runToolAgainst } from "../../internal/tools/pcs/tools.ts";
 import { parseXml } from "../../internal/xml/mod.ts";
 import { musterBinary } from "./sandbox-fixture.ts";
 

@@ -1,7 +1,7 @@
 /** The verdict, and which of its changes the alert reports. */
 import { expect, test } from "bun:test";
 import { alarmOf, reportOf } from "../../internal/alert/mod.ts";
-import { type Finding, finding, judge, noFacts } from "../../internal/overview/mod.ts";
+import { type Finding, finding, judge, noFacts } from "../../internal/status/mod.ts";
 import { headline } from "../../internal/web/summary.ts";
 
 const FACTS = {

@@ -2,11 +2,11 @@
 
 import { expect, test } from "bun:test";
 import { editMessage, wordingOf } from "../../internal/changes/mod.ts";
-import { chinese, english, type Message } from "../../internal/events/mod.ts";
+import { readIncident } from "../../internal/command-support/incident/file.ts";
+import { explainResource } from "../../internal/explain/mod.ts";
+import { chinese, english, type Message } from "../../internal/messages/mod.ts";
 import { schedule } from "../../internal/scheduler/mod.ts";
-import { explainResource } from "../../internal/status/mod.ts";
 import { factsOf, timelineOf } from "../../internal/timeline/mod.ts";
-import { readIncident } from "../../internal/tools/incident/file.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { pairs, paperCluster, service, TIME } from "../harness/paper-cluster.ts";
 

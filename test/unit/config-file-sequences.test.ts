@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import fc from "fast-check";
 import { fingerprint, type Mapping } from "../../internal/config-file/format/data.ts";
-import { setNodePair, setPair } from "../../internal/status/forecast/pairs.ts";
+import { setNodePair, setPair } from "../../internal/forecast/pairs.ts";
 import { Element, printXml } from "../../internal/xml/mod.ts";
 import { ActingCluster } from "../harness/acting-cluster.ts";
 import { paperCluster } from "../harness/paper-cluster.ts";

@@ -1,9 +1,9 @@
 /** What programs have written into the configuration survives every file. */
 import { expect, test } from "bun:test";
 import { differenceLines } from "../../internal/config-file/mod.ts";
-import { judge, noFacts } from "../../internal/overview/mod.ts";
-import { setNodePair } from "../../internal/status/forecast/pairs.ts";
-import { ClusterCopy } from "../../internal/status/mod.ts";
+import { ClusterCopy } from "../../internal/forecast/mod.ts";
+import { setNodePair } from "../../internal/forecast/pairs.ts";
+import { judge, noFacts } from "../../internal/status/mod.ts";
 import { dangerOf } from "../../internal/web/mod.ts";
 import { follow } from "../harness/advice.ts";
 import { MemoryCluster } from "../harness/config-file.ts";

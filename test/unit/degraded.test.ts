@@ -4,11 +4,11 @@
  */
 import { describe, expect, test } from "bun:test";
 import { constraintFor, obstacleIn, planFencing, planMoves } from "../../internal/drill/mod.ts";
-import { factsOf, judge } from "../../internal/overview/mod.ts";
+import { ClusterCopy, placementOf } from "../../internal/forecast/mod.ts";
+import { setPair } from "../../internal/forecast/pairs.ts";
 import { whatIf } from "../../internal/pcs/mod.ts";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
-import { setPair } from "../../internal/status/forecast/pairs.ts";
-import { ClusterCopy, placementOf } from "../../internal/status/mod.ts";
+import { factsOf, judge } from "../../internal/status/mod.ts";
 import { ActingCluster } from "../harness/acting-cluster.ts";
 import { checked, explained, follow } from "../harness/advice.ts";
 import { service, TIME } from "../harness/paper-cluster.ts";

@@ -5,9 +5,9 @@ import {
   planFencing,
   planMoves,
 } from "../../internal/drill/mod.ts";
-import { type Finding, factsOf, finding, judge } from "../../internal/overview/mod.ts";
 import { whatIf } from "../../internal/pcs/mod.ts";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
+import { type Finding, factsOf, finding, judge } from "../../internal/status/mod.ts";
 import {
   meta,
   type Paper,

@@ -1,11 +1,12 @@
 /** A node shuts down or goes on standby while it runs a resource that is not managed. */
 
 import { expect, test } from "bun:test";
-import { english } from "../../internal/events/mod.ts";
-import { factsOf, judge } from "../../internal/overview/mod.ts";
+import { explainResource } from "../../internal/explain/mod.ts";
+import { ClusterCopy, forecastOf } from "../../internal/forecast/mod.ts";
+import { setPair } from "../../internal/forecast/pairs.ts";
+import { english } from "../../internal/messages/mod.ts";
 import { schedule, unpackStatus } from "../../internal/scheduler/mod.ts";
-import { setPair } from "../../internal/status/forecast/pairs.ts";
-import { ClusterCopy, explainResource, forecastOf } from "../../internal/status/mod.ts";
+import { factsOf, judge } from "../../internal/status/mod.ts";
 import type { Line } from "../../internal/timeline/line.ts";
 import { lossesOf } from "../../internal/timeline/losses.ts";
 import { eventOfLine } from "../../internal/timeline/old-logs.ts";

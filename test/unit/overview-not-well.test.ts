@@ -2,13 +2,13 @@
 
 import { describe, expect, test } from "bun:test";
 import { statesOf } from "../../internal/cib/mod.ts";
-import { factsOf, judge, type Ring } from "../../internal/overview/mod.ts";
+import type { ClusterCopy } from "../../internal/forecast/mod.ts";
+import { setPair } from "../../internal/forecast/pairs.ts";
 import { whatIf } from "../../internal/pcs/mod.ts";
 import { SURVIVES } from "../../internal/qdevice/mod.ts";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
 import { HIDDEN } from "../../internal/secrets/mod.ts";
-import { setPair } from "../../internal/status/forecast/pairs.ts";
-import type { ClusterCopy } from "../../internal/status/mod.ts";
+import { factsOf, judge, type Ring } from "../../internal/status/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { madeUpFacts } from "../harness/overview.ts";
 import {

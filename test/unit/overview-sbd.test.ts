@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
 import { jsx } from "hono/jsx";
-import { type Facts, judge } from "../../internal/overview/mod.ts";
+import { type Facts, judge } from "../../internal/status/mod.ts";
 import { FencingView, type Frame, render } from "../../internal/web/mod.ts";
 import { madeUpFacts } from "../harness/overview.ts";
 

@@ -1,11 +1,11 @@
 /** What the page says of states that a scheduler has made. */
 import { expect, test } from "bun:test";
 import { jsx } from "hono/jsx";
-import { factsOf, judge, type Overview, selectHistory } from "../../internal/overview/mod.ts";
+import { explainResource } from "../../internal/explain/mod.ts";
+import { setPair } from "../../internal/forecast/pairs.ts";
 import { whatIf } from "../../internal/pcs/mod.ts";
 import { schedule, unpackStatus } from "../../internal/scheduler/mod.ts";
-import { setPair } from "../../internal/status/forecast/pairs.ts";
-import { explainResource } from "../../internal/status/mod.ts";
+import { factsOf, judge, type Overview, selectHistory } from "../../internal/status/mod.ts";
 import { type Frame, ResourceView, render, WhatIfView } from "../../internal/web/mod.ts";
 import {
   meta,

@@ -1,4 +1,5 @@
 import { expect, test } from "bun:test";
+import { unpackStatus } from "../../internal/scheduler/mod.ts";
 import {
   type Facts,
   factsOf,
@@ -7,8 +8,7 @@ import {
   noFacts,
   Outages,
   type ResourceState,
-} from "../../internal/overview/mod.ts";
-import { unpackStatus } from "../../internal/scheduler/mod.ts";
+} from "../../internal/status/mod.ts";
 import { terminalLines } from "../../internal/web/mod.ts";
 import { parseXml } from "../../internal/xml/mod.ts";
 import { madeUpFacts, resource } from "../harness/overview.ts";

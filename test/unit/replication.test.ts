@@ -7,8 +7,8 @@ import {
   obstacleIn,
   replicationDoubts,
 } from "../../internal/drill/mod.ts";
-import { factsOf, finding, judge } from "../../internal/overview/mod.ts";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
+import { factsOf, finding, judge } from "../../internal/status/mod.ts";
 import { type Element, parseXml } from "../../internal/xml/mod.ts";
 import { pairs, TIME } from "../harness/paper-cluster.ts";
 import { addConstraint, GUARD, guard, replicated } from "../harness/replicated.ts";

@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { ok } from "../../internal/base/mod.ts";
 import { changeSummary } from "../../internal/changes/mod.ts";
-import { type Finding, factsOf, finding, judge } from "../../internal/overview/mod.ts";
+import { ClusterCopy, setNodePair } from "../../internal/forecast/mod.ts";
 import {
   cancelled,
   type Machine,
@@ -18,7 +18,7 @@ import {
   writeRun,
 } from "../../internal/rolling/mod.ts";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
-import { ClusterCopy, setNodePair } from "../../internal/status/mod.ts";
+import { type Finding, factsOf, finding, judge } from "../../internal/status/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { paperCluster, service, TIME } from "../harness/paper-cluster.ts";
 import { addConstraint, replicated } from "../harness/replicated.ts";

@@ -6,7 +6,7 @@ import { dirname, join, relative, resolve } from "node:path";
 const root = resolve(import.meta.dir, "../..");
 const internal = join(root, "internal");
 
-const base = ["base", "events"];
+const base = ["base", "messages", "events"];
 const xml = [...base, "xml"];
 const cib = [...xml, "cib"];
 const pure = [
@@ -33,7 +33,9 @@ const node = [
   "node",
 ];
 
-/** The modules of the commands, the lowest first. Each may import those before it, and every module outside `tools`. */
+const reading = ["crm-output", "forecast", "explain"];
+
+/** The modules of the commands, the lowest first. Each may import those before it, and every module outside `command-support`. */
 const tools = [
   "program",
   "help",
@@ -50,12 +52,13 @@ const tools = [
   "check",
   "init",
   "status",
-].map((name) => `tools/${name}`);
+].map((name) => `command-support/${name}`);
 
 /** What each module may import besides itself. */
 const allowed: Record<string, string[]> = {
   base: [],
-  events: ["base"],
+  messages: ["base"],
+  events: ["base", "messages"],
   xml: base,
   cib: xml,
   "corosync-conf": base,
@@ -71,51 +74,54 @@ const allowed: Record<string, string[]> = {
   sbd: [...base, "ports"],
   qdevice,
   node,
-  status: node,
-  check: [...node, "status", "overview"],
-  pcs: [...node, "status", "overview", "check", "secrets"],
+  "crm-output": node,
+  forecast: [...node, "crm-output"],
+  explain: [...node, "crm-output", "forecast"],
+  check: [...node, ...reading, "status"],
+  pcs: [...node, ...reading, "status", "check", "secrets"],
   secrets: xml,
   init: [...base, "corosync-conf", "fencer", "sbd", "secrets"],
   changes: [...cib, "secrets"],
-  "config-file": [...cib, "secrets", "status", "pcs", "overview"],
-  timeline: [...node, "status", "secrets"],
-  alert: [...node, "status", "overview", "timeline"],
+  "config-file": [...cib, "secrets", ...reading, "pcs", "status"],
+  timeline: [...node, ...reading, "secrets"],
+  alert: [...node, ...reading, "status", "timeline"],
   host: node,
   member,
   ring: [...member, "host"],
   "corosync-ipc": [...member, "host", "ring"],
-  overview: [...node, "init", "status"],
-  drill: [...node, "status", "overview"],
-  rolling: [...node, "status", "overview", "drill"],
+  status: [...node, "init", ...reading],
+  drill: [...node, ...reading, "status"],
+  rolling: [...node, ...reading, "status", "drill"],
   api: [
     ...node,
     "init",
     "rolling",
-    "overview",
     "status",
+    ...reading,
     "pcs",
     "host",
     "web",
     "timeline",
     "config-file",
   ],
-  web: [...cib, "overview", "pcs", "timeline", "secrets"],
+  web: [...cib, "status", "pcs", "timeline", "secrets"],
 };
 
 const outsideTools = Object.keys(allowed);
 for (const [at, name] of tools.entries())
   allowed[name] = [...outsideTools, ...tools.slice(0, at), "../agents"];
 
-/** `cib`, `host` or `tools/crm`; for a file outside `internal`, its folder at the top, such as `../cmd`. */
+/** `cib`, `host` or `command-support/crm`; for a file outside `internal`, its folder at the top, such as `../cmd`. */
 function moduleOf(file: string): string {
-  return /^(?:tools\/|\.\.\/)?[^/]+/.exec(relative(internal, file))![0];
+  return /^(?:command-support\/|\.\.\/)?[^/]+/.exec(relative(internal, file))![0];
 }
 
 /** Modules without clock, random, file, socket or process. */
 const pureModules = new Set([
   "events",
   "alert",
-  "overview",
+  "messages",
+  ...reading,
   "drill",
   "rolling",
   "base",
@@ -193,9 +199,9 @@ describe("boundaries between the modules", () => {
     );
   }
 
-  /** Each folder of `host` and `tools` has an entry of its own. */
+  /** Each folder of `host` and `command-support` has an entry of its own. */
   const isEntry = (target: string) =>
-    /^(agents|internal\/(host\/|tools\/)?[^/]+)\/mod\.ts$/.test(relative(root, target));
+    /^(agents|internal\/(host\/|command-support\/)?[^/]+)\/mod\.ts$/.test(relative(root, target));
 
   test("imports run downward and through the module's entry", () => {
     const mayImport = (file: string, target: string) =>
@@ -233,7 +239,7 @@ describe("boundaries between the modules", () => {
 
   test("the reports match no pattern against a sentence", () => {
     const readers =
-      /^(internal\/(timeline|check|drill|web|alert|events|overview|node\/(alerts|group)|tools\/(alert|cluster|status))|cmd\/(alert|query|status|top))\//;
+      /^(internal\/(timeline|check|drill|web|alert|events|messages|status|node\/(alerts|group)|command-support\/(alert|cluster|status))|cmd\/(alert|query|status|top))\//;
     const sentence = String.raw`(?:\w+\??\.)*(?:text|cause|message)`;
     const parses = new RegExp(
       String.raw`\b${sentence}\??\.(?:startsWith|endsWith|includes|match|matchAll|search)\(|\.(?:test|exec)\(${sentence}\b`,

@@ -1,6 +1,11 @@
 import { ExitCode } from "../../../internal/base/mod.ts";
+import {
+  callEngine,
+  lastValue,
+  ToolError,
+  type ToolRun,
+} from "../../../internal/command-support/crm/mod.ts";
 import type { AttributeUpdateCall } from "../../../internal/node/mod.ts";
-import { callEngine, lastValue, ToolError, type ToolRun } from "../../../internal/tools/crm/mod.ts";
 
 interface LiveChange {
   command: "query" | "update" | "delete";

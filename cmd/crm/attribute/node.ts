@@ -1,4 +1,4 @@
-import { callerVariable } from "../../../internal/tools/program/mod.ts";
+import { callerVariable } from "../../../internal/command-support/program/mod.ts";
 
 /** The node named, or the one an agent runs for; null for the engine's own. */
 export function attributeNode(given: string | null): string | null {

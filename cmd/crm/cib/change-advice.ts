@@ -7,7 +7,7 @@ import {
   upgradeCib,
   validateCib,
 } from "../../../internal/cib/mod.ts";
-import type { CibSource } from "../../../internal/tools/crm/mod.ts";
+import type { CibSource } from "../../../internal/command-support/crm/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
 
 const ORDERING = new Set(["rsc_order", "resource_ref", "group"]);

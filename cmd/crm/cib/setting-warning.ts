@@ -1,4 +1,4 @@
-import { errOut } from "../../../internal/tools/program/mod.ts";
+import { errOut } from "../../../internal/command-support/program/mod.ts";
 
 /** Warns of a mistyped property or meta-attribute; `holder` names the element that it is set on. */
 export async function warnOfSetting(holder: string, name: string, value: string): Promise<void> {

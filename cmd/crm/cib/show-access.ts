@@ -1,7 +1,11 @@
 import { ExitCode } from "../../../internal/base/mod.ts";
 import type { Access } from "../../../internal/cib/mod.ts";
-import { lastValue, type ParsedOptions, ToolError } from "../../../internal/tools/crm/mod.ts";
-import { out } from "../../../internal/tools/program/mod.ts";
+import {
+  lastValue,
+  type ParsedOptions,
+  ToolError,
+} from "../../../internal/command-support/crm/mod.ts";
+import { out } from "../../../internal/command-support/program/mod.ts";
 import { Element, escapeAttribute, printXml } from "../../../internal/xml/mod.ts";
 
 export type AccessStyle = "text" | "color" | "namespace";

@@ -1,7 +1,7 @@
 /** Changes by an XPath that does not select an ordinary element. The CIB takes them in another form. */
 import { err, ok, type Result } from "../../../internal/base/mod.ts";
 import { CibFailures, type CibRequest, diffCib } from "../../../internal/cib/mod.ts";
-import type { CibRefusal, CibSource } from "../../../internal/tools/crm/mod.ts";
+import type { CibRefusal, CibSource } from "../../../internal/command-support/crm/mod.ts";
 import {
   findAttributes,
   findXPath,

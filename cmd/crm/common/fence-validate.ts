@@ -1,5 +1,6 @@
 import { builtinAgents } from "../../../agents/mod.ts";
 import { ExitCode } from "../../../internal/base/mod.ts";
+import { lastValue, ToolError, type ToolRun } from "../../../internal/command-support/crm/mod.ts";
 import {
   baseEnvironment,
   canValidate,
@@ -9,7 +10,6 @@ import {
   validationInput,
 } from "../../../internal/host/agents/mod.ts";
 import type { SpawnResult } from "../../../internal/ports/mod.ts";
-import { lastValue, ToolError, type ToolRun } from "../../../internal/tools/crm/mod.ts";
 import { Element, Text } from "../../../internal/xml/mod.ts";
 
 const AGENT_TIMEOUT_MS = 30_000;

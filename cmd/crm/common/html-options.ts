@@ -1,5 +1,9 @@
-import type { HtmlOptions } from "../../../internal/status/mod.ts";
-import { isGiven, lastValue, type ParsedOptions } from "../../../internal/tools/crm/mod.ts";
+import {
+  isGiven,
+  lastValue,
+  type ParsedOptions,
+} from "../../../internal/command-support/crm/mod.ts";
+import type { HtmlOptions } from "../../../internal/crm-output/mod.ts";
 
 /** What the options of HTML ask for. */
 export function htmlOptions(options: ParsedOptions): HtmlOptions {

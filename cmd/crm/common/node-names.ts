@@ -1,8 +1,8 @@
 import { hostname } from "node:os";
 import { ExitCode } from "../../../internal/base/mod.ts";
-import type { CibSource } from "../../../internal/tools/crm/mod.ts";
-import { ToolError } from "../../../internal/tools/crm/mod.ts";
-import { callerVariable } from "../../../internal/tools/program/mod.ts";
+import type { CibSource } from "../../../internal/command-support/crm/mod.ts";
+import { ToolError } from "../../../internal/command-support/crm/mod.ts";
+import { callerVariable } from "../../../internal/command-support/program/mod.ts";
 
 /** A node as the CIB knows it. */
 export interface KnownNode {
@@ -60,7 +60,7 @@ export async function localNodeName(source: CibSource): Promise<string> {
   const named = callerVariable("OCF_RESKEY_CRM_meta_on_node");
   if (named !== undefined && named !== "") return named;
   if (source.kind === "live") {
-    const { callEngine } = await import("../../../internal/tools/crm/mod.ts");
+    const { callEngine } = await import("../../../internal/command-support/crm/mod.ts");
     const info = await callEngine("info", {});
     if (info.ok) return info.value.nodeName;
   }

@@ -1,6 +1,6 @@
 import { ExitCode, PACEMAKER_VERSION } from "../../../internal/base/mod.ts";
 import type { KnownOption } from "../../../internal/cib/mod.ts";
-import { ToolError, type ToolRun } from "../../../internal/tools/crm/mod.ts";
+import { ToolError, type ToolRun } from "../../../internal/command-support/crm/mod.ts";
 import { Element, Text } from "../../../internal/xml/mod.ts";
 import { OPTION_LISTS, type OptionList } from "./option-table.ts";
 

@@ -2,8 +2,8 @@ import {
   type OptionSpec,
   type ParsedOptions,
   parseOptions,
-} from "../../../internal/tools/crm/mod.ts";
-import { errOut, out } from "../../../internal/tools/program/mod.ts";
+} from "../../../internal/command-support/crm/mod.ts";
+import { errOut, out } from "../../../internal/command-support/program/mod.ts";
 
 /** Help of a front end: what it is, and its usage. */
 export interface ShellTool {

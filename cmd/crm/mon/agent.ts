@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { execStatusText, exitText, unhidden } from "../../../internal/base/mod.ts";
-import type { FenceEvent } from "../../../internal/status/mod.ts";
-import { cibPath } from "../../../internal/tools/crm/mod.ts";
+import { cibPath } from "../../../internal/command-support/crm/mod.ts";
+import type { FenceEvent } from "../../../internal/crm-output/mod.ts";
 import { type Element, parseXml } from "../../../internal/xml/mod.ts";
 import type { Snapshot } from "./source.ts";
 

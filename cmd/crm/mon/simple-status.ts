@@ -1,5 +1,5 @@
-import { clusterStatusXml } from "../../../internal/status/mod.ts";
-import { out } from "../../../internal/tools/program/mod.ts";
+import { out } from "../../../internal/command-support/program/mod.ts";
+import { clusterStatusXml } from "../../../internal/crm-output/mod.ts";
 import { Element } from "../../../internal/xml/mod.ts";
 import { reportOn } from "./render.ts";
 import type { MonitorRequest } from "./request.ts";

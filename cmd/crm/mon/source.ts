@@ -1,13 +1,13 @@
 import { ExitCode } from "../../../internal/base/mod.ts";
 import { upgradeCib } from "../../../internal/cib/mod.ts";
-import type { FenceEvent } from "../../../internal/status/mod.ts";
 import {
   callEngine,
   cibPath,
   exitCodeOf,
   openCib,
   reasonOf,
-} from "../../../internal/tools/crm/mod.ts";
+} from "../../../internal/command-support/crm/mod.ts";
+import type { FenceEvent } from "../../../internal/crm-output/mod.ts";
 import { type Element, parseXml } from "../../../internal/xml/mod.ts";
 
 /** Everything that one report is made from. */

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
+import { cibPath } from "../../../internal/command-support/crm/mod.ts";
 import { watchEngine } from "../../../internal/host/clients/mod.ts";
-import { cibPath } from "../../../internal/tools/crm/mod.ts";
 
 /** Waits for the next change, at most `intervalMs` where nothing tells of changes. */
 export class ChangeFeed {

@@ -1,5 +1,8 @@
 import { builtinAgents } from "../../../agents/mod.ts";
 import { CRM_FEATURE_SET, ExitCode } from "../../../internal/base/mod.ts";
+import type { ToolRun } from "../../../internal/command-support/crm/mod.ts";
+import { exitCodeText, lastValue } from "../../../internal/command-support/crm/mod.ts";
+import { nodesOf } from "../../../internal/crm-output/mod.ts";
 import {
   EXIT_REASON_PREFIX,
   exitReasonOf,
@@ -16,9 +19,6 @@ import {
   type Resource,
   resourceParameters,
 } from "../../../internal/scheduler/mod.ts";
-import { nodesOf } from "../../../internal/status/mod.ts";
-import type { ToolRun } from "../../../internal/tools/crm/mod.ts";
-import { exitCodeText, lastValue } from "../../../internal/tools/crm/mod.ts";
 import { Element, Text } from "../../../internal/xml/mod.ts";
 import { type Agent, runAgent } from "./agents.ts";
 import {

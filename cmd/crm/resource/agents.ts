@@ -1,5 +1,7 @@
 import { builtinAgents } from "../../../agents/mod.ts";
 import { ExitCode, unhidden } from "../../../internal/base/mod.ts";
+import type { ToolRun } from "../../../internal/command-support/crm/mod.ts";
+import { Verbatim } from "../../../internal/command-support/crm/mod.ts";
 import {
   baseEnvironment,
   environmentWithSecrets,
@@ -14,8 +16,6 @@ import {
   spawn,
 } from "../../../internal/host/agents/mod.ts";
 import type { SpawnResult } from "../../../internal/ports/mod.ts";
-import type { ToolRun } from "../../../internal/tools/crm/mod.ts";
-import { Verbatim } from "../../../internal/tools/crm/mod.ts";
 import { Element, Text } from "../../../internal/xml/mod.ts";
 import { failure, plainFailure } from "./context.ts";
 import { addList } from "./query.ts";

@@ -1,8 +1,5 @@
 import { didYouMean, ExitCode } from "../../../internal/base/mod.ts";
 import { parseIntervalMs, upgradeCib } from "../../../internal/cib/mod.ts";
-import { localNow } from "../../../internal/host/os/mod.ts";
-import type { Node, Resource, WorkingSet } from "../../../internal/scheduler/mod.ts";
-import { findResource } from "../../../internal/status/mod.ts";
 import {
   type CibSource,
   exitCodeText,
@@ -11,7 +8,10 @@ import {
   openCib,
   ToolError,
   type ToolRun,
-} from "../../../internal/tools/crm/mod.ts";
+} from "../../../internal/command-support/crm/mod.ts";
+import { findResource } from "../../../internal/crm-output/mod.ts";
+import { localNow } from "../../../internal/host/os/mod.ts";
+import type { Node, Resource, WorkingSet } from "../../../internal/scheduler/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
 
 /** A crm_resource call: where the CIB is, and what it holds. */

@@ -1,8 +1,13 @@
 import { ExitCode } from "../../../internal/base/mod.ts";
 import { CibFailures, type CibRequest, sanitizeId } from "../../../internal/cib/mod.ts";
+import {
+  exitCodeText,
+  isGiven,
+  lastValue,
+  ToolError,
+} from "../../../internal/command-support/crm/mod.ts";
+import { nodesOf } from "../../../internal/crm-output/mod.ts";
 import { type Resource, resourceParameters } from "../../../internal/scheduler/mod.ts";
-import { nodesOf } from "../../../internal/status/mod.ts";
-import { exitCodeText, isGiven, lastValue, ToolError } from "../../../internal/tools/crm/mod.ts";
 import { Element, Text } from "../../../internal/xml/mod.ts";
 import { warnOfSetting } from "../cib/setting-warning.ts";
 import {

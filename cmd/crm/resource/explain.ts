@@ -1,13 +1,13 @@
 import { ExitCode } from "../../../internal/base/mod.ts";
-import { missingQuorum } from "../../../internal/pcs/mod.ts";
+import { hasPartialView } from "../../../internal/command-support/crm/mod.ts";
+import { runTool } from "../../../internal/command-support/pcs/mod.ts";
 import {
   type Explanation,
   explainResource,
   explanationText,
   fromPartialView,
-} from "../../../internal/status/mod.ts";
-import { hasPartialView } from "../../../internal/tools/crm/mod.ts";
-import { runTool } from "../../../internal/tools/pcs/mod.ts";
+} from "../../../internal/explain/mod.ts";
+import { missingQuorum } from "../../../internal/pcs/mod.ts";
 import { Element, Text } from "../../../internal/xml/mod.ts";
 import { namedNode, type ResourceCall, requireResource, resourceId } from "./context.ts";
 

@@ -1,5 +1,6 @@
 import { ExitCode, withoutInstance } from "../../../internal/base/mod.ts";
 import { parseIntervalMs } from "../../../internal/cib/mod.ts";
+import { callEngine, lastValue } from "../../../internal/command-support/crm/mod.ts";
 import { offlineFailures } from "../../../internal/controller/mod.ts";
 import type { LocalFailure } from "../../../internal/node/mod.ts";
 import {
@@ -9,7 +10,6 @@ import {
   type Resource,
   type WorkingSet,
 } from "../../../internal/scheduler/mod.ts";
-import { callEngine, lastValue } from "../../../internal/tools/crm/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
 import { notConnected, reportReplies } from "./answers.ts";
 import {

@@ -1,7 +1,12 @@
 import { ExitCode } from "../../../internal/base/mod.ts";
+import type { ToolRun } from "../../../internal/command-support/crm/mod.ts";
+import {
+  callEngine,
+  cibPath,
+  lastValue,
+  NOT_CONNECTED,
+} from "../../../internal/command-support/crm/mod.ts";
 import type { LocalAnswer } from "../../../internal/node/mod.ts";
-import type { ToolRun } from "../../../internal/tools/crm/mod.ts";
-import { callEngine, cibPath, lastValue, NOT_CONNECTED } from "../../../internal/tools/crm/mod.ts";
 import { notConnected, reportReplies } from "./answers.ts";
 import {
   failure,
@@ -43,7 +48,7 @@ export async function fail(tool: ToolRun): Promise<number> {
 /** Waits, for `--timeout` at most, until the cluster has nothing left to do. */
 export async function settle(tool: ToolRun): Promise<LocalAnswer<"waitIdle">> {
   const limit = timeoutMs(tool) ?? LONGEST_WAIT_MS;
-  const { showingProgress } = await import("../../../internal/tools/cluster/mod.ts");
+  const { showingProgress } = await import("../../../internal/command-support/cluster/mod.ts");
   return showingProgress(callEngine("waitIdle", { timeoutMs: limit }, { timeoutMs: limit + 5000 }));
 }
 

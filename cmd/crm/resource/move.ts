@@ -9,6 +9,8 @@ import {
   roleInSchema,
   toEpoch,
 } from "../../../internal/cib/mod.ts";
+import { isGiven, lastValue, ToolError } from "../../../internal/command-support/crm/mod.ts";
+import { nodesOf } from "../../../internal/crm-output/mod.ts";
 import { localNow } from "../../../internal/host/os/mod.ts";
 import {
   type Node,
@@ -17,8 +19,6 @@ import {
   Role,
   roleOf,
 } from "../../../internal/scheduler/mod.ts";
-import { nodesOf } from "../../../internal/status/mod.ts";
-import { isGiven, lastValue, ToolError } from "../../../internal/tools/crm/mod.ts";
 import { Element } from "../../../internal/xml/mod.ts";
 import { dateContext } from "../common/local-time.ts";
 import {

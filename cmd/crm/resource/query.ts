@@ -1,13 +1,6 @@
 import { ExitCode, execStatusText } from "../../../internal/base/mod.ts";
 import { historiesOf } from "../../../internal/cib/mod.ts";
-import { localOffset } from "../../../internal/host/os/mod.ts";
-import {
-  type Node,
-  parseRole,
-  type Resource,
-  Role,
-  roleOf,
-} from "../../../internal/scheduler/mod.ts";
+import { lastValue, Verbatim } from "../../../internal/command-support/crm/mod.ts";
 import {
   currentNode,
   nodesOf,
@@ -18,8 +11,15 @@ import {
   TextSink,
   timeTexts,
   writeResource,
-} from "../../../internal/status/mod.ts";
-import { lastValue, Verbatim } from "../../../internal/tools/crm/mod.ts";
+} from "../../../internal/crm-output/mod.ts";
+import { localOffset } from "../../../internal/host/os/mod.ts";
+import {
+  type Node,
+  parseRole,
+  type Resource,
+  Role,
+  roleOf,
+} from "../../../internal/scheduler/mod.ts";
 import { Element, printXml, Text } from "../../../internal/xml/mod.ts";
 import {
   isQuiet,

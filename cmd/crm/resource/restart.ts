@@ -1,6 +1,6 @@
 import { ExitCode } from "../../../internal/base/mod.ts";
+import { ToolError } from "../../../internal/command-support/crm/mod.ts";
 import { type Node, type Resource, Role } from "../../../internal/scheduler/mod.ts";
-import { ToolError } from "../../../internal/tools/crm/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
 import {
   namedNode,

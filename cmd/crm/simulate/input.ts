@@ -1,6 +1,11 @@
 import { ExitCode } from "../../../internal/base/mod.ts";
 import { fittingSchema, upgradeCib, validateCib } from "../../../internal/cib/mod.ts";
-import { openCib, readXmlFile, readXmlStdin, ToolError } from "../../../internal/tools/crm/mod.ts";
+import {
+  openCib,
+  readXmlFile,
+  readXmlStdin,
+  ToolError,
+} from "../../../internal/command-support/crm/mod.ts";
 import { type Element, parseXml } from "../../../internal/xml/mod.ts";
 import { Unvalidated } from "../cib/unvalidated.ts";
 

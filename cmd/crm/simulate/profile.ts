@@ -1,8 +1,8 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
+import type { ToolOutput } from "../../../internal/command-support/crm/mod.ts";
 import { localNow } from "../../../internal/host/os/mod.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
-import type { ToolOutput } from "../../../internal/tools/crm/mod.ts";
 import { Element } from "../../../internal/xml/mod.ts";
 import { readInput } from "./input.ts";
 

@@ -1,5 +1,4 @@
-import { localOffset } from "../../../internal/host/os/mod.ts";
-import type { WorkingSet } from "../../../internal/scheduler/mod.ts";
+import type { ToolOutput } from "../../../internal/command-support/crm/mod.ts";
 import {
   clusterStatusXml,
   countInstances,
@@ -15,8 +14,9 @@ import {
   transitionXml,
   writeClusterStatus,
   writeTransition,
-} from "../../../internal/status/mod.ts";
-import type { ToolOutput } from "../../../internal/tools/crm/mod.ts";
+} from "../../../internal/crm-output/mod.ts";
+import { localOffset } from "../../../internal/host/os/mod.ts";
+import type { WorkingSet } from "../../../internal/scheduler/mod.ts";
 import { Element, Text } from "../../../internal/xml/mod.ts";
 
 /** What a simulation tells, in text or XML; quiet tells results alone. */

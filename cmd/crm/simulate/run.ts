@@ -1,6 +1,17 @@
 import { closeSync, openSync, writeFileSync } from "node:fs";
 import { ExitCode } from "../../../internal/base/mod.ts";
 import { formatDate, fromEpoch, parseDate, toEpoch } from "../../../internal/cib/mod.ts";
+import { ToolError } from "../../../internal/command-support/crm/mod.ts";
+import { writeUserFile } from "../../../internal/command-support/program/mod.ts";
+import {
+  AmbiguousNode,
+  hasInjections,
+  type Injections,
+  inject,
+  type Section,
+  simulateTransition,
+  UnknownNode,
+} from "../../../internal/crm-output/mod.ts";
 import { compressedFor } from "../../../internal/host/files/mod.ts";
 import { localNow } from "../../../internal/host/os/mod.ts";
 import {
@@ -12,17 +23,6 @@ import {
   unpackStatus,
   withReadingMarks,
 } from "../../../internal/scheduler/mod.ts";
-import {
-  AmbiguousNode,
-  hasInjections,
-  type Injections,
-  inject,
-  type Section,
-  simulateTransition,
-  UnknownNode,
-} from "../../../internal/status/mod.ts";
-import { ToolError } from "../../../internal/tools/crm/mod.ts";
-import { writeUserFile } from "../../../internal/tools/program/mod.ts";
 import { type Element, printXml } from "../../../internal/xml/mod.ts";
 import { dateContext } from "../common/local-time.ts";
 import type { Report } from "./report.ts";

@@ -1,14 +1,14 @@
-import { Paths, readDefaults } from "../../../internal/host/os/mod.ts";
-import { absent, metric, type Sample } from "../../../internal/overview/mod.ts";
-import { unpackStatus } from "../../../internal/scheduler/mod.ts";
 import {
   now,
   readCib,
   readOverview,
   readRing,
   required,
-} from "../../../internal/tools/cluster/mod.ts";
-import { keepChecked } from "../../../internal/tools/status/mod.ts";
+} from "../../../internal/command-support/cluster/mod.ts";
+import { keepChecked } from "../../../internal/command-support/status/mod.ts";
+import { Paths, readDefaults } from "../../../internal/host/os/mod.ts";
+import { unpackStatus } from "../../../internal/scheduler/mod.ts";
+import { absent, metric, type Sample } from "../../../internal/status/mod.ts";
 import { engineMetrics } from "./engine.ts";
 import { healthMetrics } from "./health.ts";
 import { pacemakerMetrics } from "./pacemaker.ts";

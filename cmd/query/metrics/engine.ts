@@ -1,5 +1,7 @@
+import { PATIENT } from "../../../internal/command-support/cluster/mod.ts";
 import { callEngine } from "../../../internal/host/clients/mod.ts";
 import type { ClusterInfo } from "../../../internal/node/mod.ts";
+import type { WorkingSet } from "../../../internal/scheduler/mod.ts";
 import {
   type Fencing,
   factsOf,
@@ -7,9 +9,7 @@ import {
   metric,
   type Sample,
   withinSight,
-} from "../../../internal/overview/mod.ts";
-import type { WorkingSet } from "../../../internal/scheduler/mod.ts";
-import { PATIENT } from "../../../internal/tools/cluster/mod.ts";
+} from "../../../internal/status/mod.ts";
 
 /** Our own metrics of services, operations, transitions and fencing. */
 export async function engineMetrics(working: WorkingSet): Promise<string> {

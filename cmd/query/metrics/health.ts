@@ -4,7 +4,7 @@ import {
   type Sample,
   VERDICT_CODES,
   verdictOf,
-} from "../../../internal/overview/mod.ts";
+} from "../../../internal/status/mod.ts";
 
 const PARTS = ["services", "redundancy", "visibility"] as const;
 const SEVERITIES = ["critical", "warning", "notice"];

@@ -1,15 +1,15 @@
 /** ha_cluster_exporter's `pacemaker` metrics, from the XML that crm_mon would give it. */
 import { INFINITY_SCORE, parseScore, withoutInstance } from "../../../internal/base/mod.ts";
-import { localOffset } from "../../../internal/host/os/mod.ts";
-import { metric, type Sample } from "../../../internal/overview/mod.ts";
-import type { WorkingSet } from "../../../internal/scheduler/mod.ts";
 import {
   attributesXml,
   historyXml,
   nodesXml,
   resourcesXml,
   timeTexts,
-} from "../../../internal/status/mod.ts";
+} from "../../../internal/crm-output/mod.ts";
+import { localOffset } from "../../../internal/host/os/mod.ts";
+import type { WorkingSet } from "../../../internal/scheduler/mod.ts";
+import { metric, type Sample } from "../../../internal/status/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
 
 const PREFIX = "ha_cluster_pacemaker";

@@ -1,4 +1,4 @@
-import { brokenLinks, metric, type Ring, type Sample } from "../../../internal/overview/mod.ts";
+import { brokenLinks, metric, type Ring, type Sample } from "../../../internal/status/mod.ts";
 
 const PREFIX = "ha_cluster_corosync";
 

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { Limits } from "../../base/mod.ts";
-import { Id, type Outcome, orProblem, type PcsCall, Problem } from "../../overview/mod.ts";
+import { Id, type Outcome, orProblem, type PcsCall, Problem } from "../../status/mod.ts";
 import {
   ChangeView,
   commandWords,

@@ -1,6 +1,6 @@
 /** The forms. Each makes a pcs command, and leads into that command's dry run. */
 import { z } from "zod";
-import { orProblem, Problem } from "../../overview/mod.ts";
+import { orProblem, Problem } from "../../status/mod.ts";
 import {
   commandLine,
   FORMS,

@@ -2,7 +2,7 @@ import { accepts } from "hono/accepts";
 import { getCookie } from "hono/cookie";
 import type { Child } from "hono/jsx";
 import type { z } from "zod";
-import { type Overview, Problem, type ProblemBody } from "../../overview/mod.ts";
+import { type Overview, Problem, type ProblemBody } from "../../status/mod.ts";
 import { type Frame, LoginView, ProblemView, render } from "../../web/mod.ts";
 import { NOBODY } from "../identity.ts";
 import type { Right } from "../permissions.ts";

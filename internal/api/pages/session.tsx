@@ -1,6 +1,6 @@
 import { setCookie } from "hono/cookie";
 import { z } from "zod";
-import { orProblem, Problem } from "../../overview/mod.ts";
+import { orProblem, Problem } from "../../status/mod.ts";
 import { LoginView } from "../../web/mod.ts";
 import { Nothing } from "../input.ts";
 import { SUPERUSER } from "../permissions.ts";

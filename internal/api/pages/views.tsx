@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { Id, LogRequest, orProblem, Period, Supposition } from "../../overview/mod.ts";
+import { Id, LogRequest, orProblem, Period, Supposition } from "../../status/mod.ts";
 import {
   ConfigurationView,
   DependenciesView,

@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { MachineQuestion, PortQuestion } from "../../init/mod.ts";
-import { AgentsRequest, ReportRequest } from "../../overview/mod.ts";
+import { AgentsRequest, ReportRequest } from "../../status/mod.ts";
 import { json } from "../input.ts";
 import type { Right } from "../permissions.ts";
 import { Refusal, Route } from "../route.ts";

@@ -1,7 +1,7 @@
 import type { Context } from "hono";
 import { getCookie, setCookie } from "hono/cookie";
 import { z } from "zod";
-import { Problem } from "../../overview/mod.ts";
+import { Problem } from "../../status/mod.ts";
 import { type Identity, identify, member } from "../identity.ts";
 import { checkLogin } from "../remote/auth.ts";
 import type { PcsdWorld } from "../world.ts";

@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
-import { type PcsCall, Problem } from "../../overview/mod.ts";
 import { GetoptError, parseAnyRelease } from "../../pcs/mod.ts";
+import { type PcsCall, Problem } from "../../status/mod.ts";
 import { FILE_OPTIONS } from "../run-pcs.ts";
 import { reachesAcls, rightOfCommand } from "./command-rights.ts";
 import { query } from "./query.ts";

@@ -1,5 +1,5 @@
 import { Limits } from "../../base/mod.ts";
-import { changeBetween, judge, noFacts, Outages, type Overview } from "../../overview/mod.ts";
+import { changeBetween, judge, noFacts, Outages, type Overview } from "../../status/mod.ts";
 import { callerEnvironment } from "../callers.ts";
 import type { Identity } from "../identity.ts";
 import type { PcsdWorld } from "../world.ts";

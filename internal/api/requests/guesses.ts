@@ -1,5 +1,5 @@
 import { Limits } from "../../base/mod.ts";
-import { Problem } from "../../overview/mod.ts";
+import { Problem } from "../../status/mod.ts";
 
 const MINUTE_MS = 60_000;
 const MOST_ADDRESSES = 10_000;

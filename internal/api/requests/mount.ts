@@ -1,5 +1,5 @@
 import type { Context, Hono } from "hono";
-import { Problem, type ProblemBody } from "../../overview/mod.ts";
+import { Problem, type ProblemBody } from "../../status/mod.ts";
 import type { callerWorlds } from "../callers.ts";
 import { type Env, pathOf, serve } from "../exchange.ts";
 import { NOBODY } from "../identity.ts";

@@ -1,4 +1,4 @@
-import { Problem, ProblemBody, type Questions } from "../../overview/mod.ts";
+import { Problem, ProblemBody, type Questions } from "../../status/mod.ts";
 import { parseJson } from "../input.ts";
 import type { WebRequest } from "./request.ts";
 

@@ -1,6 +1,6 @@
 import type { Context } from "hono";
 import { Limits } from "../../base/mod.ts";
-import { Problem } from "../../overview/mod.ts";
+import { Problem } from "../../status/mod.ts";
 import type { CallerWorld, Dialect } from "../route.ts";
 import type { PcsdWorld } from "../world.ts";
 import { Feeds } from "./feeds.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { Applied, ApplyRequest, ExportedFile } from "../../overview/mod.ts";
+import { Applied, ApplyRequest, ExportedFile } from "../../status/mod.ts";
 import { Nothing } from "../input.ts";
 import { query } from "../requests/query.ts";
 import { Endpoint } from "./endpoint.ts";

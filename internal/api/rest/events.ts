@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { Change, Id, Overview } from "../../overview/mod.ts";
+import { Change, Id, Overview } from "../../status/mod.ts";
 import type { Feed } from "../requests/feed.ts";
 import type { WebRequest } from "../requests/request.ts";
 import { Endpoint } from "./endpoint.ts";

@@ -4,7 +4,7 @@ import {
   type RouteConfig,
 } from "@asteasolutions/zod-to-openapi";
 import { VERSION } from "../../base/mod.ts";
-import { ProblemBody } from "../../overview/mod.ts";
+import { ProblemBody } from "../../status/mod.ts";
 import type { Endpoint } from "./endpoint.ts";
 
 export function openApi(

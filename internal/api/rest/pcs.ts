@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { Limits } from "../../base/mod.ts";
-import { Outcome, Problem } from "../../overview/mod.ts";
+import { Outcome, Problem } from "../../status/mod.ts";
 import { Text, Word } from "../input.ts";
 import { once, runCommand } from "../requests/command.ts";
 import { onlyOptions } from "../run-pcs.ts";

@@ -15,7 +15,7 @@ import {
   Supposition,
   Timeline,
   unknownName,
-} from "../../overview/mod.ts";
+} from "../../status/mod.ts";
 import { Nothing } from "../input.ts";
 import { query } from "../requests/query.ts";
 import type { WebRequest } from "../requests/request.ts";

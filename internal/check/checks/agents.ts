@@ -2,7 +2,7 @@
 
 import { Ocf, shell, withoutInstance } from "../../base/mod.ts";
 import { historiesOf, statesOf } from "../../cib/mod.ts";
-import { asMessage, type Message, nameList, say } from "../../events/mod.ts";
+import { asMessage, type Message, nameList, say } from "../../messages/mod.ts";
 import type { Node } from "../../scheduler/mod.ts";
 import { type Cluster, idsOf, namesOf, outliers } from "../cluster.ts";
 import type { Service } from "../services.ts";

@@ -1,7 +1,8 @@
 /** Constraints that work today, because everything happens to run in the right place and order. */
 
 import { INFINITY_SCORE } from "../../base/mod.ts";
-import { say } from "../../events/mod.ts";
+import { ClusterCopy } from "../../forecast/mod.ts";
+import { say } from "../../messages/mod.ts";
 import {
   type Colocation,
   primitivesOf,
@@ -9,7 +10,6 @@ import {
   Role,
   type WorkingSet,
 } from "../../scheduler/mod.ts";
-import { ClusterCopy } from "../../status/mod.ts";
 import type { Cluster } from "../cluster.ts";
 import { reaches } from "../relations.ts";
 import { isAddress, isStorage } from "../services.ts";

@@ -1,5 +1,5 @@
 /** Whether the running daemons are what the installed package would start. */
-import { nameList, say } from "../../events/mod.ts";
+import { nameList, say } from "../../messages/mod.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Check } from "../types.ts";
 

@@ -1,9 +1,9 @@
 /** Resources that need each other, by their parameters or by one constraint, and lack another constraint. */
 import { INFINITY_SCORE } from "../../base/mod.ts";
 import { claimOf } from "../../cib/mod.ts";
-import { nameList, say } from "../../events/mod.ts";
+import { lineage } from "../../forecast/mod.ts";
+import { nameList, say } from "../../messages/mod.ts";
 import { Discovery, primitivesOf, type Resource, Role } from "../../scheduler/mod.ts";
-import { lineage } from "../../status/mod.ts";
 import { type Cluster, idsOf } from "../cluster.ts";
 import { idsIn, parametersOf, pathUses } from "../relations.ts";
 import { isAddress, isStorage, type Service } from "../services.ts";

@@ -2,9 +2,10 @@
 
 import { shell } from "../../base/mod.ts";
 import { isMoveOrBan } from "../../cib/mod.ts";
-import { joined, nameList, say } from "../../events/mod.ts";
+import { diagnoseLoss } from "../../explain/mod.ts";
+import { type ForecastWarning, lineage, warningMessage } from "../../forecast/mod.ts";
+import { joined, nameList, say } from "../../messages/mod.ts";
 import { schedule } from "../../scheduler/mod.ts";
-import { diagnoseLoss, type ForecastWarning, lineage, warningMessage } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Cluster } from "../cluster.ts";
 import { type Simulated, unfitPlaces } from "../failures.ts";

@@ -1,7 +1,6 @@
 /** Whether a lost node could be fenced, and how soon. */
 
 import { parseDurationMs, shell } from "../../base/mod.ts";
-import { nameList, say } from "../../events/mod.ts";
 import {
   actionTimeoutMs,
   delaysDiffer,
@@ -11,6 +10,7 @@ import {
   portOf,
   turnMs,
 } from "../../fencer/mod.ts";
+import { nameList, say } from "../../messages/mod.ts";
 import { isSbdAgent } from "../../sbd/mod.ts";
 import { type Cluster, namesOf } from "../cluster.ts";
 import { type Answer, deviceAnswers, unanswered, works } from "../device-answers.ts";

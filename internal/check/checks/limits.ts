@@ -1,7 +1,7 @@
 /** The known limits whose setup shows in the configuration. Others are checked beside their subject. */
 
-import { type Message, nameList, say } from "../../events/mod.ts";
 import { onlyBlocksDisks } from "../../fencer/mod.ts";
+import { type Message, nameList, say } from "../../messages/mod.ts";
 import { isSbdAgent } from "../../sbd/mod.ts";
 import { actionMeta, configuredOps, primitivesOf, type Resource } from "../../scheduler/mod.ts";
 import { type Cluster, idsOf, namesOf, usesNetwork } from "../cluster.ts";

@@ -1,5 +1,5 @@
 /** Compares what the nodes have of the things that resources need. */
-import { nameList, say } from "../../events/mod.ts";
+import { nameList, say } from "../../messages/mod.ts";
 import { type Cluster, namesOf, outliers } from "../cluster.ts";
 import { type Need, needKey, needsOf } from "../needs.ts";
 import { allPrimariesOf, isStorage, type Service } from "../services.ts";

@@ -1,7 +1,7 @@
 /** Whether the nodes agree with each other, and could rejoin after a reboot. */
 
 import { MOST_SKEW_MS, shell } from "../../base/mod.ts";
-import { nameList, say } from "../../events/mod.ts";
+import { nameList, say } from "../../messages/mod.ts";
 import { type Cluster, isLoopback, outliers, usesNetwork } from "../cluster.ts";
 import type { Survey } from "../report.ts";
 import { seconds } from "../text.ts";

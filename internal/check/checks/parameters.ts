@@ -1,7 +1,7 @@
 /** Parameters that contradict those of another resource or device, or the cluster around them. */
 import { claimOf } from "../../cib/mod.ts";
-import { nameList, say } from "../../events/mod.ts";
 import { type FenceDevice, inStaticList, isBoardAgent, portOf } from "../../fencer/mod.ts";
+import { nameList, say } from "../../messages/mod.ts";
 import { type Cluster, idsOf, namesOf } from "../cluster.ts";
 import { parametersOf } from "../relations.ts";
 import { isAddress, type Service } from "../services.ts";

@@ -1,8 +1,8 @@
 /** What the scheduler would do when a node returns, when all nodes start, and when a resource fails. */
 import { statesOf } from "../../cib/mod.ts";
-import { joined, nameList, say } from "../../events/mod.ts";
+import { type ClusterCopy, warningMessage } from "../../forecast/mod.ts";
+import { joined, nameList, say } from "../../messages/mod.ts";
 import { failCount, type Node } from "../../scheduler/mod.ts";
-import { type ClusterCopy, warningMessage } from "../../status/mod.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Simulator } from "../failures.ts";
 import type { Service } from "../services.ts";

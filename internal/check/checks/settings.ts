@@ -2,11 +2,11 @@
 
 import { shell } from "../../base/mod.ts";
 import { historiesOf, likelyMistakes, statesOf } from "../../cib/mod.ts";
-import { nameList, say } from "../../events/mod.ts";
+import { lineage } from "../../forecast/mod.ts";
+import { nameList, say } from "../../messages/mod.ts";
 import { BUILT_IN_ALERT, mailAddress, readAlerts, webAddress } from "../../node/mod.ts";
-import { monitorAddition } from "../../overview/mod.ts";
 import { actionMeta, configuredOp, configuredOps, parseRole, Role } from "../../scheduler/mod.ts";
-import { lineage } from "../../status/mod.ts";
+import { monitorAddition } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { type Cluster, idsOf, namesOf, nounFor } from "../cluster.ts";
 import type { Service } from "../services.ts";

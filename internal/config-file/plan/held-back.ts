@@ -1,7 +1,7 @@
 /** The resources that are down only because they depend on one that was disabled on purpose. */
 import type { LocalTime } from "../../base/mod.ts";
-import { curedIn, factsOf, servicesDown } from "../../overview/mod.ts";
-import { ClusterCopy } from "../../status/mod.ts";
+import { ClusterCopy } from "../../forecast/mod.ts";
+import { curedIn, factsOf, servicesDown } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 
 /** Their ids. They would run if all resources were enabled, and otherwise would not. */

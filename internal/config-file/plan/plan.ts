@@ -2,9 +2,9 @@
 
 import { err, Limits, ok, type Result, shell } from "../../base/mod.ts";
 import { applyStopsIn, sameElement, upgradeCib, usualNvpairs, validateCib } from "../../cib/mod.ts";
+import { costsData, type Forecast } from "../../forecast/mod.ts";
 import type { PcsEnvironment } from "../../pcs/mod.ts";
 import { localNow, predict, quietContext } from "../../pcs/mod.ts";
-import { costsData, type Forecast } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { readCib } from "../cluster.ts";
 import type { Message } from "../format/load.ts";

@@ -1,8 +1,8 @@
 /** Renames resources with their state, and refuses changes that would drop that state unnoticed. */
 import { isTrue, parseBoolean } from "../../base/mod.ts";
 import { connectsToRemote, familyOf, isMoveOrBan, usualNvpairs } from "../../cib/mod.ts";
+import type { Forecast } from "../../forecast/mod.ts";
 import { isResource } from "../../pcs/mod.ts";
-import type { Forecast } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { type Mapping, pathText, type Remark } from "../format/data.ts";
 import type { Change, Draft } from "../mapping/place.ts";

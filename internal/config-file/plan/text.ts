@@ -1,5 +1,5 @@
 /** A plan and its messages, for a terminal. */
-import { forecastParagraphs, paragraph } from "../../status/mod.ts";
+import { forecastParagraphs, paragraph } from "../../forecast/mod.ts";
 import { type Data, entriesOf, isMapping } from "../format/data.ts";
 import type { Message } from "../format/load.ts";
 import { printYaml } from "../format/yaml.ts";

@@ -1,7 +1,7 @@
 /** Waits for the cluster, and judges the outcome of an apply. */
 import { err, ok, type Result, shell } from "../../base/mod.ts";
-import { servicesDown } from "../../overview/mod.ts";
 import { localNow, type PcsEnvironment } from "../../pcs/mod.ts";
+import { servicesDown } from "../../status/mod.ts";
 import { heldBackByDisabled } from "./held-back.ts";
 import type { Failure } from "./write.ts";
 

@@ -1,12 +1,6 @@
 /** The faults that the alert has yet to report. All times are on this node's monotonic clock. */
-import {
-  type ClusterEvent,
-  english,
-  faultOf,
-  isProbe,
-  type Message,
-  say,
-} from "../../events/mod.ts";
+import { type ClusterEvent, faultOf, isProbe } from "../../events/mod.ts";
+import { english, type Message, say } from "../../messages/mod.ts";
 
 /** The same fault again within this time belongs to the incident that it began. */
 const RELAPSE_MS = 60_000;

@@ -1,5 +1,5 @@
 import type { LocalTime } from "../../base/mod.ts";
-import { ClusterCopy, membersCanFence } from "../../status/mod.ts";
+import { ClusterCopy, membersCanFence } from "../../forecast/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { namedVotes } from "../quorum/votes.ts";
 

@@ -3,8 +3,8 @@
 import { ExitCode, err, ok } from "../../base/mod.ts";
 import { CibFailures, cibVersion, formatVersion, recordedNodeName } from "../../cib/mod.ts";
 import { cleanupOf, removalChanges } from "../../controller/mod.ts";
+import { type ClusterCopy, warning } from "../../forecast/mod.ts";
 import type { LocalAnswer, LocalCommand, LocalRequest } from "../../node/mod.ts";
-import { type ClusterCopy, warning } from "../../status/mod.ts";
 import { parseXml, printXml } from "../../xml/mod.ts";
 import type { EngineStandIn } from "../frame/environment.ts";
 import type { Trial } from "./trial.ts";

@@ -2,7 +2,7 @@
 import { findingLine, newFindings } from "../../check/mod.ts";
 import { upgradeCib } from "../../cib/mod.ts";
 import { type CorosyncConfig, parseConf, readConfUnresolved } from "../../corosync-conf/mod.ts";
-import type { ClusterCopy, Forecast } from "../../status/mod.ts";
+import type { ClusterCopy, Forecast } from "../../forecast/mod.ts";
 import { isOnCluster, type Trial } from "./trial.ts";
 
 /** `copy` has come to rest. */

@@ -1,4 +1,4 @@
-import type { ClusterCopy } from "../../status/mod.ts";
+import type { ClusterCopy } from "../../forecast/mod.ts";
 import type { PcsEnvironment } from "../frame/environment.ts";
 import { readCommandLine, runPcs } from "../frame/run.ts";
 

@@ -6,7 +6,7 @@ import {
   forecastParagraphs,
   paragraph,
   reachWarnings,
-} from "../../status/mod.ts";
+} from "../../forecast/mod.ts";
 import { unsupportedInUse } from "../cluster/unsupported.ts";
 import type { PcsEnvironment } from "../frame/environment.ts";
 import type { Output } from "../frame/run.ts";

@@ -1,4 +1,4 @@
-import type { ClusterCopy } from "../../status/mod.ts";
+import type { ClusterCopy } from "../../forecast/mod.ts";
 
 /** Requests to a node's pcsd that only look. */
 const READING = new Set([

@@ -10,8 +10,8 @@ import {
   upgradeCib,
   validateCib,
 } from "../../cib/mod.ts";
+import type { ClusterCopy } from "../../forecast/mod.ts";
 import { hideSecretsInChanges } from "../../secrets/mod.ts";
-import type { ClusterCopy } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { PcsEnvironment } from "../frame/environment.ts";
 import { localNow } from "../frame/local-time.ts";

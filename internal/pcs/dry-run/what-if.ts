@@ -1,5 +1,5 @@
 import { err, type LocalTime, ok, type Result } from "../../base/mod.ts";
-import type { Forecast, Supposition, Timers } from "../../status/mod.ts";
+import type { Forecast, Supposition, Timers } from "../../forecast/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 
 export type { Supposition };
@@ -13,7 +13,7 @@ export async function whatIf(
   timers?: Timers,
 ): Promise<Result<Forecast, string>> {
   // Every start of pcs loads this module's entry, and few need the scheduler.
-  const { forecastOf, suppose } = await import("../../status/mod.ts");
+  const { forecastOf, suppose } = await import("../../forecast/mod.ts");
   const { copyCluster } = await import("./copy.ts");
   const copy = copyCluster(cib, time, quorumText);
   const refusal = suppose(copy, supposed, timers);

@@ -1,7 +1,7 @@
 /** Tells on standard error which services a real command takes down without naming them, and what failed while it waited. */
 
-import { failuresOf, failuresSince, failureText } from "../../overview/mod.ts";
-import { ClusterCopy, servicesLost } from "../../status/mod.ts";
+import { ClusterCopy, servicesLost } from "../../forecast/mod.ts";
+import { failuresOf, failuresSince, failureText } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { copyCluster } from "../dry-run/copy.ts";
 import { quorumText } from "../quorum/votes.ts";

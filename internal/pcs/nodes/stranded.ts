@@ -1,5 +1,5 @@
 /** What the cluster does not stop on a remote node or guest is forgotten with it, and started a second time. */
-import type { NodeServices } from "../../status/mod.ts";
+import type { NodeServices } from "../../forecast/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
 import { localNow } from "../frame/local-time.ts";
 import { forceable } from "../frame/report.ts";
@@ -15,7 +15,7 @@ export async function occupancyOf(
   context: PcsContext,
   names: readonly string[],
 ): Promise<Occupancy[]> {
-  const { ClusterCopy, servicesOn } = await import("../../status/mod.ts");
+  const { ClusterCopy, servicesOn } = await import("../../forecast/mod.ts");
   const { original } = new ClusterCopy(await context.cib(), localNow(context.env));
   return names.map((name) => {
     const node = original.nodesByName.get(name);

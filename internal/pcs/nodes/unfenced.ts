@@ -8,7 +8,7 @@ export async function warnOfUnfenced(
 ): Promise<string[]> {
   const cib = await context.env.cib.read();
   if (!cib.ok) return [];
-  const { awaitsFencing, ClusterCopy } = await import("../../status/mod.ts");
+  const { awaitsFencing, ClusterCopy } = await import("../../forecast/mod.ts");
   const { original } = new ClusterCopy(cib.value, localNow(context.env));
   const unfenced = leaving.filter((name) => awaitsFencing(original, name));
   for (const node of unfenced) {

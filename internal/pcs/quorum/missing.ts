@@ -1,6 +1,7 @@
 /** Why a quorum is missing, only the ring can tell. */
+
+import type { MissingQuorum } from "../../forecast/mod.ts";
 import type { WorkingSet } from "../../scheduler/mod.ts";
-import type { MissingQuorum } from "../../status/mod.ts";
 import { hasFlag, namedVotes, quorumText } from "./votes.ts";
 
 type Tool = (argv: string[]) => Promise<{ stdout: string }>;

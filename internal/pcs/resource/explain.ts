@@ -1,13 +1,13 @@
 import { withoutInstance } from "../../base/mod.ts";
 import { upgradeCib } from "../../cib/mod.ts";
-import { schedule } from "../../scheduler/mod.ts";
 import {
   type Explanation,
   explainResource,
   explanationText,
   fromPartialView,
-  primitivesNamed,
-} from "../../status/mod.ts";
+} from "../../explain/mod.ts";
+import { primitivesNamed } from "../../forecast/mod.ts";
+import { schedule } from "../../scheduler/mod.ts";
 import { findElement, RESOURCE_TAGS } from "../cib/find.ts";
 import { resourcesOf } from "../cib/sections.ts";
 import { isOnCluster } from "../dry-run/trial.ts";

@@ -170,7 +170,7 @@ export async function stateOf(cib: Element, time: LocalTime): Promise<RunningSta
   const [{ upgradeCib }, { unpackStatus }, { resourcesXml }] = await Promise.all([
     import("../../cib/mod.ts"),
     import("../../scheduler/mod.ts"),
-    import("../../status/mod.ts"),
+    import("../../crm-output/mod.ts"),
   ]);
   const upgraded = upgradeCib(cib);
   const working = unpackStatus(upgraded.ok ? upgraded.value : cib, time);

@@ -1,12 +1,12 @@
 import type { LocalTime } from "../../base/mod.ts";
 import { localDate, propertiesAt } from "../../cib/mod.ts";
-import { english } from "../../events/mod.ts";
 import {
   othersCanFence,
   outOfReach,
   readConfiguration,
   supposedWatchdog,
 } from "../../fencer/mod.ts";
+import { english } from "../../messages/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { type Report, warning } from "../frame/report.ts";
 

@@ -1,5 +1,5 @@
 /** Forms for the three usual kinds of constraints. */
-import { type Configuration, Problem } from "../../overview/mod.ts";
+import { type Configuration, Problem } from "../../status/mod.ts";
 import type { Phrase } from "../frame.ts";
 import { machines } from "../summary.ts";
 import {

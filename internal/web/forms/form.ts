@@ -8,7 +8,7 @@ import {
   Problem,
   type Setting,
   unknownName,
-} from "../../overview/mod.ts";
+} from "../../status/mod.ts";
 import type { Phrase } from "../frame.ts";
 
 export interface Field {

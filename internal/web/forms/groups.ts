@@ -1,5 +1,5 @@
 /** Forms for groups and clones. */
-import type { Configuration } from "../../overview/mod.ts";
+import type { Configuration } from "../../status/mod.ts";
 import { choicesOf, clause, type Field, type Form, type FormSource, resourceOf } from "./form.ts";
 import { CLONE_META, metaFields } from "./meta.ts";
 import { NAME_FIELD } from "./resources.ts";

@@ -1,5 +1,5 @@
 /** The meta-attributes that the forms offer. */
-import type { Setting } from "../../overview/mod.ts";
+import type { Setting } from "../../status/mod.ts";
 import type { Phrase } from "../frame.ts";
 import { type Field, settingField } from "./form.ts";
 

@@ -1,6 +1,6 @@
 /** Forms that create and change resources and fence devices. */
 import { parseIntervalMs } from "../../cib/mod.ts";
-import type { AgentDescription, ConfiguredResource, Setting } from "../../overview/mod.ts";
+import type { AgentDescription, ConfiguredResource, Setting } from "../../status/mod.ts";
 import type { Phrase } from "../frame.ts";
 import {
   choicesOf,

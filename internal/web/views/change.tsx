@@ -1,5 +1,5 @@
 import type { FC } from "hono/jsx";
-import type { Outcome, ProblemBody } from "../../overview/mod.ts";
+import type { Outcome, ProblemBody } from "../../status/mod.ts";
 import { escapeAttribute } from "../../xml/mod.ts";
 import { commandLine, commandWords } from "../command-line.ts";
 import type { Danger } from "../danger.ts";

@@ -5,7 +5,7 @@ import type {
   ConfiguredConstraint,
   ConfiguredResource,
   Setting,
-} from "../../overview/mod.ts";
+} from "../../status/mod.ts";
 import { type Phrase, t } from "../frame.ts";
 import { Page } from "../layout.tsx";
 import {

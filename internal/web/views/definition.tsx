@@ -1,6 +1,6 @@
 /** The part of a resource's page that shows how it is configured. */
 import type { FC } from "hono/jsx";
-import type { Configuration, ConfiguredResource, Overview } from "../../overview/mod.ts";
+import type { Configuration, ConfiguredResource, Overview } from "../../status/mod.ts";
 import { Dependencies } from "../dependencies.ts";
 import { t, translated } from "../frame.ts";
 import { Action, Card, FormLink, ResourceLink, Said, Table } from "../parts.tsx";

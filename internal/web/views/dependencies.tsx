@@ -1,5 +1,5 @@
 import type { Child, FC } from "hono/jsx";
-import type { Configuration, Overview } from "../../overview/mod.ts";
+import type { Configuration, Overview } from "../../status/mod.ts";
 import { BOX, type Box, Dependencies, type Link, type Picture } from "../dependencies.ts";
 import { t } from "../frame.ts";
 import { Page } from "../layout.tsx";

@@ -1,5 +1,5 @@
 import type { Child, FC, PropsWithChildren } from "hono/jsx";
-import type { Forecast } from "../../overview/mod.ts";
+import type { Forecast } from "../../status/mod.ts";
 import { t, translated } from "../frame.ts";
 import { Card, Chip, duration, Said, Sentences, Table, Verdict } from "../parts.tsx";
 import type { Tone } from "../summary.ts";

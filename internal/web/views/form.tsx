@@ -1,5 +1,5 @@
 import type { Child, FC } from "hono/jsx";
-import type { ProblemBody } from "../../overview/mod.ts";
+import type { ProblemBody } from "../../status/mod.ts";
 import {
   type Choice,
   type Field,

@@ -1,5 +1,5 @@
 import type { FC } from "hono/jsx";
-import type { Overview, ResourceState } from "../../overview/mod.ts";
+import type { Overview, ResourceState } from "../../status/mod.ts";
 import { t } from "../frame.ts";
 import { Page } from "../layout.tsx";
 import { FormLink, Pages, pageOf, Search, type Selection, Verdict } from "../parts.tsx";

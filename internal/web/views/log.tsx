@@ -1,6 +1,6 @@
 import type { FC } from "hono/jsx";
 import { printable } from "../../base/mod.ts";
-import { type LogExcerpt, type LogRequest, type Overview, Problem } from "../../overview/mod.ts";
+import { type LogExcerpt, type LogRequest, type Overview, Problem } from "../../status/mod.ts";
 import { t } from "../frame.ts";
 import { Page } from "../layout.tsx";
 import { Card, IncidentButton, logAddress, Refused, Said, Time } from "../parts.tsx";

@@ -1,5 +1,5 @@
 import type { FC } from "hono/jsx";
-import type { ProblemBody } from "../../overview/mod.ts";
+import type { ProblemBody } from "../../status/mod.ts";
 import { t, useFrame } from "../frame.ts";
 import { Page } from "../layout.tsx";
 import { Refused } from "../parts.tsx";

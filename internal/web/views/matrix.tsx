@@ -1,6 +1,6 @@
 import type { FC } from "hono/jsx";
 import { INFINITY_SCORE } from "../../base/mod.ts";
-import type { NodeState, ResourceState } from "../../overview/mod.ts";
+import type { NodeState, ResourceState } from "../../status/mod.ts";
 import { t } from "../frame.ts";
 import { NodeLink, ResourceLink, StateChip } from "../parts.tsx";
 import { idleState, TONES } from "../summary.ts";

@@ -1,6 +1,6 @@
 import type { Child, FC } from "hono/jsx";
-import type { NodeState, Overview, Ring } from "../../overview/mod.ts";
 import { isSecretSetting } from "../../secrets/mod.ts";
+import type { NodeState, Overview, Ring } from "../../status/mod.ts";
 import { type Phrase, t } from "../frame.ts";
 import { Page } from "../layout.tsx";
 import {

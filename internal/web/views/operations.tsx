@@ -1,5 +1,5 @@
 import type { FC } from "hono/jsx";
-import type { Operation } from "../../overview/mod.ts";
+import type { Operation } from "../../status/mod.ts";
 import { t, translated } from "../frame.ts";
 import { Card, duration, LogLink, NodeLink, Said, Table, Time } from "../parts.tsx";
 

@@ -1,6 +1,6 @@
 /** What has come of a change. The page follows it for as long as it is open. */
 import type { FC } from "hono/jsx";
-import { FINDINGS, type Finding, type Overview } from "../../overview/mod.ts";
+import { FINDINGS, type Finding, type Overview } from "../../status/mod.ts";
 import { type Phrase, t } from "../frame.ts";
 import { Page } from "../layout.tsx";
 import { Verdict } from "../parts.tsx";

@@ -1,5 +1,5 @@
 import type { FC } from "hono/jsx";
-import { absent, type Overview, type ProblemBody, unknownName } from "../../overview/mod.ts";
+import { absent, type Overview, type ProblemBody, unknownName } from "../../status/mod.ts";
 import { translated } from "../frame.ts";
 import { Page } from "../layout.tsx";
 import { Verdict } from "../parts.tsx";

@@ -1,5 +1,5 @@
 import type { FC } from "hono/jsx";
-import type { Overview } from "../../overview/mod.ts";
+import type { Overview } from "../../status/mod.ts";
 import { t } from "../frame.ts";
 import { Card, Explained, Time } from "../parts.tsx";
 import { Downtime } from "./timeline.tsx";

@@ -1,5 +1,5 @@
 import type { FC } from "hono/jsx";
-import { say } from "../../events/mod.ts";
+import { say } from "../../messages/mod.ts";
 import {
   type Configuration,
   type Explanation,
@@ -8,7 +8,7 @@ import {
   type Overview,
   Problem,
   type ResourceState,
-} from "../../overview/mod.ts";
+} from "../../status/mod.ts";
 import { t, useFrame } from "../frame.ts";
 import { Page } from "../layout.tsx";
 import {

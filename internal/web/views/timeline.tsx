@@ -1,5 +1,5 @@
 import type { Child, FC } from "hono/jsx";
-import { Problem, type Timeline } from "../../overview/mod.ts";
+import { Problem, type Timeline } from "../../status/mod.ts";
 import { t, translated } from "../frame.ts";
 import { Page } from "../layout.tsx";
 import {

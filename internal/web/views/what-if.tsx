@@ -1,5 +1,5 @@
 import type { FC } from "hono/jsx";
-import { absent, type Forecast, type Overview, Problem, Supposition } from "../../overview/mod.ts";
+import { absent, type Forecast, type Overview, Problem, Supposition } from "../../status/mod.ts";
 import { type Phrase, t } from "../frame.ts";
 import { Page } from "../layout.tsx";
 import { Card, Refused } from "../parts.tsx";

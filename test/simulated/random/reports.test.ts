@@ -1,7 +1,7 @@
 /** The reports of random runs are true, and the yardstick notices when they are not. */
 
 import { afterEach, expect, mock, spyOn, test } from "bun:test";
-import { say } from "../../../internal/events/mod.ts";
+import { say } from "../../../internal/messages/mod.ts";
 import { Unreported } from "../../../internal/node/alerts/unreported.ts";
 import { Causes } from "../../../internal/timeline/causes.ts";
 import { COMMAND_NAMES, parseScript } from "../../simulator/mod.ts";

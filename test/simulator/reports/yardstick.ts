@@ -3,8 +3,8 @@
  * sentences, as an administrator would, whenever the cluster has come to rest.
  */
 import type { NodeEffect } from "../../../internal/node/mod.ts";
-import { factsOf, judge } from "../../../internal/overview/mod.ts";
 import { unpackStatus } from "../../../internal/scheduler/mod.ts";
+import { factsOf, judge } from "../../../internal/status/mod.ts";
 import { type Absence, type Incident, incidentsOf } from "../../../internal/timeline/mod.ts";
 import { whole } from "../checkers.ts";
 import type { SimulatedCluster } from "../cluster.ts";

@@ -5,12 +5,15 @@ import { type AddressInfo, connect, createServer, Server, type Socket } from "no
 import { connect as connectTls, createSecureContext, TLSSocket } from "node:tls";
 import { pcsdApp } from "../../../internal/api/mod.ts";
 import { Limits } from "../../../internal/base/mod.ts";
+import { Connection } from "../../../internal/command-support/pcsd/connections.ts";
+import { HttpServer } from "../../../internal/command-support/pcsd/http-server.ts";
+import {
+  listenForScrapes,
+  listenOnNetwork,
+} from "../../../internal/command-support/pcsd/listeners.ts";
+import { readSettings } from "../../../internal/command-support/pcsd/settings.ts";
 import { makeCertificate } from "../../../internal/host/pcsd/certificate.ts";
 import { callPcsd } from "../../../internal/host/pcsd/pcsd-client.ts";
-import { Connection } from "../../../internal/tools/pcsd/connections.ts";
-import { HttpServer } from "../../../internal/tools/pcsd/http-server.ts";
-import { listenForScrapes, listenOnNetwork } from "../../../internal/tools/pcsd/listeners.ts";
-import { readSettings } from "../../../internal/tools/pcsd/settings.ts";
 import { madeUpMachine } from "../../harness/pcsd-world.ts";
 
 const addr = "127.0.0.1";

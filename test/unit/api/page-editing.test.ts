@@ -6,7 +6,7 @@ import {
   describeConfiguration,
   describeProperties,
 } from "../../../internal/config-file/mod.ts";
-import { type Facts, judge } from "../../../internal/overview/mod.ts";
+import { type Facts, judge } from "../../../internal/status/mod.ts";
 import { Dependencies } from "../../../internal/web/dependencies.ts";
 import { FORMS } from "../../../internal/web/mod.ts";
 import { MemoryCluster } from "../../harness/config-file.ts";

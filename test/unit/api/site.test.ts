@@ -4,7 +4,7 @@ import { EventEmitter, on } from "node:events";
 import { Validator } from "@seriousme/openapi-schema-validator";
 import { metricsApp, pcsdApp, siteRoutes } from "../../../internal/api/mod.ts";
 import { Limits } from "../../../internal/base/mod.ts";
-import { type Facts, judge, type Outcome } from "../../../internal/overview/mod.ts";
+import { type Facts, judge, type Outcome } from "../../../internal/status/mod.ts";
 import { madeUpFacts, resource } from "../../harness/overview.ts";
 import { madeUpMachine } from "../../harness/pcsd-world.ts";
 

@@ -3,9 +3,9 @@ import { afterAll, expect, test } from "bun:test";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { validate } from "../../../internal/command-support/check/agents.ts";
+import { askDevices } from "../../../internal/command-support/check/devices.ts";
 import { SECRETS_FOLDER, sumOf } from "../../../internal/host/agents/mod.ts";
-import { validate } from "../../../internal/tools/check/agents.ts";
-import { askDevices } from "../../../internal/tools/check/devices.ts";
 
 const root = mkdtempSync(join(tmpdir(), "muster-asking-"));
 afterAll(() => rmSync(root, { recursive: true }));

@@ -7,7 +7,7 @@ import {
   withSurvey,
 } from "../../../internal/check/mod.ts";
 import { parseConf, readConfUnresolved } from "../../../internal/corosync-conf/mod.ts";
-import { ClusterCopy } from "../../../internal/status/mod.ts";
+import { ClusterCopy } from "../../../internal/forecast/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 import {

@@ -1,8 +1,8 @@
 /** The outcome and outage of single failures, what a node is asked to look at, and what a change creates. */
 import { expect, test } from "bun:test";
 import { clusterOf, newFindings, planFor, startedCluster } from "../../../internal/check/mod.ts";
+import { timersOf } from "../../../internal/forecast/mod.ts";
 import { whatIf } from "../../../internal/pcs/mod.ts";
-import { timersOf } from "../../../internal/status/mod.ts";
 import { meta, promotableService, service, TIME } from "../../harness/paper-cluster.ts";
 import { ban, type Case, inputOf, inspected } from "./cases.ts";
 

@@ -9,7 +9,7 @@ import {
   clusterOf,
   startedCluster,
 } from "../../../internal/check/mod.ts";
-import { judge } from "../../../internal/overview/mod.ts";
+import { judge } from "../../../internal/status/mod.ts";
 import { EMPTY_CIB, MemoryCluster } from "../../harness/config-file.ts";
 import { TIME } from "../../harness/paper-cluster.ts";
 

@@ -2,7 +2,7 @@
 import { expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { CHECKS, STORAGE_CHECKS, TAKE_OVER_CHECKS } from "../../../internal/check/mod.ts";
-import { FINDINGS, judge } from "../../../internal/overview/mod.ts";
+import { FINDINGS, judge } from "../../../internal/status/mod.ts";
 import { generatedPage, PAGE } from "../../checks.ts";
 import { madeUpFacts } from "../../harness/overview.ts";
 import { service } from "../../harness/paper-cluster.ts";

@@ -2,10 +2,10 @@
 
 import { expect, test } from "bun:test";
 import { mailOf, type Report, reasonsOf } from "../../../internal/alert/mod.ts";
-import { say } from "../../../internal/events/mod.ts";
-import { finding } from "../../../internal/overview/mod.ts";
+import { deliver, recipientText } from "../../../internal/command-support/alert/deliver.ts";
+import { say } from "../../../internal/messages/mod.ts";
+import { finding } from "../../../internal/status/mod.ts";
 import { withSentences } from "../../../internal/timeline/mod.ts";
-import { deliver, recipientText } from "../../../internal/tools/alert/deliver.ts";
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 import { toolShell } from "../../harness/tool-shell.ts";
 import { lostFields } from "../../upgrade/json-fields.ts";

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Limits } from "../../../internal/base/mod.ts";
-import { archive } from "../../../internal/tools/pcs/archive.ts";
+import { archive } from "../../../internal/command-support/pcs/archive.ts";
 
 test.skipIf(Bun.which("bzip2") === null)(
   "archiveBytes bounds what is unpacked (needs bzip2)",

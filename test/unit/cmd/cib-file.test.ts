@@ -14,7 +14,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { changeFile, readCibText } from "../../../internal/tools/crm/cib-file.ts";
+import { changeFile, readCibText } from "../../../internal/command-support/crm/cib-file.ts";
 
 let folder = "";
 let file = "";
@@ -41,7 +41,9 @@ describe("editing a CIB file", () => {
   test.if(namespaces)(
     "an owner that cannot be given, as in a rootless container",
     () => {
-      const module = JSON.stringify(import.meta.resolve("../../../internal/tools/crm/cib-file.ts"));
+      const module = JSON.stringify(
+        import.meta.resolve("../../../internal/command-support/crm/cib-file.ts"),
+      );
       const code = `(await import(${module})).changeFile("cib.xml", () => "new")`;
       Bun.spawnSync(["unshare", "--user", process.execPath, "-e", code], { cwd: folder });
       expect(readFileSync(file, "utf8")).toBe("new");
@@ -74,7 +76,9 @@ describe("editing a CIB file", () => {
   });
 
   test("a file that cannot grow keeps its old text", () => {
-    const module = JSON.stringify(import.meta.resolve("../../../internal/tools/crm/cib-file.ts"));
+    const module = JSON.stringify(
+      import.meta.resolve("../../../internal/command-support/crm/cib-file.ts"),
+    );
     const code = `(await import(${module})).changeFile("cib.xml", () => "x".repeat(9000))`;
     const limited = 'trap "" XFSZ; ulimit -f 4; exec "$@"';
     const run = Bun.spawnSync(["sh", "-c", limited, "sh", process.execPath, "-e", code], {

@@ -1,7 +1,11 @@
 /** A value that is removed from the file may still be what was changed. */
 import { expect, test } from "bun:test";
-import { type Part, partJson, partSchema } from "../../../internal/tools/incident/file.ts";
-import { packPart } from "../../../internal/tools/incident/pack.ts";
+import {
+  type Part,
+  partJson,
+  partSchema,
+} from "../../../internal/command-support/incident/file.ts";
+import { packPart } from "../../../internal/command-support/incident/pack.ts";
 import { printXml } from "../../../internal/xml/mod.ts";
 import { pairs, paperCluster, service } from "../../harness/paper-cluster.ts";
 import { BEGIN_MS, operation, records, timeline } from "../timeline/records.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "bun:test";
+import { Secrets } from "../../../internal/command-support/incident/secrets.ts";
 import { parametersDigest } from "../../../internal/controller/digest.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
 import { lineWithoutSecrets } from "../../../internal/secrets/mod.ts";
-import { Secrets } from "../../../internal/tools/incident/secrets.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 
 const SECRET = "hunter2-of-the-device";

@@ -2,8 +2,8 @@
 import { afterEach, expect, test } from "bun:test";
 import { readFileSync } from "node:fs";
 import { Limits } from "../../../internal/base/mod.ts";
-import { makeWorld } from "../../../internal/tools/pcsd/world.ts";
-import { readUserFile } from "../../../internal/tools/program/user-file.ts";
+import { makeWorld } from "../../../internal/command-support/pcsd/world.ts";
+import { readUserFile } from "../../../internal/command-support/program/user-file.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 
 const shipped = { ...Limits };

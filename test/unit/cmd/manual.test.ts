@@ -2,7 +2,7 @@ import { expect, test } from "bun:test";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { pageAbout } from "../../../cmd/help/manual.ts";
-import { PAGES } from "../../../internal/tools/help/pages.ts";
+import { PAGES } from "../../../internal/command-support/help/pages.ts";
 import { musterBinary } from "../../harness/sandbox-fixture.ts";
 
 const root = join(import.meta.dir, "../../..");

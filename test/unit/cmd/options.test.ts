@@ -1,5 +1,5 @@
 import { describe, expect, test } from "bun:test";
-import { type OptionSpec, parseOptions } from "../../../internal/tools/crm/options.ts";
+import { type OptionSpec, parseOptions } from "../../../internal/command-support/crm/options.ts";
 
 const SPECS: OptionSpec[] = [
   { long: "query", short: "Q" },

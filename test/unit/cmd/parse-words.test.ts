@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { asksForHelp, parseWords } from "../../../internal/tools/program/parse-words.ts";
+import { asksForHelp, parseWords } from "../../../internal/command-support/program/parse-words.ts";
 
 const OPTIONS = { json: { type: "boolean" }, hours: { type: "string" } } as const;
 

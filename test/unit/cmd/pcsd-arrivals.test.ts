@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
 import { Limits } from "../../../internal/base/mod.ts";
-import { Arrivals } from "../../../internal/tools/pcsd/arrivals.ts";
+import { Arrivals } from "../../../internal/command-support/pcsd/arrivals.ts";
 
 /** The addresses in the order in which they are let in, and how many connections were closed. */
 async function arrive(addresses: string[]) {

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { existsSync } from "node:fs";
 import { getPriority } from "node:os";
-import { makeWorld } from "../../../internal/tools/pcsd/world.ts";
+import { makeWorld } from "../../../internal/command-support/pcsd/world.ts";
 
 const LOWEST = 19;
 

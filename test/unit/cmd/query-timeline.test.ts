@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { visiblePart, withinLimit } from "../../../cmd/query/timeline.ts";
 import { Limits } from "../../../internal/base/mod.ts";
-import type { Timeline } from "../../../internal/overview/mod.ts";
+import type { Timeline } from "../../../internal/status/mod.ts";
 import { eventsOf } from "../../../internal/timeline/events.ts";
 import type { Facts } from "../../../internal/timeline/facts.ts";
 import { eventOfLine } from "../../../internal/timeline/old-logs.ts";

@@ -2,9 +2,9 @@ import { afterAll, expect, test } from "bun:test";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { cut, cutAddresses } from "../../../internal/tools/sandbox/cut.ts";
-import { planSandbox, writeSandbox } from "../../../internal/tools/sandbox/layout.ts";
-import { bootNode } from "../../../internal/tools/sandbox/node-control.ts";
+import { cut, cutAddresses } from "../../../internal/command-support/sandbox/cut.ts";
+import { planSandbox, writeSandbox } from "../../../internal/command-support/sandbox/layout.ts";
+import { bootNode } from "../../../internal/command-support/sandbox/node-control.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "muster-cut-"));
 afterAll(() => rmSync(dir, { recursive: true }));

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { main } from "../../../cmd/sandbox/main.ts";
-import { planSandbox, writeSandbox } from "../../../internal/tools/sandbox/layout.ts";
+import { planSandbox, writeSandbox } from "../../../internal/command-support/sandbox/layout.ts";
 
 test.each([
   [["-h"], 0, true],

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
-import { NODE_VARIABLE } from "../../../internal/tools/sandbox/node-mark.ts";
-import { killNodes } from "../../../internal/tools/sandbox/process-table.ts";
+import { NODE_VARIABLE } from "../../../internal/command-support/sandbox/node-mark.ts";
+import { killNodes } from "../../../internal/command-support/sandbox/process-table.ts";
 import { scratch } from "../../harness/scratch.ts";
 
 const at = scratch();
@@ -28,7 +28,7 @@ test.each([
 
 const FIRST_THREAD_ENDS = `
   import { dlopen } from "bun:ffi";
-  import { markAsNode } from "${import.meta.dir}/../../../internal/tools/sandbox/node-mark.ts";
+  import { markAsNode } from "${import.meta.dir}/../../../internal/command-support/sandbox/node-mark.ts";
   markAsNode(process.argv[1]);
   const { symbols } = dlopen("libc.so.6", { syscall: { args: ["i64", "i64"] } });
   const SYS_EXIT = process.arch === "x64" ? 60 : 93;

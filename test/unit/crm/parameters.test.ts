@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { main as attribute } from "../../../cmd/crm/crm_attribute.ts";
 import { main as resource } from "../../../cmd/crm/crm_resource.ts";
 import { main as verify } from "../../../cmd/crm/crm_verify.ts";
-import { capturing } from "../../../internal/tools/program/io.ts";
+import { capturing } from "../../../internal/command-support/program/io.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "muster-parameters-"));

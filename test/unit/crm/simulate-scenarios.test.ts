@@ -9,8 +9,8 @@ import { join } from "node:path";
 import { Report } from "../../../cmd/crm/simulate/report.ts";
 import { runSimulation, type SimulationRequest } from "../../../cmd/crm/simulate/run.ts";
 import { upgradeCib } from "../../../internal/cib/mod.ts";
+import { ToolOutput } from "../../../internal/command-support/crm/output.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
-import { ToolOutput } from "../../../internal/tools/crm/output.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 import { NO_INJECTIONS } from "../../harness/injections.ts";
 

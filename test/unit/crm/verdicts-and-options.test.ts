@@ -7,7 +7,7 @@ import { main as cibadmin } from "../../../cmd/crm/cibadmin.ts";
 import { main as attribute } from "../../../cmd/crm/crm_attribute.ts";
 import { main as resource } from "../../../cmd/crm/crm_resource.ts";
 import { main as verify } from "../../../cmd/crm/crm_verify.ts";
-import { capturing } from "../../../internal/tools/program/io.ts";
+import { capturing } from "../../../internal/command-support/program/io.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "muster-originals-"));
 const file = join(folder, "cib.xml");

@@ -2,9 +2,9 @@ import { expect, test } from "bun:test";
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { readXmlFile, xmlText } from "../../../internal/tools/crm/xml-input.ts";
+import { readXmlFile, xmlText } from "../../../internal/command-support/crm/xml-input.ts";
 
-const MODULE = join(import.meta.dir, "../../../internal/tools/crm/xml-input.ts");
+const MODULE = join(import.meta.dir, "../../../internal/command-support/crm/xml-input.ts");
 const TEXT = '<?xml version="1.0" encoding="ISO-8859-1"?><node uname="köln"/>';
 const BYTES = Buffer.from(TEXT, "latin1");
 

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
 import { ok } from "../../../internal/base/mod.ts";
-import { ClusterCopy } from "../../../internal/status/mod.ts";
+import { ClusterCopy } from "../../../internal/forecast/mod.ts";
 import { Element, printXml } from "../../../internal/xml/mod.ts";
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 import { pcsInWorld, votesText } from "../../harness/pcs-world.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
 import { ok } from "../../../internal/base/mod.ts";
-import type { Explanation } from "../../../internal/status/mod.ts";
+import type { Explanation } from "../../../internal/explain/mod.ts";
 import { meta, type Paper, paperCluster, service } from "../../harness/paper-cluster.ts";
 import { pcsInWorld, votesText } from "../../harness/pcs-world.ts";
 

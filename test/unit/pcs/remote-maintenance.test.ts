@@ -1,8 +1,9 @@
 import { expect, test } from "bun:test";
 import { ok } from "../../../internal/base/mod.ts";
+import { explainResource } from "../../../internal/explain/mod.ts";
+import { ClusterCopy } from "../../../internal/forecast/mod.ts";
+import { setNodePair, setPair } from "../../../internal/forecast/pairs.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
-import { setNodePair, setPair } from "../../../internal/status/forecast/pairs.ts";
-import { ClusterCopy, explainResource } from "../../../internal/status/mod.ts";
 import { Element } from "../../../internal/xml/mod.ts";
 import { paperCluster, TIME, withRemote } from "../../harness/paper-cluster.ts";
 import { pcsInWorld } from "../../harness/pcs-world.ts";

@@ -1,8 +1,8 @@
 /** Commands after which a start no longer waits for the fencing of a lost node. */
 import { expect, test } from "bun:test";
 import { ok } from "../../../internal/base/mod.ts";
+import { ClusterCopy } from "../../../internal/forecast/mod.ts";
 import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
-import { ClusterCopy } from "../../../internal/status/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
 import {
   meta,

@@ -1,7 +1,7 @@
 import { expect, test } from "bun:test";
 import { err, ok } from "../../../internal/base/mod.ts";
+import { setPair } from "../../../internal/forecast/pairs.ts";
 import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
-import { setPair } from "../../../internal/status/forecast/pairs.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 import { paperCluster, service } from "../../harness/paper-cluster.ts";
 import { CIB, COROSYNC, pcsInWorld } from "../../harness/pcs-world.ts";

@@ -3,9 +3,9 @@ import { describe, expect, test } from "bun:test";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { ok } from "../../../internal/base/mod.ts";
+import { nodeAccess } from "../../../internal/command-support/peers/nodes.ts";
 import type { PcsEnvironment } from "../../../internal/pcs/mod.ts";
 import type { NodeAnswer } from "../../../internal/pcs/nodes/access.ts";
-import { nodeAccess } from "../../../internal/tools/peers/nodes.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 import { CIB, COROSYNC, pcsInWorld, votesText, type WorldRun } from "../../harness/pcs-world.ts";
 

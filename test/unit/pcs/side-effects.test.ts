@@ -1,7 +1,7 @@
 /** What real commands say of services and settings that they did not name. */
 import { expect, test } from "bun:test";
 import { ok } from "../../../internal/base/mod.ts";
-import { ClusterCopy, setNodePair, suppose } from "../../../internal/status/mod.ts";
+import { ClusterCopy, setNodePair, suppose } from "../../../internal/forecast/mod.ts";
 import { printXml } from "../../../internal/xml/mod.ts";
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 import { COROSYNC, pcsInWorld, votesText } from "../../harness/pcs-world.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "bun:test";
+import { forecastOf } from "../../../internal/forecast/mod.ts";
+import { setPair } from "../../../internal/forecast/pairs.ts";
 import { copyCluster } from "../../../internal/pcs/dry-run/copy.ts";
 import { whatIf } from "../../../internal/pcs/mod.ts";
-import { setPair } from "../../../internal/status/forecast/pairs.ts";
-import { forecastOf } from "../../../internal/status/mod.ts";
 import type { Element } from "../../../internal/xml/mod.ts";
 import { paperCluster, service, TIME, withRemote } from "../../harness/paper-cluster.ts";
 

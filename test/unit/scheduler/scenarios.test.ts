@@ -3,8 +3,8 @@ import { describe, expect, test } from "bun:test";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { upgradeCib } from "../../../internal/cib/mod.ts";
+import { TextSink, writeTransition } from "../../../internal/crm-output/mod.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
-import { TextSink, writeTransition } from "../../../internal/status/mod.ts";
 import { parseXml, printXml } from "../../../internal/xml/mod.ts";
 
 const folder = join(import.meta.dir, "../../scenarios/scheduler");

@@ -1,10 +1,7 @@
 import { expect, test } from "bun:test";
+import { explainResource, explanationText } from "../../../internal/explain/mod.ts";
+import type { ClusterCopy } from "../../../internal/forecast/mod.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
-import {
-  type ClusterCopy,
-  explainResource,
-  explanationText,
-} from "../../../internal/status/mod.ts";
 import {
   meta,
   type Paper,

@@ -1,6 +1,6 @@
 import { expect, test } from "bun:test";
+import { explainResource } from "../../../internal/explain/mod.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
-import { explainResource } from "../../../internal/status/mod.ts";
 import {
   meta,
   pairs,

@@ -1,10 +1,10 @@
 import { expect, test } from "bun:test";
-import { schedule } from "../../../internal/scheduler/mod.ts";
 import {
   type Explanation,
   explainResource,
   explanationText,
-} from "../../../internal/status/mod.ts";
+} from "../../../internal/explain/mod.ts";
+import { schedule } from "../../../internal/scheduler/mod.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 
 const MAGIC = "1:1:0:00000000-0000-0000-0000-000000000000";

@@ -1,8 +1,9 @@
 import { expect, test } from "bun:test";
+import { explainResource } from "../../../internal/explain/mod.ts";
+import { ClusterCopy, forecastOf } from "../../../internal/forecast/mod.ts";
+import { setPair } from "../../../internal/forecast/pairs.ts";
 import { whatIf } from "../../../internal/pcs/mod.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
-import { setPair } from "../../../internal/status/forecast/pairs.ts";
-import { ClusterCopy, explainResource, forecastOf } from "../../../internal/status/mod.ts";
 import { pairs, paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 function device(hosts: string, inner = ""): string {

@@ -1,8 +1,9 @@
 /** No CIB shows a fencing that has begun, and it goes on when its device is disabled. */
 import { expect, test } from "bun:test";
+import { explainResource } from "../../../internal/explain/mod.ts";
+import { ClusterCopy, forecastOf } from "../../../internal/forecast/mod.ts";
+import { setPair } from "../../../internal/forecast/pairs.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
-import { setPair } from "../../../internal/status/forecast/pairs.ts";
-import { ClusterCopy, explainResource, forecastOf } from "../../../internal/status/mod.ts";
 import { paperCluster, service, TIME } from "../../harness/paper-cluster.ts";
 
 function disabling(isLost: boolean): ClusterCopy {

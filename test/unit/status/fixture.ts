@@ -1,4 +1,3 @@
-import { unpackStatus, type WorkingSet } from "../../../internal/scheduler/mod.ts";
 import {
   clusterStatusXml,
   HtmlSink,
@@ -9,7 +8,8 @@ import {
   TextSink,
   timeTexts,
   writeClusterStatus,
-} from "../../../internal/status/mod.ts";
+} from "../../../internal/crm-output/mod.ts";
+import { unpackStatus, type WorkingSet } from "../../../internal/scheduler/mod.ts";
 import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
 
 export const NOW_MS = 1_700_000_000_000;

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { fenceEventText, htmlPage, timeTexts } from "../../../internal/status/mod.ts";
+import { fenceEventText, htmlPage, timeTexts } from "../../../internal/crm-output/mod.ts";
 import { Element, Text } from "../../../internal/xml/mod.ts";
 import { cibOf, html, nodeState, text } from "./fixture.ts";
 

@@ -1,7 +1,7 @@
 /** Injected events count as changes of the CIB, and only where they change something. */
 import { expect, test } from "bun:test";
+import { type Injections, inject } from "../../../internal/crm-output/mod.ts";
 import { unpackStatus, withReadingMarks } from "../../../internal/scheduler/mod.ts";
-import { type Injections, inject } from "../../../internal/status/mod.ts";
 import { parseXml } from "../../../internal/xml/mod.ts";
 import { NO_INJECTIONS } from "../../harness/injections.ts";
 

@@ -1,7 +1,8 @@
 /** Capitals in the names of nodes change nothing but these names. */
 import { expect, test } from "bun:test";
+import { explainResource } from "../../../internal/explain/mod.ts";
+import { ClusterCopy, forecastOf, suppose } from "../../../internal/forecast/mod.ts";
 import { schedule } from "../../../internal/scheduler/mod.ts";
-import { ClusterCopy, explainResource, forecastOf, suppose } from "../../../internal/status/mod.ts";
 import { type Element, parseXml, printXml } from "../../../internal/xml/mod.ts";
 import { paperCluster, TIME, withRemote } from "../../harness/paper-cluster.ts";
 

@@ -1,5 +1,6 @@
 import { expect, test } from "bun:test";
-import { type EventOf, english, fencingMessage } from "../../../internal/events/mod.ts";
+import { type EventOf, fencingMessage } from "../../../internal/events/mod.ts";
+import { english } from "../../../internal/messages/mod.ts";
 import { eventOfLine } from "../../../internal/timeline/old-logs.ts";
 import { printXml } from "../../../internal/xml/mod.ts";
 import { paperCluster, service } from "../../harness/paper-cluster.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { setPair } from "../../../internal/status/forecast/pairs.ts";
+import { setPair } from "../../../internal/forecast/pairs.ts";
 import { factsOf, type NodeRecords } from "../../../internal/timeline/mod.ts";
 import { type Element, printXml } from "../../../internal/xml/mod.ts";
 import { meta, paperCluster, service } from "../../harness/paper-cluster.ts";

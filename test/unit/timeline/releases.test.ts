@@ -5,8 +5,8 @@
  */
 import { expect, test } from "bun:test";
 import { replay } from "../../../cmd/incident/replay.ts";
+import { readIncident } from "../../../internal/command-support/incident/file.ts";
 import { factsOf, timelineOf } from "../../../internal/timeline/mod.ts";
-import { readIncident } from "../../../internal/tools/incident/file.ts";
 import { records, type Said, timeline } from "./records.ts";
 
 const RELEASES = ["0.1.0", "0.2.0"];

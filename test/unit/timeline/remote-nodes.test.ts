@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { setPair } from "../../../internal/status/forecast/pairs.ts";
+import { setPair } from "../../../internal/forecast/pairs.ts";
 import { factsOf } from "../../../internal/timeline/mod.ts";
 import { newsBetween, type Snapshot } from "../../../internal/timeline/snapshot.ts";
 import { type Element, printXml } from "../../../internal/xml/mod.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { english } from "../../../internal/events/mod.ts";
+import { english } from "../../../internal/messages/mod.ts";
 import { lossesOf } from "../../../internal/timeline/losses.ts";
 import { eventOfLine } from "../../../internal/timeline/old-logs.ts";
 import { Stage } from "../sbd/stage.ts";

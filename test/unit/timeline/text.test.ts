@@ -1,5 +1,5 @@
 import { expect, test } from "bun:test";
-import { english, type Message, say } from "../../../internal/events/mod.ts";
+import { english, type Message, say } from "../../../internal/messages/mod.ts";
 import { outageLines } from "../../../internal/timeline/mod.ts";
 import { NOW_MS, operation, records, type Said, timeline } from "./records.ts";
 

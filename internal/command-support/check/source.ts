@@ -1,0 +1,102 @@
+/** Finds the cluster that is to be checked: muster's, Pacemaker's, one that is stopped, or a file. */
+import { hostname } from "node:os";
+import { err, ok, type Result } from "../../base/mod.ts";
+import { type ClusterInput, startedCluster } from "../../check/mod.ts";
+import { upgradeCib, whyInvalid } from "../../cib/mod.ts";
+import type { ConfSection } from "../../corosync-conf/mod.ts";
+import { spawn } from "../../host/agents/mod.ts";
+import { givenMachineName, Paths, rootPrefix, underRoot } from "../../host/os/mod.ts";
+import { namedVotes, quorumText } from "../../pcs/mod.ts";
+import type { Overview } from "../../status/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+import { now, readCib, readOverview } from "../cluster/mod.ts";
+import { runTool } from "../pcs/mod.ts";
+import { cibOf, confOf, ownConf, readNamed, settingsOf } from "./files.ts";
+
+const TOOL_MS = 10_000;
+
+export interface Source extends ClusterInput {
+  kind: "muster" | "pacemaker" | "stopped" | "file";
+  /** As written; `conf` has its meaning. */
+  confFile: ConfSection | null;
+  /** This node's name; empty for a file. */
+  self: string;
+  /** What muster's engine says; null for Pacemaker and for a file. */
+  overview: Overview | null;
+}
+
+export function fileSource(path: string, confPath: string | undefined): Result<Source> {
+  const cib = readNamed(path, cibOf);
+  if (!cib.ok) return cib;
+  const conf = confPath === undefined ? ok(null) : readNamed(confPath, confOf);
+  if (!conf.ok) return conf;
+  const upgraded = upgradeCib(cib.value);
+  const fault = whyInvalid(upgraded.ok ? upgraded.value : cib.value);
+  if (!upgraded.ok || fault !== null)
+    return err(`${path} is not a valid CIB: ${fault ?? "its schema is unknown"}`);
+  if (!upgraded.value.first("configuration")?.first("nodes")?.first("node"))
+    return err(`${path} names no nodes; begin with the CIB that 'pcs cluster cib' prints`);
+  return ok(sourceOf("file", startedCluster(upgraded.value, now()), conf.value));
+}
+
+export async function liveSource(): Promise<Result<Source>> {
+  const overview = await readOverview();
+  const { engine, seenFrom: self } = overview;
+  if (engine === "silent") return err(`the cluster on ${self} does not answer; try another node`);
+  if (engine === "hidden" || overview.findings.some(({ kind }) => kind === "partial-view"))
+    return err("you may not read the whole configuration; run the check as root");
+  const cib = await anyCib();
+  if (!cib.ok) return cib;
+  const { kind } = cib.value;
+  const source = sourceOf(kind, cib.value.cib, ownConf());
+  if (kind === "stopped") return ok({ ...source, self: givenMachineName() ?? self, overview });
+  const text = await quorumText(async (argv) =>
+    kind === "muster" ? runTool(argv, "", null) : { stdout: (await installed(argv)) ?? "" },
+  );
+  const options = { ...source.options, votes: namedVotes(source.cib, text) };
+  if (kind === "muster") return ok({ ...source, options, self, overview });
+  const name = (await installed(["crm_node", "--name"]))?.trim();
+  return ok({ ...source, options, self: name || hostname() });
+}
+
+/** The live CIB of muster or of Pacemaker, or else the one on this node's disk. */
+export async function anyCib(): Promise<Result<{ kind: Source["kind"]; cib: Element }>> {
+  const own = await readCib();
+  if (own.ok) return ok({ kind: "muster", cib: own.value });
+  const text = rootPrefix() === "" ? await installed(["cibadmin", "--query"]) : null;
+  const read =
+    text === null ? readNamed(underRoot(Paths.cibFile), cibOf) : cibOf(Buffer.from(text));
+  if (!read.ok)
+    return err(
+      `no cluster runs on this node, and its stored configuration cannot be used: ${read.error}`,
+    );
+  const upgraded = upgradeCib(read.value);
+  const cib = upgraded.ok ? upgraded.value : read.value;
+  return ok(
+    text === null
+      ? { kind: "stopped", cib: startedCluster(cib, now()) }
+      : { kind: "pacemaker", cib },
+  );
+}
+
+function sourceOf(kind: Source["kind"], cib: Element, confFile: ConfSection | null): Source {
+  return {
+    kind,
+    cib,
+    confFile,
+    conf: settingsOf(confFile),
+    options: now(),
+    self: "",
+    overview: null,
+  };
+}
+
+/** What a program of this machine prints; null if it is missing, fails or hangs. */
+export function installed(argv: string[], timeoutMs: number = TOOL_MS): Promise<string | null> {
+  const env = { PATH: `${process.env["PATH"] ?? ""}:/usr/sbin:/usr/bin:/sbin:/bin`, LC_ALL: "C" };
+  return new Promise((answer) =>
+    spawn.run({ argv, env, timeoutMs }, ({ outcome, code, stdout }) =>
+      answer(outcome === "exited" && code === 0 ? stdout : null),
+    ),
+  );
+}

@@ -1,0 +1,57 @@
+/** What this node's logs alone tell. That is quick, since no scheduler input is read. */
+import { withFreeText } from "../../messages/mod.ts";
+import {
+  type Facts,
+  factsOf,
+  type Incident,
+  incidentsOf,
+  withSentences,
+} from "../../timeline/mod.ts";
+import { collectPart } from "./collect.ts";
+import { IncidentError, type Part } from "./file.ts";
+
+/** The end of each log is read, and more only if that does not reach back far enough. */
+const LOG_BYTES = { first: 512 * 1024, most: 2 * 1024 * 1024 };
+
+interface Logged {
+  part: Part;
+  facts: Facts;
+}
+
+/** Null if the engine has recorded nothing, or the caller may not read that. */
+export async function readLogs(node: string, sinceMs: number): Promise<Logged | null> {
+  try {
+    for (let bytes = LOG_BYTES.first; ; bytes *= 4) {
+      const part = { ...(await collectPart(sinceMs, bytes)), node, inputs: [] };
+      const facts = factsOf([{ ...part, history: [] }], Date.now());
+      const first = facts.lines.find(
+        ({ ofRing, event }) => !ofRing && event?.kind !== "file-changed",
+      );
+      if (first === undefined) return null;
+      const mayBeCut = JSON.stringify([part.log, part.events]).length > bytes / 2;
+      if (first.atMs < sinceMs || !mayBeCut || bytes >= LOG_BYTES.most) return { part, facts };
+    }
+  } catch (error) {
+    if (error instanceof IncidentError) return null;
+    throw error;
+  }
+}
+
+/** The incidents of a period, oldest first and without secrets. Null as for {@link readLogs}. */
+export async function readIncidents(
+  node: string,
+  sinceMs: number,
+  untilMs?: number,
+): Promise<Incident[] | null> {
+  const logged = await readLogs(node, sinceMs);
+  if (logged === null) return null;
+  const incidents = incidentsOf(logged.facts, sinceMs, untilMs);
+  if (incidents.length === 0) return [];
+  // An agent's reason for a failure may quote a password.
+  const texts: string[] = [];
+  withFreeText(incidents, (text) => String(texts.push(text)));
+  if (texts.length === 0) return incidents;
+  const { packPart } = await import("./pack.ts");
+  const { log: clean } = await packPart({ ...logged.part, events: [], log: texts });
+  return withFreeText(incidents, () => clean.shift()!).map(withSentences);
+}

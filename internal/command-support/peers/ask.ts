@@ -1,0 +1,83 @@
+/** Puts a question of `muster check` to another node: through its pcsd, or in a sandbox directly. */
+import { err, ok, type Result } from "../../base/mod.ts";
+import { AgentStates, type Survey } from "../../check/mod.ts";
+import { rootPrefix } from "../../host/os/mod.ts";
+import type { Questions } from "../../status/mod.ts";
+import { isUp, loadSandbox, nodeEnvironment, type Sandbox } from "../sandbox/mod.ts";
+import { nodeAccess } from "./nodes.ts";
+
+export type Silence = Omit<Survey["silent"][number], "node">;
+
+const ROUTES = { nodeReport: "remote/check_node", agentStates: "remote/check_agents" } as const;
+/** A dry run waits this long for a node's word on its agents. */
+const AGENTS_MS = 5_000;
+
+export async function askNode<Name extends keyof typeof ROUTES>(
+  node: string,
+  name: Name,
+  input: Questions[Name][0],
+  timeoutMs: number,
+): Promise<Result<unknown, Silence>> {
+  const folder = rootPrefix() === "" ? undefined : process.env["MUSTER_SANDBOX"];
+  const sandbox = folder === undefined ? null : loadSandbox(folder);
+  const question = JSON.stringify(input);
+  const answer = await (sandbox === null
+    ? throughPcsd(node, ROUTES[name], question, timeoutMs)
+    : inSandbox(sandbox, node, name, question, timeoutMs));
+  if (!answer.ok) return answer;
+  try {
+    return ok(JSON.parse(answer.value));
+  } catch {
+    return err({ cause: "unreachable", reason: "its answer is not JSON" });
+  }
+}
+
+/** Null if the node cannot tell. */
+export async function askAgents(node: string, agents: string[]): Promise<AgentStates | null> {
+  const answer = await askNode(
+    node,
+    "agentStates",
+    { agents: agents.filter((name) => !name.includes(":/")) },
+    AGENTS_MS,
+  );
+  return (answer.ok && AgentStates.safeParse(answer.value).data) || null;
+}
+
+async function throughPcsd(
+  node: string,
+  route: string,
+  question: string,
+  timeoutMs: number,
+): Promise<Result<string, Silence>> {
+  const access = nodeAccess(timeoutMs);
+  const host = new Map(await access.known()).get(node);
+  if (host === undefined) return err({ cause: "unauthorized", reason: "pcs has no token for it" });
+  const answer = await access.call(host, route, { question });
+  if (answer.ok) return ok(answer.body);
+  if (answer.layer === "unsupported")
+    return err({ cause: "older", reason: "its pcsd does not know the request" });
+  const isRefused = answer.layer === "authentication" || answer.layer === "permission";
+  return err({ cause: isRefused ? "unauthorized" : "unreachable", reason: answer.message });
+}
+
+/** A sandbox's nodes have no pcsd. */
+async function inSandbox(
+  sandbox: Sandbox,
+  name: string,
+  question: string,
+  input: string,
+  timeoutMs: number,
+): Promise<Result<string, Silence>> {
+  const node = sandbox.nodes.find((each) => each.name === name);
+  if (node === undefined || !isUp(sandbox, node))
+    return err({ cause: "unreachable", reason: "it is powered off" });
+  const child = Bun.spawn([process.execPath, "look", question], {
+    env: nodeEnvironment(sandbox, node),
+    stdin: new Blob([input]),
+    stderr: "ignore",
+    timeout: timeoutMs,
+    killSignal: "SIGKILL",
+  });
+  const [text, code] = await Promise.all([child.stdout.text(), child.exited]);
+  return code === 0 ? ok(text) : err({ cause: "unreachable", reason: "no answer in time" });
+}

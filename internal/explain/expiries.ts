@@ -1,0 +1,27 @@
+/** Bans that end by themselves. */
+
+import { timeoutSeconds } from "../base/mod.ts";
+import { type Message, say } from "../messages/mod.ts";
+import { failCount, type Resource, type WorkingSet } from "../scheduler/mod.ts";
+
+export function* expiries(working: WorkingSet, resource: Resource): Iterable<Message> {
+  const left = (since: number, ms: number): number =>
+    since + timeoutSeconds(ms) + 1 - working.nowSeconds;
+  const { lockNode, lockTime } = resource;
+  const { shutdownLockMs } = working.config;
+  if (lockNode !== null && shutdownLockMs > 0 && left(lockTime, shutdownLockMs) > 0)
+    yield say("explain.lock-ends", {
+      node: lockNode.name,
+      seconds: left(lockTime, shutdownLockMs),
+    });
+  for (const node of working.nodes) {
+    const reasons = working.reasons?.of(resource, node) ?? [];
+    if (!reasons.some(({ reason }) => reason.kind === "migration-threshold")) continue;
+    const { count, lastFailure } = failCount(working, node, resource, { effective: true }, null);
+    if (count === 0 || lastFailure === 0 || resource.failureTimeoutMs === 0) continue;
+    yield say("explain.failures-expire", {
+      node: node.name,
+      seconds: left(lastFailure, resource.failureTimeoutMs),
+    });
+  }
+}

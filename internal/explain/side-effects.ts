@@ -1,0 +1,95 @@
+/** What following a piece of advice would do to the services that run. Each effect is a clause such as "web would stop". */
+
+import {
+  ClusterCopy,
+  type CopyOptions,
+  type ForecastStep,
+  lostSince,
+  placementOf,
+  serviceName,
+} from "../forecast/mod.ts";
+import { english, type Message, say } from "../messages/mod.ts";
+import { primitivesOf, type WorkingSet } from "../scheduler/mod.ts";
+
+const NAMED_MAX = 5;
+
+function named(names: readonly string[]): Message | readonly string[] {
+  const count = names.length - NAMED_MAX;
+  return count > 0 ? say("more-names", { names: names.slice(0, NAMED_MAX), count }) : names;
+}
+
+/** Nobody notices the move of a fence device. */
+function servicesIn(working: WorkingSet): ReturnType<typeof placementOf> {
+  const placement = placementOf(working);
+  for (const each of working.resources.flatMap(primitivesOf))
+    if (each.cls === "stonith") placement.delete(serviceName(each));
+  return placement;
+}
+
+/** `steps` lead from one state to the other. */
+export function interruptions(
+  before: WorkingSet,
+  after: WorkingSet,
+  steps: readonly ForecastStep[],
+): Message[] {
+  const later = placementOf(after);
+  const byResource = Map.groupBy(steps, ({ resource }) => resource);
+  const fates = [...servicesIn(before).values()].flatMap(({ resource, nodes }) => {
+    const where = (...actions: string[]): string[] =>
+      nodes.filter((node) =>
+        byResource
+          .get(resource)
+          ?.some((step) => step.node === node && actions.includes(step.action)),
+      );
+    const [demoted, stopped] = [where("demote"), where("stop", "migrate_to")];
+    if (demoted.length > 0)
+      return { resource, fate: say("explain.be-demoted", { nodes: named(demoted) }) };
+    if (stopped.length === 0) return [];
+    const now = later.get(resource)?.nodes ?? [];
+    const reached = now.filter((node) => !nodes.includes(node));
+    if (reached.length > 0)
+      return { resource, fate: say("explain.move", { nodes: named(reached) }) };
+    return {
+      resource,
+      fate: say(now.length < nodes.length ? "explain.stop" : "explain.restart", {
+        nodes: named(stopped),
+      }),
+    };
+  });
+  return [...Map.groupBy(fates, ({ fate }) => english(fate)).values()].map((all) =>
+    say("explain.would", {
+      resources: named(all.map(({ resource }) => resource)),
+      fate: all[0]!.fate,
+    }),
+  );
+}
+
+/** For each single failure, by the name of what fails: the services that would stay down. */
+export type Losses = ReadonlyMap<string, readonly string[]>;
+
+export function lossesByNode(state: WorkingSet, options: CopyOptions): Losses {
+  const running = servicesIn(state);
+  const nodes = state.nodes.filter(({ online, isBundle }) => online && !isBundle);
+  return new Map(
+    nodes.map(({ name }) => {
+      const copy = new ClusterCopy(state.cib, options);
+      copy.loseNode(name);
+      return [name, lostSince(running.values(), placementOf(copy.settle()))];
+    }),
+  );
+}
+
+/** The services that run in `before` and survive each single failure there, and would no longer. */
+export function newLosses(before: WorkingSet, earlier: Losses, later: Losses): Message[] {
+  const known = new Set([...earlier.values()].flat());
+  const running = [...servicesIn(before).values()].flatMap(({ resource, nodes, promoted }) => [
+    ...(nodes.length > 0 ? [resource] : []),
+    ...(promoted.length > 0 ? [`${resource} (promoted)`] : []),
+  ]);
+  return [...later].flatMap(([failing, lost]) => {
+    const added = lost.filter((name) => !known.has(name) && running.includes(name));
+    return added.length === 0
+      ? []
+      : say("explain.would-not-survive", { resources: named(added), failing });
+  });
+}

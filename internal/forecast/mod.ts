@@ -1,0 +1,26 @@
+export { awaitedAttributes, awaitedSetter, healthyValue } from "./agent-attributes.ts";
+export { ClusterCopy, type CopyOptions } from "./cluster-copy.ts";
+export { awaitsFencing, isLost, membersCanFence, reachWarnings } from "./fencing.ts";
+export { forecastOf } from "./forecast.ts";
+export { type NodeServices, servicesOn } from "./node-services.ts";
+export { transientPair } from "./node-states.ts";
+export { findOrderLoop, type OrderLoop, ordersBetween } from "./order-loop.ts";
+export { pairsOf, setNodePair, setPair } from "./pairs.ts";
+export {
+  lineage,
+  liveNodes,
+  lostSince,
+  placementOf,
+  primitivesNamed,
+  serviceName,
+} from "./placement.ts";
+export type { MissingQuorum, PartitionVotes } from "./quorum.ts";
+export { DRBD_IN_SYNC, replicasOf, replicationWarnings } from "./replication.ts";
+export { primitivesMeant, servicesLost } from "./services-lost.ts";
+export { doubledBy, forgottenServices } from "./shutdowns.ts";
+export { type Supposition, suppose } from "./suppose.ts";
+export { forecastParagraphs, paragraph } from "./text.ts";
+export { type KnownSbdTimeouts, type Timers, timersOf } from "./timing.ts";
+export type { Forecast, ForecastOutage, ForecastStep, Placement } from "./types.ts";
+export { taskOf, walkGraph } from "./walk.ts";
+export { costsData, type ForecastWarning, warning, warningMessage } from "./warnings.ts";

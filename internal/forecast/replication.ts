@@ -1,0 +1,168 @@
+/**
+ * How the common agents show whether a replica is in sync. They write it into the CIB when they
+ * monitor, so it can be one monitor interval old.
+ */
+import { INFINITY_SCORE, parseScore } from "../base/mod.ts";
+import { evaluateRule, guardsData, usualNvpairs } from "../cib/mod.ts";
+import {
+  type Node,
+  primitivesOf,
+  type Resource,
+  Role,
+  resourceParameters,
+  type WorkingSet,
+} from "../scheduler/mod.ts";
+import { liveNodes, serviceName } from "./placement.ts";
+import type { ForecastStep } from "./types.ts";
+import { type ForecastWarning, warning } from "./warnings.ts";
+
+/** A running instance of a promotable resource that is not promoted. */
+export interface Replica {
+  node: string;
+  state: "in-sync" | "behind" | "unknown";
+  /** What shows the state, such as `master-data=1000`; empty if nothing does. */
+  evidence: string;
+}
+
+/** What an agent has published about one replica. */
+interface Signs {
+  id: string;
+  attribute(name: string): string | undefined;
+  parameter(name: string): string | undefined;
+  property(name: string): string | undefined;
+}
+
+type Reading = Omit<Replica, "node">;
+
+const UNKNOWN: Reading = { state: "unknown", evidence: "" };
+
+/** The last of the four scores in DRBD's `adjust_master_score`, by default. */
+export const DRBD_IN_SYNC = 10_000;
+
+/** By the agent's type. */
+const AGENTS = new Map<string, (signs: Signs) => Reading>([
+  ["drbd", drbd],
+  [
+    "pgsql",
+    ({ id, attribute }) => byValue(`${id}-data-status`, attribute, /^(STREAMING\||LATEST)/),
+  ],
+  // PAF gives a negative score to a standby that is disconnected, starting up or beyond `maxlag`.
+  ["pgsqlms", (signs) => byScore(signs, 1)],
+  // An instance joins the Galera cluster when it is promoted, and gets a score once it may.
+  ["galera", behindWithoutScore],
+  // The agent checks the link only during a demotion. The score shows neither a broken link nor lag.
+  ["redis", behindWithoutScore],
+  ["SAPHana", hana],
+  ["SAPHanaController", hana],
+]);
+
+function byValue(name: string, read: Signs["attribute"], inSync: RegExp): Reading {
+  const value = read(name);
+  if (value === undefined) return UNKNOWN;
+  return { state: inSync.test(value) ? "in-sync" : "behind", evidence: `${name}=${value}` };
+}
+
+function byScore({ id, attribute }: Signs, least: number): Reading {
+  const value = attribute(`master-${id}`) ?? "";
+  const isEnough = (parseScore(value) ?? -INFINITY_SCORE) >= least;
+  return { state: isEnough ? "in-sync" : "behind", evidence: `master-${id}=${value}` };
+}
+
+function behindWithoutScore(signs: Signs): Reading {
+  const reading = byScore(signs, 0);
+  return reading.state === "behind" ? reading : UNKNOWN;
+}
+
+/** The best score needs current data and a connection to all peers. A node without a disk gets one point less. */
+function drbd(signs: Signs): Reading {
+  const scores = signs.parameter("adjust_master_score")?.trim().split(/\s+/).map(Number) ?? [];
+  const [, , disconnected = 1_000, best = DRBD_IN_SYNC] = scores;
+  return best > disconnected ? byScore(signs, Math.max(best - 1, disconnected + 1)) : UNKNOWN;
+}
+
+/** HANA's hook reports at once, so it counts before what the agent polls. SWAIT leaves the answer to the poll. */
+function hana({ attribute, parameter, property }: Signs): Reading {
+  const prefix = `hana_${parameter("SID")?.toLowerCase()}`;
+  const site = attribute(`${prefix}_site`);
+  const sources = [
+    [`${prefix}_site_srHook_${site}`, property],
+    [`${prefix}_glob_srHook`, property],
+    [`${prefix}_site_srPoll_${site}`, property],
+    [`${prefix}_sync_state`, attribute],
+    [`${prefix}_glob_sync_state`, property],
+  ] as const;
+  const found = sources.find(([name, read]) => (read(name) ?? "SWAIT") !== "SWAIT");
+  return found === undefined ? UNKNOWN : byValue(found[0], found[1], /^(SOK|PRIM)$/);
+}
+
+/** `instances` are those of one primitive. While none is promoted, there is nothing to be in sync with. */
+export function replicasOf(working: WorkingSet, instances: readonly Resource[]): Replica[] {
+  const live = instances.flatMap((instance) =>
+    liveNodes(instance).map((node) => ({ instance, node })),
+  );
+  const replicas = live.filter(
+    ({ instance }) => instance.currentRole !== Role.promoted && !instance.startPending,
+  );
+  const hasPrimary = live.some(({ instance }) => instance.currentRole === Role.promoted);
+  return replicas.map(({ instance, node }) => {
+    const host = (node.isBundle && node.connection?.launcher?.activeOn[0]) || node;
+    const guard = guardAgainst(working, instance, host);
+    if (guard !== undefined) return { node: host.name, state: "behind", evidence: guard };
+    const read = hasPrimary ? AGENTS.get(instance.type) : undefined;
+    const properties = working.cib.first("configuration")?.first("crm_config");
+    const reading = read?.({
+      id: serviceName(instance),
+      attribute: (name) => node.attributes.get(name) ?? host.attributes.get(name),
+      parameter: (name) => resourceParameters(working, instance, node).get(name),
+      property: (name) =>
+        properties ? usualNvpairs(properties, "cluster_property_set").get(name) : undefined,
+    });
+    return { node: host.name, ...(reading ?? UNKNOWN) };
+  });
+}
+
+/** The id of the constraint by which a program says that this node's data are outdated. */
+function guardAgainst(
+  { cib, now }: WorkingSet,
+  instance: Resource,
+  { attributes }: Node,
+): string | undefined {
+  const locations = cib.first("configuration")?.first("constraints")?.elements("rsc_location");
+  return locations?.find(
+    (each) =>
+      guardsData(each.id) &&
+      each.get("rsc") === instance.top().id &&
+      each
+        .elements("rule")
+        .some((rule) => evaluateRule(rule, { now, nodeAttribute: (name) => attributes.get(name) })),
+  )?.id;
+}
+
+/** All replicas of a cluster that are known to be behind. */
+function staleReplicas(working: WorkingSet): (Replica & { resource: string })[] {
+  const promotable = working.resources
+    .flatMap(primitivesOf)
+    .filter((each) => each.top().promotable);
+  return [...Map.groupBy(promotable, serviceName)].flatMap(([resource, instances]) =>
+    replicasOf(working, instances).flatMap((each) =>
+      each.state === "behind" ? { ...each, resource } : [],
+    ),
+  );
+}
+
+/** Once the primary is demoted, it is up to the agents' next scores which instance gets the role. */
+export function* replicationWarnings(
+  before: WorkingSet,
+  steps: readonly ForecastStep[],
+): Iterable<ForecastWarning> {
+  const changes = steps.filter(
+    ({ action, anyway }) => !anyway && (action === "promote" || action === "demote"),
+  );
+  for (const { resource, node } of changes.length === 0 ? [] : staleReplicas(before)) {
+    const own = changes.filter((step) => step.resource === resource);
+    if (own.some((step) => step.action === "promote" && step.node === node))
+      yield warning("promotes-stale", { resource, node });
+    else if (own.some(({ action }) => action === "demote"))
+      yield warning("demotes-while-stale", { resource, node });
+  }
+}

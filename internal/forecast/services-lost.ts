@@ -1,0 +1,41 @@
+/** Which services a planned step takes down. */
+import { primitivesOf, type Resource, type WorkingSet } from "../scheduler/mod.ts";
+import { lostSince, placementOf, primitivesNamed, serviceName } from "./placement.ts";
+
+/**
+ * The services that run or are promoted in `before`, and on no node in `after`. `intended` are the ids of
+ * resources or tags that may go down. Fence devices do not count, nor does one of a bundle's several replicas.
+ */
+export function servicesLost(
+  before: WorkingSet,
+  after: WorkingSet,
+  intended: readonly string[] = [],
+): string[] {
+  const placement = placementOf(after);
+  const named = primitivesMeant(before, intended);
+  const hasRunningTwin = (part: Resource): boolean =>
+    part.parent?.xml.name === "bundle" &&
+    primitivesOf(part.top()).some(
+      (each) => each.type === part.type && placement.get(serviceName(each))?.nodes.length,
+    );
+  const spare = before.resources
+    .flatMap(primitivesOf)
+    .filter((each) => each.cls === "stonith" || each.orphan || hasRunningTwin(each));
+  const counted = placementOf(before);
+  for (const each of [...named, ...spare]) counted.delete(serviceName(each));
+  return lostSince(counted.values(), placement);
+}
+
+/** The primitives of these resources or tags. */
+export function primitivesMeant(working: WorkingSet, ids: readonly string[]): Resource[] {
+  const tags = working.cib.first("configuration")?.first("tags");
+  return ids
+    .flatMap(
+      (id) =>
+        tags
+          ?.child("tag", id)
+          ?.elements("obj_ref")
+          .map((each) => each.id) ?? id,
+    )
+    .flatMap((id) => primitivesNamed(working, id));
+}

@@ -1,0 +1,121 @@
+import { isTrue } from "../base/mod.ts";
+import { evaluateDate, rollingValue, statesOf } from "../cib/mod.ts";
+import { connectivityFaults, nodeHealth } from "../crm-output/mod.ts";
+import { livesOnDisks } from "../fencer/mod.ts";
+import { transientPair } from "../forecast/mod.ts";
+import { type Node, type WorkingSet, wouldFence } from "../scheduler/mod.ts";
+import { shownAttribute } from "../secrets/mod.ts";
+import { acknowledgements } from "./acknowledged.ts";
+import { fenceTargets } from "./fence-targets.ts";
+import type { Facts, NodeState } from "./model.ts";
+import { failuresOf } from "./operations.ts";
+import { invalidResources, resourcesOf } from "./resources.ts";
+
+/** All that is known of a node whose engine tells nothing. */
+export function noFacts(engine: Facts["engine"], seenFrom: string): Facts {
+  return {
+    name: "",
+    seenFrom,
+    engine,
+    cibVersion: "",
+    dc: null,
+    quorate: false,
+    maintenance: false,
+    nodes: [],
+    resources: [],
+    invalid: [],
+    moved: [],
+    failures: [],
+    fencing: { enabled: false, targets: [], history: [] },
+    ring: null,
+  };
+}
+
+/** What the CIB tells. */
+export function factsOf(working: WorkingSet, seenFrom: string): Facts {
+  const resources = resourcesOf(working);
+  const acknowledged = [...acknowledgements(working.cib).keys()];
+  return {
+    ...noFacts("running", seenFrom),
+    dc: working.dcNode?.name ?? null,
+    quorate: working.haveQuorum,
+    maintenance: working.config.maintenanceMode,
+    stopAll: working.config.stopAll,
+    ...rollingOf(working),
+    ...(acknowledged.length > 0 && { acknowledged }),
+    nodes: working.nodes.map((node) => nodeState(working, node)),
+    resources,
+    invalid: invalidResources(working),
+    moved: movedResources(working),
+    failures: failuresOf(working),
+    fencing: {
+      enabled: working.config.fencingEnabled,
+      watchdog: working.config.haveWatchdog,
+      ...(working.nodes.some((node) => livesOnDisks(working.cib, node, working.now)) && {
+        livesOnDisks: true,
+      }),
+      targets: fenceTargets(working, resources),
+      history: [],
+    },
+  };
+}
+
+function rollingOf({ cib }: WorkingSet): Pick<Facts, "rolling"> {
+  const state = rollingValue(cib, "state");
+  if (["", "finished", "cancelled"].includes(state)) return {};
+  const [node = ""] = rollingValue(cib, "pending").split(" ");
+  return { rolling: { node, stopped: state === "stopped", reason: rollingValue(cib, "reason") } };
+}
+
+function movedResources({ cib, now }: WorkingSet): string[] {
+  const locations =
+    cib.first("configuration")?.first("constraints")?.elements("rsc_location") ?? [];
+  const holding = locations
+    .filter(({ id }) => id.startsWith("cli-"))
+    .filter((each) =>
+      each.descendants("date_expression").every((date) => evaluateDate(date, { now }) !== "after"),
+    );
+  return [...new Set(holding.flatMap((each) => each.get("rsc") ?? []))];
+}
+
+function nodeState(working: WorkingSet, node: Node): NodeState {
+  const { name, standby, maintenance } = node;
+  const shown = [...node.attributes]
+    .filter(([key]) => !/^(#(?!health)|fail-count-|last-failure-)/.test(key))
+    .map(([key, value]) => [key, shownAttribute(key, value)]);
+  return {
+    name,
+    type: typeOf(node),
+    state: stateOf(node),
+    spared: node.unclean && !wouldFence(working, node),
+    standby,
+    standbyUntil: standbyUntil(working, node),
+    healthy: nodeHealth(working, node) > 0,
+    connectivity: connectivityFaults(node),
+    maintenance,
+    attributes: Object.fromEntries(shown),
+  };
+}
+
+function standbyUntil({ cib }: WorkingSet, node: Node): NodeState["standbyUntil"] {
+  if (!node.standby) return undefined;
+  if (node.standbyOnFail) return "cleanup";
+  const values = statesOf(cib, node.name).map(
+    (state) => transientPair(state, "standby")?.get("value") ?? null,
+  );
+  return values.some(isTrue) ? "reboot" : undefined;
+}
+
+function typeOf(node: Node): NodeState["type"] {
+  if (node.isGuest) return node.isBundle ? "bundle" : "guest";
+  return node.isRemote ? "remote" : "member";
+}
+
+function stateOf(node: Node): NodeState["state"] {
+  if (node.unclean) return "unclean";
+  if (node.pending || node.connection?.startPending) return "joining";
+  if (!node.online) return "offline";
+  if (node.shutdown) return "leaving";
+  if (node.maintenance) return "maintenance";
+  return node.standby ? "standby" : "online";
+}

@@ -1,0 +1,193 @@
+import { say } from "../messages/mod.ts";
+import { SURVIVES } from "../qdevice/mod.ts";
+import { diskStateText } from "../sbd/mod.ts";
+import { isAcknowledged } from "./acknowledged.ts";
+import { finding, gravestFirst } from "./finding.ts";
+import type { Facts, Finding, NodeState, Overview, ResourceState, Ring } from "./model.ts";
+import { replicasBehind } from "./replication.ts";
+import { nounOf, ofInstances, ofResource } from "./resource-findings.ts";
+import { FINDINGS, type FindingKind } from "./sentences.ts";
+import { assess, gradeOf } from "./verdict.ts";
+
+const ORDER = Object.keys(FINDINGS);
+
+/** Whether all is well, and if not, what to do next. `checked` are the findings of `muster check`. */
+export function judge(facts: Facts, checked: readonly Finding[] = []): Overview {
+  const current = [...ofCluster(facts)].sort(
+    (a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind),
+  );
+  const counting = (all: Finding[]): Finding[] =>
+    gravestFirst(all).filter((each) => !isAcknowledged(each, facts.acknowledged));
+  const findings = counting([...current, ...checked]);
+  const assessment = assess(facts, findings);
+  // This older field has no value for "unknown", and must not say "ok" instead.
+  const verdict =
+    gradeOf(findings) === "ok" && assessment.overall === "unknown" ? "warning" : gradeOf(findings);
+  return { ...facts, health: gradeOf(counting(current)), verdict, assessment, findings };
+}
+
+function* ofWatchdogs({ fencing, ring }: Facts): Generator<Finding> {
+  if (fencing.watchdog && !fencing.livesOnDisks && ring?.flags.includes("2Node"))
+    yield finding("watchdog-pair");
+  for (const { node, disks } of fencing.sbd ?? []) {
+    if (disks === null) yield finding("sbd-ended", node);
+    for (const disk of disks ?? []) {
+      const detail = `${disk.path}: ${diskStateText(disk)}`;
+      if (disk.state !== "ok") yield finding(`sbd-disk-${disk.state}`, node, [], detail);
+    }
+  }
+}
+
+function* ofCluster(facts: Facts): Generator<Finding> {
+  const { engine, seenFrom } = facts;
+  if (engine !== "running") {
+    yield finding(engine, seenFrom, engine === "stopped" ? ["cluster", "start"] : []);
+    return;
+  }
+  if (!facts.quorate) yield finding("no-quorum", seenFrom);
+  if (facts.dc === null) yield finding("no-dc");
+  if (facts.maintenance)
+    yield finding("maintenance-mode", "", ["property", "set", "maintenance-mode=false"]);
+  if (facts.stopAll) yield finding("stop-all", "", ["property", "set", "stop-all-resources=false"]);
+  if (facts.rolling !== undefined) {
+    const { node, stopped, reason } = facts.rolling;
+    const kind = stopped ? "rolling-stopped" : "rolling";
+    yield { ...finding(kind, node, [], reason), fix: "muster rolling status" };
+  }
+  if (facts.unsaved !== undefined) yield finding("unsaved", seenFrom, [], facts.unsaved);
+  for (const { node, reason } of facts.unsavedElsewhere ?? [])
+    yield finding("unsaved", node, [], reason);
+  for (const { recipient, reason } of facts.undelivered ?? [])
+    yield {
+      ...finding("alert-undelivered", recipient, [], reason),
+      nodes: [],
+      fix: "muster alert test",
+    };
+  yield* ofVotes(facts);
+  yield* ofWatchdogs(facts);
+  yield* ofFencing(facts);
+  for (const node of facts.nodes)
+    yield* [
+      ...ofNode(facts, node),
+      ...ofHealth(node),
+      ...ofConnectivity(node),
+      ...ofUnstopped(facts, node),
+      ...ofFenceHistory(facts, node),
+    ];
+  for (const resource of facts.resources)
+    yield* [...ofResource(facts, resource), ...ofInstances(facts, resource)];
+  yield* replicasBehind(facts);
+  for (const id of facts.invalid) yield finding("invalid", id);
+  for (const id of facts.moved) yield ofMove(facts, id);
+  for (const { node, address } of brokenLinks(facts.ring))
+    yield finding("link-down", node, [], address);
+}
+
+/** Links that are down although their peer is a member. */
+export function brokenLinks(ring: Ring | null): { link: number; node: string; address: string }[] {
+  const members = new Set(ring?.members.map(({ name }) => name));
+  return (ring?.links ?? []).flatMap(({ link, peers }) =>
+    peers
+      .filter((peer) => !peer.connected && members.has(peer.node))
+      .map((peer) => ({ link, ...peer })),
+  );
+}
+
+/** A quorum device whose daemon has stopped shows in the votes alone. */
+function ofVotes({ ring, nodes, seenFrom }: Facts): Finding[] {
+  if (ring === null) return [];
+  if (ring.device?.connected === false) return [finding("arbitrator-unreachable", seenFrom)];
+  const { total, expected } = ring.votes;
+  const present = ring.members.filter(({ nodeId }) => nodeId !== 0).length;
+  const complete = present >= nodes.filter(({ type }) => type === "member").length;
+  if (!complete) return [];
+  if (total < expected) return [finding("votes-missing", "", [], `${total}/${expected}`)];
+  // This node counts all votes even if the device gives another node none.
+  return ring.device?.survives === SURVIVES.arbitrator
+    ? [finding("votes-missing", "", [], say("detail.device-does-not-vote"))]
+    : [];
+}
+
+function ofFencing({ fencing, resources }: Facts): Finding[] {
+  if (!fencing.enabled) return [finding("fencing-off")];
+  const bare = fencing.targets.filter(({ fenceable }) => fenceable === "no");
+  const hasDevice = resources.some(({ agent }) => agent.startsWith("stonith:"));
+  if (!hasDevice && bare.length === fencing.targets.length) return [finding("no-device")];
+  return bare.map(({ node }) => finding("unfenceable", node));
+}
+
+/** A device that passes its monitor may still be unable to switch a node. */
+function* ofFenceHistory({ fencing }: Facts, { name, state }: NodeState): Generator<Finding> {
+  if (state === "unclean") return;
+  const own = fencing.history.filter(({ target }) => target === name);
+  const off = own.find(({ action }) => action !== "on");
+  const on = own.find(({ action }) => action === "on");
+  if (off?.state === "pending") yield finding("being-fenced", name);
+  const failed = [off, on].find((last) => last?.state === "failed");
+  if (failed === undefined) return;
+  const detail = `${failed.action}: ${failed.exitReason ?? failed.state}`;
+  yield finding("fencing-failed-before", name, ["stonith", "history", "cleanup", name], detail);
+}
+
+function ofHealth({ name, healthy, attributes }: NodeState): Finding[] {
+  if (healthy) return [];
+  const reports = Object.entries(attributes).filter(([key]) => key.startsWith("#health"));
+  return [finding("unhealthy", name, [], reports.map((pair) => pair.join("=")).join(", "))];
+}
+
+function ofConnectivity({ name, connectivity = [] }: NodeState): Finding[] {
+  return connectivity.length === 0
+    ? []
+    : [finding("ping-fails", name, [], connectivity.join(", "))];
+}
+
+/** pcs has no `clear` for a fence device. */
+function ofMove({ resources }: Facts, id: string): Finding {
+  const isDevice = resources.some((each) => each.id === id && nounOf(each) === "stonith");
+  return finding("moved", id, isDevice ? [] : ["resource", "clear", id]);
+}
+
+/** What a node that should be empty still has. Neither standby nor a shutdown stops the unmanaged. */
+function ofUnstopped(facts: Facts, { name, state, maintenance }: NodeState): Finding[] {
+  if (state !== "offline" && state !== "leaving" && state !== "standby") return [];
+  const active = facts.resources.filter(({ instances }) =>
+    instances.some(({ node }) => node === name),
+  );
+  const unmanaged = active.filter(({ managed }) => !managed);
+  if (state === "offline") return unmanaged.map(({ id }) => finding("left-behind", id, [], name));
+  const naming = (kind: FindingKind, left: ResourceState[]): Finding[] =>
+    left.length === 0 ? [] : [finding(kind, name, [], left.map(({ id }) => id).join(", "))];
+  if (unmanaged.length > 0 && !maintenance && !facts.maintenance)
+    return naming(`${state}-unstopped`, unmanaged);
+  return state === "standby"
+    ? naming("standby-active", active)
+    : naming("leaving-in-maintenance", unmanaged);
+}
+
+function ofStandby({ name, standbyUntil }: NodeState): Finding {
+  if (standbyUntil === undefined) return finding("standby", name, ["node", "unstandby", name]);
+  return standbyUntil === "cleanup"
+    ? finding("standby-until-cleanup", name, ["resource", "cleanup", `node=${name}`])
+    : finding("standby-until-reboot", name);
+}
+
+function ofNode(facts: Facts, node: NodeState): Finding[] {
+  const { name, state, type } = node;
+  if (state === "online" || type === "bundle") return [];
+  // Nobody should end the standby of a node that is half patched.
+  if (state === "standby") return facts.rolling?.node === name ? [] : [ofStandby(node)];
+  if (state === "maintenance") return [finding(state, name, ["node", "unmaintenance", name])];
+  if (state === "offline" && type !== "member") return [finding("disconnected", name)];
+  if (state === "offline") return [finding(state, name, ["cluster", "start", name])];
+  // Not even an old failure may lead to switching it off: it can be on the side that has the quorum.
+  if (node.spared) return [finding("unclean-spared", name)];
+  const last = facts.fencing.history.find(
+    (each) => each.target === name && each.state !== "pending",
+  );
+  if (state === "unclean" && last?.state === "failed") {
+    return [
+      finding("fencing-failed", name, ["stonith", "confirm", name, "--yes"], last.exitReason ?? ""),
+    ];
+  }
+  return [finding(state, name)];
+}

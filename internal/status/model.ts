@@ -1,0 +1,334 @@
+/** The cluster's state as plain data. These schemas are also the API's documentation. */
+
+import { z } from "zod";
+import type { Message } from "../messages/mod.ts";
+import { SURVIVES } from "../qdevice/mod.ts";
+import { DiskStatus } from "../sbd/mod.ts";
+
+const names = z.array(z.string());
+export const Moment = z.number().describe("Milliseconds since 1970");
+
+export const Coded = z
+  .object({ code: z.string(), values: z.record(z.string(), z.unknown()) })
+  .describe(
+    "A sentence as a code that never changes, with its values: text, numbers, further messages, or lists of these",
+  )
+  .meta({ id: "Message" }) as unknown as z.ZodType<Message>;
+
+export const NodeState = z
+  .object({
+    name: z.string(),
+    type: z.enum(["member", "remote", "guest", "bundle"]),
+    state: z.enum(["online", "standby", "maintenance", "joining", "leaving", "offline", "unclean"]),
+    spared: z
+      .boolean()
+      .optional()
+      .describe("Unclean, and the cluster is not allowed to fence it now"),
+    standby: z.boolean(),
+    standbyUntil: z
+      .enum(["reboot", "cleanup"])
+      .optional()
+      .describe("What ends a standby that `pcs node unstandby` cannot end: a reboot or a cleanup"),
+    healthy: z.boolean().describe("False if node-health-strategy counts a yellow or red attribute"),
+    connectivity: names.optional().describe("The problems that the node's ping resources report"),
+    maintenance: z.boolean(),
+    attributes: z.record(z.string(), z.string()),
+  })
+  .meta({ id: "Node" });
+export type NodeState = z.infer<typeof NodeState>;
+
+const ACTIVE_STATES = [
+  "started",
+  "promoted",
+  "unpromoted",
+  "starting",
+  "stopping",
+  "promoting",
+  "demoting",
+  "migrating",
+  "failed",
+  "blocked",
+  "lost",
+] as const;
+
+const Instance = z.object({
+  node: z.string(),
+  state: z.enum(ACTIVE_STATES).describe("lost: its node is unclean"),
+});
+export type Instance = z.infer<typeof Instance>;
+
+export const ResourceState = z
+  .object({
+    id: z.string(),
+    agent: z.string(),
+    description: z.string(),
+    parents: names.describe("Its group, clone or bundle, outermost first"),
+    cloned: z.boolean(),
+    promotable: z.boolean(),
+    managed: z.boolean(),
+    endMaintenance: names
+      .optional()
+      .describe(
+        "For a resource in maintenance: the arguments of the pcs command that ends the maintenance",
+      ),
+    unwatched: z.boolean().optional().describe("It has monitors, and all are disabled"),
+    unwatchedAs: names
+      .optional()
+      .describe("The roles in which the resource runs without a monitor"),
+    addMonitor: names
+      .optional()
+      .describe(
+        "The arguments of the pcs command that adds a monitor for the first role in `unwatchedAs`",
+      ),
+    disabled: z.boolean(),
+    disabledBy: z
+      .string()
+      .optional()
+      .describe("The resource itself, or its parent, that has to be enabled"),
+    keptUnpromoted: z.boolean().optional().describe("Only its promotion is disabled"),
+    orphaned: z.boolean().optional().describe("Active, and no longer in the configuration"),
+    failureIgnored: z
+      .boolean()
+      .optional()
+      .describe("It failed under on-fail=ignore, and may be down"),
+    multiplyActive: z.boolean().optional().describe("One instance is active on several nodes"),
+    cloneMax: z.number().optional(),
+    cloneNodeMax: z.number().optional(),
+    promotedMax: z.number().optional(),
+    ofReplica: z
+      .boolean()
+      .describe("True for a container, address or connection that a bundle creates implicitly"),
+    serving: z
+      .boolean()
+      .describe("An instance is started; of a promotable clone, promoted unless promoted-max is 0"),
+    instances: z.array(Instance),
+    replicas: z
+      .array(
+        z.object({
+          node: z.string(),
+          state: z.enum(["in-sync", "behind", "unknown"]),
+          evidence: z.string(),
+        }),
+      )
+      .optional()
+      .describe("What the agent shows of the replication to each unpromoted instance"),
+    failCounts: z
+      .record(z.string(), z.number())
+      .describe("The fail count on each node; 1000000 means INFINITY"),
+  })
+  .meta({ id: "Resource" });
+export type ResourceState = z.infer<typeof ResourceState>;
+
+export const Operation = z
+  .object({
+    resource: z.string(),
+    node: z.string(),
+    action: z.string(),
+    intervalMs: z.number(),
+    at: Moment,
+    durationMs: z.number(),
+    result: z.string(),
+    reason: z.string().describe("The exit reason that the agent gave"),
+  })
+  .meta({ id: "Operation" });
+export type Operation = z.infer<typeof Operation>;
+
+export const Fencing = z
+  .object({
+    enabled: z.boolean(),
+    watchdog: z.boolean().optional().describe("The property have-watchdog"),
+    livesOnDisks: z
+      .boolean()
+      .optional()
+      .describe(
+        "True if a node that loses quorum is not reset as long as it can read its SBD disks",
+      ),
+    sbd: z
+      .array(
+        z.object({
+          node: z.string(),
+          disks: z.array(DiskStatus).nullable().describe("Null: its SBD watcher has ended"),
+        }),
+      )
+      .optional()
+      .describe("The SBD disks as each node sees them"),
+    targets: z.array(
+      z.object({
+        node: z.string(),
+        fenceable: z.enum(["yes", "no", "unknown"]).describe("unknown: only the device can tell"),
+        devices: names,
+      }),
+    ),
+    history: z
+      .array(
+        z.object({
+          id: z.string(),
+          target: z.string(),
+          action: z.string(),
+          state: z.enum(["pending", "success", "failed"]),
+          client: z.string(),
+          origin: z.string(),
+          delegate: z.string().nullable(),
+          completedMs: Moment.nullable(),
+          exitReason: z.string().nullable(),
+        }),
+      )
+      .describe("Newest first"),
+  })
+  .meta({ id: "Fencing" });
+export type Fencing = z.infer<typeof Fencing>;
+
+const Spread = z.object({ medianMs: z.number(), p99Ms: z.number(), maxMs: z.number() });
+
+export const Ring = z
+  .object({
+    id: z.string(),
+    nodeId: z.number(),
+    quorate: z.boolean(),
+    votes: z.object({
+      expected: z.number(),
+      highestExpected: z.number(),
+      total: z.number(),
+      needed: z.number(),
+    }),
+    flags: names,
+    members: z.array(z.object({ nodeId: z.number(), name: z.string(), votes: z.number() })),
+    links: z.array(
+      z.object({
+        link: z.number(),
+        address: z.string(),
+        peers: z.array(z.object({ node: z.string(), address: z.string(), connected: z.boolean() })),
+      }),
+    ),
+    /** While corosync-qdevice runs on this node. `survives` is a sentence, and null without quorum. */
+    device: z
+      .object({ connected: z.boolean(), casts: z.boolean(), survives: z.enum(SURVIVES).nullable() })
+      .optional(),
+    timing: z.object({ tokenRotation: Spread, lateness: Spread }),
+  })
+  .meta({ id: "Ring" });
+export type Ring = z.infer<typeof Ring>;
+
+export const Finding = z
+  .object({
+    id: z.string().describe("`kind`, or `kind:subject`; it never changes"),
+    kind: z.string().describe("'muster help checks' lists them"),
+    severity: z.enum(["critical", "warning", "notice"]),
+    subject: z.string().describe("A node, a resource, an agent, or empty"),
+    nodes: names,
+    resources: names,
+    text: z.string(),
+    detail: z.string(),
+    effect: z.string().describe("What would happen; empty where the text says it"),
+    next: z.string(),
+    messages: z
+      .object({ text: Coded, effect: Coded, next: Coded, detail: Coded.optional() })
+      .optional(),
+    command: names.describe("Words after `pcs`; empty where no pcs command helps"),
+    commands: z
+      .array(names)
+      .optional()
+      .describe("The commands of `fix` as lists of words, where `command` cannot hold them"),
+    fix: z.string().describe("A line for the shell; empty where no command helps"),
+  })
+  .meta({ id: "Finding" });
+export type Finding = z.infer<typeof Finding>;
+
+export const Downtime = z.object({
+  service: z.string(),
+  fromMs: Moment,
+  toMs: Moment.nullable(),
+  before: z.string(),
+  after: z.string().nullable(),
+  neverRan: z
+    .boolean()
+    .optional()
+    .describe("True if the service never ran; `before` is then the node where it failed to start"),
+  deletedMs: Moment.optional().describe("When it was deleted, if it has not run since"),
+  endUnseen: z
+    .boolean()
+    .optional()
+    .describe(
+      "True if it came back while this node was out; `toMs` is then when the node last knew it to be down",
+    ),
+  mayRun: z
+    .boolean()
+    .optional()
+    .describe("True if the service's stop failed, so that it may still be running"),
+});
+
+const Incident = z.object({
+  atMs: Moment,
+  cause: z.string().describe("The first fault"),
+  events: names.describe("Further faults and fencings, in order"),
+  absences: z.array(Downtime.extend({ times: z.number().describe("How often it went down") })),
+  remedy: names,
+  messages: z.object({ cause: Coded, events: z.array(Coded), remedy: z.array(Coded) }).optional(),
+});
+
+const Grade = z.enum(["ok", "warning", "critical"]);
+
+const Answer = z.enum([...Grade.options, "unknown"]);
+
+const Assessment = z.object({
+  overall: Answer.describe("The verdict, as in the exit code of `muster status`"),
+  services: Answer.describe("Do the services run?"),
+  redundancy: Answer.describe("Would they survive the next failure?"),
+  visibility: Answer.describe("Would a fault be noticed and reported?"),
+});
+export type Assessment = z.infer<typeof Assessment>;
+
+export const Overview = z
+  .object({
+    name: z.string(),
+    seenFrom: z.string().describe("The node that answers"),
+    engine: z
+      .enum(["running", "stopped", "silent", "hidden"])
+      .describe(
+        "silent: pacemakerd or corosync does not answer; hidden: the ACLs hide the state from the caller",
+      ),
+    cibVersion: z.string(),
+    dc: z.string().nullable(),
+    quorate: z.boolean(),
+    maintenance: z.boolean(),
+    stopAll: z.boolean().optional().describe("The property stop-all-resources"),
+    rolling: z
+      .object({ node: z.string(), stopped: z.boolean(), reason: z.string() })
+      .optional()
+      .describe("A run of `muster rolling` that has not ended, and the node whose turn it is"),
+    unsaved: z.string().optional().describe("Why the node that answers cannot save its CIB"),
+    unsavedElsewhere: z
+      .array(z.object({ node: z.string(), reason: z.string() }))
+      .optional()
+      .describe("The same for the other nodes"),
+    undelivered: z
+      .array(z.object({ recipient: z.string(), reason: z.string() }))
+      .optional()
+      .describe("The recipients that the built-in alert cannot reach, by their ids"),
+    readOnly: z.boolean().optional().describe("The ACLs let the caller change nothing"),
+    health: Grade.describe("The verdict from the cluster's present state alone"),
+    verdict: Grade.describe(
+      "The verdict from all findings, including those of `muster check`; `warning` if it is unknown",
+    ),
+    assessment: Assessment,
+    findings: z
+      .array(Finding)
+      .describe("The findings, the most severe first, without the acknowledged ones"),
+    acknowledged: names.optional().describe("Ids and kinds of findings that are accepted"),
+    nodes: z.array(NodeState),
+    resources: z.array(ResourceState),
+    invalid: names.describe("Resources that are ignored, because their configuration is invalid"),
+    moved: names.describe("Resources that still have the constraint of a move or ban"),
+    failures: z.array(Operation),
+    fencing: Fencing,
+    ring: z.union([Ring, z.null()]),
+    recent: z
+      .array(Incident)
+      .optional()
+      .describe("The last 24 hours, newest first; absent if the caller may not read the logs"),
+  })
+  .meta({ id: "Cluster" });
+export type Overview = z.infer<typeof Overview>;
+
+/** An overview before it is judged. */
+export type Facts = Omit<Overview, "health" | "verdict" | "assessment" | "findings">;

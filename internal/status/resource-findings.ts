@@ -1,0 +1,95 @@
+import { say } from "../messages/mod.ts";
+import { finding } from "./finding.ts";
+import type { Facts, Finding, ResourceState } from "./model.ts";
+import { isSteady, serves } from "./resources.ts";
+import type { FindingKind } from "./sentences.ts";
+
+/** More or fewer than there should be. */
+export function* ofInstances({ nodes }: Facts, resource: ResourceState): Generator<Finding> {
+  const { id, instances, cloneMax, cloneNodeMax = 1, promotedMax = Infinity } = resource;
+  const serving = instances.filter(serves).length;
+  if (resource.multiplyActive)
+    yield finding("multiply-active", id, [nounOf(resource), "refresh", id]);
+  else if (instances.filter(({ state }) => isSteady(state)).length > (cloneMax ?? Infinity))
+    yield finding("surplus-instances", id);
+  if (serving > promotedMax) yield finding("multiply-promoted", id);
+  if (resource.orphaned) yield finding("orphaned", id);
+  const unwanted = resource.keptUnpromoted ? serving : instances.length;
+  if (resource.disabled && unwanted > 0) yield finding("still-active", id);
+  const hosts = nodes.filter(({ state, type }) => state === "online" && type === "member");
+  if (serving > 0 && instances.length < Math.min(cloneMax ?? 0, hosts.length * cloneNodeMax))
+    yield finding("instances-stopped", id);
+  const promotions = Math.min(
+    resource.promotedMax ?? 0,
+    new Set(instances.map(({ node }) => node)).size,
+  );
+  if (serving > 0 && serving < promotions) yield finding("promotions-missing", id);
+}
+
+export function* ofResource(facts: Facts, resource: ResourceState): Generator<Finding> {
+  const { id, instances } = resource;
+  const failure = facts.failures.find((each) => each.resource === id);
+  const hasFailed = failure !== undefined || Object.keys(resource.failCounts).length > 0;
+  // While nothing may start, an old failure is not why it is down, and a cleanup would not help.
+  const causesOfWaiting =
+    instances.length === 0 &&
+    (!facts.quorate || facts.nodes.some(({ state }) => state === "unclean"));
+  const blamed = hasFailed && !causesOfWaiting;
+  const trouble = troubleOf(resource, blamed);
+  const kind =
+    trouble === "not-running" && hasServingTwin(facts, resource) ? "idle-replica" : trouble;
+  const detail =
+    failure &&
+    say("detail.last-failure", {
+      node: failure.node,
+      task: failure.action,
+      reason: failure.reason || failure.result,
+    });
+  if (kind !== null && !(kind === "not-running" && facts.stopAll))
+    yield finding(kind, id, blamed ? [nounOf(resource), "cleanup", id] : [], detail);
+  if (resource.unwatched && resource.managed && instances.length > 0) {
+    // pcs has no `manage` for a fence device.
+    const command = nounOf(resource) === "resource" ? ["resource", "manage", id, "--monitor"] : [];
+    yield finding("unwatched", id, command);
+  }
+  if (resource.unwatchedAs && resource.managed)
+    yield finding("role-unwatched", id, resource.addMonitor, resource.unwatchedAs.join(", "));
+  if (resource.managed || facts.maintenance || kind === "blocked") return;
+  const byNode = facts.nodes.some(
+    (node) => node.maintenance && instances.some((each) => each.node === node.name),
+  );
+  if (resource.endMaintenance) yield finding("resource-maintenance", id, resource.endMaintenance);
+  else if (!byNode) yield finding("unmanaged", id);
+}
+
+/** Whether the same part of another replica of its bundle is in service. */
+function hasServingTwin(
+  { resources }: Facts,
+  { ofReplica, parents, agent }: ResourceState,
+): boolean {
+  return (
+    ofReplica &&
+    resources.some((each) => each.serving && each.agent === agent && each.parents[0] === parents[0])
+  );
+}
+
+function troubleOf(
+  { instances, serving, disabled, keptUnpromoted, failureIgnored }: ResourceState,
+  hasFailed: boolean,
+): FindingKind | null {
+  const states = new Set(instances.map(({ state }) => state));
+  if (states.has("blocked")) return "blocked";
+  if (states.has("failed")) return "failed";
+  if (serving && failureIgnored) return "failure-ignored";
+  const resting = keptUnpromoted ? states.size > 0 : disabled;
+  if (serving || resting) return hasFailed ? "failed-before" : null;
+  // The finding about its node says it.
+  if (states.has("lost")) return null;
+  if (states.size === 0) return hasFailed ? "given-up" : "not-running";
+  return states.size === 1 && states.has("unpromoted") ? "not-promoted" : "under-way";
+}
+
+/** The word of pcs under which a resource is managed. */
+export function nounOf({ agent }: ResourceState): "stonith" | "resource" {
+  return agent.startsWith("stonith:") ? "stonith" : "resource";
+}
