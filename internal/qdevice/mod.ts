@@ -5,7 +5,7 @@ export * from "./arbitrator.ts";
 export * from "./client.ts";
 export * from "./connection.ts";
 export * from "./protocol.ts";
-export { PROBE_MS as ARBITRATOR_PROBE_MS } from "./session.ts";
+export { neededSyncMs, PROBE_MS as ARBITRATOR_PROBE_MS } from "./session.ts";
 export * from "./status-text.ts";
 export * from "./survival.ts";
 export * from "./types.ts";

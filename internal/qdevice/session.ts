@@ -27,6 +27,11 @@ export const PROBE_MS = 500;
 const REPORT_HEARTBEATS = 2;
 const LONGEST_LOGGED_NAME = 100;
 
+/** The sync_timeout in which the arbitrator decides: the other side reports up to one `consensus` later, or fails a probe. */
+export function neededSyncMs(consensusMs: number): number {
+  return consensusMs + 2 * PROBE_MS;
+}
+
 /** What a session needs of the arbitrator. */
 export interface SessionOwner {
   readonly clock: Clock;

@@ -31,6 +31,8 @@ export interface Bug extends Edit {
   powerCheck?: boolean;
   /** Single faults on drawn equipment show it. */
   equipment?: boolean;
+  /** The clusters of `muster init` show it. */
+  watchdogs?: boolean;
   /** Kinds of faults that reach it, where all of them together would seldom meet; absent: all. */
   kinds?: readonly string[];
 }
@@ -74,6 +76,7 @@ function command(bug: Bug, first: string, count: string): string[] {
   if (bug.disks === true) words.push("--disks");
   if (bug.powerCheck === true) words.push("--power-check");
   if (bug.equipment === true) words.push("--equipment");
+  if (bug.watchdogs === true) words.push("--watchdogs");
   words.push("--storm", bug.packets ? "whole" : "model");
   return ["test/sim/sim.ts", "--from", first, "--seeds", count, ...words];
 }

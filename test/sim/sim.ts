@@ -6,11 +6,13 @@
  * `--power-check` for power devices that are asked about silent members,
  * `--equipment` for single faults with bounded outages, on clusters with levels, delays and tie breakers,
  * `--all-modes` for each of these in turn, by the seed,
+ * `--watchdogs` for the clusters that `muster init` builds,
  * `--uneven-scheduler` for scheduler runs of varying length;
  * a seed with other faults: `--seed N --script FILE`;
  * or one told in a folder: `npm run sim -- --scenario NAME | all [--rewrite]`. See README.md here.
  * The exit code is 0 when all went well, 3 when a check failed; any other is this program's own failure.
  */
+
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { simulateEquipment } from "../simulator/equipment/run.ts";
@@ -23,6 +25,7 @@ import {
   shrink,
   simulate,
 } from "../simulator/mod.ts";
+import { simulateWatchdogs } from "../simulator/watchdogs/run.ts";
 import { playScenario, rewriteScenario, scenarioNames } from "./scenarios.ts";
 
 /** Exit code for a cluster, or a scenario, that went wrong. */
@@ -46,6 +49,7 @@ const { values } = parseArgs({
     "power-check": { type: "boolean", default: false },
     "uneven-scheduler": { type: "boolean", default: false },
     equipment: { type: "boolean", default: false },
+    watchdogs: { type: "boolean", default: false },
     "all-modes": { type: "boolean", default: false },
     rewrite: { type: "boolean", default: false },
     log: { type: "boolean", default: false },
@@ -154,10 +158,11 @@ function summary(): string {
 while (seeds < limit && hours < hourLimit) {
   if (fresh !== null && secondsPassed() >= fresh) break;
   const options = optionsOf(first + seeds);
-  const scripted = hasMode("equipment", options.seed)
-    ? null
-    : simulate({ ...options, stopAtFirst: values.first });
-  const result = scripted ?? simulateEquipment(options);
+  const scripted =
+    values.watchdogs || hasMode("equipment", options.seed)
+      ? null
+      : simulate({ ...options, stopAtFirst: values.first });
+  const result = scripted ?? (values.watchdogs ? simulateWatchdogs : simulateEquipment)(options);
   seeds += 1;
   hours += result.simulatedMs / 3_600_000;
   events += result.events;

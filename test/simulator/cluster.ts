@@ -48,6 +48,8 @@ export interface ClusterOptions {
   watchdogMs?: number | null;
   /** The machines run SBD on so many shared disks, and are fenced through them. */
   disks?: number;
+  /** The machines run SBD without disks, with the timeout `watchdogMs`. */
+  watcher?: boolean;
   /** The fence agents are known to switch power, so silent members are asked about. */
   powerCheck?: boolean;
   /** The time zone of all machines, a name of {@link ZONES}; absent: UTC. */
@@ -125,7 +127,7 @@ export class SimulatedCluster {
       ({ nodeId, name }) => new Machine(nodeId, name, context, options.cib),
     );
     this.sbd = options.disks === undefined ? null : new SbdSite(this, options.disks);
-    if (this.sbd !== null)
+    if (this.sbd !== null || options.watcher === true)
       for (const each of this.machines) each.sbd = new SimulatedWatcher(this, each);
   }
 

@@ -83,6 +83,8 @@ export class Engine {
       operationLimit: 4,
       agentEnv: { ...machine.defaults },
       forcedStarts: machine.forcedStarts,
+      watchdogProof: machine.watchdogProof,
+      usesDlm: () => machine.usesDlm,
       timeZone: timeZone(context.zone),
       random: () => random.uint32(),
       uuid: () => random.uuid(),
@@ -210,6 +212,11 @@ export class Engine {
         return;
       case "known-dead":
         this.#context.ring.knownDead(this.#machine.nodeId, effect.silence);
+        return;
+      case "ask-contact":
+        this.#context.ring.contact?.(this.#machine.nodeId, effect.leaving, (contact) =>
+          this.step({ type: "contact", askedMs: effect.askedMs, contact }),
+        );
         return;
       case "panic":
         this.#context.queue.after(0, () => this.#machine.powerOff());

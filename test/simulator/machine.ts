@@ -8,6 +8,7 @@ import {
   type Node,
   type NodeEffect,
 } from "../../internal/node/mod.ts";
+import type { WatchdogProof } from "../../internal/sbd/mod.ts";
 import { type Element, parseXml } from "../../internal/xml/mod.ts";
 import { SimulatedDisk } from "./disk.ts";
 import { Engine } from "./engine.ts";
@@ -129,6 +130,10 @@ export class Machine {
   /** A container tells the uptime of its host, which is longer than its own by this much. */
   hostUptimeMs = 0;
   readonly forcedStarts = new Set<string>();
+  /** Its watchdog device needs so many times its timeout. */
+  watchdogFactor = 1;
+  watchdogProof: WatchdogProof | null = null;
+  usesDlm = false;
 
   constructor(nodeId: number, name: string, context: MachineContext, disk = EMPTY_CIB) {
     this.disk = new SimulatedDisk(context.queue, context.random, tree(disk), tree(EMPTY_CIB));
@@ -211,7 +216,9 @@ export class Machine {
     this.#cancelWatchdog();
     const { watchdogMs, queue } = this.#context;
     if (order === "disarm" || watchdogMs === null) return;
-    this.#cancelWatchdog = queue.after(watchdogMs, () => this.#context.reset(this));
+    this.#cancelWatchdog = queue.after(this.watchdogFactor * watchdogMs, () =>
+      this.#context.reset(this),
+    );
   }
 
   /** The whole machine stands still (a virtual machine that is not scheduled) and goes on later. */

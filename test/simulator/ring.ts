@@ -1,4 +1,4 @@
-import type { RingEvent, RingMember, Silence } from "../../internal/ports/mod.ts";
+import type { RingContact, RingEvent, RingMember, Silence } from "../../internal/ports/mod.ts";
 import type { EventQueue } from "./event-queue.ts";
 import type { SeededRandom } from "./random.ts";
 import { ConfFiles } from "./ring/files.ts";
@@ -50,6 +50,10 @@ export interface Ring {
   resume(nodeId: number): void;
   /** The engine of node `by` has evidence that a silent member is dead. */
   knownDead(by: number, silence: Silence): void;
+  /** Only the whole ring has a token to tell of. */
+  contact?(nodeId: number, leaving: number[], answer: (contact: RingContact) => void): void;
+  /** The ring tells the others that it ends. */
+  sayGoodbye?(nodeId: number): void;
   /** Cuts the network: nodes of one list still reach each other. Nodes of no list are alone. */
   partition(sides: number[][]): void;
   /** Packets of one node do not reach the other; the other way they do. */

@@ -148,8 +148,12 @@ export class SimulatedWatcher {
   /** Starts it unless it runs, as systemd does before the engine. True once the engine may start. */
   require(): boolean {
     if (this.#state !== "off") return this.#state === "ready";
-    const devices = [...this.#cluster.sbd!.disks.keys()].join(";");
-    const settings = readSettings({ SBD_DEVICE: devices }, this.#machine.name);
+    const devices = [...(this.#cluster.sbd?.disks.keys() ?? [])].join(";");
+    const variables = {
+      SBD_DEVICE: devices,
+      SBD_WATCHDOG_TIMEOUT: `${this.#cluster.watchdogMs! / 1000}`,
+    };
+    const settings = readSettings(variables, this.#machine.name);
     if (!settings.ok) throw new Error(settings.error);
     this.#state = "starting";
     new Watcher(settings.value, this.#ports(++this.#process), this.status).start();

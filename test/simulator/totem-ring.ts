@@ -1,5 +1,11 @@
 import type { MemberPorts } from "../../internal/member/mod.ts";
-import type { RingEvent, RingMember, RingQuorum, Silence } from "../../internal/ports/mod.ts";
+import type {
+  RingContact,
+  RingEvent,
+  RingMember,
+  RingQuorum,
+  Silence,
+} from "../../internal/ports/mod.ts";
 import type { QuorumStatus } from "../../internal/quorum/mod.ts";
 import type { GroupChange } from "../../internal/totem/mod.ts";
 import type { EventQueue } from "./event-queue.ts";
@@ -203,6 +209,19 @@ export class TotemRing implements Ring {
     this.#queue.after(LOCAL_MS, () =>
       life?.run(() => life.member.stack.totem.knownDead(silence, this.#clock.nowMs)),
     );
+  }
+
+  contact(nodeId: number, leaving: number[], answer: (contact: RingContact) => void): void {
+    const { life } = this.#station(nodeId);
+    life?.run((nowMs) => {
+      const contact = life.member.contact(leaving, nowMs);
+      this.#queue.after(LOCAL_MS, () => answer(contact));
+    });
+  }
+
+  sayGoodbye(nodeId: number): void {
+    const { life } = this.#station(nodeId);
+    life?.run((nowMs) => life.member.stack.totem.leave(nowMs));
   }
 
   partition(sides: number[][]): void {

@@ -10,6 +10,7 @@ export interface Plan {
   twoNode: boolean;
   /** The algorithm of a quorum device, which takes the place of two_node. */
   qdevice?: string | undefined;
+  deviceSyncMs?: number;
   /** Who wins an even split: the rule of the quorum device, or without one `auto_tie_breaker_node`. */
   tieBreaker?: string | undefined;
   totem: Readonly<Record<string, string | number>>;
@@ -22,7 +23,15 @@ export function addressOf(nodeId: number, link: number): string {
   return `10.0.${link}.${nodeId}`;
 }
 
-export function confText({ nodes, links, twoNode, qdevice, tieBreaker, totem }: Plan): string {
+export function confText({
+  nodes,
+  links,
+  twoNode,
+  qdevice,
+  deviceSyncMs,
+  tieBreaker,
+  totem,
+}: Plan): string {
   const section = (name: string, lines: string[]): string =>
     [`${name} {`, ...lines, "}"].join("\n");
   const node = (id: number): string =>
@@ -33,6 +42,7 @@ export function confText({ nodes, links, twoNode, qdevice, tieBreaker, totem }: 
     ]);
   const device = section("device", [
     "model: net",
+    ...(deviceSyncMs === undefined ? [] : [`sync_timeout: ${deviceSyncMs}`]),
     ...(qdevice === "ffsplit" ? ["votes: 1"] : []),
     section("net", [
       "host: arbitrator",
