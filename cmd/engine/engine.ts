@@ -19,7 +19,7 @@ import { checkRefresher } from "./check-refresh.ts";
 import { CrmshHistory } from "./crmsh-history.ts";
 import { schedulerThread } from "./scheduler-thread.ts";
 import { searchThread } from "./search-thread.ts";
-import { engineWatchdog } from "./watchdog.ts";
+import { engineWatchdog, isRingStopping, proofOfWatchdog, usesDlm } from "./watchdog.ts";
 
 /** How long a reset of the machine waits for the log. */
 const LAST_WORDS_MS = 200;
@@ -85,6 +85,8 @@ export async function runEngine({ settings, log, agents }: Daemon): Promise<numb
       loadPerCore: () => (loadavg()[0] ?? 0) / Math.max(1, cpus().length),
       operationLimit: 2 * availableParallelism(),
       forcedStarts,
+      watchdogProof: proofOfWatchdog(watchdog),
+      usesDlm,
       agentEnv: agentVariables(settings),
       timeZone: localZone,
       random: () => random.uint32(),
@@ -92,6 +94,6 @@ export async function runEngine({ settings, log, agents }: Daemon): Promise<numb
       fenceAgentInfo: fenceAgentInfo(agents),
     },
   });
-  stopOnSignals(host);
+  stopOnSignals({ stop: () => void isRingStopping().then((withRing) => host.stop(withRing)) });
   return host.exited;
 }

@@ -1,13 +1,27 @@
+import { existsSync, readdirSync } from "node:fs";
 import { parseDurationMs } from "../../internal/base/mod.ts";
+import { spawn } from "../../internal/host/agents/mod.ts";
 import { stayResident, WatchdogDevice } from "../../internal/host/daemon/mod.ts";
 import type { EngineWatchdog } from "../../internal/host/engine/mod.ts";
 import { Paths, readDefaults, rootPrefix, underRoot } from "../../internal/host/os/mod.ts";
-import { releaseWatchdog, settleWatchdogOwner, WatcherLink } from "../../internal/host/sbd/mod.ts";
+import {
+  configuredWatchdogProof,
+  releaseWatchdog,
+  settleWatchdogOwner,
+  WatcherLink,
+  watchdogProof,
+} from "../../internal/host/sbd/mod.ts";
 import type { Log } from "../../internal/ports/mod.ts";
-import { namedWatchdog, type SbdVariables, splitDevices } from "../../internal/sbd/mod.ts";
+import {
+  namedWatchdog,
+  type SbdVariables,
+  splitDevices,
+  type WatchdogProof,
+} from "../../internal/sbd/mod.ts";
 
 /** Seconds, when SBD_WATCHDOG_TIMEOUT does not say. */
 const TIMEOUT = "5";
+const SYSTEMCTL_MS = 3_000;
 
 /** Settles who feeds this machine's watchdog, and gives the engine what it needs for its part. */
 export async function engineWatchdog(log: Log): Promise<EngineWatchdog> {
@@ -71,4 +85,29 @@ function openDevice(path: string, settings: SbdVariables, log: Log): WatchdogDev
     log.write("error", `Watchdog ${path} cannot be used: ${why}`);
     return null;
   }
+}
+
+/** A watcher may run with other settings than the file has now. */
+export function proofOfWatchdog(watchdog: EngineWatchdog): WatchdogProof | null {
+  if (watchdog.owner === "engine") return configuredWatchdogProof();
+  const { watchdog: path, timeouts } = watchdog.status;
+  return path === null ? null : watchdogProof(path, 1000 * timeouts.watchdog);
+}
+
+/** dlm_controld runs, or the kernel has a lockspace. */
+export function usesDlm(): boolean {
+  return ["/sys/kernel/config/dlm", "/sys/kernel/dlm"]
+    .map((folder) => underRoot(folder))
+    .some((folder) => existsSync(folder) && readdirSync(folder).length > 0);
+}
+
+/** Whether systemd is going to stop the ring after this engine, as it does at a shutdown of the machine. */
+export function isRingStopping(): Promise<boolean> {
+  if (rootPrefix() !== "") return Promise.resolve(false);
+  const argv = ["systemctl", "list-jobs", "--no-legend", "corosync.service"];
+  return new Promise((answer) =>
+    spawn.run({ argv, env: { PATH: "/usr/bin:/bin" }, timeoutMs: SYSTEMCTL_MS }, ({ stdout }) =>
+      answer(/corosync\.service\s+(stop|restart)\s/.test(stdout)),
+    ),
+  );
 }

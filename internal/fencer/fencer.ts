@@ -380,8 +380,18 @@ export class Fencer {
   #selfFencingMs({ target, action }: Fencing): number | null {
     const { watchdog } = this.#devices.configuration;
     if (watchdog === null || !fencesItself(watchdog, target)) return null;
-    if (action === "on" || this.#context.options.leftDisarmed?.(target) !== true)
-      return safeWaitMs(watchdog, this.#context.options);
+    const { options } = this.#context;
+    const proof = options.watchdogProofOf?.(options.nodeIdOf(target) ?? 0);
+    if (proof === "failed") {
+      this.#context.log(
+        "warning",
+        `The watchdog of ${target} has failed its test, so waiting does not fence that node`,
+      );
+      return null;
+    }
+    const watchdogTimeoutMs = Math.max(options.watchdogTimeoutMs ?? 0, Number(proof) || 0);
+    if (action === "on" || options.leftDisarmed?.(target) !== true)
+      return safeWaitMs(watchdog, { ...options, watchdogTimeoutMs });
     this.#context.log(
       "warning",
       `No watchdog will reset ${target}, which was stopped with services running: start the ` +

@@ -109,7 +109,7 @@ export class HeadStart {
     const { configuration } = this.#devices;
     const devices = configuration.clusterDevices;
     const coveredMs = Math.max(SHORTEST_MS - SKEW_MS, ...devices.map(declaredMs));
-    if (tookMs <= coveredMs || onlyPills(configuration)) return;
+    if (devices.length === 0 || tookMs <= coveredMs || onlyPills(configuration)) return;
     if (delaysDiffer(configuration, [this.#context.self, pending.target])) return;
     this.#context.log(
       "warning",

@@ -11,12 +11,13 @@ import {
 } from "./plan.ts";
 import { forPowerlessTarget } from "./powerless-target.ts";
 import { because } from "./reason-text.ts";
-import type { FenceAction, FenceDevice, FenceMessage, Fencing } from "./types.ts";
+import type { FenceAction, FenceDevice, FenceMessage, Fencing, ResetWait } from "./types.ts";
 
 /** How long the offers of all peers are waited for; they answer at once unless a device is asked. */
 const QUERY_MS = 10_000;
 /** Beyond what a device may take: for messages on their way. */
 const SLACK_MS = 2000;
+const FOLLOW_MS = 100;
 
 export interface Outcome {
   ok: boolean;
@@ -296,17 +297,36 @@ export class Operation {
     const { target, action } = this.request;
     const waitMs = this.#setup.watchdogMs ?? 0;
     assert(waitMs > 0, `no time is set to wait for the watchdog of ${target}`);
-    this.#context.log("notice", `Waiting ${waitMs}ms for ${target} to self-fence (${action})`);
+    const { nodeIdOf, awaitReset } = this.#context.options;
+    const nodeId = nodeIdOf(target);
+    const wait = nodeId === undefined ? null : awaitReset?.(nodeId, waitMs);
+    this.#context.log(
+      "notice",
+      `Waiting ${wait ? "" : `${waitMs}ms `}for ${target} to self-fence (${action})`,
+    );
     // One that is still with us would feed its device on.
     const message: FenceMessage = { kind: "self-fence", operation: this.id, target };
-    this.#context.emit({ type: "send", to: null, message });
-    this.#context.setTimer(this.#timer("watchdog"), waitMs, () => {
-      assert(!this.#targetReturned, `${target} is back, and feeds its watchdog`);
-      this.#isDown = true;
-      this.#context.log("notice", `Self-fencing (${action}) by ${target} assumed complete`);
-      this.#steps.shift();
-      this.#nextStep();
+    if (wait?.isReachable !== false) this.#context.emit({ type: "send", to: null, message });
+    if (wait) this.#follow(wait);
+    else this.#context.setTimer(this.#timer("watchdog"), waitMs, () => this.#watchdogExpired());
+  }
+
+  #follow(wait: ResetWait): void {
+    this.#context.setTimer(this.#timer("watchdog"), FOLLOW_MS, () => {
+      const state = wait.state();
+      if (state === "running") this.#follow(wait);
+      else if (state === "over") this.#watchdogExpired();
+      else this.#callOff(`${this.#context.self} has lost quorum or its lease`);
     });
+  }
+
+  #watchdogExpired(): void {
+    const { target, action } = this.request;
+    assert(!this.#targetReturned, `${target} is back, and feeds its watchdog`);
+    this.#isDown = true;
+    this.#context.log("notice", `Self-fencing (${action}) by ${target} assumed complete`);
+    this.#steps.shift();
+    this.#nextStep();
   }
 
   #nextAttempt(): void {

@@ -2,6 +2,7 @@
 
 import type { TimeZone } from "../base/mod.ts";
 import type { Silence, SpawnResult } from "../ports/mod.ts";
+import type { WatchdogProof } from "../sbd/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { FenceMessage } from "./messages.ts";
 
@@ -170,6 +171,9 @@ export interface FencerOptions {
   consensusMs?: () => number | undefined;
   /** The quorum device's sync_timeout; 0 without one. */
   deviceSyncMs?: () => number;
+  watchdogProofOf?: (nodeId: number) => WatchdogProof | null;
+  /** Null if the wait for that node's watchdog is simply `fullMs` from now. */
+  awaitReset?: (nodeId: number, fullMs: number) => ResetWait | null;
   /** As with `two_node`. */
   bothSidesMayFence?: () => boolean;
   /** That node has disarmed its watchdog, and its services may still run. */
@@ -187,4 +191,12 @@ export interface FenceAgentInfo {
   automaticUnfence: boolean;
   /** `on` with on_target="1": unfencing runs on the target itself. */
   onTarget: boolean;
+}
+
+/** A wait for a watchdog whose end follows from what the ring has seen. */
+export interface ResetWait {
+  /** The target is in the ring, so an order can reach it. */
+  isReachable: boolean;
+  /** `void`: waiting proves nothing any more. */
+  state(): "running" | "over" | "void";
 }

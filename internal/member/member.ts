@@ -1,5 +1,5 @@
 import { isAddress, readDeviceSettings } from "../corosync-conf/mod.ts";
-import type { ListedNode, RingEvent } from "../ports/mod.ts";
+import type { ListedNode, RingContact, RingEvent } from "../ports/mod.ts";
 import type { RingView } from "../qdevice/mod.ts";
 import { type QuorumStatus, VoteQuorum } from "../quorum/mod.ts";
 import {
@@ -220,7 +220,21 @@ export class Member {
       clusterName,
       nodes: listed,
       consensusMs: this.#settings.consensus,
+      tokenMs: this.#settings.token,
       ...(quorum.device === null ? {} : { deviceSyncMs: quorum.device.syncTimeoutMs }),
+    };
+  }
+
+  contact(leaving: number[], nowMs: number): RingContact {
+    const { ringSeq, confirmedAt, mergedAt, partedAt } = this.stack.totem.contact;
+    const isQuorate = this.lastQuorum?.quorate === true && this.lastQuorum.ring.seq === ringSeq;
+    return {
+      ringSeq,
+      confirmedMs: isQuorate && confirmedAt !== null ? nowMs - confirmedAt : null,
+      mergedMs: nowMs - mergedAt,
+      partedMs: Object.fromEntries([...partedAt].map(([node, atMs]) => [node, nowMs - atMs])),
+      leaving,
+      keepsQuorum: this.quorum.outlasts(leaving),
     };
   }
 

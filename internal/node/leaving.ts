@@ -17,6 +17,10 @@ export class Leaving {
   #probed: boolean;
   /** It was let go while operations were under way. */
   #detained = false;
+  /** The ring ends after this engine. */
+  #withRing = false;
+  /** It was let go while another node needed its vote. */
+  #keepsVote = false;
   /** The value of the attribute `shutdown`. */
   #askedAt = 0;
 
@@ -33,8 +37,9 @@ export class Leaving {
     return this.#exited;
   }
 
-  stop(): void {
+  stop(withRing = false): void {
     if (this.#stopping) return;
+    this.#withRing = withRing;
     this.#stopping = true;
     const { effects, group } = this.#parts;
     effects.record({ kind: "engine-stopping" });
@@ -47,6 +52,7 @@ export class Leaving {
   requestShutdown(): void {
     const { attributes, effects, nowMs } = this.#parts;
     effects.clearTimer("node:stop-alone");
+    if (this.#withRing && this.#parts.lease.isPossible) effects.send({ kind: "vote-leaving" });
     // Only another value has the DC decide again.
     this.#askedAt = Math.max(this.#askedAt + 1, Math.floor(nowMs / 1000));
     // Of what nobody knows to run here nothing would be stopped: first the probes, for a while.
@@ -94,8 +100,19 @@ export class Leaving {
     return findNodeState(cib, String(options.nodeId))?.get("expected") === "down";
   }
 
+  leaveIfSpared(): void {
+    if (this.#keepsVote && this.released) this.leave();
+  }
+
   /** The cluster lets this node go. */
-  leave(): void {
+  leave(keepsVote = this.#parts.lastVotes.isNeeded): void {
+    if (keepsVote && !this.#keepsVote)
+      this.#parts.effects.log(
+        "notice",
+        "This node keeps its vote until the other nodes have stopped their services",
+      );
+    this.#keepsVote = keepsVote;
+    if (keepsVote) return;
     // A DC does not know what the one before it asked for.
     this.#detained = this.#parts.executor.local.busy;
     if (this.#detained) {
@@ -132,7 +149,7 @@ export class Leaving {
         return;
       case "escalate":
         // A DC that only waits for other nodes' operations has stopped in order.
-        if (this.released && !this.#parts.executor.local.busy) return this.leave();
+        if (this.released && !this.#parts.executor.local.busy) return this.leave(false);
         effects.record({ kind: "stop-escalated" });
         this.exit(ExitCode.ERROR);
         return;

@@ -30,6 +30,7 @@ export class Membership {
   readonly #parts: Parts;
   #connected = false;
   #consensusMs: number | undefined;
+  #tokenMs: number | undefined;
   #deviceSyncMs = 0;
   #quorum: RingQuorum | null = null;
   /** Since this engine was started its partition had quorum. */
@@ -54,6 +55,10 @@ export class Membership {
   /** To the ring's daemon. */
   get connected(): boolean {
     return this.#connected;
+  }
+
+  get tokenMs(): number | undefined {
+    return this.#tokenMs;
   }
 
   get consensusMs(): number | undefined {
@@ -97,6 +102,7 @@ export class Membership {
     const { effects, names } = this.#parts;
     names.configure(hello.nodes);
     this.#consensusMs = hello.consensusMs;
+    this.#tokenMs = hello.tokenMs;
     this.#deviceSyncMs = hello.deviceSyncMs ?? 0;
     if (!this.#connected) effects.log("info", `Connected to corosync as node ${hello.nodeId}`);
     this.#connected = true;
@@ -109,6 +115,8 @@ export class Membership {
     this.#wasInquorate ||= !quorum.quorate;
     this.#parts.group.checkCharge();
     watchdog?.quorum(quorum);
+    this.#parts.resetWaits.quorumChanged(before, quorum);
+    this.#parts.lease.quorumChanged();
     names.ringChanged(quorum.members, this.#nowS());
     this.#tellRing(before?.members ?? [], quorum.members);
     if ((before?.quorate ?? false) !== quorum.quorate) {
@@ -190,6 +198,7 @@ export class Membership {
       const node = names.byId(nodeId);
       if (crashed) this.#crashed.add(node.name);
       this.#parted.add(node.name);
+      this.#parts.resetWaits.engineLost(nodeId);
       names.engineChanged(nodeId, this.#nowS());
       this.#logLoss(node.name, nodeDown || rebooted);
       waiting.lost(node.name);
@@ -237,6 +246,7 @@ export class Membership {
     const { attributes, effects, fencer, group, inbox, leadership, leaving, names, watchers } =
       this.#parts;
     effects.clearTimer("node:held");
+    this.#parts.lastVotes.agreed();
     this.#wasInquorate = this.#quorum?.quorate !== true;
     for (const [nodeId, offer] of group.offers()) {
       names.learn(nodeId, offer.name);
@@ -349,6 +359,7 @@ export class Membership {
     attributes.set("#feature-set", CRM_FEATURE_SET);
     const disks = options.watchdog?.watcher?.disks ?? 0;
     if (disks > 0) attributes.set(SBD_DISK_COUNT, String(disks));
+    this.#parts.lease.joined();
     if (!leaving.stopping) attributes.set("shutdown", null);
   }
 

@@ -25,4 +25,4 @@ export { needsRing } from "./tools/calls.ts";
 export * from "./tools/local.ts";
 export { type Found, runSearch, type Search } from "./tools/search.ts";
 export type { NodeEffect, NodeEvent, NodeOptions, Peer, StoredCib } from "./types.ts";
-export { watcherOptions } from "./watchdog.ts";
+export { watcherOptions } from "./watchdog/feeder.ts";

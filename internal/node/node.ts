@@ -151,7 +151,9 @@ export class Node {
       case "clock-stepped":
         return this.#onClockStepped();
       case "stop":
-        return leaving.stop();
+        return leaving.stop(event.withRing);
+      case "contact":
+        return this.#parts.lease.answered(event.askedMs, event.contact);
     }
   }
 
@@ -159,6 +161,7 @@ export class Node {
     const { effects, fencer, options } = this.#parts;
     const { nodeName: node, nodeId: id, lastEngineLeftServices: restarted } = options;
     effects.record({ kind: "engine-started", node, id, restarted });
+    this.#parts.lease.configure();
     fencer.startWatchdog();
   }
 
@@ -228,7 +231,10 @@ export class Node {
       case "persist":
         return group.outbox.retry();
       case "watchdog":
-        return watchdog?.due();
+        this.#parts.lastVotes.tick();
+        this.#parts.lease.tick();
+        watchdog?.due();
+        return leaving.leaveIfSpared();
       case "quorum-seen":
         return membership.quorumSeen();
       case "load":

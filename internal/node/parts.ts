@@ -29,7 +29,10 @@ import { Searches } from "./tools/searches.ts";
 import { Waiting } from "./tools/waiting.ts";
 import { Watchers } from "./tools/watchers.ts";
 import type { NodeEffect, NodeOptions } from "./types.ts";
-import { Watchdog, type WatchedCluster } from "./watchdog.ts";
+import { Watchdog, type WatchedCluster } from "./watchdog/feeder.ts";
+import { LastVotes } from "./watchdog/last-votes.ts";
+import { Lease } from "./watchdog/lease.ts";
+import { ResetWaits } from "./watchdog/wait.ts";
 
 /** What a node is put together from: its parts find each other, and the queue of effects, here. */
 export class Parts {
@@ -60,6 +63,9 @@ export class Parts {
   readonly alerts: Alerts;
   readonly incidents = new IncidentAlerts(this);
   readonly watchdog: Watchdog | null;
+  readonly lease = new Lease(this);
+  readonly resetWaits = new ResetWaits(this);
+  readonly lastVotes = new LastVotes(this);
   readonly diskTrouble = new DiskTrouble(this);
   readonly sbdAttribute = new SbdAttribute(this);
 
@@ -100,7 +106,8 @@ export class Parts {
       consensusMs: this.membership.consensusMs ?? 0,
       deviceSyncMs: this.membership.deviceSyncMs,
     });
-    const context = { emit, setTimer, cluster };
+    const lease = (): Lease | null => (this.lease.isInEffect ? this.lease : null);
+    const context = { emit, setTimer, cluster, lease };
     this.watchdog = watchdog && new Watchdog(watchdog, lastEngineLeftServices, context);
   }
 

@@ -2,15 +2,15 @@ import type { Instant, TimeZone } from "../base/mod.ts";
 import type { ClusterEvent } from "../events/mod.ts";
 import type { AgentId, RunOutcome, ServiceNews, ServiceStep } from "../executor/mod.ts";
 import type { FenceAgentInfo } from "../fencer/mod.ts";
-import type { LogLevel, RingEvent, Silence } from "../ports/mod.ts";
-import type { ClusterReport, DiskStatus } from "../sbd/mod.ts";
+import type { LogLevel, RingContact, RingEvent, Silence } from "../ports/mod.ts";
+import type { ClusterReport, DiskStatus, WatchdogProof } from "../sbd/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import type { Baseline } from "./group/baseline.ts";
 import type { Lineage } from "./group/lineage.ts";
 import type { RemoteProtocol } from "./remote/session.ts";
 import type { LocalAnswer, LocalCommand, WatchLine } from "./tools/local.ts";
 import type { Found, Search } from "./tools/search.ts";
-import type { WatchdogOptions } from "./watchdog.ts";
+import type { WatchdogOptions } from "./watchdog/feeder.ts";
 
 /** Who is on the other end of a local connection. */
 export interface Peer {
@@ -67,8 +67,9 @@ export type NodeEvent =
   | { type: "sbd-disks"; disks: DiskStatus[] | null }
   /** What is wrong with the disk that holds the CIB, if anything. */
   | { type: "disk-state"; trouble: string | null }
-  /** Stop in an orderly way (SIGTERM). */
-  | { type: "stop" };
+  | { type: "contact"; askedMs: number; contact: RingContact }
+  /** Stop in an orderly way (SIGTERM). `withRing`: the ring is stopped next, as at a shutdown of the machine. */
+  | { type: "stop"; withRing?: boolean };
 
 export type NodeEffect =
   /** To the group, in this order. */
@@ -130,6 +131,8 @@ export type NodeEffect =
   | { type: "expel"; nodeId: number; reason: string }
   /** The ring need not wait for this member any longer. */
   | { type: "known-dead"; silence: Silence }
+  /** Ask the ring, and answer with `contact` if it replies. */
+  | { type: "ask-contact"; askedMs: number; leaving: number[] }
   /** feed: the machine lives on for another timeout. disarm: the device stops watching. */
   | { type: "watchdog"; order: "feed" | "disarm" }
   /** In place of those orders where the SBD watcher owns the watchdog. */
@@ -166,6 +169,9 @@ export interface NodeOptions {
   dcVersion: string;
   /** Null when this machine has none that is used. */
   watchdog: WatchdogOptions | null;
+  watchdogProof?: WatchdogProof | null;
+  /** The kernel may hold locks and write to shared disks, whatever the resources do. */
+  usesDlm?: () => boolean;
   ocfRoot: string;
   runFolder: string;
   operationLimit: number;

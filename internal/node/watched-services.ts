@@ -32,7 +32,7 @@ export function hasFailedBefore(cib: Element, resource: string): boolean {
     .some((pair) => pattern.test(pair.get("name") ?? ""));
 }
 
-function isInMaintenance(cib: Element, node: string): boolean {
+export function isInMaintenance(cib: Element, node: string): boolean {
   const entries = cib.first("configuration")?.first("nodes")?.elements("node") ?? [];
   return [
     ...entries.filter((entry) => entry.get("uname") === node),

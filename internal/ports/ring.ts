@@ -32,6 +32,21 @@ export interface Silence {
   forMs: number;
 }
 
+/** What the token has shown, as ages. See totem/contact.ts. */
+export interface RingContact {
+  /** The sequence number of the installed ring. */
+  ringSeq: number;
+  /** Null unless that ring has quorum. */
+  confirmedMs: number | null;
+  mergedMs: number;
+  /** By node id. */
+  partedMs: Record<number, number>;
+  /** The members that the question named. */
+  leaving: number[];
+  /** Whether the others would have quorum without those. */
+  keepsQuorum: boolean;
+}
+
 export type RingEvent =
   /**
    * First event after connecting, and again when corosync.conf was read anew. `nodes` is its node
@@ -44,6 +59,8 @@ export type RingEvent =
       nodes: ListedNode[];
       /** Totem's `consensus`. The ring of muster 0.1.0 does not tell it. */
       consensusMs?: number;
+      /** Totem's `token`. A ring before muster 0.5.0 tells neither this nor a {@link RingContact}. */
+      tokenMs?: number;
       /** The sync_timeout of the quorum device, if there is one. */
       deviceSyncMs?: number;
     }

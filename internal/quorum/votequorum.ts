@@ -204,6 +204,17 @@ export class VoteQuorum implements SyncService {
     this.#report();
   }
 
+  /** Whether the other members would have quorum if these left together. */
+  outlasts(leaving: readonly number[]): boolean {
+    const staying = this.#memberNodes().filter(({ nodeId }) => !leaving.includes(nodeId));
+    const votes = staying.reduce((sum, node) => sum + node.votes, this.#deviceVotes());
+    const { enabled, allowDownscale, autoTieBreaker: rule } = this.#options;
+    if (!enabled || allowDownscale || votes >= this.#quorum) return true;
+    const present = staying.map(({ nodeId }) => nodeId);
+    const members = { present, previous: this.#members, lastQuorate: this.#lastQuorate };
+    return rule !== null && votes === tieVotes(this.#us.expectedVotes) && winsTie(rule, members);
+  }
+
   /** Some left and we still have quorum: in a while, those who are left are the cluster. */
   #watchLastMan(left: number): void {
     const o = this.#options;

@@ -128,6 +128,7 @@ const HANDLERS: { [Op in RingOp]: Handler<Op> } = {
     daemon.run(() => daemon.member.stack.send(encodeKillNode(node, reason)));
     return null;
   },
+  contact: (daemon, { leaving }) => daemon.member.contact(leaving, performance.now()),
   "known-dead": (daemon, silence) => {
     let taken = false;
     daemon.run((now) => {

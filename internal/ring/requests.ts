@@ -46,6 +46,7 @@ export const RING_REQUESTS = {
   reload: request("manage", {}),
   "reopen-logs": request("manage", {}),
   kill: request("manage", { nodeId: z.uint32(), reason: z.optional(text) }),
+  contact: request("manage", { leaving: z.array(z.uint32()).check(z.maxLength(256)) }),
   "known-dead": request("manage", {
     nodeId: z.uint32(),
     heardAt: z.number(),

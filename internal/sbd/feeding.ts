@@ -39,10 +39,21 @@ function byCluster({ nowMs, disks, report }: FeedingFacts): Feeding {
   if (report === null && disks > 0) return { feed: false, reason: "the cluster does not run here" };
   if (report === null || report.state === "left")
     return { feed: true, basis: "cluster", atMs: nowMs };
+  if (report.overdue)
+    return {
+      feed: false,
+      reason: "this node still ran services after it had been fenced, as a paused machine does",
+    };
   if (report.state === "fenced") return { feed: false, reason: "the cluster has fenced this node" };
   if (nowMs - report.atMs > REPORT_VALID_MS)
     return { feed: false, reason: "the cluster daemon has stopped reporting to SBD" };
   if (report.state === "unwell")
-    return { feed: false, reason: "this node has no quorum or is being fenced" };
+    return {
+      feed: false,
+      reason:
+        report.doubt === undefined
+          ? "this node has no quorum or is being fenced"
+          : `this node has lost quorum, and ${report.doubt}`,
+    };
   return { feed: true, basis: "cluster", atMs: Math.min(nowMs, report.atMs) };
 }

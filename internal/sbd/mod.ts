@@ -1,5 +1,6 @@
 /** Fencing through shared disks and a watchdog (SBD): the disk's format and the watcher's decisions. */
 export { deliver } from "./deliver.ts";
+export { REPORT_VALID_MS } from "./feeding.ts";
 export {
   type Header,
   isPill,
@@ -19,6 +20,17 @@ export {
   type SectorPort,
   type SectorRequest,
 } from "./program.ts";
+export {
+  LEASE_ATTRIBUTE,
+  PROOF_ATTRIBUTE,
+  proofIn,
+  proofOf,
+  TEST_STEP_MS,
+  type TestedWatchdog,
+  testLimitMs,
+  WatchdogProof,
+  WatchdogTest,
+} from "./proof.ts";
 export { ClusterReport, DiskStatus, diskStateText, isWatching, WatcherStatus } from "./records.ts";
 export {
   DEFAULT_WATCHDOG,
@@ -41,6 +53,7 @@ export {
   deliveryWaitMs,
   disksToRead,
   disksToWrite,
+  leaseMs,
   quorumTrust,
   resetWithinMs,
   sameTimeouts,

@@ -18,6 +18,10 @@ export const ClusterReport = z.object({
   replacesDisks: z.boolean(),
   /** How much later than its peers a node may learn that it has lost quorum. */
   quorumLagMs: z.number(),
+  /** Why a node that is `unwell` cannot live on without quorum. */
+  doubt: z.string().exactOptional(),
+  /** A node that is `fenced` still runs services, although its peers have stopped waiting. */
+  overdue: z.boolean().exactOptional(),
 });
 export type ClusterReport = z.output<typeof ClusterReport>;
 

@@ -109,6 +109,19 @@ export function resetWithinMs(
 }
 
 /**
+ * For how long after its token last came round a node may run services. That covers the forming of a new ring
+ * and the arbitrator's decision. Together with the watchdog's timeout, it covers a second loss meanwhile.
+ */
+export function leaseMs(
+  watchdogMs: number,
+  { tokenMs, consensusMs, deviceSyncMs }: Omit<QuorumTiming, "votes"> & { tokenMs: number },
+): number {
+  const formingMs = tokenMs + consensusMs;
+  const spareMs = 2000 * MARGIN;
+  return Math.max(spareMs, formingMs + deviceSyncMs, 2 * formingMs + spareMs - watchdogMs);
+}
+
+/**
  * Whether a node may outlive its disks on its quorum, and how much longer every sender of a pill then
  * has to allow for. A quorum device that is slower than the watchdog would delay each fencing too much.
  */

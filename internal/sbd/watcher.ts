@@ -168,15 +168,16 @@ export class Watcher {
   #watch(nowMs: number): void {
     this.#logDisks(nowMs);
     const { disks, needs, timeoutAction } = this.#settings;
+    const report = this.#ports.clusterReport();
     const feeding = decideFeeding({
       nowMs,
       disks: disks.length,
       readableDisks: this.#readableDisks(nowMs),
-      report: this.#ports.clusterReport(),
+      report,
       needs,
     });
     // Also if it could be fed again by now: the peers may already count this node as down.
-    if (nowMs - this.#fedMs >= this.#timeoutMs) {
+    if (nowMs - this.#fedMs >= this.#timeoutMs || report?.overdue) {
       const why = feeding.feed ? "the sbd process did not get to run in time" : feeding.reason;
       return this.#reset(timeoutAction, {
         kind: "sbd-timed-out",

@@ -1,4 +1,5 @@
 import { type CommitToken, PacketType, type RingId } from "../wire/mod.ts";
+import { Contact } from "./contact.ts";
 import { retransmitAfter } from "./pace.ts";
 import type { NodeSet } from "./sets.ts";
 import { SortQueue } from "./sort-queue.ts";
@@ -82,6 +83,7 @@ export class Context {
 
   /** When the ring that stands, or stood last, was installed. */
   installedAt = -Infinity;
+  readonly contact = new Contact();
 
   commitToken: CommitToken | null = null;
   originatedToken = false;

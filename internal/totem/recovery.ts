@@ -95,6 +95,7 @@ export function enterOperational(c: Context): void {
   c.failed = [];
   c.state = "operational";
   c.installedAt = c.now;
+  c.contact.installed(c.ring.seq, left, joined, c.now);
   c.out.configure({ kind: "regular", ring: c.ring, members: c.members, left: [], joined });
 }
 

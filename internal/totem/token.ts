@@ -45,6 +45,7 @@ export function handleToken(c: Context, token: Token): void {
   if (gatherIfStalled(c, token, backlog)) return;
   c.stats.tokensReceived += 1;
   noteRotation(c);
+  if (c.state === "operational") c.contact.token(c.now);
   noteLosses(c, token);
   noteActivity(c, token);
   noteSafe(c, token.aru);

@@ -13,6 +13,7 @@ import {
   sameRing,
 } from "../wire/mod.ts";
 import { handleCommitToken } from "./commit.ts";
+import type { Contact } from "./contact.ts";
 import { armQuickRetransmit, armRetransmit, Context, resendToken } from "./context.ts";
 import {
   agreed,
@@ -149,6 +150,10 @@ export class Totem {
   forceGather(nowMs: number, why: string): void {
     this.#c.now = nowMs;
     if (this.#c.state === "operational") enterGather(this.#c, why);
+  }
+
+  get contact(): Contact {
+    return this.#c.contact;
   }
 
   /** Ends the wait for a silent member; false if that silence is over. */

@@ -12,7 +12,7 @@ export interface OptionList {
   title: string;
   about: string;
   options: readonly KnownOption[];
-  /** Second names. They are listed with `--all` in XML, where pcs and crmsh look up what is valid. */
+  /** Second names, and muster's own options. They are listed with `--all` in XML, where pcs and crmsh look up what is valid. */
   aliases?: readonly KnownOption[];
 }
 
@@ -21,8 +21,8 @@ export const OPTION_LISTS: Record<string, OptionList> = {
     id: "cluster-options",
     title: "Pacemaker cluster options",
     about: "Properties of the whole cluster, set in cluster_property_set within crm_config.",
-    options: CLUSTER_OPTIONS,
-    aliases: RENAMED_OPTIONS,
+    options: CLUSTER_OPTIONS.filter((option) => !("own" in option)),
+    aliases: [...RENAMED_OPTIONS, ...CLUSTER_OPTIONS.filter((option) => "own" in option)],
   },
   primitive: {
     id: "primitive-meta",
@@ -54,6 +54,7 @@ const OPTIONS_BY_DAEMON: Record<string, readonly string[]> = {
     "join-finalization-timeout",
     "transition-delay",
     "stonith-watchdog-timeout",
+    "watchdog-lease",
     "stonith-max-attempts",
     "load-threshold",
     "node-action-limit",

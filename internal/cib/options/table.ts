@@ -9,6 +9,8 @@ export interface ClusterOption extends KnownOption, OptionType<unknown> {
   unchecked?: boolean;
   /** Why setting it changes nothing. */
   noEffect?: string;
+  /** Pacemaker lacks it, so the lists that imitate Pacemaker's leave it out. */
+  own?: boolean;
 }
 
 const { yes, no, text, integer, score, percentage, duration, timeout, select } = OptionTypes;
@@ -175,6 +177,15 @@ export const CLUSTER_OPTIONS = [
     long:
       "0 turns watchdog fencing off; a negative value means twice SBD_WATCHDOG_TIMEOUT. It must be " +
       "longer than SBD_WATCHDOG_TIMEOUT on every node.",
+  },
+  {
+    name: "watchdog-lease",
+    ...no,
+    own: true,
+    short: "Let a node that has stopped its services outlive the loss of quorum",
+    long:
+      "For fencing by watchdog alone. The wait for a watchdog that was proven is then derived from its " +
+      "measured time, and stonith-watchdog-timeout applies to the others. Pacemaker lacks this option.",
   },
   {
     name: "stonith-max-attempts",

@@ -1,6 +1,6 @@
 /** What tools ask of the ring and what it answers. Rights and checks are in ring/requests.ts. */
 import type { CmapType, Transport } from "../../corosync-conf/mod.ts";
-import type { Silence } from "../../ports/mod.ts";
+import type { RingContact, Silence } from "../../ports/mod.ts";
 import type { Poll, RingView } from "../../qdevice/mod.ts";
 import type { QuorumStatus } from "../../quorum/mod.ts";
 import type { GroupMember } from "../../totem/mod.ts";
@@ -31,6 +31,7 @@ interface RingCalls {
   "reopen-logs": [None, null];
   kill: [{ nodeId: number; reason?: string | undefined }, null];
   /** False if that silence is over. */
+  contact: [{ leaving: number[] }, RingContact];
   "known-dead": [Silence, boolean];
   shutdown: [{ force?: boolean | undefined }, null];
 }

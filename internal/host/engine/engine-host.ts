@@ -125,9 +125,9 @@ export class EngineHost {
   }
 
   /** Orderly stop, as for SIGTERM. Before the ring was found there is nothing to stop. */
-  stop(): void {
+  stop(withRing = false): void {
     if (this.#node === null) this.#end(0);
-    else this.#step({ type: "stop" });
+    else this.#step({ type: "stop", withRing });
   }
 
   #connectUnlessLooping(): void {
@@ -269,6 +269,9 @@ export class EngineHost {
       case "known-dead":
         void this.#reportDead(effect.silence);
         return;
+      case "ask-contact":
+        void this.#askContact(effect.askedMs, effect.leaving);
+        return;
       case "watchdog":
         if (effect.order === "feed") this.#feedIfRingLives();
         else this.#feed(effect.order);
@@ -371,6 +374,11 @@ export class EngineHost {
         "info",
         `Could not expel node ${nodeId} from the corosync membership: ${answer.message}`,
       );
+  }
+
+  async #askContact(askedMs: number, leaving: number[]): Promise<void> {
+    const answer = await askRing(this.#options.ringSocket, "contact", { leaving });
+    if (answer.ok && !this.#ended) this.#step({ type: "contact", askedMs, contact: answer.value });
   }
 
   async #reportDead(silence: Silence): Promise<void> {

@@ -3,5 +3,11 @@ export { DISK_PROCESS, DiskProcess, serveDisk } from "./disk-process.ts";
 export { isWatchdogLocked, lockWatchdog, releaseWatchdog, settleWatchdogOwner } from "./owner.ts";
 export { clusterReportFile, machineClockMs, watcherStatusFile } from "./records.ts";
 export { resetMachine } from "./reset.ts";
-export { listWatchdogs } from "./watchdog-list.ts";
+export { listWatchdogs, watchdogHolder } from "./watchdog-list.ts";
+export {
+  configuredWatchdogProof,
+  WatchdogTestRecord,
+  watchdogProof,
+  watchdogTestState,
+} from "./watchdog-test.ts";
 export { WatcherLink } from "./watcher-link.ts";

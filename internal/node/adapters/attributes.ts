@@ -108,7 +108,7 @@ export class AttributesAdapter {
 }
 
 /** A node's transient attribute as the CIB has it. */
-function recordedAttribute(cib: Element, nodeId: string, name: string): string | null {
+export function recordedAttribute(cib: Element, nodeId: string, name: string): string | null {
   const transient = findNodeState(cib, nodeId)?.first("transient_attributes");
   for (const set of transient?.elements() ?? []) {
     const pair = set.elements("nvpair").find((each) => each.get("name") === name);

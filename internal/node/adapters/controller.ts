@@ -66,7 +66,10 @@ export class ControllerAdapter {
         return changes.own(effect.reason, effect.changes, null, null);
       case "schedule": {
         const dated = statusDates.inOwnTime(cib, now);
-        const known = { feedsWatchdog: options.watchdog !== null, quorumLost: effect.quorumLost };
+        const known = {
+          feedsWatchdog: options.watchdog !== null,
+          quorumLost: effect.quorumLost || this.#parts.lastVotes.endsQuorum,
+        };
         return effects.emit({
           type: "schedule",
           run: effect.run,

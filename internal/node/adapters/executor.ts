@@ -152,6 +152,7 @@ export class ExecutorAdapter {
     const xml = parsed.ok && this.deleted.restoreStop(parsed.value) ? printXml(parsed.value) : sent;
     const target = parsed.ok ? parsed.value.get("on_node") : null;
     const notifies = parsed.ok && parsed.value.get("operation") === "notify";
+    if (parsed.ok && this.#parts.lease.refuses(parsed.value, transitionKey)) return;
     if (parsed.ok && this.#migratesOutOfReach(parsed.value)) {
       effects.log(
         "warning",

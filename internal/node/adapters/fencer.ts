@@ -40,6 +40,8 @@ export class FencerAdapter {
       watchdogAskedMs: options.watchdog?.askedMs,
       consensusMs: () => parts.membership.consensusMs,
       deviceSyncMs: () => parts.membership.deviceSyncMs,
+      watchdogProofOf: (nodeId) => parts.resetWaits.termsOf(nodeId).proof,
+      awaitReset: (nodeId, fullMs) => parts.resetWaits.begin(nodeId, fullMs),
       bothSidesMayFence: () => this.#bothSidesMayFence(),
       leftDisarmed: (name) => leftWithServices(parts.cib, name),
       lacksSbdWatcher: (name) =>
@@ -111,7 +113,9 @@ export class FencerAdapter {
         return effects.emit(effect);
       case "self-fence":
         this.#orders.set("self-fence", true);
-        return watchdog?.fenced();
+        watchdog?.fenced();
+        if (this.#parts.lease.isInEffect) effects.send({ kind: "resetting" });
+        return;
       case "cut-off":
         return this.#parts.remotes.selfFence(effect.target);
       case "unfit":
@@ -142,11 +146,15 @@ export class FencerAdapter {
     alerts.fencing(record);
     if (record.state === "done" && action !== "on") remotes.fenced(target);
     if (record.state !== "done" || record.exitStatus !== 0) return;
-    if (target === options.nodeName && action !== "on" && this.#mayReturn(tookMs, sawBegin)) {
+    if (
+      target === options.nodeName &&
+      action !== "on" &&
+      (this.#mayReturn(tookMs, sawBegin) || this.#hasOutlivedWait(record))
+    ) {
       // All record it as down now. Its next engine joins as after any boot, is unfenced and probed.
       effects.log(
         "warning",
-        "This node has rebooted since its fencing began, so it joins the cluster again",
+        "This node has rebooted or stopped its services since its fencing began, so it joins the cluster again",
       );
       return leaving.exit(ExitCode.TEMPFAIL);
     }
@@ -157,7 +165,9 @@ export class FencerAdapter {
     if (action !== "on") effects.toAttributes({ type: "gone", name: target });
     if (target === options.nodeName && action !== "on") {
       effects.log("error", `We were allegedly just fenced by ${record.delegate ?? record.origin}`);
-      watchdog?.fenced();
+      if (record.delegate === null && this.#parts.executor.local.services.length > 0)
+        watchdog?.resetNow();
+      else watchdog?.fenced();
       if (propertiesOf(this.#parts).get("fence-reaction") === "panic")
         effects.emit({ type: "panic" });
       leaving.exit(ExitCode.FATAL);
@@ -180,6 +190,12 @@ export class FencerAdapter {
     if (options.uptimeMs() >= tookMs) return tookMs > 0 && isNew && !resets;
     const state = findNodeState(cib, String(options.nodeId));
     return !resets || state === null || !leftRunning(state);
+  }
+
+  /** The wait for its watchdog has ended just as it came back, empty. */
+  #hasOutlivedWait({ delegate }: FenceRecord): boolean {
+    const { lease } = this.#parts;
+    return delegate === null && lease.isInEffect && lease.doubt() === null;
   }
 
   /** Only a cluster node's return is heard of here: any other would count as fenced while it runs services. */

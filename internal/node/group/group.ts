@@ -249,6 +249,7 @@ export class Group {
       name: options.nodeName,
       isDc: leadership.isDc,
       stopping: leaving.stopping,
+      knowsLease: true,
       ageS: Math.floor(uptimeMs / 1000),
       live: this.#live,
       quorate: this.#quorate,
@@ -267,6 +268,7 @@ export class Group {
 
   /** `winner`: the member whose copy all have taken; null if all had the same. */
   #agreed(winner: Offer | null): void {
+    if (!this.#parts.lease.mayJoin()) return;
     const replaced = winner !== null;
     const offers = [...this.replica.offers.values()];
     const fresh = offers.every((offer) => !offer.live);

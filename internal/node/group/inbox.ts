@@ -90,6 +90,7 @@ export class Inbox {
     alerts.configure(cib);
     effects.toFencer({ type: "cib", cib });
     jobLimits.configure();
+    this.#parts.lease.configure();
     watchDrill(this.#parts);
   }
 
@@ -123,6 +124,10 @@ export class Inbox {
       case "shutdown":
         if (leaving.released) leaving.leave();
         return;
+      case "vote-leaving":
+        return this.#parts.lastVotes.announced(from);
+      case "resetting":
+        return this.#parts.resetWaits.obeyed(from);
       case "wait-idle":
         effects.toController({ type: "wait-idle", token: message.token });
         return;

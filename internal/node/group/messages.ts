@@ -39,6 +39,8 @@ const offer = z.object({
   lineage: offeredLineage.exactOptional(),
   isDc: z.boolean(),
   stopping: z.boolean(),
+  /** It knows the rules of node/watchdog, and their messages. */
+  knowsLease: z.boolean().exactOptional(),
   featureSet: text,
   /** The edition of the rules that it judges changes by, see cib-rules.ts. */
   rules: z.number().exactOptional(),
@@ -151,6 +153,13 @@ export const GROUP_MESSAGES = [
     jobs: z.number().positive(),
   }),
   message("shutdown", "engine", "Everything on a node is stopped; it may go", { to: text }),
+  message("vote-leaving", "engine", "The sender's ring ends after its engine", {}),
+  message(
+    "resetting",
+    "engine",
+    "The sender obeys a fencing order, and feeds its watchdog no more",
+    {},
+  ),
   message("wait-idle", "engine", "Asks the DC to say when it has nothing to do", { token }),
   message("idle", "engine", "The DC has nothing to do", { tokens: z.array(token) }),
   message("ask-status", "engine", "Asks for a controller's state", { to, token }),

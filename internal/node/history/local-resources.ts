@@ -105,6 +105,13 @@ export class LocalResources {
     return new Set(this.#awaited.all.map(({ userData }) => userData));
   }
 
+  /** What was started or found here, and has not been stopped since. Fence devices are no services. */
+  get services(): string[] {
+    return this.#running.all.flatMap(({ resource, agent }) =>
+      agent.class === "stonith" ? [] : resource,
+    );
+  }
+
   /** What an engine before this one has left running, and this one has no history of yet. */
   get activeResources(): string[] {
     return this.#running.unchecked;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "bun:test";
 import type { NodeEffect } from "../../../internal/node/mod.ts";
-import { Watchdog } from "../../../internal/node/watchdog.ts";
+import { Watchdog } from "../../../internal/node/watchdog/feeder.ts";
 import type { RingQuorum } from "../../../internal/ports/mod.ts";
 
 function quorum(part: Partial<RingQuorum>): RingQuorum {

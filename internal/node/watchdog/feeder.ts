@@ -1,7 +1,7 @@
-import { mayFeedWatchdog } from "../fencer/mod.ts";
-import type { RingQuorum } from "../ports/mod.ts";
-import { type ClusterReport, quorumTrust, type WatcherStatus } from "../sbd/mod.ts";
-import type { NodeEffect } from "./types.ts";
+import { mayFeedWatchdog } from "../../fencer/mod.ts";
+import type { RingQuorum } from "../../ports/mod.ts";
+import { type ClusterReport, quorumTrust, type WatcherStatus } from "../../sbd/mod.ts";
+import type { NodeEffect } from "../types.ts";
 
 /** The watchdog device of this machine. */
 export interface WatchdogOptions {
@@ -42,11 +42,14 @@ interface WatchdogContext {
   /** Calls {@link Watchdog.due} after `delayMs`. */
   setTimer(delayMs: number): void;
   cluster(): WatchedCluster;
+  /** Null under the original's rules, by which only quorum counts. */
+  lease?(): { isHeld: boolean; doubt(): string | null } | null;
 }
 
 /**
  * Feeds the watchdog as long as this node may have resources: while it has quorum, and before it
- * first had. A node that lost quorum is reset by the device; its peers wait for that long and then
+ * first had. A node that lost quorum is reset by the device, unless it has a lease and runs nothing. Its
+ * peers wait for that long and then
  * count it as fenced. Where the SBD watcher owns the device, it gets the same verdict as a report,
  * and weighs it against its disks.
  */
@@ -59,6 +62,7 @@ export class Watchdog {
   #quorate = false;
   #expectedVotes = 0;
   #fenced = false;
+  #overdue = false;
   #starving = false;
 
   constructor(options: WatchdogOptions, lastEngineLeftServices: boolean, context: WatchdogContext) {
@@ -87,7 +91,7 @@ export class Watchdog {
       return this.#report(this.#state(this.#watcher.disks));
     }
     this.#context.setTimer(Math.min(MOST_MS, this.#timeoutMs / FEEDS));
-    const starve = this.#fenced || (this.#strict && !this.#quorate);
+    const starve = this.#fenced || this.#isUnwell;
     if (starve !== this.#starving) {
       const message = starve
         ? `The watchdog is not fed any more: this machine is reset within ${this.#timeoutMs}ms`
@@ -104,9 +108,23 @@ export class Watchdog {
     this.due();
   }
 
+  /** The peers have stopped waiting, so the reset cannot wait for the device. */
+  resetNow(): void {
+    this.#overdue = true;
+    this.fenced();
+    if (this.#watcher === undefined) this.#context.emit({ type: "panic" });
+  }
+
+  get #isUnwell(): boolean {
+    if (!this.#strict) return false;
+    const lease = this.#context.lease?.();
+    return lease ? !lease.isHeld && lease.doubt() !== null : !this.#quorate;
+  }
+
   /** The engine ends. `clean`: nothing that the cluster runs is left here. */
   leave(clean: boolean): void {
-    if (this.#fenced || (this.#strict && !clean)) return;
+    const isEmpty = clean || this.#context.lease?.()?.doubt() === null;
+    if (this.#fenced || (this.#strict && !isEmpty)) return;
     if (this.#watcher !== undefined) this.#report("left");
     else this.#context.emit({ type: "watchdog", order: "disarm" });
   }
@@ -115,7 +133,7 @@ export class Watchdog {
     if (this.#fenced) return "fenced";
     // A node that has lost its disks misses its poison pill, and must not outlive it on its quorum.
     if (disks > 0 && this.#context.cluster().isBeingFenced) return "unwell";
-    return this.#strict && !this.#quorate ? "unwell" : "well";
+    return this.#isUnwell ? "unwell" : "well";
   }
 
   #report(state: ClusterReport["state"]): void {
@@ -125,7 +143,14 @@ export class Watchdog {
       consensusMs,
       deviceSyncMs,
     });
-    const report = { state, required: countsOnWatchdog, ...trust };
+    const doubt = state === "unwell" && this.#context.lease?.()?.doubt();
+    const report = {
+      state,
+      required: countsOnWatchdog,
+      ...trust,
+      ...(doubt && { doubt }),
+      ...(this.#overdue && { overdue: true }),
+    };
     this.#context.emit({ type: "sbd-report", report });
   }
 }

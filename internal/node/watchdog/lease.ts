@@ -1,0 +1,161 @@
+import { ExitCode } from "../../base/mod.ts";
+import { propertiesOf } from "../../cib/mod.ts";
+import { findNodeState } from "../../controller/mod.ts";
+import type { RingContact } from "../../ports/mod.ts";
+import { LEASE_ATTRIBUTE, leaseMs, PROOF_ATTRIBUTE } from "../../sbd/mod.ts";
+import type { Element } from "../../xml/mod.ts";
+import type { Parts } from "../parts.ts";
+import { doubtOf, resourceOptions } from "./doubt.ts";
+
+/** A question that the ring has not answered within this time is asked again. */
+const ANSWER_MS = 2_000;
+const STEPS_UP = ["start", "promote", "migrate_from"];
+
+/** For how long this node is entitled to run services. internal/README.md has the argument. */
+export class Lease {
+  /** Until then, this node's ring is known to have been whole and quorate. */
+  confirmedMs = -Infinity;
+  readonly #parts: Parts;
+  #isConfigured = false;
+  /** With `two_node`, both sides of a split have quorum. */
+  #isExclusive = true;
+  /** Nodes whose last engine did not know these rules. */
+  readonly #olderNodes = new Set<number>();
+  #askedMs = -Infinity;
+  #announced: string | null = null;
+  /** Transition keys of starts that were not carried out. */
+  readonly #refused: string[] = [];
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** This node is fenced by its watchdog alone, and its ring and all its peers know these rules. */
+  get isPossible(): boolean {
+    const { fencer, membership, names, options } = this.#parts;
+    if (options.watchdog === null || (options.watchdog.watcher?.disks ?? 0) > 0) return false;
+    // The fencer reads the configuration only when the members have agreed on it.
+    if (membership.hasJoined && fencer.watchdogWaitMs(options.nodeName) === null) return false;
+    return (
+      membership.tokenMs !== undefined &&
+      !names.configured.some(({ nodeId }) => this.#olderNodes.has(nodeId))
+    );
+  }
+
+  get isInEffect(): boolean {
+    return this.#isConfigured && this.#isExclusive && this.isPossible;
+  }
+
+  get lengthMs(): number {
+    const { membership, options } = this.#parts;
+    const { tokenMs = 0, consensusMs = 0, deviceSyncMs } = membership;
+    return leaseMs(options.watchdog?.timeoutMs ?? 0, { tokenMs, consensusMs, deviceSyncMs });
+  }
+
+  get isHeld(): boolean {
+    const { membership, now } = this.#parts;
+    return (
+      membership.quorum?.quorate === true && now.monotonicMs < this.confirmedMs + this.lengthMs
+    );
+  }
+
+  doubt(): string | null {
+    return doubtOf(this.#parts);
+  }
+
+  /** The rules cannot hold where a node is to start services without quorum. */
+  configure(): void {
+    const properties = propertiesOf(this.#parts);
+    this.#isConfigured =
+      properties.get("watchdog-lease") &&
+      properties.get("no-quorum-policy") !== "ignore" &&
+      !resourceOptions(this.#parts.cib, "requires").includes("nothing");
+    this.ask();
+  }
+
+  quorumChanged(): void {
+    const { neededVotes, expectedVotes } = this.#parts.membership.quorum!;
+    this.#isExclusive = 2 * neededVotes > expectedVotes;
+    this.ask();
+  }
+
+  /** The members have agreed. False if this node has learnt from them that it should long have been reset. */
+  mayJoin(): boolean {
+    const { cib, effects, executor, fencer, group, leaving, options, watchdog } = this.#parts;
+    const offers = group.offers();
+    for (const [nodeId, { knowsLease }] of offers)
+      if (knowsLease) this.#olderNodes.delete(nodeId);
+      else this.#olderNodes.add(nodeId);
+    if (watchdog === null || fencer.watchdogWaitMs(options.nodeName) === null) return true;
+    const { run } = group.lineage.offered();
+    // The lineage names this very engine, but also while its fencing is only pending.
+    const wasFenced =
+      offers.values().some(({ lineage }) => lineage?.fenced.some((each) => each.run === run)) &&
+      findNodeState(cib, String(options.nodeId))?.get("expected") === "down";
+    const { services } = executor.local;
+    if (!wasFenced || services.length === 0) return true;
+    effects.log(
+      "error",
+      `This node counts as fenced, but still runs ${services.join(", ")}: resetting it`,
+    );
+    watchdog.resetNow();
+    leaving.exit(ExitCode.FATAL);
+    return false;
+  }
+
+  /** The peers have deleted the attributes of a node that they lost. */
+  joined(): void {
+    const { attributes, options } = this.#parts;
+    if (options.watchdog && options.watchdogProof)
+      attributes.set(PROOF_ATTRIBUTE, String(options.watchdogProof));
+    if (this.isInEffect) this.#announced = null;
+    this.#announce();
+  }
+
+  #announce(): void {
+    const value = this.isInEffect ? String(this.lengthMs) : null;
+    if (value !== this.#announced) this.#parts.attributes.set(LEASE_ATTRIBUTE, value);
+    this.#announced = value;
+  }
+
+  /** With each feeding. */
+  tick(): void {
+    const { effects, group, now } = this.#parts;
+    if (group.synced) this.#announce();
+    if (now.monotonicMs - this.#askedMs > ANSWER_MS) this.ask();
+    for (const transitionKey of this.#refused.splice(0))
+      effects.send({ kind: "acknowledge", transitionKey, ok: false });
+  }
+
+  ask(): void {
+    const { effects, lastVotes, now } = this.#parts;
+    const { leaving } = lastVotes;
+    if (!this.isPossible || (!this.#isConfigured && leaving.length === 0)) return;
+    this.#askedMs = now.monotonicMs;
+    effects.emit({ type: "ask-contact", askedMs: this.#askedMs, leaving });
+  }
+
+  answered(askedMs: number, contact: RingContact): void {
+    const { lastVotes, membership, resetWaits } = this.#parts;
+    this.#askedMs = -Infinity;
+    // The answer can overtake the messages of the ring before.
+    if (membership.quorum?.ringId.seq !== BigInt(contact.ringSeq)) return;
+    lastVotes.answered(contact);
+    if (contact.confirmedMs === null) return;
+    this.confirmedMs = Math.max(this.confirmedMs, askedMs - contact.confirmedMs);
+    resetWaits.answered(contact);
+  }
+
+  /** The DC hears of a refusal with the next feeding, so that it does not ask again without a pause. */
+  refuses(action: Element, transitionKey: string): boolean {
+    if (!this.isInEffect || this.isHeld || !STEPS_UP.includes(action.get("operation") ?? ""))
+      return false;
+    if (action.first("primitive")?.get("class") === "stonith") return false;
+    this.#parts.effects.log(
+      "warning",
+      `${action.get("operation_key")} is not carried out, because this node is not sure of its quorum`,
+    );
+    this.#refused.push(transitionKey);
+    return true;
+  }
+}

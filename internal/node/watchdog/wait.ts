@@ -1,0 +1,117 @@
+import type { ResetWait } from "../../fencer/mod.ts";
+import type { RingContact, RingQuorum } from "../../ports/mod.ts";
+import {
+  LEASE_ATTRIBUTE,
+  PROOF_ATTRIBUTE,
+  proofIn,
+  REPORT_VALID_MS,
+  type WatchdogProof,
+} from "../../sbd/mod.ts";
+import { recordedAttribute } from "../adapters/attributes.ts";
+import type { Parts } from "../parts.ts";
+
+/** What a node has announced of its watchdog. */
+interface Terms {
+  leaseMs: number | null;
+  proof: WatchdogProof | null;
+}
+
+/** When another node is empty or reset for certain. internal/README.md has the argument. Maps are by node id. */
+export class ResetWaits {
+  readonly #parts: Parts;
+  /** As they were when each engine was lost. */
+  readonly #lastTerms = new Map<number, Terms>();
+  /** When each node last came into the ring or left it. */
+  readonly #movedMs = new Map<number, number>();
+  /** When each node last said that it obeys a fencing order. */
+  readonly #obeyedMs = new Map<number, number>();
+  #quorateSinceMs = 0;
+  /** The last answer of the present ring. */
+  #contact: (RingContact & { atMs: number }) | null = null;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  quorumChanged(before: RingQuorum | null, quorum: RingQuorum): void {
+    const { monotonicMs } = this.#parts.now;
+    this.#contact = null;
+    if (before?.quorate !== true) this.#quorateSinceMs = monotonicMs;
+    for (const nodeId of new Set(before?.members).symmetricDifference(new Set(quorum.members)))
+      this.#movedMs.set(nodeId, monotonicMs);
+  }
+
+  answered(contact: RingContact): void {
+    this.#contact = { ...contact, atMs: this.#parts.now.monotonicMs };
+  }
+
+  /** The DC is about to delete its attributes. */
+  engineLost(nodeId: number): void {
+    this.#lastTerms.set(nodeId, this.#announcedBy(nodeId));
+  }
+
+  obeyed(nodeId: number): void {
+    this.#obeyedMs.set(nodeId, this.#parts.now.monotonicMs);
+  }
+
+  termsOf(nodeId: number): Terms {
+    const isMember = this.#parts.group.members.some((member) => member.nodeId === nodeId);
+    return (isMember ? null : this.#lastTerms.get(nodeId)) ?? this.#announcedBy(nodeId);
+  }
+
+  #announcedBy(nodeId: number): Terms {
+    const read = (name: string): string | null =>
+      recordedAttribute(this.#parts.cib, String(nodeId), name);
+    return {
+      leaseMs: Number(read(LEASE_ATTRIBUTE)) || null,
+      proof: proofIn(read(PROOF_ATTRIBUTE)),
+    };
+  }
+
+  /** `fullMs` is the wait under the original's rules. Null where those apply. */
+  begin(nodeId: number, fullMs: number): ResetWait | null {
+    if (!this.#parts.lease.isInEffect) return null;
+    const orderedMs = this.#parts.now.monotonicMs;
+    return {
+      isReachable: this.#isInRing(nodeId),
+      state: () => this.#state(nodeId, orderedMs, fullMs),
+    };
+  }
+
+  #isInRing(nodeId: number): boolean {
+    return this.#parts.membership.quorum?.members.includes(nodeId) === true;
+  }
+
+  #state(nodeId: number, orderedMs: number, fullMs: number): ReturnType<ResetWait["state"]> {
+    const { lease, membership, now } = this.#parts;
+    const obeyedMs = this.#obeyedMs.get(nodeId) ?? -Infinity;
+    const { proof } = this.termsOf(nodeId);
+    const resetMs = typeof proof === "number" ? proof + REPORT_VALID_MS : fullMs;
+    if (obeyedMs >= orderedMs && now.monotonicMs >= obeyedMs + resetMs) return "over";
+    // A DC without quorum must be free to stop its own services.
+    if (membership.quorum?.quorate !== true || !lease.isInEffect) return "void";
+    const sinceMs = Math.max(this.#movedMs.get(nodeId) ?? 0, this.#quorateSinceMs);
+    const endMs = this.#isInRing(nodeId)
+      ? Math.max(orderedMs, sinceMs) + fullMs
+      : this.#endAfterLoss(nodeId, sinceMs, fullMs);
+    return now.monotonicMs >= endMs && lease.confirmedMs >= endMs - REPORT_VALID_MS
+      ? "over"
+      : "running";
+  }
+
+  /** Since `lostMs`, this side has had quorum without that node. */
+  #endAfterLoss(nodeId: number, lostMs: number, fullMs: number): number {
+    if (this.#contact === null) return Infinity;
+    const { lease, options } = this.#parts;
+    const { atMs, partedMs, mergedMs } = this.#contact;
+    const { leaseMs, proof } = this.termsOf(nodeId);
+    const renewedMs = Math.max(atMs - (partedMs[nodeId] ?? mergedMs), this.#quorateSinceMs);
+    // A reload may have lengthened the lease just before the loss.
+    const expiredMs = Math.max(renewedMs + Math.max(leaseMs ?? 0, lease.lengthMs), lostMs);
+    const isProven = typeof proof === "number";
+    const endMs = expiredMs + (isProven ? proof : options.watchdog!.timeoutMs) + REPORT_VALID_MS;
+    return isProven && leaseMs !== null
+      ? endMs
+      : Math.max(endMs, Math.max(lostMs, renewedMs) + fullMs);
+  }
+}
