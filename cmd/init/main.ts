@@ -1,7 +1,6 @@
 /** `muster init`: examines the machines, runs the pcs commands, and ends with `muster check`. */
 import { mkdirSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { printable } from "../../internal/base/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import {
   asksForHelp,
@@ -10,20 +9,28 @@ import {
   runCommand,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
+import {
+  passwordOf,
+  refuse,
+  runSteps,
+  type Survey,
+  show,
+  survey,
+} from "../../internal/command-support/setup/mod.ts";
 import { writeAtomic } from "../../internal/host/files/mod.ts";
 import { rootPrefix, underRoot } from "../../internal/host/os/mod.ts";
 import {
   type Attempt,
   attemptOf,
   fencingNotes,
-  type Problem,
-  type Step,
-  stepLine,
+  setupOf,
+  startOf,
   stepsOf,
+  UNPROVEN_NOTE,
   wishProblems,
 } from "../../internal/init/mod.ts";
-import { type PcsEnvironment, readCommandLine, runPcs } from "../../internal/pcs/mod.ts";
-import { type Survey, survey } from "./survey.ts";
+import type { PcsEnvironment } from "../../internal/pcs/mod.ts";
+import { timeWatchdogs } from "./watchdogs.ts";
 import { readWishes, USAGE } from "./wishes.ts";
 
 const ATTEMPT_FILE = "/var/lib/pcsd/muster-init.json";
@@ -39,7 +46,7 @@ export async function main(argv: string[]): Promise<number> {
   const { wishes: asked, options } = readWishes(argv, (prompt) => (asks ? env.ask(prompt) : null));
   const isDry = options["dry-run"] === true;
   const misfits = [...wishProblems(asked)];
-  if (misfits.length > 0) return refuse(misfits);
+  if (misfits.length > 0) return refuse("init", misfits);
   if (!isDry && rootPrefix() !== "")
     throw new UsageError("this needs real machines; for a sandbox, use 'muster sandbox up'");
   if (!isDry && !env.user.isRoot) throw new UsageError("run it as root");
@@ -57,7 +64,7 @@ export async function main(argv: string[]): Promise<number> {
   out("Examining the machines...\n");
   const found = await survey(env.nodes, asked, password, readAttempt());
   const { wishes, machines, stage, problems } = found;
-  if (problems.length > 0) return refuse(problems);
+  if (problems.length > 0) return refuse("init", problems);
   const steps = stepsOf(wishes, machines, stage);
   if (stage !== "blank")
     out(
@@ -76,10 +83,8 @@ export async function main(argv: string[]): Promise<number> {
     return 1;
   if (steps.length > 0) saveAttempt(attemptOf(asked));
   const finished = env.sayOnInterrupt?.(AGAIN);
-  for (const step of steps) {
-    out(`+ ${stepLine(step)}\n`);
-    const failure = await carryOut(env, step, found, password);
-    if (failure === null) continue;
+  const failure = await build(env, found, password, asks);
+  if (failure !== null) {
     errOut(
       `${failure.trimEnd()}\nmuster init: that command has failed. Correct the cause. ${AGAIN}\n`,
     );
@@ -96,55 +101,35 @@ export async function main(argv: string[]): Promise<number> {
   return isSound ? 0 : 1;
 }
 
-function show(steps: Step[], notes: string[]): void {
-  out(
-    `${steps.map((step) => `  ${stepLine(step)}\n`).join("")}${notes.map((note) => `${note}\n`).join("")}`,
-  );
-}
-
-function refuse(problems: Problem[]): number {
-  for (const [what, fix] of problems)
-    errOut(`Problem: ${printable(what)}\n    Fix: ${printable(fix)}\n`);
-  errOut("muster init: nothing was changed.\n");
-  return 1;
-}
-
-async function passwordOf(env: PcsEnvironment, file: string | undefined): Promise<string> {
-  const read =
-    file !== undefined && file !== "-"
-      ? await env.readFile(file)
-      : (env.askLogin("Password of hacluster: ", true) ?? env.stdin());
-  if (!read.ok) throw new UsageError(`cannot read the password: ${read.error}`);
-  return read.value.replace(/^\uFEFF/, "").split(/\r?\n/)[0]!;
-}
-
-/** Null, or what the command has printed before it failed. */
-async function carryOut(
+/** Null, or why it has failed. */
+async function build(
   env: PcsEnvironment,
-  { words, on, creates }: Step,
-  { hosts }: Survey,
+  found: Survey,
   password: string,
+  asks: boolean,
 ): Promise<string | null> {
-  if (on !== undefined) {
-    const answer = await env.nodes.call(hosts.get(on)!, "remote/init_arbitrator");
-    return answer.ok ? null : `${on}: ${answer.message}`;
-  }
-  if (creates !== undefined && (await pcs(["stonith", "config", creates])) === null)
-    return pcs(["stonith", "update", creates, ...words.filter((word) => word.includes("="))]);
-  return pcs(words[1] === "auth" ? [...words, `-p${password}`] : words);
-}
-
-/** In this process, so that no password shows in the list of processes. */
-async function pcs(words: string[]): Promise<string | null> {
-  const printed: string[] = [];
-  const keep = (text: string): void => void printed.push(text);
-  const output = { out: keep, err: keep };
-  const invocation = await readCommandLine(words, output);
-  const code =
-    typeof invocation === "number"
-      ? invocation
-      : await runPcs(invocation, makeEnvironment(invocation), output);
-  return code === 0 ? null : printed.join("");
+  const { wishes, machines, stage } = found;
+  const setup = setupOf(wishes, machines, stage);
+  const failure = await runSteps(env, setup, found, password);
+  if (failure !== null) return failure;
+  if (wishes.fencing.kind !== "watchdog")
+    return runSteps(env, startOf(wishes, stage), found, password);
+  const consents = (names: string[]): boolean =>
+    asks &&
+    env
+      .ask(
+        `Only a test shows that a watchdog works, and it makes failovers quicker. It RESETS ${names.join(", ")} without a shutdown. Type RESET for that, or press Enter to go on without: `,
+      )
+      ?.trim() === "RESET";
+  // A cluster that has started may have services.
+  const times = await timeWatchdogs(
+    env.nodes,
+    wishes,
+    (names) => setup.length > 0 && (wishes.provesWatchdogs || consents(names)),
+  );
+  if (!times.ok) return times.error;
+  if (times.value.length < wishes.nodes.length) show([], [UNPROVEN_NOTE]);
+  return runSteps(env, startOf(wishes, stage, Math.max(0, ...times.value)), found, password);
 }
 
 function readAttempt(): Attempt | null {

@@ -1,7 +1,9 @@
 /** Reads the command line of `muster init`, and asks at a terminal for what it lacks. */
+
 import { isIP } from "node:net";
 import { parseArgs } from "node:util";
 import { UsageError } from "../../internal/command-support/program/mod.ts";
+import { machineOf } from "../../internal/command-support/setup/mod.ts";
 import type { Fencing, Wishes } from "../../internal/init/mod.ts";
 import { devicesProblem } from "../../internal/sbd/mod.ts";
 
@@ -17,6 +19,7 @@ overwrites a cluster, and finishes an interrupted run. See 'muster help install'
   --fence 'AGENT NAME=VALUE...'
                           fence through this device; once for each device
   --watchdog PATH         another watchdog than /dev/watchdog
+  --prove-watchdogs       let each watchdog RESET its machine once, this one too, and time that
   --no-fencing            for tests only: services can then run twice
   --password-file FILE    hacluster's password; without it, from the terminal or standard input
   --dry-run               examine the machines and print the pcs commands
@@ -32,6 +35,7 @@ const OPTIONS = {
   disk: { type: "string", multiple: true },
   fence: { type: "string", multiple: true },
   watchdog: { type: "string" },
+  "prove-watchdogs": { type: "boolean" },
   "no-fencing": { type: "boolean" },
   "password-file": { type: "string" },
   "dry-run": { type: "boolean" },
@@ -68,6 +72,9 @@ export function readWishes(
   if (!/^\w[\w-]*$/.test(name)) throw new UsageError("--name takes letters, digits, - and _");
   if (watchdog?.startsWith("/") === false)
     throw new UsageError("--watchdog takes an absolute path");
+  const provesWatchdogs = options["prove-watchdogs"] === true;
+  if (provesWatchdogs && fencingOf(options).kind !== "watchdog")
+    throw new UsageError("--prove-watchdogs is for fencing by watchdog alone");
   const third = isIP(arbitrator)
     ? { name: arbitrator, addresses: [arbitrator] }
     : arbitrator
@@ -75,7 +82,14 @@ export function readWishes(
       : null;
   return {
     options,
-    wishes: { name, nodes, arbitrator: third, fencing: fencingOf(options), watchdog },
+    wishes: {
+      name,
+      nodes,
+      arbitrator: third,
+      fencing: fencingOf(options),
+      watchdog,
+      provesWatchdogs,
+    },
   };
 }
 
@@ -87,16 +101,6 @@ function parse(args: string[]): Parsed {
       `${(error as Error).message.split(/\.\s/)[0]!.replace(/^./, (first) => first.toLowerCase())}; see --help`,
     );
   }
-}
-
-function machineOf(word: string): Wishes["nodes"][number] {
-  const [name = "", list] = word.split("=");
-  const addresses = list?.split(",") ?? [];
-  if (isIP(name) || !/^\w[\w.-]*$/.test(name) || addresses.length > 8 || !addresses.every(isIP))
-    throw new UsageError(
-      `'${word}' is not a machine; write its host name, as in node1 or node1=192.0.2.1`,
-    );
-  return { name, addresses };
 }
 
 function fencingOf({ disk, fence, "no-fencing": none }: Options): Fencing {

@@ -45,6 +45,8 @@ const ANSWERS: {
     (await import("../../internal/command-support/init/mod.ts")).machineReport(question),
   initPorts: async (question) =>
     (await import("../../internal/command-support/init/mod.ts")).tryPorts(question),
+  watchdogReport: async () =>
+    (await import("../../internal/command-support/init/mod.ts")).watchdogReport(),
   recheck: async () => (await import("../../internal/command-support/check/mod.ts")).recheck(),
   incident: async () => (await import("./logs.ts")).incident(),
   metrics: async () => (await import("./metrics/collect.ts")).collectMetrics(),

@@ -3,7 +3,7 @@
 export { withTriedAdvice } from "./advice.ts";
 export { assumptionsOf } from "./assumptions.ts";
 export { newFindings } from "./change.ts";
-export { type Cluster, type ClusterInput, clusterOf, withSurvey } from "./cluster.ts";
+export { type Cluster, type ClusterInput, clusterOf, isLoopback, withSurvey } from "./cluster.ts";
 export type { SingleFailure } from "./failures.ts";
 export { BOOT_PATHS, bootRivals, type Need, needKey } from "./needs.ts";
 export { dependentServices, type NodePlan, planFor, type Validation } from "./plan.ts";

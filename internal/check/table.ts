@@ -13,6 +13,7 @@ import { NODE_CHECKS } from "./checks/nodes.ts";
 import { PARAMETER_CHECKS } from "./checks/parameters.ts";
 import { RECOVERY_CHECKS } from "./checks/recoveries.ts";
 import { SETTING_CHECKS } from "./checks/settings.ts";
+import { WATCHDOG_CHECKS } from "./checks/watchdogs.ts";
 import type { Cluster } from "./cluster.ts";
 import { Simulator, type SingleFailure, singleFailures } from "./failures.ts";
 import { runChecks } from "./run.ts";
@@ -22,7 +23,7 @@ import type { Check } from "./types.ts";
 
 const OF_CLUSTER = {
   "Agents and capacity": AGENT_CHECKS,
-  Fencing: FENCING_CHECKS,
+  Fencing: [...FENCING_CHECKS, ...WATCHDOG_CHECKS],
   Nodes: NODE_CHECKS,
   "What resources need on the nodes": NEED_CHECKS,
   Constraints: [...CONSTRAINT_CHECKS, ...DEPENDENCY_CHECKS],

@@ -517,7 +517,8 @@ export class DesignatedController {
       this.#out.push({ type: "set-timer", id: FENCING_RETRY, delayMs: outcome.retryMs });
     } else if (outcome !== null) {
       // A device that fails at once must not be asked in a tight loop.
-      if (!event.ok) this.#waits.add("fencing-failed", outcome.retryMs);
+      if (!event.ok && this.#roster.mayFence(outcome.target, view))
+        this.#waits.add("fencing-failed", outcome.retryMs);
       if (!event.ok) this.#evaluate(`fencing of ${outcome.target} failed`, view);
     }
     this.#pump(view);

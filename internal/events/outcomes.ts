@@ -44,9 +44,11 @@ export function fencingMessage({
   delegate,
   succeeded,
   reason,
+  isBack,
 }: EventOf<"fencing-ended">): Message | null {
   const result = withReason(say("failed"), reason);
   if (action === "on") return succeeded ? null : say("unfencing-failed", { node, result });
+  if (isBack) return say("back-unfenced", { node });
   if (!succeeded) return say("fencing-failed", { action, node, result });
   return delegate === HUMAN
     ? say("confirmed-off", { node })

@@ -51,6 +51,8 @@ const ClusterEvent = z.discriminatedUnion("kind", [
     delegate: text.nullable(),
     succeeded: flag,
     reason: text,
+    /** It was called off, and the node is a member. */
+    isBack: flag.optional(),
   }),
   event("no-fence-device", { node, action: text }),
   event("sbd-watching", { node, disks: text, watchdog: text, seconds: number }),

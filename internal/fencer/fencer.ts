@@ -11,7 +11,7 @@ import { Devices } from "./devices.ts";
 import { HeadStart } from "./head-start.ts";
 import { History, isPending } from "./history.ts";
 import { offerTerms } from "./offer.ts";
-import { Operation, type Outcome } from "./operation.ts";
+import { Operation, type Outcome, STATUS_CANCELLED } from "./operation.ts";
 import type { Offer } from "./plan.ts";
 import { PowerCheck } from "./power-check.ts";
 import { PowerReports } from "./power-reports.ts";
@@ -491,7 +491,8 @@ export class Fencer {
     const sawBegin = pending !== undefined && this.#headStart.durations.sawBegin(pending);
     this.#context.emit({ type: "notify", record, byUs, tookMs, sawBegin });
     const { action, target, delegate, client, reason } = record;
-    const end = { delegate, succeeded: record.state === "done", reason };
+    const isBack = record.status === STATUS_CANCELLED && this.#members.includes(target);
+    const end = { delegate, succeeded: record.state === "done", reason, ...(isBack && { isBack }) };
     this.#context.record({ kind: "fencing-ended", node: target, action, client, ...end });
     const waiting = this.#waiting.get(record.id) ?? [];
     this.#waiting.delete(record.id);

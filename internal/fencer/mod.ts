@@ -35,6 +35,7 @@ export {
 export * from "./types.ts";
 export {
   checkedWatchdogs,
+  fencesItself,
   mayFeedWatchdog,
   SBD_DISK_COUNT,
   safeWaitMs,

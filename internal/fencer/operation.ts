@@ -52,7 +52,7 @@ const MOST_NEW_WAITS = 3;
 const EXIT_ERROR = 1;
 const EXIT_NO_DEVICE = 105;
 const EXIT_TIMEOUT = 124;
-const STATUS_CANCELLED = 1;
+export const STATUS_CANCELLED = 1;
 const STATUS_ERROR = 4;
 const STATUS_TIMEOUT = 2;
 const STATUS_NO_DEVICE = 10;
@@ -316,7 +316,16 @@ export class Operation {
       const state = wait.state();
       if (state === "running") this.#follow(wait);
       else if (state === "over") this.#watchdogExpired();
-      else this.#callOff(`${this.#context.self} has lost quorum or its lease`);
+      else {
+        const reason = `${this.#context.self} has lost quorum, or leases were turned off, while it waited for the watchdog`;
+        this.#finish({
+          ok: false,
+          exitStatus: EXIT_ERROR,
+          status: STATUS_ERROR,
+          reason,
+          delegate: null,
+        });
+      }
     });
   }
 

@@ -1,9 +1,16 @@
 import { isTrue, Ocf } from "../base/mod.ts";
 import { historiesOf, statesOf, upgradeCib } from "../cib/mod.ts";
-import { cleanupOf, type GraphAction, keepLocks, schedulerInput } from "../controller/mod.ts";
+import {
+  cleanupOf,
+  type GraphAction,
+  keepLocks,
+  leftRunning,
+  schedulerInput,
+} from "../controller/mod.ts";
 import { AmbiguousNode, StatusWriter } from "../crm-output/mod.ts";
 import { livesOnDisks, mayFeedWatchdog } from "../fencer/mod.ts";
 import { winsTie } from "../quorum/mod.ts";
+import { LEASE_ATTRIBUTE } from "../sbd/mod.ts";
 import {
   type Node,
   primitivesOf,
@@ -279,12 +286,26 @@ export class ClusterCopy {
       const node = this.#node(name);
       if (node?.online !== true || node.shutdown) continue;
       const lostDisks = this.options.withoutDisks?.includes(name) === true;
+      if (!quorate && this.#stopsInLease(node)) continue;
       if (!lostDisks && livesOnDisks(this.cib, node, this.original.now)) continue;
       const reset = warning("watchdog-reset", { node: name, lostDisks, quorate });
       this.warn(reset);
       this.watchdogResets.push(reset.text);
       this.loseNode(name);
     }
+  }
+
+  /** A node with a lease lives on if it can stop all that it runs. Its stops are taken to be quick enough. */
+  #stopsInLease(node: Node): boolean {
+    const { properties, resources } = this.original;
+    const stops =
+      (properties.get("no-quorum-policy") ?? "stop") === "stop" ||
+      !leftRunning(statesOf(this.cib, node.name)[0] ?? null);
+    return (
+      node.attributes.has(LEASE_ATTRIBUTE) &&
+      stops &&
+      resources.flatMap(primitivesOf).every(({ managed }) => managed)
+    );
   }
 
   #schedulerInput(): Element {

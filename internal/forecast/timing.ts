@@ -18,7 +18,16 @@ import {
   turnMs,
 } from "../fencer/mod.ts";
 import { ARBITRATOR_PROBE_MS } from "../qdevice/mod.ts";
-import { DEFAULT_TIMEOUTS, deliveryWaitMs, isSbdAgent, quorumTrust } from "../sbd/mod.ts";
+import {
+  DEFAULT_TIMEOUTS,
+  deliveryWaitMs,
+  isSbdAgent,
+  LEASE_ATTRIBUTE,
+  PROOF_ATTRIBUTE,
+  proofIn,
+  quorumTrust,
+  waitAfterLossMs,
+} from "../sbd/mod.ts";
 import {
   actionMeta,
   configuredOps,
@@ -135,7 +144,14 @@ export function fencingTime(
     estimateFencingMs(fencing, target, {
       action: config.fencingAction === "reboot" ? "reboot" : "off",
       timeoutMs: config.fencingTimeoutMs,
-      watchdogMs: fencing.watchdog === null ? 0 : safeWaitMs(fencing.watchdog, own),
+      watchdogMs:
+        fencing.watchdog === null
+          ? 0
+          : watchdogWaitMs(
+              working.nodesByName.get(target),
+              safeWaitMs(fencing.watchdog, own),
+              timers,
+            ),
       helpers: working.nodes.filter(({ online, isRemote }) => online && !isRemote).length,
       runOf: (device) => timers.failedRun?.(device.id, target) ?? { ok: true, ms: workMs(device) },
     });
@@ -157,4 +173,16 @@ function headStartMs(working: WorkingSet, fencing: FenceConfiguration, target: s
   const ids = (side: Node[]): number[] => side.map(({ id }) => Number(id));
   const side = { members: ids(ours), stopping: self.shutdown, uuid: self.id };
   return turnsBehind(side, ids(theirs), working.cib) * turnMs(fencing);
+}
+
+/** A lease runs while the loss is still being detected. */
+function watchdogWaitMs(
+  node: Node | undefined,
+  fullMs: number,
+  { silenceMs, watchdogMs }: Timers,
+): number {
+  const leaseMs = Number(node?.attributes.get(LEASE_ATTRIBUTE));
+  if (!(leaseMs > 0)) return fullMs;
+  const proof = proofIn(node?.attributes.get(PROOF_ATTRIBUTE));
+  return waitAfterLossMs(leaseMs - silenceMs, proof, { watchdogMs, fullMs });
 }

@@ -1,8 +1,24 @@
 /** `muster init`: what keeps machines from becoming a cluster, and the pcs commands that make them one. Pure. */
 export { addressesOf } from "./addresses.ts";
-export { machineProblems, type Problem, portProblems, wishProblems } from "./problems.ts";
+export {
+  machineProblems,
+  newNodeProblems,
+  type Problem,
+  portProblems,
+  WORKING_WATCHDOG,
+  wishProblems,
+} from "./problems.ts";
 export { type Attempt, attemptOf, type Stage, stageOf } from "./stage.ts";
-export { fencingNotes, type Step, stepLine, stepsOf } from "./steps.ts";
+export {
+  arbitratorSteps,
+  fencingNotes,
+  type Step,
+  setupOf,
+  startOf,
+  stepLine,
+  stepsOf,
+  UNPROVEN_NOTE,
+} from "./steps.ts";
 export {
   type Fencing,
   MachineQuestion,
@@ -11,5 +27,6 @@ export {
   PORTS,
   PortQuestion,
   PortReport,
+  WatchdogReport,
   type Wishes,
 } from "./types.ts";

@@ -6,6 +6,9 @@ import type { MachineReport, Machines, PortReport, Wishes } from "./types.ts";
 
 export type Problem = [what: string, fix: string];
 
+export const WORKING_WATCHDOG =
+  "Give the machine a watchdog that works, such as an i6300esb card in a KVM guest, or blacklist this one's driver so that softdog takes its place.";
+
 /** Those that show without asking a machine. */
 export function* wishProblems({ nodes, arbitrator, fencing }: Wishes): Generator<Problem> {
   const names = [...nodes, ...(arbitrator ? [arbitrator] : [])].map(({ name }) =>
@@ -51,6 +54,21 @@ export function* machineProblems(
   own: MachineReport,
   earlierDisks: string[] = [],
 ): Generator<Problem> {
+  yield* newNodeProblems(wishes, machines, stage, own, earlierDisks);
+  const isHere = wishes.nodes.some(
+    ({ addresses }) => addresses.length === 0 || own.addresses.includes(addresses[0]!),
+  );
+  if (!isHere) yield ["This machine is none of the nodes.", "Run the command on one of them."];
+}
+
+/** The same for machines that are to join this one. */
+export function* newNodeProblems(
+  wishes: Wishes,
+  machines: Machines,
+  stage: Stage,
+  own: MachineReport,
+  earlierDisks: string[],
+): Generator<Problem> {
   const { nodes, arbitrator } = wishes;
   const all = [...nodes, ...(arbitrator ? [arbitrator] : [])];
   for (const machine of all) {
@@ -86,22 +104,31 @@ export function* machineProblems(
     else if (report.cluster !== null || report.hasStarted)
       yield [
         `${name} already belongs to ${report.cluster ? `the cluster '${report.cluster}'` : "a cluster"}.`,
-        "An interrupted 'muster init' is finished by repeating it on the machine where it began. Change an existing cluster with pcs, as with 'pcs cluster node add'. To delete it for good, run 'pcs cluster destroy' there.",
+        "An interrupted 'muster init' is finished by repeating it on the machine where it began. An existing cluster grows with 'muster node add'. To delete it for good, run 'pcs cluster destroy' there.",
       ];
   }
-  const isHere = nodes.some(
-    ({ addresses }) => addresses.length === 0 || own.addresses.includes(addresses[0]!),
-  );
-  if (!isHere) yield ["This machine is none of the nodes.", "Run the command on one of them."];
 }
 
 function* fencingProblems(
-  { fencing, watchdog }: Wishes,
+  { fencing, watchdog, provesWatchdogs }: Wishes,
   name: string,
   report: MachineReport,
   ownDisks: string[],
 ): Generator<Problem> {
-  if ((fencing.kind === "watchdog" || fencing.kind === "disks") && report.watchdog === "missing")
+  const needsWatchdog = fencing.kind === "watchdog" || fencing.kind === "disks";
+  if (needsWatchdog && report.watchdogHolder && !report.hasStarted)
+    yield [
+      `The watchdog of ${name} is in use by ${report.watchdogHolder}, and only one program can have it.`,
+      "Stop that program. For systemd, set RuntimeWatchdogSec=0 in /etc/systemd/system.conf or its drop-in, and run 'systemctl daemon-reexec'.",
+    ];
+  if (needsWatchdog && report.watchdogFlaw && !provesWatchdogs && !report.hasStarted)
+    yield [
+      report.watchdogFlaw === "failed"
+        ? `The watchdog of ${name} did not reset that machine when it was tested.`
+        : `${name} is a KVM guest of an older q35 type, whose built-in watchdog by default never resets it.`,
+      `${WORKING_WATCHDOG} If you have repaired it, show that with 'sbd test-watchdog' there, which resets the machine.`,
+    ];
+  if (needsWatchdog && report.watchdog === "missing")
     yield [
       watchdog === null
         ? `${name} has no watchdog, and cannot load the kernel module softdog.`

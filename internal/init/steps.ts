@@ -1,6 +1,8 @@
 /** The pcs commands that build the cluster. Those from the start onwards can be repeated without harm. */
+
 import { shellWords } from "../base/mod.ts";
 import { defaultTimers } from "../corosync-conf/mod.ts";
+import { neededSyncMs } from "../qdevice/mod.ts";
 import { DEFAULT_WATCHDOG } from "../sbd/mod.ts";
 import { isPasswordName, MASK } from "../secrets/mod.ts";
 import type { Stage } from "./stage.ts";
@@ -19,12 +21,26 @@ export interface Step {
   creates?: string;
 }
 
+export const UNPROVEN_NOTE =
+  "Fencing is unproven until each watchdog has been seen to reset its machine, and a failover waits longer until then. " +
+  "'muster drill --fence NODE --prove-watchdog' tests one, and resets that machine.";
+
 export function stepsOf(wishes: Wishes, machines: Machines, stage: Stage): Step[] {
+  return [...setupOf(wishes, machines, stage), ...startOf(wishes, stage)];
+}
+
+/** The steps before the start. After them, the watchdogs can be tested. */
+export function setupOf(wishes: Wishes, machines: Machines, stage: Stage): Step[] {
+  if (stage === "started" || stage === "finished") return [];
+  return [...setupSteps(wishes, stage), ...sbdSteps(wishes, machines)];
+}
+
+/** `measuredMs` is the time of the slowest watchdog that was tested. */
+export function startOf(wishes: Wishes, stage: Stage, measuredMs = 0): Step[] {
   if (stage === "finished") return [];
   return [
-    ...(stage === "started" ? [] : [...setupSteps(wishes, stage), ...sbdSteps(wishes, machines)]),
     pcs(`cluster start --all --wait=${START_LIMIT_S}`),
-    ...fencingSteps(wishes),
+    ...fencingSteps(wishes, measuredMs),
     pcs("resource defaults update resource-stickiness=100"),
     pcs("cluster enable --all"),
   ];
@@ -44,7 +60,7 @@ function pcs(line: string, ...more: string[]): Step {
   return { words: [...line.split(" "), ...more] };
 }
 
-function setupSteps({ name, nodes, arbitrator }: Wishes, stage: Stage): Step[] {
+function setupSteps({ name, nodes, arbitrator, fencing }: Wishes, stage: Stage): Step[] {
   const listed = (all: Wishes["nodes"], most?: number): string[] =>
     all.flatMap((each) => [
       each.name,
@@ -55,12 +71,20 @@ function setupSteps({ name, nodes, arbitrator }: Wishes, stage: Stage): Step[] {
   return [
     pcs("host auth", ...listed(nodes, 1), ...host, "-u", "hacluster"),
     pcs("cluster setup", name, ...listed(nodes), ...(stage === "prepared" ? ["--force"] : [])),
-    ...(arbitrator
-      ? [
-          { ...pcs("qdevice setup model net --enable --start"), on: arbitrator.name },
-          pcs("quorum device add model net algorithm=ffsplit", `host=${host[0]}`),
-        ]
-      : []),
+    ...(arbitrator ? arbitratorSteps(arbitrator, nodes.length, fencing.kind === "watchdog") : []),
+  ];
+}
+
+/** Every wait for a watchdog includes the device's sync_timeout, so that is no longer than needed. */
+export function arbitratorSteps(
+  { name, addresses }: Wishes["nodes"][number],
+  nodes: number,
+  byWatchdog: boolean,
+): Step[] {
+  const timeout = byWatchdog ? ` sync_timeout=${neededSyncMs(defaultTimers(nodes).consensus)}` : "";
+  return [
+    { ...pcs("qdevice setup model net --enable --start"), on: name },
+    pcs(`quorum device add${timeout} model net algorithm=ffsplit`, `host=${addresses[0] ?? name}`),
   ];
 }
 
@@ -92,7 +116,7 @@ function sbdSteps(wishes: Wishes, machines: Machines): Step[] {
   ];
 }
 
-function fencingSteps(wishes: Wishes): Step[] {
+function fencingSteps(wishes: Wishes, measuredMs: number): Step[] {
   const { fencing, nodes } = wishes;
   const create = (id: string, ...words: string[]): Step => ({
     ...pcs("stonith create", id, ...words),
@@ -102,7 +126,12 @@ function fencingSteps(wishes: Wishes): Step[] {
     case "none":
       return [pcs("property set stonith-enabled=false")];
     case "watchdog":
-      return [pcs(`property set stonith-watchdog-timeout=${2 * watchdogSeconds(wishes)}`)];
+      return [
+        pcs(
+          `property set stonith-watchdog-timeout=${2 * Math.max(watchdogSeconds(wishes), Math.round(measuredMs / 1000))}`,
+        ),
+        pcs("property set watchdog-lease=true"),
+      ];
     case "disks":
       return [create("sbd", "fence_sbd", `devices=${fencing.disks.join()}`)];
     case "devices":
@@ -126,7 +155,7 @@ export function fencingNotes(wishes: Wishes, machines: Machines): string[] {
   const soft = softdogNodes(wishes, machines);
   return [
     kind === "watchdog"
-      ? `Fencing is by watchdog: a node that loses the majority, or hangs for ${watchdogSeconds(wishes)} s, is reset.`
+      ? `Fencing is by watchdog: a node is reset if it hangs for ${watchdogSeconds(wishes)} s, or loses the majority and cannot stop its services in about that time.`
       : "Fencing is through the shared disk, and each node's watchdog resets it if it hangs.",
     ...(soft.length === 0
       ? []

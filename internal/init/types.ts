@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { WatchdogProof } from "../sbd/mod.ts";
 
 /** The ring has one UDP port for each network, counted from `ring`. */
 export const PORTS = { pcsd: 2224, arbitrator: 5403, ring: 5405 } as const;
@@ -18,6 +19,8 @@ export interface Wishes {
   fencing: Fencing;
   /** Null for /dev/watchdog, which softdog provides where nothing else does. */
   watchdog: string | null;
+  /** Each machine may be reset once, to prove its watchdog. */
+  provesWatchdogs?: boolean;
 }
 
 const words = z.array(z.string().min(1).max(255)).max(64);
@@ -42,6 +45,10 @@ export const MachineReport = z.object({
   /** The cluster software runs there, or has stored a CIB. */
   hasStarted: z.boolean(),
   watchdog: z.enum(["present", "softdog", "missing"]),
+  /** The program that has the watchdog open. */
+  watchdogHolder: z.string().nullish(),
+  /** What speaks against it. */
+  watchdogFlaw: z.enum(["failed", "suspect"]).nullish(),
   disks: z.record(z.string(), z.enum(["missing", "blank", "sbd", "used"])),
   missingAgents: z.array(z.string()),
 });
@@ -68,3 +75,11 @@ export const PortReport = z.array(
   }),
 );
 export type PortReport = z.infer<typeof PortReport>;
+
+/** Of the watchdog that SBD's settings name. `changedMs` tells one test from the next. */
+export const WatchdogReport = z.object({
+  proof: WatchdogProof.nullable(),
+  isRunning: z.boolean(),
+  changedMs: z.number(),
+});
+export type WatchdogReport = z.infer<typeof WatchdogReport>;

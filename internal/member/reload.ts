@@ -29,7 +29,7 @@ export function reloaded(
     );
   const config = { ...read.value, me };
   const refusal =
-    movedAddress(running, config) ??
+    movedAddress(running, config, members) ??
     newGap(running, config) ??
     renumberedMember(running, config, members);
   if (refusal !== null) return err(refusal);
@@ -78,8 +78,15 @@ function renumberedMember(
   return null;
 }
 
-function movedAddress(running: RingConfig, next: RingConfig): string | null {
+/** With knet, a node that is stopped may move. */
+function movedAddress(
+  running: RingConfig,
+  next: RingConfig,
+  members: readonly number[],
+): string | null {
   for (const [nodeId, addresses] of next.addresses) {
+    const isAbsent = nodeId !== running.me.nodeId && !members.includes(nodeId);
+    if (isAbsent && running.settings.transport === "knet") continue;
     for (const [link, address] of addresses) {
       const oldLink = runningLink(running.settings, link);
       const old = oldLink && running.addresses.get(nodeId)?.get(oldLink.link);

@@ -221,6 +221,8 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
     "如果这些服务可以在其他节点上运行，请修改配置以允许。如果这是有意的，请确认此发现。",
   "no-failover.bring-back": "请恢复缺失的节点。",
   "no-failover.correct-votes": "请更正 corosync.conf 中的票数，使多数票不依赖任何单个节点。",
+  "no-failover.add-vote-or-disk":
+    "请添加仲裁设备（'muster help two-nodes'）或 SBD 磁盘（'muster help fencing'）。",
   "no-failover.add-vote":
     "请添加仲裁设备（'muster help two-nodes'），或在两个节点的 corosync.conf 的 'quorum' 段中设置 'two_node: 1'。",
   "no-failover.text": "如果 {subject} 发生故障，{lost} 不会恢复",
@@ -432,6 +434,27 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "volume-space.text": "{resource} 在 {path} 中只剩 {free} MiB",
   "votes-missing.next": "停止节点之前请检查仲裁设备：其余节点可能失去仲裁。",
   "votes-missing.text": "所有节点都在，但票数不全",
+  "watchdog-does-not-fire.effect": "该节点挂起时，其服务会一直不可用或重复运行。",
+  "watchdog-does-not-fire.failed": "{node} 的看门狗在测试中没有重启该机器",
+  "watchdog-does-not-fire.next":
+    "请为该机器配备可用的看门狗（'muster help fencing'），然后从另一个节点测试，这会重启该机器：",
+  "watchdog-does-not-fire.suspect":
+    "{node} 是较旧 q35 类型的 KVM 虚拟机，其内置看门狗默认不会重启它",
+  "watchdog-unproven.effect":
+    "如果看门狗不起作用，挂起的节点在仍持有服务时就会被视为已隔离。看门狗未经验证时，故障转移的等待也更久。",
+  "watchdog-unproven.next": "请从另一个节点逐一测试。这会迁走该节点的服务并重启该机器：",
+  "watchdog-unproven.text": "隔离未经验证：{nodes} 上的看门狗从未测试过",
+  "watchdog-wait-short.effect": "不知道实测时间的节点可能在该看门狗动作之前启动服务。",
+  "watchdog-wait-short.next": "请延长等待时间。",
+  "watchdog-wait-short.text": "对于需要 {seconds} 秒的看门狗，stonith-watchdog-timeout 太短",
+  "watchdog-waits-for-arbitrator.effect": "故障转移比必要的更慢。",
+  "watchdog-waits-for-arbitrator.next": "除非启发式检查较慢或仲裁者不是 muster，否则请缩短它。",
+  "watchdog-waits-for-arbitrator.text": "每次等待看门狗都包含仲裁设备 {seconds} 秒的 sync_timeout",
+  "watchdog-without-lease.effect": "交换机重启会导致所有机器被重启。",
+  "watchdog-without-lease.next": "请让已停止服务的节点继续运行。此更改不会停止任何服务。",
+  "watchdog-without-lease.no-effect":
+    "已设置 watchdog-lease，但存在早于 0.5.0 的节点，或使用 two_node、no-quorum-policy=ignore 或 requires=nothing 时，它不生效。",
+  "watchdog-without-lease.text": "看门狗会重启每个失去法定人数的节点，即使它没有运行任何服务",
   "watchdog-pair.next": "请添加第三个节点，或开启 auto_tie_breaker：参见 muster help watchdog。",
   "watchdog-pair.text": "两个节点中只要有一个故障或停止，看门狗就会重启另一个",
 };

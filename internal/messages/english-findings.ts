@@ -280,6 +280,8 @@ export const ENGLISH_FINDINGS = {
   "no-failover.bring-back": "Bring the missing nodes back.",
   "no-failover.correct-votes":
     "Correct the votes in corosync.conf, so that no node is needed for a majority.",
+  "no-failover.add-vote-or-disk":
+    "Add a quorum device ('muster help two-nodes') or an SBD disk ('muster help fencing').",
   "no-failover.add-vote":
     "Add a quorum device ('muster help two-nodes'), or set 'two_node: 1' in the section 'quorum' of corosync.conf on both nodes.",
   "no-failover.text": "If {subject} fails, {lost} would not come back",
@@ -529,6 +531,35 @@ export const ENGLISH_FINDINGS = {
   "votes-missing.next":
     "Check the quorum device before you stop a node: the others may lose the quorum.",
   "votes-missing.text": "Votes are missing, although all nodes are online",
+  "watchdog-does-not-fire.effect": "If that node hangs, its services stay down or run twice.",
+  "watchdog-does-not-fire.failed":
+    "The watchdog of {node} did not reset that machine when it was tested",
+  "watchdog-does-not-fire.next":
+    "Give the machine a watchdog that works ('muster help fencing'). Then test it from another node, which resets the machine:",
+  "watchdog-does-not-fire.suspect":
+    "{node} is a KVM guest of an older q35 type, whose built-in watchdog by default never resets it",
+  "watchdog-unproven.effect":
+    "If a watchdog does not work, a node that hangs counts as fenced while it still has its services. Failovers also wait longer for an unproven watchdog.",
+  "watchdog-unproven.next":
+    "Test each of them from another node. This moves the node's services away, and resets the machine:",
+  "watchdog-unproven.text": "Fencing is unproven: the watchdog was never tested on {nodes}",
+  "watchdog-wait-short.effect":
+    "A node that has not heard of the measured time could start services before that watchdog has acted.",
+  "watchdog-wait-short.next": "Lengthen the wait.",
+  "watchdog-wait-short.text":
+    "stonith-watchdog-timeout is too short for a watchdog that needs {seconds} s",
+  "watchdog-waits-for-arbitrator.effect": "A failover takes longer than it has to.",
+  "watchdog-waits-for-arbitrator.next":
+    "Shorten it, unless you have slow heuristics or the arbitrator is not muster's.",
+  "watchdog-waits-for-arbitrator.text":
+    "Every wait for a watchdog includes the quorum device's sync_timeout of {seconds} s",
+  "watchdog-without-lease.effect": "A restart of the network switch resets all machines.",
+  "watchdog-without-lease.next":
+    "Let nodes live on once they have stopped their services. The change stops nothing.",
+  "watchdog-without-lease.no-effect":
+    "watchdog-lease is set, but has no effect beside a node older than 0.5.0, or with two_node, no-quorum-policy=ignore or requires=nothing.",
+  "watchdog-without-lease.text":
+    "The watchdog resets every node that loses quorum, even if it runs nothing",
   "watchdog-pair.next": "Add a third node, or turn on auto_tie_breaker: see muster help watchdog.",
   "watchdog-pair.text": "If one of the two nodes fails or stops, the watchdog resets the other",
 } as const;

@@ -102,6 +102,7 @@ export const ENGLISH = {
   "was-lost": "{node} was lost",
   "fencing-succeeded": "fencing ({action}) of {node} succeeded",
   "fencing-failed": "fencing ({action}) of {node} {result}",
+  "back-unfenced": "{node} was silent, and was back before it was fenced",
   "unfencing-failed": "unfencing of {node} {result}",
   "confirmed-off": "somebody confirmed by hand that {node} is off",
   "no-device": "{fencing}: no fence device can do it",
@@ -147,10 +148,12 @@ export const ENGLISH = {
     "{node} went down with no other node to see it (a power cut?); the time until its boot is NOT counted below",
   booted:
     "{node} booted after a crash or a fencing; the outages shown are counted only from that boot, and another node's timeline may show when they began",
+  "all-reset": "all nodes were down at once, and the watchdog had reset {nodes}: {reason}",
   "power-cut":
     "all nodes were down at once, probably because of a power cut; the outages are counted only from the boot",
   "declared-lost": "declared lost after {duration}",
   "reset-by-pill": "SBD reset it for a poison pill from {sender}",
+  "node-reset": "the watchdog reset {node}: {reason}",
   "reset-by-watchdog": "its watchdog reset it: {reason}",
   "no-quorum": "{node} lost quorum: too few nodes were left",
   "no-vote":

@@ -30,6 +30,7 @@ export {
   testLimitMs,
   WatchdogProof,
   WatchdogTest,
+  waitAfterLossMs,
 } from "./proof.ts";
 export { ClusterReport, DiskStatus, diskStateText, isWatching, WatcherStatus } from "./records.ts";
 export {

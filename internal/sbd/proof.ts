@@ -1,5 +1,7 @@
 /** What is known of whether a watchdog really resets its machine, and how soon. */
+
 import { z } from "zod";
+import { REPORT_VALID_MS } from "./feeding.ts";
 
 /**
  * A number: it has reset its machine within so many milliseconds. `failed`: it did not in a test.
@@ -14,6 +16,16 @@ export const LEASE_ATTRIBUTE = "#watchdog-lease";
 
 export function proofIn(attribute: string | null | undefined): WatchdogProof | null {
   return WatchdogProof.safeParse(Number(attribute) || attribute).data ?? null;
+}
+
+/** How long to wait for a node that was lost with so much of its lease left. An unproven watchdog gets at least `fullMs`. */
+export function waitAfterLossMs(
+  leftMs: number,
+  proof: WatchdogProof | null,
+  { watchdogMs, fullMs }: { watchdogMs: number; fullMs: number },
+): number {
+  const feedsMs = Math.max(0, leftMs) + REPORT_VALID_MS;
+  return typeof proof === "number" ? feedsMs + proof : Math.max(feedsMs + watchdogMs, fullMs);
 }
 
 /** A test counts only for the same machine and device. */

@@ -257,6 +257,7 @@ export interface Questions {
   refreshCheck: [input: null, answer: boolean];
   initMachine: [input: MachineQuestion, answer: object];
   initPorts: [input: PortQuestion, answer: object];
+  watchdogReport: [input: object, answer: object];
   recheck: [input: null, answer: boolean];
   incident: [input: null, answer: string];
   metrics: [input: null, answer: string];

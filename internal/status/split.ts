@@ -29,7 +29,13 @@ function withFencing(working: WorkingSet, split: Split): Forecast {
   const { node, peers, own, theirs } = split;
   const others = peers.join(", ");
   if (!fences(own, peers)) return cutOff(split);
-  if (!fences(theirs, [node])) return warned(own, `${node} would fence ${others}.`);
+  if (!fences(theirs, [node])) {
+    // A watchdog fences without a network, so the node that has lost its own can win.
+    const clients = working.config.haveWatchdog
+      ? ` Clients that use the same network would not reach the services on ${node}.`
+      : "";
+    return warned(own, `${node} would fence ${others}.${clients}`);
+  }
   const wins = (split.hasArbitrator ? getsVote : hasHeadStart)(working, split);
   const [shown, other] = wins ? [own, theirs] : [theirs, own];
   const [loser, winner] = wins ? [others, node] : [node, others];

@@ -1,12 +1,20 @@
 /** Incidents: faults that belong together, with the outages that they caused. `muster status` and the alert both use these. */
 
 import { faultOf, fencingMessage, isProbe } from "../events/mod.ts";
-import { distinct, english, type Message, someOf } from "../messages/mod.ts";
+import { distinct, english, type Message, say, someOf } from "../messages/mod.ts";
 import type { Facts } from "./facts.ts";
 import { is } from "./line.ts";
 import type { Loss } from "./losses.ts";
 import { faultOutages, RELAPSE_MS } from "./outages.ts";
-import { type Cause, ofDoublings, ofFailure, ofLoss, ofPowerCut } from "./triggers.ts";
+import { watchdogResetsOf } from "./sbd.ts";
+import {
+  type Cause,
+  isOfAllNodes,
+  ofDoublings,
+  ofFailure,
+  ofLoss,
+  ofPowerCut,
+} from "./triggers.ts";
 import { doublingsOf } from "./twice.ts";
 import type { Absence, Incident } from "./types.ts";
 import { durationText } from "./words.ts";
@@ -77,15 +85,16 @@ function continues(earlier: Fault[], fault: Fault, { places }: Facts): boolean {
         each.message.code === message.code &&
         each.message.values["name"] === message.values["name"],
     );
-  if (loss.message.code === "already-down" && earlier[0]!.message.code === "power-cut") return true;
+  if (loss.message.code === "already-down" && isOfAllNodes(earlier[0]!)) return true;
   if (first !== undefined) return knownMs - first.knownMs <= TOGETHER_MS;
   return earlier.some(
     (each) => (isFenced(loss) && each.target === loss.node) || each.failure?.resource === loss.node,
   );
 }
 
+/** Or a reset by the watchdog, which mostly follows from one. */
 function isQuorumLoss({ message }: Fault): boolean {
-  return message.code === "no-quorum" || message.code === "no-vote";
+  return ["no-quorum", "no-vote", "node-reset", "all-reset"].includes(message.code);
 }
 
 function isFenced({ byFencing, message }: Loss): boolean {
@@ -107,6 +116,7 @@ function faultsOf(facts: Facts, sinceMs: number): Fault[] {
     .map((loss) => ({ ...known(ofLoss(loss, facts)), atMs: loss.silentMs }));
   const others = [
     ...facts.powerCuts.map(ofPowerCut),
+    ...untoldResets(facts),
     ...ofDoublings(doublingsOf(facts)),
     ...facts.operations.filter((each) => faultOf(each) !== null).map(ofFailure),
   ];
@@ -119,6 +129,22 @@ function faultsOf(facts: Facts, sinceMs: number): Fault[] {
         : { ...known({ atMs, message, remedy: [], isFault: true }), target: event.node };
     });
   return [...losses, ...outages, ...others.map(known), ...fencings];
+}
+
+/** A node's own records tell of its reset, but not of its loss. */
+function untoldResets({ lines, losses, powerCuts }: Facts): Cause[] {
+  return watchdogResetsOf(lines).flatMap(({ node, atMs, reason }) => {
+    const isTold =
+      losses.some(
+        (loss) => loss.node === node && loss.reset && Math.abs(loss.atMs - atMs) < RELAPSE_MS,
+      ) ||
+      powerCuts.some(({ resets }) =>
+        resets.some((each) => each.node === node && each.atMs === atMs),
+      );
+    return isTold
+      ? []
+      : { atMs, message: say("node-reset", { node, reason }), remedy: [], isFault: true };
+  });
 }
 
 function incidentOf(faults: Fault[]): Incident {

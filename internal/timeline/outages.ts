@@ -31,7 +31,7 @@ import { Prover } from "./proof.ts";
 import { rejoinedMs } from "./rejoining.ts";
 import { isRemoved, unfencedRemoval } from "./removals.ts";
 import { type Edit, hasGuest } from "./settings.ts";
-import { type Cause, ofFailure, ofLine, ofLoss } from "./triggers.ts";
+import { type Cause, isOfAllNodes, ofFailure, ofLine, ofLoss } from "./triggers.ts";
 import type { Absence, Outage } from "./types.ts";
 
 interface Episode {
@@ -213,7 +213,7 @@ function responseOf(episode: Episode, known: Step[], facts: Facts): Message[] {
   // After a power cut, everything waits for the fencing of the nodes that stay off.
   const nodes = [...gaps, ...(cause.failure ? [cause.failure] : [])].map(({ node }) => node);
   const ends = fencingsIn(episode, facts).filter(
-    ({ event }) => cause.message.code === "power-cut" || nodes.includes(event.node),
+    ({ event }) => isOfAllNodes(cause) || nodes.includes(event.node),
   );
   const fencings = ends.flatMap((line) => {
     const message = fencingMessage(line.event);

@@ -2,6 +2,7 @@
 
 import type { Line } from "./line.ts";
 import { instancesFound, is, type LineOf } from "./line.ts";
+import { type WatchdogReset, watchdogResetsOf } from "./sbd.ts";
 import { isOfEngine } from "./stored-times.ts";
 
 export interface PowerCut {
@@ -11,18 +12,23 @@ export interface PowerCut {
   knownMs: number;
   /** The starts of engines that ended it. */
   starts: Line[];
+  /** Of the nodes that their own watchdogs took down. */
+  resets: WatchdogReset[];
 }
 
 export function powerCutsOf(lines: Line[]): PowerCut[] {
   const ofEngines = lines.filter((line) => isOfEngine(line) && !line.ofRing);
+  const resets = watchdogResetsOf(lines);
   const found = [...Map.groupBy(ofEngines, ({ node }) => node).values()].flatMap((own) => [
-    ...seenBy(own),
+    ...seenBy(own, resets),
   ]);
   const cuts: PowerCut[] = [];
   for (const cut of found.sort((a, b) => a.atMs - b.atMs)) {
     const last = cuts.at(-1);
-    if (last !== undefined && cut.aliveMs < last.atMs) last.starts.push(...cut.starts);
-    else cuts.push(cut);
+    if (last !== undefined && cut.aliveMs < last.atMs) {
+      last.starts.push(...cut.starts);
+      last.resets.push(...cut.resets);
+    } else cuts.push(cut);
   }
   return cuts;
 }
@@ -31,7 +37,7 @@ export function powerCutsOf(lines: Line[]): PowerCut[] {
  * A node boots without having stopped in order, and the first partition with quorum that it joins
  * runs nothing and has no engine from before. `aliveMs`: its last event before the boot.
  */
-function* seenBy(own: Line[]): Iterable<PowerCut & { aliveMs: number }> {
+function* seenBy(own: Line[], all: WatchdogReset[]): Iterable<PowerCut & { aliveMs: number }> {
   let boot: { start: Line; aliveMs: number } | null = null;
   let snapshot: LineOf<"snapshot"> | null = null;
   let [hasStopped, quorumOf] = [false, Infinity];
@@ -50,11 +56,14 @@ function* seenBy(own: Line[]): Iterable<PowerCut & { aliveMs: number }> {
     if (snapshot.event.members.length < quorumOf && !is(line, "operation", "fencing-ended"))
       continue;
     const { start, aliveMs } = boot;
+    const resets = all.filter(
+      ({ node, bootMs }) => node === start.node && aliveMs < bootMs && bootMs <= start.atMs,
+    );
     if (
       instancesFound(own, own.indexOf(snapshot)).length === 0 &&
       snapshot.atMs - snapshot.event.oldestMs > aliveMs
     )
-      yield { atMs: start.atMs, knownMs: line.atMs, starts: [start], aliveMs };
+      yield { atMs: start.atMs, knownMs: line.atMs, starts: [start], resets, aliveMs };
     boot = null;
   }
 }

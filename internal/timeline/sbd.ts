@@ -27,3 +27,25 @@ export function sbdCause(
     ? say("reset-by-watchdog", { reason: last.event.reason })
     : null;
 }
+
+export interface WatchdogReset {
+  node: string;
+  /** When the feeding ended, and when the next watcher began. */
+  atMs: number;
+  bootMs: number;
+  reason: string;
+}
+
+/** A watcher has stopped feeding, and the next thing that its node tells of SBD is a new start. */
+export function watchdogResetsOf(lines: readonly Line[]): WatchdogReset[] {
+  const relevant = lines.filter(
+    (line) => line.event?.kind.startsWith("sbd-") || is(line, "engine-stopped"),
+  );
+  return [...Map.groupBy(relevant, ({ node }) => node)].flatMap(([node, own]) =>
+    own.flatMap((line, at) => {
+      const next = own[at + 1];
+      if (!is(line, "sbd-starving", "sbd-timed-out") || !is(next, "sbd-watching")) return [];
+      return { node, atMs: line.atMs, bootMs: next.atMs, reason: line.event.reason };
+    }),
+  );
+}

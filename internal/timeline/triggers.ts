@@ -63,7 +63,15 @@ export function ofFailure(failure: Operation): Cause {
   return { atMs: failure.atMs, message, remedy: [], isFault: true, failure };
 }
 
-export function ofPowerCut({ atMs, knownMs }: PowerCut): Cause {
+export function ofPowerCut({ atMs, knownMs, resets }: PowerCut): Cause {
+  const [reset] = resets;
+  if (reset !== undefined) {
+    const message = say("all-reset", {
+      nodes: resets.map(({ node }) => node).join(", "),
+      reason: reset.reason,
+    });
+    return { atMs: reset.atMs, knownMs, message, remedy: [say("check-quorum")], isFault: true };
+  }
   return {
     atMs,
     knownMs,
@@ -71,6 +79,10 @@ export function ofPowerCut({ atMs, knownMs }: PowerCut): Cause {
     remedy: [say("check-power-supply")],
     isFault: true,
   };
+}
+
+export function isOfAllNodes({ message }: Cause): boolean {
+  return message.code === "power-cut" || message.code === "all-reset";
 }
 
 function howToStart(node: string, remote: boolean): Message {

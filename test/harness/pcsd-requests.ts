@@ -23,6 +23,7 @@ export const validInputs: Record<string, object> = {
   "/remote/init_machine": {
     question: { names: [], watchdog: "/dev/watchdog", disks: [], agents: [] },
   },
+  "/remote/watchdog_report": { question: {} },
   "/remote/init_ports": { question: { own: [], peers: [], arbitrator: null } },
   "/remote/check_node": { question: { node: "node1", budgetMs: 1000 } },
   "/remote/set_sbd_config": { config: "SBD_STARTMODE=always\n" },

@@ -55,8 +55,8 @@ export const BUGS: readonly Bug[] = [
   {
     name: "waits-too-short",
     file: "node/watchdog/wait.ts",
-    from: "const endMs = expiredMs +",
-    to: "const endMs = expiredMs - 3_000 +",
+    from: "return fromMs +",
+    to: "return fromMs - 3_000 +",
     watchdogs: true,
     kinds: ["cut-off-with-a-bad-stop"],
     says: "counts as fenced, and runs",

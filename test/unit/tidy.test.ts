@@ -80,7 +80,7 @@ const allowed: Record<string, string[]> = {
   check: [...node, ...reading, "status"],
   pcs: [...node, ...reading, "status", "check", "secrets"],
   secrets: xml,
-  init: [...base, "corosync-conf", "fencer", "sbd", "secrets"],
+  init: [...base, "corosync-conf", "fencer", "qdevice", "sbd", "secrets"],
   changes: [...cib, "secrets"],
   "config-file": [...cib, "secrets", ...reading, "pcs", "status"],
   timeline: [...node, ...reading, "secrets"],

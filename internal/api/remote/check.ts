@@ -25,4 +25,5 @@ export const checkCommands: Record<string, Route> = {
   check_node: question("nodeReport", "full", ReportRequest),
   init_machine: question("initMachine", "full", MachineQuestion),
   init_ports: question("initPorts", "full", PortQuestion),
+  watchdog_report: question("watchdogReport", "full", z.object({})),
 };

@@ -122,6 +122,35 @@ const sbdDisable = new Route(form, {
   },
 });
 
+/** Lets the watchdog reset this machine. pcsd has to be back after the boot, to tell how long that took. */
+const watchdogTest = new Route(form, {
+  right: "full",
+  input: Nothing,
+  async handle(world) {
+    for (const unit of ["corosync", "pacemaker", "pacemaker_remote"])
+      if ((await unitState(world, unit)).running)
+        throw new Refusal("The cluster runs on this node: stop it before the watchdog is tested");
+    const config = Buffer.from(world.disk.read(configPath(world)) ?? []).toString();
+    if (/^SBD_SOFTDOG="?yes/m.test(config))
+      await world.run(["sh", "-c", "[ -e /dev/watchdog ] || modprobe softdog"]);
+    for (const argv of [
+      ["systemctl", "enable", "pcsd.service"],
+      [
+        "systemd-run",
+        "--collect",
+        "--unit=muster-watchdog-test",
+        "--nice=-20",
+        "sbd",
+        "test-watchdog",
+      ],
+    ]) {
+      const done = await world.run(argv);
+      if (done.code !== 0) throw new Refusal(done.stderr.trim());
+    }
+    return "The watchdog is being tested";
+  },
+});
+
 /** Gives stonith-watchdog-timeout, under both its names, a value or none. */
 function watchdogTimeoutRoute(value: string | null): Route {
   return new Route(form, {
@@ -155,6 +184,7 @@ export const sbdCommands: Record<string, Route> = {
   set_sbd_config: setSbdConfig,
   sbd_enable: sbdEnable,
   sbd_disable: sbdDisable,
+  watchdog_test: watchdogTest,
   remove_stonith_watchdog_timeout: watchdogTimeoutRoute(null),
   set_stonith_watchdog_timeout_to_zero: watchdogTimeoutRoute("0"),
 };

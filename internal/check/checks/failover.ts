@@ -158,7 +158,10 @@ function belongsTo({ services, working }: Cluster, id: string, node: string): bo
   );
 }
 
-function quorumAdvice({ members, conf }: Cluster, warnings: ForecastWarning[]): Partial<Found> {
+function quorumAdvice(
+  { members, conf, fencing }: Cluster,
+  warnings: ForecastWarning[],
+): Partial<Found> {
   if (!warnings.some(({ code, values }) => code === "quorum-lost" || values.quorate === false))
     return {};
   if (members.some(({ online }) => !online)) return { next: say("no-failover.bring-back") };
@@ -167,6 +170,6 @@ function quorumAdvice({ members, conf }: Cluster, warnings: ForecastWarning[]): 
       next: say("no-failover.correct-votes"),
     };
   return {
-    next: say("no-failover.add-vote"),
+    next: say(fencing.watchdog === null ? "no-failover.add-vote" : "no-failover.add-vote-or-disk"),
   };
 }

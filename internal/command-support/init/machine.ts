@@ -5,8 +5,14 @@ import { open } from "node:fs/promises";
 import { networkInterfaces } from "node:os";
 import { VERSION } from "../../base/mod.ts";
 import { Paths, underRoot, within } from "../../host/os/mod.ts";
-import { listWatchdogs } from "../../host/sbd/mod.ts";
-import type { MachineQuestion, MachineReport } from "../../init/mod.ts";
+import {
+  configuredWatchdogProof,
+  listWatchdogs,
+  watchdogFlaw,
+  watchdogHolder,
+  watchdogTestState,
+} from "../../host/sbd/mod.ts";
+import type { MachineQuestion, MachineReport, WatchdogReport } from "../../init/mod.ts";
 import { DEFAULT_WATCHDOG } from "../../sbd/mod.ts";
 import { agentStates, installed, ownConf, settingsOf } from "../check/mod.ts";
 
@@ -61,10 +67,16 @@ export async function machineReport({
       : null,
     hasStarted: runs !== null || existsSync(underRoot(Paths.cibFile)),
     watchdog: await watchdogState(watchdog),
+    watchdogHolder: watchdogHolder(watchdog),
+    watchdogFlaw: watchdogFlaw(watchdog),
     disks: await forEach(disks, diskState, "missing"),
     missingAgents: agents.filter((agent) => states[`stonith:${agent}`]?.problem),
     nowMs: Date.now(),
   };
+}
+
+export function watchdogReport(): WatchdogReport {
+  return { ...watchdogTestState(), proof: configuredWatchdogProof() };
 }
 
 async function watchdogState(path: string): Promise<MachineReport["watchdog"]> {

@@ -7,6 +7,7 @@ export { listWatchdogs, watchdogHolder } from "./watchdog-list.ts";
 export {
   configuredWatchdogProof,
   WatchdogTestRecord,
+  watchdogFlaw,
   watchdogProof,
   watchdogTestState,
 } from "./watchdog-test.ts";

@@ -47,14 +47,21 @@ export function watchdogTestState(): { isRunning: boolean; changedMs: number } {
   };
 }
 
-export function watchdogProof(path: string, askedMs: number): WatchdogProof | null {
+/** Without `askedMs`, a test with any timeout counts. */
+export function watchdogProof(path: string, askedMs?: number): WatchdogProof | null {
   const read = (): WatchdogTest =>
     WatchdogTest.parse(JSON.parse(readFileSync(recordFile(), "utf8")));
   const test = existsSync(runningFile()) ? null : orElse(read, null);
   const device = describe(path);
   // After a boot, softdog is not loaded before the cluster starts.
-  if (test !== null && !existsSync(underRoot(path))) device.identity = test.identity;
-  return proofOf(test, device, askedMs);
+  if (test?.identity === "Software Watchdog" && !existsSync(underRoot(path)))
+    device.identity = test.identity;
+  return proofOf(test, device, askedMs ?? test?.askedMs ?? 0);
+}
+
+export function watchdogFlaw(path: string): "failed" | "suspect" | null {
+  const proof = watchdogProof(path);
+  return typeof proof === "string" ? proof : null;
 }
 
 /** Of the device and the timeout that SBD's settings name. */

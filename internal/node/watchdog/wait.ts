@@ -6,6 +6,7 @@ import {
   proofIn,
   REPORT_VALID_MS,
   type WatchdogProof,
+  waitAfterLossMs,
 } from "../../sbd/mod.ts";
 import { recordedAttribute } from "../adapters/attributes.ts";
 import type { Parts } from "../parts.ts";
@@ -107,11 +108,9 @@ export class ResetWaits {
     const { leaseMs, proof } = this.termsOf(nodeId);
     const renewedMs = Math.max(atMs - (partedMs[nodeId] ?? mergedMs), this.#quorateSinceMs);
     // A reload may have lengthened the lease just before the loss.
-    const expiredMs = Math.max(renewedMs + Math.max(leaseMs ?? 0, lease.lengthMs), lostMs);
-    const isProven = typeof proof === "number";
-    const endMs = expiredMs + (isProven ? proof : options.watchdog!.timeoutMs) + REPORT_VALID_MS;
-    return isProven && leaseMs !== null
-      ? endMs
-      : Math.max(endMs, Math.max(lostMs, renewedMs) + fullMs);
+    const expiredMs = renewedMs + Math.max(leaseMs ?? 0, lease.lengthMs);
+    const fromMs = Math.max(lostMs, renewedMs);
+    const unproven = { watchdogMs: options.watchdog!.timeoutMs, fullMs };
+    return fromMs + waitAfterLossMs(expiredMs - fromMs, leaseMs === null ? null : proof, unproven);
   }
 }

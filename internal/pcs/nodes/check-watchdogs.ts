@@ -33,7 +33,7 @@ export async function checkSbdTimeouts(
   context.report.stopOnErrors();
 }
 
-/** Under SBD without disks, an even number of nodes gets a tie breaker. That needs a stopped cluster. */
+/** Under SBD without disks, an even number of nodes gets a tie breaker. That needs a stopped cluster, so one that runs with leases does without. */
 export async function keepSbdEffective(
   context: PcsContext,
   changed: ConfSection,
@@ -42,6 +42,13 @@ export async function keepSbdEffective(
   const disks = splitDevices((await localSbdConfig(context))["SBD_DEVICE"]);
   if (disks.length === 0 && lacksTieBreaker(changed)) {
     if (await runsSomewhere(context)) {
+      const nodes = nodesOf(changed).length;
+      if (nodes > 2 && (await knownProperties(context))?.properties.get("watchdog-lease")) {
+        context.report.warning(
+          `If the ${nodes} nodes are split into equal halves, neither has quorum, and all services stop. A quorum device prevents that`,
+        );
+        return checkSbdTimeouts(context, changed, forced);
+      }
       context.die(
         "SBD fencing is enabled in the cluster. To keep it effective, auto_tie_breaker quorum option " +
           "needs to be enabled. This can only be done when the cluster is stopped: stop the cluster, " +
@@ -50,6 +57,10 @@ export async function keepSbdEffective(
     }
     context.report.warning(TIE_BREAKER_WARNING);
     setQuorum(changed, new Map([["auto_tie_breaker", "1"]]));
+    if (nodesOf(changed).length === 2)
+      context.report.warning(
+        "Of two nodes, only the one with the lower id goes on alone: its loss stops all services. Add a quorum device or an SBD disk",
+      );
   }
   await checkSbdTimeouts(context, changed, forced);
 }

@@ -32,6 +32,7 @@ import { askAll, onAll, reachable, type Target, targets } from "./everywhere.ts"
 import { type NodeFile, parse, sendFiles } from "./files.ts";
 import { forgetNodes } from "./forget.ts";
 import { REMOTE_KEY, RING_KEY, readIfThere } from "./key-files.ts";
+import { refuseLoopback } from "./loopback.ts";
 import { allNamesIn } from "./members.ts";
 import { ReloadIncomplete } from "./reload-state.ts";
 import { checkNewSbdNode, setUpSbd } from "./sbd-member.ts";
@@ -99,6 +100,7 @@ export async function nodeAdd(
   const node = await targets(context, [name]);
   const others = await reachable(context, names, options.has("--skip-offline"));
   const [taken] = await checkHosts(context, node, options.force);
+  await refuseLoopback(context, node[0]!, addresses, options.force);
   const sbd = await checkNewSbdNode(context, node[0]!, given, options);
   if (taken === undefined || !(await isOfCluster(context, taken, conf))) {
     // The CIB of a former cluster, or a backup of it, would replace ours if it has the higher version.

@@ -1,7 +1,6 @@
 /** Logs in to all machines and looks at them. Nothing is stored, so a problem leaves nothing behind here. */
 import type { z } from "zod";
-import { skewOf } from "../../internal/base/mod.ts";
-import { machineReport } from "../../internal/command-support/init/mod.ts";
+import { skewOf } from "../../base/mod.ts";
 import {
   type Attempt,
   addressesOf,
@@ -15,9 +14,10 @@ import {
   type Stage,
   stageOf,
   type Wishes,
-} from "../../internal/init/mod.ts";
-import type { KnownHost, NodeAccess } from "../../internal/pcs/mod.ts";
-import { DEFAULT_WATCHDOG } from "../../internal/sbd/mod.ts";
+} from "../../init/mod.ts";
+import type { KnownHost, NodeAccess } from "../../pcs/mod.ts";
+import { DEFAULT_WATCHDOG } from "../../sbd/mod.ts";
+import { machineReport } from "../init/mod.ts";
 
 const LOGIN_MS = 15_000;
 

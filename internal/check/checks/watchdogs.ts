@@ -1,0 +1,130 @@
+/** Fencing by watchdog alone: whether it is proven, and whether it resets and waits no more than it must. */
+
+import { shell } from "../../base/mod.ts";
+import { propertiesAt } from "../../cib/mod.ts";
+import { fencesItself, SBD_DISK_COUNT } from "../../fencer/mod.ts";
+import { nameList, say } from "../../messages/mod.ts";
+import { neededSyncMs } from "../../qdevice/mod.ts";
+import {
+  LEASE_ATTRIBUTE,
+  PROOF_ATTRIBUTE,
+  proofIn,
+  resetWithinMs,
+  type WatchdogProof,
+} from "../../sbd/mod.ts";
+import type { Node } from "../../scheduler/mod.ts";
+import { type Cluster, namesOf } from "../cluster.ts";
+import { timersFor } from "../failures.ts";
+import type { Check } from "../types.ts";
+
+/** Only a node that runs tells of its watchdog. */
+function watched({ members, fencing, working }: Cluster): Node[] {
+  if (!working.config.haveWatchdog || !working.config.fencingEnabled) return [];
+  return members.filter(
+    ({ online, name, attributes }) =>
+      online && fencesItself(fencing.watchdog, name) && !attributes.has(SBD_DISK_COUNT),
+  );
+}
+
+function proofOf({ attributes }: Node): WatchdogProof | null {
+  return proofIn(attributes.get(PROOF_ATTRIBUTE));
+}
+
+const proveCommand = (node: string): string => shell`muster drill --fence ${node} --prove-watchdog`;
+
+export const WATCHDOG_CHECKS: readonly Check<Cluster>[] = [
+  {
+    id: "watchdog-does-not-fire",
+    title: "a watchdog that has failed its test, or is of a kind that resets nothing",
+    severity: "critical",
+    effect: say("watchdog-does-not-fire.effect"),
+    next: say("watchdog-does-not-fire.next"),
+    *find(cluster) {
+      for (const each of watched(cluster)) {
+        const [node, proof] = [each.name, proofOf(each)];
+        if (typeof proof === "string")
+          yield {
+            subject: node,
+            nodes: [node],
+            text: say(`watchdog-does-not-fire.${proof}`, { node }),
+            fix: proveCommand(node),
+          };
+      }
+    },
+  },
+  {
+    id: "watchdog-wait-short",
+    title: "a stonith-watchdog-timeout that does not cover a watchdog's measured time",
+    severity: "warning",
+    effect: say("watchdog-wait-short.effect"),
+    next: say("watchdog-wait-short.next"),
+    *find(cluster) {
+      const { working } = cluster;
+      const slowestMs = Math.max(0, ...watched(cluster).map((node) => Number(proofOf(node)) || 0));
+      const timers = timersFor(cluster);
+      const givenMs = propertiesAt(working.cib, working.now).get("stonith-watchdog-timeout");
+      const waitMs = Math.max(
+        givenMs < 0 ? 2 * timers.watchdogMs : givenMs,
+        resetWithinMs(timers.watchdogMs, timers),
+      );
+      const seconds = Math.round(slowestMs / 1000);
+      const neededMs = resetWithinMs(1000 * seconds, timers);
+      if (waitMs >= Math.min(neededMs, 2000 * seconds)) return;
+      yield {
+        text: say("watchdog-wait-short.text", { seconds }),
+        command: ["property", "set", `stonith-watchdog-timeout=${Math.ceil(neededMs / 1000)}`],
+      };
+    },
+  },
+  {
+    id: "watchdog-unproven",
+    title: "a watchdog that has never been seen to reset its machine",
+    severity: "notice",
+    effect: say("watchdog-unproven.effect"),
+    next: say("watchdog-unproven.next"),
+    *find(cluster) {
+      const nodes = namesOf(watched(cluster).filter((node) => proofOf(node) === null));
+      if (nodes.length > 0)
+        yield {
+          nodes,
+          text: say("watchdog-unproven.text", { nodes: nameList(nodes) }),
+          fix: proveCommand(nodes[0]!),
+        };
+    },
+  },
+  {
+    id: "watchdog-without-lease",
+    title: "watchdogs that also reset idle nodes when quorum is lost",
+    severity: "notice",
+    effect: say("watchdog-without-lease.effect"),
+    next: say("watchdog-without-lease.next"),
+    *find(cluster) {
+      const { cib, now } = cluster.working;
+      if (watched(cluster).every(({ attributes }) => attributes.has(LEASE_ATTRIBUTE))) return;
+      yield {
+        text: say("watchdog-without-lease.text"),
+        ...(propertiesAt(cib, now).get("watchdog-lease")
+          ? { next: say("watchdog-without-lease.no-effect") }
+          : { command: ["property", "set", "watchdog-lease=true"] }),
+      };
+    },
+  },
+  {
+    id: "watchdog-waits-for-arbitrator",
+    title: "a quorum device whose long sync_timeout delays every fencing by watchdog",
+    severity: "notice",
+    effect: say("watchdog-waits-for-arbitrator.effect"),
+    next: say("watchdog-waits-for-arbitrator.next"),
+    *find(cluster) {
+      const { consensusMs, deviceSyncMs } = timersFor(cluster);
+      const neededMs = neededSyncMs(consensusMs);
+      if (watched(cluster).length === 0 || deviceSyncMs <= 2 * neededMs) return;
+      yield {
+        text: say("watchdog-waits-for-arbitrator.text", {
+          seconds: Math.round(deviceSyncMs / 1000),
+        }),
+        command: ["quorum", "device", "update", `sync_timeout=${neededMs}`],
+      };
+    },
+  },
+];
