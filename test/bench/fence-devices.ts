@@ -22,7 +22,7 @@ function boards(...words: string[]): string {
 const holds = (node: string): boolean =>
   peek(node, "net/fib_trie")?.includes(`-- ${VIP}\n`) === true;
 
-function startWithAddress(devices: string): void {
+export function startWithAddress(devices: string): void {
   lab("reboots", "off");
   must(
     "node1",
@@ -33,7 +33,7 @@ function startWithAddress(devices: string): void {
 }
 
 /** The median outage in seconds. `victim` has the address when `strike` hits it, and is repaired afterwards. */
-async function outage(
+export async function outage(
   nodes: string[],
   victim: string,
   strike: () => unknown,

@@ -2,10 +2,11 @@
  * `npm run bench`: the figures of measurements.md, with the originals beside muster in one run. It
  * needs root and an otherwise idle machine, and builds a package unless LAB_DEB names one.
  *
- *   npm run bench [-- ipmi sbd failover recover dummies100 commands idle ring]
+ *   npm run bench [-- ipmi sbd watchdog failover recover dummies100 commands idle ring]
  *
  * RUNS sets how often each measurement is repeated; the table has the medians.
  */
+import { watchdogOutage } from "./watchdogs.ts";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
@@ -14,7 +15,7 @@ import { ipmiOutages, sbdOutages } from "./fence-devices.ts";
 import { median as medianOf } from "./median.ts";
 
 const CLUSTER_PARTS = ["failover", "recover", "dummies100", "commands", "idle"];
-const PARTS = ["ipmi", "sbd", ...CLUSTER_PARTS, "ring"];
+const PARTS = ["ipmi", "sbd", "watchdog", ...CLUSTER_PARTS, "ring"];
 /** How much longer the loss of the first node of an SBD pair may take than that of the second. */
 const SBD_HEAD_START_S = 10;
 const RING_SIZES = [64, 1024, 8192];
@@ -125,6 +126,11 @@ async function sbdLine(): Promise<string> {
   );
 }
 
+async function watchdogLine(title: string, nodes: 2 | 3, aimS: number): Promise<string> {
+  const [ours, theirs] = [await watchdogOutage("local", nodes), await watchdogOutage("reference", nodes)];
+  return tableLine(`watchdog of 10 s, ${title}: node off`, "s", Number((aimS / theirs).toFixed(2)), ours, theirs);
+}
+
 function ringLines(): string[] {
   delete process.env["LAB_DEB"];
   const env = { ...process.env, LAB, SIZES: RING_SIZES.join() };
@@ -153,6 +159,7 @@ process.env["LAB_DEB"] ??= quickPackage();
 console.log(`Load at the start: ${loadavg()[0]!.toFixed(2)}\n`);
 const lines = parts.includes("ipmi") ? await ipmiLines() : [];
 if (parts.includes("sbd")) lines.push(await sbdLine());
+if (parts.includes("watchdog")) lines.push(await watchdogLine("three nodes", 3, 20), await watchdogLine("pair with arbitrator", 2, 25));
 lines.push(...clusterLines(parts.filter((part) => CLUSTER_PARTS.includes(part))));
 if (parts.includes("ring")) lines.push(...ringLines());
 console.log(

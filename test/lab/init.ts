@@ -41,7 +41,7 @@ async function survives(fault: "kill" | "cut"): Promise<void> {
   );
   const { findings } = JSON.parse(on("node1", "muster check --json --timeout 60").out);
   const kinds = findings.map(({ kind }: { kind: string }) => kind).sort();
-  ensure(`${kinds}` === "no-alert,one-link", `the findings are ${kinds}`);
+  ensure(`${kinds}` === "no-alert,one-link,watchdog-unproven", `the findings are ${kinds}`);
   must("node1", "systemctl is-active haproxy");
   const probe = await Probe.start(VIP);
   lab(fault, "node1");
@@ -52,7 +52,8 @@ async function survives(fault: "kill" | "cut"): Promise<void> {
     1000,
   );
   console.log(`outage: ${(await probe.end()).toFixed(1)} s`);
-  ensure(fault === "kill" || resets().join().includes("node1"), "node1 was not reset");
+  ensure(fault === "kill" || !on("node1", "systemctl is-active haproxy").ok, "node1 still serves");
+  ensure(fault === "kill" || resets().length === 0, "node1 was reset, although it had stopped its service");
 }
 
 async function threeNodes(): Promise<void> {

@@ -4,6 +4,7 @@
  * it also uses muster's disks, and muster takes it over.
  * Usage: bun test/lab/sbd.ts STACK [CHECK …]
  */
+import { ORIGINAL_IN_A_CONTAINER, ORIGINAL_OPTIONS, PCSD_LATER } from "./sbd/original.ts";
 import { appendFileSync } from "node:fs";
 import { type Check, type Cluster, ensure, runChecks } from "./checks.ts";
 import { lab, must, on, Probe, seenTwice, until, witness } from "./machines.ts";
@@ -15,24 +16,6 @@ const NODES = ["node1", "node2"];
 const LIMIT_S = 150;
 /** Longer than a node without disks lives: 4 s until they count as lost, and the watchdog's 5 s. */
 const OBSERVE_MS = 14_000;
-
-/**
- * The original only ends where it would reset the machine (-Z -Z), and leaves the FIFO's timeout
- * alone (-T). In that mode a mere warning of latency would end it too (-5 0).
- */
-const ORIGINAL_OPTIONS = "-T -Z -Z -5 0 ";
-/** When it ends in the place of a reset, its unit has the lab cut the power. */
-const ORIGINAL_IN_A_CONTAINER = `
-sed -i 's/^SBD_OPTS="/&${ORIGINAL_OPTIONS}/; $ a SBD_MOVE_TO_ROOT_CGROUP=no' /etc/default/sbd
-mkdir -p /etc/systemd/system/sbd.service.d
-cat >/etc/systemd/system/sbd.service.d/lab.conf <<'END'
-[Service]
-ExecStopPost=/bin/sh -c 'journalctl --sync; if journalctl -b -t sbd | grep -q "instead of panicking"; then echo reset >${WATCHDOG}; fi'
-END
-systemctl daemon-reload`;
-
-/** On a busy host, the original's pcsd takes longer to start than the lab allows for a boot. */
-const PCSD_LATER = "systemctl -q disable pcsd pcsd-ruby || true";
 
 let disksInUse = 0;
 

@@ -1,6 +1,7 @@
 /**
  * The fencing that `muster init` sets up by default, on three emulated machines without a watchdog card, so with the
  * kernel's softdog. Each fault strikes the node that runs the service, which must be reset before another starts it.
+ * `proof` tests the built-in watchdogs of two machine types instead, of which one resets nothing.
  * Usage: LAB_DEB=PACKAGE.deb KERNEL_DEB=linux-image-VERSION-amd64.deb bun test/lab/softdog.ts [FAULT …]
  * Emulated machines are too slow for the time limits of `muster init`, which init.ts runs in containers.
  * So the image has its settings, with longer timeouts.
@@ -8,7 +9,7 @@
 import { choose, ensure } from "./checks.ts";
 import { serves, WITH_BEACON } from "./emulated/beacon.ts";
 import { emulateMachines, LIMIT_S, LOG, type Machine } from "./emulated/machines.ts";
-import { unusable } from "./machines.ts";
+import { until, unusable } from "./machines.ts";
 
 /** Emulated, the engine needs up to a minute for its start. */
 const WATCHDOG_S = 80;
@@ -18,8 +19,9 @@ ${WITH_BEACON}
 printf '%s\\n' SBD_SOFTDOG=yes SBD_WATCHDOG_DEV=/dev/watchdog SBD_WATCHDOG_TIMEOUT=${WATCHDOG_S} >/etc/default/sbd
 systemctl -q enable sbd
 pcs="pcs -f /var/lib/pacemaker/cib/cib.xml"
-# Without quorum a node leaves the service running, so that only its reset ends it.
-$pcs property set --force stonith-watchdog-timeout=${2 * WATCHDOG_S} no-quorum-policy=freeze load-threshold=0%
+# The service's stop hangs, so that only a reset ends it.
+echo 'ExecStop=/opt/busybox sleep 3600' >>/etc/systemd/system/beacon.service
+$pcs property set --force stonith-watchdog-timeout=${2 * WATCHDOG_S} watchdog-lease=true load-threshold=0%
 $pcs resource defaults update resource-stickiness=100
 $pcs resource op defaults update timeout=120
 $pcs resource create beacon systemd:beacon --force
@@ -35,6 +37,12 @@ interface Fault {
 }
 
 const FAULTS: Fault[] = [
+  {
+    name: "cut-with-hung-stop",
+    // The watcher stands still only once it has stopped feeding for that reason.
+    before: `setsid -f sh -c 'tail -f /var/log/pacemaker/pacemaker.log | { grep -qm1 "does not feed.*beacon has not stopped"; kill -STOP $(cat /run/sbd.pid); }' >/dev/null 2>&1`,
+    bySoftdog: true,
+  },
   { name: "cut-with-hung-watcher", before: "kill -STOP $(cat /run/sbd.pid)", bySoftdog: true },
   { name: "cut" },
 ];
@@ -82,14 +90,38 @@ async function tryFault({ before, bySoftdog }: Fault, machines: Machine[]): Prom
   return `${name} reset by ${fired ? "softdog" : "its watcher"} after ${after(offMs)}, the service on ${heir.name} after ${after(takenMs)}`;
 }
 
-const faults = choose(FAULTS, process.argv.slice(2));
+/** What the machine knows of its watchdog before a test of 10 s, and after it. */
+async function proofsOn(machine: Machine, type: string): Promise<unknown[]> {
+  const timeout = "SBD_WATCHDOG_TIMEOUT=10";
+  const proof = async (): Promise<unknown> => JSON.parse(await machine.must(`echo {} | ${timeout} muster look watchdogReport`)).proof;
+  machine.type = type;
+  await machine.boot();
+  const before = await proof();
+  await machine.run(`${timeout} sbd test-watchdog`);
+  if (machine.offMs !== null) await machine.boot();
+  return [before, await proof()];
+}
+
+async function tryProof(machines: Machine[]): Promise<string> {
+  for (const machine of machines) machine.powerOff();
+  await until("all machines are off", () => machines.every(({ offMs }) => offMs !== null), LIMIT_S);
+  const [older, newer] = await Promise.all([proofsOn(machines[0]!, "pc-q35-7.2"), proofsOn(machines[1]!, "q35")]);
+  const seen = `pc-q35-7.2 was ${older.join(", then ")}; the newest q35 was ${newer[0]}, then ${newer[1]} ms`;
+  ensure(older.join() === "suspect,failed" && newer[0] === null && typeof newer[1] === "number", seen);
+  return seen;
+}
+
+const PROOF = { name: "proof" };
+const chosen = choose([...FAULTS, PROOF], process.argv.slice(2));
+const faults = chosen.filter((each) => each !== PROOF);
 if (unusable() !== null) console.log(`SKIPPED: ${unusable()}`);
 else {
-  const machines = await emulateMachines(3, { setup: SETUP, watchdogCard: false });
+  const machines = await emulateMachines(3, { setup: SETUP, watchdogCard: false, modules: ["lpc_ich", "iTCO_wdt"] });
   try {
-    await Promise.all(machines.map(join));
+    if (faults.length > 0) await Promise.all(machines.map(join));
     for (const fault of faults)
       console.log(`ok      ${fault.name}: ${await tryFault(fault, machines)}`);
+    if (chosen.includes(PROOF)) console.log(`ok      proof: ${await tryProof(machines)}`);
   } catch (error) {
     console.log(`FAILED  ${(error as Error).message}\n        log: ${LOG}`);
     process.exitCode = 1;

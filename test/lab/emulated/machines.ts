@@ -36,6 +36,8 @@ export class Machine {
   readonly console: { atMs: number; text: string }[] = [];
   /** When the machine was reset or lost power; null while it runs. A reset leaves it off. */
   offMs: number | null = 0;
+  /** QEMU's machine type for the next boot. */
+  type = "pc";
   readonly #id: number;
   readonly #site: Site;
   #qemu: Bun.Subprocess | null = null;
@@ -55,7 +57,7 @@ export class Machine {
        -device virtio-net-pci,netdev=${network},romfile=,mac=02:00:00:00:0${at}:0${this.#id}`;
     const words = `${libraries}/ld-linux-x86-64.so.2 --library-path ${libraries}
       ${emulator}/usr/bin/qemu-system-x86_64 -L ${emulator}/usr/share/qemu -L ${emulator}/usr/share/seabios
-      -accel tcg -cpu Westmere -m 1500 -nodefaults -display none -no-reboot -serial stdio -kernel vmlinuz -initrd initrd
+      -machine ${this.type} -accel tcg -cpu Westmere -m 1500 -nodefaults -display none -no-reboot -serial stdio -kernel vmlinuz -initrd initrd
       -drive file=${this.name}.disk,format=raw,if=none,id=root,cache=unsafe -device virtio-blk-pci,drive=root
       -drive file=${ownDisks ? this.name : "shared"}.data,format=raw,if=none,id=data,cache=unsafe,file.locking=off
       -device virtio-blk-pci,drive=data,share-rw=on ${NETWORKS.map(card).join(" ")}${watchdogCard ? " -device i6300esb" : ""}`;

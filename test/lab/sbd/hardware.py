@@ -9,9 +9,11 @@ file that passes requests on to the shared image as FOLDER/NODE.diskN.state says
 the seconds that a request takes, or nothing.
 
 FOLDER/NODE.watchdog is a FIFO that acts as a watchdog, and cuts the node's power through the lab.
+Without disks, its timeout is that of the node's /etc/default/sbd. While FOLDER/boots exists, a node boots after its reset,
+and while FOLDER/NODE.paused does, its watchdog stands still.
 FOLDER/resets gets a line for each reset.
 """
-import ctypes, errno, os, select, stat, struct, subprocess, sys, threading, time
+import ctypes, errno, os, re, select, stat, struct, subprocess, sys, threading, time
 
 LAB, FOLDER, NODES, DISKS = sys.argv[1], sys.argv[2], int(sys.argv[3]), int(sys.argv[4])
 SIZE = 1 << 20
@@ -88,14 +90,25 @@ def attach(node, number):
     libc.umount2(mounted, 2)
 
 
+def timeout(node):
+    try:
+        with open(f"{FOLDER}/../{node}/root/etc/default/sbd") as file:
+            settings = dict(re.findall(r'^(\w+)="?([^"\n]*)', file.read(), re.M))
+        return WATCHDOG_S if settings.get("SBD_DEVICE") else int(settings["SBD_WATCHDOG_TIMEOUT"])
+    except (OSError, KeyError):
+        return WATCHDOG_S
+
+
 def watchdog(node):
     os.mkfifo(f"{FOLDER}/{node}.watchdog")
     fifo, armed = os.open(f"{FOLDER}/{node}.watchdog", os.O_RDWR), False
     while True:
-        fed = select.select([fifo], [], [], WATCHDOG_S if armed else None)[0]
+        fed = select.select([fifo], [], [], timeout(node) if armed else None)[0]
         said = os.read(fifo, 4096) if fed else b""
         if fed and b"reset" not in said:
             armed = not said.endswith(b"V")
+            continue
+        if os.path.exists(f"{FOLDER}/{node}.paused"):
             continue
         if os.fstat(fifo).st_nlink == 0:  # Its lab is gone, and the next one has the same names.
             return
@@ -110,6 +123,8 @@ def watchdog(node):
         while select.select([fifo], [], [], 0)[0]:
             os.read(fifo, 4096)
         armed = False
+        if os.path.exists(f"{FOLDER}/boots"):
+            subprocess.call(["nice", "-n", "15", LAB, "boot", node], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL)
 
 
 # Hardware is not slowed down by the load on its machines.

@@ -1,5 +1,5 @@
 /** Shared disks and watchdogs for the lab's nodes; `hardware.py` makes them. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ensure } from "../checks.ts";
 import { LAB, LAB_DIR, must } from "../machines.ts";
@@ -47,4 +47,10 @@ export function setDisks(
 /** The nodes that their watchdogs have reset, in order. */
 export function resets(): string[] {
   return readFileSync(join(FOLDER, "resets"), "utf8").match(/^\S+/gm) ?? [];
+}
+
+/** Turns one of the switches on or off that the head of hardware.py names. */
+export function setSwitch(name: "boots" | `${string}.paused`, isOn: boolean): void {
+  if (isOn) writeFileSync(join(FOLDER, name), "");
+  else rmSync(join(FOLDER, name));
 }

@@ -1,0 +1,43 @@
+/** The outage when a node of `muster init`'s clusters loses power, and that of the originals with sbd and the same watchdog. For table.ts. */
+import { lab, must } from "../lab/machines.ts";
+import { withPackages } from "../lab/more-packages.ts";
+import { addHardware, removeHardware, WATCHDOG } from "../lab/sbd/hardware.ts";
+import { ORIGINAL_IN_A_CONTAINER } from "../lab/sbd/original.ts";
+import { initProven } from "../lab/sbd/proven.ts";
+import { makeMachines } from "../lab/services.ts";
+import { outage, startWithAddress } from "./fence-devices.ts";
+
+/** The original's sbd wants the quorum device to decide within the watchdog's timeout. */
+const ORIGINAL_DEVICE = "timeout=4000 sync_timeout=8000 model net algorithm=ffsplit host=node3";
+
+function setUpOriginals(nodes: string[]): void {
+  must("node1", `pcs cluster setup test ${nodes.join(" ")}`);
+  if (nodes.length === 2) {
+    must("node3", "pcs qdevice destroy net; pcs qdevice setup model net --start");
+    must("node1", `pcs quorum device add ${ORIGINAL_DEVICE}`);
+  }
+  must("node1", `pcs stonith sbd enable SBD_WATCHDOG_TIMEOUT=10 watchdog=${WATCHDOG} --no-watchdog-validation`);
+  for (const node of nodes) must(node, ORIGINAL_IN_A_CONTAINER);
+}
+
+/** In seconds. The third machine is the arbitrator of a pair. */
+export async function watchdogOutage(stack: "local" | "reference", count: 2 | 3): Promise<number> {
+  const deb = process.env["LAB_DEB"];
+  if (stack === "reference") {
+    delete process.env["LAB_DEB"];
+    withPackages("sbd", "corosync-qnetd");
+  }
+  try {
+    const nodes = (await makeMachines(stack, 3)).slice(0, count);
+    await addHardware(nodes);
+    if (stack === "reference") setUpOriginals(nodes);
+    else await initProven(count === 2 ? "node1 node2 --arbitrator node3" : nodes.join(" "));
+    startWithAddress(stack === "reference" ? "pcs property set stonith-watchdog-timeout=20" : "");
+    return await outage(nodes, "node1", () => lab("kill", "node1"));
+  } finally {
+    process.env["LAB_DEB"] = deb;
+    delete process.env["LAB_SETUP"];
+    removeHardware();
+    lab("down");
+  }
+}
