@@ -51,6 +51,7 @@ See 'muster help config-file'.
 ${SHARED_USAGE}  --yes                do not ask
   --wait[=SECONDS]     wait until the cluster is idle, and fail if an enabled resource of FILE is down
   --lift-ban ID,...    agree to lift these bans of a promoted role, which may guard data
+  --drop-fencing       agree that nodes lose their fencing
   --if-version VERSION apply only if the configuration still has the version that a plan showed
 
 Exit code: 0 applied or nothing to do, 1 error or not confirmed, 3 the configuration has changed
@@ -77,6 +78,7 @@ const APPLY_OPTIONS = {
   ...DIFF_OPTIONS,
   yes: { type: "boolean" },
   "lift-ban": { type: "string" },
+  "drop-fencing": { type: "boolean" },
   wait: { type: "string" },
   "if-version": { type: "string" },
 } as const;
@@ -121,6 +123,7 @@ export async function main(argv: string[], name: string): Promise<number> {
     json,
     waitS,
     liftBans: args["lift-ban"]?.split(",") ?? [],
+    dropFencing: args["drop-fencing"] === true,
     version: args["if-version"],
   });
 }
@@ -183,7 +186,7 @@ async function apply(env: PcsEnvironment, planned: Planned, request: Request): P
   const hasChanges = plan.changes.length > 0;
   const refusal = hasChanges ? whyNot(env, plan, request) : null;
   if (refusal !== null) return report(plan, { applied: false, failure: refusal }, request);
-  const options = { ...request, liftBans: agreedBans(env, plan, request) };
+  const options = { ...request, ...consents(env, plan, request) };
   return withClock(async (clock) =>
     report(plan, await applyPlan(env, planned, options, clock), request),
   );
@@ -217,15 +220,19 @@ function whyNot(env: PcsEnvironment, plan: Plan, { yes, json, version }: Request
   return { kind: "failed", cause: "Not confirmed, so nothing was changed.", next };
 }
 
-/** Each ban that may guard data gets a question of its own, which `--yes` does not answer. */
-function agreedBans(env: PcsEnvironment, plan: Plan, { yes, json, liftBans }: Request): string[] {
-  const asked = yes || json || plan.refusal !== null ? [] : bansWithoutConsent(plan, liftBans);
-  const agreed = asked.filter((id) =>
+/** Each ban that may guard data, and a loss of fencing, gets a question of its own, which `--yes` does not answer. */
+function consents(env: PcsEnvironment, plan: Plan, request: Request): Partial<ApplyOptions> {
+  if (request.yes || request.json || plan.refusal !== null) return {};
+  const agreed = bansWithoutConsent(plan, request.liftBans).filter((id) =>
     isYes(
       env.ask(`Do the nodes that '${id}' bans have the newest data? Type 'yes' to lift the ban: `),
     ),
   );
-  return [...liftBans, ...agreed];
+  const question = `Leave ${plan.unfenced.join(", ")} without fencing? Type 'yes' to remove it: `;
+  return {
+    liftBans: [...request.liftBans, ...agreed],
+    dropFencing: request.dropFencing || (plan.unfenced.length > 0 && isYes(env.ask(question))),
+  };
 }
 
 function isYes(answer: string | null): boolean {

@@ -58,7 +58,7 @@ export async function applyFile(call: Questions["apply"][0]): Promise<Questions[
   if (plan.changes.length > 0 && (call.ifVersion ?? plan.version) !== plan.version)
     throw problemOf(OUTDATED);
   const { applied, failure } = await withClock((clock) =>
-    applyPlan(env, planned.value, { waitS: call.wait ?? null, liftBans: call.liftBans }, clock),
+    applyPlan(env, planned.value, { ...call, waitS: call.wait ?? null }, clock),
   );
   if (failure !== null) throw problemOf(failure);
   const unsaved = takeUnsaved();

@@ -60,10 +60,13 @@ export function fillExample(
       document.createNode({ ip, ...(length && { cidr_netmask: Number(length) }) }, { flow: true }),
     );
   }
+  const scope =
+    "# With --prune, this file leaves fencing, alerts, rights and the cluster's settings alone.\nscope: services\n\n";
   return ok(
     document
       .toString({ lineWidth: 0, flowCollectionPadding: false })
-      .replace(/^(resources:\n)\s*\n/m, "$1"),
+      .replace(/^(resources:\n)\s*\n/m, "$1")
+      .replace(/^(?=\w)/m, scope),
   );
 }
 

@@ -2,6 +2,7 @@ export { acknowledgementPair, acknowledgements } from "./acknowledged.ts";
 export type * from "./configuration.ts";
 export { Change, changeBetween } from "./events.ts";
 export { factsOf, noFacts } from "./facts.ts";
+export { fenceTargets } from "./fence-targets.ts";
 export { aboutOf, finding, findingId, gravestFirst, messagesOf, sentencesOf } from "./finding.ts";
 export { brokenLinks, judge } from "./findings.ts";
 export { healthLostSince } from "./health.ts";

@@ -159,6 +159,10 @@ export const ApplyRequest = z.strictObject({
   files: z.record(z.string(), z.string()).default({}).describe("The text of each {file: PATH}"),
   prune: z.boolean().default(false).describe("Delete what the file lacks"),
   liftBans: texts.default([]).describe("Agree to lift these bans: see `needsConsent` in the plan"),
+  dropFencing: z
+    .boolean()
+    .default(false)
+    .describe("Agree that the plan's `unfenced` nodes lose their fencing"),
   force: z.boolean().default(false),
   agentValidation: z.boolean().default(false),
   dryRun: z.boolean().default(false).describe("Change nothing, and answer with the plan"),
@@ -187,6 +191,7 @@ export const Applied = z
       z.object({ line: z.number().nullable(), key: z.string(), message: z.string() }),
     ),
     stopsFirst: texts.describe("Resources that are stopped before they are deleted"),
+    unfenced: texts.describe("Nodes that lose their fencing, which needs `dropFencing`"),
     liftedBans: z.array(
       z.object({
         id: z.string(),

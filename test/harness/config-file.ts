@@ -40,6 +40,7 @@ export const NO_CLOCK = { nowMs: () => 0, pause: async () => {}, isInterrupted: 
 export interface Choices {
   prune?: boolean;
   force?: boolean;
+  dropFencing?: boolean;
   liftBans?: string[];
   variables?: Record<string, string>;
   files?: Record<string, string>;
@@ -126,6 +127,7 @@ export class MemoryCluster {
       planned,
       {
         ...NO_WAIT,
+        dropFencing: choices.dropFencing === true,
         liftBans: choices.liftBans ?? [],
       },
       NO_CLOCK,

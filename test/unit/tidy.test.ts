@@ -82,7 +82,7 @@ const allowed: Record<string, string[]> = {
   secrets: xml,
   init: [...base, "corosync-conf", "fencer", "sbd", "secrets"],
   changes: [...cib, "secrets"],
-  "config-file": [...cib, "secrets", ...reading, "pcs", "status"],
+  "config-file": [...cib, "scheduler", "secrets", ...reading, "pcs", "status"],
   timeline: [...node, ...reading, "secrets"],
   alert: [...node, ...reading, "status", "timeline"],
   host: node,

@@ -53,7 +53,10 @@ class Merger {
 
   add(file: NamedFile): void {
     this.#own(file.data, file.name);
-    this.#merge(this.#data, file.data, [], file);
+    const { scope = "cluster", ...sections } = file.data;
+    // If one file describes the whole cluster, so do all of them together.
+    if (this.#data["scope"] !== "cluster") this.#data["scope"] = scope;
+    this.#merge(this.#data, sections, [], file);
   }
 
   result(): Merged {

@@ -291,6 +291,9 @@ const Permission = entry({
 const Account = entry({ name: Text, roles: z.array(Text) }).partial();
 
 export const ConfigFile = entry({
+  scope: oneOf("cluster", "services").describe(
+    "With 'services', --prune deletes only services, with their constraints, tags and templates",
+  ),
   properties: Settings.describe("Cluster properties: see 'pcs property describe'"),
   "resource-defaults": settings("ResourceDefaults", { resource: true }),
   "operation-defaults": settings("OperationDefaults", {

@@ -38,7 +38,7 @@ export function named(tag: string, fields: Fields, isWhole = false): Field {
           applyFields(fields, existing, entry, isWhole ? inner.whole() : inner);
         }
       }
-      for (const [id, element] of left) place.below(id).lacking(() => element.remove());
+      for (const [id, element] of left) place.below(id).lacking(() => element.remove(), element.id);
     },
   };
 }
@@ -95,7 +95,7 @@ function applyList(listing: Listing, parent: Element, wanted: Mapping[], place: 
   }
   for (const [element, entry] of left) {
     if (place.draft.withState || stateOrigin(element) === null)
-      place.item(null, name(entry)).lacking(() => element.remove());
+      place.item(null, name(entry)).lacking(() => element.remove(), element.id);
   }
 }
 

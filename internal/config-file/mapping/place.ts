@@ -25,6 +25,8 @@ export interface ChangedSetting {
 /** What all places of one apply share. */
 export interface Draft {
   readonly prune: boolean;
+  /** For a file that describes services only: the ids in its sections that are not those of services. */
+  readonly equipment: ReadonlySet<string> | null;
   /** For comparing two CIBs: state counts like any other part of the configuration. */
   readonly withState: boolean;
   readonly changes: Change[];
@@ -63,6 +65,8 @@ interface Position {
   /** Inside an entry that counts as one value: what the file lacks goes without `--prune`. */
   isWhole: boolean;
 }
+
+const SERVICE_SECTIONS: Path = ["resources", "templates", "constraints", "tags"];
 
 const TOP: Position = { path: [], key: "", entry: {}, isNew: false, isWhole: false };
 
@@ -139,8 +143,12 @@ export class Place {
     };
   }
 
-  /** The cluster has something here and the file does not. */
-  lacking(remove: () => void): void {
+  /** The cluster has something here and the file does not. What is outside the file's scope is not missing from it. */
+  lacking(remove: () => void, id = ""): void {
+    const [{ equipment }, [section = "resources"]] = [this.draft, this.at.path];
+    const isOutside =
+      equipment !== null && (equipment.has(id) || !SERVICE_SECTIONS.includes(section));
+    if (isOutside && !this.at.isWhole) return;
     if (this.at.isWhole || this.draft.prune) {
       remove();
       this.record("remove");

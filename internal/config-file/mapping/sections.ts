@@ -162,7 +162,7 @@ const tags: Field = {
       place.below(id).origin(tag);
       tagMembers.apply(tag, names, place.below(id));
     }
-    for (const [id, tag] of left) place.below(id).lacking(() => tag.remove());
+    for (const [id, tag] of left) place.below(id).lacking(() => tag.remove(), id);
   },
 };
 

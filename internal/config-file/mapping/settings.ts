@@ -155,7 +155,12 @@ function applyValues(
     const inner = place.below(name);
     // An agent that we do not know may have written it.
     const isNodeAttribute = holder.name === "node" && set.name === "instance_attributes";
-    if (isNodeAttribute && !mayGo && !place.draft.attributesInUse.has(name))
+    if (
+      isNodeAttribute &&
+      place.draft.equipment === null &&
+      !mayGo &&
+      !place.draft.attributesInUse.has(name)
+    )
       place.draft.kept.push({ key: inner.at.key, prunable: false });
     else inner.lacking(() => pairs.forEach(removePair));
   }

@@ -1,4 +1,5 @@
 /** Works a file into a copy of the CIB. */
+
 import { err, ok, type Result } from "../../base/mod.ts";
 import { applyStopsIn, idIndex, sameElement } from "../../cib/mod.ts";
 import { isResource } from "../../pcs/mod.ts";
@@ -14,6 +15,7 @@ import { readRecord } from "../record.ts";
 import { resolveSecret, type SecretSource, type SecretTest } from "../secrets.ts";
 import { attributesInUse, stateOrigin } from "../state.ts";
 import { refuseLostGuards } from "./bans.ts";
+import { equipmentIn } from "./protection.ts";
 import { refuseLostState, renameResources } from "./rename.ts";
 
 export interface DraftOptions {
@@ -54,6 +56,7 @@ export function draftChange(before: Element, file: Mapping, options: DraftOption
   const listed = new Set<string>();
   const draft: Draft = {
     prune: options.prune,
+    equipment: file["scope"] === "services" ? equipmentIn(configuration) : null,
     withState: options.withState === true,
     changes,
     kept: [],
@@ -129,7 +132,11 @@ function memberIds(wrapper: Element): string[] {
 
 /** Keeps or deletes the resources that the file lacks, and returns the deleted ones. */
 function settleUnlisted(draft: Draft, configuration: Element, existing: Element[]): Element[] {
-  const unlisted = new Set(existing.filter((resource) => !draft.origins.has(resource)));
+  const unlisted = new Set(
+    existing.filter(
+      (resource) => !draft.origins.has(resource) && !draft.equipment?.has(resource.id),
+    ),
+  );
   for (const resource of unlisted) {
     const place = new Place(draft, { key: resourceKey(resource) });
     if (!unlisted.has(resource.parent!) || draft.prune) place.lacking(() => {});
@@ -141,7 +148,7 @@ function settleUnlisted(draft: Draft, configuration: Element, existing: Element[
   for (const resource of unlisted) if (!unlisted.has(resource.parent!)) resource.remove();
   for (const constraint of configuration.ensure("constraints").elements()) {
     const target = draft.resources.get(constraint.get("rsc") ?? "");
-    if (stateOrigin(constraint) !== null && target !== undefined && !draft.listed.has(target.id))
+    if (stateOrigin(constraint) !== null && target !== undefined && unlisted.has(target))
       constraint.remove();
   }
   return [...unlisted];

@@ -19,6 +19,7 @@ import { carryOut, mustStopFirst, type Prepared } from "./carry-out.ts";
 import { checkReferences, checkResult, checkSettings } from "./checks.ts";
 import { type Drafted, draftChange } from "./draft.ts";
 import { type CheckOptions, checkResources } from "./parameters.ts";
+import { unfencedNodes } from "./protection.ts";
 import { withNewNames } from "./rename.ts";
 import { checkTwins } from "./twins.ts";
 import { awaitOutcome, type Clock, type Waiting } from "./wait.ts";
@@ -40,6 +41,8 @@ export interface Plan {
   /** The resources that are stopped before the change, because it deletes or renames them. */
   stopsFirst: string[];
   liftedBans: LiftedBan[];
+  /** The nodes that would lose their fencing. */
+  unfenced: string[];
   /** Null if nothing changes, or if ACLs hide a part of the cluster. */
   forecast: Forecast | null;
   unknowns: string[];
@@ -98,6 +101,7 @@ export async function planFile(
     warnings: messages,
     stopsFirst: mustStopFirst(env, draft),
     liftedBans: liftedBans(draft.base, draft.cib),
+    unfenced: draft.changes.length === 0 ? [] : unfencedNodes(draft.base, draft.cib, localNow(env)),
     forecast: forecast && withNewNames(forecast, draft.newNames),
     unknowns,
     refusal: refusal?.cause ?? null,
@@ -110,6 +114,8 @@ export interface ApplyOptions {
   waitS: number | null;
   /** The ids of the bans that the user has agreed to lift, of those that need consent. */
   liftBans: readonly string[];
+  /** The user has agreed that nodes lose their fencing. */
+  dropFencing?: boolean;
 }
 
 /** The ids of the bans that need a consent which has not been given. */
@@ -138,12 +144,18 @@ export interface Applied {
 export async function applyPlan(
   env: PcsEnvironment,
   { plan, prepared }: Planned,
-  { waitS, liftBans }: ApplyOptions,
+  { waitS, liftBans, dropFencing }: ApplyOptions,
   clock: Clock,
 ): Promise<Applied> {
   if (prepared.refusal !== null) return { applied: false, failure: prepared.refusal };
   const unagreed = bansWithoutConsent(plan, liftBans);
   if (unagreed.length > 0) return { applied: false, failure: missingConsent(unagreed) };
+  if (plan.unfenced.length > 0 && !dropFencing) {
+    const cause = `This would leave ${plan.unfenced.join(", ")} without fencing. After such a node fails, its services stay down or can run twice.`;
+    const next =
+      "Nothing was changed. Keep the fencing in the file, or add the line 'scope: services' to a file that describes only services. If you mean to remove the fencing, add '--drop-fencing'.";
+    return { applied: false, failure: { kind: "failed", cause, next } };
+  }
   const waiting = { ...clock, timeoutS: waitS || undefined };
   const applied = plan.changes.length > 0;
   if (!applied) await updateRecord(env, prepared.stored, prepared.draft);

@@ -29,6 +29,7 @@ export function planText(plan: Plan): string {
       "Not in the file, and kept because an agent may have written them ('pcs node attribute' deletes them):",
       keys(false),
     ),
+    paragraph("Nodes that lose their fencing:", plan.unfenced),
     paragraph("Bans that are lifted:", plan.liftedBans.map(banLine)),
     paragraph("Stopped first, and deleted or renamed once they have stopped:", stopsFirst),
     ...(forecast === null ? [] : forecastParagraphs(forecast)),
