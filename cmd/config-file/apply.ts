@@ -37,7 +37,8 @@ import type { PcsEnvironment } from "../../internal/pcs/mod.ts";
 import { complain, readArguments } from "./arguments.ts";
 
 const SHARED_USAGE = `  --prune              delete what the file lacks; resources are stopped first
-  --force              override the checks that pcs's --force overrides, such as a missing agent
+  --force              override the checks that pcs's --force overrides, such as a missing agent,
+                       and stop or move resources although other planned work is under way
   --agent-validation   have the agents check all changed parameters, and stop if one objects
   --json               print the result as JSON
 `;

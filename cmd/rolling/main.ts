@@ -1,6 +1,6 @@
 import { printable } from "../../internal/base/mod.ts";
-import { newFindings } from "../../internal/command-support/check/mod.ts";
-import { edit, look, NO_CLUSTER, POLL_MS } from "../../internal/command-support/cluster/mod.ts";
+import { LIVE_SITE } from "../../internal/command-support/check/mod.ts";
+import { edit, look } from "../../internal/command-support/cluster/mod.ts";
 import { askPcsd } from "../../internal/command-support/peers/mod.ts";
 import {
   ask,
@@ -14,17 +14,23 @@ import { rootPrefix } from "../../internal/host/os/mod.ts";
 import {
   cancelled,
   isActive,
-  isUp,
   planOf,
   progressLine,
   type Run,
   readRun,
   resumed,
   Settings,
-  type Snapshot,
   summaryLines,
   writeRun,
 } from "../../internal/rolling/mod.ts";
+import {
+  firstOf,
+  isUp,
+  NO_CLUSTER,
+  objections,
+  POLL_MS,
+  type Snapshot,
+} from "../../internal/work/mod.ts";
 
 const USAGE = `Usage: muster rolling restart|reboot [NODE...] [--run SCRIPT] [--yes | --dry-run]
        muster rolling status|resume|cancel
@@ -138,9 +144,9 @@ async function begin(
   const now = await requireCluster(BUSY_MS);
   const last = readRun(now.cib);
   if (isOpen(last)) throw new Refusal("another run has not ended; see 'muster rolling status'");
-  const checked = await newFindings();
+  const checked = await LIVE_SITE.check();
   if (!checked.ok) throw new Refusal(`not started: ${checked.error}`);
-  const plan = planOf(now, checked.value ?? [], names, settings);
+  const plan = planOf({ ...now, checked: checked.value }, names, settings);
   if (!plan.ok) throw new Refusal(`not started: ${plan.error}`);
   print(plan.value.lines);
   const started = new Date().toISOString().replace(/T(.*)\..*/, " $1 UTC");
@@ -160,6 +166,9 @@ async function begin(
   if (answer === null)
     throw new Refusal("not started: there is no terminal for the confirmation; add --yes");
   if (!/^y(es)?$/i.test(answer.trim())) throw new Refusal("not started: you did not answer yes");
+  // Another job may have begun while the question was open.
+  const other = firstOf(objections(await requireCluster(), { kind: "change" }));
+  if (other !== null) throw new Refusal(`not started: ${other}`);
   return launch(last, run);
 }
 

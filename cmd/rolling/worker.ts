@@ -1,12 +1,14 @@
 /** `muster rolling-worker`: this machine's part in a rolling restart. */
+
 import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { newFindings } from "../../internal/command-support/check/mod.ts";
-import { edit, look, POLL_MS } from "../../internal/command-support/cluster/mod.ts";
+import { LIVE_SITE } from "../../internal/command-support/check/mod.ts";
+import { edit } from "../../internal/command-support/cluster/mod.ts";
 import { asksForHelp, errOut, out } from "../../internal/command-support/program/mod.ts";
 import { disk } from "../../internal/host/files/mod.ts";
 import { Paths, rootPrefix } from "../../internal/host/os/mod.ts";
 import { type Machine, Note, work } from "../../internal/rolling/mod.ts";
+import { POLL_MS } from "../../internal/work/mod.ts";
 
 const USAGE = `Usage: muster rolling-worker check [SCRIPT] | start | run
 
@@ -99,8 +101,7 @@ function readNote(): Note | null {
 function thisMachine(): Machine {
   return {
     bootId: readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim(),
-    look,
-    check: newFindings,
+    ...LIVE_SITE,
     edit,
     readNote,
     writeNote: (note) => disk.writeAtomic(NOTE, JSON.stringify(note), 0o600),
@@ -113,7 +114,5 @@ function thisMachine(): Machine {
       return failure ?? "the machine has not shut down";
     },
     log: (line) => out(`${line}\n`),
-    elapsedMs: () => performance.now(),
-    pause: () => Bun.sleep(POLL_MS),
   };
 }

@@ -1,7 +1,9 @@
 /** Which changes of the verdict the built-in alert reports. It looks at the cluster again and again, and remembers what it has told. */
+
 import { z } from "zod";
+import { replicationOf } from "../forecast/mod.ts";
 import type { Look } from "../node/mod.ts";
-import { FINDINGS, type Finding, type FindingKind, type Overview, partOf } from "../status/mod.ts";
+import { type Finding, type FindingKind, isOfCheck, type Overview, partOf } from "../status/mod.ts";
 
 /** A change counts when a second look finds it at least this much later. */
 const LASTING_MS = 10_000;
@@ -160,10 +162,6 @@ function lasts({ sinceMs }: Problem, ms: number, nowMs: number): boolean {
   return Math.abs(nowMs - sinceMs) >= ms;
 }
 
-export function isOfCheck({ kind }: Finding): boolean {
-  return !Object.hasOwn(FINDINGS, kind);
-}
-
 /** The gravest finding of each problem. */
 function presentProblems({ findings }: Overview): Map<string, Finding> {
   const keyOf = ({ id, kind, subject }: Finding): string => {
@@ -230,12 +228,11 @@ function isPartOfWork(found: Finding, overview: Overview, isMoving: boolean): bo
   const out = overview.nodes.filter(({ state, type }) => state !== "online" && type !== "bundle");
   if (out.length === 0) return false;
   if (found.kind !== "replica-behind") return found.kind === "idle-replica";
-  // DRBD lowers the score of every replica while one of its peers is missing.
-  const lacksDrbdPeer = overview.resources.some(
+  const lacksPeer = overview.resources.some(
     ({ id, agent, instances, cloneMax = 0 }) =>
-      id === found.subject && agent.endsWith(":drbd") && instances.length < cloneMax,
+      id === found.subject && replicationOf(agent)?.needsAllPeers && instances.length < cloneMax,
   );
-  return lacksDrbdPeer || found.nodes.every((node) => out.some(({ name }) => name === node));
+  return lacksPeer || found.nodes.every((node) => out.some(({ name }) => name === node));
 }
 
 /** If the worst level that was told no longer holds, marks what has become better as told, and returns that. */

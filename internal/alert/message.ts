@@ -1,8 +1,10 @@
 /** The message of the built-in alert, as text and as a mail. */
+
 import { printable } from "../base/mod.ts";
 import type { Finding, Overview } from "../status/mod.ts";
+import { isOfCheck } from "../status/mod.ts";
 import { downtimeText, type Incident, stamp } from "../timeline/mod.ts";
-import { type Alarm, isOfCheck } from "./alarm.ts";
+import type { Alarm } from "./alarm.ts";
 import type { Reason } from "./why.ts";
 
 const LONGEST_SUBJECT = 200;

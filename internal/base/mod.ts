@@ -28,4 +28,4 @@ export * from "./text.ts";
 export * from "./time.ts";
 export * from "./typeset-option.ts";
 export * from "./version.ts";
-export { mayExpectVotes, tieVotes, votesNeeded } from "./votes.ts";
+export * from "./votes.ts";

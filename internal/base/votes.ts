@@ -18,3 +18,29 @@ export function mayExpectVotes(
 export function tieVotes(expected: number): number {
   return Math.floor(expected / 2);
 }
+
+/** The votes of a partition, as one of its members counts them. */
+export interface VoteCount {
+  total: number;
+  /** The quorum device, while its daemon is registered on that member. */
+  device?: { votes: number; casts: boolean };
+  members: readonly { votes: number; hasDeviceVote?: boolean }[];
+}
+
+/** The count when these members have gone. Each node counts for itself, so the device must vote on all that stay. */
+export function votesWithout<T extends VoteCount>(count: T, gone: T["members"]): T {
+  const { total, device } = count;
+  const members = count.members.filter((member) => !gone.includes(member));
+  const left = gone.reduce(
+    (sum, { votes }) => sum - votes,
+    total - (device?.casts ? device.votes : 0),
+  );
+  if (device === undefined) return { ...count, members, total: left };
+  const casts = members.length > 0 && members.every(({ hasDeviceVote }) => hasDeviceVote);
+  return {
+    ...count,
+    members,
+    total: left + (casts ? device.votes : 0),
+    device: { ...device, casts },
+  };
+}

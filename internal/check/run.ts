@@ -22,12 +22,13 @@ export function withNote(next: Message, note: Message): Message {
 
 function findingOf<Input>(check: Check<Input>, found: Found): Finding {
   const { subject = "", command = [], commands } = found;
-  const { limit } = check;
+  const { limit, trait } = check;
   const next = asMessage(found.next ?? check.next);
   return {
     id: findingId(check.id, subject),
     kind: check.id,
     severity: found.severity ?? check.severity,
+    ...(trait && { trait }),
     subject,
     nodes: found.nodes ?? [],
     resources: found.resources ?? [],

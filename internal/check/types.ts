@@ -62,6 +62,7 @@ export interface Check<Input> {
    * `warning`: recovery is at risk. `notice`: advice that does not change the exit code.
    */
   severity: Finding["severity"];
+  trait?: Finding["trait"];
   /** What would happen. */
   effect: string | Message;
   /** What to do about it. */

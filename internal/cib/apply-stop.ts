@@ -4,20 +4,20 @@
  * administrator's own target-role is never overwritten.
  */
 import { Element } from "../xml/mod.ts";
-import { formatDate, fromEpoch, parseDate, toEpoch } from "./dates/mod.ts";
+import { leaseUntil } from "./lease.ts";
 
 const PREFIX = "muster-apply-stop-";
 
 /** `owner` tells the sets of one apply from those of another. */
 export function applyStop(resource: string, owner: string, endMs: number): Element {
   const id = `${PREFIX}${owner}-${resource}`;
-  const end = formatDate(fromEpoch(Math.ceil(endMs / 1000)));
-  return new Element("meta_attributes", { id, score: "INFINITY" }, [
+  const element = new Element("meta_attributes", { id, score: "INFINITY" }, [
     new Element("rule", { id: `${id}.rule`, score: "0" }, [
-      new Element("date_expression", { id: `${id}.end`, operation: "lt", end }),
+      new Element("date_expression", { id: `${id}.end`, operation: "lt" }),
     ]),
     new Element("nvpair", { id: `${id}.role`, name: "target-role", value: "Stopped" }),
   ]);
+  return leaseUntil(endMs, element);
 }
 
 export function isApplyStop({ id }: Element, owner?: string): boolean {
@@ -28,10 +28,4 @@ export function isApplyStop({ id }: Element, owner?: string): boolean {
 export function applyStopsIn(cib: Element, owner?: string): Element[] {
   const sets = cib.first("configuration")?.first("resources")?.descendants("meta_attributes") ?? [];
   return sets.filter((set) => isApplyStop(set, owner));
-}
-
-export function applyStopExpiryMs(set: Element): number {
-  const text = set.first("rule")?.first("date_expression")?.get("end") ?? "";
-  const end = parseDate(text, { now: 0, localOffset: 0 });
-  return end === null ? 0 : toEpoch(end) * 1000;
 }

@@ -1,6 +1,6 @@
 /** The one constraint with which `muster drill` moves a service. It expires unless the drill renews it. */
 import { Element } from "../xml/mod.ts";
-import { formatDate, fromEpoch, parseDate, toEpoch } from "./dates/mod.ts";
+import { leaseUntil } from "./lease.ts";
 
 export const DRILL_CONSTRAINT = "muster-drill";
 
@@ -16,8 +16,7 @@ export function drillConstraint(
   endMs: number,
 ): Element {
   const id = DRILL_CONSTRAINT;
-  const end = formatDate(fromEpoch(Math.ceil(endMs / 1000)));
-  return new Element("rsc_location", { id, rsc: resource }, [
+  const element = new Element("rsc_location", { id, rsc: resource }, [
     new Element("rule", { id: `${id}-rule`, score: "-INFINITY", ...(role !== null && { role }) }, [
       new Element("expression", {
         id: `${id}-node`,
@@ -25,19 +24,16 @@ export function drillConstraint(
         operation: "ne",
         value: node,
       }),
-      new Element("date_expression", { id: `${id}-end`, operation: "lt", end }),
+      new Element("date_expression", { id: `${id}-end`, operation: "lt" }),
     ]),
   ]);
+  return leaseUntil(endMs, element);
 }
 
-/** When the drill's constraint in this CIB expires; null if there is none. */
-export function drillExpiryMs(cib: Element): number | null {
-  const locations = cib.first("configuration")?.first("constraints")?.elements("rsc_location");
-  const limit = locations
-    ?.find(({ id }) => id === DRILL_CONSTRAINT)
-    ?.first("rule")
-    ?.first("date_expression");
-  if (limit?.id !== `${DRILL_CONSTRAINT}-end`) return null;
-  const end = parseDate(limit.get("end") ?? "", { now: 0, localOffset: 0 });
-  return end && toEpoch(end) * 1000;
+export function drillConstraintIn(cib: Element): Element | null {
+  const found = cib
+    .first("configuration")
+    ?.first("constraints")
+    ?.child("rsc_location", DRILL_CONSTRAINT);
+  return found?.first("rule")?.child("date_expression", `${DRILL_CONSTRAINT}-end`) ? found : null;
 }

@@ -15,5 +15,4 @@ export {
   planFile,
 } from "./plan/plan.ts";
 export { messageText, planText } from "./plan/text.ts";
-export type { Clock } from "./plan/wait.ts";
 export { type Failure, OUTDATED } from "./plan/write.ts";

@@ -1,8 +1,14 @@
 /** Which moves a drill makes. The scheduler is asked about each of them. */
 import { err, type LocalTime, ok, type Result, shell } from "../base/mod.ts";
-import { drillConstraint, roleInSchema } from "../cib/mod.ts";
+import { drillConstraint, drillConstraintIn, roleInSchema } from "../cib/mod.ts";
 import { explainResource } from "../explain/mod.ts";
-import { ClusterCopy, lostSince, type Placement, placementOf } from "../forecast/mod.ts";
+import {
+  ClusterCopy,
+  lostSince,
+  type Placement,
+  placementOf,
+  replicationOf,
+} from "../forecast/mod.ts";
 import {
   type Node,
   primitivesOf,
@@ -10,9 +16,9 @@ import {
   unpackStatus,
   type WorkingSet,
 } from "../scheduler/mod.ts";
+import type { Snapshot, Step } from "../work/mod.ts";
 import type { Element } from "../xml/mod.ts";
 import { isPromotableOn, isService, nameOf, nodeOf, type Service, serviceOf } from "./services.ts";
-import type { Scope } from "./trouble.ts";
 
 export interface Move {
   service: Service;
@@ -41,18 +47,21 @@ interface Cluster {
   spared: Service[];
 }
 
-/** The agent pgsql locks a former primary out, even after a planned switchover. */
 const NEEDS_REBUILD =
   "cannot run on the node where it was promoted before, until you copy the data to that node again";
 
-/** The constraint that makes a move, until `endMs`. */
-export function constraintFor(
+/** Writes the constraint that makes a move, until `endMs`, in place of an earlier one. */
+export function orderMove(
   cib: Element,
   { service, to }: Pick<Move, "service" | "to">,
   endMs: number,
-): Element {
+): void {
   const role = service.promoted ? roleInSchema(cib, "Promoted") : null;
-  return drillConstraint(service.id, to, role, endMs);
+  drillConstraintIn(cib)?.remove();
+  cib
+    .ensure("configuration")
+    .ensure("constraints")
+    .append(drillConstraint(service.id, to, role, endMs));
 }
 
 /** Each service goes to each node that may get it, and then back. `names` chooses services; empty means all. */
@@ -74,7 +83,8 @@ export function planMoves(
     return err(`there is no service '${unknown}'; 'muster status' lists the resources`);
   const locking = services.filter(
     ({ promoted }, index) =>
-      promoted && primitivesOf(resources[index]!).some(({ type }) => type === "pgsql"),
+      promoted &&
+      primitivesOf(resources[index]!).some(({ type }) => replicationOf(type)?.locksPrimaryOut),
   );
   const spared = locking.filter((service) => !names.some((name) => isNamed(service, name)));
   const cluster = { cib, time, working, placement: placementOf(working), services, spared };
@@ -137,8 +147,7 @@ function addTour(plan: MovePlan, cluster: Cluster, service: Service, home: strin
 function tryMove(cluster: Cluster, service: Service, from: string, to: string): Result<Move> {
   const { cib, time, working, placement, services } = cluster;
   const copy = new ClusterCopy(cib, time);
-  const constraint = constraintFor(cib, { service, to }, time.nowMs + 3_600_000);
-  copy.cib.first("configuration")?.first("constraints")?.append(constraint);
+  orderMove(copy.cib, { service, to }, time.nowMs + 3_600_000);
   const after = placementOf(copy.settle());
   if (nodeOf(service, after) !== to) return err(whyNot(cluster, service, to));
   const lost = lostSince(placement.values(), after);
@@ -162,6 +171,21 @@ function tryMove(cluster: Cluster, service: Service, from: string, to: string): 
     .filter((each) => !followers.includes(each) && each.primitives.some((id) => touched.has(id)))
     .map(({ id }) => id);
   return ok({ service, from, to, followers, disturbed });
+}
+
+/** Asks the scheduler again, just before a planned move; null if the move would still work. */
+export function whyNotMove(now: Snapshot, { service, followers, from, to }: Move): string | null {
+  const cib = now.cib.clone();
+  drillConstraintIn(cib)?.remove();
+  const cluster = {
+    ...now,
+    cib,
+    placement: placementOf(now.working),
+    services: followers,
+    spared: [],
+  };
+  const move = tryMove(cluster, service, from, to);
+  return move.ok ? null : `${nameOf(service)} cannot move to ${to}: ${move.error}`;
 }
 
 function whyNot({ cib, time }: Cluster, { id }: Service, node: string): string {
@@ -193,13 +217,7 @@ export function movePlanLines({ moves, leftOut, warnings }: MovePlan): string[] 
   ];
 }
 
-export function scopeOfMoves(moves: readonly Move[]): Scope {
-  const services = moves.flatMap(({ service, followers }) => [service, ...followers]);
-  return {
-    resources: [
-      ...services.flatMap(({ id, primitives }) => [id, ...primitives]),
-      ...moves.flatMap(({ disturbed }) => disturbed),
-    ],
-    targets: moves.map(({ to }) => to),
-  };
+export function stepOfMove({ service, followers, disturbed, to }: Move): Step {
+  const moved = [service, ...followers].flatMap(({ id, primitives }) => [id, ...primitives]);
+  return { kind: "move", node: to, resources: [...moved, ...disturbed] };
 }

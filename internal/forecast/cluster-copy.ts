@@ -255,7 +255,9 @@ export class ClusterCopy {
   changeDevice(before: number, after: number): void {
     const ofNodes = this.#votes.members.reduce((sum, { votes }) => sum + votes, 0);
     const casts = before === 0 || this.#votes.total > ofNodes;
-    if (before !== after && casts) this.#votes = { ...this.#votes, total: ofNodes + after };
+    const device = this.#votes.device && { device: { votes: after, casts } };
+    if (before !== after && casts)
+      this.#votes = { ...this.#votes, ...device, total: ofNodes + after };
   }
 
   /** The ring waits for absent nodes no longer, or expects another number of votes. */

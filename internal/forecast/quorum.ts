@@ -1,10 +1,9 @@
-import { tieVotes, votesNeeded } from "../base/mod.ts";
+import { tieVotes, type VoteCount, votesNeeded, votesWithout } from "../base/mod.ts";
 import type { TieRule } from "../quorum/mod.ts";
 import type { WorkingSet } from "../scheduler/mod.ts";
 
 /** The votes of a partition. */
-export interface PartitionVotes {
-  total: number;
+export interface PartitionVotes extends VoteCount {
   needed: number;
   /** Only where the ring told it, or was told to expect another number. */
   expected?: number;
@@ -12,7 +11,7 @@ export interface PartitionVotes {
   tie?: number;
   /** Who wins it; the lowest node id by default. */
   tieRule?: TieRule;
-  members: { name: string; votes: number }[];
+  members: { name: string; votes: number; hasDeviceVote?: boolean }[];
   /** What nodes bring when they come; one each where it is not known. */
   listed?: ReadonlyMap<string, number>;
   /** `wait_for_all` withholds the quorum until all expected votes are there. */
@@ -54,9 +53,11 @@ export function withMember(votes: PartitionVotes, name: string, present: boolean
     return {
       ...votes,
       total: votes.total + own,
-      members: [...votes.members, { name, votes: own }],
+      members: [
+        ...votes.members,
+        { name, votes: own, hasDeviceVote: votes.device?.casts === true },
+      ],
     };
   }
-  const members = votes.members.filter((each) => each !== member);
-  return { ...votes, total: votes.total - member.votes, members };
+  return votesWithout(votes, [member]);
 }

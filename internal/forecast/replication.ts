@@ -39,22 +39,36 @@ const UNKNOWN: Reading = { state: "unknown", evidence: "" };
 /** The last of the four scores in DRBD's `adjust_master_score`, by default. */
 export const DRBD_IN_SYNC = 10_000;
 
+interface Replication {
+  read(signs: Signs): Reading;
+  /** Every replica counts as behind while one instance is missing. */
+  needsAllPeers?: true;
+  /** A former primary needs a new copy of the data, even after a planned switchover. */
+  locksPrimaryOut?: true;
+}
+
 /** By the agent's type. */
-const AGENTS = new Map<string, (signs: Signs) => Reading>([
-  ["drbd", drbd],
-  [
-    "pgsql",
-    ({ id, attribute }) => byValue(`${id}-data-status`, attribute, /^(STREAMING\||LATEST)/),
-  ],
+const AGENTS = new Map<string, Replication>([
+  ["drbd", { read: drbd, needsAllPeers: true }],
+  ["pgsql", { read: pgsql, locksPrimaryOut: true }],
   // PAF gives a negative score to a standby that is disconnected, starting up or beyond `maxlag`.
-  ["pgsqlms", (signs) => byScore(signs, 1)],
+  ["pgsqlms", { read: (signs) => byScore(signs, 1) }],
   // An instance joins the Galera cluster when it is promoted, and gets a score once it may.
-  ["galera", behindWithoutScore],
+  ["galera", { read: behindWithoutScore }],
   // The agent checks the link only during a demotion. The score shows neither a broken link nor lag.
-  ["redis", behindWithoutScore],
-  ["SAPHana", hana],
-  ["SAPHanaController", hana],
+  ["redis", { read: behindWithoutScore }],
+  ["SAPHana", { read: hana }],
+  ["SAPHanaController", { read: hana }],
 ]);
+
+/** `agent` is a full name, or only the type. */
+export function replicationOf(agent: string): Replication | undefined {
+  return AGENTS.get(agent.split(":").at(-1)!);
+}
+
+function pgsql({ id, attribute }: Signs): Reading {
+  return byValue(`${id}-data-status`, attribute, /^(STREAMING\||LATEST)/);
+}
 
 function byValue(name: string, read: Signs["attribute"], inSync: RegExp): Reading {
   const value = read(name);
@@ -108,7 +122,7 @@ export function replicasOf(working: WorkingSet, instances: readonly Resource[]):
     const host = (node.isBundle && node.connection?.launcher?.activeOn[0]) || node;
     const guard = guardAgainst(working, instance, host);
     if (guard !== undefined) return { node: host.name, state: "behind", evidence: guard };
-    const read = hasPrimary ? AGENTS.get(instance.type) : undefined;
+    const read = hasPrimary ? AGENTS.get(instance.type)?.read : undefined;
     const properties = working.cib.first("configuration")?.first("crm_config");
     const reading = read?.({
       id: serviceName(instance),

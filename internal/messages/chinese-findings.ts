@@ -317,7 +317,10 @@ export const CHINESE_FINDINGS: Record<keyof typeof ENGLISH_FINDINGS, string> = {
   "role-never-settles.text": "{primary} 因 {dependent} 而被反复切换",
   "role-unwatched.next": "即使它在该角色下发生故障也无人察觉。请为该角色添加一个间隔不同的监控。",
   "role-unwatched.text": "{subject} 正以不受任何监控的角色运行",
-  "rolling-stopped.next": "请排除原因，然后继续或取消此次滚动重启。在此之前无法开始新的滚动重启。",
+  "job.next": "请等它结束后再进行其他计划内工作。",
+  "job.text": "'muster {subject}' 正在运行",
+  "rolling-stopped.next":
+    "请排除原因，然后继续或取消此次滚动重启。在此之前无法开始其他计划内工作。",
   "rolling-stopped.text": "滚动重启已在 {subject} 处停止",
   "rolling.next": "在该节点的这一轮结束之前，请勿改动它。",
   "rolling.text": "滚动重启正在进行，当前轮到 {subject}",

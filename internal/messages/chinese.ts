@@ -2,6 +2,7 @@ import { CHINESE_EDITS } from "./chinese-edits.ts";
 import { CHINESE_EXPLANATIONS } from "./chinese-explanations.ts";
 import { CHINESE_FINDINGS } from "./chinese-findings.ts";
 import { CHINESE_FORECASTS } from "./chinese-forecasts.ts";
+import { CHINESE_WORK } from "./chinese-work.ts";
 import type { ENGLISH } from "./english.ts";
 
 /** The same messages in simplified Chinese. `[name]` is a value that is looked up in {@link CHINESE_TERMS}. */
@@ -9,6 +10,7 @@ export const CHINESE: Record<keyof typeof ENGLISH, string> = {
   ...CHINESE_FINDINGS,
   ...CHINESE_EDITS,
   ...CHINESE_FORECASTS,
+  ...CHINESE_WORK,
   ...CHINESE_EXPLANATIONS,
 
   // Parts of other messages

@@ -395,8 +395,10 @@ export const ENGLISH_FINDINGS = {
   "role-unwatched.next":
     "The cluster would not notice if it failed in that role. Add a monitor with that role and an interval of its own.",
   "role-unwatched.text": "{subject} runs in a role that no monitor watches",
+  "job.next": "Wait with other planned work until it has ended.",
+  "job.text": "'muster {subject}' is at work",
   "rolling-stopped.next":
-    "Repair the cause, and then resume or cancel the run. Until then, no other run can start.",
+    "Repair the cause, and then resume or cancel the run. Until then, no other planned work can start.",
   "rolling-stopped.text": "A rolling restart has stopped at {subject}",
   "rolling.next": "Leave that node alone until its turn is over.",
   "rolling.text": "A rolling restart is under way, and it is the turn of {subject}",

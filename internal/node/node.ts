@@ -2,8 +2,8 @@ import type { Instant } from "../base/mod.ts";
 import type { RunOutcome } from "../executor/mod.ts";
 import type { RingEvent } from "../ports/mod.ts";
 import type { Element } from "../xml/mod.ts";
-import { deleteExpiredDrill } from "./drill-expiry.ts";
 import type { Effect } from "./effects.ts";
+import { expireJobs } from "./job-expiry.ts";
 import { Parts } from "./parts.ts";
 import type { NodeEffect, NodeEvent, NodeOptions } from "./types.ts";
 
@@ -237,8 +237,8 @@ export class Node {
         return this.#parts.watchers.gathered();
       case "searches":
         return this.#parts.searches.rested();
-      case "drill":
-        return deleteExpiredDrill(this.#parts);
+      case "jobs":
+        return expireJobs(this.#parts);
       case "incidents":
         return this.#parts.incidents.tick();
       case "held":

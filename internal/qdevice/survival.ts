@@ -1,3 +1,5 @@
+import { type VoteCount, votesWithout } from "../base/mod.ts";
+
 export const SURVIVES = {
   both: "The cluster would survive the loss of any one node, with or without the arbitrator.",
   either:
@@ -8,27 +10,16 @@ export const SURVIVES = {
   neither: "The cluster would survive neither the loss of a node nor that of the arbitrator.",
 } as const;
 
-/** The votes of a partition that has quorum, in a cluster with a quorum device. */
-export interface DeviceVotes {
-  needed: number;
-  /** `deviceVotes`: what the device casts on that member. */
-  members: readonly { votes: number; deviceVotes: number }[];
-}
-
-/** Which further losses the cluster would survive, as a sentence. */
-export function survivableLosses({
-  needed,
-  members,
-}: DeviceVotes): (typeof SURVIVES)[keyof typeof SURVIVES] {
+/** Which further losses a partition with quorum and a quorum device would survive, as a sentence. */
+export function survivableLosses(
+  count: VoteCount & { needed: number },
+): (typeof SURVIVES)[keyof typeof SURVIVES] {
+  const { needed, members } = count;
   const ofNodes = members.reduce((sum, { votes }) => sum + votes, 0);
-  const survivesNode = (withDevice: boolean): boolean =>
-    members.every((lost) => {
-      const others = members.filter((member) => member !== lost);
-      const device = withDevice ? Math.min(...others.map((other) => other.deviceVotes)) : 0;
-      return others.length > 0 && ofNodes - lost.votes + device >= needed;
-    });
-  const [node, arbitrator] = [survivesNode(true), ofNodes >= needed];
-  if (survivesNode(false)) return SURVIVES.both;
+  const survivesNode = (from: VoteCount): boolean =>
+    members.every((lost) => votesWithout(from, [lost]).total >= needed);
+  const [node, arbitrator] = [survivesNode(count), ofNodes >= needed];
+  if (survivesNode({ total: ofNodes, members })) return SURVIVES.both;
   if (node && arbitrator) return SURVIVES.either;
   if (node) return SURVIVES.node;
   if (arbitrator) return SURVIVES.arbitrator;

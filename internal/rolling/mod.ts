@@ -1,12 +1,3 @@
-export {
-  checkDoubts,
-  isUp,
-  type Snapshot,
-  unknownAmong,
-  whyNotRecovered,
-  whyNotRely,
-  whyNotStop,
-} from "./conditions.ts";
 export { type Machine, Note } from "./machine.ts";
 export { planOf } from "./plan.ts";
 export { cancelled, isActive, type Run, readRun, resumed, Settings, writeRun } from "./run.ts";

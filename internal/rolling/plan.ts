@@ -1,17 +1,23 @@
 /** In which order the nodes take their turns, and what moves then. */
 import { err, ok, type Result } from "../base/mod.ts";
-import { replicationDoubts } from "../drill/mod.ts";
-import { ClusterCopy, paragraph, placementOf, setNodePair } from "../forecast/mod.ts";
-import type { WorkingSet } from "../scheduler/mod.ts";
-import type { Facts, Finding } from "../status/mod.ts";
 import {
-  checkDoubts,
+  ClusterCopy,
+  paragraph,
+  placementOf,
+  replicationOf,
+  setNodePair,
+} from "../forecast/mod.ts";
+import type { WorkingSet } from "../scheduler/mod.ts";
+import type { Facts } from "../status/mod.ts";
+import {
+  doubtsOf,
+  firstOf,
   isInStandby,
+  objections,
   type Snapshot,
+  servicesIn,
   unknownAmong,
-  whyNotRely,
-  whyNotStop,
-} from "./conditions.ts";
+} from "../work/mod.ts";
 import type { Settings } from "./run.ts";
 
 interface Turn {
@@ -29,7 +35,6 @@ interface Place {
 /** Without `names`, for all cluster nodes. The error says why the run must not begin. */
 export function planOf(
   now: Snapshot,
-  checked: readonly Finding[],
   names: readonly string[],
   { action, script, expendable }: Settings,
 ): Result<{ order: string[]; lines: string[] }> {
@@ -42,28 +47,21 @@ export function planOf(
   if (unknown !== null) return err(unknown);
   const chosen = members.filter((name) => names.length === 0 || names.includes(name));
   for (const node of chosen) {
-    const why = whyNotStop(now, node, expendable);
+    const why = firstOf(objections(now, { kind: "drain", node, expendable }));
     if (why !== null) return err(`${why}. See 'muster status' and 'muster rolling --help'`);
-  }
-  for (const node of chosen) {
-    const why = whyNotRely(now, checked, node, expendable);
-    if (why !== null) return err(why);
   }
   const turns = turnsOf(now, chosen);
   const runs = script === "" ? "" : ` runs the script '${script}',`;
   const restarts = action === "reboot" ? "reboots" : "restarts the cluster software";
   const locking = resources.filter(
-    ({ agent, promotable }) => promotable && agent.endsWith(":pgsql"),
+    ({ agent, promotable }) => promotable && replicationOf(agent)?.locksPrimaryOut,
   );
   const lines = [
     `Each node in turn goes into standby,${runs} ${restarts}, and returns:`,
     ...turns.map(
       ({ node, moves }, at) => `  ${at + 1}. ${node}: ${moves.join("; ") || "no service moves"}`,
     ),
-    ...paragraph("The plan cannot know:", [
-      ...replicationDoubts(now.facts, { resources: resources.map(({ id }) => id), targets: [] }),
-      ...checkDoubts(checked),
-    ]),
+    ...paragraph("The plan cannot know:", [...doubtsOf(now, servicesIn(now))]),
     ...locking.map(
       ({ id }) =>
         `Warning: ${id} does not start on a former primary until its data are copied anew. The run stops there unless your script does that; see 'muster help operate'.`,

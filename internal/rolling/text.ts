@@ -1,6 +1,6 @@
 import { shell } from "../base/mod.ts";
 import type { Facts } from "../status/mod.ts";
-import { isInStandby, isUp } from "./conditions.ts";
+import { isInStandby, isUp } from "../work/mod.ts";
 import { isActive, type Run } from "./run.ts";
 
 export function progressLine({ done, pending, step, script, action }: Run): string {

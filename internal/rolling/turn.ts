@@ -1,26 +1,33 @@
 /** What a node does when it is its turn. */
 import { printable } from "../base/mod.ts";
-import { troubleSince } from "../drill/mod.ts";
 import { servicesLost, setNodePair } from "../forecast/mod.ts";
-import { unpackStatus } from "../scheduler/mod.ts";
 import type { Facts } from "../status/mod.ts";
 import {
-  BUSY,
-  checkDoubts,
+  doubtsOf,
+  firstOf,
+  type Health,
+  healthOf,
   isInStandby,
   isUp,
+  lostSince,
+  newInCheck,
+  objections,
+  type Patience,
   type Snapshot,
-  whyNeeded,
-  whyNotRecovered,
-  whyNotRely,
-  whyNotStop,
-} from "./conditions.ts";
+  type Step,
+  troubleSince,
+  until,
+  untilChecked,
+  WATCH_MS,
+  Watch,
+} from "../work/mod.ts";
 import type { Machine, Note } from "./machine.ts";
 import { isActive, nextTurn, type Run, readRun, writeRun } from "./run.ts";
 
-/** No drain and no script should take this long. */
-export const LONGEST_STEP_MS = 2 * 3_600_000;
-/** The cluster must stay healthy for this long, so that a service which fails just after its start is noticed. */
+const JOB = { id: "rolling", kind: "rolling" };
+/** Just after a boot, a node may still lack a mount or a network that its services need. */
+const BOOT_MS = 30_000;
+/** The cluster must stay healthy for this long, also if no service has moved. */
 const STEADY_MS = 10_000;
 const LONGEST_REASON = 500;
 
@@ -106,31 +113,31 @@ class Turn {
     if (absent !== undefined) throw new TurnFailure(`${absent} is not online`);
     // If an earlier attempt has left the node in standby, the health to return to is that from before it.
     const earlier = isInStandby(this.#first, node) ? this.#note?.before : undefined;
-    const mayGo = (): Promise<Snapshot> =>
-      this.#until(this.#first, (now) => (earlier ? whyNeeded : whyNotStop)(now, node, expendable));
-    await this.#requireOthersFit(await mayGo());
-    // The check takes a while, and longest if a node has died meanwhile.
-    const start = await mayGo();
-    this.#note = { started, before: earlier ?? start.facts };
+    const whyNotGo = (now: Snapshot): string | null =>
+      this.#refusal(now, earlier ? "stop" : "drain");
+    await this.#wait(until, this.#first, whyNotGo);
+    const start = await this.#wait(untilChecked, this.#first, whyNotGo, { withinMs: 0 });
+    for (const doubt of doubtsOf(start, [])) machine.log(`Not known: ${doubt}`);
+    this.#note = { started, before: earlier ?? healthOf(start) };
     machine.writeNote(this.#note);
 
     await this.#enter("drain", true);
     this.#returnsOnFailure = earlier === undefined;
-    const serving = unpackStatus(start.cib, start.time);
+    const watch = new Watch(start.working);
     const whyNotDrained = (now: Snapshot): string | null => {
       if (!isInStandby(now.facts, node))
         throw new TurnFailure(`somebody has ended the standby of ${node}`);
-      if (!now.idle) return BUSY;
+      if (!now.idle) return this.#refusal(now, "stop");
       const left = now.facts.resources.find(({ instances }) =>
         instances.some((each) => each.node === node),
       );
       if (left !== undefined) return `${left.id} still runs on ${node}`;
-      const lost = servicesLost(serving, unpackStatus(now.cib, now.time), expendable);
+      const lost = servicesLost(start.working, now.working, expendable);
       return lost.length > 0
         ? `no other node has taken over ${lost.join(", ")}`
-        : whyNeeded(now, node, expendable);
+        : (firstOf(watch.unproved(now.working, machine.elapsedMs())) ?? this.#refusal(now, "stop"));
     };
-    await this.#until(start.facts, whyNotDrained);
+    await this.#wait(until, start.facts, whyNotDrained);
 
     if (script !== "") {
       await this.#enter("script");
@@ -138,7 +145,7 @@ class Turn {
       this.#returnsOnFailure = failure === null;
       if (failure !== null)
         throw new TurnFailure(`the script '${script}' failed on ${node}: ${failure}`);
-      await this.#until(start.facts, whyNotDrained);
+      await this.#wait(until, start.facts, whyNotDrained);
     }
 
     await this.#enter("restart");
@@ -150,20 +157,32 @@ class Turn {
     throw new TurnFailure(`the ${action} of ${node} failed: ${failure}`);
   }
 
-  async #requireOthersFit(now: Snapshot): Promise<void> {
-    const checked = await this.#machine.check();
-    if (!checked.ok)
-      throw new TurnFailure(`'muster check' did not run on ${this.#node}: ${checked.error}`);
-    const findings = checked.value ?? [];
-    for (const doubt of checkDoubts(findings)) this.#machine.log(`Not known: ${doubt}`);
-    const objection = whyNotRely(now, findings, this.#node, this.#run.expendable);
-    if (objection !== null) throw new TurnFailure(objection);
+  #refusal(now: Snapshot, kind: Step["kind"]): string | null {
+    return firstOf(
+      objections(now, { kind, node: this.#node, expendable: this.#run.expendable, job: JOB }),
+    );
   }
 
-  /** The standby ends before anything is judged: if another node has died meanwhile, this one is needed. */
-  async #comeBack(before: Facts): Promise<void> {
+  /** The node is checked while it is in standby. It returns regardless if a service needs it, or if something else has failed. */
+  async #comeBack(before: Health): Promise<void> {
+    await this.#enter("recover");
+    const served = before.resources.flatMap(({ id, serving }) => (serving ? id : []));
+    const isNeeded = ({ facts }: Snapshot): boolean =>
+      troubleSince(before, facts, (node) => node !== this.#node) !== null ||
+      facts.resources.some(({ id, serving }) => served.includes(id) && !serving);
+    const whyNotReturn = (now: Snapshot): string | null =>
+      isNeeded(now) ? null : this.#refusal({ ...now, checked: newInCheck(before, now) }, "return");
+    const resting = await this.#wait(until, null, () => null);
+    if (!isNeeded(resting))
+      await this.#wait(untilChecked, null, whyNotReturn, { withinMs: BOOT_MS });
     await this.#enter("recover", false);
-    await this.#until(before, (now) => whyNotRecovered(before, now), STEADY_MS);
+    const watch = new Watch(resting.working);
+    const lacks = (now: Snapshot): string | null =>
+      firstOf([
+        ...lostSince(before, now),
+        ...watch.unproved(now.working, this.#machine.elapsedMs()),
+      ]);
+    await this.#wait(untilChecked, before, lacks, { steadyMs: STEADY_MS });
     await changeRun(this.#machine, this.#run, nextTurn);
   }
 
@@ -185,30 +204,25 @@ class Turn {
     this.#run = { ...this.#run, step };
   }
 
-  /** Waits until nothing has been lacking for `steadyMs`. An operation or a node that has failed since `before` ends the turn at once. */
-  async #until(
-    before: Facts,
+  /** An operation or a node that has failed since `before` ends the turn at once. */
+  async #wait(
+    loop: typeof untilChecked,
+    before: Facts | null,
     lacks: (now: Snapshot) => string | null,
-    steadyMs = 0,
+    patience: Partial<Patience> = {},
   ): Promise<Snapshot> {
-    const [machine, { wait }] = [this.#machine, this.#run];
-    const begunMs = machine.elapsedMs();
-    for (let lackedMs = begunMs; ; await machine.pause()) {
-      const now = await machine.look();
-      if (now !== null && !isSameStep(this.#run, readRun(now.cib)))
+    const guarded = (now: Snapshot): string | null => {
+      if (!isSameStep(this.#run, readRun(now.cib)))
         throw new TurnFailure("the run was stopped or cancelled");
-      const trouble = now && troubleSince(before, now.facts);
+      const trouble = before && troubleSince(before, now.facts);
       if (trouble !== null) throw new TurnFailure(trouble);
-      const lacking = now === null ? `the cluster does not answer on ${this.#node}` : lacks(now);
-      if (lacking === null) {
-        if (machine.elapsedMs() - lackedMs >= steadyMs) return now!;
-        continue;
-      }
-      lackedMs = machine.elapsedMs();
-      // Operations have timeouts of their own.
-      const limitMs = 1000 * wait + (now?.idle === false ? LONGEST_STEP_MS : 0);
-      if (lackedMs - begunMs > limitMs)
-        throw new TurnFailure(`after ${limitMs / 1000} s, ${lacking}`);
-    }
+      return lacks(now);
+    };
+    const withinMs = 1000 * this.#run.wait + WATCH_MS;
+    const met = await loop(this.#machine, guarded, { withinMs, ...patience });
+    if (met.ok) return met.value;
+    throw new TurnFailure(
+      "withinMs" in patience ? met.error : `after ${this.#run.wait} s, ${met.error}`,
+    );
   }
 }

@@ -2,11 +2,11 @@
  * During a run, each of its nodes has a worker. It carries out its own node's turn, and watches the turns
  * of the others. So no node leads the run, and any of them can reboot.
  */
-import { isUp, type Snapshot } from "./conditions.ts";
+import { isUp, LONGEST_STEP_MS, POLL_MS, type Snapshot } from "../work/mod.ts";
 import type { Machine } from "./machine.ts";
 import { isActive, type Run, readRun } from "./run.ts";
 import { progressLine, summaryLines } from "./text.ts";
-import { changeRun, LONGEST_STEP_MS, takeTurn } from "./turn.ts";
+import { changeRun, takeTurn } from "./turn.ts";
 
 /** The states of the nodes may have been read just before a step began, so the first look at it proves nothing. */
 const NEW_STEP_MS = 3_000;
@@ -31,7 +31,7 @@ export async function work(machine: Machine): Promise<void> {
       else await watchTurn(machine, run, now, machine.elapsedMs() - seen.sinceMs);
       contactMs = machine.elapsedMs();
     }
-    await machine.pause();
+    await machine.pause(POLL_MS);
   }
   machine.log(
     "This node is not part of a cluster with quorum, so it no longer takes part in the rolling restart.",

@@ -1,5 +1,5 @@
 import { isTrue } from "../base/mod.ts";
-import { evaluateDate, rollingValue, statesOf } from "../cib/mod.ts";
+import { evaluateDate, jobsIn, rollingValue, statesOf } from "../cib/mod.ts";
 import { connectivityFaults, nodeHealth } from "../crm-output/mod.ts";
 import { livesOnDisks } from "../fencer/mod.ts";
 import { transientPair } from "../forecast/mod.ts";
@@ -41,7 +41,7 @@ export function factsOf(working: WorkingSet, seenFrom: string): Facts {
     quorate: working.haveQuorum,
     maintenance: working.config.maintenanceMode,
     stopAll: working.config.stopAll,
-    ...rollingOf(working),
+    ...plannedWork(working),
     ...(acknowledged.length > 0 && { acknowledged }),
     nodes: working.nodes.map((node) => nodeState(working, node)),
     resources,
@@ -60,11 +60,13 @@ export function factsOf(working: WorkingSet, seenFrom: string): Facts {
   };
 }
 
-function rollingOf({ cib }: WorkingSet): Pick<Facts, "rolling"> {
-  const state = rollingValue(cib, "state");
-  if (["", "finished", "cancelled"].includes(state)) return {};
-  const [node = ""] = rollingValue(cib, "pending").split(" ");
-  return { rolling: { node, stopped: state === "stopped", reason: rollingValue(cib, "reason") } };
+function plannedWork({ cib, nowSeconds }: WorkingSet): Pick<Facts, "rolling" | "job"> {
+  const [job] = jobsIn(cib, 1000 * nowSeconds);
+  if (job === undefined) return {};
+  const { kind, user, node } = job;
+  if (kind !== "rolling") return { job: { kind, user, node } };
+  const stopped = rollingValue(cib, "state") === "stopped";
+  return { rolling: { node, stopped, reason: rollingValue(cib, "reason") } };
 }
 
 function movedResources({ cib, now }: WorkingSet): string[] {

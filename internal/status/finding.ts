@@ -12,13 +12,14 @@ export function finding(
   command: string[] = [],
   detail: string | Message = "",
 ): Finding {
-  const [severity, about] = FINDINGS[kind];
+  const [severity, about, trait] = FINDINGS[kind];
   const named = subject === "" ? [] : [subject];
   const isResource = about === "resource" || kind === "invalid";
   return {
     id: findingId(kind, subject),
     kind,
     severity,
+    ...(trait && { trait }),
     subject,
     nodes: isResource ? [] : named,
     resources: isResource ? named : [],
@@ -67,6 +68,11 @@ export function gravestFirst(findings: readonly Finding[]): Finding[] {
   return findings.toSorted(
     (a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity),
   );
+}
+
+/** Whether only `muster check` finds it. */
+export function isOfCheck({ kind }: Finding): boolean {
+  return !Object.hasOwn(FINDINGS, kind);
 }
 
 /** Which part of the page tells more about a finding. */

@@ -1,3 +1,4 @@
+import { ownerOf } from "../cib/mod.ts";
 import { say } from "../messages/mod.ts";
 import { SURVIVES } from "../qdevice/mod.ts";
 import { diskStateText } from "../sbd/mod.ts";
@@ -54,6 +55,8 @@ function* ofCluster(facts: Facts): Generator<Finding> {
     const kind = stopped ? "rolling-stopped" : "rolling";
     yield { ...finding(kind, node, [], reason), fix: "muster rolling status" };
   }
+  if (facts.job !== undefined)
+    yield { ...finding("job", facts.job.kind, [], ownerOf(facts.job)), nodes: [] };
   if (facts.unsaved !== undefined) yield finding("unsaved", seenFrom, [], facts.unsaved);
   for (const { node, reason } of facts.unsavedElsewhere ?? [])
     yield finding("unsaved", node, [], reason);

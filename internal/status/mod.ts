@@ -3,9 +3,16 @@ export type * from "./configuration.ts";
 export { Change, changeBetween } from "./events.ts";
 export { factsOf, noFacts } from "./facts.ts";
 export { fenceTargets } from "./fence-targets.ts";
-export { aboutOf, finding, findingId, gravestFirst, messagesOf, sentencesOf } from "./finding.ts";
+export {
+  aboutOf,
+  finding,
+  findingId,
+  gravestFirst,
+  isOfCheck,
+  messagesOf,
+  sentencesOf,
+} from "./finding.ts";
 export { brokenLinks, judge } from "./findings.ts";
-export { healthLostSince } from "./health.ts";
 export { runsOnWhenCutOff, spareLinks } from "./link-cut.ts";
 export { metric, type Sample } from "./metric-text.ts";
 export * from "./model.ts";
@@ -17,7 +24,7 @@ export * from "./problem.ts";
 export * from "./questions.ts";
 export { replicasBehind } from "./replication.ts";
 export { nounOf } from "./resource-findings.ts";
-export { monitorAddition } from "./resources.ts";
+export { monitorAddition, serves } from "./resources.ts";
 export { withNodeNames } from "./ring-names.ts";
 export { FINDINGS, type FindingKind, fillIn } from "./sentences.ts";
 export { curedIn, servicesDown } from "./services-down.ts";

@@ -214,6 +214,12 @@ export const Finding = z
     id: z.string().describe("`kind`, or `kind:subject`; it never changes"),
     kind: z.string().describe("'muster help checks' lists them"),
     severity: z.enum(["critical", "warning", "notice"]),
+    trait: z
+      .enum(["outage", "incomplete", "unnoticed", "cannot-run", "one-failure", "incidental"])
+      .optional()
+      .describe(
+        "outage: services are not running as they should; incomplete: the check could not see everything; unnoticed: a fault would go unreported; cannot-run: its resources would not start on its nodes; one-failure: it is about the loss of its subject; incidental: it is to be expected during planned work",
+      ),
     subject: z.string().describe("A node, a resource, an agent, or empty"),
     nodes: names,
     resources: names,
@@ -296,6 +302,10 @@ export const Overview = z
       .object({ node: z.string(), stopped: z.boolean(), reason: z.string() })
       .optional()
       .describe("A run of `muster rolling` that has not ended, and the node whose turn it is"),
+    job: z
+      .object({ kind: z.string(), user: z.string(), node: z.string() })
+      .optional()
+      .describe("Any other command of muster that holds the lock for planned work"),
     unsaved: z.string().optional().describe("Why the node that answers cannot save its CIB"),
     unsavedElsewhere: z
       .array(z.object({ node: z.string(), reason: z.string() }))

@@ -2,7 +2,7 @@
 import type { LocalTime } from "../base/mod.ts";
 import { upgradeCib } from "../cib/mod.ts";
 import { awaitedAttributes, ClusterCopy } from "../forecast/mod.ts";
-import { unpackStatus } from "../scheduler/mod.ts";
+import { unpackStatus, type WorkingSet } from "../scheduler/mod.ts";
 import { Element } from "../xml/mod.ts";
 import { factsOf } from "./facts.ts";
 import type { Facts, ResourceState } from "./model.ts";
@@ -12,7 +12,7 @@ interface ServicesDown {
   down: ResourceState[];
   /** An agent that runs has yet to set a promotion score or an attribute, so more may start by itself. */
   awaitsAgent: boolean;
-  quorate: boolean;
+  working: WorkingSet;
 }
 
 /** What is disabled, or only waits for a ticket that another site holds, need not run. */
@@ -32,7 +32,7 @@ export function servicesDown(stored: Element, time: LocalTime): ServicesDown {
   return {
     down,
     awaitsAgent: working.haveQuorum && (awaitsScore || awaitsAttribute),
-    quorate: working.haveQuorum,
+    working,
   };
 }
 

@@ -1,65 +1,22 @@
 /** The one verdict on health. `muster status`, `muster top`, the page, the metrics and the alert all use it. */
 import type { Assessment, Facts, Finding, Overview } from "./model.ts";
 import { nounOf } from "./resource-findings.ts";
-import type { FindingKind } from "./sentences.ts";
 
 /** The exit codes of monitoring plugins. */
 export const VERDICT_CODES = { ok: 0, warning: 1, critical: 2, unknown: 3 } as const;
 
 type Part = Exclude<keyof Assessment, "overall">;
 
-const OF_SERVICES: readonly string[] = [
-  "stopped",
-  "no-quorum",
-  "fencing-failed",
-  "unclean",
-  "unclean-spared",
-  "multiply-active",
-  "multiply-promoted",
-  "blocked",
-  "failed",
-  "given-up",
-  "left-behind",
-  "invalid",
-  "stop-all",
-  "not-running",
-  "not-promoted",
-  "under-way",
-  "failure-ignored",
-] satisfies FindingKind[];
-
-/** With one of these, it is not known whether the services would survive a failure. */
-const INCOMPLETE: readonly string[] = [
-  "unchecked",
-  "partial-view",
-  "node-silent",
-  "node-unauthorized",
-];
-const OF_VISIBILITY: readonly string[] = [
-  ...INCOMPLETE,
-  "silent",
-  "hidden",
-  "unwatched",
-  "role-unwatched",
-  "no-monitor",
-  "no-promoted-monitor",
-  "alert-undelivered",
-  "alert-agent-missing",
-  "alert-recipient",
-  "alert-cannot-mail",
-  "no-alert",
-];
-
-export function leavesUnknown({ kind }: Finding): boolean {
-  return INCOMPLETE.includes(kind);
+export function leavesUnknown({ trait }: Finding): boolean {
+  return trait === "incomplete";
 }
 
-/** Every kind that is not listed above is about the next failure, and so is a fence device that is down. */
-export function partOf({ kind, subject }: Finding, { resources }: Facts): Part {
-  if (OF_VISIBILITY.includes(kind)) return "visibility";
+/** All other findings are about the next failure, and so is a fence device that is down. */
+export function partOf({ trait, subject }: Finding, { resources }: Facts): Part {
+  if (trait === "incomplete" || trait === "unnoticed") return "visibility";
   const isDevice = (): boolean =>
     resources.some((each) => each.id === subject && nounOf(each) === "stonith");
-  return OF_SERVICES.includes(kind) && !isDevice() ? "services" : "redundancy";
+  return trait === "outage" && !isDevice() ? "services" : "redundancy";
 }
 
 /** `findings` has the gravest first. */

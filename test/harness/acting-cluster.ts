@@ -6,6 +6,7 @@ import { ClusterCopy, placementOf } from "../../internal/forecast/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
 import { type Choices, MemoryCluster } from "./config-file.ts";
 import { TIME } from "./paper-cluster.ts";
+import { fakeRunner } from "./runner.ts";
 
 const NODES = [1, 2, 3].map(
   (n) => `node {\nname: node${n}\nnodeid: ${n}\nring0_addr: 192.0.2.${n}\n}\n`,
@@ -83,12 +84,16 @@ export class ActingCluster extends MemoryCluster {
 
   async carryOut(planned: Parameters<typeof applyPlan>[1]) {
     const clock = {
-      nowMs: () => this.nowMs,
+      ...fakeRunner(
+        () => this.nowMs,
+        (ms) => {
+          this.nowMs += ms;
+          // A busy cluster also acts on a lease that has run out.
+          if (this.busyMs > 0 && this.nowMs % 5_000 === 0) this.settle();
+          this.#tick();
+        },
+      ),
       isInterrupted: () => this.interrupted,
-      pause: async (ms: number) => {
-        this.nowMs += ms;
-        this.#tick();
-      },
     };
     this.#applying = true;
     try {

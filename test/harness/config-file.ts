@@ -1,4 +1,5 @@
 /** A CIB in memory, for export and apply. Its agents are the real built-in ones and those given. */
+
 import { dirname, join } from "node:path";
 import { err, ok } from "../../internal/base/mod.ts";
 import { applyCibRequest, diffCib, loosenVersion, validateCib } from "../../internal/cib/mod.ts";
@@ -13,6 +14,7 @@ import {
 } from "../../internal/config-file/mod.ts";
 import type { PcsEnvironment, ToolResult } from "../../internal/pcs/mod.ts";
 import { type Element, parseXml, printXml } from "../../internal/xml/mod.ts";
+import { fakeRunner } from "./runner.ts";
 
 export const EMPTY_CIB = `<cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-4.0"
   crm_feature_set="3.20.0" have-quorum="1"><configuration><crm_config/><nodes><node id="1" uname="node1"/>
@@ -35,7 +37,10 @@ function cached<T>(name: string, ask: (name: string) => Promise<T>): Promise<T> 
 
 export const NO_WAIT = { waitS: null, liftBans: [] };
 
-export const NO_CLOCK = { nowMs: () => 0, pause: async () => {}, isInterrupted: () => false };
+export const NO_CLOCK = fakeRunner(
+  () => 0,
+  () => {},
+);
 
 export interface Choices {
   prune?: boolean;

@@ -97,9 +97,8 @@ test("a stop that takes longer than its lease is renewed", async () => {
 
 test("after a killed prune, the former file shows a difference and repairs it at once", async () => {
   const cluster = await running();
-  let steps = 0;
   cluster.beforeStep = () => {
-    if (++steps === 3) throw new Error("killed");
+    if (cluster.xml.includes("muster-apply-stop")) throw new Error("killed");
   };
   await expect(cluster.deploy(LESS)).rejects.toThrow("killed");
   expect(cluster.settle().get("app")!.nodes).toEqual([]);

@@ -3,12 +3,13 @@
  * stale data, runs twice, or succeeds while a service is down.
  */
 import { describe, expect, test } from "bun:test";
-import { constraintFor, obstacleIn, planFencing, planMoves } from "../../internal/drill/mod.ts";
+import { planDrill } from "../../internal/drill/mod.ts";
+import { orderMove, planMoves } from "../../internal/drill/moves.ts";
 import { ClusterCopy, placementOf } from "../../internal/forecast/mod.ts";
 import { setPair } from "../../internal/forecast/pairs.ts";
-import { whatIf } from "../../internal/pcs/mod.ts";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
-import { factsOf, judge } from "../../internal/status/mod.ts";
+import { factsOf } from "../../internal/status/mod.ts";
+import { snapshotOf } from "../../internal/work/mod.ts";
 import { ActingCluster } from "../harness/acting-cluster.ts";
 import { checked, explained, follow } from "../harness/advice.ts";
 import { service, TIME } from "../harness/paper-cluster.ts";
@@ -144,24 +145,18 @@ describe.each(Object.entries(CONDITIONS))("with %s", (_, { event, isStale, outco
     },
   );
 
-  test("drills", async () => {
-    const overview = judge(factsOf(working, "node2"));
-    const starts = obstacleIn(overview) === null;
-    const moves = planMoves(cib, TIME, []);
-    const loss = await whatIf(cib, { kind: "node-dies", node: "node1" }, TIME);
-    const fences = loss.ok && planFencing(overview, working, "node1", loss.value).ok;
-    expect([moves.ok, fences].map((ok) => (starts && ok ? "+" : "-")).join("")).toBe(
-      outcomes.slice(-2),
+  test("drills", () => {
+    const [starts, fences] = [undefined, "node1"].map(
+      (fence) => planDrill(snapshotOf(cib, TIME, "node2"), { names: [], fence }).ok,
     );
+    const moves = planMoves(cib, TIME, []);
+    expect([starts, fences].map((ok) => (ok ? "+" : "-")).join("")).toBe(outcomes.slice(-2));
     const copy = copied();
     for (const move of starts && moves.ok ? moves.value.moves : []) {
-      const constraint = copy.cib
-        .descendants("constraints")[0]!
-        .append(constraintFor(cib, move, TIME.nowMs + 60_000));
+      orderMove(copy.cib, move, TIME.nowMs + 60_000);
       expect(
         [...placementOf(copy.settle()).values()].filter(({ nodes }) => nodes.length === 0),
       ).toEqual([]);
-      constraint.remove();
     }
     expectSafe(stepsOf(copy));
   });

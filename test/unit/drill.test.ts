@@ -1,13 +1,9 @@
 import { expect, test } from "bun:test";
-import {
-  fencingPlanLines,
-  movePlanLines,
-  planFencing,
-  planMoves,
-} from "../../internal/drill/mod.ts";
-import { whatIf } from "../../internal/pcs/mod.ts";
-import { unpackStatus } from "../../internal/scheduler/mod.ts";
-import { type Finding, factsOf, finding, judge } from "../../internal/status/mod.ts";
+import { fencingPlanLines, planFencing } from "../../internal/drill/fencing.ts";
+import { planDrill } from "../../internal/drill/mod.ts";
+import { movePlanLines, planMoves } from "../../internal/drill/moves.ts";
+import { type Finding, finding } from "../../internal/status/mod.ts";
+import { snapshotOf } from "../../internal/work/mod.ts";
 import {
   meta,
   type Paper,
@@ -138,7 +134,7 @@ test("pgsql is switched over only if it is named, and then with a warning", () =
   );
 });
 
-async function fencing(node: string, more: Partial<Paper> = {}, checked: Finding[] = []) {
+function fencing(node: string, more: Partial<Paper> = {}, checked: Finding[] = []) {
   const device = `<primitive id="fence" class="stonith" type="fence_x">${pairs("instance_attributes", "pcmk_host_list=node1,node2,node3")}</primitive>`;
   const cib = paperCluster({
     properties: "stonith-enabled=true",
@@ -150,64 +146,55 @@ async function fencing(node: string, more: Partial<Paper> = {}, checked: Finding
       at("b", "node2", "-INFINITY"),
     ...more,
   });
-  const working = unpackStatus(cib, TIME);
-  const forecast = await whatIf(cib, { kind: "node-dies", node }, TIME);
-  if (!forecast.ok) throw new Error(forecast.error);
-  const planned = planFencing(
-    judge(factsOf(working, "node1"), checked),
-    working,
-    node,
-    forecast.value,
-  );
-  return planned.ok ? fencingPlanLines(planned.value).slice(1) : planned.error;
+  const now = { ...snapshotOf(cib, TIME, "node1"), checked };
+  const planned = planDrill(now, { names: [], fence: node });
+  return planned.ok ? fencingPlanLines(planFencing(now, node)).slice(1) : planned.error;
 }
 
-test("the plan of a fencing names what moves and what stays down", async () => {
-  expect(await fencing("node3")).toEqual([
+test("the plan of a fencing names what moves and what stays down", () => {
+  expect(fencing("node3")).toEqual([
     "  a moves from node3 to node1",
     "  b STAYS DOWN until node3 is back",
   ]);
 });
 
-test("a fencing is refused of this node, without fencing, and if it would cost the quorum", async () => {
-  expect(await fencing("node1")).toStartWith("a node cannot watch its own fencing");
-  expect(await fencing("node3", { properties: "stonith-enabled=false" })).toStartWith(
+test("a fencing is refused of this node, without fencing, and if it would cost the quorum", () => {
+  expect(fencing("node1")).toStartWith("a node cannot watch its own fencing");
+  expect(fencing("node3", { properties: "stonith-enabled=false" })).toStartWith(
     "fencing is turned off",
   );
   const event: Paper["event"] = (copy) => {
     copy.stopNode("node2");
     copy.settle();
   };
-  expect(await fencing("node3", { event })).toStartWith(
+  expect(fencing("node3", { event })).toStartWith(
     "the cluster would not survive the loss of node3",
   );
 });
 
-test("a fencing is refused if the device seems to switch another machine", async () => {
+test("a fencing is refused if the device seems to switch another machine", () => {
   const wrongPlug = {
-    ...finding("unfenceable", "node3"),
+    ...finding("unclean", "node3"),
+    messages: undefined,
     kind: "fence-plug-off",
     text: "Wrong plug",
   };
-  expect(await fencing("node3", {}, [wrongPlug])).toStartWith("Wrong plug");
-  expect(await fencing("node2", {}, [wrongPlug])).toBeArray();
+  expect(fencing("node3", {}, [wrongPlug])).toStartWith("Wrong plug");
+  expect(fencing("node2", {}, [wrongPlug])).toBeArray();
 });
 
 test.each([
   ["stonith-action=off", "pcmk_host_list=node3", true],
   ["", "pcmk_host_list=node3 pcmk_reboot_action=off", true],
   ["", "pcmk_host_list=node3", false],
-])(
-  "with '%s' and a device with %s, the fenced node stays off: %p",
-  async (property, settings, off) => {
-    const lines = await fencing("node3", {
-      properties: `stonith-enabled=true ${property}`,
-      resources: `<primitive id="fence" class="stonith" type="fence_x">${pairs("instance_attributes", settings)}</primitive>`,
-      constraints: "",
-    });
-    expect(lines.includes("  node3 STAYS OFF until you power it on")).toBe(off);
-  },
-);
+])("with '%s' and a device with %s, the fenced node stays off: %p", (property, settings, off) => {
+  const lines = fencing("node3", {
+    properties: `stonith-enabled=true ${property}`,
+    resources: `<primitive id="fence" class="stonith" type="fence_x">${pairs("instance_attributes", settings)}</primitive>`,
+    constraints: "",
+  });
+  expect(lines.includes("  node3 STAYS OFF until you power it on")).toBe(off);
+});
 
 test("the plan names the nodes that cannot take a service now", () => {
   const event: Paper["event"] = (copy) => {

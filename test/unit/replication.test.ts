@@ -1,19 +1,19 @@
 /** Broken replication is a finding, and keeps a drill from starting or passing. */
 import { expect, test } from "bun:test";
-import { startedCluster } from "../../internal/check/mod.ts";
-import {
-  notRecovered,
-  objectionTo,
-  obstacleIn,
-  replicationDoubts,
-} from "../../internal/drill/mod.ts";
+import { CHECKS, startedCluster } from "../../internal/check/mod.ts";
 import { unpackStatus } from "../../internal/scheduler/mod.ts";
-import { factsOf, finding, judge } from "../../internal/status/mod.ts";
+import { type Facts, factsOf, finding, judge } from "../../internal/status/mod.ts";
+import { doubtsOf, firstOf, lostSince, objections, snapshotOf } from "../../internal/work/mod.ts";
 import { type Element, parseXml } from "../../internal/xml/mod.ts";
 import { pairs, TIME } from "../harness/paper-cluster.ts";
 import { addConstraint, GUARD, guard, replicated } from "../harness/replicated.ts";
 
 const facts = (cib: Element) => factsOf(unpackStatus(cib, TIME), "node1");
+const HEALTHY = snapshotOf(replicated(), TIME, "node2");
+const obstacleIn = (facts: Facts) =>
+  firstOf(objections({ ...HEALTHY, facts }, { kind: "move", node: "node2" }));
+const notRecovered = (before: Facts, facts: Facts, fenced?: string) =>
+  firstOf(lostSince(before, { ...HEALTHY, facts }, fenced));
 
 /** The attributes are those of node2. */
 function showing(type: string, attributes = "", parameters = "", properties = "") {
@@ -86,7 +86,8 @@ test("a stored CIB without a status is not taken for broken replication", () => 
 });
 
 test("a plan says that it cannot know an unknown agent's replication", () => {
-  expect(replicationDoubts(showing("other"), { resources: ["data"], targets: [] })).toEqual([
+  expect([...doubtsOf({ ...HEALTHY, facts: showing("other") }, ["data"])]).toEqual([
+    expect.stringContaining("Whether clients can use data"),
     expect.stringContaining("cannot read that from the agent ocf:test:other"),
   ]);
 });
@@ -112,7 +113,7 @@ test("a cluster has recovered only with its nodes, instances and replicas back",
 
 test.each([
   ["agent-missing", ["fs"], "node2", true, true],
-  ["agent-missing", ["fs"], "node3", false, false],
+  ["agent-missing", ["fs"], "node3", false, true],
   ["agent-missing", ["other"], "node2", false, false],
   ["no-failover", ["fs"], "node1", false, true],
   ["no-failover", ["fs"], "node2", false, false],
@@ -120,10 +121,19 @@ test.each([
 ])(
   "critical %s of %j on %s stops a move: %p, a fencing: %p",
   (kind, resources, node, move, fencing) => {
-    const found = [{ ...finding("unclean", node), kind, resources: [...resources] }];
-    const scope = { resources: ["fs"], targets: ["node2"] };
+    const { trait } = Object.values(CHECKS)
+      .flat()
+      .find(({ id }) => id === kind)!;
+    const checked = [{ ...finding("unclean", node), kind, trait, resources: [...resources] }];
+    const steps = [
+      { kind: "move", node: "node2" },
+      { kind: "fence", node: "node1" },
+    ] as const;
     expect(
-      [scope, { ...scope, fenced: "node1" }].map((each) => objectionTo(each, found) !== null),
+      steps.map(
+        (step) =>
+          firstOf(objections({ ...HEALTHY, checked }, { ...step, resources: ["fs"] })) !== null,
+      ),
     ).toEqual([move, fencing]);
   },
 );

@@ -7,18 +7,16 @@ import {
   cancelled,
   type Machine,
   Note,
-  planOf,
+  planOf as planRun,
   type Run,
   readRun,
   resumed,
-  type Snapshot,
   summaryLines,
-  whyNotStop,
   work,
   writeRun,
 } from "../../internal/rolling/mod.ts";
-import { unpackStatus } from "../../internal/scheduler/mod.ts";
-import { type Finding, factsOf, finding, judge } from "../../internal/status/mod.ts";
+import { type Finding, finding, judge } from "../../internal/status/mod.ts";
+import { firstOf, objections, type Snapshot, snapshotOf } from "../../internal/work/mod.ts";
 import { Element } from "../../internal/xml/mod.ts";
 import { paperCluster, service, TIME } from "../harness/paper-cluster.ts";
 import { addConstraint, replicated } from "../harness/replicated.ts";
@@ -37,15 +35,11 @@ const RUN: Run = {
   reason: "",
 };
 
-function snapshot(cib: Element, node = "node1"): Snapshot {
-  return {
-    cib,
-    facts: factsOf(unpackStatus(cib, TIME), node),
-    votes: null,
-    time: TIME,
-    idle: true,
-  };
-}
+const snapshot = (cib: Element, node = "node1") => snapshotOf(cib, TIME, node);
+const planOf = (now: Snapshot, checked: Finding[], names: string[], run: Run) =>
+  planRun({ ...now, checked }, names, run);
+const whyNotStop = (now: Snapshot, node: string, expendable: string[]) =>
+  firstOf(objections(now, { kind: "drain", node, expendable }));
 
 class Site {
   readonly copy = new ClusterCopy(replicated(), TIME);
@@ -190,7 +184,7 @@ const refusing = (resource: string): Finding[] =>
     report: { brokenConfigs: [{ resource, file: "/a", reason: "why" }] },
   }).findings;
 
-test("a node that would refuse a service's configuration stops the run before the next node", async () => {
+test("a node that would refuse a service's configuration stays in standby, and stops the run", async () => {
   const [now, refused] = [snapshot(replicated()), refusing("fs")];
   expect(planOf(now, refused, [], RUN)).toMatchObject({
     error: expect.stringContaining("service-config-broken:fs"),
@@ -203,7 +197,7 @@ test("a node that would refuse a service's configuration stops the run before th
     state: "stopped",
     reason: expect.stringContaining("service-config-broken:fs"),
   });
-  expect([site.stopped, site.standby]).toEqual([["node2"], []]);
+  expect([site.stopped, site.standby]).toEqual([["node2"], ["node2"]]);
 });
 
 test("the plan says that a node has not answered the check", () => {

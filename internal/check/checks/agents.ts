@@ -17,6 +17,7 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
     id: "agent-missing",
     title: "an agent or unit that is missing, masked or not executable on a node",
     severity: "warning",
+    trait: "cannot-run",
     effect: say("agent-missing.effect"),
     next: say("agent-missing.next"),
     *find(cluster) {
@@ -54,6 +55,7 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
     id: "agent-differs",
     title: "an agent or unit whose file differs between the nodes",
     severity: "warning",
+    trait: "incidental",
     effect: say("agent-differs.effect"),
     next: say("agent-differs.next"),
     *find(cluster) {
@@ -76,6 +78,7 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
     id: "validation-fails",
     title: "a resource whose agent refuses its parameters on a node (`validate-all`)",
     severity: "warning",
+    trait: "cannot-run",
     effect: say("validation-fails.effect"),
     next: say("validation-fails.next"),
     *find({ reports }) {
@@ -98,6 +101,7 @@ export const AGENT_CHECKS: readonly Check<Cluster>[] = [
     id: "service-config-broken",
     title: "a configuration file that haproxy or Apache refuses on a node",
     severity: "warning",
+    trait: "cannot-run",
     effect: say("service-config-broken.effect"),
     next: say("service-config-broken.next"),
     *find({ reports }) {

@@ -10,6 +10,7 @@ export const DAEMON_CHECKS: readonly Check<Cluster>[] = [
     id: "daemon-outdated",
     title: "a daemon that was not restarted after an upgrade",
     severity: "warning",
+    trait: "incidental",
     effect: say("daemon-outdated.effect"),
     next: say("daemon-outdated.next"),
     *find({ reports }) {

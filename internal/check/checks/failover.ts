@@ -25,6 +25,7 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
     id: "no-failover",
     title: "a node whose loss leaves a service down",
     severity: "critical",
+    trait: "one-failure",
     effect: say("no-failover.effect"),
     next: say("no-failover.next"),
     *find({ cluster, failure, after, warnings }) {
@@ -71,6 +72,7 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
     id: "split-runs-twice",
     title: "a link whose loss runs a service twice",
     severity: "critical",
+    trait: "one-failure",
     effect: say("split-runs-twice.effect"),
     next: say("split-runs-twice.next"),
     limit: 1,
@@ -89,6 +91,7 @@ export const FAILURE_CHECKS: readonly Check<FailureInput>[] = [
     id: "single-point-of-failure",
     title: "a fence device or arbitrator whose loss stops a service",
     severity: "critical",
+    trait: "one-failure",
     effect: say("single-point-of-failure.effect"),
     next: say("single-point-of-failure.next"),
     *find({ failure: { kind, subject, lost } }) {

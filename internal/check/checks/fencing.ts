@@ -48,6 +48,7 @@ export const FENCING_CHECKS: readonly Check<Cluster>[] = [
     id: "fence-device-slow",
     title: "a fence device that does not answer within the check's time",
     severity: "warning",
+    trait: "incidental",
     effect: say("fence-device-slow.effect"),
     next: say("fence-device-slow.next"),
     *find(cluster) {

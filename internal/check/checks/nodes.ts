@@ -20,6 +20,7 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
     id: "node-silent",
     title: "a node that is online, and does not answer the check",
     severity: "warning",
+    trait: "incomplete",
     effect: NOT_CHECKED,
     next: say("node-silent.next"),
     find: (cluster) =>
@@ -32,6 +33,7 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
     id: "node-unauthorized",
     title: "a node that this one is not authenticated to",
     severity: "warning",
+    trait: "incomplete",
     effect: NOT_CHECKED,
     next: say("node-unauthorized.next"),
     find: (cluster) =>
@@ -44,6 +46,7 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
     id: "node-older",
     title: "a node with an older muster, or with Pacemaker",
     severity: "warning",
+    trait: "incidental",
     effect: NOT_CHECKED,
     next: say("node-older.next"),
     find: (cluster) =>
@@ -55,6 +58,7 @@ export const NODE_CHECKS: readonly Check<Cluster>[] = [
     id: "version-differs",
     title: "different versions of muster",
     severity: "warning",
+    trait: "incidental",
     effect: say("version-differs.effect"),
     next: say("version-differs.next"),
     *find({ reports }) {

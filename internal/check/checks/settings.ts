@@ -72,6 +72,7 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
     id: "no-monitor",
     title: "a resource without a monitor",
     severity: "warning",
+    trait: "unnoticed",
     effect: say("no-monitor.effect"),
     next: say("no-monitor.next"),
     find: ({ services }) =>
@@ -95,6 +96,7 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
     id: "no-promoted-monitor",
     title: "a promotable resource without a monitor for the promoted role",
     severity: "warning",
+    trait: "unnoticed",
     effect: say("no-promoted-monitor.effect"),
     next: say("no-promoted-monitor.next"),
     *find({ services, state }) {
@@ -120,6 +122,7 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
     id: "timeout-tight",
     title: "an operation that has taken most of its timeout",
     severity: "warning",
+    trait: "incidental",
     effect: say("timeout-tight.effect"),
     next: say("timeout-tight.next"),
     *find({ working, services }) {
@@ -183,6 +186,7 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
     id: "no-alert",
     title: "a cluster without an alert",
     severity: "notice",
+    trait: "unnoticed",
     effect: say("no-alert.effect"),
     next: say("no-alert.next"),
     *find(cluster) {
@@ -199,6 +203,7 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
     id: "alert-agent-missing",
     title: "an alert agent that is missing on a node",
     severity: "warning",
+    trait: "unnoticed",
     effect: say("alert-agent-missing.effect"),
     next: say("alert-agent-missing.next"),
     *find({ reports }) {
@@ -219,6 +224,7 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
     id: "alert-recipient",
     title: "a recipient of the built-in alert that is neither a mail address nor a web address",
     severity: "warning",
+    trait: "unnoticed",
     effect: say("alert-recipient.effect"),
     next: say("alert-recipient.next"),
     // The value is not shown, because the path of a webhook is a secret.
@@ -231,6 +237,7 @@ export const SETTING_CHECKS: readonly Check<Cluster>[] = [
     id: "alert-cannot-mail",
     title: "a node without a mail command, while the built-in alert has to send mail",
     severity: "warning",
+    trait: "unnoticed",
     effect: say("alert-cannot-mail.effect"),
     next: say("alert-cannot-mail.next"),
     *find(cluster) {

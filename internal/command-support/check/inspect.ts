@@ -1,6 +1,7 @@
 /** One whole check: asks the nodes, runs the table, and saves the result for the page. */
+
 import { fchownSync, readFileSync } from "node:fs";
-import { ok, type Result } from "../../base/mod.ts";
+import { ok } from "../../base/mod.ts";
 import {
   assumptionsOf,
   type Cluster,
@@ -20,16 +21,21 @@ import {
 import { writeAtomic } from "../../host/files/mod.ts";
 import { clusterOwner, rootPrefix, underRoot } from "../../host/os/mod.ts";
 import { runOnCopy } from "../../pcs/mod.ts";
-import { type Finding, finding, judge } from "../../status/mod.ts";
+import { type Finding, finding, isOfCheck, judge } from "../../status/mod.ts";
+import type { Site } from "../../work/mod.ts";
 import {
   hasCurrentSurvey,
   keysOf,
+  look,
   mayCheck,
   RESULT_FILE,
+  readOverview,
   readSaved,
   type Saved,
   SURVEY_FILE,
+  savedFindings,
 } from "../cluster/mod.ts";
+import { CLOCK } from "../program/mod.ts";
 import { liveSource, type Source } from "./source.ts";
 import { surveyOf } from "./survey.ts";
 
@@ -116,12 +122,17 @@ export async function findingsOfFiles(): Promise<Finding[]> {
   return source.ok ? checkCluster(clusterOf(source.value)) : [];
 }
 
-/** The findings of a new check of the running cluster; null if the user may not run one. */
-export async function newFindings(): Promise<Result<Finding[] | null>> {
-  if (!mayCheck()) return ok(null);
-  const source = await liveSource();
-  return source.ok ? ok((await inspect(source.value)).findings) : source;
-}
+/** The running cluster, for planned work. */
+export const LIVE_SITE: Site = {
+  ...CLOCK,
+  look,
+  async check() {
+    // Only root may run a check. For others, the last one has to do.
+    if (!mayCheck()) return ok(savedFindings(await readOverview()));
+    const source = await liveSource();
+    return source.ok ? ok((await inspect(source.value)).findings.filter(isOfCheck)) : source;
+  },
+};
 
 /** What `muster look recheck` does for the page. */
 export async function recheck(): Promise<boolean> {

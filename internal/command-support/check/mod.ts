@@ -1,6 +1,6 @@
 /** Collects from all nodes what `muster check` judges. */
 export { agentStates } from "./agents.ts";
 export { ownConf, readFacts, settingsOf } from "./files.ts";
-export { findingsOfFiles, inspect, newFindings, recheck } from "./inspect.ts";
+export { findingsOfFiles, inspect, LIVE_SITE, recheck } from "./inspect.ts";
 export { nodeReport } from "./node-report.ts";
 export { fileSource, installed, liveSource, type Source } from "./source.ts";

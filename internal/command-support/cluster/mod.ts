@@ -2,7 +2,6 @@
 export { now, PATIENT, readCib, readCibText, readOverview, required } from "./cluster.ts";
 export { callersReadAccess } from "./read-access.ts";
 export { PATIENCE_MS, readRing } from "./ring.ts";
-export { edit, look, NO_CLUSTER, POLL_MS } from "./rolling.ts";
 export {
   hasCurrentSurvey,
   isCurrent,
@@ -16,3 +15,4 @@ export {
   savedFindings,
 } from "./saved-check.ts";
 export { showingProgress } from "./wait-progress.ts";
+export { edit, look } from "./work.ts";

@@ -53,13 +53,19 @@ function membersOf({ members, names, nodes, device }: QuorumAnswer): Ring["membe
   return voters;
 }
 
-function deviceOf({ device, nodes, quorate, neededVotes }: QuorumAnswer): Pick<Ring, "device"> {
+function deviceOf({
+  device,
+  nodes,
+  quorate,
+  neededVotes: needed,
+  totalVotes: total,
+}: QuorumAnswer): Pick<Ring, "device"> {
   if (device === null) return {};
   const members = nodes.map(({ votes, device: letters }) => ({
     votes,
-    deviceVotes: letters.startsWith("A,V,") ? device.votes : 0,
+    hasDeviceVote: letters.startsWith("A,V,"),
   }));
-  const survives = quorate ? survivableLosses({ needed: neededVotes, members }) : null;
+  const survives = quorate ? survivableLosses({ needed, total, device, members }) : null;
   return { device: { connected: device.connected, casts: device.casts, survives } };
 }
 

@@ -1,9 +1,29 @@
-import type { Clock } from "../../config-file/mod.ts";
+import { hostname, userInfo } from "node:os";
+import { accountOf, givenMachineName, namedCaller } from "../../host/os/mod.ts";
+import type { Clock, Runner } from "../../work/mod.ts";
+
+export const CLOCK: Clock = { elapsedMs: () => performance.now(), pause: (ms) => Bun.sleep(ms) };
+
+export function thisRunner(isInterrupted: () => boolean): Runner {
+  return {
+    ...CLOCK,
+    user: (namedCaller() ?? accountOf(userInfo().uid))?.user ?? "",
+    node: givenMachineName() ?? hostname(),
+    pid: process.pid,
+    nowMs: Date.now,
+    isInterrupted,
+    every(ms, task) {
+      let running: Promise<unknown> | null = null;
+      const timer = setInterval(() => (running ??= task().finally(() => (running = null))), ms);
+      return () => clearInterval(timer);
+    },
+  };
+}
 
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
 /** A signal first lets `work` undo what it has begun, and then ends the process. */
-export async function withClock<T>(work: (clock: Clock) => Promise<T>): Promise<T> {
+export async function withClock<T>(work: (runner: Runner) => Promise<T>): Promise<T> {
   let received: NodeJS.Signals | null = null;
   const stopListening = (): void => {
     for (const signal of SIGNALS) process.off(signal, interrupt);
@@ -13,11 +33,7 @@ export async function withClock<T>(work: (clock: Clock) => Promise<T>): Promise<
   };
   for (const signal of SIGNALS) process.on(signal, interrupt);
   try {
-    return await work({
-      nowMs: Date.now,
-      pause: Bun.sleep,
-      isInterrupted: () => received !== null,
-    });
+    return await work(thisRunner(() => received !== null));
   } finally {
     stopListening();
     // Ends by the signal, so that the calling script stops too.

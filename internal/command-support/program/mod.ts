@@ -1,6 +1,6 @@
 /** What every command needs: its words, input and output, the user's files, the terminal, and the report of a crash. */
 export { author } from "./author.ts";
-export { withClock } from "./clock.ts";
+export { CLOCK, thisRunner, withClock } from "./clock.ts";
 export { type Command, commandNamed, runCommand, useCommands } from "./command-table.ts";
 export { IO_ERROR, reportDefect, reportUncaught } from "./crash.ts";
 export { fileErrorText, numberedFileError } from "./file-errors.ts";

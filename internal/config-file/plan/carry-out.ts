@@ -1,21 +1,21 @@
 /** Makes the planned change, or leaves the configuration as it was. */
+
 import { err, isTrue, type Result } from "../../base/mod.ts";
 import {
   applyStop,
   applyStopsIn,
   connectsToRemote,
+  LEASE_MS,
   upgradeCib,
   usualNvpairs,
 } from "../../cib/mod.ts";
 import { IdProvider, localNow, type PcsEnvironment, stateOf } from "../../pcs/mod.ts";
+import type { Lock } from "../../work/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import { liftedBans } from "./bans.ts";
 import type { Drafted } from "./draft.ts";
 import { type Waiting, waitForIdle } from "./wait.ts";
 import { type Failure, OUTDATED, versionOf, write, writeDraft } from "./write.ts";
-
-/** If an apply dies, the resources that it has stopped start again after this time. */
-const LEASE_MS = 30_000;
 
 export interface Prepared {
   /** The CIB that the plan was made for. */
@@ -38,12 +38,13 @@ export function mustStopFirst({ cib }: PcsEnvironment, { deleted, renamed }: Dra
 
 /**
  * One atomic change, unless resources are deleted or renamed: those are stopped first, while the
- * constraints that order their stops still exist.
+ * constraints that order their stops still exist. A trial on a copy needs no lock.
  */
 export async function carryOut(
   env: PcsEnvironment,
   prepared: Prepared,
   waiting: Waiting,
+  lock?: Lock,
 ): Promise<Result<null, Failure>> {
   const { stored, draft } = prepared;
   const leaving = mustStopFirst(env, draft);
@@ -54,10 +55,15 @@ export async function carryOut(
     );
   const stopping = await write(env, stored, withStops(stored, leaving, waiting.nowMs()));
   if (!stopping.ok) return stopping;
-  const done = await finish(env, prepared, leaving, waiting);
+  const stopsIn = (cib: Element): Element[] => applyStopsIn(cib, versionOf(stored));
+  await lock?.keep(stopsIn);
+  const idle = await waitForIdle(env, waiting);
+  // A renewal would make the last write look outdated.
+  await lock?.keep(() => []);
+  const done = idle.ok ? await finish(env, prepared, leaving) : failed(idle.error);
   if (!done.ok) {
-    const isUndone = await editStops(env, stored, (set) => removeStop(set, stored));
-    const undoing = isUndone
+    const undone = await lock?.edit((cib) => stopsIn(cib).map((set) => removeStop(set, stored)));
+    const undoing = undone?.ok
       ? "The resources that were stopped for this change start again."
       : `If the change was not made, the resources that were stopped for it start again within ${LEASE_MS / 1000} s.`;
     return err({ ...done.error, next: `${done.error.next} ${undoing}` });
@@ -95,37 +101,14 @@ function removeStop(set: Element, stored: Element): void {
   set.remove();
 }
 
-/** Changes this apply's stops, whatever else has changed meanwhile. False if the cluster did not confirm it. */
-async function editStops(
-  env: PcsEnvironment,
-  stored: Element,
-  edit: (set: Element) => void,
-): Promise<boolean> {
-  const read = await env.cib.read();
-  if (!read.ok) return false;
-  const cib = read.value.clone();
-  const stops = applyStopsIn(cib, versionOf(stored));
-  for (const set of stops) edit(set);
-  return stops.length === 0 || (await env.cib.write(read.value, cib)).ok;
-}
-
-/** Waits for the stops, and makes the change if it is still the one that was planned. */
+/** After the stops: makes the change if it is still the one that was planned. */
 async function finish(
   env: PcsEnvironment,
   { stored, draft, draftFor }: Prepared,
   leaving: readonly string[],
-  waiting: Waiting,
 ): Promise<Result<null, Failure>> {
   const owner = versionOf(stored);
-  let renewedMs = waiting.nowMs();
-  const idle = await waitForIdle(env, waiting, async () => {
-    if (waiting.nowMs() - renewedMs < LEASE_MS / 3) return;
-    renewedMs = waiting.nowMs();
-    await editStops(env, stored, (set) =>
-      set.replaceWith(applyStop(set.parent!.id, owner, renewedMs + LEASE_MS)),
-    );
-  });
-  const read = idle.ok ? await env.cib.read() : idle;
+  const read = await env.cib.read();
   if (!read.ok) return failed(read.error);
   if (applyStopsIn(read.value, owner).length !== leaving.length) return err(OUTDATED);
   const state = await stateOf(read.value, localNow(env));

@@ -3,8 +3,10 @@
 import { err, Limits, ok, type Result, shell } from "../../base/mod.ts";
 import { applyStopsIn, sameElement, upgradeCib, usualNvpairs, validateCib } from "../../cib/mod.ts";
 import { costsData, type Forecast } from "../../forecast/mod.ts";
+import { english } from "../../messages/mod.ts";
 import type { PcsEnvironment } from "../../pcs/mod.ts";
 import { localNow, predict, quietContext } from "../../pcs/mod.ts";
+import { type Lock, objections, type Runner, snapshotOf, withLock } from "../../work/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { readCib } from "../cluster.ts";
 import type { Message } from "../format/load.ts";
@@ -22,7 +24,7 @@ import { type CheckOptions, checkResources } from "./parameters.ts";
 import { unfencedNodes } from "./protection.ts";
 import { withNewNames } from "./rename.ts";
 import { checkTwins } from "./twins.ts";
-import { awaitOutcome, type Clock, type Waiting } from "./wait.ts";
+import { awaitOutcome, type Waiting } from "./wait.ts";
 import { type Failure, updateRecord, versionOf, withConfiguration } from "./write.ts";
 
 export interface PlanOptions extends CheckOptions {
@@ -52,7 +54,7 @@ export interface Plan {
 
 export interface Planned {
   plan: Plan;
-  prepared: Prepared & { refusal: Failure | null };
+  prepared: Prepared & { refusal: Failure | null; force: boolean };
 }
 
 function failure(message: string): Result<never, Message[]> {
@@ -106,7 +108,24 @@ export async function planFile(
     unknowns,
     refusal: refusal?.cause ?? null,
   };
-  return ok({ plan, prepared: { ...prepared, refusal } });
+  if (env.cib.standIn !== true && plan.changes.length > 0) {
+    const now = snapshotOf(before, localNow(env));
+    // Only a user who sees the whole cluster gets a forecast, and can judge its health.
+    const ofHealth =
+      forecast && disturbs(plan) ? objections(now, { kind: "change" }, "warnings") : [];
+    for (const each of [...objections(now, { kind: "change" }), ...ofHealth])
+      messages.push({ severity: "warning", line: null, key: "", message: english(each) });
+  }
+  return ok({ plan, prepared: { ...prepared, refusal, force: options.force } });
+}
+
+/** Whether the change stops or moves something. */
+function disturbs({ stopsFirst, forecast }: Plan): boolean {
+  const ending = ["stop", "demote", "migrate_to", "fence"];
+  const steps = forecast?.steps ?? [];
+  return (
+    stopsFirst.length > 0 || steps.some(({ action, anyway }) => !anyway && ending.includes(action))
+  );
 }
 
 export interface ApplyOptions {
@@ -145,7 +164,7 @@ export async function applyPlan(
   env: PcsEnvironment,
   { plan, prepared }: Planned,
   { waitS, liftBans, dropFencing }: ApplyOptions,
-  clock: Clock,
+  runner: Runner,
 ): Promise<Applied> {
   if (prepared.refusal !== null) return { applied: false, failure: prepared.refusal };
   const unagreed = bansWithoutConsent(plan, liftBans);
@@ -156,12 +175,29 @@ export async function applyPlan(
       "Nothing was changed. Keep the fencing in the file, or add the line 'scope: services' to a file that describes only services. If you mean to remove the fencing, add '--drop-fencing'.";
     return { applied: false, failure: { kind: "failed", cause, next } };
   }
-  const waiting = { ...clock, timeoutS: waitS || undefined };
+  const waiting = { ...runner, timeoutS: waitS || undefined };
+  const run = (lock?: Lock): Promise<Applied> =>
+    change(env, { plan, prepared }, waitS !== null, waiting, lock);
+  if (env.cib.standIn === true || !disturbs(plan)) return run();
+  const ran = await withLock({ store: env.cib, runner, kind: "apply", force: prepared.force }, run);
+  if (ran.ok) return ran.value;
+  const cause = `This change stops or moves a resource, and cannot begin: ${ran.error}.`;
+  const next = "Nothing was changed. Try again later, or add --force if this change is the repair.";
+  return { applied: false, failure: { kind: "failed", cause, next } };
+}
+
+async function change(
+  env: PcsEnvironment,
+  { plan, prepared }: Planned,
+  waits: boolean,
+  waiting: Waiting,
+  lock?: Lock,
+): Promise<Applied> {
   const applied = plan.changes.length > 0;
   if (!applied) await updateRecord(env, prepared.stored, prepared.draft);
-  const done = applied ? await carryOut(env, prepared, waiting) : ok(null);
+  const done = applied ? await carryOut(env, prepared, waiting, lock) : ok(null);
   if (!done.ok) return { applied: false, failure: done.error };
-  if (waitS === null || env.cib.standIn === true) return { applied, failure: null };
+  if (!waits || env.cib.standIn === true) return { applied, failure: null };
   const outcome = await awaitOutcome(env, prepared.draft.listed, waiting);
   return outcome.ok
     ? { applied, failure: null, heldBack: outcome.value }
@@ -230,6 +266,7 @@ async function tryOut(
   // No time passes on a copy.
   const waiting: Waiting = {
     nowMs: () => env.nowMs,
+    elapsedMs: () => 0,
     pause: () => new Promise(() => {}),
     isInterrupted: () => false,
     timeoutS: undefined,

@@ -1,22 +1,18 @@
 /** Waits for the cluster, and judges the outcome of an apply. */
-import { err, ok, type Result, shell } from "../../base/mod.ts";
+
+import { err, type LocalTime, ok, type Result, shell } from "../../base/mod.ts";
 import { localNow, type PcsEnvironment } from "../../pcs/mod.ts";
 import { servicesDown } from "../../status/mod.ts";
+import { firstOf, type Runner, until, Watch } from "../../work/mod.ts";
+import type { Element } from "../../xml/mod.ts";
 import { heldBackByDisabled } from "./held-back.ts";
 import type { Failure } from "./write.ts";
 
 const POLL_MS = 250;
-/** How long after the cluster's last action an agent may take to set a promotion score or an attribute. */
+/** How long after the cluster's last action an agent may take to set a promotion score or an attribute, and a service to prove itself. */
 const AGENT_MS = 90_000;
 
-/** The passing of time, and the user's patience. */
-export interface Clock {
-  nowMs(): number;
-  pause(ms: number): Promise<void>;
-  isInterrupted(): boolean;
-}
-
-export interface Waiting extends Clock {
+export interface Waiting extends Pick<Runner, "nowMs" | "elapsedMs" | "pause" | "isInterrupted"> {
   /** The limit of each wait; undefined sets none of its own. */
   timeoutS: number | undefined;
 }
@@ -24,7 +20,6 @@ export interface Waiting extends Clock {
 export async function waitForIdle(
   env: PcsEnvironment,
   { timeoutS, pause, isInterrupted }: Waiting,
-  meanwhile?: () => Promise<void>,
 ): Promise<Result<null>> {
   const limit = timeoutS === undefined ? [] : [`--timeout=${timeoutS}`];
   const waited = env.tool(["crm_resource", "--wait", ...limit]);
@@ -36,12 +31,11 @@ export async function waitForIdle(
       return err(
         `The cluster has not finished its actions: ${`${answer.stderr}${answer.stdout}`.trim()}`,
       );
-    await meanwhile?.();
   }
 }
 
 /**
- * Waits until the cluster is idle, and checks that those of the resources `ids` run that should.
+ * Waits until the cluster is idle, and checks that those of the resources `ids` work that should.
  * Returns those of them that are down only because they depend on a disabled resource.
  */
 export async function awaitOutcome(
@@ -49,33 +43,49 @@ export async function awaitOutcome(
   ids: ReadonlySet<string>,
   waiting: Waiting,
 ): Promise<Result<string[], Failure>> {
-  const failed = (
-    cause: string,
-    advice = "'pcs status' shows what the cluster is doing.",
-  ): Result<never, Failure> =>
-    err({ kind: "failed", cause, next: `The cluster has the file's configuration. ${advice}` });
-  let endMs = waiting.nowMs() + (waiting.timeoutS ?? Infinity) * 1000;
-  for (;;) {
+  const endMs = waiting.elapsedMs() + (waiting.timeoutS ?? Infinity) * 1000;
+  let last: Outcome;
+  const look = async (): Promise<{ idle: true }> => {
     const idle = await waitForIdle(env, waiting);
     const read = idle.ok ? await env.cib.read() : idle;
-    if (!read.ok) return failed(read.error);
-    const nowMs = waiting.nowMs();
-    const time = localNow({ ...env, nowMs });
-    const { down, awaitsAgent, quorate } = servicesDown(read.value, time);
-    const excused = down.length === 0 ? [] : heldBackByDisabled(read.value, time);
-    const listed = down.filter(({ id, parents, ofReplica }) =>
-      ids.has(ofReplica ? parents[0]! : id),
-    );
-    const missing = listed.filter(({ id }) => !excused.includes(id));
-    if (missing.length === 0) return ok(listed.map(({ id }) => id));
-    endMs = Math.min(endMs, nowMs + AGENT_MS);
-    if (!awaitsAgent || nowMs >= endMs) {
-      const names = missing.map(({ id, promotable }) => (promotable ? `${id} (promoted)` : id));
-      return failed(
-        `Not running: ${names.join(", ")}.${quorate ? "" : " This node has no quorum, and cannot see what the missing nodes run."}`,
-        `'${shell`pcs resource explain ${missing[0]!.id}`}' tells why.`,
-      );
-    }
-    await waiting.pause(4 * POLL_MS);
+    last = read.ok
+      ? outcomeIn(read.value, localNow({ ...env, nowMs: waiting.nowMs() }), ids)
+      : failed(read.error);
+    return { idle: true };
+  };
+  const lacks = (): string | null =>
+    !last.ok && last.mayPass && waiting.elapsedMs() < endMs ? last.error.cause : null;
+  // The agents' time begins when the cluster is first idle.
+  await look();
+  if (lacks() !== null) await until({ ...waiting, look }, lacks, { withinMs: AGENT_MS });
+  return last!;
+}
+
+/** `mayPass`: the failure may end by itself. */
+type Outcome = Result<string[], Failure> & { mayPass?: boolean };
+
+function failed(cause: string, advice = "'pcs status' shows what the cluster is doing."): Outcome {
+  return err({
+    kind: "failed",
+    cause,
+    next: `The cluster has the file's configuration. ${advice}`,
+  });
+}
+
+function outcomeIn(cib: Element, time: LocalTime, ids: ReadonlySet<string>): Outcome {
+  const { down, awaitsAgent, working } = servicesDown(cib, time);
+  const excused = down.length === 0 ? [] : heldBackByDisabled(cib, time);
+  const listed = down.filter(({ id, parents, ofReplica }) => ids.has(ofReplica ? parents[0]! : id));
+  const missing = listed.filter(({ id }) => !excused.includes(id));
+  if (missing.length === 0) {
+    // To this watch no service is new, so only one with a health check is waited for.
+    const why = firstOf(new Watch(working).unproved(working, time.nowMs, ids));
+    return why === null ? ok(listed.map(({ id }) => id)) : { ...failed(`${why}.`), mayPass: true };
   }
+  const names = missing.map(({ id, promotable }) => (promotable ? `${id} (promoted)` : id));
+  const failure = failed(
+    `Not running: ${names.join(", ")}.${working.haveQuorum ? "" : " This node has no quorum, and cannot see what the missing nodes run."}`,
+    `'${shell`pcs resource explain ${missing[0]!.id}`}' tells why.`,
+  );
+  return { ...failure, mayPass: awaitsAgent };
 }

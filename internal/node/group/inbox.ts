@@ -2,7 +2,7 @@ import type { AttributeMessage } from "../../attributes/mod.ts";
 import { ExitCode } from "../../base/mod.ts";
 import { readAction } from "../../controller/mod.ts";
 import { parseXml } from "../../xml/mod.ts";
-import { watchDrill } from "../drill-expiry.ts";
+import { changesOnlyLock, releaseFailedMove, watchJobs } from "../job-expiry.ts";
 import type { Parts } from "../parts.ts";
 import { remoteArrivals } from "../remote/state.ts";
 import { attributeEvents, ticketEvents } from "./condition-events.ts";
@@ -36,6 +36,8 @@ export class Inbox {
     if (operation) effects.record(withOtherCopies(operation, applied.before));
     if (applied.changed) this.#recordChange(reason, applied);
     if (applied.changed) watchers.changed();
+    if (reason === "client" && changesOnlyLock(applied)) return watchJobs(this.#parts);
+    if (reason !== "history") releaseFailedMove(this.#parts, applied);
     if (applied.changed && NEWS.has(reason)) this.#noteDates(requests);
     if (reason !== "history" && reason !== "client") this.#tellOfRemotes(applied);
     if (applied.configChanged) this.configurationChanged();
@@ -90,7 +92,7 @@ export class Inbox {
     alerts.configure(cib);
     effects.toFencer({ type: "cib", cib });
     jobLimits.configure();
-    watchDrill(this.#parts);
+    watchJobs(this.#parts);
   }
 
   /** Any other message, from ourselves too; also while the members are not agreed. */

@@ -1,6 +1,8 @@
 /** Tells on standard error which services a real command takes down without naming them, and what failed while it waited. */
 
+import { otherJob } from "../../cib/mod.ts";
 import { ClusterCopy, servicesLost } from "../../forecast/mod.ts";
+import { english } from "../../messages/mod.ts";
 import { failuresOf, failuresSince, failureText } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { copyCluster } from "../dry-run/copy.ts";
@@ -19,6 +21,8 @@ export async function withSideEffects(
   const { env, options } = context;
   const before = await env.cib.read();
   if (!before.ok || (await env.cib.isPartial?.())) return verb();
+  const job = otherJob(before.value, env.nowMs);
+  if (job !== null) context.report.warning(`This may disturb planned work: ${english(job)}`);
   const [noun, action, ...names] = words;
   if (noun === "cluster" && action === "stop") {
     // Afterwards, this node may have no cluster to ask.

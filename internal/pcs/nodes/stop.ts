@@ -1,8 +1,9 @@
+import { votesWithout } from "../../base/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
 import type { Options } from "../frame/options.ts";
 import { CommandLineError } from "../frame/report.ts";
 import { formatList } from "../frame/text.ts";
-import { localVotes, takeQuorumAlong, type Votes, votesWithout } from "../quorum/votes.ts";
+import { localVotes, takeQuorumAlong, type Votes } from "../quorum/votes.ts";
 import { refuseStopThatResets } from "./check-watchdogs.ts";
 import { failureText, type NodeFailure, tryAll } from "./everywhere.ts";
 import { memberNames } from "./members.ts";
@@ -109,5 +110,7 @@ function lastOfQuorum(votes: Votes | null): boolean {
     votes,
     votes.members.filter(({ local }) => local),
   );
-  return votes.members.some((other) => !other.local && other.votes > 0) && left < votes.needed;
+  return (
+    votes.members.some((other) => !other.local && other.votes > 0) && left.total < votes.needed
+  );
 }

@@ -27,12 +27,10 @@ export async function quorumStatus(
 }
 
 async function describeDevice(context: PcsContext, votes: Votes): Promise<void> {
-  const members = votes.members.map((member) => ({
-    ...member,
-    deviceVotes: member.hasDeviceVote ? (votes.device?.votes ?? 0) : 0,
-  }));
-  if (votes.quorate) context.print(survivableLosses({ needed: votes.needed, members }));
-  const lacking = members.filter(({ hasDeviceVote }) => !hasDeviceVote).map(({ name }) => name);
+  if (votes.quorate) context.print(survivableLosses(votes));
+  const lacking = votes.members
+    .filter(({ hasDeviceVote }) => !hasDeviceVote)
+    .map(({ name }) => name);
   const here = await localDeviceStatus(context);
   if (here.heuristicsFail) context.report.warning(HEURISTICS_FAIL);
   if (lacking.length === 0) return;

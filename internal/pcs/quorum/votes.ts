@@ -1,20 +1,17 @@
-import { tieVotes } from "../../base/mod.ts";
+import { tieVotes, type VoteCount, votesWithout } from "../../base/mod.ts";
 import { readTieBreaker } from "../../corosync-conf/mod.ts";
 import type { TieRule } from "../../quorum/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { PcsContext } from "../frame/context.ts";
 
 /** The votes of a partition, as corosync-quorumtool tells them. */
-export interface Votes {
+export interface Votes extends VoteCount {
   quorate: boolean;
-  total: number;
   needed: number;
   /** The total at which auto_tie_breaker decides, if it is on. */
   tie?: number;
   /** Only if auto_tie_breaker_node is set. */
   tieRule?: TieRule;
-  /** The quorum device, while its daemon is registered on that node. */
-  device?: { votes: number; casts: boolean };
   members: { id: string; name: string; votes: number; local: boolean; hasDeviceVote?: boolean }[];
 }
 
@@ -78,15 +75,7 @@ export async function takeQuorumAlong(
   const votes = await quorateVotes(context, leaving);
   if (votes === null) return false;
   const gone = votes.members.filter(({ name }) => leaving.includes(name));
-  return votesWithout(votes, gone) < votes.needed;
-}
-
-/** The total when these members have gone. The device counts only if it votes on one that stays. */
-export function votesWithout({ total, device, members }: Votes, gone: Votes["members"]): number {
-  const ofNodes = total - (device?.casts === true ? device.votes : 0);
-  const keepsDevice = members.some((member) => member.hasDeviceVote && !gone.includes(member));
-  const left = gone.reduce((sum, member) => sum - member.votes, ofNodes);
-  return left + (keepsDevice ? (device?.votes ?? 0) : 0);
+  return votesWithout(votes, gone).total < votes.needed;
 }
 
 /** This machine may be stopped or cut off; then the nodes themselves know better. */

@@ -53,6 +53,9 @@ test.each<[number, number[], keyof typeof SURVIVES]>([
   [3, [1, 1, 1, 1], "both"],
   [3, [2, 2], "node"],
 ])("%d votes are needed, and the device casts %j on the members: %s", (needed, cast, key) => {
-  const members = cast.map((deviceVotes) => ({ votes: 1, deviceVotes }));
-  expect(survivableLosses({ needed, members })).toBe(SURVIVES[key]);
+  const members = cast.map((deviceVotes) => ({ votes: 1, hasDeviceVote: deviceVotes > 0 }));
+  const device = { votes: cast[0]!, casts: true };
+  expect(survivableLosses({ needed, members, device, total: cast.length + device.votes })).toBe(
+    SURVIVES[key],
+  );
 });

@@ -1,14 +1,12 @@
-/** The live cluster, as a rolling restart reads and changes it. */
+/** The live cluster, as planned work reads and changes it. */
 import { callEngine } from "../../host/clients/mod.ts";
 import { namedVotes, quorumText } from "../../pcs/mod.ts";
-import type { Snapshot } from "../../rolling/mod.ts";
+import { unpackStatus } from "../../scheduler/mod.ts";
+import { POLL_MS, type Snapshot } from "../../work/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { liveCib, runToolAgainst } from "../pcs/mod.ts";
 import { now, readCib, readOverview } from "./cluster.ts";
 
-export const POLL_MS = 1_000;
-export const NO_CLUSTER =
-  "the cluster does not answer on this node; see 'muster status', or use another node";
 const EDIT_ATTEMPTS = 10;
 
 /** Waits up to `idleMs` for the cluster to become idle. Null if it does not run here. */
@@ -21,7 +19,15 @@ export async function look(idleMs = POLL_MS): Promise<Snapshot | null> {
   // Inside this process, whose executable the script may have replaced.
   const text = await quorumText((argv) => runToolAgainst(async () => null, argv, ""));
   const votes = namedVotes(cib.value, text);
-  return { cib: cib.value, facts, votes, time: now(), idle: idle.ok };
+  const time = now();
+  return {
+    cib: cib.value,
+    working: unpackStatus(cib.value, time),
+    facts,
+    votes,
+    time,
+    idle: idle.ok,
+  };
 }
 
 /** The change is made anew if somebody else has changed the configuration meanwhile. */

@@ -1,0 +1,55 @@
+/** The running cluster and the terminal, as a drill uses them. */
+import { Limits, printable } from "../../internal/base/mod.ts";
+import { LIVE_SITE } from "../../internal/command-support/check/mod.ts";
+import { showingProgress } from "../../internal/command-support/cluster/mod.ts";
+import { readLogs } from "../../internal/command-support/incident/mod.ts";
+import { liveCib } from "../../internal/command-support/pcs/mod.ts";
+import { out, thisRunner } from "../../internal/command-support/program/mod.ts";
+import type { DrillSite } from "../../internal/drill/mod.ts";
+import { callEngine } from "../../internal/host/clients/mod.ts";
+import { absencesSince, downtimeText } from "../../internal/timeline/mod.ts";
+
+/** The engine writes its log in the background. */
+const LOG_DELAY_MS = 200;
+/** The log dates a node's silence to about a second. */
+const SILENCE_ERROR_MS = 2_000;
+
+export function print(...lines: string[]): void {
+  out(lines.map((line) => `${printable(line)}\n`).join(""));
+}
+
+export function liveSite(self: string, isInterrupted: () => boolean): DrillSite {
+  return {
+    ...LIVE_SITE,
+    ...thisRunner(isInterrupted),
+    store: liveCib(),
+    async fence(request) {
+      const timeoutMs = request.timeoutS * 1000 + Limits.fenceOvertimeMs;
+      const answer = await callEngine(
+        "fence",
+        { ...request, client: "muster-drill" },
+        { timeoutMs },
+      );
+      return answer.ok ? null : answer.error.message;
+    },
+    print,
+    printOutages: (begunMs, fenced) => printOutages(self, begunMs, fenced),
+    showingProgress,
+  };
+}
+
+/** Prints the outages that began with a step, as this node's log shows them. */
+async function printOutages(self: string, begunMs: number, fenced?: string): Promise<void> {
+  await Bun.sleep(LOG_DELAY_MS);
+  const logged = await readLogs(self, begunMs);
+  // A node that reboots at once leaves no trace of its silence. Its outage then counts from the request.
+  for (const loss of logged?.facts.losses ?? [])
+    if (loss.node === fenced && loss.atMs >= begunMs && loss.silentMs === loss.atMs)
+      loss.silentMs = begunMs;
+  const sinceMs = begunMs - (fenced === undefined ? 0 : SILENCE_ERROR_MS);
+  const texts =
+    logged === null
+      ? ["the outage was not measured: pacemaker.log cannot be read"]
+      : absencesSince(logged.facts, sinceMs).map(downtimeText);
+  print(...(texts.length > 0 ? texts : ["no service was down"]).map((text) => `  ${text}`));
+}

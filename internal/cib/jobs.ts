@@ -1,0 +1,59 @@
+/**
+ * Who holds the lock for planned work. A job's record stands in the status section, so that renewing it
+ * changes no version of the configuration, and it is never saved.
+ */
+import { type Message, say } from "../messages/mod.ts";
+import type { Element } from "../xml/mod.ts";
+import { drillConstraintIn } from "./drill-constraint.ts";
+import { leaseEndMs } from "./lease.ts";
+import { rollingValue } from "./program-state.ts";
+
+export const JOB_RECORD = "muster_job";
+
+export interface Job {
+  /** For a job without a record, its kind. */
+  id: string;
+  /** The words after `muster`. */
+  kind: string;
+  /** Both are empty if they are not known. */
+  user: string;
+  node: string;
+}
+
+export function jobRecordsIn(cib: Element): Element[] {
+  return cib.first("status")?.elements(JOB_RECORD) ?? [];
+}
+
+/** An open rolling run counts, also when it has stopped. So does a drill's constraint, since an older drill has no record. */
+export function jobsIn(cib: Element, nowMs: number): Job[] {
+  const jobs = jobRecordsIn(cib)
+    .filter((record) => leaseEndMs(record) > nowMs)
+    .map((record): Job => {
+      const read = (name: string): string => record.get(name) ?? "";
+      return { id: record.id, kind: read("kind"), user: read("user"), node: read("node") };
+    });
+  const [node = ""] = rollingValue(cib, "pending").split(" ");
+  if (!["", "finished", "cancelled"].includes(rollingValue(cib, "state")))
+    jobs.unshift({ id: "rolling", kind: "rolling", user: "", node });
+  const move = drillConstraintIn(cib);
+  if (move !== null && leaseEndMs(move) > nowMs)
+    jobs.push({ id: "drill", kind: "drill", user: "", node: "" });
+  return jobs;
+}
+
+export function ownerOf({ user, node }: Omit<Job, "id">): string {
+  return user && `${user}@${node}`;
+}
+
+/** Names the job that holds the lock; null if none but `own` does. */
+export function otherJob(
+  cib: Element,
+  nowMs: number,
+  own?: Pick<Job, "id" | "kind">,
+): Message | null {
+  const job = jobsIn(cib, nowMs).find(({ id }) => id !== own?.id && id !== own?.kind);
+  if (job === undefined) return null;
+  if (job.kind === "rolling") return say("work.rolling", { node: job.node });
+  const what = say("work.job", { kind: job.kind });
+  return job.user === "" ? what : say("work.detail", { what, detail: ownerOf(job) });
+}

@@ -1,0 +1,84 @@
+/** The DC clears up after a job that was killed, or whose node was lost. */
+import {
+  applyStopsIn,
+  drillConstraintIn,
+  JOB_RECORD,
+  jobRecordsIn,
+  LEASE_MS,
+  leaseEndMs,
+  leaseUntil,
+  statesOf,
+} from "../cib/mod.ts";
+import { Element } from "../xml/mod.ts";
+import type { Applied } from "./group/replica.ts";
+import type { Parts } from "./parts.ts";
+
+const CHECK_MS = 2_000;
+/** How long the DC goes on with the move of a dead drill. */
+const LONGEST_MOVE_MS = 900_000;
+
+function leasedIn(cib: Element): Element[] {
+  return [drillConstraintIn(cib) ?? [], applyStopsIn(cib), jobRecordsIn(cib)].flat();
+}
+
+/** Every member watches, since any may become DC. */
+export function watchJobs({ cib, effects }: Parts): void {
+  if (leasedIn(cib).length > 0) effects.setTimer("node:jobs", CHECK_MS);
+}
+
+export function expireJobs(parts: Parts): void {
+  const { changes, cib, leadership, nowMs } = parts;
+  watchJobs(parts);
+  if (!isInCharge(parts)) return;
+  const move = drillConstraintIn(cib);
+  const isRecent = jobRecordsIn(cib).some((each) => nowMs < leaseEndMs(each) + LONGEST_MOVE_MS);
+  const leftMs = move !== null && isRecent ? leaseEndMs(move) - nowMs : 0;
+  if (leftMs <= 0) {
+    const expired = leasedIn(cib).filter((each) => leaseEndMs(each) <= nowMs);
+    remove(parts, expired, "its job no longer runs");
+  } else if (leftMs < LEASE_MS / 3 && leadership.state !== "S_IDLE") {
+    // Without its constraint, a half-made switchover would be turned back.
+    const input = leaseUntil(nowMs + (2 * LEASE_MS) / 3, move!.clone());
+    changes.own("client", [{ operation: "replace", scope: "constraints", input }], null, null);
+  }
+}
+
+/** A drill's constraint allows only one node. No failover may wait for the drill to notice that this node has failed. */
+export function releaseFailedMove(parts: Parts, { before, after }: Applied): void {
+  const move = isInCharge(parts) ? drillConstraintIn(after) : null;
+  if (move === null) return;
+  const node = move.first("rule")?.first("expression")?.get("value") ?? "";
+  const known = faultsOf(before, node);
+  if (faultsOf(after, node).some((fault) => !known.includes(fault)))
+    remove(parts, [move], `${node} has had a failure, or is leaving`);
+}
+
+function faultsOf(cib: Element, node: string): string[] {
+  return statesOf(cib, node).flatMap((state) => [
+    ...["in_ccm", "crmd"].filter((name) => /^(0|false|offline)$/.test(state.get(name) ?? "")),
+    ...(state.first("transient_attributes")?.descendants("nvpair") ?? [])
+      .map((pair) => `${pair.get("name")}=${pair.get("value")}`)
+      .filter((pair) => /^(fail-count-.*|shutdown)=[^0]/.test(pair)),
+  ]);
+}
+
+/** Such a change must not abort the transition that is under way. Unchanged elements are shared between versions. */
+export function changesOnlyLock({ before, after, configChanged }: Applied): boolean {
+  const [old, now] = [before, after].map((cib) => new Set(cib.first("status")?.elements()));
+  const changed = [...old!.symmetricDifference(now!)];
+  return !configChanged && changed.length > 0 && changed.every(({ name }) => name === JOB_RECORD);
+}
+
+function isInCharge({ leadership, membership }: Parts): boolean {
+  return leadership.isDc && membership.quorum?.quorate === true;
+}
+
+function remove({ changes, effects }: Parts, elements: Element[], why: string): void {
+  if (elements.length === 0) return;
+  effects.log("notice", `Deleting ${elements.map(({ id }) => id).join(", ")}: ${why}`);
+  const requests = elements.map(
+    ({ name, id }) =>
+      ({ operation: "delete", scope: "all", input: new Element(name, { id }) }) as const,
+  );
+  changes.own("client", requests, null, null);
+}

@@ -1,0 +1,134 @@
+/** May this step of planned work be taken now? Every command asks here, before each of its steps. */
+import { type Job, otherJob } from "../cib/mod.ts";
+import { servicesLost, warningMessage } from "../forecast/mod.ts";
+import { joined, type Message, say } from "../messages/mod.ts";
+import { aboutOf, type Finding, isOfCheck, judge, replicasBehind } from "../status/mod.ts";
+import { type Absence, absenceOf, whyLastReplica } from "./absence.ts";
+import { messageOf } from "./recovery.ts";
+import { isUp, type Snapshot, servicesIn } from "./snapshot.ts";
+
+export interface Step {
+  /**
+   * `move`: services go to the node. `drain`: it goes into standby in order to stop. `stop`: it is drained, and stops.
+   * `fence`: it is fenced. `return`: its standby ends. `change`: the configuration changes.
+   */
+  kind: "move" | "drain" | "stop" | "fence" | "return" | "change";
+  node?: string;
+  /** The primitives that have to be able to start; by default, all that run. */
+  resources?: readonly string[];
+  /** The resources or tags that may be down while the node is. */
+  expendable?: readonly string[];
+  /** The job that asks, if it holds the lock. */
+  job?: Pick<Job, "id" | "kind"> | undefined;
+}
+
+type Question = Snapshot & Required<Omit<Step, "job">> & Pick<Step, "job"> & { absence(): Absence };
+type Objection = (question: Question) => Message | null;
+
+/** Each objection, the steps that it refuses, and those that it only warns of. A change may be the repair. */
+const OBJECTIONS: readonly [Objection, refuses: Step["kind"][], warns?: Step["kind"][]][] = [
+  [locked, ["move", "drain", "stop", "fence", "change"]],
+  [critical, ["move", "drain", "fence"], ["change"]],
+  [replicaBehind, ["move", "drain", "fence"], ["change"]],
+  [maintenanceMode, ["move", "drain", "fence"]],
+  [unavailable, ["move", "drain", "stop", "fence"]],
+  [busy, ["move", "drain", "stop", "fence"]],
+  [unfenceable, ["fence"]],
+  [needed, ["drain", "stop", "fence"]],
+  [noOtherPlace, ["drain", "stop"]],
+  [lastReplica, ["drain", "stop", "fence"]],
+  [foundByCheck, ["move", "drain", "stop", "fence", "return"]],
+];
+
+/** What speaks against a step. Each objection is worked out only when it is read, since forecasts take time. */
+export function* objections(
+  now: Snapshot,
+  step: Step,
+  which: "refusals" | "warnings" = "refusals",
+): Generator<Message> {
+  const { kind, node = "", expendable = [], resources = servicesIn(now, expendable) } = step;
+  let known: Absence | undefined;
+  const absence = (): Absence => (known ??= absenceOf(now, node, kind === "fence"));
+  for (const [objection, refuses, warns = []] of OBJECTIONS) {
+    if (!(which === "refusals" ? refuses : warns).includes(kind)) continue;
+    const found = objection({ ...now, ...step, node, expendable, resources, absence });
+    if (found !== null) yield found;
+  }
+}
+
+function locked({ cib, time, job }: Question): Message | null {
+  return otherJob(cib, time.nowMs, job);
+}
+
+function critical({ facts }: Question): Message | null {
+  const [gravest] = judge(facts).findings;
+  return gravest?.severity === "critical" ? messageOf(gravest) : null;
+}
+
+function replicaBehind({ facts }: Question): Message | null {
+  return replicasBehind(facts).map(messageOf)[0] ?? null;
+}
+
+function maintenanceMode({ facts }: Question): Message | null {
+  return facts.maintenance ? say("maintenance-mode.text") : null;
+}
+
+function unavailable({ facts, kind, node }: Question): Message | null {
+  const state = facts.nodes.find(({ name }) => name === node)?.state ?? "unknown";
+  if (state === "maintenance") return say("work.maintenance", { node });
+  const isFit = kind === "move" ? state === "online" : isUp(facts, node);
+  return isFit ? null : say("work.not-online", { node, state });
+}
+
+function busy({ idle }: Question): Message | null {
+  return idle ? null : say("work.busy");
+}
+
+function unfenceable({ facts: { seenFrom, fencing }, node }: Question): Message | null {
+  if (node === seenFrom) return say("work.own-fencing");
+  if (!fencing.enabled) return say("work.fencing-off");
+  const target = fencing.targets.find((each) => each.node === node);
+  return target?.fenceable === "no" ? say("work.no-device", { node }) : null;
+}
+
+/** The plan of a fencing shows the forecast's other warnings. */
+function needed({ facts, kind, node, absence }: Question): Message | null {
+  const { coded } = absence().forecast;
+  const isFatal = coded.some(({ code }) => code === "quorum-lost" || code === "watchdog-reset");
+  const why = joined("sentences", coded.map(warningMessage));
+  if (why === null || (kind === "fence" && !isFatal)) return null;
+  const absent = facts.nodes.flatMap(({ name, type, state }) =>
+    type === "member" && state === "offline" ? name : [],
+  );
+  return say(absent.length === 0 ? "work.needed" : "work.needed-while", { node, absent, why });
+}
+
+function noOtherPlace({ working, node, expendable, absence }: Question): Message | null {
+  const lost = servicesLost(working, absence().after, expendable);
+  return lost.length === 0 ? null : say("work.no-place", { node, lost });
+}
+
+function lastReplica(question: Question): Message | null {
+  return whyLastReplica(question, question.node, question.absence().after, question.expendable);
+}
+
+/**
+ * The forecast cannot see that a node would refuse a service's configuration. Before a node goes down,
+ * that counts on all others even if nothing moves there, so that a bad upgrade does not spread.
+ */
+function foundByCheck({ facts, checked, kind, node, resources }: Question): Message | null {
+  const others = facts.nodes.filter(({ name, state }) => name !== node && state === "online");
+  const targets = kind === "move" || kind === "return" ? [node] : others.map(({ name }) => name);
+  const concerns = (found: Finding): boolean => {
+    const isOn = (names: string[]): boolean =>
+      found.nodes.length === 0 || found.nodes.some((name) => names.includes(name));
+    if (found.severity !== "critical" && found.trait !== "cannot-run") return false;
+    if (found.trait === "one-failure") return kind === "fence" && found.subject === node;
+    if (found.resources.some((id) => resources.includes(id)) && isOn(targets)) return true;
+    const isOfCluster = found.resources.length === 0 || aboutOf(found) === "fencing";
+    return kind === "fence" && isOfCluster && isOn([node]);
+  };
+  return (
+    judge(facts, checked).findings.filter(isOfCheck).filter(concerns).map(messageOf)[0] ?? null
+  );
+}

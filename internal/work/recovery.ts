@@ -1,0 +1,114 @@
+/** Has planned work harmed the cluster? */
+import { z } from "zod";
+import { english, type Message, say } from "../messages/mod.ts";
+import {
+  type Facts,
+  Finding,
+  failuresSince,
+  failureText,
+  finding,
+  gravestFirst,
+  isOfCheck,
+  judge,
+  messagesOf,
+  Overview,
+  serves,
+} from "../status/mod.ts";
+import { isInStandby, isUp, type Snapshot } from "./snapshot.ts";
+
+/** The cluster before a job. It is stored, and release 0.4.0 stored it without the check's findings. */
+export const Health = Overview.omit({
+  health: true,
+  verdict: true,
+  assessment: true,
+  findings: true,
+}).extend({ checked: z.array(Finding).optional() });
+export type Health = z.infer<typeof Health>;
+
+export function healthOf({ facts, checked }: Snapshot): Health {
+  return { ...facts, checked };
+}
+
+export function messageOf(found: Finding): Message {
+  const { text } = messagesOf(found);
+  const what =
+    found.detail === "" ? text : say("work.detail", { what: text, detail: found.detail });
+  return isOfCheck(found) ? say("work.finding", { what, id: found.id }) : what;
+}
+
+/** The first of these messages, without a full stop; null if there is none. */
+export function firstOf([message]: Iterable<Message>): string | null {
+  return message === undefined ? null : english(message).replace(/\.$/, "");
+}
+
+/**
+ * What is wrong now and was not before; nothing if the cluster is as healthy as before. Services may run on
+ * other nodes. The remote node `fenced` leaves a failure of its connection behind.
+ */
+export function* lostSince(before: Health, now: Snapshot, fenced?: string): Generator<Message> {
+  const { facts } = now;
+  for (const { name, standby } of before.nodes)
+    if (!standby && isUp(facts, name) && isInStandby(facts, name))
+      yield say("work.standby", { node: name });
+  yield* gravestFirst([...newInState(before, facts), ...newInCheck(before, now)])
+    .filter(({ kind, subject }) => kind !== "failed-before" || subject !== fenced)
+    .map(messageOf);
+  if (before.ring !== null && facts.ring === null) yield say("work.ring-unknown");
+  if (!now.idle) yield say("work.busy");
+}
+
+/** Acknowledged findings count too. */
+function newInState(before: Facts, now: Facts): Finding[] {
+  const findingsOf = (facts: Facts): Finding[] =>
+    judge({ ...facts, acknowledged: [] }).findings.filter(({ severity }) => severity !== "notice");
+  const keyOf = ({ id, nodes }: Finding): string => `${id} ${nodes}`;
+  const known = new Set(findingsOf(before).map(keyOf));
+  const earlier = new Map(before.resources.map(({ id, instances }) => [id, instances]));
+  const thinned = now.resources.flatMap(({ id, instances }) => {
+    const old = earlier.get(id) ?? [];
+    if (instances.length < old.length) return finding("instances-stopped", id);
+    return instances.filter(serves).length < old.filter(serves).length
+      ? finding("promotions-missing", id)
+      : [];
+  });
+  return [...findingsOf(now).filter((each) => !known.has(keyOf(each))), ...thinned];
+}
+
+/** Without an earlier check to compare with, only a node that cannot run a service counts. */
+export function newInCheck({ checked: known }: Health, { facts, checked }: Snapshot): Finding[] {
+  const isNew = ({ id, kind, severity, trait, nodes, resources }: Finding): boolean => {
+    if (severity === "notice" || trait === "incomplete" || trait === "incidental") return false;
+    if (known === undefined) return trait === "cannot-run";
+    const alike = known.filter(
+      (old) => old.kind === kind && [severity, "critical"].includes(old.severity),
+    );
+    // Such a finding moves with its services.
+    if (trait === "one-failure")
+      return resources.some((each) => !alike.some((old) => old.resources.includes(each)));
+    const same = alike.filter((old) => old.id === id);
+    const hasSpread = nodes.some((node) => !same.some((old) => old.nodes.includes(node)));
+    return same.length === 0 || (hasSpread && (trait === "cannot-run" || severity === "critical"));
+  };
+  return judge(facts, checked).findings.filter(isOfCheck).filter(isNew);
+}
+
+/** The first thing that has failed since `before` on a node that `counts`; null if nothing has. */
+export function troubleSince(
+  before: Facts,
+  now: Facts,
+  counts: (node: string) => boolean = () => true,
+): string | null {
+  // The loss of a remote node is a failed monitor, and a guest node goes down with its own move.
+  const failure = failuresSince(before.failures, now.failures).findLast(({ resource, node }) =>
+    counts(before.nodes.some(({ name }) => name === resource) ? resource : node),
+  );
+  if (failure !== undefined) return failureText(failure);
+  const membersUp = ({ nodes }: Facts): string[] =>
+    nodes
+      .filter(({ type, state }) => type === "member" && state !== "offline" && state !== "unclean")
+      .map(({ name }) => name);
+  const stillUp = membersUp(now);
+  const lost = membersUp(before).find((name) => counts(name) && !stillUp.includes(name));
+  if (lost !== undefined) return `${lost} has left the cluster`;
+  return now.quorate ? null : "this node has lost quorum";
+}
