@@ -135,7 +135,7 @@ export const commands: Record<string, Command> = {
     internal: true,
   },
   node: {
-    summary: "restores a blank or outdated node; says whether a node may be taken down",
+    summary: "adds, removes or restores a node; says whether a node may be taken down",
     load: () => import("./node/main.ts"),
     usageCode: 2,
     subcommand: true,

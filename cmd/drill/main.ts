@@ -11,13 +11,15 @@ import {
   parseWords,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
+import { runJob } from "../../internal/command-support/setup/mod.ts";
 import { DrillFailure, type Plan, planDrill, runDrill } from "../../internal/drill/mod.ts";
 import { placementOf } from "../../internal/forecast/mod.ts";
 import { NO_CLUSTER, type Snapshot } from "../../internal/work/mod.ts";
 import { liveSite, print } from "./site.ts";
+import { watchdogDrill } from "./watchdog.ts";
 
 const USAGE = `Usage: muster drill [SERVICE...] [--yes | --dry-run]
-       muster drill --fence NODE [--yes | --dry-run]
+       muster drill --fence NODE [--prove-watchdog] [--yes | --dry-run]
 
 Proves that failover works. It moves each service, or those named, to each node that may get it and
 back, and measures each outage. It shows its plan and asks first, stops at the first failure, and
@@ -26,6 +28,8 @@ sync, other planned work is under way, or the check objects to a step. It passes
 keep running on each node, and the cluster ends as healthy as before.
 
   --fence NODE   really fence this node instead, and watch the others take over
+  --prove-watchdog
+                 with --fence: stop the node in order, let its watchdog RESET it, and time that
   --wait SECONDS how long the cluster may take to recover from a step (120; with --fence, 900);
                  without it, the drill does not wait for a node that its fencing leaves off
   --yes          do not ask
@@ -36,6 +40,7 @@ Exit code: 0 passed, 1 failed, 2 not started.
 
 const OPTIONS = {
   fence: { type: "string" },
+  "prove-watchdog": { type: "boolean" },
   wait: { type: "string" },
   yes: { type: "boolean" },
   "dry-run": { type: "boolean" },
@@ -52,12 +57,18 @@ export async function main(argv: string[]): Promise<number> {
     out(USAGE);
     return 0;
   }
-  const { fence, wait, yes, "dry-run": dryRun, _: names } = parseWords(argv, OPTIONS);
+  const options = parseWords(argv, OPTIONS);
+  const { fence, wait, yes, "dry-run": dryRun, _: names } = options;
   if (fence !== undefined && names.length > 0)
     throw new UsageError("--fence takes one node and no service; see --help");
   const recoveryMs = wait === undefined ? undefined : 1000 * Number(wait);
   if (recoveryMs !== undefined && !(recoveryMs >= 1000 && recoveryMs <= LONGEST_WAIT_MS))
     throw new UsageError(`--wait takes a number of seconds from 1 to ${LONGEST_WAIT_MS / 1000}`);
+  if (options["prove-watchdog"]) {
+    if (fence === undefined) throw new UsageError("--prove-watchdog needs --fence NODE");
+    const end = await runJob(await watchdogDrill(fence, recoveryMs), options);
+    return { done: PASSED, failed: FAILED, refused: NOT_STARTED }[end];
+  }
   try {
     if (await hasPartialView())
       throw new DrillFailure("the ACLs hide a part of the CIB from you; run it as root");

@@ -15,10 +15,12 @@ export {
   type Step,
   setupOf,
   startOf,
+  startStep,
   stepLine,
   stepsOf,
   UNPROVEN_NOTE,
 } from "./steps.ts";
+export { survivalNote } from "./survival.ts";
 export {
   type Fencing,
   MachineQuestion,

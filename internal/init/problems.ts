@@ -54,7 +54,7 @@ export function* machineProblems(
   own: MachineReport,
   earlierDisks: string[] = [],
 ): Generator<Problem> {
-  yield* newNodeProblems(wishes, machines, stage, own, earlierDisks);
+  yield* newNodeProblems(wishes, machines, stage, own, stage === "blank" ? [] : earlierDisks);
   const isHere = wishes.nodes.some(
     ({ addresses }) => addresses.length === 0 || own.addresses.includes(addresses[0]!),
   );
@@ -67,7 +67,7 @@ export function* newNodeProblems(
   machines: Machines,
   stage: Stage,
   own: MachineReport,
-  earlierDisks: string[],
+  ownDisks: string[],
 ): Generator<Problem> {
   const { nodes, arbitrator } = wishes;
   const all = [...nodes, ...(arbitrator ? [arbitrator] : [])];
@@ -99,8 +99,7 @@ export function* newNodeProblems(
         `${name} has muster ${report.version}, and this machine has ${own.version}.`,
         "Install the same package on all nodes.",
       ];
-    if (stage !== "foreign")
-      yield* fencingProblems(wishes, name, report, stage === "blank" ? [] : earlierDisks);
+    if (stage !== "foreign") yield* fencingProblems(wishes, name, report, ownDisks);
     else if (report.cluster !== null || report.hasStarted)
       yield [
         `${name} already belongs to ${report.cluster ? `the cluster '${report.cluster}'` : "a cluster"}.`,

@@ -39,7 +39,7 @@ export function setupOf(wishes: Wishes, machines: Machines, stage: Stage): Step[
 export function startOf(wishes: Wishes, stage: Stage, measuredMs = 0): Step[] {
   if (stage === "finished") return [];
   return [
-    pcs(`cluster start --all --wait=${START_LIMIT_S}`),
+    startStep("--all"),
     ...fencingSteps(wishes, measuredMs),
     pcs("resource defaults update resource-stickiness=100"),
     pcs("cluster enable --all"),
@@ -54,6 +54,10 @@ export function stepLine({ words, on }: Step): string {
     ),
   );
   return `pcs ${shellWords(shown)}${on === undefined ? "" : `    # on ${on}`}`;
+}
+
+export function startStep(nodes: string): Step {
+  return pcs("cluster start", nodes, `--wait=${START_LIMIT_S}`);
 }
 
 function pcs(line: string, ...more: string[]): Step {

@@ -60,6 +60,7 @@ export type { NameKind } from "./help/placeholders.ts";
 export type { KnownHost, NodeAccess } from "./nodes/access.ts";
 export { explainFailure } from "./nodes/access.ts";
 export { memberNames } from "./nodes/members.ts";
+export { moveNode } from "./nodes/move.ts";
 export { restoreNode } from "./nodes/restore.ts";
 export { nouns } from "./nouns/table.ts";
 export { parseAnyRelease } from "./older/rewrite.ts";

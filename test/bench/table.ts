@@ -6,13 +6,14 @@
  *
  * RUNS sets how often each measurement is repeated; the table has the medians.
  */
-import { watchdogOutage } from "./watchdogs.ts";
+
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { LAB, lab, quickPackage, unusable } from "../lab/machines.ts";
 import { ipmiOutages, sbdOutages } from "./fence-devices.ts";
 import { median as medianOf } from "./median.ts";
+import { watchdogOutage } from "./watchdogs.ts";
 
 const CLUSTER_PARTS = ["failover", "recover", "dummies100", "commands", "idle"];
 const PARTS = ["ipmi", "sbd", "watchdog", ...CLUSTER_PARTS, "ring"];
@@ -127,8 +128,17 @@ async function sbdLine(): Promise<string> {
 }
 
 async function watchdogLine(title: string, nodes: 2 | 3, aimS: number): Promise<string> {
-  const [ours, theirs] = [await watchdogOutage("local", nodes), await watchdogOutage("reference", nodes)];
-  return tableLine(`watchdog of 10 s, ${title}: node off`, "s", Number((aimS / theirs).toFixed(2)), ours, theirs);
+  const [ours, theirs] = [
+    await watchdogOutage("local", nodes),
+    await watchdogOutage("reference", nodes),
+  ];
+  return tableLine(
+    `watchdog of 10 s, ${title}: node off`,
+    "s",
+    Number((aimS / theirs).toFixed(2)),
+    ours,
+    theirs,
+  );
 }
 
 function ringLines(): string[] {
@@ -159,7 +169,11 @@ process.env["LAB_DEB"] ??= quickPackage();
 console.log(`Load at the start: ${loadavg()[0]!.toFixed(2)}\n`);
 const lines = parts.includes("ipmi") ? await ipmiLines() : [];
 if (parts.includes("sbd")) lines.push(await sbdLine());
-if (parts.includes("watchdog")) lines.push(await watchdogLine("three nodes", 3, 20), await watchdogLine("pair with arbitrator", 2, 25));
+if (parts.includes("watchdog"))
+  lines.push(
+    await watchdogLine("three nodes", 3, 20),
+    await watchdogLine("pair with arbitrator", 2, 25),
+  );
 lines.push(...clusterLines(parts.filter((part) => CLUSTER_PARTS.includes(part))));
 if (parts.includes("ring")) lines.push(...ringLines());
 console.log(

@@ -16,7 +16,10 @@ function setUpOriginals(nodes: string[]): void {
     must("node3", "pcs qdevice destroy net; pcs qdevice setup model net --start");
     must("node1", `pcs quorum device add ${ORIGINAL_DEVICE}`);
   }
-  must("node1", `pcs stonith sbd enable SBD_WATCHDOG_TIMEOUT=10 watchdog=${WATCHDOG} --no-watchdog-validation`);
+  must(
+    "node1",
+    `pcs stonith sbd enable SBD_WATCHDOG_TIMEOUT=10 watchdog=${WATCHDOG} --no-watchdog-validation`,
+  );
   for (const node of nodes) must(node, ORIGINAL_IN_A_CONTAINER);
 }
 

@@ -53,7 +53,10 @@ async function survives(fault: "kill" | "cut"): Promise<void> {
   );
   console.log(`outage: ${(await probe.end()).toFixed(1)} s`);
   ensure(fault === "kill" || !on("node1", "systemctl is-active haproxy").ok, "node1 still serves");
-  ensure(fault === "kill" || resets().length === 0, "node1 was reset, although it had stopped its service");
+  ensure(
+    fault === "kill" || resets().length === 0,
+    "node1 was reset, although it had stopped its service",
+  );
 }
 
 async function threeNodes(): Promise<void> {

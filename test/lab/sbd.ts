@@ -4,12 +4,13 @@
  * it also uses muster's disks, and muster takes it over.
  * Usage: bun test/lab/sbd.ts STACK [CHECK …]
  */
-import { ORIGINAL_IN_A_CONTAINER, ORIGINAL_OPTIONS, PCSD_LATER } from "./sbd/original.ts";
+
 import { appendFileSync } from "node:fs";
 import { type Check, type Cluster, ensure, runChecks } from "./checks.ts";
 import { lab, must, on, Probe, seenTwice, until, witness } from "./machines.ts";
 import { withPackages } from "./more-packages.ts";
 import { addHardware, DISKS, resets, setDisks, WATCHDOG } from "./sbd/hardware.ts";
+import { ORIGINAL_IN_A_CONTAINER, ORIGINAL_OPTIONS, PCSD_LATER } from "./sbd/original.ts";
 import { VIP } from "./services.ts";
 
 const NODES = ["node1", "node2"];

@@ -93,7 +93,8 @@ async function tryFault({ before, bySoftdog }: Fault, machines: Machine[]): Prom
 /** What the machine knows of its watchdog before a test of 10 s, and after it. */
 async function proofsOn(machine: Machine, type: string): Promise<unknown[]> {
   const timeout = "SBD_WATCHDOG_TIMEOUT=10";
-  const proof = async (): Promise<unknown> => JSON.parse(await machine.must(`echo {} | ${timeout} muster look watchdogReport`)).proof;
+  const proof = async (): Promise<unknown> =>
+    JSON.parse(await machine.must(`echo {} | ${timeout} muster look watchdogReport`)).proof;
   machine.type = type;
   await machine.boot();
   const before = await proof();
@@ -105,9 +106,15 @@ async function proofsOn(machine: Machine, type: string): Promise<unknown[]> {
 async function tryProof(machines: Machine[]): Promise<string> {
   for (const machine of machines) machine.powerOff();
   await until("all machines are off", () => machines.every(({ offMs }) => offMs !== null), LIMIT_S);
-  const [older, newer] = await Promise.all([proofsOn(machines[0]!, "pc-q35-7.2"), proofsOn(machines[1]!, "q35")]);
+  const [older, newer] = await Promise.all([
+    proofsOn(machines[0]!, "pc-q35-7.2"),
+    proofsOn(machines[1]!, "q35"),
+  ]);
   const seen = `pc-q35-7.2 was ${older.join(", then ")}; the newest q35 was ${newer[0]}, then ${newer[1]} ms`;
-  ensure(older.join() === "suspect,failed" && newer[0] === null && typeof newer[1] === "number", seen);
+  ensure(
+    older.join() === "suspect,failed" && newer[0] === null && typeof newer[1] === "number",
+    seen,
+  );
   return seen;
 }
 
@@ -116,7 +123,11 @@ const chosen = choose([...FAULTS, PROOF], process.argv.slice(2));
 const faults = chosen.filter((each) => each !== PROOF);
 if (unusable() !== null) console.log(`SKIPPED: ${unusable()}`);
 else {
-  const machines = await emulateMachines(3, { setup: SETUP, watchdogCard: false, modules: ["lpc_ich", "iTCO_wdt"] });
+  const machines = await emulateMachines(3, {
+    setup: SETUP,
+    watchdogCard: false,
+    modules: ["lpc_ich", "iTCO_wdt"],
+  });
   try {
     if (faults.length > 0) await Promise.all(machines.map(join));
     for (const fault of faults)

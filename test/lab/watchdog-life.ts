@@ -10,7 +10,8 @@ import { VIP } from "./services.ts";
 const LIMIT_S = 180;
 const EARLIER_DEB = process.env["EARLIER_DEB"];
 
-const holds = (node: string): boolean => peek(node, "net/fib_trie")?.includes(`-- ${VIP}\n`) === true;
+const holds = (node: string): boolean =>
+  peek(node, "net/fib_trie")?.includes(`-- ${VIP}\n`) === true;
 
 function shown(line: string, node = "node1"): string {
   const printed = must(node, `${line} 2>&1`);
@@ -35,7 +36,8 @@ function online(nodes: string[]): Promise<number> {
 }
 
 async function undisturbed(work: () => unknown): Promise<void> {
-  const stops = (): string => must("node1", "grep -c 'vip_sto' /var/log/pacemaker/pacemaker.log || true");
+  const stops = (): string =>
+    must("node1", "grep -c 'vip_sto' /var/log/pacemaker/pacemaker.log || true");
   const before = stops();
   const probe = await Probe.start(VIP);
   try {
@@ -52,11 +54,20 @@ async function cutOff(nodes: string[], victim: string): Promise<boolean> {
   const before = resets().length;
   witness(nodes, [VIP]);
   lab("cut", victim);
-  await until("the address has moved", () => nodes.some((node) => node !== victim && holds(node)), LIMIT_S);
+  await until(
+    "the address has moved",
+    () => nodes.some((node) => node !== victim && holds(node)),
+    LIMIT_S,
+  );
   lab("heal", victim);
   await online(nodes);
   ensure(seenTwice(nodes).length === 0, "the address was on two nodes");
-  ensure(resets().slice(before).every((node) => node === victim), "another node was reset");
+  ensure(
+    resets()
+      .slice(before)
+      .every((node) => node === victim),
+    "another node was reset",
+  );
   return resets().length > before;
 }
 
@@ -71,10 +82,16 @@ async function growAndShrink({ nodes }: Cluster): Promise<void> {
     must("node3", `ip address add ${moved}/24 dev eth0`);
     shown(`muster node address node3=${moved} --yes`);
     await online(nodes.slice(0, 3));
-    must("node3", `corosync-cfgtool -s | grep -F ${moved} && pcs node attribute node3 | grep rack=7`);
+    must(
+      "node3",
+      `corosync-cfgtool -s | grep -F ${moved} && pcs node attribute node3 | grep rack=7`,
+    );
     shown("muster drill --fence node2 --prove-watchdog --yes");
     must("node1", "pcs quorum device remove");
-    ensure(!on("node1", "muster node remove node3 --yes").ok, "a pair was left without an arbitrator");
+    ensure(
+      !on("node1", "muster node remove node3 --yes").ok,
+      "a pair was left without an arbitrator",
+    );
     shown("echo lab | muster node remove node3 --arbitrator node4 --yes");
     await online(nodes.slice(0, 2));
   });
@@ -87,7 +104,11 @@ async function pause(nodes: string[]): Promise<string> {
   const victim = nodes.find(holds)!;
   setSwitch(`${victim}.paused`, true);
   lab("freeze", victim);
-  await until("the address has moved", () => nodes.some((node) => node !== victim && holds(node)), LIMIT_S);
+  await until(
+    "the address has moved",
+    () => nodes.some((node) => node !== victim && holds(node)),
+    LIMIT_S,
+  );
   const before = resets().length;
   const resumedMs = performance.now();
   setSwitch(`${victim}.paused`, false);
@@ -109,9 +130,15 @@ async function upgrade(cluster: Cluster): Promise<string> {
   must("node2", "pcs property set watchdog-lease=");
   shown("muster rolling restart node1 node3 --run upgrade --yes", "node2");
   const offer = "pcs property set watchdog-lease=true";
-  ensure(shown("(muster check --timeout 60 || true)").includes(offer), "the check does not offer the new rules");
+  ensure(
+    shown("(muster check --timeout 60 || true)").includes(offer),
+    "the check does not offer the new rules",
+  );
   await undisturbed(() => must("node1", `${offer} && sleep 3 && crm_resource --wait`));
-  ensure(!(await cutOff(nodes, nodes.find(holds)!)), "a node that had stopped its service was reset");
+  ensure(
+    !(await cutOff(nodes, nodes.find(holds)!)),
+    "a node that had stopped its service was reset",
+  );
   shown("(muster status || true)", "node2");
   return pause(nodes);
 }

@@ -51,6 +51,7 @@ const tools = [
   "cluster",
   "check",
   "init",
+  "setup",
   "status",
 ].map((name) => `command-support/${name}`);
 

@@ -26,6 +26,25 @@ export async function tryPorts({ own, peers, arbitrator }: PortQuestion): Promis
   return reports.flat();
 }
 
+/** The part of a node whose ring has the ports: it only sends, from each of its addresses to the peer's on that link. */
+export function knock(own: string[], peer: string[]): Disposable {
+  const sockets = own.map((address) =>
+    createSocket(isIPv6(address) ? "udp6" : "udp4")
+      .on("error", () => {})
+      .bind(0, address),
+  );
+  const sending = setInterval(() => {
+    for (const [link, to] of peer.entries())
+      sockets[link]?.send("muster init", PORTS.ring + link, to, () => {});
+  }, REPEAT_MS);
+  return {
+    [Symbol.dispose]() {
+      clearInterval(sending);
+      for (const socket of sockets) socket.close();
+    },
+  };
+}
+
 async function repeat(isDone: () => boolean | Promise<boolean>): Promise<boolean> {
   for (
     const endMs = performance.now() + LIMIT_MS;

@@ -1,4 +1,6 @@
 /** What `muster init`, `muster node` and the proof of a watchdog do to other machines. */
+
+export { type NodeJob, runJob, runningCluster } from "./job.ts";
 export { proveWatchdog, watchdogOf } from "./prove.ts";
 export { machineOf, passwordOf, refuse, runSteps, show } from "./steps.ts";
-export { type Survey, survey } from "./survey.ts";
+export { type Survey, survey, surveyNewcomers } from "./survey.ts";

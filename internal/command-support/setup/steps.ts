@@ -43,8 +43,8 @@ export async function passwordOf(env: PcsEnvironment, file: string | undefined):
 export async function runSteps(
   env: PcsEnvironment,
   steps: Step[],
-  found: Pick<Survey, "hosts">,
-  password: string,
+  found: Pick<Survey, "hosts"> = { hosts: new Map() },
+  password = "",
 ): Promise<string | null> {
   for (const step of steps) {
     out(`+ ${stepLine(step)}\n`);

@@ -7,7 +7,9 @@ import {
   MachineReport,
   type Machines,
   machineProblems,
+  newNodeProblems,
   PORTS,
+  type PortQuestion,
   PortReport,
   type Problem,
   portProblems,
@@ -17,7 +19,7 @@ import {
 } from "../../init/mod.ts";
 import type { KnownHost, NodeAccess } from "../../pcs/mod.ts";
 import { DEFAULT_WATCHDOG } from "../../sbd/mod.ts";
-import { machineReport } from "../init/mod.ts";
+import { knock, machineReport } from "../init/mod.ts";
 
 const LOGIN_MS = 15_000;
 
@@ -30,12 +32,13 @@ export interface Survey {
   problems: Problem[];
 }
 
-export async function survey(
-  access: NodeAccess,
-  asked: Wishes,
-  password: string,
-  earlier: Attempt | null,
-): Promise<Survey> {
+interface Examined extends Omit<Survey, "stage"> {
+  /** Of the machine that asks. */
+  here: MachineReport;
+  tryPorts(name: string, question: PortQuestion): Promise<PortReport>;
+}
+
+async function examine(access: NodeAccess, asked: Wishes, password: string): Promise<Examined> {
   const problems: Problem[] = [];
   const hosts = new Map<string, KnownHost>();
   const ask = async <T>(
@@ -77,17 +80,65 @@ export async function survey(
     return [[machine.name, { ...report, skewMs }] as const];
   });
   const machines = new Map((await Promise.all(reports)).flat());
+  const here = await machineReport(question);
+  const resolvers = new Map([...machines, ["", { ...here, skewMs: 0 }]]);
   const located = (each: Wishes["nodes"][number]): typeof each => ({
     ...each,
-    addresses: addressesOf(each, machines),
+    addresses: addressesOf(each, resolvers),
   });
   const wishes = {
     ...asked,
     nodes: asked.nodes.map(located),
     arbitrator: asked.arbitrator && located(asked.arbitrator),
   };
+  const tryPorts: Examined["tryPorts"] = async (name, ports) =>
+    (await ask(name, "remote/init_ports", ports, PortReport)) ?? [];
+  return { wishes, hosts, machines, problems, here, tryPorts };
+}
+
+/** For a node or an arbitrator that is to join the running cluster of `self`, which is this node. */
+export async function surveyNewcomers(
+  access: NodeAccess,
+  asked: Wishes,
+  password: string,
+  self: Wishes["nodes"][number],
+): Promise<Survey> {
+  const { here, tryPorts, ...found } = await examine(access, asked, password);
+  const { wishes, machines, problems } = found;
+  const stage = stageOf(asked, machines, null);
+  problems.push(
+    ...newNodeProblems(
+      wishes,
+      machines,
+      stage,
+      here,
+      asked.fencing.kind === "disks" ? asked.fencing.disks : [],
+    ),
+  );
+  for (const { name, addresses } of problems.length === 0 ? wishes.nodes : []) {
+    using _knocking = knock(self.addresses, addresses);
+    const closed = await tryPorts(name, {
+      own: addresses,
+      peers: [self.addresses],
+      arbitrator: null,
+    });
+    problems.push(...portProblems({ ...wishes, nodes: [...wishes.nodes, self] }, closed));
+  }
+  return { ...found, stage };
+}
+
+export async function survey(
+  access: NodeAccess,
+  asked: Wishes,
+  password: string,
+  earlier: Attempt | null,
+): Promise<Survey> {
+  const { wishes, hosts, machines, problems, here, tryPorts } = await examine(
+    access,
+    asked,
+    password,
+  );
   const stage = stageOf(asked, machines, earlier);
-  const here = await machineReport(question);
   problems.sort().push(...machineProblems(wishes, machines, stage, here, earlier?.disks));
 
   // A ring that runs has the ports itself.
@@ -102,12 +153,10 @@ export async function survey(
   });
   const nodes = testable.filter((each) => each !== wishes.arbitrator);
   const arbitrator = testable.find((each) => each === wishes.arbitrator)?.addresses[0] ?? null;
-  const closed = testable.map(async (machine) => {
+  const closed = testable.map((machine) => {
     const peers = nodes.filter((other) => other !== machine).map(({ addresses }) => addresses);
     const own = nodes.includes(machine) ? machine.addresses : [];
-    return (
-      (await ask(machine.name, "remote/init_ports", { own, peers, arbitrator }, PortReport)) ?? []
-    );
+    return tryPorts(machine.name, { own, peers, arbitrator });
   });
   problems.push(...portProblems(wishes, (await Promise.all(closed)).flat()));
   return { wishes, hosts, machines, stage, problems };

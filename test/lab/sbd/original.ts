@@ -18,4 +18,3 @@ systemctl daemon-reload`;
 
 /** On a busy host, the original's pcsd takes longer to start than the lab allows for a boot. */
 export const PCSD_LATER = "systemctl -q disable pcsd pcsd-ruby || true";
-

@@ -1,0 +1,55 @@
+/** `muster drill --fence NODE --prove-watchdog`. The node is emptied first, since its watchdog may turn out not to fire. */
+import { shell } from "../../internal/base/mod.ts";
+import { LIVE_SITE } from "../../internal/command-support/check/mod.ts";
+import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
+import { out, UsageError } from "../../internal/command-support/program/mod.ts";
+import {
+  type NodeJob,
+  proveWatchdog,
+  runningCluster,
+  runSteps,
+  watchdogOf,
+} from "../../internal/command-support/setup/mod.ts";
+import { startStep } from "../../internal/init/mod.ts";
+import { firstOf, healthOf, lostSince, until } from "../../internal/work/mod.ts";
+
+const RECOVERY_MS = 900_000;
+
+export async function watchdogDrill(node: string, withinMs = RECOVERY_MS): Promise<NodeJob> {
+  const before = await runningCluster();
+  const { facts } = before;
+  const state = facts.nodes.find(({ name, type }) => name === node && type === "member")?.state;
+  if (state === undefined) throw new UsageError(`'${node}' is not a cluster node`);
+  if (!facts.fencing.watchdog || facts.fencing.livesOnDisks)
+    throw new UsageError("--prove-watchdog is for fencing by watchdog alone");
+  const env = makeEnvironment();
+  const known = await watchdogOf(env.nodes, node);
+  if (!known.ok) throw new UsageError(known.error);
+  const work = async (): Promise<string | null> => {
+    const unstopped = await runSteps(env, [{ words: ["cluster", "stop", node] }]);
+    if (unstopped !== null) return unstopped;
+    const proof = await proveWatchdog(env.nodes, node);
+    if (!proof.ok)
+      return `${proof.error}\n${node} was not started again. Repeat this drill after the repair, or run '${shell`pcs cluster start ${node}`}'.`;
+    const unstarted = await runSteps(env, [startStep(node)]);
+    if (unstarted !== null) return unstarted;
+    const recovered = await until(LIVE_SITE, (now) => firstOf(lostSince(healthOf(before), now)), {
+      withinMs,
+    });
+    if (recovered.ok)
+      out(
+        `The drill has passed: ${node} is back, and the wait for its watchdog now follows from that time.\n`,
+      );
+    return recovered.ok ? null : recovered.error;
+  };
+  const plan = [
+    `The services of ${node} move to other nodes, and the cluster is stopped there.`,
+    `Its watchdog is then left to expire, which RESETS ${node} without a shutdown. Afterwards the node joins again.`,
+  ];
+  return {
+    command: "drill",
+    step: { kind: state === "offline" ? "change" : "drain", node },
+    plan,
+    work,
+  };
+}

@@ -1,0 +1,191 @@
+/** `muster node add`: examines a blank machine as `muster init` does, and makes it a node of the running cluster. */
+import { shell, votesNeeded } from "../../internal/base/mod.ts";
+import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
+import { out, parseWords, UsageError } from "../../internal/command-support/program/mod.ts";
+import {
+  passwordOf,
+  proveWatchdog,
+  refuse,
+  runJob,
+  runSteps,
+  type Survey,
+  surveyNewcomers,
+} from "../../internal/command-support/setup/mod.ts";
+import { defaultTimers } from "../../internal/corosync-conf/mod.ts";
+import {
+  devicesOf,
+  fencesItself,
+  readConfiguration,
+  supposedWatchdog,
+} from "../../internal/fencer/mod.ts";
+import {
+  type Problem,
+  type Step,
+  startStep,
+  stepLine,
+  UNPROVEN_NOTE,
+  type Wishes,
+} from "../../internal/init/mod.ts";
+import { explainFailure, type PcsEnvironment } from "../../internal/pcs/mod.ts";
+import { neededSyncMs } from "../../internal/qdevice/mod.ts";
+import { DEFAULT_WATCHDOG } from "../../internal/sbd/mod.ts";
+import { JOB_OPTIONS, type Members, oneMachine, readMembers, survivalWith } from "./members.ts";
+
+const OPTIONS = {
+  ...JOB_OPTIONS,
+  watchdog: { type: "string" },
+  "prove-watchdog": { type: "boolean" },
+  "password-file": { type: "string" },
+} as const;
+
+export async function add(words: string[]): Promise<number> {
+  const options = parseWords(words, OPTIONS);
+  const node = oneMachine("add", options._);
+  const { name } = node;
+  if (options.watchdog?.startsWith("/") === false)
+    throw new UsageError("--watchdog takes an absolute path");
+  const members = await readMembers();
+  const { fencing } = members;
+  const provesWatchdogs = options["prove-watchdog"] === true;
+  if (provesWatchdogs && fencing.kind !== "watchdog")
+    throw new UsageError("--prove-watchdog is for fencing by watchdog alone");
+  const misfits = [...clusterProblems(members, node)];
+  if (misfits.length > 0) return refuse("node add", misfits);
+  const env = makeEnvironment();
+  const password = await passwordOf(env, options["password-file"]);
+  if (password === "")
+    throw new UsageError(
+      "give the password of hacluster on standard input, or with --password-file",
+    );
+  out(`Examining ${name}...\n`);
+  const watchdog = options.watchdog ?? members.watchdog ?? null;
+  const asked = {
+    name: members.conf.clusterName,
+    nodes: [node],
+    arbitrator: null,
+    fencing,
+    watchdog,
+    provesWatchdogs,
+  };
+  const found = await surveyNewcomers(env.nodes, asked, password, members.self);
+  if (found.problems.length > 0) return refuse("node add", found.problems);
+  const setup = setupSteps(members, found.wishes);
+  const start = [
+    startStep(name),
+    ...((await env.service("pacemaker")).enabled ? [{ words: ["cluster", "enable", name] }] : []),
+  ];
+  const proof = provesWatchdogs
+    ? `Before its start, ${name} is RESET by its watchdog, to prove that.`
+    : UNPROVEN_NOTE;
+  const plan = [
+    survivalWith(members, 1),
+    ...[...setup, ...start].map((step) => `  ${stepLine(step)}`),
+    ...(fencing.kind === "watchdog" ? [proof] : []),
+  ];
+  const work = async (): Promise<string | null> => {
+    // The survey and the question may have taken a while.
+    const [late] = clusterProblems(await readMembers(), node);
+    if (late !== undefined) return late.join(" ");
+    const failure =
+      (await runSteps(env, setup, found, password)) ??
+      (await prepareWatchdog(env, found, name)) ??
+      (await runSteps(env, start));
+    return (
+      failure &&
+      `${failure.trimEnd()}\nCorrect the cause. If 'pcs status' lists ${name}, run '${shell`muster node remove ${name}`}'. Then repeat this command.`
+    );
+  };
+  if (
+    (await runJob({ command: "node add", step: { kind: "change" }, plan, work }, options)) !==
+    "done"
+  )
+    return 1;
+  if (!options["dry-run"])
+    out(
+      `${name} is a node of the cluster. 'muster check' tells whether it has all that your services need.\n`,
+    );
+  return 0;
+}
+
+function* clusterProblems(
+  { now, conf, self }: Members,
+  { name, addresses }: Wishes["nodes"][number],
+): Generator<Problem> {
+  const { cib, votes, working } = now;
+  if (conf.nodes.some((node) => node.name?.toLowerCase() === name.toLowerCase())) {
+    yield [
+      `${name} is a node already.`,
+      `Start it with '${shell`pcs cluster start ${name}`}'. After an interrupted 'muster node add', remove it and add it again.`,
+    ];
+    return;
+  }
+  if ((addresses.length || 1) !== self.addresses.length)
+    yield [
+      `Each node of this cluster has ${self.addresses.length} address(es).`,
+      `Write ${name}=ADDRESS[,ADDRESS] with one address in each network, in the order of ${self.addresses.join()}.`,
+    ];
+  if (
+    conf.nodes.length > 1 &&
+    votes?.expected !== undefined &&
+    votes.total < votesNeeded(votes.expected + 1)
+  )
+    yield [
+      `The cluster would have no quorum until ${name} has started, and would stop its services.`,
+      "First bring back the nodes or the arbitrator that are away, or remove a node that is gone for good.",
+    ];
+  const fencing = readConfiguration(
+    cib,
+    self.name,
+    working.now,
+    supposedWatchdog(working.config.haveWatchdog),
+  );
+  if (
+    working.config.fencingEnabled &&
+    !fencesItself(fencing.watchdog, name) &&
+    devicesOf(fencing.clusterDevices, name).length === 0
+  )
+    yield [
+      `No fence device could fence ${name}.`,
+      "First create one for it, or add it to a device's pcmk_host_list or pcmk_host_map with 'pcs stonith update'.",
+    ];
+}
+
+function setupSteps({ conf }: Members, { nodes: [node], fencing, watchdog }: Wishes): Step[] {
+  const { name, addresses } = node!;
+  const links = addresses.map((address) => `addr=${address}`);
+  const disks = fencing.kind === "disks" ? fencing.disks.map((disk) => `device=${disk}`) : [];
+  const sbd =
+    fencing.kind === "watchdog" || fencing.kind === "disks"
+      ? [`watchdog=${watchdog ?? DEFAULT_WATCHDOG}`, ...disks, "--no-watchdog-validation"]
+      : [];
+  // A larger ring takes longer to form, and the arbitrator has to hear of both sides.
+  const syncMs = neededSyncMs(defaultTimers(conf.nodes.length + 1).consensus);
+  const isTooShort =
+    fencing.kind === "watchdog" && (conf.quorum.device?.syncTimeoutMs ?? Infinity) < syncMs;
+  return [
+    ["host", "auth", name, links[0]!, "-u", "hacluster"],
+    ...(isTooShort ? [["quorum", "device", "update", `sync_timeout=${syncMs}`]] : []),
+    ["cluster", "node", "add", name, ...links, ...sbd],
+  ].map((step) => ({ words: step }));
+}
+
+/** pcs has copied this node's settings, which need not load softdog. */
+async function prepareWatchdog(
+  { nodes }: PcsEnvironment,
+  { hosts, machines, wishes }: Survey,
+  name: string,
+): Promise<string | null> {
+  if (
+    machines.get(name)?.watchdog === "softdog" &&
+    ["watchdog", "disks"].includes(wishes.fencing.kind)
+  ) {
+    let answer = await nodes.call(hosts.get(name)!, "remote/get_sbd_config");
+    if (answer.ok) {
+      const config = `${answer.body.replace(/^SBD_SOFTDOG=.*\n/m, "").trimEnd()}\nSBD_SOFTDOG=yes\n`;
+      answer = await nodes.call(hosts.get(name)!, "remote/set_sbd_config", { config });
+    }
+    if (!answer.ok) return explainFailure(name, answer);
+  }
+  const proof = wishes.provesWatchdogs ? await proveWatchdog(nodes, name) : null;
+  return proof?.ok === false ? proof.error : null;
+}

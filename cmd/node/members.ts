@@ -1,0 +1,83 @@
+/** What `muster node add`, `remove` and `address` read of the cluster that they change. */
+import { lookup } from "node:dns/promises";
+import { ownConf, settingsOf } from "../../internal/command-support/check/mod.ts";
+import { UsageError } from "../../internal/command-support/program/mod.ts";
+import { machineOf, runningCluster } from "../../internal/command-support/setup/mod.ts";
+import type { CorosyncConfig } from "../../internal/corosync-conf/mod.ts";
+import { Paths, readDefaults } from "../../internal/host/os/mod.ts";
+import { type Fencing, survivalNote, type Wishes } from "../../internal/init/mod.ts";
+import { splitDevices } from "../../internal/sbd/mod.ts";
+import { isUp, type Snapshot, type Step } from "../../internal/work/mod.ts";
+
+type Machine = Wishes["nodes"][number];
+
+export const JOB_OPTIONS = { yes: { type: "boolean" }, "dry-run": { type: "boolean" } } as const;
+
+export interface Members {
+  now: Snapshot;
+  conf: CorosyncConfig;
+  self: Machine;
+  /** With `devices`, the list has only their agents. */
+  fencing: Fencing;
+  /** This node's device. */
+  watchdog: string | undefined;
+}
+
+export function oneMachine(verb: string, [word, ...stray]: string[]): Machine {
+  if (word === undefined || stray.length > 0)
+    throw new UsageError(`${verb} takes one node; see --help`);
+  return machineOf(word);
+}
+
+export async function readMembers(): Promise<Members> {
+  const now = await runningCluster();
+  const conf = settingsOf(ownConf());
+  const name = now.facts.seenFrom;
+  const own = conf?.nodes.find((node) => node.name === name);
+  if (!conf || !own)
+    throw new UsageError(
+      `corosync.conf cannot be read, or does not name ${name}; see 'muster check'`,
+    );
+  const addresses = await Promise.all(
+    [...own.addresses.values()].map(async (each) => (await lookup(each)).address),
+  );
+  const sbd = readDefaults(Paths.sbdDefaults);
+  return {
+    now,
+    conf,
+    self: { name, addresses },
+    fencing: fencingOf(now, splitDevices(sbd["SBD_DEVICE"])),
+    watchdog: sbd["SBD_WATCHDOG_DEV"],
+  };
+}
+
+function fencingOf({ working: { config }, facts }: Snapshot, disks: string[]): Fencing {
+  if (config.haveWatchdog)
+    return disks.length > 0 ? { kind: "disks", disks } : { kind: "watchdog" };
+  if (!config.fencingEnabled) return { kind: "none" };
+  return {
+    kind: "devices",
+    devices: facts.resources
+      .flatMap(({ agent }) => /^stonith:([\w-]+)$/.exec(agent)?.slice(1) ?? [])
+      .map((agent) => [agent]),
+  };
+}
+
+/** The step at the gate for work that takes a member out of the cluster. */
+export function takingOut({ now, conf }: Members, node: string): Step {
+  const names = conf.nodes.map(({ name }) => name);
+  if (!names.includes(node))
+    throw new UsageError(`'${node}' is not one of the cluster nodes ${names.join(", ")}`);
+  return { kind: isUp(now.facts, node) ? "drain" : "change", node };
+}
+
+export function survivalWith({ conf }: Members, moreNodes: number, addsArbitrator = false): string {
+  if (conf.nodes.some(({ votes }) => votes !== 1))
+    return "The nodes have different votes: 'muster check' tells afterwards which failures the cluster survives.";
+  const { device, autoTieBreaker: hasTieBreaker } = conf.quorum;
+  return survivalNote({
+    nodes: conf.nodes.length + moreNodes,
+    deviceVotes: device?.votes ?? Number(addsArbitrator),
+    hasTieBreaker,
+  });
+}

@@ -1,0 +1,69 @@
+/** `muster node remove`: takes a node out of the running cluster, and gives a remaining pair its arbitrator. */
+import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
+import { out, parseWords, UsageError } from "../../internal/command-support/program/mod.ts";
+import {
+  machineOf,
+  passwordOf,
+  refuse,
+  runJob,
+  runSteps,
+  surveyNewcomers,
+} from "../../internal/command-support/setup/mod.ts";
+import { arbitratorSteps, type Step, stepLine, type Wishes } from "../../internal/init/mod.ts";
+import { JOB_OPTIONS, oneMachine, readMembers, survivalWith, takingOut } from "./members.ts";
+
+const OPTIONS = {
+  ...JOB_OPTIONS,
+  arbitrator: { type: "string" },
+  "password-file": { type: "string" },
+} as const;
+
+export async function remove(words: string[]): Promise<number> {
+  const options = parseWords(words, OPTIONS);
+  const { name } = oneMachine("remove", options._);
+  const arbitrator = options.arbitrator === undefined ? null : machineOf(options.arbitrator);
+  const members = await readMembers();
+  const { conf, fencing, self } = members;
+  const step = takingOut(members, name);
+  const staying = conf.nodes.filter((node) => node.name !== name);
+  if (arbitrator && conf.quorum.device)
+    throw new UsageError("the cluster has an arbitrator already; leave out --arbitrator");
+  if (staying.some((node) => node.name === arbitrator?.name))
+    throw new UsageError("the arbitrator must not be a node");
+  if (fencing.kind === "watchdog" && staying.length === 2 && !arbitrator && !conf.quorum.device)
+    return refuse("node remove", [
+      [
+        "Two nodes cannot fence by watchdog alone: the loss of one would stop the other.",
+        `Add --arbitrator HOST. That can be ${name}, if that machine stays.`,
+      ],
+    ]);
+  const env = makeEnvironment();
+  const password = arbitrator ? await passwordOf(env, options["password-file"]) : "";
+  const asked: Wishes = {
+    name: conf.clusterName,
+    nodes: [],
+    arbitrator,
+    fencing: { kind: "none" },
+    watchdog: null,
+  };
+  const found = await surveyNewcomers(env.nodes, asked, password, self);
+  if (found.problems.length > 0) return refuse("node remove", found.problems);
+  const third = found.wishes.arbitrator;
+  const skip = step.kind === "drain" ? [] : ["--skip-offline"];
+  const steps: Step[] = [
+    ...(third ? [{ words: ["host", "auth", third.addresses[0]!, "-u", "hacluster"] }] : []),
+    ...(third ? arbitratorSteps(third, staying.length, fencing.kind === "watchdog") : []).map(
+      (each) => (each.on ? each : { words: [...each.words, ...skip] }),
+    ),
+    { words: ["cluster", "node", "remove", name, ...skip] },
+  ];
+  const plan = [
+    survivalWith(members, -1, third !== null),
+    `The services of ${name} move to other nodes, and its cluster configuration is deleted.`,
+    ...steps.map((each) => `  ${stepLine(each)}`),
+  ];
+  const work = (): Promise<string | null> => runSteps(env, steps, found, password);
+  if ((await runJob({ command: "node remove", step, plan, work }, options)) !== "done") return 1;
+  if (!options["dry-run"]) out(`${name} is removed.\n`);
+  return 0;
+}
