@@ -23,6 +23,8 @@ import { durationText } from "./words.ts";
 const MOST_ITEMS = 20;
 /** Nodes that are lost within this time probably have one cause. */
 const TOGETHER_MS = 10_000;
+/** Nodes that one change of the ring has dropped are recorded within this time. */
+const SAME_RING_MS = 1_000;
 
 interface Fault extends Cause {
   knownMs: number;
@@ -154,7 +156,13 @@ function incidentOf(faults: Fault[]): Incident {
       (each) =>
         each.target === undefined && !isQuorumLoss(each) && (each.loss || each === faults[0]),
     ) ?? faults[0]!;
-  const events = distinct([first, ...faults].map(({ message }) => message)).slice(1);
+  // But of several nodes that fall silent together and are not fenced, none is more to blame than the network.
+  const losses = faults.flatMap(({ loss }) => loss ?? []);
+  const isSplit =
+    new Set(losses.map(({ node }) => node)).size > 1 &&
+    losses.every(({ fenced, atMs }) => !fenced && atMs - losses[0]!.atMs < SAME_RING_MS);
+  const cause = (isSplit && faults.find(isQuorumLoss)) || first;
+  const events = distinct([cause, ...faults].map(({ message }) => message)).slice(1);
   const absences = faults.flatMap((fault) => fault.absences ?? []);
   const isOver = ({ toMs }: Absence): number => Number(toMs !== null);
   const remedy = distinct(faults.flatMap((fault) => fault.remedy));
@@ -162,7 +170,7 @@ function incidentOf(faults: Fault[]): Incident {
     atMs: first.atMs,
     absences: absences.sort((a, b) => isOver(a) - isOver(b)),
     messages: {
-      cause: first.message,
+      cause: cause.message,
       events: someOf(events, MOST_ITEMS),
       remedy: someOf(remedy, MOST_ITEMS),
     },

@@ -143,7 +143,8 @@ async function upgrade(cluster: Cluster): Promise<string> {
   return pause(nodes);
 }
 
-if (EARLIER_DEB === undefined) console.log("SKIPPED upgrade: EARLIER_DEB names no package");
+if (EARLIER_DEB === undefined && process.argv.length < 4)
+  console.log("SKIPPED upgrade: EARLIER_DEB names no package");
 await runChecks({ nodes: 4, bare: true }, [
   { name: "grow-and-shrink", run: growAndShrink, spoils: true },
   ...(EARLIER_DEB === undefined ? [] : [{ name: "upgrade", run: upgrade, spoils: true }]),

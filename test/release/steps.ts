@@ -94,6 +94,10 @@ const ON_THE_HOST: Step[] = [
     name: "simulation",
     command: `npm run --silent sim -- --all-modes --seeds 100 --from ${FIRST_SEED}`,
   },
+  {
+    name: "watchdog-simulation",
+    command: `npm run --silent sim -- --watchdogs --seeds 50 --from ${FIRST_SEED}`,
+  },
 ];
 
 /** In a shorter run the daemons are still warming up, which cannot be told from a leak. It mostly waits. */
@@ -120,6 +124,7 @@ const ON_DEBIAN_13: Step[] = [
   inLab("guides", "manual local three-nodes two-nodes"),
   inLab("faults", "faults local"),
   inLab("init", "init local"),
+  inLab("growth", "watchdog-life local grow-and-shrink"),
   inLab("database", "database local database"),
   inLab("rolling", "rolling"),
   inLab(

@@ -228,7 +228,10 @@ export class Engine {
         this.#machine.watchdog(effect.order);
         return;
       case "sbd-report":
-        this.#machine.sbd!.report = { ...effect.report, atMs: this.#context.queue.nowMs };
+        this.#machine.sbd!.report = {
+          ...effect.report,
+          atMs: this.#context.queue.nowMs - this.#machine.suspendedMs,
+        };
         return;
       case "kill":
         this.#kills.get(effect.run)?.();

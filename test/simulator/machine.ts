@@ -134,6 +134,8 @@ export class Machine {
   watchdogFactor = 1;
   watchdogProof: WatchdogProof | null = null;
   usesDlm = false;
+  /** For so long its clocks have stood still, in all. */
+  suspendedMs = 0;
 
   constructor(nodeId: number, name: string, context: MachineContext, disk = EMPTY_CIB) {
     this.disk = new SimulatedDisk(context.queue, context.random, tree(disk), tree(EMPTY_CIB));
@@ -227,6 +229,19 @@ export class Machine {
     this.#paused = [];
     this.#engine?.pause();
     this.#context.ring.pause(this.nodeId);
+  }
+
+  /** A pause by the hypervisor, in which the machine's clocks and its watchdog stand still too. */
+  suspend(forMs: number): void {
+    this.pause();
+    this.#cancelWatchdog();
+    this.#context.queue.after(forMs, () => {
+      this.suspendedMs += forMs;
+      this.#bootMs += forMs;
+      this.#context.ring.setClockBack?.(this.nodeId, forMs);
+      this.watchdog("feed");
+      this.resume();
+    });
   }
 
   resume(): void {

@@ -54,6 +54,8 @@ export interface Ring {
   contact?(nodeId: number, leaving: number[], answer: (contact: RingContact) => void): void;
   /** The ring tells the others that it ends. */
   sayGoodbye?(nodeId: number): void;
+  /** The clock of a paused ring has stood still for so long. */
+  setClockBack?(nodeId: number, ms: number): void;
   /** Cuts the network: nodes of one list still reach each other. Nodes of no list are alone. */
   partition(sides: number[][]): void;
   /** Packets of one node do not reach the other; the other way they do. */

@@ -199,7 +199,11 @@ export class SimulatedWatcher {
         cancelled = true;
       };
     };
-    return { ...queueClock(queue), timer };
+    return {
+      ...queueClock(queue),
+      monotonicMs: () => queue.nowMs - this.#machine.suspendedMs,
+      timer,
+    };
   }
 
   #end(): void {

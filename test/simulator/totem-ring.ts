@@ -219,6 +219,10 @@ export class TotemRing implements Ring {
     });
   }
 
+  setClockBack(nodeId: number, ms: number): void {
+    this.#station(nodeId).life?.setClockBack(ms);
+  }
+
   sayGoodbye(nodeId: number): void {
     const { life } = this.#station(nodeId);
     life?.run((nowMs) => life.member.stack.totem.leave(nowMs));

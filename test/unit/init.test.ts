@@ -11,8 +11,10 @@ import {
   type MachineReport,
   machineProblems,
   stageOf,
+  startOf,
   stepLine,
   stepsOf,
+  survivalNote,
   wishProblems,
 } from "../../internal/init/mod.ts";
 
@@ -54,6 +56,38 @@ test("softdog is loaded where it is needed, and its limits are said", () => {
   const all = machines({ watchdog: "softdog" });
   expect(stepsOf(wishesOf(THREE), all, "blank").map(stepLine).join()).toContain("SBD_SOFTDOG=yes");
   expect(fencingNotes(wishesOf(THREE), all)[1]).toMatch(/On b, .*paused/);
+});
+
+test("a watchdog that is in use or does not fire is named, and only its own option lets init reset machines", () => {
+  const problems = (changes: Changes, ...more: string[]): string =>
+    [
+      ...machineProblems(
+        wishesOf(THREE, ...more),
+        machines(changes),
+        "blank",
+        machines().get("a")!,
+      ),
+    ].join();
+  expect(problems({ watchdogHolder: "systemd" })).toMatch(/in use by systemd.*RuntimeWatchdogSec/);
+  expect(problems({ watchdogFlaw: "suspect" }, "--yes")).toMatch(/b is a KVM guest.*i6300esb/);
+  expect(problems({ watchdogFlaw: "failed" }, "--prove-watchdogs")).toBe("");
+  expect(wishesOf(THREE, "--yes").provesWatchdogs).toBe(false);
+});
+
+test("the waits follow from the ring and from the slowest watchdog", () => {
+  expect(stepsOf(wishesOf("a b --arbitrator c"), machines(), "blank").map(stepLine).join()).toMatch(
+    /sync_timeout=4600 .*timeout=20,.*watchdog-lease=true/,
+  );
+  expect(startOf(wishesOf(THREE), "blank", 20_000).map(stepLine).join()).toContain("timeout=40");
+});
+
+test.each([
+  [2, 1, /any one node\. While the arbitrator is away, .* no node/],
+  [4, 0, /any one node\. .* all services stop/],
+  [4, 1, /any 2 nodes\. While .* any one node/],
+  [11, 0, /any 5 nodes\.$/],
+])("%d nodes and %d votes of an arbitrator survive %p", (nodes, deviceVotes, said) => {
+  expect(survivalNote({ nodes, deviceVotes, hasTieBreaker: false })).toMatch(said);
 });
 
 test("a device's password is used, and not shown", () => {

@@ -30,6 +30,7 @@ export class RingProcess {
   /** What waits while it is not scheduled; null while it is. */
   #waiting: (() => void)[] | null = null;
   #armedMs = Infinity;
+  #behindMs = 0;
 
   constructor({ nodeId, clock, ringSeq, file, ports, services = [] }: ProcessOptions) {
     this.#clock = clock;
@@ -62,7 +63,7 @@ export class RingProcess {
       this.#waiting.push(() => this.run(act));
       return;
     }
-    this.member.step(this.#clock.nowMs, act);
+    this.member.step(this.#clock.nowMs - this.#behindMs, act);
     this.#arm();
   }
 
@@ -72,6 +73,10 @@ export class RingProcess {
 
   pause(): void {
     this.#waiting ??= [];
+  }
+
+  setClockBack(ms: number): void {
+    this.#behindMs += ms;
   }
 
   resume(): void {
@@ -84,7 +89,7 @@ export class RingProcess {
     const due = this.member.nextTick;
     if (due >= this.#armedMs) return;
     this.#armedMs = due;
-    this.#clock.after(due - this.#clock.nowMs, () => {
+    this.#clock.after(due + this.#behindMs - this.#clock.nowMs, () => {
       if (this.#armedMs !== due) return;
       this.#armedMs = Infinity;
       // Sums of binary fractions can fall just short of the moment.

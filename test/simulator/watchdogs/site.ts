@@ -33,7 +33,7 @@ function cibOf({ watchdogs, properties }: SiteOptions): string {
   });
   return `<cib validate-with="pacemaker-4.0" admin_epoch="0" epoch="1" num_updates="0"><configuration>
     <crm_config><cluster_property_set id="cib-bootstrap-options">
-    ${pairs.map(([name, value]) => nvpair("options", name, value)).join("")}</cluster_property_set></crm_config>
+    ${pairs.map(([name, value]) => nvpair("cib-bootstrap-options", name, value)).join("")}</cluster_property_set></crm_config>
     <nodes/><constraints/><resources>${SERVICES.map((id) => primitive(id, monitor(id, "30s"))).join("")}</resources>
     <op_defaults>${meta("operations", { timeout: "60s" })}</op_defaults>
     <rsc_defaults>${meta("defaults", { "resource-stickiness": "100" })}</rsc_defaults></configuration><status/></cib>`;

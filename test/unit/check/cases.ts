@@ -146,6 +146,17 @@ export const builtInAlert = (value: string) => (cib: Element) =>
     .descendants("alert")[0]!
     .set("path", "muster:incidents")
     .append(xml(`<recipient id="r" value="${value}"/>`));
+/** Fencing by watchdog, with these transient attributes on each node. */
+const watchdogs = (attributes: string): Case => ({
+  properties: "stonith-enabled=true have-watchdog=true stonith-watchdog-timeout=10",
+  cib(cib) {
+    for (const state of cib.descendants("node_state"))
+      state
+        .ensure("transient_attributes")
+        .set("id", state.id)
+        .append(xml(pairs("instance_attributes", attributes)));
+  },
+});
 const withOp = (text: string, op: string) =>
   text.replace("</operations>", `<op id="extra" ${op}/>$&`);
 const promotable = (inner: string) => `<clone id="c">${meta("promotable=true")}${inner}</clone>`;
@@ -411,6 +422,28 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
     "timeout-tight",
     { cib: (cib) => void cib.byId("web_last_0")!.set("exec-time", "18000") },
     "op start timeout=54s",
+  ],
+  [
+    "watchdog-does-not-fire",
+    watchdogs("#watchdog-lease=9000 #watchdog-proof=failed"),
+    "--prove-watchdog",
+  ],
+  [
+    "watchdog-wait-short",
+    watchdogs("#watchdog-lease=9000 #watchdog-proof=10000"),
+    "stonith-watchdog-timeout=16",
+  ],
+  ["watchdog-unproven", watchdogs("#watchdog-lease=9000"), "--prove-watchdog"],
+  ["watchdog-without-lease", watchdogs("#watchdog-proof=5000"), "watchdog-lease=true"],
+  [
+    "watchdog-waits-for-arbitrator",
+    {
+      ...watchdogs("#watchdog-lease=9000 #watchdog-proof=5000"),
+      nodes: 2,
+      conf: (text) =>
+        text.replace("two_node: 1", "device {\nmodel: net\nvotes: 1\nnet {\nhost: third\n}\n}"),
+    },
+    "sync_timeout=4600",
   ],
   ["no-alert", { cib: (cib) => void cib.descendants("alerts")[0]!.remove() }, "pcs alert create"],
   ["alert-agent-missing", { report: { missingAlerts: ["/bin/true"] } }],

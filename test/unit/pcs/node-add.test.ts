@@ -152,3 +152,24 @@ test.each([
     expect(changes.length === 0).toBe(said === "Error");
   },
 );
+
+test("a name that leads to loopback on the new machine is refused before anything changes", async () => {
+  const body = JSON.stringify({ resolved: { node3: ["127.0.1.1"] }, addresses: ["192.0.2.3"] });
+  const ran = await pcsInWorld(
+    "cluster node add node3 addr=node3 addr=198.51.100.3",
+    false,
+    (env) => ({
+      ...env,
+      nodes: {
+        ...env.nodes,
+        call: async (host, path, form) =>
+          path === "remote/init_machine" ? { ok: true, body } : env.nodes.call(host, path, form),
+      },
+    }),
+  );
+  expect(ran).toMatchObject({
+    code: 1,
+    changes: [],
+    stderr: expect.stringMatching(/loopback.*192\.0\.2\.3/),
+  });
+});

@@ -1,7 +1,10 @@
 import { expect, test } from "bun:test";
+import type { ClusterEvent } from "../../../internal/events/mod.ts";
 import { english } from "../../../internal/messages/mod.ts";
 import { lossesOf } from "../../../internal/timeline/losses.ts";
 import { eventOfLine } from "../../../internal/timeline/old-logs.ts";
+import { powerCutsOf } from "../../../internal/timeline/power-cuts.ts";
+import { ofPowerCut } from "../../../internal/timeline/triggers.ts";
 import { Stage } from "../sbd/stage.ts";
 
 /** What `incident` says of node1, whose watcher logged this before node2 lost it. */
@@ -44,4 +47,27 @@ test("a reset is told that follows the peers' report, as after a cut", () => {
   expect(toldWith()).toContain("; its watchdog reset it: 1 of 1 SBD disks lost, and");
   // A reset after the node's return is another outage.
   expect(toldWith(line("Engine of node node1 has started", 9_050))).not.toContain("watchdog");
+});
+
+test("when all nodes were down, a power cut is blamed only if the watchdog was being fed", () => {
+  const boot: ClusterEvent[] = [
+    { kind: "sbd-watching", node: "node1", disks: "none", watchdog: "/dev/watchdog", seconds: 10 },
+    { kind: "engine-started", node: "node1", id: 1, restarted: false },
+    { kind: "quorum", quorate: true, members: 2, hasDevice: false },
+    { kind: "snapshot", members: ["node1", "node2"], oldestMs: 0, instances: [] },
+  ];
+  const cause = (...between: ClusterEvent[]): string => {
+    const lines = [...boot, ...between, ...boot].map((event, at) => ({
+      atMs: 1000 * at,
+      node: "node1",
+      level: "notice",
+      text: "",
+      stored: true as const,
+      event,
+    }));
+    return english(ofPowerCut(powerCutsOf(lines)[0]!).message);
+  };
+  const starving: ClusterEvent = { kind: "sbd-starving", reason: "web has not stopped" };
+  expect(cause(starving)).toEndWith("the watchdog had reset node1: web has not stopped");
+  expect(cause(starving, { kind: "sbd-feeding", hasDisks: true })).toContain("power cut");
 });

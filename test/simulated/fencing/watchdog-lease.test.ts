@@ -1,0 +1,136 @@
+/** The clusters of `muster init`, with watchdog-lease. test/simulator/watchdogs judges every reset and every start. */
+import { expect, setDefaultTimeout, test } from "bun:test";
+import { WATCHDOG_FAULTS } from "../../simulator/watchdogs/faults.ts";
+import { type SiteOptions, WatchdogSite } from "../../simulator/watchdogs/site.ts";
+
+setDefaultTimeout(120_000);
+
+const siteOf = (options: Partial<SiteOptions> = {}): WatchdogSite =>
+  new WatchdogSite({ seed: 1, nodes: 3, watchdogs: "proven", ...options });
+
+function secondsUntil({ cluster }: WatchdogSite, holds: () => boolean): number {
+  const fromMs = cluster.elapsedMs;
+  expect(cluster.runUntil(holds, 120_000)).toBe(true);
+  return (cluster.elapsedMs - fromMs) / 1000;
+}
+
+const isServing =
+  ({ cluster }: WatchdogSite) =>
+  () =>
+    ["app", "web"].every((id) => cluster.world.where(id).length > 0);
+
+test.each(Object.entries(WATCHDOG_FAULTS))("%s", (_, strike) => {
+  for (const nodes of [2, 4]) {
+    const site = siteOf({ nodes });
+    strike(site);
+    site.repair();
+    expect(site.cluster.world.violations).toEqual([]);
+  }
+});
+
+test.each([
+  [3, "proven", 18, 20.5],
+  [2, "proven", 21, 25],
+  [3, "slow", 28, 30.5],
+  [3, "unproven", 27, 29],
+] as const)(
+  "%d nodes with %s watchdogs fail over in %d to %d s",
+  (nodes, watchdogs, least, most) => {
+    const site = siteOf({ nodes, watchdogs });
+    site.strike(`power-off ${site.holder}`);
+    expect(secondsUntil(site, isServing(site))).toBeWithin(least, most);
+  },
+);
+
+test("the waits for two nodes overlap, even if they are fenced in turn", () => {
+  const site = siteOf({ nodes: 5, properties: { "concurrent-fencing": "false" } });
+  site.strike("power-off holder:app holder:web");
+  expect(secondsUntil(site, isServing(site))).toBeLessThan(28);
+});
+
+test.each<[string, (site: WatchdogSite) => unknown]>([
+  ["unmanaged or in maintenance", (site) => site.strike("meta app is-managed false")],
+  ["unmanaged or in maintenance", (site) => site.strike("maintenance node3 on")],
+  ["it uses DLM", ({ cluster }) => Object.assign(cluster.machine("node3"), { usesDlm: true })],
+  [
+    "the state of app is not known",
+    ({ cluster }) => cluster.machine("node3").forcedStarts.add("app"),
+  ],
+  ["has stopped reporting", (site) => site.strike("pause-engine node3")],
+  ["has no quorum", (site) => site.strike("option no-quorum-policy ignore")],
+  ["has no quorum", (site) => site.strike("option watchdog-lease false")],
+])("an idle node that is cut off is reset: %s (%#)", (reason, doubt) => {
+  const site = siteOf();
+  expect(site.cluster.world.activeOn("node3")).toEqual([]);
+  doubt(site);
+  site.cluster.run(2_000);
+  site.cutOff("node3");
+  expect(secondsUntil(site, () => site.watch.resets.includes("node3"))).toBeLessThan(19);
+  expect(site.cluster.log.find((line) => line.includes("takes this machine down"))).toContain(
+    reason,
+  );
+});
+
+test("a start that reaches an idle node after its lease is not carried out", () => {
+  const site = siteOf();
+  const { cluster } = site;
+  site.strike("agent node1/app/stop takes=2000");
+  site.strike("standby node2 on");
+  site.strike("ban web node3");
+  cluster.run(5_000);
+  site.strike("ban app node1");
+  cluster.run(1_500);
+  site.strike("pause-engine node3", 9_000);
+  cluster.run(1_000);
+  site.cutOff("node3");
+  cluster.run(60_000);
+  expect(cluster.log.join()).toContain("app_start_0 is not carried out");
+  expect([cluster.world.where("app"), cluster.world.violations]).toEqual([[], []]);
+});
+
+test("waiting does not fence a node whose watchdog has failed its test", () => {
+  const site = siteOf();
+  site.cluster.machine("node3").watchdogProof = "failed";
+  site.strike("shut-down node3", 2_000);
+  site.repair();
+  site.strike("power-off node3");
+  site.cluster.run(90_000);
+  expect(site.cluster.log.join()).toContain("has failed its test");
+  expect(site.cluster.log.join()).not.toContain("assumed complete");
+});
+
+test("engines that stop without their rings take no quorum along, and stop no service elsewhere", () => {
+  const site = siteOf();
+  site.strike("shut-down node2 node3");
+  site.cluster.run(60_000);
+  expect(
+    site.cluster.world.trace.filter(({ node, action }) => node === "node1" && action === "stop"),
+  ).toEqual([]);
+});
+
+test("a leaving node does not wait for services that nobody is going to stop", () => {
+  const site = siteOf();
+  site.strike("maintenance node1 on");
+  site.cluster.run(2_000);
+  for (const node of ["node2", "node3"]) site.halt(node);
+  expect(
+    secondsUntil(site, () => site.cluster.machines.slice(1).every(({ powered }) => !powered)),
+  ).toBeLessThan(15);
+});
+
+test.each([2, 3])(
+  "L110: of %d nodes, one whose clocks stood still is reset as soon as it meets the others",
+  (nodes) => {
+    const site = siteOf({ nodes });
+    const { cluster, holder } = site;
+    cluster.machine(holder).suspend(60_000);
+    cluster.run(60_000);
+    const [heir] = cluster.world.where("app").filter((node) => node !== holder);
+    const seconds = secondsUntil(site, () => site.watch.resets.includes(holder));
+    expect(seconds).toBeLessThan(2);
+    site.repair();
+    expect(
+      cluster.world.trace.filter(({ node, action }) => node === heir && action === "stop"),
+    ).toEqual([]);
+  },
+);
