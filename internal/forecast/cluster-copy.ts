@@ -306,7 +306,9 @@ export class ClusterCopy {
     return (
       node.attributes.has(LEASE_ATTRIBUTE) &&
       stops &&
-      resources.flatMap(primitivesOf).every(({ managed }) => managed)
+      resources
+        .flatMap(primitivesOf)
+        .every(({ managed, meta }) => managed && !isTrue(meta.get("allow-migrate")))
     );
   }
 

@@ -1,5 +1,5 @@
 import { parseBoolean, withoutInstance } from "../../base/mod.ts";
-import { historiesOf, holdersOf, lastOperation, propertiesOf, statesOf } from "../../cib/mod.ts";
+import { holdersOf, lastOperation, propertiesOf } from "../../cib/mod.ts";
 import { showsStopped } from "../../controller/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { Parts } from "../parts.ts";
@@ -11,19 +11,17 @@ export function doubtOf(parts: Parts): string | null {
   const histories = executor.local.history().descendants("lrm_resource");
   const running = executor.local.services[0] ?? histories.find(mayRun)?.id;
   if (running !== undefined) return `${running} has not stopped`;
+  // A next DC may repeat a stop that has succeeded.
   const busy = executor
     .busy()
-    .find(({ agent, inBackground }) => agent.class !== "stonith" && !inBackground);
+    .find(
+      ({ agent, action, inBackground }) =>
+        agent.class !== "stonith" && action !== "stop" && !inBackground,
+    );
   if (busy !== undefined) return `an operation on ${busy.resource} is under way`;
-  const arriving = statesOf(cib)
-    .flatMap((state) => historiesOf(state))
-    .find((history) => {
-      const last = lastOperation(history);
-      return (
-        last?.get("operation") === "migrate_to" && last.get("migrate_target") === options.nodeName
-      );
-    });
-  if (arriving !== undefined) return `${arriving.id} is migrating to it`;
+  // The order goes to the source, and may never have reached this node.
+  if (resourceOptions(cib, "allow-migrate").some((value) => parseBoolean(value) === true))
+    return "a resource may be migrating to it";
   if (options.usesDlm?.()) return "it uses DLM";
   if (isLeftToAdministrator(parts)) return "resources are unmanaged or in maintenance";
   const known = new Set(histories.map(({ id }) => withoutInstance(id)));

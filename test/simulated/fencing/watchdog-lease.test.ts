@@ -51,6 +51,7 @@ test("the waits for two nodes overlap, even if they are fenced in turn", () => {
 test.each<[string, (site: WatchdogSite) => unknown]>([
   ["unmanaged or in maintenance", (site) => site.strike("meta app is-managed false")],
   ["unmanaged or in maintenance", (site) => site.strike("maintenance node3 on")],
+  ["may be migrating", (site) => site.strike("meta app allow-migrate true")],
   ["it uses DLM", ({ cluster }) => Object.assign(cluster.machine("node3"), { usesDlm: true })],
   [
     "the state of app is not known",
@@ -106,6 +107,22 @@ test("engines that stop without their rings take no quorum along, and stop no se
   expect(
     site.cluster.world.trace.filter(({ node, action }) => node === "node1" && action === "stop"),
   ).toEqual([]);
+});
+
+test("a stop that a new DC repeats during a shutdown gets nobody reset", () => {
+  const site = siteOf({ nodes: 5 });
+  const { cluster } = site;
+  for (const node of ["node4", "node5"]) site.halt(node);
+  cluster.run(5_000);
+  site.strike("agent */app/stop takes=40000");
+  for (const node of ["node1", "node2", "node3"]) site.halt(node);
+  cluster.run(2_000);
+  site.strike("power-on node5");
+  cluster.run(100_000);
+  expect(
+    cluster.log.filter((line) => line.includes("Initiating stop operation app")).length,
+  ).toBeGreaterThan(1);
+  expect(site.watch.resets).toEqual([]);
 });
 
 test("a leaving node does not wait for services that nobody is going to stop", () => {

@@ -32,8 +32,8 @@ function cibOf({ watchdogs, properties }: SiteOptions): string {
     ...properties,
   });
   return `<cib validate-with="pacemaker-4.0" admin_epoch="0" epoch="1" num_updates="0"><configuration>
-    <crm_config><cluster_property_set id="cib-bootstrap-options">
-    ${pairs.map(([name, value]) => nvpair("cib-bootstrap-options", name, value)).join("")}</cluster_property_set></crm_config>
+    <crm_config><cluster_property_set id="options">
+    ${pairs.map(([name, value]) => nvpair("option", name, value)).join("")}</cluster_property_set></crm_config>
     <nodes/><constraints/><resources>${SERVICES.map((id) => primitive(id, monitor(id, "30s"))).join("")}</resources>
     <op_defaults>${meta("operations", { timeout: "60s" })}</op_defaults>
     <rsc_defaults>${meta("defaults", { "resource-stickiness": "100" })}</rsc_defaults></configuration><status/></cib>`;
@@ -54,7 +54,7 @@ export class WatchdogSite {
     const cluster = new SimulatedCluster({
       seed,
       nodes,
-      rebootMs: this.random.pick([3_000, 15_000, 60_000]),
+      rebootMs: null,
       packets: true,
       watcher: true,
       watchdogMs: WATCHDOG_MS,
@@ -68,6 +68,12 @@ export class WatchdogSite {
       machine.watchdogFactor = watchdogs === "slow" ? 2 : 1;
       if (watchdogs !== "unproven") machine.watchdogProof = machine.watchdogFactor * WATCHDOG_MS;
     }
+    const rebootMs = this.random.pick([3_000, 15_000, 60_000]);
+    // A boot that the repair has anticipated must not fall into the next fault.
+    cluster.onReset.push((machine) => {
+      const { lives } = machine;
+      cluster.queue.after(rebootMs, () => machine.lives === lives + 1 && machine.powerOn());
+    });
     cluster.onLeft.push((machine) => this.#engineLeft(machine));
     this.cluster = cluster;
     this.admin = new Administrator(cluster, this.random);
