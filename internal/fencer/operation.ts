@@ -304,16 +304,16 @@ export class Operation {
       "notice",
       `Waiting ${wait ? "" : `${waitMs}ms `}for ${target} to self-fence (${action})`,
     );
-    // One that is still with us would feed its device on.
+    // One that is still with us would feed its device on. With leases, one that is just returning is spared.
     const message: FenceMessage = { kind: "self-fence", operation: this.id, target };
-    if (wait?.isReachable !== false) this.#context.emit({ type: "send", to: null, message });
+    if (!wait || this.#setup.members.includes(target)) this.#context.emit({ type: "send", to: null, message });
     if (wait) this.#follow(wait);
     else this.#context.setTimer(this.#timer("watchdog"), waitMs, () => this.#watchdogExpired());
   }
 
   #follow(wait: ResetWait): void {
     this.#context.setTimer(this.#timer("watchdog"), FOLLOW_MS, () => {
-      const state = wait.state();
+      const state = wait();
       if (state === "running") this.#follow(wait);
       else if (state === "over") this.#watchdogExpired();
       else {

@@ -193,10 +193,5 @@ export interface FenceAgentInfo {
   onTarget: boolean;
 }
 
-/** A wait for a watchdog whose end follows from what the ring has seen. */
-export interface ResetWait {
-  /** The target is in the ring, so an order can reach it. */
-  isReachable: boolean;
-  /** `void`: waiting proves nothing any more. */
-  state(): "running" | "over" | "void";
-}
+/** The state of a wait for a watchdog whose end follows from what the ring has seen. `void`: waiting proves nothing any more. */
+export type ResetWait = () => "running" | "over" | "void";

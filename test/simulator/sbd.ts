@@ -56,7 +56,6 @@ export class SbdSite {
     if (receiver === undefined) return done(1);
     const [life, receiverLife] = [sender.lives, receiver.lives];
     const wasUp = receiver.powered;
-    const begunMs = cluster.queue.nowMs;
     const clock = sender.sbd!.processClock(() => sender.lives === life);
     const ports = [...this.disks].map(([path, disk]) => {
       const port = disk.port(by, () => sender.lives === life);
@@ -81,7 +80,7 @@ export class SbdSite {
           cluster.note(by, "device", `wrote a poison pill for ${target} that no node waits for`);
           return done(0);
         }
-        this.#survivedWithServices(receiver, by, begunMs);
+        cluster.wrong(`${target} counts as fenced by ${by}'s poison pill, and runs services`);
       }
       for (const tell of cluster.onConfirmed) tell(target, action);
       cluster.fenced.push({ atMs: cluster.queue.nowMs, target, by, action });
@@ -93,16 +92,6 @@ export class SbdSite {
       if (sender.lives === life) sender.whenRunning(() => done(null));
     });
     sender.agents.add(end);
-  }
-
-  #survivedWithServices({ name, cleanStartMs }: Machine, by: string, begunMs: number): void {
-    const cluster = this.#cluster;
-    const text = `${name} counts as fenced by ${by}'s poison pill, and runs services`;
-    if (cleanStartMs <= begunMs || !this.lacksDisks(name)) return cluster.wrong(text);
-    cluster.knownLimits.push(
-      `L92, an engine was started without the disks during its fencing: ${text}`,
-    );
-    cluster.world.undead.add(name);
   }
 }
 

@@ -82,7 +82,7 @@ test("the waits follow from the ring and from the slowest watchdog", () => {
 });
 
 test.each([
-  [2, 1, /any one node\. While the arbitrator is away, .* no node/],
+  [2, 1, /any one node\. While the arbitrator is away, it needs all nodes/],
   [4, 0, /any one node\. .* all services stop/],
   [4, 1, /any 2 nodes\. While .* any one node/],
   [11, 0, /any 5 nodes\.$/],

@@ -146,14 +146,21 @@ export class Lease {
     resetWaits.answered(contact);
   }
 
+  /** Not while the peers may be counting down to this node's reset, which an empty node can outlive. */
+  get #mayStart(): boolean {
+    const { fencer, options, watchdog } = this.#parts;
+    if (watchdog !== null && fencer.isFencing(options.nodeName)) return false;
+    return !this.isInEffect || this.isHeld;
+  }
+
   /** The DC hears of a refusal with the next feeding, so that it does not ask again without a pause. */
   refuses(action: Element, transitionKey: string): boolean {
-    if (!this.isInEffect || this.isHeld || !STEPS_UP.includes(action.get("operation") ?? ""))
+    if (this.#mayStart || !STEPS_UP.includes(action.get("operation") ?? ""))
       return false;
     if (action.first("primitive")?.get("class") === "stonith") return false;
     this.#parts.effects.log(
       "warning",
-      `${action.get("operation_key")} is not carried out, because this node is not sure of its quorum`,
+      `${action.get("operation_key")} is not carried out, because this node is being fenced or is not sure of its quorum`,
     );
     this.#refused.push(transitionKey);
     return true;

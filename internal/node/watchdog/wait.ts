@@ -22,7 +22,7 @@ export class ResetWaits {
   readonly #parts: Parts;
   /** As they were when each engine was lost. */
   readonly #lastTerms = new Map<number, Terms>();
-  /** When each node last came into the ring or left it. */
+  /** When each node last came into the ring, left it, or lost its engine. */
   readonly #movedMs = new Map<number, number>();
   /** When each node last said that it obeys a fencing order. */
   readonly #obeyedMs = new Map<number, number>();
@@ -48,6 +48,7 @@ export class ResetWaits {
 
   /** The DC is about to delete its attributes. */
   engineLost(nodeId: number): void {
+    this.#movedMs.set(nodeId, this.#parts.now.monotonicMs);
     this.#lastTerms.set(nodeId, this.#announcedBy(nodeId));
   }
 
@@ -56,8 +57,7 @@ export class ResetWaits {
   }
 
   termsOf(nodeId: number): Terms {
-    const isMember = this.#parts.group.members.some((member) => member.nodeId === nodeId);
-    return (isMember ? null : this.#lastTerms.get(nodeId)) ?? this.#announcedBy(nodeId);
+    return (this.#hasEngine(nodeId) ? null : this.#lastTerms.get(nodeId)) ?? this.#announcedBy(nodeId);
   }
 
   #announcedBy(nodeId: number): Terms {
@@ -73,17 +73,18 @@ export class ResetWaits {
   begin(nodeId: number, fullMs: number): ResetWait | null {
     if (!this.#parts.lease.isInEffect) return null;
     const orderedMs = this.#parts.now.monotonicMs;
-    return {
-      isReachable: this.#isInRing(nodeId),
-      state: () => this.#state(nodeId, orderedMs, fullMs),
-    };
+    return () => this.#state(nodeId, orderedMs, fullMs);
+  }
+
+  #hasEngine(nodeId: number): boolean {
+    return this.#parts.group.members.some((member) => member.nodeId === nodeId);
   }
 
   #isInRing(nodeId: number): boolean {
     return this.#parts.membership.quorum?.members.includes(nodeId) === true;
   }
 
-  #state(nodeId: number, orderedMs: number, fullMs: number): ReturnType<ResetWait["state"]> {
+  #state(nodeId: number, orderedMs: number, fullMs: number): ReturnType<ResetWait> {
     const { lease, membership, now } = this.#parts;
     const obeyedMs = this.#obeyedMs.get(nodeId) ?? -Infinity;
     const { proof } = this.termsOf(nodeId);
@@ -91,6 +92,8 @@ export class ResetWaits {
     if (obeyedMs >= orderedMs && now.monotonicMs >= obeyedMs + resetMs) return "over";
     // A DC without quorum must be free to stop its own services.
     if (membership.quorum?.quorate !== true || !lease.isInEffect) return "void";
+    // An engine that is here either obeys, or joins and ends the fencing, or hangs until its node is reset and lost.
+    if (this.#hasEngine(nodeId)) return "running";
     const sinceMs = Math.max(this.#movedMs.get(nodeId) ?? 0, this.#quorateSinceMs);
     const endMs = this.#isInRing(nodeId)
       ? Math.max(orderedMs, sinceMs) + fullMs

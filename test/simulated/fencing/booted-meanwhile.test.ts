@@ -74,8 +74,17 @@ test("a new engine is no boot: it leaves when a device only says that it was res
   expectOut(cluster);
 });
 
-test("what it has started since its boot is ended by its watchdog", () => {
+test("with a watchdog, it starts nothing until its fencing has ended", () => {
   const cluster = rebooted({ constraints: HOME + NOT_ON_DC, watchdogMs: 5_000 });
+  cluster.machine("node2").killEngine();
+  cluster.machine("node2").startEngine();
+  cluster.run(5_000);
+  expect(cluster.world.where("app")).toEqual([]);
+  expectBack(cluster);
+});
+
+test("what it has started since its boot is ended by its panic", () => {
+  const cluster = rebooted({ constraints: HOME + NOT_ON_DC, properties: { "fence-reaction": "panic" } });
   // The next DC knows of no fencing that it would have to wait for.
   cluster.machine("node2").killEngine();
   cluster.machine("node2").startEngine();

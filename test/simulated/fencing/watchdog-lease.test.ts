@@ -1,4 +1,5 @@
 /** The clusters of `muster init`, with watchdog-lease. test/simulator/watchdogs judges every reset and every start. */
+import { simulateWatchdogs } from "../../simulator/watchdogs/run.ts";
 import { expect, setDefaultTimeout, test } from "bun:test";
 import { WATCHDOG_FAULTS } from "../../simulator/watchdogs/faults.ts";
 import { type SiteOptions, WatchdogSite } from "../../simulator/watchdogs/site.ts";
@@ -123,6 +124,12 @@ test("a stop that a new DC repeats during a shutdown gets nobody reset", () => {
     cluster.log.filter((line) => line.includes("Initiating stop operation app")).length,
   ).toBeGreaterThan(1);
   expect(site.watch.resets).toEqual([]);
+});
+
+test("a node that returns just as its fencing begins is not ordered to reset", () => {
+  const { log, violations } = simulateWatchdogs({ seed: 229, faults: 1 });
+  expect(log.join()).toContain("has rejoined the cluster");
+  expect(violations).toEqual([]);
 });
 
 test("a leaving node does not wait for services that nobody is going to stop", () => {
