@@ -3,7 +3,7 @@
 import { faultOf, fencingMessage, isProbe } from "../events/mod.ts";
 import { distinct, english, type Message, say, someOf } from "../messages/mod.ts";
 import type { Facts } from "./facts.ts";
-import { is } from "./line.ts";
+import { is, isQuorum } from "./line.ts";
 import type { Loss } from "./losses.ts";
 import { faultOutages, RELAPSE_MS } from "./outages.ts";
 import { watchdogResetsOf } from "./sbd.ts";
@@ -12,7 +12,7 @@ import {
   isOfAllNodes,
   ofDoublings,
   ofFailure,
-  ofLoss,
+  ofLine, ofLoss,
   ofPowerCut,
 } from "./triggers.ts";
 import { doublingsOf } from "./twice.ts";
@@ -48,7 +48,7 @@ export function incidentsOf(facts: Facts, sinceMs: number, untilMs: number = Inf
     // Several stops may fail on one node. Its other services' outages are listed only once.
     for (const other of askers) other.push({ ...fault, absences: [] });
   }
-  return series.map(incidentOf);
+  return series.map((each) => incidentOf(each, facts));
 }
 
 /** Whether the fault is a fencing that a failed stop of this incident has led to, or the loss of the node through it. */
@@ -149,19 +149,24 @@ function untoldResets({ lines, losses, powerCuts }: Facts): Cause[] {
   });
 }
 
-function incidentOf(faults: Fault[]): Incident {
+/** Of several nodes that fall silent together, take the quorum along and are not fenced, none is more to blame than the network. */
+function ownIsolation(faults: Fault[], facts: Facts): Cause | null {
+  const losses = faults.flatMap(({ loss }) => loss ?? []);
+  const isThen = ({ atMs }: { atMs: number }): boolean => Math.abs(atMs - losses[0]!.atMs) < SAME_RING_MS;
+  if (losses.length < 2 || losses.some((loss) => loss.fenced || !isThen(loss))) return null;
+  const line = facts.lines.find((each) => isQuorum(each, "lost") && isThen(each));
+  return line === undefined ? null : ofLine(line, facts);
+}
+
+function incidentOf(faults: Fault[], facts: Facts): Incident {
   // A fencing or a loss of quorum can be recorded before the loss of the node, which tells more.
   const first =
     faults.find(
       (each) =>
         each.target === undefined && !isQuorumLoss(each) && (each.loss || each === faults[0]),
     ) ?? faults[0]!;
-  // But of several nodes that fall silent together and are not fenced, none is more to blame than the network.
-  const losses = faults.flatMap(({ loss }) => loss ?? []);
-  const isSplit =
-    new Set(losses.map(({ node }) => node)).size > 1 &&
-    losses.every(({ fenced, atMs }) => !fenced && atMs - losses[0]!.atMs < SAME_RING_MS);
-  const cause = (isSplit && faults.find(isQuorumLoss)) || first;
+  const reset = faults.find(({ message }) => message.code === "node-reset" || message.code === "all-reset");
+  const cause = reset ?? ownIsolation(faults, facts) ?? first;
   const events = distinct([cause, ...faults].map(({ message }) => message)).slice(1);
   const absences = faults.flatMap((fault) => fault.absences ?? []);
   const isOver = ({ toMs }: Absence): number => Number(toMs !== null);

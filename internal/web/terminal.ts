@@ -85,14 +85,15 @@ function recentLines({ recent = [] }: Overview, { rows, localOffset }: Screen): 
   if (recent.length === 0) return [];
   const count = recent.length === 1 ? "1 incident" : `${recent.length} incidents`;
   const shown = recent.slice(0, Math.min(MOST_INCIDENTS, Math.max(1, rows / 16)));
-  const lines = shown.flatMap(({ atMs, cause, absences }) => {
+  const lines = shown.flatMap(({ atMs, cause, absences, messages }) => {
+    const wasOut = ["no-quorum", "node-reset"].includes(messages?.cause.code ?? "");
     const offset = localOffset?.(Math.floor(atMs / 1000)) ?? 0;
     const downtimes = absences.slice(0, MOST_DOWNTIMES).map(downtimeText);
     if (absences.length > MOST_DOWNTIMES)
       downtimes.push(`and ${absences.length - MOST_DOWNTIMES} more`);
     return [
       `  ${stamp(atMs, { node: "", offset }).slice(11, 16)}  ${cause}`,
-      `         ${downtimes.join("; ") || "no service was down"}`,
+      `         ${downtimes.join("; ") || (wasOut ? "this node was out; the others know of any outage" : "no service was down")}`,
     ];
   });
   return [

@@ -1,3 +1,4 @@
+import type { ClusterEvent } from "../../internal/events/mod.ts";
 import { ExitCode, type Instant } from "../../internal/base/mod.ts";
 import type { FenceAgentInfo } from "../../internal/fencer/mod.ts";
 import {
@@ -90,6 +91,7 @@ export class Machine {
   sbd: SimulatedWatcher | null = null;
   /** Told of each effect of its engine, before that is carried out. */
   onEffect: ((effect: NodeEffect) => void) | null = null;
+  onWatcherEvent: ((event: ClusterEvent) => void) | null = null;
   powered = false;
   ringRuns = false;
   /** Nobody starts its engine for now: after a boot it is in the ring without one. */

@@ -214,7 +214,8 @@ export class SimulatedWatcher {
     return {
       clock: this.processClock(lives, run),
       log: {
-        write: (level, message) => {
+        write: (level, message, event) => {
+          if (event !== undefined) machine.onWatcherEvent?.(event);
           byPill ||= message.includes("): poison pill: ");
           cluster.note(machine.name, level, message);
         },

@@ -18,7 +18,7 @@ export class Files {
     this.#events.push({
       atMs: now.wallMs,
       upMs: now.monotonicMs,
-      pid: engine!.pid,
+      pid: engine?.pid ?? 0,
       event: effect.event,
     });
   }

@@ -1,0 +1,59 @@
+/** What each node's own records say of a fault in the cluster of `muster init`. */
+import { expect, setDefaultTimeout, test } from "bun:test";
+import { downtimeText, incidentsOf } from "../../../internal/timeline/mod.ts";
+import { Files } from "../../simulator/reports/files.ts";
+import { WatchdogSite } from "../../simulator/watchdogs/site.ts";
+
+setDefaultTimeout(120_000);
+
+/** The incidents on node1, which runs `app`, and on node3. */
+function told(strike: (site: WatchdogSite) => void, lease = true): string[] {
+  const site = new WatchdogSite({ seed: 1, nodes: 3, watchdogs: "proven", properties: { "watchdog-lease": `${lease}` } });
+  const witnesses = ["node1", "node3"].map((name) => {
+    const machine = site.cluster.machine(name);
+    const files = new Files(machine);
+    machine.onEffect = (effect) => files.take(effect);
+    machine.onWatcherEvent = (event) => files.take({ type: "log", level: "notice", message: "", event });
+    return files;
+  });
+  // The records begin with a start of the whole cluster.
+  site.strike("shut-down all", 5_000);
+  site.repair();
+  const sinceMs = site.cluster.queue.nowMs;
+  strike(site);
+  site.repair();
+  return witnesses.map((files) =>
+    incidentsOf(files.facts(), sinceMs).map(({ cause, events, absences }) => [cause, ...events, ...absences.map(downtimeText)].join("; ")).join("\n"),
+  );
+}
+
+function restartSwitch(site: WatchdogSite): void {
+  site.strike("cut node1 | node2 | node3");
+  site.cluster.run(30_000);
+}
+
+test("a node that was reset says why, and the others give the outage", () => {
+  const [own, other] = told((site) => {
+ site.strike("agent node1/app/stop takes=50000");
+ site.cutOff("node1");
+ site.cluster.run(40_000);
+ });
+  expect(own).toStartWith("the watchdog reset node1: this node has lost quorum, and app has not stopped");
+  expect(other).toMatch(/^node1 stopped answering.*app was down for/);
+});
+
+test("a restart of the switch is a loss of quorum", () => {
+  expect(told(restartSwitch)[0]).toMatch(/^node1 lost quorum.*app was down for/);
+});
+
+test("without leases, its resets are not taken for a power cut", () => {
+  const [own] = told(restartSwitch, false);
+  expect(own).toMatch(/^all nodes were down at once, and the watchdog had reset node1.*app was down for/);
+  expect(own).not.toContain("power cut");
+});
+
+test("a node that is back before its fencing is no failed fencing", () => {
+  const [, other] = told((site) => site.strike("pause node2", 9_000));
+  expect(other).toContain("node2 was silent, and was back");
+  expect(other).not.toContain("failed");
+});
