@@ -13,8 +13,8 @@ SBD settings. NODE keeps its id, attributes and constraints. Run it on a healthy
   --force            go on although this node has no quorum, or NODE belongs to another cluster
 
 can-stop and recovered are the two conditions of 'muster rolling', for your own scripts. can-stop
-says whether the cluster is in order and its services would survive without NODE. recovered says
-whether the cluster is as healthy as it was then, with its replicas in sync.
+says whether the cluster is in order and free of other planned work, and its services would survive
+without NODE. recovered says whether the status and a new check are as good as they were then.
 
   --save FILE        record the cluster's health for recovered
   --allow-down A,B   these resources may be down while NODE is

@@ -32,7 +32,7 @@ export function planDrill(now: Snapshot, wishes: Wishes): Result<Plan> {
   const anyMove: Step = { kind: "move", node: now.facts.seenFrom, resources: [] };
   for (const step of steps.length > 0 ? steps : [anyMove]) {
     const why = firstOf(objections(now, step));
-    if (why !== null) return err(`${why}. See 'muster status'.`);
+    if (why !== null) return err(why);
   }
   const touched = steps.flatMap(({ resources = [] }) => resources);
   lines.push(...paragraph("The drill cannot know:", [...doubtsOf(now, touched), ...unknowns]));

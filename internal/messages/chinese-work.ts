@@ -18,5 +18,6 @@ export const CHINESE_WORK: Record<keyof typeof ENGLISH_WORK, string> = {
   "work.ring-unknown": "无法读取此节点的票数和链路",
   "work.rolling": "滚动重启尚未结束，当前轮到 {node}；见 'muster rolling status'",
   "work.standby": "{node} 处于待机状态",
+  "work.state": "{what}；见 'muster status'",
   "work.watching": "{resource} 刚刚在 {node} 上启动",
 };

@@ -19,5 +19,6 @@ export const ENGLISH_WORK = {
   "work.rolling":
     "a rolling restart has not ended, and it is the turn of {node}; see 'muster rolling status'",
   "work.standby": "{node} is in standby",
+  "work.state": "{what}; see 'muster status'",
   "work.watching": "{resource} has only just started on {node}",
 } as const;

@@ -48,7 +48,7 @@ export function planOf(
   const chosen = members.filter((name) => names.length === 0 || names.includes(name));
   for (const node of chosen) {
     const why = firstOf(objections(now, { kind: "drain", node, expendable }));
-    if (why !== null) return err(`${why}. See 'muster status' and 'muster rolling --help'`);
+    if (why !== null) return err(why);
   }
   const turns = turnsOf(now, chosen);
   const runs = script === "" ? "" : ` runs the script '${script}',`;

@@ -62,11 +62,12 @@ function locked({ cib, time, job }: Question): Message | null {
 
 function critical({ facts }: Question): Message | null {
   const [gravest] = judge(facts).findings;
-  return gravest?.severity === "critical" ? messageOf(gravest) : null;
+  return gravest?.severity === "critical" ? say("work.state", { what: messageOf(gravest) }) : null;
 }
 
 function replicaBehind({ facts }: Question): Message | null {
-  return replicasBehind(facts).map(messageOf)[0] ?? null;
+  const [found] = replicasBehind(facts);
+  return found === undefined ? null : say("work.state", { what: messageOf(found) });
 }
 
 function maintenanceMode({ facts }: Question): Message | null {

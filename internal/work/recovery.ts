@@ -74,11 +74,13 @@ function newInState(before: Facts, now: Facts): Finding[] {
   return [...findingsOf(now).filter((each) => !known.has(keyOf(each))), ...thinned];
 }
 
-/** Without an earlier check to compare with, only a node that cannot run a service counts. */
-export function newInCheck({ checked: known }: Health, { facts, checked }: Snapshot): Finding[] {
+/** Without a current check from before to compare with, only a node that cannot run a service counts. */
+export function newInCheck(before: Health, { facts, checked }: Snapshot): Finding[] {
+  const known = before.checked ?? [finding("unchecked")];
+  const isComparable = known.every(({ kind }) => kind !== "unchecked");
   const isNew = ({ id, kind, severity, trait, nodes, resources }: Finding): boolean => {
     if (severity === "notice" || trait === "incomplete" || trait === "incidental") return false;
-    if (known === undefined) return trait === "cannot-run";
+    if (!isComparable && trait !== "cannot-run") return false;
     const alike = known.filter(
       (old) => old.kind === kind && [severity, "critical"].includes(old.severity),
     );

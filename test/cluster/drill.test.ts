@@ -1,8 +1,10 @@
 /** Drills on a real cluster, and how their outcome shows in the status, the alert and the metrics. */
+
 import { expect, test } from "bun:test";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Report } from "../../internal/alert/mod.ts";
+import { LEASE_MS } from "../../internal/cib/mod.ts";
 import type { Cluster } from "../harness/cluster.ts";
 import { until, withCluster } from "../harness/sandbox-fixture.ts";
 
@@ -66,7 +68,7 @@ async function pause(pid: number, isOver: () => Promise<unknown>): Promise<void>
   await isOver().finally(() => process.kill(pid, "SIGCONT"));
 }
 
-/** First the drill stands still until its constraint has expired, and then the engine does. */
+/** First the drill stands still until its lock has expired, and then the engine does. */
 async function outlastsASlowNode(cluster: Cluster): Promise<void> {
   writeFileSync(join(cluster.dir, "slow"), "");
   const drill = Bun.spawn([cluster.muster, "drill", "--yes"], {
@@ -76,15 +78,20 @@ async function outlastsASlowNode(cluster: Cluster): Promise<void> {
   await until("the start is pending", 60_000, () =>
     cluster.exec("node1", "crm_mon", "-1").output.includes("Starting node1"),
   );
-  await pause(drill.pid, () => until("the constraint expires", 180_000, () => !isHeld()));
-  await until("the drill goes on or ends", 60_000, () => isHeld() || drill.exitCode !== null);
+  const isLocked = () =>
+    cluster.exec("node1", "muster", "status", "--json").output.includes("@node1");
+  expect(isLocked()).toBe(true);
+  await pause(drill.pid, () =>
+    Bun.sleep(LEASE_MS + 5_000).then(() => expect([isLocked(), isHeld()]).toEqual([false, true])),
+  );
+  await until("the drill goes on or ends", 60_000, () => isLocked() || drill.exitCode !== null);
   await pause(cluster.pid("node1", "engine")!, () => Bun.sleep(12_000));
   rmSync(join(cluster.dir, "slow"));
   expect(await drill.stdout.text()).toContain("The drill passed");
   expect(await drill.exited).toBe(0);
 }
 
-/** At a terminal: it asks, shows what it waits for, and ends at Ctrl-C. */
+/** At a terminal: it asks, shows what it waits for, and at Ctrl-C ends after its move. */
 async function isInterrupted(cluster: Cluster): Promise<void> {
   writeFileSync(join(cluster.dir, "slow"), "");
   let screen = "";
@@ -104,16 +111,19 @@ async function isInterrupted(cluster: Cluster): Promise<void> {
     );
     expect(constraints(cluster)).toContain("muster-drill");
     drill.kill("SIGINT");
+    await until("it answers", 60_000, () => screen.includes("finishes the step"));
+    expect(constraints(cluster)).toContain("muster-drill");
+    rmSync(join(cluster.dir, "slow"));
     expect(await drill.exited).toBe(130);
+    expect(screen).not.toContain("[2/3]");
   } finally {
     drill.kill("SIGKILL");
     drill.terminal?.close();
-    rmSync(join(cluster.dir, "slow"));
   }
 }
 
 async function stopsAtFailure(cluster: Cluster, messages: Report[]): Promise<void> {
-  // The start that the interrupted drill has begun must end first, or it would be the one that fails.
+  // After the interrupted drill, the service goes back to the node that it prefers.
   await sh(cluster, "crm_resource --wait");
   writeFileSync(join(cluster.root("node1"), "broken"), "");
   const { code, output } = await sh(cluster, "muster drill --yes");
@@ -196,5 +206,5 @@ test(
       }
       expect(messages).toHaveLength(2);
     }),
-  600_000,
+  900_000,
 );

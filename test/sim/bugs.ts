@@ -3,11 +3,14 @@
  * within 200 seeds, and the seed must be clean without it. `bun test/sim/bugs.ts [NAME…]` hunts them;
  * README.md here has the list.
  */
+
 import { type Bug, hunt } from "./hunt.ts";
 import { RING_BUGS } from "./ring-bugs.ts";
+import { WORK_BUGS } from "./work-bugs.ts";
 
 export const BUGS: readonly Bug[] = [
   ...RING_BUGS,
+  ...WORK_BUGS,
   {
     name: "lease-outlasts-the-arbitrator",
     file: "qdevice/client.ts",

@@ -14,6 +14,8 @@ export interface Bug extends Edit {
   name: string;
   /** Where more than one thing stands against it: the others, each in a file of its own. */
   also?: readonly Edit[];
+  /** A test looks for it instead: its file below test/, and a pattern for its name. */
+  test?: readonly [file: string, name: string];
   /** What the find must say; absent: anything. */
   says?: string;
   /** Runs of the ring alone look for it, of this kind (see totem.ts); absent: whole clusters do. */
@@ -45,7 +47,10 @@ const FOUND = 3;
 /** A copy of the sources with the bug in it. Throws when the sources do not have the place. */
 export function plant(bug: Bug): { folder: string; remove(): void } {
   const folder = mkdtempSync(join(tmpdir(), "muster-bug-"));
-  for (const part of ["internal", "test/sim", "test/simulator"]) {
+  const forTests = bug.test
+    ? ["agents", "cmd", "packaging/docs", "test/harness", "test/unit", "test/simulated"]
+    : [];
+  for (const part of ["internal", "test/sim", "test/simulator", ...forTests]) {
     cpSync(join(ROOT, part), join(folder, part), { recursive: true });
   }
   for (const file of ["package.json", "tsconfig.json"]) {
@@ -95,10 +100,34 @@ function play(
   return { failed: run.exitCode === FOUND, output };
 }
 
+/** It counts as found if a test fails with it, and passes without it. */
+function huntByTest(
+  folder: string,
+  [file, name]: NonNullable<Bug["test"]>,
+): { found: boolean; output: string } {
+  const argv = [
+    process.execPath,
+    "test",
+    "--bail",
+    "--timeout",
+    "120000",
+    `./test/${file}.test.ts`,
+    "-t",
+    name,
+  ];
+  const output = Bun.spawnSync(argv, { cwd: folder }).stderr.toString();
+  const [failure] = /^\(fail\).*/m.exec(output) ?? [];
+  return {
+    found: failure !== undefined && Bun.spawnSync(argv, { cwd: ROOT }).success,
+    output: failure ?? output,
+  };
+}
+
 /** Lets the simulator look for it; its output, which names the seed if it was found. */
 export function hunt(bug: Bug): { found: boolean; output: string } {
   const { folder, remove } = plant(bug);
   try {
+    if (bug.test !== undefined) return huntByTest(folder, bug.test);
     const { failed, output } = play(folder, bug, ["1", String(SEED_LIMIT)]);
     if (!failed || !output.includes(bug.says ?? "")) return { found: false, output };
     const seed = /^seed (\d+)/m.exec(output)![1]!;

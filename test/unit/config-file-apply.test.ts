@@ -101,6 +101,7 @@ test("after a killed prune, the former file shows a difference and repairs it at
     if (cluster.xml.includes("muster-apply-stop")) throw new Error("killed");
   };
   await expect(cluster.deploy(LESS)).rejects.toThrow("killed");
+  cluster.beforeStep = () => {};
   expect(cluster.settle().get("app")!.nodes).toEqual([]);
   expect((await cluster.plan(SHOP)).text).toContain(
     "- resources.shop.group.disk.meta[stopped by an unfinished apply]",

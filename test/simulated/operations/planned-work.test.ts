@@ -1,0 +1,156 @@
+/** The drill and the lock as they ship, against simulated engines. */
+import { expect, test } from "bun:test";
+import { err, ok } from "../../../internal/base/mod.ts";
+import { diffCib, LEASE_MS, loosenVersion } from "../../../internal/cib/mod.ts";
+import type { DrillSite } from "../../../internal/drill/mod.ts";
+import { judge } from "../../../internal/status/mod.ts";
+import { snapshotOf, withLock } from "../../../internal/work/mod.ts";
+import { parseXml, printXml } from "../../../internal/xml/mod.ts";
+import { drillAt } from "../../harness/planned-jobs.ts";
+import { fakeRunner } from "../../harness/runner.ts";
+import type { SimulatedCluster } from "../../simulator/mod.ts";
+import { expectUnharmed, running, service, settle, status } from "../clusters.ts";
+
+/** The group prefers node2, so it goes back there as soon as the drill lets go. The first move is to node1. */
+function start() {
+  const members = ["a", "b"].map((id) =>
+    service(id, ['name="start" interval="0" timeout="200s"', 'name="monitor" interval="10s"']),
+  );
+  const cluster = running({ resources: `<group id="shop">${members.join("")}</group>` });
+  const starts: string[] = [];
+  cluster.world.listeners.push(({ action, resource, node, rc }) => {
+    if (action === "start" && resource === "b" && rc === 0) starts.push(node);
+  });
+  return { cluster, starts, site: siteOn(cluster, "node3") };
+}
+
+function siteOn(cluster: SimulatedCluster, node: string): DrillSite {
+  const runner = fakeRunner(
+    () => cluster.machine(node).now.wallMs,
+    (ms) => cluster.run(ms),
+  );
+  const read = async () => {
+    const parsed = parseXml(cluster.cib(node, { operation: "query" }).output!);
+    return parsed.ok ? parsed : err(parsed.error.message);
+  };
+  return {
+    ...runner,
+    node,
+    store: {
+      read,
+      async write(before, after) {
+        const patch = diffCib(before, after)!;
+        loosenVersion(patch);
+        cluster.cib(node, { operation: "apply_patch", input: printXml(patch) });
+        return ok(null);
+      },
+    },
+    async look() {
+      const [idle, cib] = [cluster.settled(), await read()];
+      return cib.ok
+        ? { ...snapshotOf(cib.value, { nowMs: runner.nowMs(), localOffset: 0 }, node), idle }
+        : null;
+    },
+    check: async () => ok([]),
+    fence: async () => "these drills only move",
+    print() {},
+    async printOutages() {},
+    showingProgress: (waiting) => waiting,
+  };
+}
+
+const locking = <T>(site: DrillSite, work: () => Promise<T>) =>
+  withLock({ store: site.store, runner: site, kind: "apply" }, work);
+const isHeld = (cluster: SimulatedCluster) =>
+  cluster.cib("node2", { operation: "query" }).output!.includes('id="muster-drill"');
+
+/** The drill never returns from the first pause of its first move. */
+function killedDrill(cluster: SimulatedCluster, site: DrillSite): Promise<void> {
+  return new Promise(
+    (killed) =>
+      void drillAt({
+        ...site,
+        pause: (ms) => (isHeld(cluster) ? new Promise(() => killed()) : site.pause(ms)),
+      }),
+  );
+}
+
+test("a drill outlasts its lease, and leaves nothing behind", async () => {
+  const { cluster, starts, site } = start();
+  cluster.world.script("*/a/start", { takesMs: 50_000 });
+  expect(await drillAt(site)).toBeNull();
+  expect([starts, isHeld(cluster), status(cluster).includes("muster_job")]).toEqual([
+    ["node1", "node3", "node2"],
+    false,
+    false,
+  ]);
+  expectUnharmed(cluster);
+});
+
+test.each(["interrupted", "killed"])(
+  "the move of a drill that is %s is finished, and no other is begun",
+  async (how) => {
+    const { cluster, starts, site } = start();
+    cluster.world.script("node1/a/start", { takesMs: 90_000 });
+    if (how === "killed") await killedDrill(cluster, site);
+    else
+      expect(await drillAt({ ...site, isInterrupted: () => isHeld(cluster) })).toBe(
+        "it was interrupted",
+      );
+    cluster.run(90_000 + LEASE_MS);
+    expect([starts, isHeld(cluster)]).toEqual([["node1", "node2"], false]);
+    expectUnharmed(cluster);
+  },
+);
+
+test.each<[string, (cluster: SimulatedCluster) => void]>([
+  ["loses power", (cluster) => cluster.machine("node1").powerOff()],
+  ["fails the start", (cluster) => cluster.world.script("node1/b/start", { rc: 1 })],
+])("a dead drill does not delay the failover when its target %s", async (_, fault) => {
+  const { cluster, starts, site } = start();
+  cluster.world.script("node1/a/start", { takesMs: 2_000 });
+  await killedDrill(cluster, site);
+  cluster.run(1_000);
+  fault(cluster);
+  cluster.run(LEASE_MS / 2);
+  expect([starts, cluster.world.violations]).toEqual([["node2"], []]);
+});
+
+test.each([false, true])(
+  "after a killed drill, the next job starts within the lease; its node is lost: %p",
+  async (isLost) => {
+    const { cluster, site } = start();
+    await killedDrill(cluster, site);
+    const next = () => locking(siteOn(cluster, "node2"), async () => "ran");
+    expect(await next()).toMatchObject({
+      error: expect.stringMatching(/muster drill.*root@node3/),
+    });
+    if (isLost) cluster.machine("node3").powerOff();
+    // A lease ends on a whole second.
+    cluster.run(LEASE_MS + 1_000);
+    expect(await next()).toEqual(ok("ran"));
+    cluster.run(5_000);
+    expect(status(cluster)).not.toContain("muster_job");
+  },
+);
+
+test("the status shows the lock, whose renewal neither changes the version nor wakes the scheduler", async () => {
+  const { cluster, site } = start();
+  const state = async () => [(await site.look())!.cib.get("epoch"), cluster.schedulerRuns];
+  const before = await state();
+  const shown = await locking(site, async () => {
+    for (let round = 0; round < 15; round++) await site.pause(5_000);
+    return judge((await site.look())!.facts).findings;
+  });
+  settle(cluster);
+  expect(shown).toMatchObject({ value: [{ id: "job:apply", detail: "root@node3" }] });
+  expect(await state()).toEqual(before);
+});
+
+test("of two jobs that begin together, at most one runs", async () => {
+  const { cluster } = start();
+  const ran = await Promise.all(
+    ["node1", "node2"].map((node) => locking(siteOn(cluster, node), () => Bun.sleep(0))),
+  );
+  expect(ran.filter(({ ok }) => ok).length).toBeLessThan(2);
+});
