@@ -22,6 +22,7 @@ export function liveSite(self: string, isInterrupted: () => boolean): DrillSite 
   return {
     ...LIVE_SITE,
     ...thisRunner(isInterrupted),
+    node: self,
     store: liveCib(),
     async fence(request) {
       const timeoutMs = request.timeoutS * 1000 + Limits.fenceOvertimeMs;

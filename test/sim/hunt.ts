@@ -48,7 +48,15 @@ const FOUND = 3;
 export function plant(bug: Bug): { folder: string; remove(): void } {
   const folder = mkdtempSync(join(tmpdir(), "muster-bug-"));
   const forTests = bug.test
-    ? ["agents", "cmd", "packaging/docs", "test/harness", "test/unit", "test/simulated"]
+    ? [
+        "bunfig.toml",
+        "agents",
+        "cmd",
+        "packaging/docs",
+        "test/harness",
+        "test/unit",
+        "test/simulated",
+      ]
     : [];
   for (const part of ["internal", "test/sim", "test/simulator", ...forTests]) {
     cpSync(join(ROOT, part), join(folder, part), { recursive: true });

@@ -26,6 +26,11 @@ const property = (name: string, value: string) =>
   after(({ cib }) =>
     setPair(cib.descendants("crm_config")[0]!, "cluster_property_set", name, value),
   );
+const WATCHDOG_PAIR = snapshotOf(
+  replicated({ properties: "have-watchdog=true", event: (copy) => copy.confirmDown("node3") }),
+  TIME,
+  "node2",
+);
 const HEALTHY = after(() => {});
 const found = (more: object) => inspected({ resources: service("fs"), ...more }).findings;
 const invalid = { invalid: [{ resource: "fs", reason: "why" }] };
@@ -56,7 +61,7 @@ test.each<[string, string, Snapshot]>([
     ),
   ],
   ["would not survive", "drain stop fence", { ...HEALTHY, votes: votes(3, 2, 1, 1) }],
-  ["watchdog", "drain stop fence", { ...property("have-watchdog", "true"), votes: votes(1, 1, 1) }],
+  ["watchdog", "drain stop fence", { ...WATCHDOG_PAIR, votes: votes(1, 1, 1) }],
   [
     "no node would run fs",
     "drain stop",

@@ -4,7 +4,7 @@ import { ok } from "../../../internal/base/mod.ts";
 import { COROSYNC, COROSYNC_DEVICE, pcsInWorld, votesText } from "../../harness/pcs-world.ts";
 
 const ADD = "quorum device add model net host=node3 algorithm=ffsplit";
-const VOTING = `${votesText(true, 2, 1, 2).replaceAll("NR", "A,V,NMW")}         0          1            Qdevice\n`;
+const VOTING = `${votesText(true, 2, 1, 2).replace("votes: 2", "votes: 3").replaceAll("NR", "A,V,NMW")}         0          1            Qdevice\n`;
 
 /** `fails`: the request that a node refuses. `votes`: what the ring says. `sbd`: SBD's settings. `told`: what other tools print. */
 async function run(
