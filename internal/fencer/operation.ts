@@ -306,7 +306,8 @@ export class Operation {
     );
     // One that is still with us would feed its device on. With leases, one that is just returning is spared.
     const message: FenceMessage = { kind: "self-fence", operation: this.id, target };
-    if (!wait || this.#setup.members.includes(target)) this.#context.emit({ type: "send", to: null, message });
+    if (!wait || this.#setup.members.includes(target))
+      this.#context.emit({ type: "send", to: null, message });
     if (wait) this.#follow(wait);
     else this.#context.setTimer(this.#timer("watchdog"), waitMs, () => this.#watchdogExpired());
   }

@@ -12,7 +12,8 @@ import {
   isOfAllNodes,
   ofDoublings,
   ofFailure,
-  ofLine, ofLoss,
+  ofLine,
+  ofLoss,
   ofPowerCut,
 } from "./triggers.ts";
 import { doublingsOf } from "./twice.ts";
@@ -152,7 +153,8 @@ function untoldResets({ lines, losses, powerCuts }: Facts): Cause[] {
 /** Of several nodes that fall silent together, take the quorum along and are not fenced, none is more to blame than the network. */
 function ownIsolation(faults: Fault[], facts: Facts): Cause | null {
   const losses = faults.flatMap(({ loss }) => loss ?? []);
-  const isThen = ({ atMs }: { atMs: number }): boolean => Math.abs(atMs - losses[0]!.atMs) < SAME_RING_MS;
+  const isThen = ({ atMs }: { atMs: number }): boolean =>
+    Math.abs(atMs - losses[0]!.atMs) < SAME_RING_MS;
   if (losses.length < 2 || losses.some((loss) => loss.fenced || !isThen(loss))) return null;
   const line = facts.lines.find((each) => isQuorum(each, "lost") && isThen(each));
   return line === undefined ? null : ofLine(line, facts);
@@ -165,7 +167,9 @@ function incidentOf(faults: Fault[], facts: Facts): Incident {
       (each) =>
         each.target === undefined && !isQuorumLoss(each) && (each.loss || each === faults[0]),
     ) ?? faults[0]!;
-  const reset = faults.find(({ message }) => message.code === "node-reset" || message.code === "all-reset");
+  const reset = faults.find(
+    ({ message }) => message.code === "node-reset" || message.code === "all-reset",
+  );
   const cause = reset ?? ownIsolation(faults, facts) ?? first;
   const events = distinct([cause, ...faults].map(({ message }) => message)).slice(1);
   const absences = faults.flatMap((fault) => fault.absences ?? []);

@@ -102,6 +102,8 @@ async function growAndShrink({ nodes }: Cluster): Promise<void> {
 /** The clock of a frozen container runs on, like that of a guest whose hypervisor corrects it. */
 async function pause(nodes: string[]): Promise<string> {
   const victim = nodes.find(holds)!;
+  // Its boot would outlast the lab.
+  setSwitch("boots", false);
   setSwitch(`${victim}.paused`, true);
   lab("freeze", victim);
   await until(

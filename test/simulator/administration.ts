@@ -94,8 +94,14 @@ const fence = fromPeer(({ cluster }, target, peer, words) => {
     const down =
       keptOut || !target.powered || target.offMs >= sinceMs || cluster.world.undead.has(name);
     if (!ok || down) return;
-    const isLate = target.cleanStartMs > sinceMs && cluster.sbd?.lacksDisks(name) && cluster.world.activeOn(name).length === 0;
-    if (isLate) cluster.knownLimits.push(`L92, ${name} was restarted without its disks, and is reset late; it runs nothing`);
+    const isLate =
+      target.cleanStartMs > sinceMs &&
+      cluster.sbd?.lacksDisks(name) &&
+      cluster.world.activeOn(name).length === 0;
+    if (isLate)
+      cluster.knownLimits.push(
+        `L92, ${name} was restarted without its disks, and is reset late; it runs nothing`,
+      );
     else cluster.wrong(`${peer.name} says that ${name} was fenced, and nobody did it`);
   });
   return nothing;

@@ -1,5 +1,5 @@
-import type { ClusterEvent } from "../../internal/events/mod.ts";
 import { ExitCode, type Instant } from "../../internal/base/mod.ts";
+import type { ClusterEvent } from "../../internal/events/mod.ts";
 import type { FenceAgentInfo } from "../../internal/fencer/mod.ts";
 import {
   beginLife,

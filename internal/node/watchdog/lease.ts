@@ -155,8 +155,7 @@ export class Lease {
 
   /** The DC hears of a refusal with the next feeding, so that it does not ask again without a pause. */
   refuses(action: Element, transitionKey: string): boolean {
-    if (this.#mayStart || !STEPS_UP.includes(action.get("operation") ?? ""))
-      return false;
+    if (this.#mayStart || !STEPS_UP.includes(action.get("operation") ?? "")) return false;
     if (action.first("primitive")?.get("class") === "stonith") return false;
     this.#parts.effects.log(
       "warning",

@@ -57,7 +57,9 @@ export class ResetWaits {
   }
 
   termsOf(nodeId: number): Terms {
-    return (this.#hasEngine(nodeId) ? null : this.#lastTerms.get(nodeId)) ?? this.#announcedBy(nodeId);
+    return (
+      (this.#hasEngine(nodeId) ? null : this.#lastTerms.get(nodeId)) ?? this.#announcedBy(nodeId)
+    );
   }
 
   #announcedBy(nodeId: number): Terms {

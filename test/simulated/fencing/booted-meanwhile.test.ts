@@ -84,7 +84,10 @@ test("with a watchdog, it starts nothing until its fencing has ended", () => {
 });
 
 test("what it has started since its boot is ended by its panic", () => {
-  const cluster = rebooted({ constraints: HOME + NOT_ON_DC, properties: { "fence-reaction": "panic" } });
+  const cluster = rebooted({
+    constraints: HOME + NOT_ON_DC,
+    properties: { "fence-reaction": "panic" },
+  });
   // The next DC knows of no fencing that it would have to wait for.
   cluster.machine("node2").killEngine();
   cluster.machine("node2").startEngine();

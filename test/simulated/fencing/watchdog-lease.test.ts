@@ -1,7 +1,8 @@
 /** The clusters of `muster init`, with watchdog-lease. test/simulator/watchdogs judges every reset and every start. */
-import { simulateWatchdogs } from "../../simulator/watchdogs/run.ts";
+
 import { expect, setDefaultTimeout, test } from "bun:test";
 import { WATCHDOG_FAULTS } from "../../simulator/watchdogs/faults.ts";
+import { simulateWatchdogs } from "../../simulator/watchdogs/run.ts";
 import { type SiteOptions, WatchdogSite } from "../../simulator/watchdogs/site.ts";
 
 setDefaultTimeout(120_000);

@@ -8,12 +8,18 @@ setDefaultTimeout(120_000);
 
 /** The incidents on node1, which runs `app`, and on node3. */
 function told(strike: (site: WatchdogSite) => void, lease = true): string[] {
-  const site = new WatchdogSite({ seed: 1, nodes: 3, watchdogs: "proven", properties: { "watchdog-lease": `${lease}` } });
+  const site = new WatchdogSite({
+    seed: 1,
+    nodes: 3,
+    watchdogs: "proven",
+    properties: { "watchdog-lease": `${lease}` },
+  });
   const witnesses = ["node1", "node3"].map((name) => {
     const machine = site.cluster.machine(name);
     const files = new Files(machine);
     machine.onEffect = (effect) => files.take(effect);
-    machine.onWatcherEvent = (event) => files.take({ type: "log", level: "notice", message: "", event });
+    machine.onWatcherEvent = (event) =>
+      files.take({ type: "log", level: "notice", message: "", event });
     return files;
   });
   // The records begin with a start of the whole cluster.
@@ -23,7 +29,11 @@ function told(strike: (site: WatchdogSite) => void, lease = true): string[] {
   strike(site);
   site.repair();
   return witnesses.map((files) =>
-    incidentsOf(files.facts(), sinceMs).map(({ cause, events, absences }) => [cause, ...events, ...absences.map(downtimeText)].join("; ")).join("\n"),
+    incidentsOf(files.facts(), sinceMs)
+      .map(({ cause, events, absences }) =>
+        [cause, ...events, ...absences.map(downtimeText)].join("; "),
+      )
+      .join("\n"),
   );
 }
 
@@ -34,11 +44,13 @@ function restartSwitch(site: WatchdogSite): void {
 
 test("a node that was reset says why, and the others give the outage", () => {
   const [own, other] = told((site) => {
- site.strike("agent node1/app/stop takes=50000");
- site.cutOff("node1");
- site.cluster.run(40_000);
- });
-  expect(own).toStartWith("the watchdog reset node1: this node has lost quorum, and app has not stopped");
+    site.strike("agent node1/app/stop takes=50000");
+    site.cutOff("node1");
+    site.cluster.run(40_000);
+  });
+  expect(own).toStartWith(
+    "the watchdog reset node1: this node has lost quorum, and app has not stopped",
+  );
   expect(other).toMatch(/^node1 stopped answering.*app was down for/);
 });
 
@@ -48,7 +60,9 @@ test("a restart of the switch is a loss of quorum", () => {
 
 test("without leases, its resets are not taken for a power cut", () => {
   const [own] = told(restartSwitch, false);
-  expect(own).toMatch(/^all nodes were down at once, and the watchdog had reset node1.*app was down for/);
+  expect(own).toMatch(
+    /^all nodes were down at once, and the watchdog had reset node1.*app was down for/,
+  );
   expect(own).not.toContain("power cut");
 });
 

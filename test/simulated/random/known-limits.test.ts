@@ -78,7 +78,11 @@ test("L103 does not excuse the same outcome at a later time", () => {
 });
 
 test.each([
-  ["an orderly restart delays the reset (L92), but starts nothing", "shut-down node2 for 14000", ["L92"]],
+  [
+    "an orderly restart delays the reset (L92), but starts nothing",
+    "shut-down node2 for 14000",
+    ["L92"],
+  ],
   ["a crash of the engine does no harm", "kill-engine node2 for 500", []],
 ])("while a node without its SBD disks is being fenced, %s", (_, restart, limits) => {
   const lines = [
