@@ -1,4 +1,5 @@
 import { isIP } from "node:net";
+import { parseCheckTarget } from "../../internal/cib/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import { out, UsageError } from "../../internal/command-support/program/mod.ts";
 import { exampleIds, fillExample } from "../../internal/config-file/mod.ts";
@@ -10,39 +11,66 @@ import postgresql from "../../packaging/docs/examples/postgresql.yaml" with { ty
 import service from "../../packaging/docs/examples/web-service.yaml" with { type: "text" };
 import { complain, readArguments } from "./arguments.ts";
 
-/** `samples` are the texts in the file that a value replaces. */
-const EXAMPLES = new Map<string, { text: string; about: string; samples?: Record<string, string> }>(
-  [
-    [
-      "service",
-      { text: service, about: "a systemd unit with an address", samples: { unit: "nginx" } },
-    ],
-    ["haproxy", { text: haproxy, about: "haproxy on all nodes, with up to three addresses" }],
-    [
-      "nfs",
-      {
-        text: nfs,
-        about: "a file server on DRBD",
-        samples: {
-          clients: "192.0.2.0/24",
-          drbd: "r0",
-          device: "/dev/drbd0",
-          directory: "/srv/drbd",
-        },
-      },
-    ],
-    [
-      "postgresql",
-      { text: postgresql, about: "a replicated database", samples: { version: "17" } },
-    ],
-    ["openstack", { text: openstack, about: "a control plane, with up to two addresses" }],
-  ],
-);
+interface Example {
+  text: string;
+  about: string;
+  /** The texts in the file that a value replaces. */
+  samples?: Record<string, string>;
+  /** Further keys, which have no default. */
+  choices?: (keyof typeof CHOICES)[];
+}
 
-const LIST = [...EXAMPLES].map(([name, { about, samples = {} }]) =>
+const CHOICES = {
+  check: "[check=http://localhost/]  a health check; see 'muster help health-checks'",
+  failover: "[failover=fast]  do not wait for fencing; see 'muster help haproxy'",
+};
+
+const WITHOUT_CHECK =
+  "Note: Without a health check, a service that hangs or answers with errors goes unnoticed. Add one with check=http://localhost/";
+const FAST = `Note: With failover=fast, a node that is cut off or paused can hold an address for a while after another node has taken it.
+To notice a lost node within about 2 s, also run this. A node that pauses for that long is then fenced:
+  pcs cluster config update totem token=1000 token_coefficient=0`;
+
+const EXAMPLES = new Map<string, Example>([
+  [
+    "service",
+    {
+      text: service,
+      about: "a systemd unit with an address",
+      samples: { unit: "nginx" },
+      choices: ["check"],
+    },
+  ],
+  [
+    "haproxy",
+    {
+      text: haproxy,
+      about: "haproxy on all nodes, with up to three addresses",
+      choices: ["check", "failover"],
+    },
+  ],
+  [
+    "nfs",
+    {
+      text: nfs,
+      about: "a file server on DRBD",
+      samples: {
+        clients: "192.0.2.0/24",
+        drbd: "r0",
+        device: "/dev/drbd0",
+        directory: "/srv/drbd",
+      },
+    },
+  ],
+  ["postgresql", { text: postgresql, about: "a replicated database", samples: { version: "17" } }],
+  ["openstack", { text: openstack, about: "a control plane, with up to two addresses" }],
+]);
+
+const LIST = [...EXAMPLES].map(([name, { about, samples = {}, choices = [] }]) =>
   [
     `  ${name.padEnd(12)} ${about}`,
     ...Object.entries(samples).map(([key, sample]) => `${"".padEnd(17)}${key}=${sample}`),
+    ...choices.map((key) => `${"".padEnd(17)}${CHOICES[key]}`),
   ].join("\n"),
 );
 
@@ -67,8 +95,14 @@ export async function main(argv: string[]): Promise<number> {
     throw new UsageError(
       `there is no example '${name}'; choose one of ${[...EXAMPLES.keys()].join(", ")}`,
     );
-  const { text, samples = {} } = example;
-  const values = readValues(words, ["address", "nodes", "prefix", ...Object.keys(samples)]);
+  const { text, samples = {}, choices = [] } = example;
+  const values = readValues(words, [
+    "address",
+    "nodes",
+    "prefix",
+    ...Object.keys(samples),
+    ...choices,
+  ]);
   const addresses = values.get("address")?.split(",") ?? [];
   const wrong = addresses.find((each) => !isAddress(each));
   if (wrong !== undefined)
@@ -78,15 +112,23 @@ export async function main(argv: string[]): Promise<number> {
     throw new UsageError(
       "a prefix begins with a letter, and has only letters, digits, '-', '_' and '.'",
     );
+  const [check, failover = "safe"] = [values.get("check"), values.get("failover")];
+  const target = check === undefined ? null : parseCheckTarget(check);
+  if (target?.ok === false) throw new UsageError(`the check ${target.error}`);
+  if (failover !== "safe" && failover !== "fast")
+    throw new UsageError(`failover is 'safe' or 'fast', not '${failover}'`);
+  const isFast = failover === "fast";
   const cib = await makeEnvironment().cib.read();
   const configuration = cib.ok ? cib.value.first("configuration") : null;
   const nodes = values.get("nodes")?.split(",") ?? clusterNodes(configuration);
   const replacements = new Map(
     Object.entries(samples).map(([key, sample]) => [sample, values.get(key) ?? sample]),
   );
-  const filled = fillExample(text, { nodes, addresses, replacements, prefix });
+  const filled = fillExample(text, { nodes, addresses, replacements, prefix, check, isFast });
   if (!filled.ok) throw new UsageError(filled.error);
   out(filled.value);
+  if (check === undefined && choices.includes("check")) complain(WITHOUT_CHECK);
+  if (isFast) complain(FAST);
   const taken = exampleIds(filled.value).filter((id) => configuration?.byId(id));
   if (taken.length > 0)
     complain(

@@ -1,9 +1,11 @@
 /** Runs agents for the engine: finding and starting a program waits for the disk that it is on. */
+
 import { builtinAgents } from "../../agents/mod.ts";
 import type { AgentNews, AgentOrder } from "../../internal/command-support/daemon/mod.ts";
 import type { AgentHost, AgentRun } from "../../internal/host/agents/mod.ts";
 import { createAgentHost, protectFromOomKiller } from "../../internal/host/agents/mod.ts";
 import { keepHeapSmall } from "../../internal/host/daemon/mod.ts";
+import { HealthWatcher } from "../../internal/host/health/mod.ts";
 import { rootPrefix } from "../../internal/host/os/mod.ts";
 import { systemdUnits } from "../../internal/host/systemd/mod.ts";
 import type { Cancel, Log } from "../../internal/ports/mod.ts";
@@ -15,6 +17,7 @@ keepHeapSmall();
 const tell = (news: AgentNews): void => self.postMessage(news);
 const log: Log = { write: (level, message) => tell({ type: "log", level, message }) };
 const runs = new Map<number, Cancel>();
+const health = new HealthWatcher((id, report) => tell({ type: "health", id, report }));
 let agents: AgentHost;
 
 self.onmessage = ({ data: order }: MessageEvent<AgentOrder>) => {
@@ -36,7 +39,11 @@ self.onmessage = ({ data: order }: MessageEvent<AgentOrder>) => {
     case "cancel":
       runs.get(order.id)?.();
       return;
+    case "health":
+      health.set(order.id, order.watch);
+      return;
     case "close":
+      health.close();
       void agents.close().then(() => tell({ type: "closed" }));
       return;
   }

@@ -9,18 +9,23 @@ import {
 import { hasPartialView } from "../../internal/command-support/crm/mod.ts";
 import { runTool } from "../../internal/command-support/pcs/mod.ts";
 import { explainResource, fromPartialView } from "../../internal/explain/mod.ts";
-import { type Timers, timersOf } from "../../internal/forecast/mod.ts";
+import { ClusterCopy, forecastOf, type Timers, timersOf } from "../../internal/forecast/mod.ts";
 import { missingQuorum, quorumText, whatIf } from "../../internal/pcs/mod.ts";
 import { schedule, unpackStatus, type WorkingSet } from "../../internal/scheduler/mod.ts";
 import {
+  addressesOnLink,
   type Explanation,
+  endsOf,
   type Forecast,
   factsOf,
+  loseNetwork,
   Problem,
   predictSplit,
+  type ResourceState,
   runsOnWhenCutOff,
   type Supposition,
   spareLinks,
+  stranded,
   unknownName,
 } from "../../internal/status/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
@@ -70,7 +75,7 @@ function cannotHappen(cause: string): Problem {
 }
 
 async function linkCut(cib: Element, node: string, cut: number): Promise<Forecast> {
-  const { ring, seenFrom } = await readOverview();
+  const { ring, seenFrom, resources } = await readOverview();
   if (!ring?.members.some(({ name }) => name === node))
     throw cannotHappen(`'${node}' is not a member of the cluster`);
   if (!ring.links.some(({ link }) => link === cut)) throw cannotHappen(`There is no link ${cut}`);
@@ -82,8 +87,13 @@ async function linkCut(cib: Element, node: string, cut: number): Promise<Forecas
   if (lost.length === 0) {
     const links = [...new Set(spares.map(({ link }) => link))].join(" and ");
     const unseen = node !== seenFrom && spares.length > 1;
+    const held = addressesOnLink(
+      resources,
+      endsOf(ring.links.find(({ link }) => link === cut)!),
+    ).filter(({ instances }) => instances[0]!.node === node);
+    const why = `${node} stays connected by link ${links}.`;
     return {
-      ...unchanged(working, `${node} stays connected by link ${links}.`),
+      ...(held.length === 0 ? unchanged(working, why) : withoutNetwork(cib, node, held, why)),
       unknowns: unseen
         ? [
             `Whether the links from ${node} to nodes other than ${seenFrom} work: repeat this simulation on ${node} to find out.`,
@@ -118,6 +128,20 @@ async function linkCut(cib: Element, node: string, cut: number): Promise<Forecas
       "Fencing is off, and both sides would keep running: services can run twice.",
     );
   return forecast;
+}
+
+function withoutNetwork(cib: Element, node: string, held: ResourceState[], why: string): Forecast {
+  const copy = new ClusterCopy(cib, now());
+  loseNetwork(copy, node, held);
+  const { steps, outages, placement, unknowns } = forecastOf(
+    copy,
+    undefined,
+    new ClusterCopy(cib, now()),
+  );
+  const staying = stranded({ placement }, node, held).map(
+    (id) => `The address ${id} would stay on ${node}, where its clients cannot reach it.`,
+  );
+  return { steps, outages, placement, unknowns, warnings: [why, ...staying] };
 }
 
 function unchanged(working: WorkingSet, why: string): Forecast {

@@ -1,4 +1,5 @@
 /** What the scheduler would do after each single failure. */
+
 import { tieVotes, votesNeeded } from "../base/mod.ts";
 import { expectedVotesOf } from "../corosync-conf/mod.ts";
 import {
@@ -13,9 +14,17 @@ import {
   type Timers,
   timersOf,
 } from "../forecast/mod.ts";
+import { NETWORK_NOTICE_MS } from "../health/mod.ts";
 import { disksToWrite } from "../sbd/mod.ts";
 import type { Node, WorkingSet } from "../scheduler/mod.ts";
-import { predictSplit, spareLinks } from "../status/mod.ts";
+import {
+  addressesOnLink,
+  endsOf,
+  loseNetwork,
+  predictSplit,
+  spareLinks,
+  stranded,
+} from "../status/mod.ts";
 import { Element } from "../xml/mod.ts";
 import { type Cluster, namesOf } from "./cluster.ts";
 import { failedRun, unanswered, unfenceableWithout } from "./device-answers.ts";
@@ -212,7 +221,8 @@ function* linkFailures(
         : spareLinks(state.ring, name, link).every((spare) => spare.link === undefined);
     const depending = online.filter(isLast);
     for (const node of depending) cutOff.add(node);
-    if (depending.length === 0) yield { kind: "link", subject: String(link), ...NOTHING };
+    if (depending.length === 0)
+      yield { kind: "link", subject: String(link), ...spareLinkLoss(cluster, simulator, link) };
   }
   // In a larger cluster, a node that is alone loses the quorum and does nothing of its own.
   const policy = working.properties.get("no-quorum-policy");
@@ -232,6 +242,31 @@ function* linkFailures(
     const split = own ? predictSplit(working, { ...sides, own }) : theirs;
     yield { kind: "link", subject: node.name, ...simulator.outcome(split) };
   }
+}
+
+/** The node stays a member, but the clients no longer reach its addresses in the network of that link. */
+function spareLinkLoss({ conf, state }: Cluster, simulator: Simulator, link: number): Outcome {
+  const live = state.ring?.links.find((each) => each.link === link);
+  const ends = live
+    ? endsOf(live)
+    : conf!.nodes.flatMap(({ addresses }) => addresses.get(link) ?? []);
+  const addresses = addressesOnLink(state.resources, ends);
+  const outcome = { ...NOTHING };
+  for (const [node, held] of Map.groupBy(addresses, ({ instances }) => instances[0]!.node)) {
+    const copy = simulator.copy();
+    loseNetwork(copy, node, held);
+    const forecast = simulator.forecast(copy);
+    const { interrupted, outageMs } = simulator.outcome(forecast);
+    outcome.lost = [...outcome.lost, ...stranded(forecast, node, held)];
+    outcome.interrupted = [...new Set([...outcome.interrupted, ...interrupted])];
+    if (interrupted.length > 0)
+      outcome.outageMs = Math.max(outcome.outageMs, NETWORK_NOTICE_MS + outageMs);
+  }
+  if (addresses.some(({ address }) => !address!.followsNetwork))
+    outcome.remarks = [
+      "An address leaves a node that has lost its network only with the meta attribute follow-network=true.",
+    ];
+  return outcome;
 }
 
 function* deviceFailures(cluster: Cluster, simulator: Simulator): Generator<SingleFailure> {

@@ -22,6 +22,7 @@ export { DRILL_CONSTRAINT, drillConstraint, drillExpiryMs } from "./drill-constr
 export { configurationCopy } from "./editor.ts";
 export { type CibFailure, CibFailures } from "./failure.ts";
 export { isLiveGuestConnection } from "./guest-connection.ts";
+export * from "./health-settings.ts";
 export { freeId, idIndex, sanitizeId } from "./ids.ts";
 export { familyOf, holdersOf, inherited, namesOf, usualParameters } from "./inheritance.ts";
 export { parseIntervalMs, parseTimeMs } from "./interval.ts";

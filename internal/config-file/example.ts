@@ -20,12 +20,16 @@ export interface ExampleValues {
   replacements: Map<string, string>;
   /** Is put before each id, for a second service of this kind. */
   prefix?: string | undefined;
+  /** Without one, the file's health check becomes a comment. */
+  check?: string | undefined;
+  /** The resources start on another node before a lost one is fenced. */
+  isFast?: boolean;
 }
 
 /** The fence devices are left out: a cluster has its own. */
 export function fillExample(
   text: string,
-  { nodes, addresses, replacements, prefix }: ExampleValues,
+  { nodes, addresses, replacements, prefix, check, isFast }: ExampleValues,
 ): Result<string> {
   const document = parseDocument(text, { merge: true });
   const slots = resourcesOf(document, /:IPaddr2$/);
@@ -46,6 +50,11 @@ export function fillExample(
   const all = new Map([...nodeReplacements(nodes), ...replacements]);
   if (all.size > 0) replaceAll(document, all);
   if (prefix !== undefined) prefixIds(document, prefix);
+  for (const { value: resource } of resourcesOf(document, /:/)) {
+    if (check && resource!.hasIn(["meta", "health-check"]))
+      resource!.setIn(["meta", "health-check"], check);
+    if (isFast) resource!.setIn(["meta", "requires"], "quorum");
+  }
   const entry = document.getIn(["nodes", nodes[0]]);
   if (isMap(entry))
     document.set(
@@ -63,6 +72,7 @@ export function fillExample(
   return ok(
     document
       .toString({ lineWidth: 0, flowCollectionPadding: false })
+      .replace(/(?<=^ +)health-check:/m, check ? "$&" : "# $&")
       .replace(/^(resources:\n)\s*\n/m, "$1"),
   );
 }

@@ -1,7 +1,7 @@
 /** libcfg: addresses and links of the nodes, and an administrator's requests to the ring. */
 import { isIPv4 } from "node:net";
+import { addressBytes } from "../base/mod.ts";
 import type { StatusAnswer } from "../host/clients/mod.ts";
-import { ipv6Bytes } from "../host/sockets/mod.ts";
 import type { Clock } from "../ports/mod.ts";
 import { Cs, field, NAME_ROOM, reply, status, u32 } from "./messages.ts";
 import {
@@ -91,7 +91,7 @@ export class CfgService implements Service {
       28: addresses.length,
     });
     for (const [index, text] of addresses.entries()) {
-      const bytes = isIPv4(text) ? text.split(".").map(Number) : ipv6Bytes(text);
+      const bytes = addressBytes(text);
       found.set(bytes, 32 + ADDRESS_BYTES * index);
     }
     return found;

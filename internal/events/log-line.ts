@@ -1,5 +1,7 @@
 /** The line of the log for each kind of event. */
+
 import { allOf, english, type Message, say, withReason } from "../messages/mod.ts";
+import { missMessage } from "./misses.ts";
 import { operationResult } from "./outcomes.ts";
 import type { ClusterEvent, EventOf } from "./schema.ts";
 
@@ -92,6 +94,13 @@ const LINES: { [Kind in ClusterEvent["kind"]]: (event: EventOf<Kind>) => Line } 
     "debug",
     say(kind, { name, node, from: from ?? "unset", to: to ?? "unset" }),
   ],
+  "check-changed"({ check, resource, node, state, miss }) {
+    if (state === "failing")
+      return ["warning", say(`${check}-check-failed`, { resource, node, why: missMessage(miss) })];
+    return state === "passing"
+      ? ["notice", say(`${check}-check-passed`, { resource, node })]
+      : ["debug", say("check-ended", { resource, node })];
+  },
   "ticket-changed": ({ kind, ticket, from, to }) => ["debug", say(kind, { ticket, from, to })],
   "configuration-changed": ({ kind, ...values }) => ["info", say(kind, values)],
   "configuration-edits": ({ kind, version, edits }) => ["info", say(kind, { version, edits })],

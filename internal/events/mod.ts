@@ -1,4 +1,5 @@
 export { messageOf, record, recorded } from "./log-line.ts";
+export { MISSES, type Miss, missMessage } from "./misses.ts";
 export { faultOf, fencingMessage, HUMAN, isProbe, operationMessage } from "./outcomes.ts";
 export {
   type ClusterEvent,

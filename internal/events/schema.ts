@@ -1,5 +1,7 @@
 /** What the daemons record. Stored events outlive a release: a kind or field never changes, and a new field is optional. */
+
 import { z } from "zod";
+import { MISSES } from "./misses.ts";
 
 const text = z.string();
 const number = z.number();
@@ -88,6 +90,14 @@ const ClusterEvent = z.discriminatedUnion("kind", [
   }),
   event("ran-twice", { resource: text, nodes: names }),
   event("attribute-changed", { node, name: text, from: text.nullable(), to: text.nullable() }),
+  // A health check, or the check of an address's network, has begun or ceased to be `failing`.
+  event("check-changed", {
+    check: z.enum(["service", "network"]),
+    resource: text,
+    node,
+    state: text,
+    miss: z.object({ code: z.enum(MISSES), detail: text }).optional(),
+  }),
   event("ticket-changed", { ticket: text, from: text, to: text }),
   event("configuration-changed", { version: text, user: text, origin: text }),
   // `uncloned`: the primitives that the change has taken out of a clone.

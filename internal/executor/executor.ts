@@ -1,5 +1,6 @@
 import type { Instant } from "../base/mod.ts";
 import { agentName } from "./environment.ts";
+import { HealthFailures } from "./health-failures.ts";
 import {
   awaitsOrigin,
   changesState,
@@ -23,6 +24,7 @@ import {
   type ExecutorEffect,
   type ExecutorEvent,
   type ExecutorOptions,
+  type HealthFailure,
   type OperationRequest,
   OpStatus,
   type RunOutcome,
@@ -60,6 +62,7 @@ export class Executor {
   };
   /** Jobs whose result somebody waits for, and that wait for their turn. */
   readonly #unbegun = new Set<Job>();
+  readonly #unhealthy = new HealthFailures();
   #limit: number;
   #counter = 0;
   /** Of the current step. */
@@ -136,6 +139,9 @@ export class Executor {
         break;
       case "monitor-early":
         this.#monitorEarly(event.resource, event.hasFailedBefore);
+        break;
+      case "health":
+        this.#health(event.resource, event.failure);
         break;
       case "limit":
         this.#limit = Math.max(1, event.operations || this.#options.operationLimit);
@@ -296,7 +302,7 @@ export class Executor {
     this.#log("debug", `executing ${what}, call ${request.callId}`);
     const effect = effectOf(job, this.#options, this.#metadata.known(request));
     if (effect !== null) {
-      this.#effects.push(effect);
+      this.#effects.push(this.#unhealthy.hasten(job, effect));
       return;
     }
     const code = this.#startedDevices.has(request.resource) ? 0 : 7;
@@ -337,7 +343,7 @@ export class Executor {
   #settle(queue: ResourceQueue, job: Job, outcome: RunOutcome): void {
     const { request, last } = job;
     const agent = job.asUnit ? { ...request.agent, class: "systemd" } : request.agent;
-    const verdict = judge({ ...request, agent }, outcome);
+    const verdict = this.#unhealthy.overrule(job, judge({ ...request, agent }, outcome));
     if (last?.rc !== verdict.rc) job.lastRcChangeMs = job.started.wallMs;
     if (last?.rc !== verdict.rc || last.status !== verdict.status) {
       job.last = verdict;
@@ -367,6 +373,19 @@ export class Executor {
         "This alone is not a failure (see the meta attribute muster-watch).",
     );
     if (job.state === "idle") this.#awaitNextRun(queue, job);
+  }
+
+  /** The failure is reported at once, because the agent's monitor may hang with its service. */
+  #health(resource: string, failure: HealthFailure | null): void {
+    if (failure === null) {
+      if (this.#unhealthy.end(resource)) this.#take({ type: "recheck", resource });
+      return;
+    }
+    const job = this.#unhealthy.begin(this.#resources.get(resource), failure);
+    const verdict = job && this.#unhealthy.overrule(job, job.last!);
+    if (job === undefined || verdict === undefined || verdict === job.last) return;
+    Object.assign(job, { last: verdict, lastRcChangeMs: this.#now.wallMs });
+    this.#report(job, verdict, { outcome: "exited", code: 0, stdout: "", stderr: "", runMs: 0 });
   }
 
   #noteDevice(job: Job, outcome: RunOutcome): void {

@@ -163,7 +163,7 @@ export function unitOf({ request: { agent }, asUnit }: Job): string | null {
   return agent.class === "systemd" || asUnit ? unitName(agent.type) : null;
 }
 
-function onFailOf({ parameters }: OperationRequest): string {
+export function onFailOf({ parameters }: OperationRequest): string {
   return parameters["CRM_meta_on_fail"]?.toLowerCase() ?? "";
 }
 

@@ -136,6 +136,8 @@ export type ExecutorEffect =
       timeoutMs: number;
       sparesChildren?: boolean;
       service?: ServiceStep;
+      /** For the stop of a service that hangs: its processes are killed after this time. */
+      killAfterMs?: number;
     }
   /** Kill the process group of a run; its `run-done` still comes. */
   | { type: "kill"; run: string }
@@ -146,6 +148,7 @@ export type ExecutorEffect =
       unit: string;
       operation: "start" | "stop" | "reload" | "status";
       timeoutMs: number;
+      killAfterMs?: number;
     }
   /** To the fencer, as event `device`. Answer with `run-done`. */
   | {
@@ -181,6 +184,12 @@ export type ExecutorEffect =
  */
 export type RunOutcome = SpawnResult;
 
+export interface HealthFailure {
+  reason: string;
+  /** Null unless the service hangs. */
+  killAfterMs: number | null;
+}
+
 export type ExecutorEvent =
   | { type: "execute"; request: OperationRequest }
   /** Stop a recurring operation, or one that is still waiting. Gives a result CANCELLED. */
@@ -197,6 +206,8 @@ export type ExecutorEvent =
   | { type: "timer"; id: string }
   /** The service seems to have crashed. `hasFailedBefore`: it has a fail count on some node. */
   | { type: "monitor-early"; resource: string; hasFailedBefore: boolean }
+  /** The resource has failed its health check, or with null has passed it. */
+  | { type: "health"; resource: string; failure: HealthFailure | null }
   /** node-action-limit; 0 means the default of twice the cores. */
   | { type: "limit"; operations: number };
 

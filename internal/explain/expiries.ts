@@ -2,7 +2,7 @@
 
 import { timeoutSeconds } from "../base/mod.ts";
 import { type Message, say } from "../messages/mod.ts";
-import { failCount, type Resource, type WorkingSet } from "../scheduler/mod.ts";
+import { failCount, nextTryS, type Resource, type WorkingSet } from "../scheduler/mod.ts";
 
 export function* expiries(working: WorkingSet, resource: Resource): Iterable<Message> {
   const left = (since: number, ms: number): number =>
@@ -14,9 +14,12 @@ export function* expiries(working: WorkingSet, resource: Resource): Iterable<Mes
       node: lockNode.name,
       seconds: left(lockTime, shutdownLockMs),
     });
+  const seconds = nextTryS(working, resource) - working.nowSeconds;
+  if (resource.assignedTo === null && seconds > 0) yield say("explain.tries-again", { seconds });
   for (const node of working.nodes) {
     const reasons = working.reasons?.of(resource, node) ?? [];
-    if (!reasons.some(({ reason }) => reason.kind === "migration-threshold")) continue;
+    if (!reasons.some(({ reason }) => ["migration-threshold", "avoided"].includes(reason.kind)))
+      continue;
     const { count, lastFailure } = failCount(working, node, resource, { effective: true }, null);
     if (count === 0 || lastFailure === 0 || resource.failureTimeoutMs === 0) continue;
     yield say("explain.failures-expire", {

@@ -1,7 +1,9 @@
 import { INFINITY_SCORE } from "../base/mod.ts";
+import { missMessage } from "../events/mod.ts";
 import {
   awaitedAttributes,
   ClusterCopy,
+  checkReportsOf,
   findOrderLoop,
   forgottenServices,
   liveNodes,
@@ -321,6 +323,14 @@ function* remarks(
     yield say(`explain.may-be-${about}`, values);
   }
   if (!working.haveQuorum) yield say("explain.without-quorum");
+  for (const { check, node, state, miss } of checkReportsOf(working, resource))
+    if (
+      miss &&
+      state !== "doubtful" &&
+      state !== "unknown" &&
+      resource.activeOn.some(({ name }) => name === node)
+    )
+      yield say(`explain.${check}-check-fails`, { node, why: missMessage(miss) });
   if (resource.failureIgnored) yield say("explain.failure-ignored");
   if (resource.failed && resource.managed) yield say("explain.may-be-down");
   const fencing = whyOf([...unfenced(working, resource)]);

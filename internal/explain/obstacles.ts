@@ -115,6 +115,10 @@ function causeOf(spot: Spot, reason: ScoreReason): Wording {
       return { why, isIncidental: true };
     case "migration-threshold":
       return failure(spot, why, false);
+    case "avoided":
+      return reason.cause === "network" || reason.failCount === 0
+        ? { why }
+        : failure(spot, why, false);
     case "failed-operation":
     case "final-failure":
       return (reason.failed && leftBehind(working, reason.failed, why)) ?? failure(spot, why, true);

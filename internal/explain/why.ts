@@ -10,6 +10,7 @@ import { because } from "./words.ts";
 
 const FAILURES = [
   "migration-threshold",
+  "avoided",
   "failed-operation",
   "final-failure",
   "masked-probe",

@@ -27,6 +27,10 @@ export function because(reason: ScoreReason): Message {
       return reason.failCount === 1
         ? say("explain.failed-once", { threshold: reason.threshold })
         : say("explain.failed-often", { count: reason.failCount, threshold: reason.threshold });
+    case "avoided": {
+      const values = { resource: reason.resource, count: reason.failCount };
+      return { code: `explain.avoided.${reason.cause}`, values };
+    }
     case "exclusive-discovery":
       return say("explain.exclusive-discovery");
     case "came-without-quorum":

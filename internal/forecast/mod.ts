@@ -1,4 +1,5 @@
 export { awaitedAttributes, awaitedSetter, healthyValue } from "./agent-attributes.ts";
+export { type CheckReport, checkReportsOf } from "./check-reports.ts";
 export { ClusterCopy, type CopyOptions } from "./cluster-copy.ts";
 export { awaitsFencing, isLost, membersCanFence, reachWarnings } from "./fencing.ts";
 export { forecastOf } from "./forecast.ts";

@@ -2,12 +2,14 @@ import { CHINESE_EDITS } from "./chinese-edits.ts";
 import { CHINESE_EXPLANATIONS } from "./chinese-explanations.ts";
 import { CHINESE_FINDINGS } from "./chinese-findings.ts";
 import { CHINESE_FORECASTS } from "./chinese-forecasts.ts";
+import { CHINESE_HEALTH } from "./chinese-health.ts";
 import type { ENGLISH } from "./english.ts";
 
 /** The same messages in simplified Chinese. `[name]` is a value that is looked up in {@link CHINESE_TERMS}. */
 export const CHINESE: Record<keyof typeof ENGLISH, string> = {
   ...CHINESE_FINDINGS,
   ...CHINESE_EDITS,
+  ...CHINESE_HEALTH,
   ...CHINESE_FORECASTS,
   ...CHINESE_EXPLANATIONS,
 

@@ -2,11 +2,13 @@ import { ENGLISH_EDITS } from "./english-edits.ts";
 import { ENGLISH_EXPLANATIONS } from "./english-explanations.ts";
 import { ENGLISH_FINDINGS } from "./english-findings.ts";
 import { ENGLISH_FORECASTS } from "./english-forecasts.ts";
+import { ENGLISH_HEALTH } from "./english-health.ts";
 
 /** The English of each message, by its code. `{name}` stands for a value. Codes are part of the API, and never change. */
 export const ENGLISH = {
   ...ENGLISH_FINDINGS,
   ...ENGLISH_EDITS,
+  ...ENGLISH_HEALTH,
   ...ENGLISH_FORECASTS,
   ...ENGLISH_EXPLANATIONS,
 

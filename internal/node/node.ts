@@ -142,6 +142,8 @@ export class Node {
       case "service-changed":
       case "address-added":
         return this.#parts.executor.noticed(event);
+      case "health-sample":
+        return this.#parts.health.sampled(event.id, event.report);
       case "remote":
         return remotes.event(event.link, event.event);
       case "sbd-disks":
@@ -231,6 +233,8 @@ export class Node {
         return watchdog?.due();
       case "quorum-seen":
         return membership.quorumSeen();
+      case "health":
+        return this.#parts.health.review();
       case "load":
         return this.#parts.jobLimits.measure();
       case "watchers":

@@ -5,6 +5,7 @@ import { AttributesAdapter } from "./adapters/attributes.ts";
 import { ControllerAdapter } from "./adapters/controller.ts";
 import { ExecutorAdapter } from "./adapters/executor.ts";
 import { FencerAdapter } from "./adapters/fencer.ts";
+import { HealthAdapter } from "./adapters/health.ts";
 import { remoteLinks } from "./adapters/remotes.ts";
 import { Alerts } from "./alerts/alerts.ts";
 import { IncidentAlerts } from "./alerts/incidents.ts";
@@ -56,6 +57,7 @@ export class Parts {
   readonly executor: ExecutorAdapter;
   readonly fencer: FencerAdapter;
   readonly attributes: AttributesAdapter;
+  readonly health = new HealthAdapter(this);
   readonly remotes: RemoteLinks;
   readonly alerts: Alerts;
   readonly incidents = new IncidentAlerts(this);

@@ -2,6 +2,7 @@ import type { Instant, TimeZone } from "../base/mod.ts";
 import type { ClusterEvent } from "../events/mod.ts";
 import type { AgentId, RunOutcome, ServiceNews, ServiceStep } from "../executor/mod.ts";
 import type { FenceAgentInfo } from "../fencer/mod.ts";
+import type { Report, Watch } from "../health/mod.ts";
 import type { LogLevel, RingEvent, Silence } from "../ports/mod.ts";
 import type { ClusterReport, DiskStatus } from "../sbd/mod.ts";
 import type { Element } from "../xml/mod.ts";
@@ -52,6 +53,8 @@ export type NodeEvent =
   | { type: "persisted"; sequence: number; error: string | null }
   | { type: "run-done"; run: string; outcome: RunOutcome }
   | ServiceNews
+  /** The result of the effect `health-watch` with this id has changed. */
+  | { type: "health-sample"; id: number; report: Report }
   /** Of a connection that effect `remote-connect` asked for; `closed` is the last. */
   | {
       type: "remote";
@@ -92,6 +95,7 @@ export type NodeEffect =
       timeoutMs: number;
       sparesChildren?: boolean;
       service?: ServiceStep;
+      killAfterMs?: number;
     }
   | {
       type: "run-fence";
@@ -107,6 +111,7 @@ export type NodeEffect =
       unit: string;
       operation: "start" | "stop" | "reload" | "status";
       timeoutMs: number;
+      killAfterMs?: number;
     }
   /** Run an alert agent as the cluster's own user, with `env` on top of the usual. */
   | {
@@ -118,6 +123,8 @@ export type NodeEffect =
       env: Record<string, string>;
       timeoutMs: number;
     }
+  /** Begin to repeat a check, change it, or with null end it. */
+  | { type: "health-watch"; id: number; watch: Watch | null }
   /** Repeat `muster check` in a process of its own, if that is due. Nothing waits for it. */
   | { type: "refresh-check" }
   /** Connect to a remote node's daemon, with the cluster's key. */

@@ -8,6 +8,16 @@ import type { Element } from "../xml/mod.ts";
  * while the administrator is free to start and stop the service by hand.
  */
 export function isWatched(view: TimedCib, node: string, resource: string): boolean {
+  return isManaged(view, node, resource, ["muster-watch"]);
+}
+
+/** False in every kind of maintenance, and if one of the meta attributes `needed` is turned off. */
+export function isManaged(
+  view: TimedCib,
+  node: string,
+  resource: string,
+  needed: string[] = [],
+): boolean {
   const configuration = view.cib.first("configuration");
   const primitive = configuration?.first("resources")?.byId(withoutInstance(resource), "primitive");
   if (primitive == null || propertiesOf(view).get("maintenance-mode")) return false;
@@ -18,9 +28,7 @@ export function isWatched(view: TimedCib, node: string, resource: string): boole
   const isOff = (name: string): boolean =>
     parseBoolean(metas.find((meta) => meta.has(name))?.get(name)) === false;
   return (
-    !isOff("muster-watch") &&
-    !isOff("is-managed") &&
-    !metas.some((meta) => isTrue(meta.get("maintenance")))
+    !["is-managed", ...needed].some(isOff) && !metas.some((meta) => isTrue(meta.get("maintenance")))
   );
 }
 

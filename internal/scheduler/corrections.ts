@@ -20,6 +20,11 @@ export const CORRECTIONS = {
     "It notices the copy only at a refresh or with a monitor for the stopped role, and then restarts the first copy too.",
     "simulated/operations/stray-copies",
   ],
+  avoidedNodes: [
+    "With `health-check`, `follow-network` or `move-after-failures`, a resource leaves a bad node only if every service still has a node afterwards.",
+    "It ignores these meta attributes.",
+    "simulated/operations/health",
+  ],
   barredNodeYields: [
     "In a pair, the graph names a node on which none of the running services is allowed. That node lets its peer win a split.",
     "Such a node can win the split, and the services then run nowhere.",

@@ -4,6 +4,7 @@ import { checkDeferred, handleConfigChanges } from "./actions/config-changes.ts"
 import { scheduleFencingAndShutdowns } from "./actions/fencing.ts";
 import { scheduleProbes } from "./actions/probes.ts";
 import { assignAll } from "./assign/assign.ts";
+import { affordableAvoidances } from "./assign/avoided-nodes.ts";
 import { applyHealth, applyNodeCriteria } from "./assign/criteria.ts";
 import { keepPrerequisitesOutOfGuests } from "./assign/guest-prerequisites.ts";
 import { unpackConstraints } from "./constraints/unpack.ts";
@@ -74,12 +75,15 @@ export function schedule(cib: Element, options: ScheduleOptions): ScheduleResult
 /** {@link schedule}, going on from what {@link unpackStatus} has read. */
 export function decide(read: WorkingSet): ScheduleResult {
   const { cib, options } = read;
-  const planWith = (concessions: Concessions): Plan =>
-    plan(Object.assign(unpackStatus(cib, options), { concessions }));
-  return resultOf(replan(plan(read), planWith));
+  const readWith = (concessions: Concessions): WorkingSet =>
+    Object.assign(unpackStatus(cib, options), { concessions });
+  read.concessions.avoided = affordableAvoidances(read, (avoided) =>
+    assignNodes(readWith({ ...read.concessions, avoided })),
+  );
+  return resultOf(replan(plan(read), (concessions) => plan(readWith(concessions))));
 }
 
-function plan(ws: WorkingSet): Plan {
+function assignNodes(ws: WorkingSet): WorkingSet {
   setStraysAside(ws);
   restartGuestsInDoubt(ws);
   // What reading alone brought up is said by whoever shows the status.
@@ -92,6 +96,11 @@ function plan(ws: WorkingSet): Plan {
   for (const resource of ws.resources) createInternalOrderings(ws, resource);
   handleConfigChanges(ws);
   assignAll(ws);
+  return ws;
+}
+
+function plan(ws: WorkingSet): Plan {
+  assignNodes(ws);
   checkDeferred(ws);
   waitForMachineStops(ws);
   scheduleProbes(ws);

@@ -3,6 +3,7 @@ import { SURVIVES } from "../qdevice/mod.ts";
 import { diskStateText } from "../sbd/mod.ts";
 import { isAcknowledged } from "./acknowledged.ts";
 import { finding, gravestFirst } from "./finding.ts";
+import { addressesCutOff } from "./link-addresses.ts";
 import type { Facts, Finding, NodeState, Overview, ResourceState, Ring } from "./model.ts";
 import { replicasBehind } from "./replication.ts";
 import { nounOf, ofInstances, ofResource } from "./resource-findings.ts";
@@ -77,6 +78,7 @@ function* ofCluster(facts: Facts): Generator<Finding> {
   for (const resource of facts.resources)
     yield* [...ofResource(facts, resource), ...ofInstances(facts, resource)];
   yield* replicasBehind(facts);
+  yield* addressesCutOff(facts);
   for (const id of facts.invalid) yield finding("invalid", id);
   for (const id of facts.moved) yield ofMove(facts, id);
   for (const { node, address } of brokenLinks(facts.ring))

@@ -5,6 +5,7 @@ export { factsOf, noFacts } from "./facts.ts";
 export { aboutOf, finding, findingId, gravestFirst, messagesOf, sentencesOf } from "./finding.ts";
 export { brokenLinks, judge } from "./findings.ts";
 export { healthLostSince } from "./health.ts";
+export { addressesOnLink, endsOf, loseNetwork, stranded } from "./link-addresses.ts";
 export { runsOnWhenCutOff, spareLinks } from "./link-cut.ts";
 export { metric, type Sample } from "./metric-text.ts";
 export * from "./model.ts";

@@ -1,6 +1,8 @@
 /** The cluster's state as plain data. These schemas are also the API's documentation. */
 
 import { z } from "zod";
+import { MISSES } from "../events/mod.ts";
+import { STATES } from "../health/mod.ts";
 import type { Message } from "../messages/mod.ts";
 import { SURVIVES } from "../qdevice/mod.ts";
 import { DiskStatus } from "../sbd/mod.ts";
@@ -100,7 +102,9 @@ export const ResourceState = z
       .describe("True for a container, address or connection that a bundle creates implicitly"),
     serving: z
       .boolean()
-      .describe("An instance is started; of a promotable clone, promoted unless promoted-max is 0"),
+      .describe(
+        "An instance is started; of a promotable clone, promoted unless promoted-max is 0. False while it fails its health check or has lost its network",
+      ),
     instances: z.array(Instance),
     replicas: z
       .array(
@@ -112,6 +116,23 @@ export const ResourceState = z
       )
       .optional()
       .describe("What the agent shows of the replication to each unpromoted instance"),
+    checks: z
+      .array(
+        z.object({
+          check: z.enum(["service", "network"]),
+          node: z.string(),
+          state: z.enum(STATES),
+          miss: z.object({ code: z.enum(MISSES), detail: z.string() }).optional(),
+        }),
+      )
+      .optional()
+      .describe("Each node's result of `health-check` (service) and of `follow-network` (network)"),
+    address: z
+      .object({ ip: z.string(), prefixLength: z.number(), followsNetwork: z.boolean() })
+      .optional()
+      .describe(
+        "For a floating address. Without `cidr_netmask`, the length is taken to be 24 or 64",
+      ),
     failCounts: z
       .record(z.string(), z.number())
       .describe("The fail count on each node; 1000000 means INFINITY"),

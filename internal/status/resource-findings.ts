@@ -1,4 +1,5 @@
 import { say } from "../messages/mod.ts";
+import { failsItsChecks, ofChecks } from "./check-findings.ts";
 import { finding } from "./finding.ts";
 import type { Facts, Finding, ResourceState } from "./model.ts";
 import { isSteady, serves } from "./resources.ts";
@@ -45,7 +46,9 @@ export function* ofResource(facts: Facts, resource: ResourceState): Generator<Fi
       task: failure.action,
       reason: failure.reason || failure.result,
     });
-  if (kind !== null && !(kind === "not-running" && facts.stopAll))
+  yield* ofChecks(resource);
+  const isTold = kind === "under-way" && failsItsChecks(resource);
+  if (kind !== null && !isTold && !(kind === "not-running" && facts.stopAll))
     yield finding(kind, id, blamed ? [nounOf(resource), "cleanup", id] : [], detail);
   if (resource.unwatched && resource.managed && instances.length > 0) {
     // pcs has no `manage` for a fence device.

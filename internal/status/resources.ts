@@ -1,6 +1,6 @@
 import { addScores, isTrue, withoutInstance } from "../base/mod.ts";
 import { agentName, displayedRole, failCount, isDisabled } from "../crm-output/mod.ts";
-import { replicasOf } from "../forecast/mod.ts";
+import { checkReportsOf, replicasOf } from "../forecast/mod.ts";
 import {
   configuredOps,
   type Node,
@@ -11,6 +11,8 @@ import {
   runsInRole,
   type WorkingSet,
 } from "../scheduler/mod.ts";
+import { failsItsChecks } from "./check-findings.ts";
+import { addressStateOf } from "./link-addresses.ts";
 import type { Instance, ResourceState } from "./model.ts";
 
 const PENDING: Record<string, Instance["state"]> = {
@@ -72,6 +74,7 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
   const disabled = disablerOf(first, parents);
   const neverPromoted = promotable && clone?.promotedMax === 0;
   const unwatchedAs = unwatchedStates(first, instances);
+  const checks = checkReportsOf(working, first);
   return {
     id,
     agent: agentName(first),
@@ -97,9 +100,13 @@ function resourceState(working: WorkingSet, id: string, copies: Resource[]): Res
     cloneNodeMax: clone?.nodeMax,
     promotedMax: promotable ? clone?.promotedMax : undefined,
     ofReplica: first.parent?.isBundle === true,
-    serving: instances.some((each) => serves(each) || (neverPromoted && isSteady(each.state))),
+    serving:
+      !failsItsChecks({ checks, instances }) &&
+      instances.some((each) => serves(each) || (neverPromoted && isSteady(each.state))),
     instances,
     replicas: promotable ? replicasOf(working, copies) : undefined,
+    ...(checks.length > 0 && { checks }),
+    ...addressStateOf(first),
     failCounts: failCounts(working, first.unique ? copies : [first]),
   };
 }

@@ -38,6 +38,7 @@ export class Causes {
     const { ending } = gap;
     if (ending.how === "loss") return ofLoss(ending.loss, this.#facts);
     if (ending.how === "power-cut") return ofPowerCut(ending.cut);
+    if (ending.how === "check") return ofLine(ending.line, this.#facts)!;
     if (ending.how === "unseen") return ofUnseen(gap);
     if (ending.how === "boot") return ofBoot(gap, this.#facts);
     return ending.operation.phase === "failed" ? ofFailure(ending.operation) : this.#ofStop(gap);

@@ -11,6 +11,7 @@ import type { EventKind, TimelineEvent } from "./types.ts";
 /** The heading of each event. Other kinds are listed only if they are warnings. */
 const TOPICS: [EventKind, ClusterEvent["kind"][]][] = [
   ["log", ["transition-calculated", "action-initiated", "transition-ended"]],
+  ["failure", ["check-changed"]],
   ["change", ["attribute-changed", "ticket-changed", "file-changed"]],
   [
     "fencing",
@@ -82,6 +83,8 @@ function eventOf(line: Line): TimelineEvent | null {
     const kind = event.phase === "failed" ? "failure" : "operation";
     return entry({ atMs, node: event.node }, kind, operationMessage(event));
   }
+  if (event?.kind === "check-changed" && event.state !== "failing")
+    return event.state === "passing" ? entry(line, "operation", messageOf(event)) : null;
   const topic = event
     ? TOPICS.find(([, kinds]) => kinds.includes(event.kind))?.[0]
     : topicOfLine(text);

@@ -15,6 +15,7 @@ export type Ending =
   | { how: "operation"; operation: Operation }
   | { how: "loss"; loss: Loss }
   | { how: "power-cut"; cut: PowerCut }
+  | { how: "check"; line: Line }
   | { how: "unseen" }
   | { how: "boot" };
 
@@ -78,6 +79,7 @@ export function gapsOf(facts: Facts): Gap[] {
     ...decisions,
     ...comebacks,
     ...snapshots,
+    ...facts.lines.filter((line) => is(line, "check-changed")),
     ...otherInstancesOf(facts),
   ];
   for (const step of steps.sort(byTime)) {
@@ -85,6 +87,7 @@ export function gapsOf(facts: Facts): Gap[] {
     else if ("snapshot" in step) tracker.decision(step);
     else if ("fenced" in step) tracker.loss(step);
     else if ("instances" in step) tracker.learn(step);
+    else if (is(step, "check-changed")) tracker.checked(step);
     else if (is(step, "snapshot")) {
       tracker.catchUp(step, members);
       tracker.keptRunning(step, facts);
@@ -156,6 +159,8 @@ interface Service {
   unseen: Set<string>;
   /** Where its numbered instances came up: a node may run several. */
   numbered: Map<string, string>;
+  /** The nodes on which a check of it fails, and whether it runs there all the same. */
+  failing: Map<string, boolean>;
   gap: Gap | null;
 }
 
@@ -252,6 +257,22 @@ class Tracker {
     service.nodes.set(node, gap.upMs);
   }
 
+  /** What fails its check is down for its clients, although it runs. */
+  checked(line: LineOf<"check-changed">): void {
+    const { resource, node, state } = line.event;
+    const service = this.#service(resource, false);
+    const { failing, nodes } = service;
+    if (state !== "failing") {
+      const runs = failing.get(node);
+      failing.delete(node);
+      if (runs && state !== "stopped") this.up({ resource, node, promoted: false }, line.atMs);
+    } else if (!failing.has(node)) {
+      const runs = nodes.has(node);
+      this.#down(service, node, line.atMs, { how: "check", line });
+      failing.set(node, runs);
+    }
+  }
+
   engineStarted(node: string, atMs: number): void {
     this.#lostMs.delete(node);
     this.#goingDown.clear();
@@ -259,6 +280,7 @@ class Tracker {
     this.#startedMs = atMs;
     for (const service of this.#services.values()) {
       const { nodes, unconfirmed, gap } = service;
+      service.failing.delete(node);
       forgetNumbers(service, node);
       if (nodes.has(node)) unconfirmed.set(node, atMs);
       if (gap?.node === node) gap.mayRun = false;
@@ -431,6 +453,10 @@ class Tracker {
   up({ resource, node, promoted }: Instance, atMs: number, instance?: string): void {
     for (const role of promoted ? [false, true] : [false]) {
       const service = this.#service(resource, role);
+      if (service.failing.has(node)) {
+        service.failing.set(node, true);
+        continue;
+      }
       service.unconfirmed.delete(node);
       service.unseen.delete(node);
       if (!service.nodes.has(node)) {
@@ -445,6 +471,7 @@ class Tracker {
 
   #down(service: Service, node: string, atMs: number, ending: Ending): void {
     const { resource, promoted, nodes } = service;
+    if (service.failing.has(node)) service.failing.set(node, false);
     const upMs = nodes.get(node) ?? atMs;
     const fromMs = Math.max(atMs, upMs);
     if (service.gap?.node === node) service.gap.mayRun = failedToEnd(service.gap, ending);
@@ -470,6 +497,7 @@ class Tracker {
       unconfirmed: new Map(),
       unseen: new Set(),
       numbered: new Map(),
+      failing: new Map(),
       gap: null,
     };
     this.#services.set(key, service);

@@ -63,8 +63,9 @@ function continues(earlier: Fault[], fault: Fault, { places }: Facts): boolean {
       ids.includes(service) && knownMs <= (toMs ?? Infinity);
     return earlier.some(
       (each) =>
-        [each.failure?.resource, each.loss?.node].includes(failure.resource) ||
-        each.absences?.some(isDown),
+        [each.failure?.resource, each.loss?.node, each.message.values["resource"]].includes(
+          failure.resource,
+        ) || each.absences?.some(isDown),
     );
   }
   if (target !== undefined)
@@ -75,7 +76,7 @@ function continues(earlier: Fault[], fault: Fault, { places }: Facts): boolean {
     return earlier.some(
       (each) =>
         each.message.code === message.code &&
-        each.message.values["name"] === message.values["name"],
+        ["name", "resource"].every((key) => each.message.values[key] === message.values[key]),
     );
   if (loss.message.code === "already-down" && earlier[0]!.message.code === "power-cut") return true;
   if (first !== undefined) return knownMs - first.knownMs <= TOGETHER_MS;

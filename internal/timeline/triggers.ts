@@ -171,6 +171,14 @@ export function ofLine(line: Line, facts: Facts): Cause | null {
         ...news(messageOf(event)),
         isFault: event.name !== "standby" && !followsOperation(event, atMs, facts),
       };
+    case "check-changed": {
+      if (event.state !== "failing") return null;
+      const remedy =
+        event.check === "network"
+          ? say("network-check-remedy", { node: event.node })
+          : say("service-check-remedy", { command: shell`muster logs ${event.resource}` });
+      return { atMs, message: messageOf(event), remedy: [remedy], isFault: true };
+    }
     case "ticket-changed":
       return {
         ...news(messageOf(event)),

@@ -2,19 +2,21 @@
  * `npm run bench`: the figures of measurements.md, with the originals beside muster in one run. It
  * needs root and an otherwise idle machine, and builds a package unless LAB_DEB names one.
  *
- *   npm run bench [-- ipmi sbd failover recover dummies100 commands idle ring]
+ *   npm run bench [-- keepalived ipmi sbd failover recover dummies100 commands idle ring]
  *
  * RUNS sets how often each measurement is repeated; the table has the medians.
  */
+
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { LAB, lab, quickPackage, unusable } from "../lab/machines.ts";
 import { ipmiOutages, sbdOutages } from "./fence-devices.ts";
+import { besideKeepalived } from "./keepalived.ts";
 import { median as medianOf } from "./median.ts";
 
 const CLUSTER_PARTS = ["failover", "recover", "dummies100", "commands", "idle"];
-const PARTS = ["ipmi", "sbd", ...CLUSTER_PARTS, "ring"];
+const PARTS = ["keepalived", "ipmi", "sbd", ...CLUSTER_PARTS, "ring"];
 /** How much longer the loss of the first node of an SBD pair may take than that of the second. */
 const SBD_HEAD_START_S = 10;
 const RING_SIZES = [64, 1024, 8192];
@@ -113,6 +115,12 @@ async function ipmiLines(): Promise<string[]> {
   ];
 }
 
+async function keepalivedLines(): Promise<string[]> {
+  const rows = await besideKeepalived();
+  if (rows.some(({ ours }) => ours === Infinity)) process.exitCode = 1;
+  return rows.map(({ title, aim, ours, theirs }) => tableLine(title, "s", aim, ours, theirs));
+}
+
 async function sbdLine(): Promise<string> {
   const [first, second] = await sbdOutages();
   const aim = Number(((second + SBD_HEAD_START_S) / second).toFixed(2));
@@ -152,6 +160,7 @@ if (obstacle !== null || !parts.every((part) => PARTS.includes(part))) {
 process.env["LAB_DEB"] ??= quickPackage();
 console.log(`Load at the start: ${loadavg()[0]!.toFixed(2)}\n`);
 const lines = parts.includes("ipmi") ? await ipmiLines() : [];
+if (parts.includes("keepalived")) lines.push(...(await keepalivedLines()));
 if (parts.includes("sbd")) lines.push(await sbdLine());
 lines.push(...clusterLines(parts.filter((part) => CLUSTER_PARTS.includes(part))));
 if (parts.includes("ring")) lines.push(...ringLines());

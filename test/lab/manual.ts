@@ -140,16 +140,14 @@ async function remoteGuide(): Promise<string[]> {
 
 async function haproxyGuide(): Promise<string[]> {
   must("node1", "pcs resource delete web");
-  const adapt = String.raw`sed -i '/^  fence:/,/^$/d; s/192\.0\.2\./10.77.0.1/' ~/haproxy.yaml`;
+  const adapt = String.raw`sed -i 's/192\.0\.2\./10.77.0.1/' ~/haproxy.yaml`;
   const faults = await read("haproxy", machines(), {
     rules: {
       apt: INSTALLED,
       "systemctl disable": { nodes: THREE },
       "echo net.": { skip: "the lab's haproxy binds all addresses" },
       sysctl: { skip: "the machines share the host's kernel" },
-      "pcs resource defaults": { before: () => must("node1", adapt) },
-      "muster diff": { codes: [1] },
-      "muster apply": { add: "--yes" },
+      "muster apply": { add: "--yes", before: () => must("node1", adapt) },
       // The guide moves an address to a node that has been away.
       "pcs resource move-with-constraint": {
         before: () =>
@@ -158,7 +156,7 @@ async function haproxyGuide(): Promise<string[]> {
       "pcs resource clear": { before: () => must("node1", "crm_resource --wait") },
     },
   });
-  for (const address of [180, 181, 182, 183]) await answers(`10.77.0.${address}`);
+  for (const address of [180, 181, 182]) await answers(`10.77.0.${address}`);
   return faults;
 }
 

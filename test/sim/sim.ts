@@ -6,13 +6,16 @@
  * `--power-check` for power devices that are asked about silent members,
  * `--equipment` for single faults with bounded outages, on clusters with levels, delays and tie breakers,
  * `--all-modes` for each of these in turn, by the seed,
+ * `--clients` for hung services and lost service networks, judged by what a client gets,
  * `--uneven-scheduler` for scheduler runs of varying length;
  * a seed with other faults: `--seed N --script FILE`;
  * or one told in a folder: `npm run sim -- --scenario NAME | all [--rewrite]`. See README.md here.
  * The exit code is 0 when all went well, 3 when a check failed; any other is this program's own failure.
  */
+
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
+import { simulateClients } from "../simulator/clients/run.ts";
 import { simulateEquipment } from "../simulator/equipment/run.ts";
 import {
   COMMAND_NAMES,
@@ -46,6 +49,7 @@ const { values } = parseArgs({
     "power-check": { type: "boolean", default: false },
     "uneven-scheduler": { type: "boolean", default: false },
     equipment: { type: "boolean", default: false },
+    clients: { type: "boolean", default: false },
     "all-modes": { type: "boolean", default: false },
     rewrite: { type: "boolean", default: false },
     log: { type: "boolean", default: false },
@@ -154,10 +158,11 @@ function summary(): string {
 while (seeds < limit && hours < hourLimit) {
   if (fresh !== null && secondsPassed() >= fresh) break;
   const options = optionsOf(first + seeds);
-  const scripted = hasMode("equipment", options.seed)
-    ? null
-    : simulate({ ...options, stopAtFirst: values.first });
-  const result = scripted ?? simulateEquipment(options);
+  const scripted =
+    values.clients || hasMode("equipment", options.seed)
+      ? null
+      : simulate({ ...options, stopAtFirst: values.first });
+  const result = scripted ?? (values.clients ? simulateClients : simulateEquipment)(options);
   seeds += 1;
   hours += result.simulatedMs / 3_600_000;
   events += result.events;

@@ -14,6 +14,7 @@ import {
 import type { RingQuorum } from "../../internal/ports/mod.ts";
 import { schedule } from "../../internal/scheduler/mod.ts";
 import type { Element } from "../../internal/xml/mod.ts";
+import { SimulatedChecks } from "./clients/checks.ts";
 import type { HeldCib } from "./disk.ts";
 import type { Machine, MachineContext } from "./machine.ts";
 import { malformedMessage } from "./malformed.ts";
@@ -32,6 +33,7 @@ export class Engine {
   readonly #pid: number;
   readonly #context: MachineContext;
   readonly #timers: Timers;
+  readonly #checks: SimulatedChecks;
   readonly #answers = new Map<number, (answer: LocalAnswer) => void>();
   #requests = 0;
   #alive = true;
@@ -64,6 +66,9 @@ export class Engine {
     const after = (delayMs: number, due: () => void) =>
       queue.after(delayMs * machine.clockRate, due);
     this.#timers = new Timers(after, (id) => this.step({ type: "timer", id }));
+    this.#checks = new SimulatedChecks(machine, context, (id, report) =>
+      this.step({ type: "health-sample", id, report }),
+    );
     const ownWatchdog = context.watchdogMs === null ? null : { timeoutMs: context.watchdogMs };
     this.node = new Node({
       nodeId: machine.nodeId,
@@ -115,6 +120,7 @@ export class Engine {
   stop(): void {
     this.#alive = false;
     this.#timers.clear();
+    this.#checks.close();
   }
 
   pause(): void {
@@ -188,6 +194,9 @@ export class Engine {
         return;
       case "run":
         this.#run(effect);
+        return;
+      case "health-watch":
+        this.#checks.set(effect.id, effect.watch);
         return;
       case "run-fence":
         this.#runFence(effect);

@@ -1,6 +1,7 @@
 import { Ocf, withoutInstance } from "../../internal/base/mod.ts";
 import type { RunOutcome } from "../../internal/executor/mod.ts";
 import type { NodeEffect } from "../../internal/node/mod.ts";
+import { ClientView } from "./clients/view.ts";
 
 /** How an operation of a resource is to go; what is left out goes well. */
 export interface AgentScript {
@@ -89,6 +90,7 @@ export class World {
   agentsReload = false;
   /** Told of every operation. */
   readonly listeners: ((deed: Deed) => void)[] = [];
+  readonly clients: ClientView = new ClientView(this);
 
   /** `key`: `NODE/RESOURCE/ACTION`; `*` for any node, `w*` for `w1`, `w2` and so on. Null makes it honest again. */
   script(key: string, script: AgentScript | null): void {

@@ -1,5 +1,6 @@
 import { nearest, parseBoolean, parseScore, readableInterval } from "../../base/mod.ts";
 import type { Element } from "../../xml/mod.ts";
+import { parseCheckTarget } from "../health-settings.ts";
 import { parseIntervalMs } from "../interval.ts";
 import {
   CLUSTER_OPTIONS,
@@ -23,7 +24,10 @@ const RESOURCE_META: readonly Setting[] = [
   ...ofType("score", "clone-max clone-min clone-node-max promoted-max promoted-node-max"),
   ...ofType("score", "master-max master-node-max"),
   ...ofType("string", "container provides"),
-  ...ofType("boolean", "muster-watch muster-power-check"),
+  ...ofType("boolean", "muster-watch muster-power-check follow-network"),
+  ...ofType("check", "health-check"),
+  ...ofType("duration", "health-check-timeout"),
+  ...ofType("score", "move-after-failures"),
 ];
 
 const OPERATION_META: readonly Setting[] = [
@@ -120,6 +124,8 @@ export function numberMistake(holder: string, name: string, value: string): stri
 
 function valueMistake({ type, values }: Setting, value: string): string | null {
   if (type === "duration" || type === "timeout") return timeMistake(value);
+  const target = type === "check" ? parseCheckTarget(value) : null;
+  if (target?.ok === false) return target.error;
   if (type === "boolean" && parseBoolean(value) === null)
     return slipOf(value, ["true", "false", "off"]);
   if (type === "score" && parseScore(value) === null)

@@ -1,4 +1,5 @@
 import type { RunOutcome, ServiceNews, UnitNews } from "../../executor/mod.ts";
+import type { Report } from "../../health/mod.ts";
 import type { AgentHost } from "../../host/agents/mod.ts";
 import type { Logging } from "./logging.ts";
 import type { AgentNews, AgentOrder } from "./worker-messages.ts";
@@ -12,11 +13,13 @@ export function machineAgents({ log, agentVariables }: Logging): AgentHost {
   const closed = Promise.withResolvers<void>();
   let unitChanged: (news: UnitNews) => void = () => undefined;
   let serviceChanged: (news: ServiceNews) => void = () => undefined;
+  let healthChanged: (id: number, report: Report) => void = () => undefined;
   let counter = 0;
   worker.onmessage = ({ data: news }: MessageEvent<AgentNews>) => {
     if (news.type === "log") log.write(news.level, news.message);
     else if (news.type === "unit") unitChanged(news.news);
     else if (news.type === "service") serviceChanged(news.news);
+    else if (news.type === "health") healthChanged(news.id, news.report);
     else if (news.type === "closed") closed.resolve();
     else {
       running.get(news.id)?.(news.outcome);
@@ -42,6 +45,10 @@ export function machineAgents({ log, agentVariables }: Logging): AgentHost {
     watchServices(onChange) {
       serviceChanged = onChange;
       order({ type: "watch-services" });
+    },
+    watchHealth(onReport) {
+      healthChanged = onReport;
+      return (id, watch) => order({ type: "health", id, watch });
     },
     close() {
       order({ type: "close" });

@@ -1,5 +1,7 @@
 /** What a daemon and its threads for agents and disks say to each other. */
+
 import type { RunOutcome, ServiceNews, UnitNews } from "../../executor/mod.ts";
+import type { Report, Watch } from "../../health/mod.ts";
 import type { AgentRun } from "../../host/agents/mod.ts";
 import type { CibText, SchedulerInput } from "../../host/engine/mod.ts";
 import type { LogLevel } from "../../ports/mod.ts";
@@ -9,6 +11,7 @@ export type AgentOrder =
   | { type: "start"; id: number; run: AgentRun }
   | { type: "cancel"; id: number }
   | { type: "watch-services" }
+  | { type: "health"; id: number; watch: Watch | null }
   | { type: "close" };
 
 export type AgentNews =
@@ -16,6 +19,7 @@ export type AgentNews =
   | { type: "unit"; news: UnitNews }
   | { type: "service"; news: ServiceNews }
   | { type: "log"; level: LogLevel; message: string }
+  | { type: "health"; id: number; report: Report }
   | { type: "closed" };
 
 export type DiskJob =

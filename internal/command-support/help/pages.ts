@@ -21,6 +21,7 @@ import filesAndEnvironment from "../../../packaging/docs/files-and-environment.m
   type: "text",
 };
 import haproxy from "../../../packaging/docs/haproxy.md" with { type: "text" };
+import healthChecks from "../../../packaging/docs/health-checks.md" with { type: "text" };
 import incident from "../../../packaging/docs/incident.md" with { type: "text" };
 import install from "../../../packaging/docs/install.md" with { type: "text" };
 import knownLimits from "../../../packaging/docs/known-limits.md" with { type: "text" };
@@ -62,6 +63,7 @@ export const GUIDES: Record<string, string> = {
   "two-nodes": twoNodes,
   fencing,
   haproxy,
+  "health-checks": healthChecks,
   "file-server": fileServer,
   database,
   pgsql,

@@ -1,4 +1,5 @@
 import type { RunOutcome, ServiceNews, UnitNews } from "../../executor/mod.ts";
+import type { Report, Watch } from "../../health/mod.ts";
 import type { NodeEffect } from "../../node/mod.ts";
 import type { Cancel } from "../../ports/mod.ts";
 
@@ -15,6 +16,10 @@ export interface AgentHost {
   watchUnits?(onNews: (news: UnitNews) => void): void;
   /** Reports changes of the services' processes and of this machine's addresses. */
   watchServices?(onNews: (news: ServiceNews) => void): void;
+  /** Returns the function that begins, changes and ends health checks. */
+  watchHealth?(
+    onReport: (id: number, report: Report) => void,
+  ): (id: number, watch: Watch | null) => void;
   /** The daemon ends. */
   close(): Promise<void>;
 }

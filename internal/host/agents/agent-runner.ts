@@ -98,9 +98,13 @@ function runAgent(
     journal.begin(pid);
     if (run.service !== undefined) startTicks = Number(startOf(pid) ?? Infinity);
   };
+  const { killAfterMs, service } = run;
+  const spare =
+    killAfterMs && service ? services?.killAfter(service.resource, killAfterMs) : undefined;
   return spawn.run(
     { argv, env, cwd: workingFolder(), timeoutMs, sparesChildren, onStart, ...input },
     (result) => {
+      spare?.();
       journal.end(started);
       if (run.service !== undefined) services?.ran(run.service, run.env, startTicks, result);
       // Nobody reads what other actions print, and results travel between nodes.

@@ -6,6 +6,7 @@ import type { Cancel } from "../../ports/mod.ts";
 import { clock } from "../os/clock.ts";
 import { rootPrefix, underRoot } from "../os/paths.ts";
 import { whenProcessEnds } from "../os/process-end.ts";
+import { startOf } from "../os/process-stat.ts";
 import { watchAddresses } from "../sockets/address-changes.ts";
 import { ownAddresses } from "../sockets/own-addresses.ts";
 import {
@@ -40,6 +41,8 @@ interface Service {
   /** unwatched: its next good monitor leads to a search. wanted: it waits for the next search. */
   state: "unwatched" | "wanted" | "watched";
   processes: Cancel[];
+  /** When each of them started, by its pid, which may belong to another process later. */
+  starts: Map<number, string | null>;
   /** Those among its parameters that this machine had at the search. */
   addresses: string[];
   /** Runs while one of them is gone. */
@@ -89,6 +92,19 @@ export class ServiceWatch {
     }
   }
 
+  /** Kills the processes of a service that hangs, unless this is cancelled in time. */
+  killAfter(resource: string, delayMs: number): Cancel {
+    return clock.timer(delayMs, () => {
+      for (const [pid, start] of this.#services.get(resource)?.starts ?? []) {
+        try {
+          if (start !== null && startOf(pid) === start) process.kill(pid, "SIGKILL");
+        } catch {
+          // It has just ended by itself.
+        }
+      }
+    });
+  }
+
   close(): void {
     for (const service of this.#services.values()) this.#unwatch(service);
     this.#stopAddresses();
@@ -102,6 +118,7 @@ export class ServiceWatch {
       parameters: [],
       state: "unwatched",
       processes: [],
+      starts: new Map(),
       addresses: [],
       addressTimer: null,
     };
@@ -185,6 +202,7 @@ export class ServiceWatch {
       .slice(0, most)
       .flatMap((pid) => whenProcessEnds(pid, (status) => void ended(pid, status)) ?? []);
     service.processes = processes;
+    service.starts = new Map(pids.slice(0, most).map((pid) => [pid, startOf(pid)]));
     this.#processCount += processes.length;
     if (processes.length > 0) this.#storePeriods(resource, service.periods);
   }

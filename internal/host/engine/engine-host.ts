@@ -1,5 +1,6 @@
 import { hostname } from "node:os";
 import { ExitCode, type LocalTime, localTime } from "../../base/mod.ts";
+import type { Watch } from "../../health/mod.ts";
 import {
   beginLife,
   type Found,
@@ -97,6 +98,7 @@ export class EngineHost {
   readonly #pulse: RingPulse;
   #scheduler: SchedulerPort;
   readonly #local: LocalEffects;
+  readonly #watchHealth: ((id: number, watch: Watch | null) => void) | undefined;
   #unsent: Uint8Array[] = [];
   #sending = false;
   #resolve: (code: number) => void = () => {};
@@ -115,6 +117,9 @@ export class EngineHost {
     this.#local = new LocalEffects(options.log, options.agents, (event) => this.#step(event));
     options.agents.watchUnits?.((news) => this.#step(news));
     options.agents.watchServices?.((news) => this.#step(news));
+    this.#watchHealth = options.agents.watchHealth?.((id, report) =>
+      this.#step({ type: "health-sample", id, report }),
+    );
     this.#scheduler = options.scheduler((run, graph, error) =>
       this.#step({ type: "scheduled", run, graph, error }),
     );
@@ -275,6 +280,9 @@ export class EngineHost {
         return;
       case "sbd-report":
         this.#reportToWatcher(effect.report);
+        return;
+      case "health-watch":
+        this.#watchHealth?.(effect.id, effect.watch);
         return;
       case "refresh-check":
         this.#options.refreshCheck?.();

@@ -1,4 +1,5 @@
 import { isIPv4, isIPv6 } from "node:net";
+import { addressBytes } from "../../base/mod.ts";
 
 const ETHERTYPE_ARP = 0x0806;
 const ETHERTYPE_IPV6 = 0x86dd;
@@ -15,7 +16,7 @@ export function announcement(mac: string, address: string): Uint8Array[] {
     const protocol = Buffer.from(address.split(".").map(Number));
     return [arp(hardware, protocol, 1), arp(hardware, protocol, 2)];
   }
-  if (isIPv6(address)) return [advertisement(hardware, ipv6Bytes(address))];
+  if (isIPv6(address)) return [advertisement(hardware, Buffer.from(addressBytes(address)))];
   throw new Error(`${address} is not an IP address`);
 }
 
@@ -67,22 +68,4 @@ function checksum(bytes: Buffer): number {
   for (let i = 0; i < bytes.length; i += 2) sum += bytes.readUInt16BE(i);
   while (sum > 0xffff) sum = (sum & 0xffff) + (sum >>> 16);
   return ~sum & 0xffff;
-}
-
-export function ipv6Bytes(address: string): Buffer {
-  const bare = address.split("%")[0]!;
-  const [left = "", right] = bare.split("::");
-  const groups = (text: string): number[] =>
-    text === "" ? [] : text.split(":").flatMap((group) => groupBytes(group));
-  const before = groups(left);
-  const after = right === undefined ? [] : groups(right);
-  const zeros = new Array<number>(16 - before.length - after.length).fill(0);
-  return Buffer.from([...before, ...zeros, ...after]);
-}
-
-/** Two bytes of hexadecimal, or four of an IPv4 tail. */
-function groupBytes(group: string): number[] {
-  if (group.includes(".")) return group.split(".").map(Number);
-  const value = Number.parseInt(group, 16);
-  return [value >> 8, value & 0xff];
 }

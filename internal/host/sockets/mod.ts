@@ -5,10 +5,10 @@ export {
   refuseWaitingConnections,
   signalConnections,
 } from "./abstract-listener.ts";
-export { announcement, ipv6Bytes } from "./announcement.ts";
+export { announcement } from "./announcement.ts";
 export { anyAddress } from "./any-address.ts";
 export { watchInterface } from "./interface-watch.ts";
-export { interfaceOf, ownAddresses } from "./own-addresses.ts";
+export { hasAddress, interfaceOf, ownAddresses } from "./own-addresses.ts";
 export { sendFrames } from "./packet-socket.ts";
 export { peerOf } from "./peer.ts";
 export { peerGroups } from "./peer-groups.ts";

@@ -1,4 +1,5 @@
 import { CString, dlopen, FFIType, type Pointer, ptr, read } from "bun:ffi";
+import { canonicalAddress } from "../../base/mod.ts";
 
 const AF_INET = 2;
 const AF_INET6 = 10;
@@ -28,6 +29,11 @@ export function ownAddresses(): string[] {
   return assignedAddresses().map(({ address }) => address);
 }
 
+/** Whether this machine has the address, in whatever spelling. */
+export function hasAddress(address: string): boolean {
+  return ownAddresses().map(canonicalAddress).includes(canonicalAddress(address));
+}
+
 /** The interface that the address names (`fe80::1%eth1`), or else the one that has it. */
 export function interfaceOf(address: string): string | null {
   const scope = address.split("%")[1];
@@ -40,7 +46,7 @@ export function interfaceIndex(name: string): number {
   return libc.if_nametoindex(Buffer.from(`${name}\0`));
 }
 
-function assignedAddresses(): Assigned[] {
+export function assignedAddresses(): Assigned[] {
   libc ??= openLibc();
   const head = new BigUint64Array(1);
   if (libc.getifaddrs(ptr(head)) !== 0) return [];

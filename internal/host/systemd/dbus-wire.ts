@@ -80,8 +80,8 @@ export interface Call {
   path: string;
   interface: string;
   member: string;
-  /** Only strings, booleans and lists of strings are ever sent: `s`, `b` and `as`. */
-  arguments: (string | boolean | string[])[];
+  /** Only strings, booleans, integers and lists of strings are ever sent: `s`, `b`, `i` and `as`. */
+  arguments: (string | boolean | number | string[])[];
 }
 
 export function encodeCall(serial: number, call: Call): Buffer {
@@ -95,8 +95,8 @@ export function encodeCall(serial: number, call: Call): Buffer {
       signature += "s";
       body.string(argument);
     } else {
-      signature += "b";
-      body.uint32(argument ? 1 : 0);
+      signature += typeof argument === "number" ? "i" : "b";
+      body.uint32(Number(argument));
     }
   }
   const fields = new Writer();

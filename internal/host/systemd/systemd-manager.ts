@@ -14,6 +14,7 @@ import {
 const PATIENCE_MS = 60_000;
 /** Others start jobs too: only the last few can be ours. */
 const MOST_ENDED = 256;
+const SIGKILL = 9;
 
 /** The error for a name that no unit can have, such as a template without its instance. */
 export const INVALID_NAME = `${SYSTEMD}.InvalidName`;
@@ -82,6 +83,13 @@ export class SystemdManager {
     ]);
     // A unit whose file was removed while it runs is still there.
     return load === "not-found" && (active === "inactive" || active === "failed") ? load : active;
+  }
+
+  async kill(unit: string, over: Over): Promise<void> {
+    await this.#bus.call(
+      { ...MANAGER, member: "KillUnit", arguments: [unit, "all", SIGKILL] },
+      over,
+    );
   }
 
   async hasJob(unit: string, over: Over): Promise<boolean> {

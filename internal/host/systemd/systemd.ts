@@ -86,6 +86,10 @@ function run(systemd: Systemd, job: Job, done: (outcome: RunOutcome) => void): C
     const error = `${operation} action for systemd unit ${unit} did not complete in time`;
     finish({ outcome: "timeout", code: 0, error });
   });
+  if (job.killAfterMs !== undefined)
+    clock.timer(job.killAfterMs, () => {
+      if (!over) systemd.manager.kill(unit, () => over).catch(() => undefined);
+    });
   OPERATIONS[operation]({ ...systemd, unit, over: () => over, dueMs: begun + timeoutMs })
     .then((code) => finish({ outcome: "exited", code }))
     .catch((error: unknown) => finish(failure(error)));

@@ -68,10 +68,13 @@ export class AttributesAdapter {
   }
 
   step(event: AttributesEvent): void {
-    const { effects, nowMs } = this.#parts;
+    const { effects, health, nowMs } = this.#parts;
     for (const effect of this.#attributes.step(event, nowMs)) {
       effects.emit({ type: "from-attributes", effect });
     }
+    if (event.type === "message" && event.message.kind === "change")
+      health.attributeChanged(event.message.request);
+    else if (["message", "members", "gone"].includes(event.type)) health.review();
   }
 
   translate(effect: AttributesEffect): void {

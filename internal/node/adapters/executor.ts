@@ -54,6 +54,7 @@ export class ExecutorAdapter {
   configure(): void {
     this.deleted.configure(this.#parts.cib);
     this.strays.configure();
+    this.#parts.health.configure();
     this.#probeDeleted();
     this.#parts.remotes.probeDeleted();
   }
@@ -100,6 +101,7 @@ export class ExecutorAdapter {
 
   step(event: ExecutorEvent): void {
     const { effects, now } = this.#parts;
+    if (event.type === "execute") this.#parts.health.operationBegins(event.request);
     for (const effect of this.#executor.step(event, now)) {
       effects.emit({ type: "from-executor", effect });
     }
@@ -133,6 +135,7 @@ export class ExecutorAdapter {
     const { request, rc } = result;
     if (request.inBackground) return this.strays.probed(result);
     this.strays.follow(result);
+    this.#parts.health.operationEnded(result);
     if (isProbe(request)) this.#parts.remotes.probed(request.resource, rc === Ocf.notRunning);
     // A change without a result is a refresh that had to wait.
     this.apply(this.local.result(result, this.deleted.has(result.request.resource)), "client");

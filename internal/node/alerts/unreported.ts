@@ -44,6 +44,10 @@ function keyOf(event: ClusterEvent): string | null | undefined {
       return event.succeeded ? null : [event.kind, event.action, event.node].join();
     case "attribute-changed":
       return [event.kind, event.name, event.node].join();
+    case "check-changed":
+      return event.state === "failing"
+        ? [event.check, event.resource, event.node].join()
+        : undefined;
     case "engine-started":
     case "snapshot":
     case "quorum":

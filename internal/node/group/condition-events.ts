@@ -1,28 +1,66 @@
 /** Changes of the status that can make the scheduler stop a service although nothing has failed. */
+
 import { isTrue } from "../../base/mod.ts";
-import { statesOf } from "../../cib/mod.ts";
-import type { ClusterEvent } from "../../events/mod.ts";
+import { parseCheckAttribute, statesOf } from "../../cib/mod.ts";
+import type { ClusterEvent, EventOf } from "../../events/mod.ts";
+import { parseReport } from "../../health/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 
-/** Only attributes that bear on placement are recorded: agents rewrite others at every monitor. */
-export function* attributeEvents(before: Element, after: Element): Iterable<ClusterEvent> {
+type AttributeChange = EventOf<"attribute-changed">;
+
+/** `isLast`: the node has no attributes left, as when it leaves. */
+function* attributeChanges(
+  before: Element,
+  after: Element,
+): Generator<[AttributeChange, isLast: boolean]> {
   const earlier = new Map(statesOf(before).map((state) => [state.id, state]));
-  let inRules: Set<string | null> | undefined;
   for (const state of statesOf(after)) {
     if (state === earlier.get(state.id)) continue;
     const [old, now] = [attributesOf(earlier.get(state.id)), attributesOf(state)];
-    // A node that leaves loses all its attributes.
-    if (now.size === 0) continue;
+    const node = state.get("uname") ?? state.id;
     for (const name of new Set([...old.keys(), ...now.keys()])) {
       const [from, to] = [old.get(name) ?? null, now.get(name) ?? null];
-      if (from === to) continue;
-      inRules ??= attributesInRules(after);
-      const endsPromotion =
-        name.startsWith("master-") && allowsPromotion(from) && !allowsPromotion(to);
-      if (endsPromotion || inRules.has(name) || name === "standby" || name.startsWith("#health"))
-        yield { kind: "attribute-changed", node: state.get("uname") ?? state.id, name, from, to };
+      if (from !== to) yield [{ kind: "attribute-changed", node, name, from, to }, now.size === 0];
     }
   }
+}
+
+/** Only attributes that bear on placement are recorded: agents rewrite others at every monitor. */
+export function* attributeEvents(before: Element, after: Element): Iterable<ClusterEvent> {
+  let inRules: Set<string | null> | undefined;
+  for (const [change, isLast] of attributeChanges(before, after)) {
+    yield* checkEvents(change);
+    if (isLast) continue;
+    const { name, from, to } = change;
+    inRules ??= attributesInRules(after);
+    const endsPromotion =
+      name.startsWith("master-") && allowsPromotion(from) && !allowsPromotion(to);
+    if (endsPromotion || inRules.has(name) || name === "standby" || name.startsWith("#health"))
+      yield change;
+  }
+}
+
+function checkEvents({ node, name, from, to }: AttributeChange): ClusterEvent[] {
+  const of = parseCheckAttribute(name);
+  if (!of?.isReport) return [];
+  const { state, miss } = parseReport(to ?? "");
+  if ((state === "failing") === (parseReport(from ?? "").state === "failing")) return [];
+  return [
+    {
+      kind: "check-changed",
+      check: of.kind,
+      resource: of.resource,
+      node,
+      state,
+      ...(miss && { miss }),
+    },
+  ];
+}
+
+/** The scheduler does not read the reports of checks, so a transition goes on when they change. */
+export function changesOnlyReports(before: Element, after: Element): boolean {
+  const changes = [...attributeChanges(before, after)];
+  return changes.length > 0 && changes.every(([{ name }]) => parseCheckAttribute(name)?.isReport);
 }
 
 function allowsPromotion(score: string | null): boolean {

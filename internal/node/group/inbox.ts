@@ -5,7 +5,7 @@ import { parseXml } from "../../xml/mod.ts";
 import { watchDrill } from "../drill-expiry.ts";
 import type { Parts } from "../parts.ts";
 import { remoteArrivals } from "../remote/state.ts";
-import { attributeEvents, ticketEvents } from "./condition-events.ts";
+import { attributeEvents, changesOnlyReports, ticketEvents } from "./condition-events.ts";
 import type { OuterMessage } from "./group.ts";
 import { type ChangeMessage, isWholesale, type LocalOrder } from "./messages.ts";
 import type { Applied } from "./replica.ts";
@@ -19,6 +19,10 @@ import {
 
 /** Changes that tell of what happens now; a join or a tool brings dates of any age. */
 const NEWS = new Set<ChangeMessage["reason"]>(["history", "state", "membership"]);
+
+function isOnlyReports(reason: ChangeMessage["reason"], { before, after }: Applied): boolean {
+  return reason === "attributes" && changesOnlyReports(before, after);
+}
 
 /** What members say to each other, and who of this node hears it. */
 export class Inbox {
@@ -48,7 +52,8 @@ export class Inbox {
     if (reason !== "client" && applied.failure === null) this.#parts.membership.checkQuorumRecord();
     if (result !== undefined) effects.toController({ type: "result", result });
     else if (reason === "join") effects.toController({ type: "joined", node: by });
-    else if (applied.changed) effects.toController({ type: "cib-changed", reason, by });
+    else if (applied.changed && !isOnlyReports(reason, applied))
+      effects.toController({ type: "cib-changed", reason, by });
     if (applied.failure !== null && reason !== "client") {
       effects.log(
         "error",

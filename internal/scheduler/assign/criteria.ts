@@ -9,6 +9,7 @@ import { resourceLocation } from "../model/score-tables.ts";
 import type { WorkingSet } from "../model/working-set.ts";
 import { failCount } from "../unpack/fail-count.ts";
 import { scoreOf } from "../unpack/options.ts";
+import { applyAvoidances, isBannedByFailures } from "./avoided-nodes.ts";
 
 /** Turns node health into location constraints. */
 export function applyHealth(ws: WorkingSet): void {
@@ -44,6 +45,7 @@ export function applyNodeCriteria(ws: WorkingSet): void {
     applyLocation(ws, location.resource, location, false);
   }
   for (const resource of ws.resources) applyStickiness(ws, resource);
+  applyAvoidances(ws);
   if (!ws.haveQuorum && ws.config.noQuorumPolicy === QuorumPolicy.freeze) spareLateComers(ws);
   for (const node of ws.nodes) {
     for (const resource of ws.resources) {
@@ -240,6 +242,7 @@ export function thresholdReached(
   if (resource.migrationThreshold === 0 || resource.failureIgnored) return null;
   const { count } = failCount(ws, node, resource, { effective: true, fillers: true }, null);
   if (count <= 0 || resource.migrationThreshold > count) return null;
+  if (!isBannedByFailures(ws, resource, node)) return null;
   return { resource: resource.unique ? resource : resource.top(), count };
 }
 

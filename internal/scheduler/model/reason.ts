@@ -10,6 +10,18 @@ export interface FailedOperation {
   result: string;
 }
 
+/** A node that a resource should leave if it can: see assign/avoided-nodes.ts. */
+export interface Avoidance {
+  resource: string;
+  node: string;
+  cause: "network" | "service" | "start" | "failures";
+  /** The resource's fail count there, and when it last failed. */
+  count: number;
+  lastFailure: number;
+  /** The resource, or a part of its group or clone, is active there. */
+  isThere: boolean;
+}
+
 /** Why a node's score for a resource changed: a typed value that `explain` renders. */
 export type ScoreReason =
   | { kind: "node-default" }
@@ -19,6 +31,7 @@ export type ScoreReason =
   | { kind: "shutdown-lock"; lockedTo: string }
   | { kind: "stickiness"; value: number }
   | { kind: "migration-threshold"; failCount: number; threshold: number }
+  | { kind: "avoided"; cause: Avoidance["cause"]; resource: string; failCount: number }
   | { kind: "exclusive-discovery" }
   | { kind: "came-without-quorum" }
   | { kind: "failed-operation"; failed: FailedOperation | null; onFail: string }

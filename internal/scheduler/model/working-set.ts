@@ -7,7 +7,7 @@ import { CaselessMap } from "./caseless-map.ts";
 import type { QuorumPolicy } from "./constants.ts";
 import type { Colocation, LocationConstraint, Ordering, Ticket } from "./constraint.ts";
 import type { Node } from "./node.ts";
-import { type FailedOperation, ReasonBook, type ScoreReason } from "./reason.ts";
+import { type Avoidance, type FailedOperation, ReasonBook, type ScoreReason } from "./reason.ts";
 import type { Resource } from "./resource.ts";
 
 /** What the caller may ask of {@link schedule} and {@link unpackStatus}. */
@@ -59,6 +59,8 @@ export interface Concessions {
   fewerOrders: boolean;
   /** Ids of the resources that are stopped and started instead. */
   migrations: ReadonlySet<string>;
+  /** The nodes that resources can leave without the loss of any service. */
+  avoided: readonly Avoidance[];
 }
 
 /** Cluster options with their defaults applied. */
@@ -115,6 +117,7 @@ export class WorkingSet {
     unstartable: new Set(),
     fewerOrders: false,
     migrations: new Set(),
+    avoided: [],
   };
   /** What remote nodes and guests wait for. Worked out only while one of them was never connected. */
   nodeNeeds = { needed: new Set<Resource | Action>(), waiting: new Set<Node>() };

@@ -16,16 +16,30 @@ resources:
     clone:
       haproxy:
         agent: systemd:haproxy
+        meta:
+          # Each node asks its own instance once a second. Without a check, one that hangs or answers with errors goes unnoticed.
+          health-check: http://localhost/
+          # It is restarted twice on a node, and then leaves that node if another one can run it.
+          move-after-failures: 3
+          failure-timeout: 10min
+        operations:
+          - {name: monitor, interval: 10s, timeout: 100s}
+          - {name: start, timeout: 100s}
+          - {name: stop, timeout: 100s}
 
   address-web:
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 192.0.2.80, cidr_netmask: 24}
+    # An address leaves a node that has lost its network.
+    meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min}
   address-api:
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 192.0.2.81, cidr_netmask: 24}
+    meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min}
   address-admin:
     agent: ocf:heartbeat:IPaddr2
     parameters: {ip: 192.0.2.82, cidr_netmask: 24}
+    meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min}
 
 # A constraint on a tag is a constraint on each of its resources.
 tags:

@@ -31,8 +31,16 @@ resources:
         parameters:
           ip: 192.0.2.80
           cidr_netmask: 24
+        # The address leaves a node that has lost its network.
+        meta: {follow-network: true, move-after-failures: 3, failure-timeout: 10min}
       nginx:
         agent: systemd:nginx
+        meta:
+          # Each node asks its own instance once a second. Without a check, one that hangs or answers with errors goes unnoticed.
+          health-check: http://localhost/
+          # It is restarted twice on a node, and then leaves that node if another one can run it.
+          move-after-failures: 3
+          failure-timeout: 10min
         operations:
           - {name: monitor, interval: 10s, timeout: 100s}
           - {name: start, timeout: 100s}

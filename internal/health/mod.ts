@@ -1,0 +1,12 @@
+/** Health checks and the networks of addresses: what a node reports, and what it does about a failure. */
+export { type Circumstances, NetworkJudge, ServiceJudge } from "./judges.ts";
+export { Neighbours } from "./neighbours.ts";
+export { parseReport, printReport, type Report, STATES } from "./report.ts";
+export {
+  type Attempt,
+  NETWORK_NOTICE_MS,
+  type Sample,
+  Sampler,
+  TICK_MS,
+  type Watch,
+} from "./sampler.ts";

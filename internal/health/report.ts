@@ -1,0 +1,33 @@
+/** What a node says of one check. It is the value of a node attribute, so it never holds a service's output. */
+import { MISSES, type Miss } from "../events/mod.ts";
+
+/**
+ * doubtful: it has missed, but not yet for long enough. starting: it has not passed since the service was started,
+ * and still has time. unknown: the check itself cannot be made here.
+ */
+export const STATES = ["passing", "doubtful", "failing", "starting", "stopped", "unknown"] as const;
+
+export interface Report {
+  state: (typeof STATES)[number];
+  miss?: Miss | undefined;
+  /** The node's own address on the network, which the other nodes ask for. */
+  address?: string | undefined;
+}
+
+/** As in `failing miss=status detail=503`. */
+export function printReport({ state, miss, address }: Report): string {
+  const pairs = Object.entries({ miss: miss?.code, detail: miss?.detail, address });
+  return [state, ...pairs.filter(([, value]) => value).map((pair) => pair.join("="))].join(" ");
+}
+
+/** What a later version may write is read as unknown. */
+export function parseReport(text: string): Report {
+  const [first, ...words] = text.split(" ");
+  const pairs = new Map(words.map((word) => word.split("=", 2) as [string, string]));
+  const code = MISSES.find((each) => each === pairs.get("miss"));
+  return {
+    state: STATES.find((each) => each === first) ?? "unknown",
+    miss: code && { code, detail: pairs.get("detail") ?? "" },
+    address: pairs.get("address"),
+  };
+}

@@ -1,0 +1,98 @@
+/** Asks a service on this machine. It uses a plain socket, so no proxy, name lookup or redirect can lead elsewhere. */
+
+import { isIP, isIPv6 } from "node:net";
+import type { Socket } from "bun";
+import type { CheckTarget } from "../../cib/mod.ts";
+import type { Miss } from "../../events/mod.ts";
+import type { Sample } from "../../health/mod.ts";
+import type { Cancel } from "../../ports/mod.ts";
+import { hasAddress } from "../sockets/own-addresses.ts";
+
+type Target = Exclude<CheckTarget, { type: "program" }>;
+
+const MOST_HEAD_BYTES = 8_192;
+/** The rest of an answer is read within these limits, because servers log a connection that is reset. */
+const REST = { mostBytes: 65_536, mostSeconds: 4 };
+/** This machine lacks something, which says nothing about the service. */
+const OWN_ERRORS = ["EMFILE", "ENFILE", "ENOMEM", "ENOBUFS", "EACCES", "EPERM"];
+
+/** A host's name is only sent along, for virtual hosts. */
+function addressesOf(host: string): string[] {
+  if (isIP(host) === 0) return ["127.0.0.1", "::1"];
+  const isOwn = /^(127\.|::1?$|0\.0\.0\.0$)/.test(host) || hasAddress(host);
+  return isOwn ? [host] : [];
+}
+
+/** Only the first call of `done` counts. */
+export function request(target: Target, done: (sample: Sample) => void): Cancel {
+  const { type, host, port } = target;
+  const addresses = addressesOf(host);
+  const miss = (code: Miss["code"], detail: string): void => done({ miss: { code, detail } });
+  let connected: Socket | null = null;
+  let isCancelled = false;
+  let head = "";
+  let bytes = 0;
+  const socket = {
+    open(opened: Socket): void {
+      connected = opened;
+      if (isCancelled) opened.terminate();
+      else if (type === "http") opened.write(requestText(target));
+      else if (type === "tcp") {
+        done({});
+        opened.end();
+      }
+    },
+    handshake(opened: Socket): void {
+      opened.write(requestText(target));
+    },
+    data(opened: Socket, data: Buffer): void {
+      const isNew = statusOf(head) === null;
+      if (isNew) head += data.toString("latin1", 0, MOST_HEAD_BYTES);
+      bytes += data.length;
+      const status = statusOf(head);
+      if (isNew && status !== null) {
+        if (status < 400) done({});
+        else miss("status", String(status));
+        opened.timeout(REST.mostSeconds);
+      }
+      if (bytes > (status === null ? MOST_HEAD_BYTES : REST.mostBytes)) opened.terminate();
+    },
+    timeout: (opened: Socket): void => opened.terminate(),
+    close(): void {
+      if (connected !== null) miss("no-http", String(port));
+    },
+    error: (): void => undefined,
+  };
+  // The certificate is for the clients' name of the service, and the connection never leaves this machine.
+  const tls = type === "https" && {
+    rejectUnauthorized: false,
+    ...(isIP(host) === 0 && { serverName: host }),
+  };
+  const connect = (): void => {
+    Bun.connect({ hostname: addresses.shift()!, port, tls, socket }).catch(
+      ({ code = "" }: NodeJS.ErrnoException) => {
+        if (OWN_ERRORS.includes(code)) miss("cannot-ask", code);
+        else if (addresses.length > 0 && !isCancelled) connect();
+        else miss("refused", String(port));
+      },
+    );
+  };
+  if (addresses.length === 0) miss("foreign-address", host);
+  else connect();
+  return () => {
+    isCancelled = true;
+    connected?.terminate();
+  };
+}
+
+function requestText({ type, host, port, path }: Target): string {
+  const name = isIPv6(host) ? `[${host}]` : host;
+  const authority = port === (type === "http" ? 80 : 443) ? name : `${name}:${port}`;
+  return `GET ${path} HTTP/1.1\r\nHost: ${authority}\r\nUser-Agent: muster-health-check\r\nAccept: */*\r\nConnection: close\r\n\r\n`;
+}
+
+/** Interim answers, such as 103, are passed over. */
+function statusOf(head: string): number | null {
+  const status = /(?:^|\n\r?\n)HTTP\/1\.\d ([2-9]\d\d)/.exec(head)?.[1];
+  return status === undefined ? null : Number(status);
+}

@@ -1,0 +1,64 @@
+import { type Attempt, type Report, Sampler, TICK_MS, type Watch } from "../../health/mod.ts";
+import { Networks } from "./networks.ts";
+import { runProgram } from "./program.ts";
+import { request } from "./request.ts";
+
+/** Runs all checks of this node from one timer, in the agents' thread. The engine hears only of changes. */
+export class HealthWatcher {
+  readonly #tell: (id: number, report: Report) => void;
+  readonly #watches = new Map<number, Watch>();
+  readonly #samplers = new Map<number, Sampler>();
+  readonly #networks = new Networks();
+  #timer: Timer | undefined;
+
+  constructor(tell: (id: number, report: Report) => void) {
+    this.#tell = tell;
+  }
+
+  /** Begins, changes or with null ends a watch. */
+  set(id: number, watch: Watch | null): void {
+    if (watch === null) {
+      this.#samplers.get(id)?.close();
+      this.#samplers.delete(id);
+      this.#watches.delete(id);
+      return;
+    }
+    this.#watches.set(id, watch);
+    this.#timer ??= setInterval(() => this.#tick(), TICK_MS);
+    if (!this.#samplers.has(id))
+      this.#samplers.set(
+        id,
+        new Sampler(watch, this.#attemptOf(id), (report) => this.#tell(id, report)),
+      );
+  }
+
+  close(): void {
+    for (const id of this.#watches.keys()) this.set(id, null);
+    this.#tick();
+  }
+
+  #tick(): void {
+    this.#networks.tick();
+    for (const sampler of this.#samplers.values()) sampler.tick();
+    if (this.#samplers.size > 0) return;
+    this.#networks.tick();
+    clearInterval(this.#timer);
+    this.#timer = undefined;
+  }
+
+  #attemptOf(id: number): Attempt {
+    return (done) => {
+      const watch = this.#watches.get(id)!;
+      try {
+        if (watch.kind === "network") done(this.#networks.look(watch));
+        else if (watch.target.type === "program") return runProgram(watch, done);
+        else return request(watch.target, done);
+      } catch (error) {
+        done({
+          miss: { code: "cannot-ask", detail: (error as NodeJS.ErrnoException).code ?? "error" },
+        });
+      }
+      return () => undefined;
+    };
+  }
+}

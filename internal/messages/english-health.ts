@@ -1,0 +1,58 @@
+/** About health checks and the networks of addresses. */
+export const ENGLISH_HEALTH = {
+  "miss.silent": "no answer in time",
+  "miss.refused": "nothing listens on port {detail}",
+  "miss.no-http": "port {detail} closed the connection without an HTTP answer",
+  "miss.status": "HTTP status {detail}",
+  "miss.exit": "the check's program ended with exit code {detail}",
+  "miss.foreign-address":
+    "{detail} is not an address of the node, and a check asks no other machine",
+  "miss.bad-program":
+    "{detail} is missing or cannot be run, or another user than root may change it",
+  "miss.bad-setting": "the value of health-check is not understood",
+  "miss.cannot-ask": "the node cannot make the check: {detail}",
+  "miss.no-interface": "no interface is in the network of {detail}",
+  "miss.no-carrier": "{detail} has no carrier",
+  "miss.no-neighbour": "no gateway and no other node answers on {detail}",
+  "miss.no-gateway": "the gateway {detail} does not answer",
+  "miss.no-result": "no result",
+  "miss.on-nodes": "{nodes}: {why}",
+  "health-check-failed": "The health check failed: {why}",
+  "service-check-failed": "{resource} failed its health check on {node}: {why}",
+  "service-check-passed": "{resource} passed its health check on {node} again",
+  "network-check-failed": "{node} lost the network of {resource}: {why}",
+  "network-check-passed": "{node} has the network of {resource} again",
+  "check-ended": "the failing check of {resource} on {node} has ended",
+  "service-check-remedy": "read what the service has written with: {command}",
+  "network-check-remedy": "check the cable, the switch and the gateway of {node}",
+  "explain.avoided.network": "it avoids this node, which has lost the network of '{resource}'",
+  "explain.avoided.service":
+    "it avoids this node, where '{resource}' has not passed its health check",
+  "explain.avoided.start": "it avoids this node, where '{resource}' has failed to start",
+  "explain.avoided.failures": "it avoids this node, where '{resource}' has the fail count {count}",
+  "explain.service-check-fails": "It does not pass its health check on {node}: {why}.",
+  "explain.network-check-fails": "{node} has lost the network of this address: {why}.",
+  "explain.tries-again": "The cluster tries to start it again within {seconds} seconds.",
+  "health-check-fails.text": "{subject} runs, but fails its health check",
+  "health-check-fails.next":
+    "Check the service, what it depends on, and the value of health-check. The cluster restarts and moves it at most once.",
+  "health-check-fails-on.text": "An instance of {subject} fails its health check",
+  "health-check-fails-on.next": "Check the service on that node, and what it depends on.",
+  "health-check-pending.text": "{subject} has started, but has not passed its health check yet",
+  "health-check-pending.next":
+    "It has its start timeout for that. If it is ready, correct the value of health-check.",
+  "check-unusable.text": "The check of {subject} cannot be made, so its faults go unnoticed",
+  "check-unusable.next": "Correct the check; see 'muster help health-checks'.",
+  "check-not-run.text": "Not every node makes the check of {subject}",
+  "check-not-run.next": "Only cluster nodes with muster 0.5.0 or later make these checks.",
+  "network-lost.text": "The address {subject} is on a node that has lost its network",
+  "network-lost.next":
+    "Check the cables, the switch and the gateway. The address moves as soon as a node that may run it has the network.",
+  "network-lost-on.text": "A node has lost the network of the address {subject}",
+  "network-lost-on.next": "Check the cable and the switch port of that node.",
+  "address-cut-off.text": "The address {subject} stays on a node whose link to its network is down",
+  "address-cut-off.next": "Repair the link, or let the address follow its network.",
+  "address-maybe-cut-off.text":
+    "Clients may not reach the address {subject}: a link in its network is down, and it is not known on which node",
+  "address-maybe-cut-off.next": "Repair the link, or let the address follow its network.",
+} as const;

@@ -1,0 +1,81 @@
+/** What the health checks, and the checks of the addresses' networks, say about the clients' view of a resource. */
+import { shell } from "../base/mod.ts";
+import type { CheckKind } from "../cib/mod.ts";
+import { missMessage } from "../events/mod.ts";
+import type { CheckReport } from "../forecast/mod.ts";
+import { clauses, nameList, say } from "../messages/mod.ts";
+import { finding } from "./finding.ts";
+import type { Finding, ResourceState } from "./model.ts";
+import type { FindingKind } from "./sentences.ts";
+
+type Checked = Pick<ResourceState, "checks" | "instances">;
+
+/** Whether no instance that clients use passes a check, and one of them is in this state. */
+export function isHeldBy(
+  { checks = [], instances }: Checked,
+  kind: CheckKind,
+  state: "failing" | "starting",
+): boolean {
+  const used = instances.filter((each) => each.state !== "unpromoted").map(({ node }) => node);
+  const states = checks.flatMap((each) =>
+    each.check === kind && used.includes(each.node) ? each.state : [],
+  );
+  return states.includes(state) && !states.includes("passing") && !states.includes("doubtful");
+}
+
+export function failsItsChecks(resource: Checked): boolean {
+  return isHeldBy(resource, "service", "failing") || isHeldBy(resource, "network", "failing");
+}
+
+export function* ofChecks(resource: ResourceState): Generator<Finding> {
+  const { id, checks = [], managed, disabled } = resource;
+  if (disabled || checks.length === 0) return;
+  const where = (kind: CheckKind, state: CheckReport["state"]): CheckReport[] =>
+    checks.filter((each) => each.check === kind && each.state === state);
+  const isDown = (kind: CheckKind): boolean => managed && isHeldBy(resource, kind, "failing");
+  yield* about(
+    isDown("network") ? "network-lost" : "network-lost-on",
+    id,
+    where("network", "failing"),
+  );
+  const failing = about(
+    isDown("service") ? "health-check-fails" : "health-check-fails-on",
+    id,
+    where("service", "failing"),
+  );
+  for (const each of failing) yield { ...each, fix: shell`muster logs ${id}` };
+  // A service that is just coming up has not missed anything yet.
+  if (isHeldBy(resource, "service", "starting"))
+    yield* about(
+      "health-check-pending",
+      id,
+      where("service", "starting").filter(({ miss }) => miss),
+    );
+  const unknown = checks.filter(({ state }) => state === "unknown");
+  // A clone's check may name an address that only one node has at a time.
+  const isAsked = checks.some(({ check, state }) => check === "service" && state !== "unknown");
+  yield* about(
+    "check-unusable",
+    id,
+    unknown.filter(({ miss }) => miss && !(isAsked && miss.code === "foreign-address")),
+  );
+  yield* about(
+    "check-not-run",
+    id,
+    unknown.filter(({ miss }) => !miss),
+  );
+}
+
+function about(kind: FindingKind, id: string, reports: CheckReport[]): Finding[] {
+  const reasons = [...Map.groupBy(reports, ({ miss }) => JSON.stringify(miss)).values()].map(
+    (same) =>
+      say("miss.on-nodes", {
+        nodes: nameList(same.map(({ node }) => node)),
+        why: missMessage(same[0]!.miss),
+      }),
+  );
+  const detail = clauses(reasons);
+  return detail === null
+    ? []
+    : [{ ...finding(kind, id, [], detail), nodes: reports.map(({ node }) => node) }];
+}

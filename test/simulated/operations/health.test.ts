@@ -1,0 +1,150 @@
+import { describe, expect, test } from "bun:test";
+import { explainResource, explanationText } from "../../../internal/explain/mod.ts";
+import { schedule } from "../../../internal/scheduler/mod.ts";
+import { simulateClients } from "../../simulator/clients/run.ts";
+import { Site } from "../../simulator/clients/site.ts";
+import { meta } from "../../simulator/configuration.ts";
+import { setProperty, standby, status } from "../clusters.ts";
+
+const UNTOUCHED = { downMs: 0, starts: 0, moves: 0 };
+
+function set({ cluster }: Site, values: Record<string, string>, id = "web"): void {
+  const input = `<primitive id="${id}">${meta(id, values)}</primitive>`;
+  cluster.cib("node1", { operation: "modify", scope: "resources", input });
+}
+
+const kinds = (site: Site): string[] => site.overview.findings.map(({ kind }) => kind);
+
+function explained({ cluster }: Site, id: string): string {
+  const { working } = schedule(cluster.machines[0]!.node!.cib, {
+    nowMs: cluster.queue.nowMs,
+    explain: true,
+  });
+  return explainResource(working, id, null).flatMap(explanationText).join("\n");
+}
+
+test.each([1, 2, 3, 4, 5, 6])("random faults, judged by a client: seed %d", (seed) => {
+  expect(simulateClients({ seed, faults: 5 })).toMatchObject({ faults: 5, violations: [] });
+});
+
+describe.each([false, true])("with a clone: %p", (isCloned) => {
+  test("without a check, a hung service stays as it is", () => {
+    const site = new Site({ isCloned, web: { "health-check": "" } });
+    site.view.hung.add(site.holder);
+    expect(site.watch(60_000)).toEqual({ ...UNTOUCHED, downMs: 60_000 });
+  });
+
+  test.each(["", "http://localhost/"])(
+    "a wrong URL in place of '%s' restarts nothing",
+    (before) => {
+      const site = new Site({ isCloned, web: { "health-check": before } });
+      set(site, { "health-check": "http://localhost/mistyped" });
+      expect(site.watch(900_000)).toEqual(UNTOUCHED);
+      expect(site.overview.findings).toMatchObject([
+        { kind: "health-check-fails", severity: "critical" },
+      ]);
+      expect(explained(site, "web")).toContain("HTTP status 404");
+      set(site, { "health-check": "" });
+      expect(site.watch(5_000)).toEqual(UNTOUCHED);
+      expect(kinds(site)).toEqual([]);
+      expect(status(site.cluster)).not.toContain("-service-web");
+    },
+  );
+
+  test("in maintenance nothing is cured, and afterwards it is", () => {
+    const site = new Site({ isCloned });
+    set(site, { "is-managed": "false" });
+    site.view.hung.add(site.holder);
+    expect(site.watch(60_000)).toEqual({ ...UNTOUCHED, downMs: 60_000 });
+    expect(status(site.cluster)).not.toContain("fail-count");
+    set(site, { "is-managed": "true" });
+    expect(site.watch(60_000).downMs).toBeLessThan(3_000);
+    setProperty(site.cluster, "maintenance-mode", "true");
+    site.view.unplugged.add(site.holder);
+    expect(site.watch(60_000)).toEqual({ ...UNTOUCHED, downMs: 60_000 });
+  });
+
+  test("a service that hangs again and again is recovered each time", () => {
+    const site = new Site({ isCloned });
+    for (let round = 0; round < 12; round++) {
+      site.view.hung.add(site.holder);
+      expect(site.watch(30_000).downMs).toBeLessThan(5_000);
+    }
+  });
+
+  test("an address stays on a node without its network if no other node may run it", () => {
+    const site = new Site({ isCloned, nodes: 2 });
+    standby(site.cluster, 2);
+    site.watch(10_000);
+    site.view.unplugged.add("node1");
+    site.watch(60_000);
+    expect([site.holder, kinds(site)[0]]).toEqual(["node1", "network-lost"]);
+    site.view.repair();
+    expect(site.watch(10_000)).toEqual(UNTOUCHED);
+  });
+
+  test("after failed starts on all nodes, the last one keeps trying with pauses", () => {
+    const site = new Site({ isCloned });
+    site.cluster.world.script("*/web/start", { rc: 1 });
+    for (const node of site.nodes) site.cluster.world.kill(node, "web");
+    site.watch(30_000);
+    const { starts } = site.watch(150_000);
+    expect(starts).toBeWithin(8, 12);
+    site.cluster.world.clearScripts();
+    expect(site.watch(1_200_000).downMs).toBeLessThan(17_000);
+    expect(kinds(site)).toEqual([]);
+  });
+});
+
+test("a service that crashes is restarted twice and then moved, and the last node keeps it", () => {
+  const site = new Site({ web: { "health-check": "" } });
+  const holders = Array.from({ length: 14 }, () => {
+    const { holder } = site;
+    site.cluster.world.kill(holder, "web");
+    expect(site.watch(20_000).downMs).toBeLessThan(11_000);
+    return holder;
+  });
+  expect([...Map.groupBy(holders, String).values()].map(({ length }) => length)).toEqual([3, 3, 8]);
+  expect(explained(site, "web")).toContain("where 'web' has the fail count 3");
+});
+
+test("a service that a restart does not cure moves within seconds", () => {
+  const site = new Site();
+  site.view.broken.add(site.holder);
+  const { starts, moves, downMs } = site.watch(60_000);
+  expect([starts, moves]).toEqual([2, 1]);
+  expect(downMs).toBeLessThan(10_000);
+});
+
+test("a back end that is away for less than the service's warm-up causes no restart", () => {
+  const site = new Site({ warmUpMs: 60_000 });
+  site.view.broken.add(site.holder);
+  site.watch(40_000);
+  site.view.repair();
+  expect(site.watch(60_000)).toEqual(UNTOUCHED);
+});
+
+test("a dead back end does not use up a migration-threshold", () => {
+  const site = new Site({
+    nodes: 2,
+    web: { "move-after-failures": "", "migration-threshold": "1" },
+  });
+  for (const node of site.nodes) site.view.broken.add(node);
+  site.watch(400_000);
+  site.view.repair();
+  expect(site.watch(10_000)).toEqual(UNTOUCHED);
+});
+
+test("a failover to a node where the service never becomes healthy is followed by a move", () => {
+  const site = new Site({ nodes: 5 });
+  site.cluster.machine(site.holder).powerOff();
+  site.cluster.runUntil(() => site.holder !== "", 60_000, 5);
+  site.view.broken.add(site.holder);
+  expect(site.watch(200_000).downMs).toBeWithin(100_000, 103_000);
+});
+
+test("a check that is not understood is reported, and does nothing", () => {
+  const site = new Site({ web: { "health-check": "/sbin/reboot" } });
+  expect(kinds(site)).toEqual(["check-unusable"]);
+  expect(site.watch(200_000)).toEqual(UNTOUCHED);
+});

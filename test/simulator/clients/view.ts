@@ -1,0 +1,53 @@
+import type { Miss } from "../../../internal/events/mod.ts";
+import type { World } from "../world.ts";
+
+export const GATEWAY = "gateway";
+
+/** What the services answer, and who is on the clients' network. The ring has a network of its own. */
+export class ClientView {
+  /** Nodes whose service hangs until it is restarted. */
+  readonly hung = new Set<string>();
+  /** Nodes whose service answers with an error, also after a restart. */
+  readonly broken = new Set<string>();
+  /** The nodes, or the gateway, that are off the network: with a carrier, and without one. */
+  readonly cut = new Set<string>();
+  readonly unplugged = new Set<string>();
+  hasGateway = true;
+  /** A service answers with an error for this long after its start. */
+  warmUpMs = 0;
+  readonly #world: World;
+  readonly #startedMs = new Map<string, number>();
+
+  constructor(world: World) {
+    this.#world = world;
+    world.listeners.push(({ node, resource, action, rc, atMs }) => {
+      if (action !== "start" || rc !== 0) return;
+      this.#startedMs.set(`${node}/${resource}`, atMs);
+      if (resource === "web") this.hung.delete(node);
+    });
+  }
+
+  /** Undefined for a good answer. A service has only the path `/`. */
+  answer(node: string, resource: string, nowMs: number, path = "/"): Miss | undefined {
+    if (!this.#world.where(resource).includes(node)) return { code: "refused", detail: "80" };
+    if (this.hung.has(node)) return { code: "silent", detail: "" };
+    if (path !== "/") return { code: "status", detail: "404" };
+    const isWarm = nowMs - this.#startedMs.get(`${node}/${resource}`)! >= this.warmUpMs;
+    return isWarm && !this.broken.has(node) ? undefined : { code: "status", detail: "503" };
+  }
+
+  isConnected(machine: string): boolean {
+    return !this.cut.has(machine) && !this.unplugged.has(machine);
+  }
+
+  /** Whether a client behind the gateway gets a good answer from `web` at `address`. */
+  isServed(nowMs: number): boolean {
+    const [node] = this.#world.where("address");
+    if (node === undefined || !this.isConnected(node) || !this.isConnected(GATEWAY)) return false;
+    return this.answer(node, "web", nowMs) === undefined;
+  }
+
+  repair(): void {
+    for (const faults of [this.hung, this.broken, this.cut, this.unplugged]) faults.clear();
+  }
+}

@@ -1,0 +1,114 @@
+/** The checks as the host makes them, against real servers and programs. */
+import { afterAll, describe, expect, test } from "bun:test";
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { generate } from "selfsigned";
+import { sharedBits } from "../../../internal/base/mod.ts";
+import { CHECK_FOLDER, parseCheckTarget } from "../../../internal/cib/mod.ts";
+import { printReport } from "../../../internal/health/mod.ts";
+import { HealthWatcher } from "../../../internal/host/health/mod.ts";
+
+/** The first result that is no mere doubt. */
+function resultOf(text: string, timeoutMs = 2_000): Promise<string> {
+  const target = parseCheckTarget(text);
+  if (!target.ok) throw new Error(target.error);
+  const { promise, resolve } = Promise.withResolvers<string>();
+  const watcher = new HealthWatcher(
+    (_, report) => report.state === "doubtful" || resolve(printReport(report)),
+  );
+  watcher.set(1, { kind: "service", resource: "shop", target: target.value, timeoutMs });
+  return promise.finally(() => watcher.close());
+}
+
+describe.concurrent("a server", () => {
+  test.each([
+    ["HTTP/1.1 200 OK\r\n\r\n", "passing"],
+    ["HTTP/1.0 302 Found\r\nLocation: /elsewhere\r\n\r\n", "passing"],
+    ["HTTP/1.1 103 Early Hints\r\n\r\nHTTP/1.1 503 Busy\r\n\r\n", "failing miss=status detail=503"],
+    ["", "failing miss=silent"],
+  ])("that answers %j", async (answer, expected) => {
+    using server = Bun.listen({
+      hostname: "127.0.0.1",
+      port: 0,
+      socket: { data: (socket) => void socket.write(answer) },
+    });
+    expect(await resultOf(`http://localhost:${server.port}/`)).toBe(expected);
+    expect(await resultOf(`tcp://localhost:${server.port}`)).toBe("passing");
+  });
+
+  test("that floods the connection is cut off", async () => {
+    using server = Bun.listen({
+      hostname: "127.0.0.1",
+      port: 0,
+      socket: { data: (socket) => void socket.write("x".repeat(1e6)) },
+    });
+    expect(await resultOf(`http://localhost:${server.port}/`)).toStartWith("failing miss=no-http");
+  });
+
+  test("that has ended", async () => {
+    const server = Bun.listen({ hostname: "127.0.0.7", port: 0, socket: { data() {} } });
+    const { port } = server;
+    server.stop();
+    expect(await resultOf(`tcp://127.0.0.7:${port}`)).toBe(`failing miss=refused detail=${port}`);
+  });
+
+  test("with TLS and a virtual host is asked on this machine", async () => {
+    const { private: key, cert } = await generate();
+    const asked = new Set<string>();
+    using server = Bun.serve({
+      hostname: "127.0.0.1",
+      port: 0,
+      tls: { key, cert },
+      fetch: ({ url }) => new Response(`${asked.add(url).size}`),
+    });
+    const url = `https://shop.localhost:${server.port}/health?deep=1`;
+    expect(await resultOf(url, 20_000)).toBe("passing");
+    expect([...asked]).toEqual([url]);
+  });
+});
+
+describe("a program", () => {
+  const root = mkdtempSync(join(tmpdir(), "muster-health-"));
+  mkdirSync(join(root, CHECK_FOLDER), { recursive: true, mode: 0o755 });
+  afterAll(() => rmSync(root, { recursive: true }));
+  const path = `${CHECK_FOLDER}/shop`;
+
+  test.each([
+    ['test "$1" = shop', 0o755, "passing"],
+    ["echo secret; exit 3", 0o755, "failing miss=exit detail=3"],
+    ["sleep 60", 0o755, "failing miss=silent"],
+    ["no-such-command", 0o755, `unknown miss=bad-program detail=${path}`],
+    ["true", 0o644, `unknown miss=bad-program detail=${path}`],
+    ["true", 0o757, `unknown miss=bad-program detail=${path}`],
+  ])("%s, with mode %d", async (line, mode, expected) => {
+    writeFileSync(join(root, path), `#!/bin/sh\n${line}\n`);
+    chmodSync(join(root, path), mode);
+    const before = process.env["MUSTER_ROOT"];
+    process.env["MUSTER_ROOT"] = root;
+    const result = await resultOf(path);
+    if (before === undefined) delete process.env["MUSTER_ROOT"];
+    else process.env["MUSTER_ROOT"] = before;
+    expect(result).toBe(expected);
+  });
+});
+
+test.each([
+  ["localhost:80", "is not understood"],
+  ["/bin/true", "is not understood"],
+  [`${CHECK_FOLDER}/../x`, "is not understood"],
+  ["tcp://localhost", "names no port"],
+  ["http://me:secret@localhost/", "cannot hold a user or password"],
+])("%s is refused", (text, why) => {
+  expect(parseCheckTarget(text)).toEqual({ ok: false, error: expect.stringContaining(why) });
+});
+
+test.each([
+  ["192.0.2.1", "192.0.2.129", 24],
+  ["2001:db8::1", "2001:DB8:0:1::1", 63],
+  ["::", "::", 128],
+  ["192.0.2.1", "2001:db8::1", 0],
+  ["node1", "node1", 0],
+])("%s and %s share %d bits", (one, other, bits) => {
+  expect(sharedBits(one, other)).toBe(bits);
+});
