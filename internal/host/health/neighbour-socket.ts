@@ -1,19 +1,27 @@
-/** Asks for neighbours by ARP or by IPv6's neighbour solicitation. Unlike a ping, no firewall can do without these. */
+/** The raw sockets behind `NeighbourPort`. */
 import { dlopen } from "bun:ffi";
 import { closeSync } from "node:fs";
 import { addressBytes } from "../../base/mod.ts";
 
-const [AF_INET6, AF_PACKET] = [10, 17];
+const [AF_INET, AF_INET6, AF_PACKET] = [2, 10, 17];
 const [SOCK_DGRAM, SOCK_RAW] = [2, 3];
 const NONBLOCK_CLOEXEC = 0o4000 | 0o2000000;
-const ETHERTYPE_ARP = 0x0806;
-const [ARP_REQUEST, ARP_REPLY] = [1, 2];
-const ICMPV6 = 58;
-const [SOLICITATION, ADVERTISEMENT] = [135, 136];
-/** Level and name of the options. */
+const [ICMP, ICMPV6, SOL_RAW] = [1, 58, 255];
+const ICMP_FILTER = 1;
+/** Level and name of these options. */
 const UNICAST_HOPS = [41, 16] as const;
-const ICMPV6_FILTER = [ICMPV6, 1] as const;
 const BIND_TO_DEVICE = [1, 25] as const;
+const LINK_ADDRESS_BYTES = 20;
+
+const ETHERTYPE_ARP = 0x0806;
+const [ARP_REPLY, ECHO_REPLY, ECHO_REPLY_V6, ADVERTISEMENT] = [2, 0, 129, 136];
+const ARP_REQUEST_HEAD = Buffer.from([0, 1, 8, 0, 6, 4, 0, 1]);
+const SOLICITATION_HEAD = Buffer.from([135, 0, 0, 0, 0, 0, 0, 0]);
+const OWN_MAC_OPTION = Buffer.from([1, 1]);
+/** Identifier and sequence number of all our pings. The head for IPv4 has their checksum; for IPv6 the kernel adds it. */
+const ECHO_ID = Buffer.from([0x6d, 0x75, 0, 1]);
+const ECHO_HEAD = Buffer.from([8, 0, 0x8a, 0x89]);
+const ECHO_HEAD_V6 = Buffer.from([128, 0, 0, 0]);
 const BROADCAST = Buffer.alloc(6, 0xff);
 const MOST_PACKETS = 1_000;
 
@@ -39,36 +47,39 @@ export interface Link {
 }
 
 export class NeighbourSocket {
-  readonly #fd: number;
   readonly #link: Link;
-  readonly #packet = Buffer.alloc(64);
+  readonly #icmp: number;
+  /** For IPv6, this is the socket for ICMP too. */
+  readonly #neighbours: number;
+  readonly #packet = Buffer.alloc(96);
   /** Who has answered the last question is asked directly, which spares the network a broadcast. */
   readonly #macs = new Map<string, Buffer>();
 
-  /** Null without the right to open raw sockets, as in a sandbox. */
+  /** Null without the right to open raw sockets. */
   static open(link: Link): NeighbourSocket | null {
     libc ??= openLibc();
-    const fd = link.isV6
-      ? libc.socket(AF_INET6, SOCK_RAW | NONBLOCK_CLOEXEC, ICMPV6)
-      : libc.socket(AF_PACKET, SOCK_DGRAM | NONBLOCK_CLOEXEC, 0);
-    return fd < 0 ? null : new NeighbourSocket(fd, link);
+    const [family, protocol] = link.isV6 ? [AF_INET6, ICMPV6] : [AF_INET, ICMP];
+    const icmp = libc.socket(family, SOCK_RAW | NONBLOCK_CLOEXEC, protocol);
+    if (icmp < 0) return null;
+    const neighbours = link.isV6 ? icmp : libc.socket(AF_PACKET, SOCK_DGRAM | NONBLOCK_CLOEXEC, 0);
+    if (neighbours >= 0) return new NeighbourSocket(link, icmp, neighbours);
+    closeSync(icmp);
+    return null;
   }
 
-  private constructor(fd: number, link: Link) {
-    this.#fd = fd;
+  private constructor(link: Link, icmp: number, neighbours: number) {
     this.#link = link;
-    if (!link.isV6) {
-      const address = this.#linkAddress(BROADCAST);
-      libc!.bind(fd, address, address.length);
-      return;
-    }
+    this.#icmp = icmp;
+    this.#neighbours = neighbours;
+    libc!.setsockopt(icmp, ...BIND_TO_DEVICE, Buffer.from(link.nic), link.nic.length);
     // A set bit blocks a type of message.
-    const filter = new Uint8Array(32).fill(0xff);
-    filter[ADVERTISEMENT / 8] = 0xfe;
-    libc!.setsockopt(fd, ...ICMPV6_FILTER, filter, filter.length);
+    const filter = new Uint8Array(link.isV6 ? 32 : 4).fill(0xff);
+    for (const type of link.isV6 ? [ECHO_REPLY_V6, ADVERTISEMENT] : [ECHO_REPLY])
+      filter[type >> 3]! ^= 1 << (type & 7);
+    libc!.setsockopt(icmp, link.isV6 ? ICMPV6 : SOL_RAW, ICMP_FILTER, filter, filter.length);
     // Neighbours ignore a solicitation that may have crossed a router.
-    libc!.setsockopt(fd, ...UNICAST_HOPS, new Int32Array([255]), 4);
-    libc!.setsockopt(fd, ...BIND_TO_DEVICE, Buffer.from(link.nic), link.nic.length);
+    if (link.isV6) libc!.setsockopt(icmp, ...UNICAST_HOPS, new Int32Array([255]), 4);
+    else libc!.bind(neighbours, this.#linkAddress(BROADCAST), LINK_ADDRESS_BYTES);
   }
 
   ask(neighbour: string): void {
@@ -76,61 +87,61 @@ export class NeighbourSocket {
     const mac = Buffer.from(this.#link.mac.replaceAll(":", ""), "hex");
     const target = addressBytes(neighbour);
     if (target.length !== (isV6 ? 16 : 4)) return;
-    const packet = Buffer.from(
-      isV6
-        ? [SOLICITATION, 0, 0, 0, 0, 0, 0, 0, ...target, 1, 1, ...mac]
-        : [
-            0,
-            1,
-            8,
-            0,
-            6,
-            4,
-            0,
-            ARP_REQUEST,
-            ...mac,
-            ...addressBytes(address),
-            0,
-            0,
-            0,
-            0,
-            0,
-            0,
-            ...target,
-          ],
-    );
-    const to = isV6
-      ? this.#inetAddress(target)
-      : this.#linkAddress(this.#macs.get(neighbour) ?? BROADCAST);
+    if (isV6)
+      return send(
+        this.#icmp,
+        [SOLICITATION_HEAD, target, OWN_MAC_OPTION, mac],
+        this.#inetAddress(target),
+      );
+    const to = this.#linkAddress(this.#macs.get(neighbour) ?? BROADCAST);
     this.#macs.delete(neighbour);
-    libc!.sendto(this.#fd, packet, packet.length, 0, to, to.length);
+    send(
+      this.#neighbours,
+      [ARP_REQUEST_HEAD, mac, addressBytes(address), Buffer.alloc(6), target],
+      to,
+    );
   }
 
-  /** Those of the neighbours that have answered since the last call. */
-  answered(neighbours: string[]): Set<string> {
-    const { isV6 } = this.#link;
-    const packet = this.#packet;
+  ping(gateway: string): void {
+    send(
+      this.#icmp,
+      [this.#link.isV6 ? ECHO_HEAD_V6 : ECHO_HEAD, ECHO_ID],
+      this.#inetAddress(addressBytes(gateway)),
+    );
+  }
+
+  answers(neighbours: string[]): { heard: Set<string>; hasEcho: boolean } {
     const heard = new Set<string>();
-    for (let count = 0; count < MOST_PACKETS; count++) {
-      const size = libc!.recv(this.#fd, packet, packet.length, 0);
-      if (size < 0) break;
-      if (size < 24 || (isV6 ? packet[0] !== ADVERTISEMENT : packet[7] !== ARP_REPLY)) continue;
-      const sender = isV6 ? packet.subarray(8, 24) : packet.subarray(14, 18);
+    const hear = (sender: Buffer, mac?: Buffer): void => {
       const neighbour = neighbours.find((each) => sender.equals(addressBytes(each)));
-      if (neighbour === undefined) continue;
-      heard.add(neighbour);
-      if (!isV6) this.#macs.set(neighbour, Buffer.from(packet.subarray(8, 14)));
+      if (neighbour !== undefined) heard.add(neighbour);
+      if (neighbour !== undefined && mac !== undefined) this.#macs.set(neighbour, Buffer.from(mac));
+    };
+    let hasEcho = false;
+    for (const packet of this.#received(this.#icmp)) {
+      if (packet[0] === ADVERTISEMENT) hear(packet.subarray(8, 24));
+      else hasEcho ||= packet.subarray(-ECHO_ID.length).equals(ECHO_ID);
     }
-    return heard;
+    for (const packet of this.#link.isV6 ? [] : this.#received(this.#neighbours))
+      if (packet[7] === ARP_REPLY) hear(packet.subarray(14, 18), packet.subarray(8, 14));
+    return { heard, hasEcho };
   }
 
   close(): void {
-    closeSync(this.#fd);
+    for (const fd of new Set([this.#icmp, this.#neighbours])) closeSync(fd);
+  }
+
+  *#received(fd: number): Generator<Buffer> {
+    for (let count = 0; count < MOST_PACKETS; count++) {
+      const size = libc!.recv(fd, this.#packet, this.#packet.length, 0);
+      if (size < 0) return;
+      yield this.#packet.subarray(0, size);
+    }
   }
 
   /** struct sockaddr_ll */
   #linkAddress(mac: Buffer): Buffer {
-    const address = Buffer.alloc(20);
+    const address = Buffer.alloc(LINK_ADDRESS_BYTES);
     address.writeUInt16LE(AF_PACKET, 0);
     address.writeUInt16BE(ETHERTYPE_ARP, 2);
     address.writeInt32LE(this.#link.index, 4);
@@ -138,12 +149,19 @@ export class NeighbourSocket {
     return address;
   }
 
-  /** struct sockaddr_in6 */
+  /** struct sockaddr_in or sockaddr_in6 */
   #inetAddress(target: Uint8Array): Buffer {
+    const { isV6, index } = this.#link;
     const address = Buffer.alloc(28);
-    address.writeUInt16LE(AF_INET6, 0);
-    address.set(target, 8);
-    address.writeUInt32LE(this.#link.index, 24);
+    address.writeUInt16LE(isV6 ? AF_INET6 : AF_INET, 0);
+    address.set(target, isV6 ? 8 : 4);
+    address.writeUInt32LE(index, 24);
     return address;
   }
+}
+
+/** A packet that cannot be sent gets no answer, which is all that matters here. */
+function send(fd: number, parts: Uint8Array[], to: Buffer): void {
+  const packet = Buffer.concat(parts);
+  libc!.sendto(fd, packet, packet.length, 0, to, to.length);
 }

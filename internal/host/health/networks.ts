@@ -70,6 +70,7 @@ export class Networks {
     let probe = this.#probes.get(key);
     if (probe === undefined) {
       const socket = hasNeighbours ? NeighbourSocket.open(link) : null;
+      if (hasNeighbours && socket === null) return { code: "cannot-ask", detail: "CAP_NET_RAW" };
       probe = {
         socket,
         neighbours: socket && new Neighbours(link.nic, socket),

@@ -55,7 +55,9 @@ export class SimulatedChecks {
     const neighbours = new Neighbours("eth0", {
       ask: (other) =>
         clients.isConnected(name) && clients.isConnected(other) && answers.push(other),
-      answered: () => new Set(answers.splice(0)),
+      // This gateway drops pings.
+      ping: () => undefined,
+      answers: () => ({ heard: new Set(answers.splice(0)), hasEcho: false }),
     });
     return (done) => {
       const watch = this.#watches.get(id)!;
