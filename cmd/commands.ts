@@ -73,6 +73,11 @@ export const commands: Record<string, Command> = {
     load: () => import("./config-file/export.ts"),
     subcommand: true,
   },
+  logs: {
+    summary: "shows what a service has printed on all nodes",
+    load: () => import("./logs/main.ts"),
+    subcommand: true,
+  },
   look: {
     summary: "reads the cluster's state for pcsd's web page and API",
     load: () => import("./query/main.ts"),

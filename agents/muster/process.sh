@@ -34,9 +34,9 @@ before its time runs out. A program that puts itself into the background cannot 
 <content type="string" default="/" />
 </parameter>
 <parameter name="logfile">
-<longdesc lang="en">File to which its output is appended.</longdesc>
+<longdesc lang="en">File to which its output is appended. Without one, the latest output is kept in /var/log/muster.</longdesc>
 <shortdesc lang="en">Log file</shortdesc>
-<content type="string" default="/dev/null" />
+<content type="string" default="" />
 </parameter>
 <parameter name="stop_signal">
 <longdesc lang="en">Name of the signal that asks the program to end.</longdesc>
@@ -130,16 +130,45 @@ listens() {
     grep -qs "^ *[0-9]*: $address:$port [0-9A-F]*:[0-9A-F]* 0A " /proc/net/tcp /proc/net/tcp6
 }
 
+# Notes the size and age of the output. 'muster logs' dates the lines by these marks.
+mark_output() {
+    marks=$(tail -n 999 "$kept.marks")
+    printf '%s\n' "$marks" "$(stat -L -c '%s %.3Y' "$1") $(date +%s.%3N)" >"$kept.marks"
+} 2>/dev/null
+
+# Cuts our own file from over 4 MiB to its last lines. In place, because the program has it open.
+trim_output() {
+    [ "$(stat -c %s "$kept.log")" -gt 4194304 ] || return 0
+    last=$(tail -c 262144 "$kept.log" | sed 1d)
+    true >"$kept.log"
+    printf '%s\n' "$last" >>"$kept.log"
+    rm -f "$kept.marks"
+} 2>/dev/null
+
+# Sets output. A disk that is full or read-only must not keep the program from starting.
+open_output() {
+    (umask 022; mkdir -p -m 700 "${kept%/*}")
+    output=$OCF_RESKEY_logfile
+    if [ -z "$output" ]; then
+        output=$kept.log
+        trim_output
+        # The folder keeps others out. A program that changes its user can still open /dev/stderr.
+        { [ "$(stat -f -c %a "${kept%/*}")" -gt 0 ] && (umask 044; true >>"$output"); } || output=/dev/null
+    fi
+    mark_output "$output"
+} 2>/dev/null
+
 process_start() {
     alive && listens && return $OCF_SUCCESS
     if ! alive; then
         make_folder "$HA_RSCTMP"
         cd "${OCF_RESKEY_directory:-/}" ||
             fail $OCF_ERR_INSTALLED "no such folder: $OCF_RESKEY_directory"
+        open_output
         # A shell has its background jobs ignore these signals. Older coreutils cannot undo that.
         heeding="env --default-signal=INT,QUIT"
         $heeding true 2>/dev/null || heeding=
-        $heeding setsid sh -c "exec $OCF_RESKEY_command" </dev/null >>"${OCF_RESKEY_logfile:-/dev/null}" 2>&1 &
+        $heeding setsid sh -c "exec $OCF_RESKEY_command" </dev/null >>"$output" 2>&1 &
         pid=$!
         if ! { echo "$pid $(started_at $pid)" >"$pidfile.new" && mv "$pidfile.new" "$pidfile"; }; then
             # No stop would find it, and the cluster would start a second one elsewhere.
@@ -155,7 +184,13 @@ process_start() {
         sleep 0.05
     done
     anything_left || rm -f "$pidfile"
-    fail $OCF_ERR_GENERIC "the program ended while it was starting: $OCF_RESKEY_command"
+    ending=
+    # Only its parent learns how it ended.
+    if [ "$pid" = "$!" ]; then
+        wait "$pid"
+        ending=", with exit code $?"
+    fi
+    fail $OCF_ERR_GENERIC "the program ended while it was starting$ending: $OCF_RESKEY_command"
 }
 
 # Sets now, in milliseconds since boot. The 1 keeps the hundredths from being read as octal.
@@ -197,6 +232,10 @@ process_stop() {
 }
 
 process_monitor() {
+    if [ -z "$OCF_RESKEY_logfile" ] && [ "$kept.log" -nt "$kept.marks" ]; then
+        trim_output
+        mark_output "$kept.log"
+    fi
     if ! alive; then
         # After a probe that says "not running", no stop comes before the next start.
         anything_left && fail $OCF_ERR_GENERIC "the process ended by itself, but its child processes are still running"
@@ -222,6 +261,7 @@ if [ "$ACTION" = meta-data ]; then
     exit $OCF_SUCCESS
 fi
 pidfile=$HA_RSCTMP/process-$(instance).pid
+kept=$MUSTER_ROOT/var/log/muster/$(instance)
 
 case $ACTION in
     start) process_validate && process_start ;;

@@ -23,6 +23,7 @@ const FIRST_WORDS: Record<string, string[] | NameKind> = {
   export: [],
   incident: ["timeline", "changes", "save", "replay"],
   links: [],
+  logs: "resource",
   node: ["restore", "can-stop", "recovered"],
   rolling: ["restart", "reboot", "status", "resume", "cancel"],
   sandbox: [

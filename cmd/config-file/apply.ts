@@ -1,4 +1,5 @@
 /** `muster apply` and `muster diff`. */
+
 import { dirname, resolve } from "node:path";
 import {
   decodeSettings,
@@ -11,6 +12,7 @@ import {
 } from "../../internal/base/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import {
+  errOut,
   fileErrorText,
   out,
   readStdinBytes,
@@ -18,6 +20,7 @@ import {
   UsageError,
   withClock,
 } from "../../internal/command-support/program/mod.ts";
+import { lastLinesOf } from "../../internal/command-support/service-output/mod.ts";
 import {
   type Applied,
   type ApplyOptions,
@@ -184,9 +187,11 @@ async function apply(env: PcsEnvironment, planned: Planned, request: Request): P
   const refusal = hasChanges ? whyNot(env, plan, request) : null;
   if (refusal !== null) return report(plan, { applied: false, failure: refusal }, request);
   const options = { ...request, liftBans: agreedBans(env, plan, request) };
-  return withClock(async (clock) =>
+  const code = await withClock(async (clock) =>
     report(plan, await applyPlan(env, planned, options, clock), request),
   );
+  if (code !== Exit.ok && request.waitS !== null && !request.json) errOut(await lastLinesOf(null));
+  return code;
 }
 
 function report(

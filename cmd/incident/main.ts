@@ -14,6 +14,7 @@ import {
   out,
   parseWords,
 } from "../../internal/command-support/program/mod.ts";
+import { lastLines } from "../../internal/command-support/service-output/mod.ts";
 import { say } from "../../internal/messages/mod.ts";
 import {
   changeHistory,
@@ -92,6 +93,16 @@ async function showTimeline({ brief, json, hours = "24" }: Options): Promise<voi
   const timeline = timelineOf(facts, sinceMs);
   if (json) return out(`${JSON.stringify(timeline)}\n`);
   print(outageLines(timeline, nowMs));
+  const failures = facts.operations
+    .filter(({ phase, atMs }) => phase === "failed" && atMs >= sinceMs)
+    .map(({ resource, node, task, atMs }) => ({
+      resource,
+      node,
+      action: task,
+      at: atMs,
+      durationMs: 0,
+    }));
+  out(await lastLines(failures));
   if (!brief) print(["", "Timeline", ...eventLines(timeline)]);
 }
 

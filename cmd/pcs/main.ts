@@ -2,7 +2,12 @@ import { remoteRefusal } from "../../internal/command-support/crm/mod.ts";
 import { makeEnvironment } from "../../internal/command-support/pcs/mod.ts";
 import { errOut, out } from "../../internal/command-support/program/mod.ts";
 import { readDefaults } from "../../internal/host/os/mod.ts";
-import { type Output, readCommandLine, runPcs } from "../../internal/pcs/mod.ts";
+import {
+  type Output,
+  type PcsEnvironment,
+  readCommandLine,
+  runPcs,
+} from "../../internal/pcs/mod.ts";
 
 /** `pcs`: one command on a CIB file, a corosync.conf or the running cluster. */
 export async function main(argv: string[]): Promise<number> {
@@ -25,5 +30,10 @@ export async function main(argv: string[]): Promise<number> {
     return 1;
   }
   const outputRelease = process.env["MUSTER_PCS_OUTPUT"] ?? readDefaults()["MUSTER_PCS_OUTPUT"];
-  return runPcs({ ...invocation, outputRelease }, makeEnvironment(invocation), output);
+  const env: PcsEnvironment = {
+    ...makeEnvironment(invocation),
+    lastLines: async (failures) =>
+      (await import("../../internal/command-support/service-output/mod.ts")).lastLines(failures),
+  };
+  return runPcs({ ...invocation, outputRelease }, env, output);
 }

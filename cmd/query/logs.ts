@@ -1,4 +1,5 @@
 /** A node's log and the incident file, both without secrets. */
+
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -14,6 +15,7 @@ import {
   saveIncident,
 } from "../../internal/command-support/incident/mod.ts";
 import { requireSandbox, type Sandbox } from "../../internal/command-support/sandbox/mod.ts";
+import { agentLines, askOutput } from "../../internal/command-support/service-output/mod.ts";
 import { rootPrefix } from "../../internal/host/os/mod.ts";
 import { type LogExcerpt, Problem, type Questions } from "../../internal/status/mod.ts";
 import { linesOf } from "../../internal/timeline/mod.ts";
@@ -56,9 +58,13 @@ export async function log({
   const lines = linesOf(part.node, part.log, clock, () => {})
     .filter(({ atMs }) => atMs >= fromMs && atMs <= toMs)
     .map(({ atMs, level, text }) => ({ atMs, level, text }));
-  const ofAgent = new RegExp(
-    String.raw`^${RegExp.escape(resource)}(?::\d+)?_[a-z_-]+(?:_\d+| \(\S+\)) error output \[ (.*) \]$`,
-  );
+  const request = { node: part.node, resource, fromMs, toMs, count: Limits.outputLines };
+  const printed =
+    resource === ""
+      ? { lines: [], problems: [] }
+      : await askOutput(request, node === "" ? part.node : await engineName());
+  // A node of an earlier release gives only its log.
+  const output = printed.lines.length > 0 ? printed.lines : agentLines(lines, resource);
   const most = Limits.pcsdTimelineEvents;
   // What the page asks about is in the middle of the period.
   const middle = lines.findLastIndex(({ atMs }) => atMs <= (fromMs + toMs) / 2);
@@ -66,7 +72,8 @@ export async function log({
   return {
     lines: lines.slice(start, start + most),
     leftOut: Math.max(0, lines.length - most),
-    output: lines.flatMap(({ text }) => ofAgent.exec(text)?.[1] ?? []).slice(-most),
+    output: output.map(({ text }) => text).slice(-most),
+    outputProblems: printed.problems,
   };
 }
 

@@ -35,6 +35,8 @@ const ANSWERS: {
   agent: async (name) => (await import("./settings.ts")).agent(name),
   properties: async () => (await import("./settings.ts")).properties(),
   log: async (wanted) => (await import("./logs.ts")).log(wanted),
+  serviceOutput: async (request) =>
+    (await import("../../internal/command-support/service-output/mod.ts")).ownOutput(request),
   nodeReport: async ({ node, budgetMs }) =>
     (await import("../../internal/command-support/check/mod.ts")).nodeReport(node, budgetMs),
   agentStates: async ({ agents }) =>

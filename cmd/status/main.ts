@@ -6,6 +6,7 @@ import {
   parseWords,
   UsageError,
 } from "../../internal/command-support/program/mod.ts";
+import { lastLines } from "../../internal/command-support/service-output/mod.ts";
 import {
   readCheckedOverview,
   screenLines,
@@ -17,7 +18,7 @@ import { VERDICT_CODES, verdictOf } from "../../internal/status/mod.ts";
 const USAGE = `Usage: muster status [--json]
 
 Shows whether all is well, what to do if not, what happened in the last 24 hours, and what runs
-where. It changes nothing.
+where. Root also sees the last lines of services that have failed. It changes nothing.
 
   --json     the same as data, in the form of the API's /api/v1/cluster
 
@@ -38,5 +39,6 @@ export async function main(argv: string[]): Promise<number> {
   }
   const overview = await withRecent(await readCheckedOverview());
   out(`${json ? JSON.stringify(overview) : screenLines(overview, Infinity).join("\n")}\n`);
+  if (!json) out(await lastLines(overview.failures));
   return VERDICT_CODES[verdictOf(overview)];
 }

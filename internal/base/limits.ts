@@ -50,6 +50,10 @@ export const Limits = {
   instances: 10_000,
   /** Standard output or error that is kept of one operation. The rest is read and dropped. */
   agentOutputBytes: 10 * 1024 * 1024,
+  /** Lines of a service's output in one answer of a node. */
+  outputLines: 1_000,
+  /** Length of such a line. The rest is left out. */
+  outputLineCharacters: 1_000,
   /** Numbered copies of the CIB that a node keeps on disk. */
   cibBackups: 100,
   /** Entries of the fencing history that are kept and shown. */

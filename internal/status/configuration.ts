@@ -80,6 +80,7 @@ export interface LogExcerpt {
   lines: { atMs: number; level: string; text: string }[];
   /** How many more lines the period has. */
   leftOut: number;
-  /** What the agent of the resource that was asked for wrote to standard error. */
+  /** What the resource that was asked for and its agent have printed, and why some of that is missing. */
   output: string[];
+  outputProblems: string[];
 }

@@ -211,6 +211,33 @@ export const LogRequest = z.object({
 });
 export type LogRequest = z.infer<typeof LogRequest>;
 
+/** For the last `count` lines that a resource, group or clone printed on the node that is asked. */
+export const OutputRequest = z.object({
+  node: Id,
+  resource: Id,
+  count: z.number().int().min(1).max(Limits.outputLines),
+  fromMs: z.number().min(0).max(1e14),
+  toMs: z.number().min(0).max(1e14).optional(),
+  /** The period ends with the resource's failure that is nearest to `toMs`. */
+  untilFailure: z.boolean().optional(),
+});
+export type OutputRequest = z.infer<typeof OutputRequest>;
+
+/** `id` tells equal lines apart. */
+const PrintedLine = z.object({
+  id: z.string(),
+  atMs: z.number().min(0).max(1e14),
+  text: z.string(),
+});
+export type PrintedLine = z.infer<typeof PrintedLine>;
+
+export const ServiceOutput = z.object({
+  lines: z.array(PrintedLine.extend({ resource: z.string() })).max(Limits.outputLines),
+  /** Why lines are missing. */
+  problems: texts,
+});
+export type ServiceOutput = z.infer<typeof ServiceOutput>;
+
 /** For `muster check`. `node` is the cluster's name for the node that is asked. */
 export const ReportRequest = z.object({ node: Id, budgetMs: z.number().min(0).max(600_000) });
 
@@ -251,6 +278,7 @@ export interface Questions {
   agent: [input: string, answer: AgentDescription];
   properties: [input: null, answer: ParameterDescription[]];
   log: [input: LogRequest, answer: LogExcerpt];
+  serviceOutput: [input: OutputRequest, answer: ServiceOutput];
   nodeReport: [input: z.infer<typeof ReportRequest>, answer: object];
   agentStates: [input: z.infer<typeof AgentsRequest>, answer: object];
   /** The same as `recheck`, but only if the last result is outdated. */

@@ -224,7 +224,7 @@ async function readFailure(user: Administrator, cluster: Cluster): Promise<void>
   );
   cluster.exec("node1", "crm_resource", "--wait");
   await user.page.goto("/ui/resources/lost");
-  await user.go("The agent's whole output, and the log");
+  await user.go("The service's whole output, and the log");
   for (const node of ["node1", "node2"]) {
     await user.go(node);
     await user.sees(`Log of ${node}`);

@@ -24,6 +24,7 @@ export const validInputs: Record<string, object> = {
     question: { names: [], watchdog: "/dev/watchdog", disks: [], agents: [] },
   },
   "/remote/init_ports": { question: { own: [], peers: [], arbitrator: null } },
+  "/remote/service_output": { question: { node: "node1", resource: "web", count: 10, fromMs: 0 } },
   "/remote/check_node": { question: { node: "node1", budgetMs: 1000 } },
   "/remote/set_sbd_config": { config: "SBD_STARTMODE=always\n" },
   "/remote/manage_services": {

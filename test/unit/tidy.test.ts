@@ -50,6 +50,7 @@ const tools = [
   "incident",
   "cluster",
   "check",
+  "service-output",
   "init",
   "status",
 ].map((name) => `command-support/${name}`);

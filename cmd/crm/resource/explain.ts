@@ -1,6 +1,7 @@
 import { ExitCode } from "../../../internal/base/mod.ts";
 import { hasPartialView } from "../../../internal/command-support/crm/mod.ts";
 import { runTool } from "../../../internal/command-support/pcs/mod.ts";
+import { lastLinesOf } from "../../../internal/command-support/service-output/mod.ts";
 import {
   type Explanation,
   explainResource,
@@ -26,6 +27,7 @@ export async function explain(call: ResourceCall): Promise<number> {
   if (output.isText) {
     const texts = all.map((one) => explanationText(one).join("\n"));
     output.write(`${texts.join("\n\n")}\n`);
+    if (isLive) output.write(await lastLinesOf(resourceId(call.tool)));
   }
   output.add(new Element("explanations", {}, all.map(explanationXml)));
   return ExitCode.OK;

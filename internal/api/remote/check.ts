@@ -1,8 +1,8 @@
-/** What `muster check`, `muster init` and a dry run ask of another node. */
+/** What `muster check`, `muster logs`, `muster init` and a dry run ask of another node. */
 
 import { z } from "zod";
 import { MachineQuestion, PortQuestion } from "../../init/mod.ts";
-import { AgentsRequest, ReportRequest } from "../../status/mod.ts";
+import { AgentsRequest, OutputRequest, ReportRequest } from "../../status/mod.ts";
 import { json } from "../input.ts";
 import type { Right } from "../permissions.ts";
 import { Refusal, Route } from "../route.ts";
@@ -22,6 +22,7 @@ function question(name: string, right: Right, schema: z.ZodType): Route {
 
 export const checkCommands: Record<string, Route> = {
   check_agents: question("agentStates", "read", AgentsRequest),
+  service_output: question("serviceOutput", "write", OutputRequest),
   check_node: question("nodeReport", "full", ReportRequest),
   init_machine: question("initMachine", "full", MachineQuestion),
   init_ports: question("initPorts", "full", PortQuestion),

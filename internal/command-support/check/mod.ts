@@ -3,4 +3,4 @@ export { agentStates } from "./agents.ts";
 export { ownConf, readFacts, settingsOf } from "./files.ts";
 export { findingsOfFiles, inspect, newFindings, recheck } from "./inspect.ts";
 export { nodeReport } from "./node-report.ts";
-export { fileSource, installed, liveSource, type Source } from "./source.ts";
+export { anyCib, fileSource, installed, liveSource, type Source } from "./source.ts";

@@ -1,4 +1,4 @@
-/** Puts a question of `muster check` to another node: through its pcsd, or in a sandbox directly. */
+/** Puts a question to another node: through its pcsd, or in a sandbox directly. */
 import { err, ok, type Result } from "../../base/mod.ts";
 import { AgentStates, type Survey } from "../../check/mod.ts";
 import { rootPrefix } from "../../host/os/mod.ts";
@@ -8,7 +8,11 @@ import { nodeAccess } from "./nodes.ts";
 
 export type Silence = Omit<Survey["silent"][number], "node">;
 
-const ROUTES = { nodeReport: "remote/check_node", agentStates: "remote/check_agents" } as const;
+const ROUTES = {
+  nodeReport: "remote/check_node",
+  agentStates: "remote/check_agents",
+  serviceOutput: "remote/service_output",
+} as const;
 /** A dry run waits this long for a node's word on its agents. */
 const AGENTS_MS = 5_000;
 

@@ -84,6 +84,19 @@ export class SystemdManager {
     return load === "not-found" && (active === "inactive" || active === "failed") ? load : active;
   }
 
+  /** How a service has failed, such as `exit-code, status 1`; null if it has not. */
+  async ending(unit: string, over: Over): Promise<string | null> {
+    const path = await this.#load(unit, over);
+    const result = await this.#property(path, "Service", "Result", over);
+    if (result === "success" || result === "") return null;
+    if (!["exit-code", "signal", "core-dump"].includes(result)) return result;
+    const variant = await this.#variant(path, "Service", "ExecMainStatus", over);
+    variant.signature();
+    // It is 0 if another command than the main one has failed.
+    const status = variant.uint32();
+    return status === 0 ? result : `${result}, status ${status}`;
+  }
+
   async hasJob(unit: string, over: Over): Promise<boolean> {
     return namesJob(await this.#variant(await this.#load(unit, over), "Unit", "Job", over));
   }

@@ -86,11 +86,27 @@ function run(systemd: Systemd, job: Job, done: (outcome: RunOutcome) => void): C
     const error = `${operation} action for systemd unit ${unit} did not complete in time`;
     finish({ outcome: "timeout", code: 0, error });
   });
-  OPERATIONS[operation]({ ...systemd, unit, over: () => over, dueMs: begun + timeoutMs })
-    .then((code) => finish({ outcome: "exited", code }))
+  const task = { ...systemd, unit, over: () => over, dueMs: begun + timeoutMs };
+  OPERATIONS[operation](task)
+    .then(async (code) =>
+      finish({ outcome: "exited", code, ...(code !== Ocf.ok && (await exitReason(task))) }),
+    )
     .catch((error: unknown) => finish(failure(error)));
   // A job of systemd goes on by itself; only its end is of no more interest.
   return () => finish({ outcome: "signalled", code: 9 });
+}
+
+/** A recovery waits this long at most for the reason. */
+const REASON_MS = 250;
+
+/** It goes into the CIB, so it has only systemd's words and none of the service's. */
+async function exitReason({ manager, unit, over, dueMs }: Task): Promise<{ error?: string }> {
+  const limitMs = Math.min(REASON_MS, (dueMs - clock.monotonicMs()) / 2);
+  const ending = await within(
+    limitMs,
+    manager.ending(unit, over).catch(() => null),
+  );
+  return ending ? { error: `${unit} ended with the result ${ending}` } : {};
 }
 
 function notFound(unit: string): DbusError {

@@ -1,6 +1,7 @@
 import type { Result } from "../../base/mod.ts";
 import type { AgentStates, MachineFacts } from "../../check/mod.ts";
 import type { LocalAnswer, LocalCommand, LocalRequest } from "../../node/mod.ts";
+import type { Operation } from "../../status/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import type { NodeAccess } from "../nodes/access.ts";
 
@@ -151,6 +152,8 @@ export interface PcsEnvironment {
   machineFacts?(): Promise<MachineFacts>;
   /** Whether a node has these agents and units; null if it cannot be asked. */
   agentsOn?(node: string, agents: string[]): Promise<AgentStates | null>;
+  /** What the services printed before these failures, as paragraphs. Empty if the caller may not see it. */
+  lastLines?(failures: readonly Operation[]): Promise<string>;
   /** Starts, stops, kills, enables or disables a service of this machine. */
   serviceControl(verb: ServiceVerb, name: string): Promise<ToolResult>;
   /** Removes a file or folder of the cluster software, by its usual absolute path. */

@@ -180,7 +180,7 @@ async function runVerb(
 
 /** Only these commands, and those that wait anyway, spend time on a forecast. */
 const TAKING_DOWN =
-  /^(node standby|(resource|stonith) (ban|move-with-constraint|disable|delete|remove)|cluster (stop|node (delete|remove)\S*)|config checkpoint restore)( |$)/;
+  /^(node standby|(resource|stonith) (ban|move-with-constraint|disable|delete|remove|restart)|cluster (stop|node (delete|remove)\S*)|config checkpoint restore)( |$)/;
 
 function mayCostServices(
   { cibIsInEffect, dryRun, options }: PcsContext,

@@ -33,9 +33,10 @@ export async function withSideEffects(
   } finally {
     const after = await env.cib.read();
     if (after.ok && (isDone || after.value.get("epoch") !== before.value.get("epoch"))) {
-      await attempt(context, () => {
+      await attempt(context, async () => {
         const copy = new ClusterCopy(after.value, localNow(env));
-        if (options.has("--wait")) warnOfFailures(context, before.value, copy);
+        if (options.has("--wait") || action === "restart")
+          await warnOfFailures(context, before.value, copy);
         // Who bans or moves a resource wants it to run elsewhere.
         const meansToStop = noun !== "node" && !/^(ban|move)/.test(action ?? "");
         warnOfLosses(context, before.value, copy, meansToStop ? names : []);
@@ -71,13 +72,17 @@ async function withoutNodes(
   return copy;
 }
 
-function warnOfFailures(context: PcsContext, before: Element, after: ClusterCopy): void {
+async function warnOfFailures(
+  context: PcsContext,
+  before: Element,
+  after: ClusterCopy,
+): Promise<void> {
   const { original } = new ClusterCopy(before, after.options);
-  for (const failure of failuresSince(failuresOf(original), failuresOf(after.original)).slice(
-    0,
-    MOST_NAMED,
-  ))
+  const failures = failuresSince(failuresOf(original), failuresOf(after.original));
+  for (const failure of failures.slice(0, MOST_NAMED))
     context.report.warning(`While pcs waited, ${failureText(failure)}`);
+  const lines = failures.length > 0 && (await context.env.lastLines?.(failures));
+  if (lines) context.report.info(lines);
 }
 
 function warnOfLosses(

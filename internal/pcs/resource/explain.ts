@@ -7,7 +7,8 @@ import {
   fromPartialView,
 } from "../../explain/mod.ts";
 import { primitivesNamed } from "../../forecast/mod.ts";
-import { schedule } from "../../scheduler/mod.ts";
+import { schedule, type WorkingSet } from "../../scheduler/mod.ts";
+import { failuresOf } from "../../status/mod.ts";
 import { findElement, RESOURCE_TAGS } from "../cib/find.ts";
 import { resourcesOf } from "../cib/sections.ts";
 import { isOnCluster } from "../dry-run/trial.ts";
@@ -61,7 +62,22 @@ export async function explainVerb(
   else {
     const gap = (i: number) => (i > 0 ? [""] : []);
     context.print(...explanations.flatMap((one, i) => [...gap(i), ...explanationText(one)]));
+    if (isOnCluster(context.env)) await printLastLines(context, working, id, only);
   }
+}
+
+async function printLastLines(
+  context: PcsContext,
+  working: WorkingSet,
+  id: string,
+  only: string | null,
+): Promise<void> {
+  const ids = primitivesNamed(working, id).map(({ xml }) => xml.id);
+  const failures = failuresOf(working).filter(
+    ({ resource, node }) => ids.includes(resource) && node === (only ?? node),
+  );
+  const lines = failures.length > 0 && (await context.env.lastLines?.(failures));
+  if (lines) context.print(lines.trimEnd());
 }
 
 /** The codes are for the page, which translates them. */

@@ -54,14 +54,19 @@ export const LogView: FC<{
 };
 
 const Excerpt: FC<{ log: LogExcerpt; resource: string }> = ({
-  log: { lines, leftOut, output },
+  log: { lines, leftOut, output, outputProblems },
   resource,
 }) => (
   <>
     {resource !== "" && (
-      <Card title={t("What the agent of {0} printed", resource)}>
+      <Card title={t("What {0} and its agent printed", resource)}>
+        {outputProblems.map((problem) => (
+          <p>
+            {t("Some lines cannot be read:")} <Said text={problem} />
+          </p>
+        ))}
         {output.length === 0 ? (
-          <p class="faint">{t("It wrote nothing to standard error in this period.")}</p>
+          <p class="faint">{t("No lines were found for this period.")}</p>
         ) : (
           <pre lang="en">{output.map((line) => printable(line)).join("\n")}</pre>
         )}

@@ -27,7 +27,7 @@ export const Failures: FC<{ failures: Operation[] }> = ({ failures }) =>
                   </pre>
                 )}
                 <LogLink
-                  label="The agent's whole output, and the log"
+                  label="The service's whole output, and the log"
                   atMs={at}
                   durationMs={durationMs}
                   node={node}

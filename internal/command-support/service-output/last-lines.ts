@@ -1,0 +1,77 @@
+/** The paragraphs with which a report ends: what the services printed before they failed. */
+import { printable, shell } from "../../base/mod.ts";
+import { primitivesNamed } from "../../forecast/mod.ts";
+import { unpackStatus, type WorkingSet } from "../../scheduler/mod.ts";
+import { failuresOf, type Operation } from "../../status/mod.ts";
+import { now, readCib } from "../cluster/mod.ts";
+import { engineName } from "../incident/mod.ts";
+import { askOutput, isAdministrator, lineText } from "./ask.ts";
+
+const MOST_FAILURES = 3;
+const MOST_LINES = 12;
+/** Older lines would be mistaken for the cause. */
+const BEFORE_MS = 600_000;
+
+type Failure = Pick<Operation, "resource" | "node" | "action" | "at" | "durationMs">;
+
+/** Of the latest of these failures. Empty for all but root and hacluster. */
+export async function lastLines(failures: readonly Failure[]): Promise<string> {
+  if (failures.length === 0 || !isAdministrator()) return "";
+  const [self, working] = await Promise.all([engineName(), readState()]);
+  const newestFirst = failures.toSorted((a, b) => b.at - a.at);
+  const firstOfEach = (key: (failure: Failure) => string): Failure[] =>
+    [...Map.groupBy(newestFirst, key).values()].map((same) => same[0]!);
+  // Each resource gets a place before any gets a second.
+  const all = [
+    ...new Set([
+      ...firstOfEach(({ resource }) => resource),
+      ...firstOfEach(({ resource, node }) => `${resource} ${node}`),
+    ]),
+  ];
+  const paragraphs = await Promise.all(
+    all
+      .slice(0, MOST_FAILURES)
+      .map((failure) =>
+        paragraph(failure, self, working?.nodesByName.get(failure.node)?.online !== false),
+      ),
+  );
+  const next = all[MOST_FAILURES];
+  if (next !== undefined)
+    paragraphs.push(["", `There are more failures; see '${shell`muster logs ${next.resource}`}'.`]);
+  return paragraphs
+    .flat()
+    .map((line) => `${printable(line)}\n`)
+    .join("");
+}
+
+/** The same for the failures that the CIB has now: of one resource, group or clone, or of all. */
+export async function lastLinesOf(id: string | null): Promise<string> {
+  const working = await readState();
+  if (working === null) return "";
+  const ids = id === null ? null : primitivesNamed(working, id).map(({ xml }) => xml.id);
+  return lastLines(failuresOf(working).filter(({ resource }) => ids?.includes(resource) ?? true));
+}
+
+async function readState(): Promise<WorkingSet | null> {
+  const cib = await readCib();
+  return cib.ok ? unpackStatus(cib.value, now()) : null;
+}
+
+async function paragraph(
+  { resource, node, action, at, durationMs }: Failure,
+  self: string | null,
+  isOnline: boolean,
+): Promise<string[]> {
+  const period = { fromMs: Math.max(0, at - BEFORE_MS), toMs: at + durationMs, untilFailure: true };
+  // A report during an outage must not wait for the lost node.
+  const { lines, problems } = isOnline
+    ? await askOutput({ resource, node, count: MOST_LINES, ...period }, self)
+    : { lines: [], problems: ["the node is offline"] };
+  if (lines.length + problems.length === 0) return [];
+  return [
+    "",
+    `Last lines of ${resource} on ${node}, where its ${action} failed ('${shell`muster logs ${resource}`}' shows more):`,
+    ...lines.map(({ atMs, text }) => `  ${lineText(atMs, text)}`),
+    ...problems.map((problem) => `  Cannot be read: ${problem}`),
+  ];
+}
