@@ -18,6 +18,7 @@ export {
 } from "./report.ts";
 export { runChecks } from "./run.ts";
 export { sbdFenceDevices, sbdSetupOf } from "./sbd.ts";
+export { configPathsIn } from "./service-files.ts";
 export { startedCluster } from "./started.ts";
 export { STORAGE_CHECKS } from "./storage-settings.ts";
 export { CHECKS, checkCluster, checkFailures } from "./table.ts";

@@ -10,6 +10,7 @@ import {
   type WorkingSet,
 } from "../scheduler/mod.ts";
 import { type Need, needsOf } from "./needs.ts";
+import { type ServiceFiles, serviceFilesOf } from "./service-files.ts";
 import { allPrimariesOf, isAddress, isStorage, type Service, servicesOf } from "./services.ts";
 import { CLUSTER_UNITS, configTestOf, unitsOf } from "./units.ts";
 
@@ -35,6 +36,7 @@ export interface NodePlan {
   devices: { device: FenceDevice; targets: string[] }[];
   alerts: string[];
   needs: Need[];
+  serviceFiles: ServiceFiles[];
   services: Service[];
 }
 
@@ -63,6 +65,7 @@ export function planFor(working: WorkingSet, name: string): NodePlan {
     }),
     devices: node === undefined || node.isRemote ? [] : deviceQuestions(working, node),
     needs: needsOf(all),
+    serviceFiles: serviceFilesOf(own, all),
     services: own,
     alerts: node?.isRemote ? [] : alerts.flatMap((alert) => alert.get("path") ?? []),
   };

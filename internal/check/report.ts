@@ -66,6 +66,8 @@ export const NodeReport = z.object({
   brokenConfigs: z.array(z.object({ resource: z.string(), file: z.string(), reason: z.string() })),
   /** What resources need, such as `path /etc/app.conf`: null if it is missing, and `uid:gid` for a user. */
   needs: z.record(z.string(), z.string().nullable()).optional(),
+  /** Digests of the configuration files that exist, by resource and path. Null for one that cannot be read. */
+  serviceFiles: z.record(z.string(), z.record(z.string(), z.string().nullable())).optional(),
   /** The files by which the node itself would set up a resource at boot. */
   rivals: z.array(z.object({ resource: z.string(), file: z.string() })).optional(),
   devices: z.array(DeviceAnswer),

@@ -423,6 +423,10 @@ export const ENGLISH_FINDINGS = {
   "service-config-broken.effect": "Its next start would fail there.",
   "service-config-broken.text": "{id} refuses its configuration in {file} on {nodes}",
   "service-config-broken.next": "Correct the file on these nodes. The cluster does not copy it.",
+  "service-file-differs.effect": "After a failover, the service runs with other settings.",
+  "service-file-differs.next":
+    "Copy the right version to the other nodes, or acknowledge this finding if the difference is intended.",
+  "service-file-differs.text": "The file {file} of {id} is not the same on {nodes} as on {others}",
   "set-up-at-boot.effect": "After a reboot it is active on two nodes, which can damage its data.",
   "set-up-at-boot.next":
     "Take it out of that file. After a change of lvm.conf, also rebuild the initramfs.",

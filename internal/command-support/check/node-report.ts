@@ -31,6 +31,7 @@ import { runningDaemons } from "./daemons.ts";
 import { askDevices } from "./devices.ts";
 import { ownConf, settingsOf } from "./files.ts";
 import { lookUpNeeds } from "./needs.ts";
+import { digestServiceFiles } from "./service-files.ts";
 import { testConfigs, volumeSpaces } from "./services.ts";
 import { anyCib, installed } from "./source.ts";
 
@@ -56,6 +57,7 @@ export async function nodeReport(
     ? splitDevices(machine.sbdSettings["SBD_DEVICE"])
     : [];
   const needs = lookUpNeeds(plan.needs, budgetMs);
+  const serviceFiles = digestServiceFiles(plan.serviceFiles, budgetMs);
   const [agents, units, validated, brokenConfigs, volumes, devices, addresses, sbd, daemons] =
     await Promise.all([
       agentStates(plan.agents),
@@ -89,6 +91,7 @@ export async function nodeReport(
     ...validated,
     brokenConfigs,
     needs: await needs,
+    serviceFiles: await serviceFiles,
     rivals: bootRivals(plan.services, filesBelow(BOOT_PATHS)),
     volumes,
     devices,

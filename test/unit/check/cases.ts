@@ -263,6 +263,20 @@ export const CASES: [kind: string, given: Case, fix?: string][] = [
     },
   ],
   ["user-id-differs", has("user mysql", "27:27", "998:27")],
+  [
+    "service-file-differs",
+    {
+      reports: { serviceFiles: { web: { "/etc/a": "1" } } },
+      report: { serviceFiles: { web: { "/etc/a": "2" } } },
+    },
+  ],
+  [
+    "service-file-differs",
+    {
+      reports: { serviceFiles: { web: { "/etc/a": "1" } } },
+      report: { serviceFiles: { web: { "/etc/a": "1", "/etc/b": "2" } } },
+    },
+  ],
   ["set-up-at-boot", { report: { rivals: [{ resource: "web", file: "/etc/fstab" }] } }],
   [
     "split-runs-twice",
