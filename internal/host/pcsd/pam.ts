@@ -1,9 +1,13 @@
 import { dlopen, FFIType, JSCallback, type Pointer, ptr, toArrayBuffer } from "bun:ffi";
 import { installed } from "../os/libraries.ts";
+import { withoutWriting } from "./read-only.ts";
 
 const PAM_SUCCESS = 0;
 const PAM_BUF_ERR = 5;
+const PAM_PERM_DENIED = 6;
+const PAM_AUTH_ERR = 7;
 const PAM_NEW_AUTHTOK_REQD = 12;
+const PAM_ACCT_EXPIRED = 13;
 const PAM_CONV_ERR = 19;
 const PAM_PROMPT_ECHO_OFF = 1;
 const PAM_PROMPT_ECHO_ON = 2;
@@ -56,11 +60,27 @@ export function checkPassword(service: string, user: string, password: string | 
   let code = pam.symbols.pam_start(ptr(serviceText), ptr(userText), ptr(handlers), ptr(handle));
   if (code !== PAM_SUCCESS) return false;
   const session = Number(handle[0]) as Pointer;
-  if (password !== null)
-    code = pam.symbols.pam_authenticate(session, PAM_SILENT | PAM_DISALLOW_NULL_AUTHTOK);
-  if (code === PAM_SUCCESS) code = pam.symbols.pam_acct_mgmt(session, PAM_SILENT);
+  const account = (): number => pam.symbols.pam_acct_mgmt(session, PAM_SILENT);
+  if (password === null) code = withoutLogin(account);
+  else
+    code =
+      pam.symbols.pam_authenticate(session, PAM_SILENT | PAM_DISALLOW_NULL_AUTHTOK) || account();
   pam.symbols.pam_end(session, code);
   secret.fill(0);
   conversation.close();
   return code === PAM_SUCCESS || (password === null && code === PAM_NEW_AUTHTOK_REQD);
+}
+
+/** pam_faillock takes the account phase for a login, and erases the failures if it can write its file. */
+function withoutLogin(account: () => number): number {
+  const code = withoutWriting(account);
+  const verdicts = [
+    PAM_SUCCESS,
+    PAM_PERM_DENIED,
+    PAM_AUTH_ERR,
+    PAM_NEW_AUTHTOK_REQD,
+    PAM_ACCT_EXPIRED,
+  ];
+  // A module that cannot work without writing must not shut everybody out.
+  return verdicts.includes(code) ? code : account();
 }

@@ -70,6 +70,12 @@ const login: Step = [
     root.must("! grep @include /etc/pam.d/pcsd");
     root.must("printf right | muster pam-check pcsd hacluster");
     root.must("! printf wrong | muster pam-check pcsd hacluster");
+    root.write(
+      "/etc/pam.d/locking",
+      "auth required pam_faillock.so authfail\naccount required pam_faillock.so\naccount required pam_unix.so\n",
+    );
+    root.must(`mkdir -p /run/faillock; printf wrong | muster pam-check locking hacluster || true
+      muster pam-check locking hacluster account </dev/null && faillock --user hacluster | grep ' V$'`);
   },
 ];
 const upgrade = step("upgrade", "-U --replacepkgs --replacefiles /tmp/new.rpm");
