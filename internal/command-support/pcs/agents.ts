@@ -14,6 +14,7 @@ import {
   outputText,
   serviceMetadata,
   validationInput,
+  withInputPipe,
 } from "../../host/agents/mod.ts";
 import type { AgentCatalog, AgentRun } from "../../pcs/mod.ts";
 import { cachedMetadata } from "./metadata-cache.ts";
@@ -130,15 +131,15 @@ async function startNow(
   variables: Record<string, string> = {},
   stdin = "",
 ): Promise<AgentRun & { stdout: string }> {
-  let child: Bun.Subprocess<Blob, "pipe", "pipe">;
+  let child: Bun.Subprocess<number, "pipe", "pipe">;
   try {
-    child = Bun.spawn(argv, {
+    child = withInputPipe(stdin, (input) => Bun.spawn(argv, {
       env: { ...baseEnvironment(), ...variables },
-      stdin: new Blob([stdin]),
+      stdin: input,
       stdout: "pipe",
       stderr: "pipe",
       timeout: AGENT_TIMEOUT_MS,
-    });
+    }));
   } catch (error) {
     // Not executable, or its interpreter is missing: the agent's fault, said as such.
     return { code: CANNOT_RUN, output: (error as Error).message, stdout: "" };

@@ -20,6 +20,7 @@ export { canValidate, validationInput } from "./fence-validation.ts";
 export { forcedStarts } from "./forced-starts.ts";
 export { protectFromOomKiller } from "./oom-protection.ts";
 export { outputText } from "./output-text.ts";
+export { withInputPipe } from "./pipes.ts";
 export {
   environmentWithSecrets,
   inputWithSecrets,

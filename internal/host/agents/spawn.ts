@@ -5,7 +5,7 @@ import { clock, within } from "../os/clock.ts";
 import { isZombie } from "../os/process-stat.ts";
 import { withAgentLimits } from "./child-limits.ts";
 import { withoutOomProtection } from "./oom-protection.ts";
-import { OutputPipe } from "./output-pipe.ts";
+import { OutputPipe, withInputPipe } from "./pipes.ts";
 
 /**
  * How long output is awaited after a process has ended: a grandchild that keeps the pipe (a daemon
@@ -53,9 +53,9 @@ function runOnce(request: SpawnRequest, done: (result: SpawnResult) => void): Ca
   try {
     while (pipes.length < 2) pipes.push(new OutputPipe());
     const [stdout, stderr] = [pipes[0]!.inlet, pipes[1]!.inlet];
-    child = withAgentLimits(stderr, () =>
-      withoutOomProtection(() => start(request, stdout, stderr)),
-    );
+    const begin = (stdin?: number): Child =>
+      withAgentLimits(stderr, () => withoutOomProtection(() => start(request, stdin, stdout, stderr)));
+    child = request.stdin === undefined ? begin() : withInputPipe(request.stdin, begin);
   } catch (error) {
     for (const pipe of pipes) pipe.close();
     // The caller has its cancel function before it hears of the end, as with a real process.
@@ -81,15 +81,15 @@ function runOnce(request: SpawnRequest, done: (result: SpawnResult) => void): Ca
   return () => killGroup(child);
 }
 
-function start(request: SpawnRequest, stdout: number, stderr: number): Child {
+function start(request: SpawnRequest, stdin: number | undefined, stdout: number, stderr: number): Child {
   const { user } = request;
   // Only its owner may open a pipe anew.
-  if (user !== undefined) for (const fd of [stdout, stderr]) fchownSync(fd, user.uid, user.gid);
+  if (user !== undefined) for (const fd of [stdin ?? [], stdout, stderr].flat()) fchownSync(fd, user.uid, user.gid);
   const open = (argv: string[]): Child =>
     Bun.spawn(argv, {
       env: request.env,
       cwd: request.cwd ?? "/",
-      stdin: request.stdin === undefined ? "ignore" : new Blob([request.stdin]),
+      stdin: stdin ?? "ignore",
       stdout,
       stderr,
       detached: true,

@@ -178,3 +178,12 @@ test("a daemon outlives an agent that ended while we stood still", async () => {
   for (let tries = 0; tries < 100 && !existsSync(lives!); tries++) await Bun.sleep(50);
   expect(existsSync(lives!)).toBe(true);
 }, 60_000);
+
+test.each([
+  ["test -p /dev/stdin && wc -c", 0, "0\n"],
+  ["test -p /dev/stdin && wc -c", 300_000, "300000\n"],
+  ["echo unread", 300_000, "unread\n"],
+])("the input is a pipe: %s, with %i bytes", async (script, size, stdout) => {
+  const request = { argv: ["/bin/sh", "-c", script], env: {}, stdin: "x".repeat(size), timeoutMs: 60_000 };
+  expect(await new Promise((done) => spawn.run(request, done))).toMatchObject({ code: 0, stdout });
+});

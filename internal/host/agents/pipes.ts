@@ -1,5 +1,5 @@
 import { dlopen } from "bun:ffi";
-import { closeSync, constants, readSync } from "node:fs";
+import { closeSync, constants, readSync, writeSync } from "node:fs";
 import { Limits } from "../../base/mod.ts";
 import { outputText } from "./output-text.ts";
 
@@ -7,6 +7,7 @@ const O_CLOEXEC = 0o2000000;
 const F_SETFL = 4;
 /** What a pipe holds. */
 const PIPE_BYTES = 65_536;
+const FEED_MS = 5;
 
 let libc: ReturnType<typeof openLibc> | null = null;
 
@@ -15,6 +16,47 @@ function openLibc() {
     pipe2: { args: ["ptr", "i32"], returns: "i32" },
     fcntl: { args: ["i32", "i32", "i32"], returns: "i32" },
   }).symbols;
+}
+
+/** The end that stays with us does not block. */
+function openPipe(ours: "outlet" | "inlet"): [outlet: number, inlet: number] {
+  libc ??= openLibc();
+  const ends = new Int32Array(2);
+  if (libc.pipe2(ends, O_CLOEXEC) !== 0) {
+    throw Object.assign(new Error("Too many open files"), { code: "EMFILE" });
+  }
+  libc.fcntl(ends[ours === "outlet" ? 0 : 1]!, F_SETFL, constants.O_NONBLOCK);
+  return [ends[0]!, ends[1]!];
+}
+
+/**
+ * Starts a process with a real pipe as its input. The runtime would give it a file in memory, which
+ * SELinux takes away from a program of another domain, such as sendmail.
+ */
+export function withInputPipe<Child extends { exited: Promise<unknown> }>(input: string | Uint8Array, start: (stdin: number) => Child): Child {
+  const [outlet, inlet] = openPipe("inlet");
+  let rest = Buffer.from(input);
+  let isWanted = true;
+  const giveUp = (): void => {
+    isWanted = false;
+  };
+  const feed = (): void => {
+    try {
+      while (isWanted && rest.length > 0) rest = rest.subarray(writeSync(inlet, rest));
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === "EAGAIN") return void setTimeout(feed, FEED_MS);
+    }
+    closeSync(inlet);
+  };
+  // Before the start, so that a short input is whole even if we die.
+  feed();
+  try {
+    const child = start(outlet);
+    child.exited.then(giveUp, giveUp);
+    return child;
+  } finally {
+    closeSync(outlet);
+  }
 }
 
 /**
@@ -30,13 +72,7 @@ export class OutputPipe {
   #reader: { cancel(): Promise<void> } | null = null;
 
   constructor() {
-    libc ??= openLibc();
-    const ends = new Int32Array(2);
-    if (libc.pipe2(ends, O_CLOEXEC) !== 0) {
-      throw Object.assign(new Error("Too many open files"), { code: "EMFILE" });
-    }
-    [this.#outlet, this.inlet] = [ends[0]!, ends[1]!];
-    libc.fcntl(this.#outlet, F_SETFL, constants.O_NONBLOCK);
+    [this.#outlet, this.inlet] = openPipe("outlet");
   }
 
   /** For when the process has its end. Settles at the end of the output. */
