@@ -34,9 +34,9 @@ before its time runs out. A program that puts itself into the background cannot 
 <content type="string" default="/" />
 </parameter>
 <parameter name="logfile">
-<longdesc lang="en">File to which its output is appended. Without one, the latest output is kept in /var/log/muster.</longdesc>
+<longdesc lang="en">File to which its output is appended. Unless this is set, muster keeps the latest output for 'muster logs'.</longdesc>
 <shortdesc lang="en">Log file</shortdesc>
-<content type="string" default="" />
+<content type="string" default="/dev/null" />
 </parameter>
 <parameter name="stop_signal">
 <longdesc lang="en">Name of the signal that asks the program to end.</longdesc>
