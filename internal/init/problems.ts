@@ -111,7 +111,7 @@ function* fencingProblems(
   for (const agent of report.missingAgents)
     yield [
       `${name} lacks the fence agent ${agent}.`,
-      `Install it there. Its package is usually ${agent.replace("fence_", "fence-agents-").replaceAll("_", "-")}.`,
+      `Install it there. Its package is usually ${agent.replace("fence_", "fence-agents-").replaceAll("_", "-")}; on Ubuntu, fence-agents-base or fence-agents-extra.`,
     ];
   for (const [disk, state] of Object.entries(report.disks)) {
     if (state === "missing")
