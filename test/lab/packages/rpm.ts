@@ -95,8 +95,8 @@ export const RPM_ORDERS: Order[] = [
     needs: ["new.rpm"],
     steps: [
       first("originals, SUSE's PAM", STAND_IN_FILE, "true"),
-      step("ours", "-U /tmp/new.rpm"),
-      ["theirs is erased", (root) => root.must("! rpm -q pacemaker")],
+      // Without dnf, only a name package erases the original in the same transaction.
+      step("ours", "-U /tmp/new.rpm /tmp/names/pacemaker-[0-9]*.rpm", "-e pacemaker"),
       upgrade,
       login,
       // In the order of `dnf swap`.
