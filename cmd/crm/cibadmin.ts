@@ -8,6 +8,7 @@ import {
   isGiven,
   lastValue,
   type OptionSpec,
+  OUTPUT_OPTIONS,
   openCib,
   type ParsedOptions,
   parseInput,
@@ -15,11 +16,13 @@ import {
   readXmlStdin,
   runTool,
   ToolError,
+  type ToolOutput,
+  type ToolRun,
   textOrNull,
 } from "../../internal/command-support/crm/mod.ts";
-import { errOut, out } from "../../internal/command-support/program/mod.ts";
+import { errOut } from "../../internal/command-support/program/mod.ts";
 import { Element, printXml } from "../../internal/xml/mod.ts";
-import { type AccessStyle, printAccess, showAccess } from "./cib/show-access.ts";
+import { type AccessStyle, accessText, showAccess } from "./cib/show-access.ts";
 import { resolveXPathChange } from "./cib/xpath-change.ts";
 
 const COMMANDS: OptionSpec[] = [
@@ -45,6 +48,7 @@ const COMMANDS: OptionSpec[] = [
 ];
 
 const OPTIONS: OptionSpec[] = [
+  ...OUTPUT_OPTIONS,
   ...COMMANDS,
   { long: "xml-text", short: "X", value: "text", help: "XML to work with", group: "Data" },
   { long: "xml-file", short: "x", value: "text", help: "File with the XML", group: "Data" },
@@ -122,12 +126,13 @@ const NEEDS_INPUT = new Set([
 
 /** Queries and changes the CIB. Exit codes and messages are those of Pacemaker 3.0. */
 export function main(argv: string[]): Promise<number> {
-  return runTool(TOOL, argv, ["text"], async ({ options, output }) =>
-    isGiven(options, "extended-version") ? output.version() : run(options),
+  return runTool(TOOL, argv, ["text", "xml", "none"], async (tool) =>
+    isGiven(tool.options, "extended-version") ? tool.output.version() : run(tool),
   );
 }
 
-async function run(options: ParsedOptions): Promise<number> {
+async function run(tool: ToolRun): Promise<number> {
+  const { options, output } = tool;
   const rest = options.rest;
   const xpath = lastValue(options, "xpath") ?? undefined;
   let command = options.given.findLast((option) =>
@@ -136,7 +141,10 @@ async function run(options: ParsedOptions): Promise<number> {
   if (command === undefined) throw usage("Must specify a command option");
   if (rest.length > 0) throw usage(`non-option ARGV-elements: ${rest.join(" ")}`);
   if (command === "empty") {
-    out(printXml(emptyCib(lastValue(options, "empty") ?? null), { pretty: true }));
+    output.quote(
+      "output",
+      printXml(emptyCib(lastValue(options, "empty") ?? null), { pretty: true }),
+    );
     return ExitCode.OK;
   }
   const access = showAccess(options);
@@ -149,11 +157,11 @@ async function run(options: ParsedOptions): Promise<number> {
   }
   const input = readInput(options, command, xpath !== undefined);
   if (command === "md5-sum" || command === "md5-sum-versioned") {
-    return printDigest(command, input);
+    return printDigest(output, command, input);
   }
   if (command === "delete-all" && xpath === undefined) command = "delete";
   const request = buildRequest(command, options, input, xpath);
-  return perform(request, options, access);
+  return perform(request, tool, access);
 }
 
 function usage(message: string): ToolError {
@@ -201,11 +209,17 @@ function inputText(source: string, value: string): [string | null, string] {
   return [textOrNull(readXmlFile(value), value), value];
 }
 
-async function printDigest(command: string, input: Element | undefined): Promise<number> {
+async function printDigest(
+  output: ToolOutput,
+  command: string,
+  input: Element | undefined,
+): Promise<number> {
   const { cibDigest, diskDigest } = await import("../../internal/cib/mod.ts");
   const element = input!;
-  if (command === "md5-sum") errOut("Digest: ");
-  out(`${command === "md5-sum" ? diskDigest(element) : cibDigest(element)}\n`);
+  const digest = command === "md5-sum" ? diskDigest(element) : cibDigest(element);
+  if (command === "md5-sum" && output.isText) errOut("Digest: ");
+  output.info(digest);
+  output.add(new Element("md5-sum", { digest }));
   return ExitCode.OK;
 }
 
@@ -238,33 +252,35 @@ function buildRequest(
 
 async function perform(
   asked: CibRequest,
-  options: ParsedOptions,
+  tool: ToolRun,
   access: AccessStyle | null,
 ): Promise<number> {
+  const { options, output } = tool;
   const opened = await openCib();
   if (!opened.ok) {
     const { message, code } = opened.error;
-    errOut(`Could not connect to the CIB: ${message}\n`);
+    output.err(`Could not connect to the CIB: ${message}`);
     throw new ToolError(code, `Init failed, could not perform requested operations: ${message}`);
   }
   const resolved = await resolveXPathChange(opened.value, asked);
-  if (!resolved.ok) return refused(opened.value, asked, resolved.error, options);
+  if (!resolved.ok) return refused(opened.value, asked, resolved.error, tool);
   const request = resolved.value;
   if (access === null && request.nodePath !== true) {
     const result = await opened.value.requestText(request);
-    if (!result.ok) return refused(opened.value, request, result.error, options);
-    if (result.value !== null) out(result.value);
+    if (!result.ok) return refused(opened.value, request, result.error, tool);
+    if (result.value !== null) output.quote("output", result.value);
     await warnOfMistakes(opened.value, asked);
     return ExitCode.OK;
   }
   const result = await opened.value.request(request);
-  if (!result.ok) return refused(opened.value, request, result.error, options);
-  const { output } = result.value;
-  if (output === null) return ExitCode.OK;
+  if (!result.ok) return refused(opened.value, request, result.error, tool);
+  const found = result.value.output;
+  if (found === null) return ExitCode.OK;
   // A part of the CIB lacks the ACLs that say what may be done with it.
-  if (access !== null && output.name === "cib")
-    return printAccess(output, lastValue(options, "user")!, access);
-  out(request.nodePath === true ? paths(output) : printXml(output, { pretty: true }));
+  if (access !== null && found.name === "cib")
+    output.quote("output", await accessText(found, lastValue(options, "user")!, access));
+  else if (request.nodePath === true && output.isText) output.write(paths(found));
+  else output.quote("output", printXml(found, { pretty: true }));
   return ExitCode.OK;
 }
 
@@ -278,22 +294,23 @@ async function refused(
   source: CibSource,
   request: CibRequest,
   refusal: CibRefusal,
-  options: ParsedOptions,
+  { options, output }: ToolRun,
 ): Promise<number> {
   const { message, code } = refusal;
   if (message === CibFailures.schemaUnchanged.message) {
-    out(`Upgrade unnecessary: ${message}\n`);
+    output.info(`Upgrade unnecessary: ${message}`);
     return ExitCode.OK;
   }
   const live = source.kind === "live";
   const operation = CALL_NAMES[request.operation] ?? request.operation;
-  errOut(`Call ${live ? `cib_${operation} ` : ""}failed: ${message}\n`);
-  const output = live ? await refusedXml(source, request, code) : refusal.output;
-  if (output !== null) out(printXml(output, { pretty: true }));
+  output.err(`Call ${live ? `cib_${operation} ` : ""}failed: ${message}`);
+  const xml = live ? await refusedXml(source, request, code) : refusal.output;
+  if (xml !== null) output.quote("output", printXml(xml, { pretty: true }));
   if (code !== ExitCode.CONFIG) return code;
   const invalid = await (await import("./cib/change-advice.ts")).refusedCib(source, request);
   if (invalid === null) return code;
-  if (live && request.operation !== "upgrade") out(printXml(invalid, { pretty: true }));
+  if (live && request.operation !== "upgrade")
+    output.quote("output", printXml(invalid, { pretty: true }));
   const { whyInvalid } = await import("../../internal/cib/mod.ts");
   hint(whyInvalid(invalid), isGiven(options, "verbose"));
   return code;

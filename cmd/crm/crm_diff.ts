@@ -5,15 +5,17 @@ import {
   isGiven,
   lastValue,
   type OptionSpec,
+  OUTPUT_OPTIONS,
   type ParsedOptions,
   parseInput,
   readXmlFile,
   readXmlStdin,
   runTool,
+  type ToolOutput,
+  type ToolRun,
   textOption,
   textOrNull,
 } from "../../internal/command-support/crm/mod.ts";
-import { errOut, out } from "../../internal/command-support/program/mod.ts";
 import { type Element, printXml } from "../../internal/xml/mod.ts";
 
 const OPTIONS: OptionSpec[] = [
@@ -35,21 +37,21 @@ const OPTIONS: OptionSpec[] = [
 const TOOL = {
   name: "crm_diff",
   summary: "Compare two CIBs, or apply the difference",
-  options: OPTIONS,
+  options: [...OUTPUT_OPTIONS, ...OPTIONS],
 };
 
 /** Difference between two XML documents as a patchset; exit code 1 when there is one. */
 export function main(argv: string[]): Promise<number> {
-  return runTool(TOOL, argv, ["text"], ({ options }) => run(options));
+  return runTool(TOOL, argv, ["text", "xml", "none"], run);
 }
 
-function run(options: ParsedOptions): number {
+function run({ options, output }: ToolRun): number {
   const patching = isGiven(options, "patch");
   const first = read(options, "original");
-  if (first === null) return unreadable("first");
+  if (first === null) return unreadable(output, "first");
   const second = patching ? readText(lastValue(options, "patch") ?? null) : secondOf(options);
-  if (second === null) return unreadable("second");
-  if (patching) return patch(first, second, isGiven(options, "cib"));
+  if (second === null) return unreadable(output, "second");
+  if (patching) return patch(output, first, second, isGiven(options, "cib"));
   const plain = isGiven(options, "no-version");
   if (plain) keepVersion(first, second);
   const cib = isGiven(options, "cib");
@@ -59,12 +61,12 @@ function run(options: ParsedOptions): number {
     diff.first("version")?.remove();
     diff.unset("digest");
   }
-  out(printXml(diff, { pretty: true }));
+  output.quote("patchset", printXml(diff, { pretty: true }));
   return ExitCode.ERROR;
 }
 
-function unreadable(which: string): number {
-  errOut(`Could not parse the ${which} XML fragment\n`);
+function unreadable(output: ToolOutput, which: string): number {
+  output.err(`Could not parse the ${which} XML fragment`);
   return ExitCode.DATAERR;
 }
 
@@ -103,12 +105,12 @@ function keepVersion(from: Element, to: Element): void {
   }
 }
 
-function patch(first: Element, change: Element, cib: boolean): number {
+function patch(output: ToolOutput, first: Element, change: Element, cib: boolean): number {
   const result = patchCib(first, change, { anyVersion: !cib });
   if (!result.ok) {
-    errOut(`Could not apply patch: ${result.error.message}\n`);
+    output.err(`Could not apply patch: ${result.error.message}`);
     return result.error.code;
   }
-  out(printXml(result.value, { pretty: true }));
+  output.quote("updated", printXml(result.value, { pretty: true }));
   return ExitCode.OK;
 }

@@ -6,6 +6,8 @@ import { expect, test } from "bun:test";
 import { existsSync } from "node:fs";
 import { withCluster } from "../harness/sandbox-fixture.ts";
 
+/** Pacemaker 3.0.2 added them, and the schema is that of 3.0.0. */
+const NEW_NAMES = / fencing-enabled="\w+" fencing-timeout-ms="\d+"/;
 const SCHEMA = `${process.env["MUSTER_DEBIAN_ROOT"]}/usr/share/pacemaker/api/api-result.rng`;
 const canValidate = existsSync(SCHEMA) && Bun.which("xmllint") !== null;
 if (!canValidate) console.log("validation against api-result.rng is SKIPPED: no schema or xmllint");
@@ -54,9 +56,19 @@ test("each tool ends with 0 and answers in the form of Pacemaker's schema", asyn
       expect(output).toMatch(part);
       if (!canValidate) continue;
       const words = ["xmllint", "--noout", "--relaxng", SCHEMA, "-"];
-      const verdict = Bun.spawnSync(words, { stdin: Buffer.from(output) }).stderr.toString();
+      const verdict = Bun.spawnSync(words, {
+        stdin: Buffer.from(output.replace(NEW_NAMES, "")),
+      }).stderr.toString();
       expect({ command, verdict }).toEqual({ command, verdict: "- validates\n" });
     }
+    expect(run("crm_mon --output-as=xml").output).toMatch(NEW_NAMES);
+    for (const [command, part] of [
+      ["cibadmin -Q -o nodes", "<output><![CDATA[<nodes>"],
+      ["cibadmin -Q --xpath //nothing", '<status code="105"'],
+      ["cibadmin -5 -X '<a/>'", '<md5-sum digest="'],
+      [`crm_diff -O '<a/>' -N '<a b="c"/>'`, "<patchset><![CDATA[<diff"],
+    ] as const)
+      expect(run(`${command} --output-as=xml`).output).toContain(part);
     const deleted = run(`cibadmin -M -X '<primitive id="web" description="old"/>'
       cibadmin --delete --xpath '//primitive[@id="web"]/@description'; crm_resource -r web -w`);
     expect(deleted.output).toContain('<primitive id="web"');

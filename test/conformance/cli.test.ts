@@ -16,7 +16,7 @@
  *
  * cli-older-syntax.json lists the cases in which the original refuses an older form that muster runs.
  * They must print the warning. cli-deliberate.json lists the other cases in which muster does more than
- * the original, each with the reason and a text that it must print on its way to exit code 0. Neither kind counts in a figure.
+ * the original, each with the reason and a text that it must print on its way to exit code 0, or to `rc`. Neither kind counts in a figure.
  */
 
 import { describe, expect, test } from "bun:test";
@@ -193,9 +193,13 @@ describe("recorded command lines", () => {
       const floor = readFloor();
       const all = outcomes();
       const results = all.filter(({ id }) => !olderSyntax.includes(id) && !(id in deliberate));
-      for (const [id, { why, prints }] of Object.entries(deliberate))
+      for (const [id, { why, prints, ...code }] of Object.entries(deliberate))
         for (const each of all.filter((one) => one.id === id))
-          expect(each.got, why).toMatchObject({ rc: 0, stdout: expect.stringContaining(prints) });
+          expect(each.got, why).toMatchObject({
+            rc: 0,
+            ...code,
+            stdout: expect.stringContaining(prints),
+          });
       for (const each of all.filter(({ id }) => olderSyntax.includes(id)))
         expect(each.got?.stderr, each.name).toMatch(
           /^Deprecation Warning: .* (older pcs|Pacemaker 2)/,

@@ -5,7 +5,6 @@ import {
   type ParsedOptions,
   ToolError,
 } from "../../../internal/command-support/crm/mod.ts";
-import { out } from "../../../internal/command-support/program/mod.ts";
 import { Element, escapeAttribute, printXml } from "../../../internal/xml/mod.ts";
 
 export type AccessStyle = "text" | "color" | "namespace";
@@ -16,7 +15,7 @@ export function showAccess(options: ParsedOptions): AccessStyle | null {
   if (given === undefined) return null;
   const style = given ?? "auto";
   const known: Record<string, AccessStyle> = {
-    auto: process.stdout.isTTY ? "color" : "text",
+    auto: process.stdout.isTTY && lastValue(options, "output-as") !== "xml" ? "color" : "text",
     "ns-full": "namespace",
     "ns-simple": "namespace",
     namespace: "namespace",
@@ -39,14 +38,14 @@ const LABELS = { write: "WRITABLE", read: "READABLE", deny: "~DENIED~" } as cons
 const COLORS = { write: "\u001b[32m", read: "\u001b[34m", deny: "\u001b[31m" } as const;
 
 /** The CIB with a mark wherever a user's access becomes another. */
-export async function printAccess(cib: Element, user: string, style: AccessStyle): Promise<number> {
+export async function accessText(cib: Element, user: string, style: AccessStyle): Promise<string> {
   const { accessOf, accessTo } = await import("../../../internal/cib/mod.ts");
   const { namedCaller } = await import("../../../internal/host/os/mod.ts");
   const map = accessOf(cib, user, { always: true, groups: namedCaller(user)?.groups ?? [] });
   const rights: Rights = (element) => (map === null ? "write" : accessTo(map, element));
-  out(`<!-- ACLs as evaluated for user ${user} -->\n`);
-  out(style === "namespace" ? withNamespaces(cib, rights) : withMarks(cib, rights, style));
-  return ExitCode.OK;
+  const marked =
+    style === "namespace" ? withNamespaces(cib, rights) : withMarks(cib, rights, style);
+  return `<!-- ACLs as evaluated for user ${user} -->\n${marked}`;
 }
 
 function withNamespaces(cib: Element, rights: Rights): string {

@@ -79,6 +79,12 @@ export class ToolOutput {
     return element;
   }
 
+  /** A document: as it is in text, and quoted in the element `name` of the XML result. */
+  quote(name: string, text: string): void {
+    this.write(text);
+    this.add(new Element(name, {}, [new Verbatim(text)]));
+  }
+
   /** A part of the HTML page. */
   html(name: string, text: string, attributes: Record<string, string> = {}): void {
     this.#body.append(new Element(name, attributes, [new Text(text)]));
@@ -181,7 +187,7 @@ export function printResult(root: Element): string {
 
 function print(node: Node, out: string[], indent: string): void {
   if (node instanceof Verbatim) {
-    out.push("<![CDATA[", node.text, "]]>");
+    out.push("<![CDATA[", node.text.replaceAll("]]>", "]]]]><![CDATA[>"), "]]>");
     return;
   }
   if (!(node instanceof Element)) {

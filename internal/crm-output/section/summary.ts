@@ -1,4 +1,6 @@
-import type { WorkingSet } from "../../scheduler/mod.ts";
+import { CRM_FEATURE_SET } from "../../base/mod.ts";
+import { isNewerFeatureSet } from "../../cib/mod.ts";
+import { rulesOf, type WorkingSet } from "../../scheduler/mod.ts";
 import { Element } from "../../xml/mod.ts";
 import type { Section } from "../options.ts";
 import { HtmlSink } from "../output/html-sink.ts";
@@ -235,6 +237,9 @@ function dcXml(working: WorkingSet): Element {
 
 function optionsXml(working: WorkingSet): Element {
   const { config } = working;
+  // A file of Pacemaker 3.0.0 or older is shown as that version shows it.
+  const hasNewNames =
+    rulesOf(working.cib) === "muster" || isNewerFeatureSet(working.cib, CRM_FEATURE_SET);
   return new Element("cluster_options", {
     "stonith-enabled": flag(config.fencingEnabled),
     "symmetric-cluster": flag(config.symmetric),
@@ -243,5 +248,9 @@ function optionsXml(working: WorkingSet): Element {
     "stop-all-resources": flag(config.stopAll),
     "stonith-timeout-ms": String(config.fencingTimeoutMs),
     "priority-fencing-delay-ms": String(config.priorityFencingDelayMs),
+    ...(hasNewNames && {
+      "fencing-enabled": flag(config.fencingEnabled),
+      "fencing-timeout-ms": String(config.fencingTimeoutMs),
+    }),
   });
 }
