@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { statSync } from "node:fs";
 import { ExitCode } from "../../internal/base/mod.ts";
 import {
   flagOption,
@@ -133,7 +133,7 @@ function outputPath({ options }: ToolRun, source: InputSource): string | null {
 }
 
 function isWritten(path: string): boolean {
-  return readFileSync(path).length > 0;
+  return statSync(path).size > 0;
 }
 
 function request(tool: ToolRun, source: InputSource): SimulationRequest {

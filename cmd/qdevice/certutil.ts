@@ -153,7 +153,9 @@ function argumentsOf(given: ReadonlyMap<string, string>): Arguments {
 function readInput(path: string): Buffer {
   try {
     const bytes =
-      path === "-" ? readStdinBytes(Limits.qdeviceCertificateBytes) : readUserFile(path);
+      path === "-"
+        ? readStdinBytes(Limits.qdeviceCertificateBytes)
+        : readUserFile(path, Limits.qdeviceCertificateBytes);
     if (bytes !== null && bytes.length <= Limits.qdeviceCertificateBytes) return bytes;
   } catch (error) {
     throw new ArgumentError(`Can't open certificate file ${path}: ${fileErrorText(error)}`);

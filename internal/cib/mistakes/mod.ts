@@ -1,7 +1,9 @@
 /** What the schema lets pass although it can hardly be meant. None of it changes an exit code. */
+
 import type { Element } from "../../xml/mod.ts";
 import { misplacedCloneOptions } from "./clone-options.ts";
 import { ordersAgainstGroups } from "./group-order.ts";
+import { tooManyInstances } from "./instances.ts";
 import { overriddenProperties } from "./overridden-properties.ts";
 import { takenReplicaNames } from "./replica-names.ts";
 import { settingMistakes } from "./settings.ts";
@@ -16,6 +18,7 @@ export function likelyMistakes(xml: Element): string[] {
     ...settingMistakes(part),
     ...overriddenProperties(part),
     ...misplacedCloneOptions(part),
+    ...tooManyInstances(part),
     ...ordersAgainstGroups(part),
     ...takenReplicaNames(part),
   ];

@@ -16,7 +16,6 @@ import {
   writeFileSync,
 } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { Limits } from "../../base/mod.ts";
 import { diskDigest } from "../../cib/mod.ts";
 import { compressedFor, withFileLock } from "../../host/files/mod.ts";
 import { errnoOf } from "../../host/os/mod.ts";
@@ -27,8 +26,7 @@ import { readXmlFile, textOrNull } from "./xml-input.ts";
 /** The file's text; null when there is no such file, empty when it cannot be read as one. */
 export function readCibText(path: string): string | null {
   try {
-    const info = statSync(path);
-    if (info.isDirectory() || info.size > Limits.xmlBytes) return "";
+    if (statSync(path).isDirectory()) return "";
     return textOrNull(readXmlFile(path), path) ?? "";
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === "ENOENT" ? null : "";

@@ -8,8 +8,9 @@ export function readXmlFile(path: string): Result<string> | null {
   let bytes: Buffer;
   try {
     bytes = readUserFile(path);
-  } catch {
-    return null;
+  } catch (error) {
+    // The tools have their own words for the system's errors, but none for our limit.
+    return error instanceof RangeError ? err(error.message) : null;
   }
   return xmlText(bytes);
 }

@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import { readSync, writeSync } from "node:fs";
+import { fstatSync, readSync, writeSync } from "node:fs";
 import type { AGENT_VARIABLES } from "./warm-queries.ts";
 
 /** Text for standard output and standard error of a command that runs inside another one. */
@@ -75,6 +75,8 @@ export function readStdinBytes(limitBytes: number): Buffer | null {
 
 /** All that comes from a file descriptor; null when it is more than `limitBytes`. */
 export function readToEnd(fd: number, limitBytes: number): Buffer | null {
+  const info = fstatSync(fd);
+  if (info.isFile() && info.size > limitBytes) return null;
   const chunks: Buffer[] = [];
   let total = 0;
   const buffer = Buffer.alloc(65536);

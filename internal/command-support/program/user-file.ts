@@ -35,7 +35,7 @@ export function readUserFile(path: string, limitBytes: number = Limits.xmlBytes)
     const info = fstatSync(fd);
     const bytes =
       info.isFile() && info.size <= limitBytes ? readFileSync(fd) : readToEnd(fd, limitBytes);
-    if (bytes === null) throw new Error(`it is larger than ${limitBytes} bytes`);
+    if (bytes === null) throw new RangeError(`it is larger than ${limitBytes} bytes`);
     return bytes;
   } finally {
     closeSync(fd);

@@ -1,7 +1,8 @@
 import { expect, test } from "bun:test";
-import { mkdtempSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { Limits } from "../../../internal/base/mod.ts";
 import { readXmlFile, xmlText } from "../../../internal/command-support/crm/xml-input.ts";
 
 const MODULE = join(import.meta.dir, "../../../internal/command-support/crm/xml-input.ts");
@@ -40,4 +41,16 @@ test.each(["US-ASCII", "ascii", "ANSI_X3.4-1968"])("%s has no umlauts", (name) =
 test("UTF-32 is refused by name", () => {
   const bytes = Buffer.from([0xff, 0xfe, 0, 0, 0x3c, 0, 0, 0]);
   expect(xmlText(bytes)).toEqual({ ok: false, error: "encoding 'utf-32' is not known" });
+});
+
+test("a file past the limit is refused before it is read", () => {
+  const bytesRead = (): number => Number(/\d+/.exec(readFileSync("/proc/self/io", "utf8")));
+  const path = join(mkdtempSync(join(tmpdir(), "muster-xml-")), "a.xml");
+  writeFileSync(path, "");
+  truncateSync(path, Limits.xmlBytes + 1);
+  const before = bytesRead();
+  const result = readXmlFile(path);
+  rmSync(path);
+  expect(bytesRead() - before).toBeLessThan(Limits.xmlBytes / 10);
+  expect(result).toEqual({ ok: false, error: `it is larger than ${Limits.xmlBytes} bytes` });
 });
