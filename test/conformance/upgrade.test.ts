@@ -4,7 +4,7 @@
  * a built dist/muster. Every sixth recorded CIB by default, MUSTER_UPGRADE_FULL=1 takes all.
  */
 import { describe, expect, test } from "bun:test";
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { cloneNode, Element, parseXml, printXml } from "../../internal/xml/mod.ts";
@@ -13,7 +13,7 @@ import { DebianRoot, debianRootMissing } from "../harness/debian-root.ts";
 const missing = debianRootMissing("usr/sbin/cibadmin");
 if (missing !== null) console.log(`upgrades beside the original are SKIPPED: ${missing}`);
 const recorded = join(process.env["MUSTER_SHARED"] ?? "/nonexistent", "conformance/scheduler/xml");
-if (!existsSync(recorded)) console.log("upgrades of recorded CIBs are SKIPPED: no MUSTER_SHARED");
+
 const STEP = process.env["MUSTER_UPGRADE_FULL"] === "1" ? 1 : 6;
 const RUNS = Number(process.env["MUSTER_UPGRADE_RUNS"] ?? "40");
 
@@ -197,24 +197,26 @@ function cibText({ schema, properties, defaults, constraints, resources }: OldCi
 }
 
 describe("cibadmin --upgrade", () => {
-  test.skipIf(missing !== null || !existsSync(recorded))(
-    "recorded CIBs become what the original makes of them",
-    () => {
-      const all = readdirSync(recorded)
-        .filter((name) => name.endsWith(".xml"))
-        .sort();
-      const names = all.filter((_, n) => n % STEP === 0);
-      const differing = withRoots((original, ours) =>
-        names.filter((name) => {
-          const text = readFileSync(join(recorded, name), "utf8");
-          return !Bun.deepEquals(upgrade(ours, text), upgrade(original, text));
-        }),
-      );
-      console.log(`${names.length} recorded CIBs upgraded, ${differing.length} differ`);
-      expect(differing).toEqual([]);
-    },
-    LIMIT_MS,
-  );
+  // test/run says when the recordings are missing.
+  if (process.env["MUSTER_SHARED"])
+    test.skipIf(missing !== null)(
+      "recorded CIBs become what the original makes of them",
+      () => {
+        const all = readdirSync(recorded)
+          .filter((name) => name.endsWith(".xml"))
+          .sort();
+        const names = all.filter((_, n) => n % STEP === 0);
+        const differing = withRoots((original, ours) =>
+          names.filter((name) => {
+            const text = readFileSync(join(recorded, name), "utf8");
+            return !Bun.deepEquals(upgrade(ours, text), upgrade(original, text));
+          }),
+        );
+        console.log(`${names.length} recorded CIBs upgraded, ${differing.length} differ`);
+        expect(differing).toEqual([]);
+      },
+      LIMIT_MS,
+    );
 
   test.skipIf(missing !== null)(
     "so do random ones in old spellings",

@@ -45,6 +45,8 @@ export async function runStep(
   const { name, needs = [] } = step;
   const record = join(folder, `${name}.passed`);
   if (existsSync(record)) return { passed: true, result: readFileSync(record, "utf8") };
+  const absent = step.outsideData?.();
+  if (absent) return { passed: true, result: `NOT RUN (optional): ${absent}` };
   const missing = needs.flatMap((need) => need() ?? []);
   if (missing.length > 0) return { passed: false, result: `NOT RUN: ${missing.join("; ")}` };
   mkdirSync(folder, { recursive: true });

@@ -10,6 +10,8 @@ export interface Step {
   name: string;
   command: string;
   needs?: Need[];
+  /** Data that are not in the repository. Without them the step is not run, and fails nothing. */
+  outsideData?: Need;
 }
 
 const ORIGINALS =
@@ -62,7 +64,6 @@ const withOriginals = (name: string, command: string): Step => ({
   command: `MUSTER_DEBIAN_ROOT=${ORIGINALS_ROOT} MUSTER_RELEASED=${LAST_RELEASE}/muster MUSTER_RUNAWAY=1 \\
     MUSTER_CLI_FULL=1 ${command}`,
   needs: [
-    shared,
     unusable,
     clusterUser,
     ...programs("chromium", "xmllint", "bzip2", "nft", "cc", "ping", "promtool", "pk12util"),
@@ -72,8 +73,9 @@ const withOriginals = (name: string, command: string): Step => ({
 
 const ON_THE_HOST: Step[] = [
   { name: "style", command: "npm run --silent check" },
-  withOriginals("tests", "npm test"),
-  withOriginals("long-tests", "npm run --silent test:long"),
+  withOriginals("tests", "env -u MUSTER_SHARED npm test -- --own"),
+  withOriginals("long-tests", "env -u MUSTER_SHARED npm run --silent test:long"),
+  { ...withOriginals("recordings", "test/run --recorded"), outsideData: shared },
   {
     name: "older-rings",
     command: VERSIONS.slice(1)
@@ -86,8 +88,8 @@ const ON_THE_HOST: Step[] = [
   { name: "promises-of-additions", command: "bun test/upgrade/promises.ts" },
   ...VERSIONS.map((version) => ({
     name: `promises-${version}`,
-    command: `OLD=${released(version)} BIN=dist test/upgrade/recorded-promises.sh`,
-    needs: [shared],
+    command: `OLD=${released(version)} BIN=dist test/upgrade/promises.sh`,
+    needs: programs("python3", "curl"),
   })),
   { name: "fuzzing", command: `npm run --silent fuzz -- --seconds 120 --seed ${FIRST_SEED}` },
   {

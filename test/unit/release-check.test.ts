@@ -24,3 +24,12 @@ test("a step that passes when it is repeated says so, and the failure's log stay
   expect(result).toMatch(/^passed in \d+ s, at attempt 2$/);
   expect(await Bun.file(`${folder}/again.1.log`).text()).toBe("the cause\n");
 });
+
+test("a step without its outside data is reported as not run, and runs once they are there", async () => {
+  const step = { name: "outside", command: "false" };
+  expect(await runStep({ ...step, outsideData: () => "no data" }, folder)).toEqual({
+    passed: true,
+    result: "NOT RUN (optional): no data",
+  });
+  expect((await runStep({ ...step, outsideData: () => null }, folder)).passed).toBe(false);
+});
