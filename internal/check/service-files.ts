@@ -41,7 +41,7 @@ export function configPathsIn(text: string): string[] {
 
 /** The replicas of a database, and other instances with an identity, differ on purpose. */
 function hasIdentity({ resource }: Service): boolean {
-  return lineage(resource).some((each) => each.clone && (each.clone.promotable || each.unique));
+  return lineage(resource).some((each) => each.clone && (each.promotable || each.unique));
 }
 
 export function serviceFilesOf(own: readonly Service[], all: readonly Service[]): ServiceFiles[] {
