@@ -133,13 +133,15 @@ async function startNow(
 ): Promise<AgentRun & { stdout: string }> {
   let child: Bun.Subprocess<number, "pipe", "pipe">;
   try {
-    child = withInputPipe(stdin, (input) => Bun.spawn(argv, {
-      env: { ...baseEnvironment(), ...variables },
-      stdin: input,
-      stdout: "pipe",
-      stderr: "pipe",
-      timeout: AGENT_TIMEOUT_MS,
-    }));
+    child = withInputPipe(stdin, (input) =>
+      Bun.spawn(argv, {
+        env: { ...baseEnvironment(), ...variables },
+        stdin: input,
+        stdout: "pipe",
+        stderr: "pipe",
+        timeout: AGENT_TIMEOUT_MS,
+      }),
+    );
   } catch (error) {
     // Not executable, or its interpreter is missing: the agent's fault, said as such.
     return { code: CANNOT_RUN, output: (error as Error).message, stdout: "" };

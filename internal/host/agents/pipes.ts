@@ -33,7 +33,10 @@ function openPipe(ours: "outlet" | "inlet"): [outlet: number, inlet: number] {
  * Starts a process with a real pipe as its input. The runtime would give it a file in memory, which
  * SELinux takes away from a program of another domain, such as sendmail.
  */
-export function withInputPipe<Child extends { exited: Promise<unknown> }>(input: string | Uint8Array, start: (stdin: number) => Child): Child {
+export function withInputPipe<Child extends { exited: Promise<unknown> }>(
+  input: string | Uint8Array,
+  start: (stdin: number) => Child,
+): Child {
   const [outlet, inlet] = openPipe("inlet");
   let rest = Buffer.from(input);
   let isWanted = true;

@@ -54,7 +54,9 @@ function runOnce(request: SpawnRequest, done: (result: SpawnResult) => void): Ca
     while (pipes.length < 2) pipes.push(new OutputPipe());
     const [stdout, stderr] = [pipes[0]!.inlet, pipes[1]!.inlet];
     const begin = (stdin?: number): Child =>
-      withAgentLimits(stderr, () => withoutOomProtection(() => start(request, stdin, stdout, stderr)));
+      withAgentLimits(stderr, () =>
+        withoutOomProtection(() => start(request, stdin, stdout, stderr)),
+      );
     child = request.stdin === undefined ? begin() : withInputPipe(request.stdin, begin);
   } catch (error) {
     for (const pipe of pipes) pipe.close();
@@ -81,10 +83,16 @@ function runOnce(request: SpawnRequest, done: (result: SpawnResult) => void): Ca
   return () => killGroup(child);
 }
 
-function start(request: SpawnRequest, stdin: number | undefined, stdout: number, stderr: number): Child {
+function start(
+  request: SpawnRequest,
+  stdin: number | undefined,
+  stdout: number,
+  stderr: number,
+): Child {
   const { user } = request;
   // Only its owner may open a pipe anew.
-  if (user !== undefined) for (const fd of [stdin ?? [], stdout, stderr].flat()) fchownSync(fd, user.uid, user.gid);
+  if (user !== undefined)
+    for (const fd of [stdin ?? [], stdout, stderr].flat()) fchownSync(fd, user.uid, user.gid);
   const open = (argv: string[]): Child =>
     Bun.spawn(argv, {
       env: request.env,

@@ -184,6 +184,11 @@ test.each([
   ["test -p /dev/stdin && wc -c", 300_000, "300000\n"],
   ["echo unread", 300_000, "unread\n"],
 ])("the input is a pipe: %s, with %i bytes", async (script, size, stdout) => {
-  const request = { argv: ["/bin/sh", "-c", script], env: {}, stdin: "x".repeat(size), timeoutMs: 60_000 };
+  const request = {
+    argv: ["/bin/sh", "-c", script],
+    env: {},
+    stdin: "x".repeat(size),
+    timeoutMs: 60_000,
+  };
   expect(await new Promise((done) => spawn.run(request, done))).toMatchObject({ code: 0, stdout });
 });
