@@ -1,5 +1,7 @@
 /** SBD in the simulated cluster: the watcher that ships on each machine, and fencing by poison pill. */
+
 import { ok } from "../../internal/base/mod.ts";
+import type { LocalReply } from "../../internal/node/mod.ts";
 import type { Clock } from "../../internal/ports/mod.ts";
 import {
   type ClusterReport,
@@ -111,7 +113,7 @@ function mayAwaitFencing({ engine }: Machine, target: string): boolean {
   let awaits = engine !== null;
   engine?.request("fenceHistory", { node: target }, (answer) => {
     if (!answer.ok) return;
-    const { entries } = answer.value as { entries: { state: string }[] };
+    const { entries } = answer.value as LocalReply<"fenceHistory">;
     awaits = entries.some(({ state }) => state === "pending");
   });
   return awaits;

@@ -3,6 +3,11 @@ import { COMMAND_NAMES, parseScript, type RunOptions, simulate } from "../../sim
 
 setDefaultTimeout(120_000);
 
+function play(lines: string[], options: Partial<RunOptions>): ReturnType<typeof simulate> {
+  const script = parseScript(lines.join("\n"), COMMAND_NAMES);
+  return simulate({ seed: script.seed, script, ...options });
+}
+
 const MISWIRED = "at 30727: power-device node4 miswired off for 6177";
 
 /** node4 is cut off and node6 reboots while all nodes are stopped. */
@@ -20,8 +25,7 @@ function stopDuringFaults(device: string, more: Partial<RunOptions> = {}) {
     "at 45000: set-property",
     "at 50000: end",
   ];
-  const script = parseScript(lines.join("\n"), COMMAND_NAMES);
-  return simulate({ seed: script.seed, powerCheck: true, script, ...more });
+  return play(lines, { powerCheck: true, ...more });
 }
 
 test("L106 is named when a node that survived its fencing has missed the others' shutdown", () => {
@@ -53,8 +57,7 @@ function splitPair(...steps: string[]) {
     ...steps,
     "at 300000: end",
   ];
-  const script = parseScript(lines.join("\n"), COMMAND_NAMES);
-  return simulate({ seed: script.seed, powerCheck: true, script });
+  return play(lines, { powerCheck: true });
 }
 
 const WRONG_OFF = [
@@ -90,8 +93,7 @@ test.each([
     `at 45000: ${restart}`,
     "at 200000: end",
   ];
-  const script = parseScript(lines.join("\n"), COMMAND_NAMES);
-  const { violations, knownLimits } = simulate({ seed: 1, nodes: 2, disks: true, script });
+  const { violations, knownLimits } = play(lines, { seed: 1, nodes: 2, disks: true });
   expect(violations).toEqual([]);
   expect(knownLimits.map((text) => text.split(",")[0])).toEqual(limits);
 });

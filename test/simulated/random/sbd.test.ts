@@ -53,7 +53,16 @@ test("a node that boots during its fencing stays out until that ends, also if it
 });
 
 test("a pill counts for nothing after its fencing has failed with the loss of the coordinator", () => {
-  const { violations, log } = simulate({ seed: 6000437, disks: true });
+  const lines = [
+    "reboot 60000",
+    "disks 1",
+    "at 30000: sbd-disk node3 all hangs for 90000",
+    "at 40000: fence node3",
+    "at 42000: power-off node2 for 60000",
+    "at 300000: end",
+  ];
+  const script = parseScript(lines.join("\n"), COMMAND_NAMES);
+  const { violations, log } = simulate({ seed: 1, nodes: 3, disks: true, script });
   expect(log.join("\n")).toContain("wrote a poison pill for node3 that no node waits for");
   expect(violations).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import { expect, test } from "bun:test";
+import { expect, spyOn, test } from "bun:test";
 import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { NODE_VARIABLE } from "../../../internal/command-support/sandbox/node-mark.ts";
 import { killNodes } from "../../../internal/command-support/sandbox/process-table.ts";
@@ -47,16 +47,22 @@ test("a power cut ends a process that lives on without its first thread", async 
 
 test("no process of a sandbox node outlives another one when the power is cut", async () => {
   const root = `/nonexistent/power-cut-${process.pid}`;
-  // The last process waits for the end of the first, and those in between give it time to react.
+  // The last process waits for the end of the first.
   const script = `sleep 600 | {
     exec 3<&0
-    for i in $(seq 200); do sleep 600 & done
     (echo ready; read line <&3; echo noticed) &
     wait
   }`;
   const { stdout } = Bun.spawn(["sh", "-c", script], {
     env: { PATH: process.env["PATH"], [NODE_VARIABLE]: root },
     detached: true,
+  });
+  // As on a busy machine, the others get time to react after each signal.
+  const kill = process.kill.bind(process);
+  using _slowly = spyOn(process, "kill").mockImplementation((pid, signal) => {
+    const sent = kill(pid, signal);
+    Bun.sleepSync(100);
+    return sent;
   });
   let output = "";
   for await (const chunk of stdout) {
