@@ -82,7 +82,7 @@ async function crashAndRestart(cluster: Cluster): Promise<void> {
 test(
   "a failure comes with the program's last lines, for root alone",
   () =>
-    withCluster({ net: 83 }, async (cluster) => {
+    withCluster({ net: 238 }, async (cluster) => {
       failedStart(cluster);
       await crashAndRestart(cluster);
       const file = join(cluster.root("node2"), "var/log/muster/shop.log");

@@ -240,7 +240,7 @@ describe("boundaries between the modules", () => {
 
   test("the reports match no pattern against a sentence", () => {
     const readers =
-      /^(internal\/(timeline|check|drill|web|alert|events|messages|status|node\/(alerts|group)|command-support\/(alert|cluster|status))|cmd\/(alert|query|status|top))\//;
+      /^(internal\/(timeline|check|drill|web|alert|events|messages|status|node\/(alerts|group)|command-support\/(alert|cluster|service-output|status))|cmd\/(alert|query|status|top))\//;
     const sentence = String.raw`(?:\w+\??\.)*(?:text|cause|message)`;
     const parses = new RegExp(
       String.raw`\b${sentence}\??\.(?:startsWith|endsWith|includes|match|matchAll|search)\(|\.(?:test|exec)\(${sentence}\b`,
@@ -249,8 +249,6 @@ describe("boundaries between the modules", () => {
       .map((file) => relative(root, file))
       .filter((file) => readers.test(file) && parses.test(readFileSync(join(root, file), "utf8")));
     expect(parsing.sort()).toEqual([
-      // Picks an agent's output from the log.
-      "cmd/query/logs.ts",
       // Sorts the refusals of pcs, whose wording is the original's.
       "cmd/query/pcs.ts",
       // Encodes the header of a mail.
@@ -259,8 +257,12 @@ describe("boundaries between the modules", () => {
       "internal/check/checks/settings.ts",
       // Reads the settings of LVM and of the network.
       "internal/check/needs.ts",
+      // Finds the paths in a command line.
+      "internal/check/service-files.ts",
       // Sorts the messages of the parser of corosync.conf, which have no codes.
       "internal/check/take-over.ts",
+      // Picks an agent's output from the log.
+      "internal/command-support/service-output/own.ts",
       // Pads the numbers of a timestamp.
       "internal/node/alerts/time.ts",
       "internal/timeline/old-logs.ts",

@@ -113,8 +113,8 @@ export function agentLines(
   const ofAgent = new RegExp(
     String.raw`^${RegExp.escape(resource)}(?::\d+)?_(?:migrate_)?[a-z-]+(?:_\d+| \(\S+\)) error output \[ (?:ocf-exit-reason:)?(.*) \]$`,
   );
-  return log.flatMap(({ atMs, text: line }) => {
-    const text = ofAgent.exec(line)?.[1];
-    return text === undefined ? [] : { id: String(atMs), atMs, text };
+  return log.flatMap(({ atMs, text }) => {
+    const printed = ofAgent.exec(text)?.[1];
+    return printed === undefined ? [] : { id: String(atMs), atMs, text: printed };
   });
 }

@@ -48,7 +48,12 @@ const ANSWERS: Record<string, (input: never) => unknown> = {
   agents: () => [`ocf:test:${MARKUP}`, `stonith:${MARKUP}`],
   export: () => ({ text: "resources: {}\n", leftOut: ["node1: standby=on", "note=two\nlines"] }),
   properties: () => describeProperties(cluster.env),
-  log: () => ({ lines: [{ atMs: 1, level: MARKUP, text: MARKUP }], leftOut: 0, output: [MARKUP] }),
+  log: () => ({
+    lines: [{ atMs: 1, level: MARKUP, text: MARKUP }],
+    leftOut: 0,
+    output: [MARKUP],
+    outputProblems: [MARKUP],
+  }),
 };
 
 let facts: Facts;

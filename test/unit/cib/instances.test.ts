@@ -10,6 +10,6 @@ test.each([
     <bundle id="box"><podman image="none" replicas="${count}"/></bundle>`;
   const parsed = parseXml(`<resources>${resources}</resources>`);
   expect(parsed.ok && likelyMistakes(parsed.value)).toEqual(
-    named.map((id) => expect.stringMatching(`^${id}: .*limit of 10000`)),
+    named.map((id) => expect.stringMatching(new RegExp(`^${id}: .*limit of 10000`))),
   );
 });
