@@ -40,6 +40,23 @@ export function avoidAttribute(kind: CheckKind, resource: string): string {
   return `#avoid-${kind}-${resource}`;
 }
 
+/** The value of that attribute. */
+export interface AvoidMark {
+  /** Counts the moves that are made on trial. It is 0 where another node is known to do better. */
+  serial: number;
+  /** The last move has not helped, so the service is to go back to this node. */
+  backTo?: string | undefined;
+}
+
+export function printAvoidMark({ serial, backTo = "" }: AvoidMark): string {
+  return `${serial} ${backTo}`.trim();
+}
+
+export function parseAvoidMark(text: string): AvoidMark {
+  const [serial, backTo] = text.split(" ");
+  return { serial: Number(serial) || 0, backTo };
+}
+
 export function parseCheckAttribute(
   name: string,
 ): { isReport: boolean; kind: CheckKind; resource: string } | null {

@@ -381,11 +381,13 @@ export class Executor {
       if (this.#unhealthy.end(resource)) this.#take({ type: "recheck", resource });
       return;
     }
-    const job = this.#unhealthy.begin(this.#resources.get(resource), failure);
-    const verdict = job && this.#unhealthy.overrule(job, job.last!);
-    if (job === undefined || verdict === undefined || verdict === job.last) return;
-    Object.assign(job, { last: verdict, lastRcChangeMs: this.#now.wallMs });
-    this.#report(job, verdict, { outcome: "exited", code: 0, stdout: "", stderr: "", runMs: 0 });
+    this.#unhealthy.begin(resource, failure);
+    for (const job of this.#resources.get(resource)?.recurring.values() ?? []) {
+      const verdict = job.last && this.#unhealthy.overrule(job, job.last);
+      if (verdict === null || verdict === job.last) continue;
+      Object.assign(job, { last: verdict, lastRcChangeMs: this.#now.wallMs });
+      this.#report(job, verdict, { outcome: "exited", code: 0, stdout: "", stderr: "", runMs: 0 });
+    }
   }
 
   #noteDevice(job: Job, outcome: RunOutcome): void {

@@ -136,7 +136,7 @@ export type ExecutorEffect =
       timeoutMs: number;
       sparesChildren?: boolean;
       service?: ServiceStep;
-      /** For the stop of a service that hangs: its processes are killed after this time. */
+      /** For the stop of a service that has failed its health check: its processes are killed after this time. */
       killAfterMs?: number;
     }
   /** Kill the process group of a run; its `run-done` still comes. */
@@ -186,8 +186,8 @@ export type RunOutcome = SpawnResult;
 
 export interface HealthFailure {
   reason: string;
-  /** Null unless the service hangs. */
-  killAfterMs: number | null;
+  /** How long its stop may take; Infinity unless the service hangs. */
+  killAfterMs: number;
 }
 
 export type ExecutorEvent =

@@ -1,6 +1,6 @@
 import type { Report } from "./report.ts";
 
-/** Another node must have done better for this long. When a shared cause ends, the nodes do not notice that together. */
+/** Another node must have had its better result for this long. When a shared cause ends, the nodes do not notice that together. */
 const STEADY_MS = 5_000;
 /** When a shared cause begins, the doubts of the other nodes arrive within this time after our own failure. */
 const SETTLE_MS = 300;
@@ -32,6 +32,12 @@ export class Comparison {
     return [...this.#seen].flatMap(([node, seen]) => (node === this.#self ? [] : seen));
   }
 
+  /** For a check that was changed: what the nodes have said so far is neither news nor a sign of a better place. */
+  withoutRanks(): this {
+    for (const seen of this.#seen.values()) seen.rank = 0;
+    return this;
+  }
+
   /** Returns the states that are new. */
   update(reports: ReadonlyMap<string, Report>, nowMs: number): Report["state"][] {
     const before = this.#seen;
@@ -61,6 +67,7 @@ export class Comparison {
 
   /** Whether a node that is avoided should remain so. */
   isStillOutdone(own: Report): boolean {
+    if (own.state === "failing" && rankOf(own) === 0) return true;
     return own.state !== "unknown" && this.#better(own).length > 0;
   }
 

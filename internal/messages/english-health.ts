@@ -35,7 +35,7 @@ export const ENGLISH_HEALTH = {
   "explain.tries-again": "The cluster tries to start it again within {seconds} seconds.",
   "health-check-fails.text": "{subject} runs, but fails its health check",
   "health-check-fails.next":
-    "Check the service, what it depends on, and the value of health-check. The cluster restarts and moves it at most once.",
+    "Check the service, what it depends on, and the value of health-check. If a restart and a move do not help, the cluster leaves it running.",
   "health-check-fails-on.text": "An instance of {subject} fails its health check",
   "health-check-fails-on.next": "Check the service on that node, and what it depends on.",
   "health-check-pending.text": "{subject} has started, but has not passed its health check yet",

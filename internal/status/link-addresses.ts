@@ -37,7 +37,7 @@ export function endsOf({ address, peers }: Ring["links"][number]): string[] {
 /** Does on a copy what the node would do after it has lost the network of these addresses. */
 export function loseNetwork(copy: ClusterCopy, node: string, addresses: ResourceState[]): void {
   for (const { id, address } of addresses)
-    if (address?.followsNetwork) copy.setAttribute(node, avoidAttribute("network", id), "1");
+    if (address?.followsNetwork) copy.setAttribute(node, avoidAttribute("network", id), "0");
 }
 
 /** Those of the addresses that would stay on that node. */

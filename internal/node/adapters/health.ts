@@ -5,7 +5,9 @@ import {
   type CheckKind,
   followedAddressOf,
   healthCheckOf,
+  parseAvoidMark,
   parseCheckAttribute,
+  printAvoidMark,
   reportAttribute,
 } from "../../cib/mod.ts";
 import { missMessage } from "../../events/mod.ts";
@@ -103,7 +105,7 @@ export class HealthAdapter {
     const judge = new ServiceJudge(
       self,
       isCloned,
-      before ? this.#circumstances(watch.kind, resource) : null,
+      before?.judge instanceof ServiceJudge ? before.judge : null,
     );
     if (this.#running.has(resource)) judge.started(null);
     return { ...check, judge };
@@ -157,9 +159,9 @@ export class HealthAdapter {
       if (isHere && this.#sent.get(name) === value) this.#sent.delete(name);
       const check = this.#checks.get(reportAttribute(of.kind, of.resource));
       if (check !== undefined) this.#judge(check);
-    } else if (isHere && task === "clear-failure") {
+    } else if (task === "clear-failure") {
       for (const { judge, resource: id } of this.#checks.values())
-        if (judge instanceof ServiceJudge && id === (resource || id)) judge.cleared();
+        if (judge instanceof ServiceJudge && id === (resource || id)) judge.cleared(isHere);
       this.review();
     }
   }
@@ -174,7 +176,7 @@ export class HealthAdapter {
     if (this.#parts.leaving.exited) return;
     const { report, avoid, fails, dueMs } = judge.judge(this.#circumstances(watch.kind, resource));
     this.#publish(reportAttribute(watch.kind, resource), printReport(report));
-    this.#publish(avoidAttribute(watch.kind, resource), avoid ? "1" : null);
+    this.#publish(avoidAttribute(watch.kind, resource), avoid && printAvoidMark(avoid));
     if (fails) this.#tellExecutor(check, report);
     if (judge instanceof ServiceJudge) this.#order(check, judge.isRunning ? watch : null);
     else if (watch.kind === "network") this.#order(check, { ...watch, peers: judge.peers });
@@ -197,7 +199,7 @@ export class HealthAdapter {
     return {
       nowMs: now.monotonicMs,
       reports: new Map(reports.map(({ node, value }) => [node, parseReport(value ?? "")])),
-      avoided: new Set(avoided.map(({ node }) => node)),
+      avoided: new Map(avoided.map(({ node, value }) => [node, parseAvoidMark(value ?? "")])),
       mayCure: isActing && isManaged(this.#parts, options.nodeName, resource),
     };
   }
@@ -224,7 +226,7 @@ export class HealthAdapter {
     if (resource === undefined || watch.kind !== "service") return;
     const failure = failing && {
       reason: english(say("health-check-failed", { why: missMessage(failing.miss) })),
-      killAfterMs: failing.miss?.code === "silent" ? watch.timeoutMs : null,
+      killAfterMs: failing.miss?.code === "silent" ? watch.timeoutMs : Infinity,
     };
     this.#parts.effects.toExecutor({ type: "health", resource, failure });
   }

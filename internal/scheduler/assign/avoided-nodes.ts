@@ -3,7 +3,7 @@
  * or it has failed there too often. Each becomes a ban, unless that would leave some service without a node.
  */
 import { INFINITY_SCORE } from "../../base/mod.ts";
-import { avoidAttribute } from "../../cib/mod.ts";
+import { type AvoidMark, avoidAttribute, parseAvoidMark } from "../../cib/mod.ts";
 import { Role } from "../model/constants.ts";
 import type { Node } from "../model/node.ts";
 import type { Avoidance } from "../model/reason.ts";
@@ -50,12 +50,25 @@ function runsWellOn(resource: Resource, node: Node): boolean {
   return node.active.some(({ probedId, failed }) => probedId === resource.probedId && !failed);
 }
 
+/** While the newest mark sends a service back to a node, it avoids all others. */
+function serviceMark(ws: WorkingSet, { configId }: Resource, node: Node): AvoidMark | undefined {
+  const markOf = (each: Node): AvoidMark[] => {
+    const text = each.attribute(avoidAttribute("service", configId));
+    return text === undefined ? [] : [parseAvoidMark(text)];
+  };
+  const [newest] = ws.nodes.flatMap(markOf).sort((a, b) => b.serial - a.serial);
+  if (newest?.backTo === undefined) return markOf(node)[0];
+  return newest.backTo === node.name ? undefined : newest;
+}
+
 function* avoidancesOf(ws: WorkingSet, resource: Resource, node: Node): Generator<Avoidance> {
   const { count, lastFailure } = failCount(ws, node, resource, { effective: true }, null);
   const isThere = node.active.some((each) => each.top() === resource.top());
-  const place = { resource: resource.id, node: node.name, count, isThere, lastFailure };
-  for (const cause of ["network", "service"] as const)
-    if (node.attributes.has(avoidAttribute(cause, resource.configId))) yield { ...place, cause };
+  const place = { resource: resource.id, node: node.name, count, isThere, lastFailure, serial: 0 };
+  if (node.attributes.has(avoidAttribute("network", resource.configId)))
+    yield { ...place, cause: "network" };
+  const mark = serviceMark(ws, resource, node);
+  if (mark !== undefined) yield { ...place, cause: "service", serial: mark.serial };
   if (!keepsTrying(resource) || resource.failureIgnored || runsWellOn(resource, node)) return;
   const limits = [
     scoreOf(ws, resource.meta.get("move-after-failures") ?? null, 0),
@@ -76,6 +89,7 @@ function wantedAvoidances(ws: WorkingSet): Avoidance[] {
     .sort(
       (a, b) =>
         CAUSES.indexOf(a.cause) - CAUSES.indexOf(b.cause) ||
+        b.serial - a.serial ||
         Number(a.isThere) - Number(b.isThere) ||
         a.lastFailure - b.lastFailure,
     );
@@ -132,7 +146,10 @@ function leaving(resource: Resource, cause: Avoidance["cause"]): Resource[] {
   const top = resource.top();
   if (cause !== "service" || !top.isClone) return [resource.unique ? resource : top];
   return top.withThis
-    .filter(({ score, primaryRole }) => score > 0 && primaryRole !== Role.promoted)
+    .filter(
+      ({ score, primaryRole, nodeAttribute }) =>
+        score >= INFINITY_SCORE && nodeAttribute === "#uname" && primaryRole !== Role.promoted,
+    )
     .map(({ dependent }) => dependent)
     .filter((dependent) => dependent.managed && !dependent.top().isClone && !dependent.isBundle);
 }

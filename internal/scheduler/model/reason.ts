@@ -20,6 +20,8 @@ export interface Avoidance {
   lastFailure: number;
   /** The resource, or a part of its group or clone, is active there. */
   isThere: boolean;
+  /** Of the move that a health check has asked for; else 0. */
+  serial: number;
 }
 
 /** Why a node's score for a resource changed: a typed value that `explain` renders. */

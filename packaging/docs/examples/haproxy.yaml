@@ -49,5 +49,5 @@ constraints:
   colocation:
     - {resource: addresses, with: haproxy-clone}
   order:
-    # Optional: the addresses stay up while haproxy restarts on another node.
-    - {first: haproxy-clone, then: addresses, kind: Optional}
+    # The addresses leave a node before its haproxy stops. They do not wait for haproxy's start on another node.
+    - {first: addresses, first-action: stop, then: haproxy-clone, then-action: stop, kind: Optional, symmetrical: false}

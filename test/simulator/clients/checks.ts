@@ -62,7 +62,13 @@ export class SimulatedChecks {
     return (done) => {
       const watch = this.#watches.get(id)!;
       if (watch.kind === "service") {
-        const miss = clients.answer(name, watch.resource, queue.nowMs, watch.target.path);
+        const isForeign =
+          "host" in watch.target &&
+          watch.target.host !== "localhost" &&
+          !world.where("address").includes(name);
+        const miss = isForeign
+          ? ({ code: "foreign-address", detail: "" } as const)
+          : clients.answer(name, watch.resource, queue.nowMs, watch.target.path);
         return queue.after(2, () => miss?.code === "silent" || done({ miss }));
       }
       if (clients.unplugged.has(name)) done({ miss: { code: "no-carrier", detail: "eth0" } });

@@ -40,7 +40,7 @@ function ofAll(
   const soon = (act: () => void): unknown =>
     site.cluster.queue.after(random.between(0, skewMs), act);
   for (const each of machines) soon(() => faults.add(each));
-  const during = site.watch(random.between(300_000, 1_800_000));
+  const during = site.watch(random.between(360_000, 1_800_000));
   if (site.overview.verdict !== "critical")
     site.cluster.wrong("the client has no answer, and the verdict is not critical");
   for (const each of machines) soon(() => faults.delete(each));
@@ -62,7 +62,7 @@ const NOTHING = { starts: 0, moves: 0 };
 const FAULTS: Record<string, (round: Round) => void> = {
   hung: (round) => ofOneNode(round, round.site.view.hung, 4_500, 11_000 + round.warmUpMs),
   broken: (round) =>
-    ofOneNode(round, round.site.view.broken, 4_500, START_TIMEOUT_MS + 2 * round.warmUpMs + 2_000),
+    ofOneNode(round, round.site.view.broken, 4_500, START_TIMEOUT_MS + 2 * round.warmUpMs + 11_000),
   unplugged: (round) => ofOneNode(round, round.site.view.unplugged, 3_000, round.warmUpMs),
   cut(round) {
     const { site, hasGateway, warmUpMs } = round;
@@ -76,7 +76,7 @@ const FAULTS: Record<string, (round: Round) => void> = {
       round.site.view.broken,
       round.site.nodes,
       1_500,
-      round.isCloned ? NOTHING : { starts: 2, moves: 1 },
+      round.isCloned ? NOTHING : { starts: 3, moves: 2 },
     ),
   "switch-restart": (round) =>
     ofAll(round, round.site.view.unplugged, round.site.nodes, 200, NOTHING),

@@ -15,6 +15,8 @@ export class ClientView {
   hasGateway = true;
   /** A service answers with an error for this long after its start. */
   warmUpMs = 0;
+  /** A broken service answers well for this long after its start. */
+  optimismMs = 0;
   readonly #world: World;
   readonly #startedMs = new Map<string, number>();
 
@@ -32,8 +34,10 @@ export class ClientView {
     if (!this.#world.where(resource).includes(node)) return { code: "refused", detail: "80" };
     if (this.hung.has(node)) return { code: "silent", detail: "" };
     if (path !== "/") return { code: "status", detail: "404" };
-    const isWarm = nowMs - this.#startedMs.get(`${node}/${resource}`)! >= this.warmUpMs;
-    return isWarm && !this.broken.has(node) ? undefined : { code: "status", detail: "503" };
+    const ageMs = nowMs - this.#startedMs.get(`${node}/${resource}`)!;
+    return ageMs >= this.warmUpMs && (!this.broken.has(node) || ageMs < this.optimismMs)
+      ? undefined
+      : { code: "status", detail: "503" };
   }
 
   isConnected(machine: string): boolean {
