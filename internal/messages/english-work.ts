@@ -20,5 +20,6 @@ export const ENGLISH_WORK = {
     "a rolling restart has not ended, and it is the turn of {node}; see 'muster rolling status'",
   "work.standby": "{node} is in standby",
   "work.state": "{what}; see 'muster status'",
+  "work.not-healthy": "{resource} has not passed its check on {node}: {why}",
   "work.watching": "{resource} has only just started on {node}",
 } as const;

@@ -58,7 +58,7 @@ function faultsOf(cib: Element, node: string): string[] {
     ...["in_ccm", "crmd"].filter((name) => /^(0|false|offline)$/.test(state.get(name) ?? "")),
     ...(state.first("transient_attributes")?.descendants("nvpair") ?? [])
       .map((pair) => `${pair.get("name")}=${pair.get("value")}`)
-      .filter((pair) => /^(fail-count-.*|shutdown)=[^0]/.test(pair)),
+      .filter((pair) => /^(fail-count-.*|shutdown)=[^0]|^#avoid-/.test(pair)),
   ]);
 }
 

@@ -1,4 +1,5 @@
 export { acknowledgementPair, acknowledgements } from "./acknowledged.ts";
+export { ofChecks } from "./check-findings.ts";
 export type * from "./configuration.ts";
 export { Change, changeBetween } from "./events.ts";
 export { factsOf, noFacts } from "./facts.ts";

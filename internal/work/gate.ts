@@ -1,5 +1,7 @@
 /** May this step of planned work be taken now? Every command asks here, before each of its steps. */
+
 import { type Job, otherJob } from "../cib/mod.ts";
+import { missMessage } from "../events/mod.ts";
 import { servicesLost, warningMessage } from "../forecast/mod.ts";
 import { joined, type Message, say } from "../messages/mod.ts";
 import { aboutOf, type Finding, isOfCheck, judge, replicasBehind } from "../status/mod.ts";
@@ -37,6 +39,7 @@ const OBJECTIONS: readonly [Objection, refuses: Step["kind"][], warns?: Step["ki
   [needed, ["drain", "stop", "fence"]],
   [noOtherPlace, ["drain", "stop"]],
   [lastReplica, ["drain", "stop", "fence"]],
+  [noHealthyPlace, ["move", "drain", "stop", "fence"]],
   [foundByCheck, ["move", "drain", "stop", "fence", "return"]],
 ];
 
@@ -109,6 +112,35 @@ function noOtherPlace({ working, node, expendable, absence }: Question): Message
   return lost.length === 0 ? null : say("work.no-place", { node, lost });
 }
 
+/** The scheduler takes a node that fails a check if it is the only one left, so no forecast shows this. */
+function noHealthyPlace(question: Question): Message | null {
+  const { facts, kind, node, expendable } = question;
+  const needed = servicesIn(question, expendable);
+  const targets = targetsOf(question);
+  for (const { id, checks = [] } of facts.resources.filter(({ id }) => needed.includes(id))) {
+    const there = checks.filter((each) => targets.includes(each.node));
+    const isWorse =
+      kind === "move" || checks.some((each) => each.node === node && each.state === "passing");
+    if (
+      isWorse &&
+      there.length > 0 &&
+      there.every(({ state }) => state === "failing" || state === "starting")
+    )
+      return say("work.not-healthy", {
+        resource: id,
+        node: there[0]!.node,
+        why: missMessage(there[0]!.miss),
+      });
+  }
+  return null;
+}
+
+/** The nodes to which the step can send services. */
+function targetsOf({ facts, kind, node }: Question): string[] {
+  const others = facts.nodes.filter(({ name, state }) => name !== node && state === "online");
+  return kind === "move" || kind === "return" ? [node] : others.map(({ name }) => name);
+}
+
 function lastReplica(question: Question): Message | null {
   return whyLastReplica(question, question.node, question.absence().after, question.expendable);
 }
@@ -117,9 +149,9 @@ function lastReplica(question: Question): Message | null {
  * The forecast cannot see that a node would refuse a service's configuration. Before a node goes down,
  * that counts on all others even if nothing moves there, so that a bad upgrade does not spread.
  */
-function foundByCheck({ facts, checked, kind, node, resources }: Question): Message | null {
-  const others = facts.nodes.filter(({ name, state }) => name !== node && state === "online");
-  const targets = kind === "move" || kind === "return" ? [node] : others.map(({ name }) => name);
+function foundByCheck(question: Question): Message | null {
+  const { facts, checked, kind, node, resources } = question;
+  const targets = targetsOf(question);
   const concerns = (found: Finding): boolean => {
     const isOn = (names: string[]): boolean =>
       found.nodes.length === 0 || found.nodes.some((name) => names.includes(name));

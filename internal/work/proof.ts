@@ -1,5 +1,6 @@
 /** Whether a service works where it has started, and what a job cannot know of that. */
-import { liveNodes } from "../forecast/mod.ts";
+import { missMessage } from "../events/mod.ts";
+import { checkReportsOf, liveNodes } from "../forecast/mod.ts";
 import { type Message, say } from "../messages/mod.ts";
 import { type Node, primitivesOf, type Resource, type WorkingSet } from "../scheduler/mod.ts";
 import { leavesUnknown } from "../status/mod.ts";
@@ -12,10 +13,18 @@ export const WATCH_MS = 15_000;
 type Proof = "proved" | "assumed" | Message;
 
 /** Has this service proved itself on this node, where it has run without a failure for `watchedMs`? */
-function proofOf(instance: Resource, node: Node, watchedMs: number): Proof {
-  return watchedMs >= WATCH_MS
-    ? "assumed"
-    : say("work.watching", { resource: instance.xml.id, node: node.name });
+function proofOf(working: WorkingSet, instance: Resource, node: Node, watchedMs: number): Proof {
+  const place = { resource: instance.xml.id, node: node.name };
+  const reports = checkReportsOf(working, instance).filter(
+    (each) => each.node === node.name && each.state !== "unknown",
+  );
+  const open = reports.find(({ state }) => state !== "passing");
+  // What has failed since before the job may be what the job is to repair.
+  if (open !== undefined && (open.state !== "failing" || watchedMs < Infinity))
+    return say("work.not-healthy", { ...place, why: missMessage(open.miss) });
+  // A service can pass its check, and still die a few seconds after each start.
+  if (watchedMs < WATCH_MS) return say("work.watching", place);
+  return reports.length > 0 ? "proved" : "assumed";
 }
 
 function instancesIn(working: WorkingSet): { key: string; instance: Resource; node: Node }[] {
@@ -42,7 +51,9 @@ export class Watch {
     const all = instancesIn(working).filter(({ instance }) => ids?.has(instance.xml.id) ?? true);
     this.#sinceMs = new Map(all.map(({ key }) => [key, this.#sinceMs.get(key) ?? nowMs]));
     return all
-      .map(({ key, instance, node }) => proofOf(instance, node, nowMs - this.#sinceMs.get(key)!))
+      .map(({ key, instance, node }) =>
+        proofOf(working, instance, node, nowMs - this.#sinceMs.get(key)!),
+      )
       .filter((proof) => typeof proof !== "string");
   }
 }
@@ -53,7 +64,7 @@ export function* doubtsOf(
   ids: readonly string[],
 ): Generator<string> {
   const assumed = instancesIn(working)
-    .filter(({ instance, node }) => proofOf(instance, node, Infinity) === "assumed")
+    .filter(({ instance, node }) => proofOf(working, instance, node, Infinity) === "assumed")
     .map(({ instance }) => instance.xml.id)
     .filter((id) => ids.includes(id));
   if (assumed.length > 0)

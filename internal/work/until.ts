@@ -1,6 +1,6 @@
 /** The one way in which planned work waits. */
 import { err, ok, type Result } from "../base/mod.ts";
-import type { Finding } from "../status/mod.ts";
+import type { Facts, Finding } from "../status/mod.ts";
 import type { Snapshot } from "./snapshot.ts";
 
 export const POLL_MS = 1_000;
@@ -37,7 +37,7 @@ export interface Patience {
 }
 
 /** The cluster once it lacks nothing, or else what it lacked last. `lacks` throws to end the wait at once. */
-export async function until<T extends { idle: boolean }>(
+export async function until<T extends { idle: boolean; facts?: Facts | undefined }>(
   site: Clock & { look(): Promise<T | null> },
   lacks: (now: T) => string | null,
   { withinMs, isStrict = false, steadyMs = 0 }: Patience,
@@ -54,7 +54,11 @@ export async function until<T extends { idle: boolean }>(
     if (lacking === null && passedMs >= steadyMs) return ok(now!);
     if (lacking === null) continue;
     lackedMs += passedMs;
-    const state = isStrict || now?.idle ? "idle" : now === null ? "silent" : "busy";
+    // A service that warms up has its start timeout, as an operation has.
+    const warmsUp = now?.facts?.resources.some(({ checks }) =>
+      checks?.some(({ state }) => state === "starting"),
+    );
+    const state = isStrict || (now?.idle && !warmsUp) ? "idle" : now === null ? "silent" : "busy";
     leftMs[state] -= passedMs;
     if (leftMs[state] <= 0) return err(lacking);
   }

@@ -26,6 +26,13 @@ export const WORK_BUGS: readonly Bug[] = [
     }),
   ),
   {
+    name: "gate-lacks-noHealthyPlace",
+    file: "work/gate.ts",
+    from: "[noHealthyPlace, [",
+    to: "[() => null, [",
+    test: ["simulated/operations/planned-work", "no step sends"],
+  },
+  {
     name: "node-stops-without-takeover",
     file: "rolling/turn.ts",
     from: "lost.length > 0",

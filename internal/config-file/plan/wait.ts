@@ -2,7 +2,7 @@
 
 import { err, type LocalTime, ok, type Result, shell } from "../../base/mod.ts";
 import { localNow, type PcsEnvironment } from "../../pcs/mod.ts";
-import { servicesDown } from "../../status/mod.ts";
+import { type Facts, factsOf, ofChecks, servicesDown } from "../../status/mod.ts";
 import { firstOf, type Runner, until, Watch } from "../../work/mod.ts";
 import type { Element } from "../../xml/mod.ts";
 import { heldBackByDisabled } from "./held-back.ts";
@@ -45,13 +45,13 @@ export async function awaitOutcome(
 ): Promise<Result<string[], Failure>> {
   const endMs = waiting.elapsedMs() + (waiting.timeoutS ?? Infinity) * 1000;
   let last: Outcome;
-  const look = async (): Promise<{ idle: true }> => {
+  const look = async (): Promise<{ idle: true; facts: Facts | undefined }> => {
     const idle = await waitForIdle(env, waiting);
     const read = idle.ok ? await env.cib.read() : idle;
     last = read.ok
       ? outcomeIn(read.value, localNow({ ...env, nowMs: waiting.nowMs() }), ids)
       : failed(read.error);
-    return { idle: true };
+    return { idle: true, facts: last.facts };
   };
   const lacks = (): string | null =>
     !last.ok && last.mayPass && waiting.elapsedMs() < endMs ? last.error.cause : null;
@@ -62,7 +62,7 @@ export async function awaitOutcome(
 }
 
 /** `mayPass`: the failure may end by itself. */
-type Outcome = Result<string[], Failure> & { mayPass?: boolean };
+type Outcome = Result<string[], Failure> & { mayPass?: boolean; facts?: Facts };
 
 function failed(cause: string, advice = "'pcs status' shows what the cluster is doing."): Outcome {
   return err({
@@ -80,8 +80,15 @@ function outcomeIn(cib: Element, time: LocalTime, ids: ReadonlySet<string>): Out
   if (missing.length === 0) {
     // To this watch no service is new, so only one with a health check is waited for.
     const why = firstOf(new Watch(working).unproved(working, time.nowMs, ids));
-    return why === null ? ok(listed.map(({ id }) => id)) : { ...failed(`${why}.`), mayPass: true };
+    return why === null
+      ? ok(listed.map(({ id }) => id))
+      : { ...failed(`${why}.`), mayPass: true, facts: factsOf(working, "") };
   }
+  const [unhealthy] = missing
+    .flatMap((each) => [...ofChecks(each)])
+    .filter(({ severity }) => severity === "critical");
+  if (unhealthy !== undefined)
+    return failed(`${unhealthy.text} (${unhealthy.detail}).`, unhealthy.next);
   const names = missing.map(({ id, promotable }) => (promotable ? `${id} (promoted)` : id));
   const failure = failed(
     `Not running: ${names.join(", ")}.${working.haveQuorum ? "" : " This node has no quorum, and cannot see what the missing nodes run."}`,

@@ -1,13 +1,15 @@
 /** The drill and the lock as they ship, against simulated engines. */
+
 import { expect, test } from "bun:test";
 import { err, ok } from "../../../internal/base/mod.ts";
 import { diffCib, LEASE_MS, loosenVersion } from "../../../internal/cib/mod.ts";
 import type { DrillSite } from "../../../internal/drill/mod.ts";
 import { judge } from "../../../internal/status/mod.ts";
-import { snapshotOf, withLock } from "../../../internal/work/mod.ts";
+import { firstOf, objections, snapshotOf, withLock } from "../../../internal/work/mod.ts";
 import { parseXml, printXml } from "../../../internal/xml/mod.ts";
 import { drillAt } from "../../harness/planned-jobs.ts";
 import { fakeRunner } from "../../harness/runner.ts";
+import { Site } from "../../simulator/clients/site.ts";
 import type { SimulatedCluster } from "../../simulator/mod.ts";
 import { expectUnharmed, running, service, settle, status } from "../clusters.ts";
 
@@ -154,3 +156,31 @@ test("of two jobs that begin together, at most one runs", async () => {
   );
   expect(ran.filter(({ ok }) => ok).length).toBeLessThan(2);
 });
+
+test("a drill waits for a health check on each node, and fails where that never passes", async () => {
+  const { cluster, view, nodes, holder } = new Site({ warmUpMs: 60_000 });
+  const served = new Set<string>();
+  cluster.world.listeners.push(
+    ({ resource, node, atMs }) => resource === "web" && view.isServed(atMs) && served.add(node),
+  );
+  expect(await drillAt(siteOn(cluster, "node3"))).toBeNull();
+  expect([...served].sort()).toEqual(nodes);
+  view.broken.add(nodes.find((node) => node !== holder)!);
+  expect(await drillAt(siteOn(cluster, "node3"))).toContain("HTTP status 503");
+});
+
+test.each(["broken", "unplugged"] as const)(
+  "no step sends an address to a node that is %s",
+  async (fault) => {
+    const { cluster, view } = new Site({ nodes: 2, isCloned: true });
+    view[fault].add("node2");
+    cluster.run(30_000);
+    const now = (await siteOn(cluster, "node1").look())!;
+    for (const step of [
+      { kind: "move", node: "node2" },
+      { kind: "drain", node: "node1" },
+    ] as const)
+      expect(firstOf(objections(now, step))).toContain("has not passed its check on node2");
+    expect(firstOf(objections(now, { kind: "drain", node: "node2" }))).toBeNull();
+  },
+);
